@@ -15,9 +15,16 @@ public final class GoldenRun {
   /// Unpacks the run of the first version into an empty directory and returns that: a bare engine, stored before client
   /// writes and repairs were told apart.
   public static Path first(Path directory) throws IOException {
-    try (InputStream file = GoldenRun.class.getResourceAsStream("/golden/run/v1.zip")) {
+    return unpack("v1", directory);
+  }
+
+  /// Unpacks `golden/run/NAME.zip` into a new or empty directory and returns that directory.
+  public static Path unpack(String name, Path directory) throws IOException {
+    String resource = "/golden/run/" + name + ".zip";
+    Files.createDirectories(directory);
+    try (InputStream file = GoldenRun.class.getResourceAsStream(resource)) {
       if (file == null) {
-        throw new FileNotFoundException("golden/run/v1.zip is not on the class path");
+        throw new FileNotFoundException(resource + " is not on the class path");
       }
       ZipInputStream zip = new ZipInputStream(file);
       for (ZipEntry entry = zip.getNextEntry(); entry != null; entry = zip.getNextEntry()) {
