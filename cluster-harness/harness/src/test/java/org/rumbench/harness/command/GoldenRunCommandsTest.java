@@ -1,0 +1,32 @@
+package org.rumbench.harness.command;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.file.Path;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.rumbench.result.GoldenRun;
+import org.rumbench.result.RunStore;
+
+/// `verify` and `report` accept the runs of earlier releases, and a new report leaves them valid.
+class GoldenRunCommandsTest {
+  @ParameterizedTest
+  @CsvSource({"v1, bitcask", "node-loss, Faults", "cap-partition, write-all", "versioning-cost, dotted-version-vectors"})
+  void verifyAndReportAcceptTheRun(String name, String shown, @TempDir Path directory) throws IOException {
+    Path run = GoldenRun.unpack(name, directory);
+    assertSucceeds("verify", run);
+    assertSucceeds("report", run);
+    assertThat(run.resolve(RunStore.REPORT_FILE)).content().contains(shown, "<svg");
+    assertSucceeds("verify", run);
+  }
+
+  private static void assertSucceeds(String command, Path run) {
+    StringWriter output = new StringWriter();
+    int status = RumbenchCommand.execute(new PrintWriter(output, true), command, run.toString());
+    assertThat(status).as("%s: %s", command, output).isZero();
+  }
+}
