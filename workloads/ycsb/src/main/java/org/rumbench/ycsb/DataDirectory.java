@@ -25,6 +25,7 @@ final class DataDirectory {
 
   private static final String FORMAT = "format";
   private static final String VERSION = "1";
+  private static final String MODE = "version.mode";
 
   private DataDirectory() {}
 
@@ -45,7 +46,7 @@ final class DataDirectory {
     try {
       Path file = directory.resolve(FILE);
       if (Files.exists(file)) {
-        check(text, file, layout(setup));
+        check(text, directory, setup);
       } else if (!isLoading) {
         throw new UserException(key + " " + text + " has no data of this client; run it with -load first");
       } else if (Files.isDirectory(directory) && !isEmpty(directory)) {
@@ -69,7 +70,7 @@ final class DataDirectory {
     layout.put(StoreProperties.ENGINE, setup.factory().name());
     layout.put("storage", settings.text("storage"));
     if (!setup.isBare()) {
-      for (String key : List.of("cluster.nodes", "cluster.replicas", "cluster.virtualNodes")) {
+      for (String key : List.of("cluster.nodes", "cluster.replicas", "cluster.virtualNodes", MODE)) {
         layout.put(key, settings.text(key));
       }
     }
@@ -82,16 +83,19 @@ final class DataDirectory {
     Files.write(file, lines);
   }
 
-  private static void check(String directory, Path file, SequencedMap<String, String> layout) throws IOException {
+  private static void check(String directory, Path path, StoreSetup setup) throws IOException {
     Properties loaded = new Properties();
-    try (Reader reader = Files.newBufferedReader(file)) {
+    try (Reader reader = Files.newBufferedReader(path.resolve(FILE))) {
       loaded.load(reader);
     }
     if (!loaded.getProperty(FORMAT, "").equals(VERSION)) {
       throw new UserException(directory + " was loaded by another version of this client; load into another directory");
     }
-    layout.forEach((key, text) -> {
-      String then = loaded.getProperty(key, "");
+    layout(setup).forEach((key, text) -> {
+      // Earlier releases did not record the mode. It comes last, so the engine and storage are known to be right.
+      String then = key.equals(MODE) && !loaded.containsKey(MODE)
+          ? StoredMode.of(setup, path).text()
+          : loaded.getProperty(key, "");
       if (!then.equals(text)) {
         String name = StoreProperties.PREFIX + key;
         throw new UserException(name + " is " + text + ", but " + directory + " was loaded with " + then + "; add -p "

@@ -75,7 +75,7 @@ final class EngineStore implements Store {
     }
   }
 
-  private static StorageEngine opened(StoreSetup setup, Environment environment, Storage storage) {
+  static StorageEngine opened(StoreSetup setup, Environment environment, Storage storage) {
     OpenJob opening = setup.factory()
         .open(new EngineContext(environment, storage.sub("engine"), setup.options(), EngineListener.NONE));
     join(environment, environment.scheduler().submit(opening, Priority.OPEN));
