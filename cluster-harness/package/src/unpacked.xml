@@ -33,21 +33,28 @@
       </includes>
     </fileSet>
     <fileSet>
-      <!-- Pages keep their places, so that their links lead somewhere. -->
+      <!-- The manual and the files that it links to, at their paths in a checkout. PagesTest checks the links. -->
       <directory>../..</directory>
       <outputDirectory>doc</outputDirectory>
       <includes>
         <include>README.md</include>
+        <include>CONTRIBUTING.md</include>
+        <include>CITATION.cff</include>
+        <include>LICENSE</include>
+        <include>docs/*</include>
         <include>engines/**/*.md</include>
         <include>cluster-harness/**/*.md</include>
         <include>workloads/**/*.md</include>
+        <include>workloads/experiments/*</include>
         <include>results/*.md</include>
+        <include>results/schema/*</include>
         <include>reports/*.md</include>
-        <include>reports/*.png</include>
+        <include>**/src/main/java/**</include>
       </includes>
       <excludes>
-        <exclude>**/target/**</exclude>
-        <exclude>**/src/**</exclude>
+        <exclude>**/target/**/*.md</exclude>
+        <exclude>**/target/**/src/**</exclude>
+        <exclude>**/src/test/**</exclude>
       </excludes>
     </fileSet>
   </fileSets>

@@ -62,8 +62,8 @@ final class RunSchemaTest {
     for (Map.Entry<String, JsonNode> entry : schema.path("$defs").properties()) {
       section(text, entry.getKey(), entry.getValue());
     }
-    return text.append("## timeline.csv\n\nOne row per cell, phase and second; the columns are the fields of ")
-        .append("`TimelineRow`, ")
+    return text.append("## timeline.csv\n\nOne row per cell, phase and second; the columns are described in ")
+        .append("[the manual](../docs/reports.md#timelinecsv), ")
         .append("with one column `writtenIssuedBytes.PURPOSE` per purpose. Rows of a phase sum to its totals.\n\n")
         .append("## *.hlog\n\nHdrHistogram logs in nanoseconds, three significant digits: one per cell, phase, ")
         .append("operation ")

@@ -11,9 +11,16 @@ import picocli.CommandLine.Command;
     description = "What does a storage-engine design cost under a replicated quorum store?",
     mixinStandardHelpOptions = true,
     version = "rumbench 0.1.0",
-    synopsisSubcommandLabel = "VERB",
-    commandListHeading = "%nVerbs:%n",
-    footer = {"", "Exit status: 0 fine, 1 a check or a cell failed or a figure became worse, 2 bad usage or input, 3 overloaded, 130 interrupted"},
+    synopsisSubcommandLabel = "COMMAND",
+    commandListHeading = "%nCommands:%n",
+    exitCodeListHeading = "%nExit codes:%n",
+    exitCodeList = {
+      "0:success",
+      "1:a check or a cell failed, or a metric regressed",
+      "2:invalid usage or input",
+      "3:overloaded: the offered rate was not sustained",
+      "130:interrupted"
+    },
     subcommands = {
       RunCommand.class,
       DriveCommand.class,
@@ -23,6 +30,7 @@ import picocli.CommandLine.Command;
       ResultsCommand.class,
       CompareCommand.class,
       LeftoversCommand.class,
+      ExperimentsCommand.class,
       EnginesCommand.class,
       SettingsCommand.class,
       ClusterCommand.class,
@@ -66,7 +74,7 @@ public final class RumbenchCommand implements Runnable {
     if (failure instanceof CommandLine.UnmatchedArgumentException unmatched) {
       String first = unmatched.getUnmatched().getFirst();
       boolean isVerb = !unmatched.isUnknownOption() && !failure.getCommandLine().getSubcommands().isEmpty();
-      return (unmatched.isUnknownOption() ? "unknown option " : isVerb ? "unknown verb " : "one argument too many: ")
+      return (unmatched.isUnknownOption() ? "unknown option " : isVerb ? "unknown command " : "one argument too many: ")
           + first;
     }
     return String.valueOf(failure.getMessage()).lines().findFirst().orElse("");

@@ -1,24 +1,91 @@
 package org.rumbench.harness.command;
 
+import java.io.PrintWriter;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
-import java.util.concurrent.Callable;
+import java.util.Locale;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import org.rumbench.engine.EngineFactory;
+import org.rumbench.harness.UserException;
 import org.rumbench.harness.plan.PhasePlan;
 import org.rumbench.harness.plan.Setting;
 import org.rumbench.harness.plan.Settings;
 import org.rumbench.harness.run.Engines;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
 
-/// `settings`: every key that `--set` and experiment files take.
-@Command(name = "settings", description = "List every key that --set and experiment files take, with its default.",
+/// `settings`: the keys that `--set` and experiment files accept, grouped by prefix.
+@Command(name = "settings", description = "List the settings for --set and experiment files, with their defaults.",
     mixinStandardHelpOptions = true)
-final class SettingsCommand implements Callable<Integer> {
+final class SettingsCommand implements Runnable {
+  private static final String GENERAL = "general";
+  private static final int MAX_INDENT = 56;
+  private static final Comparator<String> GROUP_ORDER =
+      Comparator.comparing((String group) -> !group.equals(GENERAL))
+          .thenComparing(group -> group.startsWith(Settings.ENGINE_PREFIX))
+          .thenComparing(Comparator.naturalOrder());
+
+  @Parameters(paramLabel = "WORD", description = "Show only settings whose group, key or description contains every "
+      + "word, ignoring case. Examples: quorum; engine.leveled cache.")
+  private List<String> words = new ArrayList<>();
+
+  @Spec
+  @SuppressWarnings("NullAway.Init") // set by picocli
+  private CommandSpec spec;
+
   @Override
-  public Integer call() {
-    for (Setting setting : Settings.of(Engines.all(), List.of(PhasePlan.max(), PhasePlan.run())).all()) {
-      System.out.printf("%-44s %-18s %s%s%n", setting.key(), setting.defaultValue(), setting.description(),
-          setting.choices().isEmpty() ? "" : " (" + String.join(", ", setting.choices()) + ")");
+  public void run() {
+    SortedMap<String, List<Setting>> groups = groups(Engines.all());
+    groups.values().forEach(settings -> settings.removeIf(setting -> !matches(setting)));
+    groups.values().removeIf(List::isEmpty);
+    if (groups.isEmpty()) {
+      throw new UserException("no setting matches '" + String.join(" ", words) + "'; ./rumbench settings lists all");
     }
-    System.out.printf("%-44s %-18s %s%n", Settings.YCSB_PREFIX + "<property>", "", "any property of YCSB's CoreWorkload");
-    return 0;
+    PrintWriter out = spec.commandLine().getOut();
+    groups.forEach((group, settings) -> print(out, group, settings));
+    if (words.isEmpty()) {
+      out.println("# Filter with words, for example: ./rumbench settings engine.leveled cache");
+    }
+  }
+
+  /// All settings by key prefix: keys without one first, the options of `engines` last.
+  static SortedMap<String, List<Setting>> groups(List<EngineFactory> engines) {
+    List<Setting> all = new ArrayList<>(Settings.of(engines, List.of(PhasePlan.max(), PhasePlan.run())).all());
+    all.add(new Setting(Settings.YCSB_PREFIX + "<property>", Setting.Kind.TEXT, "", List.of(),
+        "any property of YCSB's CoreWorkload"));
+    SortedMap<String, List<Setting>> groups = new TreeMap<>(GROUP_ORDER);
+    all.forEach(setting -> groups.computeIfAbsent(group(setting.key()), group -> new ArrayList<>()).add(setting));
+    return groups;
+  }
+
+  /// The description, followed by the allowed values if there is a list of them.
+  static String description(Setting setting) {
+    return setting.description()
+        + (setting.choices().isEmpty() ? "" : " (" + String.join(", ", setting.choices()) + ")");
+  }
+
+  private static String group(String key) {
+    int dot = key.indexOf('.', key.startsWith(Settings.ENGINE_PREFIX) ? Settings.ENGINE_PREFIX.length() : 0);
+    return dot < 0 ? GENERAL : key.substring(0, dot);
+  }
+
+  private boolean matches(Setting setting) {
+    String text = String.join(" ", group(setting.key()), setting.key(), description(setting)).toLowerCase(Locale.ROOT);
+    return words.stream().allMatch(word -> text.contains(word.toLowerCase(Locale.ROOT)));
+  }
+
+  private static void print(PrintWriter out, String group, List<Setting> settings) {
+    int keyWidth = settings.stream().mapToInt(setting -> setting.key().length()).max().orElseThrow() + 2;
+    int valueWidth = settings.stream().mapToInt(setting -> setting.defaultValue().length()).max().orElseThrow() + 2;
+    out.println("# " + group);
+    for (Setting setting : settings) {
+      String label = setting.key() + " ".repeat(keyWidth - setting.key().length()) + setting.defaultValue();
+      Columns.print(out, label, Math.min(keyWidth + valueWidth, MAX_INDENT), description(setting));
+    }
+    out.println();
   }
 }

@@ -63,7 +63,8 @@ public record ExperimentFile(
     return ExperimentReader.read(path);
   }
 
-  private static List<String> known(Path directory) {
+  /// The names of the experiments in `directory`, sorted; empty if it cannot be read.
+  public static List<String> known(Path directory) {
     try (Stream<Path> files = Files.list(directory)) {
       return files.map(file -> file.getFileName().toString())
           .filter(file -> file.endsWith(".yaml"))

@@ -83,12 +83,12 @@ class ClusterCommandTest {
   /// Times apart, which may change with the bytes that are sent.
   @ParameterizedTest
   @CsvSource(delimiter = '|', textBlock = """
-      5 nodes with engine leveled serve; N=3 R=2 W=2 |
-      3 nodes with engine leveled serve; N=3 R=1 W=1 | \
+      cluster.md | 5 nodes with engine leveled serve; N=3 R=2 W=2 |
+      versioning.md | 3 nodes with engine leveled serve; N=3 R=1 W=1 | \
       --nodes 3 --read-quorum 1 --write-quorum 1 --versions dotted-version-vectors
       """)
-  void theStoriesOnThePageAreWhatHappens(String firstWords, @Nullable String options) throws IOException {
-    String page = Files.readString(Path.of("..", "README.md"));
+  void theStoriesOnThePageAreWhatHappens(String file, String firstWords, @Nullable String options) throws IOException {
+    String page = Files.readString(Path.of("../../docs", file));
     int begin = page.indexOf(firstWords);
     String story = page.substring(begin, page.indexOf("```", begin));
     String typed = story.lines().filter(line -> line.contains(" s> ")).map(line -> line.split(" s> ", 2)[1] + "\n")

@@ -9,12 +9,14 @@ import java.nio.file.FileSystem;
 import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.PathMatcher;
 import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -47,10 +49,34 @@ class PagesTest {
         60, "", "")).directory().toString();
   }
 
+  /// Every Markdown file that the package ships.
   private static List<Path> pages() throws IOException {
-    try (Stream<Path> files = Files.find(HOME, 3, (path, attributes) -> path.endsWith("README.md") || path.endsWith("DRIVERS.md"))) {
-      return files.sorted().toList();
+    try (Stream<Path> files = Files.find(HOME, 3, (path, attributes) -> path.toString().endsWith(".md"))) {
+      return files.filter(packaged()).sorted().toList();
     }
+  }
+
+  /// Whether the assembly descriptor copies a file into the package's `doc` directory.
+  private static Predicate<Path> packaged() throws IOException {
+    String descriptor = Files.readString(HOME.resolve("cluster-harness/package/src/unpacked.xml"));
+    int start = descriptor.indexOf("<outputDirectory>doc<");
+    String fileSet = descriptor.substring(start, descriptor.indexOf("</fileSet>", start));
+    return patterns(fileSet, "include").and(patterns(fileSet, "exclude").negate());
+  }
+
+  private static Predicate<Path> patterns(String fileSet, String element) {
+    List<PathMatcher> globs = Pattern.compile("<" + element + ">(.*?)<").matcher(fileSet).results()
+        .map(found -> FileSystems.getDefault().getPathMatcher("glob:" + found.group(1).replace("**/", "{**/,}")))
+        .toList();
+    return file -> globs.stream().anyMatch(glob -> glob.matches(HOME.relativize(file.normalize())));
+  }
+
+  @Test
+  void theReadmeListsEveryPageOfTheManual() throws IOException {
+    List<String> links = pages().stream().filter(page -> page.startsWith(HOME.resolve("docs")))
+        .map(page -> "](docs/" + page.getFileName() + ")").toList();
+    assertThat(links).isNotEmpty();
+    assertThat(Files.readString(HOME.resolve("README.md"))).contains(links);
   }
 
   @Test
@@ -78,12 +104,11 @@ class PagesTest {
     List<String> words = new ArrayList<>(Arrays.asList(line.replaceFirst("\\s+#.*", "").split("\\s+", -1)));
     words.removeFirst();
     String verb = words.getFirst();
-    // External engines and targets are no dependency of this module.
-    if (line.contains("rocksdb") || line.contains("cassandra") || line.contains("yours")) {
-      return List.of(verb, "--help");
-    }
-    if (READ_ONLY.contains(verb)) {
+    if (words.size() > 1) {
       new CommandLine(new RumbenchCommand()).parseArgs(words.toArray(String[]::new));
+    }
+    // External engines and targets are no dependency of this module.
+    if (line.contains("rocksdb") || line.contains("cassandra") || line.contains("yours") || READ_ONLY.contains(verb)) {
       return List.of(verb, "--help");
     }
     switch (verb) {
@@ -124,12 +149,13 @@ class PagesTest {
   }
 
   @Test
-  void everyLinkLeadsSomewhere() throws IOException {
+  void everyLinkResolvesInTheCheckoutAndInThePackage() throws IOException {
+    Predicate<Path> isPackaged = packaged();
     for (Path page : pages()) {
       Matcher links = LINK.matcher(Files.readString(page));
       while (links.find()) {
         Path target = links.group(1).isEmpty() ? page : page.resolveSibling(links.group(1));
-        assertThat(target).as(page.toString()).exists();
+        assertThat(target).as(page.toString()).exists().matches(isPackaged, "a file included by unpacked.xml");
         if (links.group(2) != null) {
           assertThat(headings(target)).as(page.toString()).contains(links.group(2));
         }
@@ -139,7 +165,7 @@ class PagesTest {
 
   /// The headings of a page as links name them: in small letters, without punctuation, blanks as hyphens.
   private static List<String> headings(Path page) throws IOException {
-    return Files.readString(page).lines().filter(line -> line.startsWith("#"))
+    return Files.readString(page).replaceAll("(?s)```.*?```", "").lines().filter(line -> line.startsWith("#"))
         .map(line -> line.replaceFirst("#+ ", "").toLowerCase(Locale.ROOT).replaceAll("[^\\w -]", "").replace(' ', '-')).toList();
   }
 }

@@ -1,0 +1,66 @@
+package org.rumbench.harness.command;
+
+import java.io.PrintWriter;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import org.rumbench.engine.EngineFactory;
+import org.rumbench.harness.UserException;
+import org.rumbench.harness.cell.TimeForecast;
+import org.rumbench.harness.machine.Home;
+import org.rumbench.harness.plan.ExperimentFile;
+import org.rumbench.harness.plan.ExperimentPlan;
+import org.rumbench.harness.run.Engines;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Spec;
+
+/// `experiments`: the experiments that `run` finds by name.
+@Command(name = "experiments", description = "List the built-in experiments with question and estimated duration.",
+    mixinStandardHelpOptions = true)
+final class ExperimentsCommand implements Runnable {
+  /// The duration of an experiment that cannot be planned, for example without an optional module.
+  private static final String UNAVAILABLE = "n/a";
+
+  @Spec
+  @SuppressWarnings("NullAway.Init") // set by picocli
+  private CommandSpec spec;
+
+  /// One experiment, with the duration that `run --plan` estimates.
+  record Row(String name, String duration, String question) {}
+
+  @Override
+  public void run() {
+    Path directory = Home.present().experiments();
+    List<Row> rows = rows(directory);
+    int nameWidth = rows.stream().mapToInt(row -> row.name().length()).max()
+        .orElseThrow(() -> new UserException("no experiments in " + directory + "; restore that directory"));
+    PrintWriter out = spec.commandLine().getOut();
+    for (Row row : rows) {
+      String label = String.format("%-" + nameWidth + "s %7s", row.name(), row.duration());
+      Columns.print(out, label, label.length() + 2, row.question());
+    }
+    out.println();
+    out.println("Durations are estimates for two cores. Start one with ./rumbench run NAME.");
+    if (rows.stream().anyMatch(row -> row.duration().equals(UNAVAILABLE))) {
+      out.println(UNAVAILABLE + ": cannot run in this installation; ./rumbench run NAME --plan says why.");
+    }
+  }
+
+  /// The experiments in a directory, by name. An invalid file does not hide the others.
+  static List<Row> rows(Path directory) {
+    List<EngineFactory> engines = Engines.all();
+    return ExperimentFile.known(directory).stream().map(name -> row(name, directory, engines)).toList();
+  }
+
+  private static Row row(String name, Path directory, List<EngineFactory> engines) {
+    String question = "";
+    try {
+      ExperimentFile file = ExperimentFile.find(name, directory);
+      question = file.question();
+      return new Row(name, TimeForecast.of(ExperimentPlan.of(file, Map.of(), engines)), question);
+    } catch (UserException e) {
+      return new Row(name, UNAVAILABLE, question);
+    }
+  }
+}

@@ -1,0 +1,78 @@
+package org.rumbench.harness.command;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.rumbench.harness.plan.PhasePlan;
+import org.rumbench.harness.plan.Setting;
+import org.rumbench.harness.plan.Settings;
+import org.rumbench.harness.run.Engines;
+
+/// The output of `settings` and `experiments`.
+class ListingsTest {
+  @TempDir
+  private Path home;
+
+  @Test
+  void settingsAreCompleteGroupedAndFit120Columns() {
+    String output = execute(0, "settings");
+    assertThat(output.lines()).allMatch(line -> line.length() <= 120)
+        .containsSubsequence("# general", "# cluster", "# workload", "# engine.bitcask", "# engine.leveled");
+    String unwrapped = output.replaceAll("\\s+", " ");
+    for (Setting setting : Settings.of(Engines.all(), List.of(PhasePlan.max(), PhasePlan.run())).all()) {
+      assertThat(unwrapped).contains(
+          String.join(" ", setting.key(), setting.defaultValue(), setting.description()).replaceAll("\\s+", " "));
+    }
+  }
+
+  @Test
+  void aSettingMustMatchEveryWordInAnyCase() {
+    assertThat(execute(0, "settings", "Engine.Leveled", "BLOCKCACHE"))
+        .startsWith("# engine.leveled").contains("engine.leveled.blockCacheBytes")
+        .doesNotContain("engine.leveled.memtableBytes", "engine.wisckey", "# cluster");
+    assertThat(execute(0, "settings", "sloppy")).contains("cluster.quorum");
+  }
+
+  @Test
+  void aFilterWithoutAMatchIsOneLine() {
+    assertThat(execute(2, "settings", "[no.*such").lines()).singleElement().asString().contains("'[no.*such'");
+  }
+
+  @Test
+  void experimentsThatCannotRunDoNotHideTheOthers() throws IOException {
+    assertThat(execute(2, "experiments")).contains("no experiments in");
+    Path directory = Files.createDirectories(home.resolve("workloads/experiments"));
+    Files.writeString(directory.resolve("absent.yaml"), "question: Installed?\ndesigns: [absent]");
+    Files.writeString(directory.resolve("broken.yaml"), "designs: [");
+    Files.writeString(directory.resolve("long.yaml"), """
+        question: How long?
+        designs: [leveled, bitcask]
+        settings: {target: engine, floor: false, run.seconds: 3600}
+        """);
+    assertThat(execute(0, "experiments")).contains("--plan says why").startsWith("""
+        absent     n/a  Installed?
+        broken     n/a
+        long       2 h  How long?
+        """);
+  }
+
+  private String execute(int expectedStatus, String... arguments) {
+    String before = System.getProperty("rumbench.home", ".");
+    StringWriter output = new StringWriter();
+    System.setProperty("rumbench.home", home.toString());
+    try {
+      int status = RumbenchCommand.execute(new PrintWriter(output, true), arguments);
+      assertThat(status).as(output.toString()).isEqualTo(expectedStatus);
+    } finally {
+      System.setProperty("rumbench.home", before);
+    }
+    return output.toString();
+  }
+}
