@@ -1,15 +1,13 @@
 name: bitcask-merge-threshold
-question: What does Bitcask's merge threshold trade between bytes written and space held?
+question: How does Bitcask's merge threshold trade write against space amplification?
 description: >
-  300,000 records of 1,000 B, overwritten five times on average, uniformly; a segment is merged once its dead share
-  reaches the threshold u, few at a time, and writes wait for merges that fall behind (maximumDeadBytes): what is
-  merged late copies less and holds more space, which are the figures of another threshold. Segments are small beside
-  the store (one in 1,200), because those that wait for their merge are late by what others take. Source: engines of
-  this family document write amplification of about 1/u at threshold u (HaloDB); with live share 1 - u in what is
-  merged, each merge of a segment copies 1 - u of it, so a byte is written 1 + (1 - u) + (1 - u)^2 + ... = 1/u times,
-  and space tends to 1/(1 - u) at most. Expected: two hyperbolas that cross. The first goal holds log and merges
-  against 1/(1-u), with u the live share of what merges did read; the second every byte, with hints and manifests,
-  against the forecast.
+  300,000 records of 1,000 B are overwritten uniformly, five times on average. A segment is merged once its dead
+  fraction reaches the threshold d. Merges take few segments, and writes stall on a merge backlog (maximumDeadBytes),
+  because a late merge behaves like a higher threshold. Segments are small (1/1,200 of the store) to keep that delay
+  short. Each merge copies the live fraction u = 1 - d, so write amplification is 1 + u + u^2 + ... = 1/d, as HaloDB
+  documents, and space amplification is at most 1/(1 - d). Expected: two crossing hyperbolas. The first goal compares
+  log and merge bytes with 1/(1-u) for the measured u; the second compares all bytes, including hint files and
+  manifests, with the forecast.
 designs: [bitcask]
 settings:
   target: engine

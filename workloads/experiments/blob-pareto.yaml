@@ -1,9 +1,10 @@
 name: blob-pareto
-question: Does our value log dominate BlobDB's trade of bytes written against space held?
+question: Does WiscKey beat BlobDB's trade-off between write and space amplification?
 description: >
-  200,000 records of 1,000 B, overwritten three times on average, uniformly; the age cutoff of RocksDB's blob collection
-  is swept, our log stands beside it unchanged. Bytes of logs are counted on both sides. Source: RocksDB's integrated
-  BlobDB. Expected: write amplification of BlobDB grows and its space falls with the cutoff; our log lies below the curve.
+  200,000 records of 1,000 B are overwritten uniformly, three times on average. The age cutoff of RocksDB's blob GC is
+  swept; WiscKey's settings are fixed. Both sides count WAL bytes. Source: RocksDB's integrated BlobDB. Expected:
+  BlobDB's write amplification rises and its space amplification falls with the cutoff, and WiscKey lies below that
+  curve.
 designs: [rocksdb-blobdb, wisckey]
 settings:
   target: engine

@@ -1,13 +1,12 @@
 name: cap-partition
-question: The network splits. Who goes on, who refuses, and what becomes of the writes of both sides?
+question: In a network partition, which side stays available, and which writes survive?
 description: >
-  Three nodes hold three replicas of every key, and each node has clients of its own, which ask no other. No
-  coordinator waits for a replica that it does not need. After four seconds node 2 is cut off from nodes 0 and 1,
-  until the load ends ten seconds later. Then the nodes hand over what they have kept for each other, and the replicas
-  are looked at. write-all: a write waits for all replicas, a read for one. majority: both wait for two. newest-wins:
-  one replica is enough, and of two values the newer one stays. siblings: the same, and both values stay. Expected:
-  write-all refuses writes on both sides and reads on none; majority goes on where two nodes are; the other two refuse
-  nothing, read stale values, and pay with lost writes or with siblings for somebody to merge.
+  Three nodes each hold a replica of every key. Each client uses one fixed node, and coordinators wait only for their
+  quorum. After four seconds node 2 is partitioned from nodes 0 and 1 until the load ends ten seconds later. Then hints
+  are replayed and the replicas are compared. write-all: R=1, W=3. majority: R=2, W=2. newest-wins: R=1, W=1 with
+  last-write-wins. siblings: R=1, W=1, keeping concurrent values. Expected: write-all serves reads and rejects writes on
+  both sides; majority stays available on the two-node side; the other two stay available everywhere, at the cost of
+  stale reads and either lost writes or siblings to merge.
 designs: [leveled, bitcask]
 settings:
   workload.spec: a

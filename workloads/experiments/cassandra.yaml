@@ -1,10 +1,10 @@
 name: cassandra
-question: What does each compaction strategy cost on our cluster, and on Apache Cassandra?
+question: What does each compaction strategy cost on Rumbench's cluster and on Apache Cassandra?
 description: >
-  The same records, quorums and durability on both clusters, by the same driver. Memtables and tables are as small as ours,
-  so that both compact within minutes. Needs a Java 17 for three nodes of Cassandra on this machine, which share its processors
-  with the driver, or cassandra.contactPoints. Cassandra does not count its commit log: compare
-  what it writes between its strategies only.
+  One driver runs the same records, quorums and durability on both clusters. Cassandra's memtables and SSTables are
+  scaled down so that both sides compact within minutes. Needs either cassandra.contactPoints, or Java 17 for three
+  local nodes, which compete with the driver for CPU. Cassandra does not count commit-log bytes, so compare its write
+  amplification only between its strategies.
 designs: [leveled, size-tiered, unified]
 settings:
   workload.spec: a

@@ -1,13 +1,12 @@
 name: compaction-design-space
-question: What does each compaction policy cost in bytes written, runs read and space held, over its size ratio?
+question: How do write, read and space amplification of each compaction policy vary with size ratio?
 description: >
-  One bare LSM tree per cell, 40,000 records of about 420 B in memtables of 256 KiB (about 65 of them when loaded), then
-  every record overwritten three times on average, uniformly, with one read for each write. One ratio T sets each policy's
-  own option: leveled's factor between levels, size-tiered's tables of similar size, universal's runs and the width of its
-  merges, lazy leveling's factor and runs, unified's scaling T. Compare with the forecast of the design's own cost model,
-  in the table "forecast and measured", and with Dostoevsky (SIGMOD 2018, figures 2 and 3). The rate is bounded, so that
-  compaction keeps up, as the forecast assumes. Left out: time-window, which merges like size-tiered within a window of arrival and never
-  between windows; overwriting over many windows is what it is not for, and within one it is size-tiered.
+  Each cell is one LSM tree with 40,000 records of about 420 B and 256 KiB memtables (about 65 flushes to load). Records
+  are then overwritten uniformly, three times on average, with one read per write. The size ratio T sets leveled's level
+  multiplier, size-tiered's minimum threshold, universal's run trigger and merge width, lazy leveling's size ratio and
+  unified's scaling parameter. Compare the results with each design's forecast and with Dostoevsky (SIGMOD 2018, figures
+  2 and 3). The offered rate is limited so that compaction keeps up, as the forecast assumes. time-window is omitted: it
+  equals size-tiered within a window and is not meant for overwrites across windows.
 designs: [leveled, size-tiered, universal, lazy-leveled, unified]
 settings:
   target: engine

@@ -1,14 +1,12 @@
 name: consistency-cost
-question: What does each promise about reads and writes cost, and how stale are reads without it?
+question: What does each consistency level cost, and how stale are reads at the weak ones?
 description: >
-  The same load at six levels. one: R=1 and W=1, so a read can miss the newest write. read-one: reads wait for one
-  replica, writes for all; write-one: the reverse. quorum: majorities. all: all replicas on both sides. strong:
-  majorities, and a linearizable register for each key: writes first learn the newest version, and reads that
-  disagree write it back. Half of the operations use five records, so that reads soon follow writes. Expected: one
-  answers soonest, and strong pays with its writes. Only at one can reads be stale; on one machine few are or none,
-  because a write reaches the other replicas within a fraction of a millisecond. ./rumbench staleness says how it is
-  with other networks. At every level a write also waits for a replica that has fallen half a second behind
-  (cluster.slowReplicas).
+  The same load runs at six levels. one: R=1, W=1. read-one: R=1, W=N. write-one: R=N, W=1. quorum: majorities. all:
+  R=W=N. strong: majorities and a linearizable register per key; writes first read the newest version, and reads write
+  it back if replicas disagree. Half of the operations go to five records, so reads closely follow writes. Expected: one
+  has the lowest latency and strong the slowest writes. Only level one allows stale reads, and on one machine they are
+  rare or absent because replication takes under a millisecond; ./rumbench staleness models other networks. At every
+  level, writes also wait for a replica that lags by half a second (cluster.slowReplicas).
 designs: [leveled, size-tiered, bitcask, wisckey]
 settings:
   workload.spec: a

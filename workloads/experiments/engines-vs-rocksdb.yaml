@@ -1,23 +1,19 @@
 name: engines-vs-rocksdb
-question: How do our leveled and universal trees compare with RocksDB's, with equal options, in one run?
+question: How do the leveled and universal LSM trees compare with RocksDB's under equal options?
 description: >
-  One bare engine per cell on one machine, keys of 16 B scattered over the key space, options of the same name and
-  value on both sides: memtable, filter bits, block size and cache, no compression, checksums verified at each read of
-  a file, two background threads. Both universal trees merge by the same values: 24 runs make a merge due and are the
-  most, 16 are the fewest merged by size, 1.25 of the oldest run's bytes beside it make the merge of all due, tables
-  have 16 MiB. (Left to their defaults, RocksDB's merge pairs from 4 runs on and write more.) Cached reads come after
-  a phase that brought every block into the block cache; memtables are empty then, because loading ends with a flush
-  and with all owed compactions done. Puts are handed to the operating system one by one on both sides (durability
-  buffered), or share syncs among 16 writes in flight (synced). Write amplification counts the commit log and goes
-  from loaded to settled, over three overwrites of a store of 1 GiB. RocksDB's bytes are self-reported (tickers), ours
-  are the ledger's. The open loop runs for a minute at half of what RocksDB itself reached in the same repeat, in a
-  store that two million operations have brought into its usual state: of seconds, the single pause or the catching up
-  of the first one would be all that a p99.9 tells. The collector is one of short pauses, on both sides. The driver's
-  own cost, about a microsecond an operation, is on both sides of each ratio. RocksDB is called through its Java
-  binding, as a program in Java has to: an empty native call takes about 10 ns, and a get in an empty database, which
-  is binding and bookkeeping together, 0.3 to 0.5 us, of 1 to 3 us that a get from 100,000 records takes (`mvn -pl
-  engines/reference -am test -Dtest=BindingCostTest -Dsurefire.failIfNoSpecifiedTests=false` prints both). A ratio of
-  rates is that of the engines as Java sees them, not of their algorithms alone.
+  Each cell is one engine with scattered 16 B keys. Both sides have the same memtable size, Bloom filter bits, block
+  size and block cache, no compression, checksum verification on every file read, and two background threads. Both
+  universal trees use a trigger and limit of 24 sorted runs, a minimum merge width of 16, a full compaction at 125 %
+  size amplification and 16 MiB SSTables. (By default RocksDB merges pairs from 4 runs on and writes more.) Cached reads
+  follow a phase that fills the block cache; memtables are empty, because loading ends with a flush and drains the
+  compaction backlog. Puts use one write() each (buffered), or group commit among 16 writers (synced). Write
+  amplification includes the WAL and covers three overwrites of a 1 GiB store, from loaded to settled. RocksDB's bytes
+  come from its tickers, Rumbench's from the ledger. The open loop follows two million warm-up operations and runs at
+  half of RocksDB's throughput in the same repeat, with a low-pause garbage collector on both sides. It lasts a minute,
+  so that a single pause does not determine p99.9. Both sides include about 1 us of driver overhead per operation.
+  RocksDB is called through its Java binding: an empty native call takes about 10 ns and a get on an empty database 0.3
+  to 0.5 us, against 1 to 3 us with 100,000 records (measured by BindingCostTest in engines/reference). Throughput
+  ratios therefore compare the engines as used from Java, not their algorithms alone.
 designs: [leveled, rocksdb-leveled, universal, rocksdb-universal]
 against: {leveled: rocksdb-leveled, universal: rocksdb-universal}
 repeats: 6

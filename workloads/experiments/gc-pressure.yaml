@@ -1,12 +1,12 @@
 name: gc-pressure
-question: What does a value log lose in throughput to its garbage collection, by the share of what it finds invalid?
+question: How much throughput does value-log GC cost at each garbage threshold?
 description: >
-  50,000 records of 4 KiB, overwritten eight times on average, uniformly, as fast as it goes. A segment is collected once
-  this share of it is invalid (collectDeadFraction; the trigger over all segments together is off), so a collection copies
-  the rest; writes pay for collections and wait for those that fall behind (collectStallBytes), or the share would not be
-  kept. Source: WiscKey (FAST 2016, section 4.1.3: 35 % less throughput at 25 % invalid, 10 % less at 100 %).
-  Expected: throughput rises and write amplification falls with the share, towards that of 1, where segments are deleted
-  and nothing is copied; space rises with it. Bytes moved are in the ledger under GARBAGE_COLLECTION.
+  50,000 records of 4 KiB are overwritten uniformly in a closed loop, eight times on average. GC rewrites a segment's
+  live values once its dead fraction reaches collectDeadFraction; the store-wide trigger is off. Writers help with GC
+  and stall on a backlog (collectStallBytes), so that the threshold holds. Source: WiscKey (FAST 2016, section 4.1.3: 35
+  % less throughput at 25 % invalid, 10 % less at 100 %). Expected: a higher threshold gives more throughput, less write
+  amplification and more space; at 1, segments are deleted without copying. The ledger counts GC bytes under
+  GARBAGE_COLLECTION.
 designs: [wisckey]
 settings:
   target: engine

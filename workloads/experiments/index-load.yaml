@@ -1,9 +1,9 @@
 name: index-load
-question: How much faster does Bitcask open from hint files than from its data, and what do both read?
+question: How much faster does Bitcask open from hint files than from its data files?
 description: >
-  Five million records of 1,000 B, then the store is closed and opened again from a cold page cache, once from hint files
-  and once from all records (useHints). Source: Bitcask (Basho, 2010). Expected: the hints hold 30 B and the key per
-  record, so opening reads a twentieth of the bytes and takes at most a fifth of the time.
+  A store of five million records of 1,000 B is reopened with a cold page cache, once from hint files and once by
+  scanning all records (useHints). Source: Bitcask (Basho, 2010). Expected: a hint takes 30 B plus the key, so opening
+  reads a twentieth of the bytes and takes at most a fifth of the time.
 designs: [bitcask]
 settings:
   target: engine

@@ -1,11 +1,11 @@
 name: keydir-memory
-question: How much memory does a design need per key, and where is its wall?
+question: How much memory does each design need per key, and how many keys fit?
 description: >
-  Records of 100 B under keys of 16 B, ten times as many each time. Source: Bitcask (Basho, 2010), which holds every key
-  in memory; WiscKey and the trees hold filters and an index of blocks. Expected: Bitcask's bytes per record stay at
-  about 40 and the key, whatever the number; those of the trees fall towards the filter's bits once memtables and cache
-  are full. The wall is memory over bytes per key; a store with a bound (maximumKeyDirectoryBytes, memoryBytes) refuses
-  the key that would pass it.
+  Records have 16 B keys and 100 B values; each point has ten times as many as the last. Source: Bitcask (Basho, 2010),
+  which keeps every key in memory; WiscKey and the LSM trees keep Bloom filters and block indexes. Expected: Bitcask
+  needs about 40 B plus the key at any size, while the trees approach their filter bits per key once memtables and cache
+  are full. Capacity is memory divided by bytes per key; a store with a limit (maximumKeyDirectoryBytes, memoryBytes)
+  rejects keys beyond it.
 designs: [bitcask, memory, leveled, wisckey]
 settings:
   target: engine

@@ -1,10 +1,9 @@
 name: memory-budget
-question: Does an LSM tree of 4 GiB stay within 256 MiB of memory, whatever it is doing?
+question: Does a 4 GiB LSM tree stay within 256 MiB of memory under load?
 description: >
-  Four million records of 1,016 B, loaded, then overwritten and read uniformly at once, in engines whose memory adds up
-  to less than 256 MiB when full: memtables, those that wait for their flush, block cache, indexes and filters. The peak
-  is the largest of ten looks a second at what the engine says that it holds; the heap is small enough that an account
-  that leaves much out would end the cell.
+  Four million records of 1,016 B are loaded, then read and overwritten concurrently and uniformly. Active and immutable
+  memtables, block cache, indexes and Bloom filters are sized to total under 256 MiB. The peak is the engine's reported
+  memory, sampled ten times per second. The heap is small enough that substantial under-reporting would fail the cell.
 designs: [leveled, universal, rocksdb-leveled]
 settings:
   target: engine

@@ -1,9 +1,9 @@
 name: node-loss
-question: A node dies and comes back. What does that cost each storage design?
+question: What do a node crash and its recovery cost each storage design?
 description: >
-  Five nodes, three replicas of every key, quorums of two, the same rate for every design. Under load the process of one node
-  ends as after kill -9; the others keep for it what it misses. Later it starts again, recovers from its files, and is handed
-  those writes while the load goes on.
+  Five nodes with N=3, R=2 and W=2 run at the same offered rate for every design. One node is killed as with kill -9,
+  and the others store hints for it. It then restarts, recovers from its files and receives the hints while the load
+  continues.
 designs: [leveled, size-tiered, bitcask, wisckey]
 settings:
   target: embedded
@@ -16,6 +16,6 @@ settings:
   run.rate: 4000
 phases: [run]
 repeats: 2
-# The last node dials all others, so its recovery is not the time until they dial it again.
+# The last node initiates its connections, so recovery time excludes the other nodes' reconnect delay.
 faults:
   - {kind: kill, node: 4, at: 10, for: 15}

@@ -1,8 +1,8 @@
 name: quorum
-question: What does waiting for more replicas cost each design, in rate, tail latency and bytes?
+question: What does a larger write quorum cost in throughput, tail latency and bytes written?
 description: >
-  The write quorum is swept with three replicas; every write goes to all three whatever the quorum, so bytes should not
-  move, and tails should.
+  W is swept with three replicas. Every write goes to all three regardless of W, so tail latency should change and bytes
+  written should not.
 designs: [leveled, size-tiered, bitcask, wisckey]
 settings:
   workload.spec: a

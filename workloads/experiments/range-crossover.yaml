@@ -1,11 +1,11 @@
 name: range-crossover
-question: At what value size does a range scan start to cost a value log no more than a tree?
+question: At what value size does a value log scan as fast as an LSM tree?
 description: >
-  Scans of 100 rows from a cold page cache, over stores loaded in random order and in the order of keys; few enough of
-  them that most rows are met for the first time. Source: WiscKey (FAST 2016, figure 5). Expected: of random loading the
-  log is several times slower for small values and draws near as they grow, as far as the device serves scattered reads
-  of one value at the rate of long ones: a tree's rows follow each other on it, and the operating system reads ahead.
-  Loaded in order the log is nearer at every size, and about level from 4 KiB on.
+  Scans of 100 rows run with a cold page cache, on stores loaded in random order and in key order. There are few enough
+  scans that most rows are read for the first time. Source: WiscKey (FAST 2016, figure 5). Expected: after a random load
+  the value log is several times slower for small values, because the tree reads sequentially and benefits from
+  readahead. The gap narrows as values grow and random reads approach sequential bandwidth. After a sequential load the
+  gap is smaller at every size and closes at about 4 KiB.
 designs: [leveled, wisckey]
 settings:
   target: engine

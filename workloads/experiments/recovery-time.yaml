@@ -1,10 +1,10 @@
 name: recovery-time
-question: How long does each design take to open again after a crash, and what does it read for it?
+question: How long does crash recovery take for each design, and how much does it read?
 description: >
-  The store is loaded, then overwritten, then left without a flush and opened again from a cold page cache; the time is
-  told as the figure OPEN of the phase, the bytes by the ledger under RECOVERY. Source: WiscKey (FAST 2016, section 4.1.4:
-  LevelDB 0.7 s, WiscKey 2.6 s). Expected: the tree replays at most its memtables; Bitcask reads the hints of everything
-  and the records of its last segment; the value log replays from its last recorded head.
+  The store is loaded, overwritten, closed without a flush and reopened with a cold page cache. The time is recorded as
+  the phase's OPEN operation, and the bytes under RECOVERY in the ledger. Source: WiscKey (FAST 2016, section 4.1.4:
+  LevelDB 0.7 s, WiscKey 2.6 s). Expected: an LSM tree replays only the WAL of its memtables; Bitcask reads all hint
+  files and its last segment; WiscKey replays the value log from its last recorded head.
 designs: [leveled, size-tiered, bitcask, wisckey, memory]
 settings:
   target: engine

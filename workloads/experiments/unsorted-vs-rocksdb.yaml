@@ -1,16 +1,14 @@
 name: unsorted-vs-rocksdb
-question: How do the designs without order on disk compare with RocksDB's tree and its blob files, with equal options where both have them?
+question: How do Bitcask, WiscKey and the in-memory store compare with RocksDB and BlobDB?
 description: >
-  One bare engine per cell on one machine, keys of 16 B scattered over the key space, no compression but where said,
-  checksums verified at each read of a file, two background threads. Cached reads come after a phase that read every
-  record; puts are handed to the operating system one by one on both sides, those of 1,000 B after two million
-  overwrites (or 30 s of them), so that both carry the merges and compactions that such a rate brings, those of 4 KiB
-  right after loading, before anything is collected. Write amplification counts every log and goes from loaded to
-  settled, over three overwrites; while loading nothing can be dead, so what it shows there comes before any garbage
-  collection. RocksDB's bytes are self-reported (tickers), ours are the ledger's. The cold scans differ in one option,
-  how many values are fetched ahead. The in-memory store stands beside a mapped Bitcask, which is what lies below it;
-  in the last point its data are four times its memory. RocksDB is called through its Java binding, whose cost is in its
-  rates; `engines-vs-rocksdb` says how much that is.
+  Each cell is one engine with scattered 16 B keys, equal options where both sides have them, no compression unless
+  stated, checksum verification on every file read, and two background threads. Cached reads follow a phase that reads
+  every record. Puts use one write() each. Puts of 1,000 B follow two million overwrites (at most 30 s), so they include
+  steady-state merges and compactions; puts of 4 KiB follow loading, before any GC. Write amplification includes all
+  logs and covers three overwrites, from loaded to settled; that of loading involves no GC. RocksDB's bytes come from
+  its tickers, Rumbench's from the ledger. The two cold scans differ only in prefetching. The in-memory store is
+  compared with the memory-mapped Bitcask beneath it; at the last point its data are four times its memory. RocksDB's
+  throughput includes the cost of its Java binding, which `engines-vs-rocksdb` quantifies.
 designs: [bitcask, wisckey, memory, rocksdb-leveled, rocksdb-blobdb]
 against: {bitcask: rocksdb-leveled, wisckey: rocksdb-blobdb, memory: bitcask}
 repeats: 6

@@ -1,11 +1,10 @@
 name: update-ratio
-question: Where does a value log fit, as updates and deletes take the place of reads?
+question: How does a value log compare as updates and deletes replace reads?
 description: >
-  100,000 records of 4,000 B under a growing share of overwrites; in the last two points a tenth and a fifth of all
-  operations delete, and a key that was deleted comes back when it is updated. WiscKey (FAST 2016, section 4.2) asks this
-  with YCSB's mixes; the steps between them are ours.
-  Expected: the value log's write amplification stays near one copy and its collections, the tree's grows with its
-  levels; the log pays in space, more so the more is deleted.
+  100,000 records of 4,000 B receive a growing fraction of updates. At the last two points 10 % and 20 % of operations
+  are deletes; an update recreates a deleted key. WiscKey (FAST 2016, section 4.2) uses YCSB's mixes, and this
+  experiment adds the steps between them. Expected: the value log writes one copy plus GC, while the LSM tree's write
+  amplification grows with its levels. The value log uses more space, especially with deletes.
 designs: [leveled, wisckey, bitcask]
 settings:
   target: engine

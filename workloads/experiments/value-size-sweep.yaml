@@ -1,10 +1,10 @@
 name: value-size-sweep
-question: At what value size does separating keys from values start to pay off, in loading and in bytes written?
+question: At what value size does key-value separation improve loading and write amplification?
 description: >
-  256 MiB of values per point, loaded in random order and then overwritten once on average, in a leveled tree and in a
-  value log. Source: WiscKey (FAST 2016, figures 2 and 9). Expected: the tree's write amplification hardly moves with the
-  value size, the log's falls towards that of its one copy, 1.1 by 1 KiB; loading gains most from 4 KiB on. The smallest
-  values stay in the tree of both (separationThresholdBytes).
+  Up to 256 MiB of values per point are loaded in random order and overwritten once on average, in a leveled LSM tree
+  and in WiscKey. Source: WiscKey (FAST 2016, figures 2 and 9). Expected: the tree's write amplification barely depends
+  on value size, while WiscKey's falls towards one copy, reaching 1.1 at 1 KiB. Load throughput gains most from 4 KiB
+  on. WiscKey stores the smallest values inline (separationThresholdBytes).
 designs: [leveled, wisckey]
 settings:
   target: engine

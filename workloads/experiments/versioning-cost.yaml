@@ -1,13 +1,12 @@
 name: versioning-cost
-question: What does each design lose when replicas have to read before they write?
+question: What does read-before-write on the replicas cost each design?
 description: >
-  With last-write-wins a replica writes without reading. With siblings it reads the key's record, merges, and writes
-  the result. A write also goes to one replica first and from there to the others, and clocks take processor time.
-  The design memory shows only this second cost, because it finds every record in memory; what another design loses
-  beyond it is the read, and copying clocks. Records are overwritten whole and evenly, so that puts of one key
-  hardly ever meet and leave siblings. Each record also holds its clock, which compactions copy. Expected: Bitcask
-  reads one record for each write, WiscKey its tree and its log, the LSM trees the blocks that are not cached. Tails
-  of a single run depend on which flushes and merges fall into it.
+  With last-write-wins a replica does a blind write. With siblings it reads the record, merges and writes the result;
+  the write also takes an extra hop through one replica, and clocks cost CPU time. The memory design pays only for the
+  hop and the clocks, since all records are in memory. What other designs lose beyond that is the read, and the clocks
+  that compactions copy. Whole records are overwritten uniformly, so concurrent puts and siblings are rare. Expected:
+  per write, Bitcask reads one record, WiscKey its tree and value log, and the LSM trees their uncached blocks. Tail
+  latency of a single repeat depends on which flushes and compactions fall into it.
 designs: [memory, bitcask, wisckey, leveled, size-tiered]
 settings:
   workload.spec: a

@@ -42,8 +42,8 @@ public final class CassandraFactory implements TargetFactory {
     if (CassandraSettings.isRunning(settings)) {
       CassandraSettings.contactPoints(settings);
     } else if (Share.of(settings).isPart()) {
-      throw new UserException(Share.KEY + " is " + Share.of(settings) + ", but nodes started here are for one driver alone; name "
-          + "a running cluster in " + CassandraSettings.CONTACT_POINTS);
+      throw new UserException(Share.KEY + " is " + Share.of(settings) + ", but local nodes support only one driver; "
+          + "name a running cluster in " + CassandraSettings.CONTACT_POINTS);
     } else {
       // Found before anything runs.
       LocalNodes.check(settings);
@@ -62,7 +62,7 @@ public final class CassandraFactory implements TargetFactory {
       return Optional.of(design + " has no counterpart among the compaction strategies of Cassandra");
     }
     return workload.mix().shareOf(OperationType.SCAN) > 0
-        ? Optional.of("Cassandra keeps keys in the order of their hashes: it has no ordered scan, which workload "
+        ? Optional.of("Cassandra orders keys by hash: it has no ordered scan, which workload "
             + workload.name() + " needs")
         : Optional.empty();
   }

@@ -39,22 +39,22 @@ final class CassandraSettings {
 
   static List<Setting> all() {
     return Stream.concat(general().stream(), Arrays.stream(Strategy.values()).map(strategy -> text(strategy.key(), NONE,
-        "options of " + strategy.className() + ", NAME=VALUE separated by blanks; '-': its defaults"))).toList();
+        "options of " + strategy.className() + ", NAME=VALUE separated by spaces; '-': its defaults"))).toList();
   }
 
   private static List<Setting> general() {
     return List.of(
         text(CONTACT_POINTS, NONE, "nodes of a running cluster, HOST or HOST:PORT, separated by commas; '-': start "
-            + "cluster.nodes nodes on this machine, which need a Java 17"),
-        text(JMX, NONE, "where the nodes of a running cluster answer JMX, HOST or HOST:PORT, every one of them; '-': nowhere, "
-            + "and what they write is not known"),
-        text(JMX_LOGIN, NONE, "file with one line, user and password for JMX separated by a blank; '-': none is needed"),
+            + "cluster.nodes local nodes, which need Java 17"),
+        text(JMX, NONE, "JMX addresses of all nodes of a running cluster, HOST or HOST:PORT; '-': none, so bytes and "
+            + "space are not measured"),
+        text(JMX_LOGIN, NONE, "file with one line: JMX user and password, separated by a space; '-': no login"),
         text(DRIVER, NONE, "configuration file of the DataStax Java driver, for user, password, TLS and the like; '-': none"),
-        text(KEYSPACE, "rumbench", "keyspace that each cell makes and drops; one that exists is refused"),
-        new Setting(HEAP, Kind.POSITIVE, "1024", List.of(), "heap of each node that is started"),
-        new Setting(MEMTABLES, Kind.COUNT, "0", List.of(), "memory for the memtables of each node that is started, which flushes "
-            + "at half of it; 0: a quarter of the heap"),
-        new Setting(PATIENCE, Kind.POSITIVE, "300", List.of(), "seconds in which each node must have started"));
+        text(KEYSPACE, "rumbench", "keyspace that each cell creates and drops; it must not exist"),
+        new Setting(HEAP, Kind.POSITIVE, "1024", List.of(), "heap size of each local node"),
+        new Setting(MEMTABLES, Kind.COUNT, "0", List.of(), "memtable space of each local node, which flushes at half "
+            + "of it; 0: a quarter of the heap"),
+        new Setting(PATIENCE, Kind.POSITIVE, "300", List.of(), "start-up timeout of each local node, in seconds"));
   }
 
   private static Setting text(String key, String value, String description) {
@@ -99,7 +99,7 @@ final class CassandraSettings {
     } catch (ConfigException e) {
       boolean hasLine = e.origin() != null && e.origin().lineNumber() > 0;
       throw new UserException(DRIVER + ": " + file + (file.canRead()
-          ? (hasLine ? ", line " + e.origin().lineNumber() : "") + " is no configuration of the driver (HOCON)"
+          ? (hasLine ? ", line " + e.origin().lineNumber() : "") + " is not a valid driver configuration (HOCON)"
           : " cannot be read"));
     }
   }
@@ -118,7 +118,8 @@ final class CassandraSettings {
     } catch (IOException e) {
       throw new UserException(JMX_LOGIN + ": " + file + " cannot be read: " + e.getClass().getSimpleName());
     }
-    throw new UserException(JMX_LOGIN + ": " + file + " must hold one line with user and password, separated by a blank");
+    throw new UserException(JMX_LOGIN + ": " + file + " must hold one line with user and password, separated "
+        + "by a space");
   }
 
   private static List<InetSocketAddress> addresses(Configuration settings, String key, int usualPort) {

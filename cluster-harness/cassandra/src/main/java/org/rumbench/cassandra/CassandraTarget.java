@@ -110,7 +110,7 @@ final class CassandraTarget implements OutsideTarget {
           .withConfigLoader(DriverConfigLoader.fromString(driverConfig(settings))).build();
     } catch (AllNodesFailedException e) {
       String reason = e.getAllErrors().values().stream().flatMap(List::stream).map(Throwable::getMessage).findFirst().orElse("");
-      throw new UserException("no node of Cassandra answers at " + resolved.stream()
+      throw new UserException("no Cassandra node responds at " + resolved.stream()
           .map(each -> each.getHostString() + ":" + each.getPort()).collect(Collectors.joining(", ")) + ": " + reason);
     }
   }
@@ -183,12 +183,12 @@ final class CassandraTarget implements OutsideTarget {
   @Override
   public String counters() {
     if (!meeting.isFirst()) {
-      return "driver 1 counts what Cassandra writes and keeps, for all drivers together";
+      return "driver 1 reports Cassandra's bytes written and disk usage for all drivers";
     }
     return counters.isEmpty()
-        ? "what Cassandra writes and keeps is not known: " + CassandraSettings.JMX + " names no nodes"
-        : "flushed and compacted bytes and table files by Cassandra's own counters; its commit log, memtables and the bytes of "
-            + "its reads are not counted";
+        ? "Cassandra's bytes written and disk usage are not known: " + CassandraSettings.JMX + " names no nodes"
+        : "flush bytes, compaction bytes and SSTable sizes are from Cassandra's counters; its commit log, memtables "
+            + "and bytes read are not counted";
   }
 
   @Override
@@ -230,7 +230,7 @@ final class CassandraTarget implements OutsideTarget {
     while (quietLooks < 2 && !isRunStopped.getAsBoolean()) {
       quietLooks = counters.stream().allMatch(NodeCounters::isSettled) ? quietLooks + 1 : 0;
       if (System.nanoTime() > deadline) {
-        throw new IllegalStateException("Cassandra still compacts after " + SETTLE_MINUTES + " minutes without writes");
+        throw new IllegalStateException("Cassandra is still compacting after " + SETTLE_MINUTES + " minutes without writes");
       }
       try {
         TimeUnit.MILLISECONDS.sleep(SETTLE_POLL_MILLIS);

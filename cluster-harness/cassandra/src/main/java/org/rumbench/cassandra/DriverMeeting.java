@@ -91,10 +91,10 @@ final class DriverMeeting {
     Row first = first();
     while (first == null) {
       if (stopped.getAsBoolean()) {
-        throw new UserException("stopped before driver 1/" + share.drivers() + " came");
+        throw new UserException("stopped before driver 1/" + share.drivers() + " joined");
       }
       if (System.nanoTime() > deadline) {
-        throw new UserException("driver 1/" + share.drivers() + " has not made keyspace " + keyspace + " within "
+        throw new UserException("driver 1/" + share.drivers() + " has not created keyspace " + keyspace + " within "
             + patienceSeconds + " s; start it on its host, or raise " + Share.WAIT);
       }
       sleep();
@@ -103,7 +103,7 @@ final class DriverMeeting {
     Map<String, String> others = first.getMap("settings", String.class, String.class);
     SharedSettings.difference(others == null ? Map.of() : others, settings).ifPresent(difference -> {
       throw new UserException("driver 1/" + share.drivers() + " and driver " + share + " have different settings: "
-          + difference + "; start all drivers with the same");
+          + difference + "; start all drivers with the same settings");
     });
     come();
     name = String.valueOf(first.getString("process"));
@@ -126,8 +126,8 @@ final class DriverMeeting {
         share.driver(), process, place == ENTRANCE ? settings : Map.of()).one();
     boolean isTaken = row != null && !row.getBoolean("[applied]") && !process.equals(row.getString("process"));
     if (isTaken) {
-      throw new UserException("driver " + share + " is there already; give each driver a share of its own, or, if it was killed, "
-          + "drop keyspace " + keyspace);
+      throw new UserException("driver " + share + " has already joined; give each driver a different --shard, or, if "
+          + "it was killed, drop keyspace " + keyspace);
     }
   }
 
@@ -151,24 +151,24 @@ final class DriverMeeting {
         Set<Integer> gone = at(EXIT);
         gone.retainAll(missing(place));
         if (!gone.isEmpty()) {
-          throw new UserException(words(gone) + " left before " + what + "; see what is said there");
+          throw new UserException(words(gone) + " left before " + what + "; see the output there");
         }
         if (System.nanoTime() > deadline) {
-          throw new UserException(words(missing) + " did not come to " + what + " within " + patienceSeconds
+          throw new UserException(words(missing) + " did not reach " + what + " within " + patienceSeconds
               + " s (" + Share.WAIT + ")");
         }
         sleep();
       }
     } catch (InvalidQueryException e) {
       throw new UserException("driver 1/" + share.drivers() + " dropped keyspace " + keyspace + " before " + what
-          + "; see what is said there");
+          + "; see the output there");
     }
   }
 
   /// The first driver may have gone on to the next cell, with a new keyspace of the same name.
   private void checkSameCell(String what) {
     if (!isSameCell()) {
-      throw new UserException("driver 1/" + share.drivers() + " left this cell before " + what + "; see what is said there");
+      throw new UserException("driver 1/" + share.drivers() + " left this cell before " + what + "; see the output there");
     }
   }
 

@@ -50,7 +50,7 @@ final class LocalNodes implements AutoCloseable {
     Path _ = libraries();
     if (settings.longOf("cluster.nodes") > MOST_NODES) {
       throw new UserException("cluster.nodes is " + settings.text("cluster.nodes") + ", but at most " + MOST_NODES
-          + " nodes of Cassandra are started on one machine");
+          + " Cassandra nodes can run on one machine");
     }
   }
 
@@ -66,7 +66,7 @@ final class LocalNodes implements AutoCloseable {
     Path built = home.directory().resolve("cluster-harness/cassandra/server/target/server");
     Path folder = home.isCheckout() ? built : home.directory().resolve("lib/cassandra");
     if (!Files.isDirectory(folder)) {
-      throw new UserException("target=cassandra: there are no libraries of Cassandra in " + folder + (home.isCheckout()
+      throw new UserException("target=cassandra: Cassandra's libraries are not in " + folder + (home.isCheckout()
           ? "; fetch them once (70 MB) with: mvn -f cluster-harness/cassandra/server package"
           : "; unpack rumbench-cassandra-server-VERSION.tar.gz next to the package")
           + ", or name a running cluster in " + CassandraSettings.CONTACT_POINTS);
@@ -89,7 +89,7 @@ final class LocalNodes implements AutoCloseable {
       return nodes;
     } catch (IOException e) {
       nodes.close();
-      throw new UserException("a node of Cassandra cannot be started: " + e.getMessage());
+      throw new UserException("a Cassandra node cannot be started: " + e.getMessage());
     } catch (RuntimeException e) {
       nodes.close();
       throw e;
@@ -174,7 +174,7 @@ final class LocalNodes implements AutoCloseable {
         throw new UserException("stopped while Cassandra started");
       }
       if (!process.isAlive()) {
-        throw new UserException("Cassandra on " + files.address() + " ended while it started: " + lastWords(files));
+        throw new UserException("Cassandra on " + files.address() + " exited during start-up: " + lastWords(files));
       }
       if (System.nanoTime() > deadline) {
         throw new UserException("Cassandra on " + files.address() + " has not started within "
@@ -202,7 +202,7 @@ final class LocalNodes implements AutoCloseable {
   private static String lastWords(NodeFiles files) throws IOException {
     List<String> logged = lines(files.log()).stream().filter(line -> line.startsWith("ERROR")).toList();
     List<String> printed = lines(files.directory().resolve("node.out"));
-    return !logged.isEmpty() ? logged.getLast() : printed.isEmpty() ? "it said nothing" : printed.getLast();
+    return !logged.isEmpty() ? logged.getLast() : printed.isEmpty() ? "no output" : printed.getLast();
   }
 
   private static List<String> lines(Path file) throws IOException {

@@ -37,7 +37,7 @@ final class RunningCluster {
   void checkAbsent(String keyspace) {
     if (session.getMetadata().getKeyspace(keyspace).isPresent()) {
       throw new UserException(CassandraSettings.KEYSPACE + ": the cluster has a keyspace " + keyspace
-          + ", perhaps of a cell that was killed; drop it, or name another");
+          + ", perhaps left by a killed run; drop it, or name another");
     }
   }
 

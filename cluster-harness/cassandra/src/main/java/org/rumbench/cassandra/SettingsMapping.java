@@ -10,16 +10,16 @@ import org.rumbench.harness.plan.Levels;
 /// that no record claims what did not happen.
 final class SettingsMapping {
   private static final String READ_REPAIR = "cluster.readRepair";
-  private static final String OURS = "only our own nodes have that; leave it out";
+  private static final String OURS = "this applies only to Rumbench's nodes; leave it out";
 
   /// Texts that have no counterpart, with the reason.
   private static final Map<String, Map<String, String>> REFUSED = Map.of(
-      "cluster.quorum", Map.of("sloppy", "it counts the replicas of a key only; leave it out"),
-      Levels.KEY, Map.of("strong", "its linearizable writes are another feature, which is not measured here; set quorum"),
-      "cluster.coordinator", Map.of("any", "its driver asks a replica of the key; leave it out",
-          "home", "its driver asks a replica of the key; leave it out"),
-      "cluster.slowReplicas", Map.of("refuse", "its nodes decide for themselves; leave it out"),
-      READ_REPAIR, Map.of("async", "it repairs before it answers, or not at all; set blocking or off"),
+      "cluster.quorum", Map.of("sloppy", "it has only strict quorums; leave it out"),
+      Levels.KEY, Map.of("strong", "its lightweight transactions are not supported here; set quorum"),
+      "cluster.coordinator", Map.of("any", "its driver uses token-aware routing; leave it out",
+          "home", "its driver uses token-aware routing; leave it out"),
+      "cluster.slowReplicas", Map.of("refuse", "its nodes manage backpressure themselves; leave it out"),
+      READ_REPAIR, Map.of("async", "it has no asynchronous read repair; set blocking or off"),
       "cache", Map.of("cold", "the page cache of its nodes cannot be dropped; set cache=warm"));
 
   /// What only our own nodes have, with the default, which asks for nothing.
@@ -50,7 +50,7 @@ final class SettingsMapping {
       }
       if (CassandraSettings.isRunning(settings) && OF_NODES.contains(key)) {
         throw refused(key, text, "the nodes of " + CassandraSettings.CONTACT_POINTS
-            + " have it from their own configuration; leave it out");
+            + " take it from their configuration files; leave it out");
       }
     }
     Quorum.check(settings);

@@ -59,7 +59,7 @@ final class SettingsMappingTest {
   @Test
   void severalDriversNeedAClusterThatRuns() {
     assertThatThrownBy(() -> new CassandraFactory().effective(settings(Map.of("drivers.share", "2/3")), Map.of()))
-        .hasMessageContaining("drivers.share is 2/3, but nodes started here are for one driver alone");
+        .hasMessageContaining("drivers.share is 2/3, but local nodes support only one driver");
   }
 
   @Test
@@ -72,7 +72,7 @@ final class SettingsMappingTest {
   void settingsOfNodesAreRefusedForAClusterThatRuns() {
     assertThat(effective(Map.of("cluster.virtualNodes", "16")).text("cluster.virtualNodes")).isEqualTo("16");
     assertThatThrownBy(() -> effective(Map.of("cluster.virtualNodes", "16", CassandraSettings.CONTACT_POINTS, "host")))
-        .hasMessageContaining("from their own configuration");
+        .hasMessageContaining("from their configuration files");
   }
 
   @ParameterizedTest
@@ -111,7 +111,7 @@ final class SettingsMappingTest {
     Configuration settings = settings(Map.of(CassandraSettings.DRIVER, file.toString()));
     assertThatThrownBy(() -> CassandraSettings.checkDriverConfig(settings)).hasMessageEndingWith("cannot be read");
     Files.writeString(file, "datastax-java-driver {\n  password secret9 = {\n");
-    assertThatThrownBy(() -> CassandraSettings.checkDriverConfig(settings)).hasMessageContaining("is no configuration")
+    assertThatThrownBy(() -> CassandraSettings.checkDriverConfig(settings)).hasMessageContaining("is not a valid driver configuration")
         .hasMessageNotContaining("secret9");
     Files.writeString(file, "datastax-java-driver.basic.request.timeout = 5 seconds");
     CassandraSettings.checkDriverConfig(settings);

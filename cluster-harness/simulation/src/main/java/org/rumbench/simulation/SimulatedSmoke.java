@@ -79,7 +79,7 @@ public final class SimulatedSmoke {
           "%s seed %d trace %016x over %d, %.3f s virtual, %d writes acknowledged, %d operations failed, %d frames of %d"
               + " bytes, %s, %s",
           design, seed, traceHash, traceLength, virtualNanos / 1e9, acknowledgedWrites, failedOperations, frames,
-          frameBytes, background, isGood() ? "all promises kept" : violations.size() + " promises broken");
+          frameBytes, background, isGood() ? "no violations" : violations.size() + " violations");
     }
   }
 
@@ -158,14 +158,14 @@ public final class SimulatedSmoke {
       case CHAOS -> mixWithChaos();
     }
     awaitEverybody();
-    verify("after the mix");
+    verify("after the workload");
     for (int id = 0; id < NODES; id++) {
       cluster.powerCut(id);
     }
     cluster.runtime().runFor(cluster.spec().noticeNanos());
     cluster.powerOnAll();
     awaitEverybody();
-    verify("after everybody's power cut");
+    verify("after power loss on all nodes");
     return new Result(
         factory.name(), cluster.spec().seed(), cluster.runtime().trace().value(), cluster.runtime().trace().count(),
         cluster.runtime().nanos(), ledger.acknowledgedWrites(), client.failed(), cluster.network().frames(),

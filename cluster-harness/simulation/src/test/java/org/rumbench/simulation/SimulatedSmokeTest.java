@@ -43,7 +43,7 @@ class SimulatedSmokeTest {
           SimulatedSmoke.Scenario.OUTAGE, true);
       assertThat(result.violations())
           .as(result.line())
-          .anySatisfy(line -> assertThat(line).contains("after the mix", "read nothing"))
+          .anySatisfy(line -> assertThat(line).contains("after the workload", "read nothing"))
           .allSatisfy(line -> assertThat(line).contains("was acknowledged"));
     });
   }

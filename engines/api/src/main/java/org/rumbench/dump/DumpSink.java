@@ -15,7 +15,7 @@ import org.rumbench.engine.RecordKind;
 /// ```
 ///           24  unit    18 bytes  seq 1  checksum ok
 ///           32  record  put  version 5  seq 1  key "k1"  value 5 bytes
-///           50  DAMAGE  another checksum; 21 bytes are no unit; the next one is at 71
+///           50  DAMAGE  checksum mismatch; 21 bytes are not a valid unit; the next one is at 71
 /// ```
 public final class DumpSink {
   private final DumpOptions options;

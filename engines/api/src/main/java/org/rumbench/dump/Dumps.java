@@ -61,7 +61,7 @@ public final class Dumps {
       first.accept(sink);
       format.dump(source, sink);
     } catch (StorageException e) {
-      sink.damage(0, "it cannot be read on: " + e.getMessage());
+      sink.damage(0, "the rest is unreadable: " + e.getMessage());
     }
     return sink.end();
   }

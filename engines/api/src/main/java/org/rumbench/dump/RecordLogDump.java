@@ -70,7 +70,7 @@ public final class RecordLogDump {
 
   private void run(int magic, long namedId, Ending ending) {
     if (length < FILE_HEADER_LENGTH) {
-      sink.damage(0, length + " bytes: too few for a header of " + FILE_HEADER_LENGTH + ", torn at birth");
+      sink.damage(0, length + " bytes: too few for a header of " + FILE_HEADER_LENGTH + ", torn at creation");
       return;
     }
     long logId = header(magic, namedId);
@@ -84,13 +84,13 @@ public final class RecordLogDump {
     source.read(0, bytes, 0, FILE_HEADER_LENGTH);
     RecordLogHeader header = RecordLogHeader.decode(bytes, 0);
     if (!header.isChecksumRight()) {
-      sink.damage(0, "another checksum of the header: " + KeyText.hex(bytes, 0, FILE_HEADER_LENGTH));
+      sink.damage(0, "header checksum mismatch: " + KeyText.hex(bytes, 0, FILE_HEADER_LENGTH));
     } else {
       String blocks = header.blockShift() == 0 ? "" : " in blocks of 2^" + header.blockShift() + " bytes";
       sink.part(0, "header", "magic " + bytes.getStringWithoutLengthAscii(0, Integer.BYTES),
           "format " + header.version() + blocks, "log " + header.logId(), "checksum ok");
       if (header.magic() != magic) {
-        sink.damage(RecordLogDescriptor.MAGIC_OFFSET, "another magic than 0x" + Integer.toHexString(magic));
+        sink.damage(RecordLogDescriptor.MAGIC_OFFSET, "bad magic, expected 0x" + Integer.toHexString(magic));
       }
       if (header.version() < 1 || header.version() > newest) {
         sink.damage(RecordLogDescriptor.FORMAT_VERSION_OFFSET,
@@ -102,7 +102,7 @@ public final class RecordLogDump {
       }
     }
     if (!header.isReservedZero()) {
-      sink.damage(RecordLogDescriptor.HEADER_RESERVED_OFFSET, "reserved bytes that are not 0 (they mean nothing)");
+      sink.damage(RecordLogDescriptor.HEADER_RESERVED_OFFSET, "non-zero reserved bytes (ignored)");
     }
     return header.isChecksumRight() || namedId == NO_ID ? header.logId() : namedId;
   }
@@ -138,7 +138,7 @@ public final class RecordLogDump {
   private void padding(long from, long to) {
     long at = firstNonZero(from, to);
     if (at < to) {
-      sink.damage(at, "padding that is not 0 (it means nothing)");
+      sink.damage(at, "non-zero padding (ignored)");
     }
   }
 
@@ -158,7 +158,7 @@ public final class RecordLogDump {
     try {
       payload.dump(reader, sink);
     } catch (CorruptionException e) {
-      sink.damage(reader.payloadOffset(), "a unit with the right checksum and wrong content: " + e.getMessage());
+      sink.damage(reader.payloadOffset(), "a unit with a valid checksum and invalid content: " + e.getMessage());
     }
   }
 
@@ -167,7 +167,7 @@ public final class RecordLogDump {
     String reason = reader.refusal();
     if (reader.unitBehind(at + 1, SEARCH_BUDGET_BYTES)) {
       long next = reader.unitOffset();
-      sink.damage(at, reason + "; " + (next - at) + " bytes are no unit; the next one is at " + next
+      sink.damage(at, reason + "; " + (next - at) + " bytes are not a valid unit; the next one is at " + next
           + (reader.durableToBytes() > at ? " and says that these were durable" : ""));
       return next;
     }

@@ -22,7 +22,7 @@ public final class BitcaskFactory implements EngineFactory {
 
   @Override
   public String summary() {
-    return "append-only log with all keys in memory and merges, after Bitcask";
+    return "append-only log with an in-memory key directory and segment merges (Bitcask)";
   }
 
   @Override

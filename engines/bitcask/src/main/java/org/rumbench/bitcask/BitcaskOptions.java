@@ -42,22 +42,24 @@ record BitcaskOptions(
           new OptionSpec("segmentBytes", OptionSpec.Kind.LONG, "8m",
               "size at which the active segment is closed, 4k to 1g; larger: fewer files, coarser merges"),
           new OptionSpec("mergeDeadFraction", OptionSpec.Kind.DOUBLE, "0.4",
-              "share of dead bytes from which a segment is merged, 0.01 to 1; lower: less space, more writing"),
+              "fraction of dead bytes at which a segment is merged, 0.01 to 1; lower: less space, more write "
+                  + "amplification"),
           new OptionSpec("mergeMinimumDeadBytes", OptionSpec.Kind.LONG, "4m",
-              "dead bytes in such segments before a merge starts; higher: fewer and larger merges"),
+              "dead bytes in eligible segments that trigger a merge; higher: fewer and larger merges"),
           new OptionSpec("mergeMaximumInputBytes", OptionSpec.Kind.LONG, "64m",
-              "most that one merge reads; bounds the space it needs while it runs"),
+              "maximum input of one merge; limits its temporary space"),
           new OptionSpec("smallSegmentBytes", OptionSpec.Kind.LONG, "1m",
-              "segments smaller than this join any merge, and eight of them trigger one; at most half of segmentBytes and a "
-                  + "quarter of mergeMaximumInputBytes count; 0: never"),
+              "smaller segments join any merge, and eight of them trigger one; capped at half of segmentBytes and a "
+                  + "quarter of mergeMaximumInputBytes; 0: disabled"),
           new OptionSpec("mergeBytesPerSecond", OptionSpec.Kind.LONG, "0",
-              "bound of the rate at which merges read, 0 for none; lower: smoother latency, more space"),
+              "rate limit for merge reads, 0 for none; lower: smoother latency, more space"),
           new OptionSpec("maximumDeadBytes", OptionSpec.Kind.LONG, "256m",
-              "dead bytes beyond mergeDeadFraction in segments owed to merges above which writes stall; bounds space"),
+              "merge backlog (dead bytes beyond mergeDeadFraction) above which writes stall; limits space"),
           new OptionSpec("useHints", OptionSpec.Kind.BOOLEAN, "true",
-              "open from the hint files of sealed segments; false: from all their records, for comparison"),
+              "rebuild the key directory from hint files; false: scan all records, for comparison"),
           new OptionSpec(KEY_MEMORY, OptionSpec.Kind.LONG, "0",
-              "memory of the key directory, 400k and up; a write whose new keys need more is refused; 0: no bound"));
+              "memory limit of the key directory, at least 400k; writes of new keys beyond it are rejected; 0: "
+                  + "unlimited"));
 
   BitcaskOptions {
     within("segmentBytes", segmentBytes, 4096, MAXIMUM_SEGMENT_BYTES);

@@ -27,7 +27,7 @@ public final class MapFactory implements EngineFactory {
 
   @Override
   public String summary() {
-    return "sorted map in memory and a log, as small as an engine can be";
+    return "minimal example: a sorted in-memory map with a WAL";
   }
 
   @Override

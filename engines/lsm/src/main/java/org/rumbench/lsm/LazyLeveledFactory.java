@@ -13,12 +13,12 @@ public final class LazyLeveledFactory extends LsmFactory {
   public LazyLeveledFactory() {
     super(
         "lazy-leveled",
-        "LSM tree, lazy leveling (as Dostoevsky): tiered levels over one sorted run, writes of tiering with little space",
+        "LSM tree, lazy leveling (Dostoevsky): tiered upper levels over a leveled last level",
         LsmOptions.specs(12, 20),
         List.of(
             new OptionSpec("sizeRatio", Kind.LONG, "4",
-                "runs of a level that are merged into the next, and the factor between levels; larger: fewer levels"),
-            new OptionSpec("tableBytes", Kind.LONG, "2m", "length at which a compaction cuts its output")),
+                "sorted runs per level, and the size ratio between levels; larger: fewer levels"),
+            new OptionSpec("tableBytes", Kind.LONG, "2m", "target size of the SSTables that a compaction writes")),
         Map.of("tableBytes", "2k"));
   }
 

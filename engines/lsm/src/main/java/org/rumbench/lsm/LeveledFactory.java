@@ -13,17 +13,17 @@ public final class LeveledFactory extends LsmFactory {
   public LeveledFactory() {
     super(
         "leveled",
-        "LSM tree, leveled compaction (as LevelDB, RocksDB): reads and space cheap, writes repeated by level",
+        "LSM tree, leveled compaction (LevelDB, RocksDB): low read and space, high write amplification",
         LsmOptions.specs(8, 12),
         List.of(
-            new OptionSpec("l0CompactionTrigger", Kind.LONG, "4", "runs in level 0 that make a merge due"),
+            new OptionSpec("l0CompactionTrigger", Kind.LONG, "4", "sorted runs in level 0 that trigger a compaction"),
             new OptionSpec("baseLevelBytes", Kind.LONG, "8m",
-                "about the byte target of the first level below level 0; smaller: more levels"),
+                "approximate target size of the first level below level 0; smaller: more levels"),
             new OptionSpec("levelMultiplier", Kind.DOUBLE, "10",
-                "factor between level targets; larger: fewer levels, less space and more write amplification"),
-            new OptionSpec("tableBytes", Kind.LONG, "2m", "length at which a compaction cuts its output"),
+                "size ratio between levels; larger: fewer levels, less space and more write amplification"),
+            new OptionSpec("tableBytes", Kind.LONG, "2m", "target size of the SSTables that a compaction writes"),
             new OptionSpec("dynamicLevels", Kind.BOOLEAN, "true",
-                "whether the deepest level's bytes set the targets of those above, which bounds space amplification")),
+                "derive level targets from the size of the last level, which limits space amplification")),
         Map.of("baseLevelBytes", "8k", "tableBytes", "2k", "levelMultiplier", "4"));
   }
 

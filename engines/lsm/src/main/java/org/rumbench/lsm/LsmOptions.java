@@ -61,7 +61,7 @@ public record LsmOptions(
     atLeast("logReserveBytes", logReserveBytes, 0);
     if (!BlockLogDescriptor.isBlockLength(logBlockBytes)) {
       throw new IllegalArgumentException(
-          "logBlockBytes is " + logBlockBytes + ", no power of two from " + BlockLogDescriptor.MIN_BLOCK_BYTES + " to "
+          "logBlockBytes is " + logBlockBytes + ", not a power of two from " + BlockLogDescriptor.MIN_BLOCK_BYTES + " to "
               + BlockLogDescriptor.MAX_BLOCK_BYTES);
     }
     atLeast("compactionJobs", compactionJobs, 1);
@@ -111,48 +111,50 @@ public record LsmOptions(
   public static List<OptionSpec> specs(int slowdownTables, int stopTables) {
     return List.of(
         new OptionSpec("memtable", Kind.TEXT, MemtableKind.SKIPLIST.text(),
-            "how a memtable keeps its records sorted: " + String.join(", ", MemtableKind.texts())),
+            "memtable data structure: " + String.join(", ", MemtableKind.texts())),
         new OptionSpec("memtableBytes", Kind.LONG, "2m",
-            "arena of one memtable; larger: fewer flushes and less write amplification, more memory"),
+            "memtable size; larger: fewer flushes and less write amplification, more memory"),
         new OptionSpec("flushPeriodMillis", Kind.LONG, "0",
-            "longest time that a record waits in a memtable before its flush begins, 0 for no bound; shorter: less to "
-                + "replay, more and smaller tables"),
+            "maximum age of a record before its memtable is flushed, 0 for no limit; shorter: less WAL to replay, more "
+                + "and smaller SSTables"),
         new OptionSpec("maxImmutableMemtables", Kind.LONG, "3",
-            "memtables that may wait for their flush before writes stall"),
+            "immutable memtables that may await a flush before writes stall"),
         new OptionSpec("blockBytes", Kind.LONG, "4096",
-            "longest data block; larger: smaller index, more bytes per point read"),
+            "maximum data block size; larger: smaller index, more bytes per point read"),
         new OptionSpec("compression", Kind.TEXT, "none",
-            "of data blocks: none, lz4 or zstd; fewer bytes written and stored, more work per block read"),
+            "data block compression: none, lz4 or zstd; fewer bytes written and stored, more CPU time per read"),
         new OptionSpec("filter", Kind.TEXT, "blocked",
-            "Bloom filter of tables: blocked (one cache line a key), classic (fewer false positives, slower) or none"),
+            "Bloom filter type: blocked (one cache line per key), classic (fewer false positives, slower) or none"),
         new OptionSpec("bloomBitsPerKey", Kind.DOUBLE, "10",
-            "filter bits per key, 0 to 64; 10 lets about 1 % of foreign keys pass"),
-        new OptionSpec("bloomHashes", Kind.LONG, "0", "probes of a filter per key, up to 24; 0 for what suits the bits"),
+            "Bloom filter bits per key, 0 to 64; 10 gives about 1 % false positives"),
+        new OptionSpec("bloomHashes", Kind.LONG, "0", "Bloom filter probes per key, up to 24; 0: derived from the "
+            + "bits per key"),
         new OptionSpec("filterAllocation", Kind.TEXT, "uniform",
-            "filter bits of smaller runs: uniform, or monkey (more, those of larger ones less: fewer blocks read in vain)"),
+            "Bloom filter bits across sorted runs: uniform, or monkey (more per key for smaller runs: fewer false "
+                + "positives overall)"),
         new OptionSpec("index", Kind.TEXT, "block",
-            "index of tables: block (sorted, in memory), two-level (partitions through the block cache) or hash"),
-        new OptionSpec("indexPartitionBytes", Kind.LONG, "4096", "length of a partition of a two-level index"),
+            "SSTable index: block (sorted, in memory), two-level (partitioned, in the block cache) or hash"),
+        new OptionSpec("indexPartitionBytes", Kind.LONG, "4096", "partition size of a two-level index"),
         new OptionSpec("dataBlockHashRatio", Kind.DOUBLE, "0",
             "keys per bucket of a hash index inside each data block, such as 0.75; 0 for none"),
-        new OptionSpec("blockCacheBytes", Kind.LONG, "16m", "block cache, a strict bound; 0 for none"),
+        new OptionSpec("blockCacheBytes", Kind.LONG, "16m", "block cache capacity, a strict limit; 0 for none"),
         new OptionSpec("logReserveBytes", Kind.LONG, "2m",
-            "room reserved for each log file by its first record, so that a sync needs no allocation"),
+            "space preallocated for each WAL file on its first write, so that fsync allocates nothing"),
         new OptionSpec("logBlockBytes", Kind.LONG, "32k",
-            "length of a block of the log, a power of two from 128 to 64k; shorter: less to search after damage, more "
-                + "bytes logged"),
-        new OptionSpec("compactionJobs", Kind.LONG, "2", "compactions that may run at once"),
+            "WAL block size, a power of two from 128 to 64k; smaller: less to scan after corruption, more framing "
+                + "overhead"),
+        new OptionSpec("compactionJobs", Kind.LONG, "2", "maximum concurrent compactions"),
         new OptionSpec("l0SlowdownTrigger", Kind.LONG, Integer.toString(slowdownTables),
             "number of level-0 runs at which writers start to help with compaction"),
         new OptionSpec("l0StopTrigger", Kind.LONG, Integer.toString(stopTables),
-            "runs in level 0 at which writes stall while a merge is due"),
+            "level-0 runs at which writes stall while a compaction is pending"),
         new OptionSpec("deleteBytesPerSecond", Kind.LONG, "256m",
-            "rate at which the files of replaced tables are removed, so that the device is not held up; 0 for no limit"),
+            "rate limit for deleting obsolete SSTables, to avoid device stalls; 0 for none"),
         new OptionSpec("deleteBacklogShare", Kind.DOUBLE, "0.25",
-            "bytes of replaced tables, as a share of the tree's, above which they are removed at once whatever the "
-                + "rate; larger: smoother, more space at the peak"),
+            "size of obsolete SSTables, as a fraction of the tree, above which the deletion rate limit is ignored; "
+                + "larger: smoother latency, more peak space"),
         new OptionSpec("debtStopBytes", Kind.LONG, "64g",
-            "bytes owed by the policy's triggers at which writes stall while a merge runs; lower: less space and fewer "
-                + "runs at the peak, longer stalls"));
+            "compaction backlog at which writes stall while a compaction runs; lower: less peak space, fewer sorted "
+                + "runs, longer stalls"));
   }
 }

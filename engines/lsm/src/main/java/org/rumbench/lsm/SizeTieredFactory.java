@@ -15,27 +15,27 @@ public final class SizeTieredFactory extends LsmFactory {
   static final List<OptionSpec> BUCKETS =
       List.of(
           new OptionSpec("minThreshold", Kind.LONG, "4",
-              "tables of similar size that make a merge due; larger: fewer rewrites, more runs to read"),
-          new OptionSpec("maxThreshold", Kind.LONG, "32", "most tables merged at once"),
-          new OptionSpec("bucketLow", Kind.DOUBLE, "0.5", "lower bound of similar, as a share of the average"),
-          new OptionSpec("bucketHigh", Kind.DOUBLE, "1.5", "upper bound of similar, as a share of the average"),
-          new OptionSpec("minTableBytes", Kind.LONG, "1m", "tables below this size are similar to each other"));
+              "SSTables of similar size that trigger a compaction; larger: less write, more read amplification"),
+          new OptionSpec("maxThreshold", Kind.LONG, "32", "maximum SSTables per compaction"),
+          new OptionSpec("bucketLow", Kind.DOUBLE, "0.5", "smallest SSTable of a bucket, relative to its average"),
+          new OptionSpec("bucketHigh", Kind.DOUBLE, "1.5", "largest SSTable of a bucket, relative to its average"),
+          new OptionSpec("minTableBytes", Kind.LONG, "1m", "SSTables below this size go into one bucket"));
   private static final List<OptionSpec> OWN =
       List.of(
           new OptionSpec("tombstoneThreshold", Kind.DOUBLE, "0.2",
-              "share of deletions that makes a table worth rewriting alone, if all of them can be dropped"),
+              "fraction of tombstones that triggers a single-SSTable compaction, if all of them can be purged"),
           new OptionSpec("starvationCure", Kind.BOOLEAN, "true",
-              "merge small tables first unless larger ones have waited too long, and the largest once all "
-                  + "others reach maxDeadShare of it; false: Cassandra's choice, the largest tables first, which leaves dead "
-                  + "records in the largest"),
+              "compact small SSTables first unless larger ones have waited too long, and the largest once all others "
+                  + "reach maxDeadShare of it; false: Cassandra's order, largest first, which leaves dead records in "
+                  + "the largest"),
           new OptionSpec("maxDeadShare", Kind.DOUBLE, "1",
-              "with starvationCure: merge everything once all other tables together reach this share of the largest"));
+              "with starvationCure: run a full compaction once all other SSTables reach this fraction of the largest"));
 
   /// For the service loader.
   public SizeTieredFactory() {
     super(
         "size-tiered",
-        "LSM tree, size-tiered compaction (after Cassandra): writes repeated by tier, reads and space dearer",
+        "LSM tree, size-tiered compaction (Cassandra): low write, high read and space amplification",
         LsmOptions.specs(24, 40),
         Stream.concat(BUCKETS.stream(), OWN.stream()).toList(),
         Map.of("minTableBytes", "1k"));

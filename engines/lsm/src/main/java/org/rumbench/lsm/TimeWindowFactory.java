@@ -14,13 +14,13 @@ public final class TimeWindowFactory extends LsmFactory {
   public TimeWindowFactory() {
     super(
         "time-window",
-        "LSM tree, time-window compaction (as Cassandra): one table per closed window, expired tables dropped unread",
+        "LSM tree, time-window compaction (Cassandra): one SSTable per window, dropped whole on expiry",
         LsmOptions.specs(24, 40),
         Stream.concat(
                 SizeTieredFactory.BUCKETS.stream(),
                 Stream.of(
                     new OptionSpec("windowMillis", Kind.LONG, "3600000",
-                        "length of a window of arrival; tables of different windows are never merged")))
+                        "window length, by arrival time; SSTables of different windows are never compacted together")))
             .toList(),
         Map.of("minTableBytes", "1k", "windowMillis", "1000"));
   }

@@ -13,16 +13,16 @@ public final class UnifiedFactory extends LsmFactory {
   public UnifiedFactory() {
     super(
         "unified",
-        "LSM tree, unified compaction (as Cassandra 5): levels by density, each tiered, leveled or between",
+        "LSM tree, unified compaction (Cassandra 5): levels by density, each tiered or leveled",
         LsmOptions.specs(48, 96),
         List.of(
             new OptionSpec("scalingParameters", Kind.TEXT, "T4",
-                "for each level T and a number (tiered), L and a number (leveled) or N, separated by commas; the last "
-                    + "one holds for deeper levels"),
-            new OptionSpec("targetTableBytes", Kind.LONG, "16m", "target length of tables"),
-            new OptionSpec("minShardBytes", Kind.LONG, "1m", "tables are not cut into shards shorter than this"),
+                "per level, separated by commas: Tn (tiered), Ln (leveled) or N, such as T4,L10; the last entry "
+                    + "applies to all deeper levels"),
+            new OptionSpec("targetTableBytes", Kind.LONG, "16m", "target SSTable size"),
+            new OptionSpec("minShardBytes", Kind.LONG, "1m", "minimum size of an SSTable shard"),
             new OptionSpec("baseShards", Kind.LONG, "4", "shards of the key space at low density"),
-            new OptionSpec("maxThreshold", Kind.LONG, "32", "most tables over one key that are merged at once")),
+            new OptionSpec("maxThreshold", Kind.LONG, "32", "maximum overlapping SSTables per compaction")),
         Map.of("targetTableBytes", "4k", "minShardBytes", "1k"));
   }
 

@@ -13,26 +13,26 @@ public final class UniversalFactory extends LsmFactory {
   public UniversalFactory() {
     super(
         "universal",
-        "LSM tree, universal compaction (after RocksDB): sorted runs in order of age, with a bound on space",
+        "LSM tree, universal compaction (RocksDB): sorted runs by age, bounded space amplification",
         LsmOptions.specs(20, 36),
         List.of(
             new OptionSpec("runTrigger", Kind.LONG, "4",
-                "sorted runs that make a merge due; larger: less write, more read and space amplification"),
+                "sorted runs that trigger a compaction; larger: less write, more read and space amplification"),
             new OptionSpec("maxRuns", Kind.LONG, "24",
-                "runs above which the newest are merged whatever their sizes; larger: less write, more read "
+                "sorted runs above which the newest are compacted regardless of size; larger: less write, more read "
                     + "amplification"),
             new OptionSpec("sizeRatio", Kind.DOUBLE, "0.01", 
-                "how much larger than the runs before it (as a fraction) the next run may be and still join the merge"),
+                "fraction by which the next sorted run may exceed those already picked and still join the compaction"),
             new OptionSpec("minMergeWidth", Kind.LONG, "16",
-                "fewest runs merged by size; smaller: more write amplification, fewer runs to read"),
+                "minimum sorted runs per size-ratio compaction; smaller: more write, less read amplification"),
             new OptionSpec("busyMergeWidth", Kind.LONG, "20",
-                "fewest runs merged by size while another merge runs; larger: less write amplification when writes "
-                    + "outrun merges"),
-            new OptionSpec("maxMergeWidth", Kind.LONG, "1000000", "most runs merged by size"),
+                "minMergeWidth while another compaction runs; larger: less write amplification under a "
+                    + "compaction backlog"),
+            new OptionSpec("maxMergeWidth", Kind.LONG, "1000000", "maximum sorted runs per size-ratio compaction"),
             new OptionSpec("maxSpaceShare", Kind.DOUBLE, "1.25",
-                "bytes of all runs but the oldest, as a share of it, that make the merge of all due; smaller: less "
+                "size of all newer sorted runs, relative to the oldest, that triggers a full compaction; smaller: less "
                     + "space, more write amplification"),
-            new OptionSpec("tableBytes", Kind.LONG, "16m", "length at which a compaction cuts its output")),
+            new OptionSpec("tableBytes", Kind.LONG, "16m", "target size of the SSTables that a compaction writes")),
         Map.of(
             "tableBytes", "4k", "minMergeWidth", "4", "busyMergeWidth", "4", "maxRuns", "12", "maxSpaceShare", "2"));
   }

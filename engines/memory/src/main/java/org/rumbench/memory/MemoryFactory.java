@@ -18,7 +18,7 @@ public final class MemoryFactory implements EngineFactory {
 
   @Override
   public String summary() {
-    return "hash table of values in bounded memory over an append-only log that keeps the cold ones";
+    return "in-memory hash table of bounded size, over an append-only log that holds cold values";
   }
 
   @Override

@@ -29,18 +29,19 @@ record MemoryOptions(
   private static List<OptionSpec> specs() {
     List<OptionSpec> specs = new ArrayList<>(List.of(
         new OptionSpec(MEMORY_BYTES, OptionSpec.Kind.LONG, "32m",
-            "bound of resident values, their table, the key directory and codecs together, 340k to 64g; more: fewer "
-                + "reads of files; a write whose new keys alone would pass it is refused"),
+            "memory limit for values, hash table, key directory and codecs, 340k to 64g; larger: fewer file reads; a "
+                + "write is rejected if the keys alone would exceed it"),
         new OptionSpec("log", OptionSpec.Kind.TEXT, "on",
-            "on: every write is appended to the log; off: writes of one record with durability NONE stay in memory "
-                + "until they are evicted, flushed or followed by a durable one, and a crash loses them"),
+            "on: log every write; off: single-record writes with durability none stay in memory until evicted, flushed "
+                + "or followed by a durable write, and are lost in a crash"),
         new OptionSpec("compression", OptionSpec.Kind.TEXT, "none",
-            "of resident values: none, lz4 or zstd; more values fit, each read decompresses; nothing on disk changes"),
+            "compression of values in memory: none, lz4 or zstd; more values fit, each read decompresses; files are "
+                + "unaffected"),
         new OptionSpec("dictionary", OptionSpec.Kind.BOOLEAN, "false",
-            "whether zstd gets a dictionary trained from the first values: short values compress better"),
+            "train a zstd dictionary on the first values, so that short values compress better"),
         new OptionSpec("admission", OptionSpec.Kind.TEXT, "clock",
-            "clock: every value read from disk becomes resident; tinylfu: when it is asked for more often than what it "
-                + "would replace, so that one-off reads do not evict hot values")));
+            "cache admission. clock: admit every value read from disk; tinylfu: only those requested more often than "
+                + "the eviction victim, so that one-off reads do not evict hot values")));
     specs.addAll(Bitcask.options());
     return List.copyOf(specs);
   }
@@ -49,7 +50,7 @@ record MemoryOptions(
     within(MEMORY_BYTES, memoryBytes, 0, MAXIMUM_MEMORY_BYTES);
     if (hasDictionary && compression != Compression.ZSTD) {
       throw new IllegalArgumentException(
-          "dictionary is true, which is for compression zstd, not " + compression.name().toLowerCase(Locale.ROOT));
+          "dictionary is true, which requires compression zstd, not " + compression.name().toLowerCase(Locale.ROOT));
     }
   }
 
@@ -71,7 +72,7 @@ record MemoryOptions(
   private static String oneOf(EngineOptions options, String name, String... known) {
     String text = options.text(name);
     if (!List.of(known).contains(text)) {
-      throw new IllegalArgumentException(name + " is '" + text + "', none of " + List.of(known));
+      throw new IllegalArgumentException(name + " is '" + text + "', not one of " + List.of(known));
     }
     return text;
   }

@@ -110,7 +110,7 @@ final class BlockFraming extends LogFraming {
     checksum.update(bytes, index + FRAGMENT_HEADER_LENGTH, length);
     summedBytes += length;
     if (checksum.value() != bytes.getInt(index + CHECKSUM_OFFSET, ByteOrder.LITTLE_ENDIAN)) {
-      return refuse("another checksum");
+      return refuse("checksum mismatch");
     }
     fragmentOffset = at;
     fragmentIndex = index + FRAGMENT_HEADER_LENGTH;

@@ -61,7 +61,7 @@ final class PlainFraming extends LogFraming {
     }
     int stored = bytes.getInt(index, ByteOrder.LITTLE_ENDIAN);
     if (sumOf(at, headerLength + length) != stored) {
-      return refuse("another checksum");
+      return refuse("checksum mismatch");
     }
     payloadIndex = window.ensure(at, headerLength + length) + headerLength;
     payloadLength = length;

@@ -431,7 +431,7 @@ class BlockLogTest {
     bytes[bytes.length / 2] ^= 1;
     RecordLogReader reader = RecordLogReader.inspect(ByteSource.of("damaged", bytes), LOG_ID, NEWEST);
     assertThat(reader.unitAt(HEADER)).isFalse();
-    assertThat(reader.refusal()).isEqualTo("another checksum");
+    assertThat(reader.refusal()).isEqualTo("checksum mismatch");
     assertThat(reader.payloadBuffer().capacity()).isLessThan(500_000);
   }
 

@@ -222,7 +222,7 @@ class RecordLogTest {
       damaged[(int) (offsets.get(broken) + 12)] ^= 1;
       RecordLogReader reader = RecordLogReader.inspect(ByteSource.of("bad", damaged), LOG_ID, VERSION);
       assertThat(reader.unitAt(offsets.get(broken))).isFalse();
-      assertThat(reader.refusal()).isEqualTo("another checksum");
+      assertThat(reader.refusal()).isEqualTo("checksum mismatch");
       assertThat(reader.unitBehind(offsets.get(broken) + 1, Long.MAX_VALUE)).isTrue();
       assertThat(reader.unitOffset()).isEqualTo(offsets.get(broken + 1));
       assertThat(reader.unitBehind(offsets.get(broken) + 1, 3)).as("a budget ends the search").isFalse();

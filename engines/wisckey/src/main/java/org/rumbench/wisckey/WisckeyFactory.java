@@ -26,7 +26,7 @@ public final class WisckeyFactory implements EngineFactory {
 
   @Override
   public String summary() {
-    return "values in a log, keys and pointers in an LSM tree (as WiscKey, Badger): large values written about once";
+    return "key-value separation (WiscKey, Badger): values in a log, keys and pointers in an LSM tree";
   }
 
   @Override

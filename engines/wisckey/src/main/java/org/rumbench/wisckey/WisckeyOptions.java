@@ -90,35 +90,35 @@ public record WisckeyOptions(
   public static List<OptionSpec> specs() {
     List<OptionSpec> specs = new ArrayList<>();
     specs.add(new OptionSpec("separationThresholdBytes", Kind.LONG, "128",
-        "values at least this long (1 or more) are kept in the log only; larger: more rewriting by compaction, fewer"
-            + " reads of the log"));
+        "minimum size (1 or more) of values stored only in the value log; larger: more compaction I/O, fewer "
+            + "value-log reads"));
     specs.add(new OptionSpec("segmentBytes", Kind.LONG, "4m",
-        "length at which a segment of the value log is sealed, 64 to 1g; larger: fewer files, more dead bytes kept"));
+        "value-log segment size, 64 to 1g; larger: fewer files, more dead bytes kept"));
     specs.add(new OptionSpec("collectDeadFraction", Kind.DOUBLE, "0.8",
-        "dead fraction (0.01 to 1) from which a sealed segment is collected; larger: less write amplification, more"
-            + " space"));
+        "dead fraction (0.01 to 1) of a sealed segment that triggers its GC; larger: less write amplification, "
+            + "more space"));
     specs.add(new OptionSpec("collectDeadShare", Kind.DOUBLE, "0.25",
-        "dead fraction of all sealed segments together (0.01 to 1) from which those that are as dead are collected,"
-            + " too; larger: less write amplification, more space"));
+        "dead fraction (0.01 to 1) of all sealed segments that triggers GC of those at or above it; larger: less write "
+            + "amplification, more space"));
     specs.add(new OptionSpec("compactDeadFraction", Kind.DOUBLE, "0.05",
-        "the dead fraction of a segment (0.01 to 1) when everything is reorganised on demand"));
+        "dead fraction (0.01 to 1) at which a manual full compaction rewrites a segment"));
     specs.add(new OptionSpec("collectPayBytes", Kind.LONG, "64m",
-        "bytes of segments that wait for collection at which writers start to help with it"));
+        "value-log GC backlog at which writers start to help with GC"));
     specs.add(new OptionSpec("collectStallBytes", Kind.LONG, "512m",
-        "bytes of segments that wait for collection at which writes stall; bounds space"));
+        "value-log GC backlog at which writes stall; limits space"));
     specs.add(new OptionSpec("relocateInCompaction", Kind.BOOLEAN, "true",
-        "whether compactions move values out of mostly dead segments as they pass over the pointers, in addition to collection,"
-            + " which looks for the pointers and has less to move then: fewer writes to the tree at equal space; without it"
-            + " collectDeadFraction 0.6 and collectDeadShare 0.2 keep the same space"));
+        "let compactions relocate values out of mostly dead segments, which leaves less for value-log GC: fewer tree "
+            + "writes at equal space; without it, collectDeadFraction 0.6 and collectDeadShare 0.2 give the "
+            + "same space"));
     specs.add(new OptionSpec("relocateDeadFraction", Kind.DOUBLE, "0.35",
-        "dead fraction (0.01 to 1) from which compactions move values out of a sealed segment; larger: less write"
-            + " amplification, more space"));
+        "dead fraction (0.01 to 1) at which compactions relocate a sealed segment's values; larger: less write "
+            + "amplification, more space"));
     specs.add(new OptionSpec("relocateAgeCutoff", Kind.DOUBLE, "1",
-        "share of the sealed segments, oldest first (0 to 1), out of which compactions move values; smaller: fewer"
-            + " values moved that die soon, more space"));
+        "fraction (0 to 1) of sealed segments, oldest first, eligible for relocation; smaller: fewer short-lived "
+            + "values moved, more space"));
     specs.add(new OptionSpec("scanPrefetch", Kind.LONG, "16",
-        "rows (0 to 1024) whose values a scan has fetched at once, up to 4 MiB; larger: more requests at the device,"
-            + " more read in vain after the end of a scan; 0: one value after the other"));
+        "values (0 to 1024, up to 4 MiB) that a scan prefetches; larger: a deeper device queue, more wasted reads past "
+            + "the end of a scan; 0: no prefetch"));
     Map<String, String> smaller =
         Map.of("memtableBytes", "512k", "baseLevelBytes", "1m", "tableBytes", "512k", "blockCacheBytes", "8m");
     for (OptionSpec spec : new LeveledFactory().options()) {

@@ -18,7 +18,7 @@ public record OperationMix(
   public OperationMix {
     for (double share : new double[] {read, update, insert, scan, readModifyWrite, delete}) {
       if (!(share >= 0 && share < Double.POSITIVE_INFINITY)) {
-        throw new IllegalArgumentException("an operation share of " + share + " is not a number of zero or more");
+        throw new IllegalArgumentException("an operation proportion of " + share + " is not a number of zero or more");
       }
     }
     if (read + update + insert + scan + readModifyWrite + delete <= 0) {

@@ -40,7 +40,7 @@ final class PropertyNames {
     String likely =
         Likely.of(name, known, Math.min(2, name.length() / 5)).map(word -> "; did you mean " + word + "?").orElse("");
     if (name.endsWith(SHARE)) {
-      return Optional.of("names no operation that there is" + likely);
+      return Optional.of("names an unknown operation" + likely);
     }
     return likely.isEmpty() ? Optional.empty() : Optional.of("is unknown" + likely);
   }

@@ -148,10 +148,10 @@ final class WorkloadParser {
       names.add(candidate.settingName());
     }
     if (setting != null) {
-      throw new IllegalArgumentException("workload.distribution " + setting + " is none of " + names);
+      throw new IllegalArgumentException("workload.distribution " + setting + " is not one of " + names);
     }
     names.add("zipfian");
-    throw bad("requestdistribution", "is " + inFile + ", none of " + names);
+    throw bad("requestdistribution", "is " + inFile + ", not one of " + names);
   }
 
   private RecordShape shape() {
@@ -232,7 +232,7 @@ final class WorkloadParser {
     }
     String text = QUOTED.matcher(value.strip()).replaceFirst("$1").strip();
     if (text.isEmpty()) {
-      throw bad(property, "is empty; give it a value, or take it out");
+      throw bad(property, "is empty; give it a value or remove it");
     }
     return text;
   }
@@ -241,7 +241,7 @@ final class WorkloadParser {
   private String choice(String property, String... choices) {
     String value = text(property, choices[0]).toLowerCase(Locale.ROOT);
     if (!Arrays.asList(choices).contains(value)) {
-      throw bad(property, "is " + value + ", none of " + Arrays.toString(choices) + afterValue(value));
+      throw bad(property, "is " + value + ", not one of " + Arrays.toString(choices) + afterValue(value));
     }
     return value;
   }
@@ -278,7 +278,7 @@ final class WorkloadParser {
   private double share(String property, double fallback) {
     double value = decimal(property, fallback);
     if (!(value >= 0 && value < Double.POSITIVE_INFINITY)) {
-      throw bad(property, "is " + value + ", not a share of zero or more");
+      throw bad(property, "is " + value + ", not a proportion of zero or more");
     }
     return value;
   }
@@ -306,7 +306,7 @@ final class WorkloadParser {
 
   /// The usual reason for a value that looked right to its author.
   private static String afterValue(String value) {
-    return value.contains("#") || value.contains("//") ? "; a properties file has no comment after a value" : "";
+    return value.contains("#") || value.contains("//") ? "; properties files do not allow a comment after a value" : "";
   }
 
   private InvalidProperty bad(String property, String problem) {

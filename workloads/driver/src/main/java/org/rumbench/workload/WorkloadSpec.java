@@ -92,7 +92,7 @@ public record WorkloadSpec(
     }
     if (minScanLength < 1 || minScanLength > maxScanLength) {
       throw new IllegalArgumentException(
-          "minscanlength " + minScanLength + " and maxscanlength " + maxScanLength + " give no range from 1");
+          "minscanlength " + minScanLength + " and maxscanlength " + maxScanLength + " must satisfy 1 <= min <= max");
     }
     if (zeroPadding < 0 || zeroPadding > 200) {
       throw new IllegalArgumentException("zeropadding " + zeroPadding + " outside 0..200");

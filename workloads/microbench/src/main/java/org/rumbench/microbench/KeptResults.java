@@ -48,7 +48,7 @@ record KeptResults(Path directory, ZonedDateTime start, String commandLine) {
     try {
       Files.createDirectories(directory);
     } catch (IOException e) {
-      throw new UserException("results cannot be kept in " + directory + ": " + e + "; give another --out");
+      throw new UserException("results cannot be saved in " + directory + ": " + e + "; give another --out");
     }
     return new KeptResults(directory, start, ("./rumbench micro " + arguments).strip());
   }

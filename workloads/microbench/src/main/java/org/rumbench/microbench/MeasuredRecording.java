@@ -65,6 +65,6 @@ public final class MeasuredRecording implements InternalProfiler {
 
   @Override
   public String getDescription() {
-    return "flight recordings by processor time";
+    return "flight recordings of CPU time";
   }
 }

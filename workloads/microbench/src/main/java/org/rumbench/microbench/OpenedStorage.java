@@ -28,7 +28,7 @@ final class OpenedStorage implements AutoCloseable {
       case "mapped" -> MappedStorage.open(directory, environment);
       case "direct" -> DirectStorage.open(directory, environment);
       case "channel" -> ChannelStorage.open(directory, environment);
-      default -> throw new IllegalArgumentException("no storage is called " + medium);
+      default -> throw new IllegalArgumentException("unknown storage " + medium);
     };
   }
 

@@ -151,7 +151,7 @@ final class StaticStore implements AutoCloseable {
     if (checksum.reset().update(record, 0, length).value() != expected
         || view.wrap(record, 0, length) != length
         || view.kind() != RecordKind.VALUE) {
-      throw new IllegalStateException("the record at " + offset + " is damaged");
+      throw new IllegalStateException("the record at " + offset + " is corrupt");
     }
     if (view.keyLength() != OpenedEngine.KEY_BYTES
         || !KeyOrder.isEqual(record, view.keyOffset(), key, 0, OpenedEngine.KEY_BYTES)) {

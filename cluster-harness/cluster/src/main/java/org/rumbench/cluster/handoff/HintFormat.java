@@ -43,7 +43,7 @@ public final class HintFormat implements FileFormat {
   private static void hint(RecordLogReader unit, DumpSink sink) {
     ReplicaWrite write = new ReplicaWrite();
     if (!HintCodec.decode(unit.payloadBuffer(), unit.payloadIndex(), unit.payloadLength(), write)) {
-      sink.damage(unit.payloadOffset(), "a unit that is no hint");
+      sink.damage(unit.payloadOffset(), "a unit that is not a valid hint");
       return;
     }
     sink.part(unit.payloadOffset(), "hint", write.isDelete ? "delete" : "put", "version " + write.version,

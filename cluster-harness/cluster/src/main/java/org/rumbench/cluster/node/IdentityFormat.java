@@ -40,7 +40,7 @@ public final class IdentityFormat implements FileFormat {
     UnsafeBuffer bytes = new UnsafeBuffer(new byte[IdentityDescriptor.LENGTH]);
     source.read(0, bytes, 0, IdentityDescriptor.LENGTH);
     if (bytes.getInt(IdentityDescriptor.CHECKSUM_OFFSET, ByteOrder.LITTLE_ENDIAN) != IdentityJob.checksum(bytes)) {
-      sink.damage(0, "another checksum: " + KeyText.hex(bytes, 0, IdentityDescriptor.LENGTH));
+      sink.damage(0, "checksum mismatch: " + KeyText.hex(bytes, 0, IdentityDescriptor.LENGTH));
       return;
     }
     int version = bytes.getInt(IdentityDescriptor.FORMAT_VERSION_OFFSET, ByteOrder.LITTLE_ENDIAN);

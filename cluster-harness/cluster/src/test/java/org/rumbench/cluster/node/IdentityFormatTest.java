@@ -43,7 +43,7 @@ class IdentityFormatTest {
     for (int at = 0; at < whole.length; at++) {
       byte[] damaged = whole.clone();
       damaged[at] ^= 0x40;
-      assertThat(Dumps.textOf("identity", damaged, 10)).as("byte %s", at).contains("DAMAGE  another checksum");
+      assertThat(Dumps.textOf("identity", damaged, 10)).as("byte %s", at).contains("DAMAGE  checksum mismatch");
       assertThat(Dumps.textOf("identity", Arrays.copyOf(whole, at), 10)).contains("DAMAGE  " + at + " bytes instead");
     }
   }

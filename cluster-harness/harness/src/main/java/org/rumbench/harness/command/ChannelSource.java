@@ -39,7 +39,7 @@ final class ChannelSource implements ByteSource {
     try {
       while (bytes.hasRemaining()) {
         if (channel.read(bytes, offsetBytes + bytes.position()) < 0) {
-          throw new DeviceException(name + " was cut while it was read", null);
+          throw new DeviceException(name + " was truncated while being read", null);
         }
       }
     } catch (IOException e) {

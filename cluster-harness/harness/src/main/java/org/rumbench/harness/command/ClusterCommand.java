@@ -28,9 +28,9 @@ import picocli.CommandLine.Spec;
 
 /// `cluster`: a prompt over a small simulated cluster.
 @Command(name = "cluster",
-    description = {"Talk to a small cluster: write, read, kill nodes, and see what they ask and answer each other.",
-      "It runs in this process in simulated time and opens no port. Type help for what it understands."},
-    footer = {"", "Exit status: 0, or 2 when a line of FILE or of a pipe was not understood."},
+    description = {"Open a prompt on a small cluster: write, read, kill nodes and trace their messages.",
+      "The cluster runs in this process in simulated time and opens no port. Type help for its commands."},
+    footer = {"", "Exit code: 0, or 2 if a line of FILE or of piped input is invalid."},
     mixinStandardHelpOptions = true, sortOptions = false)
 final class ClusterCommand implements Callable<Integer> {
   private static final int LEAST_NODES = 3;
@@ -48,35 +48,35 @@ final class ClusterCommand implements Callable<Integer> {
   private int nodes;
 
   @Option(names = "--replicas", paramLabel = "N", defaultValue = "3",
-      description = "Nodes that each key belongs to (default: ${DEFAULT-VALUE}).")
+      description = "Replication factor (default: ${DEFAULT-VALUE}).")
   private int replicas;
 
   @Option(names = "--read-quorum", paramLabel = "R", defaultValue = "2",
-      description = "Answers that a get waits for (default: ${DEFAULT-VALUE}).")
+      description = "Replies that a get waits for (default: ${DEFAULT-VALUE}).")
   private int readQuorum;
 
   @Option(names = "--write-quorum", paramLabel = "W", defaultValue = "2",
-      description = "Answers that a put or delete waits for (default: ${DEFAULT-VALUE}).")
+      description = "Acknowledgements that a write waits for (default: ${DEFAULT-VALUE}).")
   private int writeQuorum;
 
   @Option(names = "--quorum", paramLabel = "strict|sloppy", defaultValue = "strict",
-      description = "Whether other nodes stand in for those that are down (default: ${DEFAULT-VALUE}).")
+      description = "A sloppy quorum uses fallback nodes for replicas that are down (default: ${DEFAULT-VALUE}).")
   @SuppressWarnings("NullAway.Init") // it has a default
   private String quorum;
 
   @Option(names = "--versions", paramLabel = "MODE", defaultValue = "last-write-wins",
-      description = "What becomes of concurrent writes: last-write-wins, vector-clocks or dotted-version-vectors "
-          + "(default: ${DEFAULT-VALUE}).")
+      description = "Conflict handling: last-write-wins, vector-clocks or dotted-version-vectors (default: "
+          + "${DEFAULT-VALUE}).")
   @SuppressWarnings("NullAway.Init") // it has a default
   private String versions;
 
   @Option(names = "--engine", paramLabel = "NAME", defaultValue = "leveled",
-      description = "Design of the nodes' engines (default: ${DEFAULT-VALUE}).")
+      description = "Storage engine of the nodes (default: ${DEFAULT-VALUE}).")
   @SuppressWarnings("NullAway.Init") // it has a default
   private String engine;
 
   @Option(names = "--seed", paramLabel = "S", defaultValue = "1",
-      description = "Equal seeds and lines give equal answers, times included (default: ${DEFAULT-VALUE}).")
+      description = "Random seed; the same seed and input give the same output (default: ${DEFAULT-VALUE}).")
   private long seed;
 
   @Override
@@ -97,7 +97,7 @@ final class ClusterCommand implements Callable<Integer> {
     ClusterConfig config = ClusterConfig.defaults()
         .withQuorums(replicas, readQuorum, writeQuorum).withSloppyQuorums(quorum.equals("sloppy"))
         .withVersionMode(mode);
-    session.say(String.format(Locale.ROOT, "%d nodes with engine %s serve; N=%d R=%d W=%d, %s quorum%s, seed %d",
+    session.say(String.format(Locale.ROOT, "%d nodes with engine %s are up; N=%d R=%d W=%d, %s quorum%s, seed %d",
         nodes, design.name(), replicas, readQuorum, writeQuorum, quorum, mode.hasSiblings() ? ", " + versions : "", seed));
     return session.run(new Prompt(new StoryCluster(seed, nodes, config, design))) ? 0 : UserException.BAD_INPUT;
   }

@@ -30,7 +30,7 @@ import picocli.CommandLine.Spec;
 
 /// `crash`: one design, in miniature, cut before every storage call of seeded scripts.
 @Command(name = "crash",
-    description = "Run seeded scripts on one design, crash it before every storage call, and check what it recovers.",
+    description = "Test crash recovery: run seeded scripts on one design and crash it before every storage call.",
     mixinStandardHelpOptions = true, sortOptions = false)
 final class CrashCommand implements Callable<Integer> {
   /// From this many seeds on, every window that a design has must have been hit often.
@@ -47,26 +47,26 @@ final class CrashCommand implements Callable<Integer> {
   @SuppressWarnings("NullAway.Init") // required
   private String engine;
 
-  @Option(names = "--seeds", required = true, paramLabel = "A..B", description = "Seeds to run, both ends included.")
+  @Option(names = "--seeds", required = true, paramLabel = "A..B", description = "Seeds to run, inclusive.")
   @SuppressWarnings("NullAway.Init") // required
   private String seeds;
 
   @Option(names = "--outcomes", paramLabel = "K", defaultValue = "3",
-      description = "Power-cut outcomes tried at each crash, besides a plain kill (default: ${DEFAULT-VALUE}).")
+      description = "Power-loss outcomes to try at each crash point, besides a kill (default: ${DEFAULT-VALUE}).")
   private int outcomes;
 
   @Option(names = "--operations", paramLabel = "N", defaultValue = "0",
-      description = "Operations of each script; default: 100 to 220, by seed.")
+      description = "Operations per script; default: 100 to 220, depending on the seed.")
   private int operations;
 
-  @Option(names = "--cut", paramLabel = "C", description = "Only this cut of one seed, as a violation named it.")
+  @Option(names = "--cut", paramLabel = "C", description = "Replay only this crash point of one seed.")
   private @Nullable Integer cut;
 
-  @Option(names = "--outcome", paramLabel = "O", description = "Only this outcome of the cut; 0 is the kill.")
+  @Option(names = "--outcome", paramLabel = "O", description = "Replay only this outcome; 0 is the kill.")
   private @Nullable Integer outcome;
 
   @Option(names = "--keep", paramLabel = "DIR",
-      description = "Writes the disks that break a promise into DIR, for `./rumbench dump`.")
+      description = "Save the disk images of violations in DIR, for `./rumbench dump`.")
   private @Nullable Path keep;
 
   @Option(names = "--set", paramLabel = "NAME=VALUE",
@@ -81,11 +81,11 @@ final class CrashCommand implements Callable<Integer> {
     long beganCpu = CPU.getCurrentThreadCpuTime();
     if (cut != null && outcome != null) {
       if (range.count() != 1) {
-        throw new UserException("--cut and --outcome belong to one seed, not to --seeds " + seeds);
+        throw new UserException("--cut and --outcome need one seed, not --seeds " + seeds);
       }
       matrix.replay(range.first(), cut, outcome);
     } else if (cut != null || outcome != null) {
-      throw new UserException("--cut and --outcome go together");
+      throw new UserException("--cut and --outcome must be used together");
     } else {
       runAll(matrix, range);
     }
@@ -100,7 +100,7 @@ final class CrashCommand implements Callable<Integer> {
       long cuts = matrix.report().cuts();
       matrix.run(seed);
       CrashReport report = matrix.report();
-      spec.commandLine().getOut().printf(Locale.ROOT, "seed %d: %d cuts, %d violations so far%n", seed, report.cuts() - cuts,
+      spec.commandLine().getOut().printf(Locale.ROOT, "seed %d: %d crash points, %d violations so far%n", seed, report.cuts() - cuts,
           report.violations().size());
       spec.commandLine().getOut().flush();
       if (seed == range.last()) {
@@ -133,9 +133,9 @@ final class CrashCommand implements Callable<Integer> {
     report.windows().forEach((window, count) ->
         out.printf(Locale.ROOT, "%-10s %10d %10d%n", name(window), count.cuts(), count.outcomes()));
     double second = TimeUnit.SECONDS.toNanos(1);
-    out.printf(Locale.ROOT, "%s: %d cuts, %d outcomes, %d distinct, %d violations%n",
+    out.printf(Locale.ROOT, "%s: %d crash points, %d outcomes, %d distinct, %d violations%n",
         engine, report.cuts(), report.outcomes(), report.distinct(), report.violations().size());
-    out.printf(Locale.ROOT, "%.1f s, of them %.1f s on a core: %.0f outcomes a second of one core%n",
+    out.printf(Locale.ROOT, "%.1f s elapsed, %.1f s of CPU time: %.0f outcomes per CPU second%n",
         nanos / second, cpuNanos / second, report.outcomes() * second / Math.max(cpuNanos, 1));
     for (CrashReport.Found found : report.violations()) {
       out.println("  BROKEN " + found);
@@ -143,7 +143,7 @@ final class CrashCommand implements Callable<Integer> {
       keep(found);
     }
     if (cut == null && SeedRange.parse(seeds).count() >= WHOLE_RUN_SEEDS) {
-      rare(report).forEach(window -> out.println("  RARE " + name(window) + ": cut fewer than " + LEAST_CUTS + " times"));
+      rare(report).forEach(window -> out.println("  RARE " + name(window) + ": crashed fewer than " + LEAST_CUTS + " times"));
     }
     out.flush();
   }

@@ -7,12 +7,12 @@ import picocli.CommandLine.Option;
 
 /// `drive`: `run` as one of several drivers, each of which does its share of one load and stores a part of the results.
 @Command(name = "drive",
-    description = "Run an experiment as one of several drivers, each on a host of its own, against a store with servers of its "
-        + "own. Start all of them with the same settings; they wait for each other. `./rumbench merge` adds the parts up.",
+    description = "Run an experiment as one of several load generators against an external cluster. Start them on "
+        + "separate hosts with the same settings; they wait for each other. `./rumbench merge` combines the results.",
     mixinStandardHelpOptions = true, sortOptions = false)
 final class DriveCommand extends RunCommand {
   @Option(names = "--shard", required = true, paramLabel = "N/ALL", order = -1,
-      description = "Which driver this is, and how many there are, such as 1/4. The first one makes and drops what all need.")
+      description = "This driver's number and the total, such as 1/4. Driver 1 creates and drops the keyspace.")
   @SuppressWarnings("NullAway.Init") // required
   private String shard;
 

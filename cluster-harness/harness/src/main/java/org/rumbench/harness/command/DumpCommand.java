@@ -25,23 +25,23 @@ import picocli.CommandLine.Parameters;
 
 /// `dump`: what is in a file of a store, whole or damaged.
 @Command(name = "dump",
-    description = {"Show a file of a store record by record: offsets, lengths, kinds, versions, keys, checksums.",
-      "It works on damaged files too: lines marked DAMAGE say where and why, and the dump continues after them."},
-    footer = {"", "Exit status: 0 nothing is wrong, 1 the file is damaged, 2 no such file or no known format."},
+    description = {"Print a data file record by record: offsets, lengths, kinds, versions, keys, checksums.",
+      "Corruption is reported with offset and cause in lines tagged DAMAGE, and the dump continues."},
+    footer = {"", "Exit code: 0 intact, 1 corrupt, 2 missing file or unknown format."},
     mixinStandardHelpOptions = true)
 final class DumpCommand implements Callable<Integer> {
   private static final int MOST_LISTED = 12;
 
-  @Parameters(index = "0", paramLabel = "FILE", description = "Any file of any store.")
+  @Parameters(index = "0", paramLabel = "FILE", description = "A data file of an engine or node.")
   @SuppressWarnings("NullAway.Init") // required
   private Path file;
 
   @Option(names = "--records", negatable = true, defaultValue = "true", fallbackValue = "true",
-      description = "Show the records in units and blocks; on unless --no-records.")
+      description = "Show individual records; on unless --no-records.")
   private boolean showsRecords;
 
   @Option(names = "--limit", paramLabel = "N",
-      description = "Show at most N lines of what is good; damage is always shown, and the whole file checked.")
+      description = "Show at most N lines of intact data. The whole file is checked and all corruption shown.")
   private long limit = Long.MAX_VALUE;
 
   @CommandLine.Spec

@@ -20,7 +20,8 @@ final class EnginesCommand implements Callable<Integer> {
   private boolean isDetailed;
 
   @Option(names = "--plugins", paramLabel = "PATH",
-      description = "Also those in jars, or folders of jars, separated by ':'; a run finds them with --set plugins.path=PATH.")
+      description = "Also load engines from these jars or directories, separated by ':'. For a run, use --set "
+          + "plugins.path=PATH.")
   private @Nullable String plugins;
 
   @Override

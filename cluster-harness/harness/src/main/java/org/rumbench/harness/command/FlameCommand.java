@@ -14,11 +14,11 @@ import picocli.CommandLine.Parameters;
 
 /// `flame`: a flight recording as a flame graph.
 @Command(name = "flame",
-    description = {"Draw a flame graph of a Java flight recording: where the processor time went.",
-      "run --profile records each measured JVM and draws it by itself."},
+    description = {"Convert a Java flight recording to a CPU flame graph.",
+      "run --profile does this for every measured JVM."},
     mixinStandardHelpOptions = true)
 final class FlameCommand implements Callable<Integer> {
-  @Parameters(index = "0", paramLabel = "FILE", description = "Recording, as the JVM or async-profiler writes it.")
+  @Parameters(index = "0", paramLabel = "FILE", description = "JFR file from the JVM or async-profiler.")
   @SuppressWarnings("NullAway.Init") // required
   private Path file;
 

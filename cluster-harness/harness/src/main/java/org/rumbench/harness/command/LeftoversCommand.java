@@ -16,14 +16,15 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /// `leftovers`: what killed runs left on the disk.
-@Command(name = "leftovers", description = "Show what killed runs left; --remove publishes what they measured and deletes the rest.",
+@Command(name = "leftovers", description = "List the files of killed runs; --remove saves their results and deletes "
+    + "the rest.",
     mixinStandardHelpOptions = true, sortOptions = false)
 final class LeftoversCommand implements Callable<Integer> {
   @Parameters(arity = "0..*", paramLabel = "DIR",
       description = "Directories of runs, such as the parent of an --out; default: results/runs.")
   private List<Path> directories = new ArrayList<>();
 
-  @Option(names = "--remove", description = "Publish what was measured, marked as partial, and delete the data.")
+  @Option(names = "--remove", description = "Save the results as partial runs and delete the data files.")
   private boolean isRemoving;
 
   @Override
@@ -33,14 +34,14 @@ final class LeftoversCommand implements Callable<Integer> {
     int found = 0;
     for (Path each : directories.isEmpty() ? List.of(Home.present().runs()) : directories) {
       if (!directories.isEmpty() && !Files.isDirectory(each)) {
-        throw new UserException(each + " is no directory");
+        throw new UserException(each + " is not a directory");
       }
       found += leftovers.tidy(each, isRemoving);
     }
     if (found == 0) {
       terminal.println("no run was killed");
     } else if (!isRemoving) {
-      terminal.println("--remove publishes what was measured and deletes the rest");
+      terminal.println("--remove saves the results and deletes the rest");
     }
     return 0;
   }

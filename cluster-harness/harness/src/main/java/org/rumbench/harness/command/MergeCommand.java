@@ -19,14 +19,15 @@ import picocli.CommandLine.Parameters;
 
 /// `merge`: the parts of several drivers become one run.
 @Command(name = "merge",
-    description = "Add up the parts that the drivers of one run have stored: operations and histograms, never percentiles. "
-        + "Writes a run directory with its report.html.",
+    description = "Merge the results of several load generators into one run with a report. Percentiles are computed "
+        + "from the summed histograms.",
     mixinStandardHelpOptions = true)
 final class MergeCommand implements Callable<Integer> {
-  @Parameters(arity = "1..*", paramLabel = "PART", description = "Run directories that ./rumbench drive made, one of each driver.")
+  @Parameters(arity = "1..*", paramLabel = "PART", description = "Run directories from ./rumbench drive, one "
+      + "per driver.")
   private List<String> parts = new ArrayList<>();
 
-  @Option(names = "--out", paramLabel = "DIR", description = "Run directory to make; default: under results/runs.")
+  @Option(names = "--out", paramLabel = "DIR", description = "Run directory to create; default: under results/runs.")
   private @Nullable Path out;
 
   @Override

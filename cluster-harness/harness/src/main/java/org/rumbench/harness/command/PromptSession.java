@@ -45,7 +45,7 @@ final class PromptSession {
   /// Continues to the end of the lines, or to `quit`. Returns false if a line of a text was not understood.
   boolean run(Prompt prompt) {
     if (isTerminal) {
-      out.println("help lists what can be typed");
+      out.println("type help for a list of commands");
     }
     int mistakes = 0;
     int number = 0;

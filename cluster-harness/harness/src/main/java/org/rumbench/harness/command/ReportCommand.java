@@ -23,7 +23,7 @@ import picocli.CommandLine.Parameters;
 
 /// `report`: pages from stored records, and nothing else.
 @Command(name = "report",
-    description = "Render the report of a run again; several runs, or none (all stored ones), give an index page.",
+    description = "Regenerate a run's report. With several runs, or none for all stored runs, write an index page.",
     mixinStandardHelpOptions = true)
 final class ReportCommand implements Callable<Integer> {
   @Parameters(arity = "0..*", paramLabel = "RUN", description = "Run directories or their names.")
@@ -34,7 +34,7 @@ final class ReportCommand implements Callable<Integer> {
   private @Nullable Path output;
 
   @Option(names = "--figures", paramLabel = "DIR",
-      description = "Write each figure of one run as an SVG file into this directory, and no page.")
+      description = "Export one run's charts as SVG files to this directory instead.")
   private @Nullable Path figures;
 
   @Override

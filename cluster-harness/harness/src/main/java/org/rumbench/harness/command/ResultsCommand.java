@@ -64,7 +64,7 @@ final class ResultsCommand implements Runnable {
           }
         }
         for (MicroRun run : MicroRun.list(store(), ListRuns::onDamaged)) {
-          System.out.printf(Locale.ROOT, "%-40s %s  %d scores of microbenchmarks%n", run.id(), run.provenance().startTime(),
+          System.out.printf(Locale.ROOT, "%-40s %s  %d microbenchmark scores%n", run.id(), run.provenance().startTime(),
               run.results().size());
         }
       } catch (IOException e) {
@@ -85,7 +85,7 @@ final class ResultsCommand implements Runnable {
     @SuppressWarnings("NullAway.Init") // required
     private String run;
 
-    @Parameters(index = "1", arity = "0..1", paramLabel = "PATH", description = "Members and indexes, separated by /.")
+    @Parameters(index = "1", arity = "0..1", paramLabel = "PATH", description = "Fields and indexes, separated by /.")
     private @Nullable String path;
 
     @Override

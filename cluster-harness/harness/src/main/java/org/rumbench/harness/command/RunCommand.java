@@ -34,15 +34,15 @@ class RunCommand implements Callable<Integer> {
       description = "Overrides one setting; may be repeated. `./rumbench settings` lists all.")
   private List<String> set = new ArrayList<>();
 
-  @Option(names = "--out", paramLabel = "DIR", description = "Run directory to make; default: under results/runs.")
+  @Option(names = "--out", paramLabel = "DIR", description = "Run directory to create; default: under results/runs.")
   private @Nullable Path out;
 
   @Option(names = "--profile",
-      description = "Record where each design spends its processor time, and link a flame graph of it from the report. "
-          + "It slows the run down: such cells are marked, and never compared.")
+      description = "Record a CPU flame graph per cell and link it from the report. Profiling slows the run down, so "
+          + "these cells get a warning and are never compared.")
   private boolean isProfiled;
 
-  @Option(names = "--plan", description = "Print what would run, and run nothing.")
+  @Option(names = "--plan", description = "Print the plan without running it.")
   private boolean isPlan;
 
   @Override

@@ -23,7 +23,7 @@ final class ScenarioSeeds {
     SeedRunner.run(range.map(seed -> cases.apply(seed)::run), this::tell);
     double seconds = (System.nanoTime() - startNanos) / 1e9;
     out.println(String.format(Locale.ROOT,
-        "%d seeds, %d with broken promises, %.1f virtual seconds a second, %d writes overwritten by clocks", seeds, broken,
+        "%d seeds, %d with violations, %.1f virtual seconds per second, %d writes lost to timestamp order", seeds, broken,
         virtualSeconds / seconds, overwrittenByClocks));
     out.flush();
     return broken;

@@ -25,14 +25,14 @@ import picocli.CommandLine.Spec;
 
 /// `sim`: a whole cluster on one thread in virtual time, with faults, seed by seed.
 @Command(name = "sim",
-    description = "Run simulated clusters with faults by seed; one line each with the hash of its trace.",
+    description = "Simulate clusters under seeded faults; print each run's result and trace hash.",
     mixinStandardHelpOptions = true, sortOptions = false)
 final class SimCommand implements Callable<Integer> {
   @Spec
   @SuppressWarnings("NullAway.Init") // picocli sets it before call
   private CommandSpec spec;
 
-  @Option(names = "--seeds", required = true, paramLabel = "A..B", description = "Seeds to run, both ends included.")
+  @Option(names = "--seeds", required = true, paramLabel = "A..B", description = "Seeds to run, inclusive.")
   @SuppressWarnings("NullAway.Init") // required
   private String seeds;
 
@@ -40,21 +40,21 @@ final class SimCommand implements Callable<Integer> {
   private @Nullable String engines;
 
   @Option(names = "--scenario", paramLabel = "outage|chaos|any|strong", defaultValue = "outage",
-      description = "outage: one node loses its power and restarts; chaos: power cuts and clogged links all the time;"
-          + " any: the seed draws the faults, the cluster, its clients and the design, one run a seed on all cores;"
-          + " strong: the same with linearizable requests (default: ${DEFAULT-VALUE}).")
+      description = "outage: one node loses power and restarts; chaos: continual power losses and congested links; "
+          + "any: the seed selects faults, cluster, clients and design, and seeds run in parallel; strong: the same "
+          + "with linearizable requests (default: ${DEFAULT-VALUE}).")
   @SuppressWarnings("NullAway.Init") // it has a default
   private String scenario;
 
   @Option(names = "--faults", paramLabel = "FILE",
-      description = "Faults to play in place of the drawn ones, as --scenario any prints them.")
+      description = "Fault schedule to use instead of the random one, as printed by --scenario any.")
   private @Nullable Path faults;
 
-  @Option(names = "--twice", description = "Run each seed again and fail when the two runs differ.")
+  @Option(names = "--twice", description = "Run each seed twice and fail if the runs differ.")
   private boolean isTwice;
 
   @Option(names = "--operations", paramLabel = "N", defaultValue = "2000",
-      description = "Operations of the mix (default: ${DEFAULT-VALUE}).")
+      description = "Operations after loading (default: ${DEFAULT-VALUE}).")
   private int operations;
 
   @Option(names = "--records", paramLabel = "N", defaultValue = "300",
@@ -62,8 +62,8 @@ final class SimCommand implements Callable<Integer> {
   private int records;
 
   @Option(names = "--show",
-      description = "Show one write, one outage and one recovery of one seed in numbered steps, with one of --engines, or"
-          + " leveled.")
+      description = "Trace one write, outage and recovery step by step, for one seed and one engine (default: "
+          + "leveled).")
   private boolean isShown;
 
   @Override
@@ -97,7 +97,7 @@ final class SimCommand implements Callable<Integer> {
     }
     for (String other : List.of("--scenario", "--faults", "--twice", "--operations", "--records")) {
       if (spec.commandLine().getParseResult().hasMatchedOption(other)) {
-        throw new UserException("--show goes without " + other);
+        throw new UserException("--show cannot be combined with " + other);
       }
     }
     List<EngineFactory> designs = engines == null ? List.of(Engines.named("leveled")) : designs();
@@ -155,7 +155,7 @@ final class SimCommand implements Callable<Integer> {
 
   private static void atLeastOne(String option, int given) {
     if (given < 1) {
-      throw new UserException(option + " " + given + ": 1 is the least");
+      throw new UserException(option + " " + given + ": the minimum is 1");
     }
   }
 

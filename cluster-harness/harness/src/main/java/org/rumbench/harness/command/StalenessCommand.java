@@ -23,8 +23,9 @@ import picocli.CommandLine.Spec;
 
 /// `staleness`: how long until a write is seen, from the WARS model and from a simulated cluster.
 @Command(name = "staleness",
-    description = "Show how likely a read sees a write, by the time between them: a model next to a simulated cluster.",
-    footer = {"", "Exit status: 0, or 1 when the two differ by more than two points and more than chance."},
+    description = "Show the probability that a read sees a write, by the time between them, in the WARS model and in a "
+        + "simulated cluster.",
+    footer = {"", "Exit code: 0, or 1 if they differ significantly and by over two percentage points."},
     mixinStandardHelpOptions = true, sortOptions = false)
 final class StalenessCommand implements Callable<Integer> {
   private static final int MOST_REPLICAS = 5;
@@ -39,15 +40,15 @@ final class StalenessCommand implements Callable<Integer> {
   private CommandSpec spec;
 
   @Option(names = "--fit", paramLabel = "ssd|disk|ymmr|wan",
-      description = "How long messages take, as fitted to a production system; default: each of them.")
+      description = "Message delay distribution, fitted to a production system; default: all.")
   private @Nullable String fit;
 
   @Option(names = "--replicas", paramLabel = "N", defaultValue = "3",
-      description = "Nodes that each key belongs to, 1 to 5 (default: ${DEFAULT-VALUE}).")
+      description = "Replication factor, 1 to 5 (default: ${DEFAULT-VALUE}).")
   private int replicas;
 
   @Option(names = "--read-quorum", paramLabel = "R",
-      description = "Answers that a read waits for; default: each of 1 to N.")
+      description = "Replies that a read waits for; default: each of 1 to N.")
   private @Nullable Integer readQuorum;
 
   @Option(names = "--write-quorum", paramLabel = "W",
@@ -59,7 +60,7 @@ final class StalenessCommand implements Callable<Integer> {
   private int samples;
 
   @Option(names = "--seed", paramLabel = "S", defaultValue = "1",
-      description = "Equal seeds give equal figures (default: ${DEFAULT-VALUE}).")
+      description = "Random seed (default: ${DEFAULT-VALUE}).")
   private long seed;
 
   @Override

@@ -31,7 +31,7 @@ class SimRunTest {
         SimRun run = new SimRun(factory, seed, Scenario.OUTAGE, 100, 600, true);
         SimRun.Verdict verdict = run.run();
         assertThat(verdict.problems()).as(run.replayCommand()).isEmpty();
-        assertThat(verdict.line()).contains(factory.name() + " seed " + seed + " trace ", "all promises kept");
+        assertThat(verdict.line()).contains(factory.name() + " seed " + seed + " trace ", "no violations");
         String hash = verdict.line().replaceAll(".* trace ([0-9a-f]{16}) .*", "$1");
         // Designs that differ by a policy do the same as long as nothing is merged; the seeds of one never do.
         assertThat(seen.put(factory.name() + " " + hash, run.replayCommand())).as(hash).isNull();

@@ -83,8 +83,8 @@ class ClusterCommandTest {
   /// Times apart, which may change with the bytes that are sent.
   @ParameterizedTest
   @CsvSource(delimiter = '|', textBlock = """
-      cluster.md | 5 nodes with engine leveled serve; N=3 R=2 W=2 |
-      versioning.md | 3 nodes with engine leveled serve; N=3 R=1 W=1 | \
+      cluster.md | 5 nodes with engine leveled are up; N=3 R=2 W=2 |
+      versioning.md | 3 nodes with engine leveled are up; N=3 R=1 W=1 | \
       --nodes 3 --read-quorum 1 --write-quorum 1 --versions dotted-version-vectors
       """)
   void theStoriesOnThePageAreWhatHappens(String file, String firstWords, @Nullable String options) throws IOException {
@@ -104,7 +104,7 @@ class ClusterCommandTest {
   @Test
   void aContextThatNoGetHasShownIsAMistake() throws IOException {
     assertThat(cluster("--versions vector-clocks", "put a 1 after ([0,1])\nput a 1 via\nput a 1 via 9")).isEqualTo(2);
-    assertThat(told).contains("no get has shown the context ", "write the rest as: via NODE after CONTEXT", "no node 9");
+    assertThat(told).contains("no get has shown the context ", "optional arguments: via NODE after CONTEXT", "no node 9");
   }
 
   /// Answers stand in the order in which they came.
@@ -134,11 +134,11 @@ class ClusterCommandTest {
         get a
         """.formatted(absent, owners.get(0), owners.get(2)))).as(told).isZero();
     assertThat(answer("put a 2")).anyMatch(line -> line.equals(
-        "node " + absent + " is down; in a strict quorum nobody stands in for it"));
+        "node " + absent + " is down; a strict quorum uses no fallback node"));
     assertThat(answer("put a 2")).filteredOn(line -> line.endsWith("keeps a hint for node " + absent)).hasSize(1);
-    assertThat(answer("hints")).singleElement().asString().endsWith("keeps for node " + absent + ": 1 hint, a");
+    assertThat(answer("hints")).singleElement().asString().endsWith("keeps hints for node " + absent + ": 1 hint, a");
     assertThat(answer("start " + absent))
-        .anyMatch(line -> line.endsWith("hands 1 hint to node " + absent + ", a: written"));
+        .anyMatch(line -> line.endsWith("replays 1 hint to node " + absent + ", a: written"));
     assertThat(told).contains("no running node keeps a hint");
     assertThat(answer("get a")).last().asString().startsWith("failed after ")
         .endsWith("unavailable: 2 replicas needed, 1 live");
@@ -160,12 +160,12 @@ class ClusterCommandTest {
     String absent = owners(5).get(0);
     assertThat(cluster("--quorum sloppy", "kill " + absent + "\nput a 1\nstart " + absent)).as(told).isZero();
     assertThat(answer("put a 1")).anyMatch(line -> line.contains(" in place of node " + absent));
-    assertThat(answer("put a 1")).anyMatch(line -> line.contains(" takes it for node " + absent));
+    assertThat(answer("put a 1")).anyMatch(line -> line.contains(" stores a hint for node " + absent));
     assertThat(answer("start " + absent))
-        .anyMatch(line -> line.endsWith("hands 1 hint to node " + absent + ", a: written"));
+        .anyMatch(line -> line.endsWith("replays 1 hint to node " + absent + ", a: written"));
 
     assertThat(cluster("--quorum sloppy --nodes 3", "kill 1\nput a 1\nget a")).as(told).isZero();
-    String nobody = "node 1 is down; no stand-in exists, as every node that is up has a part already";
+    String nobody = "node 1 is down; no fallback exists, as every live node is already in use";
     assertThat(answer("put a 1")).contains(nobody);
     assertThat(answer("get a")).contains(nobody);
   }
@@ -187,9 +187,9 @@ class ClusterCommandTest {
     assertThat(keeper.find()).as(told).isTrue();
     String lines = "kill 2\nput a 1\nkill " + keeper.group(1) + "\nstart 2\nget a\ndelete b\nget a";
     assertThat(cluster("--nodes 3", lines)).as(told).isZero();
-    assertThat(answer("get a")).anyMatch(line -> line.endsWith("node 2 knows nothing of it; that makes a quorum of 2")
-        || line.endsWith("node 2 knows nothing of it"));
-    assertThat(answer("get a")).anyMatch(line -> line.contains(" repairs what is behind: it sends version "));
+    assertThat(answer("get a")).anyMatch(line -> line.endsWith("node 2 does not have the key; that makes a quorum of 2")
+        || line.endsWith("node 2 does not have the key"));
+    assertThat(answer("get a")).anyMatch(line -> line.contains(" starts a read repair: it sends version "));
     assertThat(answer("get a")).anyMatch(line -> line.endsWith("; the newest version wins"));
     assertThat(told.lines()).last().asString().startsWith("a is 1, ").endsWith("the answers agree");
   }
@@ -203,25 +203,25 @@ class ClusterCommandTest {
 
   @ParameterizedTest
   @CsvSource(delimiter = '|', textBlock = """
-      frobnicate a | unknown verb frobnicate; known: put, get
-      put a        | write it as: put KEY VALUE
-      put a b c    | write it as: put KEY VALUE (quote what has blanks in it)
-      members 1    | write it as: members
-      get "a       | a " without its end: close the quote
+      frobnicate a | unknown command frobnicate; known: put, get
+      put a        | usage: put KEY VALUE
+      put a b c    | usage: put KEY VALUE (quote text that contains spaces)
+      members 1    | usage: members
+      get "a       | a " is unmatched: close the quote
       get "a"b     | a space is missing after the quoted a
-      get ""       | a key has at least one character
+      get ""       | a key must not be empty
       kill 9       | no node 9: they are 0 to 4
       kill x       | no node x: they are 0 to 4
       start 1      | node 1 runs already
       cut 1 1      | name two different nodes
-      wait long    | long is no time: write seconds
-      wait 3601    | 3601 is no time: write seconds
+      wait long    | long is not a duration: give seconds
+      wait 3601    | 3601 is not a duration: give seconds
       """)
   void aMistakeIsOneLineWithItsPlaceAndTheRestIsDone(String line, String expected) throws IOException {
     assertThat(cluster("", "ring a\n" + line + "\nring b\n")).as(told).isEqualTo(UserException.BAD_INPUT);
     assertThat(told.lines().filter(each -> each.startsWith("rumbench: "))).singleElement().asString()
         .contains("lines.txt line 2: " + expected);
-    assertThat(told.lines()).last().asString().startsWith("the first 3 nodes from there on have it");
+    assertThat(told.lines()).last().asString().startsWith("the first 3 nodes from there are its replicas");
   }
 
   @ParameterizedTest
@@ -252,7 +252,7 @@ class ClusterCommandTest {
     BufferedReader typed = new BufferedReader(new StringReader("nope\nput a 1"));
     assertThat(PromptSession.ofTerminal(typed, line).run(prompt)).isTrue();
     assertThat(text.toString().lines().map(told -> told.split(";| to ", 2)[0])).containsSubsequence(
-        "help lists what can be typed", "0.0 s> unknown verb nope", "0.0 s> a belongs", "1.0 s> ");
+        "type help for a list of commands", "0.0 s> unknown command nope", "0.0 s> a belongs", "1.0 s> ");
   }
 
   @Test

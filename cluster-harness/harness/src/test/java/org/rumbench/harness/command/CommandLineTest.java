@@ -36,7 +36,7 @@ class CommandLineTest {
 
   @Test
   void whatIsUnknownIsNamed() throws IOException {
-    refused("unknown verb nope", "nope");
+    refused("unknown command nope", "nope");
     refused("unknown option --nope", "run", "x", "--nope");
     refused("Missing required parameter: 'EXPERIMENT'", "run");
     refused("no experiment nope; known:", "run", "nope");

@@ -30,7 +30,7 @@ class CrashCommandTest {
     int status = RumbenchCommand.execute(new PrintWriter(told, true),
         "crash", "--engine", "bitcask", "--seeds", "1", "--outcomes", "1", "--operations", "30");
     assertThat(status).as(told.toString()).isZero();
-    assertThat(told.toString()).contains("recovery", " distinct, 0 violations", "outcomes a second of one core");
+    assertThat(told.toString()).contains("recovery", " distinct, 0 violations", "outcomes per CPU second");
   }
 
   @Test

@@ -114,7 +114,7 @@ class DumpCommandTest {
     bytes[100] ^= 4;
     Files.write(log, bytes);
     assertThat(dump(log.toString())).isEqualTo(1);
-    assertThat(told).contains("          24  DAMAGE  another checksum; ").contains("the next one is at")
+    assertThat(told).contains("          24  DAMAGE  checksum mismatch; ").contains("the next one is at")
         .contains("key \"key1\"").doesNotContain("key \"key0\"").contains("  damages 1  first at 24");
 
     assertThat(dump(log.toString(), "--limit", "2")).isEqualTo(1);

@@ -61,7 +61,7 @@ class SimCommandTest {
         assertThat(steps.get(i)).startsWith(i + 1 + ". ");
       }
       assertThat(told.toString()).containsPattern("node \\d keeps a hint for node \\d")
-          .containsPattern("node \\d hands \\d hints? to node \\d, \\w+: written")
+          .containsPattern("node \\d replays \\d hints? to node \\d, \\w+: written")
           .contains("no running node keeps a hint");
       assertThat(told.toString().lines()).last().asString().endsWith("; the answers agree");
       StringWriter again = new StringWriter();

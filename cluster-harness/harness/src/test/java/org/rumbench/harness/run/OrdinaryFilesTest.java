@@ -132,14 +132,14 @@ class OrdinaryFilesTest {
 
   @Test
   void whatAFileMeansAndThereIsNotIsRefused() {
-    refused("multigetproportion=1", "multigetproportion names no operation that there is");
-    refused("insertorder=hashed # scattered", "insertorder is hashed # scattered, none of [hashed, ordered]; a properties "
-        + "file has no comment after a value");
+    refused("multigetproportion=1", "multigetproportion names an unknown operation");
+    refused("insertorder=hashed # scattered", "insertorder is hashed # scattered, not one of [hashed, ordered]; properties "
+        + "files do not allow a comment after a value");
     refused("readpropotion=0.7", "readpropotion is unknown; did you mean readproportion?");
     refused("thredcount=7", "thredcount is unknown; did you mean threadcount?");
-    refused("writeallfields=yes", "writeallfields is yes, none of [false, true]");
-    refused("fieldlength=", "fieldlength is empty; give it a value, or take it out");
-    refused("recordcount=200", "recordcount stands there twice, as 100 and as 200; keep one");
+    refused("writeallfields=yes", "writeallfields is yes, not one of [false, true]");
+    refused("fieldlength=", "fieldlength is empty; give it a value or remove it");
+    refused("recordcount=200", "recordcount is set twice, as 100 and as 200; keep one");
     refused("insertstart=300", "insertstart is 300, but there are 100 records");
     refused("fieldcount=1\nfieldlength=10240", "a record of 10,263 bytes is over cluster.maxRecordBytes 10,240");
   }

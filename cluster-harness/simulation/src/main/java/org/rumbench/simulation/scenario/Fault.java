@@ -88,7 +88,7 @@ public record Fault(long beginMillis, long endMillis, Kind kind, List<String> ta
       throw new IllegalArgumentException("a disk that is slower " + amount + " times: 1 to 1000000 are possible");
     }
     if (Math.abs(amount) > 86_400_000L) {
-      throw new IllegalArgumentException("a clock off by " + amount + " ms: a day is the most");
+      throw new IllegalArgumentException("a clock off by " + amount + " ms: the maximum is one day");
     }
   }
 

@@ -47,10 +47,10 @@ public record FaultSchedule(List<Fault> faults) {
   private static Fault parse(String line, Set<String> owners) {
     List<String> words = Arrays.asList(line.split("\\s+", -1));
     if (words.size() < 4) {
-      throw new IllegalArgumentException("'" + line + "' is no fault: write begin and end in ms, what, whom");
+      throw new IllegalArgumentException("'" + line + "' is not a fault: give start and end in ms, kind and target");
     }
     Fault.Kind kind = Fault.Kind.named(words.get(2)).orElseThrow(() -> new IllegalArgumentException(
-        "no fault is called '" + words.get(2) + "'; known: "
+        "unknown fault '" + words.get(2) + "'; known: "
             + String.join(", ", Arrays.stream(Fault.Kind.values()).map(Fault.Kind::text).toList())));
     int end = kind.unit().isEmpty() ? words.size() : words.size() - 1;
     List<String> targets = words.subList(3, end);
@@ -68,7 +68,7 @@ public record FaultSchedule(List<Fault> faults) {
     try {
       return Long.parseLong(word);
     } catch (NumberFormatException e) {
-      throw new IllegalArgumentException("'" + word + "' is no whole number", e);
+      throw new IllegalArgumentException("'" + word + "' is not an integer", e);
     }
   }
 

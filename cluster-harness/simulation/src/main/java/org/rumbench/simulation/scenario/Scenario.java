@@ -151,9 +151,9 @@ public record Scenario(
   @Override
   public String toString() {
     return String.format(Locale.ROOT,
-        "%s on %d nodes, N=%d R=%d W=%d, %s, %s repair%s, %s coordinators, %d lanes, time limit %d ms, slow"
-            + " replicas: %s%s%s%s%s%s%s; %d clients with %d in flight, %d keys%s, %d B, pauses of %d us, %d %% gets,"
-            + " %d %% deletes, %d %% scans; clocks off by %s ms",
+        "%s on %d nodes, N=%d R=%d W=%d, %s, %s repair%s, %s coordinators, %d lanes, timeout %d ms, slow replicas: "
+            + "%s%s%s%s%s%s%s; %d clients with %d in flight, %d keys%s, %d B, pauses of %d us, %d %% gets, %d %% "
+            + "deletes, %d %% scans; clock skew %s ms",
         design, nodes, replicas, readQuorum, writeQuorum, lower(durability), lower(readRepair),
         readsAskAll ? " of all" : "", lower(coordinator), lanes, timeoutMillis, lower(slowReplicas),
         isOverloaded ? ", overloaded" : "", isLossy ? ", lossy links" : "", keepsHints ? ", hints" : "",

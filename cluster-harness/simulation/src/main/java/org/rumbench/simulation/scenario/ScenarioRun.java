@@ -57,12 +57,12 @@ public final class ScenarioRun {
     /// One line for people; equal for equal runs.
     public String line() {
       return String.format(Locale.ROOT,
-          "seed %d trace %016x %s, %d nodes N=%d R=%d W=%d%s, %d faults, %.3f s virtual, %d operations, %d not done, %d"
-              + " overwritten by clocks, %s",
+          "seed %d trace %016x %s, %d nodes N=%d R=%d W=%d%s, %d faults, %.3f s virtual, %d operations, %d not done, "
+              + "%d lost to timestamp order, %s",
           scenario.seed(), traceHash, scenario.design(), scenario.nodes(), scenario.replicas(), scenario.readQuorum(),
           scenario.writeQuorum(), scenario.versionMode().hasSiblings() ? " " + scenario.versionMode().text() : "",
           faults.faults().size(), virtualNanos / 1e9, operations, notDone, overwrittenByClocks,
-          violations.isEmpty() ? "all promises kept" : violations.size() + " promises broken");
+          violations.isEmpty() ? "no violations" : violations.size() + " violations");
     }
   }
 
@@ -184,7 +184,7 @@ public final class ScenarioRun {
   private void awaitHandoff() {
     if (!cluster.runtime().runUntil(() -> IntStream.range(0, scenario.nodes()).mapToObj(cluster::node)
         .allMatch(node -> node == null || node.metrics().hints().waitingBytes() == 0), LIMIT_NANOS)) {
-      throw new IllegalStateException("hints are not handed back after " + LIMIT_NANOS / SECOND + " s");
+      throw new IllegalStateException("hints are not replayed after " + LIMIT_NANOS / SECOND + " s");
     }
   }
 

@@ -28,7 +28,7 @@ final class HandbackTale {
     String keys = Plain.keys(hints.stream().map(hint -> hint.key).toList());
     String outcome = written == hints.size() ? "written" : written + " written so far";
     return Plain.at(
-        hints.getFirst().nanos - beginNanos, "node " + pair.keeper + " hands " + what + ", " + keys + ": " + outcome);
+        hints.getFirst().nanos - beginNanos, "node " + pair.keeper + " replays " + what + ", " + keys + ": " + outcome);
   }
 
   private static boolean isWritten(Exchange.@Nullable Answer answer) {

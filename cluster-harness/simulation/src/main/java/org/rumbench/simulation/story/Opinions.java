@@ -66,6 +66,6 @@ final class Opinions {
         opinions.add(health + " for " + Plain.nodes(holders));
       }
     }
-    return opinions.isEmpty() ? "no other node serves" : String.join(", ", opinions);
+    return opinions.isEmpty() ? "no other node is up" : String.join(", ", opinions);
   }
 }

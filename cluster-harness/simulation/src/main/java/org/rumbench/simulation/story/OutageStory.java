@@ -37,17 +37,17 @@ public final class OutageStory {
     List<Integer> owners = cluster.owners(key);
     int victim = owners.get(random.nextInt(owners.size()));
 
-    chapter(nodes + " nodes serve, with " + design.name() + " as their engine.", cluster.place(key));
+    chapter(nodes + " nodes are up, with " + design.name() + " as their engine.", cluster.place(key));
     chapter("A client writes.", cluster.put(key, String.valueOf(amount)));
-    chapter("One of the key's nodes fails.", cluster.kill(victim));
-    chapter("What the others make of that:", cluster.members());
+    chapter("One of the key's replicas fails.", cluster.kill(victim));
+    chapter("The failure detectors report:", cluster.members());
     for (int i = 1; i <= writes; i++) {
       chapter("The client writes again.", cluster.put(key, String.valueOf(amount + i)));
     }
-    chapter("What is kept for others:", cluster.keepers());
-    chapter("The node is started again.", cluster.start(victim));
-    chapter("What is kept now:", cluster.keepers());
-    chapter("The client reads from all of the key's nodes.", cluster.get(key, owners.size()));
+    chapter("Pending hints:", cluster.keepers());
+    chapter("The node restarts.", cluster.start(victim));
+    chapter("Pending hints now:", cluster.keepers());
+    chapter("The client reads from all replicas.", cluster.get(key, owners.size()));
   }
 
   private void chapter(String title, List<String> told) {

@@ -30,7 +30,7 @@ final class Plain {
   /// `"D3" and D4`: values as they can be typed, deletions as such.
   static String siblings(List<Sibling> siblings) {
     return listed(siblings.stream()
-        .map(each -> each.isDelete() ? "a deletion" : Words.shown(each.text())).toList());
+        .map(each -> each.isDelete() ? "a tombstone" : Words.shown(each.text())).toList());
   }
 
   /// A constant's name in words.

@@ -59,22 +59,22 @@ public final class Prompt {
   public Prompt(StoryCluster cluster) {
     this.cluster = cluster;
     this.verbs = List.of(
-        new Verb("put KEY VALUE", "write a value; quote what has blanks in it", true, (words, way) ->
+        new Verb("put KEY VALUE", "write a value; quote text that contains spaces", true, (words, way) ->
             cluster.put(key(words.get(0)), words.get(1), way)),
         new Verb("get KEY", "read it", true, (words, way) -> cluster.get(key(words.get(0)), way)),
         new Verb("delete KEY", "delete it", true, (words, way) -> cluster.delete(key(words.get(0)), way)),
-        new Verb("ring KEY", "which nodes a key belongs to, and why", words -> cluster.place(key(words.get(0)))),
-        new Verb("kill NODE", "end a node as kill -9 does; its disk stays", words ->
+        new Verb("ring KEY", "show a key's token and replicas", words -> cluster.place(key(words.get(0)))),
+        new Verb("kill NODE", "crash a node as kill -9 does; its disk is kept", words ->
             cluster.kill(node(words.get(0), true))),
-        new Verb("start NODE", "start it again", words -> cluster.start(node(words.get(0), false))),
-        new Verb("cut NODE NODE", "cut the network between two nodes", words -> cluster.cut(
+        new Verb("start NODE", "restart it", words -> cluster.start(node(words.get(0), false))),
+        new Verb("cut NODE NODE", "partition two nodes from each other", words -> cluster.cut(
             node(words.get(0)), other(words))),
-        new Verb("mend NODE NODE", "mend it", words -> cluster.mend(node(words.get(0)), other(words))),
-        new Verb("members", "what each node does, and what the others make of it", _ -> cluster.members()),
-        new Verb("hints", "which node keeps missed writes for which", _ -> cluster.keepers()),
-        new Verb("wait SECONDS", "let time pass", words -> cluster.pass(nanos(words.get(0)))),
+        new Verb("heal NODE NODE", "heal that partition", words -> cluster.mend(node(words.get(0)), other(words))),
+        new Verb("members", "show each node's state and how the others see it", _ -> cluster.members()),
+        new Verb("hints", "show pending hints", _ -> cluster.keepers()),
+        new Verb("wait SECONDS", "advance the clock", words -> cluster.pass(nanos(words.get(0)))),
         new Verb("help", "this list", _ -> help()),
-        new Verb("quit", "the end; so is the end of the input", _ -> List.of()));
+        new Verb("quit", "exit, as end of input does", _ -> List.of()));
   }
 
   /// What stands before a line: the virtual time at which it is done.
@@ -99,8 +99,9 @@ public final class Prompt {
       boolean hasWay = verb.hasWay && typed.size() > verb.arguments() && WAYS.contains(typed.get(verb.arguments()));
       List<String> arguments = hasWay ? typed.subList(0, verb.arguments()) : typed;
       if (arguments.size() != verb.arguments()) {
-        throw new Mistake("write it as: " + verb.usage
-            + (arguments.size() > verb.arguments() && verb.arguments() > 0 ? " (quote what has blanks in it)" : ""));
+        throw new Mistake("usage: " + verb.usage
+            + (arguments.size() > verb.arguments() && verb.arguments() > 0 ? " (quote text that "
+            + "contains spaces)" : ""));
       }
       Way way = hasWay ? way(typed.subList(verb.arguments(), typed.size())) : Way.ANY;
       List<String> lines = verb.action.apply(arguments, way);
@@ -114,7 +115,7 @@ public final class Prompt {
     Way way = Way.ANY;
     for (int i = 0; i < words.size(); i += 2) {
       if (!WAYS.contains(words.get(i)) || i + 1 == words.size()) {
-        throw new Mistake("write the rest as: via NODE after CONTEXT");
+        throw new Mistake("optional arguments: via NODE after CONTEXT");
       }
       String value = words.get(i + 1);
       way = words.get(i).equals("via") ? new Way(node(value, true), way.after()) : new Way(way.via(), value);
@@ -123,16 +124,17 @@ public final class Prompt {
   }
 
   private Verb verb(String typed) {
-    String name = typed.toLowerCase(Locale.ROOT);
+    // Existing scripts use "mend" for "heal".
+    String name = typed.equalsIgnoreCase("mend") ? "heal" : typed.toLowerCase(Locale.ROOT);
     return verbs.stream().filter(verb -> verb.name().equals(name)).findFirst().orElseThrow(() -> {
       String known = String.join(", ", verbs.stream().map(Verb::name).toList());
-      return new Mistake("unknown verb " + Words.shown(typed) + "; known: " + known);
+      return new Mistake("unknown command " + Words.shown(typed) + "; known: " + known);
     });
   }
 
   private static String key(String word) {
     if (word.isEmpty()) {
-      throw new Mistake("a key has at least one character");
+      throw new Mistake("a key must not be empty");
     }
     return word;
   }
@@ -150,8 +152,8 @@ public final class Prompt {
     int id = node(word);
     if (cluster.isOn(id) != isOn) {
       throw new Mistake(isOn
-          ? "node " + id + " does not run; start " + id + " starts it"
-          : "node " + id + " runs already; kill " + id + " ends it");
+          ? "node " + id + " is not running; start " + id + " starts it"
+          : "node " + id + " is already running; kill " + id + " stops it");
     }
     return id;
   }
@@ -167,7 +169,7 @@ public final class Prompt {
   private static long nanos(String word) {
     double seconds = SECONDS.matcher(word).matches() ? Double.parseDouble(word) : -1;
     if (seconds < 0 || seconds > MOST_SECONDS) {
-      throw new Mistake(Words.shown(word) + " is no time: write seconds, such as 10 or 0.5, at most " + MOST_SECONDS);
+      throw new Mistake(Words.shown(word) + " is not a duration: give seconds, such as 10 or 0.5, at most " + MOST_SECONDS);
     }
     return Math.round(seconds * 1e9);
   }
@@ -175,10 +177,10 @@ public final class Prompt {
   private List<String> help() {
     return Stream.concat(
         verbs.stream().map(verb -> String.format(Locale.ROOT, "%-16s %s", verb.usage, verb.meaning)),
-        Stream.of("After put, get and delete, via NODE has one node coordinate it. With clocks, after CONTEXT has a put replace",
-            "what a get has found that showed this context.",
-            "Time is simulated: each step lasts a second, start until the others reach the node and a second more;",
-            "looking takes no time. A version is the time of its write. A # begins a comment."))
+        Stream.of("Append via NODE to put, get or delete to choose the coordinator. With vector clocks, append",
+            "after CONTEXT to a put to replace the siblings of the get that returned that context.",
+            "Time is simulated: a step takes a second; start also waits until the others have connected.",
+            "Inspecting takes no time. A version is the timestamp of its write. # starts a comment."))
         .toList();
   }
 }

@@ -67,12 +67,12 @@ final class RequestTale {
     }
     String consequence = "";
     if (!isSloppy) {
-      consequence = "; in a strict quorum nobody stands in for it";
+      consequence = "; a strict quorum uses no fallback node";
     } else if (health == Health.SUSPECT) {
-      consequence = "; only a node that is down gets a stand-in";
+      consequence = "; only a node that is down gets a fallback";
     } else if (steps.stream().noneMatch(step -> step.exchange().standsInFor == owner)
         && !request.before().isAnyUp(coordinator, node -> !request.owners().contains(node) && !isStandIn(node))) {
-      consequence = "; no stand-in exists, as every node that is up has a part already";
+      consequence = "; no fallback exists, as every live node is already in use";
     }
     lines.add("node " + owner + " is " + Plain.words(health) + consequence);
   }
@@ -98,7 +98,7 @@ final class RequestTale {
     at(first.nanos, who + switch (first.purpose) {
       case READ -> " asks " + names;
       case WRITE -> " sends version " + version + " to " + names;
-      case REPAIR, HINT -> " repairs what is behind: it sends version " + version + " to " + names;
+      case REPAIR, HINT -> " starts a read repair: it sends version " + version + " to " + names;
     });
     asked.clear();
   }
@@ -115,7 +115,7 @@ final class RequestTale {
     }
     String what = switch (exchange.purpose) {
       case READ -> found(answer);
-      case WRITE -> exchange.standsInFor < 0 ? " has written it" : " takes it for node " + exchange.standsInFor;
+      case WRITE -> exchange.standsInFor < 0 ? " has written it" : " stores a hint for node " + exchange.standsInFor;
       case REPAIR, HINT -> " has written it";
     };
     boolean isQuorum = exchange.purpose != Exchange.Purpose.REPAIR && ++answers == request.end().answered()
@@ -126,9 +126,9 @@ final class RequestTale {
   private String found(Exchange.Answer answer) {
     versionsFound.add(answer.version());
     return switch (answer.state()) {
-      case ABSENT -> " knows nothing of it";
+      case ABSENT -> " does not have the key";
       case VALUE -> hasSiblings ? " has " + answer.value() : " has " + Words.shown(answer.value()) + ", version " + versions.apply(answer.version());
-      case TOMBSTONE -> " has its deletion, version " + versions.apply(answer.version());
+      case TOMBSTONE -> " has a tombstone, version " + versions.apply(answer.version());
     };
   }
 
@@ -136,7 +136,7 @@ final class RequestTale {
     Request.End end = request.end();
     String time = "after " + Plain.millis(end.nanos() - request.beginNanos());
     if (end.outcome() != Outcome.OK) {
-      String later = end.isIndeterminate() ? "; it may show up later all the same" : "";
+      String later = end.isIndeterminate() ? "; it may still take effect" : "";
       String how = end.outcome() == Outcome.FAILED ? "" : ", " + Plain.words(end.outcome());
       return "failed " + time + how + ": " + end.reason() + later;
     }
@@ -148,7 +148,7 @@ final class RequestTale {
     if (!siblings.isEmpty()) {
       boolean isGone = siblings.stream().allMatch(Sibling::isDelete);
       return key + (isGone ? " has no value" : " is " + Plain.siblings(siblings)) + ", read " + time
-          + (siblings.size() > 1 ? "; none of them replaces another" : "") + "; the context is " + end.siblings().clock()
+          + (siblings.size() > 1 ? "; they are siblings" : "") + "; the context is " + end.siblings().clock()
           + (end.reason().isEmpty() ? "" : "; " + end.reason());
     }
     String choice = versionsFound.size() > 1 ? "; the newest version wins" : "; the answers agree";

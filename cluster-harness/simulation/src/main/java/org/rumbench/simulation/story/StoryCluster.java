@@ -78,7 +78,7 @@ public final class StoryCluster {
   private Node node(int id) {
     Node node = cluster.node(id);
     if (node == null) {
-      throw new IllegalStateException("node " + id + " is off");
+      throw new IllegalStateException("node " + id + " is down");
     }
     return node;
   }
@@ -199,7 +199,7 @@ public final class StoryCluster {
   /// Ends a node's process as `kill -9` does. Its disk stays.
   public List<String> kill(int id) {
     cluster.kill(id);
-    return step("node " + id + " is killed; its disk stays");
+    return step("node " + id + " is killed; its disk is kept");
   }
 
   /// Starts a node that was killed. The step begins when the other nodes have reached it, if they can.
@@ -208,7 +208,7 @@ public final class StoryCluster {
     powerOn(id);
     Node node = node(id);
     cluster.runtime().runUntil(() -> node.state() == NodeState.SERVING, MOST_STARTING_NANOS);
-    String state = node.state() == NodeState.SERVING ? "serves" : "does not serve yet";
+    String state = node.state() == NodeState.SERVING ? "serves" : "is not serving yet";
     String time = Plain.millis(nanos() - beginNanos);
     boolean isReached = cluster.runtime().runUntil(() -> isReachedByAll(id), MOST_STARTING_NANOS);
     return pass(beginNanos, nanos() - beginNanos + STEP_NANOS, "node " + id + " " + state + " after " + time
@@ -224,7 +224,7 @@ public final class StoryCluster {
   public List<String> cut(int one, int other) {
     cluster.network().cut(SimCluster.owner(one), SimCluster.owner(other));
     cluster.network().cut(SimCluster.owner(other), SimCluster.owner(one));
-    return step(Plain.nodes(List.of(one, other)) + " do not reach each other");
+    return step(Plain.nodes(List.of(one, other)) + " are partitioned");
   }
 
   /// Restores the network between two nodes.
@@ -259,7 +259,7 @@ public final class StoryCluster {
   public List<String> keepers() {
     Map<String, List<String>> keys = new TreeMap<>();
     for (Hint hint : hints()) {
-      String pair = "node " + hint.keeper + " keeps for node " + hint.absent;
+      String pair = "node " + hint.keeper + " keeps hints for node " + hint.absent;
       keys.computeIfAbsent(pair, _ -> new ArrayList<>()).add(hint.key);
     }
     List<String> lines = new ArrayList<>();
@@ -287,6 +287,6 @@ public final class StoryCluster {
     long token = token(key);
     return List.of(String.format(Locale.ROOT, "%s has token %016x, in partition %d of %d of the ring",
         Words.shown(key), token, ring.partitionOf(token), ring.partitionCount()),
-        "the first " + ring.replicas() + " nodes from there on have it: " + Plain.nodes(owners(key)));
+        "the first " + ring.replicas() + " nodes from there are its replicas: " + Plain.nodes(owners(key)));
   }
 }

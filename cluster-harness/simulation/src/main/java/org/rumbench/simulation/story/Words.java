@@ -22,7 +22,7 @@ final class Words {
       boolean isQuoted = first == '"' || first == '\'';
       int end = isQuoted ? line.indexOf(first, at + 1) : endOfWord(line, at);
       if (end < 0) {
-        throw new Mistake("a " + first + " without its end: close the quote");
+        throw new Mistake("a " + first + " is unmatched: close the quote");
       }
       words.add(line.substring(isQuoted ? at + 1 : at, end));
       int next = isQuoted ? end + 1 : end;

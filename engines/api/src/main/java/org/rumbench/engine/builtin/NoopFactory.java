@@ -17,7 +17,7 @@ public final class NoopFactory implements EngineFactory {
 
   @Override
   public String summary() {
-    return "test engine: keeps nothing and answers every read with a filler value";
+    return "test engine: stores nothing and returns a filler value for every read";
   }
 
   @Override
@@ -28,7 +28,7 @@ public final class NoopFactory implements EngineFactory {
   @Override
   public List<OptionSpec> options() {
     return List.of(
-        new OptionSpec("valueBytes", OptionSpec.Kind.LONG, "1000", "length of the filler value that every read answers"));
+        new OptionSpec("valueBytes", OptionSpec.Kind.LONG, "1000", "size of the filler value"));
   }
 
   @Override

@@ -47,10 +47,10 @@ public final class CurrentFormat implements FileFormat {
       sink.part(0, "current", Manifest.nameOf(number), "format " + bytes.getInt(Integer.BYTES, ByteOrder.LITTLE_ENDIAN),
           "checksum ok");
     } catch (CorruptionException e) {
-      sink.damage(0, "another magic or checksum: " + KeyText.hex(bytes, 0, bytes.capacity()));
+      sink.damage(0, "bad magic or checksum: " + KeyText.hex(bytes, 0, bytes.capacity()));
     }
     if (bytes.getInt(ManifestDescriptor.CURRENT_RESERVED_OFFSET, ByteOrder.LITTLE_ENDIAN) != 0) {
-      sink.damage(ManifestDescriptor.CURRENT_RESERVED_OFFSET, "reserved bytes that are not 0 (they mean nothing)");
+      sink.damage(ManifestDescriptor.CURRENT_RESERVED_OFFSET, "non-zero reserved bytes (ignored)");
     }
   }
 }

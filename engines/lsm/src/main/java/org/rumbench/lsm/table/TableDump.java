@@ -122,8 +122,8 @@ public final class TableDump {
       int length = openLength(at, end);
       if (length < 0) {
         sink.damage(at, isEndKnown
-            ? "no whole data block, and nothing says where the next one begins"
-            : "no whole data block: a damaged one, or the end of them");
+            ? "no intact data block, and the offset of the next one is unknown"
+            : "no intact data block: corruption, or the end of the data blocks");
         return;
       }
       block(at, length, null, 0);
@@ -320,7 +320,7 @@ public final class TableDump {
     }
     KeyFilter filter = tail.filter();
     if (filter != null && !filter.mayContain(hash)) {
-      sink.damage(offset, "a key that the filter does not let pass");
+      sink.damage(offset, "a key that the Bloom filter rejects");
     }
   }
 

@@ -77,7 +77,7 @@ public record TableOptions(
       }
     }
     throw new IllegalArgumentException(
-        option + " is '" + name + "', none of " + Arrays.stream(all).map(TableOptions::nameOf).toList());
+        option + " is '" + name + "', not one of " + Arrays.stream(all).map(TableOptions::nameOf).toList());
   }
 
   private static String nameOf(Enum<?> one) {

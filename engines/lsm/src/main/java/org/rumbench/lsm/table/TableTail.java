@@ -173,7 +173,7 @@ final class TableTail {
   /// Shows all parts and the footer.
   void dump(DumpSink sink) {
     if (!hasFooter) {
-      sink.damage(footerOffset, "no footer of table " + number + ": another checksum or magic; without it the range "
+      sink.damage(footerOffset, "no footer of table " + number + ": bad checksum or magic; without it the range "
           + "tombstones, filter, index and properties cannot be found");
       return;
     }

@@ -58,7 +58,7 @@ public final class SubtreeFormat implements FileFormat {
 
     void run() {
       if (footerOffset < SubtreeDescriptor.HEADER_LENGTH) {
-        sink.damage(0, source.lengthBytes() + " bytes are no subtree");
+        sink.damage(0, source.lengthBytes() + " bytes are not a valid subtree");
         return;
       }
       UnsafeBuffer bytes = new UnsafeBuffer(new byte[SubtreeDescriptor.FOOTER_LENGTH]);
@@ -78,7 +78,7 @@ public final class SubtreeFormat implements FileFormat {
       }
       nodes();
       if (!hasFooter) {
-        sink.damage(footerOffset, "the footer has another magic or checksum");
+        sink.damage(footerOffset, "the footer has a bad magic or checksum");
         return;
       }
       end(footer);
@@ -117,13 +117,13 @@ public final class SubtreeFormat implements FileFormat {
       }
       report(damagedFrom, pages);
       if (pages * pageBytes != footerOffset) {
-        sink.damage(pages * pageBytes, footerOffset - pages * pageBytes + " bytes that are no page");
+        sink.damage(pages * pageBytes, footerOffset - pages * pageBytes + " bytes that are not a valid page");
       }
     }
 
     private void report(long from, long to) {
       if (from >= 0) {
-        sink.damage(from * pageBytes, to - from + " pages without a whole node, up to " + to * pageBytes);
+        sink.damage(from * pageBytes, to - from + " pages without an intact node, up to " + to * pageBytes);
       }
     }
 

@@ -39,8 +39,7 @@ public final class TwoComponentFactory implements EngineFactory {
 
   @Override
   public String summary() {
-    return "two-component LSM tree (O'Neil et al. 1996): a memory tree merged into a B-tree on disk, one subtree at a "
-        + "time; one place to read, much to write";
+    return "two-component LSM tree (O'Neil et al. 1996): rolling merge into a B-tree, high write amplification";
   }
 
   @Override

@@ -39,7 +39,7 @@ record TwoComponentOptions(
     within("logReserveBytes", logReserveBytes, 0, Long.MAX_VALUE);
     if (!BlockLogDescriptor.isBlockLength(logBlockBytes)) {
       throw new IllegalArgumentException(
-          "logBlockBytes is " + logBlockBytes + ", no power of two from " + BlockLogDescriptor.MIN_BLOCK_BYTES + " to "
+          "logBlockBytes is " + logBlockBytes + ", not a power of two from " + BlockLogDescriptor.MIN_BLOCK_BYTES + " to "
               + BlockLogDescriptor.MAX_BLOCK_BYTES);
     }
   }
@@ -61,20 +61,20 @@ record TwoComponentOptions(
   static List<OptionSpec> specs() {
     return List.of(
         new OptionSpec("memtable", Kind.TEXT, MemtableKind.BTREE.text(),
-            "how a memory tree (C0) keeps its records sorted: " + String.join(", ", MemtableKind.texts())),
+            "data structure of the memtable (C0): " + String.join(", ", MemtableKind.texts())),
         new OptionSpec("memtableBytes", Kind.LONG, "2m",
-            "arena of one memory tree (C0), at least 4k; larger: fewer merges, less write amplification, more memory"),
+            "memtable (C0) size, at least 4k; larger: fewer merges, less write amplification, more memory"),
         new OptionSpec("maxImmutableMemtables", Kind.LONG, "1",
-            "memory trees that may wait for their merge, that in work included, before writes stall; at least 1"),
+            "immutable memtables, including the one being merged, allowed before writes stall; at least 1"),
         new OptionSpec("pageBytes", Kind.LONG, "4096",
-            "length of a page of the disk tree (C1), 128 to 1m; larger: fewer levels, more bytes per point read"),
+            "page size of the disk tree (C1), 128 to 1m; larger: fewer levels, more bytes per point read"),
         new OptionSpec("subtreeBytes", Kind.LONG, "1m",
             "leaf bytes of one disk subtree, at least a page; larger: fewer manifest edits, more space during a merge"),
-        new OptionSpec("blockCacheBytes", Kind.LONG, "16m", "page cache; 0 for none"),
+        new OptionSpec("blockCacheBytes", Kind.LONG, "16m", "capacity of the engine's cache of pages; 0 for none"),
         new OptionSpec("logReserveBytes", Kind.LONG, "2m",
-            "room reserved for each log file by its first record, so that a sync needs no allocation"),
+            "space preallocated for each WAL file on its first write, so that fsync allocates nothing"),
         new OptionSpec("logBlockBytes", Kind.LONG, "32k",
-            "length of a block of the log, a power of two from 128 to 64k; shorter: less to search after damage, more "
-                + "bytes logged"));
+            "WAL block size, a power of two from 128 to 64k; smaller: less to scan after corruption, more framing "
+                + "overhead"));
   }
 }

@@ -28,7 +28,7 @@ public final class MvstoreFactory implements EngineFactory {
 
   @Override
   public String summary() {
-    return "external engine: H2's MVStore, a B-tree copied on write; an extra, without a counterpart among our designs";
+    return "external engine: H2's MVStore, a copy-on-write B-tree";
   }
 
   @Override

@@ -15,10 +15,10 @@ record MvstoreOptions(int cacheMebibytes, int pageSplitBytes) {
   static final List<OptionSpec> SPECS =
       List.of(
           new OptionSpec("cacheMebibytes", Kind.LONG, "24",
-              "page cache in MiB, 1 to 4096; the default is what our LSM designs have for memtables and block cache "
-                  + "together"),
+              "cache size in MiB, 1 to 4096; the default equals the memtables plus block cache of the built-in "
+                  + "LSM designs"),
           new OptionSpec("pageSplitBytes", Kind.LONG, "16k",
-              "length in memory at which a page is split, 512 to 1m; smaller: less writing for a change, a deeper tree"));
+              "in-memory size at which a page splits, 512 to 1m; smaller: less write amplification, a deeper tree"));
 
   MvstoreOptions {
     within("cacheMebibytes", cacheMebibytes, 1, 4096);

@@ -94,19 +94,19 @@ record RocksdbOptions(
         spec("memtableBytes", Kind.LONG, "2m",
             "write_buffer_size, 64k or more; larger: fewer flushes and less write amplification, more memory"),
         spec("maxImmutableMemtables", Kind.LONG, "3",
-            "memtables that may wait for their flush (max_write_buffer_number less one)"),
+            "immutable memtables that may await a flush (max_write_buffer_number minus one)"),
         spec("blockBytes", Kind.LONG, "4096", "block_size; larger: smaller index, more bytes per point read"),
         spec("bloomBitsPerKey", Kind.DOUBLE, "10", "bits per key of the full filter; 0: no filter"),
         spec("blockCacheBytes", Kind.LONG, "16m",
             "LRU cache of data blocks; indexes and filters are kept outside it; 0 for none"),
-        spec("compression", Kind.TEXT, "none", "of blocks: none, lz4 or zstd; less space and writing, more work"),
-        spec("checksum", Kind.TEXT, "crc32c", "of blocks, verified at each read of a file: crc32c or xxh3"),
-        spec("backgroundJobs", Kind.LONG, "2", "max_background_jobs: flushes and compactions at once"),
+        spec("compression", Kind.TEXT, "none", "block compression: none, lz4 or zstd; fewer bytes, more CPU time"),
+        spec("checksum", Kind.TEXT, "crc32c", "block checksum, verified on every file read: crc32c or xxh3"),
+        spec("backgroundJobs", Kind.LONG, "2", "max_background_jobs: concurrent flushes and compactions"),
         spec("l0CompactionTrigger", Kind.LONG, "4",
-            "tables in level 0 (universal: sorted runs) that make a compaction due"),
-        spec("l0SlowdownTrigger", Kind.LONG, "20", "tables in level 0 from which writes are slowed down"),
-        spec("l0StopTrigger", Kind.LONG, "36", "tables in level 0 at which writes block"),
-        spec("tableBytes", Kind.LONG, "2m", "target_file_size_base: length at which a compaction cuts its output"));
+            "level-0 SSTables (universal: sorted runs) that trigger a compaction"),
+        spec("l0SlowdownTrigger", Kind.LONG, "20", "level-0 SSTables at which writes are throttled"),
+        spec("l0StopTrigger", Kind.LONG, "36", "level-0 SSTables at which writes stall"),
+        spec("tableBytes", Kind.LONG, "2m", "target_file_size_base: target SSTable size"));
   }
 
   /// These and others.

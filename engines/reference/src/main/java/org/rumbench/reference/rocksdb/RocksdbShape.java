@@ -21,7 +21,7 @@ sealed interface RocksdbShape {
   /// @param levelMultiplier `max_bytes_for_level_multiplier`
   record Leveled(long baseLevelBytes, double levelMultiplier) implements RocksdbShape {
     static final OptionSpec[] SPECS = {
-      spec("baseLevelBytes", Kind.LONG, "8m", "max_bytes_for_level_base: byte target of the first level that is used"),
+      spec("baseLevelBytes", Kind.LONG, "8m", "max_bytes_for_level_base: target size of the base level"),
       spec("levelMultiplier", Kind.DOUBLE, "10", "max_bytes_for_level_multiplier")
     };
 
@@ -54,9 +54,10 @@ sealed interface RocksdbShape {
   record Universal(int sizeRatioPercent, int minMergeWidth, int maxSizeAmplificationPercent) implements RocksdbShape {
     static final OptionSpec[] SPECS = {
       spec("sizeRatioPercent", Kind.LONG, "1", "size_ratio: how much larger the next run may be and still join the merge"),
-      spec("minMergeWidth", Kind.LONG, "2", "min_merge_width: least runs of one merge"),
+      spec("minMergeWidth", Kind.LONG, "2", "min_merge_width: minimum sorted runs per compaction"),
       spec("maxSizeAmplificationPercent", Kind.LONG, "200",
-          "max_size_amplification_percent: size of all other runs over the last one at which all are merged")
+          "max_size_amplification_percent: size of all newer sorted runs, relative to the oldest, that triggers a full "
+              + "compaction")
     };
 
     /// Checks the ranges.
@@ -96,14 +97,14 @@ sealed interface RocksdbShape {
     static final OptionSpec[] SPECS = {
       Leveled.SPECS[0],
       Leveled.SPECS[1],
-      spec("minBlobBytes", Kind.LONG, "0", "min_blob_size: shorter values stay with their keys"),
-      spec("blobFileBytes", Kind.LONG, "8m", "blob_file_size: length at which a blob file is closed"),
+      spec("minBlobBytes", Kind.LONG, "0", "min_blob_size: smaller values are stored inline"),
+      spec("blobFileBytes", Kind.LONG, "8m", "blob_file_size: size at which a blob file is closed"),
       spec("gcAgeCutoff", Kind.DOUBLE, "0.25",
-          "blob_garbage_collection_age_cutoff: share of the oldest blob files that compactions collect; higher: less "
-              + "space, more writing"),
+          "blob_garbage_collection_age_cutoff: fraction of blob files, oldest first, that GC covers; higher: less "
+              + "space, more write amplification"),
       spec("gcForceThreshold", Kind.DOUBLE, "1.0",
-          "blob_garbage_collection_force_threshold: share of garbage in the oldest files that forces compactions; 1.0: "
-              + "never")
+          "blob_garbage_collection_force_threshold: fraction of garbage in the oldest files that forces compactions; "
+              + "1.0: never")
     };
 
     /// Checks the ranges.

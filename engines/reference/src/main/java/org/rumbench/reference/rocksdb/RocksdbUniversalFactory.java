@@ -16,7 +16,7 @@ public final class RocksdbUniversalFactory extends RocksdbFactory {
 
   @Override
   public String summary() {
-    return "external engine: RocksDB with universal compaction: sorted runs in the order of age";
+    return "external engine: RocksDB with universal compaction";
   }
 
   @Override

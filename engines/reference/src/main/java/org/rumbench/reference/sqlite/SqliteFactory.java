@@ -27,7 +27,7 @@ public final class SqliteFactory implements EngineFactory {
 
   @Override
   public String summary() {
-    return "external engine: SQLite, a B-tree changed in place (WITHOUT ROWID) with a write-ahead log";
+    return "external engine: SQLite, an update-in-place B-tree (WITHOUT ROWID) with a WAL";
   }
 
   @Override

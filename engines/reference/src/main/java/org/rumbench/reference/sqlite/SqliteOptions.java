@@ -17,19 +17,19 @@ record SqliteOptions(int pageBytes, long cacheBytes, int checkpointPages) {
   static final List<OptionSpec> SPECS =
       List.of(
           new OptionSpec("pageBytes", Kind.LONG, "8k",
-              "page_size, a power of two from 512 to 65536; a record longer than about a quarter of it takes a page of its "
-                  + "own, so the default suits records of 1,000 bytes; larger: more bytes to a write"),
+              "page_size, a power of two from 512 to 65536; records over about a quarter of it need an overflow page, "
+                  + "so the default suits 1,000-byte records; larger: more write amplification"),
           new OptionSpec("cacheBytes", Kind.LONG, "24m",
-              "cache_size, 64k or more: pages kept by the connection that writes and answers point reads; the default is "
-                  + "what our LSM designs have for memtables and block cache together"),
+              "cache_size of the connection for writes and point reads, at least 64k; the default equals the memtables "
+                  + "plus block cache of the built-in LSM designs"),
           new OptionSpec("checkpointPages", Kind.LONG, "500",
-              "wal_autocheckpoint: pages in the log at which the write that fills it copies them into the tree; more: "
-                  + "less write amplification, a longer log"));
+              "wal_autocheckpoint: WAL pages at which a write runs a checkpoint; larger: less write amplification, a "
+                  + "longer WAL"));
 
   SqliteOptions {
     within("pageBytes", pageBytes, 512, 65_536);
     if (Integer.bitCount(pageBytes) != 1) {
-      throw new IllegalArgumentException("pageBytes is " + pageBytes + ", no power of two");
+      throw new IllegalArgumentException("pageBytes is " + pageBytes + ", not a power of two");
     }
     atLeast("cacheBytes", cacheBytes, 64 * 1024);
     atLeast("checkpointPages", checkpointPages, 1);

@@ -34,7 +34,7 @@ final class PropertyLines {
         String earlier = result.putIfAbsent(name, value.toString());
         if (earlier != null && !earlier.strip().equals(value.toString().strip())) {
           throw new IllegalArgumentException(
-              "workload " + source + ": " + name + " stands there twice, as " + earlier + " and as " + value + "; keep one");
+              "workload " + source + ": " + name + " is set twice, as " + earlier + " and as " + value + "; keep one");
         }
         return value;
       }

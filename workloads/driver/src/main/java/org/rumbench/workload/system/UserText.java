@@ -41,13 +41,13 @@ public record UserText(String text, String notice) {
       text = decoded(bytes, charset);
     } catch (CharacterCodingException e) {
       if (!charset.equals(StandardCharsets.UTF_8)) {
-        throw new IOException("cut or damaged: it begins as " + charset + " and does not go on so", e);
+        throw new IOException("truncated or corrupt: it starts as " + charset + " but has invalid bytes", e);
       }
       text = windows(bytes);
       notice = "read as Windows-1252, because it is not UTF-8";
     }
     if (text.indexOf('\0') >= 0) {
-      throw new IOException("no text, or UTF-16 without its mark; save it as UTF-8");
+      throw new IOException("not text, or UTF-16 without a byte order mark; save it as UTF-8");
     }
     String unmarked = !text.isEmpty() && text.charAt(0) == MARK ? text.substring(1) : text;
     return new UserText(unmarked.replace(NO_BREAK_SPACE, ' '), notice);
@@ -64,7 +64,7 @@ public record UserText(String text, String notice) {
     try {
       return decoded(bytes, WINDOWS);
     } catch (CharacterCodingException e) {
-      throw new IOException("no text in UTF-8, UTF-16 or Windows-1252; save it as UTF-8", e);
+      throw new IOException("not text in UTF-8, UTF-16 or Windows-1252; save it as UTF-8", e);
     }
   }
 

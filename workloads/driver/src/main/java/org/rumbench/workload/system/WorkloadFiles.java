@@ -108,7 +108,7 @@ public final class WorkloadFiles {
     Map<String, String> properties = PropertyLines.parse(source, file.text());
     if (properties.keySet().stream().noneMatch(WorkloadFiles::isTelling)) {
       throw new IllegalArgumentException(
-          "workload " + source + ": no YCSB workload, it has neither recordcount nor a proportion");
+          "workload " + source + ": not a YCSB workload, it has neither recordcount nor a proportion");
     }
     return properties;
   }
