@@ -107,6 +107,12 @@ class ClusterCommandTest {
     assertThat(told).contains("no get has shown the context ", "optional arguments: via NODE after CONTEXT", "no node 9");
   }
 
+  @Test
+  void mendIsAnAliasOfHeal() throws IOException {
+    assertThat(cluster("", "cut 0 1\nheal 0 1\ncut 0 1\nMend 0 1")).as(told).isZero();
+    assertThat(told.lines()).filteredOn("nodes 0 and 1 can reach each other"::equals).hasSize(2);
+  }
+
   /// Answers stand in the order in which they came.
   @Test
   void timesGrow() throws IOException {
@@ -212,7 +218,7 @@ class ClusterCommandTest {
       get ""       | a key must not be empty
       kill 9       | no node 9: they are 0 to 4
       kill x       | no node x: they are 0 to 4
-      start 1      | node 1 runs already
+      start 1      | node 1 is already running
       cut 1 1      | name two different nodes
       wait long    | long is not a duration: give seconds
       wait 3601    | 3601 is not a duration: give seconds

@@ -13,6 +13,7 @@ import java.nio.file.PathMatcher;
 import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
@@ -81,7 +82,7 @@ class PagesTest {
 
   @Test
   void everyCommandWorks() throws IOException {
-    int commands = 0;
+    Set<List<String>> commands = new HashSet<>();
     for (Path page : pages()) {
       String text = Files.readString(page);
       Matcher files = FILE.matcher(text);
@@ -93,26 +94,29 @@ class PagesTest {
       }
       Stream<String> inText = INLINE.matcher(text).results().map(found -> found.group(1).replace('\n', ' '));
       for (String line : Stream.concat(text.lines().filter(each -> each.startsWith("./rumbench ")), inText).toList()) {
-        works(page, arguments(line));
-        commands++;
+        List<String> command = arguments(line);
+        if (commands.add(command)) {
+          works(page, command);
+        }
       }
     }
-    assertThat(commands).isGreaterThan(20);
+    assertThat(commands).hasSizeGreaterThan(20);
   }
 
   private List<String> arguments(String line) throws IOException {
     List<String> words = new ArrayList<>(Arrays.asList(line.replaceFirst("\\s+#.*", "").split("\\s+", -1)));
     words.removeFirst();
     String verb = words.getFirst();
-    if (words.size() > 1) {
-      new CommandLine(new RumbenchCommand()).parseArgs(words.toArray(String[]::new));
+    if (words.size() == 1 && !Set.of("engines", "experiments", "settings", "leftovers", "report").contains(verb)) {
+      return List.of("help", verb); // The text only mentions the command.
     }
+    new CommandLine(new RumbenchCommand()).parseArgs(words.toArray(String[]::new));
     // External engines and targets are no dependency of this module.
     if (line.contains("rocksdb") || line.contains("cassandra") || line.contains("yours") || READ_ONLY.contains(verb)) {
       return List.of(verb, "--help");
     }
     switch (verb) {
-      case "run" -> words.addAll(words.size() == 1 ? List.of("--help") : words.contains("--plan") ? List.of() : List.of("--plan"));
+      case "run" -> words.addAll(words.contains("--plan") ? List.of() : List.of("--plan"));
       case "crash" -> words.addAll(List.of("--operations", "5"));
       case "sim" -> words.addAll(words.contains("--engines") ? List.of() : List.of("--engines", "leveled"));
       case "dump" -> words.set(1, aManifest().toString());

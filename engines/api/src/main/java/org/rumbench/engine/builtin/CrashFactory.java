@@ -17,7 +17,7 @@ public final class CrashFactory implements EngineFactory {
 
   @Override
   public String summary() {
-    return "test engine: an in-memory map with a failing device";
+    return "an in-memory map with a failing device";
   }
 
   @Override

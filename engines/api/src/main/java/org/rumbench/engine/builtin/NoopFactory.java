@@ -17,7 +17,7 @@ public final class NoopFactory implements EngineFactory {
 
   @Override
   public String summary() {
-    return "test engine: stores nothing and returns a filler value for every read";
+    return "stores nothing and returns a filler value for every read";
   }
 
   @Override

@@ -17,7 +17,7 @@ public final class StallFactory implements EngineFactory {
 
   @Override
   public String summary() {
-    return "test engine: an in-memory map with periodic write stalls";
+    return "an in-memory map with periodic write stalls";
   }
 
   @Override
