@@ -59,7 +59,7 @@ final class CrashCommand implements Callable<Integer> {
       description = "Operations per script; default: 100 to 220, depending on the seed.")
   private int operations;
 
-  @Option(names = "--cut", paramLabel = "C", description = "Replay only this crash point of one seed.")
+  @Option(names = "--cut", paramLabel = "C", description = "Replay only this cut (crash point) of one seed.")
   private @Nullable Integer cut;
 
   @Option(names = "--outcome", paramLabel = "O", description = "Replay only this outcome; 0 is the kill.")
@@ -100,7 +100,7 @@ final class CrashCommand implements Callable<Integer> {
       long cuts = matrix.report().cuts();
       matrix.run(seed);
       CrashReport report = matrix.report();
-      spec.commandLine().getOut().printf(Locale.ROOT, "seed %d: %d crash points, %d violations so far%n", seed, report.cuts() - cuts,
+      spec.commandLine().getOut().printf(Locale.ROOT, "seed %d: %d cuts, %d violations so far%n", seed, report.cuts() - cuts,
           report.violations().size());
       spec.commandLine().getOut().flush();
       if (seed == range.last()) {
@@ -133,7 +133,7 @@ final class CrashCommand implements Callable<Integer> {
     report.windows().forEach((window, count) ->
         out.printf(Locale.ROOT, "%-10s %10d %10d%n", name(window), count.cuts(), count.outcomes()));
     double second = TimeUnit.SECONDS.toNanos(1);
-    out.printf(Locale.ROOT, "%s: %d crash points, %d outcomes, %d distinct, %d violations%n",
+    out.printf(Locale.ROOT, "%s: %d cuts, %d outcomes, %d distinct, %d violations%n",
         engine, report.cuts(), report.outcomes(), report.distinct(), report.violations().size());
     out.printf(Locale.ROOT, "%.1f s elapsed, %.1f s of CPU time: %.0f outcomes per CPU second%n",
         nanos / second, cpuNanos / second, report.outcomes() * second / Math.max(cpuNanos, 1));
