@@ -49,11 +49,14 @@
         <include>results/*.md</include>
         <include>results/schema/*</include>
         <include>reports/*.md</include>
-        <include>**/src/main/java/**</include>
+        <include>engines/*/src/main/java/**</include>
+        <include>cluster-harness/*/src/main/java/**</include>
+        <include>workloads/*/src/main/java/**</include>
+        <include>results/*/src/main/java/**</include>
+        <include>reports/src/main/java/**</include>
       </includes>
       <excludes>
-        <exclude>**/target/**/*.md</exclude>
-        <exclude>**/target/**/src/**</exclude>
+        <exclude>**/target/**</exclude>
         <exclude>**/src/test/**</exclude>
       </excludes>
     </fileSet>
