@@ -41,17 +41,18 @@
     <errorprone.version>2.50.0</errorprone.version>
     <jmh.version>1.37</jmh.version>
     <nullaway.version>0.14.3</nullaway.version>
-    <!-- What agrona and chronicle-bytes need of the JVM, and silence for the rest; the launcher passes the same line. -->
-    <!-- -Dseeds=N multiplies the seeds of every seeded test; -Dseed=S replays one. -->
-    <seeds>1</seeds>
-    <seed></seed>
+    <!-- The default test tier; see docs/testing.md. Tags are excluded here and not in the tests, so that engines outside
+         this build run the whole contract. -->
+    <excludedTags>deep,optimised</excludedTags>
+    <seeds>0.1</seeds>
     <!-- Tests are short: with C1 only they take 40 % less processor time. -DtestCompiler= turns C2 on for long runs with many
          seeds, where threads should also run its code. -->
     <testCompiler>-XX:TieredStopAtLevel=1</testCompiler>
     <!-- The launcher needs the package, but no archive of it. -->
     <archives.skip>false</archives.skip>
-    <!-- Whether a module has tests tagged `optimised`. -->
-    <optimisedTests.skip>true</optimisedTests.skip>
+    <!-- A module that has tests tagged `optimised` sets this to `test`. -->
+    <optimisedTests.phase>none</optimisedTests.phase>
+    <!-- What agrona and chronicle-bytes need of the JVM, and silence for the rest; the launcher passes the same line. -->
     <rumbench.jvmFlags>--add-exports=java.base/jdk.internal.misc=ALL-UNNAMED --add-exports=java.base/jdk.internal.ref=ALL-UNNAMED --add-opens=java.base/java.lang.reflect=ALL-UNNAMED --add-opens=java.base/sun.nio.ch=ALL-UNNAMED --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</rumbench.jvmFlags>
   </properties>
 
@@ -359,6 +360,11 @@
           <fork>true</fork>
           <showWarnings>true</showWarnings>
           <parameters>true</parameters>
+          <compilerArgs>
+            <!-- A module is compiled before C2 has paid for itself. -->
+            <arg>-J-XX:TieredStopAtLevel=1</arg>
+            <arg>-J-XX:+UseSerialGC</arg>
+          </compilerArgs>
         </configuration>
       </plugin>
       <plugin>
@@ -373,28 +379,13 @@
           <redirectTestOutputToFile>true</redirectTestOutputToFile>
           <systemPropertyVariables>
             <seeds>${seeds}</seeds>
-            <seed>${seed}</seed>
           </systemPropertyVariables>
         </configuration>
         <executions>
           <execution>
             <id>default-test</id>
             <configuration>
-              <excludedGroups>optimised</excludedGroups>
-            </configuration>
-          </execution>
-          <execution>
-            <!-- What holds of optimised code only, and threads that are to meet: they need the machine for themselves. -->
-            <id>optimised-test</id>
-            <goals>
-              <goal>test</goal>
-            </goals>
-            <configuration>
-              <skipTests>${optimisedTests.skip}</skipTests>
-              <groups>optimised</groups>
-              <argLine>${rumbench.jvmFlags} -Xmx1g -XX:+UseSerialGC -XX:+EnableDynamicAgentLoading -ea</argLine>
-              <forkCount>1</forkCount>
-              <failIfNoSpecifiedTests>false</failIfNoSpecifiedTests>
+              <excludedGroups>${excludedTags}</excludedGroups>
             </configuration>
           </execution>
         </executions>
@@ -442,32 +433,74 @@
       </modules>
     </profile>
     <profile>
-      <!-- The launcher's build has a place of its own: Maven would take its classes for checked ones. -->
+      <!-- The launcher builds into a separate directory, so that it does not disturb a running `mvn verify`. -->
       <id>launcher</id>
-      <activation>
-        <property>
-          <name>checks.skip</name>
-        </property>
-      </activation>
       <build>
         <directory>target/launcher</directory>
       </build>
     </profile>
     <profile>
-      <!-- Error Prone and NullAway take most of the time of a build; the launcher leaves them out. -->
-      <id>checks</id>
-      <activation>
-        <property>
-          <name>!checks.skip</name>
-        </property>
-      </activation>
+      <!-- The deep tier: every test with all its seeds, Error Prone and NullAway. -->
+      <id>deep</id>
+      <properties>
+        <excludedTags>optimised</excludedTags>
+        <seeds>1</seeds>
+      </properties>
       <build>
         <plugins>
           <plugin>
             <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-clean-plugin</artifactId>
+            <executions>
+              <execution>
+                <!-- Maven would take the classes of an unchecked build as up to date, and check nothing. -->
+                <id>unchecked-classes</id>
+                <phase>initialize</phase>
+                <goals>
+                  <goal>clean</goal>
+                </goals>
+                <configuration>
+                  <excludeDefaultDirectories>true</excludeDefaultDirectories>
+                  <filesets>
+                    <fileset>
+                      <directory>${project.build.directory}</directory>
+                      <includes>
+                        <include>classes/**</include>
+                        <include>test-classes/**</include>
+                        <include>generated-*sources/**</include>
+                        <include>maven-status/**</include>
+                      </includes>
+                    </fileset>
+                  </filesets>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-surefire-plugin</artifactId>
+            <executions>
+              <execution>
+                <!-- What holds of optimised code only, and threads that are to meet: they need the machine for themselves. -->
+                <id>optimised-test</id>
+                <phase>${optimisedTests.phase}</phase>
+                <goals>
+                  <goal>test</goal>
+                </goals>
+                <configuration>
+                  <groups>optimised</groups>
+                  <argLine>${rumbench.jvmFlags} -Xmx1g -XX:+UseSerialGC -XX:+EnableDynamicAgentLoading -ea</argLine>
+                  <forkCount>1</forkCount>
+                  <failIfNoSpecifiedTests>false</failIfNoSpecifiedTests>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-compiler-plugin</artifactId>
             <configuration>
-              <compilerArgs>
+              <compilerArgs combine.children="append">
                 <!-- EnumOrdinal is off: counters by purpose are arrays in memory; stored forms use names or explicit codes. -->
                 <arg>-Xlint:all,-processing,-path,-serial,-classfile,-options,-this-escape</arg>
                 <arg>-Werror</arg>
@@ -475,19 +508,16 @@
                 <arg>--should-stop=ifError=FLOW</arg>
                 <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
                 <arg>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/generated-.*sources/.* -Xep:EnumOrdinal:OFF -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:JSpecifyMode=true</arg>
-                  <!-- A module is compiled before the second compiler has paid for itself. -->
-                  <arg>-J-XX:TieredStopAtLevel=1</arg>
-                  <arg>-J-XX:+UseSerialGC</arg>
-                  <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED</arg>
-                  <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.file=ALL-UNNAMED</arg>
-                  <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.main=ALL-UNNAMED</arg>
-                  <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.model=ALL-UNNAMED</arg>
-                  <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.parser=ALL-UNNAMED</arg>
-                  <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.processing=ALL-UNNAMED</arg>
-                  <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.tree=ALL-UNNAMED</arg>
-                  <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.util=ALL-UNNAMED</arg>
-                  <arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.code=ALL-UNNAMED</arg>
-                  <arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.comp=ALL-UNNAMED</arg>
+                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED</arg>
+                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.file=ALL-UNNAMED</arg>
+                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.main=ALL-UNNAMED</arg>
+                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.model=ALL-UNNAMED</arg>
+                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.parser=ALL-UNNAMED</arg>
+                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.processing=ALL-UNNAMED</arg>
+                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.tree=ALL-UNNAMED</arg>
+                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.util=ALL-UNNAMED</arg>
+                <arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.code=ALL-UNNAMED</arg>
+                <arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.comp=ALL-UNNAMED</arg>
               </compilerArgs>
               <annotationProcessorPaths>
                 <path>

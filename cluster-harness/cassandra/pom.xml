@@ -12,7 +12,7 @@
   <description>Apache Cassandra as a target, to compare our cluster with. Nothing depends on this module.</description>
   <properties>
     <!-- Tests that start a node need a Java 17 and the libraries of server: mvn verify -Pcassandra. -->
-    <excludedTests>optimised,server</excludedTests>
+    <excludedTests>server,${excludedTags}</excludedTests>
   </properties>
   <dependencyManagement>
     <dependencies>
@@ -132,7 +132,7 @@
     <profile>
       <id>cassandra</id>
       <properties>
-        <excludedTests>optimised</excludedTests>
+        <excludedTests>${excludedTags}</excludedTests>
       </properties>
       <dependencies>
         <!-- Built before the tests here; its libraries are in a folder of their own. -->

@@ -10,7 +10,7 @@
   <artifactId>rumbench-bitcask</artifactId>
   <name>engines/bitcask</name>
   <properties>
-    <optimisedTests.skip>false</optimisedTests.skip>
+    <optimisedTests.phase>test</optimisedTests.phase>
   </properties>
   <dependencies>
     <dependency>

@@ -10,7 +10,7 @@
   <artifactId>rumbench-lsm</artifactId>
   <name>engines/lsm</name>
   <properties>
-    <optimisedTests.skip>false</optimisedTests.skip>
+    <optimisedTests.phase>test</optimisedTests.phase>
   </properties>
   <dependencies>
     <dependency>

@@ -10,7 +10,7 @@
   <artifactId>rumbench-wisckey</artifactId>
   <name>engines/wisckey</name>
   <properties>
-    <optimisedTests.skip>false</optimisedTests.skip>
+    <optimisedTests.phase>test</optimisedTests.phase>
   </properties>
   <dependencies>
     <dependency>

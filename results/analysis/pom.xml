@@ -35,6 +35,12 @@
       <dependencies>
         <dependency>
           <groupId>org.rumbench</groupId>
+          <artifactId>rumbench-platform</artifactId>
+          <type>test-jar</type>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>org.rumbench</groupId>
           <artifactId>rumbench-result-model</artifactId>
           <version>${project.version}</version>
           <type>test-jar</type>

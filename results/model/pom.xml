@@ -61,6 +61,12 @@
       </activation>
       <dependencies>
         <dependency>
+          <groupId>org.rumbench</groupId>
+          <artifactId>rumbench-platform</artifactId>
+          <type>test-jar</type>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
           <groupId>org.slf4j</groupId>
           <artifactId>slf4j-nop</artifactId>
           <scope>test</scope>

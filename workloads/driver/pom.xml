@@ -38,4 +38,23 @@
       </resource>
     </resources>
   </build>
+  <profiles>
+    <profile>
+      <!-- Only when tests are compiled: the launcher builds without them. -->
+      <id>tests</id>
+      <activation>
+        <property>
+          <name>!maven.test.skip</name>
+        </property>
+      </activation>
+      <dependencies>
+        <dependency>
+          <groupId>org.rumbench</groupId>
+          <artifactId>rumbench-platform</artifactId>
+          <type>test-jar</type>
+          <scope>test</scope>
+        </dependency>
+      </dependencies>
+    </profile>
+  </profiles>
 </project>

@@ -16,6 +16,7 @@ import java.util.stream.IntStream;
 import javax.xml.parsers.DocumentBuilder;
 import javax.xml.parsers.DocumentBuilderFactory;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.rumbench.analysis.Metric;
@@ -187,6 +188,7 @@ final class ReportPageTest {
 
   /// A sweep of sixty points, two minutes of each: small enough to be sent to a colleague.
   @Test
+  @Tag("deep")
   void sixtyPointsFitInTwoMegabytes(@TempDir Path root) throws IOException {
     List<String> values = IntStream.rangeClosed(1, 15).mapToObj(value -> value + "00").toList();
     StoredRun run = RunFixture.write(new RunStore(root),

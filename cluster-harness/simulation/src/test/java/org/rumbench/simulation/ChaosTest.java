@@ -2,12 +2,14 @@ package org.rumbench.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.rumbench.engine.EngineFactory;
 import org.rumbench.runtime.Seeds;
 import org.rumbench.simulation.SimulatedSmoke.Result;
 import org.rumbench.simulation.SimulatedSmoke.Scenario;
 
+@Tag("deep")
 class ChaosTest {
   @Test
   void everyDesignKeepsWhatItAcknowledgedThroughOverlappingPowerCuts() {

@@ -129,7 +129,7 @@ class RegisterTest {
 
   @Test
   void withoutWriteBackReadsGoBackwards() {
-    assertThat(Seeds.of(5).mapToObj(seed -> violations(seed, ReadRepair.NONE)).flatMap(List::stream)).isNotEmpty();
+    assertThat(Seeds.pinned(5).mapToObj(seed -> violations(seed, ReadRepair.NONE)).flatMap(List::stream)).isNotEmpty();
   }
 
   /// Client 0 puts, the others get, one operation after the other.

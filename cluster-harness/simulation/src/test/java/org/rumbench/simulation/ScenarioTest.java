@@ -9,6 +9,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.rumbench.cluster.version.VersionMode;
 import org.rumbench.engine.EngineFactory;
@@ -41,7 +42,7 @@ class ScenarioTest {
   @Test
   void aSeedDrawsTheSameClusterForEveryDesignAndEveryFaultIsDrawn() {
     Set<Fault.Kind> kinds = new TreeSet<>();
-    Seeds.of(200).forEach(seed -> {
+    Seeds.pinned(200).forEach(seed -> {
       Scenario one = ScenarioDraw.scenario(seed, List.of(Designs.named("leveled")));
       Scenario all = ScenarioDraw.scenario(seed, Designs.real());
       assertThat(one.clocks()).isEqualTo(all.clocks());
@@ -54,7 +55,7 @@ class ScenarioTest {
 
   @Test
   void everyVersionModeIsDrawnAndLastWriteWinsMostOften() {
-    Map<VersionMode, Long> drawn = Seeds.of(200)
+    Map<VersionMode, Long> drawn = Seeds.pinned(200)
         .mapToObj(seed -> ScenarioDraw.scenario(seed, Designs.real()).versionMode())
         .collect(Collectors.groupingBy(Function.identity(), Collectors.counting()));
     assertThat(drawn).containsOnlyKeys(VersionMode.values());
@@ -83,9 +84,10 @@ class ScenarioTest {
   }
 
   @Test
+  @Tag("deep")
   void aDeleteThatIsTreatedAsAbsenceIsCaughtAsALoss() {
     EngineFactory forgetting = new ForgottenDeletes(Designs.named("bitcask"));
-    long caught = Seeds.of(8).filter(seed -> run(seed, forgetting).violations().stream()
+    long caught = Seeds.pinned(8).filter(seed -> run(seed, forgetting).violations().stream()
         .anyMatch(violation -> violation.rule().equals("loss") && violation.text().contains("later delete"))).count();
     assertThat(caught).isPositive();
   }
@@ -94,7 +96,7 @@ class ScenarioTest {
   @Test
   void aDesignWhoseDiskLiesAboutSyncsIsCaught() {
     EngineFactory lying = new LyingDisk(Designs.named("leveled"));
-    long caught = Seeds.of(4).filter(seed -> !run(seed, lying).violations().isEmpty()).count();
+    long caught = Seeds.pinned(4).filter(seed -> !run(seed, lying).violations().isEmpty()).count();
     assertThat(caught).isPositive();
   }
 }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.Map;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.rumbench.engine.EngineFactory;
 import org.rumbench.runtime.Seeds;
@@ -37,7 +38,7 @@ class SimulatedSmokeTest {
   @Test
   void anEngineThatKeepsNothingOverAPowerCutIsCaught() {
     EngineFactory heap = Designs.named("stall");
-    Seeds.of(2).forEach(seed -> {
+    Seeds.pinned(2).forEach(seed -> {
       Result result = SimulatedSmoke.run(
           heap, SimulatedSmoke.scaledDown(heap), seed, SimWorkload.halfAndHalf(seed, 100, 600, 100),
           SimulatedSmoke.Scenario.OUTAGE, true);
@@ -50,10 +51,11 @@ class SimulatedSmokeTest {
 
   /// One lost write of 300 keys is enough, so each design is caught by at least one of the seeds.
   @Test
+  @Tag("deep")
   void aDesignWhoseDiskLiesAboutSyncsIsCaught() {
     for (EngineFactory factory : Designs.real()) {
       EngineFactory lying = new LyingDisk(factory);
-      long caught = Seeds.of(2).filter(seed -> isCaught(lying, seed)).count();
+      long caught = Seeds.pinned(2).filter(seed -> isCaught(lying, seed)).count();
       assertThat(caught).as(factory.name()).isPositive();
     }
   }

@@ -9,11 +9,13 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.rumbench.runtime.Seeds;
 
 /// The other process has another collector and compiler too, because neither may show.
+@Tag("deep")
 class TwoProcessTest {
   @Test
   @Timeout(300)

@@ -10,11 +10,12 @@ import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
+import org.rumbench.runtime.Seeds;
 
 class SparesTest {
   private static final int THREADS = 6;
   private static final int MOST_HELD = 4;
-  private static final int ROUNDS = 20_000 * Integer.getInteger("seeds", 1);
+  private static final int ROUNDS = Seeds.scaled(20_000);
 
   /// Whether somebody owns it.
   private static final class Item {

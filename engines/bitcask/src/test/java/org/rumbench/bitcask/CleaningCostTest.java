@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.within;
 import java.util.Locale;
 import java.util.Map;
 import org.assertj.core.data.Percentage;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -39,6 +40,7 @@ class CleaningCostTest {
   /// Two hundred segments of live records, and fifteen rounds of overwrites to forget that all were loaded at once.
   @ParameterizedTest
   @ValueSource(strings = {"0.2", "0.3", "0.4", "0.5", "0.6", "0.7"})
+  @Tag("deep")
   void isWhatThePolicyComesToInTheLongRun(String deadFraction) {
     Map<String, String> texts =
         Map.of("segmentBytes", "10000", "mergeDeadFraction", deadFraction, "mergeMinimumDeadBytes", "1",

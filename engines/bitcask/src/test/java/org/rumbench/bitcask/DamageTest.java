@@ -9,6 +9,7 @@ import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.rumbench.engine.Durability;
 import org.rumbench.engine.WriteBatch;
@@ -134,6 +135,7 @@ class DamageTest {
   /// Badger #541 and kin: a listed file that is missing, short or damaged is an error, with or without a hint file, and
   /// nothing is cut or removed.
   @Test
+  @Tag("deep")
   void missingShortOrDamagedSealedSegmentIsAnError() {
     Rig rig = filled();
     rig.drive(rig.engine().flush());

@@ -7,6 +7,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 import org.assertj.core.data.Percentage;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -55,6 +56,7 @@ class ForecastTest {
   /// In the long run a merge pays 1/(1-u) by the share u that it found alive, and that is what the threshold leaves.
   @ParameterizedTest
   @ValueSource(strings = {"0.3", "0.5", "0.7"})
+  @Tag("deep")
   void theLongRunComesToTheClosedForm(String deadFraction) {
     int writes = 8 * RECORDS;
     ForecastFixture fixture = ForecastFixture.loaded(design(deadFraction), RECORDS);

@@ -13,6 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.rumbench.testkit.Interleavings;
 
 /// Changes of the key directory under its lock beside readers without one, and walks over it as of their opening.
+@Tag("deep")
 final class KeyDirectoryLincheckTest {
   private static final int KEYS = 3;
   /// Keys nobody changes: as many as the directory takes at first, so that the next ones split buckets.

@@ -10,6 +10,7 @@ import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.stream.LongStream;
 import org.agrona.concurrent.UnsafeBuffer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -115,8 +116,9 @@ class KeyDirectoryTest {
   /// looked at all along.
   @ParameterizedTest
   @CsvSource({"16, 16", "4, 4", "24, 24", "90, 90", "4, 40", "10, 90", "200, 200", "100, 200"})
+  @Tag("deep")
   void takesFortyBytesAndTheKeyForEachKey(int shortest, int longest) {
-    SplittableRandom random = new SplittableRandom(shortest);
+    SplittableRandom random = new SplittableRandom(Seeds.one(shortest));
     List<UnsafeBuffer> keys = new ArrayList<>();
     long keyBytes = 0;
     double allowed = longest > 96 ? 31 / 30.0 : 1;

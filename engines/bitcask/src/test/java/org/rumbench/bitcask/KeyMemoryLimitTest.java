@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.util.Map;
 import java.util.TreeMap;
 import org.agrona.concurrent.UnsafeBuffer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -93,6 +94,7 @@ class KeyMemoryLimitTest {
   }
 
   @Test
+  @Tag("deep")
   void aStoreWhoseKeysNeedMoreIsNotOpenedAndStaysAsItIs() {
     Rig rig = new Rig(3, SimOptions.DEFAULT, bounded(0)).open();
     for (int i = 0; i < 12_000; i++) {

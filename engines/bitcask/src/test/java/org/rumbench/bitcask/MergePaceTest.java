@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -43,6 +44,7 @@ class MergePaceTest {
   /// writes.
   @ParameterizedTest
   @CsvSource({"1000,0,0", "0,0,0", "9223372036854775807,0,0", "65536,30000000,0", "65536,30000000,300"})
+  @Tag("deep")
   void isKeptAndReached(long budgetBytes, long diskBytesPerSecond, int writes) {
     Rig rig = filled(budgetBytes, diskBytesPerSecond);
     JobHandle merge = rig.engine().compactAll();

@@ -12,6 +12,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.rumbench.engine.Durability;
 import org.rumbench.runtime.RandomStream;
+import org.rumbench.runtime.Seeds;
 import org.rumbench.runtime.sim.SimOptions;
 import org.rumbench.runtime.sim.SimRuntime;
 import org.rumbench.storage.IoPurpose;
@@ -52,7 +53,7 @@ class SegmentLoadTest {
   @ParameterizedTest
   @ValueSource(strings = {"true", "false"})
   void whateverOrderSegmentsAreLoadedInTheNewestRecordsStay(String useHints) {
-    for (int seed = 1; seed <= 20 * Integer.getInteger("seeds", 1); seed++) {
+    for (long seed : Seeds.of(20).toArray()) {
       TestStore store = store(useHints, seed).open();
       fill(store, new RandomStream(seed));
       SortedMap<String, Seen> before = store.entries();

@@ -18,6 +18,7 @@ import org.rumbench.runtime.Environment;
 import org.rumbench.runtime.JobHandle;
 import org.rumbench.runtime.Priority;
 import org.rumbench.runtime.RandomStream;
+import org.rumbench.runtime.Seeds;
 import org.rumbench.runtime.sim.SimRuntime;
 import org.rumbench.storage.fault.CrashStorage;
 import org.rumbench.storage.sim.MemoryMedium;
@@ -86,7 +87,7 @@ class AttachmentOrderTest {
   /// other; then the manifest is read.
   @Test
   void editsAreMadeInTheOrderOfTheirRecords() {
-    for (long seed = 1; seed <= Long.getLong("seeds", 10); seed++) {
+    for (long seed : Seeds.of(10).toArray()) {
       SimRuntime runtime = new SimRuntime(seed);
       CrashStorage disk = new CrashStorage(new MemoryMedium(SimulatedDisk.restless())::open);
       RandomStream random = new RandomStream(seed);

@@ -11,6 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.rumbench.engine.Durability;
 import org.rumbench.engine.WriteStatus;
 import org.rumbench.runtime.RandomStream;
+import org.rumbench.runtime.Seeds;
 import org.rumbench.runtime.sim.SimRuntime;
 import org.rumbench.storage.CorruptionException;
 import org.rumbench.storage.IoPurpose;
@@ -108,7 +109,7 @@ class DurabilityTest {
     store.close();
     DiskImage whole = store.disk().image();
     String table = nameOf(whole, ".table");
-    RandomStream random = new RandomStream(8);
+    RandomStream random = new RandomStream(Seeds.one(8));
     for (int round = 0; round < 300; round++) {
       byte[] damaged = bytesOf(whole, table).clone();
       int at = 16 + random.nextInt(damaged.length - 16);

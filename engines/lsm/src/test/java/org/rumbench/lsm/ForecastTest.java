@@ -8,6 +8,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.assertj.core.data.Percentage;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -41,6 +42,7 @@ final class ForecastTest {
 
   @ParameterizedTest
   @MethodSource("designs")
+  @Tag("deep")
   void holdsForWritesReadsAndSpace(LsmFactory factory, Map<String, String> own) {
     SortedMap<String, String> options = new TreeMap<>(own);
     options.putAll(

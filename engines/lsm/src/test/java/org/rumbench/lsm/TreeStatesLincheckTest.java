@@ -33,6 +33,7 @@ import org.rumbench.testkit.Interleavings;
 
 /// The installation of new tree states under readers that pin them: a writer switches memtables, background work
 /// installs flushes and merges, and what a pinned state holds is neither recycled nor let go.
+@Tag("deep")
 final class TreeStatesLincheckTest {
   private static final int MOST_TABLES = 64;
   /// What is immutable, and what it is made of, need not be taken apart.

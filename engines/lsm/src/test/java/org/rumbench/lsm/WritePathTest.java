@@ -17,6 +17,7 @@ import org.rumbench.engine.EngineMetrics;
 import org.rumbench.engine.WriteStatus;
 import org.rumbench.lsm.memtable.MemtableKind;
 import org.rumbench.runtime.RandomStream;
+import org.rumbench.runtime.Seeds;
 import org.rumbench.runtime.sim.SimRuntime;
 import org.rumbench.storage.IoPurpose;
 import org.rumbench.testkit.Design;
@@ -258,7 +259,7 @@ class WritePathTest {
   void aBatchBeyondAMemtableIsKeptWholeAndCanBeRecovered() {
     for (MemtableKind kind : MemtableKind.values()) {
       for (int seed = 0; seed < 6; seed++) {
-        TestStore store = store(100 + seed, Map.of("memtable", kind.text(), "maxImmutableMemtables", "2"));
+        TestStore store = store(Seeds.one(100 + seed), Map.of("memtable", kind.text(), "maxImmutableMemtables", "2"));
         put(store, 5_000);
         List<Edit> batch = new ArrayList<>();
         for (int i = 0; i < 600; i++) {

@@ -23,6 +23,7 @@ import org.rumbench.engine.WriteBatch;
 import org.rumbench.engine.WriteCompletion;
 import org.rumbench.engine.WriteStatus;
 import org.rumbench.lsm.memtable.MemtableKind;
+import org.rumbench.runtime.Seeds;
 import org.rumbench.storage.IoPurpose;
 import org.rumbench.testkit.Design;
 import org.rumbench.testkit.kill.system.RealStore;
@@ -32,7 +33,7 @@ import org.rumbench.testkit.store.system.Backend;
 @Tag("optimised")
 class WritersTest {
   private static final int WRITERS = 16;
-  private static final int WRITES = 250 * Integer.getInteger("seeds", 1);
+  private static final int WRITES = Seeds.scaled(250);
   private static final WriteCompletion NOBODY = failure -> {};
 
   @TempDir Path directory;

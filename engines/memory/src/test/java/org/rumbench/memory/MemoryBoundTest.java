@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.rumbench.engine.Durability;
 import org.rumbench.engine.EngineMetrics;
@@ -38,6 +39,7 @@ class MemoryBoundTest {
 
   /// Data four times the memory, loaded, overwritten and read: the bound holds after every step, and memory is used.
   @Test
+  @Tag("deep")
   void theBoundHoldsWithFourTimesTheData() {
     for (Map<String, String> more : List.of(
         Map.<String, String>of(), Map.of("compression", "lz4"), Map.of("admission", "tinylfu"),

@@ -163,7 +163,7 @@ class ResidentTableTest {
   @Test
   void whatFitsStaysUnderOverwrites() {
     ResidentTable table = new ResidentTable(CHUNK_BYTES, 40);
-    RandomStream random = new RandomStream(1);
+    RandomStream random = new RandomStream(Seeds.one(1));
     int keys = 300;
     for (int i = 0; i < 20_000; i++) {
       assertThat(put(table, "key" + (1_000 + random.nextInt(keys)), new Held(i, (byte) i, 300, false)))

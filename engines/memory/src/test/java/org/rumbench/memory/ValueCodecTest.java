@@ -11,6 +11,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.rumbench.runtime.RandomStream;
+import org.rumbench.runtime.Seeds;
 import org.rumbench.runtime.Step;
 
 class ValueCodecTest {
@@ -43,7 +44,7 @@ class ValueCodecTest {
   void whatIsCompressedComesBackIntoAnyBuffer() {
     for (Compression compression : List.of(Compression.LZ4, Compression.ZSTD)) {
       try (ValueCodec codec = new ValueCodec(compression, LONGEST, false)) {
-        RandomStream random = new RandomStream(1);
+        RandomStream random = new RandomStream(Seeds.one(1));
         for (int i = 0; i < 200; i++) {
           byte[] value = new byte[200 + random.nextInt(LONGEST - 200)];
           for (int at = 0; at < value.length; at++) {
@@ -59,7 +60,7 @@ class ValueCodecTest {
 
   @Test
   void whatDoesNotShrinkIsKeptAsItIs() {
-    RandomStream random = new RandomStream(2);
+    RandomStream random = new RandomStream(Seeds.one(2));
     byte[] noise = new byte[1_000];
     random.nextBytes(noise);
     for (Compression compression : Compression.values()) {
@@ -74,7 +75,7 @@ class ValueCodecTest {
 
   @Test
   void aDictionaryMakesShortValuesShorter() {
-    RandomStream random = new RandomStream(3);
+    RandomStream random = new RandomStream(Seeds.one(3));
     List<@Nullable ZstdDictionary> trained = new ArrayList<>();
     DictionaryTraining training = new DictionaryTraining(4096, trained::add);
     boolean isEnough = false;

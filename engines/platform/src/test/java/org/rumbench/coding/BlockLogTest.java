@@ -13,6 +13,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.rumbench.runtime.Completion;
 import org.rumbench.runtime.RandomStream;
+import org.rumbench.runtime.Seeds;
 import org.rumbench.runtime.sim.SimRuntime;
 import org.rumbench.storage.ByteSource;
 import org.rumbench.storage.CorruptionException;
@@ -174,7 +175,7 @@ class BlockLogTest {
   @ParameterizedTest
   @ValueSource(ints = {128, 1024, BlockLogDescriptor.BLOCK_BYTES, BlockLogDescriptor.MAX_BLOCK_BYTES})
   void unitsAreReadBackWhereverABlockEnds(int blockBytes) {
-    RandomStream random = new RandomStream(blockBytes);
+    RandomStream random = new RandomStream(Seeds.one(blockBytes));
     int lead = blockBytes - HEADER - FRAGMENT - 2;
     for (int before = lead - 40; before <= lead + 12; before += blockBytes > 1024 ? 3 : 1) {
       for (int length : new int[] {0, 1, 30, blockBytes - FRAGMENT - 4 + before % 7, blockBytes, 3 * blockBytes - 25}) {
@@ -202,7 +203,7 @@ class BlockLogTest {
   /// Goal: any log is read as the list that was written, forwards, from any place on, and as far as it was closed.
   @Test
   void aLogIsTheListThatWasWritten() {
-    for (int seed = 1; seed <= 60; seed++) {
+    for (long seed : Seeds.of(60).toArray()) {
       RandomStream random = new RandomStream(seed);
       Written log = newLog(128 << random.nextInt(10));
       for (int i = 0; i < 60; i++) {

@@ -13,6 +13,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.rumbench.runtime.Completion;
 import org.rumbench.runtime.RandomStream;
+import org.rumbench.runtime.Seeds;
 import org.rumbench.runtime.sim.SimRuntime;
 import org.rumbench.storage.ByteSource;
 import org.rumbench.storage.CorruptionException;
@@ -36,7 +37,7 @@ class RecordLogTest {
   @ParameterizedTest
   @ValueSource(ints = {0, 1, 3_000, 65_536})
   void readsBackEveryUnitWithItsSequenceAndPlace(int gatherBytes) {
-    RandomStream random = new RandomStream(3);
+    RandomStream random = new RandomStream(Seeds.one(3));
     List<byte[]> payloads = new ArrayList<>();
     StorageFile file = newFile();
     RecordLogWriter writer = RecordLogWriter.gathering(file, MAGIC, LOG_ID, gatherBytes);
@@ -120,7 +121,7 @@ class RecordLogTest {
   /// end.
   @Test
   void thePlaceOfAWidePayloadIsKnownBeforehand() {
-    RandomStream random = new RandomStream(5);
+    RandomStream random = new RandomStream(Seeds.one(5));
     StorageFile file = newFile();
     RecordLogWriter writer = new RecordLogWriter(file, MAGIC, LOG_ID);
     List<byte[]> payloads = new ArrayList<>();
@@ -235,7 +236,7 @@ class RecordLogTest {
   void aHoleBeforeManyUnsyncedUnitsEndsTheLogSoon() {
     StorageFile file = newFile();
     RecordLogWriter writer = new RecordLogWriter(file, MAGIC, LOG_ID);
-    RandomStream random = new RandomStream(9);
+    RandomStream random = new RandomStream(Seeds.one(9));
     byte[] payload = new byte[4_000];
     for (int i = 0; i < 2_000; i++) {
       random.nextBytes(payload);

@@ -15,6 +15,7 @@ import org.rumbench.engine.WriteStatus;
 import org.rumbench.runtime.JobHandle;
 import org.rumbench.runtime.Priority;
 import org.rumbench.runtime.RandomStream;
+import org.rumbench.runtime.Seeds;
 import org.rumbench.runtime.sim.SimRuntime;
 import org.rumbench.storage.Storage;
 import org.rumbench.storage.StorageException;
@@ -88,7 +89,7 @@ public interface BrokenDeviceContract extends TestedDesign {
     for (int events = 0; !isOver && events < 10 * CASES; events += 1 + events / 20) {
       ScriptRun run = played();
       TestStore store = run.store();
-      RandomStream random = new RandomStream(events);
+      RandomStream random = new RandomStream(Seeds.one(0) + events);
       int least = run.history().survivingBatches(History.End.POWER_CUT);
       store.powerCut(random);
       for (int crash = 0; crash < 2; crash++) {

@@ -4,8 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
+import org.rumbench.runtime.Seeds;
 import org.rumbench.testkit.crash.CrashMatrix;
 import org.rumbench.testkit.crash.CrashReport;
 import org.rumbench.testkit.crash.CrashSettings;
@@ -32,12 +34,14 @@ public interface CrashContract extends TestedDesign {
 
   /// The same seed cuts the same and leaves the same.
   @Test
+  @Tag("deep")
   default void theSameSeedCrashesTheSame() {
     assertThat(crashed()).isEqualTo(crashed());
   }
 
   /// Scripts whose crashes once found something find nothing any more, wherever the first life is killed.
   @TestFactory
+  @Tag("deep")
   default Stream<DynamicTest> keptScriptsSurviveTheirCrashes() {
     return ScriptFiles.tests("crashes", design().name(), script -> {
       int wanted = isVariant() ? KEPT_OUTCOMES / 5 : KEPT_OUTCOMES;
@@ -50,7 +54,7 @@ public interface CrashContract extends TestedDesign {
 
   private CrashReport crashed() {
     CrashMatrix matrix = new CrashMatrix(design(), CrashSettings.DEFAULT.withOperations(40));
-    matrix.run(1);
+    matrix.run(Seeds.one(1));
     return matrix.report();
   }
 }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 import org.rumbench.testkit.damage.DamageCheck;
@@ -14,6 +15,7 @@ import org.rumbench.testkit.system.ScriptFiles;
 public interface DamageContract extends TestedDesign {
   /// Every byte, length, file and pair of pieces of a small store.
   @Test
+  @Tag("deep")
   default void tellsDamageOfASmallStoreOrAnswersRight() {
     DamageCheck check = new DamageCheck(design(), DamageCheck.SMALL, 2_500);
     checked(check.withEndOfLogKept(keepsEndOfLog()), 1);
@@ -28,6 +30,7 @@ public interface DamageContract extends TestedDesign {
 
   /// Scripts whose damaged stores once showed something wrong show nothing wrong any more, however they are damaged.
   @TestFactory
+  @Tag("deep")
   default Stream<DynamicTest> keptScriptsTellTheirDamages() {
     return ScriptFiles.tests("damages", design().name(), script ->
         assertThat(new DamageCheck(design(), DamageCheck.SMALL, 0).run(script).damages()).isPositive());

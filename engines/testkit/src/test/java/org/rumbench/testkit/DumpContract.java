@@ -15,6 +15,7 @@ import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.agrona.concurrent.UnsafeBuffer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.rumbench.dump.DumpOptions;
 import org.rumbench.dump.DumpSummary;
@@ -147,6 +148,7 @@ public interface DumpContract extends TestedDesign {
 
   /// Goal: one wrong byte anywhere is told, and costs at most the records of its unit or block.
   @Test
+  @Tag("deep")
   default void dumpNamesADamagedByteAndGoesOn() {
     seeds(1).forEach(seed -> {
       RandomStream random = new RandomStream(seed);
@@ -173,6 +175,7 @@ public interface DumpContract extends TestedDesign {
   /// Goal: a file that was cut, or partly overwritten, is shown to its end. Only a log that may be open can end between
   /// two units and be whole.
   @Test
+  @Tag("deep")
   default void dumpSurvivesCutsAndGarbage() {
     seeds(1).forEach(seed -> {
       RandomStream random = new RandomStream(seed + 77);

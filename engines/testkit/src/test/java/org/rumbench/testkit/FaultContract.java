@@ -7,6 +7,7 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 import org.rumbench.storage.fault.StorageCall;
@@ -20,6 +21,7 @@ import org.rumbench.testkit.system.ScriptFiles;
 public interface FaultContract extends TestedDesign {
   /// Every I/O call of small scripts, and of the opening after them, fails in every way it can.
   @Test
+  @Tag("deep")
   default void survivesAFailureOfEveryCall() {
     FaultCheck check = new FaultCheck(design(), FaultCheck.SMALL, 300);
     FaultCheck.Report report = seeds(3).mapToObj(check::run).reduce(FaultCheck.Report::plus).orElseThrow();
@@ -30,6 +32,7 @@ public interface FaultContract extends TestedDesign {
 
   /// Scripts whose failures once went wrong survive them, whichever call fails, however, and however the life ends.
   @TestFactory
+  @Tag("deep")
   default Stream<DynamicTest> keptScriptsSurviveTheirFaults() {
     return ScriptFiles.tests("faults", design().name(), script ->
         assertThat(new FaultCheck(design(), FaultCheck.SMALL, 0).runAll(script).runs()).isPositive());

@@ -6,6 +6,7 @@ import java.util.Arrays;
 import org.jetbrains.lincheck.datastructures.ManagedStrategyGuaranteeKt;
 import org.jetbrains.lincheck.datastructures.ModelCheckingOptions;
 import org.jetbrains.lincheck.datastructures.StressOptions;
+import org.rumbench.runtime.Seeds;
 
 /// Lincheck over a structure shared by threads: random small programs, each run in many interleavings, every result of
 /// which must be one that some order of the calls gives on a sequential model (Koval et al., *Lincheck*, CAV 2023).
@@ -24,7 +25,7 @@ public final class Interleavings {
   private Interleavings() {}
 
   private static int programs() {
-    return PROGRAMS * Integer.getInteger("seeds", 1);
+    return Seeds.scaled(PROGRAMS);
   }
 
   /// Fails with the program and the interleaving when model checking finds a result that `model` cannot give. The

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.PrimitiveIterator;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.rumbench.testkit.kill.HeldBackFactory;
@@ -21,6 +22,7 @@ public interface KillContract extends TestedDesign {
   /// What was acknowledged as BUFFERED or better is there after any kill, and what is there is a prefix of what was
   /// written.
   @Test
+  @Tag("deep")
   default void aKilledProcessLosesNoBufferedWrite(@TempDir(factory = OnTheBuildsDisk.class) Path directory)
       throws IOException, InterruptedException {
     KillCheck every = new KillCheck(KillCheck.sized(factory()), directory);
@@ -35,6 +37,7 @@ public interface KillContract extends TestedDesign {
 
   /// The same check finds the design when what it appends stays in the process until a sync.
   @Test
+  @Tag("deep")
   default void appendsThatStayInTheProcessAreFoundByKillingIt(
       @TempDir(factory = OnTheBuildsDisk.class) Path directory) {
     KillCheck check = new KillCheck(HeldBackFactory.over(KillCheck.sized(factory())), directory);

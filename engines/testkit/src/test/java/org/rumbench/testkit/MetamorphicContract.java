@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.rumbench.testkit.metamorphic.MetamorphicCheck;
 import org.rumbench.testkit.metamorphic.Setting;
@@ -27,6 +28,7 @@ public interface MetamorphicContract extends TestedDesign {
 
   /// Memory and real files through each backend give the same answers.
   @Test
+  @Tag("deep")
   default void storageBackendsDoNotShowInTheAnswers() {
     Setting memory = Setting.plain(design());
     List<Setting> settings = new ArrayList<>(List.of(memory));

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import java.util.function.IntFunction;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.rumbench.engine.Durability;
 import org.rumbench.runtime.sim.SimRuntime;
@@ -19,7 +20,7 @@ import org.rumbench.testkit.store.TestStore;
 
 /// Known ways in which other systems lost or resurrected data: what comes in between background work and its end.
 ///
-/// `KNOWN_BUGS.md` says for every bug which test stands for it; those that need a broken device are in
+/// `REGRESSIONS.md` says for every bug which test stands for it; those that need a broken device are in
 /// [BrokenDeviceContract], those that are one fixed history are scripts.
 public interface RegressionContract extends TestedDesign {
   /// Plays of one scene: about one for every event.
@@ -85,6 +86,7 @@ public interface RegressionContract extends TestedDesign {
 
   /// Titan #93 and PR 96: a collection beside a flush lost what the flush wrote ("missing blob file").
   @Test
+  @Tag("deep")
   default void flushAtAnyEventOfBackgroundWorkKeepsWhatBothWrite() {
     atEveryEvent(events -> """
         write buffered put k1@5000:120 put k3@5001:5 delete k5@5002
@@ -114,6 +116,7 @@ public interface RegressionContract extends TestedDesign {
   /// HaloDB and every merge that drops what is overwritten: the newer record, not yet synced, goes with the power after
   /// the older one, which was synced, has been dropped for its sake.
   @Test
+  @Tag("deep")
   default void newerWriteThatIsLostTakesNoOlderSyncedOneWithIt() {
     atEveryEvent(events -> """
         write buffered put k0@2000:90 put k1@2001:90 delete k2@2002 put k3@2003:90
@@ -126,6 +129,7 @@ public interface RegressionContract extends TestedDesign {
 
   /// TiKV #16256: a file made before a crash, unknown to the manifest, gave its number to a later one.
   @Test
+  @Tag("deep")
   default void killAtAnyEventOfBackgroundWorkLeavesNoNumberToBeUsedTwice() {
     atEveryEvent(events -> """
         kill
@@ -146,6 +150,7 @@ public interface RegressionContract extends TestedDesign {
   /// Titan #167, #186 and #336, LevelDB 20fb601, RocksDB 7.1.0: what a snapshot showed was collected, compacted away or
   /// mixed with what a flush was writing.
   @Test
+  @Tag("deep")
   default void snapshotTakenAtAnyEventOfBackgroundWorkStaysAsItIs() {
     atEveryEvent(events -> "snapshot 1\n" + deletions(1_000) + """
         open 0 scan

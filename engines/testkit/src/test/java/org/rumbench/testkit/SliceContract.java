@@ -7,6 +7,7 @@ import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.rumbench.engine.Durability;
 import org.rumbench.runtime.RandomStream;
+import org.rumbench.runtime.Seeds;
 import org.rumbench.runtime.sim.SimRuntime;
 import org.rumbench.runtime.sim.SliceBudgetContract;
 import org.rumbench.storage.sim.MemoryMedium;
@@ -37,7 +38,7 @@ public interface SliceContract extends TestedDesign {
     SortedMap<String, byte[]> files = new TreeMap<>();
     // On a disk that takes no time: the time at which something was written may show, and syncs differ in theirs.
     TestStore store = new TestStore(design().with(oneJobAtATime()), runtime, new MemoryMedium()::open);
-    RandomStream random = new RandomStream(7);
+    RandomStream random = new RandomStream(Seeds.one(7));
     long version = 1;
     for (int life = 0; life < 3; life++) {
       store.open();

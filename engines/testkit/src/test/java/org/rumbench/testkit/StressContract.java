@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.rumbench.testkit.store.system.Backend;
@@ -25,6 +26,7 @@ public interface StressContract extends TestedDesign {
 
   /// The same on mapped files.
   @Test
+  @Tag("deep")
   default void answersRightOnMappedFiles(@TempDir Path directory) {
     forEachSeed(
         directory,
@@ -34,6 +36,7 @@ public interface StressContract extends TestedDesign {
 
   /// Threads are interrupted inside calls of all kinds: no file closes under anybody, and the flag stays set.
   @Test
+  @Tag("deep")
   default void interruptsHarmNobody(@TempDir Path directory) {
     forEachSeed(directory, (seed, place) -> {
       StressPlan plan = StressPlan.of(seed).withBatches(batches(2_000)).interrupting();
@@ -45,6 +48,7 @@ public interface StressContract extends TestedDesign {
 
   /// Closing waits for what is in flight and refuses what comes later, and everything acknowledged is there afterwards.
   @Test
+  @Tag("deep")
   default void closesUnderCallsInFlight(@TempDir Path directory) {
     forEachSeed(directory, (seed, place) -> {
       StressPlan plan = StressPlan.of(seed).withBatches(batches(2_500));

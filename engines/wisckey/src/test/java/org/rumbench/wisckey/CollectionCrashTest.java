@@ -98,7 +98,7 @@ final class CollectionCrashTest {
   /// Bug 8: the new value is durable before its pointer, the pointer before the unlink.
   @Test
   void aPowerCutAtAnyEventLosesNothingThatWasSynced() {
-    RandomStream random = new RandomStream(5);
+    RandomStream random = new RandomStream(Seeds.one(5));
     atEveryEvent(store -> store.powerCut(random), (store, expected, events) -> {
       store.open();
       assertIntact(store, expected, events);

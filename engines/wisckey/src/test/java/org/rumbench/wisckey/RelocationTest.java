@@ -20,6 +20,7 @@ import org.rumbench.lsm.LsmCursor;
 import org.rumbench.runtime.Completion;
 import org.rumbench.runtime.JobHandle;
 import org.rumbench.runtime.RandomStream;
+import org.rumbench.runtime.Seeds;
 import org.rumbench.storage.CorruptionException;
 import org.rumbench.storage.DeviceException;
 import org.rumbench.storage.IoPurpose;
@@ -197,7 +198,7 @@ final class RelocationTest {
 
   @Test
   void aPowerCutAtAnyEventLosesNothingThatWasSynced() {
-    RandomStream random = new RandomStream(5);
+    RandomStream random = new RandomStream(Seeds.one(5));
     atEveryEvent(store -> store.powerCut(random), store -> store.powerCut(random));
   }
 

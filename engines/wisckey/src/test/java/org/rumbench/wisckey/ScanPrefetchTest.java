@@ -15,6 +15,7 @@ import org.rumbench.engine.Durability;
 import org.rumbench.engine.ReadOutcome;
 import org.rumbench.engine.WriteBatch;
 import org.rumbench.runtime.RandomStream;
+import org.rumbench.runtime.Seeds;
 import org.rumbench.runtime.sim.SimRuntime;
 import org.rumbench.storage.CorruptionException;
 import org.rumbench.storage.IoPurpose;
@@ -66,7 +67,7 @@ final class ScanPrefetchTest {
   /// variant; values are asked for by chance, so the look-ahead begins, grows and ends.
   @Test
   void givesTheRowsOfThePlainVariantAtEveryDepth() {
-    for (long seed = 1; seed <= 6; seed++) {
+    for (long seed : Seeds.of(6).toArray()) {
       Store store = written(seed, 80);
       List<List<String>> plain = walks(store.with("scanPrefetch", "0").open(), seed);
       store.close();

@@ -13,6 +13,7 @@ import org.rumbench.storage.sim.MemoryMedium;
 import org.rumbench.testkit.Interleavings;
 
 /// Changes of the value log's segments under readers that pin the present ones: no file of a pinned set is closed.
+@Tag("deep")
 final class SegmentSetLincheckTest {
   /// Never asked for anything: segments bring their files.
   private static final Storage STORAGE = new MemoryMedium().open(new SimRuntime(1).environment("log"));

@@ -4,6 +4,7 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
 import org.jetbrains.lincheck.datastructures.Operation;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.rumbench.engine.Snapshot;
 import org.rumbench.lsm.FileNumbers;
@@ -13,6 +14,7 @@ import org.rumbench.storage.sim.MemoryMedium;
 import org.rumbench.testkit.Interleavings;
 
 /// Snapshots beside compactions that move values into new segments: an open snapshot has every one of these segments.
+@Tag("deep")
 final class SnapshotKeepsLincheckTest {
   /// Never asked for anything: segments bring their files.
   private static final Storage STORAGE = new MemoryMedium().open(new SimRuntime(1).environment("log"));

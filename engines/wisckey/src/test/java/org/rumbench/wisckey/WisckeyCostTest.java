@@ -6,6 +6,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.SplittableRandom;
 import org.agrona.concurrent.UnsafeBuffer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.rumbench.engine.Durability;
 import org.rumbench.engine.WriteBatch;
@@ -76,6 +77,7 @@ final class WisckeyCostTest {
   /// three times over, on a tree of two levels, with the shipped thresholds beside those that give collections alone the
   /// same space; every byte moved is counted as collection, either way.
   @Test
+  @Tag("deep")
   void movingValuesInCompactionsWritesLessAtEqualSpace() {
     Cost together = overwritten(Map.of());
     Cost alone = overwritten(

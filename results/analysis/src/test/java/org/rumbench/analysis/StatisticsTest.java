@@ -14,6 +14,7 @@ import java.util.stream.IntStream;
 import org.apache.commons.statistics.inference.MannWhitneyUTest;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
+import org.rumbench.runtime.Seeds;
 
 final class StatisticsTest {
   private static final List<String> DESIGNS = List.of("a", "b", "c", "d", "e");
@@ -88,7 +89,7 @@ final class StatisticsTest {
   /// to choose the first sample; without ties, against the library too.
   @Test
   void countsEveryWayToDealTheValuesOut() {
-    SplittableRandom random = new SplittableRandom(5);
+    SplittableRandom random = new SplittableRandom(Seeds.one(5));
     for (int trial = 0; trial < 300; trial++) {
       int values = trial % 3 == 0 ? 1_000_000 : 1 + random.nextInt(6);
       double[] first = random.ints(1 + random.nextInt(5), 0, values).asDoubleStream().toArray();

@@ -23,9 +23,11 @@ import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
+import org.rumbench.runtime.Seeds;
 
 
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -60,6 +62,7 @@ final class RunChecksTest {
   /// Goal: no stored number can change unnoticed. Method: alter numbers of a run, each by itself, through the checks; one
   /// copy of the run for each processor. Of a field that a run has often, an even share, and all with `-Dseeds=100`.
   @Test
+  @Tag("deep")
   void refusesNumbersOfEveryFieldAlteredByThemselves() {
     List<MatchResult> found = ofEveryField(NUMBER.matcher(json).results().toList());
     int copies = Math.min(8, Runtime.getRuntime().availableProcessors());
@@ -101,7 +104,7 @@ final class RunChecksTest {
       String field = json.substring(json.lastIndexOf('"', nameEnd - 1), nameEnd);
       byField.computeIfAbsent(field, name -> new ArrayList<>()).add(number);
     }
-    long most = OFTEN * Long.getLong("seeds", 1);
+    long most = Math.max(OFTEN, Seeds.scaled(OFTEN));
     return byField.values().stream()
         .flatMap(field -> {
           long taken = Math.min(most, field.size());

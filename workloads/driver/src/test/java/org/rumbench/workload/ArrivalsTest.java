@@ -7,12 +7,13 @@ import static org.assertj.core.api.Assertions.within;
 import org.junit.jupiter.api.Test;
 import org.rumbench.runtime.Entropy;
 import org.rumbench.runtime.RandomStream;
+import org.rumbench.runtime.Seeds;
 
 class ArrivalsTest {
   private static final int COUNT = 100_000;
 
   private static RandomStream random() {
-    return Entropy.of(TestSeeds.seed(51)).stream("arrivals");
+    return Entropy.of(Seeds.one(51)).stream("arrivals");
   }
 
   private static double[] gaps(Arrivals arrivals) {

@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import org.rumbench.runtime.Entropy;
+import org.rumbench.runtime.Seeds;
 import org.rumbench.workload.system.WorkloadFiles;
 
 /// A driver, a store in memory and the oracle of live bytes, in virtual time.
@@ -23,7 +24,7 @@ class DriverFixture {
   }
 
   Driver driver(WorkloadSpec spec, DriverSettings settings) {
-    return new Driver(spec, Entropy.of(TestSeeds.seed(61)), target, loop, settings, live);
+    return new Driver(spec, Entropy.of(Seeds.one(61)), target, loop, settings, live);
   }
 
   static WorkloadSpec spec(String name, String... settings) {

@@ -12,6 +12,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.rumbench.runtime.Completion;
 import org.rumbench.runtime.Entropy;
+import org.rumbench.runtime.Seeds;
 
 class DriverTest extends DriverFixture {
   @Test
@@ -232,7 +233,7 @@ class DriverTest extends DriverFixture {
     assertThat(load.count(OperationOutcome.OK)).isEqualTo(1_000);
     assertThat(max.totals().started()).isEqualTo(4_001);
     assertThat(max.streamHash().hex())
-        .isEqualTo(Driver.streamHash(spec("d"), Entropy.of(TestSeeds.seed(61)), 4_001).hex());
+        .isEqualTo(Driver.streamHash(spec("d"), Entropy.of(Seeds.one(61)), 4_001).hex());
     assertThat(run.totals().offered()).isBetween(5_600L, 6_400L);
     for (PhaseResult result : List.of(load, max, run)) {
       assertConsistent(result);

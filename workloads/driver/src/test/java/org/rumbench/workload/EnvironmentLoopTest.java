@@ -12,6 +12,7 @@ import org.rumbench.runtime.Completion;
 import org.rumbench.runtime.Entropy;
 import org.rumbench.runtime.Environment;
 import org.rumbench.runtime.RandomStream;
+import org.rumbench.runtime.Seeds;
 import org.rumbench.runtime.sim.SimRuntime;
 import org.rumbench.workload.system.WorkloadFiles;
 
@@ -84,7 +85,7 @@ class EnvironmentLoopTest {
 
   @Test
   void aSimulationReplaysAWholeRunFromItsSeed() {
-    long seed = TestSeeds.seed(81);
+    long seed = Seeds.one(81);
 
     assertThat(trace(seed)).isEqualTo(trace(seed)).isNotEqualTo(trace(seed + 1));
   }

@@ -7,6 +7,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.rumbench.runtime.Entropy;
 import org.rumbench.runtime.RandomStream;
+import org.rumbench.runtime.Seeds;
 import org.rumbench.workload.OperationOutcome.Effect;
 
 class LiveBytesTest {
@@ -79,7 +80,7 @@ class LiveBytesTest {
   /// the interval at every moment.
   @Test
   void alwaysEnclosesTheTruth() {
-    RandomStream random = Entropy.of(TestSeeds.seed(41)).stream("test");
+    RandomStream random = Entropy.of(Seeds.one(41)).stream("test");
     int[] truth = new int[8];
     List<Write> underWay = new ArrayList<>();
     List<Boolean> isApplied = new ArrayList<>();

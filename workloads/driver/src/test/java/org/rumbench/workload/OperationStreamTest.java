@@ -20,6 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.rumbench.runtime.Entropy;
+import org.rumbench.runtime.Seeds;
 import org.rumbench.workload.generator.StreamCursor;
 import org.rumbench.workload.system.WorkloadFiles;
 
@@ -46,7 +47,7 @@ class OperationStreamTest {
 
   @Test
   void isEqualInTwoProcesses() throws IOException, InterruptedException {
-    long seed = TestSeeds.seed(11);
+    long seed = Seeds.one(11);
     Process process =
         new ProcessBuilder(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
@@ -69,7 +70,7 @@ class OperationStreamTest {
   @ParameterizedTest
   @ValueSource(strings = {"a", "b", "d", "e", "f", "delete"})
   void isEqualDealtOutToFourThreads(String name) throws InterruptedException, ExecutionException {
-    long seed = TestSeeds.seed(12);
+    long seed = Seeds.one(12);
     WorkloadSpec spec = small(name);
     StreamHash merged = new StreamHash();
     try (ExecutorService threads = Executors.newFixedThreadPool(4)) {
@@ -119,7 +120,7 @@ class OperationStreamTest {
   @ValueSource(strings = {"a", "b", "c", "d", "e", "f", "delete"})
   void keepsTheMixOfTheDefinition(String name) {
     WorkloadSpec spec = small(name);
-    OperationStream stream = new OperationStream(spec, Entropy.of(TestSeeds.seed(13)), 0, 1);
+    OperationStream stream = new OperationStream(spec, Entropy.of(Seeds.one(13)), 0, 1);
     Operation operation = stream.newOperation(0, stream.newCheck());
     Map<OperationType, Integer> counts = new EnumMap<>(OperationType.class);
     for (int i = 0; i < 100_000; i++) {
@@ -135,7 +136,7 @@ class OperationStreamTest {
 
   @Test
   void insertsNewRecordsInOrderAndReadsNoneThatIsNotYetInserted() {
-    OperationStream stream = new OperationStream(small("d"), Entropy.of(TestSeeds.seed(14)), 0, 1);
+    OperationStream stream = new OperationStream(small("d"), Entropy.of(Seeds.one(14)), 0, 1);
     Operation operation = stream.newOperation(0, stream.newCheck());
     long records = 5_000;
     int recent = 0;
@@ -159,7 +160,7 @@ class OperationStreamTest {
 
   @Test
   void deletesTheOldestRecordOnce() {
-    OperationStream stream = new OperationStream(small("delete"), Entropy.of(TestSeeds.seed(15)), 0, 1);
+    OperationStream stream = new OperationStream(small("delete"), Entropy.of(Seeds.one(15)), 0, 1);
     Operation operation = stream.newOperation(0, stream.newCheck());
     long oldest = 0;
     for (int i = 0; i < 10_000; i++) {
@@ -198,7 +199,7 @@ class OperationStreamTest {
 
   @Test
   void scansAskForOneToTheMostRecordsAllAlike() {
-    OperationStream stream = new OperationStream(small("e"), Entropy.of(TestSeeds.seed(16)), 0, 1);
+    OperationStream stream = new OperationStream(small("e"), Entropy.of(Seeds.one(16)), 0, 1);
     Operation operation = stream.newOperation(0, stream.newCheck());
     int[] counts = new int[101];
     for (int i = 0; i < 100_000; i++) {
@@ -220,7 +221,7 @@ class OperationStreamTest {
   void everyDistributionStaysWithinTheRecords(String distribution) {
     WorkloadSpec spec =
         WorkloadFiles.load("a", Map.of("workload.records", "300", "workload.distribution", distribution));
-    OperationStream stream = new OperationStream(spec, Entropy.of(TestSeeds.seed(17)), 0, 1);
+    OperationStream stream = new OperationStream(spec, Entropy.of(Seeds.one(17)), 0, 1);
     Operation operation = stream.newOperation(0, stream.newCheck());
     Set<Long> seen = new HashSet<>();
     for (int i = 0; i < OPERATIONS; i++) {

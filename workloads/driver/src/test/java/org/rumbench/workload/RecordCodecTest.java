@@ -7,6 +7,7 @@ import java.util.Map;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
 import org.rumbench.runtime.Entropy;
+import org.rumbench.runtime.Seeds;
 import org.rumbench.workload.RecordShape.FieldLengths;
 import org.rumbench.workload.system.WorkloadFiles;
 
@@ -39,7 +40,7 @@ class RecordCodecTest {
                 "workload.records", "50",
                 "workload.ycsb.fieldlengthdistribution", "uniform",
                 "workload.ycsb.fieldlength", "60"));
-    OperationStream stream = new OperationStream(spec, Entropy.of(TestSeeds.seed(31)), 0, 1);
+    OperationStream stream = new OperationStream(spec, Entropy.of(Seeds.one(31)), 0, 1);
     RecordCheck check = stream.newCheck();
     Operation record = stream.newOperation(0, check);
     Operation change = stream.newOperation(1, check);

@@ -8,6 +8,7 @@ import java.util.Random;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.rumbench.runtime.Entropy;
+import org.rumbench.runtime.Seeds;
 
 /// Goal: drivers in processes of their own, which know nothing of each other, do together what one would. Method: a random
 /// number of them on one store, each with an oracle of its own, through phases that end somewhere.
@@ -15,7 +16,7 @@ class SharesTest extends DriverFixture {
   @ParameterizedTest
   @ValueSource(strings = {"a", "d", "f"})
   void sharesAddUpToTheStreamAndToTheStoredBytes(String workload) {
-    long seed = TestSeeds.seed(17);
+    long seed = Seeds.one(17);
     Random random = new Random(seed);
     int shards = 2 + random.nextInt(6);
     String where = workload + " shared by " + shards + ", seed " + seed;

@@ -18,6 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.rumbench.runtime.Entropy;
+import org.rumbench.runtime.Seeds;
 
 /// Goal: what the driver says of a split network is what happened. Method: a store of two copies, which stop telling
 /// each other what they are given, keeps a history of its own; the tests decide what the copies hold in the end.
@@ -103,7 +104,7 @@ class SplitCountTest {
   }
 
   private final VirtualLoop loop = new VirtualLoop();
-  private final long seed = TestSeeds.seed(31);
+  private final long seed = Seeds.one(31);
   private final TwoCopies target = new TwoCopies(loop, new Random(seed));
   private final Driver driver = driver("whole-record");
 

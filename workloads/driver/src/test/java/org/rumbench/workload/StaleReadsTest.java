@@ -9,10 +9,12 @@ import java.util.Map;
 import java.util.Random;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.rumbench.runtime.Entropy;
+import org.rumbench.runtime.Seeds;
 
 /// Goal: the driver counts exactly the reads that are certainly stale. Method: a store that keeps every value it was given
 /// and answers with an old one now and then compares each answer with its whole history.
@@ -113,7 +115,7 @@ class StaleReadsTest {
   @ParameterizedTest
   @CsvSource({"a, whole-record, 0.3", "a, read-modify-write, 0.3", "f, read-modify-write, 0.3", "a, whole-record, 0"})
   void countsWhatTheHistoryShows(String workload, String update, double oldShare) {
-    long seed = TestSeeds.seed(23);
+    long seed = Seeds.one(23);
     ForgetfulTarget target = new ForgetfulTarget(loop, new Random(seed), oldShare);
     WorkloadSpec spec = DriverFixture.spec(workload, "workload.update", update, "workload.records", "200");
 
@@ -136,7 +138,7 @@ class StaleReadsTest {
   /// Records outlive the table of recent writes: nothing fresh may be called stale, and little stale be missed.
   @Test
   void oldWritesAreStillInOrder() {
-    long seed = TestSeeds.seed(24);
+    long seed = Seeds.one(24);
     ForgetfulTarget target = new ForgetfulTarget(loop, new Random(seed), 0.1);
     WorkloadSpec spec = DriverFixture.spec("a", "workload.update", "whole-record", "workload.records", "60000",
         "workload.ycsb.requestdistribution", "uniform", "workload.ycsb.fieldcount", "1", "workload.ycsb.fieldlength", "16");
@@ -150,8 +152,9 @@ class StaleReadsTest {
   /// Some requests stay under way while tens of thousands of others come and go, and the store forgets nothing.
   @ParameterizedTest
   @CsvSource({"b, whole-record", "f, read-modify-write"})
+  @Tag("deep")
   void whatTakesLongIsNotStale(String workload, String update) {
-    long seed = TestSeeds.seed(25);
+    long seed = Seeds.one(25);
     ForgetfulTarget target = new ForgetfulTarget(loop, new Random(seed), 0);
     target.longestNanos = 500_000_000;
     WorkloadSpec spec = DriverFixture.spec(workload, "workload.update", update, "workload.records", "10000",

@@ -17,6 +17,7 @@ import java.util.Vector;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.rumbench.runtime.Entropy;
+import org.rumbench.runtime.Seeds;
 import org.rumbench.workload.system.WorkloadFiles;
 import site.ycsb.ByteIterator;
 import site.ycsb.DB;
@@ -92,7 +93,7 @@ class StockWorkloadTest {
 
     OperationStream stream =
         new OperationStream(
-            WorkloadFiles.load(file.toString(), Map.of()), Entropy.of(TestSeeds.seed(71)), 0, 1);
+            WorkloadFiles.load(file.toString(), Map.of()), Entropy.of(Seeds.one(71)), 0, 1);
     Operation operation = stream.newOperation(0, stream.newCheck());
     CountingDb ours = new CountingDb();
     for (int i = 0; i < OPERATIONS; i++) {

@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Collection;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.openjdk.jmh.runner.options.CommandLineOptionException;
@@ -38,6 +39,7 @@ class MainTest {
   /// Goal: a profile shows the benchmark at work, and no threads that wait. Method: a design that does nearly nothing,
   /// so that reads of files and processes would be most of it.
   @Test
+  @Tag("deep")
   void aProfiledBenchmarkHasAFlameGraphOfItsMeasuredIterations(@TempDir Path directory) throws IOException {
     Path out = directory.resolve("micro");
     assertThat(Main.run("EngineBenchmark.absent", "-p", "design=memory", "-p", "records=1000", "-f", "1", "-wi", "0",

@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -39,6 +40,7 @@ class StockClientOnEngineTest {
   /// sqrt(p (1 - p) / n): 0.20 % for a half of 62,500 and 0.15 % for 95 % of 20,000. The bound is five of them or more.
   @ParameterizedTest
   @CsvSource({"a, 62500", "b, 20000", "c, 1000", "d, 20000", "e, 20000", "f, 62500"})
+  @Tag("deep")
   void runsTheMixOfOurOwnDriver(String workload, int operations) throws Exception {
     StockClient.Output output = client().run(workload, RECORDS, operations);
 

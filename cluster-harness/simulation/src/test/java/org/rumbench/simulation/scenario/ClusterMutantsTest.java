@@ -1,11 +1,13 @@
 package org.rumbench.simulation.scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.LongFunction;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.rumbench.analysis.history.Violation;
 import org.rumbench.testkit.mutant.PatchedSources;
@@ -19,6 +21,16 @@ class ClusterMutantsTest {
   private static final List<String> PACKAGES = List.of("org.rumbench.cluster", "org.rumbench.simulation");
 
   @Test
+  void everyMutantStillApplies() {
+    try (PatchedSources sources = new PatchedSources(SOURCES, PACKAGES)) {
+      for (ClusterMutants.Planted planted : ClusterMutants.all()) {
+        assertThatCode(() -> sources.patched(planted.mutant())).as(planted.mutant().name()).doesNotThrowAnyException();
+      }
+    }
+  }
+
+  @Test
+  @Tag("deep")
   void everyPlantedBugIsFoundByTheRunOfASeed() {
     long searched = Long.getLong("mutants.search", 0);
     List<String> survivors = new ArrayList<>();

@@ -24,6 +24,7 @@ import org.junit.jupiter.api.Test;
 import org.rumbench.engine.OptionCheck;
 import org.rumbench.lsm.compaction.CompactionDecision.Kind;
 import org.rumbench.lsm.record.KeyBytes;
+import org.rumbench.runtime.Seeds;
 
 
 /// What the policies decide, and that they are pure.
@@ -341,7 +342,7 @@ class PolicyTest {
   void whatNoPolicyPicksIsNoDebt() {
     List<CompactionPolicy> policies =
         List.of(CASSANDRA, CURED, STATIC, DYNAMIC, UNIVERSAL, LAZY, WINDOWS, unified("T4"), unified("L4"), unified("N"));
-    Random random = new Random(7);
+    Random random = new Random(Seeds.one(7));
     for (int trial = 0; trial < 2_000; trial++) {
       List<TableSummary> tables = new ArrayList<>();
       for (int count = random.nextInt(9); count > 0; count--) {

@@ -13,12 +13,13 @@ import org.rumbench.engine.WriteBatch;
 import org.rumbench.lsm.record.Candidate;
 import org.rumbench.lsm.record.RecordSource;
 import org.rumbench.runtime.RandomStream;
+import org.rumbench.runtime.Seeds;
 
 /// Memtables on real threads: several writers where a kind takes them, and readers that must find at every moment what
 /// was added before, in order, beside the writers of every kind.
 class ConcurrentAddsTest {
-  private static final long SEED = Long.getLong("seed", 5);
-  private static final int ROUNDS = 4 * Integer.getInteger("seeds", 1);
+  private static final long SEED = Seeds.one(5);
+  private static final int ROUNDS = Seeds.scaled(4);
   private static final int RECORDS = 6_000;
 
   /// Threads that add their own records: a key from a small set, the record's number as version, and as its value.

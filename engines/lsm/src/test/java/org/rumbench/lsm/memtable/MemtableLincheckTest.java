@@ -16,6 +16,7 @@ import org.rumbench.testkit.Interleavings;
 
 /// One writer and many readers of a memtable of each kind: look-ups and walks as of the sequence published last. And
 /// several writers of a skip list, which they may fill together.
+@Tag("deep")
 final class MemtableLincheckTest {
   private static final int KEYS = 3;
 

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.agrona.concurrent.UnsafeBuffer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -20,11 +21,12 @@ import org.rumbench.lsm.record.KeyBytes;
 import org.rumbench.lsm.record.RangeTombstone;
 import org.rumbench.lsm.record.RecordSource;
 import org.rumbench.runtime.RandomStream;
+import org.rumbench.runtime.Seeds;
 
 /// Every kind of memtable against a sorted map.
 class MemtableTest {
-  private static final long SEED = Long.getLong("seed", 11);
-  private static final int ROUNDS = 6 * Integer.getInteger("seeds", 1);
+  private static final long SEED = Seeds.one(11);
+  private static final int ROUNDS = Seeds.scaled(6);
 
   /// A record's place in the order.
   private record Place(KeyBytes key, long version, long sequence) implements Comparable<Place> {
@@ -210,6 +212,7 @@ class MemtableTest {
 
   @ParameterizedTest
   @MethodSource("shapes")
+  @Tag("deep")
   void keysMayComeInOrderOrAgainstItOrInTheMiddle(Memtables.Shape shape) {
     for (int way = 0; way < 3; way++) {
       RandomStream random = new RandomStream(SEED);

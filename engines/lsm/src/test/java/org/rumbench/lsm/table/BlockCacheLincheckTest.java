@@ -11,6 +11,7 @@ import org.rumbench.testkit.Interleavings;
 
 /// Many readers of one shard of the block cache that holds fewer blocks than they ask for: a pinned block stays what it
 /// is, whatever is evicted and filled anew beside it.
+@Tag("deep")
 final class BlockCacheLincheckTest {
   private static final int BLOCKS = 6;
   private static final int BLOCK_BYTES = 1000;

@@ -9,6 +9,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.agrona.concurrent.UnsafeBuffer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -127,6 +128,7 @@ class BlockCacheTest {
   /// Goal: whatever threads read and pin at once, only what cannot be served otherwise goes beyond the capacity.
   @ParameterizedTest
   @ValueSource(longs = {CAPACITY_BYTES, OUTSIDE_BYTES})
+  @Tag("deep")
   void staysWithinItsCapacityUnderThreads(long capacityBytes) throws Exception {
     BlockCache cache = new BlockCache(capacityBytes);
     AtomicBoolean isDone = new AtomicBoolean();

@@ -8,6 +8,7 @@ import java.util.BitSet;
 import java.util.List;
 import org.agrona.MutableDirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.rumbench.engine.RecordView;
 import org.rumbench.engine.WriteBatch;
@@ -17,6 +18,7 @@ import org.rumbench.lsm.record.KeyBytes;
 import org.rumbench.lsm.record.RangeTombstones;
 import org.rumbench.lsm.record.RecordSource;
 import org.rumbench.runtime.RandomStream;
+import org.rumbench.runtime.Seeds;
 import org.rumbench.runtime.sim.SimRuntime;
 import org.rumbench.storage.CorruptionException;
 import org.rumbench.storage.ForwardingFile;
@@ -60,7 +62,7 @@ class TableBlocksTest {
 
   /// Values of random lengths below `longestValue`: half of each compresses, half does not.
   private static Memtable filled(int count, int longestValue) {
-    RandomStream random = new RandomStream(count);
+    RandomStream random = new RandomStream(Seeds.one(count));
     Memtable memtable = new Memtable(new ArenaPool(64 << 20, 1), 0, new RandomStream(3));
     RecordView view = new RecordView();
     for (int i = 0; i < count; i++) {
@@ -199,7 +201,7 @@ class TableBlocksTest {
 
     GrowingBuffer noise = new GrowingBuffer(4096);
     GrowingBuffer target = new GrowingBuffer(16);
-    RandomStream random = new RandomStream(9);
+    RandomStream random = new RandomStream(Seeds.one(9));
     for (int i = 0; i < 512; i++) {
       noise.putLong(random.nextLong());
     }
@@ -208,6 +210,7 @@ class TableBlocksTest {
   }
 
   @Test
+  @Tag("deep")
   void aFlippedBitIsFoundByTheChecksumBeforeAnythingIsDecompressed() {
     Memtable memtable = filled(300, 200);
     int number = 1;

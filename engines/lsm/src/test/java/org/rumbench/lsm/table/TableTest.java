@@ -15,6 +15,7 @@ import org.rumbench.lsm.record.KeyBytes;
 import org.rumbench.lsm.record.RangeTombstones;
 import org.rumbench.lsm.record.RecordSource;
 import org.rumbench.runtime.RandomStream;
+import org.rumbench.runtime.Seeds;
 import org.rumbench.runtime.sim.SimRuntime;
 import org.rumbench.storage.CorruptionException;
 import org.rumbench.storage.IoPurpose;
@@ -110,7 +111,7 @@ class TableTest {
     for (TableOptions options : everyKind()) {
       Memtable memtable = filled(++number, 2_000);
       Table table = written(memtable, number, options);
-      compare(memtable, table, new RandomStream(number), options);
+      compare(memtable, table, new RandomStream(Seeds.one(number)), options);
     }
   }
 

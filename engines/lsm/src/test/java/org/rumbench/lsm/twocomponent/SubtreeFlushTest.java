@@ -21,6 +21,7 @@ import org.rumbench.engine.ReadOutcome;
 import org.rumbench.engine.WriteStatus;
 import org.rumbench.runtime.JobHandle;
 import org.rumbench.runtime.RandomStream;
+import org.rumbench.runtime.Seeds;
 import org.rumbench.runtime.sim.SimOptions;
 import org.rumbench.runtime.sim.SimRuntime;
 import org.rumbench.storage.ByteSource;
@@ -116,7 +117,7 @@ class SubtreeFlushTest {
     long before = version;
     JobHandle flush = store.engine().flush();
     // Written behind, before and where the cursor of the flush is: none of it may get into the subtrees being merged.
-    RandomStream random = new RandomStream(1);
+    RandomStream random = new RandomStream(Seeds.one(1));
     long during = 0;
     while (!flush.isDone()) {
       if (during < 60 && random.nextInt(4) == 0) {
@@ -137,7 +138,7 @@ class SubtreeFlushTest {
     TestStore store = store(2);
     SortedMap<String, Long> newest = fill(store);
     JobHandle flush = store.engine().flush();
-    RandomStream random = new RandomStream(2);
+    RandomStream random = new RandomStream(Seeds.one(2));
     for (int step = 0; !flush.isDone(); step++) {
       store.run(1);
       String key = key(random.nextInt(KEYS));
@@ -217,7 +218,7 @@ class SubtreeFlushTest {
     SortedMap<String, Long> newest = fill(store);
     lateValues(store, newest);
     JobHandle flush = store.engine().flush();
-    RandomStream random = new RandomStream(5);
+    RandomStream random = new RandomStream(Seeds.one(5));
     long before = published(store);
     long seen = before;
     int crashes = 0;

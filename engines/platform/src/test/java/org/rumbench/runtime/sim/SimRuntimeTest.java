@@ -77,7 +77,7 @@ class SimRuntimeTest {
   @Test
   void ownersReadyAtOneTimeRunInAnOrderDrawnFromTheSeed() {
     List<List<String>> orders = new ArrayList<>();
-    Seeds.of(20).forEach(seed -> {
+    Seeds.pinned(20).forEach(seed -> {
       List<String> order = new ArrayList<>();
       SimRuntime runtime = new SimRuntime(seed);
       for (String owner : List.of("a", "b", "c", "d")) {
@@ -86,7 +86,7 @@ class SimRuntimeTest {
       runtime.runUntilIdle();
       orders.add(order);
     });
-    assertThat(orders.stream().distinct().count()).isGreaterThan(orders.size() > 1 ? 5 : 0);
+    assertThat(orders.stream().distinct().count()).isGreaterThan(5);
   }
 
   @Test

@@ -13,6 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.rumbench.runtime.Environment;
 import org.rumbench.runtime.RandomStream;
+import org.rumbench.runtime.Seeds;
 import org.rumbench.storage.ByteSource;
 import org.rumbench.storage.IoPurpose;
 import org.rumbench.storage.QueueScheduler;
@@ -78,7 +79,7 @@ class DirectFramingTest {
   void aWrongByteIsDamageOfTheFramingOrOfTheContent() throws IOException {
     for (IoPurpose purpose : List.of(IoPurpose.FLUSH, IoPurpose.LOG)) {
       byte[] raw = raw(purpose, content(), 900);
-      RandomStream random = new RandomStream(8);
+      RandomStream random = new RandomStream(Seeds.one(8));
       for (int i = 0; i < 600; i++) {
         int at = i < 64 ? i % 16 + i / 16 * BLOCK : random.nextInt(raw.length);
         byte[] damaged = raw.clone();

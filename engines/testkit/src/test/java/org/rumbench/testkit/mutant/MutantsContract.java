@@ -1,11 +1,13 @@
 package org.rumbench.testkit.mutant;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.rumbench.testkit.TestedDesign;
 
@@ -29,11 +31,11 @@ public interface MutantsContract {
   /// The tests of a design.
   TestedDesign contractOf(String design);
 
-  /// `MUTANTS.md` has every planted bug, and `KNOWN_BUGS.md` has it where it says which known bugs it stands for.
+  /// `MUTANTS.md` has every planted bug, and `REGRESSIONS.md` has it where it says which known bugs it stands for.
   @Test
   default void everyPlantedBugIsInTheLists() throws IOException {
     List<String> mutants = Files.readAllLines(Path.of("..", "testkit", "MUTANTS.md"));
-    List<String> bugs = Files.readAllLines(Path.of("..", "testkit", "KNOWN_BUGS.md"));
+    List<String> bugs = Files.readAllLines(Path.of("..", "testkit", "REGRESSIONS.md"));
     for (Planted planted : planted()) {
       Mutant mutant = planted.mutant();
       assertThat(mutants).anyMatch(line -> line.startsWith("| " + mutant.name() + " | " + mutant.plants() + " |"));
@@ -44,8 +46,21 @@ public interface MutantsContract {
     }
   }
 
+  /// Finds a mutant that a change to the sources has outdated, without compiling or hunting it.
+  @Test
+  default void everyMutantStillApplies() {
+    try (PatchedSources sources = new PatchedSources(sourceRoots(), packages())) {
+      for (Planted planted : planted()) {
+        if (planted.mutant() instanceof SourceMutant mutant) {
+          assertThatCode(() -> sources.patched(mutant)).as(mutant.name()).doesNotThrowAnyException();
+        }
+      }
+    }
+  }
+
   /// Fails for a change that removes a check, a sync or a comparison.
   @Test
+  @Tag("deep")
   default void everyPlantedBugIsFoundByAGeneralTest() throws IOException {
     long searched = Long.getLong("mutants.search", 0);
     List<MutantHunt.Outcome> outcomes;

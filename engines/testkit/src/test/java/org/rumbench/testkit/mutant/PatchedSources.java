@@ -76,15 +76,20 @@ public final class PatchedSources implements AutoCloseable {
     throw new IllegalStateException("no design " + design);
   }
 
-  /// One compilation at a time, because they share a file manager.
-  private synchronized Map<String, byte[]> compile(SourceMutant mutant) {
+  /// The text of each file that the mutant changes; an [IllegalStateException] when a patch no longer applies.
+  public Map<String, String> patched(SourceMutant mutant) {
     Map<String, String> patched = new LinkedHashMap<>();
     for (Patch patch : mutant.patches()) {
       String before = patched.containsKey(patch.file()) ? patched.get(patch.file()) : source(patch.file());
       patched.put(patch.file(), patch.apply(before));
     }
+    return patched;
+  }
+
+  /// One compilation at a time, because they share a file manager.
+  private synchronized Map<String, byte[]> compile(SourceMutant mutant) {
     List<JavaFileObject> units = new ArrayList<>();
-    patched.forEach((file, text) -> units.add(new Source(file, text)));
+    patched(mutant).forEach((file, text) -> units.add(new Source(file, text)));
     StringWriter messages = new StringWriter();
     Output output = new Output(files);
     boolean isCompiled = compiler.getTask(messages, output, null, COMPILER_OPTIONS, null, units).call();

@@ -13,6 +13,7 @@ import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 import org.rumbench.analysis.history.Operation.Fate;
 import org.rumbench.analysis.history.Operation.Kind;
+import org.rumbench.runtime.Seeds;
 
 class RegisterCheckTest {
   private static final int HISTORIES = 10_000;
@@ -72,7 +73,8 @@ class RegisterCheckTest {
     int right = 0;
     int wrong = 0;
     int missed = 0;
-    for (int seed = 1; seed <= HISTORIES; seed++) {
+    long first = Seeds.one(1);
+    for (long seed = first; seed < first + HISTORIES; seed++) {
       List<Operation> operations = new RandomRegister(seed).draw();
       boolean isRight = RegisterSearch.isLinearizable(operations);
       List<Violation> found = RegisterCheck.check(new History(operations));

@@ -11,11 +11,12 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.rumbench.result.Cell;
 import org.rumbench.result.LatencyKind;
 import org.rumbench.result.MarkKind;
@@ -26,6 +27,7 @@ import org.rumbench.result.RunStore;
 import org.rumbench.result.StoredRun;
 import org.rumbench.result.merge.InventedLoad.Driver;
 import org.rumbench.result.merge.InventedLoad.Operation;
+import org.rumbench.runtime.Seeds;
 
 /// Goal: what several drivers measured together is what one would have measured. Method: invented operations are dealt out,
 /// stored as parts, merged, and held against the run of a driver that did all of them.
@@ -40,9 +42,13 @@ final class RunMergeTest {
     }
   }
 
+  static LongStream seeds() {
+    return Seeds.of(8);
+  }
+
   /// Holds for any way to deal the operations out, in whatever order the parts are given.
   @ParameterizedTest
-  @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8})
+  @MethodSource("seeds")
   void anySplitOfALoadMergesToTheWhole(long seed) throws IOException {
     Random random = new Random(seed);
     RunStore store = new RunStore(directory);

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.function.LongSupplier;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
-import org.rumbench.workload.TestSeeds;
+import org.rumbench.runtime.Seeds;
 import site.ycsb.generator.CounterGenerator;
 import site.ycsb.generator.ExponentialGenerator;
 import site.ycsb.generator.HotspotIntegerGenerator;
@@ -24,7 +24,7 @@ class SeededGeneratorsTest {
   private static final int DRAWS = 200_000;
   private static final int ITEMS = 10_000;
 
-  private final StreamCursor cursor = new StreamCursor(TestSeeds.seed(21));
+  private final StreamCursor cursor = new StreamCursor(Seeds.one(21));
 
   private LongSupplier each(SeededNumber generator) {
     long[] index = new long[1];
