@@ -1,0 +1,60 @@
+name: CI
+
+on:
+  push:
+    branches: [main]
+  pull_request:
+  schedule:
+    - cron: "17 2 * * *"
+  workflow_dispatch:
+    inputs:
+      offset:
+        description: Seed offset
+        default: "0"
+
+permissions:
+  contents: read
+
+concurrency:
+  group: ${{ github.event_name }}-${{ github.ref }}
+  cancel-in-progress: ${{ github.event_name == 'pull_request' }}
+
+jobs:
+  test:
+    runs-on: ubuntu-latest
+    timeout-minutes: 90
+    # Debian 12 packages Chromium with its driver, Java 17 for Cassandra, and Maven 3.8, the oldest that we support.
+    container:
+      image: debian:12
+      # Tests kill processes and wait for their children to disappear, so orphans must be reaped.
+      options: --init
+    env:
+      LANG: C.UTF-8
+      # A scheduled run takes the next block of 100,000 seeds.
+      OFFSET: ${{ github.event_name == 'schedule' && format('{0}00000', github.run_number) || inputs.offset || '0' }}
+    steps:
+      - name: Install tools
+        run: |
+          apt-get update
+          apt-get install -y --no-install-recommends \
+            ca-certificates git procps maven openjdk-17-jdk-headless chromium chromium-driver
+          git config --global --add safe.directory "$GITHUB_WORKSPACE"
+      - uses: actions/checkout@v5
+        with:
+          persist-credentials: false
+      - uses: actions/setup-java@v5
+        with:
+          distribution: temurin
+          java-version: "25"
+      - uses: actions/cache@v4
+        with:
+          path: /root/.m2/repository
+          key: maven-${{ hashFiles('**/pom.xml') }}
+          restore-keys: maven-
+      - name: Test with seed offset ${{ env.OFFSET }}
+        run: .ci/run --strict "-Dseeds.offset=$OFFSET"
+      - if: failure()
+        uses: actions/upload-artifact@v4
+        with:
+          name: test-reports
+          path: "**/target/surefire-reports"
