@@ -12,6 +12,14 @@ import org.rumbench.analysis.Estimate;
 import org.rumbench.analysis.Leaders;
 import org.rumbench.analysis.Metric;
 import org.rumbench.analysis.RunComparison;
+import org.rumbench.report.draw.AnswerPicture;
+import org.rumbench.report.draw.BarCard;
+import org.rumbench.report.draw.CurveCard;
+import org.rumbench.report.draw.Figures;
+import org.rumbench.report.draw.PairCard;
+import org.rumbench.report.draw.Table;
+import org.rumbench.report.draw.Text;
+import org.rumbench.report.draw.TradeCard;
 import org.rumbench.result.Phase;
 
 /// The small pictures of the first screen, with their figures as a table.
@@ -179,34 +187,34 @@ record AnswerCards(List<AnswerPicture.Card> cards, List<Figures.Key> legend, Tab
   }
 
   private static String title(Metric metric) {
-    return switch (metric) {
-      case MAX_THROUGHPUT -> "Most operations";
-      case READ_P99 -> "Read tail, p99";
-      case READ_P999 -> "Read tail, p99.9";
-      case WRITE_P99 -> "Update tail, p99";
-      case WRITE_P999 -> "Update tail, p99.9";
-      case ENGINE_WRITE -> "Written";
-      case TABLE_WRITE -> "Written, without log";
-      case TABLE_READ -> "Tables a read";
-      case FILE_READS -> "File reads";
-      case READ_BEFORE_WRITE -> "Read before a write";
-      case ENGINE_SPACE -> "Disk";
-      case ENGINE_MEMORY -> "Memory";
+    return switch (metric.key()) {
+      case "max-throughput" -> "Most operations";
+      case "read-p99" -> "Read tail, p99";
+      case "read-p999" -> "Read tail, p99.9";
+      case "write-p99" -> "Update tail, p99";
+      case "write-p999" -> "Update tail, p99.9";
+      case "engine-write" -> "Written";
+      case "table-write" -> "Written, without log";
+      case "table-read" -> "Tables a read";
+      case "file-reads" -> "File reads";
+      case "read-before-write" -> "Read before a write";
+      case "engine-space" -> "Disk";
+      case "engine-memory" -> "Memory";
       default -> metric.title();
     };
   }
 
   private static String unit(View view, Shown shown) {
-    String unit = switch (shown.metric) {
-      case MAX_THROUGHPUT -> "a second";
-      case READ_P99, READ_P999 -> "ms, " + rate(view, shown.phase.isEmpty() ? Phase.RUN : shown.phase);
-      case WRITE_P99, WRITE_P999 -> (hasReadFirst(view) ? "read and put, ms, " : "ms, ")
+    String unit = switch (shown.metric.key()) {
+      case "max-throughput" -> "a second";
+      case "read-p99", "read-p999" -> "ms, " + rate(view, shown.phase.isEmpty() ? Phase.RUN : shown.phase);
+      case "write-p99", "write-p999" -> (hasReadFirst(view) ? "read and put, ms, " : "ms, ")
           + rate(view, shown.phase.isEmpty() ? Phase.RUN : shown.phase);
-      case ENGINE_WRITE, TABLE_WRITE -> "bytes a byte stored" + eachReplica(view);
-      case STALE_READS -> "% of reads";
-      case FILE_READS -> "a get";
-      case READ_BEFORE_WRITE -> "bytes of files" + eachReplica(view);
-      case ENGINE_SPACE, ENGINE_MEMORY -> "bytes a live byte" + eachReplica(view);
+      case "engine-write", "table-write" -> "bytes a byte stored" + eachReplica(view);
+      case "stale-reads" -> "% of reads";
+      case "file-reads" -> "a get";
+      case "read-before-write" -> "bytes of files" + eachReplica(view);
+      case "engine-space", "engine-memory" -> "bytes a live byte" + eachReplica(view);
       default -> shown.metric.unit();
     };
     return unit + (shown.metric.isMoreBetter() ? " · more is better" : "");

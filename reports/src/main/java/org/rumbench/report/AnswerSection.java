@@ -3,6 +3,11 @@ package org.rumbench.report;
 import java.util.ArrayList;
 import java.util.List;
 import org.rumbench.analysis.RunComparison;
+import org.rumbench.report.draw.AnswerPicture;
+import org.rumbench.report.draw.Legend;
+import org.rumbench.report.draw.Page;
+import org.rumbench.report.draw.Svg;
+import org.rumbench.report.draw.Text;
 
 /// The first screen: what may be said in a sentence, and small pictures of each figure. The whole screen is also one
 /// drawing, to be saved and passed on.

@@ -97,18 +97,18 @@ record AnswerWords(String answer, List<String> notes) {
   }
 
   private static String praise(Metric metric) {
-    return switch (metric) {
-      case MAX_THROUGHPUT -> "did the most operations";
-      case READ_P99 -> "had the shortest read tail";
-      case WRITE_P99 -> "had the shortest update tail";
-      case ENGINE_WRITE -> "wrote least";
-      case TABLE_WRITE -> "wrote least, the log left out";
-      case TABLE_READ -> "read the fewest tables";
-      case STALE_READS -> "had the fewest stale reads";
-      case FILE_READS -> "read files least often";
-      case READ_BEFORE_WRITE -> "read least before writes";
-      case ENGINE_SPACE -> "took the least disk";
-      case ENGINE_MEMORY -> "took the least memory";
+    return switch (metric.key()) {
+      case "max-throughput" -> "did the most operations";
+      case "read-p99" -> "had the shortest read tail";
+      case "write-p99" -> "had the shortest update tail";
+      case "engine-write" -> "wrote least";
+      case "table-write" -> "wrote least, the log left out";
+      case "table-read" -> "read the fewest tables";
+      case "stale-reads" -> "had the fewest stale reads";
+      case "file-reads" -> "read files least often";
+      case "read-before-write" -> "read least before writes";
+      case "engine-space" -> "took the least disk";
+      case "engine-memory" -> "took the least memory";
       default -> "was best in " + metric.title().toLowerCase(Locale.ROOT);
     };
   }

@@ -3,6 +3,8 @@ package org.rumbench.report;
 import java.util.List;
 import java.util.Locale;
 import org.rumbench.analysis.CellSummary;
+import org.rumbench.report.draw.Table;
+import org.rumbench.report.draw.Text;
 import org.rumbench.result.Amplification;
 import org.rumbench.result.Cell;
 import org.rumbench.result.Copies;

@@ -2,6 +2,9 @@ package org.rumbench.report;
 
 import java.util.List;
 import java.util.stream.Stream;
+import org.rumbench.report.draw.Page;
+import org.rumbench.report.draw.Table;
+import org.rumbench.report.draw.Text;
 import org.rumbench.result.Cell;
 import org.rumbench.result.DriverPhase;
 import org.rumbench.result.DriverShare;

@@ -2,6 +2,8 @@ package org.rumbench.report;
 
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.rumbench.report.draw.Page;
+import org.rumbench.report.draw.Text;
 import org.rumbench.result.Cell;
 import org.rumbench.result.Mark;
 import org.rumbench.result.MarkKind;

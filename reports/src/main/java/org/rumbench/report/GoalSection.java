@@ -5,13 +5,14 @@ import org.jspecify.annotations.Nullable;
 import org.rumbench.analysis.Estimate;
 import org.rumbench.analysis.GoalRow;
 import org.rumbench.analysis.MedianInterval;
+import org.rumbench.analysis.MetricCatalogue;
+import org.rumbench.analysis.Units;
+import org.rumbench.report.draw.Table;
+import org.rumbench.report.draw.Text;
 import org.rumbench.result.Goal;
-import org.rumbench.result.GoalFigure;
 
 /// What the experiment asked of its figures, and what became of it.
 final class GoalSection {
-  private static final double NANOS_PER_MILLI = 1e6;
-
   private GoalSection() {}
 
   static String html(List<GoalRow> rows) {
@@ -26,8 +27,8 @@ final class GoalSection {
       table.rowOf(new Table.Value(row.name(), "", ""), List.of(
           new Table.Value(row.design(), "", ""),
           new Table.Value(row.reference() == null ? "–" : row.reference(), "", ""),
-          new Table.Value(figure(goal.figure(), row.own()), goal.isRatio() ? "" : interval, ""),
-          new Table.Value(figure(goal.figure(), row.other()), "", ""),
+          new Table.Value(figure(goal, row.own()), goal.isRatio() ? "" : interval, ""),
+          new Table.Value(figure(goal, row.other()), "", ""),
           new Table.Value(number(row.ratio()), goal.isRatio() ? interval : "", ""),
           new Table.Value(asked(goal), "", ""),
           new Table.Value(row.words(), "",
@@ -50,22 +51,16 @@ final class GoalSection {
             : bound(row.goal(), low) + "–\u200b" + bound(row.goal(), high));
   }
 
-  private static String figure(GoalFigure figure, @Nullable Estimate estimate) {
-    return estimate == null ? "–" : figure(figure, estimate.median());
+  private static String figure(Goal goal, @Nullable Estimate estimate) {
+    return estimate == null ? "–" : figure(goal, estimate.median());
   }
 
-  private static String figure(GoalFigure figure, double value) {
-    return switch (figure) {
-      case RATE -> Text.number(value) + " op/s";
-      case RESPONSE_P999, OPEN_TIME -> Text.number(value / NANOS_PER_MILLI) + " ms";
-      case PEAK_MEMORY -> Text.bytes(Math.round(value));
-      case SYNCS_PER_WRITE, WRITE_AMPLIFICATION, LOAD_WRITE_AMPLIFICATION, WRITE_OVER_FORECAST,
-          WRITE_OVER_CLEANING_COST, SETTLED_SPACE, PEAK_SPACE -> Text.number(value);
-    };
+  private static String figure(Goal goal, double value) {
+    return Units.format(value, MetricCatalogue.ofGoal(goal).unit(), Text::number);
   }
 
   private static String bound(Goal goal, double value) {
-    return goal.isRatio() ? Text.number(value) : figure(goal.figure(), value);
+    return goal.isRatio() ? Text.number(value) : figure(goal, value);
   }
 
   private static String number(@Nullable Estimate estimate) {

@@ -12,6 +12,9 @@ import org.rumbench.analysis.FigureChange;
 import org.rumbench.analysis.FigureChange.Verdict;
 import org.rumbench.analysis.Metric;
 import org.rumbench.analysis.RunComparison;
+import org.rumbench.report.draw.Page;
+import org.rumbench.report.draw.Table;
+import org.rumbench.report.draw.Text;
 import org.rumbench.result.RunRecord;
 import org.rumbench.result.RunStore;
 
@@ -78,7 +81,7 @@ public final class IndexPage {
     Table.Value value = summary.estimate(metric).map(each -> SummarySection.value(summary, metric, each))
         .orElse(new Table.Value("–", "", "grey"));
     return changes.stream()
-        .filter(change -> change.metric() == metric && change.phase().isEmpty() && change.design().equals(summary.design())
+        .filter(change -> change.metric().equals(metric) && change.phase().isEmpty() && change.design().equals(summary.design())
             && change.sweep().equals(summary.sweep()))
         .findFirst()
         .map(change -> new Table.Value(value.text(), (value.detail() + "\n" + difference(change)).strip(),

@@ -8,6 +8,12 @@ import java.util.SortedMap;
 import org.HdrHistogram.Histogram;
 import org.rumbench.analysis.CellSummary;
 import org.rumbench.analysis.Metric;
+import org.rumbench.report.draw.Choice;
+import org.rumbench.report.draw.Figures;
+import org.rumbench.report.draw.LineChart;
+import org.rumbench.report.draw.Scale;
+import org.rumbench.report.draw.Table;
+import org.rumbench.report.draw.Text;
 import org.rumbench.result.LatencyKind;
 import org.rumbench.result.Phase;
 

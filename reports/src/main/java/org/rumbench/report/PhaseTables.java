@@ -2,6 +2,8 @@ package org.rumbench.report;
 
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import org.rumbench.report.draw.Table;
+import org.rumbench.report.draw.Text;
 import org.rumbench.result.Cell;
 import org.rumbench.result.LatencyKind;
 import org.rumbench.result.OperationCount;

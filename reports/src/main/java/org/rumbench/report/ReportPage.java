@@ -16,8 +16,10 @@ import org.jspecify.annotations.Nullable;
 import org.rumbench.analysis.CellSummary;
 import org.rumbench.analysis.GoalRow;
 import org.rumbench.analysis.MedianInterval;
-import org.rumbench.analysis.OutageRow;
-import org.rumbench.analysis.SplitRow;
+import org.rumbench.analysis.StudyView;
+import org.rumbench.report.draw.Page;
+import org.rumbench.report.draw.Svg;
+import org.rumbench.report.draw.Text;
 import org.rumbench.result.Cell;
 import org.rumbench.result.LatencySummary;
 import org.rumbench.result.MarkKind;
@@ -35,7 +37,12 @@ public final class ReportPage {
 
   /// Renders a stored run, reading its histograms.
   public static String render(StoredRun run) throws IOException {
-    return render(run.record(), run.timeline(), histograms(run));
+    return render(run, List.of());
+  }
+
+  /// Renders a stored run with a section for each study.
+  public static String render(StoredRun run, List<StudyView> studies) throws IOException {
+    return render(View.of(run.record(), run.timeline(), histograms(run)), studies);
   }
 
   private static Map<String, Histogram> histograms(StoredRun run) throws IOException {
@@ -54,26 +61,23 @@ public final class ReportPage {
   ///
   /// @param histograms histograms by the file name that latency summaries give; missing ones are left out of curves
   public static String render(RunRecord run, List<TimelineRow> timeline, Map<String, Histogram> histograms) {
-    return render(View.of(run, timeline, histograms));
+    return render(View.of(run, timeline, histograms), List.of());
   }
 
   /// Draws every figure of a stored run as an SVG file of its own, by file name in the order of the page.
-  public static SequencedMap<String, String> figures(StoredRun run) throws IOException {
+  public static SequencedMap<String, String> figures(StoredRun run, List<StudyView> studies) throws IOException {
     View view = View.of(run.record(), run.timeline(), histograms(run));
-    String ignored = render(view);
+    String ignored = render(view, studies);
     return view.figures().files();
   }
 
-  private static String render(View view) {
+  private static String render(View view, List<StudyView> studies) {
     RunRecord run = view.run();
-    List<OutageRow> outages = OutageRow.of(run);
     StringBuilder body = new StringBuilder("<main>\n").append(header(run));
-    List<List<SplitRow>> splits = SplitRow.of(run);
-    String faults = outages.isEmpty() ? "" : Page.section("faults", "Faults", OutageSection.html(view, outages));
-    body.append(
-        splits.isEmpty() ? faults : Page.section("split", "Both sides of the split", SplitSection.html(splits)));
+    studies.stream().filter(StudyView::isLead).forEach(study -> body.append(StudySection.html(view, study)));
     body.append(AnswerSection.html(view, headlines(run)));
-    body.append(designs(view)).append(reading(run)).append(splits.isEmpty() ? "" : faults);
+    body.append(designs(view)).append(reading(run));
+    studies.stream().filter(study -> !study.isLead()).forEach(study -> body.append(StudySection.html(view, study)));
     List<GoalRow> goals = GoalRow.of(run);
     if (!goals.isEmpty()) {
       body.append(Page.section("goals", "Goals", GoalSection.html(goals)));

@@ -11,6 +11,9 @@ import org.rumbench.analysis.CellSummary;
 import org.rumbench.analysis.Comparison;
 import org.rumbench.analysis.Estimate;
 import org.rumbench.analysis.Metric;
+import org.rumbench.report.draw.Page;
+import org.rumbench.report.draw.Table;
+import org.rumbench.report.draw.Text;
 import org.rumbench.result.MarkKind;
 
 /// The answer first: one row per design and sweep point, the marks with their reasons, and what may be claimed.
@@ -97,9 +100,9 @@ final class SummarySection {
       Optional<Estimate> estimate = summary.estimate(metric);
       if (estimate.isPresent()) {
         Table.Value value = value(summary, metric, estimate.get());
-        values.add(switch (metric) {
-          case ENGINE_WRITE -> with(value, "storage", summary.estimate(Metric.STORAGE_WRITE));
-          case ENGINE_SPACE -> with(value, "peak", summary.estimate(Metric.ENGINE_SPACE_PEAK)
+        values.add(switch (metric.key()) {
+          case "engine-write" -> with(value, "storage", summary.estimate(Metric.STORAGE_WRITE));
+          case "engine-space" -> with(value, "peak", summary.estimate(Metric.ENGINE_SPACE_PEAK)
               .filter(peak -> peak.median() > MUCH_MORE * estimate.get().median()));
           default -> value;
         });

@@ -10,6 +10,11 @@ import java.util.TreeMap;
 import org.rumbench.analysis.CellSummary;
 import org.rumbench.analysis.Estimate;
 import org.rumbench.analysis.Metric;
+import org.rumbench.report.draw.Figures;
+import org.rumbench.report.draw.LineChart;
+import org.rumbench.report.draw.Scale;
+import org.rumbench.report.draw.Table;
+import org.rumbench.report.draw.Text;
 
 /// One metric over one swept option: a line for each design and, if more options are swept, for each point of the
 /// others. Next to it, a thin line shows the forecast of the design's own cost model.
@@ -31,7 +36,7 @@ record SweepCurve(Metric metric, LineChart.Axis axis, List<LineChart.Series> ser
     Positions positions = Positions.of(values);
     List<LineChart.Series> series = new ArrayList<>();
     List<Figures.Key> legend = new ArrayList<>();
-    Table table = new Table(metric.title() + ", " + metric.unit(), List.of("design", Text.plain(key), "median", "from – to",
+    Table table = new Table(metric.spec().heading(), List.of("design", Text.plain(key), "median", "from – to",
         "which is"));
     for (String design : view.designs()) {
       for (SortedMap<String, String> others : others(view, key)) {

@@ -2,8 +2,10 @@ package org.rumbench.report;
 
 import java.util.LinkedHashSet;
 import java.util.Set;
-import java.util.stream.Stream;
 import org.rumbench.analysis.Metric;
+import org.rumbench.analysis.MetricCatalogue;
+import org.rumbench.report.draw.Choice;
+import org.rumbench.report.draw.Text;
 
 /// Any metric over any swept option, those that the experiment asks for first.
 final class SweepSection {
@@ -16,7 +18,7 @@ final class SweepSection {
       Choice choice = new Choice("sweep" + number++, "Metric over " + key);
       for (Metric metric : metrics(view)) {
         SweepCurve.of(view, key, metric).ifPresent(curve -> choice.add(metric.title(), view.figures().wide(
-            metric.title() + ", " + metric.unit() + ", over " + Text.plain(key) + "; whiskers: interval or range of the "
+            metric.spec().heading() + ", over " + Text.plain(key) + "; whiskers: interval or range of the "
                 + "repeats; latencies of overloaded cells are left out",
             curve.legend(), curve.chart()::draw, curve.table())));
       }
@@ -28,7 +30,7 @@ final class SweepSection {
   /// Those that the experiment names, then every other that is not 0 everywhere.
   private static Set<Metric> metrics(View view) {
     Set<Metric> metrics = new LinkedHashSet<>(view.asked());
-    Stream.of(Metric.values()).filter(metric -> view.summaries().stream()
+    MetricCatalogue.of(view.run()).stream().filter(metric -> view.summaries().stream()
         .flatMap(summary -> summary.estimate(metric).stream()).anyMatch(estimate -> estimate.median() != 0))
         .forEach(metrics::add);
     return metrics;

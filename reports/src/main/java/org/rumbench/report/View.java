@@ -11,7 +11,9 @@ import org.HdrHistogram.Histogram;
 import org.rumbench.analysis.CellSummary;
 import org.rumbench.analysis.Leaders;
 import org.rumbench.analysis.Metric;
+import org.rumbench.analysis.MetricCatalogue;
 import org.rumbench.analysis.RunComparison;
+import org.rumbench.report.draw.Figures;
 import org.rumbench.result.Cell;
 import org.rumbench.result.LatencyKind;
 import org.rumbench.result.Phase;
@@ -45,8 +47,7 @@ record View(
 
   /// Figures that the experiment asks for.
   List<Metric> asked() {
-    List<String> names = run.experiment().figures();
-    return names == null ? List.of() : names.stream().flatMap(name -> Metric.named(name).stream()).toList();
+    return MetricCatalogue.requested(run);
   }
 
   /// Measured phases in order of appearance.

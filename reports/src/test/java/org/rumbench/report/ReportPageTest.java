@@ -20,6 +20,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.rumbench.analysis.Metric;
+import org.rumbench.report.draw.Text;
 import org.rumbench.result.Cell;
 import org.rumbench.result.DriverPhase;
 import org.rumbench.result.DriverShare;
@@ -172,7 +173,7 @@ final class ReportPageTest {
   void drawsEveryFigureAsAFileOfItsOwn(@TempDir Path root) throws Exception {
     StoredRun run = RunFixture.write(new RunStore(root),
         new RunFixture.Plan("figures", 7, DESIGNS, "", List.of(), 1, 6, 300, "", ""));
-    Map<String, String> figures = ReportPage.figures(run);
+    Map<String, String> figures = ReportPage.figures(run, List.of());
     assertThat(figures).containsKeys("first-screen.svg", "percentiles-of-read-response-time-phase-run.svg",
         "write-amplification-by-purpose-engine-settled.svg", "leveled-repeat-1.svg").hasSizeGreaterThan(10);
     DocumentBuilder parser = DocumentBuilderFactory.newNSInstance().newDocumentBuilder();

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import org.junit.jupiter.api.Test;
-import org.rumbench.harness.run.Engines;
+import org.rumbench.harness.plan.Engines;
 import org.rumbench.runtime.Seeds;
 import org.rumbench.testkit.Design;
 import org.rumbench.testkit.metamorphic.MetamorphicCheck;

@@ -1,7 +1,10 @@
 package org.rumbench.harness;
 
+import static com.tngtech.archunit.base.DescribedPredicate.alwaysTrue;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.equivalentTo;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
+import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 
 import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.core.importer.Location;
@@ -129,6 +132,19 @@ class HouseRulesTest {
           .orShould().dependOnClassesThat().haveFullyQualifiedName("java.util.concurrent.CountDownLatch")
           .orShould().dependOnClassesThat().haveFullyQualifiedName("java.util.concurrent.Future")
           .because("engines wait with Scheduler.runOrJoin and nothing else, so that one thread can run everything");
+
+  @ArchTest
+  static final ArchRule PACKAGES_HAVE_NO_CYCLES =
+      slices().matching("org.rumbench.(**)").should().beFreeOfCycles()
+          // The entry point shares its package with UserException, and both names are public.
+          .ignoreDependency(equivalentTo(Main.class), alwaysTrue())
+          .because("packages are layers: move the shared type down, or pass it in");
+
+  @ArchTest
+  static final ArchRule STUDIES_ARE_FOUND_NOT_NAMED =
+      noClasses().that().resideOutsideOfPackage("org.rumbench.study.*..")
+          .should().dependOnClassesThat().resideInAPackage("org.rumbench.study.*..")
+          .because("a study is found as a Study service, so that adding one edits no other file");
 
   @ArchTest
   static final ArchRule EVERY_PACKAGE_IS_NULL_MARKED =

@@ -2,20 +2,20 @@ package org.rumbench.analysis;
 
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.EnumMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.SequencedMap;
 import java.util.Set;
 import java.util.SortedMap;
-import java.util.function.Function;
+import java.util.stream.Collectors;
 import org.rumbench.result.Cell;
+import org.rumbench.result.Goal;
 import org.rumbench.result.Mark;
 import org.rumbench.result.MarkKind;
+import org.rumbench.result.MetricSpec;
 import org.rumbench.result.OperationCount;
 import org.rumbench.result.Phase;
 import org.rumbench.result.RunRecord;
@@ -27,16 +27,11 @@ import org.rumbench.result.RunRecord;
 /// @param design engine design
 /// @param sweep sweep point
 /// @param cells all repeats in order, whatever became of them
-/// @param estimates metrics that at least one complete repeat measured
-public record CellSummary(
-    String design, SortedMap<String, String> sweep, List<Cell> cells, Map<Metric, Estimate> estimates) {
+public record CellSummary(String design, SortedMap<String, String> sweep, List<Cell> cells) {
 
   /// Copies the collections.
   public CellSummary {
     cells = List.copyOf(cells);
-    EnumMap<Metric, Estimate> copy = new EnumMap<>(Metric.class);
-    copy.putAll(estimates);
-    estimates = Collections.unmodifiableMap(copy);
   }
 
   /// Returns one summary per design and sweep point of a run, in the order of its cells.
@@ -46,6 +41,18 @@ public record CellSummary(
       groups.computeIfAbsent(Cell.idOf(cell.design(), cell.sweep(), 0), key -> new ArrayList<>()).add(cell);
     }
     return groups.values().stream().map(CellSummary::summarise).toList();
+  }
+
+  /// The sweep point; a named point by its name alone. Empty without a sweep.
+  public String pointName() {
+    return sweep.entrySet().stream()
+        .map(each -> each.getKey().equals(Goal.POINT) ? each.getValue() : each.getKey() + "=" + each.getValue())
+        .collect(Collectors.joining(", "));
+  }
+
+  /// Design and sweep point.
+  public String name() {
+    return sweep.isEmpty() ? design : design + " (" + pointName() + ")";
   }
 
   /// The repeats that count: complete ones, and only the first of simulated copies with one seed.
@@ -61,13 +68,18 @@ public record CellSummary(
 
   /// Returns the estimate of a metric, if any repeat that counts measured it.
   public Optional<Estimate> estimate(Metric metric) {
-    return Optional.ofNullable(estimates.get(metric));
+    double[] values = values(cells, metric);
+    return values.length == 0 ? Optional.empty() : Optional.of(metric.aggregate(values));
+  }
+
+  /// Returns the estimate of a study's metric.
+  public Optional<Estimate> estimate(MetricSpec metric) {
+    return estimate(Metric.stored(metric));
   }
 
   /// Returns the estimate of a metric in one phase, for those that a phase has.
   public Optional<Estimate> estimate(Metric metric, String phase) {
-    double[] values = values(cells, metric, cell -> metric.of(cell, phase));
-    return values.length == 0 ? Optional.empty() : Optional.of(MedianInterval.estimate(values));
+    return estimate(metric.in(phase));
   }
 
   /// Measured phases other than the usual ones, `max` and `run`, in order of appearance.
@@ -127,25 +139,14 @@ public record CellSummary(
   }
 
   private static double[] values(List<Cell> cells, Metric metric) {
-    return values(cells, metric, metric::of);
-  }
-
-  private static double[] values(List<Cell> cells, Metric metric, Function<Cell, OptionalDouble> value) {
-    return (metric.isLatency() ? Repeats.measuredInTime(cells) : Repeats.measured(cells)).stream()
-        .map(value)
+    return Repeats.counted(cells, metric).stream()
+        .map(metric::of)
         .filter(OptionalDouble::isPresent)
         .mapToDouble(OptionalDouble::getAsDouble)
         .toArray();
   }
 
   private static CellSummary summarise(List<Cell> cells) {
-    EnumMap<Metric, Estimate> estimates = new EnumMap<>(Metric.class);
-    for (Metric metric : Metric.values()) {
-      double[] values = values(cells, metric);
-      if (values.length > 0) {
-        estimates.put(metric, MedianInterval.estimate(values));
-      }
-    }
-    return new CellSummary(cells.getFirst().design(), cells.getFirst().sweep(), cells, estimates);
+    return new CellSummary(cells.getFirst().design(), cells.getFirst().sweep(), cells);
   }
 }

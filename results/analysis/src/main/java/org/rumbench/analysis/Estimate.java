@@ -5,7 +5,7 @@ import org.jspecify.annotations.Nullable;
 /// Median of repeats with what they say about it: from [MedianInterval#FEWEST] values on an interval that holds the
 /// true median at least 95 times in 100, with fewer no more than their range.
 ///
-/// @param median median of the values
+/// @param median median of the values; the worst value, without ends, for a metric that is aggregated that way
 /// @param low lower end of interval or range, or null with fewer than two values
 /// @param high upper end of interval or range, or null with fewer than two values
 /// @param count number of values
@@ -27,6 +27,6 @@ public record Estimate(double median, @Nullable Double low, @Nullable Double hig
 
   /// The same with the number of repeats: `96.8 % interval of 6 repeats`, `range of 3 repeats`, or `1 repeat`.
   public String kind() {
-    return MedianInterval.kind(count);
+    return count > 1 && !hasEnds() ? "worst of " + count + " repeats" : MedianInterval.kind(count);
   }
 }

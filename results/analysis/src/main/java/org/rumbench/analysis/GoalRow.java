@@ -14,9 +14,10 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
+import org.rumbench.result.Aggregation;
 import org.rumbench.result.Cell;
+import org.rumbench.result.Direction;
 import org.rumbench.result.Goal;
-import org.rumbench.result.GoalFigure;
 import org.rumbench.result.MarkKind;
 import org.rumbench.result.RunRecord;
 
@@ -106,25 +107,25 @@ public record GoalRow(
 
   private static GoalRow row(
       RunRecord run, Goal goal, String design, SortedMap<String, String> sweep, @Nullable String reference) {
-    boolean isLatency = goal.figure() == GoalFigure.RESPONSE_P999;
+    Metric metric = MetricCatalogue.ofGoal(goal);
     List<MarkKind> leftOut = new ArrayList<>();
     List<Cell> counted = new ArrayList<>();
     run.cells().stream().filter(cell -> isOf(cell, goal, design) && cell.sweep().equals(sweep))
-        .forEach(cell -> Repeats.refusal(cell, isLatency).ifPresentOrElse(leftOut::add, () -> counted.add(cell)));
+        .forEach(cell -> refusal(cell, metric).ifPresentOrElse(leftOut::add, () -> counted.add(cell)));
     List<Double> own = new ArrayList<>();
     List<Double> other = new ArrayList<>();
     List<Double> ratios = new ArrayList<>();
     for (Cell cell : Repeats.withoutCopies(counted)) {
-      OptionalDouble value = goal.figure().of(cell, goal.phase(), goal.operation());
+      OptionalDouble value = metric.of(cell);
       value.ifPresent(own::add);
       Optional<Cell> base = run.cells().stream()
           .filter(each -> each.repeat() == cell.repeat() && isReference(each, cell, goal, reference))
           .findFirst();
       if (goal.isRatio()) {
-        base.flatMap(each -> Repeats.refusal(each, isLatency)).ifPresent(leftOut::add);
+        base.flatMap(each -> refusal(each, metric)).ifPresent(leftOut::add);
       }
-      OptionalDouble held = base.filter(each -> Repeats.refusal(each, isLatency).isEmpty())
-          .map(each -> goal.figure().of(each, goal.phase(), goal.operation()))
+      OptionalDouble held = base.filter(each -> refusal(each, metric).isEmpty())
+          .map(metric::of)
           .orElse(OptionalDouble.empty());
       held.ifPresent(other::add);
       if (value.isPresent() && held.isPresent() && held.getAsDouble() != 0) {
@@ -132,8 +133,15 @@ public record GoalRow(
       }
     }
     String point = goal.againstPoint();
-    return new GoalRow(goal, design, sweep, point == null ? reference : reference + " at " + point, estimate(own),
-        estimate(other), estimate(ratios), leftOut);
+    return new GoalRow(goal, design, sweep, point == null ? reference : reference + " at " + point,
+        estimate(metric, own), estimate(metric, other), estimate(metric, ratios), leftOut);
+  }
+
+  /// No warning excuses a lost write: such a value counts wherever it was measured.
+  private static Optional<MarkKind> refusal(Cell cell, Metric metric) {
+    return metric.spec().direction() == Direction.ZERO && metric.of(cell).isPresent()
+        ? Optional.empty()
+        : Repeats.refusal(cell, metric.isLatency());
   }
 
   private static boolean isReference(Cell other, Cell cell, Goal goal, @Nullable String reference) {
@@ -142,10 +150,10 @@ public record GoalRow(
         && (point == null ? other.sweep().equals(cell.sweep()) : point.equals(other.sweep().get(Goal.POINT)));
   }
 
-  private static @Nullable Estimate estimate(List<Double> values) {
+  private static @Nullable Estimate estimate(Metric metric, List<Double> values) {
     return values.isEmpty()
         ? null
-        : MedianInterval.estimate(values.stream().mapToDouble(Double::doubleValue).toArray());
+        : metric.aggregate(values.stream().mapToDouble(Double::doubleValue).toArray());
   }
 
   /// The goal for people; with the sweep point where it has none of its own.
@@ -173,6 +181,10 @@ public record GoalRow(
   /// the design was overloaded, failed or missed writes, the rest are the good ones.
   public boolean isCertain() {
     Estimate estimate = judged();
+    if (estimate != null && MetricCatalogue.ofGoal(goal).spec().aggregation() == Aggregation.WORST) {
+      // One counter-example is proof; its absence needs as many repeats as an interval does.
+      return verdict() == Verdict.MISSED || (leftOut.isEmpty() && estimate.count() >= MedianInterval.FEWEST);
+    }
     if (estimate == null || !estimate.isInterval() || !Collections.disjoint(leftOut, TELLING)) {
       return false;
     }

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.stream.Stream;
+import org.rumbench.result.Direction;
 import org.rumbench.result.MarkKind;
 
 /// The designs that are better than every other in a figure, as far as the repeats can tell: by the rank-sum test, with one
@@ -27,7 +28,7 @@ public final class Leaders {
     }
 
     private boolean isOf(int index, Metric figure, String design) {
-      return point == index && metric == figure && (first.equals(design) || second.equals(design));
+      return point == index && metric.equals(figure) && (first.equals(design) || second.equals(design));
     }
 
     private boolean isWonBy(String design) {
@@ -75,7 +76,7 @@ public final class Leaders {
   }
 
   private static boolean isComparable(Metric metric, List<CellSummary> designs) {
-    return !(metric.isLatency() && !isAtOneRate(designs))
+    return metric.spec().direction() != Direction.NONE && !(metric.isLatency() && !isAtOneRate(designs))
         && !(metric.isTimed() && designs.stream().anyMatch(summary -> summary.marks().contains(MarkKind.DISTURBED)));
   }
 
@@ -88,7 +89,7 @@ public final class Leaders {
 
   /// The design that leads in a figure at the point with the given index; empty if none does.
   public Optional<String> at(int point, Metric metric) {
-    return duels.stream().filter(duel -> duel.point == point && duel.metric == metric)
+    return duels.stream().filter(duel -> duel.point == point && duel.metric.equals(metric))
         .flatMap(duel -> Stream.of(duel.first, duel.second)).distinct()
         .filter(design -> duels.stream().filter(duel -> duel.isOf(point, metric, design)).allMatch(duel -> duel.isWonBy(design)))
         .findFirst();

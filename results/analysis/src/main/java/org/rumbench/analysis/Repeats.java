@@ -6,6 +6,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.rumbench.result.Aggregation;
 import org.rumbench.result.Cell;
 import org.rumbench.result.MarkKind;
 
@@ -24,9 +25,11 @@ final class Repeats {
     return withoutCopies(cells.stream().filter(Cell::isComplete).toList());
   }
 
-  /// The same for a figure that an overloaded cell makes meaningless.
-  static List<Cell> measuredInTime(List<Cell> cells) {
-    return measured(cells.stream().filter(cell -> !cell.hasMark(MarkKind.OVERLOADED)).toList());
+  /// The cells that are samples of a metric. The worst repeat may be one that failed.
+  static List<Cell> counted(List<Cell> cells, Metric metric) {
+    List<Cell> valid =
+        cells.stream().filter(cell -> !metric.isLatency() || !cell.hasMark(MarkKind.OVERLOADED)).toList();
+    return metric.spec().aggregation() == Aggregation.WORST ? withoutCopies(valid) : measured(valid);
   }
 
   /// The cells, of simulated ones with equal seeds only the first.

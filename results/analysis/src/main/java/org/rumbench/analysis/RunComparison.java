@@ -3,7 +3,6 @@ package org.rumbench.analysis;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Locale;
-import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.stream.Collectors;
 import org.rumbench.analysis.FigureChange.Verdict;
@@ -53,8 +52,7 @@ public record RunComparison(List<SetupDifference> differences, List<String> loss
 
   /// The headline figures of a run: those that its experiment asks for, otherwise what each design does and costs.
   public static List<Metric> headlines(RunRecord run) {
-    List<Metric> asked = Optional.ofNullable(run.experiment().figures()).orElse(List.of()).stream()
-        .flatMap(key -> Metric.named(key).stream()).toList();
+    List<Metric> asked = MetricCatalogue.requested(run);
     return asked.isEmpty() ? HEADLINES : asked;
   }
 

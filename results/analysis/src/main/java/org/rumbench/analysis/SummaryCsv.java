@@ -2,8 +2,6 @@ package org.rumbench.analysis;
 
 import java.math.BigDecimal;
 import java.util.ArrayList;
-import java.util.Arrays;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.OptionalDouble;
 import java.util.Set;
@@ -13,7 +11,7 @@ import org.rumbench.result.Cell;
 import org.rumbench.result.RunRecord;
 
 /// The headline figures of a run as a table for other tools: one row per cell, the swept keys as columns, then every
-/// [Metric] by its key, then those of phases other than `max` and `run` as `phase.figure`. A figure that was not
+/// metric of the [MetricCatalogue] by its key. A metric that was not
 /// measured is an empty field. Response times of overloaded cells are included; their mark is in the same row.
 public final class SummaryCsv {
   private SummaryCsv() {}
@@ -24,27 +22,19 @@ public final class SummaryCsv {
     run.cells().forEach(cell -> keys.addAll(cell.sweep().keySet()));
     List<String> header = new ArrayList<>(List.of("cell", "design", "repeat", "marks"));
     header.addAll(keys);
-    Arrays.stream(Metric.values()).map(Metric::key).forEach(header::add);
-    Set<String> phases = new LinkedHashSet<>();
-    CellSummary.of(run).forEach(summary -> phases.addAll(summary.otherPhases()));
-    phases.forEach(phase -> Metric.ofPhases().forEach(metric -> header.add(name(phase, metric))));
+    List<Metric> metrics = MetricCatalogue.of(run);
+    metrics.forEach(metric -> header.add(metric.key()));
     StringBuilder csv = new StringBuilder(line(header));
     for (Cell cell : run.cells()) {
       List<String> row = new ArrayList<>(List.of(cell.id(), cell.design(), Integer.toString(cell.repeat()),
           cell.marks().stream().map(mark -> mark.kind().name()).distinct().collect(Collectors.joining(" "))));
       keys.forEach(key -> row.add(cell.sweep().getOrDefault(key, "")));
-      for (Metric metric : Metric.values()) {
+      for (Metric metric : metrics) {
         row.add(figure(metric.of(cell)));
       }
-      phases.forEach(phase -> Metric.ofPhases().forEach(metric -> row.add(figure(metric.of(cell, phase)))));
       csv.append(line(row));
     }
     return csv.toString();
-  }
-
-  /// Column of a figure in a phase of its own name: `rush.read-p99`.
-  private static String name(String phase, Metric metric) {
-    return phase + "." + (metric == Metric.MAX_THROUGHPUT ? "throughput" : metric.key());
   }
 
   private static String figure(OptionalDouble value) {

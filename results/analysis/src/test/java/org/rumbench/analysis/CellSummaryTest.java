@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.EnumSet;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -37,10 +36,11 @@ final class CellSummaryTest {
     assertThat(summaries.get(2).isOverloaded()).isTrue();
     assertThat(summaries.get(2).marks()).contains(MarkKind.NOT_STEADY);
     assertThat(summaries.get(4).marks()).containsExactly(MarkKind.NOT_APPLICABLE);
-    assertThat(summaries.get(4).estimates()).isEmpty();
+    assertThat(Metric.core()).allMatch(metric -> summaries.get(4).estimate(metric).isEmpty());
     // The fixture's store is opened once, its updates read nothing before, and its writes are not synced.
-    assertThat(first.estimates().keySet()).containsExactlyInAnyOrderElementsOf(EnumSet.complementOf(
-        EnumSet.of(Metric.OPEN_TIME, Metric.OPEN_BYTES, Metric.PUT_P99, Metric.STORAGE_WRITE, Metric.TABLE_WRITE, Metric.TABLE_READ)));
+    assertThat(Metric.core()).filteredOn(metric -> first.estimate(metric).isEmpty()).containsExactlyInAnyOrder(
+        Metric.OPEN_TIME, Metric.OPEN_BYTES, Metric.PUT_P99, Metric.STORAGE_WRITE, Metric.TABLE_WRITE, Metric.TABLE_READ,
+        Metric.WRITE_OVER_CLEANING_COST);
   }
 
   /// Goal: what was cut short is no sample. Method: marks on repeats of one design, by repeat.

@@ -14,9 +14,9 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
-import org.junit.jupiter.api.io.TempDir;
 import org.rumbench.analysis.FigureChange.Verdict;
 import org.rumbench.result.MarkKind;
 import org.rumbench.result.Phase;
@@ -146,7 +146,7 @@ final class RunComparisonTest {
   void findsWhatBecameSlower() {
     RunComparison comparison = RunComparison.of(run(), ChangedRuns.cells(run(), cell -> ChangedRuns.rate(cell, Phase.MAX, 0.5)));
     assertThat(comparison.regressions()).hasSize(2)
-        .allMatch(each -> each.metric() == Metric.MAX_THROUGHPUT && each.words().equals("REGRESSION"));
+        .allMatch(each -> each.metric().equals(Metric.MAX_THROUGHPUT) && each.words().equals("REGRESSION"));
     assertThat(comparison.summary()).isEqualTo("2 regressions of 14 figures");
     assertThat(RunComparison.of(run(), run()).regressions()).isEmpty();
   }
@@ -199,6 +199,6 @@ final class RunComparisonTest {
   }
 
   private static FigureChange change(RunComparison comparison, Metric metric) {
-    return comparison.changes().stream().filter(each -> each.metric() == metric).findFirst().orElseThrow();
+    return comparison.changes().stream().filter(each -> each.metric().equals(metric)).findFirst().orElseThrow();
   }
 }

@@ -33,6 +33,7 @@ import org.jspecify.annotations.Nullable;
 /// @param faults what the declared faults came to; absent without any.
 /// @param drivers the drivers whose figures these are, where several shared the load: one of them, or after a merge all;
 ///     absent when one driver did it alone.
+/// @param studies results of studies by name; absent when none applies, and in older runs.
 /// @param digest SHA-256 over this section without this field.
 public record Cell(
     String id,
@@ -58,6 +59,7 @@ public record Cell(
     @Nullable ReplicaWrites replicaWrites,
     @Nullable FaultOutcome faults,
     @Nullable List<DriverShare> drivers,
+    @Nullable SortedMap<String, StudyResult> studies,
     String digest) {
 
   /// Copies the collections.
@@ -72,6 +74,20 @@ public record Cell(
     events = List.copyOf(events);
     stalls = stalls == null ? null : List.copyOf(stalls);
     drivers = drivers == null ? null : List.copyOf(drivers);
+    studies = studies == null || studies.isEmpty() ? null : Collections.unmodifiableSortedMap(new TreeMap<>(studies));
+  }
+
+  /// A cell without studies.
+  public Cell(
+      String id, String design, SortedMap<String, String> sweep, int repeat, String target, String durability,
+      String storage, boolean isSimulated, List<Mark> marks, Workload workload, List<Phase> phases,
+      List<LedgerSection> ledger, List<Amplification> amplifications, @Nullable List<ForecastFigure> forecasts,
+      @Nullable SpaceUse space, @Nullable MemoryUse memory, @Nullable Drain drain, List<TreeShape> shapes,
+      List<Event> events, @Nullable List<StallTotal> stalls, @Nullable ReplicaWrites replicaWrites,
+      @Nullable FaultOutcome faults, @Nullable List<DriverShare> drivers, String digest) {
+    this(id, design, sweep, repeat, target, durability, storage, isSimulated, marks, workload, phases, ledger,
+        amplifications, forecasts, space, memory, drain, shapes, events, stalls, replicaWrites, faults, drivers, null,
+        digest);
   }
 
   /// A cell that one driver measured alone.
@@ -97,21 +113,42 @@ public record Cell(
   public Cell withForecasts(List<ForecastFigure> figures) {
     return new Cell(id, design, sweep, repeat, target, durability, storage, isSimulated, marks, workload, phases,
         ledger, amplifications, figures, space, memory, drain, shapes, events, stalls, replicaWrites,
-        faults, drivers, "");
+        faults, drivers, studies, "");
   }
 
   /// Returns the cell with other marks; its digest is left to sealing.
   public Cell withMarks(List<Mark> others) {
     return new Cell(id, design, sweep, repeat, target, durability, storage, isSimulated, others, workload, phases,
         ledger, amplifications, forecasts, space, memory, drain, shapes, events, stalls, replicaWrites,
-        faults, drivers, "");
+        faults, drivers, studies, "");
   }
 
   /// Returns the cell of these drivers; its digest is left to sealing.
   public Cell withDrivers(List<DriverShare> sharing) {
     return new Cell(id, design, sweep, repeat, target, durability, storage, isSimulated, marks, workload, phases,
         ledger, amplifications, forecasts, space, memory, drain, shapes, events, stalls, replicaWrites,
-        faults, sharing, "");
+        faults, sharing, studies, "");
+  }
+
+  /// Returns the cell with the outcome of its faults, and with events that include theirs.
+  public Cell withFaults(FaultOutcome outcome, List<Event> allEvents) {
+    return new Cell(id, design, sweep, repeat, target, durability, storage, isSimulated, marks, workload, phases,
+        ledger, amplifications, forecasts, space, memory, drain, shapes, allEvents, stalls, replicaWrites,
+        outcome, drivers, studies, "");
+  }
+
+  /// Returns the cell with the result of one more study; its digest is left to sealing.
+  public Cell withStudy(String name, StudyResult result) {
+    SortedMap<String, StudyResult> all = new TreeMap<>(studyResults());
+    all.put(name, result);
+    return new Cell(id, design, sweep, repeat, target, durability, storage, isSimulated, marks, workload, phases,
+        ledger, amplifications, forecasts, space, memory, drain, shapes, events, stalls, replicaWrites,
+        faults, drivers, all, "");
+  }
+
+  /// The results of studies by name; empty when there are none.
+  public SortedMap<String, StudyResult> studyResults() {
+    return studies == null ? Collections.emptySortedMap() : studies;
   }
 
   /// Whether the cell carries a mark of the given kind.

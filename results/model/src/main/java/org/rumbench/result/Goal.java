@@ -13,24 +13,26 @@ import org.jspecify.annotations.Nullable;
 /// @param againstDesign design that the ratio is to; absent: the same one if there is a point to hold against, else that
 ///                      of the experiment.
 /// @param againstPoint point of the cells that the ratio is to; absent: the same point.
-/// @param figure the figure.
+/// @param figure the metric, if it is one of these; otherwise absent.
 /// @param phase phase of the figure; absent for figures of the whole cell.
 /// @param operation operation type of a latency, or the name of an [OperationGroup]; absent for other figures.
 /// @param isRatio whether the bounds are on the ratio to the reference design.
 /// @param atLeast lower bound, absent when there is none.
 /// @param atMost upper bound, absent when there is none.
+/// @param metric any other metric, in whose unit the bounds are; absent when figure is present.
 public record Goal(
     String name,
     @Nullable String point,
     @Nullable List<String> designs,
     @Nullable String againstDesign,
     @Nullable String againstPoint,
-    GoalFigure figure,
+    @Nullable GoalFigure figure,
     @Nullable String phase,
     @Nullable String operation,
     boolean isRatio,
     @Nullable Double atLeast,
-    @Nullable Double atMost) {
+    @Nullable Double atMost,
+    @Nullable MetricSpec metric) {
 
   /// Key under which cells carry the name of their point in [Cell#sweep].
   public static final String POINT = "point";
@@ -48,14 +50,28 @@ public record Goal(
     if (againstDesign != null && !isRatio) {
       throw new IllegalArgumentException("goal " + name + " is held against " + againstDesign + ", so it is of ratio");
     }
-    if (figure.isOfPhase() != (phase != null)) {
+    if ((figure == null) == (metric == null)) {
+      throw new IllegalArgumentException("goal " + name + " needs either a figure or a metric");
+    }
+    if (metric != null && operation != null) {
+      throw new IllegalArgumentException("goal " + name + ": the metric " + metric.key() + " takes no operation");
+    }
+    if (figure != null && figure.isOfPhase() != (phase != null)) {
       throw new IllegalArgumentException("goal " + name + ": the figure " + figure.key()
           + (figure.isOfPhase() ? " needs a phase" : " is of the whole cell and takes no phase"));
     }
-    if ((figure == GoalFigure.RESPONSE_P999) != (operation != null)) {
+    if (figure != null && (figure == GoalFigure.RESPONSE_P999) != (operation != null)) {
       throw new IllegalArgumentException("goal " + name + ": the figure " + figure.key()
           + (operation == null ? " needs an operation" : " takes no operation"));
     }
+  }
+
+  /// A goal on a [GoalFigure].
+  public Goal(
+      String name, @Nullable String point, @Nullable List<String> designs, @Nullable String againstDesign,
+      @Nullable String againstPoint, GoalFigure figure, @Nullable String phase, @Nullable String operation,
+      boolean isRatio, @Nullable Double atLeast, @Nullable Double atMost) {
+    this(name, point, designs, againstDesign, againstPoint, figure, phase, operation, isRatio, atLeast, atMost, null);
   }
 
   /// Whether a value lies within the bounds.

@@ -35,4 +35,9 @@ public record LatencySummary(
         histogram.getValueAtPercentile(50), histogram.getValueAtPercentile(90), histogram.getValueAtPercentile(99),
         histogram.getValueAtPercentile(99.9), histogram.getValueAtPercentile(99.99), histogram.getMaxValue(), file);
   }
+
+  /// Whether at least ten samples lie beyond a percentile such as 0.99. With fewer it is little more than the maximum.
+  public boolean supports(double percentile) {
+    return count * (1 - percentile) >= 10 - 1e-6;
+  }
 }

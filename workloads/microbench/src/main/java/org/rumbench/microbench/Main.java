@@ -21,7 +21,7 @@ import org.openjdk.jmh.runner.options.TimeValue;
 import org.rumbench.engine.EngineFactory;
 import org.rumbench.harness.UserException;
 import org.rumbench.harness.cell.Profiler;
-import org.rumbench.harness.run.Engines;
+import org.rumbench.harness.plan.Engines;
 
 /// The program behind `./rumbench micro [REGEX] [--quick] [--profile] [--out DIR] [JMH options]`: JMH's own command
 /// line, with the JVM flags that the code under measurement needs. The results are kept as a run directory with a page.

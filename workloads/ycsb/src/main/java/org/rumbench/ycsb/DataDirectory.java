@@ -13,8 +13,8 @@ import java.util.Properties;
 import java.util.SequencedMap;
 import java.util.stream.Stream;
 import org.rumbench.harness.UserException;
-import org.rumbench.harness.cell.StoreSetup;
 import org.rumbench.harness.plan.Configuration;
+import org.rumbench.harness.targets.StoreSetup;
 
 /// Where the data files are, between the process that loads and those that run.
 ///

@@ -3,7 +3,7 @@ package org.rumbench.ycsb;
 import java.nio.file.Path;
 import java.util.Properties;
 import org.jspecify.annotations.Nullable;
-import org.rumbench.harness.cell.StoreSetup;
+import org.rumbench.harness.targets.StoreSetup;
 
 /// The one open store of this process. YCSB makes a `DB` for each of its threads: the first to come opens the store,
 /// the last to leave closes it. Any thread; those that come while it opens or closes wait.

@@ -9,12 +9,12 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import org.rumbench.harness.UserException;
-import org.rumbench.harness.cell.StoreSetup;
 import org.rumbench.harness.plan.Configuration;
+import org.rumbench.harness.plan.Engines;
 import org.rumbench.harness.plan.Levels;
 import org.rumbench.harness.plan.Setting;
 import org.rumbench.harness.plan.Settings;
-import org.rumbench.harness.run.Engines;
+import org.rumbench.harness.targets.StoreSetup;
 import org.rumbench.workload.Likely;
 
 /// What the client's properties say about the store: `rumbench.` and the name of a setting of `./rumbench`, and

@@ -9,7 +9,7 @@ import org.rumbench.cluster.version.VersionMode;
 import org.rumbench.engine.Cursor;
 import org.rumbench.engine.KeyPredicate;
 import org.rumbench.engine.StorageEngine;
-import org.rumbench.harness.cell.StoreSetup;
+import org.rumbench.harness.targets.StoreSetup;
 import org.rumbench.runtime.Entropy;
 import org.rumbench.runtime.Environment;
 import org.rumbench.runtime.system.SystemRuntime;

@@ -21,7 +21,7 @@ import org.rumbench.cluster.node.system.Surroundings;
 import org.rumbench.cluster.replica.ReplicaSpec;
 import org.rumbench.cluster.version.VersionMode;
 import org.rumbench.engine.EngineListener;
-import org.rumbench.harness.cell.StoreSetup;
+import org.rumbench.harness.targets.StoreSetup;
 import org.rumbench.runtime.Entropy;
 import org.rumbench.runtime.system.SystemRuntime;
 import site.ycsb.StringByteIterator;

@@ -12,25 +12,24 @@ import java.util.Map;
 import java.util.SequencedMap;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.rumbench.cluster.replica.ReplicaComparison;
 import org.rumbench.engine.OwnAccount;
 import org.rumbench.harness.outside.Targets;
 import org.rumbench.harness.plan.Configuration;
+import org.rumbench.harness.plan.Engines;
 import org.rumbench.harness.plan.Levels;
 import org.rumbench.harness.plan.Share;
-import org.rumbench.harness.run.Engines;
-import org.rumbench.harness.run.FloorPhases;
+import org.rumbench.harness.targets.EventLog;
+import org.rumbench.harness.targets.NodeSample;
 import org.rumbench.result.AcceptedOrigin;
 import org.rumbench.result.AcceptedRow;
-import org.rumbench.result.Agreement;
 import org.rumbench.result.Amplification;
 import org.rumbench.result.Background;
 import org.rumbench.result.Cell;
 import org.rumbench.result.Drain;
 import org.rumbench.result.Event;
 import org.rumbench.result.EventKind;
-import org.rumbench.result.FaultOutcome;
 import org.rumbench.result.LedgerSection;
 import org.rumbench.result.Mark;
 import org.rumbench.result.MarkKind;
@@ -44,6 +43,7 @@ import org.rumbench.result.TimelineRow;
 import org.rumbench.result.TreeShape;
 import org.rumbench.result.Workload;
 import org.rumbench.runtime.Entropy;
+import org.rumbench.study.Probes;
 import org.rumbench.workload.Driver;
 import org.rumbench.workload.LiveBytes;
 import org.rumbench.workload.PhaseResult;
@@ -68,7 +68,7 @@ final class CellAssembly {
   private final PhaseRecords records;
   private final LedgerWindows windows;
   private final Overheads overheads;
-  private final OutageRecords outages;
+  private final Probes studies;
   private final List<PhaseResult> results = new ArrayList<>();
   private final SequencedMap<String, double[]> phaseSeconds = new LinkedHashMap<>();
   private final List<Phase> phases = new ArrayList<>();
@@ -84,7 +84,6 @@ final class CellAssembly {
   private long clientWrittenBytes;
   private long clientReturnedBytes;
   private @Nullable Drain drain;
-  private @Nullable Agreement agreement;
   private final String streamHash;
   private boolean hasFailed;
   private @Nullable SharedLoad sharedLoad;
@@ -98,7 +97,7 @@ final class CellAssembly {
   /// latest failure.
   CellAssembly(
       CellRequest order, WorkloadSpec spec, Entropy entropy, LiveBytes liveBytes, LongSupplier nanos, long startNanos,
-      Supplier<String> lastFailure) {
+      Supplier<String> lastFailure, Probes studies) {
     this.order = order;
     this.lastFailure = lastFailure;
     this.settings = order.settings();
@@ -110,16 +109,16 @@ final class CellAssembly {
     this.isCluster = !settings.text("target").equals("engine");
     this.isOutside = Targets.isOutside(settings);
     this.records = new PhaseRecords(Path.of(order.output()), order.id());
-    this.outages = new OutageRecords(Path.of(order.output()), order.id(), startNanos);
+    this.studies = studies;
     this.windows = new LedgerWindows(isCluster);
     this.copies = isCluster ? settings.intOf("cluster.replicas") : 1;
     this.overheads = new Overheads(isCluster, copies);
   }
 
-  /// Adds a phase between two samples, with the faults that hit nodes during it, and returns its record.
+  /// Adds a phase between two samples and returns its record.
   Phase addPhase(
       PhaseResult result, String arrival, double rate, List<NodeSample> begin, List<NodeSample> end, EventLog log,
-      PhaseProbes probes, long beginMillis, List<FaultRun.Course> courses) throws IOException {
+      PhaseProbes probes, long beginMillis) throws IOException {
     PhaseResult.Totals totals = result.totals();
     String name = result.phase().name();
     double beginSeconds = (totals.startNanos() - startNanos) / 1e9;
@@ -134,33 +133,21 @@ final class CellAssembly {
     }
     results.add(result);
     Phase phase =
-        records.record(result, arrival, beginSeconds, rate, events(log, List.of(), null), probes, beginMillis);
+        records.record(result, arrival, beginSeconds, rate, events(log, List.of()), probes, beginMillis);
     phases.add(phase);
     if (!name.equals(Phase.LOAD)) {
       clientWrittenBytes += key + value;
       clientReads += totals.returnedValues();
       clientReturnedBytes += totals.returnedBytes();
     }
-    outages.add(result, courses, beginMillis);
-    judge(phase, result, courses.isEmpty() ? failed(phase, totals) : FaultRun.failedElsewhen(result, courses));
+    judge(phase, result, studies.all().stream().flatMapToLong(probe -> probe.unexplainedFailures(result).stream()).min()
+        .orElse(failed(phase, totals)));
     return phase;
   }
 
   private static long failed(Phase phase, PhaseResult.Totals totals) {
     return totals.unfinished() + phase.operations().stream()
         .mapToLong(each -> each.unavailable() + each.timedOut() + each.failed() + each.unsupported()).sum();
-  }
-
-  /// Takes the split of the network whose record is to be a part of the cell's; null without any.
-  void counting(@Nullable SplitRun split) {
-    outages.counting(split);
-  }
-
-  /// Takes the comparison of the replicas at the end, when the nodes' counters were `samples`.
-  void compared(ReplicaComparison.Result found, List<NodeSample> samples) {
-    agreement = new Agreement(found.keys(), found.differing().size(),
-        found.differing().stream().limit(Agreement.MOST_EXAMPLES).toList(),
-        samples.stream().mapToLong(NodeSample::droppedHints).sum());
   }
 
   private void judge(Phase phase, PhaseResult result, long errors) {
@@ -295,8 +282,7 @@ final class CellAssembly {
       boolean isTold = !latest.isEmpty();
       timeline = timeline.stream().map(row -> row.ofTablesOnly(isTold)).toList();
     }
-    FaultOutcome faults = outages.outcome(timeline, agreement);
-    List<Event> events = events(log, sampler.pauses(), faults);
+    List<Event> events = events(log, sampler.pauses());
     List<Phase> counted = phases.stream().map(phase -> phase.withBackground(Background.of(events, phase.name()))).toList();
     List<Amplification> amplifications = new ArrayList<>();
     SpaceUse space = null;
@@ -330,14 +316,14 @@ final class CellAssembly {
     if (!points.isEmpty()) {
       EnoughWrites.mark(results).ifPresent(all::add);
     }
-    Cell cell = cell(counted, ledger, amplifications, space, memory, events, faults, all);
-    all.addAll(Marks.of(cell));
-    return new CellResult(cell(counted, ledger, amplifications, space, memory, events, faults, all), timeline);
+    Cell cell = studies.record(cell(counted, ledger, amplifications, space, memory, events, all), timeline);
+    return new CellResult(
+        cell.withMarks(Stream.concat(cell.marks().stream(), Marks.of(cell).stream()).toList()), timeline);
   }
 
   private Cell cell(
       List<Phase> counted, List<LedgerSection> ledger, List<Amplification> amplifications, @Nullable SpaceUse space,
-      @Nullable MemoryUse memory, List<Event> events, @Nullable FaultOutcome faults, List<Mark> allMarks) {
+      @Nullable MemoryUse memory, List<Event> events, List<Mark> allMarks) {
     int keyLength = keyBytes == 0 ? 0 : Math.toIntExact(Math.round(keyBytes / (double) Math.max(1, writes())));
     Workload workload =
         new Workload(settings.text("workload.spec"), settings.text("workload.update"),
@@ -350,7 +336,7 @@ final class CellAssembly {
         amplifications, null, space, memory, drain, shapes, events,
         points.isEmpty() ? null : Overheads.stalls(loaded, points.getLast().samples),
         isCluster && !isOutside && !results.isEmpty() ? MissedWrites.of(copies, latest, results, resentWrites) : null,
-        faults, sharedLoad == null ? null : List.of(sharedLoad.record(counted)), "");
+        null, sharedLoad == null ? null : List.of(sharedLoad.record(counted)), "");
   }
 
   private long writes() {
@@ -362,11 +348,8 @@ final class CellAssembly {
     return results.stream().mapToLong(result -> result.totals().acceptedPuts()).sum();
   }
 
-  private List<Event> events(EventLog log, List<Sampler.GcPause> pauses, @Nullable FaultOutcome faults) {
+  private List<Event> events(EventLog log, List<Sampler.GcPause> pauses) {
     List<Event> events = new ArrayList<>();
-    if (faults != null) {
-      faults.outages().forEach(outage -> events.addAll(outage.events()));
-    }
     for (EventLog.Piece piece : log.pieces()) {
       double begin = Math.max(0, (piece.beginNanos() - startNanos) / 1e9);
       double end = Math.max(begin, (piece.endNanos() - startNanos) / 1e9);

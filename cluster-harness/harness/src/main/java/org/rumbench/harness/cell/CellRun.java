@@ -16,9 +16,10 @@ import org.rumbench.harness.plan.Configuration;
 import org.rumbench.harness.plan.ExperimentPlan;
 import org.rumbench.harness.plan.PhasePlan;
 import org.rumbench.harness.plan.PlannedCell;
-import org.rumbench.harness.plan.PlannedFault;
-import org.rumbench.harness.plan.PlannedFaults;
 import org.rumbench.harness.plan.Share;
+import org.rumbench.harness.targets.CellTime;
+import org.rumbench.harness.targets.MeasuredTarget;
+import org.rumbench.harness.targets.NodeSample;
 import org.rumbench.result.HistogramLog;
 import org.rumbench.result.LedgerSection;
 import org.rumbench.result.MarkKind;
@@ -26,6 +27,9 @@ import org.rumbench.result.Phase;
 import org.rumbench.result.Steadiness;
 import org.rumbench.runtime.Completion;
 import org.rumbench.runtime.Entropy;
+import org.rumbench.study.Probe;
+import org.rumbench.study.Probes;
+import org.rumbench.study.StudyContext;
 import org.rumbench.workload.Arrivals;
 import org.rumbench.workload.DrivenPhase;
 import org.rumbench.workload.DrivenSecond;
@@ -44,6 +48,7 @@ final class CellRun {
   private final Share share;
   private final Consumer<String> progress;
   private final PresentPhase present = new PresentPhase();
+  private final Probes probes = new Probes();
   private volatile boolean isStopped;
   private volatile boolean hasFailed;
   private volatile boolean isGivenUp;
@@ -70,8 +75,11 @@ final class CellRun {
       Driver running = new Driver(spec, entropy, target.port(), time.loop(), driverSettings(), liveBytes);
       stopping = () -> time.fromOutside(running::stop);
       long startNanos = time.loop().nanos();
-      CellAssembly assembly =
-          new CellAssembly(order, spec, entropy, liveBytes, time.loop()::nanos, startNanos, target::lastFailure);
+      probes.open(new StudyContext(
+          new PlannedCell(order.design(), order.sweep(), order.repeat(), settings, order.phases(), order.role()),
+          order.id(), Path.of(order.output()), target, running, time, startNanos, () -> isStopped, probes));
+      CellAssembly assembly = new CellAssembly(
+          order, spec, entropy, liveBytes, time.loop()::nanos, startNanos, target::lastFailure, probes);
       if (share.isPart()) {
         assembly.sharing(share, target.meeting());
       }
@@ -118,9 +126,6 @@ final class CellRun {
       target.dropCache();
     }
     double closedRate = 0;
-    PlannedFaults faults = PlannedFaults.of(settings, order.phases());
-    SplitRun split = SplitRun.of(settings, faults, running);
-    assembly.counting(split);
     for (PhasePlan plan : order.phases()) {
       target.meet("the begin of phase " + plan.name(), () -> isStopped);
       if (isStopped) {
@@ -137,18 +142,18 @@ final class CellRun {
       time.takeProcessUse();
       long beginMillis = time.stampMillis();
       Histogram opening = reopening(target, name);
-      List<PlannedFault> planned = faults.of(name);
-      FaultRun befalling = planned.isEmpty() ? null : new FaultRun(
-          target.faults(), time, planned, keepsHints(), split == null ? null : split.count());
+      probes.all().forEach(probe -> probe.beforePhase(name));
       PhaseResult result = drive(time, running, phase(name, arrival, rate),
-          arrival.equals("closed") ? secondsBeforeEnd(name) : 0, befalling == null ? () -> {} : befalling::begin);
-      List<FaultRun.Course> courses =
-          befalling == null ? List.of() : befalling.end(result.totals().endNanos(), isStopped);
+          arrival.equals("closed") ? secondsBeforeEnd(name) : 0,
+          () -> probes.all().forEach(probe -> probe.onPhaseStart(name)));
+      for (Probe probe : probes.all()) {
+        probe.afterPhase(result);
+      }
       List<NodeSample> end = sampler.leave();
       Phase record =
           assembly.addPhase(
               result, arrival, rate, begin, end, target.events(), 
-              new PhaseProbes(List.of(time.takeHiccups(), opening), time.takeProcessUse()), beginMillis, courses);
+              new PhaseProbes(List.of(time.takeHiccups(), opening), time.takeProcessUse()), beginMillis);
       if (arrival.equals("closed")) {
         // Drivers that share a load divide each rate among them. So this asks each for a share of its own maximum, and all
         // together for that share of the sum.
@@ -157,8 +162,8 @@ final class CellRun {
       tell(record);
       keep(stage, sampler, assembly);
     }
-    if (isStopped && !faults.faults().isEmpty()) {
-      return; // A node may be dead, and what is kept for it would never be handed over.
+    if (isStopped && !probes.all().stream().allMatch(Probe::canSettleAfterInterrupt)) {
+      return;
     }
     target.meet("the end of the last phase", () -> isStopped);
     present.begin(LedgerSection.DRAIN, PresentPhase.UNBOUNDED, PresentPhase.UNBOUNDED);
@@ -168,13 +173,7 @@ final class CellRun {
     target.settle();
     List<NodeSample> end = sampler.leave();
     assembly.atSettled(begin, end, (time.loop().nanos() - drainStart) / 1e9);
-    if (!faults.faults().isEmpty()) {
-      Replicas replicas = target.replicas();
-      assembly.compared(replicas.compare(), end);
-      if (split != null) {
-        split.judge(replicas);
-      }
-    }
+    probes.all().forEach(probe -> probe.afterSettle(end));
   }
 
   /// The time of the opening, when the phase begins with one; else empty.
@@ -246,9 +245,9 @@ final class CellRun {
     if (results.isEmpty()) {
       return end; // Stopped before it began.
     }
-    PhaseProbes probes = new PhaseProbes(List.of(time.takeHiccups()), time.takeProcessUse());
+    PhaseProbes machine = new PhaseProbes(List.of(time.takeHiccups()), time.takeProcessUse());
     PhaseResult result = PhaseResult.sequence(results);
-    tell(assembly.addPhase(result, "closed", -1, begin, end, target.events(), probes, beginMillis, List.of()));
+    tell(assembly.addPhase(result, "closed", -1, begin, end, target.events(), machine, beginMillis));
     keep(stage, sampler, assembly);
     return end;
   }
@@ -281,7 +280,7 @@ final class CellRun {
   private int secondsBeforeEnd(String name) {
     int seconds = settings.intOf(name + ".seconds");
     // Drivers that share a load end together.
-    boolean isJudged = !share.isPart() && PlannedFaults.of(settings, order.phases()).of(name).isEmpty()
+    boolean isJudged = !share.isPart() && probes.all().stream().noneMatch(probe -> probe.needsFixedDuration(name))
         && seconds >= Steadiness.LEAST_SECONDS && settings.longOf(name + ".operations") == 0
         && settings.longOf(name + PhasePlan.EXTRA) > 0;
     return isJudged ? seconds : 0;
@@ -300,10 +299,6 @@ final class CellRun {
   private DriverSettings driverSettings() {
     return DriverSettings.defaults().withVerifying(order.role() != PlannedCell.Role.FLOOR)
         .withShard(share.driver() - 1, share.drivers());
-  }
-
-  private boolean keepsHints() {
-    return settings.longOf("cluster.hintMiB") > 0;
   }
 
   /// Runs a phase to its end, or until its rate is steady after `leastSeconds`, unless that is 0. `onBegun` runs when it

@@ -5,19 +5,20 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
-import org.rumbench.harness.UserException;
 import org.rumbench.harness.outside.OutsideTarget;
 import org.rumbench.harness.outside.TargetFactory;
 import org.rumbench.harness.outside.Targets;
 import org.rumbench.harness.plan.Configuration;
+import org.rumbench.harness.targets.CellTime;
+import org.rumbench.harness.targets.ClusterTarget;
+import org.rumbench.harness.targets.EngineTarget;
+import org.rumbench.harness.targets.MeasuredTarget;
+import org.rumbench.harness.targets.OutsideStore;
+import org.rumbench.harness.targets.SimulatedTarget;
+import org.rumbench.harness.targets.StoreSetup;
+import org.rumbench.harness.targets.WallTime;
 import org.rumbench.runtime.Entropy;
 import org.rumbench.runtime.Environment;
-import org.rumbench.storage.Storage;
-import org.rumbench.storage.sim.MemoryMedium;
-import org.rumbench.storage.system.ChannelStorage;
-import org.rumbench.storage.system.DirectStorage;
-import org.rumbench.storage.system.MappedStorage;
-import org.rumbench.storage.system.SmallDisk;
 
 /// The composition of one cell: its time with the driver's loop, the storage backend and the target, made from settings
 /// and closed in reverse. One owner, whose thread is the driver's.
@@ -73,30 +74,14 @@ final class CellStage implements AutoCloseable {
   private static MeasuredTarget measured(CellRequest order, Entropy entropy, StoreSetup setup, WallTime time) {
     if (!setup.isBare()) {
       return ClusterTarget.open(
-          order, setup.factory(), setup.options(), setup.durability(), time.loop(), time.runtime(), entropy);
+          order.settings(), order.phases(), Path.of(order.data()), setup.factory(), setup.options(),
+          setup.durability(), time.loop(), time.runtime(), entropy);
     }
     Environment environment = time.runtime().environment("engine", time.loop(), entropy.child("engine"));
     Path directory = Path.of(order.data()).resolve("engine");
     return new EngineTarget(
         setup.factory(), setup.options(), time.loop(), environment, () -> setup.storage(directory, environment),
         setup.durability());
-  }
-
-  /// The storage backend of the settings over a directory.
-  static Storage storage(Configuration settings, Path directory, Environment environment) {
-    Storage storage = backend(settings, directory, environment);
-    long limitBytes = settings.longOf("data.limitMiB") << 20;
-    return limitBytes == 0 ? storage : SmallDisk.of(storage, limitBytes);
-  }
-
-  private static Storage backend(Configuration settings, Path directory, Environment environment) {
-    return switch (settings.text("storage")) {
-      case "channel" -> ChannelStorage.open(directory, environment);
-      case "direct" -> DirectStorage.open(directory, environment);
-      case "mapped" -> MappedStorage.open(directory, environment);
-      case "memory" -> new MemoryMedium().open(environment);
-      default -> throw new UserException("no storage " + settings.text("storage"));
-    };
   }
 
   CellTime time() {

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import org.rumbench.harness.targets.NodeSample;
 import org.rumbench.result.AcceptedRow;
 import org.rumbench.result.Amplification;
 import org.rumbench.result.Layer;

@@ -2,6 +2,7 @@ package org.rumbench.harness.cell;
 
 import java.util.Arrays;
 import java.util.List;
+import org.rumbench.harness.targets.NodeSample;
 import org.rumbench.result.ReplicaWrites;
 import org.rumbench.workload.OperationOutcome;
 import org.rumbench.workload.OperationType;

@@ -5,6 +5,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SequencedMap;
+import org.rumbench.harness.targets.NodeSample;
 
 /// The counters of every node seen so far, added up over its lives: they only grow, whether a node is started again or
 /// is off. What a life counted after the last look at it is lost with it. One owner.

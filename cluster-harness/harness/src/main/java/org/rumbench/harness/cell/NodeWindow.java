@@ -3,6 +3,7 @@ package org.rumbench.harness.cell;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import org.rumbench.harness.targets.NodeSample;
 import org.rumbench.result.AcceptedRow;
 import org.rumbench.storage.LedgerSnapshot;
 

@@ -8,6 +8,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import org.rumbench.engine.EngineMetrics;
+import org.rumbench.harness.targets.NodeSample;
 import org.rumbench.result.Amplification;
 import org.rumbench.result.Layer;
 import org.rumbench.result.LedgerSection;

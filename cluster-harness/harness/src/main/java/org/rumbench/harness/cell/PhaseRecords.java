@@ -5,7 +5,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.function.ToLongFunction;
 import org.HdrHistogram.Histogram;
 import org.jspecify.annotations.Nullable;
 import org.rumbench.result.Background;
@@ -17,10 +16,10 @@ import org.rumbench.result.OperationCount;
 import org.rumbench.result.Phase;
 import org.rumbench.result.Staleness;
 import org.rumbench.result.StalenessStep;
+import org.rumbench.study.OperationCounts;
 import org.rumbench.workload.LatencyHistogram;
 import org.rumbench.workload.LatencyPart;
 import org.rumbench.workload.LatencySeries;
-import org.rumbench.workload.OperationOutcome;
 import org.rumbench.workload.OperationType;
 import org.rumbench.workload.PhaseResult;
 
@@ -45,7 +44,7 @@ final class PhaseRecords {
     List<OperationCount> counts = new ArrayList<>();
     for (OperationType type : OperationType.values()) {
       if (result.counts().containsKey(type)) {
-        counts.add(count(type, outcome -> result.count(type, outcome)));
+        counts.add(OperationCounts.of(type, outcome -> result.count(type, outcome)));
       }
     }
     addLost(counts, totals);
@@ -90,17 +89,6 @@ final class PhaseRecords {
   /// The rate that the schedule really asked for: a random arrival process does not meet its mean exactly.
   private static double offeredRate(PhaseResult.Totals totals) {
     return totals.offered() / (Math.max(1, totals.windowEndNanos() - totals.startNanos()) / 1e9);
-  }
-
-  /// The record of the operations of a type, of which `ended` says how many had an outcome.
-  static OperationCount count(OperationType type, ToLongFunction<OperationOutcome> ended) {
-    long early = ended.applyAsLong(OperationOutcome.EARLY);
-    return new OperationCount(
-        type.name(), ended.applyAsLong(OperationOutcome.OK), ended.applyAsLong(OperationOutcome.NOT_FOUND),
-        ended.applyAsLong(OperationOutcome.UNAVAILABLE), ended.applyAsLong(OperationOutcome.TIMED_OUT),
-        ended.applyAsLong(OperationOutcome.FAILED) + ended.applyAsLong(OperationOutcome.OVERLOADED)
-            + ended.applyAsLong(OperationOutcome.TOO_LARGE),
-        ended.applyAsLong(OperationOutcome.UNSUPPORTED), 0, early == 0 ? null : Long.valueOf(early));
   }
 
   /// Operations that never started or never ended have no type in the driver's counts, so they get a line of their own.

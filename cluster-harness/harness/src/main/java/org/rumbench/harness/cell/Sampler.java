@@ -5,6 +5,9 @@ import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.rumbench.harness.machine.GcPauses;
+import org.rumbench.harness.targets.CellTime;
+import org.rumbench.harness.targets.MeasuredTarget;
+import org.rumbench.harness.targets.NodeSample;
 import org.rumbench.storage.IoPurpose;
 import org.rumbench.storage.LedgerSnapshot;
 

@@ -17,7 +17,7 @@ import org.rumbench.cluster.ClusterConfig;
 import org.rumbench.cluster.version.VersionMode;
 import org.rumbench.engine.EngineFactory;
 import org.rumbench.harness.UserException;
-import org.rumbench.harness.run.Engines;
+import org.rumbench.harness.plan.Engines;
 import org.rumbench.simulation.story.Prompt;
 import org.rumbench.simulation.story.StoryCluster;
 import picocli.CommandLine.Command;

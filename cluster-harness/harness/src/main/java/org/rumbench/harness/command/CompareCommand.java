@@ -8,6 +8,7 @@ import org.rumbench.harness.UserException;
 import org.rumbench.harness.run.ComparisonTable;
 import org.rumbench.result.RunRecord;
 import org.rumbench.result.RunStore;
+import org.rumbench.study.Studies;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
@@ -46,7 +47,7 @@ final class CompareCommand implements Callable<Integer> {
 
   private static RunRecord load(String run) {
     try {
-      return RunStore.load(ResultsCommand.directory(run)).record();
+      return Studies.complete(RunStore.load(ResultsCommand.directory(run))).record();
     } catch (IOException e) {
       throw new UserException(String.valueOf(e.getMessage()));
     }

@@ -15,7 +15,7 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.rumbench.engine.EngineFactory;
 import org.rumbench.harness.UserException;
-import org.rumbench.harness.run.Engines;
+import org.rumbench.harness.plan.Engines;
 import org.rumbench.storage.fault.DiskImage;
 import org.rumbench.testkit.Design;
 import org.rumbench.testkit.crash.CrashMatrix;

@@ -7,8 +7,8 @@ import org.jspecify.annotations.Nullable;
 import org.rumbench.engine.Capability;
 import org.rumbench.engine.EngineFactory;
 import org.rumbench.engine.OptionSpec;
-import org.rumbench.harness.run.Engines;
-import org.rumbench.harness.run.Plugins;
+import org.rumbench.harness.plan.Engines;
+import org.rumbench.harness.plan.Plugins;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 

@@ -17,6 +17,7 @@ import org.rumbench.report.ReportPage;
 import org.rumbench.result.RunRecord;
 import org.rumbench.result.RunStore;
 import org.rumbench.result.StoredRun;
+import org.rumbench.study.Studies;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -46,7 +47,7 @@ final class ReportCommand implements Callable<Integer> {
             : runs.stream().map(ResultsCommand::directory).toList();
     for (Path directory : directories) {
       try {
-        stored.add(RunStore.load(directory));
+        stored.add(Studies.complete(RunStore.load(directory)));
       } catch (IOException e) {
         throw new UserException(String.valueOf(e.getMessage()));
       }
@@ -76,14 +77,15 @@ final class ReportCommand implements Callable<Integer> {
         Files.writeString(target.resolveSibling(file.getKey()), file.getValue());
       }
     } else {
-      Files.writeString(target, isSingle ? ReportPage.render(stored.getFirst()) : index(target, stored));
+      Files.writeString(target,
+          isSingle ? ReportPage.render(stored.getFirst(), Studies.views(stored.getFirst())) : index(target, stored));
     }
     System.out.println("report  " + target);
     return 0;
   }
 
   private static int draw(StoredRun run, Path directory) throws IOException {
-    Map<String, String> drawings = ReportPage.figures(run);
+    Map<String, String> drawings = ReportPage.figures(run, Studies.views(run));
     Files.createDirectories(directory);
     for (Map.Entry<String, String> drawing : drawings.entrySet()) {
       Files.writeString(directory.resolve(drawing.getKey()), drawing.getValue());

@@ -7,9 +7,10 @@ import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 import org.rumbench.harness.UserException;
 import org.rumbench.harness.machine.Home;
-import org.rumbench.harness.run.SummaryTable;
+import org.rumbench.harness.run.RunText;
 import org.rumbench.result.RunRecord;
 import org.rumbench.result.RunStore;
+import org.rumbench.result.StoredRun;
 import org.rumbench.result.micro.MicroResult;
 import org.rumbench.result.micro.MicroRun;
 import picocli.CommandLine;
@@ -88,6 +89,9 @@ final class ResultsCommand implements Runnable {
     @Parameters(index = "1", arity = "0..1", paramLabel = "PATH", description = "Fields and indexes, separated by /.")
     private @Nullable String path;
 
+    @CommandLine.Option(names = "--all", description = "Show every metric of the run instead of the summary.")
+    private boolean isAll;
+
     @Override
     public void run() {
       Path directory = directory(run);
@@ -99,7 +103,8 @@ final class ResultsCommand implements Runnable {
           return;
         }
         if (path == null) {
-          System.out.print(SummaryTable.render(RunStore.load(directory).record()));
+          StoredRun stored = RunStore.load(directory);
+          System.out.print(isAll ? RunText.allMetrics(stored) : RunText.render(stored));
           return;
         }
         JsonNode root = JsonMapper.shared().readTree(Files.readString(directory.resolve(RunStore.RECORD_FILE)));

@@ -32,7 +32,7 @@ import picocli.CommandLine.Command;
       LeftoversCommand.class,
       ExperimentsCommand.class,
       EnginesCommand.class,
-      SettingsCommand.class,
+      SettingsCommand.class, MetricsCommand.class,
       ClusterCommand.class,
       SimCommand.class,
       StalenessCommand.class,

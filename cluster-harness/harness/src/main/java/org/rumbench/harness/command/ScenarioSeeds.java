@@ -3,7 +3,7 @@ package org.rumbench.harness.command;
 import java.io.PrintWriter;
 import java.util.Locale;
 import java.util.function.LongFunction;
-import org.rumbench.harness.cell.ScenarioCase;
+import org.rumbench.harness.sim.ScenarioCase;
 
 /// Runs a drawn scenario for each of many seeds, prints them, and sums them up.
 final class ScenarioSeeds {

@@ -1,5 +1,6 @@
 package org.rumbench.harness.command;
 
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -8,6 +9,7 @@ import org.rumbench.harness.UserException;
 import org.rumbench.result.RunChecks;
 import org.rumbench.result.RunStore;
 import org.rumbench.result.Violation;
+import org.rumbench.study.Studies;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
@@ -21,11 +23,14 @@ final class VerifyCommand implements Callable<Integer> {
   private Path run;
 
   @Override
-  public Integer call() {
+  public Integer call() throws IOException {
     if (!Files.isRegularFile(run.resolve(RunStore.RECORD_FILE))) {
       throw new UserException(run + " is not a run directory: it has no " + RunStore.RECORD_FILE);
     }
     List<Violation> violations = RunChecks.verify(run);
+    if (violations.isEmpty()) {
+      violations = Studies.verify(RunStore.load(run).record());
+    }
     if (violations.isEmpty()) {
       System.out.println("sound: " + run);
       return 0;

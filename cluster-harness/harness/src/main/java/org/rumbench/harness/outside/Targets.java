@@ -8,13 +8,14 @@ import java.util.ServiceLoader;
 import java.util.stream.Stream;
 import org.rumbench.harness.UserException;
 import org.rumbench.harness.plan.Configuration;
+import org.rumbench.harness.plan.Settings;
 
 /// The values of the setting `target`: our own, and those that modules add.
 public final class Targets {
   /// The setting.
-  public static final String KEY = "target";
+  public static final String KEY = Settings.TARGET;
 
-  private static final List<String> OWN = List.of("engine", "embedded", "simulated");
+  private static final List<String> OWN = Settings.OWN_TARGETS;
 
   /// Comes with Rumbench, in a module that may be absent.
   private static final String CASSANDRA = "cassandra";
@@ -69,6 +70,6 @@ public final class Targets {
 
   /// Whether the target is a store with servers of its own.
   public static boolean isOutside(Configuration settings) {
-    return !OWN.contains(settings.text(KEY));
+    return Settings.isExternal(settings);
   }
 }

@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.rumbench.harness.UserException;
@@ -52,6 +53,12 @@ public record ExperimentFile(
 
   /// Finds an experiment: a path to a `.yaml` file, or a name in `directory`.
   public static ExperimentFile find(String nameOrPath, Path directory) {
+    return find(nameOrPath, directory, _ -> {});
+  }
+
+  /// The same. `onSettings` sees the file's settings before its goals are read, so that it can load the plugins whose
+  /// metrics they name.
+  public static ExperimentFile find(String nameOrPath, Path directory, Consumer<Map<String, String>> onSettings) {
     Path path = Path.of(nameOrPath);
     if (!nameOrPath.toLowerCase(Locale.ROOT).matches(".*\\.ya?ml")) {
       path = directory.resolve(nameOrPath + ".yaml");
@@ -60,7 +67,7 @@ public record ExperimentFile(
       throw new UserException("no experiment " + nameOrPath + "; known: " + String.join(", ", known(directory))
           + ", or the path of a .yaml file");
     }
-    return ExperimentReader.read(path);
+    return ExperimentReader.read(path, onSettings);
   }
 
   /// The names of the experiments in `directory`, sorted; empty if it cannot be read.
@@ -117,5 +124,10 @@ public record ExperimentFile(
     aliases.forEach((key, made) -> texts.put("alias." + key, made.entrySet().stream()
         .map(entry -> entry.getKey() + "=" + entry.getValue()).collect(Collectors.joining("; "))));
     return texts;
+  }
+
+  /// Warnings about goals that probably do not mean what they say.
+  public List<String> goalNotices() {
+    return GoalReader.notices(goals).toList();
   }
 }

@@ -19,8 +19,6 @@ import java.util.TreeSet;
 import org.rumbench.engine.EngineFactory;
 import org.rumbench.engine.EngineOptions;
 import org.rumbench.harness.UserException;
-import org.rumbench.harness.outside.TargetFactory;
-import org.rumbench.harness.outside.Targets;
 import org.rumbench.result.Goal;
 import org.rumbench.workload.OperationMix;
 import org.rumbench.workload.OperationType;
@@ -113,6 +111,7 @@ public record ExperimentPlan(
       List<PlannedCell> into, List<String> designs, int rotation, SortedMap<String, String> sweep, int repeat,
       Configuration configuration, List<PhasePlan> phases, Map<String, String> against) {
     PlannedFaults.of(configuration, phases);
+    PlanExtension.all().forEach(extension -> extension.check(configuration, phases));
     Configuration seeded = configuration.with(
         Map.of(SEED, Long.toString(RepeatSeed.of(configuration.longOf(SEED), repeat))));
     List<String> order = new ArrayList<>(designs);
@@ -197,14 +196,16 @@ public record ExperimentPlan(
     differing.addAll(varied);
     effective = Levels.effective(
         effective.with(mixWith(effective, shares)), written.keySet(), given.keySet(), differing);
-    Optional<TargetFactory> outside = Targets.of(effective);
-    if (outside.isPresent()) {
+    if (Settings.isExternal(effective)) {
       Map<String, String> explicit = new TreeMap<>(written);
       explicit.putAll(given);
-      if (varied.contains(Targets.KEY)) {
+      if (varied.contains(Settings.TARGET)) {
         explicit.keySet().removeIf(key -> key.startsWith("engine.")); // They are meant for the points with our own nodes.
       }
-      return outside.get().effective(effective, explicit);
+      for (PlanExtension extension : PlanExtension.all()) {
+        effective = extension.effective(effective, explicit);
+      }
+      return effective;
     }
     if (!effective.text("target").equals("simulated")) {
       return PlannedFaults.isDeclared(effective) ? withOwnThreads(effective, given) : effective;

@@ -3,16 +3,17 @@ package org.rumbench.harness.plan;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import org.rumbench.analysis.Metric;
+import org.rumbench.analysis.MetricCatalogue;
 import org.rumbench.harness.UserException;
 import org.rumbench.workload.system.UserText;
 import tools.jackson.core.JacksonException;
@@ -37,7 +38,7 @@ final class ExperimentReader {
 
   private ExperimentReader() {}
 
-  static ExperimentFile read(Path path) {
+  static ExperimentFile read(Path path, Consumer<Map<String, String>> onSettings) {
     JsonNode root;
     UserText file;
     try {
@@ -66,12 +67,15 @@ final class ExperimentReader {
     if (!faults.isEmpty()) {
       settings.put(PlannedFaults.KEY, faults);
     }
+    onSettings.accept(settings);
+    List<PhasePlan> phases = phases(path, root.path("phases"));
+    List<Metric> metrics = PlanExtension.catalogue(phases);
     String fileName = path.getFileName().toString();
     return new ExperimentFile(path, text(root, "name", fileName.substring(0, fileName.lastIndexOf('.'))),
         text(root, "question", ""), text(root, "description", ""), texts(path, "designs", root.path("designs")),
-        settings, phases(path, root.path("phases")), sweep(path, root.path("sweep")),
+        settings, phases, sweep(path, root.path("sweep")),
         aliases(path, root.path("aliases")), points(path, root.path("points")), against(path, root.path("against")),
-        GoalReader.read(path, root.path("goals")), figures(path, root.path("figures")),
+        GoalReader.read(path, root.path("goals"), metrics), figures(path, root.path("figures"), metrics),
         file.notice());
   }
 
@@ -145,11 +149,10 @@ final class ExperimentReader {
     return String.join("; ", faults);
   }
 
-  private static List<String> figures(Path path, JsonNode node) {
+  private static List<String> figures(Path path, JsonNode node, List<Metric> metrics) {
     return texts(path, "figures", node).stream()
-        .map(figure -> Metric.named(figure).map(Metric::key).orElseThrow(() -> new UserException(
-            path + ": figures has '" + figure + "'; known: "
-                + Arrays.stream(Metric.values()).map(Metric::key).collect(Collectors.joining(", ")))))
+        .map(figure -> MetricCatalogue.find(metrics, figure).map(Metric::key).orElseThrow(() -> new UserException(
+            path + ": figures has " + GoalReader.unknown(figure, metrics))))
         .toList();
   }
 

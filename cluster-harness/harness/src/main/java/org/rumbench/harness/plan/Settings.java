@@ -9,7 +9,6 @@ import java.util.TreeMap;
 import org.rumbench.engine.EngineFactory;
 import org.rumbench.engine.OptionSpec;
 import org.rumbench.harness.UserException;
-import org.rumbench.harness.outside.Targets;
 import org.rumbench.harness.plan.Setting.Kind;
 import org.rumbench.workload.Likely;
 
@@ -20,6 +19,12 @@ public final class Settings {
   public static final String YCSB_PREFIX = "workload.ycsb.";
   /// Prefix of engine options.
   public static final String ENGINE_PREFIX = "engine.";
+
+  /// The setting that chooses the target.
+  public static final String TARGET = "target";
+
+  /// The targets that run our own engines.
+  public static final List<String> OWN_TARGETS = List.of("engine", "embedded", "simulated");
 
   private static final String HOME = "home";
 
@@ -116,11 +121,8 @@ public final class Settings {
   /// The catalogue for the designs found and the phases of an experiment.
   public static Settings of(List<EngineFactory> designs, List<PhasePlan> phases) {
     Settings settings = new Settings();
-    settings.add(choice(Targets.KEY, "embedded", Targets.names(),
-        "what is driven: one bare engine, a cluster in one JVM over loopback TCP, a simulated cluster, or a cluster of "
-            + "Apache Cassandra"));
     FIXED.forEach(settings::add);
-    Targets.found().forEach(target -> target.settings().forEach(settings::add));
+    PlanExtension.all().forEach(extension -> extension.settings().forEach(settings::add));
     for (PhasePlan phase : phases) {
       phase.settings().forEach(settings::add);
     }
@@ -133,6 +135,11 @@ public final class Settings {
       }
     }
     return settings;
+  }
+
+  /// Whether the target is an external store.
+  public static boolean isExternal(Configuration configuration) {
+    return !OWN_TARGETS.contains(configuration.text(TARGET));
   }
 
   /// Whether each client belongs to one node and asks no other.
@@ -162,7 +169,7 @@ public final class Settings {
     }
     Setting setting = byKey.get(key);
     if (setting == null) {
-      Targets.needed(key).ifPresent(module -> {
+      PlanExtension.all().stream().flatMap(each -> each.missingModule(key).stream()).findFirst().ifPresent(module -> {
         throw new UserException(origin + ": " + key + " needs " + module);
       });
       String hint = Likely.of(key, byKey.keySet(), Math.max(3, key.length() / 3))

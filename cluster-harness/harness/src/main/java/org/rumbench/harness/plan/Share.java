@@ -1,7 +1,6 @@
 package org.rumbench.harness.plan;
 
 import org.rumbench.harness.UserException;
-import org.rumbench.harness.outside.Targets;
 import org.rumbench.result.SharedSettings;
 
 /// Which part of a load a driver does: one of several that are equal, or all of it.
@@ -53,8 +52,8 @@ public record Share(int driver, int drivers) {
     if (!of(settings).isPart()) {
       return;
     }
-    if (!Targets.isOutside(settings)) {
-      throw new UserException("the load of target=" + settings.text(Targets.KEY) + " cannot be shared: its nodes live in the "
+    if (!Settings.isExternal(settings)) {
+      throw new UserException("the load of target=" + settings.text(Settings.TARGET) + " cannot be shared: its nodes live in the "
           + "process of the driver; set target=cassandra and cassandra.contactPoints");
     }
     settings.texts().forEach((key, text) -> {

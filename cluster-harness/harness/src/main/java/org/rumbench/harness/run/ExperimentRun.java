@@ -21,10 +21,11 @@ import org.rumbench.harness.machine.Home;
 import org.rumbench.harness.machine.Machine;
 import org.rumbench.harness.machine.OutsideOptions;
 import org.rumbench.harness.machine.SyncProbe;
+import org.rumbench.harness.plan.Engines;
 import org.rumbench.harness.plan.ExperimentFile;
 import org.rumbench.harness.plan.ExperimentPlan;
 import org.rumbench.harness.plan.PlannedCell;
-import org.rumbench.report.ReportPage;
+import org.rumbench.harness.plan.Plugins;
 import org.rumbench.result.Cell;
 import org.rumbench.result.LatencyKind;
 import org.rumbench.result.LatencySummary;
@@ -66,11 +67,12 @@ public final class ExperimentRun {
   }
 
   private ExperimentPlan plan(String nameOrPath, Map<String, String> given) {
-    ExperimentFile file = ExperimentFile.find(nameOrPath, home.experiments());
-    String plugins = given.getOrDefault(Plugins.PATH, file.settings().getOrDefault(Plugins.PATH, "-"));
-    if (!plugins.equals("-")) {
-      Plugins.add(plugins);
-    }
+    ExperimentFile file = ExperimentFile.find(nameOrPath, home.experiments(), settings -> {
+      String plugins = given.getOrDefault(Plugins.PATH, settings.getOrDefault(Plugins.PATH, "-"));
+      if (!plugins.equals("-")) {
+        Plugins.add(plugins);
+      }
+    });
     return ExperimentPlan.of(file, new TreeMap<>(given), Engines.all());
   }
 
@@ -156,14 +158,7 @@ public final class ExperimentRun {
 
   private void tell(StoredRun stored, RunFlow running) {
     terminal.println();
-    terminal.print(SummaryTable.render(stored.record()));
-    RunRecord record = stored.record();
-    for (String table : List.of(SplitTable.render(record), OutageTable.render(record), GoalTable.render(record))) {
-      if (!table.isEmpty()) {
-        terminal.println();
-        terminal.print(table);
-      }
-    }
+    terminal.print(RunText.render(stored));
     running.failures().forEach(line -> terminal.println("FAILED " + line));
     if (running.isInterrupted()) {
       terminal.println("interrupted: the results hold what was measured until then, marked PARTIAL");

@@ -7,8 +7,9 @@ import org.jspecify.annotations.Nullable;
 import org.rumbench.analysis.Estimate;
 import org.rumbench.analysis.GoalRow;
 import org.rumbench.analysis.MedianInterval;
+import org.rumbench.analysis.MetricCatalogue;
+import org.rumbench.analysis.Units;
 import org.rumbench.result.Goal;
-import org.rumbench.result.GoalFigure;
 import org.rumbench.result.RunRecord;
 
 /// The result of each goal of an experiment, as a table for the terminal.
@@ -36,23 +37,18 @@ public final class GoalTable {
   private static List<String> row(GoalRow row) {
     Goal goal = row.goal();
     return List.of(row.name(), row.design(), row.reference() == null ? "-" : row.reference(),
-        figure(goal.figure(), row.own()), figure(goal.figure(), row.other()),
+        figure(goal, row.own()), figure(goal, row.other()),
         row.ratio() == null ? "-" : ratio(row.ratio().median()), interval(row),
         asked(goal), row.words());
   }
 
-  private static String figure(GoalFigure figure, @Nullable Estimate estimate) {
-    return estimate == null ? "-" : figure(figure, estimate.median());
+  private static String figure(Goal goal, @Nullable Estimate estimate) {
+    return estimate == null ? "-" : figure(goal, estimate.median());
   }
 
-  private static String figure(GoalFigure figure, double value) {
-    return switch (figure) {
-      case RATE -> String.format(Locale.ROOT, "%,.0f/s", value);
-      case RESPONSE_P999, OPEN_TIME -> String.format(Locale.ROOT, "%,.3f ms", value / 1e6);
-      case PEAK_MEMORY -> String.format(Locale.ROOT, "%,.1f MiB", value / (1 << 20));
-      case SYNCS_PER_WRITE, WRITE_AMPLIFICATION, LOAD_WRITE_AMPLIFICATION, WRITE_OVER_FORECAST,
-          WRITE_OVER_CLEANING_COST, SETTLED_SPACE, PEAK_SPACE -> ratio(value);
-    };
+  private static String figure(Goal goal, double value) {
+    return Units.format(value, MetricCatalogue.ofGoal(goal).unit(),
+        number -> number >= 100 ? Units.number(number) : ratio(number));
   }
 
   private static String interval(GoalRow row) {
@@ -76,7 +72,7 @@ public final class GoalTable {
   }
 
   private static String bound(Goal goal, double value) {
-    return goal.isRatio() ? ratio(value) : figure(goal.figure(), value);
+    return goal.isRatio() ? ratio(value) : figure(goal, value);
   }
 
   private static String ratio(double value) {

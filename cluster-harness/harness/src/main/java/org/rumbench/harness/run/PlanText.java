@@ -148,6 +148,7 @@ public final class PlanText {
 
   private static List<String> notices(ExperimentPlan plan) {
     LinkedHashSet<String> notices = new LinkedHashSet<>();
+    notices.addAll(plan.experiment().goalNotices());
     if (!plan.experiment().notice().isEmpty()) {
       notices.add("the experiment file was " + plan.experiment().notice());
     }

@@ -1,6 +1,5 @@
 package org.rumbench.harness.run;
 
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -11,6 +10,7 @@ import org.rumbench.harness.machine.Machine;
 import org.rumbench.harness.machine.OutsideOptions;
 import org.rumbench.harness.plan.ExperimentPlan;
 import org.rumbench.harness.plan.PlannedCell;
+import org.rumbench.harness.plan.Plugins;
 import org.rumbench.result.CacheState;
 import org.rumbench.result.Cell;
 import org.rumbench.result.Experiment;

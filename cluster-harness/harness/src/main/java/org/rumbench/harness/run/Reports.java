@@ -11,15 +11,17 @@ import org.rumbench.report.ReportPage;
 import org.rumbench.result.PendingRun;
 import org.rumbench.result.RunStore;
 import org.rumbench.result.StoredRun;
+import org.rumbench.study.Studies;
 
 /// What is made from a stored run and can be made again at any time: its report, and its figures as a table.
 public final class Reports {
   private Reports() {}
 
   /// The text of each file by its name in the run directory.
-  public static SortedMap<String, String> of(StoredRun run) throws IOException {
-    return new TreeMap<>(
-        Map.of(RunStore.REPORT_FILE, ReportPage.render(run), RunStore.SUMMARY_FILE, SummaryCsv.of(run.record())));
+  public static SortedMap<String, String> of(StoredRun stored) throws IOException {
+    StoredRun run = Studies.complete(stored);
+    return new TreeMap<>(Map.of(RunStore.REPORT_FILE, ReportPage.render(run, Studies.views(run)),
+        RunStore.SUMMARY_FILE, SummaryCsv.of(run.record())));
   }
 
   /// Writes them for a run that is about to be published; nothing that befalls them may cost the results.

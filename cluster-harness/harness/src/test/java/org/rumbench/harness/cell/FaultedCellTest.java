@@ -21,10 +21,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.rumbench.harness.machine.Home;
+import org.rumbench.harness.plan.Engines;
 import org.rumbench.harness.plan.ExperimentFile;
 import org.rumbench.harness.plan.ExperimentPlan;
 import org.rumbench.harness.plan.PlannedCell;
-import org.rumbench.harness.run.Engines;
 import org.rumbench.harness.run.ExperimentRun;
 import org.rumbench.result.Agreement;
 import org.rumbench.result.Cell;
@@ -137,7 +137,7 @@ class FaultedCellTest {
     assertThat(RunChecks.verify(run)).isEmpty();
     String json = Files.readString(run.resolve(RunStore.RECORD_FILE));
     assertThat(run.resolve(RunStore.REPORT_FILE)).content(StandardCharsets.UTF_8)
-        .contains("No second passed without an answer, and no operation failed.", "kill node=1 at=2 for=5");
+        .contains("Operations succeeded in every second of the fault, and no operation failed.", "kill node=1 at=2 for=5");
     int section = json.indexOf("\"outages\"");
     assertThat(section).isPositive();
     for (String field : List.of("beginSeconds", "endSeconds", "recoverySeconds", "catchUpSeconds", "lateFailures",

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.rumbench.harness.targets.NodeSample;
 import org.rumbench.result.AcceptedOrigin;
 import org.rumbench.result.AcceptedRow;
 import org.rumbench.storage.IoPurpose;

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.rumbench.engine.EngineMetrics;
+import org.rumbench.harness.targets.NodeSample;
 import org.rumbench.result.AcceptedOrigin;
 import org.rumbench.result.AcceptedRow;
 import org.rumbench.result.ReplicaWrites;

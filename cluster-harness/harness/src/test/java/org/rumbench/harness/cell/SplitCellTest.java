@@ -17,10 +17,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.rumbench.harness.machine.Home;
+import org.rumbench.harness.plan.Engines;
 import org.rumbench.harness.plan.ExperimentFile;
 import org.rumbench.harness.plan.ExperimentPlan;
 import org.rumbench.harness.plan.PlannedCell;
-import org.rumbench.harness.run.Engines;
 import org.rumbench.harness.run.ExperimentRun;
 import org.rumbench.result.Agreement;
 import org.rumbench.result.Cell;
@@ -173,10 +173,10 @@ class SplitCellTest {
     assertThat(RunChecks.verify(run)).isEmpty();
     String report = Files.readString(run.resolve(RunStore.REPORT_FILE));
     assertThat(report).contains("on both sides (newest-wins, siblings)", "on neither side (write-all)",
-        "on the side of node-0 and node-1 alone (majority)", "acknowledged writes lost", "keys with a value of each side");
-    assertThat(report).contains("In the end every node had what it had missed.");
-    assertThat(report.indexOf("id=\"split\"")).isBetween(0, report.indexOf("id=\"answer\""));
-    assertThat(printed.toString(StandardCharsets.UTF_8)).contains("node-0+node-1: reads", "written on both");
+        "on the side of node-0 and node-1 alone (majority)", "acknowledged writes lost", "keys with siblings");
+    assertThat(report).contains("All replicas converged.");
+    assertThat(report.indexOf("id=\"study-partition\"")).isBetween(0, report.indexOf("id=\"answer\""));
+    assertThat(printed.toString(StandardCharsets.UTF_8)).contains("Main side: node-0 and node-1", "written on both");
   }
 
   /// No update of node 2 gets as far as its write, because none can read.
@@ -208,7 +208,7 @@ class SplitCellTest {
     assertThat(cell.hasMark(MarkKind.FAILED)).isFalse();
     FaultOutcome faults = Objects.requireNonNull(cell.faults());
     Agreement agreement = Objects.requireNonNull(faults.agreement());
-    assertThat(agreement.examples()).as("keys whose replicas differ").isEmpty();
+    assertThat(agreement.examples()).as("keys with diverged replicas").isEmpty();
     assertThat(agreement.keys()).isEqualTo(200);
     return Objects.requireNonNull(faults.split());
   }

@@ -10,9 +10,9 @@ import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.rumbench.harness.plan.Configuration;
+import org.rumbench.harness.plan.Engines;
 import org.rumbench.harness.plan.ExperimentFile;
 import org.rumbench.harness.plan.ExperimentPlan;
-import org.rumbench.harness.run.Engines;
 
 /// The warm-up writes over the data as often as asked, whatever the workload's mix, and gives way to equal work that the
 /// experiment brings along.

@@ -23,7 +23,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.rumbench.cluster.ClusterConfig;
 import org.rumbench.harness.UserException;
-import org.rumbench.harness.run.Engines;
+import org.rumbench.harness.plan.Engines;
 import org.rumbench.simulation.story.Prompt;
 import org.rumbench.simulation.story.StoryCluster;
 import picocli.CommandLine;

@@ -13,7 +13,8 @@ import org.junit.jupiter.api.Test;
 import org.rumbench.analysis.Metric;
 import org.rumbench.engine.EngineFactory;
 import org.rumbench.engine.OptionSpec;
-import org.rumbench.harness.run.Engines;
+import org.rumbench.harness.plan.Engines;
+import org.rumbench.harness.plan.PlanExtension;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.ArgSpec;
 import picocli.CommandLine.Model.CommandSpec;
@@ -111,7 +112,7 @@ class ReferenceTest {
     paragraph("## Metrics");
     paragraph("These keys name columns of `summary.csv` and an experiment's `figures`. [Definitions](metrics.md).");
     table("Key", "Unit", "Metric");
-    for (Metric metric : Metric.values()) {
+    for (Metric metric : PlanExtension.catalogue(List.of())) {
       row(code(metric.key()), metric.unit(), escaped(metric.title()));
     }
   }

@@ -14,10 +14,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.rumbench.harness.UserException;
-import org.rumbench.harness.run.Engines;
 import org.rumbench.result.Goal;
 import org.rumbench.result.GoalFigure;
-
 
 /// Goal: an experiment becomes the cells it says, and bad input one line. Method: small files, the real engines.
 class ExperimentPlanTest {
@@ -143,7 +141,7 @@ class ExperimentPlanTest {
     refused(POINTS.replace("settings: {run.rateOf", "setings: {run.rateOf"), Map.of(), "unknown field setings of point");
     refused(POINTS.replace("{leveled: bitcask}", "{leveled: bitcsk}"), Map.of(), "names a design that is none of");
     refused(POINTS.replace("point: small, figure", "point: tiny, figure"), Map.of(), "goal fast: no point tiny");
-    refused(POINTS.replace("figure: rate", "figure: speed"), Map.of(), "known: engine-space, engine-space-peak, engine-write");
+    refused(POINTS.replace("figure: rate", "figure: speed"), Map.of(), "unknown metric 'speed'");
     refused(POINTS.replace(", atLeast: 1.5", ""), Map.of(), "neither atLeast nor atMost");
     refused(POINTS.replace("figure: rate, phase: max", "figure: rate"), Map.of(), "the figure rate needs a phase");
     refused(POINTS.replace("of: value", "of: ratio"), Map.of(), "held against none");

@@ -14,6 +14,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.rumbench.engine.EngineFactory;
 import org.rumbench.harness.UserException;
+import org.rumbench.harness.plan.Engines;
+import org.rumbench.harness.plan.Plugins;
 
 /// Engines of jars that are added while the program runs.
 class PluginsTest {

@@ -50,6 +50,14 @@ final class CellMerge {
 
   /// The cell, with its histograms written into `into`. Where a driver measured nothing, nothing is merged.
   Cell merged(PendingRun into) throws IOException {
+    for (CellPart part : parts) {
+      part.cell().studyResults().forEach((name, result) -> {
+        if (!result.observations().isEmpty()) {
+          throw new IllegalArgumentException("cell " + first.id() + " has observations of the study " + name
+              + ", which cannot be merged; read the parts separately, or run them without that study");
+        }
+      });
+    }
     if (parts.stream().anyMatch(part -> part.cell().drivers() == null)) {
       return new Cell(first.id(), first.design(), first.sweep(), first.repeat(), first.target(), first.durability(),
           first.storage(), first.isSimulated(), marks(), first.workload(), List.of(), List.of(), List.of(), null, null, null,

@@ -1,0 +1,30 @@
+package org.rumbench.harness.outside;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.rumbench.harness.plan.Configuration;
+import org.rumbench.harness.plan.PlanExtension;
+import org.rumbench.harness.plan.Setting;
+
+/// Makes the installed targets known to the planner.
+public final class TargetPlanning implements PlanExtension {
+  @Override
+  public List<Setting> settings() {
+    Setting target = new Setting(Targets.KEY, Setting.Kind.CHOICE, "embedded", Targets.names(),
+        "what is driven: one bare engine, a cluster in one JVM over loopback TCP, a simulated cluster, or a cluster of "
+            + "Apache Cassandra");
+    return Stream.concat(Stream.of(target), Targets.found().stream().flatMap(each -> each.settings().stream())).toList();
+  }
+
+  @Override
+  public Optional<String> missingModule(String key) {
+    return Targets.needed(key);
+  }
+
+  @Override
+  public Configuration effective(Configuration settings, Map<String, String> explicit) {
+    return Targets.of(settings).map(target -> target.effective(settings, explicit)).orElse(settings);
+  }
+}

@@ -1,0 +1,45 @@
+package org.rumbench.harness.plan;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.ServiceLoader;
+import org.rumbench.analysis.Metric;
+import org.rumbench.analysis.MetricCatalogue;
+import org.rumbench.result.MetricSpec;
+
+/// What targets and studies contribute to planning. Their SPIs use [Configuration] and [Setting], so the planner sees
+/// them only through this service, which keeps the packages free of cycles. Plugins do not implement it.
+public interface PlanExtension {
+  /// Every extension.
+  static List<PlanExtension> all() {
+    return ServiceLoader.load(PlanExtension.class).stream().map(ServiceLoader.Provider::get).toList();
+  }
+
+  /// Every metric that an experiment with these phases may name.
+  static List<Metric> catalogue(List<PhasePlan> phases) {
+    return MetricCatalogue.of(phases.stream().map(PhasePlan::name).toList(),
+        all().stream().flatMap(extension -> extension.metrics().stream()).map(Metric::stored).toList());
+  }
+
+  /// The settings that it adds.
+  List<Setting> settings();
+
+  /// The metrics that it adds, which goals may name.
+  default List<MetricSpec> metrics() {
+    return List.of();
+  }
+
+  /// The missing module that an unknown setting belongs to, if any.
+  default Optional<String> missingModule(String key) {
+    return Optional.empty();
+  }
+
+  /// The settings as an external store will have them; `explicit` are those that are not defaults.
+  default Configuration effective(Configuration settings, Map<String, String> explicit) {
+    return settings;
+  }
+
+  /// Throws [org.rumbench.harness.UserException] if a cell with these settings and phases cannot run.
+  default void check(Configuration settings, List<PhasePlan> phases) {}
+}

@@ -1,0 +1,100 @@
+package org.rumbench.harness.run;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.function.Function;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.rumbench.analysis.CellSummary;
+import org.rumbench.analysis.Metric;
+import org.rumbench.analysis.MetricCatalogue;
+import org.rumbench.analysis.StudyView;
+import org.rumbench.analysis.Units;
+import org.rumbench.result.RunRecord;
+import org.rumbench.result.StoredRun;
+import org.rumbench.study.Studies;
+
+/// The results of a run for the terminal: what `run` prints at its end, and `results show` prints again.
+public final class RunText {
+  private static final int COLUMNS = 120;
+
+  private RunText() {}
+
+  /// The summary, the studies and the goals.
+  public static String render(StoredRun stored) {
+    StoredRun run = Studies.complete(stored);
+    List<String> parts = new ArrayList<>(List.of(SummaryTable.render(run.record())));
+    Studies.views(run).forEach(study -> parts.add(study(study)));
+    parts.add(GoalTable.render(run.record()));
+    parts.removeIf(String::isEmpty);
+    return String.join("\n", parts);
+  }
+
+  /// Every metric that the run has, by key.
+  public static String allMetrics(StoredRun stored) {
+    RunRecord run = Studies.complete(stored).record();
+    StudyView.MetricTable table =
+        new StudyView.MetricTable("All metrics", CellSummary.of(run), MetricCatalogue.of(run));
+    return table(table, metric -> metric.key() + table.heading(metric).substring(metric.title().length()));
+  }
+
+  /// The definitions of metrics.
+  public static String definitions(List<Metric> metrics) {
+    List<List<String>> rows = new ArrayList<>(List.of(List.of("key", "unit", "better", "repeats", "metric")));
+    for (Metric metric : metrics) {
+      rows.add(List.of(metric.key(), metric.unit(), metric.spec().direction().name().toLowerCase(Locale.ROOT),
+          metric.spec().aggregation().name().toLowerCase(Locale.ROOT), metric.title()));
+    }
+    return TextTable.render(rows, 4);
+  }
+
+  private static String study(StudyView study) {
+    StringBuilder text = new StringBuilder(study.title()).append('\n').append(wrap(study.finding()));
+    for (StudyView.Block block : study.blocks()) {
+      text.append(switch (block) {
+        case StudyView.MetricTable table -> table(table, table::heading);
+        case StudyView.Note note -> wrap(note.text());
+        case StudyView.Details _, StudyView.Curves _, StudyView.Stacks _ -> "";
+      });
+    }
+    return text.toString();
+  }
+
+  /// Columns that do not fit continue in another table below.
+  private static String table(StudyView.MetricTable table, Function<Metric, String> heading) {
+    if (table.rows().isEmpty()) {
+      return "";
+    }
+    List<String> headings = Stream.concat(Stream.of("", ""), table.rows().stream().map(heading)).toList();
+    StringBuilder text = new StringBuilder(wrap(table.caption() + "; " + table.rule()));
+    List<List<String>> columns = new ArrayList<>(List.of(headings));
+    for (CellSummary summary : table.columns()) {
+      List<String> column = new ArrayList<>(List.of(summary.pointName(), summary.design()));
+      table.rows().forEach(metric ->
+          column.add(summary.estimate(metric).map(each -> Units.number(each.median())).orElse("-")));
+      if (columns.size() > 1 && columns.stream().mapToInt(RunText::width).sum() + width(column) > COLUMNS) {
+        text.append(sideBySide(columns)).append('\n');
+        columns.subList(1, columns.size()).clear();
+      }
+      columns.add(column);
+    }
+    return text + sideBySide(columns);
+  }
+
+  private static int width(List<String> column) {
+    return column.stream().mapToInt(String::length).max().orElse(0) + 2;
+  }
+
+  private static String sideBySide(List<List<String>> columns) {
+    // TextTable aligns its last column to the left, so that one stays empty.
+    return TextTable.render(IntStream.range(0, columns.getFirst().size())
+        .mapToObj(row -> Stream.concat(columns.stream().map(column -> column.get(row)), Stream.of("")).toList())
+        .filter(row -> !String.join("", row).isEmpty()).toList(), 1);
+  }
+
+  /// A paragraph in lines that fit the terminal.
+  static String wrap(String paragraph) {
+    return paragraph.replaceAll("(.{1," + COLUMNS + "}|\\S+)(?:\\s+|$)", "$1\n");
+  }
+}

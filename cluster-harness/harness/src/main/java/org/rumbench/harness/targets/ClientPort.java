@@ -1,0 +1,131 @@
+package org.rumbench.harness.targets;
+
+import java.util.List;
+import java.util.stream.Stream;
+import org.rumbench.cluster.ConsistencyLevel;
+import org.rumbench.cluster.client.ClientOperation;
+import org.rumbench.cluster.client.ClusterClient;
+import org.rumbench.cluster.client.OperationListener;
+import org.rumbench.cluster.client.Session;
+import org.rumbench.cluster.message.PageReader;
+import org.rumbench.harness.plan.Configuration;
+import org.rumbench.harness.plan.Levels;
+import org.rumbench.harness.plan.Settings;
+import org.rumbench.workload.DriverLoop;
+import org.rumbench.workload.KeyValueTarget;
+import org.rumbench.workload.Operation;
+import org.rumbench.workload.OperationCompletion;
+import org.rumbench.workload.OperationOutcome;
+import org.rumbench.workload.Request;
+
+/// The workload's port on a cluster client that lives on a loop of its own: requests are handed over to that loop,
+/// answers back to the driver's. One pending object per slot of the driver, so that nothing is allocated per operation.
+final class ClientPort implements KeyValueTarget {
+  private final ClusterClient client;
+  private final DriverLoop loop;
+  private final boolean isStrong;
+  /// Nodes of which each has clients of its own; 0 if the client asks any.
+  private final int homes;
+  /// What each home's clients have seen, or all clients together; none if they do not remember.
+  private final List<Session> sessions;
+
+  ClientPort(ClusterClient client, DriverLoop loop, Configuration settings) {
+    this.client = client;
+    this.loop = loop;
+    this.isStrong = Levels.isStrong(settings);
+    this.homes = Settings.hasHomes(settings) ? settings.intOf("cluster.nodes") : 0;
+    this.sessions = settings.booleanOf("cluster.session")
+        ? Stream.generate(Session::new).limit(Math.max(1, homes)).toList()
+        : List.of();
+  }
+
+  @Override
+  public void submit(Operation operation, OperationCompletion completion) {
+    Pending pending;
+    if (operation.attachment() instanceof Pending known) {
+      pending = known;
+    } else {
+      pending = new Pending(operation);
+      operation.attach(pending);
+    }
+    pending.completion = completion;
+    ClientOperation request = pending.request;
+    switch (operation.request()) {
+      case GET -> request.get(operation.key(), 0, operation.keyLength());
+      case PUT ->
+          request.put(operation.key(), 0, operation.keyLength(), operation.value(), 0, operation.valueLength())
+              .overwriting();
+      case DELETE -> request.delete(operation.key(), 0, operation.keyLength()).overwriting();
+      case SCAN -> {
+        operation.clearRows();
+        request.scan(operation.key(), 0, operation.keyLength(), operation.scanLimit());
+      }
+    }
+    if (isStrong) {
+      request.at(ConsistencyLevel.STRONG);
+    }
+    if (homes > 0) {
+      request.via(operation.client(homes));
+    }
+    if (!sessions.isEmpty()) {
+      request.in(sessions.get(operation.client(sessions.size())));
+    }
+    client.submitFromOutside(request, pending);
+  }
+
+  /// Times a write was sent to another coordinator too; on the client's loop.
+  long resentWrites() {
+    return client.metrics().resentWrites();
+  }
+
+  /// One slot's request on its way to the cluster and back.
+  private final class Pending implements OperationListener, Runnable {
+    private final Operation operation;
+    private final ClientOperation request = new ClientOperation();
+    private OperationCompletion completion = (ended, outcome) -> {};
+    private OperationOutcome outcome = OperationOutcome.FAILED;
+
+    Pending(Operation operation) {
+      this.operation = operation;
+    }
+
+    /// On the client's loop: takes the result over while its buffers are valid.
+    @Override
+    public void onCompleted(ClientOperation ended) {
+      outcome = outcomeOf(ended);
+      if (outcome != OperationOutcome.OK && !ended.isIndeterminate()) {
+        operation.setWithoutEffect();
+      }
+      if (outcome == OperationOutcome.OK && operation.request() == Request.GET) {
+        operation.setValue(ended.valueBuffer(), ended.valueOffset(), ended.valueLength());
+      } else if (outcome == OperationOutcome.OK && operation.request() == Request.SCAN) {
+        PageReader records = ended.records();
+        while (records.next()) {
+          operation.addRow(records.buffer(), records.keyOffset(), records.keyLength(), records.buffer(),
+              records.valueOffset(), records.valueLength());
+        }
+      }
+      loop.execute(this);
+    }
+
+    /// On the driver's loop.
+    @Override
+    public void run() {
+      completion.onCompleted(operation, outcome);
+    }
+
+    private OperationOutcome outcomeOf(ClientOperation ended) {
+      return switch (ended.outcome()) {
+        case OK -> ended.kind() == ClientOperation.Kind.GET && !ended.isFound()
+            ? OperationOutcome.NOT_FOUND
+            : OperationOutcome.OK;
+        case UNAVAILABLE -> ended.isIndeterminate() ? OperationOutcome.TIMED_OUT : OperationOutcome.UNAVAILABLE;
+        case TIMED_OUT -> OperationOutcome.TIMED_OUT;
+        case OVERLOADED -> ended.isIndeterminate() ? OperationOutcome.TIMED_OUT : OperationOutcome.OVERLOADED;
+        case UNSUPPORTED -> OperationOutcome.UNSUPPORTED;
+        case TOO_LARGE -> OperationOutcome.TOO_LARGE;
+        case FAILED, CLOCK_AHEAD -> OperationOutcome.FAILED;
+      };
+    }
+  }
+}

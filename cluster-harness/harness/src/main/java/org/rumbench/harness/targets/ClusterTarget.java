@@ -1,0 +1,203 @@
+package org.rumbench.harness.targets;
+
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+import org.rumbench.cluster.ClusterConfig;
+import org.rumbench.cluster.CoordinatorChoice;
+import org.rumbench.cluster.ReadRepair;
+import org.rumbench.cluster.SlowReplicas;
+import org.rumbench.cluster.client.ClusterClient;
+import org.rumbench.cluster.net.system.BareExchange;
+import org.rumbench.cluster.net.system.TcpLoop;
+import org.rumbench.cluster.node.system.EmbeddedCluster;
+import org.rumbench.cluster.node.system.NodeSpec;
+import org.rumbench.cluster.node.system.Surroundings;
+import org.rumbench.cluster.replica.ReplicaSpec;
+import org.rumbench.cluster.version.VersionMode;
+import org.rumbench.engine.Durability;
+import org.rumbench.engine.EngineFactory;
+import org.rumbench.engine.EngineOptions;
+import org.rumbench.harness.plan.Configuration;
+import org.rumbench.harness.plan.PhasePlan;
+import org.rumbench.harness.plan.PlannedFault;
+import org.rumbench.harness.plan.PlannedFaults;
+import org.rumbench.runtime.Entropy;
+import org.rumbench.runtime.Environment;
+import org.rumbench.runtime.system.SystemRuntime;
+import org.rumbench.simulation.scenario.FaultTarget;
+import org.rumbench.storage.Storage;
+import org.rumbench.workload.KeyValueTarget;
+import org.rumbench.workload.system.PreciseLoop;
+
+/// A cluster in this JVM as a target: nodes over loopback TCP, one client for the driver.
+public final class ClusterTarget implements MeasuredTarget {
+  private static final int MOST_LOOPS = 256;
+  private static final int MOST_QUEUED = 1 << 20;
+  private static final int BARE_MILLIS = 1_000;
+
+  private final EmbeddedCluster cluster;
+  private final TcpLoop clientLoop;
+  private final ClientPort port;
+  private final EventLog events;
+  private final List<Storage> storages;
+  private final ClusterConfig config;
+  private final @Nullable EmbeddedFaults faults;
+
+  private ClusterTarget(
+      EmbeddedCluster cluster, TcpLoop clientLoop, ClientPort port, EventLog events, List<Storage> storages,
+      ClusterConfig config, @Nullable EmbeddedFaults faults) {
+    this.cluster = cluster;
+    this.clientLoop = clientLoop;
+    this.port = port;
+    this.events = events;
+    this.storages = storages;
+    this.config = config;
+    this.faults = faults;
+  }
+
+  /// Starts the nodes and connects the client.
+  public static ClusterTarget open(
+      Configuration settings, List<PhasePlan> phases, Path data, EngineFactory factory, EngineOptions options,
+      Durability durability, PreciseLoop loop, SystemRuntime runtime, Entropy entropy) {
+    ClusterConfig config = config(settings);
+    EventLog events = new EventLog();
+    List<Storage> storages = new ArrayList<>();
+    List<NodeSpec> specs = new ArrayList<>();
+    EmbeddedFaults faults = PlannedFaults.isDeclared(settings)
+        ? new EmbeddedFaults(settings.intOf("cluster.nodes"), hasPowerCuts(settings, phases), entropy)
+        : null;
+    for (int nodeId = 0; nodeId < settings.intOf("cluster.nodes"); nodeId++) {
+      int id = nodeId;
+      String node = "node-" + id;
+      Path directory = data.resolve(node);
+      specs.add(
+          new NodeSpec(
+              environment -> {
+                events.newLife(node);
+                Function<Environment, Storage> medium = life -> StoreSetup.storage(settings, directory, life);
+                Storage storage =
+                    faults == null ? medium.apply(environment) : faults.storage(id, environment, medium);
+                storages.add(storage);
+                return storage;
+              },
+              new ReplicaSpec(factory, options, durability, faults == null ? events.listener(node) : faults.whileAlive(id, events.listener(node)))));
+    }
+    EmbeddedCluster cluster =
+        EmbeddedCluster.start(config, specs, runtime, entropy, settings.intOf("cluster.basePort"),
+            faults == null ? Surroundings.NONE : faults);
+    if (faults != null) {
+      faults.befall(cluster);
+    }
+    TcpLoop clientLoop = TcpLoop.start("client-loop");
+    ClusterClient client = cluster.connect(clientLoop);
+    return new ClusterTarget(cluster, clientLoop, new ClientPort(client, loop, settings), events, storages,
+        config, faults);
+  }
+
+  private static boolean hasPowerCuts(Configuration settings, List<PhasePlan> phases) {
+    return PlannedFaults.of(settings, phases).faults().stream()
+        .anyMatch(fault -> fault.kind() == PlannedFault.Kind.POWER);
+  }
+
+  /// The cluster that the settings describe.
+  public static ClusterConfig config(Configuration settings) {
+    ClusterConfig defaults = ClusterConfig.defaults();
+    // What clients have in flight fits a replica's queue, whichever nodes it waits for.
+    int mostInFlight = settings.texts().keySet().stream()
+        .filter(key -> key.endsWith(".inFlight")).mapToInt(settings::intOf).max().orElse(0);
+    int queue = Math.min(MOST_QUEUED, Math.max(defaults.limits().maxQueuedRequests(), 2 * mostInFlight));
+    ReadRepair repair = switch (settings.text("cluster.readRepair")) {
+      case "blocking" -> ReadRepair.BLOCKING;
+      case "off" -> ReadRepair.NONE;
+      default -> ReadRepair.ASYNCHRONOUS;
+    };
+    return defaults
+        .withQuorums(settings.intOf("cluster.replicas"), settings.intOf("cluster.readQuorum"),
+            settings.intOf("cluster.writeQuorum"))
+        .withSloppyQuorums(settings.text("cluster.quorum").equals("sloppy"))
+        .withVirtualNodes(settings.intOf("cluster.virtualNodes"))
+        .withVersionMode(VersionMode.parse(settings.text("version.mode")))
+        .withReads(repair, defaults.reads().asksAll())
+        .withCoordinatorChoice(settings.text("cluster.coordinator").equals("any")
+            ? CoordinatorChoice.ROUND_ROBIN
+            : CoordinatorChoice.REPLICA)
+        .withLimits(
+            new ClusterConfig.Limits(settings.intOf("cluster.timeoutMillis"), queue,
+                defaults.limits().maxRequestsInFlight(), settings.intOf("cluster.maxRecordBytes"),
+                settings.text("cluster.slowReplicas").equals("refuse") ? SlowReplicas.REFUSE : SlowReplicas.WAIT))
+        .withHints(new ClusterConfig.Hints(
+            settings.longOf("cluster.hintMiB") << 20, settings.longOf("cluster.hintMinutes") * 60_000))
+        .withThreads(settings.intOf("cluster.storageThreads"),
+            settings.intOf("cluster.eventLoops") == 0
+                ? Math.min(MOST_LOOPS, settings.intOf("cluster.nodes"))
+                : settings.intOf("cluster.eventLoops"))
+        .withOwnBackgroundThreads(
+            settings.booleanOf("cluster.ownBackgroundThreads") ? settings.intOf("cluster.backgroundThreads") : 0);
+  }
+
+  /// Requests per second when all messages that a request causes, to and from the replicas too, are exchanged over the
+  /// same transport with nothing in between.
+  public static double bareExchangesPerSecond(Configuration settings) {
+    return BareExchange.runReplicated(BARE_MILLIS, settings.intOf("load.inFlight"), 1_000);
+  }
+
+  @Override
+  public KeyValueTarget port() {
+    return port;
+  }
+
+  @Override
+  public List<NodeSample> sample() {
+    return NodeSample.ofAll(cluster.metrics(), config.quorums().replicas());
+  }
+
+  @Override
+  public String lastFailure() {
+    return NodeSample.lastFailure(cluster.metrics());
+  }
+
+  @Override
+  public EventLog events() {
+    return events;
+  }
+
+  @Override
+  public void settle() {
+    cluster.awaitReplicas();
+    cluster.flushAll();
+    cluster.settleAll();
+  }
+
+  @Override
+  public long resentWrites() {
+    return CompletableFuture.supplyAsync(port::resentWrites, clientLoop.executor()).join();
+  }
+
+  @Override
+  public double dropCache() {
+    return storages.stream().mapToDouble(storage -> Jobs.dropCache(storage.sub("engine"))).max().orElse(0);
+  }
+
+  @Override
+  public FaultTarget faults() {
+    return faults == null ? MeasuredTarget.super.faults() : faults;
+  }
+
+  @Override
+  public Replicas replicas() {
+    return new Replicas(config, cluster.view(), cluster.metrics(), cluster::on);
+  }
+
+  @Override
+  public void close() {
+    if (faults != null) {
+      faults.close();
+    }
+    cluster.close();
+    clientLoop.close();
+  }
+}

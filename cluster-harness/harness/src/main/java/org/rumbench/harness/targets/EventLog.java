@@ -1,0 +1,77 @@
+package org.rumbench.harness.targets;
+
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import org.rumbench.engine.EngineEvent;
+import org.rumbench.engine.EngineListener;
+import org.rumbench.result.EventKind;
+
+/// Combines the begin and end events of engines into pieces of work. Any thread.
+///
+/// If equal pieces overlap on one node, the first end is matched with the oldest begin. Their times may then be
+/// swapped, but not their number and sum.
+public final class EventLog {
+  /// A piece of work; times are in nanoseconds on the engines' clock.
+  public record Piece(EventKind kind, String node, long beginNanos, long endNanos, long readBytes, long writtenBytes) {}
+
+  private final List<Piece> pieces = new ArrayList<>();
+  private final Map<String, Deque<Long>> begun = new TreeMap<>();
+  private final List<String> failures = new ArrayList<>();
+
+  /// The listener to open the engine of `node` with.
+  EngineListener listener(String node) {
+    return event -> on(node, event);
+  }
+
+  /// A new life of `node` begins: what an earlier one had begun never ended.
+  synchronized void newLife(String node) {
+    begun.keySet().removeIf(key -> key.endsWith(" " + node));
+  }
+
+  private synchronized void on(String node, EngineEvent event) {
+    switch (event) {
+      case EngineEvent.FlushBegan began -> begin(EventKind.FLUSH, node, began.atNanos());
+      case EngineEvent.FlushEnded ended ->
+          end(EventKind.FLUSH, node, ended.atNanos(), 0, ended.outputBytes());
+      case EngineEvent.CompactionBegan began -> begin(EventKind.COMPACTION, node, began.atNanos());
+      case EngineEvent.CompactionEnded ended ->
+          end(EventKind.COMPACTION, node, ended.atNanos(), ended.inputBytes(), ended.outputBytes());
+      case EngineEvent.MergeBegan began -> begin(EventKind.MERGE, node, began.atNanos());
+      case EngineEvent.MergeEnded ended ->
+          end(EventKind.MERGE, node, ended.atNanos(), ended.inputBytes(), ended.outputBytes());
+      case EngineEvent.CollectionBegan began -> begin(EventKind.COLLECTION, node, began.atNanos());
+      case EngineEvent.CollectionEnded ended ->
+          end(EventKind.COLLECTION, node, ended.atNanos(), ended.inputBytes(), ended.rewrittenBytes());
+      case EngineEvent.StallBegan began -> begin(EventKind.STALL, node, began.atNanos());
+      case EngineEvent.StallEnded ended -> end(EventKind.STALL, node, ended.atNanos(), 0, 0);
+      case EngineEvent.ComponentChanged _ -> {
+        // Flushes and compactions are reported as such.
+      }
+      case EngineEvent.Failed failed -> failures.add(node + ": " + failed.message());
+    }
+  }
+
+  private void begin(EventKind kind, String node, long atNanos) {
+    begun.computeIfAbsent(kind + " " + node, key -> new ArrayDeque<>()).addLast(atNanos);
+  }
+
+  private void end(EventKind kind, String node, long atNanos, long readBytes, long writtenBytes) {
+    Deque<Long> open = begun.get(kind + " " + node);
+    Long beginNanos = open == null ? null : open.pollFirst();
+    pieces.add(new Piece(kind, node, beginNanos == null ? atNanos : beginNanos, atNanos, readBytes, writtenBytes));
+  }
+
+  /// Pieces that have ended, in order of their ends.
+  public synchronized List<Piece> pieces() {
+    return List.copyOf(pieces);
+  }
+
+  /// What engines reported as failed.
+  public synchronized List<String> failures() {
+    return List.copyOf(failures);
+  }
+}

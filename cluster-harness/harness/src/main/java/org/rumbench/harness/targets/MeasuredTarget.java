@@ -1,0 +1,78 @@
+package org.rumbench.harness.targets;
+
+import java.util.List;
+import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
+import org.rumbench.engine.OwnAccount;
+import org.rumbench.simulation.scenario.FaultTarget;
+import org.rumbench.workload.KeyValueTarget;
+
+/// What a cell measures: a bare engine or a cluster, with its port for the workload and its counters.
+public interface MeasuredTarget extends AutoCloseable {
+  /// Where the driver sends its requests.
+  KeyValueTarget port();
+
+  /// The counters of each running node now. Any thread.
+  List<NodeSample> sample();
+
+  /// Time from one look at the counters to the next.
+  default long lookNanos() {
+    return 100_000_000L;
+  }
+
+  /// How often the cluster's client has resent a write by itself, under its version. Do not call it on that client's
+  /// loop.
+  default long resentWrites() {
+    return 0;
+  }
+
+  /// What an engine said about the latest request that it failed; empty if there was none. Any thread.
+  String lastFailure();
+
+  /// What an external engine reports about its files; null if the storage layer counts everything.
+  default @Nullable OwnAccount account() {
+    return null;
+  }
+
+  /// The events of all engines so far.
+  EventLog events();
+
+  /// Waits until all drivers that share the load have come to the same place, such as the begin of a phase, or until
+  /// `isStopped`. A driver that is alone goes on at once.
+  default void meet(String place, BooleanSupplier isStopped) {}
+
+  /// The name that they have in common while they measure this cell; empty for a driver that is alone.
+  default String meeting() {
+    return "";
+  }
+
+  /// Waits until every replica has answered what it was sent, flushes memtables, and waits until no background work is
+  /// owed. The workload has stopped.
+  void settle();
+
+  /// Closes the engine without a flush and opens it again, from a cold page cache if `isCold`, to measure what a
+  /// restart costs. The workload has stopped. Returns the time from the start of the opening until requests were
+  /// answered, in nanoseconds. Throws [UnsupportedOperationException] for anything but a bare engine of our own.
+  default long reopen(boolean isCold) {
+    throw new UnsupportedOperationException("only a bare engine of our own is opened again");
+  }
+
+  /// Where faults can be caused; throws [UnsupportedOperationException] if there are no nodes, or if no faults were
+  /// declared.
+  default FaultTarget faults() {
+    throw new UnsupportedOperationException("this target does not support faults");
+  }
+
+  /// The replicas of all keys, once everything is settled.
+  default Replicas replicas() {
+    throw new UnsupportedOperationException("there are no replicas");
+  }
+
+  /// Has the operating system drop the pages of the data files from its cache, and returns the share of their bytes
+  /// that stayed cached; NaN if this cannot be determined. Throws [IllegalStateException] if so much stayed that the
+  /// cache is not cold.
+  double dropCache();
+
+  @Override
+  void close();
+}

@@ -1,0 +1,91 @@
+package org.rumbench.harness.targets;
+
+import java.util.List;
+import java.util.function.Consumer;
+import org.agrona.DirectBuffer;
+import org.jspecify.annotations.Nullable;
+import org.rumbench.cluster.ClusterConfig;
+import org.rumbench.cluster.membership.ClusterView;
+import org.rumbench.cluster.node.Node;
+import org.rumbench.cluster.node.NodeMetrics;
+import org.rumbench.cluster.replica.ReplicaComparison;
+import org.rumbench.cluster.ring.Ring;
+import org.rumbench.cluster.version.DottedVersions;
+import org.rumbench.cluster.version.Sibling;
+import org.rumbench.cluster.version.StoredValue;
+import org.rumbench.cluster.version.VersionMode;
+import org.rumbench.cluster.version.VersionsCodec;
+import org.rumbench.engine.Cursor;
+import org.rumbench.engine.KeyPredicate;
+import org.rumbench.engine.ReadOutcome;
+
+/// The replicas of a settled cluster, whatever its nodes run in, as their engines hold them: looked at without a read
+/// through the cluster, which could mend them.
+///
+/// @param config  the cluster's settings
+/// @param view    its members
+/// @param running the figures of the running nodes
+/// @param visit   how to get at a node
+public record Replicas(ClusterConfig config, ClusterView view, List<NodeMetrics> running, Visit visit) {
+  /// Runs something on a node's own loop and returns when it is over.
+  public interface Visit {
+    /// Runs `action` on the loop of the node with `id`.
+    void on(int id, Consumer<Node> action);
+  }
+
+  /// Takes in a value of a key; the buffers are free again on return.
+  public interface ValueVisitor {
+    /// Takes in the value. `sibling` is its number among those that one replica has of the key, from 0.
+    void onValue(
+        int sibling, DirectBuffer key, int keyOffset, int keyLength, DirectBuffer value, int offset, int length);
+  }
+
+  /// Compares the replicas of all keys.
+  public ReplicaComparison.Result compare() {
+    Ring ring = Ring.of(view, config.virtualNodes(), config.quorums().replicas());
+    return ReplicaComparison.of(
+        ring, running.stream().map(NodeMetrics::nodeId).toList(), config.versionMode(), this::visit);
+  }
+
+  private void visit(int id, KeyPredicate wanted, Consumer<Cursor> visitor) {
+    visit.on(id, node -> {
+      try (Cursor cursor = node.replica().entries(wanted)) {
+        visitor.accept(cursor);
+      }
+    });
+  }
+
+  /// Visits every value that any replica holds, siblings one by one; deletions are none.
+  public void eachValue(ValueVisitor visitor) {
+    for (NodeMetrics node : running) {
+      visit(node.nodeId(), KeyPredicate.ALL, cursor -> {
+        while (cursor.next()) {
+          if (cursor.outcome() != ReadOutcome.TOMBSTONE) {
+            eachValue(cursor, visitor);
+          }
+        }
+      });
+    }
+  }
+
+  private void eachValue(Cursor cursor, ValueVisitor visitor) {
+    VersionMode mode = config.versionMode();
+    if (!mode.hasSiblings()) {
+      visitor.onValue(0, cursor.keyBuffer(), cursor.keyOffset(), cursor.keyLength(), cursor.valueBuffer(),
+          cursor.valueOffset() + StoredValue.HEADER_BYTES, cursor.valueLength() - StoredValue.HEADER_BYTES);
+      return;
+    }
+    @Nullable DottedVersions state =
+        VersionsCodec.decode(mode, cursor.valueBuffer(), cursor.valueOffset(), cursor.valueLength());
+    if (state == null) {
+      throw new IllegalStateException("a replica holds a record whose siblings cannot be read");
+    }
+    int number = 0;
+    for (Sibling sibling : state.siblings()) {
+      if (!sibling.isDelete()) {
+        visitor.onValue(number++, cursor.keyBuffer(), cursor.keyOffset(), cursor.keyLength(), sibling.value(), 0,
+            sibling.value().capacity());
+      }
+    }
+  }
+}

@@ -1,0 +1,167 @@
+package org.rumbench.harness.targets;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Function;
+import java.util.stream.IntStream;
+import org.rumbench.cluster.ClusterConfig;
+import org.rumbench.cluster.client.ClusterClient;
+import org.rumbench.cluster.net.Network;
+import org.rumbench.cluster.node.Node;
+import org.rumbench.cluster.replica.Replica;
+import org.rumbench.cluster.replica.ReplicaSpec;
+import org.rumbench.engine.Durability;
+import org.rumbench.engine.EngineFactory;
+import org.rumbench.engine.EngineOptions;
+import org.rumbench.harness.plan.Configuration;
+import org.rumbench.runtime.Environment;
+import org.rumbench.runtime.JobHandle;
+import org.rumbench.runtime.sim.SimOptions;
+import org.rumbench.runtime.system.SystemRuntime;
+import org.rumbench.simulation.SimCluster;
+import org.rumbench.simulation.scenario.FaultTarget;
+import org.rumbench.simulation.scenario.SimulatedFaults;
+import org.rumbench.workload.KeyValueTarget;
+
+/// A simulated cluster as a target: the same nodes and client as in a measured one, over simulated links and disks, in
+/// virtual time, all determined by `workload.seed`.
+///
+/// Each task costs a fixed time in addition to its I/O. So rates show how designs differ in I/O and waiting, not in
+/// computing.
+public final class SimulatedTarget implements MeasuredTarget {
+  private static final String CLIENT = "client";
+  private static final long START_NANOS = 600_000_000_000L;
+
+  /// About what a task of a node costs on a current machine; it also limits how much work fits into a virtual second.
+  private static final long TASK_NANOS = 10_000;
+
+  private final VirtualTime time;
+  private final SimCluster cluster;
+  private final EventLog events;
+  private final ClientPort port;
+
+  private SimulatedTarget(VirtualTime time, SimCluster cluster, EventLog events, ClientPort port) {
+    this.time = time;
+    this.cluster = cluster;
+    this.events = events;
+    this.port = port;
+  }
+
+  /// Powers the nodes on and connects the client.
+  public static SimulatedTarget open(
+      Configuration settings, EngineFactory factory, EngineOptions options, Durability durability) {
+    EventLog events = new EventLog();
+    SimCluster.Spec spec =
+        SimCluster.Spec.of(
+            settings.longOf("workload.seed"), settings.intOf("cluster.nodes"), ClusterTarget.config(settings),
+            new ReplicaSpec(factory, options, durability, event -> {}));
+    SimOptions costs =
+        new SimOptions(
+            settings.intOf("cluster.backgroundThreads"), SystemRuntime.DEFAULT_SLICE_BYTES, TASK_NANOS);
+    SimCluster cluster = new SimCluster(spec.withOptions(costs), id -> {
+      events.newLife(SimCluster.owner(id));
+      return events.listener(SimCluster.owner(id));
+    });
+    VirtualTime time = new VirtualTime(cluster.runtime());
+    cluster.powerOnAll();
+    cluster.awaitWhole(START_NANOS);
+    ClusterClient client = connect(cluster, time);
+    return new SimulatedTarget(time, cluster, events, new ClientPort(client, time.loop(), settings));
+  }
+
+  private static ClusterClient connect(SimCluster cluster, VirtualTime time) {
+    Environment environment = cluster.runtime().environment(CLIENT);
+    Network network = cluster.network().endpoint(CLIENT);
+    List<ClusterClient> begun = new ArrayList<>();
+    environment.scheduler().execute(
+        () -> begun.add(new ClusterClient(cluster.spec().config(), cluster.view(), environment, network)));
+    time.runUntil(() -> !begun.isEmpty() && begun.getFirst().isConnected());
+    return begun.getFirst();
+  }
+
+  /// The virtual time in which it runs.
+  public VirtualTime time() {
+    return time;
+  }
+
+  @Override
+  public KeyValueTarget port() {
+    return port;
+  }
+
+  @Override
+  public List<NodeSample> sample() {
+    return NodeSample.ofAll(running().stream().map(Node::metrics).toList(), cluster.spec().config().quorums().replicas());
+  }
+
+  @Override
+  public long resentWrites() {
+    return port.resentWrites();
+  }
+
+  @Override
+  public String lastFailure() {
+    return NodeSample.lastFailure(running().stream().map(Node::metrics).toList());
+  }
+
+  private List<Node> running() {
+    return IntStream.range(0, cluster.spec().nodes()).mapToObj(cluster::node).filter(Objects::nonNull).toList();
+  }
+
+  @Override
+  public EventLog events() {
+    return events;
+  }
+
+  @Override
+  public void settle() {
+    time.runUntil(() -> running().stream().allMatch(Node::isSettled));
+    onAll(Replica::flush);
+    onAll(Replica::settle);
+  }
+
+  /// Starts a job on each running node, on its own loop, and runs the simulation until all are done.
+  private void onAll(Function<Replica, JobHandle> action) {
+    List<JobHandle> jobs = new ArrayList<>();
+    List<Node> nodes = running();
+    for (Node node : nodes) {
+      cluster.runtime().environment(SimCluster.owner(node.id())).scheduler().execute(
+          () -> jobs.add(action.apply(node.replica())));
+    }
+    time.runUntil(() -> jobs.size() == nodes.size());
+    jobs.forEach(job -> time.await(job.completion()));
+  }
+
+  @Override
+  public FaultTarget faults() {
+    Set<String> owners = new TreeSet<>(Set.of(CLIENT));
+    running().forEach(node -> owners.add(SimCluster.owner(node.id())));
+    return new SimulatedFaults(cluster, owners);
+  }
+
+  @Override
+  public Replicas replicas() {
+    ClusterConfig config = cluster.spec().config();
+    return new Replicas(config, cluster.view(), running().stream().map(Node::metrics).toList(), (id, action) -> {
+      boolean[] isDone = new boolean[1];
+      cluster.runtime().environment(SimCluster.owner(id)).scheduler().execute(() -> {
+        action.accept(Objects.requireNonNull(cluster.node(id)));
+        isDone[0] = true;
+      });
+      time.runUntil(() -> isDone[0]);
+    });
+  }
+
+  /// A simulated disk has no cache above it.
+  @Override
+  public double dropCache() {
+    return 0;
+  }
+
+  /// Nothing to close: the simulation is freed with its last reference.
+  @Override
+  public void close() {}
+}

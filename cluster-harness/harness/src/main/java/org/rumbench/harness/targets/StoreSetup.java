@@ -1,0 +1,91 @@
+package org.rumbench.harness.targets;
+
+import java.nio.file.Path;
+import java.util.Optional;
+import org.rumbench.cluster.ClusterConfig;
+import org.rumbench.engine.Capability;
+import org.rumbench.engine.Durability;
+import org.rumbench.engine.EngineFactory;
+import org.rumbench.engine.EngineOptions;
+import org.rumbench.harness.UserException;
+import org.rumbench.harness.plan.Configuration;
+import org.rumbench.harness.plan.Engines;
+import org.rumbench.harness.plan.Settings;
+import org.rumbench.runtime.Environment;
+import org.rumbench.storage.Storage;
+import org.rumbench.storage.sim.MemoryMedium;
+import org.rumbench.storage.system.ChannelStorage;
+import org.rumbench.storage.system.DirectStorage;
+import org.rumbench.storage.system.MappedStorage;
+import org.rumbench.storage.system.SmallDisk;
+
+/// A store as settings describe it, before it is opened: one design with its options, bare or in a cluster. For cells,
+/// and for programs that open a store and are no cell. Immutable.
+///
+/// @param settings   every setting
+/// @param factory    the design
+/// @param options    its effective options
+/// @param durability when a write is acknowledged
+public record StoreSetup(Configuration settings, EngineFactory factory, EngineOptions options, Durability durability) {
+  /// Takes from checked settings what concerns a design. Refuses an unknown design, and an option that it does not have
+  /// or cannot read, with a [UserException].
+  public static StoreSetup of(String design, Configuration settings) {
+    EngineFactory factory = Engines.named(design);
+    String prefix = Settings.ENGINE_PREFIX + design + ".";
+    try {
+      return new StoreSetup(
+          settings, factory, EngineOptions.of(factory.options(), settings.under(prefix)),
+          Durability.valueOf(settings.enumOf("durability")));
+    } catch (IllegalArgumentException e) {
+      throw new UserException(Settings.ENGINE_PREFIX + design + ": " + e.getMessage());
+    }
+  }
+
+  /// Whether it is one bare engine; else it is a cluster.
+  public boolean isBare() {
+    return settings.text("target").equals("engine");
+  }
+
+  /// Why the design cannot serve with these settings, in a line that names it; empty if it can.
+  public Optional<String> obstacle() {
+    if (!isBare() && !factory.capabilities().contains(Capability.VERSIONED)) {
+      return Optional.of(factory.name() + " does not reconcile versions, which a cluster needs");
+    }
+    if (factory.isOutside() && settings.longOf("data.limitMiB") > 0) {
+      return Optional.of(factory.name() + " reads and writes files in its own way, past data.limitMiB");
+    }
+    if (factory.isOutside() && !settings.text("storage").equals("channel")) {
+      return Optional.of(
+          factory.name() + " reads and writes files in its own way: of the storages only channel applies to it");
+    }
+    return Optional.empty();
+  }
+
+  /// The cluster around the design. Throws [IllegalArgumentException], with the key, the value and its bounds, if there
+  /// can be none.
+  public ClusterConfig cluster() {
+    return ClusterTarget.config(settings);
+  }
+
+  /// Opens the storage backend over a directory, which is made when absent. The caller closes it.
+  public Storage storage(Path directory, Environment environment) {
+    return storage(settings, directory, environment);
+  }
+
+  /// The storage backend of the settings over a directory.
+  public static Storage storage(Configuration settings, Path directory, Environment environment) {
+    Storage storage = backend(settings, directory, environment);
+    long limitBytes = settings.longOf("data.limitMiB") << 20;
+    return limitBytes == 0 ? storage : SmallDisk.of(storage, limitBytes);
+  }
+
+  private static Storage backend(Configuration settings, Path directory, Environment environment) {
+    return switch (settings.text("storage")) {
+      case "channel" -> ChannelStorage.open(directory, environment);
+      case "direct" -> DirectStorage.open(directory, environment);
+      case "mapped" -> MappedStorage.open(directory, environment);
+      case "memory" -> new MemoryMedium().open(environment);
+      default -> throw new UserException("no storage " + settings.text("storage"));
+    };
+  }
+}

@@ -1,0 +1,43 @@
+package org.rumbench.study;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import org.rumbench.result.Cell;
+import org.rumbench.result.TimelineRow;
+
+/// The probes of one cell, in the order of their studies' names. One owner.
+public final class Probes {
+  private final List<Study> studies = Studies.all();
+  private final SortedMap<String, Probe> byStudy = new TreeMap<>();
+
+  /// Opens the probe of every study that applies.
+  public void open(StudyContext context) {
+    studies.forEach(study -> study.open(context).ifPresent(probe -> byStudy.put(study.name(), probe)));
+  }
+
+  /// The open probes.
+  public List<Probe> all() {
+    return List.copyOf(byStudy.values());
+  }
+
+  /// An open probe of another study, for one that builds on it.
+  public <P extends Probe> Optional<P> find(Class<P> type) {
+    return all().stream().filter(type::isInstance).map(type::cast).findFirst();
+  }
+
+  /// The cell with what the probes add to it, and with the result of every study.
+  public Cell record(Cell core, List<TimelineRow> timeline) {
+    Cell cell = core;
+    for (Probe probe : all()) {
+      cell = probe.amend(cell, timeline);
+    }
+    for (Study study : studies) {
+      Probe probe = byStudy.get(study.name());
+      cell = Studies.withResult(study, cell, probe == null ? Map.of() : probe.observations());
+    }
+    return cell;
+  }
+}

@@ -1,0 +1,58 @@
+package org.rumbench.study;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.rumbench.analysis.CellSummary;
+import org.rumbench.analysis.StudyView;
+import org.rumbench.harness.plan.Configuration;
+import org.rumbench.harness.plan.PhasePlan;
+import org.rumbench.harness.plan.Setting;
+import org.rumbench.result.Cell;
+import org.rumbench.result.MetricSpec;
+import org.rumbench.result.MetricValue;
+import org.rumbench.result.StoredRun;
+
+/// What an experiment measures beyond the core. Found by [java.util.ServiceLoader]; stateless.
+///
+/// A [Probe] observes the running cell, [#derive] turns the record into metrics, and [#present] arranges them. The
+/// metrics describe themselves, so they reach the terminal, `summary.csv`, goals, `compare` and the report without
+/// further code. Studies are called in the order of their names.
+public interface Study {
+  /// Its name in `run.json`: lower-case letters, digits and hyphens.
+  String name();
+
+  /// Every metric that it can derive, without labels. Each key starts with [#name] and a dot.
+  List<MetricSpec> metrics();
+
+  /// The settings that it adds.
+  default List<Setting> settings() {
+    return List.of();
+  }
+
+  /// Throws [org.rumbench.harness.UserException] during planning if such a cell cannot run.
+  default void check(Configuration settings, List<PhasePlan> phases) {}
+
+  /// The probe for a cell whose target is open and still empty; none if the study has nothing to observe there.
+  default Optional<Probe> open(StudyContext context) {
+    return Optional.empty();
+  }
+
+  /// The metrics of a cell; empty where the study does not apply. Values that are not finite count as not measured.
+  ///
+  /// A pure function, which `verify` calls again. It is called for every cell, including incomplete ones and those
+  /// of older runs, with empty `observations` where there was no probe. It must not read the cell's marks, forecasts
+  /// or studies, which may be added later.
+  List<MetricValue> derive(Cell cell, Map<String, Double> observations);
+
+  /// Raise it whenever [#derive] changes its values, so that `verify` keeps accepting stored runs.
+  default int version() {
+    return 1;
+  }
+
+  /// The study's section in the terminal and the report. `summaries` are the designs and points that have its metrics,
+  /// at least one. Metrics that appear in none of its tables are added in a table at the end.
+  default StudyView present(StoredRun run, List<CellSummary> summaries) {
+    return new StudyView(name(), name(), "", false, List.of());
+  }
+}

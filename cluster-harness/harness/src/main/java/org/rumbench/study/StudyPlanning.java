@@ -1,0 +1,26 @@
+package org.rumbench.study;
+
+import java.util.List;
+import org.rumbench.harness.plan.Configuration;
+import org.rumbench.harness.plan.PhasePlan;
+import org.rumbench.harness.plan.PlanExtension;
+import org.rumbench.harness.plan.Setting;
+import org.rumbench.result.MetricSpec;
+
+/// Makes the installed studies known to the planner.
+public final class StudyPlanning implements PlanExtension {
+  @Override
+  public List<Setting> settings() {
+    return Studies.all().stream().flatMap(study -> study.settings().stream()).toList();
+  }
+
+  @Override
+  public List<MetricSpec> metrics() {
+    return Studies.all().stream().flatMap(study -> study.metrics().stream()).toList();
+  }
+
+  @Override
+  public void check(Configuration settings, List<PhasePlan> phases) {
+    Studies.all().forEach(study -> study.check(settings, phases));
+  }
+}

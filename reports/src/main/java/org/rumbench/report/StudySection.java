@@ -1,0 +1,131 @@
+package org.rumbench.report;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Gatherers;
+import java.util.stream.Stream;
+import org.rumbench.analysis.CellSummary;
+import org.rumbench.analysis.Estimate;
+import org.rumbench.analysis.Metric;
+import org.rumbench.analysis.StudyView;
+import org.rumbench.report.draw.BarChart;
+import org.rumbench.report.draw.Figures;
+import org.rumbench.report.draw.LineChart;
+import org.rumbench.report.draw.Page;
+import org.rumbench.report.draw.Scale;
+import org.rumbench.report.draw.Svg;
+import org.rumbench.report.draw.Table;
+import org.rumbench.report.draw.Text;
+import org.rumbench.result.Direction;
+
+/// Renders a [StudyView] as a section of the report.
+final class StudySection {
+  private static final int MOST_COLUMNS = 8;
+  private static final int MOST_MARKERS = 12;
+  private static final int COLOURS = 12;
+
+  private StudySection() {}
+
+  static String html(View view, StudyView study) {
+    StringBuilder html = new StringBuilder(study.finding().isEmpty() ? "" : Page.paragraph("answer", study.finding()));
+    boolean isInPair = false;
+    for (StudyView.Block block : study.blocks()) {
+      if (isInPair != (block instanceof StudyView.Curves)) {
+        isInPair = !isInPair;
+        html.append(isInPair ? "<div class=\"pair\">\n" : "</div>\n");
+      }
+      html.append(block(view, block));
+    }
+    return Page.section("study-" + Text.escape(study.name()), study.title(), html + (isInPair ? "</div>\n" : ""));
+  }
+
+  private static String block(View view, StudyView.Block block) {
+    return switch (block) {
+      case StudyView.Note note -> Page.paragraph("note", note.text());
+      case StudyView.Details details -> "<details class=\"list\"><summary>" + Text.escape(details.title())
+          + "</summary>\n" + block(view, details.content()) + "</details>\n";
+      case StudyView.MetricTable table -> table.columns().stream().gather(Gatherers.windowFixed(MOST_COLUMNS))
+          .map(columns -> table(table, columns)).collect(Collectors.joining());
+      case StudyView.Curves curves -> curves(view, curves);
+      case StudyView.Stacks stacks -> stacks(view, stacks);
+    };
+  }
+
+  private static String table(StudyView.MetricTable metrics, List<CellSummary> columns) {
+    Table table = new Table(metrics.caption() + "; " + metrics.rule(),
+        Stream.concat(Stream.of("metric"), columns.stream().map(CellSummary::design)).toList());
+    List<String> points = new ArrayList<>(List.of(""));
+    List<Integer> spans = new ArrayList<>(List.of(1));
+    for (CellSummary column : columns) {
+      if (points.getLast().equals(column.pointName())) {
+        spans.add(spans.removeLast() + 1);
+      } else {
+        points.add(column.pointName());
+        spans.add(1);
+      }
+    }
+    if (points.size() > 1) {
+      table.groups(points, spans);
+    }
+    for (Metric metric : metrics.rows()) {
+      table.rowOf(Table.Value.of(metrics.heading(metric)), columns.stream().map(each -> value(each, metric)).toList());
+    }
+    return table.isEmpty() ? "" : table.html();
+  }
+
+  private static Table.Value value(CellSummary summary, Metric metric) {
+    Estimate estimate = summary.estimate(metric).orElse(null);
+    if (estimate == null) {
+      return new Table.Value("–", metric.isLatency() && summary.isOverloaded() ? "overloaded" : "", "grey");
+    }
+    Table.Value plain = SummarySection.value(summary, metric, estimate);
+    double value = estimate.median();
+    return new Table.Value(value == Math.rint(value) ? Text.count((long) value) : plain.text(), plain.detail(),
+        metric.spec().direction() == Direction.ZERO && value > 0 ? "bad" : plain.style());
+  }
+
+  private static String curves(View view, StudyView.Curves curves) {
+    Table data = new Table(curves.title(), List.of("design", curves.xTitle(), curves.yUnit()));
+    boolean hasMarkers = curves.lines().stream().allMatch(line -> line.points().size() <= MOST_MARKERS);
+    List<LineChart.Series> series = new ArrayList<>();
+    for (StudyView.Line line : curves.lines()) {
+      List<LineChart.Point> points = new ArrayList<>();
+      line.points().forEach((x, y) -> {
+        if (!curves.isLogY() || y.median() > 0) {
+          points.add(new LineChart.Point(x, y.median(), y.low(), y.high(), ""));
+          data.row(line.name(), List.of(Text.number(x), Text.number(y.median())));
+        }
+      });
+      if (!points.isEmpty()) {
+        series.add(new LineChart.Series(line.name(), view.style(line.design()), hasMarkers, points));
+      }
+    }
+    List<Scale.Tick> ticks =
+        curves.xTicks().entrySet().stream().map(tick -> new Scale.Tick(tick.getKey(), tick.getValue())).toList();
+    LineChart chart = new LineChart(curves.title(),
+        new LineChart.Axis(curves.xTitle(), ticks, false, LineChart.Points.EXACT, "value"),
+        curves.yUnit() + (curves.isLogY() ? " (logarithmic)" : ""), curves.isLogY(), series);
+    List<Figures.Key> legend = series.stream().map(each -> new Figures.Key(each.style(), each.name())).toList();
+    return series.isEmpty() ? "" : view.figures().half(curves.title(), "", legend, chart::draw, data);
+  }
+
+  private static String stacks(View view, StudyView.Stacks stacks) {
+    List<String> parts = stacks.bars().stream().flatMap(bar -> bar.parts().keySet().stream()).distinct().toList();
+    Function<String, String> style = part -> "s" + parts.indexOf(part) % COLOURS;
+    Table data =
+        new Table(stacks.title() + ", " + stacks.unit(), Stream.concat(Stream.of("design"), parts.stream()).toList());
+    List<BarChart.Bar> bars = new ArrayList<>();
+    for (StudyView.Bar bar : stacks.bars()) {
+      data.row(bar.name(), parts.stream().map(part -> Text.number(bar.parts().getOrDefault(part, 0.0))).toList());
+      bars.add(new BarChart.Bar(bar.name(), Svg.design(view.style(bar.design())), parts.stream()
+          .map(part -> new BarChart.Part(part, style.apply(part), bar.parts().getOrDefault(part, 0.0)))
+          .filter(part -> part.value() > 0).toList()));
+    }
+    List<Figures.Key> legend = parts.stream().map(part -> new Figures.Key("bar " + style.apply(part), part)).toList();
+    return parts.isEmpty()
+        ? ""
+        : view.figures().wide(stacks.title(), legend, new BarChart(stacks.title(), stacks.unit(), bars)::draw, data);
+  }
+}

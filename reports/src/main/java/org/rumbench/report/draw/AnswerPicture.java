@@ -1,0 +1,53 @@
+package org.rumbench.report.draw;
+
+import java.util.Arrays;
+import java.util.List;
+
+/// Cards next to and below each other, as many in a row as there is room for.
+///
+/// @param label meaning of the whole drawing
+/// @param cards at least one
+public record AnswerPicture(String label, List<Card> cards) {
+  private static final double LEAST_CARD = 250;
+  private static final double GAP = 14;
+  private static final double HEAD = 46;
+  private static final double PAD = 12;
+
+  /// What a card shows.
+  public interface Card {
+    /// What it is of.
+    String title();
+
+    /// Smaller words below the title.
+    String unit();
+
+    /// Room that it needs below both.
+    double height();
+
+    /// Draws it into that room or a higher one.
+    Svg draw(double width, double height);
+  }
+
+  /// Draws it at a width.
+  public Svg draw(double width) {
+    int columns = Math.clamp((int) ((width + GAP) / (LEAST_CARD + GAP)), 1, cards.size());
+    double cardWidth = (width - GAP * (columns - 1)) / columns;
+    double[] rooms = new double[Math.ceilDiv(cards.size(), columns)];
+    for (int i = 0; i < cards.size(); i++) {
+      rooms[i / columns] = Math.max(rooms[i / columns], cards.get(i).height());
+    }
+    Svg svg = new Svg(width, Arrays.stream(rooms).map(room -> HEAD + room + PAD + GAP).sum() - GAP + 1, label);
+    double y = 0;
+    for (int i = 0; i < cards.size(); i++) {
+      Card card = cards.get(i);
+      double x = i % columns * (cardWidth + GAP);
+      double room = rooms[i / columns];
+      double cardHeight = HEAD + room + PAD;
+      svg.rectangle("card", x, y, cardWidth, cardHeight, "")
+          .label("title", x + PAD, y + 20, "start", card.title()).label("unit", x + PAD, y + 36, "start", card.unit())
+          .with(x + PAD, y + HEAD, card.draw(cardWidth - 2 * PAD, room));
+      y += (i + 1) % columns == 0 ? cardHeight + GAP : 0;
+    }
+    return svg;
+  }
+}

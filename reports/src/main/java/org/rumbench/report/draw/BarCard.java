@@ -1,0 +1,80 @@
+package org.rumbench.report.draw;
+
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/// Small bars of one figure, one per design.
+///
+/// @param title what it is
+/// @param unit  its unit, and which way is better
+/// @param nameWidth room for the names of the bars
+/// @param bars  from top to bottom
+public record BarCard(String title, String unit, double nameWidth, List<Bar> bars) implements AnswerPicture.Card {
+  private static final double ROW = 24;
+  static final double BAR = 13;
+  /// Room for the names of designs.
+  public static final double DESIGN = 96;
+  private static final double VALUE = 52;
+
+  /// One design.
+  ///
+  /// @param value   median; NaN when there is none
+  /// @param text    the value as it is written
+  /// @param low     lower end of the interval or range of the repeats, drawn over the bar; null with one repeat
+  /// @param high    upper end
+  /// @param isFirst whether it leads, as far as the repeats can tell
+  public record Bar(String design, String style, double value, String text, @Nullable Double low,
+      @Nullable Double high, boolean isFirst) {}
+
+  @Override
+  public double height() {
+    return ROW * bars.size() - (ROW - BAR);
+  }
+
+  @Override
+  public Svg draw(double width, double height) {
+    Svg svg = new Svg(width, height, title);
+    Room room = Room.of(width, nameWidth, bars);
+    for (int i = 0; i < bars.size(); i++) {
+      draw(svg, bars.get(i), room, ROW * i);
+    }
+    return svg;
+  }
+
+  /// What bars with one scale share.
+  ///
+  /// @param width   of the whole drawing
+  /// @param names   room for names, left of the bars
+  /// @param largest value of the longest bar
+  record Room(double width, double names, double largest) {
+    public static Room of(double width, double nameWidth, List<Bar> bars) {
+      return new Room(width, Math.min(nameWidth, 0.45 * width), bars.stream()
+          .mapToDouble(bar -> bar.high == null ? bar.value : Math.max(bar.value, bar.high))
+          .filter(value -> !Double.isNaN(value)).max().orElse(1));
+    }
+
+    private double length(double value) {
+      return largest <= 0 ? 0 : (width - names - VALUE) * value / largest;
+    }
+  }
+
+  /// Draws a bar between its name and its value.
+  public static void draw(Svg svg, Bar bar, Room room, double top) {
+    String design = Svg.design(bar.style);
+    double names = room.names;
+    svg.label("name " + (bar.isFirst ? "first " : "") + design, 0, top + BAR - 2, "start",
+        Text.fitted(bar.design, names));
+    if (!Double.isNaN(bar.value)) {
+      svg.rectangle("small " + bar.style, names, top, Math.max(1, room.length(bar.value)), BAR,
+          bar.design + ": " + bar.text);
+      if (bar.low != null && bar.high != null && room.largest > 0) {
+        double from = names + room.length(bar.low);
+        double to = names + room.length(bar.high);
+        svg.line("ends " + design, from, top + BAR / 2, to, top + BAR / 2)
+            .line("ends " + design, from, top + 3, from, top + BAR - 3)
+            .line("ends " + design, to, top + 3, to, top + BAR - 3);
+      }
+    }
+    svg.label((bar.isFirst ? "value first " : "plainvalue ") + design, room.width, top + BAR - 2, "end", bar.text);
+  }
+}

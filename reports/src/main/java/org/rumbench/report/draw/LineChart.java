@@ -1,0 +1,144 @@
+package org.rumbench.report.draw;
+
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/// Lines over a common pair of axes, with intervals where points have them.
+///
+/// @param label  meaning of the whole drawing
+/// @param x      horizontal axis
+/// @param yTitle name and unit of the vertical axis
+/// @param isLogY whether the vertical axis is logarithmic
+/// @param series lines
+public record LineChart(String label, Axis x, String yTitle, boolean isLogY, List<Series> series) {
+  private static final double HEIGHT = 340;
+  private static final double LEFT = 52;
+  private static final double TOP = 30;
+  private static final double BOTTOM = 44;
+  private static final double RIGHT = 16;
+  /// Distance between marks of different lines at one value.
+  private static final double APART = 6;
+  private static final double LETTER = 12;
+
+  /// How the points of a line lie to each other and to those of the other lines.
+  public enum Points {
+    /// Where their values are.
+    EXACT,
+    /// Those of one value side by side, so that intervals do not hide each other.
+    SPREAD,
+    /// Side by side, and without a line between them: values that are names have nothing in between.
+    APART
+  }
+
+  /// A horizontal axis.
+  ///
+  /// @param title   name and unit
+  /// @param ticks   marks in order; its ends are the first and the last
+  /// @param isLog   whether equal distances are equal ratios
+  /// @param points  how points lie on it
+  /// @param reading how a value is said, see [Svg#plot]
+  public record Axis(String title, List<Scale.Tick> ticks, boolean isLog, Points points, String reading) {
+    private Scale scale(double from, double to) {
+      double low = ticks.getFirst().value();
+      double high = ticks.getLast().value();
+      return isLog ? new Scale(low, high, from, to, true) : Scale.between(low, high, from, to);
+    }
+  }
+
+  /// A line: points of x, y and, where known, the ends of an interval.
+  public record Series(String name, String style, boolean hasMarkers, List<Point> points) {}
+
+  /// A point with an interval that may be missing and a label that may be empty.
+  public record Point(double x, double y, @Nullable Double low, @Nullable Double high, String label) {
+    public static Point of(double x, double y) {
+      return new Point(x, y, null, null, "");
+    }
+
+    private double top() {
+      return high == null ? y : Math.max(y, high);
+    }
+
+    private double bottom() {
+      return low == null ? y : Math.min(y, low);
+    }
+  }
+
+  /// Draws the chart at a width.
+  public Svg draw(double width) {
+    return draw(width, HEIGHT);
+  }
+
+  /// Draws the chart in a box.
+  public Svg draw(double width, double height) {
+    Scale across = x.scale(LEFT, width - RIGHT);
+    boolean areLong = x.points == Points.APART && !Svg.fits(across, x.ticks);
+    double bottom = height - BOTTOM - (areLong ? Svg.LINE : 0);
+    Scale up = vertical(bottom);
+    Svg svg = new Svg(width, height, label).verticalAxis(up, LEFT, width - RIGHT, yTitle);
+    if (areLong) {
+      svg.horizontalAxisOfNames(across, x.ticks, bottom, x.title);
+    } else {
+      svg.horizontalAxis(across, x.ticks, bottom, x.title);
+    }
+    svg.plot(across, up, x.reading);
+    if (series.stream().noneMatch(Series::hasMarkers)) {
+      svg.shared(across, () -> series.forEach(each -> draw(svg, each, across, up, 0, new ArrayList<>())));
+      return svg.endPlot();
+    }
+    int marked = (int) series.stream().filter(Series::hasMarkers).count();
+    int place = 0;
+    List<double[]> labels = new ArrayList<>();
+    for (Series each : series) {
+      double shift = each.hasMarkers && x.points != Points.EXACT ? APART * (place - (marked - 1) / 2.0) : 0;
+      place += each.hasMarkers ? 1 : 0;
+      draw(svg, each, across, up, shift, labels);
+    }
+    return svg.endPlot();
+  }
+
+  /// Draws a line; `labels` are the places taken by labels of points, where no other may be.
+  private void draw(Svg svg, Series each, Scale across, Scale up, double shift, List<double[]> labels) {
+    List<double[]> path = new ArrayList<>();
+    for (Point point : each.points) {
+      double left = across.at(point.x) + shift;
+      path.add(new double[] {left, up.at(point.y)});
+      if (point.low != null && point.high != null) {
+        svg.line(each.style + " whisker", left, up.at(point.low), left, up.at(point.high));
+      }
+    }
+    if (x.points != Points.APART) {
+      svg.path("line " + each.style, path, each.name);
+    }
+    if (each.hasMarkers) {
+      svg.dots(each.style, path, x.points == Points.APART ? each.name : "");
+      for (int i = 0; i < path.size(); i++) {
+        Point point = each.points.get(i);
+        double left = path.get(i)[0] + 7;
+        double base = path.get(i)[1] - 6;
+        boolean isFree = labels.stream().noneMatch(other -> Math.abs(other[1] - base) < LETTER
+            && left < other[0] + Text.width(point.label) + LETTER && other[0] < left + Text.width(point.label) + LETTER);
+        if (!point.label.isEmpty() && isFree) {
+          labels.add(new double[] {left, base});
+          svg.label("tick " + Svg.design(each.style), left, base, "start", point.label);
+        }
+      }
+    }
+  }
+
+  private Scale vertical(double bottom) {
+    double low = Double.POSITIVE_INFINITY;
+    double high = 0;
+    for (Series each : series) {
+      for (Point point : each.points) {
+        if (!isLogY || point.bottom() > 0) {
+          low = Math.min(low, point.bottom());
+        }
+        high = Math.max(high, point.top());
+      }
+    }
+    return isLogY && high > 0
+        ? Scale.log(low, high, bottom, TOP)
+        : Scale.linear(high, bottom, TOP);
+  }
+}

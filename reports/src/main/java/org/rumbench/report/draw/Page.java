@@ -1,0 +1,50 @@
+package org.rumbench.report.draw;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.util.Locale;
+
+/// The shell of every page: style and script inlined, so that the file is whole by itself.
+public final class Page {
+  private Page() {}
+
+  /// Returns a page with a title and a body of finished HTML.
+  public static String html(String title, String body) {
+    return "<!doctype html>\n<html lang=\"en\">\n<head>\n<meta charset=\"utf-8\">\n"
+        + "<meta name=\"viewport\" content=\"width=device-width, initial-scale=1\">\n"
+        + "<meta name=\"color-scheme\" content=\"light dark\">\n"
+        + "<meta http-equiv=\"Content-Security-Policy\" content=\"default-src 'none'; style-src 'unsafe-inline'; "
+        + "script-src 'unsafe-inline'; img-src data:\">\n<title>" + Text.escape(title) + "</title>\n<style>\n"
+        + ChartStyle.PAGE + resource("report.css") + "</style>\n</head>\n<body>\n" + body + "<script>\n"
+        + resource("report.js") + "</script>\n</body>\n</html>\n";
+  }
+
+  /// Returns a section with a heading and an anchor.
+  public static String section(String id, String heading, String content) {
+    return "<section id=\"" + id + "\">\n<h2>" + Text.escape(heading) + "</h2>\n" + content + "</section>\n";
+  }
+
+  /// Returns a paragraph of plain text.
+  public static String paragraph(String style, String text) {
+    return "<p" + (style.isEmpty() ? "" : " class=\"" + style + "\"") + ">" + Text.escape(text) + "</p>\n";
+  }
+
+  /// Returns a file to be written into a page.
+  static String resource(String name) {
+    try (InputStream in = Page.class.getResourceAsStream("/web/" + name)) {
+      if (in == null) {
+        throw new IllegalStateException("web/" + name + " is not on the class path");
+      }
+      String text = new String(in.readAllBytes(), StandardCharsets.UTF_8);
+      String lower = text.toLowerCase(Locale.ROOT);
+      if (lower.contains("</style") || lower.contains("</script")) {
+        throw new IllegalStateException("web/" + name + " would close its own element");
+      }
+      return text;
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+}

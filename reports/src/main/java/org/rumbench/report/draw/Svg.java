@@ -1,0 +1,276 @@
+package org.rumbench.report.draw;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+
+/// A drawing under construction: scalable, coloured by classes of the charts' style sheet, labelled for screen readers.
+public final class Svg {
+  /// Height of a line of labels below an axis.
+  static final double LINE = 14;
+  private static final Pattern DESIGN = Pattern.compile("\\bd\\d+\\b");
+
+  private static final Pattern TIP = Pattern.compile("><title>[^<]*</title></[a-z]+>");
+
+  private final double width;
+  private final double height;
+  private final String label;
+  private final StringBuilder text = new StringBuilder();
+  private final List<Shared> shared = new ArrayList<>();
+
+  /// A part that drawings of other widths have too, only stretched: its place in the text, and its ends across.
+  private record Shared(int begin, int end, Scale x) {}
+
+  /// Begins a drawing of the given size whose meaning is `label`.
+  public Svg(double width, double height, String label) {
+    this.width = width;
+    this.height = height;
+    this.label = label;
+  }
+
+  public double width() {
+    return width;
+  }
+
+  public double height() {
+    return height;
+  }
+
+  public String label() {
+    return label;
+  }
+
+  /// Of a style, the class that names a design; empty when it has none.
+  public static String design(String style) {
+    Matcher matcher = DESIGN.matcher(style);
+    return matcher.find() ? matcher.group() : "";
+  }
+
+  /// Places another drawing in this one.
+  public Svg with(double x, double y, Svg other) {
+    text.append("<g transform=\"translate(").append(Text.coordinate(x)).append(' ').append(Text.coordinate(y))
+        .append(")\">\n");
+    int moved = text.length();
+    other.shared.forEach(part -> shared.add(new Shared(part.begin + moved, part.end + moved, part.x)));
+    text.append(other.text).append("</g>\n");
+    return this;
+  }
+
+  /// Begins the lines of a pair of axes. The page's script reads values back through their scales.
+  ///
+  /// @param reading how a value of the horizontal axis is said: `percentile`, `second`, `value`, or `none` for not at all
+  Svg plot(Scale x, Scale y, String reading) {
+    text.append("<g class=\"plot\" data-x=\"").append(x.text()).append("\" data-y=\"").append(y.text())
+        .append("\" data-reading=\"").append(reading).append("\">\n");
+    return this;
+  }
+
+  /// Ends what [#plot] began.
+  Svg endPlot() {
+    text.append("</g>\n");
+    return this;
+  }
+
+  /// Draws what looks the same at every width, only stretched between the ends of `x`: lines and bars, no text or dots.
+  Svg shared(Scale x, Runnable drawing) {
+    int begin = text.length();
+    drawing.run();
+    shared.add(new Shared(begin, text.length(), x));
+    return this;
+  }
+
+  Svg line(String style, double x1, double y1, double x2, double y2) {
+    text.append("<line class=\"").append(style).append("\" x1=\"").append(Text.coordinate(x1)).append("\" y1=\"")
+        .append(Text.coordinate(y1)).append("\" x2=\"").append(Text.coordinate(x2)).append("\" y2=\"")
+        .append(Text.coordinate(y2)).append("\"/>\n");
+    return this;
+  }
+
+  /// Draws a rectangle with a tooltip, which may be empty.
+  public Svg rectangle(String style, double x, double y, double width, double height, String tip) {
+    text.append("<rect class=\"").append(style).append("\" x=\"").append(Text.coordinate(x)).append("\" y=\"")
+        .append(Text.coordinate(y)).append("\" width=\"").append(Text.coordinate(Math.max(0, width)))
+        .append("\" height=\"").append(Text.coordinate(height)).append("\"");
+    return tipped(tip, "rect");
+  }
+
+  /// Draws a dot at each point, which stays round however the drawing is stretched.
+  Svg dots(String style, List<double[]> points, String tip) {
+    text.append("<path class=\"dots ").append(style).append("\" d=\"");
+    for (double[] point : points) {
+      text.append('M').append(Text.coordinate(point[0])).append(' ').append(Text.fineCoordinate(point[1])).append("h0");
+    }
+    text.append("\"");
+    return tipped(tip, "path");
+  }
+
+  Svg circle(String style, double x, double y, double radius, String tip) {
+    text.append("<circle class=\"").append(style).append("\" cx=\"").append(Text.coordinate(x)).append("\" cy=\"")
+        .append(Text.coordinate(y)).append("\" r=\"").append(Text.coordinate(radius)).append("\"");
+    return tipped(tip, "circle");
+  }
+
+  /// Draws text; `anchor` is start, middle or end. What would leave the drawing is moved into it.
+  public Svg label(String style, double x, double y, String anchor, String label) {
+    double length = Text.width(label) * letters(style);
+    double left = anchor.equals("start") ? x : anchor.equals("middle") ? x - length / 2 : x - length;
+    double moved = Math.clamp(left, 0, Math.max(0, width - length)) - left;
+    text.append("<text class=\"").append(style.strip()).append("\" x=\"").append(Text.coordinate(x + moved)).append("\" y=\"")
+        .append(Text.coordinate(y)).append("\" text-anchor=\"").append(anchor).append("\">")
+        .append(Text.escape(label)).append("</text>\n");
+    return this;
+  }
+
+  /// How much larger the letters of a style are than the usual ones.
+  private static double letters(String style) {
+    return switch (style.split(" ", 2)[0]) {
+      case "unit", "lane", "phase" -> 0.92;
+      case "name", "value", "plainvalue" -> 1.08;
+      case "title" -> 1.25;
+      default -> 1;
+    };
+  }
+
+  /// Draws a line through points.
+  Svg path(String style, List<double[]> points, String tip) {
+    if (points.isEmpty()) {
+      return this;
+    }
+    text.append("<path class=\"").append(style).append("\" d=\"");
+    char command = 'M';
+    for (double[] point : points) {
+      text.append(command).append(Text.coordinate(point[0])).append(' ').append(Text.fineCoordinate(point[1]));
+      command = 'L';
+    }
+    text.append("\"");
+    return tipped(tip, "path");
+  }
+
+  /// Draws a finished path of strokes; `tips` say what each is, separated by bars.
+  public Svg marks(String style, String path, String name, String tips) {
+    text.append("<path class=\"").append(style).append("\" d=\"").append(path).append("\" data-name=\"")
+        .append(Text.escape(name)).append("\" data-tips=\"").append(Text.escape(tips)).append("\"/>\n");
+    return this;
+  }
+
+  /// Draws horizontal grid lines with their labels left of the plot.
+  Svg verticalAxis(Scale scale, double left, double right, String title) {
+    StringBuilder grid = new StringBuilder();
+    for (Scale.Tick tick : scale.ticks()) {
+      double y = scale.at(tick.value());
+      grid.append('M').append(Text.coordinate(left)).append(' ').append(Text.coordinate(y)).append('H').append(Text.coordinate(right));
+      label("tick", left - 6, y + 4, "end", tick.label());
+    }
+    text.append("<path class=\"grid\" d=\"").append(grid).append("\"/>\n");
+    return label("axis", left - 6, scale.to() - 10, "start", title);
+  }
+
+  /// Draws ticks with their labels below the plot; a label that would touch the one before it is left out, the last
+  /// never.
+  Svg horizontalAxis(Scale scale, List<Scale.Tick> ticks, double bottom, String title) {
+    scale(scale, ticks, bottom);
+    labels(scale, ticks, bottom + 17);
+    return label("axis", scale.to(), bottom + 34, "end", title);
+  }
+
+  /// As [#horizontalAxis], with the labels on two lines in turn, and so [#LINE] higher: names, of which none may be left
+  /// out, need the room.
+  Svg horizontalAxisOfNames(Scale scale, List<Scale.Tick> ticks, double bottom, String title) {
+    scale(scale, ticks, bottom);
+    List<Scale.Tick> named = named(ticks);
+    for (int line = 0; line < 2; line++) {
+      int rest = line;
+      labels(scale, IntStream.range(0, named.size()).filter(i -> i % 2 == rest).mapToObj(named::get).toList(),
+          bottom + 17 + line * LINE);
+    }
+    return label("axis", scale.to(), bottom + 34 + LINE, "end", title);
+  }
+
+  /// Whether all labels fit next to each other.
+  static boolean fits(Scale scale, List<Scale.Tick> ticks) {
+    double free = 0;
+    for (Scale.Tick tick : named(ticks)) {
+      double half = Text.width(tick.label()) / 2;
+      if (scale.at(tick.value()) - half < free) {
+        return false;
+      }
+      free = scale.at(tick.value()) + half + 4;
+    }
+    return true;
+  }
+
+  private static List<Scale.Tick> named(List<Scale.Tick> ticks) {
+    return ticks.stream().filter(tick -> !tick.label().isEmpty()).toList();
+  }
+
+  private void scale(Scale scale, List<Scale.Tick> ticks, double bottom) {
+    for (Scale.Tick tick : ticks) {
+      line("grid", scale.at(tick.value()), bottom, scale.at(tick.value()), bottom + 4);
+    }
+    line("base", scale.from(), bottom, scale.to(), bottom);
+  }
+
+  private void labels(Scale scale, List<Scale.Tick> ticks, double base) {
+    List<Scale.Tick> named = named(ticks);
+    double last = named.isEmpty() ? 0 : Text.width(named.getLast().label());
+    double lastLeft = named.isEmpty() ? width : Math.min(scale.at(named.getLast().value()) - last / 2, width - last);
+    double free = 0;
+    for (Scale.Tick tick : named) {
+      double length = Text.width(tick.label());
+      double left = Math.clamp(scale.at(tick.value()) - length / 2, 0, Math.max(0, width - length));
+      if ((left >= free && left + length + 4 <= lastLeft) || tick.equals(named.getLast())) {
+        label("tick", scale.at(tick.value()), base, "middle", tick.label());
+        free = left + length + 4;
+      }
+    }
+  }
+
+  /// The drawing as part of a page, which has the style; what it shares is named after `id`.
+  String inline(String id) {
+    StringBuilder parts = new StringBuilder();
+    int done = 0;
+    for (int i = 0; i < shared.size(); i++) {
+      Shared part = shared.get(i);
+      parts.append(text, done, part.begin).append("<g id=\"").append(id).append('-').append(i).append("\">\n")
+          .append(text, part.begin, part.end).append("</g>\n");
+      done = part.end;
+    }
+    return element("", "", parts.append(text, done, text.length()));
+  }
+
+  /// The drawing as a narrow version of another one on the same page: what both share is taken from there, and without
+  /// a pointer there are no tooltips.
+  String inlineLike(Svg wide, String id) {
+    StringBuilder parts = new StringBuilder();
+    int done = 0;
+    for (int i = 0; i < shared.size(); i++) {
+      Scale own = shared.get(i).x;
+      Scale other = wide.shared.get(i).x;
+      double stretch = (own.to() - own.from()) / (other.to() - other.from());
+      parts.append(text, done, shared.get(i).begin).append("<use href=\"#").append(id).append('-').append(i)
+          .append("\" transform=\"matrix(").append((float) stretch).append(" 0 0 1 ")
+          .append(Text.fineCoordinate(own.from() - stretch * other.from())).append(" 0)\"/>\n");
+      done = shared.get(i).end;
+    }
+    return element("", "", TIP.matcher(parts.append(text, done, text.length())).replaceAll("/>"));
+  }
+
+  /// The drawing as a file that stands alone.
+  public String file() {
+    return element(" xmlns=\"http://www.w3.org/2000/svg\"", "<title>" + Text.escape(label) + "</title><style>\n" + ChartStyle.ALONE + "</style>\n",
+        text);
+  }
+
+  private String element(String name, String style, CharSequence content) {
+    return "<svg" + name + " viewBox=\"0 0 " + Text.coordinate(width) + " "
+        + Text.coordinate(height) + "\" width=\"" + Text.coordinate(width) + "\" height=\"" + Text.coordinate(height)
+        + "\" role=\"img\" aria-label=\"" + Text.escape(label) + "\">\n" + style + content + "</svg>";
+  }
+
+  private Svg tipped(String tip, String element) {
+    text.append(tip.isEmpty() ? "/>\n" : "><title>" + Text.escape(tip) + "</title></" + element + ">\n");
+    return this;
+  }
+}

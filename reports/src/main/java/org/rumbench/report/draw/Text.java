@@ -1,0 +1,150 @@
+package org.rumbench.report.draw;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+
+/// How stored text and figures are written on a page: escaped, with units, with three to four significant digits.
+public final class Text {
+  private static final double KIBI = 1024;
+  private static final long[] UNITS = {1, 10, 100, 1_000};
+
+  private Text() {}
+
+  /// Escapes text for element content and quoted attributes.
+  public static String escape(String text) {
+    StringBuilder escaped = new StringBuilder(text.length() + 16);
+    for (int i = 0; i < text.length(); i++) {
+      char c = text.charAt(i);
+      switch (c) {
+        case '&' -> escaped.append("&amp;");
+        case '<' -> escaped.append("&lt;");
+        case '>' -> escaped.append("&gt;");
+        case '"' -> escaped.append("&quot;");
+        case '\'' -> escaped.append("&#39;");
+        default -> escaped.append(c);
+      }
+    }
+    return escaped.toString();
+  }
+
+  /// A figure with about three significant digits and thin thousands separators.
+  public static String number(double value) {
+    if (Double.isNaN(value) || Double.isInfinite(value)) {
+      return "–";
+    }
+    double size = Math.abs(value);
+    int decimals = size >= 100 || value == 0 ? 0 : size >= 10 ? 1 : size >= 0.1 ? 2 : 3;
+    long unit = UNITS[decimals];
+    if (size >= Long.MAX_VALUE / 2.0) {
+      return String.format(Locale.ROOT, "%.3g", value);
+    }
+    long parts = Math.round(size * unit);
+    String whole = count(parts / unit);
+    String rest = decimals == 0 ? "" : "." + Long.toString(unit + parts % unit).substring(1);
+    return (value < 0 && parts > 0 ? "-" : "") + whole + rest;
+  }
+
+  /// A count with thin thousands separators.
+  public static String count(long value) {
+    StringBuilder text = new StringBuilder().append(value);
+    for (int place = text.length() - 3; place > (value < 0 ? 1 : 0); place -= 3) {
+      text.insert(place, '\u202f');
+    }
+    return text.toString();
+  }
+
+  /// Bytes with a binary unit.
+  public static String bytes(double bytes) {
+    String[] units = {"B", "KiB", "MiB", "GiB", "TiB"};
+    int unit = 0;
+    double value = bytes;
+    while (Math.abs(value) >= KIBI && unit < units.length - 1) {
+      value /= KIBI;
+      unit++;
+    }
+    return number(value) + " " + units[unit];
+  }
+
+  /// Bytes with a binary unit.
+  public static String bytes(long bytes) {
+    return bytes((double) bytes);
+  }
+
+  /// Nanoseconds in milliseconds, without unit.
+  public static String millis(double nanos) {
+    return number(nanos / 1e6);
+  }
+
+  /// Nanoseconds in milliseconds, without unit.
+  public static String millis(long nanos) {
+    return millis((double) nanos);
+  }
+
+  /// A coordinate of a drawing, to a tenth.
+  static String coordinate(double value) {
+    return fixed(Math.round(value * 10), 10);
+  }
+
+  /// A coordinate of a drawing from which a value is read back, to a hundredth.
+  static String fineCoordinate(double value) {
+    return fixed(Math.round(value * 100), 100);
+  }
+
+  /// Pages have many thousands of them, too many for a formatter.
+  private static String fixed(long parts, int unit) {
+    long whole = Math.abs(parts) / unit;
+    long rest = Math.abs(parts) % unit;
+    String decimals = rest == 0 ? "" : rest * 10 % unit == 0 ? "." + rest * 10 / unit : "." + (rest < 10 ? "0" : "") + rest;
+    return (parts < 0 ? "-" : "") + whole + decimals;
+  }
+
+  /// About how long a text is in the small letters of charts: none of the usual fonts is wider.
+  public static double width(String text) {
+    double width = 0;
+    for (int i = 0; i < text.length(); i++) {
+      char c = text.charAt(i);
+      width += "ijl.,:;|'!()[] \u202f\u200b".indexOf(c) >= 0 ? 4.4 : "ftr-/".indexOf(c) >= 0 ? 5.2 : "mwMW%@".indexOf(c) >= 0 ? 11.6
+          : Character.isUpperCase(c) || c > 0x2e7f ? 9.2 : 7.6;
+    }
+    return width;
+  }
+
+  /// The text as far as there is room for it.
+  static String fitted(String text, double room) {
+    if (width(text) <= room) {
+      return text;
+    }
+    int length = text.length();
+    while (length > 1 && width(text.substring(0, length) + "…") > room) {
+      length--;
+    }
+    return text.substring(0, length) + "…";
+  }
+
+  /// The words of a text in lines that each have that much room.
+  public static List<String> lines(String text, double room) {
+    List<String> lines = new ArrayList<>();
+    String line = "";
+    for (String word : text.split("\\s+", -1)) {
+      String longer = line.isEmpty() ? word : line + " " + word;
+      if (!line.isEmpty() && width(longer) > room) {
+        lines.add(line);
+        longer = word;
+      }
+      line = longer;
+    }
+    lines.add(line);
+    return lines;
+  }
+
+  /// An ISO time without what is shorter than a second.
+  public static String moment(String time) {
+    return time.replaceFirst("(:[0-9]{2})\\.[0-9]+", "$1").replace('T', ' ');
+  }
+
+  /// A setting's key in plain words: `engine.leveled.sizeRatio` is `size ratio`.
+  public static String plain(String key) {
+    return key.substring(key.lastIndexOf('.') + 1).replaceAll("([a-z])([A-Z])", "$1 $2").toLowerCase(Locale.ROOT);
+  }
+}

@@ -1,0 +1,177 @@
+package org.rumbench.report.draw;
+
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.StringJoiner;
+import java.util.function.ToDoubleFunction;
+import org.rumbench.result.Event;
+import org.rumbench.result.EventKind;
+import org.rumbench.result.TimelineRow;
+
+/// One cell over time: throughput, response percentiles on a logarithmic axis, and a lane per kind of event.
+///
+/// @param label meaning of the whole drawing
+/// @param rows seconds of the cell in order
+/// @param events events of the cell
+/// @param whole  those of the rows that cover their whole second, whose counts are rates
+/// @param begins when each phase began: its seconds count from there
+/// @param axes   the ends of the axes
+public record TimeChart(
+    String label, List<TimelineRow> rows, List<Event> events, List<TimelineRow> whole, Map<String, Double> begins, Axes axes) {
+  /// The ends of the axes, the same for charts that are compared by eye.
+  ///
+  /// @param peakRate       most operations in a second
+  /// @param leastMillis    shortest response drawn
+  /// @param greatestMillis longest response
+  /// @param endSeconds     end of the longest cell
+  public record Axes(double peakRate, double leastMillis, double greatestMillis, double endSeconds) {
+    /// Room for all these rows and events.
+    public static Axes of(List<TimelineRow> rows, List<Event> events) {
+      return new Axes(rows.stream().mapToDouble(TimelineRow::okOperations).max().orElse(1),
+          rows.stream().filter(row -> row.p50Nanos() > 0).mapToDouble(row -> row.p50Nanos() / 1e6).min().orElse(0.1),
+          rows.stream().mapToDouble(row -> row.maxNanos() / 1e6).max().orElse(1),
+          Math.max(rows.stream().mapToDouble(row -> row.second() + 1.0).max().orElse(1),
+              events.stream().mapToDouble(Event::endSeconds).max().orElse(1)));
+    }
+  }
+
+  private static final double LEFT = 78;
+  private static final double RIGHT = 12;
+  private static final double PANEL = 110;
+  private static final double GAP = 40;
+  private static final double TOP = 34;
+  private static final double LANE = 15;
+
+  /// Draws the chart at a width.
+  public Svg draw(double width) {
+    List<EventKind> lanes = lanes();
+    double lanesTop = TOP + PANEL + GAP + PANEL + 14;
+    double bottom = lanesTop + LANE * lanes.size() + 4;
+    Scale x = Scale.between(0, axes.endSeconds, LEFT, width - RIGHT);
+    Svg svg = new Svg(width, bottom + 40, label);
+    phases(svg, x, bottom);
+    Scale rate = Scale.linear(axes.peakRate, TOP + PANEL, TOP);
+    svg.verticalAxis(rate, LEFT, width - RIGHT, "ok operations per second");
+    svg.plot(x, rate, "second")
+        .shared(x, () -> line(svg, whole, x, rate, "line s0", "operations per second", TimelineRow::okOperations)).endPlot();
+    for (TimelineRow row : rows) {
+      if (row.notOkOperations() > 0) {
+        svg.circle("error", x.at(middle(row)), rate.from() - 3, 3,
+            row.notOkOperations() + " operations not ok in second " + row.second());
+      }
+    }
+    double latencyTop = TOP + PANEL + GAP;
+    Scale latency = Scale.log(axes.leastMillis, axes.greatestMillis, latencyTop + PANEL, latencyTop);
+    svg.verticalAxis(latency, LEFT, width - RIGHT, "response, ms: p50, p99, max");
+    svg.plot(x, latency, "second").shared(x, () -> {
+      line(svg, whole, x, latency, "line s2 solid", "p50, ms", row -> row.p50Nanos() / 1e6);
+      line(svg, whole, x, latency, "line s6 solid", "p99, ms", row -> row.p99Nanos() / 1e6);
+      line(svg, whole, x, latency, "line s11 solid thin", "max, ms", row -> row.maxNanos() / 1e6);
+    }).endPlot();
+    events(svg, x, lanes, lanesTop);
+    return svg.horizontalAxis(x, x.ticks(), bottom, "seconds since the begin of the cell");
+  }
+
+  private List<EventKind> lanes() {
+    List<EventKind> lanes = new ArrayList<>();
+    for (EventKind kind : EventKind.values()) {
+      if (events.stream().anyMatch(event -> event.kind() == kind)) {
+        lanes.add(kind);
+      }
+    }
+    return lanes;
+  }
+
+  private void phases(Svg svg, Scale x, double bottom) {
+    Map<String, long[]> spans = new LinkedHashMap<>();
+    for (TimelineRow row : rows) {
+      long[] span = spans.computeIfAbsent(row.phase(), key -> new long[] {row.second(), row.second()});
+      span[1] = Math.max(span[1], row.second() + 1);
+    }
+    boolean isShaded = false;
+    for (Map.Entry<String, long[]> phase : spans.entrySet()) {
+      double left = x.at((double) phase.getValue()[0]);
+      double right = x.at((double) phase.getValue()[1]);
+      if (isShaded) {
+        svg.rectangle("band", left, 0, right - left, bottom, "phase " + phase.getKey());
+      }
+      if (right - left > 24) {
+        svg.label("phase", (left + right) / 2, 10, "middle", phase.getKey());
+      }
+      isShaded = !isShaded;
+    }
+  }
+
+  private void line(
+      Svg svg, List<TimelineRow> rows, Scale x, Scale y, String style, String name,
+      ToDoubleFunction<TimelineRow> figure) {
+    List<double[]> path = new ArrayList<>();
+    String phase = "";
+    for (TimelineRow row : rows) {
+      double value = figure.applyAsDouble(row);
+      // A rate of nothing is a rate; a response time of nothing is none, and leaves a gap.
+      boolean isGap = y.isLog() && value <= 0;
+      if (!row.phase().equals(phase) || isGap) {
+        svg.path(style, path, name);
+        path = new ArrayList<>();
+        phase = row.phase();
+      }
+      if (!isGap) {
+        path.add(new double[] {x.at(middle(row)), y.at(value)});
+      }
+    }
+    svg.path(style, path, name);
+  }
+
+  /// Of the second that a row covers: those of a phase begin with the phase, and rows have them rounded down.
+  private double middle(TimelineRow row) {
+    double begin = begins.getOrDefault(row.phase(), 0.0);
+    return row.second() + begin - Math.floor(begin) + 0.5;
+  }
+
+  private void events(Svg svg, Scale x, List<EventKind> lanes, double top) {
+    for (int lane = 0; lane < lanes.size(); lane++) {
+      svg.label("lane", LEFT - 6, top + lane * LANE + 10, "end", name(lanes.get(lane)));
+      svg.line("grid", LEFT, top + lane * LANE + 6, x.to(), top + lane * LANE + 6);
+    }
+    svg.shared(x, () -> {
+      for (int lane = 0; lane < lanes.size(); lane++) {
+        marks(svg, x, lanes.get(lane), top + lane * LANE + 6);
+      }
+    });
+  }
+
+  /// The events of a kind as one path, for there can be thousands: a stroke for each, and what it was.
+  private void marks(Svg svg, Scale x, EventKind kind, double y) {
+    StringBuilder path = new StringBuilder();
+    StringJoiner tips = new StringJoiner("|");
+    for (Event event : events) {
+      if (event.kind() == kind) {
+        double left = x.at(event.beginSeconds());
+        path.append('M').append(Text.coordinate(left)).append(' ').append(Text.coordinate(y)).append('h')
+            .append(Text.coordinate(Math.max(1.5, x.at(event.endSeconds()) - left)));
+        tips.add(String.format(Locale.ROOT, "%s, %.2f s to %.2f s%s", event.node(), event.beginSeconds(),
+            event.endSeconds(), event.writtenBytes() == 0 ? "" : ", " + Text.bytes(event.writtenBytes())));
+      }
+    }
+    svg.marks("event " + kind.name().toLowerCase(Locale.ROOT), path.toString(), name(kind), tips.toString());
+  }
+
+  /// Name of an event kind for people.
+  public static String name(EventKind kind) {
+    return switch (kind) {
+      case FLUSH -> "flush";
+      case COMPACTION -> "compaction";
+      case MERGE -> "merge";
+      case COLLECTION -> "collection";
+      case GC_PAUSE -> "GC pause";
+      case STALL -> "stall";
+      case FAULT -> "fault";
+      case RECOVERY -> "recovery";
+      case CATCH_UP -> "catching up";
+    };
+  }
+}

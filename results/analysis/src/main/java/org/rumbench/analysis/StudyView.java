@@ -1,0 +1,75 @@
+package org.rumbench.analysis;
+
+import java.util.List;
+import java.util.SequencedMap;
+import java.util.SortedMap;
+import org.rumbench.result.Aggregation;
+import org.rumbench.result.MetricSpec;
+
+/// How a study presents a run, independent of the medium. The terminal prints the finding, the tables and the notes;
+/// the report also draws the charts and the details.
+///
+/// @param name    the study's name
+/// @param title   heading of its section
+/// @param finding the result in a sentence or two; may be empty
+/// @param isLead  whether it answers the experiment's question, and so precedes the core metrics in the report
+/// @param blocks  what follows the finding
+public record StudyView(String name, String title, String finding, boolean isLead, List<Block> blocks) {
+  /// Copies the list.
+  public StudyView {
+    blocks = List.copyOf(blocks);
+  }
+
+  /// A part of a view.
+  public sealed interface Block {}
+
+  /// An explanation in plain text.
+  public record Note(String text) implements Block {}
+
+  /// A block that the report folds and the terminal omits.
+  public record Details(String title, Block content) implements Block {}
+
+  /// A row per metric and a column per design and point.
+  public record MetricTable(String caption, List<CellSummary> columns, List<Metric> rows) implements Block {
+    /// Drops the metrics that no column has.
+    public MetricTable {
+      rows = rows.stream()
+          .filter(metric -> columns.stream().flatMap(column -> column.cells().stream())
+              .anyMatch(cell -> metric.of(cell).isPresent()))
+          .toList();
+    }
+
+    /// A table of a study's metrics.
+    public static MetricTable of(String caption, List<CellSummary> columns, List<MetricSpec> rows) {
+      return new MetricTable(caption, columns, rows.stream().map(Metric::stored).toList());
+    }
+
+    /// How the repeats were aggregated.
+    public String rule() {
+      return columns.stream().allMatch(column -> column.cells().size() == 1)
+          ? "one repeat"
+          : "median of the repeats unless stated";
+    }
+
+    /// The heading of a row.
+    public String heading(Metric metric) {
+      boolean isWorst = metric.spec().aggregation() == Aggregation.WORST
+          && columns.stream().anyMatch(column -> column.cells().size() > 1);
+      return metric.spec().heading() + (isWorst ? " (worst repeat)" : "");
+    }
+  }
+
+  /// A line chart. `xTicks` label the horizontal axis and include both its ends.
+  public record Curves(
+      String title, String xTitle, SortedMap<Double, String> xTicks, String yUnit, boolean isLogY, List<Line> lines)
+      implements Block {}
+
+  /// One line, in the colour of a design: y by x.
+  public record Line(String name, String design, SortedMap<Double, Estimate> points) {}
+
+  /// Stacked bars; parts of the same name have the same colour.
+  public record Stacks(String title, String unit, List<Bar> bars) implements Block {}
+
+  /// One bar of a design: values by the name of the part.
+  public record Bar(String name, String design, SequencedMap<String, Double> parts) {}
+}

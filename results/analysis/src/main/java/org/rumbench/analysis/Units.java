@@ -1,0 +1,70 @@
+package org.rumbench.analysis;
+
+import java.math.BigDecimal;
+import java.math.MathContext;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.function.DoubleFunction;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/// Parses and prints quantities such as `20ms` and `2 GiB`. Letter case does not matter.
+public final class Units {
+  private static final Pattern QUANTITY =
+      Pattern.compile("([+-]?(?:[0-9]+\\.?[0-9]*|\\.[0-9]+)(?:e[+-]?[0-9]{1,3})?) *(.*)");
+  private static final Map<String, Long> NANOS = Map.of("ns", 1L, "us", 1_000L, "µs", 1_000L, "μs", 1_000L,
+      "ms", 1_000_000L, "s", 1_000_000_000L, "min", 60_000_000_000L, "h", 3_600_000_000_000L);
+  private static final Map<String, Long> BYTES = Map.of("b", 1L, "kb", 1_000L, "mb", 1_000_000L, "gb", 1_000_000_000L,
+      "tb", 1_000_000_000_000L, "kib", 1L << 10, "mib", 1L << 20, "gib", 1L << 30, "tib", 1L << 40);
+  private static final List<Map<String, Long>> DIMENSIONS =
+      List.of(NANOS, BYTES, Map.of("op/s", 1L, "ops/s", 1L, "/s", 1L), Map.of("×", 1L, "x", 1L));
+
+  private Units() {}
+
+  /// Converts a quantity to `unit`; a bare number is in that unit already. Throws [IllegalArgumentException] with what
+  /// was expected.
+  public static double parse(String text, String unit) {
+    String wanted = unit.toLowerCase(Locale.ROOT);
+    Map<String, Long> factors =
+        DIMENSIONS.stream().filter(each -> each.containsKey(wanted)).findFirst().orElse(Map.of(wanted, 1L));
+    Matcher parts = QUANTITY.matcher(text.strip().toLowerCase(Locale.ROOT));
+    Long factor = parts.matches() ? factors.get(parts.group(2).isEmpty() ? wanted : parts.group(2)) : null;
+    double value = factor == null
+        ? Double.NaN
+        : new BigDecimal(parts.group(1)).multiply(BigDecimal.valueOf(factor))
+            .divide(BigDecimal.valueOf(factors.getOrDefault(wanted, 1L)), MathContext.DECIMAL128).doubleValue();
+    if (!Double.isFinite(value)) {
+      throw new IllegalArgumentException("'" + text + "' is not " + expected(unit));
+    }
+    return value;
+  }
+
+  /// What a quantity of this unit looks like, for messages.
+  public static String expected(String unit) {
+    if (NANOS.containsKey(unit)) {
+      return "a duration such as 20ms (ns, us, ms, s, min, h)";
+    }
+    return isDurationOrSize(unit) ? "a size such as 2GiB (B, kB, MB, GB, TB, KiB, MiB, GiB, TiB)" : "a number";
+  }
+
+  /// Whether a bare number would be ambiguous.
+  public static boolean isDurationOrSize(String unit) {
+    return NANOS.containsKey(unit) || BYTES.containsKey(unit.toLowerCase(Locale.ROOT));
+  }
+
+  /// A value with its unit, written by `number`; nanoseconds become milliseconds, and large sizes MiB.
+  public static String format(double value, String unit, DoubleFunction<String> number) {
+    return switch (unit) {
+      case "", "×" -> number.apply(value);
+      case "ns" -> value < 1e3 ? number.apply(value) + " ns" : number.apply(value / 1e6) + " ms";
+      case "B" -> value < 1 << 20 ? number.apply(value) + " B" : number.apply(value / (1 << 20)) + " MiB";
+      default -> number.apply(value) + " " + unit;
+    };
+  }
+
+  /// A number in plain text: whole numbers exactly, others with at least three significant digits.
+  public static String number(double value) {
+    return String.format(Locale.ROOT, value == Math.rint(value) || Math.abs(value) >= 100 ? "%,.0f" : "%.3g", value);
+  }
+}
