@@ -13,6 +13,8 @@ import org.rumbench.cluster.node.Node;
 import org.rumbench.cluster.node.NodeState;
 import org.rumbench.cluster.replica.Lanes;
 import org.rumbench.cluster.replica.ReplicaSpec;
+import org.rumbench.cluster.trace.TraceEndpoint;
+import org.rumbench.cluster.trace.Tracer;
 import org.rumbench.engine.EngineListener;
 import org.rumbench.runtime.Environment;
 import org.rumbench.runtime.sim.SimOptions;
@@ -82,6 +84,7 @@ public final class SimCluster {
     final String owner;
     final SimDisk disk;
     @Nullable Node node;
+    @Nullable TraceEndpoint tracing;
 
     Place(String owner, SimDisk disk) {
       this.owner = owner;
@@ -95,6 +98,7 @@ public final class SimCluster {
   private final ClusterView view;
   private final List<Place> places = new ArrayList<>();
   private final IntFunction<ReplicaSpec> replicas;
+  private @Nullable Tracer tracer;
 
   /// A cluster whose power is off.
   public SimCluster(Spec spec) {
@@ -158,6 +162,12 @@ public final class SimCluster {
     return spec;
   }
 
+  /// Returns a tracer in virtual time, to which the nodes report that are switched on from now on.
+  public Tracer trace() {
+    tracer = new Tracer(runtime::nanos, runtime::nanos);
+    return tracer;
+  }
+
   /// Switches one node on. It starts serving some time later.
   public void powerOn(int id) {
     Place place = places.get(id);
@@ -171,6 +181,10 @@ public final class SimCluster {
     Lanes lanes = laneCount == 0 ? Lanes.inline() : new SimLanes(runtime, place.owner, laneCount);
     Node node = new Node(id, spec.config(), view, environment, endpoint, storage, replicas.apply(id), lanes);
     place.node = node;
+    if (tracer != null) {
+      place.tracing = tracer.addNode(id, tracer.newTimeline());
+      node.trace(place.tracing);
+    }
     environment.scheduler().execute(node::start);
   }
 
@@ -204,6 +218,9 @@ public final class SimCluster {
       throw new IllegalStateException(place.owner + " is off");
     }
     place.node = null;
+    if (place.tracing != null) {
+      place.tracing.close();
+    }
     return place;
   }
 

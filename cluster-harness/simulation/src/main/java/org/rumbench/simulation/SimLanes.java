@@ -28,10 +28,15 @@ final class SimLanes implements Lanes {
 
   @Override
   public void submit(long keyHash, LaneTask task) {
-    boolean isFirst = task.isWrite() || lanes.size() == 1;
-    Lane lane = lanes.get(isFirst ? 0 : 1 + (int) Long.remainderUnsigned(keyHash, lanes.size() - 1));
+    Lane lane = lanes.get(laneOf(keyHash, task));
     lane.tasks().add(task);
     lane.scheduler().execute(() -> runNext(lane));
+  }
+
+  @Override
+  public int laneOf(long keyHash, LaneTask task) {
+    boolean isFirst = task.isWrite() || lanes.size() == 1;
+    return isFirst ? 0 : 1 + (int) Long.remainderUnsigned(keyHash, lanes.size() - 1);
   }
 
   private void runNext(Lane lane) {

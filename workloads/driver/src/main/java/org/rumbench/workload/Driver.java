@@ -31,6 +31,7 @@ public final class Driver {
   private final StaleReads staleReads;
   private final List<Operation> free = new ArrayList<>();
   private final List<Operation> all = new ArrayList<>();
+  private final List<OperationObserver> observers = new ArrayList<>();
   private final OperationCompletion onCompleted = this::onCompleted;
   private final Runnable onWake = this::onWake;
   private final Runnable onTurn = this::onTurn;
@@ -70,6 +71,11 @@ public final class Driver {
     SplitCount counting = stream.newSplitCount(clients, alone);
     split = counting;
     return counting;
+  }
+
+  /// Adds an observer for the phases to come. Call it between two phases.
+  public void observe(OperationObserver observer) {
+    observers.add(observer);
   }
 
   /// Starts a phase, from any thread; `listener` hears its end on the loop, after which the next may start. The
@@ -216,6 +222,9 @@ public final class Driver {
     if (split != null) {
       split.onStarted(operation);
     }
+    for (int i = 0; i < observers.size(); i++) {
+      observers.get(i).onStarted(operation);
+    }
     submit(operation);
     if (!(run.phase() instanceof DrivenPhase.Load)) {
       writeAhead();
@@ -289,6 +298,9 @@ public final class Driver {
       if (last != null) {
         run.onEnded(operation, last);
         countSide(operation, last);
+        for (int i = 0; i < observers.size(); i++) {
+          observers.get(i).onEnded(operation, last);
+        }
         free.add(operation);
       }
     } catch (RuntimeException e) {

@@ -12,6 +12,10 @@ import org.rumbench.cluster.message.Outcome;
 import org.rumbench.cluster.message.PageReader;
 import org.rumbench.cluster.message.PageWriter;
 import org.rumbench.cluster.message.RecordState;
+import org.rumbench.cluster.trace.LatencyCause;
+import org.rumbench.cluster.trace.RemoteTrace;
+import org.rumbench.cluster.trace.RequestPath;
+import org.rumbench.cluster.trace.Tracer;
 import org.rumbench.cluster.version.DottedVersions;
 import org.rumbench.cluster.version.Sibling;
 import org.rumbench.cluster.version.VectorClock;
@@ -49,6 +53,9 @@ public final class ClientOperation extends InFlight implements Runnable {
   int via = -1;
   @Nullable OperationListener listener;
   @Nullable ClusterClient client;
+  private @Nullable Tracer tracer;
+  private @Nullable RequestPath path;
+  private @Nullable RemoteTrace trace;
   /// The coordinator that it was sent to last, and all that it was sent to, as bits by place in the view.
   int coordinator;
   long tried;
@@ -93,6 +100,8 @@ public final class ClientOperation extends InFlight implements Runnable {
     quorum = 0;
     level = null;
     session = null;
+    tracer = null;
+    path = null;
     return this;
   }
 
@@ -141,6 +150,31 @@ public final class ClientOperation extends InFlight implements Runnable {
   public ClientOperation in(Session user) {
     session = user;
     return this;
+  }
+
+  /// Appends this request's critical path to `target`, which the caller must not use until the listener is called.
+  public ClientOperation traced(Tracer source, RequestPath target) {
+    tracer = source;
+    path = target;
+    return this;
+  }
+
+  /// The request is about to be sent to its coordinator. Each round, such as a page of a scan, has its own id.
+  void traceSend() {
+    if (tracer == null) {
+      return;
+    }
+    if (trace == null || trace.requestId() != id()) {
+      trace = tracer.client().beginRequest(id(), beginNanos());
+    }
+    trace.onSent(coordinator);
+  }
+
+  void traceReply(int nodeId) {
+    if (trace != null && path != null) {
+      trace.onReply(nodeId);
+      trace.appendTo(path);
+    }
   }
 
   /// Has one node coordinate it and no other, even if that one does not answer.
@@ -260,6 +294,10 @@ public final class ClientOperation extends InFlight implements Runnable {
   }
 
   void begin() {
+    trace = null;
+    if (tracer != null && path != null) {
+      path.extend(LatencyCause.NETWORK, tracer.nanos(), null);
+    }
     tried = 0;
     isLearning = isWrite() && level == ConsistencyLevel.STRONG;
     isLeft = false;

@@ -172,6 +172,7 @@ public final class ClusterClient implements AutoCloseable {
   private void send(ClientOperation operation, int place) {
     operation.coordinator = view.members().get(place).id();
     operation.tried |= 1L << place;
+    operation.traceSend();
     nodes.send(operation.coordinator, encode(operation));
   }
 
@@ -283,6 +284,7 @@ public final class ClusterClient implements AutoCloseable {
       } else if (message instanceof ClientPage page) {
         ClientOperation operation = table.find(page.requestId);
         if (operation != null && operation.kind == ClientOperation.Kind.SCAN && operation.coordinator == nodeId) {
+          operation.traceReply(nodeId);
           onPage(operation, page);
         }
       }
@@ -322,6 +324,7 @@ public final class ClusterClient implements AutoCloseable {
       // The operation has been sent to another coordinator, whose answer decides.
       return;
     }
+    operation.traceReply(nodeId);
     operation.isLeft |= answer.isIndeterminate;
     if (answer.outcome == Outcome.UNAVAILABLE && sendElsewhere(operation)) {
       return;

@@ -2,6 +2,7 @@ package org.rumbench.cluster.coordinator;
 
 import org.jspecify.annotations.Nullable;
 import org.rumbench.cluster.flight.InFlight;
+import org.rumbench.cluster.trace.RemoteTrace;
 
 /// A client's request as a coordinator keeps it. Pooled.
 abstract sealed class ClientRequest extends InFlight permits KeyRequest, ScanRequest {
@@ -10,12 +11,21 @@ abstract sealed class ClientRequest extends InFlight permits KeyRequest, ScanReq
   long clientRequestId;
   int quorum;
   int budgetMillis;
+  /// Null unless the request is traced and not answered yet.
+  @Nullable RemoteTrace trace;
 
   final void open(ClientSink target, long requestId, int needed, int budget) {
     sink = target;
     clientRequestId = requestId;
     quorum = needed;
     budgetMillis = budget;
+  }
+
+  /// A replica's reply counts towards the answer.
+  final void traceReply(int nodeId) {
+    if (trace != null) {
+      trace.onReply(nodeId);
+    }
   }
 
   final boolean isAnswered() {
@@ -28,6 +38,10 @@ abstract sealed class ClientRequest extends InFlight permits KeyRequest, ScanReq
     sink = null;
     if (target == null) {
       throw new AssertionError("a request is answered once");
+    }
+    if (trace != null) {
+      trace.deliver(clientRequestId);
+      trace = null;
     }
     return target;
   }

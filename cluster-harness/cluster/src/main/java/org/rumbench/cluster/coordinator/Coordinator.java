@@ -1,5 +1,6 @@
 package org.rumbench.cluster.coordinator;
 
+import org.jspecify.annotations.Nullable;
 import org.rumbench.cluster.ClusterConfig;
 import org.rumbench.cluster.detector.FailureDetector;
 import org.rumbench.cluster.flight.FlightTable;
@@ -15,6 +16,8 @@ import org.rumbench.cluster.message.ReplicaPage;
 import org.rumbench.cluster.message.ReplicaStatus;
 import org.rumbench.cluster.message.ReplicaValue;
 import org.rumbench.cluster.ring.Ring;
+import org.rumbench.cluster.trace.RemoteTrace;
+import org.rumbench.cluster.trace.TraceEndpoint;
 import org.rumbench.cluster.version.VersionHorizon;
 import org.rumbench.runtime.Environment;
 import org.rumbench.storage.Storage;
@@ -41,6 +44,7 @@ public final class Coordinator {
   private final Writes writes;
   private final Hints hints;
   private final Scans scans;
+  private @Nullable TraceEndpoint tracing;
 
   /// A coordinator without requests; `versions` are the node's, and `hintStorage` keeps the writes that other nodes
   /// miss.
@@ -62,6 +66,27 @@ public final class Coordinator {
     writes = new Writes(config, view.idBound(), ring, choice, peers, table, answering, backlog, hints, versions);
     int[] nodeIds = view.members().stream().mapToInt(Member::id).toArray();
     scans = new Scans(config, ring, peers, table, answering, nodeIds, readsAndScans);
+  }
+
+  /// Traces clients' requests; the node then reports each message to a replica with [#onSending].
+  public void trace(TraceEndpoint endpoint) {
+    tracing = endpoint;
+  }
+
+  /// A message with this request id is about to be sent to a replica.
+  public void onSending(int nodeId, long requestId) {
+    if (tracing == null || !tracing.isEnabled()) {
+      return;
+    }
+    ClientRequest request = table.find(requestId);
+    if (request != null && !request.isAnswered()) {
+      RemoteTrace trace = request.trace;
+      if (trace == null || trace.requestId() != requestId) { // A scan restarts under a new id.
+        trace = tracing.beginRequest(requestId, trace == null ? request.beginNanos() : trace.beginNanos());
+        request.trace = trace;
+      }
+      trace.onSent(nodeId);
+    }
   }
 
   /// The writes that are kept for other nodes.
@@ -113,6 +138,7 @@ public final class Coordinator {
   public void onValue(int from, ReplicaValue message) {
     readsAndScans.answered(from, message.status == ReplicaStatus.OK);
     if (table.find(message.requestId) instanceof ReadRequest request) {
+      request.traceReply(from);
       reads.onValue(request, from, message);
     }
   }
@@ -125,8 +151,12 @@ public final class Coordinator {
     hints.onAck(from, message);
     ClientRequest request = isOfHint ? null : table.find(message.requestId);
     if (request instanceof WriteRequest write) {
+      if (!write.isHeld) {
+        write.traceReply(from);
+      }
       writes.onAck(write, from, message);
     } else if (request instanceof ReadRequest read) {
+      read.traceReply(from);
       reads.onAck(read, from, message);
     }
     writes.releaseHeld();
@@ -136,6 +166,7 @@ public final class Coordinator {
   public void onPage(int from, ReplicaPage message) {
     readsAndScans.answered(from, message.status == ReplicaStatus.OK);
     if (table.find(message.requestId) instanceof ScanRequest request) {
+      request.traceReply(from);
       scans.onPage(request, from, message);
     }
   }

@@ -252,6 +252,9 @@ final class Writes {
     if (request.isHeld) {
       slowReplicaWaitNanos += table.ageNanos(request) - request.heldNanos;
       request.isHeld = false;
+      if (request.trace != null) {
+        request.trace.onReleased();
+      }
     }
     answeredWrites++;
     versions.heard(request.version);

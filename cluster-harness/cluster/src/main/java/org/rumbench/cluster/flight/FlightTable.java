@@ -53,6 +53,11 @@ public final class FlightTable<T extends InFlight> {
     this.listener = listener;
   }
 
+  /// The slot of a request id: a small index that no other request in flight has.
+  public static int slotOf(long id) {
+    return (int) id & SLOT_MASK;
+  }
+
   /// Requests in flight.
   public int size() {
     return size;
@@ -116,7 +121,7 @@ public final class FlightTable<T extends InFlight> {
   /// The request with the given id; null if it has ended or never existed.
   @SuppressWarnings("unchecked")
   public @Nullable T find(long id) {
-    int slot = (int) id & SLOT_MASK;
+    int slot = slotOf(id);
     if (slot >= usedSlots) {
       return null;
     }
@@ -126,7 +131,7 @@ public final class FlightTable<T extends InFlight> {
 
   /// Removes a request from the table.
   public void end(T request) {
-    int slot = (int) request.id() & SLOT_MASK;
+    int slot = slotOf(request.id());
     Invariant.check(request.equals(slots[slot]), "a request that ends is in flight");
     slots[slot] = null;
     freeSlots[freeCount++] = slot;

@@ -61,6 +61,11 @@ final class Link implements AnswerSink, ClientSink {
   }
 
   @Override
+  public int coordinatorId() {
+    return peerId;
+  }
+
+  @Override
   public void onValue(ReplicaValue message) {
     send(message);
   }

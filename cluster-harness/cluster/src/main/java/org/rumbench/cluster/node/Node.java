@@ -35,6 +35,7 @@ import org.rumbench.cluster.replica.Lanes;
 import org.rumbench.cluster.replica.Replica;
 import org.rumbench.cluster.replica.ReplicaSpec;
 import org.rumbench.cluster.ring.Ring;
+import org.rumbench.cluster.trace.TraceEndpoint;
 import org.rumbench.cluster.version.VersionHorizon;
 import org.rumbench.runtime.Completion;
 import org.rumbench.runtime.Environment;
@@ -99,6 +100,12 @@ public final class Node implements FrameHandler {
   /// Sets a listener for what this node's coordinator and replicas say to each other; call it before [#start].
   public void listen(QuorumListener told) {
     listener = told;
+  }
+
+  /// Traces the requests that this node coordinates or executes; call it before [#start].
+  public void trace(TraceEndpoint endpoint) {
+    coordinator.trace(endpoint);
+    replica.trace(endpoint);
   }
 
   /// Opens identity and engine as jobs, and in between starts listening and dials the peers; [#started] has an outcome
@@ -393,6 +400,7 @@ public final class Node implements FrameHandler {
 
     @Override
     public boolean send(int nodeId, ReplicaRead message) {
+      coordinator.onSending(nodeId, message.requestId);
       listener.onAsk(nodeId, message);
       if (nodeId == id) {
         Node.this.read(message, localAnswers);
@@ -403,6 +411,7 @@ public final class Node implements FrameHandler {
 
     @Override
     public boolean send(int nodeId, ReplicaWrite message) {
+      coordinator.onSending(nodeId, message.requestId);
       listener.onAsk(nodeId, message);
       if (nodeId == id) {
         Node.this.write(message, localAnswers);
@@ -413,6 +422,7 @@ public final class Node implements FrameHandler {
 
     @Override
     public boolean send(int nodeId, ReplicaScan message) {
+      coordinator.onSending(nodeId, message.requestId);
       if (nodeId == id) {
         replica.scan(message, localAnswers);
         return true;
@@ -432,6 +442,11 @@ public final class Node implements FrameHandler {
 
   /// Passes the local replica's answers to the coordinator without a connection.
   private final class LocalAnswers implements AnswerSink {
+    @Override
+    public int coordinatorId() {
+      return id;
+    }
+
     @Override
     public void onValue(ReplicaValue message) {
       answered(id, message);

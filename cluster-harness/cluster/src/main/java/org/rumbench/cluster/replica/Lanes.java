@@ -9,6 +9,11 @@ public interface Lanes extends AutoCloseable {
   /// before this returns.
   void submit(long keyHash, LaneTask task);
 
+  /// The index of the lane that runs a task; -1 for the owner's loop.
+  default int laneOf(long keyHash, LaneTask task) {
+    return -1;
+  }
+
   /// Runs what was submitted, then ends. Idempotent.
   @Override
   void close();

@@ -5,6 +5,7 @@ import org.jspecify.annotations.Nullable;
 import org.rumbench.cluster.message.RecordState;
 import org.rumbench.cluster.message.ReplicaRead;
 import org.rumbench.cluster.message.ReplicaStatus;
+import org.rumbench.cluster.trace.TaskTrace;
 import org.rumbench.engine.ReadOutcome;
 import org.rumbench.engine.ReadResult;
 import org.rumbench.storage.IoPurpose;
@@ -25,6 +26,7 @@ final class ReadTask implements LaneTask {
   private long deadlineNanos;
   private ReplicaStatus status = ReplicaStatus.OK;
   private String text = "";
+  TaskTrace trace = TaskTrace.NONE;
 
   ReadTask(Replica replica) {
     this.replica = replica;
@@ -57,6 +59,7 @@ final class ReadTask implements LaneTask {
       status = ReplicaStatus.EXPIRED;
       return;
     }
+    trace.enterEngine();
     try {
       long now = replica.wallMillis();
       replica.engine().get(key, 0, keyLength, IoPurpose.USER_READ, now, result);
@@ -67,11 +70,14 @@ final class ReadTask implements LaneTask {
     } catch (StorageException | IllegalStateException e) {
       status = ReplicaStatus.FAILED;
       text = String.valueOf(e.getMessage());
+    } finally {
+      trace.leaveEngine();
     }
   }
 
   @Override
   public void onRan() {
+    trace.onReturned();
     replica.onTaskLeft();
     AnswerSink target = sink;
     sink = null;

@@ -13,6 +13,9 @@ import org.rumbench.cluster.message.ReplicaScan;
 import org.rumbench.cluster.message.ReplicaStatus;
 import org.rumbench.cluster.message.ReplicaValue;
 import org.rumbench.cluster.message.ReplicaWrite;
+import org.rumbench.cluster.trace.LatencyCause;
+import org.rumbench.cluster.trace.TaskTrace;
+import org.rumbench.cluster.trace.TraceEndpoint;
 import org.rumbench.cluster.version.Actor;
 import org.rumbench.cluster.version.HybridTime;
 import org.rumbench.cluster.version.StoredValue;
@@ -68,6 +71,7 @@ public final class Replica {
   private final ReplicaAck ack = new ReplicaAck();
   private final ReplicaPage page = new ReplicaPage();
   private final UnsyncedWrites unsynced = new UnsyncedWrites(this);
+  private @Nullable TraceEndpoint tracing;
   private @Nullable OpenJob opening;
   private @Nullable JobHandle openingHandle;
   private @Nullable StorageEngine engine;
@@ -98,12 +102,21 @@ public final class Replica {
     this.tickNanos = environment.clock().nanos();
   }
 
+  /// Traces tasks and the engine; call it before [#open].
+  public void trace(TraceEndpoint endpoint) {
+    tracing = endpoint;
+  }
+
+  private TaskTrace beginTrace() {
+    return tracing == null ? TaskTrace.NONE : tracing.beginTask();
+  }
+
   /// Opens the engine as a job; `nodeLife` is a number that no other life of this node has. `onOpened` is called on the
   /// loop, with null if the engine is open, else with the failure.
   public void open(long nodeLife, Consumer<@Nullable RuntimeException> onOpened) {
     life = nodeLife;
-    OpenJob job =
-        spec.factory().open(new EngineContext(environment, storage, spec.options(), spec.listener()));
+    EngineContext context = new EngineContext(environment, storage, spec.options(), spec.listener());
+    OpenJob job = spec.factory().open(EngineTracing.instrument(context, tracing));
     JobHandle handle = environment.scheduler().submit(job, Priority.OPEN);
     opening = job;
     openingHandle = handle;
@@ -144,18 +157,20 @@ public final class Replica {
       freeReads.addLast(task);
       answerValue(sink, task.requestId(), ReplicaStatus.OVERLOADED, "");
     } else {
-      submit(task.keyHash(), task);
+      task.trace = beginTrace();
+      submit(task.keyHash(), task, task.trace);
     }
   }
 
-  private void submit(long keyHash, LaneTask task) {
+  private void submit(long keyHash, LaneTask task, TaskTrace trace) {
     underWay++;
+    trace.onSubmitted(lanes.laneOf(keyHash, task));
     lanes.submit(keyHash, task);
   }
 
   private void submit(WriteTask task) {
     unsynced.begun(task);
-    submit(task.keyHash(), task);
+    submit(task.keyHash(), task, task.trace);
   }
 
   /// The engine has completed a task or refused it.
@@ -181,6 +196,7 @@ public final class Replica {
   }
 
   void answerRead(ReadTask task, AnswerSink sink) {
+    task.trace.deliver(sink.coordinatorId(), task.requestId());
     if (task.status() != ReplicaStatus.OK) {
       counts.notDone(task.status(), task.text());
       answerValue(sink, task.requestId(), task.status(), task.text());
@@ -238,6 +254,7 @@ public final class Replica {
           ? new MergeTask(this, mode, new Actor(nodeId, life), mostStateBytes)
           : new WriteTask(this);
     }
+    task.trace = beginTrace();
     task.fill(message, sink, deadline(message.budgetMillis));
     if (isFull()) {
       counts.overloaded++;
@@ -333,6 +350,7 @@ public final class Replica {
         break;
       }
       isRetrying = true;
+      task.trace.onWaited(LatencyCause.WRITE_STALL);
       task.restart();
       submit(task);
     }
@@ -343,6 +361,7 @@ public final class Replica {
     long now = nanos();
     for (WriteTask task = parked.peekFirst(); task != null && task.isExpired(now); task = parked.peekFirst()) {
       parked.removeFirst();
+      task.trace.onWaited(LatencyCause.WRITE_STALL);
       counts.writeNotDone(ReplicaStatus.EXPIRED, "");
       ack.state.clear();
       answerAck(task.takeSink(), task.requestId(), ReplicaStatus.EXPIRED, "");
@@ -379,12 +398,14 @@ public final class Replica {
         counts.overloaded++;
         answerPage(sink, task.requestId(), ReplicaStatus.OVERLOADED, "");
       } else {
-        submit(0, task);
+        task.trace = beginTrace();
+        submit(0, task, task.trace);
       }
     }
   }
 
   void onScanned(ScanTask task) {
+    task.trace.deliver(task.sink().coordinatorId(), task.requestId());
     if (task.status() != ReplicaStatus.OK) {
       counts.notDone(task.status(), "");
       answerPage(task.sink(), task.requestId(), task.status(), task.text());
@@ -453,6 +474,9 @@ public final class Replica {
   /// other nodes may share, goes on. Parked writes are dropped without an answer, and their senders time out. The
   /// completion is done when all this is over. Idempotent.
   public Completion close() {
+    if (tracing != null) {
+      tracing.close();
+    }
     Completion begun = closed;
     if (begun == null) {
       begun = environment.scheduler().submit(new CloseJob(lanes, opening, openingHandle), Priority.OPEN).completion();

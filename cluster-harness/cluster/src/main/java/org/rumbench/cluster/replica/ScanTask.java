@@ -6,6 +6,7 @@ import org.rumbench.cluster.message.PageWriter;
 import org.rumbench.cluster.message.RecordState;
 import org.rumbench.cluster.message.ReplicaScan;
 import org.rumbench.cluster.message.ReplicaStatus;
+import org.rumbench.cluster.trace.TaskTrace;
 import org.rumbench.engine.Cursor;
 import org.rumbench.engine.ReadOutcome;
 import org.rumbench.storage.IoPurpose;
@@ -25,6 +26,7 @@ final class ScanTask implements LaneTask {
   private final long deadlineNanos;
   private ReplicaStatus status = ReplicaStatus.OK;
   private String text = "";
+  TaskTrace trace = TaskTrace.NONE;
   private boolean isLast;
 
   ScanTask(Replica replica, ReplicaScan message, AnswerSink sink, long deadlineNanos) {
@@ -53,6 +55,7 @@ final class ScanTask implements LaneTask {
       status = ReplicaStatus.EXPIRED;
       return;
     }
+    trace.enterEngine();
     try (Cursor cursor = replica.engine().scan(from, null, IoPurpose.SCAN, replica.wallMillis(), null)) {
       boolean hasRecord = cursor.next();
       while (hasRecord && page.recordCount() < count && page.lengthBytes() < PAGE_BYTES) {
@@ -66,11 +69,14 @@ final class ScanTask implements LaneTask {
     } catch (StorageException | IllegalStateException e) {
       status = ReplicaStatus.FAILED;
       text = String.valueOf(e.getMessage());
+    } finally {
+      trace.leaveEngine();
     }
   }
 
   @Override
   public void onRan() {
+    trace.onReturned();
     replica.onTaskLeft();
     replica.onScanned(this);
   }

@@ -6,6 +6,7 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
+import org.rumbench.cluster.trace.LatencyCause;
 
 /// The writes that a replica's engine has and has not ended, and the reads that wait for some of them.
 ///
@@ -61,6 +62,7 @@ final class UnsyncedWrites {
       Waiting read = each.next();
       if (read.writes.remove(task) && read.writes.isEmpty()) {
         each.remove();
+        read.read.trace.onWaited(LatencyCause.FSYNC);
         due.add(read);
       }
     }

@@ -5,6 +5,8 @@ import org.rumbench.cluster.message.ReplicaAck;
 import org.rumbench.cluster.message.ReplicaStatus;
 import org.rumbench.cluster.message.ReplicaWrite;
 import org.rumbench.cluster.message.WriteOrigin;
+import org.rumbench.cluster.trace.LatencyCause;
+import org.rumbench.cluster.trace.TaskTrace;
 import org.rumbench.cluster.version.StoredValue;
 import org.rumbench.engine.WriteBatch;
 import org.rumbench.engine.WriteCompletion;
@@ -30,6 +32,7 @@ class WriteTask implements LaneTask, WriteCompletion {
   int keyBytes;
   int valueBytes;
   int versionBytes;
+  TaskTrace trace = TaskTrace.NONE;
   private @Nullable WriteStatus status;
   private @Nullable RuntimeException failure;
   /// Whether its time was over before the engine was reached.
@@ -91,11 +94,14 @@ class WriteTask implements LaneTask, WriteCompletion {
       isLate = true;
       return;
     }
+    trace.enterEngine();
     try {
       prepare();
       status = replica.engine().write(batch, replica.durability(), this);
     } catch (StorageException | IllegalStateException e) {
       failure = e;
+    } finally {
+      trace.leaveEngine();
     }
   }
 
@@ -117,6 +123,7 @@ class WriteTask implements LaneTask, WriteCompletion {
 
   @Override
   public void onRan() {
+    trace.onReturned();
     WriteStatus outcome = status;
     if (outcome != WriteStatus.PENDING) {
       replica.onTaskLeft();
@@ -153,6 +160,7 @@ class WriteTask implements LaneTask, WriteCompletion {
   }
 
   private void end() {
+    trace.onWaited(LatencyCause.FSYNC);
     replica.onTaskLeft();
     replica.onWriteEnded(this, failure == null ? ReplicaStatus.OK : ReplicaStatus.FAILED);
   }
@@ -164,6 +172,7 @@ class WriteTask implements LaneTask, WriteCompletion {
     if (target == null) {
       throw new AssertionError("a write is answered once");
     }
+    trace.deliver(target.coordinatorId(), requestId);
     return target;
   }
 

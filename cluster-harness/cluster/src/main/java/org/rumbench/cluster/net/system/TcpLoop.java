@@ -42,6 +42,7 @@ public final class TcpLoop implements Network, AutoCloseable {
   private final EventLoop loop;
   private final Map<NodeAddress, Reservation> reservations = new ConcurrentHashMap<>();
   private final Runnable flush = this::flushAll;
+  private volatile Runnable flushListener = () -> {};
   private List<TcpConnection> dirty = new ArrayList<>();
   private List<TcpConnection> flushing = new ArrayList<>();
 
@@ -200,6 +201,11 @@ public final class TcpLoop implements Network, AutoCloseable {
     }
   }
 
+  /// Sets what runs on the loop just before the frames of a turn are written to their sockets.
+  public void onFlush(Runnable listener) {
+    flushListener = listener;
+  }
+
   /// Has the connection flushed at the end of this turn.
   void markDirty(TcpConnection connection) {
     if (dirty.isEmpty()) {
@@ -209,6 +215,7 @@ public final class TcpLoop implements Network, AutoCloseable {
   }
 
   private void flushAll() {
+    flushListener.run();
     List<TcpConnection> now = dirty;
     dirty = flushing;
     flushing = now;

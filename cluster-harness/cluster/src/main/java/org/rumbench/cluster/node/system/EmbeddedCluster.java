@@ -24,6 +24,8 @@ import org.rumbench.cluster.node.NodeMetrics;
 import org.rumbench.cluster.replica.Lanes;
 import org.rumbench.cluster.replica.Replica;
 import org.rumbench.cluster.replica.system.ThreadLanes;
+import org.rumbench.cluster.trace.ThreadTimeline;
+import org.rumbench.cluster.trace.Tracer;
 import org.rumbench.runtime.Entropy;
 import org.rumbench.runtime.Environment;
 import org.rumbench.runtime.JobHandle;
@@ -44,6 +46,9 @@ public final class EmbeddedCluster implements AutoCloseable {
   private final Entropy entropy;
   private final List<NodeSpec> specs;
   private final Surroundings surroundings;
+  private final @Nullable Tracer tracer;
+  /// One for each loop, if there is a tracer.
+  private final List<ThreadTimeline> timelines = new ArrayList<>();
   private final List<TcpLoop> loops = new ArrayList<>();
   private final List<Slot> slots = new ArrayList<>();
   private final List<AttachedClient> clients = new ArrayList<>();
@@ -68,7 +73,9 @@ public final class EmbeddedCluster implements AutoCloseable {
   private record AttachedClient(ClusterClient client, TcpLoop loop) {}
 
   private EmbeddedCluster(
-      ClusterConfig config, List<NodeSpec> specs, SystemRuntime runtime, Entropy entropy, Surroundings surroundings) {
+      ClusterConfig config, List<NodeSpec> specs, SystemRuntime runtime, Entropy entropy, Surroundings surroundings,
+      @Nullable Tracer tracer) {
+    this.tracer = tracer;
     this.config = config;
     this.surroundings = surroundings;
     this.specs = List.copyOf(specs);
@@ -88,11 +95,18 @@ public final class EmbeddedCluster implements AutoCloseable {
   public static EmbeddedCluster start(
       ClusterConfig config, List<NodeSpec> specs, SystemRuntime runtime, Entropy entropy, int basePort,
       Surroundings surroundings) {
+    return start(config, specs, runtime, entropy, basePort, surroundings, null);
+  }
+
+  /// Starts a cluster whose nodes report to `tracer`, unless that is null.
+  public static EmbeddedCluster start(
+      ClusterConfig config, List<NodeSpec> specs, SystemRuntime runtime, Entropy entropy, int basePort,
+      Surroundings surroundings, @Nullable Tracer tracer) {
     if (config.quorums().replicas() > specs.size()) {
       throw new IllegalArgumentException(
           "cluster.replicas is " + config.quorums().replicas() + " but the cluster has " + specs.size() + " nodes");
     }
-    EmbeddedCluster cluster = new EmbeddedCluster(config, specs, runtime, entropy, surroundings);
+    EmbeddedCluster cluster = new EmbeddedCluster(config, specs, runtime, entropy, surroundings, tracer);
     try {
       cluster.startAll(basePort);
       return cluster;
@@ -105,6 +119,10 @@ public final class EmbeddedCluster implements AutoCloseable {
   private void startAll(int basePort) {
     for (int i = 0; i < Math.min(config.threads().eventLoops(), specs.size()); i++) {
       loops.add(TcpLoop.start("cluster-loop-" + i));
+      if (tracer != null) {
+        timelines.add(tracer.newTimeline());
+        loops.getLast().onFlush(timelines.getLast()::onFlush);
+      }
     }
     List<Member> members = new ArrayList<>();
     for (int id = 0; id < specs.size(); id++) {
@@ -146,6 +164,9 @@ public final class EmbeddedCluster implements AutoCloseable {
         () -> new Node(id, config, view, environment, network, storage, spec.engine(), lanes));
     slot.node = node;
     run(slot.loop, () -> {
+      if (tracer != null) {
+        node.trace(tracer.addNode(id, timelines.get(id % timelines.size())));
+      }
       node.started().onDone(failure -> settle(started, failure));
       node.start();
     });

@@ -34,9 +34,13 @@ public final class ThreadLanes implements Lanes {
 
   @Override
   public void submit(long keyHash, LaneTask task) {
+    lanes[laneOf(keyHash, task)].tasks.add(task);
+  }
+
+  @Override
+  public int laneOf(long keyHash, LaneTask task) {
     boolean isFirst = task.isWrite() || lanes.length == 1;
-    int index = isFirst ? 0 : 1 + (int) Long.remainderUnsigned(keyHash, lanes.length - 1);
-    lanes[index].tasks.add(task);
+    return isFirst ? 0 : 1 + (int) Long.remainderUnsigned(keyHash, lanes.length - 1);
   }
 
   private void onRan(LaneTask task) {

@@ -1,0 +1,185 @@
+package org.rumbench.cluster.trace;
+
+import java.lang.invoke.VarHandle;
+import java.util.Arrays;
+import java.util.concurrent.atomic.AtomicLong;
+
+/// The recent engine activity of one event loop or lane: a ring of state changes. One writer, any reader.
+///
+/// An entry is a time and the state that begins then. Running totals at each block of entries keep a query at
+/// O(log entries). An interval that has left the ring reads as idle.
+public final class ThreadTimeline {
+  static final int CAPACITY = 1 << 17;
+  private static final int BLOCK = 64;
+  /// Readers skip the oldest entries, which the writer may be replacing.
+  private static final int READABLE = CAPACITY - 64 * BLOCK;
+  /// States are the ordinals of [LatencyCause] and the two idle states below.
+  private static final int STATE_BITS = 4;
+  private static final int STATES = 1 << STATE_BITS;
+  private static final int IDLE = STATES - 1;
+  private static final int FLUSHED = STATES - 2;
+  private static final int COMPUTING = LatencyCause.ENGINE_CPU.ordinal();
+  /// Reading a thread's CPU time is a system call, so shorter intervals are assumed to be on the CPU.
+  private static final long CPU_CHECK_NANOS = 100_000;
+  private static final int MAX_TURN_ENTRIES = 1_024;
+
+  private final Tracer tracer;
+  private final long originNanos;
+  private final long[] entries = new long[CAPACITY];
+  private final long[] blockTotals = new long[CAPACITY / BLOCK * STATES];
+  private final long[] totals = new long[STATES];
+  /// The writer's release publishes entries and block totals to a reader's acquire.
+  private final AtomicLong count = new AtomicLong();
+  private volatile boolean reportsFlushes;
+  private int state = IDLE;
+  private long sinceNanos;
+  private long cpuNanos;
+  private long cpuReadNanos;
+
+  ThreadTimeline(Tracer tracer) {
+    this.tracer = tracer;
+    originNanos = tracer.nanos();
+    sinceNanos = originNanos;
+    cpuReadNanos = originNanos - CPU_CHECK_NANOS;
+    append(originNanos, IDLE);
+  }
+
+  /// An engine call begins on this thread; returns the time.
+  long enterEngine() {
+    tracer.setCurrent(this);
+    return change(COMPUTING);
+  }
+
+  /// The engine call returns; returns the time.
+  long leaveEngine() {
+    return change(IDLE);
+  }
+
+  boolean isComputing() {
+    return state == COMPUTING;
+  }
+
+  void switchTo(LatencyCause cause) {
+    change(cause.ordinal());
+  }
+
+  /// The event loop writes the messages of this turn to its sockets.
+  public void onFlush() {
+    if (tracer.isEnabled()) {
+      if (!reportsFlushes) {
+        reportsFlushes = true;
+      }
+      change(FLUSHED);
+    }
+  }
+
+  private long change(int next) {
+    long now = Math.max(sinceNanos, tracer.nanos());
+    if (state == COMPUTING && now - sinceNanos >= CPU_CHECK_NANOS) {
+      long onCpuNanos = readCpu(now);
+      if (onCpuNanos < now - sinceNanos) {
+        append(sinceNanos + onCpuNanos, LatencyCause.UNATTRIBUTED.ordinal());
+      }
+    } else if (next == COMPUTING && now - cpuReadNanos >= CPU_CHECK_NANOS) {
+      readCpu(now);
+    }
+    append(now, next);
+    return now;
+  }
+
+  /// The thread's CPU time since the previous reading.
+  private long readCpu(long now) {
+    long before = cpuNanos;
+    cpuNanos = tracer.threadCpuNanos();
+    cpuReadNanos = now;
+    return Math.max(0, cpuNanos - before);
+  }
+
+  private void append(long nanos, int next) {
+    long index = count.getPlain();
+    totals[state] += nanos - sinceNanos;
+    if (index % BLOCK == 0) {
+      System.arraycopy(totals, 0, blockTotals, totalsOffset(index), STATES);
+    }
+    entries[(int) (index & (CAPACITY - 1))] = ((nanos - originNanos) << STATE_BITS) | next;
+    state = next;
+    sinceNanos = nanos;
+    count.setRelease(index + 1);
+  }
+
+  /// Sets `busyNanos`, by cause, to the time in engine calls within an interval.
+  void measure(long fromNanos, long toNanos, long[] busyNanos) {
+    Arrays.fill(busyNanos, 0);
+    long size = count.getAcquire();
+    long first = indexAt(fromNanos, size);
+    long last = indexAt(toNanos, size);
+    long index = first;
+    while (index <= last) {
+      if (index > first && index % BLOCK == 0 && last - index >= BLOCK) {
+        long target = last - last % BLOCK;
+        for (int cause = 0; cause < busyNanos.length; cause++) {
+          busyNanos[cause] += blockTotals[totalsOffset(target) + cause] - blockTotals[totalsOffset(index) + cause];
+        }
+        index = target;
+      }
+      int cause = stateAt(index);
+      if (cause < busyNanos.length) {
+        long end = index == last ? toNanos : nanosAt(index + 1);
+        busyNanos[cause] += Math.max(0, end - Math.max(fromNanos, nanosAt(index)));
+      }
+      index++;
+    }
+    VarHandle.acquireFence();
+    if (count.getAcquire() - size >= CAPACITY - READABLE) {
+      Arrays.fill(busyNanos, 0); // The writer may have overtaken this reader.
+    }
+  }
+
+  /// When a message that this loop sent at `sentNanos` left it: at the end of that turn. A simulated loop reports no
+  /// flushes, but its clock stands still between the engine calls of a turn, so the turn ends with the first idle time.
+  long departureNanos(long sentNanos, long arrivalNanos) {
+    long size = count.getAcquire();
+    long first = indexAt(sentNanos, size);
+    for (long index = first; index < Math.min(size, first + MAX_TURN_ENTRIES); index++) {
+      boolean isTurnOver = reportsFlushes
+          ? index > first && stateAt(index) == FLUSHED
+          : stateAt(index) == IDLE && (index + 1 == size || nanosAt(index + 1) > nanosAt(index));
+      if (isTurnOver) {
+        return Math.clamp(nanosAt(index), sentNanos, arrivalNanos);
+      }
+    }
+    return sentNanos;
+  }
+
+  /// The last entry at or before a time, else the oldest. Gallops from the end, because most queries are recent.
+  private long indexAt(long nanos, long size) {
+    long oldest = Math.max(0, size - READABLE);
+    long high = size;
+    long low = size - 1;
+    for (long step = 4; low > oldest && nanosAt(low) > nanos; step *= 4) {
+      high = low;
+      low = Math.max(oldest, low - step);
+    }
+    while (high - low > 1) {
+      long middle = (low + high) >>> 1;
+      if (nanosAt(middle) > nanos) {
+        high = middle;
+      } else {
+        low = middle;
+      }
+    }
+    return low;
+  }
+
+  private long nanosAt(long index) {
+    return originNanos + (entries[(int) (index & (CAPACITY - 1))] >> STATE_BITS);
+  }
+
+  private int stateAt(long index) {
+    return (int) (entries[(int) (index & (CAPACITY - 1))] & (STATES - 1));
+  }
+
+  private static int totalsOffset(long index) {
+    return (int) (index & (CAPACITY - 1)) / BLOCK * STATES;
+  }
+}

@@ -1,0 +1,104 @@
+package org.rumbench.cluster.trace;
+
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import org.rumbench.cluster.flight.FlightTable;
+import org.rumbench.runtime.Environment;
+import org.rumbench.storage.Storage;
+
+/// The tracing state of the client, or of a node until it stops. Used on its owner's loop unless stated otherwise.
+public final class TraceEndpoint {
+  final Tracer tracer;
+  final int id;
+  /// Null for the client, whose loop calls no engine.
+  final @Nullable ThreadTimeline loop;
+  private final List<ThreadTimeline> lanes = new ArrayList<>();
+  private final ArrayDeque<TaskTrace> freeTasks = new ArrayDeque<>();
+  /// By slot of the owner's flight table; peers look traces up here to deliver their paths.
+  private volatile RemoteTrace[] requests = new RemoteTrace[0];
+  private int backgroundJobs;
+  private boolean isClosed;
+
+  TraceEndpoint(Tracer tracer, int id, @Nullable ThreadTimeline loop) {
+    this.tracer = tracer;
+    this.id = id;
+    this.loop = loop;
+  }
+
+  /// Whether new requests are traced.
+  public boolean isEnabled() {
+    return tracer.isEnabled();
+  }
+
+  /// Starts the trace of a request in the owner's flight table.
+  public RemoteTrace beginRequest(long requestId, long beginNanos) {
+    int slot = FlightTable.slotOf(requestId);
+    RemoteTrace[] known = requests;
+    if (slot >= known.length) {
+      RemoteTrace[] grown = new RemoteTrace[2 * slot + 1];
+      Arrays.setAll(grown, i -> i < known.length ? known[i] : new RemoteTrace(this));
+      requests = grown;
+    }
+    RemoteTrace trace = requests[slot];
+    trace.begin(requestId, beginNanos);
+    return trace;
+  }
+
+  /// Starts the trace of an engine task; [TaskTrace#NONE] while tracing is disabled.
+  public TaskTrace beginTask() {
+    if (!isEnabled()) {
+      return TaskTrace.NONE;
+    }
+    TaskTrace trace = freeTasks.isEmpty() ? new TaskTrace(this) : freeTasks.removeLast();
+    trace.begin(tracer.nanos());
+    return trace;
+  }
+
+  void recycle(TaskTrace trace) {
+    freeTasks.addLast(trace);
+  }
+
+  ThreadTimeline lane(int index) {
+    while (lanes.size() <= index) {
+      lanes.add(tracer.newTimeline());
+    }
+    return lanes.get(index);
+  }
+
+  /// Hands the path of a reply to the endpoint that waits for it, before the reply is sent.
+  void deliver(int requesterId, long requestId, RequestPath path) {
+    TraceEndpoint requester = tracer.endpoint(requesterId);
+    int slot = FlightTable.slotOf(requestId);
+    if (requester != null && slot < requester.requests.length) {
+      requester.requests[slot].accept(requestId, id, path);
+    }
+  }
+
+  /// The engine's storage, with the I/O of traced calls timed.
+  public Storage timed(Storage storage) {
+    return new TimedStorage(storage, tracer);
+  }
+
+  /// The engine's environment, with the background work of traced calls timed.
+  public Environment timed(Environment environment) {
+    return new Environment(
+        environment.clock(), new TimedScheduler(environment.scheduler(), tracer), environment.entropy());
+  }
+
+  /// A background job of the engine began (1) or ended (-1). Any thread.
+  public synchronized void onBackgroundJobs(int change, long nanos) {
+    if (!isClosed && backgroundJobs + change >= 0) {
+      backgroundJobs += change;
+      tracer.background().add(change, nanos);
+    }
+  }
+
+  /// The node has stopped, and so have its background jobs. Any thread; idempotent.
+  public synchronized void close() {
+    onBackgroundJobs(-backgroundJobs, tracer.nanos());
+    isClosed = true;
+  }
+}
