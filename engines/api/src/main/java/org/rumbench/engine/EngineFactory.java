@@ -28,6 +28,13 @@ public interface EngineFactory {
     return Map.of();
   }
 
+  /// Options for an engine that has `budgetBytes` of memory (1 MiB or more), applied over the defaults. They should
+  /// size the write buffers and keep the design's own cache of file contents small: what the engine leaves of the
+  /// budget becomes a read cache ([org.rumbench.engine.budget.BudgetedFactory]). Empty: the defaults apply.
+  default Map<String, String> optionsForBudget(long budgetBytes) {
+    return Map.of();
+  }
+
   /// Whether it is a real design (shown and run by default) or a test engine.
   default boolean isTestEngine() {
     return false;

@@ -12,6 +12,7 @@ import org.rumbench.engine.EngineOptions;
 import org.rumbench.engine.Forecast;
 import org.rumbench.engine.OpenJob;
 import org.rumbench.engine.OptionSpec;
+import org.rumbench.engine.budget.BudgetOptions;
 
 /// The design `bitcask`: one append-only log, all keys in memory, one read of a file per look-up, no order.
 public final class BitcaskFactory implements EngineFactory {
@@ -43,6 +44,13 @@ public final class BitcaskFactory implements EngineFactory {
   @Override
   public Optional<Forecast> forecast(EngineOptions options, DataProfile data) {
     return new BitcaskForecast(BitcaskOptions.of(options), data).forecast();
+  }
+
+  /// The hints of a segment stay in memory until it is sealed. No option shrinks the key directory.
+  @Override
+  public Map<String, String> optionsForBudget(long budgetBytes) {
+    return BudgetOptions.scaled(options(), budgetBytes,
+        "segmentBytes", "smallSegmentBytes", "mergeMinimumDeadBytes", "mergeMaximumInputBytes", "maximumDeadBytes");
   }
 
   @Override

@@ -17,6 +17,7 @@ import org.rumbench.engine.EngineOptions;
 import org.rumbench.engine.Forecast;
 import org.rumbench.engine.OpenJob;
 import org.rumbench.engine.OptionSpec;
+import org.rumbench.engine.budget.BudgetOptions;
 import org.rumbench.lsm.compaction.CompactionPolicy;
 
 /// A design over the LSM tree: a compaction policy with its options. All else is the same for each of them.
@@ -77,6 +78,13 @@ abstract sealed class LsmFactory implements EngineFactory
   @Override
   public Optional<Forecast> forecast(EngineOptions options, DataProfile data) {
     return new TreeForecast(LsmOptions.of(options), data).of(policy(options));
+  }
+
+  @Override
+  public Map<String, String> optionsForBudget(long budgetBytes) {
+    return BudgetOptions.scaled(options(), budgetBytes,
+        "memtableBytes", "logReserveBytes", "baseLevelBytes", "tableBytes", "minTableBytes", "targetTableBytes",
+        "minShardBytes");
   }
 
   @Override

@@ -3,6 +3,8 @@ package org.rumbench.memory;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
+import org.rumbench.bitcask.BitcaskFactory;
 import org.rumbench.engine.Capability;
 import org.rumbench.engine.EngineContext;
 import org.rumbench.engine.EngineFactory;
@@ -35,6 +37,14 @@ public final class MemoryFactory implements EngineFactory {
   public Map<String, String> miniature() {
     return Map.of(
         "memoryBytes", "1m", "segmentBytes", "4k", "mergeMinimumDeadBytes", "1k", "smallSegmentBytes", "512");
+  }
+
+  /// Its own cache of values is the point of this design, so that gets all but the room for the log's hint buffers.
+  @Override
+  public Map<String, String> optionsForBudget(long budgetBytes) {
+    Map<String, String> options = new TreeMap<>(new BitcaskFactory().optionsForBudget(budgetBytes));
+    options.put("memoryBytes", Long.toString(budgetBytes / 4 * 3));
+    return options;
   }
 
   @Override

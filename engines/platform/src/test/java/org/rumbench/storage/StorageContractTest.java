@@ -9,6 +9,7 @@ import org.rumbench.runtime.Seeds;
 import org.rumbench.storage.fault.CrashStorage;
 import org.rumbench.storage.sim.MemoryMedium;
 import org.rumbench.storage.system.ChannelStorage;
+import org.rumbench.storage.system.DirectReadStorage;
 import org.rumbench.storage.system.DirectStorage;
 import org.rumbench.storage.system.MappedStorage;
 
@@ -56,6 +57,14 @@ class StorageContractTest {
     check(3, false, loop -> {
       Path path = fresh();
       return () -> DirectStorage.open(path, loop.environment(1));
+    });
+  }
+
+  @Test
+  void directReadsKeepWhatIsAppendedAndCountIt() {
+    check(3, false, loop -> {
+      Path path = fresh();
+      return () -> DirectReadStorage.open(path, loop.environment(1));
     });
   }
 

@@ -10,6 +10,7 @@ import org.rumbench.engine.EngineContext;
 import org.rumbench.engine.EngineFactory;
 import org.rumbench.engine.OpenJob;
 import org.rumbench.engine.OptionSpec;
+import org.rumbench.engine.budget.BudgetOptions;
 
 /// The design `wisckey`: keys and pointers in a leveled tree, values in a log that is the commit log as well.
 public final class WisckeyFactory implements EngineFactory {
@@ -53,6 +54,12 @@ public final class WisckeyFactory implements EngineFactory {
         "tableBytes", "1k",
         "blockBytes", "128",
         "blockCacheBytes", "32k");
+  }
+
+  @Override
+  public Map<String, String> optionsForBudget(long budgetBytes) {
+    return BudgetOptions.scaled(options(), budgetBytes,
+        "memtableBytes", "baseLevelBytes", "tableBytes", "segmentBytes", "collectPayBytes", "collectStallBytes");
   }
 
   @Override

@@ -16,6 +16,7 @@ import org.rumbench.engine.EngineOptions;
 import org.rumbench.engine.Forecast;
 import org.rumbench.engine.OpenJob;
 import org.rumbench.engine.OptionSpec;
+import org.rumbench.engine.budget.BudgetOptions;
 
 /// The design `two-component`: a memory tree merged into a B-tree on disk, subtree by subtree, after O'Neil et al.
 /// 1996.
@@ -60,6 +61,12 @@ public final class TwoComponentFactory implements EngineFactory {
   @Override
   public Optional<Forecast> forecast(EngineOptions options, DataProfile data) {
     return Optional.of(new RollingForecast(TwoComponentOptions.of(options), data).forecast());
+  }
+
+  @Override
+  public Map<String, String> optionsForBudget(long budgetBytes) {
+    return BudgetOptions.scaled(options(), budgetBytes,
+        "memtableBytes", "logReserveBytes", "subtreeBytes");
   }
 
   @Override

@@ -6,7 +6,7 @@ import org.rumbench.storage.medium.MediumFile;
 
 /// A file read and written through the page cache. Logical and issued length are the file's length; a reservation lies
 /// beyond it.
-final class ChannelBytes implements MediumFile {
+sealed class ChannelBytes implements MediumFile permits DirectReadBytes {
   private final RawFile file;
   private volatile long lengthBytes;
   private volatile long reservedBytes;

@@ -2,6 +2,7 @@ package org.rumbench.storage.system;
 
 import java.lang.ref.Reference;
 import java.nio.file.Path;
+import org.agrona.BitUtil;
 import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
 import org.rumbench.storage.DeviceException;
@@ -66,7 +67,7 @@ final class DescriptorFile implements RawFile {
     NativeScratch scratch = scratches.get();
     if (target.byteArray() == null) {
       try {
-        readInto(scratch, target.addressOffset() + targetOffset, position, lengthBytes);
+        readInto(scratch, target.addressOffset() + targetOffset, position, lengthBytes, lengthBytes);
       } finally {
         Reference.reachabilityFence(target);
       }
@@ -75,17 +76,35 @@ final class DescriptorFile implements RawFile {
     int done = 0;
     while (done < lengthBytes) {
       int part = Math.min(lengthBytes - done, NativeScratch.CAPACITY_BYTES);
-      readInto(scratch, scratch.address, position + done, part);
+      readInto(scratch, scratch.address, position + done, part, part);
       target.putBytes(targetOffset + done, scratch.buffer, 0, part);
       done += part;
     }
   }
 
-  private void readInto(NativeScratch scratch, long address, long position, int lengthBytes) {
+  /// Reads any range of a file opened with O_DIRECT by reading the blocks around it; returns the bytes of those blocks.
+  long readAligned(long position, MutableDirectBuffer target, int targetOffset, int lengthBytes) {
+    NativeScratch scratch = scratches.get();
+    long transferred = 0;
+    int done = 0;
+    while (done < lengthBytes) {
+      int skipped = (int) ((position + done) % NativeScratch.ALIGNMENT_BYTES);
+      int part = Math.min(lengthBytes - done, NativeScratch.CAPACITY_BYTES - skipped);
+      int aligned = BitUtil.align(skipped + part, NativeScratch.ALIGNMENT_BYTES);
+      readInto(scratch, scratch.address, position + done - skipped, skipped + part, aligned);
+      target.putBytes(targetOffset + done, scratch.buffer, skipped, part);
+      transferred += aligned;
+      done += part;
+    }
+    return transferred;
+  }
+
+  /// Asks for `askedBytes`, of which the file must have `lengthBytes`.
+  private void readInto(NativeScratch scratch, long address, long position, int lengthBytes, int askedBytes) {
     try {
       int done = 0;
       while (done < lengthBytes) {
-        long result = Posix.pread(scratch.errno, descriptor, address + done, lengthBytes - done, position + done);
+        long result = Posix.pread(scratch.errno, descriptor, address + done, askedBytes - done, position + done);
         if (result > 0) {
           done += (int) result;
         } else if (result == 0) {
@@ -97,6 +116,11 @@ final class DescriptorFile implements RawFile {
     } finally {
       Reference.reachabilityFence(this);
     }
+  }
+
+  /// Starts the writeback of a range without waiting for it. The next [#sync] reports a failed write.
+  void startWriteback(long position, long lengthBytes) {
+    Posix.syncFileRange(scratches.get().errno, descriptor, position, lengthBytes, Posix.SYNC_FILE_RANGE_WRITE);
   }
 
   @Override

@@ -5,7 +5,7 @@ import org.rumbench.storage.IoPurpose;
 import org.rumbench.storage.LedgerSnapshot.Lengths;
 import org.rumbench.storage.medium.MediumFile;
 
-/// How a file moves its bytes: the difference between the three storages.
+/// How a file moves its bytes: the difference between the storage backends.
 interface FileKind {
   /// A new file, which must not exist.
   MediumFile create(Path path, IoPurpose purpose);

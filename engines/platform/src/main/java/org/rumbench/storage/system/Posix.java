@@ -32,6 +32,7 @@ final class Posix {
   static final int POSIX_FADV_SEQUENTIAL = 2;
   static final int POSIX_FADV_WILLNEED = 3;
   static final int POSIX_FADV_DONTNEED = 4;
+  static final int SYNC_FILE_RANGE_WRITE = 2;
   static final int MS_SYNC = 4;
   static final int PROT_READ = 1;
   static final int MAP_SHARED = 1;
@@ -61,6 +62,8 @@ final class Posix {
   private static final MethodHandle FALLOCATE = plain("fallocate", JAVA_INT, JAVA_INT, JAVA_INT, JAVA_LONG, JAVA_LONG);
   private static final MethodHandle FADVISE =
       plain("posix_fadvise", JAVA_INT, JAVA_INT, JAVA_LONG, JAVA_LONG, JAVA_INT);
+  private static final MethodHandle SYNC_FILE_RANGE =
+      plain("sync_file_range", JAVA_INT, JAVA_INT, JAVA_LONG, JAVA_LONG, JAVA_INT);
   private static final MethodHandle MSYNC = plain("msync", JAVA_INT, JAVA_LONG, JAVA_LONG, JAVA_INT);
 
   private static final MethodHandle MMAP =
@@ -176,6 +179,14 @@ final class Posix {
     try {
       int ignored = (int) FADVISE.invokeExact(errno, descriptor, offsetBytes, lengthBytes, advice);
       assert ignored >= 0;
+    } catch (Throwable e) {
+      throw unexpected(e);
+    }
+  }
+
+  static int syncFileRange(MemorySegment errno, int descriptor, long offsetBytes, long lengthBytes, int flags) {
+    try {
+      return (int) outcome((int) SYNC_FILE_RANGE.invokeExact(errno, descriptor, offsetBytes, lengthBytes, flags), errno);
     } catch (Throwable e) {
       throw unexpected(e);
     }

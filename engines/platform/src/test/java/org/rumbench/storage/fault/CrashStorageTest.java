@@ -26,6 +26,7 @@ import org.rumbench.storage.Storage;
 import org.rumbench.storage.StorageFile;
 import org.rumbench.storage.sim.MemoryMedium;
 import org.rumbench.storage.system.ChannelStorage;
+import org.rumbench.storage.system.DirectReadStorage;
 import org.rumbench.storage.system.DirectStorage;
 
 /// What a kill keeps, what a power cut may lose, and what it may not.
@@ -185,6 +186,7 @@ class CrashStorageTest {
   void overRealFilesTheSameHolds(@TempDir Path directory) {
     Seeds.of(1).forEach(seed -> {
       check(seed, owner -> ChannelStorage.open(directory.resolve("c" + seed), owner), 5);
+      check(seed, owner -> DirectReadStorage.open(directory.resolve("r" + seed), owner), 5);
       check(seed, owner -> DirectStorage.open(directory.resolve("d" + seed), owner), 5);
     });
   }

@@ -42,6 +42,12 @@ class SystemStorageTest {
         return DirectStorage.open(path, environment);
       }
     },
+    DIRECT_READS {
+      @Override
+      Storage open(Path path, Environment environment) {
+        return DirectReadStorage.open(path, environment);
+      }
+    },
     MAPPED {
       @Override
       Storage open(Path path, Environment environment) {

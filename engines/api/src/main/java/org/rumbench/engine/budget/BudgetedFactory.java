@@ -1,0 +1,99 @@
+package org.rumbench.engine.budget;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+import org.rumbench.engine.Capability;
+import org.rumbench.engine.DataProfile;
+import org.rumbench.engine.EngineContext;
+import org.rumbench.engine.EngineFactory;
+import org.rumbench.engine.EngineOptions;
+import org.rumbench.engine.Forecast;
+import org.rumbench.engine.OpenJob;
+import org.rumbench.engine.OptionSpec;
+import org.rumbench.engine.StorageEngine;
+import org.rumbench.runtime.Step;
+
+/// A design whose engines each get a memory budget. An engine that needs more keeps running, without a read cache,
+/// and its metrics show a total above the budget. The caller applies [EngineFactory#optionsForBudget].
+///
+/// @param design      any design that reads through its storage
+/// @param budgetBytes for all parts of [org.rumbench.engine.EngineMetrics.Memory] together
+public record BudgetedFactory(EngineFactory design, long budgetBytes) implements EngineFactory {
+  /// Refuses external engines.
+  public BudgetedFactory {
+    if (design.isOutside()) {
+      throw new IllegalArgumentException(design.name() + " does its own I/O, so a memory budget cannot apply to it");
+    }
+  }
+
+  @Override
+  public OpenJob open(EngineContext context) {
+    CachedStorage storage = new CachedStorage(context.storage());
+    OpenJob opening =
+        design.open(new EngineContext(context.environment(), storage, context.options(), context.listener()));
+    return new OpenJob() {
+      private @Nullable StorageEngine engine;
+
+      @Override
+      public String name() {
+        return opening.name();
+      }
+
+      @Override
+      public Step step(long sliceBytes) {
+        return opening.step(sliceBytes);
+      }
+
+      @Override
+      public synchronized StorageEngine engine() {
+        if (engine == null) {
+          engine = new BudgetedEngine(opening.engine(), storage, budgetBytes);
+        }
+        return engine;
+      }
+    };
+  }
+
+  @Override
+  public String name() {
+    return design.name();
+  }
+
+  @Override
+  public String summary() {
+    return design.summary();
+  }
+
+  @Override
+  public Set<Capability> capabilities() {
+    return design.capabilities();
+  }
+
+  @Override
+  public List<OptionSpec> options() {
+    return design.options();
+  }
+
+  @Override
+  public Map<String, String> miniature() {
+    return design.miniature();
+  }
+
+  @Override
+  public Map<String, String> optionsForBudget(long bytes) {
+    return design.optionsForBudget(bytes);
+  }
+
+  @Override
+  public boolean isTestEngine() {
+    return design.isTestEngine();
+  }
+
+  @Override
+  public Optional<Forecast> forecast(EngineOptions options, DataProfile data) {
+    return design.forecast(options, data);
+  }
+}

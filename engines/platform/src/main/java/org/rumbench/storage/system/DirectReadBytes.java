@@ -1,0 +1,108 @@
+package org.rumbench.storage.system;
+
+import org.agrona.DirectBuffer;
+import org.agrona.MutableDirectBuffer;
+
+/// A file that is written through the page cache and read with direct I/O.
+///
+/// Linux writes dirty pages back before a direct read of their range, so such a read is never stale. It would pay for
+/// that write, however, and only in designs that read their active log. Writeback therefore starts after every
+/// [#WRITEBACK_BYTES], and the shorter tail of a file that is still growing is read from the page cache.
+final class DirectReadBytes extends ChannelBytes {
+  static final int WRITEBACK_BYTES = 128 * 1024;
+
+  private final DescriptorFile direct;
+  private final boolean hasTwoDescriptors;
+
+  /// Bytes below this offset are read with direct I/O.
+  private volatile long tailOffset;
+
+  /// Bytes below this offset were dropped from the page cache.
+  private volatile long droppedOffset;
+
+  /// A new file.
+  DirectReadBytes(DescriptorFile buffered, DescriptorFile direct) {
+    super(buffered, 0);
+    this.direct = direct;
+    this.hasTwoDescriptors = true;
+  }
+
+  /// An existing file, which is never written again.
+  DirectReadBytes(DescriptorFile direct, long lengthBytes) {
+    super(direct, lengthBytes);
+    this.direct = direct;
+    this.hasTwoDescriptors = false;
+    this.tailOffset = lengthBytes;
+  }
+
+  @Override
+  public long append(long offsetBytes, DirectBuffer source, int offset, int length) {
+    long issued = super.append(offsetBytes, source, offset, length);
+    writeBackTo((offsetBytes + length) & -WRITEBACK_BYTES);
+    return issued;
+  }
+
+  private void writeBackTo(long endOffset) {
+    long start = tailOffset;
+    if (endOffset > start) {
+      direct.startWriteback(start, endOffset - start);
+      tailOffset = endOffset;
+    }
+  }
+
+  @Override
+  public long read(long offsetBytes, MutableDirectBuffer target, int targetOffset, int length) {
+    int head = Math.clamp(tailOffset - offsetBytes, 0, length);
+    long transferred = direct.readAligned(offsetBytes, target, targetOffset, head);
+    return head == length
+        ? transferred
+        : transferred + super.read(offsetBytes + head, target, targetOffset + head, length - head);
+  }
+
+  @Override
+  public void sync() {
+    long start = droppedOffset;
+    long end = tailOffset;
+    super.sync();
+    if (end > start) {
+      direct.advise(start, end - start, Posix.POSIX_FADV_DONTNEED);
+    }
+    droppedOffset = end;
+  }
+
+  @Override
+  public long truncate(long length) {
+    tailOffset = length & -WRITEBACK_BYTES;
+    return super.truncate(length);
+  }
+
+  @Override
+  public long seal() {
+    writeBackTo(issuedBytes());
+    return super.seal();
+  }
+
+  @Override
+  public void adviseWillNeed(long offsetBytes, long lengthBytes) {
+    // It would fetch pages that no direct read uses.
+  }
+
+  @Override
+  public void close() {
+    try {
+      super.close();
+    } finally {
+      if (hasTwoDescriptors) {
+        direct.close();
+      }
+    }
+  }
+
+  @Override
+  public void abandon() {
+    super.abandon();
+    if (hasTwoDescriptors) {
+      direct.abandon();
+    }
+  }
+}

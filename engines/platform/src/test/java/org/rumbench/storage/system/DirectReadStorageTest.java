@@ -1,0 +1,87 @@
+package org.rumbench.storage.system;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Arrays;
+import org.agrona.concurrent.UnsafeBuffer;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.rumbench.runtime.RandomStream;
+import org.rumbench.runtime.Seeds;
+import org.rumbench.storage.IoPurpose;
+import org.rumbench.storage.QueueScheduler;
+import org.rumbench.storage.Storage;
+import org.rumbench.storage.StorageFile;
+
+/// What direct reads add to the storage contract.
+class DirectReadStorageTest {
+  private final QueueScheduler loop = new QueueScheduler();
+
+  @TempDir(factory = UnderTarget.class)
+  private Path directory;
+
+  @Test
+  void everyReadOfAnUnsyncedLogReachesTheDeviceAndTheLogIsNotPadded() throws IOException {
+    try (Storage storage = DirectReadStorage.open(directory, loop.environment(1))) {
+      StorageFile log = storage.create("log", IoPurpose.DATA_LOG);
+      UnsafeBuffer record = new UnsafeBuffer(new byte[1000]);
+      for (int i = 0; i < 500; i++) {
+        log.append(record, 0, 1000);
+      }
+      long before = kernelReadBytes();
+
+      for (int i = 0; i < 100; i++) {
+        log.read(4000, record, 0, 1000, IoPurpose.USER_READ);
+      }
+
+      assertThat(kernelReadBytes() - before).isGreaterThanOrEqualTo(100 * 8192);
+      assertThat(storage.ledger().snapshot().row(IoPurpose.USER_READ).transferredBytes()).isEqualTo(100 * 8192);
+      assertThat(storage.ledger().snapshot().row(IoPurpose.DATA_LOG).issuedBytes()).isEqualTo(500_000);
+      assertThat(directory.resolve("log")).hasBinaryContent(new byte[500_000]);
+    }
+  }
+
+  private static long kernelReadBytes() throws IOException {
+    return Files.readAllLines(Path.of("/proc/thread-self/io")).stream().filter(line -> line.startsWith("read_bytes"))
+        .mapToLong(line -> Long.parseLong(line.replaceAll("\\D", ""))).sum();
+  }
+
+  @Test
+  void readsAcrossTheWritebackBoundarySeeAppendsAndTruncations() {
+    int stepBytes = 2 * DirectReadBytes.WRITEBACK_BYTES;
+    Seeds.of(3).forEach(seed -> {
+      RandomStream random = new RandomStream(seed);
+      try (Storage storage = DirectReadStorage.open(directory, loop.environment(1))) {
+        StorageFile file = storage.create("log-" + seed, IoPurpose.VALUE_LOG);
+        byte[] model = new byte[40 * stepBytes];
+        for (int step = 0; step < 40; step++) {
+          byte[] more = new byte[1 + random.nextInt(stepBytes)];
+          random.nextBytes(more);
+          System.arraycopy(more, 0, model, (int) file.append(new UnsafeBuffer(more), 0, more.length), more.length);
+          int end = (int) file.lengthBytes();
+          int start = random.nextInt(end);
+          byte[] found = new byte[end - start];
+          file.read(start, new UnsafeBuffer(found), 0, found.length, IoPurpose.USER_READ);
+          assertThat(Arrays.mismatch(found, 0, found.length, model, start, end)).as("seed %d", seed).isEqualTo(-1);
+          if (random.nextInt(3) == 0) {
+            file.truncate(random.nextInt(end));
+          }
+        }
+      }
+    });
+  }
+
+  @Test
+  void theProbeAcceptsADiskAndLeavesNothingThere() throws IOException {
+    assertThat(DirectReadStorage.obstacle(directory)).isEmpty();
+    assertThat(directory).isEmptyDirectory();
+  }
+
+  @Test
+  void theProbeRefusesAFileSystemInMemory() throws IOException {
+    assertThat(DirectReadStorage.obstacle(Path.of("/dev/shm"))).contains("its file system (tmpfs) has no direct I/O");
+  }
+}
