@@ -33,6 +33,11 @@ public interface Study {
   /// Throws [org.rumbench.harness.UserException] during planning if such a cell cannot run.
   default void check(Configuration settings, List<PhasePlan> phases) {}
 
+  /// Whether the target must be opened with request tracing, for [org.rumbench.harness.targets.MeasuredTarget#paths].
+  default boolean needsTracing(Configuration settings) {
+    return false;
+  }
+
   /// The probe for a cell whose target is open and still empty; none if the study has nothing to observe there.
   default Optional<Probe> open(StudyContext context) {
     return Optional.empty();

@@ -2,7 +2,7 @@ package org.rumbench.cluster.trace;
 
 /// Where a request can spend its time. Results store these names.
 public enum LatencyCause {
-  /// From the intended start until the driver submitted the request.
+  /// From the intended start until the driver submitted the request, and the reply's wait for the driver.
   DRIVER_QUEUE,
   /// From sending a message, or handing a task to an event loop, until its handler ran.
   NETWORK,

@@ -19,6 +19,7 @@ import org.rumbench.harness.targets.StoreSetup;
 import org.rumbench.harness.targets.WallTime;
 import org.rumbench.runtime.Entropy;
 import org.rumbench.runtime.Environment;
+import org.rumbench.study.Studies;
 
 /// The composition of one cell: its time with the driver's loop, the storage backend and the target, made from settings
 /// and closed in reverse. One owner, whose thread is the driver's.
@@ -42,14 +43,15 @@ final class CellStage implements AutoCloseable {
       return outside(order, outside.get(), isStopped);
     }
     StoreSetup setup = StoreSetup.of(order.design(), settings);
+    boolean isTraced = Studies.all().stream().anyMatch(study -> study.needsTracing(settings));
     if (settings.text("target").equals("simulated")) {
       SimulatedTarget simulated =
-          SimulatedTarget.open(settings, setup.factory(), setup.options(), setup.durability());
+          SimulatedTarget.open(settings, setup.factory(), setup.options(), setup.durability(), isTraced);
       return new CellStage(order, simulated.time(), simulated);
     }
     WallTime time = new WallTime(settings.intOf("cluster.backgroundThreads"));
     try {
-      return new CellStage(order, time, measured(order, entropy, setup, time));
+      return new CellStage(order, time, measured(order, entropy, setup, time, isTraced));
     } catch (RuntimeException e) {
       time.close();
       throw e;
@@ -71,17 +73,18 @@ final class CellStage implements AutoCloseable {
     }
   }
 
-  private static MeasuredTarget measured(CellRequest order, Entropy entropy, StoreSetup setup, WallTime time) {
+  private static MeasuredTarget measured(
+      CellRequest order, Entropy entropy, StoreSetup setup, WallTime time, boolean isTraced) {
     if (!setup.isBare()) {
       return ClusterTarget.open(
           order.settings(), order.phases(), Path.of(order.data()), setup.factory(), setup.options(),
-          setup.durability(), time.loop(), time.runtime(), entropy);
+          setup.durability(), time.loop(), time.runtime(), entropy, isTraced);
     }
     Environment environment = time.runtime().environment("engine", time.loop(), entropy.child("engine"));
     Path directory = Path.of(order.data()).resolve("engine");
     return new EngineTarget(
         setup.factory(), setup.options(), time.loop(), environment, () -> setup.storage(directory, environment),
-        setup.durability());
+        setup.durability(), isTraced);
   }
 
   CellTime time() {

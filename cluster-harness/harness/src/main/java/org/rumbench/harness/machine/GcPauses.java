@@ -16,11 +16,13 @@ public final class GcPauses {
   public record Pause(long beginMillis, long endMillis) {}
 
   private final List<Pause> pauses = new ArrayList<>();
+  private final List<GarbageCollectorMXBean> collectors = new ArrayList<>();
 
   /// Starts listening.
   public GcPauses() {
     for (GarbageCollectorMXBean bean : ManagementFactory.getGarbageCollectorMXBeans()) {
       if (hasPauses(bean.getName()) && bean instanceof NotificationEmitter emitter) {
+        collectors.add(bean);
         emitter.addNotificationListener((notification, handback) -> onNotification(notification), null, null);
       }
     }
@@ -44,6 +46,15 @@ public final class GcPauses {
   /// Milliseconds since the JVM started, on the clock of the pauses.
   public static long uptimeMillis() {
     return ManagementFactory.getRuntimeMXBean().getUptime();
+  }
+
+  /// The sum of all pauses so far, including one that is not reported yet. Allocates nothing.
+  public long totalMillis() {
+    long total = 0;
+    for (int i = 0; i < collectors.size(); i++) {
+      total += collectors.get(i).getCollectionTime();
+    }
+    return total;
   }
 
   /// The pauses that were reported since the last call.

@@ -45,6 +45,11 @@ public interface CellTime extends AutoCloseable {
   /// time, and there are none.
   List<GcPauses.Pause> takeGcPauses();
 
+  /// The sum of all GC pauses so far, to the millisecond; 0 in a simulation. Allocates nothing.
+  default long totalGcPauseNanos() {
+    return 0;
+  }
+
   /// By how much an idle timer was late since the last call; empty in a simulation.
   Histogram takeHiccups();
 

@@ -2,12 +2,16 @@ package org.rumbench.harness.targets;
 
 import java.util.List;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.rumbench.cluster.ConsistencyLevel;
 import org.rumbench.cluster.client.ClientOperation;
 import org.rumbench.cluster.client.ClusterClient;
 import org.rumbench.cluster.client.OperationListener;
 import org.rumbench.cluster.client.Session;
 import org.rumbench.cluster.message.PageReader;
+import org.rumbench.cluster.trace.LatencyCause;
+import org.rumbench.cluster.trace.RequestPath;
+import org.rumbench.cluster.trace.Tracer;
 import org.rumbench.harness.plan.Configuration;
 import org.rumbench.harness.plan.Levels;
 import org.rumbench.harness.plan.Settings;
@@ -28,8 +32,10 @@ final class ClientPort implements KeyValueTarget {
   private final int homes;
   /// What each home's clients have seen, or all clients together; none if they do not remember.
   private final List<Session> sessions;
+  private final @Nullable OperationPaths paths;
 
-  ClientPort(ClusterClient client, DriverLoop loop, Configuration settings) {
+  ClientPort(ClusterClient client, DriverLoop loop, Configuration settings, @Nullable Tracer tracer) {
+    this.paths = tracer == null ? null : new OperationPaths(tracer, null);
     this.client = client;
     this.loop = loop;
     this.isStrong = Levels.isStrong(settings);
@@ -70,7 +76,18 @@ final class ClientPort implements KeyValueTarget {
     if (!sessions.isEmpty()) {
       request.in(sessions.get(operation.client(sessions.size())));
     }
+    if (paths != null) {
+      pending.path = paths.of(operation);
+      if (pending.path != null) {
+        request.traced(paths.tracer(), pending.path);
+        pending.stamp(LatencyCause.UNATTRIBUTED);
+      }
+    }
     client.submitFromOutside(request, pending);
+  }
+
+  @Nullable OperationPaths paths() {
+    return paths;
   }
 
   /// Times a write was sent to another coordinator too; on the client's loop.
@@ -84,6 +101,7 @@ final class ClientPort implements KeyValueTarget {
     private final ClientOperation request = new ClientOperation();
     private OperationCompletion completion = (ended, outcome) -> {};
     private OperationOutcome outcome = OperationOutcome.FAILED;
+    private @Nullable RequestPath path;
 
     Pending(Operation operation) {
       this.operation = operation;
@@ -105,13 +123,21 @@ final class ClientPort implements KeyValueTarget {
               records.valueOffset(), records.valueLength());
         }
       }
+      stamp(LatencyCause.UNATTRIBUTED);
       loop.execute(this);
     }
 
     /// On the driver's loop.
     @Override
     public void run() {
+      stamp(LatencyCause.DRIVER_QUEUE);
       completion.onCompleted(operation, outcome);
+    }
+
+    private void stamp(LatencyCause cause) {
+      if (path != null) {
+        path.extend(cause, loop.nanos(), null);
+      }
     }
 
     private OperationOutcome outcomeOf(ClientOperation ended) {

@@ -17,6 +17,7 @@ import org.rumbench.cluster.node.system.EmbeddedCluster;
 import org.rumbench.cluster.node.system.NodeSpec;
 import org.rumbench.cluster.node.system.Surroundings;
 import org.rumbench.cluster.replica.ReplicaSpec;
+import org.rumbench.cluster.trace.Tracer;
 import org.rumbench.cluster.version.VersionMode;
 import org.rumbench.engine.Durability;
 import org.rumbench.engine.EngineFactory;
@@ -62,7 +63,8 @@ public final class ClusterTarget implements MeasuredTarget {
   /// Starts the nodes and connects the client.
   public static ClusterTarget open(
       Configuration settings, List<PhasePlan> phases, Path data, EngineFactory factory, EngineOptions options,
-      Durability durability, PreciseLoop loop, SystemRuntime runtime, Entropy entropy) {
+      Durability durability, PreciseLoop loop, SystemRuntime runtime, Entropy entropy,
+      boolean isTraced) {
     ClusterConfig config = config(settings);
     EventLog events = new EventLog();
     List<Storage> storages = new ArrayList<>();
@@ -86,15 +88,16 @@ public final class ClusterTarget implements MeasuredTarget {
               },
               new ReplicaSpec(factory, options, durability, faults == null ? events.listener(node) : faults.whileAlive(id, events.listener(node)))));
     }
+    Tracer tracer = isTraced ? OperationPaths.systemTracer(loop) : null;
     EmbeddedCluster cluster =
         EmbeddedCluster.start(config, specs, runtime, entropy, settings.intOf("cluster.basePort"),
-            faults == null ? Surroundings.NONE : faults);
+            faults == null ? Surroundings.NONE : faults, tracer);
     if (faults != null) {
       faults.befall(cluster);
     }
     TcpLoop clientLoop = TcpLoop.start("client-loop");
     ClusterClient client = cluster.connect(clientLoop);
-    return new ClusterTarget(cluster, clientLoop, new ClientPort(client, loop, settings), events, storages,
+    return new ClusterTarget(cluster, clientLoop, new ClientPort(client, loop, settings, tracer), events, storages,
         config, faults);
   }
 
@@ -148,6 +151,11 @@ public final class ClusterTarget implements MeasuredTarget {
   @Override
   public KeyValueTarget port() {
     return port;
+  }
+
+  @Override
+  public @Nullable OperationPaths paths() {
+    return port.paths();
   }
 
   @Override

@@ -7,6 +7,13 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.jspecify.annotations.Nullable;
+import org.rumbench.cluster.replica.EngineTracing;
+import org.rumbench.cluster.trace.LatencyCause;
+import org.rumbench.cluster.trace.RequestPath;
+import org.rumbench.cluster.trace.TaskTrace;
+import org.rumbench.cluster.trace.ThreadTimeline;
+import org.rumbench.cluster.trace.TraceEndpoint;
+import org.rumbench.cluster.trace.Tracer;
 import org.rumbench.engine.Capability;
 import org.rumbench.engine.Cursor;
 import org.rumbench.engine.Durability;
@@ -51,6 +58,9 @@ public final class EngineTarget implements MeasuredTarget, KeyValueTarget {
   private final EventLog events;
   private final WriteBatch batch = new WriteBatch();
   private final Deque<Parked> parked = new ArrayDeque<>();
+  private final @Nullable OperationPaths paths;
+  private final @Nullable ThreadTimeline timeline;
+  private @Nullable TraceEndpoint tracing;
   private long version;
   private boolean isStalled;
   private final AtomicLong acceptedRecords = new AtomicLong();
@@ -72,7 +82,7 @@ public final class EngineTarget implements MeasuredTarget, KeyValueTarget {
   /// and also the loop of `environment`.
   public EngineTarget(
       EngineFactory factory, EngineOptions options, PreciseLoop loop, Environment environment,
-      Supplier<Storage> storages, Durability durability) {
+      Supplier<Storage> storages, Durability durability, boolean isTraced) {
     this.factory = factory;
     this.options = options;
     this.loop = loop;
@@ -82,13 +92,17 @@ public final class EngineTarget implements MeasuredTarget, KeyValueTarget {
     this.durability = durability;
     this.hasScan = factory.capabilities().contains(Capability.ORDERED_SCAN);
     this.events = new EventLog();
+    Tracer tracer = isTraced ? OperationPaths.systemTracer(loop) : null;
+    this.timeline = tracer == null ? null : tracer.newTimeline();
+    this.paths = tracer == null ? null : new OperationPaths(tracer, timeline);
     this.engine = opened();
     this.version = Math.max(0, engine.highestVersion());
   }
 
   private StorageEngine opened() {
-    OpenJob opening =
-        factory.open(new EngineContext(environment, storage.sub("engine"), options, events.listener(NODE)));
+    tracing = paths == null || timeline == null ? null : paths.tracer().addNode(0, timeline);
+    EngineContext context = new EngineContext(environment, storage.sub("engine"), options, events.listener(NODE));
+    OpenJob opening = factory.open(EngineTracing.instrument(context, tracing));
     Jobs.join(loop, environment.scheduler().submit(opening, Priority.OPEN));
     return opening.engine();
   }
@@ -131,19 +145,45 @@ public final class EngineTarget implements MeasuredTarget, KeyValueTarget {
   }
 
   @Override
+  public @Nullable OperationPaths paths() {
+    return paths;
+  }
+
+  @Override
   public void submit(Operation operation, OperationCompletion completion) {
+    execute(operation, completion, null);
+  }
+
+  /// Calls the engine, and completes the operation unless it has to wait. `retried` is null on the first attempt.
+  private void execute(Operation operation, OperationCompletion completion, @Nullable Parked retried) {
+    RequestPath path = paths == null ? null : paths.of(operation);
+    TaskTrace trace = path == null || tracing == null ? TaskTrace.NONE : tracing.beginTask();
+    trace.enterEngine();
     OperationOutcome outcome;
     try {
       outcome = switch (operation.request()) {
         case GET -> get(operation);
         case SCAN -> scan(operation);
-        case PUT, DELETE -> write(operation, completion, environment.clock().nanos(), false);
+        case PUT, DELETE -> write(
+            operation, completion, retried == null ? environment.clock().nanos() : retried.sinceNanos(),
+            retried != null);
       };
     } catch (RuntimeException e) {
       outcome = failed(e);
     }
+    trace.leaveEngine();
+    if (path != null) {
+      trace.appendTo(path);
+    }
     if (outcome != null) {
       completion.onCompleted(operation, outcome);
+    }
+  }
+
+  private void onWaited(Operation operation, LatencyCause cause) {
+    RequestPath path = paths == null ? null : paths.of(operation);
+    if (path != null) {
+      path.extend(cause, loop.nanos(), null);
     }
   }
 
@@ -225,6 +265,7 @@ public final class EngineTarget implements MeasuredTarget, KeyValueTarget {
 
   private void onWritten(
       Operation operation, OperationCompletion completion, @Nullable RuntimeException failure) {
+    onWaited(operation, LatencyCause.FSYNC);
     completion.onCompleted(operation, failure == null ? OperationOutcome.OK : failed(failure));
   }
 
@@ -242,15 +283,8 @@ public final class EngineTarget implements MeasuredTarget, KeyValueTarget {
     isStalled = false;
     while (!parked.isEmpty() && !isStalled) {
       Parked first = parked.removeFirst();
-      OperationOutcome outcome;
-      try {
-        outcome = write(first.operation(), first.completion(), first.sinceNanos(), true);
-      } catch (RuntimeException e) {
-        outcome = failed(e);
-      }
-      if (outcome != null) {
-        first.completion().onCompleted(first.operation(), outcome);
-      }
+      onWaited(first.operation(), LatencyCause.WRITE_STALL);
+      execute(first.operation(), first.completion(), first);
     }
   }
 

@@ -12,6 +12,11 @@ public interface MeasuredTarget extends AutoCloseable {
   /// Where the driver sends its requests.
   KeyValueTarget port();
 
+  /// The paths of its requests; null unless it was opened with tracing, which an external store does not support.
+  default @Nullable OperationPaths paths() {
+    return null;
+  }
+
   /// The counters of each running node now. Any thread.
   List<NodeSample> sample();
 

@@ -7,12 +7,14 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 import org.rumbench.cluster.ClusterConfig;
 import org.rumbench.cluster.client.ClusterClient;
 import org.rumbench.cluster.net.Network;
 import org.rumbench.cluster.node.Node;
 import org.rumbench.cluster.replica.Replica;
 import org.rumbench.cluster.replica.ReplicaSpec;
+import org.rumbench.cluster.trace.Tracer;
 import org.rumbench.engine.Durability;
 import org.rumbench.engine.EngineFactory;
 import org.rumbench.engine.EngineOptions;
@@ -52,7 +54,7 @@ public final class SimulatedTarget implements MeasuredTarget {
 
   /// Powers the nodes on and connects the client.
   public static SimulatedTarget open(
-      Configuration settings, EngineFactory factory, EngineOptions options, Durability durability) {
+      Configuration settings, EngineFactory factory, EngineOptions options, Durability durability, boolean isTraced) {
     EventLog events = new EventLog();
     SimCluster.Spec spec =
         SimCluster.Spec.of(
@@ -66,10 +68,11 @@ public final class SimulatedTarget implements MeasuredTarget {
       return events.listener(SimCluster.owner(id));
     });
     VirtualTime time = new VirtualTime(cluster.runtime());
+    Tracer tracer = isTraced ? cluster.trace() : null;
     cluster.powerOnAll();
     cluster.awaitWhole(START_NANOS);
     ClusterClient client = connect(cluster, time);
-    return new SimulatedTarget(time, cluster, events, new ClientPort(client, time.loop(), settings));
+    return new SimulatedTarget(time, cluster, events, new ClientPort(client, time.loop(), settings, tracer));
   }
 
   private static ClusterClient connect(SimCluster cluster, VirtualTime time) {
@@ -90,6 +93,11 @@ public final class SimulatedTarget implements MeasuredTarget {
   @Override
   public KeyValueTarget port() {
     return port;
+  }
+
+  @Override
+  public @Nullable OperationPaths paths() {
+    return port.paths();
   }
 
   @Override

@@ -93,6 +93,11 @@ public final class WallTime implements CellTime {
   }
 
   @Override
+  public long totalGcPauseNanos() {
+    return gcPauses.totalMillis() * 1_000_000;
+  }
+
+  @Override
   public Histogram takeHiccups() {
     return hiccups.take();
   }

@@ -1,0 +1,81 @@
+package org.rumbench.study.slow;
+
+import static org.rumbench.study.slow.SlowRequestStudy.in;
+
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.rumbench.analysis.CellSummary;
+import org.rumbench.analysis.Metric;
+import org.rumbench.analysis.StudyView;
+import org.rumbench.cluster.trace.LatencyCause;
+import org.rumbench.result.MetricSpec;
+import org.rumbench.result.Phase;
+
+/// The study's section: for each phase a stacked bar per design, and the largest cause in the last phase.
+final class SlowRequestView {
+  private SlowRequestView() {}
+
+  static StudyView of(List<CellSummary> summaries) {
+    List<String> phases = summaries.stream().flatMap(summary -> summary.cells().stream())
+        .flatMap(cell -> cell.phases().stream().map(Phase::name)
+            .filter(phase -> Metric.stored(in(phase, SlowRequestStudy.REQUESTS)).of(cell).isPresent()))
+        .distinct().toList();
+    String finding = String.format(Locale.ROOT,
+        "No complete cell has a phase with the %,d successful requests that this needs.",
+        100 * SlowRequestStudy.MIN_SLOW_REQUESTS);
+    List<StudyView.Block> blocks = new ArrayList<>();
+    for (String phase : phases) {
+      String title = "Slowest 1 % of requests in phase " + phase;
+      List<StudyView.Bar> bars =
+          summaries.stream().map(summary -> bar(summary, phase)).filter(bar -> !bar.parts().isEmpty()).toList();
+      if (!bars.isEmpty()) {
+        finding = "Largest part of the slowest 1 % of requests in phase " + phase + ": " + largestParts(bars) + ".";
+        blocks.add(new StudyView.Stacks(title + ": mean response time by cause", "ms", bars));
+      }
+      blocks.add(table(title, summaries, phase, Stream.of(SlowRequestStudy.REQUESTS, SlowRequestStudy.MEAN,
+          SlowRequestStudy.UNATTRIBUTED_SHARE, SlowRequestStudy.BACKGROUND_SLOW, SlowRequestStudy.BACKGROUND_ALL)));
+      if (!bars.isEmpty()) {
+        blocks.add(table("Their mean time by cause", summaries, phase,
+            Stream.of(LatencyCause.values()).map(SlowRequestStudy::metric)));
+      }
+    }
+    boolean isSimulated = summaries.stream().anyMatch(summary -> summary.shown().isSimulated());
+    blocks.add(new StudyView.Note("Time behind another request's storage I/O or write stall counts as that cause. "
+        + (isSimulated
+            ? "Simulated times are modelled, with no engine CPU time or GC pauses."
+            : "Driver queue and event loop time include waiting for a free CPU.")));
+    return new StudyView(SlowRequestStudy.NAME, "Why was it slow?", finding, false, blocks);
+  }
+
+  private static StudyView.MetricTable table(
+      String caption, List<CellSummary> summaries, String phase, Stream<MetricSpec> rows) {
+    return StudyView.MetricTable.of(caption, summaries, rows.map(row -> in(phase, row)).toList());
+  }
+
+  private static StudyView.Bar bar(CellSummary summary, String phase) {
+    LinkedHashMap<String, Double> parts = new LinkedHashMap<>();
+    for (LatencyCause cause : LatencyCause.values()) {
+      MetricSpec metric = SlowRequestStudy.metric(cause);
+      summary.estimate(in(phase, metric)).ifPresent(estimate -> parts.put(metric.title(), estimate.median()));
+    }
+    return new StudyView.Bar(summary.name(), summary.design(), parts);
+  }
+
+  private static String largestParts(List<StudyView.Bar> bars) {
+    Map<String, List<String>> byCause = new LinkedHashMap<>();
+    for (StudyView.Bar bar : bars) {
+      Map.Entry<String, Double> largest = bar.parts().entrySet().stream().max(Map.Entry.comparingByValue())
+          .orElseThrow();
+      double total = bar.parts().values().stream().mapToDouble(Double::doubleValue).sum();
+      byCause.computeIfAbsent(largest.getKey(), cause -> new ArrayList<>())
+          .add(bar.name() + " (" + Math.round(100 * largest.getValue() / total) + " %)");
+    }
+    return byCause.entrySet().stream().map(each -> each.getKey() + " for " + String.join(", ", each.getValue()))
+        .collect(Collectors.joining("; "));
+  }
+}
