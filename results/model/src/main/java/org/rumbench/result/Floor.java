@@ -2,6 +2,7 @@ package org.rumbench.result;
 
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -18,6 +19,8 @@ import org.jspecify.annotations.Nullable;
 /// @param latencies operations on the engine that stores nothing, the hiccup meter (operation HICCUP) and the sync
 ///     probe (operation SYNC).
 /// @param predictions of older runs only: a rate for each design from the floor and its bare cost.
+/// @param phases open-loop phases of the same cluster at the designs' common offered rates; absent if none ran.
+/// @param marks overload and disturbance warnings about those phases; absent if none ran.
 /// @param digest SHA-256 over this section without this field.
 public record Floor(
     @Nullable Double noopOperationsPerSecond,
@@ -26,6 +29,8 @@ public record Floor(
     @Nullable SortedMap<String, String> sweep,
     List<LatencySummary> latencies,
     List<Prediction> predictions,
+    @Nullable List<Phase> phases,
+    @Nullable List<Mark> marks,
     String digest) {
 
   /// Copies the collections.
@@ -33,6 +38,45 @@ public record Floor(
     sweep = sweep == null ? null : Collections.unmodifiableSortedMap(new TreeMap<>(sweep));
     latencies = List.copyOf(latencies);
     predictions = List.copyOf(predictions);
+    phases = phases == null ? null : List.copyOf(phases);
+    marks = marks == null ? null : List.copyOf(marks);
+  }
+
+  /// A floor without open-loop phases.
+  public Floor(
+      @Nullable Double noopOperationsPerSecond, @Nullable Double bareExchangeOperationsPerSecond,
+      @Nullable Double noopShareOfBareExchangeRatio, @Nullable SortedMap<String, String> sweep,
+      List<LatencySummary> latencies, List<Prediction> predictions, String digest) {
+    this(noopOperationsPerSecond, bareExchangeOperationsPerSecond, noopShareOfBareExchangeRatio, sweep, latencies,
+        predictions, null, null, digest);
+  }
+
+  /// Returns this floor with the open-loop phases of the cell that measured it; its digest is left to sealing.
+  public Floor withOpenLoops(Cell noop) {
+    List<Phase> open = noop.phases().stream().filter(phase -> !phase.isClosedLoop()).toList();
+    if (open.isEmpty()) {
+      return this;
+    }
+    List<Mark> warnings =
+        noop.marks().stream().filter(mark -> open.stream().anyMatch(phase -> concerns(mark, phase.name()))).toList();
+    return new Floor(noopOperationsPerSecond, bareExchangeOperationsPerSecond, noopShareOfBareExchangeRatio, sweep,
+        latencies, predictions, open, warnings, "");
+  }
+
+  /// An open-loop phase by name; empty if it did not run or was overloaded.
+  public Optional<Phase> openLoop(String name) {
+    return phases == null
+        ? Optional.empty()
+        : phases.stream().filter(phase -> phase.name().equals(name) && !PhaseChecks.isOverloaded(phase)).findFirst();
+  }
+
+  /// The warnings about an open-loop phase.
+  public List<Mark> warnings(String phase) {
+    return marks == null ? List.of() : marks.stream().filter(mark -> concerns(mark, phase)).toList();
+  }
+
+  private static boolean concerns(Mark mark, String phase) {
+    return mark.reason().startsWith("phase " + phase + " ") || mark.reason().startsWith("phase " + phase + ":");
   }
 
   /// Returns a floor without figures.
@@ -43,7 +87,7 @@ public record Floor(
   /// Returns this floor as that of the cluster at a sweep point; its digest is left to sealing.
   public Floor at(SortedMap<String, String> point) {
     return new Floor(noopOperationsPerSecond, bareExchangeOperationsPerSecond, noopShareOfBareExchangeRatio,
-        point.isEmpty() ? null : point, latencies, predictions, "");
+        point.isEmpty() ? null : point, latencies, predictions, phases, marks, "");
   }
 
   /// Returns a floor with its share computed and its digest left to sealing.

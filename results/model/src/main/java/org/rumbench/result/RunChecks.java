@@ -7,6 +7,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import tools.jackson.databind.JsonNode;
 
@@ -117,6 +118,10 @@ public final class RunChecks {
         Relation.AMPLIFICATION, "floor.noopShareOfBareExchangeRatio", "the quotient of its terms");
     for (LatencySummary latency : floor.latencies()) {
       PhaseChecks.checkAgainstLog(directory, latency, "floor.latencies " + latency.operation(), findings);
+    }
+    for (Phase phase : Objects.requireNonNullElse(floor.phases(), List.<Phase>of())) {
+      phase.latencies().forEach(latency -> PhaseChecks.checkAgainstLog(
+          directory, latency, "floor.phases " + phase.name() + " " + latency.operation(), findings));
     }
     for (Prediction each : floor.predictions()) {
       Prediction expected =
