@@ -34,7 +34,7 @@ public record ClusterConfig(
     between("cluster.virtualNodes", virtualNodes, 1, 4096);
     if (quorums.isSloppy() && hints.mostBytes() == 0) {
       throw new IllegalArgumentException(
-          "cluster.quorum is sloppy, but stand-ins can keep nothing: set cluster.hintMiB above 0");
+          "cluster.quorum is sloppy, but fallback nodes need hints: set cluster.hintMiB above 0");
     }
   }
 

@@ -94,7 +94,7 @@ class SloppyQuorumTest {
     assertThat(cluster.get("key").outcome()).isEqualTo(Outcome.OK);
     assertThat(cluster.get("key").value()).isNull();
     assertThat(cluster.get(other).outcome()).isEqualTo(Outcome.UNAVAILABLE);
-    assertThat(cluster.get(other).text()).contains("stand-ins");
+    assertThat(cluster.get(other).text()).contains("fallback node");
   }
 
   /// Hints are dropped three hours after the write, as its version counts them. Two of three replicas are down.

@@ -406,7 +406,7 @@ public final class ClusterClient implements AutoCloseable {
       operation.text = page.text.text();
       end(operation, page.outcome);
     } else if (!operation.add(page, config.versionMode(), resolver)) {
-      operation.text = "a damaged page";
+      operation.text = "a corrupt page";
       end(operation, Outcome.FAILED);
     } else if (operation.isMoreWanted) {
       operation.tried = 0;

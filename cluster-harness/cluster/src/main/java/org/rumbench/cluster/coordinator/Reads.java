@@ -35,7 +35,7 @@ final class Reads {
   private static final int MOST_POOLED = 1_024;
   private static final String NOT_STRONG = "STRONG needs strict quorums and last-write-wins";
   private static final String OLDER_ONLY = "no replica that answers has what the session has seen of the key";
-  private static final String NO_REPLICA = "no replica of the key answered, and its stand-ins know nothing of it";
+  private static final String NO_REPLICA = "no replica of the key answered, and no fallback node has it";
 
   private final ClusterConfig config;
   private final Ring ring;

@@ -207,7 +207,7 @@ final class Scans {
           return;
         }
         if (!source.take(message)) {
-          fail(request, Outcome.FAILED, "node " + from + " sent a damaged page");
+          fail(request, Outcome.FAILED, "node " + from + " sent a corrupt page");
           return;
         }
         request.pages++;

@@ -83,7 +83,7 @@ final class Writes {
     }
     if (config.quorums().isSloppy() && hints.isTooOld(message.version)) {
       answering.failed(sink, message.requestId, Outcome.FAILED, false, 0, 0,
-          "the version is older than cluster.hintMinutes, so that stand-ins would drop it: check the client's clock");
+          "the version is older than cluster.hintMinutes, so fallback nodes would drop it: check the client's clock");
       return;
     }
     int quorum = message.writeQuorum == 0 ? config.quorums().writeQuorum() : message.writeQuorum;
@@ -109,7 +109,7 @@ final class Writes {
       request.asked = live;
       send(request, live);
     } else if (!events.make(request)) {
-      fail(request, Outcome.UNAVAILABLE, false, "no replica of the key is live, only stand-ins");
+      fail(request, Outcome.UNAVAILABLE, false, "no replica of the key is live, only fallback nodes");
     }
   }
 
