@@ -69,7 +69,7 @@ final class OutageView {
     List<Agreement> agreements = cells.stream().flatMap(cell -> Stream.ofNullable(cell.faults()))
         .flatMap(faults -> Stream.ofNullable(faults.agreement())).toList();
     return (seconds == 0
-            ? "Operations succeeded in every second of the fault"
+            ? "The cluster served requests in every second of the fault"
             : "The cluster was unavailable for up to " + seconds + " s")
         + (failed == 0
             ? ", and no operation failed."

@@ -137,7 +137,8 @@ class FaultedCellTest {
     assertThat(RunChecks.verify(run)).isEmpty();
     String json = Files.readString(run.resolve(RunStore.RECORD_FILE));
     assertThat(run.resolve(RunStore.REPORT_FILE)).content(StandardCharsets.UTF_8)
-        .contains("Operations succeeded in every second of the fault, and no operation failed.", "kill node=1 at=2 for=5");
+        .contains("The cluster served requests in every second of the fault, and no operation failed.",
+            "kill node=1 at=2 for=5");
     int section = json.indexOf("\"outages\"");
     assertThat(section).isPositive();
     for (String field : List.of("beginSeconds", "endSeconds", "recoverySeconds", "catchUpSeconds", "lateFailures",
