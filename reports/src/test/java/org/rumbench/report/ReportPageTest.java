@@ -202,7 +202,7 @@ final class ReportPageTest {
   @Test
   void showsEveryPhaseByItsOwnName(@TempDir Path root) throws IOException {
     StoredRun run = RunFixture.write(new RunStore(root),
-        new RunFixture.Plan("phases", 7, DESIGNS, "", List.of(), 1, 6, 300, "", ""));
+        new RunFixture.Plan("phases", 7, DESIGNS, "", List.of(), 1, 6, 800, "", ""));
     String page = ReportPage.render(
         new StoredRun(run.directory(), RunFixture.withPhase(run.record(), "rush"), run.timeline()));
     assertThat(page.substring(0, page.indexOf("How to read this page"))).contains(">Read tail, p99, rush</text>");

@@ -103,7 +103,12 @@ public record CellSummary(String design, SortedMap<String, String> sweep, List<C
     return Collections.unmodifiableSet(marks);
   }
 
-  /// Whether any repeat was overloaded, so that latencies must not be compared.
+  /// The warnings on any repeat that affect a metric.
+  public List<MarkKind> warnings(Metric metric) {
+    return cells.stream().flatMap(cell -> Warnings.on(cell, metric).stream()).distinct().toList();
+  }
+
+  /// Whether any phase of any repeat was overloaded.
   public boolean isOverloaded() {
     return marks().contains(MarkKind.OVERLOADED);
   }

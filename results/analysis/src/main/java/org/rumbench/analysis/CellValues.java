@@ -61,11 +61,6 @@ final class CellValues {
     return millis(phase.response(group.operations(), percentile), figure);
   }
 
-  static OptionalDouble latency(
-      Phase phase, List<String> operations, LatencyKind kind, Function<LatencySummary, Long> figure) {
-    return millis(phase.latency(operations, kind), figure);
-  }
-
   static OptionalDouble millis(Optional<LatencySummary> latency, Function<LatencySummary, Long> figure) {
     return optional(latency.map(figure).map(nanos -> nanos / NANOS_PER_MILLI).orElse(null));
   }

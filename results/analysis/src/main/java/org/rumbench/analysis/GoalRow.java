@@ -141,7 +141,7 @@ public record GoalRow(
   private static Optional<MarkKind> refusal(Cell cell, Metric metric) {
     return metric.spec().direction() == Direction.ZERO && metric.of(cell).isPresent()
         ? Optional.empty()
-        : Repeats.refusal(cell, metric.isLatency());
+        : Repeats.refusal(cell, metric);
   }
 
   private static boolean isReference(Cell other, Cell cell, Goal goal, @Nullable String reference) {
@@ -200,7 +200,7 @@ public record GoalRow(
   /// The verdict for people: `met`, `missed?` where the interval does not carry it, `not measured: overloaded`.
   public String words() {
     String verdict = verdict().name().toLowerCase(Locale.ROOT).replace('_', ' ');
-    String reasons = Repeats.words(leftOut);
+    String reasons = Warnings.words(leftOut);
     if (verdict() == Verdict.NOT_MEASURED) {
       return leftOut.isEmpty() ? verdict : verdict + ": " + reasons;
     }

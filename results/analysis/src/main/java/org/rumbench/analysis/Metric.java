@@ -1,7 +1,6 @@
 package org.rumbench.analysis;
 
 import static org.rumbench.analysis.CellValues.engine;
-import static org.rumbench.analysis.CellValues.latency;
 import static org.rumbench.analysis.CellValues.mebibytes;
 import static org.rumbench.analysis.CellValues.memory;
 import static org.rumbench.analysis.CellValues.optional;
@@ -98,7 +97,8 @@ public final class Metric {
   /// 99th percentile of the put alone of updates that read first, from when it was sent.
   public static final Metric PUT_P99 = core("put-p99",
       "Put of an update p99", "ms", LOWER, LATENCY, Phase.RUN,
-      phase -> latency(phase, List.of("UPDATE_PUT"), LatencyKind.PROBE, LatencySummary::p99Nanos));
+      phase -> CellValues.millis(phase.latency("UPDATE_PUT", LatencyKind.PROBE).filter(put -> put.supports(0.99)),
+          LatencySummary::p99Nanos));
   /// Share of reads that returned less than had been acknowledged before they began: of the open loop, where all designs
   /// have the same rate, else of all measured phases together.
   public static final Metric STALE_READS = core("stale-reads",

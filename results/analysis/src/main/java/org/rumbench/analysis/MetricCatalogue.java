@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.rumbench.result.Aggregation;
 import org.rumbench.result.Cell;
 import org.rumbench.result.Direction;
 import org.rumbench.result.Goal;
@@ -71,7 +72,9 @@ public final class MetricCatalogue {
       MetricKind kind = figure == GoalFigure.RESPONSE_P999
           ? MetricKind.LATENCY
           : figure.isOfPhase() ? MetricKind.TIMED : MetricKind.COUNT;
-      return new Metric(MetricSpec.of(figure.key(), figure.key(), unit(figure), Direction.NONE, kind),
+      return new Metric(
+          new MetricSpec(figure.key(), figure.key(), unit(figure), Direction.NONE, Aggregation.MEDIAN, kind,
+              goal.phase()),
           cell -> figure.of(cell, goal.phase(), goal.operation()));
     }
     MetricSpec spec = Objects.requireNonNull(goal.metric());

@@ -2,10 +2,9 @@ package org.rumbench.analysis;
 
 import java.util.HashSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.rumbench.result.Aggregation;
 import org.rumbench.result.Cell;
 import org.rumbench.result.MarkKind;
@@ -28,7 +27,7 @@ final class Repeats {
   /// The cells that are samples of a metric. The worst repeat may be one that failed.
   static List<Cell> counted(List<Cell> cells, Metric metric) {
     List<Cell> valid =
-        cells.stream().filter(cell -> !metric.isLatency() || !cell.hasMark(MarkKind.OVERLOADED)).toList();
+        cells.stream().filter(cell -> !Warnings.on(cell, metric).contains(MarkKind.OVERLOADED)).toList();
     return metric.spec().aggregation() == Aggregation.WORST ? withoutCopies(valid) : measured(valid);
   }
 
@@ -51,6 +50,12 @@ final class Repeats {
         .or(() -> Optional.of(MarkKind.DISTURBED).filter(cell::hasMark));
   }
 
+  /// Why no verdict on a metric may rest on a cell.
+  static Optional<MarkKind> refusal(Cell cell, Metric metric) {
+    return Stream.of(INCOMPLETE, UNLIKE, List.of(MarkKind.OVERLOADED, MarkKind.DISTURBED)).flatMap(List::stream)
+        .filter(Warnings.on(cell, metric)::contains).findFirst();
+  }
+
   /// Whether a cell did its design's own work at its own speed.
   static boolean isLikeOthers(Cell cell) {
     return UNLIKE.stream().noneMatch(cell::hasMark);
@@ -58,8 +63,6 @@ final class Repeats {
 
   /// The reasons for which repeats were left out, for people, each once.
   static String words(List<MarkKind> reasons) {
-    return reasons.stream().distinct()
-        .map(kind -> kind.name().toLowerCase(Locale.ROOT).replace('_', ' '))
-        .collect(Collectors.joining(", "));
+    return Warnings.words(reasons);
   }
 }

@@ -20,7 +20,7 @@ final class CellSummaryTest {
   @Test
   void makesOneRowOfTheRepeatsOfEachPoint(@TempDir Path root) throws IOException {
     RunFixture.Plan plan = new RunFixture.Plan("r", 5, List.of("leveled", "tiered", "bitcask"), "workload.valueBytes",
-        List.of("100", "1000"), 3, 4, 80, "tiered", "bitcask");
+        List.of("100", "1000"), 3, 4, 1_800, "tiered", "bitcask");
     RunRecord run = RunFixture.write(new RunStore(root), plan).record();
     List<CellSummary> summaries = CellSummary.of(run);
     assertThat(summaries).hasSize(6);
@@ -39,14 +39,15 @@ final class CellSummaryTest {
     assertThat(Metric.core()).allMatch(metric -> summaries.get(4).estimate(metric).isEmpty());
     // The fixture's store is opened once, its updates read nothing before, and its writes are not synced.
     assertThat(Metric.core()).filteredOn(metric -> first.estimate(metric).isEmpty()).containsExactlyInAnyOrder(
-        Metric.OPEN_TIME, Metric.OPEN_BYTES, Metric.PUT_P99, Metric.STORAGE_WRITE, Metric.TABLE_WRITE, Metric.TABLE_READ,
+        Metric.OPEN_TIME, Metric.OPEN_BYTES, Metric.PUT_P99,
+            Metric.READ_P999, Metric.WRITE_P999, Metric.STORAGE_WRITE, Metric.TABLE_WRITE, Metric.TABLE_READ,
         Metric.WRITE_OVER_CLEANING_COST);
   }
 
   /// Goal: what was cut short is no sample. Method: marks on repeats of one design, by repeat.
   @Test
   void countsOnlyWhatWasMeasuredToTheEnd(@TempDir Path root) throws IOException {
-    RunFixture.Plan plan = new RunFixture.Plan("r", 5, List.of("leveled"), "", List.of(), 4, 4, 80, "", "");
+    RunFixture.Plan plan = new RunFixture.Plan("r", 5, List.of("leveled"), "", List.of(), 4, 4, 1_200, "", "");
     RunRecord run = RunFixture.write(new RunStore(root), plan).record();
     CellSummary summary = summary(run, List.of(MarkKind.PARTIAL, MarkKind.NOT_STEADY, MarkKind.OVERLOADED,
         MarkKind.FAILED), false);
@@ -61,7 +62,7 @@ final class CellSummaryTest {
   /// Simulated repeats of one seed are equal to the last digit; those of older runs all had the seed of the run.
   @Test
   void countsSimulatedCopiesOnce(@TempDir Path root) throws IOException {
-    RunFixture.Plan plan = new RunFixture.Plan("r", 5, List.of("leveled"), "", List.of(), 4, 4, 80, "", "");
+    RunFixture.Plan plan = new RunFixture.Plan("r", 5, List.of("leveled"), "", List.of(), 4, 4, 1_200, "", "");
     RunRecord run = RunFixture.write(new RunStore(root), plan).record();
     List<MarkKind> marks = List.of(MarkKind.PARTIAL, MarkKind.NOT_STEADY, MarkKind.NOT_STEADY, MarkKind.NOT_STEADY);
     assertThat(summary(run, marks, false).kind()).isEqualTo("range of 3 repeats");

@@ -34,14 +34,15 @@ import org.rumbench.result.RunRecord;
 import org.rumbench.result.RunStore;
 import org.rumbench.result.WriteAmplification;
 
-
 /// Goal: a goal's row says what the stored cells say, repeat by repeat. Method: an invented run, figures taken by hand.
 final class GoalRowTest {
   @TempDir private Path root;
+  /// Tests of a p99.9 raise it to get 10,000 samples.
+  private int operationsPerSecond = 300;
 
   private RunRecord run(List<Goal> goals) throws IOException {
     RunFixture.Plan plan = new RunFixture.Plan("r", 11, List.of("leveled", "tiered", "wisckey"), Goal.POINT,
-        List.of("small", "large"), 3, 4, 300, "", "wisckey");
+        List.of("small", "large"), 3, 4, operationsPerSecond, "", "wisckey");
     RunRecord run = RunFixture.write(new RunStore(root), plan).record();
     Experiment asked = new Experiment("r", "", "", run.experiment().designs(), run.experiment().sweepKeys(), 3,
         new TreeMap<>(Map.of("leveled", "tiered", "wisckey", "tiered")), goals, null, null, "");
@@ -109,6 +110,7 @@ final class GoalRowTest {
 
   @Test
   void everyFigureComesFromItsPlace() throws IOException {
+    operationsPerSecond = 13_000;
     RunRecord run = run(List.of());
     Cell cell = cell(run, "leveled", "small", 1);
     Phase phase = cell.phase(Phase.RUN).orElseThrow();
@@ -177,6 +179,7 @@ final class GoalRowTest {
   /// Goal: no verdict on response times of overloaded cells, and none at all on disturbed ones.
   @Test
   void overloadedLatenciesAndDisturbedCellsAreNotJudged() throws IOException {
+    operationsPerSecond = 13_000;
     RunRecord run = run(List.of(
         new Goal("slow", "large", List.of("leveled"), null, null, GoalFigure.RESPONSE_P999, Phase.RUN, "READ", true,
             null, 1_000.0),
@@ -212,11 +215,12 @@ final class GoalRowTest {
   /// Goal: `write-p999` means the same in a goal as in the summary. Method: a phase whose only writes are inserts.
   @Test
   void aTailOfWritesIsThatOfInsertsWhereNothingIsUpdated() throws IOException {
+    operationsPerSecond = 13_000;
     Cell cell = cell(run(List.of()), "leveled", "small", 1);
     Phase phase = cell.phase(Phase.RUN).orElseThrow();
     LatencySummary updates = phase.latency("UPDATE", LatencyKind.RESPONSE).orElseThrow();
     Phase inserting = new Phase(phase.name(), phase.arrival(), 0, 1, null, 1, 1, List.of(), List.of(
-        new LatencySummary("INSERT", LatencyKind.RESPONSE, 9, 1, 1, 1, 1, 7_000_000, 8_000_000, 9_000_000, "")),
+        new LatencySummary("INSERT", LatencyKind.RESPONSE, 10_000, 1, 1, 1, 1, 7_000_000, 8_000_000, 9_000_000, "")),
         phase.background(), 0, null, null, null, null);
     Cell other = with(cell, List.of(inserting), cell.ledger());
 

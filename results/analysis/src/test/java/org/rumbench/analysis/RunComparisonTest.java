@@ -34,7 +34,7 @@ final class RunComparisonTest {
   @BeforeAll
   static void inventARun(@TempDir Path root) throws IOException {
     run = RunFixture.write(new RunStore(root),
-        new RunFixture.Plan("r", 5, List.of("leveled", "bitcask"), "", List.of(), REPEATS, 4, 80, "", "")).record();
+        new RunFixture.Plan("r", 5, List.of("leveled", "bitcask"), "", List.of(), REPEATS, 4, 1_200, "", "")).record();
   }
 
   private static RunRecord run() {

@@ -17,7 +17,7 @@ final class SummaryCsvTest {
   @Test
   void hasOneRowACellAndAColumnAFigure(@TempDir Path root) throws IOException {
     RunRecord run = RunFixture.write(new RunStore(root), new RunFixture.Plan("r", 5, List.of("leveled", "tiered"),
-        "workload.valueBytes", List.of("100", "1000"), 2, 4, 80, "tiered", "")).record();
+        "workload.valueBytes", List.of("100", "1000"), 2, 4, 1_800, "tiered", "")).record();
     List<String> lines = SummaryCsv.of(run).lines().toList();
     assertThat(lines).hasSize(1 + run.cells().size());
     List<String> header = List.of(lines.getFirst().split(",", -1));
@@ -34,7 +34,7 @@ final class SummaryCsvTest {
   @Test
   void phasesHaveColumnsOfTheirOwnName(@TempDir Path root) throws IOException {
     RunRecord run = RunFixture.write(new RunStore(root), new RunFixture.Plan("r", 5, List.of("leveled"), "", List.of(), 1, 4,
-        80, "", "")).record();
+        1_200, "", "")).record();
     List<String> lines = SummaryCsv.of(RunFixture.withPhase(run, "rush")).lines().toList();
     List<String> header = List.of(lines.getFirst().split(",", -1));
     List<String> row = List.of(lines.get(1).split(",", -1));

@@ -38,6 +38,11 @@ public record LatencySummary(
 
   /// Whether at least ten samples lie beyond a percentile such as 0.99. With fewer it is little more than the maximum.
   public boolean supports(double percentile) {
+    return supports(count, percentile);
+  }
+
+  /// The same for any number of samples.
+  public static boolean supports(long count, double percentile) {
     return count * (1 - percentile) >= 10 - 1e-6;
   }
 }

@@ -113,11 +113,13 @@ public record Phase(
   }
 
   /// Returns the response times of the first of these operation types that was measured, to read a percentile from, such
-  /// as 0.99. Empty where so many operations failed that it would be one of theirs.
+  /// as 0.99. Empty where so many operations failed that it would be one of theirs, and where fewer than ten
+  /// samples lie beyond it. Pass 0 to read the mean or the maximum.
   public Optional<LatencySummary> response(List<String> anyOf, double percentile) {
     return latency(anyOf, LatencyKind.RESPONSE).filter(latency -> operations.stream()
         .filter(count -> count.operation().equals(latency.operation()))
-        .allMatch(count -> count.notOk() - count.absent() <= (1 - percentile) * (count.ok() + count.notOk())));
+        .allMatch(count -> count.notOk() - count.absent() <= (1 - percentile) * (count.ok() + count.notOk())))
+        .filter(latency -> percentile == 0 || latency.supports(percentile));
   }
 
   /// Returns the latency of the first of these operation types that was measured.

@@ -15,6 +15,7 @@ class PhaseTest {
 
   @SuppressWarnings("NullAway.Init") // before each test
   private Phase any;
+  private long samples = 10_000;
 
   @BeforeEach
   void invent(@TempDir Path directory) throws IOException {
@@ -25,7 +26,9 @@ class PhaseTest {
   /// An open loop at 1,000 op/s: of 10,000 operations so many reads fail, and so many answers come in time.
   private Phase phase(long failed, @Nullable Long inTime) {
     return new Phase(any.name(), "poisson", 0, 12, 1_000.0, 10_000 / 12.0, 10_000,
-        List.of(new OperationCount("READ", 10_000 - failed, 0, 0, failed, 0, 0, 0)), any.latencies(), any.background(), 0,
+        List.of(new OperationCount("READ", 10_000 - failed, 0, 0, failed, 0, 0, 0)),
+        List.of(new LatencySummary("READ", LatencyKind.RESPONSE, samples, 1, 1, 1, 1, 1, 1, 1, "")),
+        any.background(), 0,
         null, inTime, null, null);
   }
 
@@ -42,5 +45,15 @@ class PhaseTest {
   void oneLateAnswerDoesNotLowerTheRate() {
     assertThat(phase(0, 9_999L).answeredOperationsPerSecond()).isEqualTo(999.9);
     assertThat(phase(0, null).answeredOperationsPerSecond()).as("of an older run").isEqualTo(10_000 / 12.0);
+  }
+
+  @Test
+  void aPercentileNeedsTenSamplesBeyondIt() {
+    samples = 9_999;
+    assertThat(phase(0, null).response(READ, 0.999)).isEmpty();
+    assertThat(phase(0, null).response(READ, 0.99)).isPresent();
+    samples = 1;
+    assertThat(phase(0, null).response(READ, 0.5)).isEmpty();
+    assertThat(phase(0, null).response(READ, 0)).as("the maximum").isPresent();
   }
 }

@@ -21,7 +21,7 @@ class TerminalTablesTest {
 
   private RunRecord run(int repeats) throws IOException {
     RunRecord run = RunFixture.write(new RunStore(root), new RunFixture.Plan("r" + repeats, 5,
-        List.of("leveled", "tiered"), "", List.of(), repeats, 4, 80, "tiered", "")).record();
+        List.of("leveled", "tiered"), "", List.of(), repeats, 4, 10_500, "tiered", "")).record();
     List<Goal> goals = List.of(
         new Goal("read tail", null, List.of("leveled", "tiered"), null, null, GoalFigure.RESPONSE_P999, Phase.RUN,
             "READ", false, null, 1e12));

@@ -1,0 +1,64 @@
+package org.rumbench.analysis;
+
+import java.util.Collection;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import org.rumbench.result.Cell;
+import org.rumbench.result.Mark;
+import org.rumbench.result.MarkKind;
+import org.rumbench.result.Phase;
+
+/// Decides which warnings of a cell affect a metric: a busy machine changes no byte count, and an overloaded phase
+/// changes no latency of another phase.
+///
+/// A stored warning has its scope at the start of its reason. One that names no phase applies to every phase.
+public final class Warnings {
+  private static final Pattern PHASE = Pattern.compile("(?:driver \\d+: )?(?:(?:rate|throughput) of )?phase ([^ :]+)");
+  private static final Pattern AMPLIFICATION = Pattern.compile("(?:driver \\d+: )?amplification:");
+  /// Keys of the metrics that settle only after the data have been overwritten several times.
+  private static final Set<String> NEED_OVERWRITES = Set.of("engine-write", "engine-write-burst", "cluster-write",
+      "storage-write", "table-write", "table-read", "file-reads", "file-bytes", "read-sources", "read-blocks",
+      "read-bytes", "engine-space", "engine-space-peak", "cluster-space", "write-over-forecast",
+      "write-over-cleaning-cost");
+
+  private Warnings() {}
+
+  /// The kinds of warning on a cell that affect a metric, each once.
+  public static List<MarkKind> on(Cell cell, Metric metric) {
+    return cell.marks().stream().filter(mark -> affects(mark, metric)).map(Mark::kind).distinct().toList();
+  }
+
+  /// Whether a warning casts doubt on a value; the others only say how it was obtained.
+  public static boolean isDoubt(MarkKind kind) {
+    return kind != MarkKind.OWN_COUNTERS && kind != MarkKind.NO_BACKGROUND && kind != MarkKind.NOT_APPLICABLE;
+  }
+
+  /// The names of warnings, each once: `overloaded, not steady`.
+  public static String words(Collection<MarkKind> kinds) {
+    return kinds.stream().distinct().map(kind -> kind.name().toLowerCase(Locale.ROOT).replace('_', ' '))
+        .collect(Collectors.joining(", "));
+  }
+
+  private static boolean affects(Mark mark, Metric metric) {
+    String phase = metric.spec().phase();
+    boolean isOfLoad = Phase.LOAD.equals(phase);
+    Matcher named = PHASE.matcher(mark.reason());
+    boolean isInScope = phase == null || !named.lookingAt() || named.group(1).equals(phase);
+    return switch (mark.kind()) {
+      case OVERLOADED -> metric.isLatency() && isInScope;
+      // Loading is not checked for disturbance, so the other phases are the only evidence.
+      case DISTURBED -> metric.isTimed() && (isInScope || isOfLoad);
+      case NOT_STEADY -> AMPLIFICATION.matcher(mark.reason()).lookingAt()
+          ? NEED_OVERWRITES.contains(metric.key())
+          : metric.isTimed() && phase != null && isInScope;
+      case NO_BACKGROUND -> metric.isTimed() && phase != null && !isOfLoad;
+      case NOT_DURABLE -> metric.isTimed() || metric.equals(Metric.STORAGE_WRITE);
+      case OWN_COUNTERS -> !metric.isTimed();
+      case MISSED_WRITES, COPIES_DIFFER, PROFILED, SHARE, PARTIAL, NOT_APPLICABLE, FAILED -> true;
+    };
+  }
+}

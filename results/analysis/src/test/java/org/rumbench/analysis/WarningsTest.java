@@ -1,0 +1,62 @@
+package org.rumbench.analysis;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.rumbench.result.Cell;
+import org.rumbench.result.Mark;
+import org.rumbench.result.MarkKind;
+import org.rumbench.result.Phase;
+import org.rumbench.result.RunFixture;
+import org.rumbench.result.RunStore;
+
+class WarningsTest {
+  @TempDir private Path root;
+
+  private Cell marked(MarkKind kind, String reason) throws IOException {
+    return RunFixture.write(new RunStore(root), RunFixture.Plan.small()).record().cells().getFirst()
+        .withMarks(List.of(new Mark(kind, reason)));
+  }
+
+  private static List<Metric> affected(Cell cell) {
+    return Stream.of(Metric.MAX_THROUGHPUT, Metric.READ_P50, Metric.ENGINE_WRITE, Metric.MEMORY_PEAK)
+        .filter(metric -> !Warnings.on(cell, metric).isEmpty()).toList();
+  }
+
+  @Test
+  void overloadBlanksOnlyTheLatenciesOfItsPhase() throws IOException {
+    Cell cell = marked(MarkKind.OVERLOADED, "phase run answered 5 of 10 operations");
+    CellSummary summary = new CellSummary(cell.design(), cell.sweep(), List.of(cell));
+    assertThat(summary.estimate(Metric.READ_P50)).isEmpty();
+    assertThat(summary.estimate(Metric.READ_P50, Phase.MAX)).isPresent();
+    assertThat(summary.estimate(Metric.RUN_THROUGHPUT)).isPresent();
+  }
+
+  @Test
+  void disturbanceAffectsOnlyTheTimesOfItsPhase() throws IOException {
+    Cell cell = marked(MarkKind.DISTURBED, "driver 2: phase max: a busy machine");
+    assertThat(affected(cell)).containsExactly(Metric.MAX_THROUGHPUT);
+    assertThat(Repeats.refusal(cell, Metric.ENGINE_WRITE)).isEmpty();
+  }
+
+  @Test
+  void aWarningWithoutAPhaseAppliesToAllPhases() throws IOException {
+    assertThat(affected(marked(MarkKind.DISTURBED, "busy"))).containsExactly(Metric.MAX_THROUGHPUT, Metric.READ_P50);
+  }
+
+  @Test
+  void tooFewOverwritesAffectOnlyAmplification() throws IOException {
+    assertThat(affected(marked(MarkKind.NOT_STEADY, "amplification: phase max ended by time")))
+        .containsExactly(Metric.ENGINE_WRITE);
+  }
+
+  @Test
+  void driftAffectsOnlyThroughput() throws IOException {
+    assertThat(affected(marked(MarkKind.NOT_STEADY, "rate of phase max: up"))).containsExactly(Metric.MAX_THROUGHPUT);
+  }
+}
