@@ -9,6 +9,7 @@ settings:
   workload.records: 50000
   cluster: {nodes: 3, replicas: 3, readQuorum: 2, writeQuorum: 2}
   durability: buffered
+  slowRequests: open-loop
 phases:
   - max
   - {name: run, rateShare: 0.6}

@@ -13,6 +13,7 @@ import org.rumbench.cluster.node.Node;
 import org.rumbench.cluster.node.NodeState;
 import org.rumbench.cluster.replica.Lanes;
 import org.rumbench.cluster.replica.ReplicaSpec;
+import org.rumbench.cluster.trace.ThreadTimeline;
 import org.rumbench.cluster.trace.TraceEndpoint;
 import org.rumbench.cluster.trace.Tracer;
 import org.rumbench.engine.EngineListener;
@@ -175,14 +176,15 @@ public final class SimCluster {
       throw new IllegalStateException(place.owner + " is on");
     }
     Environment environment = runtime.environment(place.owner);
-    Network endpoint = network.endpoint(place.owner);
+    ThreadTimeline loop = tracer == null ? null : tracer.newTimeline();
+    Network endpoint = network.endpoint(place.owner, loop == null ? () -> {} : loop::onFlush);
     Storage storage = place.disk.open(environment);
     int laneCount = spec.config().threads().storageThreads();
     Lanes lanes = laneCount == 0 ? Lanes.inline() : new SimLanes(runtime, place.owner, laneCount);
     Node node = new Node(id, spec.config(), view, environment, endpoint, storage, replicas.apply(id), lanes);
     place.node = node;
-    if (tracer != null) {
-      place.tracing = tracer.addNode(id, tracer.newTimeline());
+    if (tracer != null && loop != null) {
+      place.tracing = tracer.addNode(id, loop);
       node.trace(place.tracing);
     }
     environment.scheduler().execute(node::start);

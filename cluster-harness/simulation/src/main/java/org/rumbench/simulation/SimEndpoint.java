@@ -13,11 +13,17 @@ final class SimEndpoint implements Network {
   private final SimNetwork network;
   private final String owner;
   private final List<SimConnection> connections = new ArrayList<>();
+  private final Runnable onFlush;
   private boolean isAlive = true;
 
-  SimEndpoint(SimNetwork network, String owner) {
+  SimEndpoint(SimNetwork network, String owner, Runnable onFlush) {
     this.network = network;
     this.owner = owner;
+    this.onFlush = onFlush;
+  }
+
+  void onFlush() {
+    onFlush.run();
   }
 
   String owner() {

@@ -1,6 +1,5 @@
 package org.rumbench.simulation;
 
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -53,7 +52,12 @@ public final class SimNetwork {
 
   /// The network as seen by the present life of `owner`; call it once per life.
   public Network endpoint(String owner) {
-    SimEndpoint endpoint = new SimEndpoint(this, owner);
+    return endpoint(owner, () -> {});
+  }
+
+  /// An endpoint that runs `onFlush` whenever frames leave it at the end of a turn.
+  Network endpoint(String owner, Runnable onFlush) {
+    SimEndpoint endpoint = new SimEndpoint(this, owner, onFlush);
     endpoints.put(owner, endpoint);
     return endpoint;
   }
@@ -212,6 +216,7 @@ public final class SimNetwork {
     if (!from.hasBatch()) {
       return;
     }
+    from.endpoint().onFlush();
     SimBatch batch = from.takeBatch();
     int lengthBytes = batch.bytes().capacity();
     frames += batch.frames();

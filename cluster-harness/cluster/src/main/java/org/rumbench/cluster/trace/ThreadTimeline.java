@@ -30,7 +30,6 @@ public final class ThreadTimeline {
   private final long[] totals = new long[STATES];
   /// The writer's release publishes entries and block totals to a reader's acquire.
   private final AtomicLong count = new AtomicLong();
-  private volatile boolean reportsFlushes;
   private int state = IDLE;
   private long sinceNanos;
   private long cpuNanos;
@@ -66,9 +65,6 @@ public final class ThreadTimeline {
   /// The event loop writes the messages of this turn to its sockets.
   public void onFlush() {
     if (tracer.isEnabled()) {
-      if (!reportsFlushes) {
-        reportsFlushes = true;
-      }
       change(FLUSHED);
     }
   }
@@ -135,17 +131,13 @@ public final class ThreadTimeline {
     }
   }
 
-  /// When a message that this loop sent at `sentNanos` left it: at the end of that turn. A simulated loop reports no
-  /// flushes, but its clock stands still between the engine calls of a turn, so the turn ends with the first idle time.
+  /// When a message that this loop sent at `sentNanos` left it: at the next flush, or at once if none is logged.
   long departureNanos(long sentNanos, long arrivalNanos) {
     long size = count.getAcquire();
     long first = indexAt(sentNanos, size);
     for (long index = first; index < Math.min(size, first + MAX_TURN_ENTRIES); index++) {
-      boolean isTurnOver = reportsFlushes
-          ? index > first && stateAt(index) == FLUSHED
-          : stateAt(index) == IDLE && (index + 1 == size || nanosAt(index + 1) > nanosAt(index));
-      if (isTurnOver) {
-        return Math.clamp(nanosAt(index), sentNanos, arrivalNanos);
+      if (nanosAt(index) >= arrivalNanos || (stateAt(index) == FLUSHED && nanosAt(index) >= sentNanos)) {
+        return Math.min(nanosAt(index), arrivalNanos);
       }
     }
     return sentNanos;
