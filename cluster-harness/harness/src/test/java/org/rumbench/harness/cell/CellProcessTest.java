@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.rumbench.harness.plan.Engines;
@@ -41,6 +42,7 @@ class CellProcessTest {
 
   /// Kills the steering process once the other has loaded its data and measures.
   @Test
+  @Tag("deep")
   void aMeasuredProcessEndsWhenItsParentIsKilled() throws Exception {
     Process parent = new ProcessBuilder(command()).redirectErrorStream(true).start();
     List<ProcessHandle> measured;

@@ -15,6 +15,7 @@ import java.util.Objects;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -98,6 +99,7 @@ class FaultedCellTest {
   @ValueSource(strings = {"power node=2 at=2 for=3", "pause node=2 at=2 for=3", "slow-disk node=2 at=2 for=3 times=50",
       "cut node=2 at=2 for=3", "cut node=2 to=nodes at=2 for=3", "cut node=2 to=3 way=out at=2 for=3",
       "clock node=2 at=2 for=3 millis=5000"})
+  @Tag("deep")
   void everyFaultPasses(String fault) throws IOException {
     Cell cell = run(Map.of("faults", fault, "durability", "synced")).cell();
     FaultOutcome faults = Objects.requireNonNull(cell.faults());
@@ -112,6 +114,7 @@ class FaultedCellTest {
   @ValueSource(strings = {"kill node=1 at=1 for=1",
       "power node=1 at=0.5 for=0.7; pause node=2 at=2 for=0.7; cut node=3 at=3 for=0.7; slow-disk node=4 at=0 for=2 times=3; "
           + "pause node=1 at=3 for=0.3; kill node=1 at=3.3 for=0.1; kill node=1 at=3.4 for=0.1; clock node=0 at=1 for=1 millis=700"})
+  @Tag("deep")
   void aRunOverSocketsVerifies(String fault) throws IOException, InterruptedException {
     Path run = directory.resolve("run");
     PrintStream terminal = new PrintStream(OutputStream.nullOutputStream(), false, StandardCharsets.UTF_8);
@@ -129,6 +132,7 @@ class FaultedCellTest {
 
   /// Each figure of an outage is held against another, so that none can be altered and only the digest would tell.
   @Test
+  @Tag("deep")
   void figuresOfAnOutageAreCheckedAgainstOthers() throws IOException, InterruptedException {
     Path run = directory.resolve("run");
     PrintStream terminal = new PrintStream(OutputStream.nullOutputStream(), false, StandardCharsets.UTF_8);

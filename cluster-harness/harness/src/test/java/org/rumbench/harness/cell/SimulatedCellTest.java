@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.rumbench.analysis.ReadsBeforeWrites;
@@ -58,6 +59,7 @@ class SimulatedCellTest {
   private Path directory;
 
   @Test
+  @Tag("deep")
   void theSameSeedGivesTheSameFigures() throws IOException {
     CellResult first = cell(Map.of("workload.seed", "7"));
     assertThat(cell(Map.of("workload.seed", "7"))).isEqualTo(first);
@@ -103,6 +105,7 @@ class SimulatedCellTest {
 
   /// The workload overwrites, so its keys keep one value each.
   @Test
+  @Tag("deep")
   void keysWithSiblingsTakeTheSameLoad() throws IOException {
     for (String mode : List.of("vector-clocks", "dotted-version-vectors")) {
       Cell cell = cell(Map.of("version.mode", mode)).cell();
@@ -114,6 +117,7 @@ class SimulatedCellTest {
 
   /// Nobody reads here but the replicas, and only those of keys with siblings.
   @Test
+  @Tag("deep")
   void whatReplicasReadBeforeTheyWriteIsNoReadOfUsers() throws IOException {
     for (String mode : List.of("last-write-wins", "dotted-version-vectors")) {
       Cell cell = cell(Map.of("version.mode", mode, "workload.update", "whole-record",
@@ -232,6 +236,7 @@ class SimulatedCellTest {
 
   /// A phase whose operations fail names the setting that mends it.
   @Test
+  @Tag("deep")
   void aPhaseThatFailsSaysWhy() throws IOException {
     Map<String, String> small = Map.of("target", "engine", "floor", "false", "workload.records", "9000");
     assertThat(failure(small, Map.of("engines", "memory", "engine.memory.memoryBytes", "400k", "workload.records", "20000",

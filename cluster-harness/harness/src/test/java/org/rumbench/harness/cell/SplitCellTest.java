@@ -12,6 +12,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -143,6 +144,7 @@ class SplitCellTest {
   /// Over sockets, files and threads a busy machine may let any operation time out. What must not happen does not.
   @ParameterizedTest
   @ValueSource(strings = {"write-all", "majority", "newest-wins", "siblings"})
+  @Tag("deep")
   void noPromiseIsBrokenOverSockets(String point) throws IOException {
     Cell cell = cell(point, "bitcask", Map.of("target", "embedded"));
     Split split = Objects.requireNonNull(Objects.requireNonNull(cell.faults()).split());
@@ -162,6 +164,7 @@ class SplitCellTest {
 
   /// A run that is stored is also verified and reported.
   @Test
+  @Tag("deep")
   void theAnswerIsTold() throws IOException, InterruptedException {
     Path run = directory.resolve("run");
     ByteArrayOutputStream printed = new ByteArrayOutputStream();

@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.rumbench.harness.Main;
@@ -57,6 +58,7 @@ class KeptResultsTest {
 
   /// What the run writes after its first cell goes to a device that is always full.
   @Test
+  @Tag("deep")
   void aRunOnAFullDiskKeepsTheCellsBefore() throws Exception {
     Watched terminal = new Watched("[2/2]", () -> {
       for (Path draft : drafts()) {
@@ -87,6 +89,7 @@ class KeptResultsTest {
 
   /// Another run takes the name while this one measures.
   @Test
+  @Tag("deep")
   void twoRunsOfOneNameAreBothKept() throws Exception {
     Watched terminal = new Watched("[2/2]", () -> {
       Files.createDirectories(out);
@@ -101,6 +104,7 @@ class KeptResultsTest {
 
   /// Kills the steering process while the second cell is measured; a live run beside it is left alone.
   @Test
+  @Tag("deep")
   void whatAKilledRunHadMeasuredIsPublishedOnRequest() throws Exception {
     Process killed = start();
     try (BufferedReader lines = killed.inputReader(StandardCharsets.UTF_8)) {

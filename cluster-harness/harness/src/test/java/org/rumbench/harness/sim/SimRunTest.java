@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.rumbench.engine.Capability;
 import org.rumbench.engine.EngineContext;
@@ -15,19 +16,21 @@ import org.rumbench.engine.OpenJob;
 import org.rumbench.engine.OptionSpec;
 import org.rumbench.engine.StorageEngine;
 import org.rumbench.harness.plan.Engines;
+import org.rumbench.runtime.Seeds;
 import org.rumbench.runtime.Step;
 import org.rumbench.simulation.SimOperation;
 import org.rumbench.simulation.SimulatedSmoke.Scenario;
 
 class SimRunTest {
   @Test
+  @Tag("deep")
   void eachDesignRepeatsItselfAndSeedsDiffer() {
     Map<String, String> seen = new TreeMap<>();
     for (EngineFactory factory : Engines.all()) {
       if (factory.isTestEngine()) {
         continue;
       }
-      for (long seed = 1; seed <= 2; seed++) {
+      for (long seed : Seeds.of(2).toArray()) {
         SimRun run = new SimRun(factory, seed, Scenario.OUTAGE, 100, 600, true);
         SimRun.Verdict verdict = run.run();
         assertThat(verdict.problems()).as(run.replayCommand()).isEmpty();
