@@ -1,7 +1,7 @@
 name: quickstart
-question: What does each storage-engine design cost under the same quorum cluster, when half of the operations update?
+question: What does each storage-engine design cost under the same workload?
 description: >
-  One run per design: good for a first look, not for a claim; use repeats for that.
+  One repeat per design, so timings are indicative only; set run.repeats for confidence intervals.
 designs: [leveled, size-tiered, bitcask, wisckey]
 settings:
   target: embedded
@@ -10,6 +10,8 @@ settings:
   cluster: {nodes: 3, replicas: 3, readQuorum: 2, writeQuorum: 2}
   durability: buffered
   slowRequests: open-loop
+  max.settle: true
 phases:
   - max
-  - {name: run, rateShare: 0.6}
+  # One offered rate for all designs, with CPU headroom. rateShare applies only with --set run.rateOf=own.
+  - {name: run, seconds: 15, commonShare: 0.125, rateShare: 0.6}

@@ -17,6 +17,11 @@ public interface Probe {
     return false;
   }
 
+  /// Whether to skip an open-loop phase at this offered rate, given the phases so far.
+  default boolean skipsRate(double operationsPerSecond) {
+    return false;
+  }
+
   /// The phase is about to start; the driver is idle.
   default void beforePhase(String phase) {}
 

@@ -55,6 +55,11 @@ public interface Study {
     return 1;
   }
 
+  /// Whether the study overloads this cell on purpose, so that the overload does not change the exit code.
+  default boolean expectsOverload(Cell cell) {
+    return false;
+  }
+
   /// The study's section in the terminal and the report. `summaries` are the designs and points that have its metrics,
   /// at least one. Metrics that appear in none of its tables are added in a table at the end.
   default StudyView present(StoredRun run, List<CellSummary> summaries) {

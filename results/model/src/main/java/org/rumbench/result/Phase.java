@@ -68,6 +68,14 @@ public record Phase(
   /// probe.
   public static final String NOT_OK = "NOT_OK";
 
+  /// An open loop that answers a smaller fraction of its operations in time is overloaded.
+  public static final double SUSTAINED_FRACTION = 0.99;
+
+  /// Whether it is an open loop that did not sustain its offered rate, for whatever reason.
+  public boolean isOverloaded() {
+    return PhaseChecks.isOverloaded(this);
+  }
+
   /// Whether rates and latencies of the phase are to be compared: not those of loading and warming up.
   public boolean isMeasured() {
     return !name.equals(LOAD) && !name.equals(WARM_UP);

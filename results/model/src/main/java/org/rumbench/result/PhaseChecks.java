@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 /// The operations, latencies, events and marks of one cell's phases, against the stored histograms.
 final class PhaseChecks {
   /// Share of the target rate below which a phase is overloaded.
-  private static final double TARGET_SHARE = 0.99;
+  private static final double TARGET_SHARE = Phase.SUSTAINED_FRACTION;
 
   /// The same over the few seconds before a fault, in which a random schedule may ask for less than its mean.
   private static final double SHARE_BEFORE_FAULT = 0.95;

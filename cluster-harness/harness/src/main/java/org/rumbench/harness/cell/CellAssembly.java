@@ -19,6 +19,7 @@ import org.rumbench.harness.outside.Targets;
 import org.rumbench.harness.plan.Configuration;
 import org.rumbench.harness.plan.Engines;
 import org.rumbench.harness.plan.Levels;
+import org.rumbench.harness.plan.PhasePlan;
 import org.rumbench.harness.plan.Share;
 import org.rumbench.harness.targets.EventLog;
 import org.rumbench.harness.targets.NodeSample;
@@ -122,7 +123,7 @@ final class CellAssembly {
     PhaseResult.Totals totals = result.totals();
     String name = result.phase().name();
     double beginSeconds = (totals.startNanos() - startNanos) / 1e9;
-    phaseSeconds.put(name, new double[] {beginSeconds, secondsNow()});
+    phaseSeconds.put(name, new double[] {beginSeconds, (totals.endNanos() - startNanos) / 1e9});
     long key = totals.acceptedKeyBytes();
     long value = totals.acceptedValueBytes();
     keyBytes += key;
@@ -368,7 +369,10 @@ final class CellAssembly {
     String found = Phase.LOAD;
     for (Map.Entry<String, double[]> each : phaseSeconds.entrySet()) {
       if (each.getValue()[0] <= seconds) {
-        found = each.getKey();
+        // The flush that settling forces is not background work under load.
+        boolean isSettling =
+            seconds >= each.getValue()[1] && "true".equals(settings.texts().get(each.getKey() + PhasePlan.SETTLE));
+        found = isSettling ? LedgerSection.DRAIN : each.getKey();
       }
     }
     return found;

@@ -12,6 +12,7 @@ import org.rumbench.engine.OwnAccount;
 import org.rumbench.harness.UserException;
 import org.rumbench.harness.machine.Machine;
 import org.rumbench.harness.outside.Targets;
+import org.rumbench.harness.plan.CommonRate;
 import org.rumbench.harness.plan.Configuration;
 import org.rumbench.harness.plan.ExperimentPlan;
 import org.rumbench.harness.plan.PhasePlan;
@@ -126,6 +127,7 @@ final class CellRun {
       target.dropCache();
     }
     double closedRate = 0;
+    double baseRate = settings.doubleOf(CommonRate.BASE);
     for (PhasePlan plan : order.phases()) {
       target.meet("the begin of phase " + plan.name(), () -> isStopped);
       if (isStopped) {
@@ -133,7 +135,10 @@ final class CellRun {
       }
       String name = plan.name();
       String arrival = settings.text(name + ".arrival");
-      double rate = arrival.equals("closed") ? -1 : rate(name, closedRate);
+      double rate = arrival.equals("closed") ? -1 : rate(plan, closedRate, baseRate);
+      if (rate > 0 && probes.all().stream().anyMatch(probe -> probe.skipsRate(rate))) {
+        continue;
+      }
       long operations = settings.longOf(name + ".operations");
       present.begin(name, operations == 0 ? PresentPhase.UNBOUNDED : operations,
           TimeForecast.mostSeconds(settings, name));
@@ -149,6 +154,9 @@ final class CellRun {
       for (Probe probe : probes.all()) {
         probe.afterPhase(result);
       }
+      if (settings.booleanOf(name + PhasePlan.SETTLE)) {
+        settleAfter(name, target);
+      }
       List<NodeSample> end = sampler.leave();
       Phase record =
           assembly.addPhase(
@@ -158,6 +166,7 @@ final class CellRun {
         // Drivers that share a load divide each rate among them. So this asks each for a share of its own maximum, and all
         // together for that share of the sum.
         closedRate = record.sustainedOperationsPerSecond() * share.drivers();
+        baseRate = baseRate > 0 ? baseRate : CommonRate.baseOf(closedRate);
       }
       tell(record);
       keep(stage, sampler, assembly);
@@ -235,11 +244,7 @@ final class CellRun {
         target.meet("the begin of phase " + slice.name(), () -> isStopped);
         results.add(drive(time, running, slice, 0, () -> {}));
       }
-      if (!isStopped) {
-        target.meet("the end of phase " + slice.name(), () -> isStopped);
-        present.settle();
-        target.settle();
-      }
+      settleAfter(slice.name(), target);
     }
     List<NodeSample> end = sampler.leave();
     if (results.isEmpty()) {
@@ -250,6 +255,14 @@ final class CellRun {
     tell(assembly.addPhase(result, "closed", -1, begin, end, target.events(), machine, beginMillis));
     keep(stage, sampler, assembly);
     return end;
+  }
+
+  private void settleAfter(String phase, MeasuredTarget target) {
+    if (!isStopped) {
+      target.meet("the end of phase " + phase, () -> isStopped);
+      present.settle();
+      target.settle();
+    }
   }
 
   /// Writes what there is so far, for the case that this process is killed; the parent then marks it as failed.
@@ -286,7 +299,11 @@ final class CellRun {
     return isJudged ? seconds : 0;
   }
 
-  private double rate(String name, double closedRate) {
+  private double rate(PhasePlan phase, double closedRate, double baseRate) {
+    if (CommonRate.applies(settings, phase)) {
+      return CommonRate.of(settings, phase, baseRate);
+    }
+    String name = phase.name();
     double rate = settings.doubleOf(name + ".rate");
     if (rate > 0) {
       return rate;

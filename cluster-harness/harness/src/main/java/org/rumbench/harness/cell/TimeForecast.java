@@ -43,10 +43,14 @@ public final class TimeForecast {
     for (PlannedCell cell : plan.cells()) {
       seconds += seconds(cell);
     }
-    if (plan.base().booleanOf("floor") && plan.base().text("target").equals("embedded") && !plan.cells().isEmpty()) {
-      seconds += seconds(plan.cells().getFirst()) / 2;
-    }
-    return text(seconds);
+    return text(seconds + FloorCell.of(plan).map(TimeForecast::floorSeconds).orElse(0.0));
+  }
+
+  /// Without storage everything takes about half the time, except the open loops.
+  private static double floorSeconds(PlannedCell floor) {
+    return (seconds(floor)
+        + floor.phases().stream().skip(1).mapToDouble(phase -> mostSeconds(floor.configuration(), phase.name())).sum())
+        / 2;
   }
 
   /// A time, no more exact than a forecast is: `40 s`, `3 min`, `2 h`.

@@ -111,6 +111,7 @@ public record ExperimentPlan(
       List<PlannedCell> into, List<String> designs, int rotation, SortedMap<String, String> sweep, int repeat,
       Configuration configuration, List<PhasePlan> phases, Map<String, String> against) {
     PlannedFaults.of(configuration, phases);
+    CommonRate.check(configuration, phases);
     PlanExtension.all().forEach(extension -> extension.check(configuration, phases));
     Configuration seeded = configuration.with(
         Map.of(SEED, Long.toString(RepeatSeed.of(configuration.longOf(SEED), repeat))));
@@ -192,6 +193,7 @@ public record ExperimentPlan(
     if (read.isPresent()) {
       effective = effective.with(Map.of(READ, read.get()));
     }
+    effective = effective.with(CommonRate.overriddenBy(given, experiment.phases()));
     Set<String> differing = sweptKeys(experiment);
     differing.addAll(varied);
     effective = Levels.effective(

@@ -28,7 +28,7 @@ final class ExperimentReader {
           "aliases", "points", "against", "goals", "figures", "faults"));
 
   private static final Set<String> PHASE_FIELDS =
-      new TreeSet<>(Set.of("name", "arrival", "seconds", "inFlight", "rate", "rateShare"));
+      new TreeSet<>(Set.of("name", "arrival", "seconds", "inFlight", "rate", "rateShare", "commonShare"));
   private static final Set<String> POINT_FIELDS = new TreeSet<>(Set.of("designs", "phases", "settings"));
   private static final YAMLMapper MAPPER =
       YAMLMapper.builder().enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION).build();
@@ -254,7 +254,8 @@ final class ExperimentReader {
               Long.parseLong(text(node, "seconds", Long.toString(base.seconds()))),
               Long.parseLong(text(node, "inFlight", Long.toString(base.inFlight()))),
               Double.parseDouble(text(node, "rate", Double.toString(base.rate()))),
-              Double.parseDouble(text(node, "rateShare", Double.toString(base.rateShare()))));
+              Double.parseDouble(text(node, "rateShare", Double.toString(base.rateShare()))),
+              Double.parseDouble(text(node, "commonShare", "0")));
       for (Setting setting : phase.settings()) {
         String ignored = setting.checked(setting.defaultValue(), path.toString());
       }

@@ -14,7 +14,9 @@ import org.rumbench.harness.plan.Setting.Kind;
 /// @param inFlight  default operations in flight of a closed loop, or their bound in an open loop
 /// @param rate      default rate in operations per second; 0: `rateShare` of the rate of the closed phase before
 /// @param rateShare default share
-public record PhasePlan(String name, String arrival, long seconds, long inFlight, double rate, double rateShare) {
+/// @param commonShare default fraction of the base rate, see [CommonRate]; 0: `rateShare` applies
+public record PhasePlan(
+    String name, String arrival, long seconds, long inFlight, double rate, double rateShare, double commonShare) {
   /// Arrival processes.
   public static final List<String> ARRIVALS = List.of("closed", "poisson", "uniform", "burst");
 
@@ -30,15 +32,23 @@ public record PhasePlan(String name, String arrival, long seconds, long inFlight
   /// Ends the key of how much longer a closed loop may go on.
   public static final String EXTRA = ".extraSeconds";
 
+  /// Ends the key of whether a phase ends by waiting for the compaction backlog.
+  public static final String SETTLE = ".settle";
+
   private static final Set<String> RESERVED = Set.of("load", "drain", "burst", "settled", "workload", "cluster", "data",
       "jvm", "engine", "ycsb", "version");
 
   /// Checks the name.
   public PhasePlan {
     if (!name.matches("[a-z][a-z0-9-]*") || RESERVED.contains(name)) {
-      throw new UserException("phase name '" + name + "' is not usable: lower-case letters, digits and '-', and none of "
+      throw new UserException("phase name '" + name + "' is invalid: use lower-case letters, digits and '-', and none of "
           + RESERVED.stream().sorted().toList());
     }
+  }
+
+  /// A phase without a common rate.
+  public PhasePlan(String name, String arrival, long seconds, long inFlight, double rate, double rateShare) {
+    this(name, arrival, seconds, inFlight, rate, rateShare, 0);
   }
 
   /// The closed loop that finds the sustainable rate.
@@ -57,10 +67,15 @@ public record PhasePlan(String name, String arrival, long seconds, long inFlight
     return new PhasePlan(name, base.arrival, base.seconds, base.inFlight, base.rate, base.rateShare);
   }
 
+  /// Whether a configuration makes it a closed loop.
+  public boolean isClosed(Configuration configuration) {
+    return configuration.text(name + ".arrival").equals("closed");
+  }
+
   /// Whether a configuration has it run at a rate that another design's closed phase gives.
   public boolean isAtRateOfReference(Configuration configuration) {
-    return !configuration.text(name + ".arrival").equals("closed") && configuration.doubleOf(name + ".rate") == 0
-        && configuration.text(name + ".rateOf").equals(REFERENCE);
+    return !isClosed(configuration) && configuration.doubleOf(name + ".rate") == 0
+        && !CommonRate.applies(configuration, this) && configuration.text(name + ".rateOf").equals(REFERENCE);
   }
 
   /// The settings of this phase.
@@ -68,24 +83,28 @@ public record PhasePlan(String name, String arrival, long seconds, long inFlight
     return List.of(
         new Setting(name + ".arrival", Kind.CHOICE, arrival, ARRIVALS, "arrival process of phase " + name),
         new Setting(name + ".seconds", Kind.POSITIVE, Long.toString(seconds), List.of(),
-            "length of phase " + name),
+            "duration of phase " + name),
         new Setting(name + EXTRA, Kind.COUNT, "24", List.of(),
-            "how much longer a closed loop of phase " + name + " may go on until its rate is steady; 0: not at all"),
+            "extra time that a closed loop may take to reach steady throughput; 0: none"),
         new Setting(name + ".operations", Kind.COUNT, "0", List.of(),
-            "operations after which phase " + name + " ends before its time; 0: none"),
+            "operations after which phase " + name + " ends early; 0: no limit"),
         new Setting(name + REOPEN, Kind.BOOLEAN, "false", List.of(),
-            "close the engine without a flush before phase " + name + " and open it again, cold if the cache is; the time "
-                + "is the figure OPEN of the phase"),
+            "close the engine without a flush before phase " + name + " and reopen it, cold if cache=cold; the time "
+                + "is the metric open-time"),
         new Setting(name + ".inFlight", Kind.POSITIVE, Long.toString(inFlight), List.of(),
             "operations in flight (closed loop), or their bound (open loop), in phase " + name),
         new Setting(name + ".rate", Kind.DECIMAL, plain(rate), List.of(),
-            "operations per second of an open loop; 0: rateShare of the closed phase before it"),
+            "offered rate of an open loop, in op/s; 0: use commonShare or rateShare"),
+        new Setting(name + CommonRate.SHARE, Kind.DECIMAL, plain(commonShare), List.of(),
+            "offered rate as a fraction of rate.base, equal for all designs and the floor; 0: use rateShare"),
+        new Setting(name + SETTLE, Kind.BOOLEAN, "false", List.of(),
+            "after phase " + name + ", wait for the compaction backlog, so that the next phase does not inherit it"),
         new Setting(name + ".burst", Kind.POSITIVE, "64", List.of(),
             "operations that arrive together when the arrival process is burst"),
         new Setting(name + ".rateShare", Kind.DECIMAL, plain(rateShare), List.of(),
-            "share of the closed phase's rate at which phase " + name + " runs when it has no rate"),
+            "offered rate as a fraction of the preceding closed loop's throughput; with --set it turns commonShare off"),
         new Setting(name + ".rateOf", Kind.CHOICE, OWN, List.of(OWN, REFERENCE),
-            "whose closed phase that is: the design's own, or that of the design it is held against"));
+            "whose throughput rateShare refers to: the design's own, or its baseline's"));
   }
 
   private static String plain(double value) {

@@ -106,6 +106,8 @@ public final class Settings {
               "part of the load that this driver does, 2/4 for the second of four; ./rumbench drive sets it"),
           positive(Share.WAIT, "3600",
               "longest time for which a driver waits for the others that share the load, before and after each phase"),
+          decimal(CommonRate.BASE, "0",
+              "rate in op/s that commonShare refers to; 0: the first design's closed-loop throughput, rounded"),
           positive("run.repeats", "1", "times each design is measured, in rotated order"),
           bool("floor", "true", "also measure the same cluster on an engine that stores nothing, and a bare network exchange"),
           positive("load.inFlight", "64", "operations in flight while loading and warming up"),

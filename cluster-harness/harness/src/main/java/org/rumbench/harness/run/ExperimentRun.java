@@ -26,7 +26,6 @@ import org.rumbench.harness.plan.ExperimentFile;
 import org.rumbench.harness.plan.ExperimentPlan;
 import org.rumbench.harness.plan.PlannedCell;
 import org.rumbench.harness.plan.Plugins;
-import org.rumbench.result.Cell;
 import org.rumbench.result.LatencyKind;
 import org.rumbench.result.LatencySummary;
 import org.rumbench.result.MarkKind;
@@ -34,6 +33,7 @@ import org.rumbench.result.PendingRun;
 import org.rumbench.result.RunRecord;
 import org.rumbench.result.RunStore;
 import org.rumbench.result.StoredRun;
+import org.rumbench.study.Studies;
 
 /// One invocation of an experiment: from its file to a published run directory. One owner; [#interrupt] and
 /// [#present] from any thread.
@@ -177,7 +177,8 @@ public final class ExperimentRun {
     if (!running.failures().isEmpty()) {
       return FAILED;
     }
-    return record.cells().stream().anyMatch((Cell cell) -> cell.hasMark(MarkKind.OVERLOADED)) ? OVERLOADED : FINE;
+    return record.cells().stream().filter(cell -> cell.hasMark(MarkKind.OVERLOADED))
+        .allMatch(cell -> Studies.all().stream().anyMatch(study -> study.expectsOverload(cell))) ? FINE : OVERLOADED;
   }
 
   /// What it is doing now, in one line; empty when there is nothing to wait for. Any thread.

@@ -11,6 +11,7 @@ import java.util.stream.Collectors;
 import org.rumbench.harness.cell.TimeForecast;
 import org.rumbench.harness.cell.WarmUp;
 import org.rumbench.harness.machine.OutsideOptions;
+import org.rumbench.harness.plan.CommonRate;
 import org.rumbench.harness.plan.Configuration;
 import org.rumbench.harness.plan.ExperimentPlan;
 import org.rumbench.harness.plan.Levels;
@@ -35,10 +36,12 @@ public final class PlanText {
         + (plan.experiment().question().isEmpty() ? "" : ". " + plan.experiment().question()));
     lines.add("designs: " + String.join(", ", plan.designs()));
     add(lines, plan, "workload", cell -> workload(cell.configuration()));
+    add(lines, plan, "updates", PlanText::updates);
     add(lines, plan, "records", cell -> records(cell.configuration()));
     add(lines, plan, "target", cell -> target(cell.configuration()));
     add(lines, plan, "warm-up", PlanText::warmUp);
     add(lines, plan, "phases", PlanText::phases);
+    add(lines, plan, "base rate", PlanText::baseRate);
     add(lines, plan, "faults", cell -> PlannedFaults.isDeclared(cell.configuration())
         ? cell.configuration().text(PlannedFaults.KEY) : "");
     long points = plan.cells().stream().map(PlannedCell::sweep).distinct().count();
@@ -133,17 +136,39 @@ public final class PlanText {
     String name = phase.name();
     long operations = configuration.longOf(name + ".operations");
     String arrival = configuration.text(name + ".arrival");
-    double rate = configuration.doubleOf(name + ".rate");
     String pace = arrival.equals("closed")
         ? "closed loop, " + configuration.text(name + ".inFlight") + " in flight"
-        : arrival + " arrivals at " + (rate > 0
-            ? String.format(Locale.ROOT, "%,.0f op/s", rate)
-            : percent(configuration.doubleOf(name + ".rateShare")) + " of the closed rate");
+        : arrival + " arrivals at " + rate(configuration, phase);
     long more = arrival.equals("closed") && operations == 0 && !Share.of(configuration).isPart() ? configuration.longOf(name + PhasePlan.EXTRA) : 0;
     long seconds = configuration.longOf(name + ".seconds");
     return name + " " + pace + ", " + seconds + " s"
         + (more == 0 || seconds < Steadiness.LEAST_SECONDS ? "" : ", at most " + (seconds + more) + " until it is steady")
         + (operations == 0 ? "" : String.format(Locale.ROOT, " or %,d operations", operations));
+  }
+
+  private static String rate(Configuration configuration, PhasePlan phase) {
+    if (CommonRate.isPending(configuration, phase)) {
+      return percent(configuration.doubleOf(phase.name() + CommonRate.SHARE)) + " of the base rate";
+    }
+    double rate = CommonRate.applies(configuration, phase)
+        ? CommonRate.of(configuration, phase, configuration.doubleOf(CommonRate.BASE))
+        : configuration.doubleOf(phase.name() + ".rate");
+    return rate > 0
+        ? String.format(Locale.ROOT, "%,.0f op/s", rate)
+        : percent(configuration.doubleOf(phase.name() + ".rateShare")) + " of the closed-loop throughput";
+  }
+
+  private static String baseRate(PlannedCell cell) {
+    return cell.phases().stream().anyMatch(phase -> CommonRate.isPending(cell.configuration(), phase))
+        ? "the first design's closed-loop throughput, rounded; the same for all designs and repeats"
+        : "";
+  }
+
+  private static String updates(PlannedCell cell) {
+    WorkloadSpec spec = ExperimentPlan.workload(cell.configuration());
+    return spec.mix().shareOf(OperationType.UPDATE) > 0 && spec.isUpdateReading()
+        ? "each reads its record first; --set workload.update=whole-record makes them blind writes"
+        : "";
   }
 
   private static List<String> notices(ExperimentPlan plan) {

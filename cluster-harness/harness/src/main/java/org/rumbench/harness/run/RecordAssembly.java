@@ -5,6 +5,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.rumbench.harness.cell.CellProcess;
 import org.rumbench.harness.machine.Machine;
 import org.rumbench.harness.machine.OutsideOptions;
@@ -46,6 +47,7 @@ final class RecordAssembly {
   RunRecord record(RunFlow flow) {
     TreeMap<String, String> configuration = new TreeMap<>(plan.base().texts());
     configuration.put("engines", String.join(",", plan.designs()));
+    configuration.putAll(flow.chosenRates().settings());
     List<String> plugins = Plugins.used();
     if (!plugins.isEmpty()) {
       configuration.put(Plugins.FILES, String.join(", ", plugins));
@@ -62,7 +64,8 @@ final class RecordAssembly {
             plan.designs(), hasPoints ? List.of(Goal.POINT) : List.copyOf(plan.experiment().sweep().keySet()),
             plan.base().intOf("run.repeats"), plan.experiment().against().isEmpty() ? null : plan.experiment().against(),
             plan.experiment().goals().isEmpty() ? null : plan.experiment().goals(),
-            plan.experiment().figures().isEmpty() ? null : plan.experiment().figures(), PlanText.lines(plan), "");
+            plan.experiment().figures().isEmpty() ? null : plan.experiment().figures(),
+            Stream.concat(PlanText.lines(plan).stream(), flow.chosenRates().lines().stream()).toList(), "");
     return RunRecord.sealed(id, provenance, experiment, floor(flow), cellsAsRead(flow));
   }
 
@@ -92,6 +95,6 @@ final class RecordAssembly {
     }
     latencies.addAll(closed.latencies());
     return Floor.of(closed.sustainedOperationsPerSecond(), flow.bareExchangesPerSecond(), latencies, List.of())
-        .at(noop.sweep());
+        .at(noop.sweep()).withOpenLoops(noop);
   }
 }

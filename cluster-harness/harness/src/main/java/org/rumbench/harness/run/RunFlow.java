@@ -11,13 +11,14 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.rumbench.cluster.version.StoredValue;
 import org.rumbench.engine.Capability;
 import org.rumbench.engine.EngineFactory;
 import org.rumbench.harness.cell.CellProcess;
 import org.rumbench.harness.cell.CellRequest;
 import org.rumbench.harness.cell.CellResult;
+import org.rumbench.harness.cell.FloorCell;
 import org.rumbench.harness.cell.FloorPhases;
 import org.rumbench.harness.cell.Profiler;
 import org.rumbench.harness.outside.TargetFactory;
@@ -37,7 +38,6 @@ import org.rumbench.result.Phase;
 import org.rumbench.result.TimelineRow;
 import org.rumbench.result.Workload;
 import org.rumbench.workload.OperationType;
-import org.rumbench.workload.RecordShape;
 import org.rumbench.workload.WorkloadSpec;
 
 /// Runs the cells of a plan one after another, each in its own process. One owner; [#interrupt] from any thread.
@@ -45,8 +45,6 @@ import org.rumbench.workload.WorkloadSpec;
 /// Keeps what was measured whatever happens: a cell that dies is marked FAILED with its last line, a cell that is
 /// interrupted PARTIAL, and the following cells of an interrupted run are left out.
 final class RunFlow {
-  private static final String NOOP = "noop";
-
   private final ExperimentPlan plan;
   private final RunDirectories directories;
   private final PrintStream terminal;
@@ -55,6 +53,7 @@ final class RunFlow {
   private final SequencedMap<String, Cell> cells = new LinkedHashMap<>();
   private final List<TimelineRow> timeline = new ArrayList<>();
   private final List<String> failures = new ArrayList<>();
+  private final ChosenRates chosenRates = new ChosenRates();
   private @Nullable Cell floorCell;
   private boolean isGivenUp;
   private volatile boolean isInterrupted;
@@ -77,9 +76,23 @@ final class RunFlow {
 
   /// Runs everything.
   void run() throws IOException, InterruptedException {
-    if (plan.base().booleanOf("floor") && !plan.base().text("target").equals("simulated")) {
-      runFloor();
+    PlannedCell floor = FloorCell.of(plan).orElse(null);
+    // A floor with open loops runs last, when their rates are known.
+    if (floor != null && floor.phases().size() > 1) {
+      progress.onPlan(Stream.concat(plan.cells().stream(), Stream.of(floor)).toList());
+      runCells();
+      if (!isInterrupted) {
+        runFloor(floor);
+      }
+      return;
     }
+    if (floor != null) {
+      runFloor(floor);
+    }
+    runCells();
+  }
+
+  private void runCells() throws IOException, InterruptedException {
     int number = 0;
     for (PlannedCell cell : plan.cells()) {
       number++;
@@ -95,7 +108,8 @@ final class RunFlow {
         continue;
       }
       progress.onCell(number, cell);
-      CellResult result = runAtRate(cell, id);
+      CellResult result = runAtRate(chosenRates.apply(cell), id);
+      chosenRates.onMeasured(cell, result.cell()).ifPresent(line -> terminal.println("      " + line));
       cells.put(id, result.cell());
       timeline.addAll(result.timeline());
       saving.save(this);
@@ -130,32 +144,21 @@ final class RunFlow {
     return runCell(cell.with(rates), id);
   }
 
-  /// The cluster on the engine that stores nothing: what no design can cost less than.
-  private void runFloor() throws IOException, InterruptedException {
-    boolean isCluster = plan.base().text("target").equals("embedded");
-    List<PhasePlan> phases = plan.phases().stream().filter(phase -> isClosed(plan.base(), phase)).limit(1).toList();
-    if (phases.isEmpty() || !isCluster || plan.cells().isEmpty()) {
-      return;
-    }
-    PlannedCell first = plan.cells().getFirst();
-    Configuration configuration = first.configuration();
-    terminal.println("[floor] the same cluster without a store, and a bare network exchange"
-        + (first.sweep().isEmpty() ? "" : ", with the settings of the first point"));
-    RecordShape shape = ExperimentPlan.workload(configuration).shape();
-    Configuration floor =
-        configuration.with(Map.of("engine.noop.valueBytes",
-            Long.toString((long) shape.fieldCount() * shape.fieldBytes() + StoredValue.HEADER_BYTES)));
-    floorCell = runSupport(new PlannedCell(NOOP, first.sweep(), 1, floor, phases, PlannedCell.Role.FLOOR));
-  }
-
-  private @Nullable Cell runSupport(PlannedCell cell) throws IOException, InterruptedException {
-    String seconds = cell.phases().getFirst().name() + ".seconds";
-    PlannedCell shorter =
-        cell.with(Map.of(seconds, Long.toString(Math.min(4, cell.configuration().longOf(seconds)))));
-    progress.onCell(0, shorter);
-    String id = "floor-" + Cell.idOf(cell.design(), cell.sweep(), cell.repeat());
-    Cell measured = runCell(shorter, id).cell();
-    return measured.isComplete() ? measured : null;
+  /// Measures the harness's own overhead: the closed loop, and those open loops that a design has completed.
+  private void runFloor(PlannedCell planned) throws IOException, InterruptedException {
+    terminal.println("[floor] the same cluster without storage, and a bare network exchange"
+        + (planned.sweep().isEmpty() ? "" : ", with the settings of the first point"));
+    List<Cell> designs =
+        cells.values().stream().filter(cell -> cell.isComplete() && cell.sweep().equals(planned.sweep())).toList();
+    List<PhasePlan> phases = planned.phases().stream()
+        .filter(phase -> phase.equals(planned.phases().getFirst())
+            || designs.stream().anyMatch(cell -> cell.phase(phase.name()).isPresent()))
+        .toList();
+    PlannedCell floor = chosenRates.apply(
+        new PlannedCell(planned.design(), planned.sweep(), 1, planned.configuration(), phases, planned.role()));
+    progress.onCell(cells.isEmpty() ? 0 : plan.cells().size() + 1, floor);
+    Cell measured = runCell(floor, "floor-" + Cell.idOf(floor.design(), floor.sweep(), 1)).cell();
+    floorCell = measured.isComplete() ? measured : null;
   }
 
   private CellResult runCell(PlannedCell cell, String id)
@@ -262,10 +265,6 @@ final class RunFlow {
     return StoreSetup.of(cell.design(), cell.configuration()).obstacle();
   }
 
-  private static boolean isClosed(Configuration configuration, PhasePlan phase) {
-    return configuration.text(phase.name() + ".arrival").equals("closed");
-  }
-
   private Cell unmeasured(PlannedCell cell, Mark mark) {
     Configuration configuration = cell.configuration();
     return new Cell(Cell.idOf(cell.design(), cell.sweep(), cell.repeat()), cell.design(), cell.sweep(), cell.repeat(),
@@ -295,6 +294,11 @@ final class RunFlow {
   /// All their timeline rows.
   List<TimelineRow> timeline() {
     return timeline;
+  }
+
+  /// The common offered rates so far.
+  ChosenRates chosenRates() {
+    return chosenRates;
   }
 
   /// The floor cell, when it was measured.

@@ -26,7 +26,7 @@ final class RunProgress {
   /// These cells are going to run, one after another.
   synchronized void onPlan(List<PlannedCell> planned) {
     timeLeft = new TimeLeft(planned, nanos);
-    cells = planned.size();
+    cells = (int) planned.stream().filter(cell -> cell.role() == PlannedCell.Role.MEASURE).count();
   }
 
   /// Something other than a cell goes on; empty: nothing that anybody waits for.
@@ -35,9 +35,9 @@ final class RunProgress {
     isInCell = false;
   }
 
-  /// A cell begins: that of a number, from 1, or the floor, of number 0.
+  /// A cell begins: that of a number, from 1, or the floor, of number 0 or the one after the last.
   synchronized void onCell(int number, PlannedCell cell) {
-    subject = number == 0 ? "[floor]" : "[" + number + "/" + cells + "] " + cell.design();
+    subject = number == 0 || number > cells ? "[floor]" : "[" + number + "/" + cells + "] " + cell.design();
     isInCell = true;
     figures = LiveFigures.begin(TimeForecast.START);
     timeLeft.onCell(number, cell);

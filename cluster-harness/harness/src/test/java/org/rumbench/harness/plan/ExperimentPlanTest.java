@@ -268,7 +268,7 @@ class ExperimentPlanTest {
     refused("designs: leveled", Map.of(), "designs must be a list");
     refused("colour: red", Map.of(), "unknown field colour");
     refused("sweep: {cluster.writeQuorum: [1]}", Map.of("cluster.writeQuorum", "2"), "the experiment sweeps this key");
-    refused("phases: [drain]", Map.of(), "phase name 'drain' is not usable");
+    refused("phases: [drain]", Map.of(), "phase name 'drain' is invalid");
   }
 
   @Test

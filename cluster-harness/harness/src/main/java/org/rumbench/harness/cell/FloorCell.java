@@ -1,0 +1,40 @@
+package org.rumbench.harness.cell;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.rumbench.cluster.version.StoredValue;
+import org.rumbench.harness.plan.CommonRate;
+import org.rumbench.harness.plan.Configuration;
+import org.rumbench.harness.plan.ExperimentPlan;
+import org.rumbench.harness.plan.PhasePlan;
+import org.rumbench.harness.plan.PlannedCell;
+import org.rumbench.harness.plan.PlannedFaults;
+import org.rumbench.workload.RecordShape;
+
+/// Plans the floor: the cluster of the first sweep point on the engine that stores nothing.
+public final class FloorCell {
+  private static final long MAX_CLOSED_SECONDS = 4;
+
+  private FloorCell() {}
+
+  /// A short closed loop, then the phases with a common rate, all without faults. Empty if the plan has no floor.
+  public static Optional<PlannedCell> of(ExperimentPlan plan) {
+    if (!plan.base().booleanOf("floor") || !plan.base().text("target").equals("embedded") || plan.cells().isEmpty()) {
+      return Optional.empty();
+    }
+    PlannedCell first = plan.cells().getFirst();
+    Configuration settings = first.configuration();
+    return plan.phases().stream().filter(phase -> phase.isClosed(plan.base())).findFirst().map(closed -> {
+      List<PhasePlan> phases = new ArrayList<>(List.of(closed));
+      first.phases().stream().filter(phase -> CommonRate.applies(settings, phase)).forEach(phases::add);
+      RecordShape shape = ExperimentPlan.workload(settings).shape();
+      long valueBytes = (long) shape.fieldCount() * shape.fieldBytes() + StoredValue.HEADER_BYTES;
+      String seconds = closed.name() + ".seconds";
+      return new PlannedCell("noop", first.sweep(), 1, settings, phases, PlannedCell.Role.FLOOR).with(Map.of(
+          "engine.noop.valueBytes", Long.toString(valueBytes), PlannedFaults.KEY, "none",
+          seconds, Long.toString(Math.min(MAX_CLOSED_SECONDS, settings.longOf(seconds)))));
+    });
+  }
+}

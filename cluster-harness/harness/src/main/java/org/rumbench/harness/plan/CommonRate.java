@@ -1,0 +1,61 @@
+package org.rumbench.harness.plan;
+
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import org.rumbench.harness.UserException;
+
+/// Offered rates that are equal for all designs and repeats of a sweep point: fractions of one base rate.
+///
+/// Unless it is set, the base rate is the throughput of the first closed loop measured at that point. This needs no
+/// calibration run, and reflects the target, the workload and a warm JVM. It is rounded coarsely, so that runs on one
+/// machine usually agree.
+public final class CommonRate {
+  /// The setting with the base rate; 0 until it is chosen.
+  public static final String BASE = "rate.base";
+
+  /// Ends the key of a phase's fraction of the base rate.
+  public static final String SHARE = ".commonShare";
+
+  private CommonRate() {}
+
+  /// The base rate for a throughput: the nearest of ... 500, 1,000, 2,000, 4,000 ... on a logarithmic scale.
+  public static double baseOf(double operationsPerSecond) {
+    return Math.scalb(1000.0, Math.getExponent(Math.max(1, operationsPerSecond) * Math.sqrt(2) / 1000));
+  }
+
+  /// Whether a phase is an open loop with a common rate, even if an explicit rate overrides its fraction.
+  public static boolean applies(Configuration settings, PhasePlan phase) {
+    return !phase.isClosed(settings) && settings.doubleOf(phase.name() + SHARE) > 0;
+  }
+
+  /// Whether a phase's rate depends on a base rate that is yet to be chosen.
+  public static boolean isPending(Configuration settings, PhasePlan phase) {
+    return applies(settings, phase) && settings.doubleOf(phase.name() + ".rate") == 0 && settings.doubleOf(BASE) == 0;
+  }
+
+  /// The offered rate of a phase to which a common rate [#applies].
+  public static double of(Configuration settings, PhasePlan phase, double base) {
+    double rate = settings.doubleOf(phase.name() + ".rate");
+    return rate > 0 ? rate : Math.max(1, Math.rint(base * settings.doubleOf(phase.name() + SHARE)));
+  }
+
+  /// The settings that turn common rates off where `given` asks for a fraction of each design's throughput.
+  static Map<String, String> overriddenBy(Map<String, String> given, List<PhasePlan> phases) {
+    Map<String, String> off = new TreeMap<>();
+    phases.stream().map(PhasePlan::name)
+        .filter(name -> given.containsKey(name + ".rateShare") || given.containsKey(name + ".rateOf"))
+        .filter(name -> !given.containsKey(name + SHARE))
+        .forEach(name -> off.put(name + SHARE, "0"));
+    return off;
+  }
+
+  /// Rejects a common rate that has nothing to be derived from.
+  static void check(Configuration settings, List<PhasePlan> phases) {
+    phases.stream().takeWhile(phase -> !phase.isClosed(settings)).filter(phase -> isPending(settings, phase))
+        .findFirst().ifPresent(phase -> {
+          throw new UserException(phase.name() + SHARE + " needs a base rate; set " + BASE
+              + ", or put a closed loop such as max before phase " + phase.name());
+        });
+  }
+}

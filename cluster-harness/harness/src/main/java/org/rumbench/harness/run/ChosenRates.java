@@ -1,0 +1,83 @@
+package org.rumbench.harness.run;
+
+import java.math.BigDecimal;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import org.rumbench.harness.plan.CommonRate;
+import org.rumbench.harness.plan.Configuration;
+import org.rumbench.harness.plan.PhasePlan;
+import org.rumbench.harness.plan.PlannedCell;
+import org.rumbench.harness.plan.Share;
+import org.rumbench.result.Cell;
+import org.rumbench.result.Phase;
+
+/// Carries the base rate that the first cell of a sweep point chose to the later cells and to the record. One owner.
+final class ChosenRates {
+  /// Above this fraction of a design's throughput, queueing dominates its tail.
+  private static final double MAX_UTILIZATION = 0.5;
+
+  private final Map<SortedMap<String, String>, String> baseByPoint = new HashMap<>();
+  private final Map<String, String> settings = new HashMap<>();
+  private final List<String> lines = new ArrayList<>();
+
+  /// The cell with the base rate of its point, if that is chosen already.
+  PlannedCell apply(PlannedCell cell) {
+    String base = baseByPoint.get(cell.sweep());
+    return base == null ? cell : cell.with(Map.of(CommonRate.BASE, base));
+  }
+
+  /// Takes note of a finished cell, and returns what to tell the user about its rates.
+  Optional<String> onMeasured(PlannedCell planned, Cell cell) {
+    Configuration configuration = apply(planned).configuration();
+    List<PhasePlan> common =
+        planned.phases().stream().filter(phase -> CommonRate.applies(configuration, phase)).toList();
+    Optional<Phase> closed = cell.phases().stream().filter(Phase::isMeasured).filter(Phase::isClosedLoop).findFirst();
+    if (common.isEmpty() || closed.isEmpty() || !cell.isComplete()) {
+      return Optional.empty();
+    }
+    Share share = Share.of(configuration);
+    double throughput = closed.get().sustainedOperationsPerSecond() * share.drivers();
+    boolean isFirst = common.stream().anyMatch(phase -> CommonRate.isPending(configuration, phase));
+    double base = isFirst ? CommonRate.baseOf(throughput) : configuration.doubleOf(CommonRate.BASE);
+    String text = BigDecimal.valueOf(base).stripTrailingZeros().toPlainString();
+    baseByPoint.put(planned.sweep(), text);
+    double rate = common.stream().mapToDouble(phase -> CommonRate.of(configuration, phase, base)).min().orElseThrow();
+    // Each of several drivers chooses its own part of the rate, and none of them knows the total.
+    if (share.isPart()) {
+      return Optional.empty();
+    }
+    if (isFirst) {
+      if (planned.sweep().isEmpty()) {
+        settings.put(CommonRate.BASE, text);
+      }
+      return note(String.format(Locale.ROOT,
+          "offered rate: %,.0f op/s%s for all designs, chosen from %s; repeat it with --set %s=%s", rate,
+          common.size() > 1 ? " and up" : "", cell.id(), CommonRate.BASE, text));
+    }
+    return rate <= MAX_UTILIZATION * throughput
+        ? Optional.empty()
+        : note(String.format(Locale.ROOT,
+            "notice: %,.0f op/s is %.0f %% of the throughput of %s, so queueing inflates its tail; lower %s.rate",
+            rate, 100 * rate / Math.max(1, throughput), cell.id(), common.getFirst().name()));
+  }
+
+  private Optional<String> note(String line) {
+    lines.add(line);
+    return Optional.of(line);
+  }
+
+  /// What was chosen, as settings of the whole run.
+  Map<String, String> settings() {
+    return settings;
+  }
+
+  /// What the user was told, in the form of [PlanText#lines].
+  List<String> lines() {
+    return lines;
+  }
+}

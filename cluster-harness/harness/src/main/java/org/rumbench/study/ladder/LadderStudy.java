@@ -1,0 +1,116 @@
+package org.rumbench.study.ladder;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.rumbench.analysis.CellSummary;
+import org.rumbench.analysis.StudyView;
+import org.rumbench.analysis.Units;
+import org.rumbench.harness.UserException;
+import org.rumbench.harness.plan.CommonRate;
+import org.rumbench.harness.plan.Configuration;
+import org.rumbench.harness.plan.PhasePlan;
+import org.rumbench.harness.plan.Setting;
+import org.rumbench.harness.plan.Share;
+import org.rumbench.result.Cell;
+import org.rumbench.result.Direction;
+import org.rumbench.result.MetricKind;
+import org.rumbench.result.MetricSpec;
+import org.rumbench.result.MetricValue;
+import org.rumbench.result.StoredRun;
+import org.rumbench.study.Probe;
+import org.rumbench.study.Study;
+import org.rumbench.study.StudyContext;
+
+/// Treats the open-loop phases of a cell as steps of rising load, if the cell has a latency target.
+public final class LadderStudy implements Study {
+  static final String NAME = "ladder";
+  static final MetricSpec RATE_AT_TARGET = MetricSpec.of(
+      "ladder.rate-at-target", "Highest rate that met the latency target", "op/s", Direction.HIGHER, MetricKind.TIMED);
+  static final MetricSpec SUSTAINED_RATE = MetricSpec.of(
+      "ladder.sustained-rate", "Highest rate without overload", "op/s", Direction.HIGHER, MetricKind.TIMED);
+
+  private static final String TARGET = "ladder.target";
+  private static final String PERCENTILE = "ladder.percentile";
+  private static final String OFF = "-";
+
+  @Override
+  public String name() {
+    return NAME;
+  }
+
+  @Override
+  public List<MetricSpec> metrics() {
+    return List.of(RATE_AT_TARGET, SUSTAINED_RATE);
+  }
+
+  @Override
+  public List<Setting> settings() {
+    return List.of(
+        new Setting(TARGET, Setting.Kind.TEXT, OFF, List.of(),
+            "latency target such as 20ms; makes the open-loop phases a ladder that ends at overload; '-': no ladder"),
+        new Setting(PERCENTILE, Setting.Kind.CHOICE, "p99", List.of("p50", "p99", "p99.9"),
+            "percentile that must meet ladder.target, for every operation type"));
+  }
+
+  @Override
+  public void check(Configuration settings, List<PhasePlan> phases) {
+    if (settings.text(TARGET).equals(OFF)) {
+      return;
+    }
+    if (targetNanos(settings) <= 0) {
+      throw new UserException(TARGET + " is '" + settings.text(TARGET) + "', but must be " + Units.expected("ns"));
+    }
+    if (Share.of(settings).isPart()) {
+      throw new UserException(TARGET + " is set, but several drivers cannot share a ladder; sweep run.rate instead");
+    }
+    List<PhasePlan> steps = phases.stream().filter(phase -> !phase.isClosed(settings)).toList();
+    if (steps.isEmpty()) {
+      throw new UserException(TARGET + " is set, but the experiment has no open-loop phase; add one for each step");
+    }
+    for (PhasePlan step : steps) {
+      if (!CommonRate.applies(settings, step) && settings.doubleOf(step.name() + ".rate") == 0) {
+        throw new UserException("phase " + step.name() + " of the ladder would offer each design another rate; set "
+            + step.name() + ".rate or " + step.name() + CommonRate.SHARE);
+      }
+    }
+  }
+
+  /// 0 unless the target is a number with a unit of time.
+  private static double targetNanos(Configuration settings) {
+    String text = settings.text(TARGET);
+    try {
+      return Character.isLetter(text.charAt(text.length() - 1)) ? Units.parse(text, "ns") : 0;
+    } catch (IllegalArgumentException e) {
+      return 0;
+    }
+  }
+
+  @Override
+  public Optional<Probe> open(StudyContext context) {
+    Configuration settings = context.settings();
+    return settings.text(TARGET).equals(OFF)
+        ? Optional.empty()
+        : Optional.of(new LadderProbe(
+            context, Double.parseDouble(settings.text(PERCENTILE).substring(1)), targetNanos(settings)));
+  }
+
+  @Override
+  public List<MetricValue> derive(Cell cell, Map<String, Double> observations) {
+    Ladder ladder = Ladder.of(cell, observations);
+    return ladder.steps().isEmpty()
+        ? List.of()
+        : List.of(new MetricValue(RATE_AT_TARGET, ladder.rateAtTarget().orElse(Double.NaN)),
+            new MetricValue(SUSTAINED_RATE, ladder.sustainedRate()));
+  }
+
+  @Override
+  public boolean expectsOverload(Cell cell) {
+    return cell.studyResults().containsKey(NAME);
+  }
+
+  @Override
+  public StudyView present(StoredRun run, List<CellSummary> summaries) {
+    return LadderView.of(run.record().floor(), summaries);
+  }
+}

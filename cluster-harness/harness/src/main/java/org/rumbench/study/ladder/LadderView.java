@@ -1,0 +1,118 @@
+package org.rumbench.study.ladder;
+
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.rumbench.analysis.CellSummary;
+import org.rumbench.analysis.Estimate;
+import org.rumbench.analysis.Metric;
+import org.rumbench.analysis.StudyView;
+import org.rumbench.analysis.Units;
+import org.rumbench.result.Floor;
+import org.rumbench.result.MarkKind;
+import org.rumbench.result.OperationGroup;
+import org.rumbench.result.Phase;
+
+/// The section of the ladder: the highest rates, and latency over the offered rate for each sweep point.
+final class LadderView {
+  private static final String NOTE = "A step meets the target if it is not overloaded and every operation type meets "
+      + "it. The true limit lies between that step and the next; 0 means that every step missed. Curves omit "
+      + "overloaded steps, and percentiles with fewer than ten samples beyond them.";
+
+  private record Chart(Metric metric, OperationGroup group, double percentile) {
+    Optional<Estimate> of(Phase phase) {
+      return phase.response(group.operations(), percentile / 100).filter(latency -> latency.supports(percentile / 100))
+          .map(latency -> new Estimate(Ladder.nanosAt(latency, percentile) / 1e6, null, null, 1));
+    }
+  }
+
+  private static final List<Chart> CHARTS = List.of(
+      new Chart(Metric.READ_P50, OperationGroup.READS, 50), new Chart(Metric.WRITE_P50, OperationGroup.WRITES, 50),
+      new Chart(Metric.READ_P99, OperationGroup.READS, 99), new Chart(Metric.WRITE_P99, OperationGroup.WRITES, 99),
+      new Chart(Metric.READ_P999, OperationGroup.READS, 99.9),
+      new Chart(Metric.WRITE_P999, OperationGroup.WRITES, 99.9));
+
+  private LadderView() {}
+
+  static StudyView of(Floor floor, List<CellSummary> summaries) {
+    List<StudyView.Block> blocks = new ArrayList<>(List.of(StudyView.MetricTable.of(
+        "Offered rates", summaries, List.of(LadderStudy.RATE_AT_TARGET, LadderStudy.SUSTAINED_RATE))));
+    List<CellSummary> measured = summaries.stream().filter(summary -> ladders(summary).findAny().isPresent()).toList();
+    List<String> findings = new ArrayList<>();
+    for (List<CellSummary> point : measured.stream()
+        .collect(Collectors.groupingBy(CellSummary::sweep, LinkedHashMap::new, Collectors.toList())).values()) {
+      findings.add(finding(point));
+      boolean hasFloor = point.getFirst().sweep().equals(Objects.requireNonNullElse(floor.sweep(), Map.of()));
+      CHARTS.forEach(chart -> blocks.add(curves(chart, point, hasFloor ? floor : Floor.none())));
+    }
+    blocks.add(new StudyView.Note(NOTE));
+    return new StudyView(
+        LadderStudy.NAME, "Latency over load", String.join(" ", findings) + caveats(measured), true, blocks);
+  }
+
+  private static Stream<Ladder> ladders(CellSummary summary) {
+    return summary.measured().stream().flatMap(cell -> Stream.ofNullable(cell.studyResults().get(LadderStudy.NAME))
+        .map(result -> Ladder.of(cell, result.observations())));
+  }
+
+  private static String finding(List<CellSummary> point) {
+    return point.stream()
+        .map(summary -> summary.name() + " " + summary.estimate(LadderStudy.RATE_AT_TARGET)
+            .map(rate -> rate.median() == 0 ? "none" : Units.number(rate.median()) + " op/s")
+            .orElse("unknown (too few samples)"))
+        .collect(Collectors.joining(", ",
+            "Highest offered rate with a " + ladders(point.getFirst()).findFirst().orElseThrow().target() + ": ", "."));
+  }
+
+  private static String caveats(List<CellSummary> summaries) {
+    return caveat(summaries, "Missed the target at a lower rate", each -> ladders(each).anyMatch(Ladder::hasLowerMiss))
+        + caveat(summaries, "Never overloaded, so the limit may be higher", each -> !each.isOverloaded())
+        + caveat(summaries, "Disturbed", each -> each.marks().contains(MarkKind.DISTURBED))
+        + (summaries.stream().anyMatch(each -> each.shown().isSimulated()) ? " These times are modelled." : "")
+        + (summaries.stream().anyMatch(each -> each.measured().size() == 1) ? " One repeat is indicative only." : "");
+  }
+
+  private static String caveat(List<CellSummary> summaries, String text, Predicate<CellSummary> applies) {
+    List<String> names = summaries.stream().filter(applies).map(CellSummary::name).toList();
+    return names.isEmpty() ? "" : " " + text + ": " + String.join(", ", names) + ".";
+  }
+
+  private static StudyView.Curves curves(Chart chart, List<CellSummary> point, Floor floor) {
+    SortedMap<Double, String> phases = new TreeMap<>();
+    point.stream().flatMap(LadderView::ladders).flatMap(ladder -> ladder.steps().stream())
+        .filter(step -> !step.phase().isOverloaded()).forEach(step -> phases.put(step.rate(), step.phase().name()));
+    List<StudyView.Line> lines = new ArrayList<>();
+    for (CellSummary summary : point) {
+      SortedMap<Double, Estimate> points = new TreeMap<>();
+      phases.forEach((rate, name) -> {
+        double[] values = summary.measured().stream()
+            .flatMap(cell -> cell.phase(name).filter(phase -> !phase.isOverloaded()).flatMap(chart::of).stream())
+            .mapToDouble(Estimate::median).toArray();
+        // The median of only those repeats that kept up would flatter the design.
+        if (values.length == summary.measured().size()) {
+          points.put(rate, chart.metric.aggregate(values));
+        }
+      });
+      lines.add(new StudyView.Line(summary.name(), summary.design(), points));
+    }
+    SortedMap<Double, Estimate> noop = new TreeMap<>();
+    phases.forEach((rate, name) -> floor.openLoop(name).flatMap(chart::of).ifPresent(value -> noop.put(rate, value)));
+    boolean isDisturbed = phases.values().stream().flatMap(name -> floor.warnings(name).stream())
+        .anyMatch(mark -> mark.kind() == MarkKind.DISTURBED);
+    lines.add(new StudyView.Line("floor (no storage)" + (isDisturbed ? ", disturbed" : ""), "floor", noop));
+    SortedMap<Double, String> ticks = new TreeMap<>();
+    for (int quarter = 0; quarter <= 4; quarter++) {
+      double rate = (phases.isEmpty() ? 1 : phases.lastKey()) * quarter / 4;
+      ticks.put(rate, Units.number(rate));
+    }
+    return new StudyView.Curves(chart.metric.title(), "offered rate, op/s", ticks, "ms", true, lines);
+  }
+}

@@ -1,0 +1,111 @@
+package org.rumbench.harness.run;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.withinPercentage;
+
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.rumbench.harness.cell.FloorCell;
+import org.rumbench.harness.machine.Home;
+import org.rumbench.harness.plan.CommonRate;
+import org.rumbench.harness.plan.Engines;
+import org.rumbench.harness.plan.ExperimentFile;
+import org.rumbench.harness.plan.ExperimentPlan;
+import org.rumbench.harness.plan.PlannedCell;
+import org.rumbench.harness.plan.PlannedFaults;
+import org.rumbench.result.Cell;
+import org.rumbench.result.GoldenRun;
+import org.rumbench.result.Mark;
+import org.rumbench.result.MarkKind;
+import org.rumbench.result.Phase;
+import org.rumbench.result.RunChecks;
+import org.rumbench.result.RunRecord;
+import org.rumbench.result.RunStore;
+
+/// The quickstart offers one rate to all designs and the floor, unless the user asks for something else.
+class CommonRateTest {
+  private static final Home HOME = new Home(Path.of("../..").toAbsolutePath().normalize());
+
+  @TempDir private Path directory;
+
+  private static ExperimentPlan quickstart(Map<String, String> given) {
+    return ExperimentPlan.of(ExperimentFile.find("quickstart", HOME.experiments()), given, Engines.all());
+  }
+
+  private static String text(Map<String, String> given) {
+    return String.join("\n", PlanText.lines(quickstart(given)));
+  }
+
+  @Test
+  void similarThroughputsGiveTheSameBaseRate() {
+    assertThat(List.of(300.0, 22_600.0, 22_700.0, 45_200.0, 45_300.0)).map(CommonRate::baseOf)
+        .containsExactly(250.0, 16_000.0, 32_000.0, 32_000.0, 64_000.0);
+    assertThat(CommonRate.baseOf(0)).isPositive();
+  }
+
+  @Test
+  void explicitRatesWin() {
+    assertThat(text(Map.of())).contains("at 12.5 % of the base rate");
+    assertThat(text(Map.of("rate.base", "10000"))).contains("at 1,250 op/s");
+    assertThat(text(Map.of("run.rate", "700", "rate.base", "10000"))).contains("at 700 op/s");
+    assertThat(text(Map.of("run.rateShare", "0.5"))).contains("at 50 % of the closed-loop").doesNotContain("base rate");
+    assertThat(text(Map.of("run.rateOf", "own"))).contains("at 60 % of the closed-loop");
+    assertThatThrownBy(() -> quickstart(Map.of("max.arrival", "poisson"))).hasMessageContaining("set rate.base");
+  }
+
+  @Test
+  void theFloorRunsCommonRatesOnlyAndWithoutFaults() {
+    PlannedCell floor =
+        FloorCell.of(quickstart(Map.of("run.rate", "700", "faults", "kill node=1 at=5 for=2"))).orElseThrow();
+    assertThat(floor.phases()).hasSize(2);
+    assertThat(PlannedFaults.isDeclared(floor.configuration())).isFalse();
+    assertThat(FloorCell.of(quickstart(Map.of("run.rateShare", "0.5"))).orElseThrow().phases()).hasSize(1);
+    assertThat(FloorCell.of(quickstart(Map.of("target", "engine")))).isEmpty();
+  }
+
+  @Test
+  void theFirstCompleteCellChoosesForAllRepeats() throws IOException {
+    Cell measured = RunStore.load(GoldenRun.unpack("versioning-cost", directory)).record().cells().getFirst();
+    double throughput = measured.closedLoop().orElseThrow().sustainedOperationsPerSecond();
+    List<PlannedCell> cells = quickstart(Map.of("run.repeats", "2", "run.commonShare", "1")).cells();
+    ChosenRates rates = new ChosenRates();
+
+    assertThat(rates.onMeasured(cells.get(0), measured.withMarks(List.of(new Mark(MarkKind.FAILED, ""))))).isEmpty();
+    assertThat(rates.onMeasured(cells.get(1), measured).orElseThrow()).contains("--set rate.base=");
+    assertThat(rates.onMeasured(cells.get(2), measured).orElseThrow()).contains("queueing inflates its tail");
+    assertThat(rates.apply(cells.getLast()).configuration().doubleOf(CommonRate.BASE))
+        .isEqualTo(CommonRate.baseOf(throughput));
+  }
+
+  @Test
+  @Tag("deep")
+  void designsAndFloorRunAtTheRecordedRate() throws IOException, InterruptedException {
+    ByteArrayOutputStream terminal = new ByteArrayOutputStream();
+    Path out = directory.resolve("run");
+    int status = new ExperimentRun(HOME, "test", new PrintStream(terminal, true, StandardCharsets.UTF_8))
+        .run("quickstart", Map.of("engines", "leveled,bitcask", "workload.records", "500", "max.seconds", "1",
+            "run.seconds", "2", "run.arrival", "uniform", "jvm.heapMiB", "256"), out);
+
+    assertThat(status).as(terminal.toString(StandardCharsets.UTF_8)).isIn(ExperimentRun.FINE, ExperimentRun.OVERLOADED);
+    assertThat(RunChecks.verify(out)).isEmpty();
+    RunRecord run = RunStore.load(out).record();
+    double rate = Double.parseDouble(run.provenance().configuration().getOrDefault(CommonRate.BASE, "")) / 8;
+    Phase floor = Objects.requireNonNull(run.floor().phases()).getFirst();
+    assertThat(floor.targetOperationsPerSecond()).isCloseTo(rate, withinPercentage(5));
+    assertThat(run.cells()).map(cell -> cell.phase(Phase.RUN).orElseThrow().offeredOperations())
+        .containsExactly(floor.offeredOperations(), floor.offeredOperations());
+    Files.delete(out.resolve(floor.latencies().getFirst().file()));
+    assertThat(RunChecks.verify(out)).singleElement().asString().contains("floor.phases run");
+  }
+}
