@@ -49,6 +49,8 @@ final class Writes {
   /// Writes that have their quorum but wait for a slow replica, oldest first.
   private final ArrayDeque<WriteRequest> held = new ArrayDeque<>();
   private final ReplicaWrite order = new ReplicaWrite();
+  /// The replica that last held up a write, for tracing.
+  private int laggingId;
   long answeredWrites;
   long missedReplicaWrites;
   long slowReplicaWaits;
@@ -234,6 +236,7 @@ final class Writes {
   private boolean isHeldUp(WriteRequest request) {
     for (int i = 0; i < request.to.nodes.length; i++) {
       if ((request.asked & 1 << i) != 0 && backlog.isWorthWaitingFor(request.to.nodes[i])) {
+        laggingId = request.to.nodes[i];
         return true;
       }
     }
@@ -253,7 +256,7 @@ final class Writes {
       slowReplicaWaitNanos += table.ageNanos(request) - request.heldNanos;
       request.isHeld = false;
       if (request.trace != null) {
-        request.trace.onReleased();
+        request.trace.onReleased(laggingId);
       }
     }
     answeredWrites++;

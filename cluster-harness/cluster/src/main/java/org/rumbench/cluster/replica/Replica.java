@@ -316,7 +316,14 @@ public final class Replica {
     } else {
       park(task);
     }
+    traceStall();
     awaitWritable();
+  }
+
+  private void traceStall() {
+    if (tracing != null) {
+      tracing.setStalled(isRetrying || !parked.isEmpty());
+    }
   }
 
   private void park(WriteTask task) {
@@ -355,6 +362,7 @@ public final class Replica {
       submit(task);
     }
     isDraining = false;
+    traceStall();
   }
 
   private void dropExpiredHead() {

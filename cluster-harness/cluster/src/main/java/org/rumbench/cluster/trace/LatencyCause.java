@@ -18,7 +18,7 @@ public enum LatencyCause {
   FSYNC,
   /// Parked by a stalled engine; or in, or behind, background work that a write had to help with.
   WRITE_STALL,
-  /// Held by the coordinator after the quorum, until a lagging replica caught up.
+  /// Held by the coordinator after the quorum, for a lagging replica that was neither stalled nor in its engine.
   BACKPRESSURE,
   /// A stop-the-world pause of the JVM.
   GC_PAUSE,

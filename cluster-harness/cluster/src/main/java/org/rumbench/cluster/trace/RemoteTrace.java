@@ -84,10 +84,13 @@ public final class RemoteTrace {
     }
   }
 
-  /// Charges the time since the latest reply to backpressure.
-  public void onReleased() {
+  /// The coordinator has held the request since the latest reply, for a lagging replica.
+  public void onReleased(int laggingId) {
     joinLatest();
-    path.extend(LatencyCause.BACKPRESSURE, owner.tracer.nanos(), null);
+    TraceEndpoint lagging = owner.tracer.endpoint(laggingId);
+    if (lagging != null) {
+      lagging.explainLag(path);
+    }
   }
 
   /// The coordinator is about to answer the client.

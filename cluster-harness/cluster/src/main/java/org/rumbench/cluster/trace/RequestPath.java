@@ -61,6 +61,12 @@ public final class RequestPath {
     endNanos = nanos;
   }
 
+  /// Extends the path by as much write stall as a timeline shows between the path's end and `nanos`.
+  void extendByStalls(ThreadTimeline stalls, long nanos) {
+    stalls.measure(endNanos, nanos, busyNanos);
+    extend(LatencyCause.WRITE_STALL, endNanos + busyNanos[LatencyCause.WRITE_STALL.ordinal()], null);
+  }
+
   /// Appends the part of `other` that lies after the end of this path; a gap is unattributed.
   void append(RequestPath other) {
     extend(LatencyCause.UNATTRIBUTED, other.beginNanos, null);

@@ -62,6 +62,14 @@ public final class ThreadTimeline {
     change(cause.ordinal());
   }
 
+  /// For a timeline that follows a replica's parked writes instead of a thread.
+  void setStalled(boolean isStalled) {
+    int next = isStalled ? LatencyCause.WRITE_STALL.ordinal() : IDLE;
+    if (next != state) {
+      change(next);
+    }
+  }
+
   /// The event loop writes the messages of this turn to its sockets.
   public void onFlush() {
     if (tracer.isEnabled()) {

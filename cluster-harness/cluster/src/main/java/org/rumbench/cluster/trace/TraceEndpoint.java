@@ -19,6 +19,10 @@ public final class TraceEndpoint {
   private final ArrayDeque<TaskTrace> freeTasks = new ArrayDeque<>();
   /// By slot of the owner's flight table; peers look traces up here to deliver their paths.
   private volatile RemoteTrace[] requests = new RemoteTrace[0];
+  /// When writes were parked; null until the first stall.
+  private volatile @Nullable ThreadTimeline stalls;
+  /// The thread that runs writes: lane 0 if there are lanes.
+  private volatile @Nullable ThreadTimeline writer;
   private int backgroundJobs;
   private boolean isClosed;
 
@@ -26,6 +30,7 @@ public final class TraceEndpoint {
     this.tracer = tracer;
     this.id = id;
     this.loop = loop;
+    this.writer = loop;
   }
 
   /// Whether new requests are traced.
@@ -64,8 +69,29 @@ public final class TraceEndpoint {
   ThreadTimeline lane(int index) {
     while (lanes.size() <= index) {
       lanes.add(tracer.newTimeline());
+      writer = lanes.getFirst();
     }
     return lanes.get(index);
+  }
+
+  /// Reports whether the replica has writes that wait for a stalled engine.
+  public void setStalled(boolean isStalled) {
+    ThreadTimeline timeline = stalls;
+    if (timeline == null) {
+      timeline = tracer.newTimeline();
+      stalls = timeline;
+    }
+    timeline.setStalled(isStalled);
+  }
+
+  /// Extends the path of a write that was held until now for this node, by what kept this node behind. Any thread.
+  void explainLag(RequestPath path) {
+    long now = tracer.nanos();
+    ThreadTimeline stalled = stalls;
+    if (stalled != null) {
+      path.extendByStalls(stalled, now);
+    }
+    path.extend(LatencyCause.BACKPRESSURE, now, writer);
   }
 
   /// Hands the path of a reply to the endpoint that waits for it, before the reply is sent.

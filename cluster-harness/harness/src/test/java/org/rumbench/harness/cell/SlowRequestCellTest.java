@@ -1,0 +1,174 @@
+package org.rumbench.harness.cell;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.rumbench.harness.plan.Engines;
+import org.rumbench.harness.plan.ExperimentFile;
+import org.rumbench.harness.plan.ExperimentPlan;
+import org.rumbench.harness.plan.PlannedCell;
+import org.rumbench.result.Cell;
+import org.rumbench.result.MetricValue;
+
+/// Plants a cause in a simulated cell and expects the slow-request study to name it.
+class SlowRequestCellTest {
+  private static final String EXPERIMENT = """
+      name: planted
+      question: Why was it slow?
+      designs: [bitcask]
+      settings:
+        target: simulated
+        slowRequests: open-loop
+        durability: buffered
+        workload.records: 200
+        workload.overwrites: 0
+        run.seconds: 1
+        run.rate: 1200
+      phases: [run]
+      """;
+  private static final String SLOW_DISK = "slow-disk node=%d at=0.2 for=0.5 times=600";
+  private static final String SLOW_QUORUM = "faults=" + SLOW_DISK.formatted(0) + ";" + SLOW_DISK.formatted(1);
+  private static final String BLIND_WRITES =
+      "workload.ycsb.readproportion=0,workload.ycsb.updateproportion=1,workload.update=whole-record";
+  private static final String STALLING = "engines=leveled,engine.leveled.memtableBytes=16384,"
+      + "engine.leveled.maxImmutableMemtables=1,engine.leveled.l0CompactionTrigger=2,"
+      + "engine.leveled.l0SlowdownTrigger=2,engine.leveled.l0StopTrigger=2,engine.leveled.logReserveBytes=0";
+
+  @TempDir
+  private Path directory;
+
+  @ParameterizedTest
+  @ValueSource(ints = {0, 2})
+  void namesSlowReadsOnAQuorum(int storageThreads) throws IOException {
+    Cell cell = cell(SLOW_QUORUM, "workload.spec=c", "cluster.storageThreads=" + storageThreads);
+
+    assertThat(share(cell, "storage-read")).isGreaterThan(0.8);
+  }
+
+  /// With inline engine calls, a slow coordinator also delays the messages that it has not flushed yet.
+  @Test
+  void namesSlowWritesThatBlockTheEventLoop() throws IOException {
+    assertThat(share(cell(SLOW_QUORUM, BLIND_WRITES), "storage-write")).isGreaterThan(0.9);
+  }
+
+  @Test
+  void namesSlowWritesOnAQuorumButNotOnTheReplicaThatNobodyWaitsFor() throws IOException {
+    Cell quorum = cell(SLOW_QUORUM, BLIND_WRITES, "cluster.storageThreads=1");
+    Cell minority = cell("faults=" + SLOW_DISK.formatted(0), BLIND_WRITES,
+        "cluster.storageThreads=1,cluster.slowReplicas=refuse");
+
+    assertThat(share(quorum, "storage-write")).isGreaterThan(0.8);
+    assertThat(share(minority, "storage-write")).isLessThan(0.1);
+  }
+
+  /// In the first case the slowest writes are parked themselves; in the second they are held for a stalled replica.
+  @ParameterizedTest
+  @ValueSource(strings = {"run.rate=4000,workload.ycsb.fieldlength=500", "run.rate=15000,workload.records=600"})
+  void namesAStallingEngineAndItsCompactions(String load) throws IOException {
+    Cell cell = cell(STALLING, BLIND_WRITES, load, "run.operations=1200");
+
+    assertThat(share(cell, "write-stall")).isGreaterThan(0.5);
+    assertThat(value(cell, "background-slow")).isGreaterThan(value(cell, "background-all"));
+  }
+
+  @Test
+  void namesAnOverloadedDriver() throws IOException {
+    assertThat(share(cell("run.inFlight=1,run.rate=20000,run.operations=1200"), "driver-queue")).isGreaterThan(0.9);
+  }
+
+  @Test
+  void namesTheSlowDiskOfALaggingReplicaThatHoldsUpWrites() throws IOException {
+    Cell cell = cell("faults=slow-disk node=0 at=0 for=0.9 times=300", BLIND_WRITES,
+        "cluster.storageThreads=1,run.rate=3000");
+
+    assertThat(share(cell, "storage-write")).isGreaterThan(0.5);
+  }
+
+  @Test
+  void measuresTheFsyncOfTheDiskModel() throws IOException {
+    assertThat(value(cell(BLIND_WRITES, "durability=synced"), "fsync")).isBetween(0.1, 0.3);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"workload.spec=f", "version.mode=dotted-version-vectors",
+      "cluster.level=strong,durability=synced", "engines=leveled,workload.spec=e,workload.ycsb.maxscanlength=3"})
+  void followsEveryRoundOfAnOperation(String settings) throws IOException {
+    Cell cell = cell(settings);
+
+    assertThat(value(cell, "unattributed-share")).isLessThan(0.1);
+    assertThat(share(cell, "network")).isGreaterThan(0.5);
+  }
+
+  @Test
+  void changesNoSimulatedResult() throws IOException {
+    String settings = "engines=leveled,durability=synced,faults=kill node=1 at=0.2 for=0.3";
+    CellResult traced = run(settings);
+    CellResult plain = run(settings, "slowRequests=off");
+
+    assertThat(value(traced.cell(), "mean")).isPositive();
+    assertThat(plain.cell().studyResults()).doesNotContainKey("slow");
+    assertThat(traced.cell().phases()).isEqualTo(plain.cell().phases());
+    assertThat(traced.timeline()).isEqualTo(plain.timeline());
+  }
+
+  @Test
+  void splitsNeitherClosedLoopsNorTooFewRequests() throws IOException {
+    assertThat(cell("run.arrival=closed,run.operations=100").studyResults()).doesNotContainKey("slow");
+    assertThat(metrics(cell("run.operations=999"))).isEqualTo(Map.of("slow.requests", 9.0));
+  }
+
+  /// Real time, so this asserts only that the parts which every synced write has are measured.
+  @ParameterizedTest
+  @ValueSource(strings = {"target=engine", "target=embedded", "target=embedded,cluster.storageThreads=2"})
+  void tracesRealTargets(String target) throws IOException {
+    Cell cell = cell(target, BLIND_WRITES,
+        "durability=synced,storage=memory,run.rate=5000,run.seconds=60,run.inFlight=32,run.operations=1100");
+
+    assertThat(List.of("driver-queue", "engine-cpu", "storage-write", "fsync"))
+        .allSatisfy(cause -> assertThat(value(cell, cause)).as(cause).isPositive());
+    assertThat(value(cell, "network") > 0).isEqualTo(target.contains("embedded"));
+  }
+
+  private static double share(Cell cell, String cause) {
+    return value(cell, cause) / value(cell, "mean");
+  }
+
+  private static double value(Cell cell, String key) {
+    return Objects.requireNonNull(metrics(cell).get("slow." + key), key);
+  }
+
+  private static Map<String, Double> metrics(Cell cell) {
+    return Objects.requireNonNull(cell.studyResults().get("slow"), cell.marks().toString()).metrics().stream()
+        .collect(Collectors.toMap(each -> each.metric().key(), MetricValue::value));
+  }
+
+  private Cell cell(String... settings) throws IOException {
+    return run(settings).cell();
+  }
+
+  private CellResult run(String... settings) throws IOException {
+    TreeMap<String, String> given = new TreeMap<>();
+    for (String setting : String.join(",", settings).split(",", -1)) {
+      String[] pair = setting.split("=", 2);
+      given.put(pair[0], pair[1]);
+    }
+    Path file = Files.writeString(directory.resolve("planted.yaml"), EXPERIMENT);
+    ExperimentPlan plan = ExperimentPlan.of(ExperimentFile.find(file.toString(), directory), given, Engines.all());
+    PlannedCell cell = plan.cells().stream().filter(each -> each.role() != PlannedCell.Role.FLOOR).findFirst()
+        .orElseThrow();
+    String output = Files.createTempDirectory(directory, "output").toString();
+    return new CellRun(new CellRequest(cell.design(), cell.sweep(), cell.repeat(), cell.role(),
+        cell.configuration().texts(), plan.phases(), output, directory.toString()), line -> {}).run();
+  }
+}
