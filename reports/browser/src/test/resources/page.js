@@ -59,7 +59,7 @@ const pairs = () => charts().flatMap((svg) => [...svg.querySelectorAll(".plot")]
     if (plot.dataset.reading === "percentile") {
       const row = rows.find((each) => each.design === name);
       return [["p90", 1], ["p99", 2], ["p99.9", 3]].flatMap(([column, nines]) => points
-        .filter(([x], index) => Math.abs(x - nines) < 0.01 && index < points.length - 1)
+        .filter(([x]) => Math.abs(x - nines) < 0.01)
         .map(([, y]) => [name + " " + column, y, row[column]]));
     }
     if (plot.dataset.reading === "second") {

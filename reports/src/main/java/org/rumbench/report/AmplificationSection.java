@@ -11,10 +11,12 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.rumbench.analysis.CellSummary;
+import org.rumbench.analysis.Metric;
 import org.rumbench.analysis.ReadsBeforeWrites;
 import org.rumbench.report.draw.BarChart;
 import org.rumbench.report.draw.Choice;
 import org.rumbench.report.draw.Figures;
+import org.rumbench.report.draw.Page;
 import org.rumbench.report.draw.Svg;
 import org.rumbench.report.draw.Table;
 import org.rumbench.report.draw.Text;
@@ -45,8 +47,40 @@ final class AmplificationSection {
         writes(view, choice, layer, point);
       }
     }
-    return choice.html() + CopiesTable.html(view) + tableWrites(view) + reads(view).html() + readsBeforeWrites(view)
+    return choice.html() + explanation(view) + (view.points().size() == 1 ? TradeSection.html(view) : "")
+        + CopiesTable.html(view) + tableWrites(view) + reads(view).html() + readsBeforeWrites(view)
         + space(view).html() + memory(view).html() + forecasts(view) + stalls(view) + shapes(view);
+  }
+
+  /// Why an LSM tree writes what it does, and for which size that holds.
+  private static String explanation(View view) {
+    List<String> sizes = new ArrayList<>();
+    boolean hasCompaction = false;
+    boolean hasLevels = false;
+    for (CellSummary summary : view.summaries()) {
+      List<String> purposes = first(summary).comparable(Layer.ENGINE).map(Amplification::write).stream()
+          .flatMap(write -> write.purposes().stream()).map(PurposeRatio::purpose).toList();
+      hasCompaction |= purposes.stream().anyMatch(purpose -> WriteCause.of(purpose) == WriteCause.COMPACTION);
+      Map<String, String> settings = view.run().provenance().configuration();
+      hasLevels |= settings.containsKey("engine." + summary.design() + ".dynamicLevels");
+      String memtable = settings.get("engine." + summary.design() + ".memtableBytes");
+      // A sweep point may override the setting.
+      if (memtable != null && summary.sweep().isEmpty()) {
+        summary.estimate(Metric.DATA_PER_NODE).ifPresent(data -> sizes.add(
+            summary.design() + ": " + Text.number(data.median()) + " MiB per node, memtableBytes=" + memtable));
+      }
+    }
+    if (!hasCompaction) {
+      return "";
+    }
+    return Page.paragraph("note", "These values hold for the sizes of this run"
+        + (sizes.isEmpty() ? "" : " (" + String.join("; ", sizes) + ")") + ". An LSM tree writes a record to the WAL, "
+        + "flushes it unless it is overwritten in the memtable, and rewrites it in each compaction. More data or "
+        + "smaller memtables mean more compactions per record.")
+        + (!hasLevels ? "" : Page.paragraph("note", "A leveled compaction rewrites every SSTable of the next level "
+            + "that overlaps its input. With scattered keys, moving a byte down therefore costs about the size ratio "
+            + "of the two levels. With dynamicLevels the tree grows upward from the last level (6), so a small store "
+            + "compacts level 0 straight into the last levels and leaves those between empty."));
   }
 
   private static boolean hasWarmUp(View view) {
@@ -56,7 +90,7 @@ final class AmplificationSection {
   private static void writes(View view, Choice choice, Layer layer, String point) {
     List<BarChart.Bar> bars = new ArrayList<>();
     Table table = new Table("Write amplification by purpose, × of accepted client bytes",
-        List.of("design", "purpose", "class", "issued", "× of accepted"));
+        List.of("design", "purpose", "class", "written", "× of accepted"));
     Set<WriteCause> used = EnumSet.noneOf(WriteCause.class);
     for (CellSummary summary : view.summaries()) {
       Amplification amplification = first(summary).amplification(layer, point).orElse(null);
@@ -82,9 +116,9 @@ final class AmplificationSection {
     List<Figures.Key> legend =
         used.stream().map(cause -> new Figures.Key("bar " + cause.style(), cause.title())).toList();
     String name = layer.name().toLowerCase(Locale.ROOT) + ", " + (point.equals(Phase.WARM_UP) ? "equal work" : point);
-    BarChart chart = new BarChart("Write amplification by purpose, " + name, "bytes issued per client byte accepted", bars);
+    BarChart chart = new BarChart("Write amplification by purpose, " + name, "bytes written per client byte accepted", bars);
     choice.add(name, view.figures().wide("Write amplification by purpose: " + name
-        + ". Blue: first durable copy; warm colours: reorganising; grey: the rest. The table has compaction by level. First "
+        + ". Blue: first durable copy; warm colours: background rewrites; grey: the rest. The table has compaction by level. First "
         + "complete repeat of each cell.", legend, chart::draw, table));
   }
 
@@ -94,9 +128,9 @@ final class AmplificationSection {
 
   /// What stores wrote that do not count their commit log.
   private static String tableWrites(View view) {
-    Table table = new Table("Written without the commit log, which the store does not count: never compare it with write "
-        + "amplifications, which have theirs. Per replica, by the store's own counters", List.of("design", "point", "flushed",
-        "compacted", "client bytes", "× of client bytes", "tables per read"));
+    Table table = new Table("Bytes written per replica by the store's own counters, which omit the WAL: not comparable "
+        + "with write amplification", List.of("design", "point", "flushed",
+        "compacted", "client bytes", "× of client bytes", "SSTables per read"));
     for (CellSummary summary : view.summaries()) {
       for (Amplification each : first(summary).amplifications()) {
         TableWrites writes = each.tableWrites();
@@ -114,8 +148,8 @@ final class AmplificationSection {
   private static Table reads(View view) {
     Table table = new Table("Read amplification, settled, per point read; cache hits included; page cache: "
         + view.run().provenance().cache().name().toLowerCase(Locale.ROOT), List.of("design", "layer", "point reads",
-        "runs out of range", "filters probed", "false positives", "sources consulted", "blocks touched", "cache hits", "file bytes asked for",
-        "bytes moved per byte returned"));
+        "runs out of range", "filters probed", "false positives", "sources consulted", "blocks touched", "cache hits", "file bytes requested",
+        "bytes read per byte returned"));
     for (CellSummary summary : view.summaries()) {
       for (Layer layer : List.of(Layer.ENGINE, Layer.CLUSTER)) {
         first(summary).amplification(layer, Amplification.SETTLED).map(Amplification::read).ifPresent(read ->
@@ -131,9 +165,8 @@ final class AmplificationSection {
 
   /// Shown once a replica had to look before it wrote.
   private static String readsBeforeWrites(View view) {
-    Table table = new Table("Read before writing: what replicas read from files to merge a write with what they had. "
-        + "Reads for users are none of it. Engine: per write that an engine took; cluster: per write of a client, all "
-        + "replicas together",
+    Table table = new Table("Read before write: file reads to merge a write with the stored versions, excluding client "
+        + "reads. Engine: per replica write; cluster: all replicas, per client write",
         List.of("design", "layer", "writes", "file reads per write", "file bytes per write"));
     boolean isUsed = false;
     for (CellSummary summary : view.summaries()) {
@@ -178,13 +211,17 @@ final class AmplificationSection {
       first(summary).amplification(Layer.ENGINE, Amplification.SETTLED).map(Amplification::memory)
           .ifPresent(each -> parts.addAll(each.bytesByPart().keySet()));
     }
-    List<String> header = new ArrayList<>(List.of("design", "× of live bytes", "total", "peak"));
+    List<String> header = new ArrayList<>(List.of("design", "data per node, MiB", "device reads, MiB",
+        "× of live bytes", "total", "peak"));
     header.addAll(parts);
-    Table table = new Table("Memory: resident bytes of the engines by part, settled, and their peak", header);
+    Table table = new Table("Data, device reads in the measured phases, and the memory of all engines by part, "
+        + "settled. Index, filter and key directory grow with the number of keys", header);
     for (CellSummary summary : view.summaries()) {
       first(summary).amplification(Layer.ENGINE, Amplification.SETTLED).map(Amplification::memory).ifPresent(memory -> {
         MemoryUse use = first(summary).memory();
-        List<String> values = new ArrayList<>(List.of(ratio(memory.residentOverLiveRatio()),
+        List<String> values = new ArrayList<>(List.of(
+            Text.number(Metric.DATA_PER_NODE.of(first(summary)).orElse(Double.NaN)),
+            Text.number(Metric.DEVICE_READ.of(first(summary)).orElse(Double.NaN)), ratio(memory.residentOverLiveRatio()),
             Text.bytes(memory.totalBytes()), use == null ? "–" : Text.bytes(use.peakBytes())));
         parts.forEach(part -> values.add(Text.bytes(memory.bytesByPart().getOrDefault(part, 0L))));
         table.row(view.name(summary), values);
@@ -194,8 +231,8 @@ final class AmplificationSection {
   }
 
   private static String forecasts(View view) {
-    Table table = new Table("Forecast and measured: what the design's own cost model said for uniform overwriting, with "
-        + "background work that keeps up", List.of("design", "figure", "forecast", "measured", "measured / forecast"));
+    Table table = new Table("Forecast and measured: the design's cost model assumes uniform overwrites and "
+        + "no compaction backlog", List.of("design", "metric", "forecast", "measured", "measured / forecast"));
     for (CellSummary summary : view.summaries()) {
       List<ForecastFigure> figures = first(summary).forecasts();
       for (ForecastFigure each : figures == null ? List.<ForecastFigure>of() : figures) {
@@ -208,7 +245,7 @@ final class AmplificationSection {
 
   private static String stalls(View view) {
     Table table = new Table("Write stalls by cause, from loaded to settled, all engines together; first complete repeat",
-        List.of("design", "waited for", "stalls", "seconds"));
+        List.of("design", "cause", "stalls", "seconds"));
     for (CellSummary summary : view.summaries()) {
       List<StallTotal> totals = first(summary).stalls();
       for (StallTotal each : totals == null ? List.<StallTotal>of() : totals) {

@@ -3,15 +3,19 @@ package org.rumbench.report;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalDouble;
 import java.util.SequencedMap;
 import java.util.SortedMap;
 import java.util.stream.Collectors;
 import org.rumbench.analysis.CellSummary;
 import org.rumbench.analysis.Estimate;
+import org.rumbench.analysis.Headlines;
 import org.rumbench.analysis.Leaders;
 import org.rumbench.analysis.Metric;
-import org.rumbench.analysis.RunComparison;
+import org.rumbench.analysis.OfferedRate;
+import org.rumbench.analysis.Warnings;
 import org.rumbench.report.draw.AnswerPicture;
 import org.rumbench.report.draw.BarCard;
 import org.rumbench.report.draw.CurveCard;
@@ -19,7 +23,10 @@ import org.rumbench.report.draw.Figures;
 import org.rumbench.report.draw.PairCard;
 import org.rumbench.report.draw.Table;
 import org.rumbench.report.draw.Text;
-import org.rumbench.report.draw.TradeCard;
+import org.rumbench.result.Cell;
+import org.rumbench.result.Floor;
+import org.rumbench.result.Mark;
+import org.rumbench.result.MarkKind;
 import org.rumbench.result.Phase;
 
 /// The small pictures of the first screen, with their figures as a table.
@@ -31,66 +38,93 @@ record AnswerCards(List<AnswerPicture.Card> cards, List<Figures.Key> legend, Tab
   private static final int MOST_CURVES = 8;
   private static final int MOST_LINES = 16;
 
-  /// A figure, of the whole cell or of the phase named.
-  private record Shown(Metric metric, String phase) {
-    Optional<Estimate> of(CellSummary summary) {
-      return phase.isEmpty() ? summary.estimate(metric) : summary.estimate(metric, phase);
+  private static final int MOST_BARS = 32;
+
+  static AnswerCards of(View view, Leaders leaders) {
+    if (view.points().size() == 2) {
+      return pairs(view);
     }
+    // Named points have no order, and their names do not fit below a small chart.
+    boolean areNamed = view.points().stream().flatMap(point -> point.values().stream())
+        .anyMatch(value -> !SweepSection.isNumber(value)) && view.run().experiment().sweepKeys().size() == 1;
+    return view.points().size() == 1 || (areNamed && view.summaries().size() <= MOST_BARS)
+        ? bars(view, leaders)
+        : curves(view);
   }
 
-  static AnswerCards of(View view) {
-    return switch (view.points().size()) {
-      case 1 -> bars(view);
-      case 2 -> pairs(view);
-      default -> curves(view);
-    };
+  boolean hasFloor() {
+    return cards.stream().anyMatch(card -> card instanceof BarCard each
+        && each.bars().stream().anyMatch(bar -> bar.style().startsWith(View.FLOOR)));
   }
 
-  private static AnswerCards bars(View view) {
-    Leaders leaders = view.leaders();
-    List<String> header = new ArrayList<>(List.of("figure"));
-    view.summaries().forEach(summary -> header.add(summary.design()));
-    Table table = new Table("Median of the repeats", header);
+  /// A bar per design, under the name of its point if there are several.
+  private static AnswerCards bars(View view, Leaders leaders) {
+    Table table = new Table("Median of the repeats", List.of("design", "metric", "median", "warnings"));
     List<AnswerPicture.Card> cards = new ArrayList<>();
-    for (Shown shown : shown(view)) {
+    double nameWidth = view.designs().stream().mapToDouble(design -> 1.08 * Text.width(design))
+        .reduce(BarCard.DESIGN, Math::max);
+    for (Metric metric : Headlines.of(view.run())) {
       List<BarCard.Bar> bars = new ArrayList<>();
-      Optional<String> leader = shown.phase.isEmpty() ? leaders.at(0, shown.metric) : Optional.empty();
-      for (CellSummary summary : view.summaries()) {
-        bars.add(bar(summary.design(), view.style(summary.design()), shown.of(summary),
-            leader.filter(summary.design()::equals).isPresent()));
+      for (int point = 0; point < view.points().size(); point++) {
+        List<CellSummary> designs = view.at(view.points().get(point));
+        if (designs.stream().allMatch(summary -> summary.estimate(metric).isEmpty())) {
+          continue;
+        }
+        if (view.points().size() > 1) {
+          bars.add(BarCard.Bar.heading(pointNames(view).get(point)));
+        }
+        for (CellSummary summary : designs) {
+          bars.add(bar(summary.design(), view.style(summary.design()), summary.estimate(metric), summary.doubts(metric),
+              leaders.at(point, metric).filter(summary.design()::equals).isPresent()));
+          table.row(summary.name(), List.of(metric.spec().heading(),
+              summary.estimate(metric).map(AnswerCards::withEnds).orElse("–"), Warnings.words(summary.doubts(metric))));
+        }
+        floor(view, designs, metric, table).ifPresent(bars::add);
       }
-      if (bars.stream().anyMatch(bar -> !Double.isNaN(bar.value()))) {
-        cards.add(new BarCard(title(shown.metric) + phase(shown), unit(view, shown), BarCard.DESIGN, bars));
-        table.row(title(shown), view.summaries().stream()
-            .map(summary -> shown.of(summary).map(AnswerCards::withEnds).orElse("–")).toList());
+      if (!bars.isEmpty()) {
+        cards.add(new BarCard(Headlines.title(metric), unit(view, metric), nameWidth, bars));
       }
     }
-    trade(view).ifPresent(cards::add);
     return new AnswerCards(cards, List.of(), table);
+  }
+
+  /// The floor's bar for a latency, which is also added to the table.
+  private static Optional<BarCard.Bar> floor(View view, List<CellSummary> designs, Metric metric, Table table) {
+    Floor floor = view.run().floor();
+    OptionalDouble value =
+        OfferedRate.floor(floor, designs, phase(metric)).map(metric::ofPhase).orElse(OptionalDouble.empty());
+    if (!metric.isLatency() || value.isEmpty()) {
+      return Optional.empty();
+    }
+    List<MarkKind> doubts = floor.warnings(phase(metric)).stream().map(Mark::kind).filter(Warnings::isDoubt).toList();
+    Estimate estimate = new Estimate(value.getAsDouble(), null, null, 1);
+    table.row(View.FLOOR, List.of(metric.spec().heading(), withEnds(estimate), Warnings.words(doubts)));
+    return Optional.of(bar(View.FLOOR, View.FLOOR, Optional.of(estimate), doubts, false));
   }
 
   /// Two points side by side, with their ratio: what the step from one to the other costs each design.
   private static AnswerCards pairs(View view) {
     List<String> names = pointNames(view);
     Table table = new Table("Median of the repeats, and the ratio of these medians",
-        List.of("design", "figure", names.getFirst(), names.getLast(), "ratio"));
+        List.of("design", "metric", names.getFirst(), names.getLast(), "ratio"));
     List<AnswerPicture.Card> cards = new ArrayList<>();
-    for (Shown shown : shown(view)) {
+    for (Metric metric : Headlines.of(view.run())) {
       List<PairCard.Pair> pairs = new ArrayList<>();
       for (String design : view.designs()) {
-        Optional<Estimate> before = at(view, 0, design).flatMap(shown::of);
-        Optional<Estimate> after = at(view, 1, design).flatMap(shown::of);
+        Optional<Estimate> before = at(view, 0, design).flatMap(summary -> summary.estimate(metric));
+        Optional<Estimate> after = at(view, 1, design).flatMap(summary -> summary.estimate(metric));
         if (before.isPresent() || after.isPresent()) {
           String ratio = ratio(before, after);
           String style = view.style(design);
-          pairs.add(new PairCard.Pair(bar(design, style + " " + PairCard.BEFORE, before, false),
-              bar(ratio, style, after, false)));
-          table.row(design, List.of(title(shown), before.map(AnswerCards::withEnds).orElse("–"),
+          pairs.add(new PairCard.Pair(
+              bar(design, style + " " + PairCard.BEFORE, before, doubts(view, 0, design, metric), false),
+              bar(ratio, style, after, doubts(view, 1, design, metric), false)));
+          table.row(design, List.of(metric.spec().heading(), before.map(AnswerCards::withEnds).orElse("–"),
               after.map(AnswerCards::withEnds).orElse("–"), ratio.isEmpty() ? "–" : ratio));
         }
       }
       if (!pairs.isEmpty()) {
-        cards.add(new PairCard(title(shown.metric) + phase(shown), unit(view, shown), pairs));
+        cards.add(new PairCard(Headlines.title(metric), unit(view, metric), pairs));
       }
     }
     List<Figures.Key> legend = List.of(new Figures.Key("bar " + PairCard.BEFORE, names.getFirst()),
@@ -120,18 +154,17 @@ record AnswerCards(List<AnswerPicture.Card> cards, List<Figures.Key> legend, Tab
         : Text.number(after.get().median() / before.get().median()) + " ×";
   }
 
-  private static BarCard.Bar bar(String name, String style, Optional<Estimate> estimate, boolean isFirst) {
-    return new BarCard.Bar(name, style, estimate.map(Estimate::median).orElse(Double.NaN),
-        estimate.map(each -> Text.number(each.median())).orElse("–"), estimate.map(Estimate::low).orElse(null),
-        estimate.map(Estimate::high).orElse(null), isFirst);
+  private static List<MarkKind> doubts(View view, int point, String design, Metric metric) {
+    return at(view, point, design).map(summary -> summary.doubts(metric)).orElse(List.of());
   }
 
-  private static String phase(Shown shown) {
-    return shown.phase.isEmpty() ? "" : ", " + shown.phase;
-  }
-
-  private static String title(Shown shown) {
-    return shown.metric.title() + phase(shown) + ", " + shown.metric.unit();
+  /// A value in doubt is drawn hollow and gets an asterisk.
+  private static BarCard.Bar bar(
+      String name, String style, Optional<Estimate> estimate, List<MarkKind> doubts, boolean isFirst) {
+    return new BarCard.Bar(name, style + (doubts.isEmpty() ? "" : " doubtful"),
+        estimate.map(Estimate::median).orElse(Double.NaN),
+        estimate.map(each -> Text.number(each.median())).orElse("–") + (doubts.isEmpty() ? "" : "*"),
+        estimate.map(Estimate::low).orElse(null), estimate.map(Estimate::high).orElse(null), isFirst);
   }
 
   private static String withEnds(Estimate estimate) {
@@ -139,29 +172,17 @@ record AnswerCards(List<AnswerPicture.Card> cards, List<Figures.Key> legend, Tab
     return Text.number(estimate.median()) + (ends.isEmpty() ? "" : " (" + ends + ")");
   }
 
-  /// The figures of a cell. Without a phase called `run`, response times are those of each open loop by its own name.
-  private static List<Shown> shown(View view) {
-    List<Shown> shown = new ArrayList<>();
-    boolean hasRun = view.phases().contains(Phase.RUN);
-    for (Metric metric : RunComparison.headlines(view.run())) {
-      if (hasRun || !metric.isLatency()) {
-        shown.add(new Shown(metric, ""));
-      } else {
-        view.phases().stream().filter(phase -> !phase.equals(Phase.MAX)).forEach(phase -> shown.add(new Shown(metric, phase)));
-      }
-    }
-    return shown;
-  }
-
   private static AnswerCards curves(View view) {
     String key = view.run().experiment().sweepKeys().getFirst();
     List<AnswerPicture.Card> cards = new ArrayList<>();
     SequencedMap<String, Figures.Key> legend = new LinkedHashMap<>();
-    Table table = new Table("Median of the repeats", List.of("design", "figure", Text.plain(key), "median"));
-    for (Metric metric : RunComparison.headlines(view.run())) {
+    Table table = new Table("Median of the repeats", List.of("design", "metric", Text.plain(key), "median"));
+    for (Metric metric : Headlines.of(view.run())) {
       Optional<SweepCurve> curve = SweepCurve.of(view, key, metric);
       if (curve.isPresent() && cards.size() < MOST_CURVES && curve.get().series().size() <= MOST_LINES) {
-        cards.add(new CurveCard(title(metric), unit(view, new Shown(metric, "")), curve.get().small()));
+        boolean isInDoubt = view.summaries().stream().anyMatch(summary -> !summary.doubts(metric).isEmpty());
+        cards.add(new CurveCard(Headlines.title(metric) + (isInDoubt ? "*" : ""), unit(view, metric),
+            curve.get().small()));
         curve.get().legend().forEach(each -> legend.putIfAbsent(each.name(), each));
         curve.get().series().forEach(series -> series.points().forEach(point -> table.row(series.name(),
             List.of(metric.title() + ", " + metric.unit(), curve.get().valueAt(point.x()), Text.number(point.y())))));
@@ -170,72 +191,35 @@ record AnswerCards(List<AnswerPicture.Card> cards, List<Figures.Key> legend, Tab
     return new AnswerCards(cards, List.copyOf(legend.values()), table);
   }
 
-  /// What it takes to keep little and to write little, with the reads of files as the size of the dot.
-  private static Optional<AnswerPicture.Card> trade(View view) {
-    List<TradeCard.Dot> dots = new ArrayList<>();
-    for (CellSummary summary : view.summaries()) {
-      Optional<Estimate> written = summary.estimate(Metric.ENGINE_WRITE);
-      Optional<Estimate> disk = summary.estimate(Metric.ENGINE_SPACE);
-      if (written.isPresent() && disk.isPresent()) {
-        dots.add(new TradeCard.Dot(summary.design(), view.style(summary.design()), written.get().median(),
-            disk.get().median(), summary.estimate(Metric.FILE_READS).map(Estimate::median).orElse(Double.NaN)));
-      }
-    }
-    return dots.size() < 2
-        ? Optional.empty()
-        : Optional.of(new TradeCard("The trade: lower left is better", "written", "disk", "dots grow with file reads", dots));
+  private static String phase(Metric metric) {
+    return Objects.requireNonNullElse(metric.spec().phase(), Phase.RUN);
   }
 
-  private static String title(Metric metric) {
-    return switch (metric.key()) {
-      case "max-throughput" -> "Most operations";
-      case "read-p99" -> "Read tail, p99";
-      case "read-p999" -> "Read tail, p99.9";
-      case "write-p99" -> "Update tail, p99";
-      case "write-p999" -> "Update tail, p99.9";
-      case "engine-write" -> "Written";
-      case "table-write" -> "Written, without log";
-      case "table-read" -> "Tables a read";
-      case "file-reads" -> "File reads";
-      case "read-before-write" -> "Read before a write";
-      case "engine-space" -> "Disk";
-      case "engine-memory" -> "Memory";
-      default -> metric.title();
-    };
-  }
-
-  private static String unit(View view, Shown shown) {
-    String unit = switch (shown.metric.key()) {
-      case "max-throughput" -> "a second";
-      case "read-p99", "read-p999" -> "ms, " + rate(view, shown.phase.isEmpty() ? Phase.RUN : shown.phase);
-      case "write-p99", "write-p999" -> (hasReadFirst(view) ? "read and put, ms, " : "ms, ")
-          + rate(view, shown.phase.isEmpty() ? Phase.RUN : shown.phase);
-      case "engine-write", "table-write" -> "bytes a byte stored" + eachReplica(view);
+  private static String unit(View view, Metric metric) {
+    String unit = switch (metric.key()) {
+      case "engine-write", "table-write" -> "disk bytes per byte written" + perReplica(view);
       case "stale-reads" -> "% of reads";
-      case "file-reads" -> "a get";
-      case "read-before-write" -> "bytes of files" + eachReplica(view);
-      case "engine-space", "engine-memory" -> "bytes a live byte" + eachReplica(view);
-      default -> shown.metric.unit();
+      case "file-reads" -> "file reads per get";
+      case "read-before-write" -> "file bytes per write" + perReplica(view);
+      case "engine-space" -> "disk bytes per live byte" + perReplica(view);
+      case "memory-fixed" -> "MiB per node: memtables, caches";
+      case "memory-per-key" -> "bytes: indexes, filters, key directory";
+      default -> metric.unit() + (metric.isLatency() ? load(view, metric) : "");
     };
-    return unit + (shown.metric.isMoreBetter() ? " · more is better" : "");
+    boolean isModelled = metric.isTimed() && view.run().cells().stream().anyMatch(Cell::isSimulated);
+    return (isModelled ? "modelled " : "") + unit + (metric.isMoreBetter() ? " · higher is better" : "");
   }
 
-  /// In a cluster, what one engine did for the bytes that it was given.
-  private static String eachReplica(View view) {
-    return view.run().cells().stream().allMatch(cell -> cell.target().equals("engine")) ? "" : ", each replica";
+  private static String perReplica(View view) {
+    return view.run().cells().stream().allMatch(cell -> cell.target().equals("engine")) ? "" : ", per replica";
   }
 
-  /// Whether an update reads the record first, as YCSB's does.
-  private static boolean hasReadFirst(View view) {
-    return view.summaries().stream().anyMatch(summary -> summary.estimate(Metric.PUT_P99).isPresent());
-  }
-
-  /// Response times belong to the rate at which they were taken.
-  private static String rate(View view, String phase) {
-    List<Double> rates = view.summaries().stream()
-        .flatMap(summary -> summary.estimate(Metric.RUN_THROUGHPUT, phase).stream()).map(Estimate::median).toList();
-    double least = rates.stream().mapToDouble(Double::doubleValue).min().orElse(0);
-    double most = rates.stream().mapToDouble(Double::doubleValue).max().orElse(0);
-    return most <= 1.05 * least ? "at " + Text.number(most) + " op/s" : "each at its own rate";
+  /// The rate at which a latency was measured, and whether an update includes a read.
+  private static String load(View view, Metric metric) {
+    OptionalDouble rate = OfferedRate.common(view.summaries(), phase(metric));
+    boolean readsFirst = metric.key().contains("write-p") && view.run().cells().stream()
+        .flatMap(cell -> cell.phase(phase(metric)).stream()).allMatch(phase -> phase.updateReads() > 0);
+    return (rate.isPresent() ? " at " + Text.number(rate.getAsDouble()) + " op/s" : ", rates differ")
+        + (readsFirst ? ", read + put" : "");
   }
 }

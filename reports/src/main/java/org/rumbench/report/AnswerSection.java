@@ -2,7 +2,10 @@ package org.rumbench.report;
 
 import java.util.ArrayList;
 import java.util.List;
-import org.rumbench.analysis.RunComparison;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.rumbench.analysis.GoalRow;
+import org.rumbench.analysis.RunFinding;
 import org.rumbench.report.draw.AnswerPicture;
 import org.rumbench.report.draw.Legend;
 import org.rumbench.report.draw.Page;
@@ -21,37 +24,53 @@ final class AnswerSection {
 
   private AnswerSection() {}
 
-  /// `heading` is what ran, a line each, below the question. Empty when there is no figure to show.
+  /// `heading` is what ran, a line each, below the question.
   static String html(View view, List<String> heading) {
     if (view.summaries().isEmpty()) {
       return Page.paragraph("answer", "Nothing was measured.");
     }
-    AnswerCards cards = AnswerCards.of(view);
+    RunFinding finding = new RunFinding(view.run());
+    AnswerCards cards = AnswerCards.of(view, finding.leaders());
+    String lead = finding.lead();
+    String conditions = String.join(" ", finding.conditions());
+    List<String> notes = notes(finding, cards);
+    String top = "<section id=\"answer\">\n" + (lead.isEmpty() ? "" : Page.paragraph("answer", lead))
+        + Page.paragraph("note", conditions);
+    String bottom = notes.stream().map(note -> Page.paragraph("note", note)).collect(Collectors.joining());
     if (cards.cards().isEmpty()) {
-      return "";
+      return top + bottom + "</section>\n";
     }
-    AnswerWords words = AnswerWords.of(view, RunComparison.headlines(view.run()));
-    AnswerPicture picture = new AnswerPicture("What each design did and cost", cards.cards());
-    Svg screen = screen(view, heading, words, Legend.above(picture.draw(WIDTH), cards.legend()));
+    AnswerPicture picture = new AnswerPicture("Headline metrics of each design", cards.cards());
+    Svg screen = screen(view, heading, lead, Stream.concat(Stream.of(conditions), notes.stream()).toList(),
+        Legend.above(picture.draw(WIDTH), cards.legend()));
     view.figures().keep(SCREEN, screen);
-    StringBuilder html = new StringBuilder("<section id=\"answer\">\n");
-    if (!words.answer().isEmpty()) {
-      html.append(Page.paragraph("answer", words.answer()));
-    }
-    if (!words.notes().isEmpty()) {
-      html.append(Page.paragraph("note", String.join(". ", words.notes())));
-    }
-    return html.append(view.figures().plain(cards.legend(), picture::draw, cards.table()))
-        .append("<template id=\"screen\">").append(screen.file()).append("</template>\n</section>\n").toString();
+    return top + view.figures().plain(cards.legend(), picture::draw, cards.table()) + bottom
+        + "<template id=\"screen\">" + screen.file() + "</template>\n</section>\n";
   }
 
-  private static Svg screen(View view, List<String> heading, AnswerWords words, Svg picture) {
+  private static List<String> notes(RunFinding finding, AnswerCards cards) {
+    List<String> notes = new ArrayList<>();
+    List<String> warnings = finding.warnings();
+    if (!warnings.isEmpty()) {
+      notes.add("* Warnings. " + String.join("; ", warnings) + ".");
+    }
+    if (!cards.cards().isEmpty()) {
+      notes.add("Lower is better unless stated."
+          + (cards.hasFloor() ? " The floor is the harness's own overhead, with an engine that stores nothing." : "")
+          + finding.advice().map(advice -> " " + advice).orElse(""));
+    }
+    return notes;
+  }
+
+  private static Svg screen(View view, List<String> heading, String lead, List<String> notes, Svg picture) {
     List<Line> lines = new ArrayList<>();
     add(lines, "axis", "Rumbench · " + view.run().id() + " · " + Text.moment(view.run().provenance().startTime()), 1, 24);
     add(lines, "question", view.run().experiment().question(), 1.8, 27);
     heading.forEach(each -> add(lines, "axis", each, 1, 18));
-    add(lines, "answer", words.answer(), 1.35, 24);
-    words.notes().forEach(each -> add(lines, "axis", each, 1, 18));
+    List<GoalRow> goals = GoalRow.of(view.run());
+    add(lines, "answer", goals.isEmpty() ? "" : GoalRow.tally(goals), 1.35, 24);
+    add(lines, "answer", lead, 1.35, 24);
+    notes.forEach(each -> add(lines, "axis", each, 1, 18));
     double height = MARGIN + lines.stream().mapToDouble(Line::height).sum() + 12;
     Svg screen = new Svg(WIDTH + 2 * MARGIN, height + picture.height() + MARGIN, "Rumbench: " + view.run().experiment().question());
     screen.rectangle("paper", 0, 0, screen.width(), screen.height(), "");

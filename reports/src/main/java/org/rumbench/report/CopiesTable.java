@@ -19,10 +19,10 @@ final class CopiesTable {
 
   /// The table; empty if no cell has these figures.
   static String html(View view) {
-    Table table = new Table("Copies: key and value bytes that all engines accepted per byte of the client, loading and "
-        + "draining included. As many client writes as there are replicas, or the design was spared work. First "
-        + "complete repeat of each cell", List.of("design", "replicas", "client writes ×", "repairs ×", "replica writes missed",
-        "what went wrong", "waits for slow replicas", "waited, s"));
+    Table table = new Table("Replication: bytes that all engines accepted per client byte, including load and drain. "
+        + "Below the replication factor, the design did less work. First complete repeat",
+        List.of("design", "replicas", "client writes ×", "repairs ×", "replica writes missed",
+        "causes", "waits for slow replicas", "waited, s"));
     for (CellSummary summary : view.summaries()) {
       Cell cell = summary.shown();
       Copies.of(cell).ifPresent(copies -> table.row(view.name(summary), values(cell, copies)));

@@ -18,9 +18,9 @@ final class DriversSection {
 
   /// Empty when one driver did everything.
   static String html(RunRecord run) {
-    Table table = new Table("Each driver in each phase, and all together. Late: how much too late a thread woke up that only "
-        + "sleeps", List.of("cell", "phase", "driver", "host", "ok", "op/s", "p99", "max"))
-        .groups(List.of("", "", "", "", "operations", "late, ms"), List.of(1, 1, 1, 1, 2, 2));
+    Table table = new Table("Drivers by phase. Scheduling delay is how late an idle thread woke up",
+        List.of("cell", "phase", "driver", "host", "ok", "op/s", "p99", "max"))
+        .groups(List.of("", "", "", "", "operations", "scheduling delay, ms"), List.of(1, 1, 1, 1, 2, 2));
     for (Cell cell : run.cells()) {
       List<DriverShare> drivers = cell.drivers();
       if (drivers != null) {
@@ -31,8 +31,8 @@ final class DriversSection {
         ? ""
         : Page.section("drivers", "Drivers", Page.paragraph("note",
             "Several drivers shared the load. Operations and histograms of the run are their sums, and percentiles are read from "
-                + "the summed histograms. The rate of all is over the time of the slowest, so it can be below the sum of the "
-                + "rates. A driver that is late more often than the others, or much slower, is one to look at.")
+                + "the summed histograms. Total throughput uses the time of the slowest driver, so it can be below "
+                + "the sum. Check any driver that is much slower than the others or has longer scheduling delays.")
             + table.html());
   }
 
@@ -49,7 +49,8 @@ final class DriversSection {
     if (drivers.size() > 1) {
       table.rowOf(Table.Value.of(cell.id()), Stream.of(phase.name(), "all", "", Text.count(phase.okOperations()),
           Text.number(phase.achievedOperationsPerSecond()),
-          phase.latency(Phase.HICCUP, LatencyKind.PROBE).map(late -> Text.millis(late.p99Nanos())).orElse("–"),
+          phase.latency(Phase.HICCUP, LatencyKind.PROBE)
+              .map(late -> Text.percentile(late.count(), 0.99, late.p99Nanos())).orElse("–"),
           phase.latency(Phase.HICCUP, LatencyKind.PROBE).map(late -> Text.millis(late.maxNanos())).orElse("–"))
           .map(text -> new Table.Value(text, "", "sum")).toList());
     }

@@ -22,18 +22,19 @@ final class EnvironmentSection {
   /// The cost without an engine.
   static String floor(View view) {
     Floor floor = view.run().floor();
-    Table rates = new Table("Rates without an engine", List.of("what", "figure"));
+    Table rates = new Table("Throughput without an engine", List.of("measurement", "value"));
     SortedMap<String, String> point = floor.sweep();
     String at = point == null ? "" : ", at " + View.name(point);
     rate(rates, "same cluster on the engine that stores nothing" + at, floor.noopOperationsPerSecond(), " op/s");
     rate(rates, "bare network exchange of the same messages", floor.bareExchangeOperationsPerSecond(), " op/s");
-    rate(rates, "first over second", floor.noopShareOfBareExchangeRatio(), "");
+    rate(rates, "ratio of the two", floor.noopShareOfBareExchangeRatio(), "");
     Table latencies = new Table("Floor latencies, ms",
         List.of("probe", "kind", "count", "mean", "p50", "p99", "p99.9", "max"));
     for (LatencySummary each : floor.latencies()) {
       latencies.row(each.operation(), List.of(each.kind().name().toLowerCase(Locale.ROOT), Text.count(each.count()),
-          Text.millis(each.meanNanos()), Text.millis(each.p50Nanos()), Text.millis(each.p99Nanos()),
-          Text.millis(each.p999Nanos()), Text.millis(each.maxNanos())));
+          Text.millis(each.meanNanos()), Text.percentile(each.count(), 0.5, each.p50Nanos()),
+          Text.percentile(each.count(), 0.99, each.p99Nanos()),
+          Text.percentile(each.count(), 0.999, each.p999Nanos()), Text.millis(each.maxNanos())));
     }
     StringBuilder html = new StringBuilder();
     for (Table table : List.of(rates, latencies)) {
@@ -45,13 +46,13 @@ final class EnvironmentSection {
   /// Machine, source and configuration.
   static String environment(View view) {
     Provenance p = view.run().provenance();
-    Table table = new Table("Environment", List.of("fact", "value"));
+    Table table = new Table("Environment", List.of("property", "value"));
     table.row("source commit", List.of(p.commit() + (p.isDirty() ? " with uncommitted changes" : "")))
         .row("started", List.of(p.startTime()))
         .row("command line", List.of(p.commandLine()))
         .row("seed", List.of(Long.toString(p.seed())))
         .row("host", List.of(p.host()))
-        .row("processor", List.of(p.cpu() + ", " + p.cores() + " available"))
+        .row("CPU", List.of(p.cpu() + ", " + p.cores() + " available"))
         .row("memory", List.of(Text.bytes(p.memoryBytes())))
         .row("kernel", List.of(p.kernel()))
         .row("file system", List.of(p.filesystem()))

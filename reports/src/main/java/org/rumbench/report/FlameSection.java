@@ -28,10 +28,10 @@ final class FlameSection {
     }
     return html.isEmpty()
         ? ""
-        : Page.section("flames", "Where the processor time went", Page.paragraph("note",
+        : Page.section("flames", "CPU profiles", Page.paragraph("note",
             "Flame graphs: the wider a frame, the more time was spent in it and in what it called. The JDK's recorder "
-                + "shows native code, such as RocksDB's, as the Java method that calls it, and on Linux alone; "
-                + "async-profiler shows what is in it. Profiling slows the cells down, so none of them is compared.")
+                + "shows native code, such as RocksDB's, as the Java method that calls it, and only on Linux; "
+                + "async-profiler shows native frames. Profiling slows the cells down, so none of them is compared.")
             + "<ul>\n" + html + "</ul>\n");
   }
 }

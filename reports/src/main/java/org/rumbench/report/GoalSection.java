@@ -7,34 +7,41 @@ import org.rumbench.analysis.GoalRow;
 import org.rumbench.analysis.MedianInterval;
 import org.rumbench.analysis.MetricCatalogue;
 import org.rumbench.analysis.Units;
+import org.rumbench.report.draw.Page;
 import org.rumbench.report.draw.Table;
 import org.rumbench.report.draw.Text;
 import org.rumbench.result.Goal;
+import org.rumbench.result.RunRecord;
 
 /// What the experiment asked of its figures, and what became of it.
 final class GoalSection {
   private GoalSection() {}
 
-  static String html(List<GoalRow> rows) {
-    Table table = new Table("Goals: medians of the repeats, below that of what was asked for its exact interval, or "
-        + "the range of fewer than " + MedianInterval.FEWEST + " repeats. Ratios are taken repeat by repeat, own over "
-        + "other. A verdict with a question mark is one that no interval carries.",
-        List.of("goal", "design", "against", "own", "other", "ratio", "asked", "verdict"));
+  /// The verdicts; empty without goals.
+  static String html(RunRecord run) {
+    List<GoalRow> rows = GoalRow.of(run);
+    if (rows.isEmpty()) {
+      return "";
+    }
+    Table table = new Table("Medians of the repeats, with the confidence interval of the bounded value (its range with "
+        + "fewer than " + MedianInterval.FEWEST + " repeats). Ratios are paired by repeat. A question mark means that "
+        + "the verdict is uncertain.",
+        List.of("goal", "verdict", "design", "against", "value", "baseline", "ratio", "bound"));
     for (GoalRow row : rows) {
       Goal goal = row.goal();
       String interval = interval(row);
       GoalRow.Verdict verdict = row.verdict();
       table.rowOf(new Table.Value(row.name(), "", ""), List.of(
+          new Table.Value(row.words(), row.warnings(run),
+              verdict == GoalRow.Verdict.MISSED ? "bad" : verdict == GoalRow.Verdict.MET ? "" : "grey"),
           new Table.Value(row.design(), "", ""),
           new Table.Value(row.reference() == null ? "–" : row.reference(), "", ""),
           new Table.Value(figure(goal, row.own()), goal.isRatio() ? "" : interval, ""),
           new Table.Value(figure(goal, row.other()), "", ""),
           new Table.Value(number(row.ratio()), goal.isRatio() ? interval : "", ""),
-          new Table.Value(asked(goal), "", ""),
-          new Table.Value(row.words(), "",
-              verdict == GoalRow.Verdict.MISSED ? "bad" : verdict == GoalRow.Verdict.MET ? "" : "grey")));
+          new Table.Value(asked(goal), "", "")));
     }
-    return table.html();
+    return "<section id=\"goals\">\n" + Page.paragraph("answer", GoalRow.tally(rows)) + table.html() + "</section>\n";
   }
 
   private static String interval(GoalRow row) {
@@ -70,7 +77,7 @@ final class GoalSection {
   private static String asked(Goal goal) {
     Double least = goal.atLeast();
     Double most = goal.atMost();
-    return (goal.isRatio() ? "ratio " : "own ")
+    return (goal.isRatio() ? "ratio " : "value ")
         + (least == null ? "" : "≥ " + bound(goal, least)) + (least == null || most == null ? "" : " and ")
         + (most == null ? "" : "≤ " + bound(goal, most));
   }

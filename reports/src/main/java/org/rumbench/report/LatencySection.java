@@ -8,13 +8,19 @@ import java.util.SortedMap;
 import org.HdrHistogram.Histogram;
 import org.rumbench.analysis.CellSummary;
 import org.rumbench.analysis.Metric;
+import org.rumbench.analysis.OfferedRate;
+import org.rumbench.analysis.Warnings;
 import org.rumbench.report.draw.Choice;
 import org.rumbench.report.draw.Figures;
 import org.rumbench.report.draw.LineChart;
 import org.rumbench.report.draw.Scale;
 import org.rumbench.report.draw.Table;
 import org.rumbench.report.draw.Text;
+import org.rumbench.result.Floor;
 import org.rumbench.result.LatencyKind;
+import org.rumbench.result.LatencySummary;
+import org.rumbench.result.Mark;
+import org.rumbench.result.MarkKind;
 import org.rumbench.result.Phase;
 
 /// Percentile curves with a log-nines axis: every further nine has equal room, so tails are not squeezed.
@@ -49,20 +55,20 @@ final class LatencySection {
     Table table = new Table("Latency in milliseconds",
         List.of("design", "count", "mean", "p50", "p90", "p99", "p99.9", "p99.99", "max"));
     for (CellSummary summary : view.at(point)) {
-      Histogram histogram = view.merged(summary, phase, operation, kind);
-      if (histogram.getTotalCount() == 0) {
-        continue;
-      }
-      String name = summary.design() + (summary.isOverloaded() ? ", overloaded" : "") + summary.estimate(Metric.MAX_THROUGHPUT, phase)
-          .map(rate -> " at " + Text.number(rate.median()) + " op/s").orElse("");
-      boolean isGrey = !phase.equals(Phase.MAX) && summary.isOverloaded();
-      String style = view.style(summary.design()) + (isGrey ? " overloaded" : "");
-      series.add(new LineChart.Series(name, style, false, curve(histogram)));
-      legend.add(new Figures.Key(style, name));
-      table.row(name, List.of(Text.count(histogram.getTotalCount()), Text.millis(histogram.getMean()),
-          percentile(histogram, 50), percentile(histogram, 90), percentile(histogram, 99), percentile(histogram, 99.9),
-          percentile(histogram, 99.99), Text.millis(histogram.getMaxValue())));
+      List<MarkKind> doubts = summary.doubts(Metric.READ_P99.in(phase));
+      String name = summary.design() + (doubts.isEmpty() ? "" : ", " + Warnings.words(doubts))
+          + summary.estimate(Metric.MAX_THROUGHPUT, phase).map(rate -> at(rate.median())).orElse("");
+      add(series, table, name, view.style(summary.design()) + (doubts.contains(MarkKind.OVERLOADED) ? " overloaded" : ""),
+          view.merged(summary, phase, operation, kind));
     }
+    Floor floor = view.run().floor();
+    String warnings = Warnings.words(floor.warnings(phase).stream().map(Mark::kind).toList());
+    OfferedRate.floor(floor, view.at(point), phase).ifPresent(open -> open.latency(operation, kind)
+        .map(latency -> view.histograms().get(latency.file()))
+        .ifPresent(histogram -> add(series, table,
+            View.FLOOR + (warnings.isEmpty() ? "" : ", " + warnings) + at(open.answeredOperationsPerSecond()),
+            View.FLOOR, histogram)));
+    series.forEach(each -> legend.add(new Figures.Key(each.style(), each.name())));
     if (series.isEmpty()) {
       return;
     }
@@ -74,16 +80,30 @@ final class LatencySection {
     choice.add(what, view.figures().wide("Percentiles of " + what, legend, chart::draw, table));
   }
 
-  /// Points from the median's left to as many nines as the count supports: beyond 1 / count there is only the maximum.
+  private static String at(double rate) {
+    return " at " + Text.number(rate) + " op/s";
+  }
+
+  private static void add(List<LineChart.Series> series, Table table, String name, String style, Histogram histogram) {
+    if (LatencySummary.supports(histogram.getTotalCount(), 0.5)) {
+      series.add(new LineChart.Series(name, style, false, curve(histogram)));
+    }
+    if (histogram.getTotalCount() > 0) {
+      table.row(name, List.of(Text.count(histogram.getTotalCount()), Text.millis(histogram.getMean()),
+          percentile(histogram, 50), percentile(histogram, 90), percentile(histogram, 99), percentile(histogram, 99.9),
+          percentile(histogram, 99.99), Text.millis(histogram.getMaxValue())));
+    }
+  }
+
+  /// Points up to the highest percentile that has ten samples beyond it.
   private static List<LineChart.Point> curve(Histogram histogram) {
-    double nines = Math.min(MAX_NINES, Math.log10((double) histogram.getTotalCount()));
+    double nines = Math.min(MAX_NINES, Math.log10(histogram.getTotalCount() / 10.0));
     List<LineChart.Point> points = new ArrayList<>();
     for (int step = 0; step <= nines * STEPS_PER_NINE; step++) {
       double x = step / STEPS_PER_NINE;
       double percentile = 100 * (1 - Math.pow(10, -x));
       points.add(LineChart.Point.of(x, Math.max(1e-6, histogram.getValueAtPercentile(percentile) / 1e6)));
     }
-    points.add(LineChart.Point.of(Math.max(nines, 0.1), Math.max(1e-6, histogram.getMaxValue() / 1e6)));
     return points;
   }
 
@@ -102,6 +122,6 @@ final class LatencySection {
   }
 
   private static String percentile(Histogram histogram, double percentile) {
-    return Text.millis(histogram.getValueAtPercentile(percentile));
+    return Text.percentile(histogram.getTotalCount(), percentile / 100, histogram.getValueAtPercentile(percentile));
   }
 }

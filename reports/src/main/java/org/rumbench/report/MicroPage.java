@@ -32,12 +32,12 @@ public final class MicroPage {
     Provenance of = run.provenance();
     StringBuilder body = new StringBuilder("<main>\n<header><p class=\"brand\">").append(Text.escape("Rumbench · " + run.id()
         + " · " + Text.moment(of.startTime()))).append("</p><h1>Microbenchmarks</h1>\n").append(Page.paragraph("note",
-            of.commandLine() + " · " + of.cpu() + ", " + of.cores() + " processors · Java " + of.javaVersion() + " · commit "
+            of.commandLine() + " · " + of.cpu() + ", " + of.cores() + " CPUs · Java " + of.javaVersion() + " · commit "
                 + of.commit() + (of.isDirty() ? " with uncommitted changes" : "")))
         .append(Page.paragraph("note", "Bars are means over the measured iterations, lines on them the 99.9 % interval. "
             + (run.allowsComparison()
                 ? "A change is against the newest earlier score on this machine with the same JVM flags and "
-                    + "iterations; within the intervals there is none."
+                    + "iterations; a change within the intervals is not significant."
                 : "A profiler slowed these benchmarks down: they are for the flame graphs, and compared with no "
                     + "others.")))
         .append("</header>\n").append(list("Without a score", run.failures(), Text::escape))
@@ -86,7 +86,7 @@ public final class MicroPage {
     }
     BarCard card = new BarCard(name, "", NAME, bars);
     return Page.section(name.replaceAll("[^A-Za-z0-9]+", "-"), name, figures.wide(
-        name + ", " + results.getFirst().unit() + (results.getFirst().isRate() ? ", more is better" : ", less is better"),
+        name + ", " + results.getFirst().unit() + (results.getFirst().isRate() ? ", higher is better" : ", lower is better"),
         List.of(), width -> card.draw(width, card.height()), table));
   }
 

@@ -17,23 +17,23 @@ final class PhaseTables {
   private PhaseTables() {}
 
   static String html(View view) {
-    Table outcomes = new Table("Operations by type and outcome", List.of("cell", "phase", "operation", "target, op/s",
-        "achieved, op/s", "ok", "not found", "read before its insert had ended", "unavailable", "timed out", "failed", "unsupported", "not started"));
-    Table rates = new Table("Closed loops: the rate over the last seconds, its drift from the first to the last of them, and "
-        + "the noise around that", List.of("cell", "phase", "op/s", "seconds", "drift, %", "noise, %", "steady"));
-    Table lost = new Table("Response times of operations that did not end ok, absent keys included, ms; not in the "
+    Table outcomes = new Table("Operations by type and outcome", List.of("cell", "phase", "operation", "offered, op/s",
+        "achieved, op/s", "ok", "not found", "read during its insert", "unavailable", "timed out", "failed", "unsupported", "not started"));
+    Table rates = new Table("Closed loops: throughput of the final seconds, with its drift and noise",
+        List.of("cell", "phase", "op/s", "seconds", "drift, %", "noise, %", "steady"));
+    Table lost = new Table("Response times of unsuccessful operations, including absent keys, ms; not in the "
         + "percentiles above", List.of("cell", "phase", "count", "p50", "p99", "max"));
-    Table machine = new Table("The machine, and the measured process by the kernel's count: driver and all nodes together, "
-        + "except those of a cluster that ran before. An "
-        + "idle thread that is late says that other threads had the processors. Storage counts whole pages, as soon as they are "
-        + "written to", List.of("cell", "phase", "idle thread late, p99, ms", "processor, µs per operation",
-            "processor time of others, s", "resident", "read from storage", "written to storage"));
+    Table machine = new Table("Resource use by the kernel's count, for the driver and all nodes that it started. "
+        + "Scheduling delay is how late an idle thread woke up. Device writes count whole pages when they become dirty",
+        List.of("cell", "phase", "scheduling delay p99, ms", "CPU, µs per operation",
+            "CPU time of other processes, s", "resident", "device reads", "device writes"));
     for (Cell cell : view.run().cells()) {
       for (Phase phase : cell.phases()) {
         outcomes(outcomes, cell, phase);
         rate(rates, cell, phase);
         phase.latency(Phase.NOT_OK, LatencyKind.PROBE).ifPresent(late -> lost.row(cell.id(), List.of(phase.name(),
-            Text.count(late.count()), Text.millis(late.p50Nanos()), Text.millis(late.p99Nanos()),
+            Text.count(late.count()), Text.percentile(late.count(), 0.5, late.p50Nanos()),
+            Text.percentile(late.count(), 0.99, late.p99Nanos()),
             Text.millis(late.maxNanos()))));
         machine(machine, cell, phase);
       }
@@ -70,7 +70,8 @@ final class PhaseTables {
     if (use != null) {
       Double others = use.otherProcessorSeconds();
       table.row(cell.id(), List.of(phase.name(),
-          phase.latency(Phase.HICCUP, LatencyKind.PROBE).map(late -> Text.millis(late.p99Nanos())).orElse("–"),
+          phase.latency(Phase.HICCUP, LatencyKind.PROBE)
+              .map(late -> Text.percentile(late.count(), 0.99, late.p99Nanos())).orElse("–"),
           Text.number(1e6 * use.processorSeconds() / Math.max(1, phase.okOperations())),
           others == null ? "not available" : Text.number(others), bytes(use.residentBytes()),
           bytes(use.deviceReadBytes()), bytes(use.deviceWrittenBytes())));

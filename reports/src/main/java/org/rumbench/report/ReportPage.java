@@ -7,6 +7,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.SequencedMap;
 import java.util.Set;
 import java.util.TreeSet;
@@ -14,7 +15,6 @@ import java.util.stream.Collectors;
 import org.HdrHistogram.Histogram;
 import org.jspecify.annotations.Nullable;
 import org.rumbench.analysis.CellSummary;
-import org.rumbench.analysis.GoalRow;
 import org.rumbench.analysis.MedianInterval;
 import org.rumbench.analysis.StudyView;
 import org.rumbench.report.draw.Page;
@@ -54,6 +54,11 @@ public final class ReportPage {
         }
       }
     }
+    for (Phase phase : Objects.requireNonNullElse(run.record().floor().phases(), List.<Phase>of())) {
+      for (LatencySummary latency : phase.latencies()) {
+        histograms.put(latency.file(), run.histogram(latency));
+      }
+    }
     return histograms;
   }
 
@@ -73,33 +78,31 @@ public final class ReportPage {
 
   private static String render(View view, List<StudyView> studies) {
     RunRecord run = view.run();
-    StringBuilder body = new StringBuilder("<main>\n").append(header(run));
+    StringBuilder body = new StringBuilder("<main>\n").append(header(run)).append(GoalSection.html(run));
     studies.stream().filter(StudyView::isLead).forEach(study -> body.append(StudySection.html(view, study)));
     body.append(AnswerSection.html(view, headlines(run)));
     body.append(designs(view)).append(reading(run));
     studies.stream().filter(study -> !study.isLead()).forEach(study -> body.append(StudySection.html(view, study)));
-    List<GoalRow> goals = GoalRow.of(run);
-    if (!goals.isEmpty()) {
-      body.append(Page.section("goals", "Goals", GoalSection.html(goals)));
-    }
     body.append(Page.section("summary", "Summary", SummarySection.html(view)));
     body.append(DriversSection.html(run));
     if (!run.experiment().sweepKeys().isEmpty()) {
-      body.append(Page.section("sweep", "Sweep", SweepSection.html(view) + TradeSection.html(view)));
+      body.append(Page.section("sweep", "Sweep", SweepSection.html(view)
+          + (view.points().size() > 1 ? TradeSection.html(view) : "")));
     }
     body.append(Page.section("latency", "Latency", Page.paragraph("note",
-        "Each further nine of the percentile has equal room. Curves come from merged histograms of the complete repeats "
-            + "and end where the number of operations ends; the last point is the maximum.") + LatencySection.html(view)));
+        "Logarithmic percentile axis. Curves come from merged histograms of the complete repeats "
+            + "and end at the last percentile with ten samples beyond it; the data table has the maximum.")
+        + LatencySection.html(view)));
     body.append(Page.section("amplification", "Amplification", AmplificationSection.html(view)));
     body.append(Page.section("time", "Over time", TimeSection.html(view)));
     body.append(FlameSection.html(run));
     body.append(Page.section("outcomes", "Operations and errors", PhaseTables.html(view)));
     body.append(Page.section("floor", "Floor", Page.paragraph("note",
-        "What driver, network and machine cost without an engine. No figure below these can be believed.")
+        "The harness's own overhead: driver, network and machine without an engine.")
         + EnvironmentSection.floor(view)));
     body.append(Page.section("environment", "Environment and configuration",
         EnvironmentSection.environment(view) + EnvironmentSection.files(view)));
-    body.append(Page.section("method", "How the figures were made", method()));
+    body.append(Page.section("method", "Method", method()));
     return Page.html("Rumbench: " + run.experiment().name() + " on " + run.provenance().host(),
         body.append("</main>\n").toString());
   }
@@ -153,32 +156,26 @@ public final class ReportPage {
     }
     html.append(plan(run.experiment().plan()));
     return html.append("<details class=\"list\"><summary>How to read this page</summary>\n<dl>")
-        .append(term("Throughput",
-            "operations that ended ok per second: max phase as fast as the system goes, run phase at a "
-            + "stated rate. Errors are never counted as throughput."))
-        .append(term("Response",
-            "time from the intended start of an operation to its end, so waiting behind a slow one "
-            + "counts. Lower is better; look at p99 and p99.9, not only at the median."))
-        .append(term("Update response",
-            "of updates, else of inserts or other writes. An update of one field reads the record first; its put alone has a "
-            + "column of its own."))
-        .append(term("Write amplification",
-            "bytes handed to write() per key and value byte of accepted client writes; repairs count as work, not as "
-            + "data. The engine row counts one engine's work; the cluster row counts all replicas over the client's "
-            + "bytes."))
-        .append(term("Read amplification",
-            "file reads and file bytes per get, value logs and blobs included; what memory answers costs none. Sources, "
-            + "filters and blocks consulted are in the section on amplification."))
-        .append(term("Read before a write",
-            "file bytes that a replica reads to merge a write with what it has, where keys can have siblings; 0 where "
-            + "writes are blind. Reads for users are none of it."))
-        .append(term("Space amplification",
-            "allocated bytes per live key and value byte; in the cluster row, replicas count."))
-        .append(term("Burst and settled",
-            "at the end of the last phase, and after all owed background work was done; the debt is what that wrote."))
-        .append(term("Grey",
-            "the target rate was not met, or nothing was measured: not to be compared. n/a: the design "
-            + "cannot do this workload; nothing was emulated."))
+        .append(term("Throughput", "Successful operations per second. Phase max is a closed loop; phase run offers a "
+            + "fixed rate."))
+        .append(term("Latency", "Response time from the intended start of an operation, so queueing counts and there "
+            + "is no coordinated omission. A percentile with fewer than ten samples beyond it is omitted."))
+        .append(term("Update latency", "Of updates, or else of other writes. By default an update reads the record "
+            + "first, and put p99 covers the put alone; workload.update=whole-record makes it a blind write."))
+        .append(term("Write amplification", "Bytes passed to write() per key and value byte that clients wrote; "
+            + "repairs count in the numerator only. Engine: per replica. Cluster: all replicas per client byte."))
+        .append(term("Read amplification", "File reads and file bytes per get, including value logs and blobs. The "
+            + "page cache may serve them; device reads are those that it did not."))
+        .append(term("Read before write", "File bytes that a replica reads to merge a write with its siblings; 0 for "
+            + "blind writes."))
+        .append(term("Space amplification", "Allocated bytes per live key and value byte; the cluster value includes "
+            + "replicas."))
+        .append(term("Memory", "A node needs about the fixed memory plus its keys times the memory per key. Below "
+            + "about 100,000 keys per node, allocation in slabs inflates the value per key."))
+        .append(term("Burst and settled", "At the end of the last phase, and after all background work has finished. "
+            + "The compaction backlog is what was written in between."))
+        .append(term("*, – and n/a", "A warning affects the value; it was not measured; the design does not support "
+            + "the workload."))
         .append("</dl></details>\n").toString();
   }
 
@@ -226,7 +223,7 @@ public final class ReportPage {
       }
       badges.add("workload " + cell.workload().spec());
       badges.add("update " + cell.workload().updateMode());
-      badges.add(cell.isSimulated() ? "virtual time" : "wall-clock time");
+      badges.add(cell.isSimulated() ? "modelled time" : "wall-clock time");
     }
     if (run.provenance().isDirty()) {
       badges.add("source tree had uncommitted changes");
@@ -257,13 +254,11 @@ public final class ReportPage {
         "Percentiles are read from HdrHistogram logs with three significant digits (error at most "
         + "0.1 %), one per cell, phase, operation type and kind of latency. Histograms of repeats are merged before a "
         + "curve is drawn; percentiles are never averaged. In the summary table each repeat gives one value, and the "
-        + "table shows their median. From " + MedianInterval.FEWEST + " repeats on an interval stands below it that holds "
-        + "the true median at least 95 times in 100, whatever the distribution: the k-th smallest to the k-th largest "
-        + "value, with its exact coverage. Fewer repeats have only their range. Incomplete repeats count nowhere, overloaded "
-        + "ones in no latency.")
-        + Page.paragraph("",
-            "Bytes are counted at the storage boundary by purpose; accepted bytes at the engine interface and "
-            + "at the client. A store with servers of its own counts for itself. Sums by purpose, by node and over time are checked by rumbench verify. All raw files lie "
-            + "next to this page.");
+        + "table shows their median. With " + MedianInterval.FEWEST + " or more repeats it has a distribution-free "
+        + "confidence interval of at least 95 %, from order statistics; with fewer, only the range. Incomplete repeats "
+        + "are excluded, as are the latencies of overloaded phases.")
+        + Page.paragraph("", "Written bytes are counted by purpose in the storage layer, accepted bytes at the engine "
+            + "interface and at the client. An external cluster reports its own counters. rumbench verify checks the "
+            + "sums by purpose, node and second. The raw files are in the directory of this page.");
   }
 }

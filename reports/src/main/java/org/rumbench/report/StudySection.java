@@ -78,7 +78,7 @@ final class StudySection {
   private static Table.Value value(CellSummary summary, Metric metric) {
     Estimate estimate = summary.estimate(metric).orElse(null);
     if (estimate == null) {
-      return new Table.Value("–", metric.isLatency() && summary.isOverloaded() ? "overloaded" : "", "grey");
+      return SummarySection.value(summary, metric);
     }
     Table.Value plain = SummarySection.value(summary, metric, estimate);
     double value = estimate.median();

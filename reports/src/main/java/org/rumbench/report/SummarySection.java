@@ -3,14 +3,16 @@ package org.rumbench.report;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.SortedMap;
+import java.util.stream.Stream;
 import org.rumbench.analysis.CellSummary;
 import org.rumbench.analysis.Comparison;
 import org.rumbench.analysis.Estimate;
 import org.rumbench.analysis.Metric;
+import org.rumbench.analysis.Units;
+import org.rumbench.analysis.Warnings;
 import org.rumbench.report.draw.Page;
 import org.rumbench.report.draw.Table;
 import org.rumbench.report.draw.Text;
@@ -23,24 +25,22 @@ final class SummarySection {
       Metric.WRITE_P50, Metric.WRITE_P99, Metric.WRITE_P999, Metric.WRITE_MAX, Metric.PUT_P99,
       Metric.ENGINE_WRITE,
       Metric.CLUSTER_WRITE, Metric.FILE_READS, Metric.FILE_BYTES, Metric.ENGINE_SPACE, Metric.CLUSTER_SPACE,
-      Metric.ENGINE_MEMORY, Metric.DEBT, Metric.DRAIN_TIME);
+      Metric.MEMORY_FIXED, Metric.MEMORY_PER_KEY, Metric.DEBT, Metric.DRAIN_TIME);
   private static final int SHORT_LIST = 8;
-  /// If the peak of space is above this many times the settled figure, it is shown next to it.
-  private static final double MUCH_MORE = 1.5;
   private static final List<String> HEADER = List.of("design", "errors", "max", "run", "p50", "p99", "p99.9", "max",
-      "p50", "p99", "p99.9", "max", "put p99", "engine", "cluster", "reads", "bytes", "engine", "cluster", "engine", "MiB",
-      "drain, s");
-  private static final List<String> GROUPS = List.of("", "", "throughput, op/s", "read response, ms",
-      "update response, ms", "write amp., ×", "file, per get", "space amp., ×", "mem., ×", "debt");
-  private static final List<Integer> SPANS = List.of(1, 1, 2, 4, 5, 2, 2, 2, 1, 2);
+      "p50", "p99", "p99.9", "max", "put p99", "engine", "cluster", "reads", "bytes", "engine", "cluster", "MiB", "B/key",
+      "MiB", "drain, s");
+  private static final List<String> GROUPS = List.of("", "", "throughput, op/s", "read latency, ms",
+      "update latency, ms", "write amp., ×", "read amp.", "space amp., ×", "memory", "backlog");
+  private static final List<Integer> SPANS = List.of(1, 1, 2, 4, 5, 2, 2, 2, 2, 2);
 
   private SummarySection() {}
 
   static String html(View view) {
-    Table table = new Table("Summary: median of the repeats, below it its interval or their range; the first column "
-        + "says which. Amplifications are those of the warm-up, the same work for every design, or of the whole run where "
-        + "there was none. Storage: what the kernel wrote for synced writes, whole pages. Peak: the most "
-        + "space at any time after loading.", HEADER).groups(GROUPS, SPANS);
+    Table table = new Table("Median of the repeats, with its confidence interval or range; * marks the values that a "
+        + "warning affects. Amplification covers the warm-up (equal work for every design), or the whole run without "
+        + "one. Storage: synced writes by the kernel's count. Peak: the most space used after loading. Memory: fixed "
+        + "per node, plus per key.", HEADER).groups(GROUPS, SPANS);
     for (CellSummary summary : view.summaries()) {
       List<String> details = new ArrayList<>(summary.marks().stream().map(SummarySection::name).toList());
       if (!summary.sweep().isEmpty()) {
@@ -51,20 +51,19 @@ final class SummarySection {
       }
       table.rowOf(new Table.Value(summary.design(), String.join("; ", details), ""), values(summary));
     }
-    return table.html() + phases(view) + marks(view) + claims(view);
+    return table.html() + phases(view) + consistency(view) + marks(view) + claims(view);
   }
 
   /// Phases that the columns above do not have, each by its own name.
   private static String phases(View view) {
-    Table table = new Table("The other phases, each by its name: median of the repeats, below it its interval or their range",
+    Table table = new Table("Other phases: median of the repeats, with its confidence interval or range",
         List.of("design", "phase", "op/s", "p50", "p99", "p99.9", "max", "p50", "p99", "p99.9", "max"))
-        .groups(List.of("", "", "rate", "read response, ms", "update response, ms"), List.of(1, 1, 1, 4, 4));
+        .groups(List.of("", "", "throughput", "read latency, ms", "update latency, ms"), List.of(1, 1, 1, 4, 4));
     for (CellSummary summary : view.summaries()) {
       for (String phase : summary.otherPhases()) {
         List<Table.Value> values = new ArrayList<>(List.of(Table.Value.of(phase)));
         for (Metric metric : Metric.ofPhases()) {
-          values.add(summary.estimate(metric, phase).map(each -> value(summary, metric, each))
-              .orElse(new Table.Value("–", metric.isLatency() && summary.isOverloaded() ? "overloaded" : "", "grey")));
+          values.add(value(summary, metric.in(phase)));
         }
         table.rowOf(Table.Value.of(view.name(summary)), values);
       }
@@ -75,16 +74,12 @@ final class SummarySection {
   /// What is no error and yet worth a look, a fact a line.
   private static String besides(long notFound, CellSummary summary) {
     List<String> parts = new ArrayList<>();
-    summary.estimate(Metric.STALE_READS).filter(percent -> percent.median() > 0)
-        .ifPresent(percent -> parts.add((percent.median() < 0.001 ? "under 0.001" : Text.number(percent.median())) + " % of reads stale"));
-    summary.estimate(Metric.LOST_UPDATES).filter(updates -> updates.median() > 0)
-        .ifPresent(updates -> parts.add(Text.count(Math.round(updates.median())) + " updates lost"));
     if (notFound > 0) {
       parts.add(Text.count(notFound) + " not found");
     }
     long early = summary.earlyReads();
     if (early > 0) {
-      parts.add(Text.count(early) + " read before their insert had ended");
+      parts.add(Text.count(early) + " read during their insert");
     }
     return String.join("\n", parts);
   }
@@ -97,22 +92,30 @@ final class SummarySection {
     values.add(new Table.Value(isNotApplicable ? "n/a" : Text.count(errors),
         besides(notFound, summary), errors > 0 ? "facts bad" : "facts"));
     for (Metric metric : METRICS) {
-      Optional<Estimate> estimate = summary.estimate(metric);
-      if (estimate.isPresent()) {
-        Table.Value value = value(summary, metric, estimate.get());
-        values.add(switch (metric.key()) {
-          case "engine-write" -> with(value, "storage", summary.estimate(Metric.STORAGE_WRITE));
-          case "engine-space" -> with(value, "peak", summary.estimate(Metric.ENGINE_SPACE_PEAK)
-              .filter(peak -> peak.median() > MUCH_MORE * estimate.get().median()));
-          default -> value;
-        });
-      } else if (metric.isLatency() && summary.isOverloaded()) {
-        values.add(new Table.Value("–", "overloaded", "grey"));
-      } else {
-        values.add(new Table.Value(isNotApplicable ? "n/a" : "–", "", "grey"));
-      }
+      Table.Value value = value(summary, metric);
+      values.add(switch (metric.key()) {
+        case "engine-write" -> with(value, "storage", summary.estimate(Metric.STORAGE_WRITE));
+        case "engine-space" -> with(value, "peak", summary.estimate(Metric.ENGINE_SPACE_PEAK));
+        default -> value;
+      });
     }
     return values;
+  }
+
+  /// Stale reads and overwritten updates, if there were any. They follow from the consistency settings, not from errors.
+  private static String consistency(View view) {
+    Table table = new Table("Consistency anomalies, which are not errors. A stale read missed an acknowledged write. "
+        + "When two read-modify-writes of one record overlap, one overwrites the other (metric lost-updates): the "
+        + "store has no transactions. This is not data lost by an engine.",
+        List.of("design", "stale reads, %", "updates overwritten by a concurrent one"));
+    boolean hasAny = false;
+    for (CellSummary summary : view.summaries()) {
+      List<Optional<Double>> values = Stream.of(Metric.STALE_READS, Metric.LOST_UPDATES)
+          .map(metric -> summary.estimate(metric).map(Estimate::median)).toList();
+      hasAny |= values.stream().anyMatch(value -> value.orElse(0.0) > 0);
+      table.row(view.name(summary), values.stream().map(value -> value.map(Units::number).orElse("–")).toList());
+    }
+    return hasAny ? table.html() : "";
   }
 
   /// Adds another figure below it, if there is one.
@@ -122,18 +125,27 @@ final class SummarySection {
         .orElse(value);
   }
 
+  /// The estimate of a metric, or why there is none.
+  static Table.Value value(CellSummary summary, Metric metric) {
+    List<MarkKind> warnings = summary.warnings(metric);
+    return summary.estimate(metric).map(each -> value(summary, metric, each))
+        .orElseGet(() -> new Table.Value(warnings.contains(MarkKind.NOT_APPLICABLE) ? "n/a" : "–",
+            warnings.contains(MarkKind.OVERLOADED) ? "overloaded" : "", "grey"));
+  }
+
   /// A median with its ends; if it has fewer repeats than the others in its row, it says so.
   static Table.Value value(CellSummary summary, Metric metric, Estimate estimate) {
     String ends = interval(estimate);
+    boolean isInDoubt = !summary.doubts(metric).isEmpty();
     boolean isOfAll = estimate.count() == summary.measured().size();
-    return new Table.Value(Text.number(estimate.median()),
+    return new Table.Value(Text.number(estimate.median()) + (isInDoubt ? "*" : ""),
         isOfAll ? ends : ends + (ends.isEmpty() ? "" : ", ") + estimate.kind(),
-        metric.isLatency() && summary.isOverloaded() ? "grey" : "");
+        isInDoubt ? "grey" : "");
   }
 
   /// Name of a mark for people.
   static String name(MarkKind mark) {
-    return mark.name().toLowerCase(Locale.ROOT).replace('_', ' ');
+    return Warnings.words(List.of(mark));
   }
 
   /// The two ends of an estimate; empty when it has none.
@@ -150,14 +162,14 @@ final class SummarySection {
   }
 
   private static String marks(View view) {
-    Table table = new Table("Marks", List.of("cell", "mark", "reason"));
+    Table table = new Table("Warnings", List.of("cell", "warning", "reason"));
     view.run().cells().forEach(cell -> cell.marks().forEach(mark ->
         table.row(cell.id(), List.of(name(mark.kind()), mark.reason()))));
     long count = view.run().cells().stream().mapToLong(cell -> cell.marks().size()).sum();
     return count == 0
-        ? Page.paragraph("note", "No cell carries a mark.")
+        ? Page.paragraph("note", "No warnings.")
         : "<details class=\"list\"" + (count <= SHORT_LIST ? " open" : "") + "><summary>"
-            + (count == 1 ? "1 mark and its reason" : count + " marks and their reasons") + "</summary>\n" + table.html() + "</details>\n";
+            + (count == 1 ? "1 warning" : count + " warnings") + "</summary>\n" + table.html() + "</details>\n";
   }
 
   /// Differences in throughput, point by point; where the test can find none, how many repeats it would take.

@@ -15,6 +15,7 @@ import org.rumbench.report.draw.LineChart;
 import org.rumbench.report.draw.Scale;
 import org.rumbench.report.draw.Table;
 import org.rumbench.report.draw.Text;
+import org.rumbench.result.MarkKind;
 
 /// One metric over one swept option: a line for each design and, if more options are swept, for each point of the
 /// others. Next to it, a thin line shows the forecast of the design's own cost model.
@@ -36,8 +37,8 @@ record SweepCurve(Metric metric, LineChart.Axis axis, List<LineChart.Series> ser
     Positions positions = Positions.of(values);
     List<LineChart.Series> series = new ArrayList<>();
     List<Figures.Key> legend = new ArrayList<>();
-    Table table = new Table(metric.spec().heading(), List.of("design", Text.plain(key), "median", "from – to",
-        "which is"));
+    Table table = new Table(metric.spec().heading(), List.of("design", Text.plain(key), "median", "interval",
+        "basis"));
     for (String design : view.designs()) {
       for (SortedMap<String, String> others : others(view, key)) {
         String name = design + (others.isEmpty() ? "" : " (" + View.name(others) + ")");
@@ -54,7 +55,7 @@ record SweepCurve(Metric metric, LineChart.Axis axis, List<LineChart.Series> ser
             forecasts.add(LineChart.Point.of(x, forecast.getAsDouble()));
             table.row(name + FORECAST, List.of(value, Text.number(forecast.getAsDouble()), "", ""));
           }
-          Optional<Estimate> estimate = summary.filter(each -> !(metric.isLatency() && each.isOverloaded()))
+          Optional<Estimate> estimate = summary.filter(each -> !each.warnings(metric).contains(MarkKind.OVERLOADED))
               .flatMap(each -> each.estimate(metric));
           if (estimate.isPresent()) {
             Estimate found = estimate.get();
@@ -67,6 +68,11 @@ record SweepCurve(Metric metric, LineChart.Axis axis, List<LineChart.Series> ser
       }
     }
     LineChart.Points points = positions.areNumbers ? LineChart.Points.SPREAD : LineChart.Points.APART;
+    if (!positions.areNumbers) {
+      // Only markers are drawn, and forecasts have none.
+      legend.removeIf(each -> each.style().endsWith(FORECAST));
+      legend.replaceAll(each -> new Figures.Key(each.style() + " point", each.name()));
+    }
     return series.isEmpty()
         ? Optional.empty()
         : Optional.of(new SweepCurve(metric,

@@ -19,7 +19,7 @@ final class SweepSection {
       for (Metric metric : metrics(view)) {
         SweepCurve.of(view, key, metric).ifPresent(curve -> choice.add(metric.title(), view.figures().wide(
             metric.spec().heading() + ", over " + Text.plain(key) + "; whiskers: interval or range of the "
-                + "repeats; latencies of overloaded cells are left out",
+                + "repeats; latencies of overloaded phases are omitted",
             curve.legend(), curve.chart()::draw, curve.table())));
       }
       html.append(choice.html());

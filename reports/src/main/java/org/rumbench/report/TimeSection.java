@@ -19,7 +19,8 @@ import org.rumbench.result.TimelineRow;
 final class TimeSection {
   private static final List<Figures.Key> LEGEND = List.of(new Figures.Key("s0", "throughput"), new Figures.Key("s2 solid",
       "p50"),
-      new Figures.Key("s6 solid", "p99"), new Figures.Key("s11 solid thin", "max"), new Figures.Key("errorkey", "operations not ok"));
+      new Figures.Key("s6 solid", "p99"), new Figures.Key("s11 solid thin", "max"), new Figures.Key("errorkey", "unsuccessful"),
+      new Figures.Key("paused", "warm-up: dips are deliberate pauses"));
 
   /// Seconds by which a phase may end early and its last second still count as whole.
   private static final double TOLERANCE = 0.05;
@@ -45,7 +46,9 @@ final class TimeSection {
           cell.events(), whole(cell, rows),
           cell.phases().stream().collect(Collectors.toMap(Phase::name, Phase::beginSeconds)), axes);
       html.append(view.figures().half(view.name(summary) + ", repeat " + cell.repeat(),
-          Svg.design(view.style(summary.design())), LEGEND, chart::draw, view.isLarge() ? null : table(rows, cell)));
+          Svg.design(view.style(summary.design())),
+          cell.phase(Phase.WARM_UP).isPresent() ? LEGEND : LEGEND.subList(0, LEGEND.size() - 1), chart::draw,
+          view.isLarge() ? null : table(rows, cell)));
     }
     return html.append("</div>\n").toString();
   }
@@ -72,13 +75,14 @@ final class TimeSection {
   }
 
   private static Table table(List<TimelineRow> rows, Cell cell) {
-    Table table = new Table("Per second", List.of("second", "phase", "ok op/s", "not ok", "p50, ms", "p99, ms", "max, ms",
-        "written", "read", "space", "memory", "debt", "stalled, ms", "GC, ms", "events begun"));
+    Table table = new Table("Per second", List.of("second", "phase", "ok op/s", "unsuccessful", "p50, ms", "p99, ms", "max, ms",
+        "written", "read", "space", "memory", "backlog", "stalled, ms", "GC, ms", "events started"));
     for (TimelineRow row : rows) {
       long begun = cell.events().stream().map(Event::beginSeconds)
           .filter(begin -> begin >= row.second() && begin < row.second() + 1).count();
       table.row(Long.toString(row.second()), List.of(row.phase(), Text.count(row.okOperations()),
-          Text.count(row.notOkOperations()), Text.millis(row.p50Nanos()), Text.millis(row.p99Nanos()),
+          Text.count(row.notOkOperations()), Text.percentile(row.okOperations(), 0.5, row.p50Nanos()),
+          Text.percentile(row.okOperations(), 0.99, row.p99Nanos()),
           Text.millis(row.maxNanos()), Text.bytes(row.writtenIssuedBytes()), bytes(row.readTransferredBytes()),
           bytes(row.spaceAllocatedBytes()), bytes(row.memoryBytes()), bytes(row.debtBytes()),
           row.stallMillis() == null ? "–" : Text.number(row.stallMillis()), Text.number(row.gcPauseMillis()), Long.toString(begun)));

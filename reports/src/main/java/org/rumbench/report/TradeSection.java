@@ -28,7 +28,7 @@ final class TradeSection {
       new Trade(Metric.ENGINE_SPACE, Metric.ENGINE_WRITE),
       new Trade(Metric.ENGINE_WRITE, Metric.MAX_THROUGHPUT),
       new Trade(Metric.ENGINE_WRITE, Metric.FILE_READS),
-      new Trade(Metric.ENGINE_MEMORY, Metric.FILE_READS));
+      new Trade(Metric.MEMORY_PER_KEY, Metric.FILE_READS));
 
   private TradeSection() {}
 
@@ -37,7 +37,7 @@ final class TradeSection {
     if (view.points().stream().anyMatch(point -> !SweepSection.isNumber(point.getOrDefault(Goal.POINT, "0")))) {
       return "";
     }
-    Choice choice = new Choice("trade", "What for what");
+    Choice choice = new Choice("trade", "Trade-off");
     for (Trade trade : TRADES) {
       figure(view, choice, trade);
     }
@@ -69,15 +69,15 @@ final class TradeSection {
       if (!points.isEmpty()) {
         isCurve |= points.size() > 1;
         series.add(new LineChart.Series(design, view.style(design), true, points));
-        legend.add(new Figures.Key(view.style(design), design));
+        legend.add(new Figures.Key(view.style(design) + (points.size() == 1 ? " point" : ""), design));
       }
     }
-    if (!isCurve) {
+    if (!isCurve && series.size() < 2) {
       return;
     }
     LineChart chart = new LineChart(trade.name(), new LineChart.Axis(trade.x().title() + ", " + trade.x().unit(),
         Scale.linear(largest, 0, 1).ticks(), false, LineChart.Points.EXACT, "value"), trade.y().unit(), false, series);
-    choice.add(trade.name(), view.figures().wide(trade.name() + ", " + trade.y().unit() + "; points in the order of the sweep",
-        legend, chart::draw, table));
+    choice.add(trade.name(), view.figures().wide(trade.name() + ", " + trade.y().unit()
+        + (isCurve ? "; points in the order of the sweep" : ""), legend, chart::draw, table));
   }
 }

@@ -9,10 +9,8 @@ import java.util.SortedMap;
 import java.util.stream.Collectors;
 import org.HdrHistogram.Histogram;
 import org.rumbench.analysis.CellSummary;
-import org.rumbench.analysis.Leaders;
 import org.rumbench.analysis.Metric;
 import org.rumbench.analysis.MetricCatalogue;
-import org.rumbench.analysis.RunComparison;
 import org.rumbench.report.draw.Figures;
 import org.rumbench.result.Cell;
 import org.rumbench.result.LatencyKind;
@@ -30,6 +28,8 @@ import org.rumbench.result.TimelineRow;
 record View(
     RunRecord run, List<TimelineRow> timeline, Map<String, Histogram> histograms, List<CellSummary> summaries,
     Figures figures) {
+  /// Name and style of the floor in charts.
+  static final String FLOOR = "floor";
   private static final int COLOURS = 12;
   private static final int MANY = 24;
 
@@ -39,10 +39,10 @@ record View(
   }
 
   /// Style classes of a design, the same in every chart: one for its colour, and one for the design itself, by which
-  /// readers select it.
+  /// readers select it. Anything else, such as the floor, is grey.
   String style(String design) {
-    int index = Math.max(0, designs().indexOf(design));
-    return "s" + index % COLOURS + " d" + index;
+    int index = designs().indexOf(design);
+    return index < 0 ? FLOOR : "s" + index % COLOURS + " d" + index;
   }
 
   /// Figures that the experiment asks for.
@@ -61,11 +61,6 @@ record View(
     Set<String> designs = new LinkedHashSet<>(run.experiment().designs());
     summaries.forEach(summary -> designs.add(summary.design()));
     return List.copyOf(designs);
-  }
-
-  /// The designs that lead in the headline figures, over all points.
-  Leaders leaders() {
-    return Leaders.of(RunComparison.headlines(run), points().stream().map(this::at).toList());
   }
 
   /// Whether there are so many lines and charts that each shows only what matters most; the files next to the page have
@@ -92,8 +87,7 @@ record View(
 
   /// Name of a summary: design and sweep point.
   String name(CellSummary summary) {
-    String name = summary.design() + (summary.sweep().isEmpty() ? "" : " (" + name(summary.sweep()) + ")");
-    return summary.isOverloaded() ? name + ", overloaded" : name;
+    return summary.design() + (summary.sweep().isEmpty() ? "" : " (" + name(summary.sweep()) + ")");
   }
 
   /// Merges the histograms of all complete repeats of one phase, operation and kind; percentiles are never averaged.

@@ -40,6 +40,8 @@ enum WriteCause {
     return switch (this) {
       case REST -> "index and manifest";
       case CLUSTER -> "repair and hints";
+      case COLLECTION -> "value-log GC";
+      case LOG -> "WAL or data log";
       default -> name().toLowerCase(Locale.ROOT);
     };
   }

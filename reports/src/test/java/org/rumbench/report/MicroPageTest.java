@@ -36,7 +36,7 @@ class MicroPageTest {
         List.of(run("before", put("leveled", 400, 10), put("rocksdb-leveled", 605, 10))));
     assertThat(page).contains("<th scope=\"row\">leveled<td>300<td>10.0<td>0.50<td>-25.0 %")
         .contains("<th scope=\"row\">bitcask<td>590<td>10.0<td>0.98, no difference found<td>–")
-        .contains("<th scope=\"row\">rocksdb-leveled<td>600<td>10.0<td>1.00<td>none found").contains("less is better")
+        .contains("<th scope=\"row\">rocksdb-leveled<td>600<td>10.0<td>1.00<td>none found").contains("lower is better")
         .contains("micro &lt;b&gt;").contains("<li>EngineBenchmark.put {design=&lt;none&gt;}");
   }
 

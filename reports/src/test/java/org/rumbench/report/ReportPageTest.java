@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
@@ -25,8 +26,10 @@ import org.rumbench.result.Cell;
 import org.rumbench.result.DriverPhase;
 import org.rumbench.result.DriverShare;
 import org.rumbench.result.Experiment;
+import org.rumbench.result.Floor;
 import org.rumbench.result.Goal;
 import org.rumbench.result.GoalFigure;
+import org.rumbench.result.GoldenRun;
 import org.rumbench.result.Mark;
 import org.rumbench.result.MarkKind;
 import org.rumbench.result.Phase;
@@ -107,14 +110,14 @@ final class ReportPageTest {
   @Test
   void answersOnTheFirstScreen() {
     String screen = quickstart.substring(0, quickstart.indexOf("How to read this page"));
-    assertThat(screen).contains("One run of each design: the bars show an order, no ranking;")
-        .contains("For a ranking: rumbench run quickstart --set run.repeats=").contains("overloaded (tiered)");
-    for (String title : List.of("Most operations", "Read tail, p99", "Update tail, p99", "Written", "File reads", "Disk",
-        "Memory", "The trade: lower left is better")) {
+    assertThat(screen).containsPattern("In this run leveled wrote 3\\.[0-9] times as much as bitcask")
+        .contains("For a ranking: rumbench run quickstart --set run.repeats=").contains("overloaded: latency (tiered)");
+    for (String title : List.of("Throughput", "Read latency p99", "Update latency p99", "Write amplification",
+        "Read amplification", "Space amplification", "Fixed memory", "Memory per key")) {
       assertThat(screen).contains(">" + title + "</text>");
     }
     assertThat(sweep.substring(0, sweep.indexOf("How to read this page"))).as("a sweep answers with what it asks for")
-        .contains(">Disk</text>").doesNotContain(">Written</text>");
+        .contains(">Space amplification</text>").doesNotContain(">Write amplification</text>");
   }
 
   /// Two points stand side by side, with what the step from one to the other makes of each figure.
@@ -130,7 +133,7 @@ final class ReportPageTest {
     double after = record.cells().stream().filter(cell -> cell.sweep().containsValue("merging")).findFirst()
         .map(Metric.ENGINE_SPACE::of).orElseThrow().orElseThrow();
     assertThat(screen).contains(">blind</text>").contains(">merging, × of the bar above</text>")
-        .contains(">" + Text.number(after / before) + " ×</text>").contains("the bars show an order");
+        .contains(">" + Text.number(after / before) + " ×</text>").contains("In this run ");
     assertThat(page).contains("the engine that stores nothing, at version.mode = blind");
   }
 
@@ -139,7 +142,7 @@ final class ReportPageTest {
   void namesLeadersOnceRepeatsCarryThem(@TempDir Path root) throws IOException {
     String page = ReportPage.render(RunFixture.write(new RunStore(root),
         new RunFixture.Plan("ranked", 7, DESIGNS, "", List.of(), 8, 4, 200, "", "")));
-    assertThat(page).containsPattern("<p class=\"answer\">[a-z]+ (did|had|wrote|took|read)").doesNotContain("no ranking");
+    assertThat(page).containsPattern("<p class=\"answer\">[^<]+ is best in ").doesNotContain("Too uncertain");
   }
 
   @Test
@@ -150,7 +153,7 @@ final class ReportPageTest {
         .map(cell -> cell.withMarks(List.of(new Mark(MarkKind.PROFILED, "see it")))).toList();
     String page = ReportPage.render(
         new RunRecord(1, run.id(), run.provenance(), run.experiment(), run.floor(), cells, ""), List.of(), Map.of());
-    assertThat(page).contains("A profiler slowed these runs down").doesNotContain("show an order").doesNotContain("For a ranking")
+    assertThat(page).contains("A profiler slowed these runs down").doesNotContain("In this run ").doesNotContain("For a ranking")
         .doesNotContain("class=\"value first");
   }
 
@@ -164,8 +167,8 @@ final class ReportPageTest {
             "<load-2>", "", cell.phases().stream().map(DriverPhase::of).toList(), List.of())))).toList();
     String page = ReportPage.render(
         new RunRecord(1, run.id(), run.provenance(), run.experiment(), run.floor(), cells, ""), List.of(), Map.of());
-    assertThat(page).contains("its share of the load alone").contains("2 of 4").contains("&lt;load-2&gt;")
-        .doesNotContain("show an order").doesNotContain("class=\"value first");
+    assertThat(page).contains("the part of one of several drivers").contains("2 of 4").contains("&lt;load-2&gt;")
+        .doesNotContain("In this run ").doesNotContain("class=\"value first");
   }
 
   /// Each drawing is a file that any program opens: whole XML, its colours written out, nothing from elsewhere.
@@ -205,7 +208,7 @@ final class ReportPageTest {
         new RunFixture.Plan("phases", 7, DESIGNS, "", List.of(), 1, 6, 800, "", ""));
     String page = ReportPage.render(
         new StoredRun(run.directory(), RunFixture.withPhase(run.record(), "rush"), run.timeline()));
-    assertThat(page.substring(0, page.indexOf("How to read this page"))).contains(">Read tail, p99, rush</text>");
+    assertThat(page.substring(0, page.indexOf("How to read this page"))).contains(">Read latency p99, rush</text>");
     assertThat(page).containsPattern("<th scope=\"row\">leveled<td>rush<td>[0-9]")
         .contains("READ, response time, phase rush");
   }
@@ -237,15 +240,55 @@ final class ReportPageTest {
   }
 
   @Test
-  void factsBesideTheErrorsStandOnALineEach() {
-    assertThat(quickstart).containsPattern(
-        "<td class=\"facts[a-z ]*\">[^<]+<small>[0-9.]+ % of reads stale\n[^<\n]+ updates lost[<\n]");
+  void overwrittenUpdatesAreExplainedAndAreNoErrors() {
+    assertThat(quickstart).contains("updates overwritten by a concurrent one").doesNotContain("updates lost");
+  }
+
+  @Test
+  void showsThePeakSpaceOfEveryDesign() {
+    assertThat(count(quickstart, "<small>peak [0-9]")).isEqualTo(DESIGNS.size());
+  }
+
+  @Test
+  void labelsEveryNamedPointAndHollowsOnlyAffectedBars(@TempDir Path root) throws IOException {
+    List<String> points = List.of("read-100", "read-1000", "absent", "scan", "put", "put-synced", "overwrite", "open");
+    RunRecord run = RunFixture.write(new RunStore(root), new RunFixture.Plan("named", 7,
+        List.of("leveled", "bitcask"), Goal.POINT, points, 1, 4, 60, "", "")).record();
+    Function<Mark, String> screen = mark -> ReportPage.render(new RunRecord(1, run.id(), run.provenance(),
+        run.experiment(), run.floor(), run.cells().stream().map(cell -> cell.withMarks(List.of(mark))).toList(), ""),
+        List.of(), Map.of()).split("<template", 2)[0];
+    assertThat(screen.apply(new Mark(MarkKind.DISTURBED, "phase run: busy"))).doesNotContain(" doubtful\"")
+        .contains(points.stream().map(point -> ">" + point + "</text>").toList());
+    assertThat(screen.apply(new Mark(MarkKind.NOT_STEADY, "amplification: little"))).contains(" doubtful\"");
+  }
+
+  @Test
+  void labelsModelledTimesAndTheWarmUp(@TempDir Path root) throws IOException {
+    assertThat(ReportPage.render(RunStore.load(GoldenRun.unpack("versioning-cost", root))))
+        .contains(">modelled ms at 506 op/s", "timing model", "warm-up: dips are deliberate pauses");
+    assertThat(quickstart).doesNotContain("modelled");
+  }
+
+  @Test
+  void showsTheFloorOnlyAtTheRateOfTheDesigns(@TempDir Path root) throws IOException {
+    StoredRun stored = RunFixture.write(new RunStore(root),
+        new RunFixture.Plan("floor", 7, List.of("leveled", "bitcask"), "", List.of(), 1, 4, 1_500, "", ""));
+    RunRecord run = stored.record();
+    Floor floor = new Floor(null, null, null, null, List.of(), List.of(),
+        List.of(run.cells().getFirst().phase(Phase.RUN).orElseThrow()), null, "");
+    for (Cell cell : run.cells()) {
+      String page = ReportPage.render(new StoredRun(stored.directory(),
+          new RunRecord(1, run.id(), run.provenance(), run.experiment(), floor, List.of(cell), ""), List.of()));
+      assertThat(List.of(page.contains("class=\"small floor\""), page.contains("class=\"line floor\"")))
+          .containsOnly(cell.design().equals("leveled"));
+    }
   }
 
   @Test
   void saysWhatBecameOfTheGoals() {
     assertThat(goals).contains("id=\"goals\"").contains("fast").contains("missed?").contains("slim").contains("met?")
-        .contains("ratio ≥ 1").contains("own ≤ 1");
+        .contains("ratio ≥ 1").contains("value ≤ 1");
+    assertThat(goals).containsSubsequence("Goals: 1 met, 1 missed", "id=\"answer\"");
     assertThat(quickstart).doesNotContain("id=\"goals\"");
   }
 
@@ -282,9 +325,9 @@ final class ReportPageTest {
 
   @Test
   void showsWhatASweepTradesForWhat() {
-    assertThat(sweep).contains("What for what")
+    assertThat(sweep).contains("Trade-off")
         .contains("<option value=\"0\">Write amplification, engine over space amplification");
-    assertThat(quickstart).doesNotContain("What for what");
+    assertThat(quickstart).contains("Trade-off", "class=\"key s0 d0 point\"");
   }
 
   @Test

@@ -434,7 +434,7 @@ final class BitcaskEngine implements StorageEngine {
       }
       long read = store.recordsRead.sum();
       return new EngineMetrics(
-          new EngineMetrics.Memory(0, store.hintBuffers.memoryBytes(), 0, 0, store.directory.room().memoryBytes()),
+          new EngineMetrics.Memory(store.hintBuffers.memoryBytes(), 0, 0, 0, store.directory.room().memoryBytes()),
           new EngineMetrics.Reads(store.pointReads.sum(), read, 0, 0, read, 0),
           new EngineMetrics.Work(
               store.maintenance.flushes(), 0, store.maintenance.merges(), 0, store.maintenance.running()),

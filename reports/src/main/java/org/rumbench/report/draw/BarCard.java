@@ -10,7 +10,8 @@ import org.jspecify.annotations.Nullable;
 /// @param nameWidth room for the names of the bars
 /// @param bars  from top to bottom
 public record BarCard(String title, String unit, double nameWidth, List<Bar> bars) implements AnswerPicture.Card {
-  private static final double ROW = 24;
+  private static final double ROW = 20;
+  private static final String HEADING = "phase";
   static final double BAR = 13;
   /// Room for the names of designs.
   public static final double DESIGN = 96;
@@ -24,7 +25,12 @@ public record BarCard(String title, String unit, double nameWidth, List<Bar> bar
   /// @param high    upper end
   /// @param isFirst whether it leads, as far as the repeats can tell
   public record Bar(String design, String style, double value, String text, @Nullable Double low,
-      @Nullable Double high, boolean isFirst) {}
+      @Nullable Double high, boolean isFirst) {
+    /// A row that only names the bars below it.
+    public static Bar heading(String name) {
+      return new Bar(name, HEADING, Double.NaN, "", null, null, false);
+    }
+  }
 
   @Override
   public double height() {
@@ -45,21 +51,27 @@ public record BarCard(String title, String unit, double nameWidth, List<Bar> bar
   ///
   /// @param width   of the whole drawing
   /// @param names   room for names, left of the bars
+  /// @param values  room for values, right of the bars
   /// @param largest value of the longest bar
-  record Room(double width, double names, double largest) {
+  record Room(double width, double names, double values, double largest) {
     public static Room of(double width, double nameWidth, List<Bar> bars) {
-      return new Room(width, Math.min(nameWidth, 0.45 * width), bars.stream()
+      double values = bars.stream().mapToDouble(bar -> 1.08 * Text.width(bar.text) + 4).reduce(VALUE, Math::max);
+      return new Room(width, Math.min(nameWidth, 0.55 * width), values, bars.stream()
           .mapToDouble(bar -> bar.high == null ? bar.value : Math.max(bar.value, bar.high))
           .filter(value -> !Double.isNaN(value)).max().orElse(1));
     }
 
     private double length(double value) {
-      return largest <= 0 ? 0 : (width - names - VALUE) * value / largest;
+      return largest <= 0 ? 0 : (width - names - values) * value / largest;
     }
   }
 
   /// Draws a bar between its name and its value.
   public static void draw(Svg svg, Bar bar, Room room, double top) {
+    if (bar.style.equals(HEADING)) {
+      svg.label(HEADING, 0, top + BAR, "start", Text.fitted(bar.design, room.width));
+      return;
+    }
     String design = Svg.design(bar.style);
     double names = room.names;
     svg.label("name " + (bar.isFirst ? "first " : "") + design, 0, top + BAR - 2, "start",

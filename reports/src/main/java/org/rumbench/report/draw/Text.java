@@ -3,6 +3,7 @@ package org.rumbench.report.draw;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import org.rumbench.result.LatencySummary;
 
 /// How stored text and figures are written on a page: escaped, with units, with three to four significant digits.
 public final class Text {
@@ -79,6 +80,11 @@ public final class Text {
   /// Nanoseconds in milliseconds, without unit.
   public static String millis(long nanos) {
     return millis((double) nanos);
+  }
+
+  /// A percentile such as 0.99 in milliseconds, or a dash if fewer than ten of `count` samples lie beyond it.
+  public static String percentile(long count, double percentile, long nanos) {
+    return LatencySummary.supports(count, percentile) ? millis(nanos) : "–";
   }
 
   /// A coordinate of a drawing, to a tenth.

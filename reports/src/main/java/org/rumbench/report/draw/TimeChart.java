@@ -9,6 +9,8 @@ import java.util.StringJoiner;
 import java.util.function.ToDoubleFunction;
 import org.rumbench.result.Event;
 import org.rumbench.result.EventKind;
+import org.rumbench.result.LatencySummary;
+import org.rumbench.result.Phase;
 import org.rumbench.result.TimelineRow;
 
 /// One cell over time: throughput, response percentiles on a logarithmic axis, and a lane per kind of event.
@@ -44,6 +46,7 @@ public record TimeChart(
   private static final double GAP = 40;
   private static final double TOP = 34;
   private static final double LANE = 15;
+  private static final String PAUSES = "warm-up, with pauses";
 
   /// Draws the chart at a width.
   public Svg draw(double width) {
@@ -54,25 +57,30 @@ public record TimeChart(
     Svg svg = new Svg(width, bottom + 40, label);
     phases(svg, x, bottom);
     Scale rate = Scale.linear(axes.peakRate, TOP + PANEL, TOP);
-    svg.verticalAxis(rate, LEFT, width - RIGHT, "ok operations per second");
+    svg.verticalAxis(rate, LEFT, width - RIGHT, "throughput, op/s");
     svg.plot(x, rate, "second")
         .shared(x, () -> line(svg, whole, x, rate, "line s0", "operations per second", TimelineRow::okOperations)).endPlot();
     for (TimelineRow row : rows) {
       if (row.notOkOperations() > 0) {
         svg.circle("error", x.at(middle(row)), rate.from() - 3, 3,
-            row.notOkOperations() + " operations not ok in second " + row.second());
+            row.notOkOperations() + " unsuccessful operations in second " + row.second());
       }
     }
     double latencyTop = TOP + PANEL + GAP;
     Scale latency = Scale.log(axes.leastMillis, axes.greatestMillis, latencyTop + PANEL, latencyTop);
-    svg.verticalAxis(latency, LEFT, width - RIGHT, "response, ms: p50, p99, max");
+    svg.verticalAxis(latency, LEFT, width - RIGHT, "latency, ms: p50, p99, max");
     svg.plot(x, latency, "second").shared(x, () -> {
-      line(svg, whole, x, latency, "line s2 solid", "p50, ms", row -> row.p50Nanos() / 1e6);
-      line(svg, whole, x, latency, "line s6 solid", "p99, ms", row -> row.p99Nanos() / 1e6);
+      line(svg, whole, x, latency, "line s2 solid", "p50, ms", row -> millis(row, 0.5, row.p50Nanos()));
+      line(svg, whole, x, latency, "line s6 solid", "p99, ms", row -> millis(row, 0.99, row.p99Nanos()));
       line(svg, whole, x, latency, "line s11 solid thin", "max, ms", row -> row.maxNanos() / 1e6);
     }).endPlot();
     events(svg, x, lanes, lanesTop);
-    return svg.horizontalAxis(x, x.ticks(), bottom, "seconds since the begin of the cell");
+    return svg.horizontalAxis(x, x.ticks(), bottom, "seconds since the start of the cell");
+  }
+
+  /// 0, which leaves a gap, if the second has too few operations for the percentile.
+  private static double millis(TimelineRow row, double percentile, long nanos) {
+    return LatencySummary.supports(row.okOperations(), percentile) ? nanos / 1e6 : 0;
   }
 
   private List<EventKind> lanes() {
@@ -99,7 +107,9 @@ public record TimeChart(
         svg.rectangle("band", left, 0, right - left, bottom, "phase " + phase.getKey());
       }
       if (right - left > 24) {
-        svg.label("phase", (left + right) / 2, 10, "middle", phase.getKey());
+        String warmUp = right - left > Text.width(PAUSES) ? PAUSES : "warm-up";
+        svg.label("phase", (left + right) / 2, 10, "middle",
+            phase.getKey().equals(Phase.WARM_UP) ? warmUp : phase.getKey());
       }
       isShaded = !isShaded;
     }
@@ -115,7 +125,7 @@ public record TimeChart(
       // A rate of nothing is a rate; a response time of nothing is none, and leaves a gap.
       boolean isGap = y.isLog() && value <= 0;
       if (!row.phase().equals(phase) || isGap) {
-        svg.path(style, path, name);
+        svg.path(style + paused(y, phase), path, name);
         path = new ArrayList<>();
         phase = row.phase();
       }
@@ -123,7 +133,12 @@ public record TimeChart(
         path.add(new double[] {x.at(middle(row)), y.at(value)});
       }
     }
-    svg.path(style, path, name);
+    svg.path(style + paused(y, phase), path, name);
+  }
+
+  /// The warm-up waits for background work, so its throughput is grey: the dips are no stalls.
+  private static String paused(Scale y, String phase) {
+    return !y.isLog() && phase.equals(Phase.WARM_UP) ? " paused" : "";
   }
 
   /// Of the second that a row covers: those of a phase begin with the phase, and rows have them rounded down.
@@ -166,8 +181,8 @@ public record TimeChart(
       case FLUSH -> "flush";
       case COMPACTION -> "compaction";
       case MERGE -> "merge";
-      case COLLECTION -> "collection";
-      case GC_PAUSE -> "GC pause";
+      case COLLECTION -> "vlog GC";
+      case GC_PAUSE -> "JVM pause";
       case STALL -> "stall";
       case FAULT -> "fault";
       case RECOVERY -> "recovery";

@@ -108,6 +108,14 @@ public record CellSummary(String design, SortedMap<String, String> sweep, List<C
     return cells.stream().flatMap(cell -> Warnings.on(cell, metric).stream()).distinct().toList();
   }
 
+  /// The warnings that cast doubt on the estimate of a metric: those of the repeats in it, or of all if none counts.
+  public List<MarkKind> doubts(Metric metric) {
+    List<Cell> counted = Repeats.counted(cells, metric);
+    // Dropping overloaded repeats leaves the good ones, so overload taints the estimate too.
+    return cells.stream().filter(cell -> counted.isEmpty() || cell.isComplete() || counted.contains(cell))
+        .flatMap(cell -> Warnings.on(cell, metric).stream()).filter(Warnings::isDoubt).distinct().toList();
+  }
+
   /// Whether any phase of any repeat was overloaded.
   public boolean isOverloaded() {
     return marks().contains(MarkKind.OVERLOADED);

@@ -13,6 +13,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.rumbench.result.Aggregation;
 import org.rumbench.result.Cell;
@@ -202,9 +203,35 @@ public record GoalRow(
     String verdict = verdict().name().toLowerCase(Locale.ROOT).replace('_', ' ');
     String reasons = Warnings.words(leftOut);
     if (verdict() == Verdict.NOT_MEASURED) {
-      return leftOut.isEmpty() ? verdict : verdict + ": " + reasons;
+      boolean lacksSamples = own == null && MetricCatalogue.ofGoal(goal).isLatency();
+      return verdict + (!leftOut.isEmpty() ? ": " + reasons : lacksSamples ? ": too few successful operations" : "");
     }
     return verdict + (isCertain() ? "" : "?")
         + (leftOut.isEmpty() ? "" : " (" + leftOut.size() + " left out: " + reasons + ")");
+  }
+
+  /// The warnings that affect the goal's metric in the repeats that the verdict rests on; empty if there are none.
+  public String warnings(RunRecord run) {
+    Metric metric = MetricCatalogue.ofGoal(goal);
+    String baseline = reference(goal, design, Objects.requireNonNullElse(run.experiment().against(), new TreeMap<>()));
+    return Warnings.words(run.cells().stream().filter(cell -> isOf(cell, goal, design) && cell.sweep().equals(sweep))
+        .flatMap(cell -> Stream.concat(Stream.of(cell),
+            run.cells().stream().filter(each -> goal.isRatio() && isReference(each, cell, goal, baseline))))
+        .filter(cell -> judged() != null && refusal(cell, metric).isEmpty())
+        .flatMap(cell -> Warnings.on(cell, metric).stream()).filter(Warnings::isDoubt).toList());
+  }
+
+  /// Counts the verdicts: `Goals: 11 met, 3 missed (2 of these verdicts uncertain).`
+  public static String tally(List<GoalRow> rows) {
+    List<String> counts = new ArrayList<>();
+    for (Verdict verdict : Verdict.values()) {
+      long count = rows.stream().filter(row -> row.verdict() == verdict).count();
+      if (count > 0) {
+        counts.add(count + " " + verdict.name().toLowerCase(Locale.ROOT).replace('_', ' '));
+      }
+    }
+    long uncertain = rows.stream().filter(row -> row.judged() != null && !row.isCertain()).count();
+    return "Goals: " + String.join(", ", counts)
+        + (uncertain == 0 ? "." : " (" + uncertain + " of these verdicts uncertain).");
   }
 }

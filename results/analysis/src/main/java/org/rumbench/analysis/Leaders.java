@@ -1,23 +1,21 @@
 package org.rumbench.analysis;
 
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.stream.Stream;
 import org.rumbench.result.Direction;
 import org.rumbench.result.MarkKind;
+import org.rumbench.result.Phase;
 
 /// The designs that are better than every other in a figure, as far as the repeats can tell: by the rank-sum test, with one
 /// correction over all pairs, figures and sweep points, and by enough to count ([FigureChange#LEAST]).
 ///
-/// Response times at different rates have no leader, nor do times on a machine that did other work.
+/// Response times at different rates have no leader, nor do modelled times or those of a busy machine.
 public final class Leaders {
-  /// Rates that differ by at most this share count as equal.
-  private static final double SAME_RATE = 0.05;
-
   private final List<Duel> duels;
 
   /// Two designs in one figure at one point.
@@ -49,7 +47,7 @@ public final class Leaders {
     for (int point = 0; point < points.size(); point++) {
       List<CellSummary> designs = points.get(point);
       for (Metric metric : metrics) {
-        if (isComparable(metric, designs)) {
+        if (metric.spec().direction() != Direction.NONE && obstacle(metric, designs).isEmpty()) {
           add(duels, point, metric, designs);
         }
       }
@@ -75,16 +73,24 @@ public final class Leaders {
     }
   }
 
-  private static boolean isComparable(Metric metric, List<CellSummary> designs) {
-    return metric.spec().direction() != Direction.NONE && !(metric.isLatency() && !isAtOneRate(designs))
-        && !(metric.isTimed() && designs.stream().anyMatch(summary -> summary.marks().contains(MarkKind.DISTURBED)));
+  /// Why no number of such repeats would rank these designs in a metric.
+  static Optional<String> obstacle(Metric metric, List<CellSummary> designs) {
+    if (metric.isTimed() && designs.stream().anyMatch(summary -> summary.shown().isSimulated())) {
+      return Optional.of("times are modelled");
+    }
+    String phase = Objects.requireNonNullElse(metric.spec().phase(), Phase.RUN);
+    if (metric.isLatency() && OfferedRate.common(designs, phase).isEmpty()) {
+      return Optional.of("the offered rates differ");
+    }
+    return designs.stream().anyMatch(summary -> summary.warnings(metric).contains(MarkKind.DISTURBED))
+        ? Optional.of("the machine was busy")
+        : Optional.empty();
   }
 
-  /// Whether the open loops of all designs ran at about the same rate.
-  private static boolean isAtOneRate(List<CellSummary> designs) {
-    List<Double> rates = designs.stream().flatMap(summary -> summary.estimate(Metric.RUN_THROUGHPUT).stream())
-        .map(Estimate::median).toList();
-    return rates.isEmpty() || Collections.max(rates) <= (1 + SAME_RATE) * Collections.min(rates);
+  /// Whether any two designs differ significantly in a metric at any point.
+  boolean separates(Metric metric) {
+    return duels.stream()
+        .anyMatch(duel -> duel.metric.equals(metric) && (duel.isWonBy(duel.first) || duel.isWonBy(duel.second)));
   }
 
   /// The design that leads in a figure at the point with the given index; empty if none does.

@@ -96,7 +96,7 @@ public final class Metric {
       phase -> response(phase, OperationGroup.WRITES, 0, LatencySummary::maxNanos));
   /// 99th percentile of the put alone of updates that read first, from when it was sent.
   public static final Metric PUT_P99 = core("put-p99",
-      "Put of an update p99", "ms", LOWER, LATENCY, Phase.RUN,
+      "Put p99", "ms", LOWER, LATENCY, Phase.RUN,
       phase -> CellValues.millis(phase.latency("UPDATE_PUT", LatencyKind.PROBE).filter(put -> put.supports(0.99)),
           LatencySummary::p99Nanos));
   /// Share of reads that returned less than had been acknowledged before they began: of the open loop, where all designs
@@ -127,12 +127,12 @@ public final class Metric {
       cell -> write(cell.comparable(Layer.CLUSTER)));
   /// What each replica of a store flushed and compacted, of stores whose commit log nobody counts.
   public static final Metric TABLE_WRITE = core("table-write",
-      "Write amplification without commit log, engine", "×", LOWER, COUNT,
+      "Write amplification without WAL, engine", "×", LOWER, COUNT,
       cell -> optional(cell.comparable(Layer.ENGINE).map(Amplification::tableWrites).map(TableWrites::writtenOverClientRatio)
           .orElse(null)));
   /// Tables that a replica looks into for a point read, of the same stores.
   public static final Metric TABLE_READ = core("table-read",
-      "Read amplification without memtables, engine: tables per read", "per read", LOWER, COUNT,
+      "Read amplification without memtables, engine: SSTables per read", "per read", LOWER, COUNT,
       cell -> optional(cell.comparable(Layer.ENGINE).map(Amplification::tableReads).map(TableReads::tablesPerRead).orElse(null)));
   /// Reads of files by a point read of an engine; what memory answers costs none.
   public static final Metric FILE_READS = core("file-reads",
@@ -155,9 +155,9 @@ public final class Metric {
   public static final Metric READ_BLOCKS = core("read-blocks",
       "Read amplification, engine: blocks per read", "per read", LOWER, COUNT,
       cell -> reads(cell, ReadAmplification::blocksPerRead));
-  /// File bytes moved per byte returned by an engine.
+  /// File bytes read per byte returned by an engine.
   public static final Metric READ_BYTES = core("read-bytes",
-      "Read amplification, engine: bytes moved per byte returned", "×", LOWER, COUNT,
+      "Read amplification, engine: bytes read per byte returned", "×", LOWER, COUNT,
       cell -> reads(cell, ReadAmplification::transferredOverReturnedRatio));
   /// Space amplification of the engines for the work that is the same for every design.
   public static final Metric ENGINE_SPACE = core("engine-space",
@@ -186,13 +186,13 @@ public final class Metric {
       cell -> cell.memory() == null ? OptionalDouble.empty() : mebibytes(cell.memory().peakBytes()));
   /// Time to open the store again.
   public static final Metric OPEN_TIME = core("open-time",
-      "Time to open again", "s", LOWER, TIMED, CellValues::openSeconds);
+      "Recovery time", "s", LOWER, TIMED, CellValues::openSeconds);
   /// Bytes read by opening the store again.
   public static final Metric OPEN_BYTES = core("open-bytes",
-      "Bytes read by opening again", "MiB", LOWER, COUNT, CellValues::openMebibytes);
+      "Bytes read by recovery", "MiB", LOWER, COUNT, CellValues::openMebibytes);
   /// Background work owed at the end of the run: what draining then wrote.
   public static final Metric DEBT = core("debt",
-      "Debt at end of run", "MiB", LOWER, COUNT, CellValues::debt);
+      "Compaction backlog at end of run", "MiB", LOWER, COUNT, CellValues::debt);
   /// Time to pay the debt.
   public static final Metric DRAIN_TIME = core("drain-time",
       "Drain time", "s", LOWER, TIMED,
@@ -210,21 +210,42 @@ public final class Metric {
       "Write amplification over log cleaning cost", "×", Direction.NONE, COUNT,
       cell -> GoalFigure.WRITE_OVER_CLEANING_COST.of(cell, null, null));
 
+  /// Memory of one engine that its options bound: memtables, write buffers and caches.
+  public static final Metric MEMORY_FIXED = core("memory-fixed",
+      "Fixed memory per node", "MiB", LOWER, COUNT, Footprint::fixedMebibytes);
+  /// Memory that grows with the data, per stored copy of a key: indexes, filters and key directory.
+  public static final Metric MEMORY_PER_KEY = core("memory-per-key",
+      "Memory per key", "B", LOWER, COUNT, Footprint::bytesPerKey);
+  /// Live key and value bytes of one engine.
+  public static final Metric DATA_PER_NODE = core("data-per-node",
+      "Live data per node", "MiB", Direction.NONE, COUNT, Footprint::dataMebibytes);
+  /// What the kernel read from the device during the measured phases.
+  public static final Metric DEVICE_READ = core("device-read",
+      "Read from the device", "MiB", Direction.NONE, TIMED, Footprint::deviceReadMebibytes);
+
   private final MetricSpec spec;
   private final Function<Cell, OptionalDouble> value;
   private final @Nullable BiFunction<Cell, String, OptionalDouble> phaseValue;
+  /// Reads the value from a phase that belongs to no cell, such as the floor's.
+  private final Function<Phase, OptionalDouble> barePhaseValue;
 
   Metric(MetricSpec spec, Function<Cell, OptionalDouble> value) {
-    this.spec = spec;
-    this.value = value;
-    this.phaseValue = null;
+    this(spec, value, null, _ -> OptionalDouble.empty());
   }
 
   /// A metric that every phase has; the spec names its default phase.
   private Metric(MetricSpec spec, BiFunction<Cell, String, OptionalDouble> phaseValue) {
+    this(spec, cell -> phaseValue.apply(cell, Objects.requireNonNull(spec.phase())), phaseValue,
+        _ -> OptionalDouble.empty());
+  }
+
+  private Metric(
+      MetricSpec spec, Function<Cell, OptionalDouble> value,
+      @Nullable BiFunction<Cell, String, OptionalDouble> phaseValue, Function<Phase, OptionalDouble> barePhaseValue) {
     this.spec = spec;
-    this.value = cell -> phaseValue.apply(cell, Objects.requireNonNull(spec.phase()));
+    this.value = value;
     this.phaseValue = phaseValue;
+    this.barePhaseValue = barePhaseValue;
   }
 
   private static Metric core(
@@ -236,8 +257,10 @@ public final class Metric {
   private static Metric core(
       String key, String title, String unit, Direction direction, MetricKind kind, String phase,
       Function<Phase, OptionalDouble> value) {
+    BiFunction<Cell, String, OptionalDouble> inPhase =
+        (cell, name) -> cell.phase(name).map(value).orElse(OptionalDouble.empty());
     return register(new Metric(MetricSpec.of(key, title, unit, direction, kind).inPhase(phase),
-        (cell, name) -> cell.phase(name).map(value).orElse(OptionalDouble.empty())));
+        cell -> inPhase.apply(cell, phase), inPhase, value));
   }
 
   /// The core metrics.
@@ -307,6 +330,11 @@ public final class Metric {
     return phaseValue == null ? OptionalDouble.empty() : phaseValue.apply(cell, phase);
   }
 
+  /// Returns a throughput or latency of a phase; empty for other metrics.
+  public OptionalDouble ofPhase(Phase phase) {
+    return barePhaseValue.apply(phase);
+  }
+
   /// The throughput and latencies that every phase has: of reads, then of updates.
   public static List<Metric> ofPhases() {
     return List.of(MAX_THROUGHPUT, READ_P50, READ_P99, READ_P999, READ_MAX, WRITE_P50, WRITE_P99, WRITE_P999, WRITE_MAX);
@@ -317,7 +345,7 @@ public final class Metric {
     boolean isThroughput = equals(MAX_THROUGHPUT);
     return new Metric(new MetricSpec(phase + "." + (isThroughput ? "throughput" : key()),
         (isThroughput ? "Throughput" : title()) + ", " + phase, unit(), spec.direction(), spec.aggregation(),
-        spec.kind(), phase), cell -> of(cell, phase));
+        spec.kind(), phase), cell -> of(cell, phase), null, barePhaseValue);
   }
 
   /// Aggregates the values of one or more repeats by this metric's rule. The worst repeat has no interval.

@@ -7,6 +7,7 @@ import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 import org.rumbench.result.Cell;
 import org.rumbench.result.Mark;
 import org.rumbench.result.MarkKind;
@@ -29,7 +30,9 @@ public final class Warnings {
 
   /// The kinds of warning on a cell that affect a metric, each once.
   public static List<MarkKind> on(Cell cell, Metric metric) {
-    return cell.marks().stream().filter(mark -> affects(mark, metric)).map(Mark::kind).distinct().toList();
+    boolean isOfRun = metric.equals(Metric.STALE_READS) && cell.phase(Phase.RUN).isPresent();
+    String phase = isOfRun ? Phase.RUN : metric.spec().phase();
+    return cell.marks().stream().filter(mark -> affects(mark, metric, phase)).map(Mark::kind).distinct().toList();
   }
 
   /// Whether a warning casts doubt on a value; the others only say how it was obtained.
@@ -43,8 +46,7 @@ public final class Warnings {
         .collect(Collectors.joining(", "));
   }
 
-  private static boolean affects(Mark mark, Metric metric) {
-    String phase = metric.spec().phase();
+  private static boolean affects(Mark mark, Metric metric, @Nullable String phase) {
     boolean isOfLoad = Phase.LOAD.equals(phase);
     Matcher named = PHASE.matcher(mark.reason());
     boolean isInScope = phase == null || !named.lookingAt() || named.group(1).equals(phase);

@@ -15,7 +15,7 @@ import org.rumbench.result.RunRecord;
 /// The result of each goal of an experiment, as a table for the terminal.
 public final class GoalTable {
   private static final List<String> HEADER =
-      List.of("goal", "design", "against", "own", "other", "ratio", "interval", "asked", "verdict");
+      List.of("goal", "design", "against", "value", "baseline", "ratio", "interval", "bound", "verdict");
 
   private GoalTable() {}
 
@@ -27,19 +27,18 @@ public final class GoalTable {
     }
     List<List<String>> rows = new ArrayList<>();
     rows.add(HEADER);
-    goals.forEach(row -> rows.add(row(row)));
-    return TextTable.render(rows, 3)
-        + "medians of the repeats; ratios are taken repeat by repeat; the interval is that of what was asked for:\n"
-        + "exact, or the mere range of fewer than " + MedianInterval.FEWEST + " repeats; a ? marks a verdict that is "
-        + "not certain\n";
+    goals.forEach(row -> rows.add(row(row, row.warnings(run))));
+    return GoalRow.tally(goals) + "\n" + TextTable.render(rows, 3)
+        + RunText.wrap("medians of the repeats; ratios are paired by repeat; interval: of the bounded value, or its "
+            + "range with fewer than " + MedianInterval.FEWEST + " repeats; ?: the verdict is uncertain");
   }
 
-  private static List<String> row(GoalRow row) {
+  private static List<String> row(GoalRow row, String warnings) {
     Goal goal = row.goal();
     return List.of(row.name(), row.design(), row.reference() == null ? "-" : row.reference(),
         figure(goal, row.own()), figure(goal, row.other()),
         row.ratio() == null ? "-" : ratio(row.ratio().median()), interval(row),
-        asked(goal), row.words());
+        asked(goal), row.words() + (warnings.isEmpty() ? "" : " [" + warnings + "]"));
   }
 
   private static String figure(Goal goal, @Nullable Estimate estimate) {
@@ -66,7 +65,7 @@ public final class GoalTable {
   private static String asked(Goal goal) {
     Double least = goal.atLeast();
     Double most = goal.atMost();
-    return (goal.isRatio() ? "ratio " : "own ")
+    return (goal.isRatio() ? "ratio " : "value ")
         + (least == null ? "" : ">= " + bound(goal, least)) + (least == null || most == null ? "" : " and ")
         + (most == null ? "" : "<= " + bound(goal, most));
   }

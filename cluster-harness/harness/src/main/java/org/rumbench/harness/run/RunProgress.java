@@ -6,6 +6,7 @@ import java.util.function.LongSupplier;
 import org.rumbench.harness.cell.LiveFigures;
 import org.rumbench.harness.cell.TimeForecast;
 import org.rumbench.harness.plan.PlannedCell;
+import org.rumbench.result.LatencySummary;
 
 /// What a run is doing, in one line: the cell with its phase and present figures, and about how long the rest takes. Any
 /// thread.
@@ -64,7 +65,9 @@ final class RunProgress {
     if (figures.share() == 0) {
       return "";
     }
-    String p99 = figures.p99Nanos() == 0 ? "" : "  p99 " + SummaryTable.time(figures.p99Nanos());
+    String p99 = figures.p99Nanos() == 0 || !LatencySummary.supports(figures.operationsPerSecond(), 0.99)
+        ? ""
+        : "  p99 " + SummaryTable.time(figures.p99Nanos());
     return String.format(Locale.ROOT, "  %,d op/s%s", figures.operationsPerSecond(), p99);
   }
 }

@@ -9,6 +9,7 @@ import java.util.stream.Stream;
 import org.rumbench.analysis.CellSummary;
 import org.rumbench.analysis.Metric;
 import org.rumbench.analysis.MetricCatalogue;
+import org.rumbench.analysis.RunFinding;
 import org.rumbench.analysis.StudyView;
 import org.rumbench.analysis.Units;
 import org.rumbench.result.RunRecord;
@@ -21,12 +22,13 @@ public final class RunText {
 
   private RunText() {}
 
-  /// The summary, the studies and the goals.
+  /// The goals, the finding, the summary and the studies.
   public static String render(StoredRun stored) {
     StoredRun run = Studies.complete(stored);
-    List<String> parts = new ArrayList<>(List.of(SummaryTable.render(run.record())));
+    RunFinding finding = new RunFinding(run.record());
+    List<String> parts = new ArrayList<>(List.of(GoalTable.render(run.record()),
+        wrap(finding.lead()) + wrap(String.join(" ", finding.conditions())), SummaryTable.render(run.record())));
     Studies.views(run).forEach(study -> parts.add(study(study)));
-    parts.add(GoalTable.render(run.record()));
     parts.removeIf(String::isEmpty);
     return String.join("\n", parts);
   }

@@ -1,148 +1,163 @@
 package org.rumbench.harness.run;
 
 import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
-import java.util.Optional;
+import java.util.Map;
 import java.util.OptionalDouble;
-import java.util.function.ToLongFunction;
+import java.util.Set;
 import java.util.stream.Collectors;
-import org.jspecify.annotations.Nullable;
-import org.rumbench.analysis.FileReads;
+import java.util.stream.Stream;
+import org.rumbench.analysis.CellSummary;
 import org.rumbench.analysis.Metric;
-import org.rumbench.analysis.SyncedWrites;
-import org.rumbench.result.Amplification;
+import org.rumbench.analysis.Units;
+import org.rumbench.analysis.Warnings;
 import org.rumbench.result.Cell;
-import org.rumbench.result.LatencyKind;
-import org.rumbench.result.LatencySummary;
+import org.rumbench.result.Floor;
 import org.rumbench.result.Layer;
-import org.rumbench.result.LedgerRow;
 import org.rumbench.result.Mark;
 import org.rumbench.result.MarkKind;
 import org.rumbench.result.Phase;
 import org.rumbench.result.RunRecord;
 
-/// The figures of a run as a table for the terminal, one line per cell; phases by other names follow in their own.
+/// The core metrics of a run as tables for the terminal, one line per cell: speed, other phases, and cost. A column
+/// that no cell has a value for is omitted.
 public final class SummaryTable {
-  /// A column that is only there when a cell has more than nothing to show in it.
-  ///
-  /// @param name    its head
-  /// @param metric  what it shows
-  /// @param place   its place in the table without the others
-  /// @param format  of a value
-  /// @param meaning what it is, for people
-  private record Extra(String name, Metric metric, int place, String format, String meaning) {
-    boolean isIn(RunRecord record) {
-      return record.cells().stream().anyMatch(cell -> metric.of(cell).orElse(0) > 0);
+  /// `meaning` may be empty.
+  private record Column(String name, Metric metric, String meaning) {}
+
+  private static final List<Column> SPEED = List.of(
+      new Column("max op/s", Metric.MAX_THROUGHPUT, "closed loop, steady state"),
+      new Column("run op/s", Metric.RUN_THROUGHPUT, "the load at which latency is measured, from the intended start"),
+      new Column("read p50", Metric.READ_P50, ""),
+      new Column("read p99", Metric.READ_P99, ""),
+      new Column("read p99.9", Metric.READ_P999, ""),
+      new Column("update p99", Metric.WRITE_P99, ""),
+      new Column("put p99", Metric.PUT_P99, "an update without its read (workload.update=whole-record skips the read)"),
+      new Column("stale reads", Metric.STALE_READS, "reads that missed a write acknowledged before they started"));
+  private static final List<Column> COST = List.of(
+      new Column("write amp", Metric.ENGINE_WRITE, "bytes written per byte that an engine accepted"),
+      new Column("device", Metric.STORAGE_WRITE, "the same by the kernel's count, where an fsync costs a whole page"),
+      new Column("cluster", Metric.CLUSTER_WRITE, "all replicas, per client byte"),
+      new Column("without WAL", Metric.TABLE_WRITE, "flushes and compactions only, not comparable with write amp"),
+      new Column("read amp", Metric.FILE_READS, "file reads per get"),
+      new Column("read/write", Metric.READ_BEFORE_WRITE, "file bytes read before a write, to merge versions"),
+      new Column("space amp", Metric.ENGINE_SPACE, "disk bytes per live byte"),
+      new Column("peak", Metric.ENGINE_SPACE_PEAK, ""),
+      new Column("fixed memory", Metric.MEMORY_FIXED, "memtables, buffers and caches of a node"),
+      new Column("per key", Metric.MEMORY_PER_KEY, "indexes, filters and key directory"));
+  private static final List<Metric> OMITTED_IF_ZERO = List.of(Metric.STALE_READS, Metric.READ_BEFORE_WRITE);
+  private static final List<String> PHASE_HEADER =
+      List.of("op/s", "read p50", "p99", "p99.9", "max", "update p50", "p99", "p99.9", "max");
+  private static final String FLOOR = "floor";
+
+  private final RunRecord run;
+  private final List<List<String>> rows = new ArrayList<>();
+  private final Map<MarkKind, Set<String>> cellsByWarning = new EnumMap<>(MarkKind.class);
+  private final Set<String> notes = new LinkedHashSet<>();
+
+  private SummaryTable(RunRecord run) {
+    this.run = run;
+  }
+
+  /// The tables, each followed by its legend and the warnings that affect it.
+  public static String render(RunRecord run) {
+    SummaryTable cost = new SummaryTable(run);
+    cost.notes.add(run.cells().stream().anyMatch(cell -> cell.amplification(Layer.ENGINE, Phase.WARM_UP).isPresent())
+        ? "over the warm-up, equal work for every design"
+        : "over all phases after loading");
+    return Stream.of(new SummaryTable(run).cells(SPEED), new SummaryTable(run).phases(), cost.cells(COST))
+        .filter(table -> !table.isEmpty()).collect(Collectors.joining("\n"));
+  }
+
+  private String cells(List<Column> all) {
+    List<Column> columns = all.stream().filter(column -> isShown(column.metric)).toList();
+    List<Metric> metrics = columns.stream().map(Column::metric).toList();
+    columns.stream().filter(column -> !column.meaning.isEmpty())
+        .forEach(column -> notes.add(column.name + ": " + column.meaning));
+    add(List.of("cell"), columns.stream().map(column -> column.name + " "));
+    run.cells().forEach(cell -> add(List.of(cell.id()), metrics.stream().map(metric -> value(cell, metric))));
+    if (metrics.contains(Metric.RUN_THROUGHPUT)) {
+      floor(List.of(FLOOR), Phase.RUN, metrics);
     }
+    return columns.isEmpty() ? "" : text(1);
   }
 
-  /// Last ones first, so that places hold.
-  private static final List<Extra> EXTRAS = List.of(
-      new Extra("stale reads", Metric.STALE_READS, 13, "%.3g %%", "share of reads that missed a write acknowledged before they began"),
-      new Extra("read first", Metric.READ_BEFORE_WRITE, 11, "%,.0f B",
-          "file bytes that an engine read before a write, because versions are merged there"),
-      new Extra("without log", Metric.TABLE_WRITE, 10, "%.2f",
-          "bytes flushed and compacted by a store that does not count its commit log, per byte of client writes\nand replica; "
-              + "never compare it with write amp, which has the log"));
+  /// Write amplification is always shown, so that a run without any value still lists its cells and their warnings.
+  private boolean isShown(Metric metric) {
+    return metric.equals(Metric.ENGINE_WRITE) || run.cells().stream().flatMapToDouble(cell -> metric.of(cell).stream())
+        .anyMatch(value -> value > 0 || !OMITTED_IF_ZERO.contains(metric));
+  }
 
-  private static final List<String> HEADER =
-      List.of("cell", "max op/s", "run op/s", "read p50", "p99", "p99.9", "update p99", "its put", "write amp",
-          "cluster", "reads/get", "space amp", "memory", "marks");
-
-  private SummaryTable() {}
-
-  /// The table with a line that says what the columns are.
-  public static String render(RunRecord record) {
-    List<List<String>> rows = new ArrayList<>();
-    rows.add(new ArrayList<>(HEADER));
-    record.cells().forEach(cell -> rows.add(new ArrayList<>(row(cell))));
-    List<Extra> extras = EXTRAS.stream().filter(extra -> extra.isIn(record)).toList();
-    for (Extra extra : extras) {
-      rows.getFirst().add(extra.place, extra.name);
-      for (int i = 0; i < record.cells().size(); i++) {
-        OptionalDouble value = extra.metric.of(record.cells().get(i));
-        rows.get(i + 1).add(extra.place, value.isPresent() ? String.format(Locale.ROOT, extra.format, value.getAsDouble()) : "-");
-      }
+  private String phases() {
+    add(List.of("cell", "phase"), PHASE_HEADER.stream().map(name -> name + " "));
+    Map<String, List<Metric>> phases = new LinkedHashMap<>();
+    CellSummary.of(run).stream().flatMap(summary -> summary.otherPhases().stream())
+        .forEach(phase -> phases.put(phase, Metric.ofPhases().stream().map(metric -> metric.in(phase)).toList()));
+    for (Cell cell : run.cells()) {
+      phases.forEach((phase, metrics) -> cell.phase(phase)
+          .ifPresent(_ -> add(List.of(cell.id(), phase), metrics.stream().map(metric -> value(cell, metric)))));
     }
-    String phases = PhaseTable.render(record);
-    return TextTable.render(rows, 1) + (phases.isEmpty() ? "" : "\n" + phases + "\n")
-        + "max op/s: closed loop, once steady; response times: open loop, from the intended start; its put: the service time "
-        + "of the put alone,\nwhere an update reads first; write amp, cluster: bytes handed to write() per byte of client writes "
-        + "that the engines accepted, and per\nbyte of the client, over " + work(record)
-        + "; reads/get: reads of files;\nspace amp, memory: bytes allocated and resident per live byte\n"
-        + extras.reversed().stream().map(extra -> extra.name + ": " + extra.meaning + "\n").collect(Collectors.joining())
-        + (record.cells().stream().anyMatch(cell -> SyncedWrites.perClientByte(cell).isPresent())
-            ? "dev: bytes that the kernel sent towards storage, which writes whole pages where write() was handed a few "
-                + "bytes and synced\n"
-            : "")
-        + (record.cells().stream().anyMatch(cell -> cell.hasMark(MarkKind.OVERLOADED))
-            ? "in brackets: response times of an overloaded cell, which grow with the length of the run; never compare them\n"
-            : "");
+    phases.forEach((phase, metrics) -> floor(List.of(FLOOR, phase), phase, metrics));
+    return phases.isEmpty() ? "" : text(2);
   }
 
-  /// The work that the amplifications are those of.
-  private static String work(RunRecord record) {
-    return record.cells().stream().anyMatch(cell -> cell.amplification(Layer.ENGINE, Phase.WARM_UP).isPresent())
-        ? "the warm-up, the same work for every design"
-        : "all phases after loading";
+  private void floor(List<String> names, String phase, List<Metric> metrics) {
+    Floor floor = run.floor();
+    floor.openLoop(phase).ifPresent(open -> {
+      notes.add("floor: the harness's own overhead, with an engine that stores nothing"
+          + (floor.sweep() == null ? "" : ", at the first point"));
+      List<MarkKind> warnings = floor.warnings(phase).stream().map(Mark::kind).toList();
+      Double max = floor.noopOperationsPerSecond();
+      add(names, metrics.stream().map(metric -> metric.equals(Metric.MAX_THROUGHPUT)
+          ? value(FLOOR, metric, max == null ? OptionalDouble.empty() : OptionalDouble.of(max), List.of())
+          : value(FLOOR, metric, metric.ofPhase(open), warnings)));
+    });
   }
 
-  private static List<String> row(Cell cell) {
-    Phase max = cell.closedLoop().orElse(null);
-    Phase open = cell.phase(Phase.RUN).filter(phase -> !phase.isClosedLoop()).orElse(null);
-    Optional<Amplification> engine = cell.comparable(Layer.ENGINE);
-    Optional<Amplification> cluster = cell.comparable(Layer.CLUSTER);
-    return List.of(
-        cell.id(),
-        max == null ? "-" : String.format(Locale.ROOT, "%,.0f", max.sustainedOperationsPerSecond()),
-        open == null ? "-" : String.format(Locale.ROOT, "%,.0f", open.answeredOperationsPerSecond()),
-        time(cell, open, "READ", 0.5, LatencySummary::p50Nanos),
-        time(cell, open, "READ", 0.99, LatencySummary::p99Nanos),
-        time(cell, open, "READ", 0.999, LatencySummary::p999Nanos),
-        time(cell, open, "UPDATE", 0.99, LatencySummary::p99Nanos),
-        put(cell, open),
-        engine.map(each -> ratio(each.writtenPerClientByte())).orElse("-") + device(cell),
-        cluster.map(each -> ratio(each.writtenPerClientByte())).orElse("-"),
-        perGet(cell),
-        engine.map(each -> ratio(each.space().allocatedOverLiveRatio())).orElse("-"),
-        engine.map(Amplification::memory).map(each -> ratio(each.residentOverLiveRatio())).orElse("-"),
-        String.join(" ", cell.marks().stream().map(Mark::kind).map(Enum::name).distinct().toList()));
+  private String value(Cell cell, Metric metric) {
+    return value(cell.id(), metric, metric.of(cell), Warnings.on(cell, metric));
   }
 
-  /// The service time of the put of updates that read first.
-  private static String put(Cell cell, @Nullable Phase phase) {
-    return time(cell, phase == null ? Optional.empty() : phase.latency("UPDATE_PUT", LatencyKind.PROBE),
-        LatencySummary::p99Nanos);
-  }
-
-  private static String time(
-      Cell cell, @Nullable Phase phase, String operation, double percentile, ToLongFunction<LatencySummary> figure) {
-    return time(cell, phase == null ? Optional.empty() : phase.response(List.of(operation), percentile), figure);
-  }
-
-  /// A time; in brackets when the cell was overloaded.
-  private static String time(
-      Cell cell, Optional<LatencySummary> latency, ToLongFunction<LatencySummary> figure) {
-    if (latency.isEmpty()) {
-      return "-";
+  /// The last character is a flag or a space, so that the digits line up.
+  private String value(String cell, Metric metric, OptionalDouble value, List<MarkKind> warnings) {
+    warnings.forEach(kind -> cellsByWarning.computeIfAbsent(kind, _ -> new LinkedHashSet<>()).add(cell));
+    if (metric.isLatency()) {
+      notes.add("a percentile needs ten samples beyond it");
     }
-    String time = time(figure.applyAsLong(latency.get()));
-    return cell.hasMark(MarkKind.OVERLOADED) ? "(" + time + ")" : time;
+    if (value.isEmpty()) {
+      return "- ";
+    }
+    String text = format(metric, value.getAsDouble());
+    if (warnings.contains(MarkKind.OVERLOADED)) {
+      notes.add("in brackets: latencies of an overloaded phase, which grow with its length and are not comparable");
+      return "(" + text + ")";
+    }
+    return text + (warnings.stream().anyMatch(Warnings::isDoubt) ? "*" : " ");
   }
 
-  private static String device(Cell cell) {
-    OptionalDouble device = SyncedWrites.perClientByte(cell);
-    return device.isPresent() ? String.format(Locale.ROOT, " (dev %.1f)", device.getAsDouble()) : "";
+  private static String format(Metric metric, double value) {
+    return switch (metric.unit()) {
+      case "ms" -> time(Math.round(value * 1e6));
+      case "op/s" -> String.format(Locale.ROOT, "%,.0f", value);
+      case "B", "MiB", "%" -> Units.format(value, metric.unit(), Units::number);
+      default -> String.format(Locale.ROOT, "%.2f", value);
+    };
   }
 
-  private static String perGet(Cell cell) {
-    OptionalDouble reads = FileReads.perGet(cell, LedgerRow::readCalls);
-    return reads.isPresent() ? ratio(reads.getAsDouble()) : "-";
+  /// [TextTable] aligns its last column to the left, so that one stays empty.
+  private void add(List<String> names, Stream<String> values) {
+    rows.add(Stream.concat(Stream.concat(names.stream(), values), Stream.of("")).toList());
   }
 
-  private static String ratio(@Nullable Double value) {
-    return value == null ? "-" : String.format(Locale.ROOT, "%.2f", value);
+  private String text(int nameColumns) {
+    StringBuilder text = new StringBuilder(TextTable.render(rows, nameColumns));
+    cellsByWarning.forEach((kind, cells) -> text.append(RunText.wrap(
+        (Warnings.isDoubt(kind) && kind != MarkKind.OVERLOADED ? "* " : "") + kind + ": " + String.join(", ", cells))));
+    return text + RunText.wrap(String.join("; ", notes));
   }
 
   /// A response time with its unit.

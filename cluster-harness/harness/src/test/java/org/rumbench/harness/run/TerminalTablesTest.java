@@ -7,21 +7,30 @@ import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.rumbench.result.Cell;
 import org.rumbench.result.Experiment;
 import org.rumbench.result.Goal;
 import org.rumbench.result.GoalFigure;
+import org.rumbench.result.Mark;
+import org.rumbench.result.MarkKind;
 import org.rumbench.result.Phase;
 import org.rumbench.result.RunFixture;
 import org.rumbench.result.RunRecord;
 import org.rumbench.result.RunStore;
+import org.rumbench.result.StoredRun;
 
 /// Goal: the terminal claims no more than the report. Method: an invented run with one overloaded design.
 class TerminalTablesTest {
   @TempDir private Path root;
 
   private RunRecord run(int repeats) throws IOException {
+    return run(repeats, true);
+  }
+
+  /// A p99.9 needs 10,000 samples.
+  private RunRecord run(int repeats, boolean ofTails) throws IOException {
     RunRecord run = RunFixture.write(new RunStore(root), new RunFixture.Plan("r" + repeats, 5,
-        List.of("leveled", "tiered"), "", List.of(), repeats, 4, 10_500, "tiered", "")).record();
+        List.of("leveled", "tiered"), "", List.of(), repeats, 4, ofTails ? 10_500 : 300, "tiered", "")).record();
     List<Goal> goals = List.of(
         new Goal("read tail", null, List.of("leveled", "tiered"), null, null, GoalFigure.RESPONSE_P999, Phase.RUN,
             "READ", false, null, 1e12));
@@ -34,15 +43,15 @@ class TerminalTablesTest {
     String table = SummaryTable.render(run(1));
     assertThat(line(table, "leveled_r1")).doesNotContain("(");
     assertThat(line(table, "tiered_r1")).containsPattern("(\\([0-9.]+ (us|ms|s)\\) +){4}");
-    assertThat(table).contains("in brackets: response times of an overloaded cell");
+    assertThat(table.replace('\n', ' ')).contains("in brackets: latencies of an overloaded phase");
   }
 
   @Test
   void staleReadsHaveAColumnWhereThereAreAny() throws IOException {
     String table = SummaryTable.render(run(1));
-    assertThat(line(table, "cell")).containsPattern("memory +stale reads +marks");
-    assertThat(line(table, "leveled_r1")).containsPattern("[0-9.]+ +0\\.[0-9]+ %$");
-    assertThat(table).contains("stale reads: share of reads that missed").doesNotContain("without log");
+    assertThat(line(table, "cell")).containsPattern("update p99 +stale reads");
+    assertThat(line(table, "leveled_r1")).containsPattern(" [01]\\.[0-9]+ %$");
+    assertThat(table.replace('\n', ' ')).contains("missed a write").doesNotContain("without WAL");
   }
 
   /// A phase by any name has its line, and no other phase stands in for `run`.
@@ -51,7 +60,7 @@ class TerminalTablesTest {
     String table = SummaryTable.render(RunFixture.withPhase(run(1), "rush"));
     assertThat(line(table, "leveled_r1  rush")).containsPattern("rush +[0-9,]+( +[0-9.]+ (us|ms)){8}$");
     assertThat(line(table, "leveled_r1 ")).doesNotContain(" us").doesNotContain(" ms");
-    assertThat(SummaryTable.render(run(2))).doesNotContain("cell       phase");
+    assertThat(SummaryTable.render(run(2, false))).doesNotContain("cell       phase");
   }
 
   @Test
@@ -61,6 +70,20 @@ class TerminalTablesTest {
     assertThat(line(few, "read tail  tiered")).endsWith("not measured: overloaded");
     assertThat(few).doesNotContain("95 %");
     assertThat(line(GoalTable.render(run(6)), "read tail  leveled")).contains(" 96.8 % interval ").endsWith(" met");
+  }
+
+  @Test
+  void fits120ColumnsAndFlagsOnlyAffectedValues() throws IOException {
+    RunRecord run = run(1);
+    List<Cell> cells = run.cells().stream().map(cell -> cell.withMarks(
+        List.of(new Mark(MarkKind.DISTURBED, "phase max: busy"), new Mark(MarkKind.NOT_STEADY, "rate of phase max: up"))))
+        .toList();
+    String text = RunText.render(new StoredRun(root,
+        RunRecord.sealed(run.id(), run.provenance(), run.experiment(), run.floor(), cells), List.of()));
+    assertThat(text.lines()).allSatisfy(line -> assertThat(line).hasSizeLessThanOrEqualTo(120));
+    assertThat(text).startsWith("Goals: 2 met").contains("fixed memory", "per key", "Data: ")
+        .containsOnlyOnce("* DISTURBED: leveled_r1, tiered_r1");
+    assertThat(line(text, "leveled_r1")).matches("leveled_r1 +[0-9,]+\\*[^*]+");
   }
 
   private static String line(String table, String begin) {

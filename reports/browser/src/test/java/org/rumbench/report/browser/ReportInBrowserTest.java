@@ -50,7 +50,7 @@ class ReportInBrowserTest {
     int status = new ExperimentRun(new Home(Path.of("../..").toRealPath()), "a test",
         new PrintStream(OutputStream.nullOutputStream(), true, StandardCharsets.UTF_8)).run("quickstart",
             Map.of("target", "simulated", "engines", "leveled,bitcask", "workload.records", "2000", "max.seconds", "3",
-                "run.seconds", "3", "run.rate", "500"), run);
+                "run.seconds", "3", "run.rate", "1000"), run);
     assertThat(status).isEqualTo(ExperimentRun.FINE);
     PAGES.put("quickstart", run.resolve(RunStore.REPORT_FILE));
 
@@ -136,7 +136,7 @@ class ReportInBrowserTest {
     browser.open(PAGES.get("quickstart"), WIDE, HIGH);
     assertThat(((Number) ask("document.querySelector('#answer figure .wide').getBoundingClientRect().bottom")).doubleValue())
         .isLessThan(HIGH);
-    assertThat(ask("document.querySelector('.answer').textContent")).asString().startsWith("One run of each design");
+    assertThat(ask("document.querySelector('.answer').textContent")).asString().startsWith("In this run ");
     browser.open(PAGES.get("quickstart"), NARROW, HIGH);
     assertThat(((Number) ask("document.querySelector('#answer figure .narrow').getBoundingClientRect().top")).doubleValue())
         .isLessThan(HIGH / 2.0);

@@ -1,0 +1,95 @@
+package org.rumbench.analysis;
+
+import java.util.DoubleSummaryStatistics;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalDouble;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.rumbench.result.Cell;
+import org.rumbench.result.Layer;
+import org.rumbench.result.LedgerSection;
+import org.rumbench.result.MemoryOverhead;
+import org.rumbench.result.Phase;
+import org.rumbench.result.Ratio;
+import org.rumbench.result.RunRecord;
+import org.rumbench.result.Workload;
+
+/// The size of the data against memory. Total memory over live bytes ranks designs backwards on small data, because
+/// caches and memtables do not grow; so memory is split into a fixed part and a part per key.
+public final class Footprint {
+  private static final List<String> GROWING_PARTS = List.of("index", "filter", "keyDirectory");
+  private static final double MIB = 1 << 20;
+
+  private Footprint() {}
+
+  static OptionalDouble fixedMebibytes(Cell cell) {
+    return CellValues.memory(cell, memory -> Ratio.of((memory.totalBytes() - growingBytes(memory)) / MIB, nodes(cell)));
+  }
+
+  /// The number of keys comes from the live bytes, which include inserts, deletes and replicas.
+  static OptionalDouble bytesPerKey(Cell cell) {
+    double recordBytes = cell.workload().keyBytes() + cell.workload().valueBytes();
+    return CellValues.memory(cell, memory -> Ratio.of(growingBytes(memory) * recordBytes, (double) memory.liveBytes()));
+  }
+
+  static OptionalDouble dataMebibytes(Cell cell) {
+    return CellValues.engine(cell, each -> Ratio.of(each.space().liveBytes() / MIB, nodes(cell)));
+  }
+
+  /// Empty for an external cluster, whose servers the kernel's count may not include.
+  static OptionalDouble deviceReadMebibytes(Cell cell) {
+    return cell.storage().equals(Cell.OWN_STORAGE)
+        ? OptionalDouble.empty()
+        : cell.phases().stream().filter(Phase::isMeasured).flatMap(phase -> Stream.ofNullable(phase.process()))
+            .flatMap(use -> Stream.ofNullable(use.deviceReadBytes())).mapToDouble(bytes -> bytes / MIB)
+            .reduce(Double::sum);
+  }
+
+  private static long growingBytes(MemoryOverhead memory) {
+    return GROWING_PARTS.stream().mapToLong(part -> memory.bytesByPart().getOrDefault(part, 0L)).sum();
+  }
+
+  private static double nodes(Cell cell) {
+    return (double) cell.ledger().stream().filter(each -> each.layer() == Layer.ENGINE).map(LedgerSection::scope)
+        .distinct().count();
+  }
+
+  /// States how large the data were against memory, and how much was read from the device; empty if no cell ran.
+  public static String describe(RunRecord run) {
+    List<Cell> cells = run.cells().stream().filter(cell -> !cell.phases().isEmpty()).toList();
+    if (cells.isEmpty()) {
+      return "";
+    }
+    String data = range(cells, Metric.DATA_PER_NODE::of).map(size -> size + " MiB per node")
+        .or(() -> range(cells, Footprint::loadedMebibytes).map(size -> size + " MiB loaded")).orElseThrow();
+    String memory = range(cells, cell -> CellValues.memory(cell, each -> Ratio.of(each.liveBytes(), each.totalBytes())))
+        .map(times -> ", " + times + " times the engine's memory").orElse(", engine memory unknown");
+    return "Data: " + data + memory + "; this host has " + Units.number(run.provenance().memoryBytes() / MIB / 1024)
+        + " GiB. " + deviceReads(cells);
+  }
+
+  private static OptionalDouble loadedMebibytes(Cell cell) {
+    Workload workload = cell.workload();
+    return OptionalDouble.of(workload.records() / MIB * (workload.keyBytes() + workload.valueBytes()));
+  }
+
+  private static String deviceReads(List<Cell> cells) {
+    if (cells.stream().allMatch(Cell::isSimulated)) {
+      return "Device reads: none, the disks are simulated.";
+    }
+    return range(cells, Metric.DEVICE_READ::of)
+        .map(size -> "Device reads in the measured phases: "
+            + (size.equals("0") ? "none, so memory served every read." : size + " MiB per cell."))
+        .orElse("Device reads were not measured.");
+  }
+
+  private static Optional<String> range(List<Cell> cells, Function<Cell, OptionalDouble> value) {
+    DoubleSummaryStatistics all = cells.stream().map(value).flatMapToDouble(OptionalDouble::stream).summaryStatistics();
+    return all.getCount() == 0
+        ? Optional.empty()
+        : Optional.of(Stream.of(all.getMin(), all.getMax()).map(Units::number).distinct()
+            .collect(Collectors.joining(" to ")));
+  }
+}

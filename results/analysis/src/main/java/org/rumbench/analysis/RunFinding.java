@@ -1,0 +1,218 @@
+package org.rumbench.analysis;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.rumbench.result.Cell;
+import org.rumbench.result.Direction;
+import org.rumbench.result.MarkKind;
+import org.rumbench.result.Phase;
+import org.rumbench.result.RunRecord;
+
+/// What a run found, in words. Byte counts vary little between repeats, so their ratios are stated as measured; a
+/// design is called best only where [Leaders] finds it so.
+public final class RunFinding {
+  /// Smaller ratios are not worth the lead sentence.
+  private static final double NOTABLE = 1.1;
+  private static final int MOST_CONTRASTS = 2;
+  private static final List<Metric> STATED_FIRST = List.of(Metric.ENGINE_WRITE, Metric.MEMORY_PER_KEY);
+
+  private final RunRecord run;
+  private final List<CellSummary> summaries;
+  private final List<List<CellSummary>> points;
+  private final List<Metric> metrics;
+  private final Leaders leaders;
+
+  /// The highest and the lowest of some designs or points in a metric.
+  private record Contrast(Metric metric, CellSummary high, CellSummary low) {
+    double ratio() {
+      return value(high, metric) / value(low, metric);
+    }
+
+    String words() {
+      String times = String.format(Locale.ROOT, ratio() < 10 ? "%.1f times" : "%,.0f times", ratio());
+      return high.name() + (metric.equals(Metric.ENGINE_WRITE)
+          ? " wrote " + times + " as much as "
+          : " had " + times + " the " + Headlines.noun(metric) + " of ") + low.name()
+          + doubts(metric, List.of(high, low));
+    }
+  }
+
+  /// Analyses the headline metrics of a run.
+  public RunFinding(RunRecord run) {
+    this.run = run;
+    summaries = CellSummary.of(run);
+    points = List.copyOf(summaries.stream()
+        .collect(Collectors.groupingBy(CellSummary::sweep, LinkedHashMap::new, Collectors.toList())).values());
+    metrics = Headlines.of(run);
+    leaders = Leaders.of(metrics, points);
+  }
+
+  /// The designs that are significantly best.
+  public Leaders leaders() {
+    return leaders;
+  }
+
+  /// What was measured, and what is too uncertain to rank; empty if no cell is complete.
+  public String lead() {
+    if (hasMark(MarkKind.PROFILED)) {
+      return "A profiler slowed these runs down: use the flame graphs, and do not compare the metrics.";
+    }
+    if (hasMark(MarkKind.SHARE)) {
+      return "This is the part of one of several drivers: merge the parts before you compare anything.";
+    }
+    List<String> sentences = new ArrayList<>(List.of(measured()));
+    Map<String, List<Metric>> byVerdict = new LinkedHashMap<>();
+    metrics.forEach(metric -> verdict(metric)
+        .ifPresent(verdict -> byVerdict.computeIfAbsent(verdict, _ -> new ArrayList<>()).add(metric)));
+    byVerdict.forEach((verdict, those) -> sentences.add(verdict.replace("{}", nouns(those))));
+    return String.join(" ", sentences).strip();
+  }
+
+  /// The conditions under which the metrics hold.
+  public List<String> conditions() {
+    return Stream.of(Footprint.describe(run), run.cells().stream().anyMatch(Cell::isSimulated)
+        ? "Throughput and latency come from the simulator's timing model, not from a measurement."
+        : "").filter(text -> !text.isEmpty()).toList();
+  }
+
+  /// The command that would give enough repeats for a ranking, if this run has too few.
+  public Optional<String> advice() {
+    return metrics.stream().anyMatch(metric -> !contested(metric).isEmpty()) && run.experiment().repeats() < needed()
+        ? Optional.of("For a ranking: " + run.provenance().commandLine() + " --set run.repeats=" + needed())
+        : Optional.empty();
+  }
+
+  /// Each warning that casts doubt on a headline metric, with the metrics and the designs that it affects.
+  public List<String> warnings() {
+    List<String> warnings = new ArrayList<>();
+    List<Metric> present = metrics.stream().filter(this::isPresent).toList();
+    for (MarkKind kind : Stream.of(MarkKind.values()).filter(Warnings::isDoubt).toList()) {
+      Map<String, Set<String>> designs = new LinkedHashMap<>();
+      for (CellSummary summary : summaries) {
+        Predicate<Metric> isAffected = metric -> summary.warnings(metric).contains(kind);
+        String affected = Metric.core().stream().allMatch(isAffected)
+            ? "all metrics"
+            : nouns(present.stream().filter(isAffected).toList());
+        if (!affected.isEmpty()) {
+          designs.computeIfAbsent(affected, _ -> new LinkedHashSet<>()).add(summary.design());
+        }
+      }
+      List<Metric> ofFloor = present.stream().filter(metric -> metric.isLatency()
+          && run.floor().warnings(Objects.requireNonNullElse(metric.spec().phase(), Phase.RUN)).stream()
+              .anyMatch(mark -> mark.kind() == kind)).toList();
+      if (!ofFloor.isEmpty()) {
+        designs.computeIfAbsent(nouns(ofFloor), _ -> new LinkedHashSet<>()).add("floor");
+      }
+      designs.forEach((affected, names) ->
+          warnings.add(Warnings.words(List.of(kind)) + ": " + affected + " (" + String.join(", ", names) + ")"));
+    }
+    return warnings;
+  }
+
+  private String measured() {
+    List<Metric> counts = Stream.concat(STATED_FIRST.stream().filter(metrics::contains), metrics.stream())
+        .distinct().filter(metric -> !metric.isTimed()).toList();
+    List<String> clauses = counts.stream().flatMap(metric -> contrast(metric).stream()).limit(MOST_CONTRASTS)
+        .map(Contrast::words).toList();
+    if (clauses.isEmpty()) {
+      clauses = Stream.concat(counts.stream(), metrics.stream()).distinct().flatMap(metric -> range(metric).stream())
+          .limit(MOST_CONTRASTS).toList();
+    }
+    return clauses.isEmpty() ? "" : "In this run " + String.join(", and ", clauses) + ".";
+  }
+
+  /// The largest ratio between designs at one point; for a single design, between its points.
+  private Optional<Contrast> contrast(Metric metric) {
+    Comparator<CellSummary> order = Comparator.comparingDouble(summary -> value(summary, metric));
+    return (run.experiment().designs().size() == 1 ? List.of(summaries) : points).stream()
+        .map(group -> group.stream().filter(summary -> value(summary, metric) > 0).sorted(order).toList())
+        .filter(group -> group.size() > 1).map(group -> new Contrast(metric, group.getLast(), group.getFirst()))
+        .max(Comparator.comparingDouble(Contrast::ratio)).filter(contrast -> contrast.ratio() >= NOTABLE);
+  }
+
+  private Optional<String> range(Metric metric) {
+    List<String> values = summaries.stream().flatMap(summary -> summary.estimate(metric).stream())
+        .map(Estimate::median).sorted().map(value -> Units.format(value, metric.unit(), Units::number)).distinct()
+        .toList();
+    return values.isEmpty()
+        ? Optional.empty()
+        : Optional.of(Headlines.noun(metric) + " came to " + (values.size() == 1
+            ? values.getFirst()
+            : "between " + values.getFirst() + " and " + values.getLast()) + doubts(metric, summaries));
+  }
+
+  /// A sentence on the ranking in a metric, with `{}` in place of the metric.
+  private Optional<String> verdict(Metric metric) {
+    List<Integer> contested = contested(metric);
+    List<String> best = contested.stream().flatMap(point -> leaders.at(point, metric).stream()).toList();
+    if (!best.isEmpty() && best.size() == contested.size()) {
+      return Optional.of(Set.copyOf(best).size() > 1
+          ? "The best design in {} depends on the point."
+          : best.getFirst() + " is best in {}" + (best.size() > 1 ? " at every point." : "."));
+    }
+    if (contested.isEmpty() || !metric.isTimed()) {
+      return Optional.empty();
+    }
+    if (leaders.separates(metric)) {
+      return Optional.of("Some designs differ in {}, but none is best throughout.");
+    }
+    int repeats = summaries.stream().mapToInt(summary -> summary.values(metric).length).max().orElse(0);
+    return contested.stream().flatMap(point -> Leaders.obstacle(metric, points.get(point)).stream()).findFirst()
+        .map(obstacle -> "No ranking in {}: " + obstacle + ".")
+        .or(() -> Optional.of(repeats < needed()
+            ? "Too uncertain to rank: " + (repeats == 1 ? "one repeat does" : repeats + " repeats do")
+                + " not separate the designs in {}."
+            : "The designs do not separate in {} over " + repeats + " repeats."));
+  }
+
+  /// The indexes of the points at which at least two designs have comparable values.
+  private List<Integer> contested(Metric metric) {
+    return IntStream.range(0, points.size()).filter(point -> metric.spec().direction() != Direction.NONE
+        && points.get(point).stream().filter(each -> each.values(metric).length > 0).count() > 1).boxed().toList();
+  }
+
+  private int needed() {
+    return Math.max(MedianInterval.FEWEST, leaders.neededRepeats());
+  }
+
+  private boolean hasMark(MarkKind kind) {
+    return run.cells().stream().anyMatch(cell -> cell.hasMark(kind));
+  }
+
+  private boolean isPresent(Metric metric) {
+    return run.cells().stream().anyMatch(cell -> metric.of(cell).isPresent());
+  }
+
+  /// Lists metrics; all latencies together are just "latency".
+  private String nouns(List<Metric> those) {
+    boolean hasAllLatencies = metrics.stream().filter(Metric::isLatency).filter(this::isPresent)
+        .allMatch(those::contains);
+    List<String> nouns = those.stream()
+        .map(metric -> hasAllLatencies && metric.isLatency() ? "latency" : Headlines.noun(metric)).distinct().toList();
+    return nouns.size() < 2
+        ? String.join("", nouns)
+        : String.join(", ", nouns.subList(0, nouns.size() - 1)) + " and " + nouns.getLast();
+  }
+
+  private static String doubts(Metric metric, List<CellSummary> summaries) {
+    String words = Warnings.words(summaries.stream().flatMap(summary -> summary.doubts(metric).stream()).toList());
+    return words.isEmpty() ? "" : " (" + words + ")";
+  }
+
+  private static double value(CellSummary summary, Metric metric) {
+    double[] values = summary.values(metric);
+    return values.length == 0 ? Double.NaN : metric.aggregate(values).median();
+  }
+}

@@ -1,0 +1,67 @@
+package org.rumbench.analysis;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.within;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.rumbench.result.Amplification;
+import org.rumbench.result.Cell;
+import org.rumbench.result.GoldenRun;
+import org.rumbench.result.Layer;
+import org.rumbench.result.RunFixture;
+import org.rumbench.result.RunRecord;
+import org.rumbench.result.RunStore;
+
+class RunFindingTest {
+  @TempDir private Path root;
+
+  /// The fixture draws all designs that it does not know from one distribution.
+  private RunRecord run(int repeats, String... designs) throws IOException {
+    return RunFixture.write(new RunStore(root),
+        new RunFixture.Plan("r", 5, List.of(designs), "", List.of(), repeats, 4, 1_100, "", "")).record();
+  }
+
+  @Test
+  void oneRepeatStatesCountsAndRanksNoTime() throws IOException {
+    RunRecord run = run(1, "leveled", "bitcask");
+    double ratio = Metric.ENGINE_WRITE.of(run.cells().getFirst()).orElseThrow()
+        / Metric.ENGINE_WRITE.of(run.cells().getLast()).orElseThrow();
+    assertThat(new RunFinding(run).lead())
+        .startsWith(String.format(Locale.ROOT, "In this run leveled wrote %.1f times as much as bitcask", ratio))
+        .contains("one repeat does not separate the designs in throughput.",
+            "No ranking in latency: the offered rates differ.");
+  }
+
+  @Test
+  void saysWhenDesignsDoNotSeparate() throws IOException {
+    RunFinding finding = new RunFinding(run(7, "one", "another"));
+    assertThat(finding.lead()).contains("The designs do not separate in throughput and latency over 7 repeats.");
+    assertThat(finding.advice()).isEmpty();
+  }
+
+  /// Five nodes hold three copies of 2,000 keys.
+  @Test
+  void memoryPerKeyCountsCopiesAndDataCountNodes() throws IOException {
+    RunRecord run = RunStore.load(GoldenRun.unpack("node-loss", root)).record();
+    Cell cell = run.cells().getFirst();
+    assertThat(Metric.MEMORY_PER_KEY.of(cell).orElseThrow()).isCloseTo(1_556_480 / 6_000.0, within(0.1));
+    assertThat(Footprint.describe(run)).startsWith("Data: 1.17 MiB per node, 3.94 times the engine's memory")
+        .endsWith("the disks are simulated.");
+  }
+
+  @Test
+  void fixedMemoryIsWhatDoesNotGrow() throws IOException {
+    RunRecord run = run(1, "leveled");
+    Cell cell = run.cells().getFirst();
+    Map<String, Long> parts = cell.comparable(Layer.ENGINE).map(Amplification::memory).orElseThrow().bytesByPart();
+    assertThat(Metric.MEMORY_FIXED.of(cell).orElseThrow() * 3 * (1 << 20))
+        .isCloseTo((double) (parts.getOrDefault("memtable", 0L) + parts.getOrDefault("cache", 0L)), within(1.0));
+    assertThat(Footprint.describe(run)).endsWith("none, so memory served every read.");
+  }
+}
