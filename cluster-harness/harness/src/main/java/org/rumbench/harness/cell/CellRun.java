@@ -65,7 +65,7 @@ final class CellRun {
   /// Runs everything; a stopped run returns what it has.
   CellResult run() throws IOException {
     if (share.isPart()) {
-      progress.accept("driver " + share + " meets the others");
+      progress.accept("driver " + share + " is waiting for the other drivers");
     }
     WorkloadSpec spec = ExperimentPlan.workload(settings);
     Entropy entropy = Entropy.of(settings.longOf("workload.seed"));
@@ -87,7 +87,7 @@ final class CellRun {
       try (Sampler sampler = new Sampler(target, time, startNanos)) {
         if (settings.text("durability").equals("synced") && settings.text("storage").matches("channel|direct|mapped")
             && !settings.text("target").equals("simulated") && Targets.isStoredHere(settings) && Machine.isInMemory(Path.of(order.data()))) {
-          assembly.mark(MarkKind.NOT_DURABLE, "the data are on a file system in memory, where syncs cost nothing; set data.dir");
+          assembly.mark(MarkKind.NOT_DURABLE, "the data are on an in-memory file system, where fsync is free; set data.dir");
         }
         try {
           measure(stage, running, sampler, assembly);
@@ -129,7 +129,7 @@ final class CellRun {
     double closedRate = 0;
     double baseRate = settings.doubleOf(CommonRate.BASE);
     for (PhasePlan plan : order.phases()) {
-      target.meet("the begin of phase " + plan.name(), () -> isStopped);
+      target.meet("the start of phase " + plan.name(), () -> isStopped);
       if (isStopped) {
         return;
       }
@@ -241,7 +241,7 @@ final class CellRun {
     List<PhaseResult> results = new ArrayList<>();
     for (DrivenPhase slice : slices) {
       if (!isStopped) {
-        target.meet("the begin of phase " + slice.name(), () -> isStopped);
+        target.meet("the start of phase " + slice.name(), () -> isStopped);
         results.add(drive(time, running, slice, 0, () -> {}));
       }
       settleAfter(slice.name(), target);
@@ -357,8 +357,8 @@ final class CellRun {
   private static String remarks(Phase phase) {
     long early = phase.earlyReads();
     long others = phase.notOkOperations() - early;
-    return (others == 0 ? "" : "  " + others + " not ok")
-        + (early == 0 ? "" : "  " + early + " read before their insert had ended");
+    return (others == 0 ? "" : "  " + others + " unsuccessful")
+        + (early == 0 ? "" : "  " + early + " read before their insert completed");
   }
 
   /// What it is doing now. Any thread.

@@ -54,7 +54,7 @@ final class Disturbance {
         : seconds / Math.max(1e-9, phase.durationSeconds() * Runtime.getRuntime().availableProcessors());
     return share <= MOST_OTHERS_SHARE
         ? Optional.empty()
-        : Optional.of(String.format(Locale.ROOT, "others used %.0f %% of the processors; use an idle machine", 100 * share));
+        : Optional.of(String.format(Locale.ROOT, "other processes used %.0f %% of the CPUs; use an idle machine", 100 * share));
   }
 
   /// How late, where that is more than half of the quickest response at the same percentile.

@@ -36,7 +36,7 @@ final class EnoughWrites {
     return isWarmedUp || bytes(timed) <= MOST_TIMED_SHARE * written
         ? Optional.empty()
         : Optional.of(new Mark(MarkKind.NOT_STEADY, "amplification: phase " + timed.getFirst().phase().name()
-            + " ended by time, so a faster design wrote more; bound it by operations, and give it the seconds for them"));
+            + " ended by time, so a faster design wrote more; limit it by operations, and allow enough seconds"));
   }
 
   private static boolean hasDoneItsOperations(PhaseResult result) {

@@ -30,7 +30,7 @@ final class FailureReason {
       case OVERLOADED -> "replicas had too many writes waiting; set cluster.slowReplicas=wait, or a lower rate";
       case TOO_LARGE -> "records are over cluster.maxRecordBytes = " + settings.text("cluster.maxRecordBytes")
           + (settings.text("version.mode").equals("last-write-wins") ? "" : ", or keys have too many siblings");
-      case UNSUPPORTED -> factory.name() + " cannot do this";
+      case UNSUPPORTED -> factory.name() + " does not support this operation";
       default -> said.isEmpty() ? "the engine gave no reason" : withKeys(said, factory);
     };
   }

@@ -37,7 +37,7 @@ final class SharedLoad {
 
   /// Says that the figures are those of a share.
   Mark mark() {
-    return new Mark(MarkKind.SHARE, "the part of driver " + share + " alone; ./rumbench merge adds the parts up");
+    return new Mark(MarkKind.SHARE, "the shard of driver " + share + " only; ./rumbench merge combines the shards");
   }
 
   /// The record of this driver, whose figures the phases are.

@@ -18,7 +18,7 @@ public final class OutsideOptions {
   public static void checkCollector() {
     for (String option : present()) {
       if (COLLECTOR.matcher(option).find()) {
-        throw new UserException(option + " chooses a garbage collector for every JVM; take it out and set jvm.gc");
+        throw new UserException(option + " chooses a garbage collector for every JVM; remove it and set jvm.gc");
       }
     }
   }

@@ -59,7 +59,7 @@ public final class Targets {
   }
 
   private static String absent(String name) {
-    return "its module, which is not here: in a checkout build cluster-harness/" + name + " (./rumbench does where it exists), "
+    return "its module, which is not installed: in a checkout build cluster-harness/" + name + " (./rumbench does where it exists), "
         + "next to a package unpack rumbench-" + name + "-VERSION.tar.gz";
   }
 

@@ -84,7 +84,7 @@ public final class Levels {
       boolean isSaid = given.contains(key) || (written.contains(key) && (!set.contains(KEY) || varied.contains(key)));
       if (isSaid && !settings.text(key).equals(meant.get(key))) {
         throw new UserException(key + " is " + settings.text(key) + ", but " + KEY + "=" + level + " makes it " + meant.get(key)
-            + "; leave one of them out. With --set either replaces the other, unless the experiment varies that");
+            + "; remove one. With --set, either overrides the other unless the experiment varies it");
       }
     }
     return settings.with(meant);
@@ -95,7 +95,7 @@ public final class Levels {
     for (Map.Entry<String, String> each : Map.of(KEY, NUMBERS, "cluster.session", "false", "version.mode", "last-write-wins").entrySet()) {
       if (!settings.text(each.getKey()).equals(each.getValue())) {
         throw new UserException(each.getKey() + "=" + settings.text(each.getKey())
-            + " needs a cluster, but target is engine; leave one of them out");
+            + " needs a cluster, but target is engine; remove one");
       }
     }
   }

@@ -99,7 +99,7 @@ public record PlannedFault(
         choice(Way.values(), way -> way.name().toLowerCase(Locale.ROOT), "way", fields.getOrDefault("way", "both")),
         amount(kind, fields));
     if (fault.to == fault.node) {
-      throw new IllegalArgumentException("a node cannot be cut off from itself");
+      throw new IllegalArgumentException("a node cannot be partitioned from itself");
     }
     return fault;
   }
@@ -245,7 +245,7 @@ public record PlannedFault(
     IntStream.range(1, words.size()).mapToObj(words::get).forEach(word -> {
       int equals = word.indexOf('=');
       if (equals < 1) {
-        throw new IllegalArgumentException("'" + word + "' is no field; write name=value, as in kill node=1 at=20 for=20");
+        throw new IllegalArgumentException("'" + word + "' is not a field; write name=value, as in kill node=1 at=20 for=20");
       }
       if (fields.put(word.substring(0, equals), word.substring(equals + 1)) != null) {
         throw new IllegalArgumentException(word.substring(0, equals) + " is given twice");

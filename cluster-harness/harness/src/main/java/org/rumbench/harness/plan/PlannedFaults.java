@@ -54,8 +54,8 @@ public record PlannedFaults(List<PlannedFault> faults) {
       }
     }
     if (Settings.hasHomes(configuration) && faults.stream().filter(PlannedFault::isSplit).count() > 1) {
-      throw refused(configuration.text(KEY), "the nodes are split twice, but clients on both sides are "
-          + "counted for one split; leave the others out, or cluster.coordinator=home");
+      throw refused(configuration.text(KEY), "there are two partitions, but per-side results are "
+          + "counted for only one; remove the others, or change cluster.coordinator");
     }
     return new PlannedFaults(faults);
   }
@@ -69,8 +69,8 @@ public record PlannedFaults(List<PlannedFault> faults) {
     String last = phases.getLast().name();
     return of(configuration, phases).faults.stream().filter(PlannedFault::isSplit)
         .filter(split -> !last.equals(split.phase()) || split.endSeconds() < configuration.longOf(last + ".seconds"))
-        .map(split -> "the load goes on after " + split + ", so that keys written again cannot tell what became of the "
-            + "writes of both sides; have the split end with the last phase")
+        .map(split -> "the workload continues after " + split + ", so overwrites hide what happened to the "
+            + "writes of both sides; let the partition end with the last phase")
         .findFirst().orElse("");
   }
 
@@ -98,15 +98,15 @@ public record PlannedFaults(List<PlannedFault> faults) {
       throw refused(text, "phase " + phase + " ends after " + seconds + " s; the fault must end before that");
     }
     if (configuration.longOf(phase + ".operations") > 0) {
-      throw refused(text, "phase " + phase + " ends after a number of operations, so a time in it means nothing; set "
+      throw refused(text, "phase " + phase + " ends after a number of operations, so a fault cannot be timed; set "
           + phase + ".operations=0");
     }
     String durability = configuration.text("durability");
     if (fault.kind() == PlannedFault.Kind.POWER && !durability.equals("synced")) {
-      throw refused(text, "without syncs a power cut loses acknowledged writes; set durability=synced, or use kill");
+      throw refused(text, "without fsync a power failure loses acknowledged writes; set durability=synced, or use kill");
     }
     if (fault.kind() == PlannedFault.Kind.KILL && durability.equals("none")) {
-      throw refused(text, "what is kept in memory alone is lost with the process; set durability=buffered or synced");
+      throw refused(text, "unlogged writes are lost with the process; set durability=buffered or synced");
     }
     if (fault.kind().isEndOfLife() && target.equals("embedded") && configuration.text("storage").equals("memory")) {
       throw refused(text, "files in memory are lost with the process; set storage=channel");

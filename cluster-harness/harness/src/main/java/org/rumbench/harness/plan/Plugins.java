@@ -106,7 +106,7 @@ public final class Plugins {
           : new String(opened.getInputStream(services).readAllBytes(), StandardCharsets.UTF_8).lines()
               .map(line -> line.replaceFirst("#.*", "").strip()).filter(line -> !line.isEmpty()).toList();
     } catch (IOException e) {
-      throw new UserException("plugins: " + jar + " is no jar that can be read: " + e.getMessage());
+      throw new UserException("plugins: " + jar + " is not a readable jar: " + e.getMessage());
     }
   }
 
@@ -115,7 +115,7 @@ public final class Plugins {
       Class<?> ignored = Class.forName(factory, true, loader);
     } catch (ClassNotFoundException | LinkageError e) {
       throw new UserException("plugins: the engine " + factory + " of " + jar + " cannot be loaded: " + e
-          + "; the libraries that it needs go next to it");
+          + "; put its dependencies next to it");
     }
   }
 

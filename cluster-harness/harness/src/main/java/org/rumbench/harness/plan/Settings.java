@@ -34,86 +34,86 @@ public final class Settings {
           text("workload.spec", "a", "a letter or name of workloads/specs, or the path of a YCSB workload file"),
           positive("workload.records", "100000", "records loaded before measuring"),
           number("workload.seed", "1",
-              "seed of every random choice; repeats after the first have seeds that follow from it"),
+              "seed of every random choice; the seeds of later repeats are derived from it"),
           decimal("workload.valueCompressibility", "0",
-              "share of value bytes that a compressor could remove, 0 to 1"),
+              "fraction of value bytes that a compressor could remove, 0 to 1"),
           count("workload.keyBytes", "0",
               "length of every key, 14 to 22 bytes, records scattered over the key space; 0: as YCSB names them"),
-          decimal("workload.absentShare", "0", "share of the reads, 0 to 1, that ask for keys that no record has"),
+          decimal("workload.absentShare", "0", "fraction of reads, 0 to 1, for keys that do not exist"),
           choice("workload.update", "read-modify-write", List.of("read-modify-write", "whole-record"),
-              "how an update of one field is done"),
+              "read-modify-write: an update reads the record first; whole-record: a blind write"),
           text("workload.distribution", "file",
-              "how operations choose records; 'file': as the workload file says, YCSB's own scrambled Zipfian included"),
+              "key distribution of requests; 'file': that of the workload file, including YCSB's scrambled Zipfian"),
           positive("cluster.nodes", "3", "nodes"),
-          positive("cluster.replicas", "3", "N: replicas of a key"),
-          positive("cluster.readQuorum", "2", "R: answers a read waits for"),
+          positive("cluster.replicas", "3", "N: replication factor"),
+          positive("cluster.readQuorum", "2", "R: responses a read waits for"),
           positive("cluster.writeQuorum", "2", "W: acknowledgements a write waits for; it is sent to all N"),
           choice(Levels.KEY, Levels.NUMBERS, Levels.NAMES,
-              "R and W by name, in place of their numbers. one: 1 and 1; quorum: majorities; all: N and N; read-one: 1 and N; "
+              "consistency level, which sets R and W. one: 1 and 1; quorum: majorities; all: N and N; read-one: 1 and N; "
                   + "write-one: N and 1; strong: majorities, and a linearizable register for each key, which needs synced writes, "
-                  + "strict quorums and last-write-wins. Refused beside numbers that differ; with --set either replaces the "
-                  + "other of the experiment"),
+                  + "strict quorums and last-write-wins. A level that conflicts with R or W is an error, but --set "
+                  + "overrides the experiment file"),
           bool("cluster.session", "false",
-              "whether the client's gets never go backwards: a get asks other replicas if it would miss what the client has "
+              "session guarantees: a get is retried on other replicas if it is older than what the client has "
                   + "seen. Needs strict quorums and last-write-wins"),
           choice("cluster.quorum", "strict", List.of("strict", "sloppy"),
-              "which nodes count for R and W: the replicas of the key, or also those that stand in for replicas that are down"),
+              "which nodes count for R and W: the key's replicas, or also fallback nodes for replicas that are down"),
           positive("cluster.virtualNodes", "64", "tokens of a node on the ring"),
           count("cluster.eventLoops", "0", "event loops that the nodes of one JVM share; 0: one for each node"),
           count("cluster.basePort", "0", "port of node 0, the others follow; 0: the system chooses free ones"),
           count("cluster.storageThreads", "0", "threads for the engine calls of a node; 0: on its event loop"),
-          positive("cluster.backgroundThreads", "1", "threads for flushes, compactions, merges and collections"),
+          positive("cluster.backgroundThreads", "1", "threads for flushes, compactions, merges and value-log GC"),
           bool("cluster.ownBackgroundThreads", "false",
-              "each node has cluster.backgroundThreads for itself, so that no node waits for another's background work"),
+              "give each node a separate pool of cluster.backgroundThreads"),
           choice("cluster.coordinator", "replica", List.of("replica", "any", HOME),
-              "which node the client asks: a replica of the key, or all nodes in turn; home: as if each node had "
-                  + "clients of its own, which take turns and ask no other node, even when it cannot serve them"),
+              "coordinator of a request: a replica of the key, or all nodes in turn; home: each node has "
+                  + "separate clients, which take turns and never fail over"),
           choice("cluster.readRepair", "async", List.of("async", "blocking", "off"),
               "when stale replicas are repaired; blocking needs max(R, N-R+1) live ones"),
           choice("cluster.slowReplicas", "wait", List.of("wait", "refuse"),
-              "when a replica falls behind. wait: coordinators delay answers until it has caught up, at most for the time "
-                  + "limit, so that each design does all its work; refuse: it refuses writes once its queue is full, and "
+              "when a replica falls behind. wait: backpressure delays responses until it catches up or until the "
+                  + "timeout, so each design does all its work; refuse: it rejects writes once its queue is full, and "
                   + "these are counted"),
           count("cluster.hintMiB", "1024",
-              "most hints that a coordinator keeps for a replica that misses writes, and hands to it when it is back; 0: none"),
+              "limit on the hints that a coordinator stores for one replica; 0: no hinted handoff"),
           positive("cluster.hintMinutes", "180", "age, counted from the write, at which hints are dropped"),
-          positive("cluster.timeoutMillis", "2000", "time after which an operation counts as timed out"),
+          positive("cluster.timeoutMillis", "2000", "timeout of an operation"),
           positive("cluster.maxRecordBytes", "10240", "longest key plus value that a client may send"),
           choice("version.mode", "last-write-wins", List.of("last-write-wins", "vector-clocks", "dotted-version-vectors"),
-              "how versions of a key are ordered. last-write-wins: by time; the others: by clocks that replicas count, "
-                  + "for which each replica reads before it writes, and what is written at once stays as siblings"),
+              "conflict resolution. last-write-wins: by timestamp; the others: by logical clocks, "
+                  + "so each replica reads before it writes, and concurrent writes become siblings"),
           text(PlannedFaults.KEY, PlannedFaults.NONE,
-              "faults to cause, separated by ';', such as 'kill node=1 at=20 for=20', in seconds of the last phase or of "
+              "faults to inject, separated by ';', such as 'kill node=1 at=20 for=20', in seconds of the last phase or of "
                   + "phase=NAME; kinds: kill, power, pause, slow-disk (times=), cut (to=NODE|nodes, way=both|out|in), "
                   + "clock (millis=)"),
           choice("durability", "buffered", List.of("none", "buffered", "synced"),
-              "when a replica acknowledges: kept in memory, handed to the operating system, on the device"),
+              "when a replica acknowledges a write. none: in memory; buffered: in the page cache; synced: after fsync"),
           choice("storage", "channel", List.of("channel", "direct", "mapped", "memory"),
               "how files are read and written"),
           text("plugins.path", "-", "jars, or folders of jars, with further engines, separated by ':', from the working directory; '-': none"),
           text("data.dir", "-", "directory for the data files; '-': a temporary one, removed afterwards"),
           bool("data.keep", "false", "keep the data files of a data.dir after the run"),
-          count("data.limitMiB", "0", "room for the data files of each node, as on a small disk; 0: as much as there is"),
+          count("data.limitMiB", "0", "disk quota for the data files of each node; 0: unlimited"),
           choice("cache", "warm", List.of("warm", "cold"),
               "page cache at the start of the first measured phase: as loading left it, or dropped"),
           positive("jvm.heapMiB", "1024", "heap of each measured JVM"),
-          choice("jvm.gc", "g1", List.of("g1", "serial", "parallel", "z"), "its garbage collector"),
+          choice("jvm.gc", "g1", List.of("g1", "serial", "parallel", "z"), "garbage collector of each measured JVM"),
           positive("jvm.pauseMillis", "200",
-              "longest pause that the collector g1 aims at; shorter: better tails, more work (its own default is 200)"),
+              "G1's pause-time goal (MaxGCPauseMillis); a shorter one trades CPU time for tail latency"),
           bool("jvm.recording", "false",
-              "record each measured JVM and draw a flame graph of its processor time"),
+              "profile each measured JVM and draw a flame graph of its CPU time"),
           text(Share.KEY, Share.ALL,
-              "part of the load that this driver does, 2/4 for the second of four; ./rumbench drive sets it"),
+              "this driver's shard of the load, 2/4 for the second of four; ./rumbench drive sets it"),
           positive(Share.WAIT, "3600",
-              "longest time for which a driver waits for the others that share the load, before and after each phase"),
+              "timeout of the barrier at which drivers wait for each other, before and after each phase"),
           decimal(CommonRate.BASE, "0",
               "rate in op/s that commonShare refers to; 0: the first design's closed-loop throughput, rounded"),
           positive("run.repeats", "1", "times each design is measured, in rotated order"),
           bool("floor", "true", "also measure the same cluster on an engine that stores nothing, and a bare network exchange"),
           positive("load.inFlight", "64", "operations in flight while loading and warming up"),
           decimal("workload.overwrites", "3",
-              "how often all data are overwritten between loading and the first phase: a warm-up, the same for every "
-                  + "design, whose amplifications are those to compare; 0: none. There is also none if the first phase is "
+              "warm-up writes, as a multiple of the data set; equal for every "
+                  + "design, and the basis of amplification; 0: no warm-up. Skipped if the first phase is "
                   + "limited by operations"));
 
   private final NavigableMap<String, Setting> byKey = new TreeMap<>();

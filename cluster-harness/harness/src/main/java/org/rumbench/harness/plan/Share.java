@@ -33,7 +33,7 @@ public record Share(int driver, int drivers) {
         return share;
       }
     }
-    throw new UserException("'" + text + "' is no share of a load; write 2/4 for the second of four drivers, at most "
+    throw new UserException("'" + text + "' is not a valid shard; write 2/4 for the second of four drivers, at most "
         + MOST_DRIVERS);
   }
 

@@ -95,7 +95,7 @@ public final class ExperimentRun {
       Leftovers.mention(target, terminal);
       terminal.println();
       progress.onPlan(plan.cells());
-      progress.onWork("looking at the machine");
+      progress.onWork("probing the machine");
       RecordAssembly assembly = new RecordAssembly(plan, target.getFileName().toString(),
           Machine.look(home, directories.data()), start.format(DateTimeFormatter.ISO_OFFSET_DATE_TIME), commandLine,
           probe(directories));

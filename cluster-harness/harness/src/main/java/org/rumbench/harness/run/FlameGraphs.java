@@ -36,7 +36,7 @@ public final class FlameGraphs {
       Files.move(part, page, StandardCopyOption.REPLACE_EXISTING);
       return true;
     } catch (RuntimeException | IOException e) {
-      throw new UserException(recording + " is not a whole flight recording: " + e);
+      throw new UserException(recording + " is not a complete JFR recording: " + e);
     } finally {
       Files.deleteIfExists(part);
     }

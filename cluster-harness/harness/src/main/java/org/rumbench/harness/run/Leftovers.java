@@ -54,7 +54,7 @@ public final class Leftovers {
       try {
         tidy(run, isRemoving);
       } catch (IOException | IllegalArgumentException e) {
-        terminal.println(run.path() + " cannot be tidied up: " + e.getMessage());
+        terminal.println(run.path() + " cannot be cleaned up: " + e.getMessage());
       }
     }
     return abandoned.size();

@@ -31,7 +31,7 @@ public final class Reports {
         pending.write(file.getKey(), file.getValue());
       }
     } catch (IOException | RuntimeException | Error e) {
-      terminal.println("FAILED to write the report: " + e + "; ./rumbench report makes it from the results");
+      terminal.println("FAILED to write the report: " + e + "; ./rumbench report regenerates it from the results");
       Files.deleteIfExists(pending.path().resolve(RunStore.REPORT_FILE));
     }
   }

@@ -152,7 +152,7 @@ final class EmbeddedFaults implements FaultTarget, Surroundings, AutoCloseable {
       try {
         task.run();
       } catch (RuntimeException e) {
-        failure = new IllegalStateException("fault '" + what + "' could not be brought about: " + e, e);
+        failure = new IllegalStateException("fault '" + what + "' could not be injected: " + e, e);
       }
     }, delayNanos, TimeUnit.NANOSECONDS);
   }
@@ -166,7 +166,7 @@ final class EmbeddedFaults implements FaultTarget, Surroundings, AutoCloseable {
   public void start(int node) {
     CompletableFuture<Void> _ = cluster().begin(node).whenComplete((done, cause) -> {
       if (cause != null && isOn(node)) { // Otherwise it was killed while starting.
-        failure = new IllegalStateException(SimCluster.owner(node) + " cannot be started again: " + cause, cause);
+        failure = new IllegalStateException(SimCluster.owner(node) + " cannot be restarted: " + cause, cause);
       }
     });
   }

@@ -42,11 +42,11 @@ final class Jobs {
       return 0;
     }
     double stayed = PageCache.drop(Path.of(directory)).orElseThrow(() -> new IllegalStateException(
-        "cache: cold cannot be had: this system does not say what its page cache holds"));
+        "cache=cold is unavailable: this system does not report page cache residency"));
     if (stayed > MOST_CACHED) {
       throw new IllegalStateException(
           String.format(
-              Locale.ROOT, "cache: cold cannot be had: %.0f %% of the bytes in %s stay in the page cache", stayed * 100,
+              Locale.ROOT, "cache=cold is unavailable: %.0f %% of the bytes in %s stay in the page cache", stayed * 100,
               directory));
     }
     return stayed;

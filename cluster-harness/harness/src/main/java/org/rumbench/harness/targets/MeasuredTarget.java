@@ -59,7 +59,7 @@ public interface MeasuredTarget extends AutoCloseable {
   /// restart costs. The workload has stopped. Returns the time from the start of the opening until requests were
   /// answered, in nanoseconds. Throws [UnsupportedOperationException] for anything but a bare engine of our own.
   default long reopen(boolean isCold) {
-    throw new UnsupportedOperationException("only a bare engine of our own is opened again");
+    throw new UnsupportedOperationException("reopening needs target=engine");
   }
 
   /// Where faults can be caused; throws [UnsupportedOperationException] if there are no nodes, or if no faults were

@@ -95,7 +95,7 @@ public final class OutsideStore implements MeasuredTarget {
 
   @Override
   public double dropCache() {
-    throw new UnsupportedOperationException("the page cache of another store's servers cannot be dropped");
+    throw new UnsupportedOperationException("the page cache of an external cluster cannot be dropped");
   }
 
   @Override

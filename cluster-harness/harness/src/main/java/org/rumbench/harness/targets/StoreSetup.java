@@ -52,11 +52,11 @@ public record StoreSetup(Configuration settings, EngineFactory factory, EngineOp
       return Optional.of(factory.name() + " does not reconcile versions, which a cluster needs");
     }
     if (factory.isOutside() && settings.longOf("data.limitMiB") > 0) {
-      return Optional.of(factory.name() + " reads and writes files in its own way, past data.limitMiB");
+      return Optional.of(factory.name() + " does its own file I/O, which bypasses data.limitMiB");
     }
     if (factory.isOutside() && !settings.text("storage").equals("channel")) {
       return Optional.of(
-          factory.name() + " reads and writes files in its own way: of the storages only channel applies to it");
+          factory.name() + " does its own file I/O, so only storage=channel applies to it");
     }
     return Optional.empty();
   }

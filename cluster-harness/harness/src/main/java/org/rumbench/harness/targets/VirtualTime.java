@@ -47,7 +47,7 @@ final class VirtualTime implements CellTime {
       return isEnough.getAsBoolean();
     }, MOST_NANOS);
     if (!isReached) {
-      throw new IllegalStateException("the simulation did not reach the state that was waited for");
+      throw new IllegalStateException("the simulation did not reach the expected state");
     }
   }
 

@@ -47,7 +47,7 @@ class DisturbanceTest {
     int processors = Runtime.getRuntime().availableProcessors();
     for (Double rate : new Double[] {1_000.0, null}) {
       assertThat(Disturbance.marks(withOthers(phase(Phase.RUN, rate, 1, 0), 0.5 * processors), true, 0))
-          .singleElement().satisfies(mark -> assertThat(mark.reason()).contains("others used 50 % of the processors"));
+          .singleElement().satisfies(mark -> assertThat(mark.reason()).contains("other processes used 50 % of the CPUs"));
       assertThat(Disturbance.marks(withOthers(phase(Phase.RUN, rate, 1, 0), 0.05 * processors), true, 0)).isEmpty();
     }
     assertThat(Disturbance.marks(withOthers(phase(Phase.LOAD, null, 1, 0), processors), true, 0)).isEmpty();

@@ -66,7 +66,7 @@ class CommandLineTest {
   @Test
   void aLoadThatCannotBeSharedIsRefused() throws IOException {
     for (String share : List.of("5/4", "0/4", "2", "a/b", "1/1001")) {
-      refused("'" + share + "' is no share of a load; write 2/4", "drive", experiment.toString(), "--shard", share);
+      refused("'" + share + "' is not a valid shard; write 2/4", "drive", experiment.toString(), "--shard", share);
     }
     refused("the load of target=embedded cannot be shared", "drive", experiment.toString(), "--shard", "1/2");
     refused("Missing required option: '--shard=N/ALL'", "drive", experiment.toString());

@@ -53,7 +53,7 @@ class ExperimentPlanTest {
 
   @Test
   void aTargetWhoseModuleIsAbsentIsRefusedWithTheWayToGetIt() {
-    refused("designs: [leveled]", Map.of("target", "cassandra"), "target=cassandra needs its module, which is not here");
+    refused("designs: [leveled]", Map.of("target", "cassandra"), "target=cassandra needs its module, which is not installed");
     refused("designs: [leveled]", Map.of("target", "nothing"), "one of engine, embedded, simulated, cassandra");
   }
 
@@ -210,13 +210,13 @@ class ExperimentPlanTest {
     refused("settings: {durability: synced, cluster.level: strong}", Map.of("cluster.quorum", "sloppy"),
         "cluster.level=strong needs cluster.quorum=strict");
     refused("settings: {}", Map.of("cluster.level", "one", "cluster.readQuorum", "2"),
-        "cluster.readQuorum is 2, but cluster.level=one makes it 1; leave one of them out");
+        "cluster.readQuorum is 2, but cluster.level=one makes it 1; remove one");
     refused("settings: {cluster.session: true}", Map.of("version.mode", "vector-clocks"),
         "cluster.session=true needs version.mode=last-write-wins");
     refused("settings: {cluster.session: true}", Map.of("cluster.quorum", "sloppy"),
         "cluster.session=true needs cluster.quorum=strict");
     refused("settings: {cluster.level: one}", Map.of("target", "engine"),
-        "cluster.level=one needs a cluster, but target is engine; leave one of them out");
+        "cluster.level=one needs a cluster, but target is engine; remove one");
     refused("settings: {target: engine, version.mode: vector-clocks}", Map.of(), "version.mode=vector-clocks needs a cluster");
   }
 
@@ -259,7 +259,7 @@ class ExperimentPlanTest {
     refused("settings: {cluster.quorum: sloppy, cluster.hintMiB: 0}", Map.of(),
         "cluster.quorum is sloppy, but cluster.hintMiB is 0");
     refused("settings: {cluster.replicas: 5}", Map.of(), "cluster.replicas is 5, above cluster.nodes = 3");
-    refused("settings: {cassandra.heapMiB: 4}", Map.of(), "cassandra.heapMiB needs its module, which is not here");
+    refused("settings: {cassandra.heapMiB: 4}", Map.of(), "cassandra.heapMiB needs its module, which is not installed");
     refused("settings: {workload.record: 4}", Map.of(), "unknown key workload.record; did you mean workload.records?");
     refused("settings: {}", Map.of("workload.records", "0"), "workload.records is '0', but must be a whole number");
     refused("settings: {}", Map.of("engines", "leveled,rocket"), "unknown engine 'rocket'; known: ");
@@ -279,20 +279,20 @@ class ExperimentPlanTest {
     refused("faults: {kind: kill}", Map.of(), "faults must be a list");
     refused("faults: [{kind: kill, node: 3, at: 1, for: 1}]", Map.of(), "there is no node 3; nodes are 0 to 2");
     refused("faults: [{kind: cut, node: 1, to: 9, at: 1, for: 1}]", Map.of(), "there is no node 9");
-    refused("faults: [{kind: cut, node: 1, to: 1, at: 1, for: 1}]", Map.of(), "cut off from itself");
+    refused("faults: [{kind: cut, node: 1, to: 1, at: 1, for: 1}]", Map.of(), "partitioned from itself");
     refused("settings: {cluster.coordinator: home}",
         Map.of("faults", "cut node=1 to=nodes at=1 for=1; cut node=0 to=nodes at=3 for=1"),
-        "the nodes are split twice");
+        "there are two partitions");
     refused("faults: [{kind: kill, node: 1, at: 12, for: 1}]", Map.of(), "phase run ends after 10 s");
     refused("faults: [{kind: kill, node: 1, at: 1, for: 1, phase: walk}]", Map.of(), "there is no phase walk; known: max, run");
     refused("faults: [{kind: power, node: 1, at: 1, for: 1}]", Map.of(), "set durability=synced, or use kill");
-    refused("settings: {durability: none}", Map.of("faults", "kill node=1 at=1 for=1"), "kept in memory alone");
+    refused("settings: {durability: none}", Map.of("faults", "kill node=1 at=1 for=1"), "unlogged writes");
     refused("settings: {storage: memory}", Map.of("faults", "kill node=1 at=1 for=1"), "set storage=channel");
     refused("settings: {target: engine}", Map.of("faults", "kill node=1 at=1 for=1"), "a bare engine has no nodes");
     refused("settings: {}", Map.of("faults", "kill node=1 at=1 for=3; pause node=1 at=2 for=1"),
         "both happen to node 1 at the same time");
     refused("settings: {}", Map.of("faults", "kill node=1 at=soon for=3"), "at is 'soon', but must be seconds");
-    refused("settings: {}", Map.of("faults", "kill 1"), "'1' is no field");
+    refused("settings: {}", Map.of("faults", "kill 1"), "'1' is not a field");
     refused("settings: {}", Map.of("faults", "kill node=1 at=1 for=1", "cluster.eventLoops", "1"),
         "each node needs threads of its own");
   }

@@ -231,12 +231,12 @@ class OrdinaryFilesTest {
   void aLoadThatGoesOnAfterASplitIsNoticed() throws IOException {
     String homes = "cluster.coordinator: home, run.seconds: 10";
     assertThat(planWith(homes, Map.of("faults", "cut node=2 to=nodes at=2 for=5")))
-        .anyMatch(line -> line.startsWith("notice: the load goes on after cut node=2 at=2 for=5 to=nodes"));
+        .anyMatch(line -> line.startsWith("notice: the workload continues after cut node=2 at=2 for=5 to=nodes"));
     for (String faults : List.of("cut node=2 to=nodes at=2 for=8", "cut node=2 at=2 for=5")) {
-      assertThat(planWith(homes, Map.of("faults", faults))).noneMatch(line -> line.contains("the load goes on"));
+      assertThat(planWith(homes, Map.of("faults", faults))).noneMatch(line -> line.contains("the workload continues"));
     }
     assertThat(planWith("run.seconds: 10", Map.of("faults", "cut node=2 to=nodes at=2 for=5")))
-        .noneMatch(line -> line.contains("the load goes on"));
+        .noneMatch(line -> line.contains("the workload continues"));
   }
 
   private List<String> planOf(String properties) throws IOException {

@@ -49,7 +49,7 @@ class PluginsTest {
         .isInstanceOf(UserException.class).hasMessageEndingWith("does not exist; name a jar or a folder of jars");
     Path text = Files.writeString(directory.resolve("broken.jar"), "half a download");
     assertThatThrownBy(() -> Plugins.add(text.toString()))
-        .isInstanceOf(UserException.class).hasMessageContaining("broken.jar is no jar that can be read");
+        .isInstanceOf(UserException.class).hasMessageContaining("broken.jar is not a readable jar");
   }
 
   @Test

@@ -30,7 +30,7 @@ class JobsTest {
       assertThat(Jobs.dropCache(storage)).isZero();
       MappedByteBuffer held = channel.map(FileChannel.MapMode.READ_ONLY, 0, LENGTH).load();
       assertThatThrownBy(() -> Jobs.dropCache(storage)).isInstanceOf(IllegalStateException.class)
-          .hasMessageStartingWith("cache: cold cannot be had: 100 %");
+          .hasMessageStartingWith("cache=cold is unavailable: 100 %");
       assertThat(held.get(0)).isZero();
     } finally {
       Files.delete(table);
