@@ -7,6 +7,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.rumbench.analysis.CellSummary;
 import org.rumbench.analysis.FigureChange;
 import org.rumbench.analysis.FigureChange.Verdict;
@@ -18,7 +19,7 @@ import org.rumbench.report.draw.Text;
 import org.rumbench.result.RunRecord;
 import org.rumbench.result.RunStore;
 
-/// The index over several stored runs, newest first: question, headline figures with their difference to the run before of
+/// The index over several stored runs, newest first: question, headline metrics with their change since the last run of
 /// the same experiment, and a link to each report.
 public final class IndexPage {
   private IndexPage() {}
@@ -31,8 +32,8 @@ public final class IndexPage {
         .toList();
     StringBuilder body = new StringBuilder("<main class=\"runs\">\n<header><p class=\"brand\">Rumbench</p><h1>Stored runs</h1>")
         .append(Page.paragraph("lead", runs.size() + (runs.size() == 1 ? " run" : " runs, newest first")))
-        .append(Page.paragraph("note", "Below each median stand the interval or range of the repeats, and the difference to "
-            + "the run before of the same experiment. " + RunComparison.rules()))
+        .append(Page.paragraph("note", "Each value is followed by the interval or range of its repeats, and by its "
+            + "change since the previous run of the experiment. " + RunComparison.rules()))
         .append("</header>\n");
     for (int i = 0; i < newestFirst.size(); i++) {
       Map.Entry<String, RunRecord> entry = newestFirst.get(i);
@@ -44,11 +45,11 @@ public final class IndexPage {
 
   private static String run(String directory, RunRecord run, Optional<EarlierRun> earlier) {
     List<Metric> metrics = RunComparison.headlines(run);
-    List<String> header = metrics.stream().map(metric -> metric.title() + ", " + metric.unit())
+    List<String> header = metrics.stream().map(metric -> metric.spec().heading())
         .collect(Collectors.toCollection(ArrayList::new));
     header.addFirst("design");
-    header.add("marks");
-    Table table = new Table("Medians of the repeats", header).labelled();
+    header.add("warnings");
+    Table table = new Table("Headline metrics", header).labelled();
     List<FigureChange> changes = earlier.map(EarlierRun::comparison).filter(RunComparison::isOfOneExperiment)
         .map(RunComparison::changes).orElse(List.of());
     for (CellSummary summary : CellSummary.of(run)) {
@@ -74,14 +75,23 @@ public final class IndexPage {
   private static String against(EarlierRun earlier) {
     boolean isWorse = earlier.comparison().isWorse();
     return "<p" + (isWorse ? " class=\"bad\"" : "") + ">Against " + link(earlier.directory(), earlier.run()) + ": "
-        + Text.escape(earlier.comparison().summary()) + "</p>\n";
+        + Text.escape(earlier.comparison().summary()) + "</p>\n" + details(earlier.comparison());
+  }
+
+  /// Names every regression, since the table has only the headline metrics.
+  private static String details(RunComparison comparison) {
+    String regressions = Stream.concat(comparison.losses().stream(), comparison.regressions().stream()
+        .map(change -> change.design() + ": " + change.metric().title())).distinct().collect(Collectors.joining("; "));
+    return (regressions.isEmpty() ? "" : Page.paragraph("note", "Regressed: " + regressions))
+        + comparison.changedDefaults().stream().map(each -> Page.paragraph("note", "Changed default: " + each.words()))
+            .collect(Collectors.joining());
   }
 
   private static Table.Value value(CellSummary summary, Metric metric, List<FigureChange> changes) {
     Table.Value value = summary.estimate(metric).map(each -> SummarySection.value(summary, metric, each))
         .orElse(new Table.Value("–", "", "grey"));
     return changes.stream()
-        .filter(change -> change.metric().equals(metric) && change.phase().isEmpty() && change.design().equals(summary.design())
+        .filter(change -> change.metric().equals(metric) && change.design().equals(summary.design())
             && change.sweep().equals(summary.sweep()))
         .findFirst()
         .map(change -> new Table.Value(value.text(), (value.detail() + "\n" + difference(change)).strip(),
@@ -92,14 +102,7 @@ public final class IndexPage {
   /// The change in per cent with its verdict.
   private static String difference(FigureChange change) {
     Double ratio = change.ratio();
-    String verdict = switch (change.verdict()) {
-      case REGRESSION -> "regression";
-      case IMPROVEMENT -> "better";
-      case SMALL_CHANGE -> "small change";
-      case NO_CHANGE_FOUND -> "no change found";
-      case CANNOT_DECIDE -> "undecided";
-      case NONE -> "not compared";
-    };
+    String verdict = change.verdict().words().toLowerCase(Locale.ROOT);
     if (ratio == null || !Double.isFinite(ratio)) {
       return verdict;
     }

@@ -5,24 +5,24 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/// How one figure of a design at one sweep point changed from one run to another, and what may be said of it.
+/// How one metric of a design at one sweep point changed between two runs.
 ///
 /// @param design    engine design
 /// @param sweep     sweep point
-/// @param metric    the figure
-/// @param phase     the phase that it is of, when that is neither `max` nor `run`; else empty
+/// @param metric    the metric
 /// @param base      its estimate in the first run; null when it has none
 /// @param candidate its estimate in the second run; null when it has none
-/// @param ratio     candidate over base; null where the two may not be compared
-/// @param pValue    two-sided p-value after Holm's correction over all tests of the comparison; null where none was made
-/// @param verdict   what may be said
-/// @param words     the same for people, with reasons
+/// @param ratio     candidate over base; null if they are not comparable
+/// @param interval  interval of the ratio; null without a ratio or with too few repeats
+/// @param verdict   the verdict
+/// @param note      reasons and caveats; may be empty
 public record FigureChange(
-    String design, SortedMap<String, String> sweep, Metric metric, String phase, @Nullable Estimate base,
-    @Nullable Estimate candidate, @Nullable Double ratio, @Nullable Double pValue, Verdict verdict, String words) {
+    String design, SortedMap<String, String> sweep, Metric metric, @Nullable Estimate base,
+    @Nullable Estimate candidate, @Nullable Double ratio, @Nullable RatioInterval interval, Verdict verdict,
+    String note) {
 
-  /// Share of a figure by which it must change for the change to count. Runs of one source that are hours apart differ by
-  /// some of it, whatever a test says, and so do simulated ones after a change that only moves events about.
+  /// The smallest relative change that counts. Runs of one build drift by some of it, and so do simulated runs after a
+  /// change that only reorders events.
   public static final double LEAST = 0.05;
 
   /// Copies the map.
@@ -30,24 +30,32 @@ public record FigureChange(
     sweep = Collections.unmodifiableSortedMap(new TreeMap<>(sweep));
   }
 
-  /// Name of the figure for people, with its phase where that has to be said.
-  public String title() {
-    return metric.title() + (phase.isEmpty() ? "" : ", " + phase);
-  }
-
-  /// What may be said of a change.
+  /// The conclusion about a metric.
   public enum Verdict {
-    /// The figure became worse, beyond doubt and by enough to count.
-    REGRESSION,
-    /// It became better, likewise.
-    IMPROVEMENT,
-    /// It changed beyond doubt, but by too little to count.
-    SMALL_CHANGE,
-    /// A change would have been found, and none was.
-    NO_CHANGE_FOUND,
-    /// With so few repeats none is found, however large it is.
-    CANNOT_DECIDE,
-    /// The figures may not be compared.
-    NONE
+    /// Significantly worse, by at least [FigureChange#LEAST].
+    REGRESSION("REGRESSION"),
+    /// Significantly better, by at least as much.
+    IMPROVEMENT("better"),
+    /// A loss is excluded; the apparent gain is not significant.
+    NOT_WORSE("not worse"),
+    /// A loss is excluded, and the ratio is close to 1.
+    NO_CHANGE("no change"),
+    /// A loss is neither shown nor excluded.
+    CANNOT_DECIDE("cannot decide"),
+    /// Only the base has the metric.
+    MISSING("MISSING"),
+    /// The values are not comparable.
+    NONE("not compared");
+
+    private final String words;
+
+    Verdict(String words) {
+      this.words = words;
+    }
+
+    /// The name in outputs.
+    public String words() {
+      return words;
+    }
   }
 }

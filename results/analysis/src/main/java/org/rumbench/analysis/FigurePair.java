@@ -1,200 +1,144 @@
 package org.rumbench.analysis;
 
-import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.List;
-import java.util.Locale;
 import java.util.Objects;
-import java.util.OptionalDouble;
 import java.util.SortedMap;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.rumbench.analysis.FigureChange.Verdict;
-import org.rumbench.result.Cell;
-import org.rumbench.result.MarkKind;
-import org.rumbench.result.Phase;
+import org.rumbench.result.Aggregation;
 
-/// One figure of a design at one sweep point in two runs, and the rules by which it is judged.
+/// One metric of a design at one sweep point in two runs, and the rules that give its verdict.
 ///
 /// @param design  engine design
 /// @param sweep   sweep point
-/// @param metric  the figure
-/// @param phase   the phase that it belongs to, if that is neither `max` nor `run`; otherwise empty
-/// @param samples its values in both runs; simulated ones of equal seeds have equal indexes
-/// @param isExact whether the values are simulated, so that those of equal seeds differ for no reason but the source
-/// @param refusal why the two may not be compared; empty when they may
-/// @param note    what readers must know about the repeats on which a verdict rests; may be empty
+/// @param metric  the metric
+/// @param samples its values in both runs
+/// @param basis   how the samples may be compared
+/// @param hasGaps whether more of the candidate's repeats than of the base's lack a value
+/// @param note    why the samples are not comparable, or which repeats were excluded; may be empty
 record FigurePair(
-    String design, SortedMap<String, String> sweep, Metric metric, String phase, SamplePair samples, boolean isExact,
-    String refusal, String note) {
-  /// Rates that differ by at most this share count as equal: a target may be missed by as much.
-  private static final double SAME_RATE = 0.01;
+    String design, SortedMap<String, String> sweep, Metric metric, SamplePair samples, Basis basis, boolean hasGaps,
+    String note) {
 
-  /// The figures that a design has in either run.
-  static Stream<FigurePair> of(PointPair point, List<Metric> metrics) {
-    return metrics.stream()
-        .flatMap(metric -> phases(point, metric)
-            .filter(phase -> Stream.of(point.base(), point.candidate()).flatMap(summary -> summary.cells().stream())
-                .anyMatch(cell -> value(metric, phase, cell).isPresent()))
-            .map(phase -> of(point, metric, phase)));
+  /// How two samples may be compared.
+  enum Basis {
+    /// Noisy values, which need a test.
+    INDEPENDENT,
+    /// Simulated values; those of equal seeds have equal indexes.
+    PAIRED,
+    /// The metric should be zero, and no repeat of the base says otherwise.
+    ZERO,
+    /// The candidate has no value.
+    MISSING,
+    /// Not at all.
+    NONE
   }
 
-  /// Response times are also compared for phases with names of their own.
-  private static Stream<String> phases(PointPair point, Metric metric) {
-    return metric.isLatency()
-        ? Stream.concat(Stream.of(""), point.candidate().otherPhases().stream())
-        : Stream.of("");
-  }
-
-  private static OptionalDouble value(Metric metric, String phase, Cell cell) {
-    return phase.isEmpty() ? metric.of(cell) : metric.of(cell, phase);
-  }
-
-  /// If no repeats are left on which a verdict may rest, the others are shown all the same.
-  private static FigurePair of(PointPair point, Metric metric, String phase) {
-    List<MarkKind> leftOut = new ArrayList<>();
-    List<Cell> first = judged(point.base(), metric, leftOut);
-    List<Cell> second = judged(point.candidate(), metric, leftOut);
-    SamplePair samples = point.isSimulated()
-        ? ofEqualSeeds(metric, phase, first, second)
-        : new SamplePair(values(metric, phase, first), values(metric, phase, second));
-    String refusal = point.isOfTwoTimes()
-        ? "only one is simulated"
-        : samples.isEmpty()
-            ? leftOut.isEmpty() ? "not measured" : Repeats.words(leftOut)
-            : metric.isLatency() ? otherRate(phase, first, second) : "";
-    return new FigurePair(point.base().design(), point.base().sweep(), metric, phase,
-        refusal.isEmpty()
-            ? samples
-            : new SamplePair(values(metric, phase, point.base().measured()), values(metric, phase, point.candidate().measured())),
-        point.isSimulated(), refusal, note(leftOut, Stream.of(first, second).flatMap(List::stream).toList()));
-  }
-
-  /// The repeats on which a verdict may rest. Other work on the machine changes times, but not the bytes of the same
-  /// work.
-  private static List<Cell> judged(CellSummary summary, Metric metric, List<MarkKind> leftOut) {
-    List<Cell> judged = new ArrayList<>();
-    for (Cell cell : summary.cells()) {
-      Repeats.refusal(cell, metric.isLatency())
-          .filter(kind -> kind != MarkKind.DISTURBED || metric.isTimed())
-          .ifPresentOrElse(leftOut::add, () -> judged.add(cell));
-    }
-    return Repeats.withoutCopies(judged);
-  }
-
-  private static String note(List<MarkKind> leftOut, List<Cell> judged) {
-    long disturbed = judged.stream().filter(cell -> cell.hasMark(MarkKind.DISTURBED)).count();
-    return !leftOut.isEmpty()
-        ? leftOut.size() + " left out: " + Repeats.words(leftOut)
-        : disturbed > 0 ? disturbed + " disturbed" : "";
-  }
-
-  private static double[] values(Metric metric, String phase, List<Cell> cells) {
-    return cells.stream().map(cell -> value(metric, phase, cell)).flatMapToDouble(OptionalDouble::stream).toArray();
-  }
-
-  /// Repeats with the same number have the same seed, since the runs have.
-  private static SamplePair ofEqualSeeds(Metric metric, String phase, List<Cell> base, List<Cell> candidate) {
-    List<Cell> first = new ArrayList<>();
-    List<Cell> second = new ArrayList<>();
-    for (Cell cell : base) {
-      candidate.stream()
-          .filter(each -> each.repeat() == cell.repeat() && value(metric, phase, each).isPresent()
-              && value(metric, phase, cell).isPresent())
-          .findFirst()
-          .ifPresent(each -> {
-            first.add(cell);
-            second.add(each);
-          });
-    }
-    return new SamplePair(values(metric, phase, first), values(metric, phase, second));
-  }
-
-  /// Says so if the latencies were taken at different rates; otherwise empty. Repeats that missed their target are not
-  /// among the cells, so the target is the rate.
-  private static String otherRate(String phase, List<Cell> base, List<Cell> candidate) {
-    double[] first = targets(phase, base);
-    double[] second = targets(phase, candidate);
-    if (first.length == 0 || second.length == 0) {
-      return "";
-    }
-    double own = MedianInterval.median(first);
-    double other = MedianInterval.median(second);
-    return Math.abs(other - own) <= SAME_RATE * own
-        ? ""
-        : String.format(Locale.ROOT, "at another rate, %,.0f / %,.0f op/s", own, other);
-  }
-
-  private static double[] targets(String phase, List<Cell> cells) {
-    return cells.stream().flatMap(cell -> cell.phase(phase.isEmpty() ? Phase.RUN : phase).stream())
-        .map(Phase::targetOperationsPerSecond).filter(Objects::nonNull).mapToDouble(Double::doubleValue).toArray();
-  }
-
-  /// Whether it takes a test to judge it: measured figures need one, and so do simulated response times that are not
-  /// equal. Anything that shifts events changes their tails by as much as another seed does.
+  /// Whether it counts in the multiplicity correction.
   boolean isTested() {
-    return refusal.isEmpty() && (!isExact || (metric.isLatency() && !samples.isEqual()));
+    return basis == Basis.INDEPENDENT && samples.leastPValue() < Comparison.SIGNIFICANCE;
   }
 
-  /// The figures side by side.
-  FigureChange unjudged() {
-    return change(refusal.isEmpty() && !samples.isEmpty() ? samples.medianRatio() : null, null, Verdict.NONE,
-        refusal.isEmpty() ? "" : "no verdict: " + refusal);
+  /// The uncorrected p-value of a change in the observed direction. The smaller of two two-sided p-values is twice the
+  /// smaller one-sided one, which is the Bonferroni correction for trying both tests.
+  double pValue() {
+    RatioInterval interval = interval();
+    return interval != null && interval.excludesOne() ? Math.min(samples.pValue(), samples.welchPValue()) : 1;
   }
 
-  /// The verdict on exact figures, by the median of the ratios unless a seed says the opposite; or why there is none.
-  FigureChange judgedWithoutTest() {
-    if (!refusal.isEmpty()) {
-      return unjudged();
+  /// The result for runs with different setups, where only a rise from zero gets a verdict.
+  FigureChange acrossSetups() {
+    return basis == Basis.MISSING || (basis == Basis.ZERO && !isCandidateZero())
+        ? judged(false)
+        : change(Verdict.NONE, "");
+  }
+
+  /// The verdict, given the outcome of its test after the multiplicity correction.
+  FigureChange judged(boolean isSignificant) {
+    return switch (basis) {
+      case NONE -> change(Verdict.NONE, "");
+      case MISSING -> change(Verdict.MISSING, "");
+      case ZERO -> isCandidateZero()
+          ? passed(Verdict.NO_CHANGE)
+          : change(Verdict.REGRESSION, samples.isEmpty()
+              ? "must be zero; the base has no value"
+              : "zero in every repeat of the base, but not of the candidate");
+      case PAIRED -> judgedByInterval(!isDisputed(), "the seeds neither show nor exclude a 5 % loss");
+      case INDEPENDENT ->
+          judgedByInterval(isSignificant, "a 5 % loss is neither shown nor excluded: raise run.repeats");
+    };
+  }
+
+  private FigureChange judgedByInterval(boolean isSignificant, String doubt) {
+    RatioInterval interval = interval();
+    if (interval == null) {
+      return change(Verdict.CANNOT_DECIDE,
+          "needs at least " + Comparison.neededRepeats(1) + " repeats in each run: try --set run.repeats=7");
     }
-    double[] ratios = samples.ratios();
-    double ratio = MedianInterval.median(ratios);
-    if (samples.isEqual()) {
-      return change(ratio, null, Verdict.NO_CHANGE_FOUND, "equal");
+    double loss = loss(ratio());
+    if (Math.max(loss(interval.low()), loss(interval.high())) < FigureChange.LEAST) {
+      return passed(
+          loss > -FigureChange.LEAST ? Verdict.NO_CHANGE : isSignificant ? Verdict.IMPROVEMENT : Verdict.NOT_WORSE);
     }
-    boolean isDisputed = Arrays.stream(ratios).anyMatch(each -> counts(each) && each > 1 != ratio > 1);
-    return counts(ratio) && isDisputed
-        ? change(ratio, null, Verdict.NO_CHANGE_FOUND, "better or worse, by seed")
-        : changed(ratio, null);
-  }
-
-  /// The verdict by a test, after the correction over all of them; `pValue` is empty if no test could find a change.
-  FigureChange judged(OptionalDouble pValue, int neededRepeats) {
-    double ratio = samples.medianRatio();
-    if (pValue.isEmpty()) {
-      return change(ratio, null, Verdict.CANNOT_DECIDE,
-          "cannot decide: needs " + neededRepeats + " or more repeats");
+    if (Double.isInfinite(loss) && Math.abs(metric.aggregate(samples.second()).median()) < FigureChange.LEAST) {
+      return change(Verdict.CANNOT_DECIDE, "rose from zero, but by less than " + FigureChange.LEAST);
     }
-    return pValue.getAsDouble() < Comparison.SIGNIFICANCE
-        ? changed(ratio, pValue.getAsDouble())
-        : change(ratio, pValue.getAsDouble(), Verdict.NO_CHANGE_FOUND, "no change found");
+    return isSignificant && loss >= FigureChange.LEAST
+        ? change(Verdict.REGRESSION, "")
+        : change(Verdict.CANNOT_DECIDE, doubt);
   }
 
-  /// The verdict on a change that is beyond doubt.
-  private FigureChange changed(double ratio, @Nullable Double pValue) {
-    if (!counts(ratio)) {
-      return change(ratio, pValue, Verdict.SMALL_CHANGE,
-          String.format(Locale.ROOT, "changed by less than %.0f %%", 100 * FigureChange.LEAST));
-    }
-    return ratio > 1 == metric.isMoreBetter()
-        ? change(ratio, pValue, Verdict.IMPROVEMENT, "better")
-        : change(ratio, pValue, Verdict.REGRESSION, "REGRESSION");
+  /// A repeat without a value may be the worst: a node that never recovers has no recovery time.
+  private FigureChange passed(Verdict verdict) {
+    return hasGaps ? change(Verdict.CANNOT_DECIDE, "some repeats of the candidate have no value") : change(verdict, "");
   }
 
-  /// Whether a ratio is far enough from 1. A figure that rises from zero has no ratio, and counts if it has risen
-  /// enough.
-  private boolean counts(double ratio) {
-    return Double.isInfinite(ratio)
-        ? MedianInterval.median(samples.second()) >= FigureChange.LEAST
-        : Math.abs(ratio - 1) >= FigureChange.LEAST;
+  private boolean isCandidateZero() {
+    return Arrays.stream(samples.second()).allMatch(each -> each == 0);
   }
 
-  private FigureChange change(@Nullable Double ratio, @Nullable Double pValue, Verdict verdict, String words) {
-    return new FigureChange(design, sweep, metric, phase, estimate(samples.first()), estimate(samples.second()), ratio, pValue,
-        verdict, words + (verdict == Verdict.NONE || note.isEmpty() ? "" : " (" + note + ")"));
+  /// Whether a seed changed in the opposite direction by enough to count.
+  private boolean isDisputed() {
+    boolean hasRisen = ratio() > 1;
+    return Arrays.stream(samples.ratios())
+        .anyMatch(each -> Math.abs(each - 1) >= FigureChange.LEAST && each > 1 != hasRisen);
   }
 
-  private static @Nullable Estimate estimate(double[] values) {
-    return values.length == 0 ? null : MedianInterval.estimate(values);
+  private double loss(double ratio) {
+    return metric.isMoreBetter() ? 1 - ratio : ratio - 1;
+  }
+
+  private double ratio() {
+    return basis == Basis.PAIRED && metric.spec().aggregation() == Aggregation.MEDIAN
+        ? MedianInterval.median(samples.ratios())
+        : SamplePair.ratio(estimate(samples.first()).median(), estimate(samples.second()).median());
+  }
+
+  /// The ratio of two worst repeats can lie outside the interval of the typical ratio, which is then widened.
+  private @Nullable RatioInterval interval() {
+    RatioInterval interval = switch (basis) {
+      case INDEPENDENT -> samples.interval();
+      case PAIRED -> {
+        Estimate ratios = MedianInterval.estimate(samples.ratios());
+        yield new RatioInterval(Objects.requireNonNullElse(ratios.low(), ratios.median()),
+            Objects.requireNonNullElse(ratios.high(), ratios.median()));
+      }
+      case ZERO, MISSING, NONE -> null;
+    };
+    return interval == null ? null : interval.including(ratio());
+  }
+
+  private FigureChange change(Verdict verdict, String reason) {
+    return new FigureChange(design, sweep, metric, samples.first().length == 0 ? null : estimate(samples.first()),
+        samples.second().length == 0 ? null : estimate(samples.second()),
+        basis == Basis.INDEPENDENT || basis == Basis.PAIRED ? ratio() : null, interval(), verdict,
+        reason + (reason.isEmpty() || note.isEmpty() ? "" : "; ") + note);
+  }
+
+  /// A rise from zero shows the repeat that caused it, which a median could hide.
+  private Estimate estimate(double[] values) {
+    return basis == Basis.ZERO
+        ? new Estimate(Arrays.stream(values).max().orElseThrow(), null, null, values.length)
+        : metric.aggregate(values);
   }
 }

@@ -3,6 +3,7 @@ package org.rumbench.analysis;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -15,8 +16,8 @@ import org.rumbench.result.RunRecord;
 /// @param base      its repeats in the first run
 /// @param candidate its repeats in the second
 record PointPair(CellSummary base, CellSummary candidate) {
-  /// Marks of repeats that no figure is compared of: without this, a run that fails more would have nothing to lose.
-  private static final List<MarkKind> BROKEN = List.of(MarkKind.FAILED, MarkKind.MISSED_WRITES, MarkKind.COPIES_DIFFER);
+  /// Warnings that exclude a repeat. A new one is a regression, or a run that fails more would have nothing to lose.
+  static final List<MarkKind> BROKEN = List.of(MarkKind.FAILED, MarkKind.MISSED_WRITES, MarkKind.COPIES_DIFFER);
 
   /// What both runs have, in the order of the second.
   static List<PointPair> of(RunRecord base, RunRecord candidate) {
@@ -27,6 +28,12 @@ record PointPair(CellSummary base, CellSummary candidate) {
         .toList();
   }
 
+  /// The designs and sweep points that `run` has and `other` lacks.
+  static List<String> onlyIn(RunRecord run, RunRecord other) {
+    Set<String> ids = CellSummary.of(other).stream().map(PointPair::id).collect(Collectors.toSet());
+    return CellSummary.of(run).stream().filter(each -> !ids.contains(id(each))).map(CellSummary::name).toList();
+  }
+
   private static String id(CellSummary summary) {
     return Cell.idOf(summary.design(), summary.sweep(), 0);
   }
@@ -34,16 +41,21 @@ record PointPair(CellSummary base, CellSummary candidate) {
   /// What the design did in the first run and does not do in the second; empty when there is no such thing.
   Optional<String> loss() {
     if (!base.measured().isEmpty() && candidate.measured().isEmpty()) {
-      return Optional.of(id(candidate) + ": no repeat was measured to the end: " + candidate.marks());
+      return Optional.of(candidate.name() + ": no repeat completed: " + candidate.marks());
     }
     for (MarkKind kind : BROKEN) {
       if (candidate.marks().contains(kind) && !base.marks().contains(kind)) {
-        return Optional.of(id(candidate) + ": marked " + Repeats.words(List.of(kind)) + ", which the first run is not");
+        return Optional.of(candidate.name() + ": new warning " + kind);
       }
     }
-    return !base.isOverloaded() && candidate.isOverloaded()
-        ? Optional.of(id(candidate) + ": no longer reaches its target rate")
+    return !base.isOverloaded() && candidate.isOverloaded() && offeredRates().stream().noneMatch(OfferedRates::hasRisen)
+        ? Optional.of(candidate.name() + ": no longer sustains the offered rate")
         : Optional.empty();
+  }
+
+  /// The offered rates of the open-loop phases that both have.
+  List<OfferedRates> offeredRates() {
+    return base.shown().phases().stream().flatMap(phase -> OfferedRates.of(this, phase.name()).stream()).toList();
   }
 
   /// Whether both were measured in virtual time.

@@ -42,6 +42,30 @@ final class RankSumTest {
     return Math.min(1, 2 / ways);
   }
 
+  /// Returns the largest `k` for which the `k`th smallest and `k`th largest of all pairwise ratios of two samples bound
+  /// a 95 % confidence interval (Hodges and Lehmann); 0 if the samples are too small.
+  static int intervalRank(int first, int second) {
+    int pairs = first * second;
+    if (first + second > MOST_EXACT) {
+      return (int) Math.max(0, pairs / 2.0 - 1.96 * Math.sqrt(pairs * (first + second + 1.0) / 12));
+    }
+    // The null distribution of U is given by the coefficients of a Gaussian binomial.
+    long[] ways = new long[pairs + 1];
+    ways[0] = 1;
+    for (int i = 1; i <= first; i++) {
+      for (int u = pairs; u >= second + i; u--) {
+        ways[u] -= ways[u - second - i];
+      }
+      for (int u = i; u <= pairs; u++) {
+        ways[u] += ways[u - i];
+      }
+    }
+    for (int u = 1; u <= pairs; u++) {
+      ways[u] += ways[u - 1];
+    }
+    return (int) Arrays.stream(ways).filter(tail -> 2.0 * tail / ways[pairs] < Comparison.SIGNIFICANCE).count();
+  }
+
   /// Twice the rank of each pooled value, so that shared ranks are whole; those of the first sample come first.
   private static int[] doubledRanks(double[] first, double[] second) {
     double[] pooled = Arrays.copyOf(first, first.length + second.length);

@@ -2,33 +2,39 @@ package org.rumbench.analysis;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.rumbench.result.Cell;
+import org.rumbench.result.MarkKind;
 import org.rumbench.result.Phase;
 import org.rumbench.result.Provenance;
 import org.rumbench.result.RunRecord;
 
-/// A difference between two runs other than their source, which makes them different experiments.
+/// A difference in the settings, machine or work of two runs. Unless it is a changed default, it makes them different
+/// experiments.
 ///
-/// Settings that change none of the figures that both runs have are ignored: those of other designs, where the data
-/// was, how often it was measured. A setting that only one source knows is part of that source, unless the command line
-/// gave it. In virtual time the machine makes no difference either.
+/// Settings that affect no common metric are ignored: those of other designs, the data directory, the repeats. A
+/// setting that only one build knows is part of that build, unless the command line gave it. In virtual time the
+/// machine makes no difference either.
 ///
 /// @param name      configuration key, or name of the fact
-/// @param base      what it was in the first run; null for a setting that its source did not know
-/// @param candidate what it was in the second run; null likewise
-public record SetupDifference(String name, @Nullable String base, @Nullable String candidate) {
+/// @param base      its value in the first run; null for a setting that its build did not know
+/// @param candidate its value in the second run; null likewise
+/// @param isDefault whether it is a setting that neither run set, so that it changed with the build
+public record SetupDifference(String name, @Nullable String base, @Nullable String candidate, boolean isDefault) {
+  private static final String WORKLOAD = "workload.";
   private static final String ENGINE = "engine.";
   private static final String CLUSTER = "cluster.";
   private static final String JVM = "jvm.";
   private static final double GIB = 1 << 30;
 
-  /// Settings that change no figure.
+  /// Settings that change no metric.
   private static final Set<String> WITHOUT_EFFECT =
       Set.of("cluster.basePort", "data.dir", "data.keep", "engines", "floor", "plugins.files", "plugins.path", "run.repeats");
 
@@ -58,13 +64,45 @@ public record SetupDifference(String name, @Nullable String base, @Nullable Stri
     keys.removeIf(key -> key.startsWith(CLUSTER) && isBare && !OF_BARE_ENGINES.contains(key));
     keys.removeIf(key -> key.startsWith(JVM) && isSimulated);
     keys.removeIf(key -> isOfSource(base, candidate, key) || isOfSource(candidate, base, key));
-    keys.forEach(key -> add(all, key, base.provenance().configuration().get(key),
-        candidate.provenance().configuration().get(key)));
+    keys.removeIf(key -> key.equals("rate.base") || isChosenRate(base, key) || isChosenRate(candidate, key));
+    for (String key : keys) {
+      String first = base.provenance().configuration().get(key);
+      String second = candidate.provenance().configuration().get(key);
+      if (!Objects.equals(first, second)) {
+        all.add(new SetupDifference(key, first, second,
+            isFromBuild(base, candidate, key) && isFromBuild(candidate, base, key)));
+      }
+    }
     if (!isSimulated) {
       addMachines(all, base.provenance(), candidate.provenance());
     }
     addWork(all, common);
     return List.copyOf(all);
+  }
+
+  /// Whether the key is the offered rate of a phase for which the experiment lets the run choose one. [OfferedRates]
+  /// covers this case.
+  private static boolean isChosenRate(RunRecord run, String key) {
+    Map<String, String> settings = run.provenance().configuration();
+    return ("0".equals(settings.get(key))
+            || !settings.getOrDefault(key.replace(".rate", ".commonShare"), "0").equals("0"))
+        && run.cells().stream().flatMap(cell -> cell.phases().stream())
+            .anyMatch(phase -> key.equals(phase.name() + ".rate"));
+  }
+
+  /// Whether `run` took the value of a key from its build. A record without explicit keys shows that only if the
+  /// builds can differ and its command line names neither the key nor a file that could have set it.
+  private static boolean isFromBuild(RunRecord run, RunRecord other, String key) {
+    Provenance own = run.provenance();
+    List<String> explicit = own.explicitKeys();
+    if (explicit != null) {
+      return !explicit.contains(key);
+    }
+    boolean canBuildsDiffer = !own.commit().equals(other.provenance().commit()) || own.isDirty()
+        || other.provenance().isDirty() || own.configuration().containsKey("plugins.files");
+    return canBuildsDiffer && run.experiment().name().equals(other.experiment().name()) && !isSwept(run, key)
+        && Stream.of(ENGINE, CLUSTER, JVM).anyMatch(key::startsWith)
+        && !own.commandLine().contains(key + "=") && !own.commandLine().matches("(?is).*(\\.ya?ml|@).*");
   }
 
   private static boolean isSwept(RunRecord run, String key) {
@@ -78,16 +116,16 @@ public record SetupDifference(String name, @Nullable String base, @Nullable Stri
 
   private static void add(List<SetupDifference> all, String name, @Nullable String base, @Nullable String candidate) {
     if (!Objects.equals(base, candidate)) {
-      all.add(new SetupDifference(name, base, candidate));
+      all.add(new SetupDifference(name, base, candidate, false));
     }
   }
 
   private static void addMachines(List<SetupDifference> all, Provenance base, Provenance candidate) {
     add(all, "host", base.host(), candidate.host());
-    add(all, "processor", base.cpu(), candidate.cpu());
-    add(all, "processors", Integer.toString(base.cores()), Integer.toString(candidate.cores()));
+    add(all, "CPU", base.cpu(), candidate.cpu());
+    add(all, "cores", Integer.toString(base.cores()), Integer.toString(candidate.cores()));
     add(all, "memory", memory(base), memory(candidate));
-    add(all, "system", base.kernel(), candidate.kernel());
+    add(all, "kernel", base.kernel(), candidate.kernel());
     add(all, "file system", base.filesystem(), candidate.filesystem());
     add(all, "Java", base.javaVersion(), candidate.javaVersion());
     // Most flags follow from settings that are already listed.
@@ -104,14 +142,21 @@ public record SetupDifference(String name, @Nullable String base, @Nullable Stri
       Optional<Cell> base = first(point.base());
       Optional<Cell> candidate = first(point.candidate());
       if (base.isPresent() && candidate.isPresent() && all.size() == others) {
-        add(all, "phases", phases(base.get()), phases(candidate.get()));
+        if (!endedEarly(base.get(), candidate.get()) && !endedEarly(candidate.get(), base.get())) {
+          add(all, "phases", phases(base.get()), phases(candidate.get()));
+        }
         // With other settings, other operations are no surprise.
-        if (all.isEmpty()) {
+        if (all.stream().allMatch(each -> each.isDefault && !each.name.startsWith(WORKLOAD))) {
           add(all, "operations", base.get().workload().operationStreamHash(),
               candidate.get().workload().operationStreamHash());
         }
       }
     }
+  }
+
+  /// A rate ladder stops at its first overloaded step.
+  private static boolean endedEarly(Cell cell, Cell other) {
+    return cell.hasMark(MarkKind.OVERLOADED) && phases(other).startsWith(phases(cell) + ", ");
   }
 
   /// The first repeat, which has the seed of the run, if it was measured.

@@ -5,13 +5,17 @@ import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.IntToDoubleFunction;
 import java.util.function.UnaryOperator;
 import org.rumbench.result.Cell;
 import org.rumbench.result.Mark;
 import org.rumbench.result.MarkKind;
+import org.rumbench.result.MetricSpec;
+import org.rumbench.result.MetricValue;
 import org.rumbench.result.Phase;
 import org.rumbench.result.Provenance;
 import org.rumbench.result.RunRecord;
+import org.rumbench.result.StudyResult;
 import org.rumbench.result.Workload;
 
 /// Copies of a run in which one thing is another.
@@ -19,8 +23,7 @@ final class ChangedRuns {
   private ChangedRuns() {}
 
   static RunRecord cells(RunRecord run, UnaryOperator<Cell> change) {
-    return RunRecord.sealed(run.id(), run.provenance(), run.experiment(), run.floor(),
-        run.cells().stream().map(change).toList());
+    return unsealed(run, run.provenance(), run.cells().stream().map(change).toList());
   }
 
   static Cell marked(Cell cell, MarkKind kind) {
@@ -63,13 +66,34 @@ final class ChangedRuns {
     return new Cell(cell.id(), cell.design(), cell.sweep(), cell.repeat(), cell.target(), cell.durability(),
         cell.storage(), isSimulated, cell.marks(), workload, phases, cell.ledger(), cell.amplifications(),
         cell.forecasts(), cell.space(), cell.memory(), cell.drain(), cell.shapes(), cell.events(), cell.stalls(),
-        cell.replicaWrites(), cell.faults(), "");
+        cell.replicaWrites(), cell.faults(), cell.drivers(), cell.studies(), "");
   }
 
   static RunRecord settings(RunRecord run, Map<String, String> settings, String commandLine) {
     SortedMap<String, String> configuration = new TreeMap<>(run.provenance().configuration());
     configuration.putAll(settings);
     return provenance(run, run.provenance().host(), run.provenance().commit(), configuration, commandLine);
+  }
+
+  static RunRecord explicit(RunRecord run, String... keys) {
+    Provenance of = run.provenance();
+    return unsealed(run, new Provenance(of.commit(), of.isDirty(), of.seed(), of.host(), of.cpu(), of.cores(),
+        of.memoryBytes(), of.kernel(), of.filesystem(), of.javaVersion(), of.jvmFlags(), of.configuration(),
+        of.startTime(), of.commandLine(), of.cache(), of.cellOrder(), List.of(keys), ""), run.cells());
+  }
+
+  static RunRecord unsealed(RunRecord run, Provenance provenance, List<Cell> cells) {
+    return new RunRecord(run.schemaVersion(), run.id(), provenance, run.experiment(), run.floor(), cells, "");
+  }
+
+  /// Adds a study metric with a value for each repeat; NaN leaves it out.
+  static RunRecord study(RunRecord run, MetricSpec metric, IntToDoubleFunction byRepeat) {
+    return cells(run, cell -> {
+      double value = byRepeat.applyAsDouble(cell.repeat());
+      return Double.isNaN(value)
+          ? cell
+          : cell.withStudy("test", new StudyResult(1, new TreeMap<>(), List.of(new MetricValue(metric, value))));
+    });
   }
 
   static RunRecord host(RunRecord run, String host) {

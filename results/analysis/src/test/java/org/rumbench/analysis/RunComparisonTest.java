@@ -4,13 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
-import java.util.SplittableRandom;
-import java.util.TreeMap;
-import java.util.stream.IntStream;
+import java.util.function.IntToDoubleFunction;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -18,15 +14,22 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.rumbench.analysis.FigureChange.Verdict;
+import org.rumbench.result.Direction;
+import org.rumbench.result.Experiment;
+import org.rumbench.result.Goal;
+import org.rumbench.result.GoalFigure;
 import org.rumbench.result.MarkKind;
+import org.rumbench.result.MetricKind;
+import org.rumbench.result.MetricSpec;
 import org.rumbench.result.Phase;
 import org.rumbench.result.RunFixture;
 import org.rumbench.result.RunRecord;
 import org.rumbench.result.RunStore;
 
-/// Two runs side by side: drawn samples for the statistics, an invented run and changed copies of it for the rules.
+/// The rules of a comparison, on an invented run and changed copies of it.
 final class RunComparisonTest {
-  private static final List<String> DESIGNS = List.of("leveled", "size-tiered", "bitcask", "wisckey");
+  private static final MetricSpec LOST = MetricSpec.of("test.lost", "Lost", "", Direction.ZERO, MetricKind.COUNT);
+  private static final MetricSpec TIME = MetricSpec.of("test.time", "Time", "s", Direction.LOWER, MetricKind.TIMED);
   private static final int REPEATS = 7;
 
   private static @Nullable RunRecord run;
@@ -41,65 +44,82 @@ final class RunComparisonTest {
     return Objects.requireNonNull(run);
   }
 
-  /// Goal: two runs of one source seldom show a regression, over all designs and figures together. Method: both drawn from
-  /// one skewed distribution, wide enough that the least change that counts is no help.
+  @ParameterizedTest
+  @EnumSource(MarkKind.class)
+  void oneLostWriteIsARegressionWhateverTheWarningOrSetup(MarkKind mark) {
+    RunRecord base = ChangedRuns.study(ChangedRuns.host(run(), "other"), LOST, _ -> 0);
+    RunRecord lossy = ChangedRuns.cells(ChangedRuns.study(run(), LOST, repeat -> repeat == 5 ? 1 : 0),
+        cell -> cell.repeat() == 5 ? ChangedRuns.marked(cell, mark) : cell);
+    RunComparison comparison = RunComparison.of(base, lossy);
+    assertThat(comparison.summary()).isEqualTo("2 regressions; not the same experiment: host other / bench-host");
+    assertThat(Objects.requireNonNull(comparison.regressions().getFirst().candidate()).median()).isOne();
+    assertThat(RunComparison.of(lossy, lossy).isWorse()).isFalse();
+  }
+
   @Test
-  void findsRegressionsInFewerThanFiveOfAHundredRunsOfOneSource() {
-    SplittableRandom random = new SplittableRandom(21);
-    int trials = 1_000;
-    int alarms = 0;
-    for (int trial = 0; trial < trials; trial++) {
-      alarms += RunComparison.judged(drawn(random)).stream().anyMatch(each -> each.verdict() == Verdict.REGRESSION) ? 1 : 0;
-    }
-    assertThat(alarms).isBetween(1, trials / 20 - 1);
+  void judgesStudyMetricsByDirectionAndAggregation() {
+    assertThat(verdict(LOST, _ -> 0, _ -> 0)).isEqualTo(Verdict.NO_CHANGE);
+    assertThat(verdict(LOST, _ -> Double.NaN, _ -> 1)).isEqualTo(Verdict.REGRESSION);
+    assertThat(verdict(LOST, _ -> 10, _ -> 20)).isEqualTo(Verdict.REGRESSION);
+    assertThat(verdict(TIME, _ -> 1, repeat -> repeat == 2 ? 9 : 1)).isEqualTo(Verdict.NO_CHANGE);
+    assertThat(verdict(TIME.ofWorstRepeat(), _ -> 1, repeat -> repeat == 2 ? 9 : 1)).isEqualTo(Verdict.CANNOT_DECIDE);
+    assertThat(verdict(TIME.ofWorstRepeat(), _ -> 1, _ -> 9)).isEqualTo(Verdict.REGRESSION);
   }
 
-  /// Method: as above, but one figure of one design is half as good again in the base.
   @Test
-  void findsTheOneFigureThatBecameWorse() {
-    SplittableRandom random = new SplittableRandom(22);
-    for (int changed = 0; changed < drawn(random).size(); changed++) {
-      List<FigurePair> pairs = new ArrayList<>(drawn(random));
-      FigurePair pair = pairs.get(changed);
-      double factor = pair.metric().isMoreBetter() ? 0.2 : 5;
-      pairs.set(changed, pair(pair.design(), pair.metric(), pair.samples().first(),
-          Arrays.stream(pair.samples().second()).map(each -> factor * each).toArray()));
-      assertThat(RunComparison.judged(pairs).get(changed).verdict()).isEqualTo(Verdict.REGRESSION);
-    }
+  void nothingThatTheCandidateLacksPasses() {
+    assertThat(verdict(TIME, _ -> 1, repeat -> repeat == 2 ? Double.NaN : 1)).isEqualTo(Verdict.CANNOT_DECIDE);
+    RunRecord base = ChangedRuns.cells(run(), ChangedRuns::simulated);
+    assertThat(RunComparison.of(base, base).summary()).isEqualTo("no change (14 metrics)");
+    assertThat(RunComparison.of(ChangedRuns.study(base, LOST, _ -> 0), base).summary())
+        .isEqualTo("cannot decide (16 metrics, 2 missing)");
+    RunRecord fewer = ChangedRuns.unsealed(base, base.provenance(),
+        base.cells().stream().filter(cell -> cell.design().equals("leveled")).toList());
+    assertThat(RunComparison.of(base, fewer).summary())
+        .isEqualTo("cannot decide (7 metrics); missing in the candidate: bitcask");
+    assertThat(RunComparison.of(fewer, base).added()).containsExactly("bitcask");
   }
 
-  /// However certain, and also where every repeat agrees.
   @Test
-  void letsSmallChangesPass() {
-    double[] base = IntStream.range(0, REPEATS).mapToDouble(i -> 1_000 + i).toArray();
-    double[] less = Arrays.stream(base).map(each -> 0.96 * each).toArray();
-    double[] muchLess = Arrays.stream(base).map(each -> 0.94 * each).toArray();
-    List<FigureChange> changes = RunComparison.judged(List.of(pair("leveled", Metric.MAX_THROUGHPUT, base, less),
-        pair("leveled", Metric.MAX_THROUGHPUT, base, muchLess), pair("leveled", Metric.ENGINE_WRITE, base, muchLess)));
-    assertThat(changes.stream().map(FigureChange::verdict))
-        .containsExactly(Verdict.SMALL_CHANGE, Verdict.REGRESSION, Verdict.IMPROVEMENT);
+  void judgesTheMetricsOfGoalsAndOnRequestAll() {
+    List<Goal> goals = List.of(
+        new Goal("a", null, null, null, null, GoalFigure.RATE, Phase.LOAD, null, false, 1.0, null),
+        new Goal("b", null, null, null, null, null, null, null, false, null, 1.0, Metric.READ_P50.spec()));
+    Experiment of = run().experiment();
+    RunRecord base = new RunRecord(1, "goals", run().provenance(), new Experiment(of.name(), "", "", of.designs(),
+        of.sweepKeys(), REPEATS, null, goals, List.of("write-p50"), List.of(), ""), run().floor(), run().cells(), "");
+    RunRecord slower = ChangedRuns.cells(run(), cell -> ChangedRuns.rate(cell, Phase.LOAD, 0.5));
+    assertThat(RunComparison.of(base, slower).changes()).extracting(FigureChange::metric)
+        .contains(Metric.READ_P50, Metric.WRITE_P50, Metric.MAX_THROUGHPUT);
+    assertThat(RunComparison.of(base, slower).regressions()).hasSize(2);
+    assertThat(RunComparison.of(run(), slower).regressions()).isEmpty();
+    assertThat(RunComparison.of(run(), slower, true).regressions()).extracting(FigureChange::metric)
+        .containsOnly(Metric.LOAD_THROUGHPUT);
   }
 
-  private static List<FigurePair> drawn(SplittableRandom random) {
-    return DESIGNS.stream().flatMap(design -> RunComparison.headlines(run()).stream()
-        .map(metric -> pair(design, metric, sample(random), sample(random)))).toList();
+  @Test
+  void anotherOfferedRateRemovesOnlyTheVerdictsThatDependOnIt() {
+    RunRecord base = ChangedRuns.study(run(), TIME.inPhase(Phase.MAX), _ -> 1);
+    RunRecord lower = ChangedRuns.cells(base, cell -> ChangedRuns.rate(cell, Phase.RUN, 0.5));
+    assertThat(RunComparison.of(base, lower).changes()).filteredOn(each -> each.verdict() == Verdict.NONE)
+        .extracting(FigureChange::metric).containsOnly(Metric.READ_P99, Metric.WRITE_P99);
+    assertThat(RunComparison.of(base, lower, true).isWorse()).isFalse();
+    RunRecord overloaded = ChangedRuns.cells(base, cell -> ChangedRuns.marked(cell, MarkKind.OVERLOADED));
+    assertThat(RunComparison.of(lower, overloaded).isWorse()).isFalse();
   }
 
-  private static double[] sample(SplittableRandom random) {
-    return IntStream.range(0, REPEATS).mapToDouble(i -> 100 * Math.exp(0.2 * random.nextGaussian())).toArray();
-  }
-
-  private static FigurePair pair(String design, Metric metric, double[] base, double[] candidate) {
-    return new FigurePair(design, new TreeMap<>(), metric, "", new SamplePair(base, candidate), false, "", "");
+  private static Verdict verdict(MetricSpec metric, IntToDoubleFunction base, IntToDoubleFunction candidate) {
+    return change(RunComparison.of(ChangedRuns.study(run(), metric, base), ChangedRuns.study(run(), metric, candidate)),
+        Metric.stored(metric)).verdict();
   }
 
   @Test
   void saysHowManyRepeatsItNeeds() {
     RunRecord few = ChangedRuns.cells(run(), cell -> cell.repeat() <= 3 ? cell : ChangedRuns.marked(cell, MarkKind.PARTIAL));
     RunComparison comparison = RunComparison.of(few, few);
-    assertThat(change(comparison, Metric.ENGINE_WRITE).words())
-        .isEqualTo("cannot decide: needs 6 or more repeats (8 left out: partial)");
-    assertThat(comparison.summary()).isEqualTo("no verdict on any of 14 figures: see the reasons");
+    assertThat(change(comparison, Metric.ENGINE_WRITE).note())
+        .isEqualTo("needs at least 4 repeats in each run: try --set run.repeats=7; 8 excluded: partial");
+    assertThat(comparison.summary()).isEqualTo("cannot decide (14 metrics, 14 undecided)");
   }
 
   /// A gate must not open because there is nothing left to compare.
@@ -108,12 +128,12 @@ final class RunComparisonTest {
     RunRecord failed = ChangedRuns.cells(run(), cell -> ChangedRuns.marked(cell, MarkKind.FAILED));
     RunComparison comparison = RunComparison.of(run(), failed);
     assertThat(comparison.isWorse()).isTrue();
-    assertThat(comparison.losses()).hasSize(2).allMatch(loss -> loss.contains("no repeat was measured to the end"));
+    assertThat(comparison.losses()).hasSize(2).allMatch(loss -> loss.contains("no repeat completed"));
     assertThat(comparison.summary()).startsWith("2 regressions");
     RunRecord overloaded = ChangedRuns.cells(run(), cell -> ChangedRuns.marked(cell, MarkKind.OVERLOADED));
     assertThat(RunComparison.of(run(), overloaded).losses()).hasSize(2);
     RunRecord spared = ChangedRuns.cells(run(), cell -> ChangedRuns.marked(cell, MarkKind.MISSED_WRITES));
-    assertThat(RunComparison.of(run(), spared).losses()).hasSize(2).allMatch(loss -> loss.contains("marked missed writes"));
+    assertThat(RunComparison.of(run(), spared).losses()).hasSize(2).allMatch(loss -> loss.contains("MISSED_WRITES"));
     assertThat(RunComparison.of(spared, spared).losses()).isEmpty();
     assertThat(RunComparison.of(overloaded, run()).isWorse()).isFalse();
   }
@@ -132,22 +152,22 @@ final class RunComparisonTest {
   void profiledRunsAndSharesGetNoVerdict(MarkKind mark) {
     RunRecord marked = ChangedRuns.cells(run(), cell ->
         ChangedRuns.marked(ChangedRuns.rate(cell, Phase.MAX, 0.3), mark));
-    assertThat(RunComparison.of(run(), marked).summary()).startsWith("no verdict on any of 14 figures");
+    assertThat(RunComparison.of(run(), marked).summary()).startsWith("cannot decide (14 metrics, 14 undecided)");
     assertThat(RunComparison.of(run(), marked).isWorse()).isFalse();
   }
 
   @Test
   void responseTimesOfPhasesWithOtherNamesAreCompared() {
     RunRecord rush = RunFixture.withPhase(run(), "rush");
-    assertThat(RunComparison.of(rush, rush).changes()).anyMatch(change -> change.title().equals("Read response p99, rush"));
+    assertThat(RunComparison.of(rush, rush).changes()).anyMatch(change -> change.metric().key().equals("rush.read-p99"));
   }
 
   @Test
   void findsWhatBecameSlower() {
     RunComparison comparison = RunComparison.of(run(), ChangedRuns.cells(run(), cell -> ChangedRuns.rate(cell, Phase.MAX, 0.5)));
     assertThat(comparison.regressions()).hasSize(2)
-        .allMatch(each -> each.metric().equals(Metric.MAX_THROUGHPUT) && each.words().equals("REGRESSION"));
-    assertThat(comparison.summary()).isEqualTo("2 regressions of 14 figures");
+        .allMatch(each -> each.metric().equals(Metric.MAX_THROUGHPUT));
+    assertThat(comparison.summary()).startsWith("2 regressions (14 metrics");
     assertThat(RunComparison.of(run(), run()).regressions()).isEmpty();
   }
 
@@ -156,31 +176,31 @@ final class RunComparisonTest {
   void restsNoVerdictOnDisturbedTimes() {
     RunRecord disturbed = ChangedRuns.cells(run(), cell -> ChangedRuns.marked(ChangedRuns.rate(cell, Phase.MAX, 0.5), MarkKind.DISTURBED));
     RunComparison comparison = RunComparison.of(run(), disturbed);
-    assertThat(change(comparison, Metric.MAX_THROUGHPUT).words()).isEqualTo("no verdict: disturbed");
+    assertThat(change(comparison, Metric.MAX_THROUGHPUT).note()).isEqualTo("7 excluded: disturbed");
     assertThat(change(comparison, Metric.MAX_THROUGHPUT).ratio()).isNull();
-    assertThat(change(comparison, Metric.ENGINE_WRITE).words()).isEqualTo("no change found (7 disturbed)");
+    assertThat(change(comparison, Metric.ENGINE_WRITE).interval()).isNotNull();
   }
 
   @Test
   void comparesNoLatenciesOfOverloadedRepeatsOrOtherRates() {
     RunRecord overloaded = ChangedRuns.cells(run(), cell -> ChangedRuns.marked(cell, MarkKind.OVERLOADED));
-    assertThat(change(RunComparison.of(run(), overloaded), Metric.READ_P99).words()).isEqualTo("no verdict: overloaded");
+    assertThat(change(RunComparison.of(run(), overloaded), Metric.READ_P99).note()).isEqualTo("7 excluded: overloaded");
     assertThat(change(RunComparison.of(run(), overloaded), Metric.MAX_THROUGHPUT).verdict())
-        .isEqualTo(Verdict.NO_CHANGE_FOUND);
+        .isIn(Verdict.NO_CHANGE, Verdict.CANNOT_DECIDE);
     RunRecord faster = ChangedRuns.cells(run(), cell -> ChangedRuns.rate(cell, Phase.RUN, 1.02));
-    assertThat(change(RunComparison.of(run(), faster), Metric.READ_P99).words())
-        .matches("no verdict: at another rate, [0-9]+ / [0-9]+ op/s");
+    assertThat(change(RunComparison.of(run(), faster), Metric.READ_P99).note())
+        .matches("offered rates differ, ([0-9]+) / [0-9]+ op/s: run the candidate with --set run.rate=\\1");
     RunRecord hardly = ChangedRuns.cells(run(), cell -> ChangedRuns.rate(cell, Phase.RUN, 1.005));
-    assertThat(change(RunComparison.of(run(), hardly), Metric.READ_P99).verdict()).isEqualTo(Verdict.NO_CHANGE_FOUND);
+    assertThat(change(RunComparison.of(run(), hardly), Metric.READ_P99).verdict()).isIn(Verdict.NO_CHANGE, Verdict.CANNOT_DECIDE);
   }
 
   /// One repeat will do, since equal seeds give equal figures.
   @Test
   void comparesSimulatedFiguresWithoutATest() {
     RunRecord base = ChangedRuns.cells(run(), cell -> ChangedRuns.simulated(cell.repeat() == 1 ? cell : ChangedRuns.marked(cell, MarkKind.PARTIAL)));
-    assertThat(change(RunComparison.of(base, base), Metric.MAX_THROUGHPUT).words()).startsWith("equal");
+    assertThat(change(RunComparison.of(base, base), Metric.MAX_THROUGHPUT).verdict()).isEqualTo(Verdict.NO_CHANGE);
     assertThat(change(RunComparison.of(base, ChangedRuns.cells(base, cell -> ChangedRuns.rate(cell, Phase.MAX, 0.97))), Metric.MAX_THROUGHPUT)
-        .verdict()).isEqualTo(Verdict.SMALL_CHANGE);
+        .verdict()).isEqualTo(Verdict.NO_CHANGE);
     assertThat(change(RunComparison.of(base, ChangedRuns.cells(base, cell -> ChangedRuns.rate(cell, Phase.MAX, 0.9))), Metric.MAX_THROUGHPUT)
         .verdict()).isEqualTo(Verdict.REGRESSION);
   }
@@ -189,7 +209,7 @@ final class RunComparisonTest {
   void claimsNothingWhereSeedsContradictEachOther() {
     RunRecord base = ChangedRuns.cells(run(), ChangedRuns::simulated);
     RunRecord mixed = ChangedRuns.cells(base, cell -> ChangedRuns.rate(cell, Phase.MAX, cell.repeat() == 3 ? 1.2 : 0.9));
-    assertThat(change(RunComparison.of(base, mixed), Metric.MAX_THROUGHPUT).words()).isEqualTo("better or worse, by seed");
+    assertThat(change(RunComparison.of(base, mixed), Metric.MAX_THROUGHPUT).verdict()).isEqualTo(Verdict.CANNOT_DECIDE);
   }
 
   @Test

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.rumbench.result.MarkKind;
 import org.rumbench.result.Phase;
 import org.rumbench.result.RunFixture;
 import org.rumbench.result.RunRecord;
@@ -15,6 +16,8 @@ import org.rumbench.result.RunStore;
 
 /// What makes two runs different experiments. Method: an invented run beside copies in which one thing is another.
 final class SetupDifferenceTest {
+  private static final String OPTION = "engine.leveled.level0Runs";
+
   @TempDir private Path root;
 
   private RunRecord run() throws IOException {
@@ -57,6 +60,52 @@ final class SetupDifferenceTest {
     assertThat(differences(run, ChangedRuns.settings(run, added, "run quickstart"))).isEmpty();
     assertThat(differences(run, ChangedRuns.settings(run, added, "run quickstart --set engine.leveled.added=true")))
         .containsExactly("engine.leveled.added unknown / true");
+  }
+
+  @Test
+  void aChangedDefaultIsAChangedBuild() throws IOException {
+    RunRecord run = ChangedRuns.cells(run(), ChangedRuns::simulated);
+    RunRecord base = ChangedRuns.explicit(ChangedRuns.settings(run, Map.of(OPTION, "4"), ""));
+    RunRecord slower = ChangedRuns.settings(ChangedRuns.cells(run, cell -> ChangedRuns.rate(cell, Phase.MAX, 0.5)),
+        Map.of(OPTION, "1"), "");
+    RunComparison comparison = RunComparison.of(base, ChangedRuns.explicit(slower));
+    assertThat(comparison.isWorse()).isTrue();
+    assertThat(comparison.changedDefaults()).extracting(SetupDifference::words).containsExactly(OPTION + " 4 / 1");
+    assertThat(differences(base, ChangedRuns.explicit(slower, OPTION))).containsExactly(OPTION + " 4 / 1");
+    assertThat(differences(ChangedRuns.explicit(slower, OPTION), base)).containsExactly(OPTION + " 1 / 4");
+  }
+
+  @Test
+  void anOldRecordHasADefaultOnlyIfTheUserCannotHaveSetIt() throws IOException {
+    RunRecord run = run();
+    RunRecord base = ChangedRuns.settings(run, Map.of(OPTION, "4"), "run quickstart");
+    RunRecord next = ChangedRuns.commit(run, "next");
+    Map<String, String> changed = Map.of(OPTION, "1");
+    assertThat(differences(base, ChangedRuns.settings(next, changed, "run quickstart"))).isEmpty();
+    assertThat(differences(base, ChangedRuns.settings(run, changed, "run quickstart"))).as("one build").hasSize(1);
+    for (String command : List.of("run mine.YAML", "run @arguments", "run quickstart --set " + OPTION + "=1")) {
+      assertThat(differences(base, ChangedRuns.settings(next, changed, command))).as(command).hasSize(1);
+    }
+  }
+
+  @Test
+  void settingARateThatTheBaseChoseIsTheSameExperiment() throws IOException {
+    RunRecord run = run();
+    RunRecord fixed = ChangedRuns.settings(run, Map.of("run.rate", "60"), "--set run.rate=60");
+    assertThat(differences(ChangedRuns.settings(run, Map.of("run.rate", "0"), ""), fixed)).isEmpty();
+    assertThat(differences(ChangedRuns.settings(run, Map.of("run.rate", "30"), "--set run.rate=30"), fixed)).hasSize(1);
+    RunRecord common = ChangedRuns.settings(fixed, Map.of("run.commonShare", "0.2", "rate.base", "0"), "");
+    assertThat(differences(common, ChangedRuns.settings(common, Map.of("run.rate", "9", "rate.base", "8000"), "")))
+        .isEmpty();
+  }
+
+  @Test
+  void aLadderThatEndsEarlyIsTheSameExperiment() throws IOException {
+    RunRecord run = run();
+    RunRecord shorter = ChangedRuns.cells(run, cell -> ChangedRuns.withoutPhase(cell, Phase.RUN));
+    assertThat(differences(run, shorter)).hasSize(1);
+    assertThat(differences(run, ChangedRuns.cells(shorter, cell -> ChangedRuns.marked(cell, MarkKind.OVERLOADED))))
+        .isEmpty();
   }
 
   @Test

@@ -4,6 +4,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /// Origin of a run: source, machine, virtual machine and effective configuration.
 ///
@@ -23,6 +24,7 @@ import java.util.TreeMap;
 /// @param commandLine command line that started the run.
 /// @param cache page cache treatment, equal for all cells.
 /// @param cellOrder cell ids in the order in which they really ran.
+/// @param explicitKeys keys set by the experiment file, a workload file or the command line; absent in older records.
 /// @param digest SHA-256 over this section without this field.
 public record Provenance(
     String commit,
@@ -41,6 +43,7 @@ public record Provenance(
     String commandLine,
     CacheState cache,
     List<String> cellOrder,
+    @Nullable List<String> explicitKeys,
     String digest) {
 
   /// Copies the collections.
@@ -48,11 +51,21 @@ public record Provenance(
     jvmFlags = List.copyOf(jvmFlags);
     configuration = Collections.unmodifiableSortedMap(new TreeMap<>(configuration));
     cellOrder = List.copyOf(cellOrder);
+    explicitKeys = explicitKeys == null ? null : List.copyOf(explicitKeys);
+  }
+
+  /// A provenance that does not say which keys were set explicitly.
+  public Provenance(
+      String commit, boolean isDirty, long seed, String host, String cpu, int cores, long memoryBytes, String kernel,
+      String filesystem, String javaVersion, List<String> jvmFlags, SortedMap<String, String> configuration,
+      String startTime, String commandLine, CacheState cache, List<String> cellOrder, String digest) {
+    this(commit, isDirty, seed, host, cpu, cores, memoryBytes, kernel, filesystem, javaVersion, jvmFlags, configuration,
+        startTime, commandLine, cache, cellOrder, null, digest);
   }
 
   /// Returns this provenance with the given order of cells.
   public Provenance withCellOrder(List<String> order) {
     return new Provenance(commit, isDirty, seed, host, cpu, cores, memoryBytes, kernel, filesystem, javaVersion,
-        jvmFlags, configuration, startTime, commandLine, cache, order, "");
+        jvmFlags, configuration, startTime, commandLine, cache, order, explicitKeys, "");
   }
 }

@@ -11,14 +11,18 @@ import org.rumbench.result.RunStore;
 import org.rumbench.study.Studies;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /// `compare`: whether a run is worse than an earlier one.
 @Command(name = "compare",
-    description = {"Compare the figures of two stored runs, design by design; exit status 1 when one became worse.",
-      "Runs of different experiments or machines stand side by side without a verdict."},
+    description = {"Compare the metrics of two stored runs, design by design; exit code 1 on a regression.",
+      "Runs with different settings or machines get no verdict, except on lost writes and similar failures."},
     mixinStandardHelpOptions = true)
 final class CompareCommand implements Callable<Integer> {
+  private static final int REGRESSION = 1;
+  private static final int UNDECIDED = 4;
+
   @Parameters(index = "0", paramLabel = "BASE", description = "A run directory or its name.")
   @SuppressWarnings("NullAway.Init") // required
   private String base;
@@ -26,6 +30,14 @@ final class CompareCommand implements Callable<Integer> {
   @Parameters(index = "1", paramLabel = "CANDIDATE", description = "The run to compare with BASE.")
   @SuppressWarnings("NullAway.Init") // required
   private String candidate;
+
+  @Option(names = "--strict",
+      description = "Exit with code 4 if no regression is found but a metric is undecided, missing or not comparable.")
+  private boolean isStrict;
+
+  @Option(names = "--all",
+      description = "Judge every metric that has a direction, not only headline, goal and study metrics.")
+  private boolean isAll;
 
   @CommandLine.Spec
   @SuppressWarnings("NullAway.Init") // picocli sets it before call
@@ -35,14 +47,14 @@ final class CompareCommand implements Callable<Integer> {
   public Integer call() {
     RunRecord first = load(base);
     RunRecord second = load(candidate);
-    RunComparison comparison = RunComparison.of(first, second);
+    RunComparison comparison = RunComparison.of(first, second, isAll);
     if (comparison.changes().isEmpty()) {
       throw new UserException(base + " and " + candidate + " have " + comparison.summary());
     }
     PrintWriter out = spec.commandLine().getOut();
     out.print(ComparisonTable.render(first, second, comparison));
     out.flush();
-    return comparison.isWorse() ? 1 : 0;
+    return comparison.isWorse() ? REGRESSION : isStrict && !comparison.isDecided() ? UNDECIDED : 0;
   }
 
   private static RunRecord load(String run) {

@@ -19,6 +19,7 @@ import picocli.CommandLine.Command;
       "1:a check or a cell failed, or a metric regressed",
       "2:invalid usage or input",
       "3:overloaded: the offered rate was not sustained",
+      "4:compare --strict: no verdict",
       "130:interrupted"
     },
     subcommands = {

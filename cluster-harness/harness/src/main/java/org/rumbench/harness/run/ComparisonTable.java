@@ -6,60 +6,104 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.rumbench.analysis.Estimate;
 import org.rumbench.analysis.FigureChange;
+import org.rumbench.analysis.RatioInterval;
 import org.rumbench.analysis.RunComparison;
+import org.rumbench.result.Aggregation;
 import org.rumbench.result.Mark;
 import org.rumbench.result.MarkKind;
+import org.rumbench.result.MetricSpec;
 import org.rumbench.result.Provenance;
 import org.rumbench.result.RunRecord;
 
-/// Two runs side by side as a table for the terminal, one line per figure.
+/// A comparison of two runs for the terminal: one line per metric, grouped by design, with reasons as footnotes.
 public final class ComparisonTable {
-  private static final List<String> HEADER = List.of("design", "figure", "base", "candidate", "ratio", "p", "verdict");
+  private static final List<String> HEADER = List.of("metric", "base", "candidate", "ratio", "interval", "verdict");
 
   private ComparisonTable() {}
 
-  /// The table, with what the two runs are above it, and the meaning and the summary of the verdicts below it.
+  /// The two runs, the table, its notes, and the summary as the last line.
   public static String render(RunRecord base, RunRecord candidate, RunComparison comparison) {
-    List<List<String>> rows = new ArrayList<>();
-    rows.add(HEADER);
-    comparison.changes().forEach(change -> rows.add(row(change)));
-    return TextTable.render(List.of(source("base", base), source("candidate", candidate)), 4) + "\n"
-        + TextTable.render(rows, 2) + "medians of the repeats\n"
-        + (comparison.isOfOneExperiment() ? RunComparison.rules() + "\n" : "") + "\n"
-        + comparison.losses().stream().map(loss -> "REGRESSION " + loss + "\n").collect(Collectors.joining())
-        + comparison.summary() + "\n";
+    List<FigureChange> changes = comparison.changes();
+    List<String> notes = changes.stream().map(FigureChange::note).filter(note -> !note.isEmpty()).distinct().toList();
+    List<String> lines = new ArrayList<>();
+    addRun(lines, "base", base);
+    addRun(lines, "candidate", candidate);
+    lines.add("");
+    addTable(lines, changes, notes);
+    lines.add("");
+    for (int i = 0; i < notes.size(); i++) {
+      lines.add(RunText.wrap("[" + (i + 1) + "] " + notes.get(i)).stripTrailing());
+    }
+    if (comparison.isOfOneExperiment()) {
+      lines.add(RunText.wrap(RunComparison.rules()).stripTrailing());
+    }
+    if (!lines.getLast().isEmpty()) {
+      lines.add("");
+    }
+    comparison.changedDefaults().forEach(each -> lines.add("changed default: " + each.words()));
+    comparison.added().forEach(name -> lines.add("only in the candidate, not compared: " + name));
+    comparison.losses().forEach(loss -> lines.add("REGRESSION " + loss));
+    lines.add(comparison.summary());
+    return String.join("\n", lines) + "\n";
   }
 
-  private static List<String> source(String role, RunRecord run) {
+  private static void addRun(List<String> lines, String role, RunRecord run) {
     Provenance provenance = run.provenance();
+    lines.add(String.format(Locale.ROOT, "%-10s %s  %.19s  commit %.12s%s", role, run.id(), provenance.startTime(),
+        provenance.commit(), provenance.isDirty() ? " (modified)" : ""));
     Map<MarkKind, Long> marks = run.cells().stream()
         .flatMap(cell -> cell.marks().stream().map(Mark::kind).distinct())
         .collect(Collectors.groupingBy(kind -> kind, TreeMap::new, Collectors.counting()));
-    return List.of(role, run.id(), provenance.startTime(),
-        "commit " + provenance.commit() + (provenance.isDirty() ? " with uncommitted changes" : ""),
-        marks.isEmpty() ? "" : marks.entrySet().stream().map(entry -> entry.getValue() + " " + entry.getKey())
-            .collect(Collectors.joining(", ", "cells: " + run.cells().size() + ", of them ", "")));
+    if (!marks.isEmpty()) {
+      lines.add(marks.entrySet().stream().map(entry -> entry.getValue() + " " + entry.getKey())
+          .collect(Collectors.joining(", ", "           cells: " + run.cells().size() + "; warnings: ", "")));
+    }
   }
 
-  private static List<String> row(FigureChange change) {
-    String unit = change.metric().unit();
+  private static void addTable(List<String> lines, List<FigureChange> changes, List<String> notes) {
+    List<String> rows = TextTable.render(
+        Stream.concat(Stream.of(HEADER), changes.stream().map(change -> row(change, notes))).toList(), 1)
+        .lines().toList();
+    lines.add("  " + rows.getFirst());
+    for (int i = 0; i < changes.size(); i++) {
+      if (i == 0 || !design(changes.get(i)).equals(design(changes.get(i - 1)))) {
+        lines.add(design(changes.get(i)));
+      }
+      lines.add("  " + rows.get(i + 1));
+    }
+  }
+
+  private static String design(FigureChange change) {
+    return change.design() + change.sweep().entrySet().stream().map(each -> " " + each).collect(Collectors.joining());
+  }
+
+  private static List<String> row(FigureChange change, List<String> notes) {
+    MetricSpec metric = change.metric().spec();
+    RatioInterval interval = change.interval();
     return List.of(
-        change.sweep().isEmpty() ? change.design() : change.design() + " " + change.sweep().entrySet().stream()
-            .map(Map.Entry::toString).collect(Collectors.joining(" ")),
-        // Not every terminal can show the sign of a ratio, and the titles of figures per read already say so.
-        change.title() + (unit.matches("×|per read") ? "" : ", " + unit),
-        figure(change.base()), figure(change.candidate()), change.ratio() == null ? "-" : number(change.ratio()),
-        change.pValue() == null ? "-" : number(change.pValue()), change.words());
+        // Not every terminal can show the multiplication sign, and titles already say "per read".
+        (metric.unit().matches("×|per read") ? metric.title() : metric.heading())
+            + (metric.aggregation() == Aggregation.WORST ? " (worst repeat)" : ""),
+        value(change.base()), value(change.candidate()), change.ratio() == null ? "-" : number(change.ratio()),
+        interval == null ? "-" : number(interval.low()) + ".." + number(interval.high()),
+        change.verdict().words() + (change.note().isEmpty() ? "" : " [" + (notes.indexOf(change.note()) + 1) + "]"));
   }
 
-  private static String figure(@Nullable Estimate estimate) {
-    return estimate == null ? "-" : number(estimate.median());
+  private static String value(@Nullable Estimate estimate) {
+    if (estimate == null) {
+      return "-";
+    }
+    double value = estimate.median();
+    return value == Math.rint(value) ? String.format(Locale.ROOT, "%,.0f", value) : number(value);
   }
 
   private static String number(double value) {
-    return String.format(Locale.ROOT, value >= 100 ? "%,.0f" : value >= 10 ? "%.1f" : "%.3f", value);
+    return value == Double.POSITIVE_INFINITY
+        ? "inf"
+        : String.format(Locale.ROOT, value >= 100 ? "%,.0f" : value >= 10 ? "%.1f" : "%.3f", value);
   }
 }

@@ -1,0 +1,116 @@
+package org.rumbench.analysis;
+
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalDouble;
+import java.util.Set;
+import org.rumbench.analysis.FigurePair.Basis;
+import org.rumbench.result.Aggregation;
+import org.rumbench.result.Cell;
+import org.rumbench.result.Direction;
+import org.rumbench.result.MarkKind;
+
+/// Selects the repeats of two runs on which the verdict on a metric may rest.
+///
+/// @param point  a design at one sweep point in both runs
+/// @param metric the metric
+record SampleSelection(PointPair point, Metric metric) {
+  /// Counts that include the work of open-loop phases.
+  private static final Set<Metric> RATE_DEPENDENT =
+      Set.of(Metric.DEBT, Metric.ENGINE_WRITE_BURST, Metric.ENGINE_SPACE_PEAK, Metric.MEMORY_PEAK);
+
+  /// The samples; empty if neither run has the metric at this point.
+  Optional<FigurePair> pair() {
+    SamplePair all = samples(point.base().cells(), point.candidate().cells());
+    if (all.second().length == 0) {
+      return all.first().length == 0 ? Optional.empty() : Optional.of(pair(all, Basis.MISSING, ""));
+    }
+    if (metric.spec().direction() == Direction.ZERO && Arrays.stream(all.first()).allMatch(each -> each == 0)) {
+      return Optional.of(pair(all, Basis.ZERO, ""));
+    }
+    String refusal = all.isEmpty()
+        ? "the base has no value"
+        : point.isOfTwoTimes() ? "only one run is simulated" : otherRate();
+    if (!refusal.isEmpty()) {
+      return Optional.of(refused(refusal));
+    }
+    // Equal simulated values are unchanged, whatever their warnings.
+    SamplePair paired = ofEqualSeeds(point.base().measured(), point.candidate().measured());
+    return Optional.of(point.isSimulated() && all.isEqual() && !paired.isEmpty()
+        ? pair(paired, Basis.PAIRED, "")
+        : ofUsableRepeats());
+  }
+
+  private FigurePair pair(SamplePair samples, Basis basis, String note) {
+    return new FigurePair(point.base().design(), point.base().sweep(), metric, samples, basis,
+        coverage(point.candidate()) < coverage(point.base()), note);
+  }
+
+  private double coverage(CellSummary summary) {
+    return (double) values(summary.measured()).length / Math.max(1, summary.measured().size());
+  }
+
+  private FigurePair refused(String reason) {
+    return pair(samples(point.base().measured(), point.candidate().measured()), Basis.NONE, reason);
+  }
+
+  private FigurePair ofUsableRepeats() {
+    List<MarkKind> excluded = new ArrayList<>();
+    List<Cell> base = usable(point.base(), excluded);
+    List<Cell> candidate = usable(point.candidate(), excluded);
+    SamplePair samples = point.isSimulated() ? ofEqualSeeds(base, candidate) : samples(base, candidate);
+    String note = excluded.isEmpty() ? "" : excluded.size() + " excluded: " + Repeats.words(excluded);
+    if (samples.isEmpty()) {
+      return refused(note.isEmpty() ? "no seed has a value in both runs" : note);
+    }
+    // Any change that reorders events moves simulated tails as much as another seed does, so they need a test.
+    boolean isExact = point.isSimulated() && (!metric.isLatency() || samples.isEqual());
+    return pair(samples, isExact ? Basis.PAIRED : Basis.INDEPENDENT, note);
+  }
+
+  /// The worst repeat may be one that failed.
+  private List<Cell> usable(CellSummary summary, List<MarkKind> excluded) {
+    boolean isWorst = metric.spec().aggregation() == Aggregation.WORST;
+    List<Cell> usable = new ArrayList<>();
+    for (Cell cell : summary.cells()) {
+      Repeats.refusal(cell, metric)
+          .filter(kind -> !isWorst || !PointPair.BROKEN.contains(kind))
+          .ifPresentOrElse(excluded::add, () -> usable.add(cell));
+    }
+    return Repeats.withoutCopies(usable);
+  }
+
+  /// Why the offered rates rule out a comparison; empty if they do not. A metric without a phase depends on all.
+  private String otherRate() {
+    String phase = metric.spec().phase();
+    boolean hasPhase = phase != null && point.base().shown().phase(phase).isPresent();
+    return point.offeredRates().stream()
+        .filter(each -> hasPhase ? each.phase().equals(phase) : metric.isTimed() || RATE_DEPENDENT.contains(metric))
+        .filter(OfferedRates::differ).map(OfferedRates::advice).findFirst().orElse("");
+  }
+
+  /// Repeats with the same number have the same seed.
+  private SamplePair ofEqualSeeds(List<Cell> base, List<Cell> candidate) {
+    List<Cell> first = new ArrayList<>();
+    List<Cell> second = new ArrayList<>();
+    for (Cell cell : base) {
+      for (Cell other : candidate) {
+        if (other.repeat() == cell.repeat() && metric.of(cell).isPresent() && metric.of(other).isPresent()) {
+          first.add(cell);
+          second.add(other);
+        }
+      }
+    }
+    return samples(first, second);
+  }
+
+  private SamplePair samples(List<Cell> base, List<Cell> candidate) {
+    return new SamplePair(values(base), values(candidate));
+  }
+
+  private double[] values(List<Cell> cells) {
+    return cells.stream().map(metric::of).flatMapToDouble(OptionalDouble::stream).toArray();
+  }
+}
