@@ -53,6 +53,10 @@ public interface EngineFactory {
     return Optional.empty();
   }
 
+  /// Throws the [IllegalArgumentException] that [#open] would throw for options that are out of range or contradict
+  /// each other. The planner calls it for every point of an experiment, so it must be quick and do no I/O.
+  default void checkOptions(EngineOptions options) {}
+
   /// A job that opens the store in `context.storage()`, creating it when the directory is empty. An option out of its
   /// range is an [IllegalArgumentException] of this call, which names option, value and bound and has touched nothing.
   /// A directory that is in use is an [IllegalStateException] of this call or of the job; the process that has it open

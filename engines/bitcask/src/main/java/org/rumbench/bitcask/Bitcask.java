@@ -61,11 +61,20 @@ public final class Bitcask {
   /// contains [#options] among others; `keys` bounds the memory of the key directory. A store whose keys need more is
   /// not opened and stays as it is ([org.rumbench.storage.StorageFullException]).
   public static Opening open(EngineContext context, KeyMemoryLimit keys) {
-    SortedMap<String, String> texts = new TreeMap<>();
-    options().forEach(spec -> texts.put(spec.name(), context.options().text(spec.name())));
-    EngineOptions own = EngineOptions.of(BitcaskOptions.SPECS, texts);
+    EngineOptions own = ownOptions(context.options());
     EngineContext inner = new EngineContext(context.environment(), context.storage(), own, context.listener());
     return new Opening(new Recovery(new BitcaskStore(inner, keys)));
+  }
+
+  /// Throws the [IllegalArgumentException] that [#open] would throw for these options.
+  public static void checkOptions(EngineOptions options) {
+    var _ = BitcaskOptions.of(ownOptions(options));
+  }
+
+  private static EngineOptions ownOptions(EngineOptions all) {
+    SortedMap<String, String> texts = new TreeMap<>();
+    options().forEach(spec -> texts.put(spec.name(), all.text(spec.name())));
+    return EngineOptions.of(BitcaskOptions.SPECS, texts);
   }
 
   /// The hash of a key that the key directory uses; the same in every run.

@@ -54,6 +54,11 @@ public final class BitcaskFactory implements EngineFactory {
   }
 
   @Override
+  public void checkOptions(EngineOptions options) {
+    var _ = BitcaskOptions.of(options);
+  }
+
+  @Override
   public OpenJob open(EngineContext context) {
     return new Recovery(new BitcaskStore(context));
   }

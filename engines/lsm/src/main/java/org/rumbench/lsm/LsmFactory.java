@@ -88,6 +88,12 @@ abstract sealed class LsmFactory implements EngineFactory
   }
 
   @Override
+  public void checkOptions(EngineOptions options) {
+    var _ = LsmOptions.of(options);
+    var _ = policy(options);
+  }
+
+  @Override
   public OpenJob open(EngineContext context) {
     return new LsmEngine.Opening(
         LsmTree.open(

@@ -4,10 +4,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import org.rumbench.bitcask.Bitcask;
 import org.rumbench.bitcask.BitcaskFactory;
 import org.rumbench.engine.Capability;
 import org.rumbench.engine.EngineContext;
 import org.rumbench.engine.EngineFactory;
+import org.rumbench.engine.EngineOptions;
 import org.rumbench.engine.OpenJob;
 import org.rumbench.engine.OptionSpec;
 
@@ -45,6 +47,12 @@ public final class MemoryFactory implements EngineFactory {
     Map<String, String> options = new TreeMap<>(new BitcaskFactory().optionsForBudget(budgetBytes));
     options.put("memoryBytes", Long.toString(budgetBytes / 4 * 3));
     return options;
+  }
+
+  @Override
+  public void checkOptions(EngineOptions options) {
+    var _ = MemoryPlan.of(MemoryOptions.of(options));
+    Bitcask.checkOptions(options);
   }
 
   @Override

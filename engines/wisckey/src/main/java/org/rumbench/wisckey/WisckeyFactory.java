@@ -8,9 +8,12 @@ import java.util.Set;
 import org.rumbench.engine.Capability;
 import org.rumbench.engine.EngineContext;
 import org.rumbench.engine.EngineFactory;
+import org.rumbench.engine.EngineOptions;
 import org.rumbench.engine.OpenJob;
 import org.rumbench.engine.OptionSpec;
 import org.rumbench.engine.budget.BudgetOptions;
+import org.rumbench.lsm.LeveledFactory;
+import org.rumbench.lsm.LsmOptions;
 
 /// The design `wisckey`: keys and pointers in a leveled tree, values in a log that is the commit log as well.
 public final class WisckeyFactory implements EngineFactory {
@@ -60,6 +63,13 @@ public final class WisckeyFactory implements EngineFactory {
   public Map<String, String> optionsForBudget(long budgetBytes) {
     return BudgetOptions.scaled(options(), budgetBytes,
         "memtableBytes", "baseLevelBytes", "tableBytes", "segmentBytes", "collectPayBytes", "collectStallBytes");
+  }
+
+  @Override
+  public void checkOptions(EngineOptions options) {
+    EngineOptions tree = WisckeyOpenJob.treeOptions(options, WisckeyOptions.of(options));
+    var _ = LsmOptions.of(tree);
+    var _ = LeveledFactory.policyOf(tree);
   }
 
   @Override

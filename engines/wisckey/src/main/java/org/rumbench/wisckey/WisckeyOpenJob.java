@@ -35,17 +35,22 @@ final class WisckeyOpenJob implements OpenJob {
   WisckeyOpenJob(EngineContext given, WisckeyOptions options) {
     this.context = given;
     this.options = options;
-    SortedMap<String, String> texts = new TreeMap<>(given.options().texts());
-    texts.put("logReserveBytes", Long.toString(options.segmentBytes()));
-    texts.put("logBlockBytes", Integer.toString(BlockLogDescriptor.BLOCK_BYTES));
-    EngineContext treeContext =
-        new EngineContext(given.environment(), given.storage(), new EngineOptions(texts), given.listener());
+    EngineContext treeContext = new EngineContext(
+        given.environment(), given.storage(), treeOptions(given.options(), options), given.listener());
     treeJob =
         LsmTree.open(
             treeContext,
             LsmOptions.of(treeContext.options()),
             LeveledFactory.policyOf(treeContext.options()),
             new LsmPorts(this::openLog, this::beginMerge, catalog));
+  }
+
+  /// The options of the tree, whose commit log is the value log.
+  static EngineOptions treeOptions(EngineOptions given, WisckeyOptions options) {
+    SortedMap<String, String> texts = new TreeMap<>(given.texts());
+    texts.put("logReserveBytes", Long.toString(options.segmentBytes()));
+    texts.put("logBlockBytes", Integer.toString(BlockLogDescriptor.BLOCK_BYTES));
+    return new EngineOptions(texts);
   }
 
   private CommitLog openLog(EngineContext treeContext, FileNumbers numbers) {

@@ -30,6 +30,11 @@ public record BudgetedFactory(EngineFactory design, long budgetBytes) implements
   }
 
   @Override
+  public void checkOptions(EngineOptions options) {
+    design.checkOptions(options);
+  }
+
+  @Override
   public OpenJob open(EngineContext context) {
     CachedStorage storage = new CachedStorage(context.storage());
     OpenJob opening =

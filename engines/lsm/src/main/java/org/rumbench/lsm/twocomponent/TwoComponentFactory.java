@@ -70,6 +70,11 @@ public final class TwoComponentFactory implements EngineFactory {
   }
 
   @Override
+  public void checkOptions(EngineOptions options) {
+    var _ = TwoComponentOptions.of(options);
+  }
+
+  @Override
   public OpenJob open(EngineContext context) {
     return new TwoComponentOpening(context, TwoComponentOptions.of(context.options()));
   }

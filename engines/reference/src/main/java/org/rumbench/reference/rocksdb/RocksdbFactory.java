@@ -39,6 +39,12 @@ abstract sealed class RocksdbFactory implements EngineFactory
   }
 
   @Override
+  public final void checkOptions(EngineOptions options) {
+    var _ = RocksdbOptions.of(options);
+    var _ = shape(options);
+  }
+
+  @Override
   public final OpenJob open(EngineContext context) {
     RocksdbOptions options = RocksdbOptions.of(context.options());
     RocksdbShape shape = shape(context.options());

@@ -8,6 +8,7 @@ import java.util.Set;
 import org.rumbench.engine.Capability;
 import org.rumbench.engine.EngineContext;
 import org.rumbench.engine.EngineFactory;
+import org.rumbench.engine.EngineOptions;
 import org.rumbench.engine.OpenJob;
 import org.rumbench.engine.OptionSpec;
 import org.rumbench.reference.OutsideOpenJob;
@@ -48,6 +49,11 @@ public final class SqliteFactory implements EngineFactory {
   @Override
   public boolean isOutside() {
     return true;
+  }
+
+  @Override
+  public void checkOptions(EngineOptions options) {
+    var _ = SqliteOptions.of(options);
   }
 
   @Override
