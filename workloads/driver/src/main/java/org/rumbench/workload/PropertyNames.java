@@ -45,6 +45,12 @@ final class PropertyNames {
     return likely.isEmpty() ? Optional.empty() : Optional.of("is unknown" + likely);
   }
 
+  /// Whether it gives the proportion 0 to an operation that only other tools have, and is not a typo of one of `used`.
+  static boolean isUnusedOperation(String name, String value, Set<String> used) {
+    return name.endsWith(SHARE) && !used.contains(name) && value.strip().matches("0(\\.0*)?")
+        && Likely.of(name, used, 2).isEmpty();
+  }
+
   /// Whether nobody expects it to change what is measured.
   static boolean isSilent(String name) {
     return SILENT.contains(name) || SILENT_FAMILIES.stream().anyMatch(name::startsWith);

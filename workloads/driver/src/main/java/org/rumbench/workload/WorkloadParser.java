@@ -44,6 +44,8 @@ final class WorkloadParser {
   private final Map<String, String> properties;
   private final Set<String> set = new TreeSet<>();
   private final Set<String> used = new TreeSet<>();
+  /// Properties of an operation or a distribution that the workload does not use. Their values are not parsed.
+  private final Set<String> idle = new TreeSet<>();
 
   WorkloadParser(String source, Map<String, String> properties, Map<String, String> settings) {
     this.source = source;
@@ -88,6 +90,9 @@ final class WorkloadParser {
         settings.containsKey("workload.operations") ? settingCount("workload.operations", 0) : fileOperations;
     try {
       OperationMix mix = mix();
+      idleUnless(mix.scan() > 0, "minscanlength", "maxscanlength", "scanlengthdistribution");
+      idleUnless(mix.update() + mix.of(OperationType.READ_MODIFY_WRITE) > 0, "writeallfields");
+      idleUnless(keyBytes() == 0, "zeropadding");
       WorkloadSpec.Requests requests = requests();
       RecordShape shape = shape();
       int minScan = whole("minscanlength", 1);
@@ -116,6 +121,7 @@ final class WorkloadParser {
   }
 
   private OperationMix mix() {
+    idleUnless(share("deleteproportion", 0) > 0, "deleteorder");
     String order = choice("deleteorder", "oldest", "request");
     return new OperationMix(
         share("readproportion", 0.95),
@@ -128,8 +134,11 @@ final class WorkloadParser {
   }
 
   private WorkloadSpec.Requests requests() {
+    RequestDistribution distribution = distribution();
+    idleUnless(distribution == RequestDistribution.HOTSPOT, "hotspotdatafraction", "hotspotopnfraction");
+    idleUnless(distribution == RequestDistribution.EXPONENTIAL, "exponential.percentile", "exponential.frac");
     return new WorkloadSpec.Requests(
-        distribution(),
+        distribution,
         decimal("hotspotdatafraction", 0.2),
         decimal("hotspotopnfraction", 0.8),
         decimal("exponential.percentile", 95),
@@ -157,6 +166,9 @@ final class WorkloadParser {
   private RecordShape shape() {
     String distribution = choice("fieldlengthdistribution", "constant", "uniform", "zipfian", "histogram");
     FieldLengths lengths = FieldLengths.valueOf(distribution.toUpperCase(Locale.ROOT));
+    idleUnless(lengths != FieldLengths.CONSTANT, "minfieldlength");
+    idleUnless(lengths != FieldLengths.HISTOGRAM, "fieldlength");
+    idleUnless(lengths == FieldLengths.HISTOGRAM, "fieldlengthhistogram", "fieldlengthblock", "fieldlengthweights");
     int fieldBytes = whole("fieldlength", 100);
     int blockBytes = whole("fieldlengthblock", 0);
     text("fieldlengthhistogram", "");
@@ -211,6 +223,10 @@ final class WorkloadParser {
   private List<String> ignored() {
     List<String> ignored = new ArrayList<>();
     for (String name : properties.keySet()) {
+      if (idle.contains(name) || PropertyNames.isUnusedOperation(name, properties.get(name), used)) {
+        ignored.add(name);
+        continue;
+      }
       if (used.contains(name)) {
         continue;
       }
@@ -224,10 +240,16 @@ final class WorkloadParser {
     return ignored;
   }
 
+  private void idleUnless(boolean isUsed, String... names) {
+    if (!isUsed) {
+      idle.addAll(List.of(names));
+    }
+  }
+
   private String text(String property, String fallback) {
     used.add(property);
     String value = properties.get(property);
-    if (value == null) {
+    if (value == null || idle.contains(property)) {
       return fallback;
     }
     String text = QUOTED.matcher(value.strip()).replaceFirst("$1").strip();

@@ -127,6 +127,11 @@ public record WorkloadSpec(
     return ignored.isEmpty() ? "" : PropertyNames.notice(ignored, phase);
   }
 
+  /// Whether a property only controls how YCSB's own client names, checks or reports things.
+  public static boolean isClientProperty(String name) {
+    return PropertyNames.isSilent(name);
+  }
+
   /// Whether an update reads before it writes.
   public boolean isUpdateReading() {
     return updateMode == UpdateMode.READ_MODIFY_WRITE && !shape.isWritingAllFields();

@@ -97,10 +97,10 @@ class WorkloadSpecTest {
         "fieldlengthdistribution=normal",
         "fieldlength=0",
         "fieldcount=0",
-        "maxscanlength=0",
-        "scanlengthdistribution=latest",
+        "maxscanlength=0\nscanproportion=1",
+        "scanlengthdistribution=latest\nscanproportion=1",
         "insertcount=2000",
-        "hotspotopnfraction=2",
+        "hotspotopnfraction=2\nrequestdistribution=hotspot",
         "fieldlengthdistribution=histogram",
         "recordcount=99999999999999999999"
       })
@@ -164,6 +164,16 @@ class WorkloadSpecTest {
     assertThatThrownBy(() -> WorkloadFiles.load("a", Map.of("workload.distribution", "zipf")))
         .isInstanceOf(IllegalArgumentException.class)
         .hasMessageContaining("workload.distribution");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"scanlengthdistribution=constant", "maxscanlength=0", "deleteorder=newest",
+      "hotspotopnfraction=2", "exponential.frac=0", "minfieldlength=500", "multigetproportion=0.0"})
+  void propertyOfSomethingUnusedGetsANotice(String line) throws IOException {
+    Path file = Files.writeString(folder.resolve("idle"), "recordcount=100\n" + line);
+
+    assertThat(WorkloadFiles.load(file.toString(), Map.of()).notice("run"))
+        .isEqualTo(line.substring(0, line.indexOf('=')) + " has no effect here");
   }
 
   @Test

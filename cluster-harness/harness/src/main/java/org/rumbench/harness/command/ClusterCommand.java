@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.io.InputStreamReader;
 import java.io.StringReader;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Locale;
@@ -20,6 +21,7 @@ import org.rumbench.harness.UserException;
 import org.rumbench.harness.plan.Engines;
 import org.rumbench.simulation.story.Prompt;
 import org.rumbench.simulation.story.StoryCluster;
+import org.rumbench.workload.system.UserText;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -121,9 +123,11 @@ final class ClusterCommand implements Callable<Integer> {
 
   private static BufferedReader reader(Path lines) {
     try {
-      return new BufferedReader(new StringReader(Files.readString(lines)));
-    } catch (IOException e) {
+      return new BufferedReader(new StringReader(UserText.of(Files.readAllBytes(lines)).text()));
+    } catch (FileSystemException e) {
       throw new UserException(lines + " cannot be read as text (" + e.getClass().getSimpleName() + ")");
+    } catch (IOException e) {
+      throw new UserException(lines + " cannot be read as text (" + e.getMessage() + ")");
     }
   }
 }

@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringReader;
 import java.io.StringWriter;
+import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -242,8 +243,20 @@ class ClusterCommandTest {
   }
 
   @Test
+  void scriptsMayHaveTheEncodingsOfWorkloadFiles() throws IOException {
+    assertThat(cluster("", "put a é\nget a\n")).isZero();
+    String expected = told;
+    for (String encoding : List.of("UTF-16LE", "UTF-16BE", "UTF-8", "windows-1252")) {
+      Path file = Files.writeString(directory.resolve("lines.txt"),
+          (encoding.startsWith("UTF") ? "\ufeff" : "") + "put a é\r\nget a\r\n", Charset.forName(encoding));
+      assertThat(execute("cluster", file.toString())).as(encoding).isZero();
+      assertThat(told).isEqualTo(expected);
+    }
+  }
+
+  @Test
   void aFileThatIsNoTextIsRefused() throws IOException {
-    Path file = Files.write(directory.resolve("odd"), new byte[] {'g', 'e', 't', ' ', (byte) 0xff, '\n'});
+    Path file = Files.write(directory.resolve("odd"), new byte[] {'g', 'e', 't', ' ', 0, '\n'});
     assertThat(execute("cluster", file.toString())).isEqualTo(UserException.BAD_INPUT);
     assertThat(told.lines()).singleElement().asString().contains("odd cannot be read as text");
   }

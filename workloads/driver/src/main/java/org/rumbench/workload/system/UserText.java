@@ -33,7 +33,7 @@ public record UserText(String text, String notice) {
   }
 
   /// The text that bytes stand for.
-  static UserText of(byte[] bytes) throws IOException {
+  public static UserText of(byte[] bytes) throws IOException {
     Charset charset = marked(bytes);
     String notice = "";
     String text;
