@@ -113,7 +113,7 @@ final class StudySection {
 
   private static String stacks(View view, StudyView.Stacks stacks) {
     List<String> parts = stacks.bars().stream().flatMap(bar -> bar.parts().keySet().stream()).distinct().toList();
-    Function<String, String> style = part -> "s" + parts.indexOf(part) % COLOURS;
+    Function<String, String> style = part -> "solid s" + parts.indexOf(part) % COLOURS;
     Table data =
         new Table(stacks.title() + ", " + stacks.unit(), Stream.concat(Stream.of("design"), parts.stream()).toList());
     List<BarChart.Bar> bars = new ArrayList<>();
