@@ -261,6 +261,11 @@
         <artifactId>jmh-generator-annprocess</artifactId>
         <version>${jmh.version}</version>
       </dependency>
+      <dependency>
+        <groupId>tools.profiler</groupId>
+        <artifactId>async-profiler</artifactId>
+        <version>4.5</version>
+      </dependency>
       <!-- async-profiler-converter under the name it is published by since 4.x; the old artifact cannot read today's recordings. -->
       <dependency>
         <groupId>tools.profiler</groupId>

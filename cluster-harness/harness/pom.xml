@@ -44,6 +44,10 @@
     </dependency>
     <dependency>
       <groupId>tools.profiler</groupId>
+      <artifactId>async-profiler</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>tools.profiler</groupId>
       <artifactId>jfr-converter</artifactId>
     </dependency>
     <dependency>

@@ -29,9 +29,9 @@ final class FlameSection {
     return html.isEmpty()
         ? ""
         : Page.section("flames", "CPU profiles", Page.paragraph("note",
-            "Flame graphs: the wider a frame, the more time was spent in it and in what it called. The JDK's recorder "
-                + "shows native code, such as RocksDB's, as the Java method that calls it, and only on Linux; "
-                + "async-profiler shows native frames. Profiling slows the cells down, so none of them is compared.")
+            "Flame graphs: the wider a frame, the more CPU time was spent in it and its callees. Waiting and other "
+                + "processes, such as Cassandra nodes, are not shown. Profiling slows the cells down, so none of them "
+                + "is compared.")
             + "<ul>\n" + html + "</ul>\n");
   }
 }

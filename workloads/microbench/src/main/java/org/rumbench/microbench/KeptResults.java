@@ -22,6 +22,7 @@ import org.openjdk.jmh.results.RunResult;
 import org.rumbench.harness.UserException;
 import org.rumbench.harness.machine.Home;
 import org.rumbench.harness.machine.Machine;
+import org.rumbench.harness.machine.Redaction;
 import org.rumbench.harness.run.FlameGraphs;
 import org.rumbench.report.MicroPage;
 import org.rumbench.result.CacheState;
@@ -129,7 +130,8 @@ record KeptResults(Path directory, ZonedDateTime start, String commandLine) {
   private static SortedMap<String, String> conditions(BenchmarkParams of) {
     return new TreeMap<>(Map.of(
         "JVM flags", of.getJvmArgs().stream().distinct()
-            .filter(flag -> !flag.startsWith("-Drumbench.home=")).collect(Collectors.joining(" ")),
+            .filter(flag -> !flag.startsWith("-Drumbench.home=")).map(Redaction::jvmOption)
+            .collect(Collectors.joining(" ")),
         "forks", Integer.toString(of.getForks()), "threads", Integer.toString(of.getThreads()),
         "warm-up", of.getWarmup().getCount() + " × " + of.getWarmup().getTime(),
         "iterations", of.getMeasurement().getCount() + " × " + of.getMeasurement().getTime()));

@@ -9,7 +9,6 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
-import org.openjdk.jmh.profile.AsyncProfiler;
 import org.openjdk.jmh.results.RunResult;
 import org.openjdk.jmh.runner.Runner;
 import org.openjdk.jmh.runner.RunnerException;
@@ -21,6 +20,7 @@ import org.openjdk.jmh.runner.options.TimeValue;
 import org.rumbench.engine.EngineFactory;
 import org.rumbench.harness.UserException;
 import org.rumbench.harness.cell.Profiler;
+import org.rumbench.harness.machine.Redaction;
 import org.rumbench.harness.plan.Engines;
 
 /// The program behind `./rumbench micro [REGEX] [--quick] [--profile] [--out DIR] [JMH options]`: JMH's own command
@@ -32,6 +32,7 @@ public final class Main {
   private static final String QUICK = "--quick";
   private static final String PROFILE = "--profile";
   private static final String OUT = "--out";
+  private static final String JVM_ARGUMENTS = "--?jvmA\\w*";
   private static final String DESIGN = "design";
   private static final String RECORDS = "records";
   private static final Set<String> COUNTERS = Set.of("cl", "comp", "gc", "mempool");
@@ -66,7 +67,7 @@ public final class Main {
       if (new Expected(options(given, isQuick, null)).without(List.of()).isEmpty()) {
         return refuse("no benchmark matches " + String.join(" ", forJmh) + "; ./rumbench micro -l lists them");
       }
-      KeptResults kept = KeptResults.at(out, String.join(" ", arguments));
+      KeptResults kept = KeptResults.at(out, redacted(arguments));
       Options options = options(given, isQuick, isProfiled ? kept.directory() : null);
       Collection<RunResult> results = new Runner(options).run();
       List<String> failed = new Expected(options).without(results);
@@ -85,6 +86,24 @@ public final class Main {
       System.err.println("rumbench: " + e.getMessage());
       return 1;
     }
+  }
+
+  /// The arguments to record. JMH accepts its `-jvmArgs` options abbreviated, and with or without `=`.
+  static String redacted(String... arguments) {
+    List<String> words = new ArrayList<>();
+    String previous = "";
+    for (String argument : arguments) {
+      String[] parts = argument.split("=", 2);
+      if (previous.matches(JVM_ARGUMENTS)) {
+        words.add(Redaction.jvmOptions(argument));
+      } else if (parts.length == 2 && parts[0].matches(JVM_ARGUMENTS)) {
+        words.add(parts[0] + "=" + Redaction.jvmOptions(parts[1]));
+      } else {
+        words.add(argument);
+      }
+      previous = argument;
+    }
+    return String.join(" ", words);
   }
 
   /// Whether a profiler does more than read what the JVM counts anyway.
@@ -110,13 +129,8 @@ public final class Main {
     List<String> appended = new ArrayList<>(REQUIRED_FLAGS);
     appended.addAll(given.getJvmArgsAppend().orElse(List.of()));
     if (recordings != null) {
-      appended.addAll(List.of("-XX:+UnlockDiagnosticVMOptions", "-XX:+DebugNonSafepoints"));
-      Path library = Profiler.find(System.getenv()).library();
-      if (library == null) {
-        options.addProfiler(MeasuredRecording.class, recordings.toString());
-      } else {
-        options.addProfiler(AsyncProfiler.class, "libPath=" + library + ";event=cpu;output=jfr;dir=" + recordings);
-      }
+      appended.addAll(Profiler.JVM_FLAGS);
+      options.addProfiler(MeasuredRecording.class, recordings.toString());
     }
     options.jvmArgsAppend(appended.toArray(String[]::new));
     if (!given.getParameter(DESIGN).hasValue()) {

@@ -4,8 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collection;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -28,6 +30,12 @@ class MainTest {
   }
 
   @Test
+  void jvmArgumentsAreRedactedInTheCommandLine() {
+    assertThat(Main.redacted("Ledger", "-jvmArgs", "-Xmx1g -Da=x", "--jvmArgsApp=-Db=y", "-p", "records=7"))
+        .isEqualTo("Ledger -jvmArgs -Xmx1g -Da=REDACTED --jvmArgsApp=-Db=REDACTED -p records=7");
+  }
+
+  @Test
   void quickRunsUseSmallStoresUnlessTheirSizeIsGiven() throws CommandLineOptionException {
     assertThat(Main.options(new CommandLineOptions("Bare"), true, null).getParameter("records").get())
         .containsExactly("50000");
@@ -40,10 +48,15 @@ class MainTest {
   /// so that reads of files and processes would be most of it.
   @Test
   @Tag("deep")
-  void aProfiledBenchmarkHasAFlameGraphOfItsMeasuredIterations(@TempDir Path directory) throws IOException {
+  void aProfiledBenchmarkHasAFlameGraphOfItsMeasuredIterationsAndNoSecret(@TempDir Path directory) throws IOException {
     Path out = directory.resolve("micro");
     assertThat(Main.run("EngineBenchmark.absent", "-p", "design=memory", "-p", "records=1000", "-f", "1", "-wi", "0",
-        "-i", "1", "-r", "1s", "--profile", "--out", out.toString())).isZero();
+        "-i", "1", "-r", "1s", "--profile", "--out", out.toString(), "-jvmArgsAppend", "-Xmx99m -Da=made-up-secret",
+        "-jvmArgsPrepend=-Db=made-up-secret")).isZero();
+    try (Stream<Path> files = Files.walk(out)) {
+      assertThat(files.filter(Files::isRegularFile)).allSatisfy(
+          file -> assertThat(file).content(StandardCharsets.ISO_8859_1).doesNotContain("made-up-secret"));
+    }
     MicroRun run = MicroRun.load(out);
     assertThat(run.allowsComparison()).isFalse();
     assertThat(run.undrawn()).isEmpty();

@@ -13,6 +13,7 @@ import java.util.Locale;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.rumbench.harness.machine.Home;
+import org.rumbench.harness.machine.OutsideOptions;
 import org.rumbench.harness.plan.Configuration;
 import org.rumbench.runtime.system.JvmFlags;
 
@@ -52,19 +53,20 @@ public final class CellProcess {
   }
 
   /// Where a cell's flight recording is, if it has one.
-  public static Path recording(CellRequest order) {
-    return Path.of(order.output()).toAbsolutePath().resolve(order.id() + ".jfr");
+  public static Path recording(Path output, String cellId) {
+    return output.toAbsolutePath().resolve(cellId + ".jfr");
   }
 
-  /// Starts the JVM for a request, which is written to a file next to the cell's output.
+  /// Starts the JVM for a request, which it reads from its data directory and deletes. The request is not
+  /// redacted, so it stays out of the run directory.
   public static CellProcess start(CellRequest order) throws IOException {
-    Path file = Files.createTempFile(Path.of(order.output()), ".order-", ".json");
+    Path file = Files.createTempFile(Path.of(order.data()), ".order-", ".json");
     order.write(file);
     List<String> command = new ArrayList<>();
     command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
     command.addAll(jvmFlags(order.settings()));
     if (order.settings().booleanOf("jvm.recording")) {
-      command.add(Profiler.find(System.getenv()).option(recording(order)));
+      command.addAll(Profiler.JVM_FLAGS);
     }
     command.add("-Drumbench.home=" + Home.present().directory());
     command.addAll(List.of("-cp", System.getProperty("java.class.path"), CellMain.class.getName(), file.toString()));
@@ -82,6 +84,9 @@ public final class CellProcess {
         }
         if (line.startsWith(CellMain.LIVE)) {
           onFigures.accept(LiveFigures.decode(line.substring(CellMain.LIVE.length())));
+          continue;
+        }
+        if (OutsideOptions.isEcho(line)) {
           continue;
         }
         synchronized (lastLines) {

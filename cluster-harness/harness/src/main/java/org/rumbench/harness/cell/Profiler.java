@@ -1,64 +1,64 @@
 package org.rumbench.harness.cell;
 
-import java.io.File;
 import java.io.IOException;
+import java.io.OutputStream;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Arrays;
-import java.util.Collections;
-import java.util.Map;
+import java.nio.file.StandardOpenOption;
+import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
-import java.util.SortedMap;
-import java.util.TreeMap;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
+import one.profiler.AsyncProfiler;
 import org.jspecify.annotations.Nullable;
+import org.rumbench.harness.UserException;
 
-/// What records where a JVM spends its processor time: async-profiler where its library is found, for it sees into
-/// native code, else the JDK's own flight recorder. Both write the same kind of file.
-///
-/// @param library of async-profiler; null for the flight recorder
-public record Profiler(@Nullable Path library) {
-  private static final String LIBRARY = "lib/libasyncProfiler.so";
+/// Samples the CPU time of this process with async-profiler, native threads included. One owner per process.
+public final class Profiler {
+  /// Flags for a profiled JVM: without them, time in inlined methods goes to the nearest safepoint.
+  public static final List<String> JVM_FLAGS = List.of("-XX:+UnlockDiagnosticVMOptions", "-XX:+DebugNonSafepoints");
 
-  /// Settings of the flight recorder that this is built on.
-  public static final String RECORDER_SETTINGS = "profile";
+  /// `itimer` is process-wide, whereas `cpu` misses threads that native libraries start. `jfropts=7` omits the JVM's
+  /// arguments, system properties and library paths, which may contain secrets.
+  private static final String START = "start,event=itimer,jfr,jfropts=7,file=";
 
-  /// What differs from them. Samples by processor time, which the JDK takes on Linux alone, count native code under the
-  /// Java method that calls it. Threads that wait in native code are left out: they use no processor time.
-  public static final SortedMap<String, String> SAMPLES = Collections.unmodifiableSortedMap(new TreeMap<>(
-      Map.of("jdk.CPUTimeSample#enabled", "true", "jdk.CPUTimeSample#throttle", "10ms",
-          "jdk.NativeMethodSample#enabled", "false")));
+  private final AsyncProfiler sampler;
+  private @Nullable Path chunk;
 
-  /// Looks where async-profiler is unpacked: in `ASYNC_PROFILER_HOME`, or around an `asprof` on the PATH.
-  public static Profiler find(Map<String, String> environment) {
-    String home = environment.get("ASYNC_PROFILER_HOME");
-    Stream<Path> named = home == null ? Stream.empty() : Stream.of(Path.of(home, LIBRARY));
-    Stream<Path> installed = Arrays.stream(environment.getOrDefault("PATH", "").split(File.pathSeparator, -1))
-        .map(directory -> Path.of(directory, "asprof")).filter(Files::isExecutable).flatMap(Profiler::around);
-    Optional<Path> library = Stream.concat(named, installed).filter(Files::isReadable).findFirst();
-    return new Profiler(library.orElse(null));
+  private Profiler(AsyncProfiler sampler) {
+    this.sampler = sampler;
   }
 
-  /// The program may be a link into the directory that it was unpacked to.
-  private static Stream<Path> around(Path program) {
+  /// Loads the library in `ASYNC_PROFILER_HOME` if there is one, otherwise the bundled one.
+  public static Profiler load() {
+    Optional<String> installed = Optional.ofNullable(System.getenv("ASYNC_PROFILER_HOME"))
+        .map(home -> Path.of(home, "lib", System.mapLibraryName("asyncProfiler")).toAbsolutePath())
+        .filter(Files::isReadable).map(Path::toString);
     try {
-      return Stream.of(program.toRealPath().resolveSibling("../" + LIBRARY).normalize());
-    } catch (IOException e) {
-      return Stream.empty();
+      return new Profiler(installed.map(AsyncProfiler::getInstance).orElseGet(AsyncProfiler::getInstance));
+    } catch (UnsatisfiedLinkError | UnsupportedOperationException | IllegalStateException e) {
+      throw new UserException("async-profiler cannot be loaded: " + e.getMessage()
+          + "; install it and set ASYNC_PROFILER_HOME");
     }
   }
 
-  /// The option of a JVM that records itself into `file`.
-  public String option(Path file) {
-    return library == null
-        ? "-XX:StartFlightRecording=settings=" + RECORDER_SETTINGS + "," + SAMPLES.entrySet().stream()
-            .map(Map.Entry::toString).collect(Collectors.joining(",")) + ",dumponexit=true,filename=" + file
-        : "-agentpath:" + library + "=start,event=cpu,jfr,file=" + file;
+  /// Starts sampling into a temporary file. So a killed process leaves no broken recording, and the user's path stays
+  /// out of the profiler's command, where `,` and `%` are syntax.
+  public void start() {
+    try {
+      chunk = Files.createTempFile("rumbench-", ".jfr");
+      chunk.toFile().deleteOnExit();
+      sampler.execute(START + chunk);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
   }
 
-  /// Its name, for people.
-  public String name() {
-    return library == null ? "JDK Flight Recorder" : "async-profiler";
+  /// Stops sampling and appends the samples to a JFR file, which is a sequence of self-contained chunks.
+  public void stopAndAppend(Path recording) throws IOException {
+    sampler.stop();
+    try (OutputStream out = Files.newOutputStream(recording, StandardOpenOption.CREATE, StandardOpenOption.APPEND)) {
+      Files.copy(Objects.requireNonNull(chunk), out);
+    }
   }
 }

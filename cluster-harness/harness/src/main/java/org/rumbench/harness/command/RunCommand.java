@@ -14,6 +14,7 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.rumbench.harness.UserException;
 import org.rumbench.harness.machine.Home;
+import org.rumbench.harness.machine.Redaction;
 import org.rumbench.harness.run.ExperimentRun;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -83,7 +84,7 @@ class RunCommand implements Callable<Integer> {
   /// The command as one types it, to have the same again.
   String line() {
     StringBuilder line = new StringBuilder("./rumbench ").append(verb()).append(' ').append(typed(experiment));
-    set.forEach(each -> line.append(" --set ").append(typed(each)));
+    set.forEach(each -> line.append(" --set ").append(typed(Redaction.assignment(each))));
     return line.append(isProfiled ? " --profile" : "").toString();
   }
 

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
 import org.rumbench.harness.UserException;
+import org.rumbench.harness.machine.Redaction;
 
 /// Options that reach every JVM of this machine's user from the environment, and so the measured JVMs too.
 public final class OutsideOptions {
@@ -23,13 +24,20 @@ public final class OutsideOptions {
     }
   }
 
-  /// Each variable that is set, as `NAME=text`.
+  /// Whether a line of a JVM's output repeats these options, as "Picked up JAVA_TOOL_OPTIONS" does. Such a line must not
+  /// become the stored reason of a failure.
+  public static boolean isEcho(String line) {
+    return VARIABLES.stream().flatMap(variable -> System.getenv().getOrDefault(variable, "").lines())
+        .anyMatch(options -> !options.isBlank() && line.contains(options.strip()));
+  }
+
+  /// Each variable that is set, as `NAME=text`, redacted.
   public static List<String> present() {
     List<String> present = new ArrayList<>();
     for (String variable : VARIABLES) {
       String text = System.getenv(variable);
       if (text != null && !text.isBlank()) {
-        present.add(variable + "=" + text.strip());
+        present.add(variable + "=" + Redaction.jvmOptions(text));
       }
     }
     return present;

@@ -29,6 +29,13 @@ public final class ProcessMeter {
   /// Counts from now on.
   public ProcessMeter() {}
 
+  /// A notice for the plan if other load on this machine cannot be detected; otherwise empty.
+  public static String notice() {
+    return busyTicks() > 0
+        ? ""
+        : "CPU use by other processes is not checked, because this process has a CPU limit or no /proc/stat";
+  }
+
   /// What was used since the last call.
   public ProcessUse take() {
     long nowNanos = processorNanos();

@@ -11,6 +11,7 @@ import java.util.stream.Collectors;
 import org.rumbench.harness.cell.TimeForecast;
 import org.rumbench.harness.cell.WarmUp;
 import org.rumbench.harness.machine.OutsideOptions;
+import org.rumbench.harness.machine.ProcessMeter;
 import org.rumbench.harness.plan.CommonRate;
 import org.rumbench.harness.plan.Configuration;
 import org.rumbench.harness.plan.ExperimentPlan;
@@ -190,6 +191,7 @@ public final class PlanText {
       notices.add(PlannedFaults.notice(cell.configuration(), cell.phases()));
     }
     OutsideOptions.present().forEach(option -> notices.add("reaches the measured JVMs from outside: " + option));
+    notices.add(ProcessMeter.notice());
     notices.remove("");
     return List.copyOf(notices);
   }

@@ -9,6 +9,7 @@ import java.util.stream.Stream;
 import org.rumbench.harness.cell.CellProcess;
 import org.rumbench.harness.machine.Machine;
 import org.rumbench.harness.machine.OutsideOptions;
+import org.rumbench.harness.machine.Redaction;
 import org.rumbench.harness.plan.ExperimentPlan;
 import org.rumbench.harness.plan.PlannedCell;
 import org.rumbench.harness.plan.Plugins;
@@ -53,6 +54,7 @@ final class RecordAssembly {
       configuration.put(Plugins.FILES, String.join(", ", plugins));
     }
     plan.experiment().sweep().forEach((key, texts) -> configuration.put(key, String.join(" | ", texts)));
+    configuration.replaceAll(Redaction::setting);
     boolean hasPoints = !plan.experiment().points().isEmpty();
     Provenance provenance =
         new Provenance(machine.commit(), machine.isDirty(), plan.base().longOf("workload.seed"), machine.host(),

@@ -20,7 +20,6 @@ import org.rumbench.harness.cell.CellRequest;
 import org.rumbench.harness.cell.CellResult;
 import org.rumbench.harness.cell.FloorCell;
 import org.rumbench.harness.cell.FloorPhases;
-import org.rumbench.harness.cell.Profiler;
 import org.rumbench.harness.outside.TargetFactory;
 import org.rumbench.harness.outside.Targets;
 import org.rumbench.harness.plan.Configuration;
@@ -181,7 +180,7 @@ final class RunFlow {
         running = null;
       }
       isGivenUp = Share.of(cell.configuration()).isPart() && status != 0 && status != 1; // It left the other drivers alone.
-      Path recording = CellProcess.recording(order);
+      Path recording = CellProcess.recording(output, order.id());
       CellResult result = CellResult.take(output, order.id());
       if (result != null && cell.configuration().booleanOf("jvm.recording")) {
         result = new CellResult(marked(result.cell(), profiled(recording, order.id())), result.timeline());
@@ -199,7 +198,7 @@ final class RunFlow {
   private static Mark profiled(Path recording, String id) throws IOException {
     String page = id + FlameGraphs.PAGE;
     boolean isDrawn = Files.exists(recording) && FlameGraphs.draw(recording, recording.resolveSibling(page), id);
-    return new Mark(MarkKind.PROFILED, "recorded by " + Profiler.find(System.getenv()).name() + ", which slows it down; "
+    return new Mark(MarkKind.PROFILED, "recorded by async-profiler, which slows it down; "
         + (isDrawn ? "see " + page : "the recording is empty"));
   }
 

@@ -3,42 +3,57 @@ package org.rumbench.harness.cell;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.lang.management.ManagementFactory;
+import java.lang.management.ThreadMXBean;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Map;
+import one.convert.Arguments;
+import one.convert.JfrToFlame;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class ProfilerTest {
-  @TempDir
-  private Path directory;
-
-  private Path unpacked() throws IOException {
-    Path home = Files.createDirectories(directory.resolve("async-profiler"));
-    Files.createDirectory(home.resolve("lib"));
-    Files.createDirectory(home.resolve("bin"));
-    assertThat(Files.createFile(home.resolve("bin/asprof")).toFile().setExecutable(true)).isTrue();
-    return Files.createFile(home.resolve("lib/libasyncProfiler.so"));
-  }
-
-  /// The usual way to install it is a link to the program in a folder of the PATH.
-  @Test
-  void asyncProfilerIsFoundByItsHomeAndByALinkToItsProgram() throws IOException {
-    Path library = unpacked();
-    Path path = Files.createDirectory(directory.resolve("path"));
-    Files.createSymbolicLink(path.resolve("asprof"), library.resolveSibling("../bin/asprof"));
-
-    Profiler byHome = Profiler.find(Map.of("ASYNC_PROFILER_HOME", directory.resolve("async-profiler").toString()));
-    assertThat(byHome.option(Path.of("a.jfr"))).startsWith("-agentpath:" + library).endsWith("file=a.jfr");
-    Profiler byPath = Profiler.find(Map.of("PATH", "/nowhere:" + path));
-    assertThat(byPath.library()).isNotNull().hasSameBinaryContentAs(library);
-    assertThat(byPath.name()).isEqualTo("async-profiler");
-  }
+  private static final long SPIN_NANOS = 200_000_000;
 
   @Test
-  void theFlightRecorderIsAlwaysThere() {
-    Profiler profiler = Profiler.find(Map.of("PATH", directory.toString()));
-    assertThat(profiler.name()).isEqualTo("JDK Flight Recorder");
-    assertThat(profiler.option(Path.of("a.jfr"))).startsWith("-XX:StartFlightRecording=").endsWith("filename=a.jfr");
+  void recordsEveryIntervalAndNothingBetweenThem(@TempDir Path directory) throws IOException {
+    Path recording = directory.resolve("50%p,a.jfr");
+    Profiler profiler = Profiler.load();
+    profiler.start();
+    firstPhase();
+    profiler.stopAndAppend(recording);
+    pause();
+    profiler.start();
+    secondPhase();
+    profiler.stopAndAppend(recording);
+
+    Path stacks = directory.resolve("stacks");
+    JfrToFlame.convert(recording.toString(), stacks.toString(), new Arguments("-o", "collapsed"));
+    assertThat(Files.readString(stacks)).contains("ProfilerTest.firstPhase", "ProfilerTest.secondPhase")
+        .doesNotContain("ProfilerTest.pause");
+    assertThat(recording).content(StandardCharsets.ISO_8859_1).doesNotContain("java.class.path", "--add-opens");
+  }
+
+  private static void firstPhase() {
+    spin();
+  }
+
+  private static void pause() {
+    spin();
+  }
+
+  private static void secondPhase() {
+    spin();
+  }
+
+  private static void spin() {
+    ThreadMXBean threads = ManagementFactory.getThreadMXBean();
+    long endNanos = threads.getCurrentThreadCpuTime() + SPIN_NANOS;
+    while (threads.getCurrentThreadCpuTime() < endNanos) {
+      for (int i = 0; i < 10_000; i++) {
+        Thread.onSpinWait();
+      }
+    }
   }
 }

@@ -17,7 +17,6 @@ import jdk.jfr.Configuration;
 import jdk.jfr.Recording;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.rumbench.harness.cell.Profiler;
 
 class FlameCommandTest {
   @TempDir private Path directory;
@@ -51,14 +50,14 @@ class FlameCommandTest {
     assertThat(Files.readString(directory.resolve("own.jfr.html"))).contains(">own</h1>");
   }
 
-  /// Goal: time in native code is drawn, as RocksDB spends its there. Method: a recording with the settings of cells,
+  /// Goal: time in native code is drawn, as RocksDB spends its there. Method: a JDK recording of CPU time,
   /// while this thread compresses; processor time is sampled on Linux alone.
   @Test
   void nativeCodeIsDrawnUnderTheMethodThatCallsIt() throws IOException, ParseException {
     Path file = directory.resolve("native.jfr");
-    Map<String, String> settings =
-        new TreeMap<>(Configuration.getConfiguration(Profiler.RECORDER_SETTINGS).getSettings());
-    settings.putAll(Profiler.SAMPLES);
+    Map<String, String> settings = new TreeMap<>(Configuration.getConfiguration("profile").getSettings());
+    settings.putAll(Map.of("jdk.CPUTimeSample#enabled", "true", "jdk.CPUTimeSample#throttle", "10ms",
+        "jdk.NativeMethodSample#enabled", "false"));
     String page = "";
     byte[] noise = new byte[1 << 20];
     new Random(1).nextBytes(noise);

@@ -77,7 +77,8 @@ class KeptResultsTest {
   void aProfiledCellSaysSoAndLeadsToItsFlameGraph() throws Exception {
     Watched terminal = new Watched("", () -> {});
     int status = new ExperimentRun(new Home(directory), "a test", terminal.stream())
-        .run(experiment.toString(), Map.of("jvm.recording", "true", "engines", "bitcask"), out);
+        .run(experiment.toString(),
+            Map.of("jvm.recording", "true", "engines", "bitcask", "max.operations", "50000"), out);
 
     assertThat(status).isEqualTo(ExperimentRun.FINE);
     assertThat(RunStore.load(out).record().cells()).singleElement().satisfies(cell -> assertThat(cell.marks())

@@ -1,0 +1,86 @@
+package org.rumbench.harness.run;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.rumbench.harness.Main;
+import org.rumbench.runtime.system.JvmFlags;
+
+/// Plants a secret in workload properties, the command line, JVM options and the environment of a profiled run, and
+/// searches every file of the run for it.
+class SecretsTest {
+  private static final String SECRET = "made-up-secret";
+
+  @TempDir
+  private Path directory;
+
+  @Test
+  void noFileOfAProfiledRunContainsASecret() throws Exception {
+    Process process = start("max.operations=2000");
+    String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+    assertThat(process.waitFor()).as(output).isZero();
+
+    assertNoSecret();
+    assertThat(directory.resolve("run")).isDirectoryContaining("glob:**.jfr");
+    assertThat(Files.readString(directory.resolve("run/run.json")))
+        .contains("cassandra.password", "db.passwd=REDACTED", "-Dstore.key=REDACTED", "-XX:TieredStopAtLevel=1");
+  }
+
+  /// The last line that a killed JVM printed is its "Picked up JAVA_TOOL_OPTIONS".
+  @Test
+  @Tag("deep")
+  void theFailureOfAKilledCellContainsNoSecret() throws Exception {
+    Process process = start("max.seconds=600");
+    try (BufferedReader output = process.inputReader(StandardCharsets.UTF_8)) {
+      output.lines().filter(line -> line.matches("\\s+load .*op/s.*"))
+          .forEach(_ -> process.children().forEach(ProcessHandle::destroyForcibly));
+    }
+    assertThat(process.waitFor()).isEqualTo(ExperimentRun.FAILED);
+
+    assertNoSecret();
+    assertThat(Files.readString(directory.resolve("run/run.json"))).contains("killed by signal 9");
+  }
+
+  private Process start(String bound) throws IOException {
+    Path workload = Files.writeString(directory.resolve("login.properties"),
+        "recordcount=500\nreadproportion=0.5\nupdateproportion=0.5\ncassandra.password=" + SECRET);
+    Path experiment = Files.writeString(directory.resolve("small.yaml"), """
+        designs: [bitcask]
+        settings:
+          target: engine
+          jvm: {heapMiB: 64, gc: serial}
+          workload.ycsb.mongodb.url: %1$s
+        points:
+          only: {settings: {workload.ycsb.measurement.token: %1$s}}
+        phases: [max]
+        """.formatted(SECRET));
+    List<String> command = new ArrayList<>(List.of(Path.of(System.getProperty("java.home"), "bin", "java").toString()));
+    command.addAll(JvmFlags.REQUIRED);
+    command.addAll(List.of("-cp", System.getProperty("java.class.path"), "-Drumbench.home=" + directory,
+        Main.class.getName(), "run", experiment.toString(), "--profile", "--out", directory.resolve("run").toString(),
+        "--set", bound, "--set", "workload.spec=" + workload, "--set", "workload.ycsb.db.passwd=" + SECRET));
+    ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true);
+    builder.environment().putAll(Map.of("API_TOKEN", SECRET, "JDK_JAVA_OPTIONS", "-Dlogin='me " + SECRET + "'",
+        "JAVA_TOOL_OPTIONS", "-XX:TieredStopAtLevel=1\n-Dstore.key=" + SECRET));
+    return builder.start();
+  }
+
+  private void assertNoSecret() throws IOException {
+    try (Stream<Path> files = Files.walk(directory.resolve("run"))) {
+      for (Path file : files.filter(Files::isRegularFile).toList()) {
+        assertThat(Files.readString(file, StandardCharsets.ISO_8859_1).indexOf(SECRET)).as("%s", file).isNegative();
+      }
+    }
+  }
+}
