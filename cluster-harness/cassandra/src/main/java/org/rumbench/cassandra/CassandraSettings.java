@@ -23,6 +23,7 @@ final class CassandraSettings {
   static final String CONTACT_POINTS = "cassandra.contactPoints";
   static final String JMX = "cassandra.jmx";
   static final String JMX_LOGIN = "cassandra.jmxLogin";
+  static final String JMX_TLS = "cassandra.jmxTls";
   static final String DRIVER = "cassandra.driverConfig";
   static final String KEYSPACE = "cassandra.keyspace";
   static final String HEAP = "cassandra.heapMiB";
@@ -49,6 +50,7 @@ final class CassandraSettings {
         text(JMX, NONE, "JMX addresses of all nodes of a running cluster, HOST or HOST:PORT; '-': none, so bytes and "
             + "space are not measured"),
         text(JMX_LOGIN, NONE, "file with one line: JMX user and password, separated by a space; '-': no login"),
+        new Setting(JMX_TLS, Kind.BOOLEAN, "false", List.of(), "connect to the JMX registry over TLS, like nodetool --ssl"),
         text(DRIVER, NONE, "configuration file of the DataStax Java driver, for user, password, TLS and the like; '-': none"),
         text(KEYSPACE, "rumbench", "keyspace that each cell creates and drops; it must not exist"),
         new Setting(HEAP, Kind.POSITIVE, "1024", List.of(), "heap size of each local node"),

@@ -6,7 +6,6 @@ import com.datastax.oss.driver.api.core.DriverException;
 import com.datastax.oss.driver.api.core.config.DriverConfigLoader;
 import com.datastax.oss.driver.api.core.cql.Row;
 import com.datastax.oss.driver.api.core.cql.SimpleStatement;
-import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.NetworkInterface;
@@ -21,6 +20,7 @@ import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.rumbench.harness.UserException;
+import org.rumbench.harness.cell.CellMain;
 import org.rumbench.harness.outside.OutsideTarget;
 import org.rumbench.harness.outside.TableCounts;
 import org.rumbench.harness.plan.Configuration;
@@ -120,7 +120,9 @@ final class CassandraTarget implements OutsideTarget {
     String text = """
         datastax-java-driver {
           basic.load-balancing-policy.class = DcInferringLoadBalancingPolicy
-          advanced.connection { connect-timeout = 30 seconds, init-query-timeout = 30 seconds, max-requests-per-connection = 32768 }
+          advanced.connection { connect-timeout = 30 seconds, init-query-timeout = 30 seconds }
+          # A timed-out request keeps its stream id. Too many such orphans close the connection and fail the others.
+          advanced.connection { max-requests-per-connection = 32767, max-orphan-requests = 24576 }
           advanced.control-connection { timeout = 30 seconds, schema-agreement.timeout = 60 seconds }
           advanced.netty.daemon = true
         %s}
@@ -152,15 +154,14 @@ final class CassandraTarget implements OutsideTarget {
     execute(session, "CREATE TABLE " + keyspace + "." + TABLE + " (k blob PRIMARY KEY, v blob) WITH " + tableOptions);
     List<InetSocketAddress> addresses = nodes == null ? CassandraSettings.jmx(settings) : nodes.jmx();
     List<String> login = nodes == null ? CassandraSettings.jmxLogin(settings) : List.of();
+    boolean isTls = nodes == null && settings.booleanOf(CassandraSettings.JMX_TLS);
     for (InetSocketAddress address : addresses) {
       String name = nodes == null ? address.getHostString() + ":" + address.getPort() : "node-" + counters.size();
-      try {
-        counters.add(NodeCounters.connect(name, address, login, keyspace, TABLE));
-      } catch (IOException e) {
-        throw new UserException(CassandraSettings.JMX + ": " + address + " does not answer: " + e.getMessage());
-      } catch (SecurityException e) {
-        throw new UserException(CassandraSettings.JMX_LOGIN + ": " + address + " refuses it: " + e.getMessage());
-      }
+      counters.add(new NodeCounters(name, new JmxClient(address, login, isTls), keyspace, TABLE));
+    }
+    counters.forEach(NodeCounters::checkAccess);
+    if (nodes != null) {
+      counters.forEach(NodeCounters::flushAll);
     }
     meeting.open();
   }
@@ -188,7 +189,7 @@ final class CassandraTarget implements OutsideTarget {
     return counters.isEmpty()
         ? "Cassandra's bytes written and disk usage are not known: " + CassandraSettings.JMX + " names no nodes"
         : "flush bytes, compaction bytes and SSTable sizes are from Cassandra's counters; its commit log, memtables "
-            + "and bytes read are not counted";
+            + "and bytes read are not counted, and written bytes cover Data.db only (Index.db adds about 30 B per record)";
   }
 
   @Override
@@ -256,7 +257,8 @@ final class CassandraTarget implements OutsideTarget {
         try {
           execute(closing, "DROP KEYSPACE " + keyspace);
         } catch (DriverException e) {
-          System.out.println("keyspace " + keyspace + " could not be dropped (" + e.getMessage() + "); drop it yourself");
+          System.out.println(CellMain.PROGRESS + "WARNING: run DROP KEYSPACE " + keyspace
+              + " yourself; dropping it failed: " + e.getMessage());
         }
       }
     }

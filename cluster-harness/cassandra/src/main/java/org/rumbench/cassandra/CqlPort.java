@@ -1,5 +1,6 @@
 package org.rumbench.cassandra;
 
+import com.datastax.oss.driver.api.core.AllNodesFailedException;
 import com.datastax.oss.driver.api.core.ConsistencyLevel;
 import com.datastax.oss.driver.api.core.CqlSession;
 import com.datastax.oss.driver.api.core.DriverTimeoutException;
@@ -14,6 +15,7 @@ import com.datastax.oss.driver.api.core.servererrors.UnavailableException;
 import com.datastax.oss.driver.api.core.servererrors.WriteTimeoutException;
 import java.nio.ByteBuffer;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.CompletionException;
 import org.agrona.DirectBuffer;
 import org.jspecify.annotations.Nullable;
@@ -103,6 +105,9 @@ final class CqlPort implements KeyValueTarget {
     return switch (failure) {
       case DriverTimeoutException _, ReadTimeoutException _, WriteTimeoutException _ -> OperationOutcome.TIMED_OUT;
       case UnavailableException _, NoNodeAvailableException _ -> OperationOutcome.UNAVAILABLE;
+      // The driver retries "unavailable" on the next node, and reports this when none is left.
+      case AllNodesFailedException all when all.getAllErrors().values().stream().flatMap(List::stream)
+          .allMatch(UnavailableException.class::isInstance) -> OperationOutcome.UNAVAILABLE;
       case null, default -> OperationOutcome.FAILED;
     };
   }

@@ -13,6 +13,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import org.rumbench.harness.UserException;
 import org.rumbench.harness.machine.Home;
+import org.rumbench.harness.machine.OutsideOptions;
 import org.rumbench.harness.plan.Configuration;
 
 /// Nodes on 127.0.0.1, 127.0.0.2 and so on, each in a JVM of its own, which end with this process however it ends. One
@@ -201,7 +202,8 @@ final class LocalNodes implements AutoCloseable {
   /// The last error that a node logged, else the last line that it printed.
   private static String lastWords(NodeFiles files) throws IOException {
     List<String> logged = lines(files.log()).stream().filter(line -> line.startsWith("ERROR")).toList();
-    List<String> printed = lines(files.directory().resolve("node.out"));
+    List<String> printed =
+        lines(files.directory().resolve("node.out")).stream().filter(line -> !OutsideOptions.isEcho(line)).toList();
     return !logged.isEmpty() ? logged.getLast() : printed.isEmpty() ? "no output" : printed.getLast();
   }
 

@@ -1,112 +1,115 @@
 package org.rumbench.cassandra;
 
 import java.io.IOException;
-import java.net.InetSocketAddress;
+import java.lang.management.ManagementFactory;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import javax.management.JMException;
 import javax.management.MBeanServerConnection;
 import javax.management.ObjectName;
-import javax.management.remote.JMXConnector;
-import javax.management.remote.JMXConnectorFactory;
-import javax.management.remote.JMXServiceURL;
+import org.rumbench.harness.UserException;
 import org.rumbench.harness.outside.TableCounts;
 
-/// What one node counts of a table, over JMX. Any thread.
+/// One node's counters for a table, read over JMX. A failed call throws [IllegalStateException]. Thread-safe.
 final class NodeCounters implements AutoCloseable {
+  private static final Duration READ_TIMEOUT = Duration.ofSeconds(20);
+  private static final Duration FLUSH_TIMEOUT = Duration.ofMinutes(10);
+  private static final String STORAGE = "org.apache.cassandra.db:type=StorageService";
+
   private final String node;
+  private final JmxClient jmx;
   private final String keyspace;
   private final String table;
-  private final JMXConnector connector;
-  private final MBeanServerConnection beans;
 
-  private NodeCounters(String node, String keyspace, String table, JMXConnector connector) throws IOException {
+  NodeCounters(String node, JmxClient jmx, String keyspace, String table) {
     this.node = node;
+    this.jmx = jmx;
     this.keyspace = keyspace;
     this.table = table;
-    this.connector = connector;
-    this.beans = connector.getMBeanServerConnection();
   }
 
-  /// Connects to a node, with the user and the password of `login` unless it is empty. The address is the user's own or a
-  /// node's that was started here.
-  @SuppressWarnings("BanJNDI") // There is no other way to a JMX server that one knows by host and port.
-  static NodeCounters connect(
-      String node, InetSocketAddress address, List<String> login, String keyspace, String table) throws IOException {
-    String host = address.getHostString();
-    String name = (host.contains(":") ? "[" + host + "]" : host) + ":" + address.getPort();
-    JMXConnector connector = JMXConnectorFactory.connect(new JMXServiceURL("service:jmx:rmi:///jndi/rmi://" + name + "/jmxrmi"),
-        login.isEmpty() ? Map.of() : Map.of(JMXConnector.CREDENTIALS, login.toArray(String[]::new)));
-    return new NodeCounters(node, keyspace, table, connector);
+  /// Tries every kind of call, so that a wrong address or missing permission is a [UserException] before the load.
+  void checkAccess() {
+    try {
+      TableCounts _ = counts();
+      boolean _ = isSettled();
+      flush();
+    } catch (IllegalStateException e) {
+      throw new UserException(e.getCause() instanceof SecurityException
+          ? CassandraSettings.JMX_LOGIN + ": " + e.getMessage() + "; use a login with readwrite access"
+          : CassandraSettings.JMX + ": " + e.getMessage() + "; remote JMX needs LOCAL_JMX=no in cassandra-env.sh, and "
+              + CassandraSettings.JMX_TLS + "=true if the registry uses TLS");
+    }
   }
 
-  /// What it has counted since the table was made.
+  /// The counts since the table was created or the node restarted.
   TableCounts counts() {
-    long reads = 0;
-    long tables = 0;
-    long most = 0;
-    // Each place of the histogram is for reads of up to so many tables: 0, 1 and so on, then a fifth more each time.
-    for (long count : tablesPerRead()) {
-      reads += count;
-      tables += most * count;
-      most = Math.max(most + 1, Math.round(most * 1.2));
-    }
-    return new TableCounts(
-        node, count("BytesFlushed"), count("CompactionBytesWritten"), count("TotalDiskSpaceUsed"), reads, tables);
+    return jmx.call(READ_TIMEOUT, beans -> {
+      long reads = 0;
+      long tables = 0;
+      long bound = 0;
+      // The buckets' upper bounds are 0, 1, 2 and so on, and later grow by a fifth each.
+      Object buckets = beans.invoke(metric("SSTablesPerReadHistogram"), "values", new Object[0], new String[0]);
+      for (long count : (long[]) buckets) {
+        reads += count;
+        tables += bound * count;
+        bound = Math.max(bound + 1, Math.round(bound * 1.2));
+      }
+      return new TableCounts(node, count(beans, "BytesFlushed"), count(beans, "CompactionBytesWritten"),
+          count(beans, "TotalDiskSpaceUsed"), reads, tables, count(beans, "MemtableSwitchCount"),
+          number(beans, new ObjectName(ManagementFactory.RUNTIME_MXBEAN_NAME), "StartTime"),
+          number(beans, new ObjectName(ManagementFactory.COMPILATION_MXBEAN_NAME), "TotalCompilationTime"));
+    });
   }
 
-  private long[] tablesPerRead() {
-    return (long[]) invoke(metric("SSTablesPerReadHistogram"), "values", new Object[0], new String[0]);
-  }
-
-  private long count(String name) {
-    return ((Number) attribute(metric(name), "Count")).longValue();
-  }
-
-  private String metric(String name) {
-    return "org.apache.cassandra.metrics:type=Table,keyspace=" + keyspace + ",scope=" + table + ",name=" + name;
-  }
-
-  /// Writes the memtable to disk.
+  /// Flushes the table's memtable.
   void flush() {
-    Object _ = invoke("org.apache.cassandra.db:type=StorageService", "forceKeyspaceFlush",
-        new Object[] {keyspace, new String[] {table}}, new String[] {String.class.getName(), String[].class.getName()});
+    flush(keyspace, table);
   }
 
-  /// Whether no compaction of the table runs or is due.
+  private void flush(String ofKeyspace, String... tables) {
+    boolean _ = jmx.call(FLUSH_TIMEOUT, beans -> {
+      beans.invoke(new ObjectName(STORAGE), "forceKeyspaceFlush", new Object[] {ofKeyspace, tables},
+          new String[] {String.class.getName(), String[].class.getName()});
+      return true;
+    });
+  }
+
+  /// Flushes every keyspace. All tables share the memtable space, so what the system tables hold after start-up would
+  /// make a small memtable flush early.
+  void flushAll() {
+    Object keyspaces = jmx.call(READ_TIMEOUT, beans -> beans.getAttribute(new ObjectName(STORAGE), "Keyspaces"));
+    ((List<?>) keyspaces).forEach(each -> flush(String.valueOf(each)));
+  }
+
+  /// Whether no compaction of the table is running or pending.
   boolean isSettled() {
-    Object running = attribute("org.apache.cassandra.db:type=CompactionManager", "Compactions");
-    boolean isCompacting = ((List<?>) running).stream()
-        .anyMatch(each -> each instanceof Map<?, ?> compaction && keyspace.equals(compaction.get("keyspace")));
-    return !isCompacting && ((Number) attribute(metric("PendingCompactions"), "Value")).longValue() == 0;
+    return jmx.call(READ_TIMEOUT, beans -> {
+      Object running =
+          beans.getAttribute(new ObjectName("org.apache.cassandra.db:type=CompactionManager"), "Compactions");
+      boolean isCompacting = ((List<?>) running).stream()
+          .anyMatch(each -> each instanceof Map<?, ?> compaction && keyspace.equals(compaction.get("keyspace")));
+      return !isCompacting && number(beans, metric("PendingCompactions"), "Value") == 0;
+    });
   }
 
-  private Object attribute(String bean, String name) {
-    try {
-      return beans.getAttribute(new ObjectName(bean), name);
-    } catch (JMException | IOException e) {
-      throw unreachable(e);
-    }
+  private long count(MBeanServerConnection beans, String name) throws IOException, JMException {
+    return number(beans, metric(name), "Count");
   }
 
-  private Object invoke(String bean, String name, Object[] arguments, String[] types) {
-    try {
-      return beans.invoke(new ObjectName(bean), name, arguments, types);
-    } catch (JMException | IOException e) {
-      throw unreachable(e);
-    }
+  private static long number(MBeanServerConnection beans, ObjectName bean, String attribute)
+      throws IOException, JMException {
+    return ((Number) beans.getAttribute(bean, attribute)).longValue();
   }
 
-  private IllegalStateException unreachable(Exception cause) {
-    return new IllegalStateException("the counters of " + node + " cannot be read: " + cause, cause);
+  private ObjectName metric(String name) throws JMException {
+    return new ObjectName(
+        "org.apache.cassandra.metrics:type=Table,keyspace=" + keyspace + ",scope=" + table + ",name=" + name);
   }
 
   @Override
   public void close() {
-    try {
-      connector.close();
-    } catch (IOException e) {
-      // The node is gone already, and the connection with it.
-    }
+    jmx.close();
   }
 }

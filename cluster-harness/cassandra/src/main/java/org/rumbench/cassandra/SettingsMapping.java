@@ -25,7 +25,7 @@ final class SettingsMapping {
   /// What only our own nodes have, with the default, which asks for nothing.
   private static final Map<String, String> OURS_ONLY = Map.of(
       "storage", "channel", "faults", "none", "data.limitMiB", "0", "cluster.eventLoops", "0", "cluster.storageThreads", "0",
-      "cluster.basePort", "0", "cluster.ownBackgroundThreads", "false", "cluster.session", "false", "version.mode", "last-write-wins");
+      "cluster.basePort", "0", "cluster.session", "false", "version.mode", "last-write-wins");
 
   /// What nodes have from their own configuration, so that nobody can set it for a cluster that runs already.
   private static final List<String> OF_NODES = List.of(

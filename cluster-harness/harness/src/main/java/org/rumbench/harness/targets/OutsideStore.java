@@ -39,14 +39,20 @@ public final class OutsideStore implements MeasuredTarget {
   @Override
   public List<NodeSample> sample() {
     return target.tables().stream()
-        .map(each -> new NodeSample(each.node(), 0, ledger(each), metrics(each), List.of(), 0, ReplicaWrites.none(1), 0))
+        .map(each -> new NodeSample(
+            each.node(), each.incarnation(), ledger(each), metrics(each), List.of(), 0, ReplicaWrites.none(1), 0))
         .toList();
+  }
+
+  /// The JIT compilation time of each server so far; empty without counters.
+  public long[] jitMillis() {
+    return target.tables().stream().mapToLong(TableCounts::jitMillis).toArray();
   }
 
   private static EngineMetrics metrics(TableCounts counted) {
     return new EngineMetrics(new EngineMetrics.Memory(0, 0, 0, 0, 0),
-        new EngineMetrics.Reads(counted.reads(), counted.tablesRead(), 0, 0, 0, 0), new EngineMetrics.Work(0, 0, 0, 0, 0),
-        List.of(), 0, new EngineMetrics.Stalls(0, 0), 0, 0);
+        new EngineMetrics.Reads(counted.reads(), counted.tablesRead(), 0, 0, 0, 0),
+        new EngineMetrics.Work(counted.flushes(), 0, 0, 0, 0), List.of(), 0, new EngineMetrics.Stalls(0, 0), 0, 0);
   }
 
   private static LedgerSnapshot ledger(TableCounts counted) {
