@@ -22,6 +22,9 @@ public interface Probe {
     return false;
   }
 
+  /// The target has settled after the load, or after a slice of the warm-up.
+  default void afterSlice(String phase) {}
+
   /// The phase is about to start; the driver is idle.
   default void beforePhase(String phase) {}
 

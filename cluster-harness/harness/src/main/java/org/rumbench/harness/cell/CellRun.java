@@ -245,6 +245,9 @@ final class CellRun {
         results.add(drive(time, running, slice, 0, () -> {}));
       }
       settleAfter(slice.name(), target);
+      if (!isStopped) {
+        probes.all().forEach(probe -> probe.afterSlice(slice.name()));
+      }
     }
     List<NodeSample> end = sampler.leave();
     if (results.isEmpty()) {
