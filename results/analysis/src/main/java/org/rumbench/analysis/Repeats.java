@@ -39,17 +39,6 @@ final class Repeats {
         .toList();
   }
 
-  /// Why no verdict may rest on a cell: it is incomplete or disturbed, was spared work or slowed down, or is
-  /// overloaded where a latency is asked for.
-  static Optional<MarkKind> refusal(Cell cell, boolean isLatency) {
-    return INCOMPLETE.stream()
-        .filter(cell::hasMark)
-        .findFirst()
-        .or(() -> UNLIKE.stream().filter(cell::hasMark).findFirst())
-        .or(() -> Optional.of(MarkKind.OVERLOADED).filter(kind -> isLatency && cell.hasMark(kind)))
-        .or(() -> Optional.of(MarkKind.DISTURBED).filter(cell::hasMark));
-  }
-
   /// Why no verdict on a metric may rest on a cell.
   static Optional<MarkKind> refusal(Cell cell, Metric metric) {
     return Stream.of(INCOMPLETE, UNLIKE, List.of(MarkKind.OVERLOADED, MarkKind.DISTURBED)).flatMap(List::stream)

@@ -24,6 +24,7 @@ import org.rumbench.harness.machine.SyncProbe;
 import org.rumbench.harness.plan.Engines;
 import org.rumbench.harness.plan.ExperimentFile;
 import org.rumbench.harness.plan.ExperimentPlan;
+import org.rumbench.harness.plan.ExplicitKeys;
 import org.rumbench.harness.plan.PlannedCell;
 import org.rumbench.harness.plan.Plugins;
 import org.rumbench.result.LatencyKind;
@@ -98,7 +99,7 @@ public final class ExperimentRun {
       progress.onWork("probing the machine");
       RecordAssembly assembly = new RecordAssembly(plan, target.getFileName().toString(),
           Machine.look(home, directories.data()), start.format(DateTimeFormatter.ISO_OFFSET_DATE_TIME), commandLine,
-          probe(directories));
+          ExplicitKeys.of(plan, given), probe(directories));
       RunFlow running = new RunFlow(plan, directories, terminal, progress,
           measured -> directories.pending().save(assembly.record(measured), measured.timeline()));
       flow = running;

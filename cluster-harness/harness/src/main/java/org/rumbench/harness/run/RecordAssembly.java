@@ -30,17 +30,19 @@ final class RecordAssembly {
   private final Machine machine;
   private final String startTime;
   private final String commandLine;
+  private final List<String> explicitKeys;
   private final List<LatencySummary> probes;
 
   /// `probes` are the machine's own latencies, whose logs are in the run directory already.
   RecordAssembly(
       ExperimentPlan plan, String id, Machine machine, String startTime, String commandLine,
-      List<LatencySummary> probes) {
+      List<String> explicitKeys, List<LatencySummary> probes) {
     this.plan = plan;
     this.id = id;
     this.machine = machine;
     this.startTime = startTime;
     this.commandLine = commandLine;
+    this.explicitKeys = explicitKeys;
     this.probes = List.copyOf(probes);
   }
 
@@ -60,7 +62,7 @@ final class RecordAssembly {
         new Provenance(machine.commit(), machine.isDirty(), plan.base().longOf("workload.seed"), machine.host(),
             machine.cpu(), machine.cores(), machine.memoryBytes(), machine.kernel(), machine.filesystem(),
             machine.javaVersion(), flags(), configuration, startTime, commandLine,
-            CacheState.valueOf(plan.base().enumOf("cache")), List.copyOf(flow.cells().keySet()), "");
+            CacheState.valueOf(plan.base().enumOf("cache")), List.copyOf(flow.cells().keySet()), explicitKeys, "");
     Experiment experiment =
         new Experiment(plan.experiment().name(), plan.experiment().question(), plan.experiment().description(),
             plan.designs(), hasPoints ? List.of(Goal.POINT) : List.copyOf(plan.experiment().sweep().keySet()),

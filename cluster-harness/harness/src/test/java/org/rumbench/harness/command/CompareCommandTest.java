@@ -90,6 +90,9 @@ class CompareCommandTest {
     assertThat(compare(base, dropped)).as(told).isOne();
     assertThat(told).containsPattern("diverged replicas.*REGRESSION")
         .endsWith("not the same experiment: cluster.hintMiB 1024 / 0\n");
+
+    assertThat(compare(base, changed(dropped, "default", "\"cluster.hintMiB\",", ""))).as(told).isOne();
+    assertThat(told).contains("changed default: cluster.hintMiB 1024 / 0").doesNotContain("not the same experiment");
   }
 
   private Path nodeLoss(String id, Map<String, String> settings) throws IOException, InterruptedException {
