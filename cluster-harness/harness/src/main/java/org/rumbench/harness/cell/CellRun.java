@@ -154,14 +154,13 @@ final class CellRun {
       for (Probe probe : probes.all()) {
         probe.afterPhase(result);
       }
+      PhaseProbes machine = new PhaseProbes(List.of(time.takeHiccups(), opening), time.takeProcessUse());
       if (settings.booleanOf(name + PhasePlan.SETTLE)) {
         settleAfter(name, target);
       }
       List<NodeSample> end = sampler.leave();
       Phase record =
-          assembly.addPhase(
-              result, arrival, rate, begin, end, target.events(), 
-              new PhaseProbes(List.of(time.takeHiccups(), opening), time.takeProcessUse()), beginMillis);
+          assembly.addPhase(result, arrival, rate, begin, end, target.events(), machine, beginMillis);
       if (arrival.equals("closed")) {
         // Drivers that share a load divide each rate among them. So this asks each for a share of its own maximum, and all
         // together for that share of the sum.

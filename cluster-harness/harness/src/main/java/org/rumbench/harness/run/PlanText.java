@@ -185,12 +185,12 @@ public final class PlanText {
       }
       WorkloadSpec spec = ExperimentPlan.workload(cell.configuration());
       if (spec.insertCount() < spec.records()) {
-        notices.add("the records that are not loaded are read, too, and not found");
+        notices.add("reads include records that are not loaded, and return not found");
       }
       notices.add(spec.notice(cell.phases().getLast().name()));
       notices.add(PlannedFaults.notice(cell.configuration(), cell.phases()));
     }
-    OutsideOptions.present().forEach(option -> notices.add("reaches the measured JVMs from outside: " + option));
+    OutsideOptions.present().forEach(option -> notices.add("the environment passes an option to the measured JVMs: " + option));
     notices.add(ProcessMeter.notice());
     notices.remove("");
     return List.copyOf(notices);

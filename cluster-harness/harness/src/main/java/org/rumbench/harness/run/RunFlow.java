@@ -113,7 +113,7 @@ final class RunFlow {
       timeline.addAll(result.timeline());
       saving.save(this);
       if (isGivenUp) {
-        terminal.println("      the drivers are not together, so the rest of the run is left out");
+        terminal.println("      the drivers are out of sync, so the remaining cells are skipped");
         return;
       }
     }
@@ -259,7 +259,7 @@ final class RunFlow {
       return Optional.of(cell.design() + " has no ordered scan, which workload " + spec.name() + " needs");
     }
     if (factory.isOutside() && PlannedFaults.isDeclared(cell.configuration())) {
-      return Optional.of(cell.design() + " reads and writes files in its own way, out of the reach of faults");
+      return Optional.of(cell.design() + " does its own file I/O, which bypasses fault injection");
     }
     return StoreSetup.of(cell.design(), cell.configuration()).obstacle();
   }

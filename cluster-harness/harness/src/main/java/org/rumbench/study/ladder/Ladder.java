@@ -67,6 +67,12 @@ record Ladder(List<Step> steps, double percentile, double targetNanos) {
     return steps.stream().anyMatch(step -> step.rate < highest && judge(step) == Verdict.MISSED);
   }
 
+  /// Whether latencies within the target can leave enough operations unanswered at a step's end to count as overload.
+  boolean hasShortSteps() {
+    return steps.stream()
+        .anyMatch(step -> targetNanos / 1e9 > (1 - Phase.SUSTAINED_FRACTION) * step.phase.durationSeconds());
+  }
+
   double sustainedRate() {
     return steps.stream().filter(step -> !step.phase.isOverloaded()).mapToDouble(Step::rate).max().orElse(0);
   }

@@ -26,9 +26,9 @@ import org.rumbench.study.StudyContext;
 public final class LadderStudy implements Study {
   static final String NAME = "ladder";
   static final MetricSpec RATE_AT_TARGET = MetricSpec.of(
-      "ladder.rate-at-target", "Highest rate that met the latency target", "op/s", Direction.HIGHER, MetricKind.TIMED);
+      "ladder.rate-at-target", "Max rate within target", "op/s", Direction.HIGHER, MetricKind.TIMED);
   static final MetricSpec SUSTAINED_RATE = MetricSpec.of(
-      "ladder.sustained-rate", "Highest rate without overload", "op/s", Direction.HIGHER, MetricKind.TIMED);
+      "ladder.sustained-rate", "Max sustained rate", "op/s", Direction.HIGHER, MetricKind.TIMED);
 
   private static final String TARGET = "ladder.target";
   private static final String PERCENTILE = "ladder.percentile";

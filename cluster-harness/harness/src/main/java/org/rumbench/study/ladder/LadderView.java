@@ -24,12 +24,12 @@ import org.rumbench.result.Phase;
 /// The section of the ladder: the highest rates, and latency over the offered rate for each sweep point.
 final class LadderView {
   private static final String NOTE = "A step meets the target if it is not overloaded and every operation type meets "
-      + "it. The true limit lies between that step and the next; 0 means that every step missed. Curves omit "
+      + "it. Rates between the steps are not measured; 0 means that every step missed. Curves omit "
       + "overloaded steps, and percentiles with fewer than ten samples beyond them.";
 
   private record Chart(Metric metric, OperationGroup group, double percentile) {
     Optional<Estimate> of(Phase phase) {
-      return phase.response(group.operations(), percentile / 100).filter(latency -> latency.supports(percentile / 100))
+      return phase.response(group.operations(), percentile / 100)
           .map(latency -> new Estimate(Ladder.nanosAt(latency, percentile) / 1e6, null, null, 1));
     }
   }
@@ -75,6 +75,8 @@ final class LadderView {
   private static String caveats(List<CellSummary> summaries) {
     return caveat(summaries, "Missed the target at a lower rate", each -> ladders(each).anyMatch(Ladder::hasLowerMiss))
         + caveat(summaries, "Never overloaded, so the limit may be higher", each -> !each.isOverloaded())
+        + (summaries.stream().flatMap(LadderView::ladders).anyMatch(Ladder::hasShortSteps)
+            ? " These rates may be too low: steps should last 100 times the target." : "")
         + caveat(summaries, "Disturbed", each -> each.marks().contains(MarkKind.DISTURBED))
         + (summaries.stream().anyMatch(each -> each.shown().isSimulated()) ? " These times are modelled." : "")
         + (summaries.stream().anyMatch(each -> each.measured().size() == 1) ? " One repeat is indicative only." : "");

@@ -69,6 +69,8 @@ class LadderStudyTest {
     assertThat(ladder.rateAtTarget()).contains(1000.0);
     assertThat(ladder.sustainedRate()).isEqualTo(3000);
     assertThat(ladder.hasLowerMiss()).isFalse();
+    assertThat(ladder.hasShortSteps()).isFalse();
+    assertThat(new Ladder(ladder.steps(), 99, 21e6).hasShortSteps()).isTrue();
     assertThat(ladder(step(1000, 11, 0, 1), step(2000, 9, 0, 1)).hasLowerMiss()).isTrue();
   }
 
