@@ -18,7 +18,7 @@ final class SharedStore {
     Store open = store;
     if (open == null) {
       StoreSetup setup = StoreProperties.setup(properties);
-      Path directory = DataDirectory.of(setup, !Boolean.parseBoolean(properties.getProperty("dotransactions", "true")));
+      Path directory = DataDirectory.of(setup, ClientArguments.isLoading(properties));
       open = setup.isBare() ? EngineStore.open(setup, directory) : ClusterStore.open(setup, directory);
       store = open;
     }

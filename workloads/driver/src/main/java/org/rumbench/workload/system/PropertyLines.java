@@ -12,7 +12,7 @@ import java.util.regex.Pattern;
 
 /// The lines of a properties file, by the rules of `java.util.Properties`, with three differences: names are read in lower
 /// case, a name with two values is refused, and an escape without its digits, as in the path of a Windows user, is text.
-final class PropertyLines {
+public final class PropertyLines {
   /// A backslash with what follows it.
   private static final Pattern ESCAPE = Pattern.compile("\\\\(u[0-9a-fA-F]{4}|.|$)", Pattern.DOTALL);
 
@@ -39,12 +39,25 @@ final class PropertyLines {
         return value;
       }
     };
+    load(text, collecting);
+    return result;
+  }
+
+  /// The properties with their names as written; of two values the last wins.
+  public static Map<String, String> asWritten(String text) {
+    Properties properties = new Properties();
+    load(text, properties);
+    Map<String, String> result = new TreeMap<>();
+    properties.forEach((name, value) -> result.put(name.toString(), value.toString()));
+    return result;
+  }
+
+  private static void load(String text, Properties target) {
     try {
-      collecting.load(new StringReader(withoutBrokenEscapes(unquoted(text))));
+      target.load(new StringReader(withoutBrokenEscapes(unquoted(text))));
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
-    return result;
   }
 
   /// Spreadsheets put a whole line in quotes. And a directory of a Windows user ends in what would join the next line.
