@@ -39,7 +39,7 @@ public record ReadsBeforeWrites(long writes, long fileReads, long fileBytes) {
   public static String unknown(Cell cell, Layer layer) {
     List<LedgerSection> sections = sections(cell, layer);
     if (sections.isEmpty()) {
-      return cell.hasMark(MarkKind.OWN_COUNTERS) ? "the store does not tell why it reads" : "not measured";
+      return cell.hasMark(MarkKind.OWN_COUNTERS) ? "the store does not report reads by purpose" : "not measured";
     }
     if (sections.stream().anyMatch(section -> section.acceptedByOrigin() == null)) {
       return "this older run did not count writes";

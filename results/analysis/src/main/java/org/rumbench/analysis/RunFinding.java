@@ -128,7 +128,7 @@ public final class RunFinding {
         .map(Contrast::words).toList();
     if (clauses.isEmpty()) {
       clauses = Stream.concat(counts.stream(), metrics.stream()).distinct().flatMap(metric -> range(metric).stream())
-          .limit(MOST_CONTRASTS).toList();
+          .limit(summaries.size() == 1 ? MOST_CONTRASTS : 1).toList();
     }
     return clauses.isEmpty() ? "" : "In this run " + String.join(", and ", clauses) + ".";
   }
@@ -143,14 +143,18 @@ public final class RunFinding {
   }
 
   private Optional<String> range(Metric metric) {
-    List<String> values = summaries.stream().flatMap(summary -> summary.estimate(metric).stream())
-        .map(Estimate::median).sorted().map(value -> Units.format(value, metric.unit(), Units::number)).distinct()
-        .toList();
-    return values.isEmpty()
-        ? Optional.empty()
-        : Optional.of(Headlines.noun(metric) + " came to " + (values.size() == 1
-            ? values.getFirst()
-            : "between " + values.getFirst() + " and " + values.getLast()) + doubts(metric, summaries));
+    List<CellSummary> sorted = summaries.stream().filter(summary -> summary.values(metric).length > 0)
+        .sorted(Comparator.comparingDouble(summary -> value(summary, metric))).toList();
+    if (sorted.isEmpty()) {
+      return Optional.empty();
+    }
+    String low = Units.format(value(sorted.getFirst(), metric), metric.unit(), Units::number);
+    String high = Units.format(value(sorted.getLast(), metric), metric.unit(), Units::number);
+    String values = low.equals(high)
+        ? " came to " + low
+        : " ranged from " + low + " for " + sorted.getFirst().name() + " to " + high + " for " + sorted.getLast().name();
+    boolean isModelled = metric.isTimed() && sorted.getFirst().shown().isSimulated();
+    return Optional.of((isModelled ? "modelled " : "") + Headlines.noun(metric) + values + doubts(metric, sorted));
   }
 
   /// A sentence on the ranking in a metric, with `{}` in place of the metric.

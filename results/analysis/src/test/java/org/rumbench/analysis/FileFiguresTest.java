@@ -95,7 +95,7 @@ class FileFiguresTest {
     assertThat(ReadsBeforeWrites.unknown(blind, Layer.CLUSTER)).isEmpty();
     Cell outside = without(blind, List.of(), List.of(new Mark(MarkKind.OWN_COUNTERS, "its own")));
     assertThat(Metric.READ_BEFORE_WRITE.of(outside)).isEmpty();
-    assertThat(ReadsBeforeWrites.unknown(outside, Layer.ENGINE)).contains("does not tell");
+    assertThat(ReadsBeforeWrites.unknown(outside, Layer.ENGINE)).contains("does not report");
     Cell older = without(blind, blind.ledger().stream().map(each -> LedgerSection.of(each.layer(), each.scope(),
         each.window(), each.acceptedKeyBytes(), each.acceptedValueBytes(), each.rows())).toList(), List.of());
     assertThat(Metric.READ_BEFORE_WRITE.of(older)).isEmpty();

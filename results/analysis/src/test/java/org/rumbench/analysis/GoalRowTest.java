@@ -253,6 +253,6 @@ final class GoalRowTest {
     assertThatThrownBy(() -> new Goal("g", null, null, null, null, GoalFigure.RESPONSE_P999, "max", null, true, 1.0, null))
         .hasMessageContaining("needs an operation");
     assertThatThrownBy(() -> new Goal("g", null, null, null, "small", GoalFigure.RATE, "max", null, true, 1.0, null))
-        .hasMessageContaining("needs a point");
+        .hasMessageContaining("needs 'point'");
   }
 }

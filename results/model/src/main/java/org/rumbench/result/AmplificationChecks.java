@@ -31,7 +31,7 @@ final class AmplificationChecks {
       MemoryOverhead memory = each.memory();
       TableWrites tables = each.tableWrites();
       findings.check((tables == null) == (write != null && read != null && memory != null), Relation.AMPLIFICATION, where,
-          tables == null ? "a part is missing" : "writes without the log beside figures of the ledger");
+          tables == null ? "a part is missing" : "self-reported SSTable writes together with ledger metrics");
       if (write != null) {
         checkWrite(each, write, where + " write");
       }
@@ -75,7 +75,7 @@ final class AmplificationChecks {
         Relation.AMPLIFICATION, where + " acceptedClientBytes",
         stored.acceptedClientBytes() + " stored, but the ledger has " + expected.acceptedClientBytes());
     close(stored.issuedOverClientRatio(), expected.issuedOverClientRatio(), where + " issuedOverClientRatio",
-        "the quotient of its terms");
+        "its numerator over its denominator");
     close(stored.commitRatio(), expected.commitRatio(), where + " commitRatio", "the roll-up over the accepted bytes");
     close(stored.reorganiseRatio(), expected.reorganiseRatio(), where + " reorganiseRatio",
         "the roll-up over the accepted bytes");
@@ -150,9 +150,9 @@ final class AmplificationChecks {
       findings.check(forecasts.stream().filter(other -> other.kind() == each.kind()).count() == 1, Relation.REFERENCE,
           where, "forecast twice");
       ForecastFigure expected = ForecastFigure.of(each.kind(), each.forecast(), cell);
-      close(each.measured(), expected.measured(), where + " measured", "the figure of the cell");
+      close(each.measured(), expected.measured(), where + " measured", "the value in the cell");
       close(each.measuredOverForecastRatio(), expected.measuredOverForecastRatio(), where + " ratio",
-          "the quotient of its terms");
+          "its numerator over its denominator");
     }
   }
 

@@ -47,7 +47,7 @@ final class CopyChecks {
     String where = place + " ledger " + section.layer() + " " + section.scope() + " " + section.window();
     Set<AcceptedOrigin> origins = EnumSet.noneOf(AcceptedOrigin.class);
     for (AcceptedRow row : rows) {
-      findings.check(origins.add(row.origin()), Relation.LEDGER_SUM, where, row.origin() + " is there twice");
+      findings.check(origins.add(row.origin()), Relation.LEDGER_SUM, where, row.origin() + " occurs twice");
     }
     findings.equal(section.acceptedKeyBytes(), rows.stream().mapToLong(AcceptedRow::keyBytes).sum(),
         Relation.LEDGER_SUM, where + " acceptedKeyBytes", "the sum of its origins");

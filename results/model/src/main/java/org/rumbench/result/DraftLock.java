@@ -59,7 +59,7 @@ public final class DraftLock implements AutoCloseable {
   static DraftLock takeOver(Path draft) throws IOException {
     DraftLock lock = lock(draft, false);
     if (lock == null) {
-      throw new IOException(draft + ": another process works on it");
+      throw new IOException(draft + ": in use by another process");
     }
     return lock;
   }

@@ -28,7 +28,7 @@ final class DriverChecks {
     }
     boolean isWhole = drivers.stream().allMatch(driver -> driver.drivers() == drivers.size());
     findings.check(isWhole != cell.hasMark(MarkKind.SHARE), Relation.MARK, place + " marks SHARE",
-        isWhole ? "present though all drivers are there" : "missing though drivers are");
+        isWhole ? "present though all drivers are there" : "missing although a driver's part is absent");
     String hash = DriverShare.streamHash(drivers);
     findings.check(!isWhole || hash.isEmpty() || hash.equals(cell.workload().operationStreamHash()), Relation.REFERENCE, where,
         "their operations are not those of the workload: " + hash + " / " + cell.workload().operationStreamHash());

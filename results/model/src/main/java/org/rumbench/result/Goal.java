@@ -45,10 +45,10 @@ public record Goal(
     }
     if (againstPoint != null && (point == null || !isRatio)) {
       throw new IllegalArgumentException(
-          "goal " + name + " is held against point " + againstPoint + ", so it needs a point of its own and is of ratio");
+          "goal " + name + " is compared with point " + againstPoint + ", so it needs 'point' and 'of: ratio'");
     }
     if (againstDesign != null && !isRatio) {
-      throw new IllegalArgumentException("goal " + name + " is held against " + againstDesign + ", so it is of ratio");
+      throw new IllegalArgumentException("goal " + name + " is compared with " + againstDesign + ", so it needs 'of: ratio'");
     }
     if ((figure == null) == (metric == null)) {
       throw new IllegalArgumentException("goal " + name + " needs either a figure or a metric");
@@ -57,11 +57,11 @@ public record Goal(
       throw new IllegalArgumentException("goal " + name + ": the metric " + metric.key() + " takes no operation");
     }
     if (figure != null && figure.isOfPhase() != (phase != null)) {
-      throw new IllegalArgumentException("goal " + name + ": the figure " + figure.key()
-          + (figure.isOfPhase() ? " needs a phase" : " is of the whole cell and takes no phase"));
+      throw new IllegalArgumentException("goal " + name + ": the metric " + figure.key()
+          + (figure.isOfPhase() ? " needs a phase" : " covers the whole cell and takes no phase"));
     }
     if (figure != null && (figure == GoalFigure.RESPONSE_P999) != (operation != null)) {
-      throw new IllegalArgumentException("goal " + name + ": the figure " + figure.key()
+      throw new IllegalArgumentException("goal " + name + ": the metric " + figure.key()
           + (operation == null ? " needs an operation" : " takes no operation"));
     }
   }

@@ -25,7 +25,7 @@ final class LedgerChecks {
   void run() {
     Set<String> names = new HashSet<>();
     for (LedgerSection section : cell.ledger()) {
-      findings.check(names.add(name(section)), Relation.REFERENCE, where(section), "the section is there twice");
+      findings.check(names.add(name(section)), Relation.REFERENCE, where(section), "the section occurs twice");
       checkRows(section);
       checkRollUps(section);
     }
@@ -41,7 +41,7 @@ final class LedgerChecks {
     Set<String> purposes = new HashSet<>();
     for (LedgerRow row : section.rows()) {
       findings.check(purposes.add(row.purpose()), Relation.LEDGER_SUM, where(section),
-          row.purpose() + " is there twice");
+          row.purpose() + " occurs twice");
       findings.check(row.writtenIssuedBytes() >= row.writtenLogicalBytes(), Relation.RANGE,
           where(section) + " " + row.purpose(), "issued " + row.writtenIssuedBytes() + " bytes, less than the logical "
               + row.writtenLogicalBytes());

@@ -22,8 +22,8 @@ public final class Marks {
     unsteady(cell).ifPresent(phase -> marks.add(new Mark(MarkKind.NOT_STEADY,
         "rate of phase " + phase.name() + ": " + Steadiness.of(Objects.requireNonNull(phase.steadyRate())).reason())));
     if (!cell.phases().isEmpty() && PhaseChecks.isWithoutBackground(cell)) {
-      marks.add(new Mark(MarkKind.NO_BACKGROUND, "no flush, compaction, merge or collection in the measured phases: rates "
-          + "and response times are without their cost; measure longer, or write more"));
+      marks.add(new Mark(MarkKind.NO_BACKGROUND, "no flush, compaction, merge or value-log GC in the measured phases: "
+          + "throughput and latency exclude their cost; measure longer, or write more"));
     }
     if (hasMissedWrites(cell)) {
       marks.add(new Mark(MarkKind.MISSED_WRITES, missed(cell)));
@@ -31,6 +31,15 @@ public final class Marks {
     Copies.of(cell).filter(copies -> !copies.isExplained())
         .ifPresent(copies -> marks.add(new Mark(MarkKind.COPIES_DIFFER, difference(copies))));
     return List.copyOf(marks);
+  }
+
+  /// Whether [#of] makes such a mark, in the wording of this release or of an earlier one.
+  public static boolean isDerived(Mark mark) {
+    return switch (mark.kind()) {
+      case OVERLOADED, NO_BACKGROUND, MISSED_WRITES, COPIES_DIFFER -> true;
+      case NOT_STEADY -> mark.reason().startsWith("rate of phase ");
+      default -> false;
+    };
   }
 
   /// The phase that gives the cell's rate, where that was not steady; older runs do not say.
@@ -44,7 +53,7 @@ public final class Marks {
         ? String.format(Locale.ROOT, "phase %s achieved %.0f of %.0f operations per second", phase.name(),
             phase.achievedOperationsPerSecond(), phase.targetOperationsPerSecond())
         : String.format(Locale.ROOT,
-            "phase %s answered %,d of %,d operations in the time in which they were asked; choose a lower rate",
+            "phase %s answered %,d of %,d operations before its schedule ended; choose a lower rate",
             phase.name(), inTime, phase.offeredOperations());
   }
 
@@ -59,24 +68,24 @@ public final class Marks {
   private static String missed(Cell cell) {
     ReplicaWrites writes = cell.replicaWrites();
     String reasons = writes == null || writes.missedWrites() == 0
-        ? "of client operations that did not end well"
+        ? "of failed client operations"
         : writes.reasons();
     Optional<Copies> copies = Copies.of(cell);
     if (copies.isEmpty()) {
-      return "replicas missed writes (" + reasons + "): the design was spared that work";
+      return "replicas missed writes (" + reasons + "): the design did less work";
     }
     Copies each = copies.get();
     long handedBack = Copies.handedBack(cell);
     if (each.missingWrites() <= 0) {
-      return "replica writes went wrong (" + reasons + "), but every client write reached all its replicas";
+      return "replica writes failed (" + reasons + "), but every client write reached all its replicas";
     }
     return String.format(Locale.ROOT,
         "replicas missed %,d of %,d writes (%s), %.2f %% of the client's bytes: %s",
         each.missingWrites(), each.dueWrites(), reasons,
         100.0 * each.missingBytes() / Math.max(1, each.missingBytes() + each.engines().payloadBytes()),
         handedBack == 0
-            ? "the design was spared that work"
-            : String.format(Locale.ROOT, "%,d came later as hints, the design was spared the rest", handedBack));
+            ? "the design did less work"
+            : String.format(Locale.ROOT, "%,d were replayed as hints, the rest never arrived", handedBack));
   }
 
   /// The difference that nothing explains, in one sentence.

@@ -66,10 +66,10 @@ final class OutageChecks {
     for (SplitSide side : split.sides()) {
       findings.check(
           side.unknownWrites() <= side.asked(false) - side.answered(false), Relation.RANGE, where + " " + side.nodes(),
-          "more writes are unknown than were not answered");
+          "more writes have an unknown outcome than failed");
       findings.check(
           side.staleReads() <= side.judgedReads() && side.judgedReads() <= side.answered(true), Relation.RANGE,
-          where + " " + side.nodes(), "more reads are stale than were judged, or more judged than answered");
+          where + " " + side.nodes(), "more reads are stale than were checked, or more checked than answered");
     }
     Conflicts conflicts = split.conflicts();
     if (conflicts != null) {
@@ -112,7 +112,7 @@ final class OutageChecks {
         Relation.OPERATION_SUM, where + " failedOperations", "the number in phase " + phase.name());
     findings.check(
         outage.lateFailures() <= outage.stage(StageKind.AWAY).map(OutageStage::failedOperations).orElse(0L),
-        Relation.RANGE, where + " lateFailures", "more than failed while the node was away");
+        Relation.RANGE, where + " lateFailures", "more than failed while the node was down");
   }
 
   private void checkBegin(OutageStage stage, Outage outage, double backSeconds, String line) {

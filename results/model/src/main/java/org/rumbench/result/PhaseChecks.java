@@ -35,14 +35,14 @@ final class PhaseChecks {
     Set<String> names = new HashSet<>();
     for (Phase phase : cell.phases()) {
       String where = place + " phases " + phase.name();
-      findings.check(names.add(phase.name()), Relation.REFERENCE, where, "the phase is there twice");
+      findings.check(names.add(phase.name()), Relation.REFERENCE, where, "the phase occurs twice");
       checkLatencies(phase, where);
       checkOperations(phase, where);
       checkBackground(phase, where);
     }
     for (Event event : cell.events()) {
       findings.check(event.endSeconds() >= event.beginSeconds(), Relation.RANGE, place + " events " + event.kind(),
-          "ends at " + event.endSeconds() + " s, before its begin at " + event.beginSeconds() + " s");
+          "ends at " + event.endSeconds() + " s, before its start at " + event.beginSeconds() + " s");
     }
     if (cell.isComplete()) {
       checkMarks();
@@ -147,9 +147,9 @@ final class PhaseChecks {
     findings.check(isOverloaded == cell.hasMark(MarkKind.OVERLOADED), Relation.MARK, place + " marks OVERLOADED",
         isOverloaded ? "missing though a target rate was not met" : "present though every target rate was met");
     findings.check(!cell.hasLedger() || cell.phase(Phase.WARM_UP).isEmpty() || cell.amplification(Layer.ENGINE, Phase.WARM_UP).isPresent(),
-        Relation.AMPLIFICATION, place + " amplifications", "none of the warm-up");
+        Relation.AMPLIFICATION, place + " amplifications", "missing for the warm-up");
     findings.check(Marks.unsteady(cell).isEmpty() || cell.hasMark(MarkKind.NOT_STEADY), Relation.MARK,
-        place + " marks NOT_STEADY", "missing though the rate was not steady");
+        place + " marks NOT_STEADY", "missing though throughput was not steady");
     boolean isQuiet = isWithoutBackground(cell);
     findings.check(isQuiet == cell.hasMark(MarkKind.NO_BACKGROUND), Relation.MARK, place + " marks NO_BACKGROUND",
         isQuiet ? "missing though no background work was seen" : "present though background work was seen");

@@ -29,7 +29,7 @@ public enum Relation {
   /// Space and shape sums and extremes.
   SPACE_SUM("space sum"),
   /// Marks are there where their conditions hold, and only there.
-  MARK("mark"),
+  MARK("warning"),
   /// Ids agree between sections.
   REFERENCE("reference"),
   /// A figure lies in its possible range.

@@ -115,7 +115,7 @@ public final class RunChecks {
     Double noop = floor.noopOperationsPerSecond();
     Double bare = floor.bareExchangeOperationsPerSecond();
     findings.close(floor.noopShareOfBareExchangeRatio(), noop == null || bare == null ? null : Ratio.of(noop, bare),
-        Relation.AMPLIFICATION, "floor.noopShareOfBareExchangeRatio", "the quotient of its terms");
+        Relation.AMPLIFICATION, "floor.noopShareOfBareExchangeRatio", "its numerator over its denominator");
     for (LatencySummary latency : floor.latencies()) {
       PhaseChecks.checkAgainstLog(directory, latency, "floor.latencies " + latency.operation(), findings);
     }
@@ -131,7 +131,7 @@ public final class RunChecks {
       findings.close(each.predictedOperationsPerSecond(), expected.predictedOperationsPerSecond(),
           Relation.OPERATION_SUM, place + " predictedOperationsPerSecond", "1e9 over the sum of the costs");
       findings.close(each.achievedOverPredictedRatio(), expected.achievedOverPredictedRatio(), Relation.OPERATION_SUM,
-          place + " achievedOverPredictedRatio", "the quotient of its terms");
+          place + " achievedOverPredictedRatio", "its numerator over its denominator");
     }
   }
 }

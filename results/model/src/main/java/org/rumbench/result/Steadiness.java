@@ -63,13 +63,13 @@ public record Steadiness(boolean isSteady, double driftRatio, double noiseRatio,
   /// Why it is not steady, as a sentence for a mark, with what to do.
   public String reason() {
     if (Double.isInfinite(errorRatio)) {
-      return "fewer than " + LEAST_SECONDS + " whole seconds to judge by; let the phase last longer";
+      return "fewer than " + LEAST_SECONDS + " whole seconds measured; use a longer phase";
     }
     return ERRORS * errorRatio > Math.abs(driftRatio)
         ? String.format(Locale.ROOT,
-            "seconds differ by %.0f %%, which may hide a drift; use an idle machine or a longer phase", noiseRatio * 100)
+            "throughput varies by %.0f %%, which may hide a drift; use an idle machine or a longer phase", noiseRatio * 100)
         : String.format(Locale.ROOT,
-            "a drift of %+.0f %% (noise %.0f %%); let the phase last longer, or warm up longer", driftRatio * 100,
+            "a drift of %+.0f %% (noise %.0f %%); use a longer phase or warm-up", driftRatio * 100,
             noiseRatio * 100);
   }
 }

@@ -40,14 +40,14 @@ final class TimelineChecks {
     if (space != null) {
       SpaceUse expected = SpaceUse.of(cell.id(), rows, space.burstBytes(), space.settledBytes());
       findings.equal(space.peakBytes(), expected.peakBytes(), Relation.TIMELINE_SUM, place + " space.peakBytes",
-          "the largest of the timeline");
+          "the maximum of the timeline");
       findings.close(space.averageBytes(), expected.averageBytes(), Relation.TIMELINE_SUM,
           place + " space.averageBytes", "the mean of the timeline");
     }
     MemoryUse memory = cell.memory();
     if (memory != null) {
       findings.equal(memory.peakBytes(), MemoryUse.of(cell.id(), rows, memory.settledBytes()).peakBytes(),
-          Relation.TIMELINE_SUM, place + " memory.peakBytes", "the largest of the timeline");
+          Relation.TIMELINE_SUM, place + " memory.peakBytes", "the maximum of the timeline");
     }
   }
 
@@ -69,7 +69,7 @@ final class TimelineChecks {
     findings.close(rate.driftRatio(), expected.driftRatio(), Relation.TIMELINE_SUM, where + " steadyRate.driftRatio", meaning);
     findings.close(rate.noiseRatio(), expected.noiseRatio(), Relation.TIMELINE_SUM, where + " steadyRate.noiseRatio", meaning);
     findings.check(rate.isSteady() == expected.isSteady(), Relation.TIMELINE_SUM, where + " steadyRate.isSteady",
-        "the seconds in the timeline say otherwise");
+        "inconsistent with the timeline");
   }
 
   /// What a store wrote to its tables by a point is the sum of the seconds since it was loaded.

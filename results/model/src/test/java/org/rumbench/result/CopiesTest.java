@@ -57,7 +57,7 @@ final class CopiesTest {
     Cell cell = cell(5, REFUSED);
     assertThat(broken(cell)).containsExactly(Relation.MARK);
     assertThat(reason(cell, MarkKind.MISSED_WRITES)).startsWith("replicas missed 5 of ")
-        .contains("(4 refused, 1 never sent)").endsWith("the design was spared that work");
+        .contains("(4 refused, 1 never sent)").endsWith("the design did less work");
     assertThat(broken(cell.withMarks(Marks.of(cell)))).isEmpty();
     assertThat(kinds(cell(6, REFUSED))).contains(MarkKind.MISSED_WRITES, MarkKind.COPIES_DIFFER);
     assertThat(reason(cell(0, REFUSED), MarkKind.MISSED_WRITES)).contains("reached all its replicas");

@@ -11,7 +11,7 @@ import org.rumbench.result.RunRecord;
 
 /// What each of several drivers did in the measured phases, beside the sum, as a table for the terminal.
 final class DriverTable {
-  private static final List<String> HEADER = List.of("cell", "phase", "driver", "op/s", "late p99", "max", "host");
+  private static final List<String> HEADER = List.of("cell", "phase", "driver", "op/s", "delay p99", "max", "host");
 
   private DriverTable() {}
 
@@ -31,7 +31,7 @@ final class DriverTable {
         rows.add(row(cell, "all", DriverPhase.of(phase), ""));
       }
     }
-    return rows.size() == 1 ? "" : TextTable.render(rows, 3) + "late: a thread of the driver that only sleeps\n";
+    return rows.size() == 1 ? "" : TextTable.render(rows, 3) + "delay: scheduling delay of an idle driver thread\n";
   }
 
   private static List<String> row(Cell cell, String driver, DriverPhase phase, String host) {

@@ -143,12 +143,12 @@ class ExperimentPlanTest {
     refused(POINTS.replace("point: small, figure", "point: tiny, figure"), Map.of(), "goal fast: no point tiny");
     refused(POINTS.replace("figure: rate", "figure: speed"), Map.of(), "unknown metric 'speed'");
     refused(POINTS.replace(", atLeast: 1.5", ""), Map.of(), "neither atLeast nor atMost");
-    refused(POINTS.replace("figure: rate, phase: max", "figure: rate"), Map.of(), "the figure rate needs a phase");
+    refused(POINTS.replace("figure: rate, phase: max", "figure: rate"), Map.of(), "the metric rate needs a phase");
     refused(POINTS.replace("of: value", "of: ratio"), Map.of(), "held against none");
     refused(POINTS.replace("atLeast: 1.5", "againstPoint: tiny, atLeast: 1.5"), Map.of(), "goal fast: no point tiny");
     refused(POINTS.replace("atLeast: 1.5", "againstDesign: leveld, atLeast: 1.5"), Map.of(),
         "held against leveld, which is not part of the experiment");
-    refused(POINTS.replace("of: value", "of: value, againstDesign: leveled"), Map.of(), "so it is of ratio");
+    refused(POINTS.replace("of: value", "of: value, againstDesign: leveled"), Map.of(), "so it needs 'of: ratio'");
     refused(POINTS.replace("against: {leveled: bitcask}", ""), Map.of(),
         "goal fast is of a ratio, but no design is held");
     refused(POINTS.replace("{leveled: bitcask}", "{wisckey: bitcask}"), Map.of(),

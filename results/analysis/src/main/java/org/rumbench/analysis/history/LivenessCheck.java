@@ -17,11 +17,11 @@ public final class LivenessCheck {
       }
       if (!operation.isDone()) {
         found.add(new Violation("liveness",
-            "an operation ended as " + operation.outcome() + " though enough replicas had been well for seconds",
+            "an operation ended as " + operation.outcome() + " though enough replicas had been healthy for seconds",
             List.of(operation)));
       } else if (operation.endNanos() - operation.beginNanos() > limitNanos) {
         found.add(new Violation("liveness", "an operation took " + (operation.endNanos() - operation.beginNanos()) / 1_000_000
-            + " ms though enough replicas had been well for seconds", List.of(operation)));
+            + " ms though enough replicas had been healthy for seconds", List.of(operation)));
       }
     }
     return found;

@@ -94,7 +94,7 @@ final class CellMerge {
     Set<Mark> marks = new LinkedHashSet<>();
     for (CellPart part : parts) {
       List<Mark> own = new ArrayList<>(part.cell().marks());
-      own.removeAll(Marks.of(part.cell()));
+      own.removeIf(Marks::isDerived);
       own.removeIf(mark -> mark.kind() == MarkKind.SHARE
           || (mark.kind() == MarkKind.OWN_COUNTERS && !part.isFirst()));
       for (Mark mark : own) {

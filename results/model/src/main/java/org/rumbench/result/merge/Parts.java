@@ -29,7 +29,7 @@ final class Parts {
     for (StoredRun run : given) {
       Matcher share = SHARE.matcher(run.record().provenance().configuration().getOrDefault(SharedSettings.SHARE, "1/1"));
       if (!share.matches() || share.group(2).equals("1")) {
-        throw new IllegalArgumentException(run.directory() + " is no part of a shared load; ./rumbench drive makes parts");
+        throw new IllegalArgumentException(run.directory() + " is not a part of a shared load; ./rumbench drive makes parts");
       }
       int driver = Integer.parseInt(share.group(1));
       int all = Integer.parseInt(share.group(2));
@@ -75,7 +75,7 @@ final class Parts {
     for (int i = 0; i < cells.size(); i++) {
       List<String> meetings = meetings(first.record().cells().get(i), part.record().cells().get(i));
       if (meetings.size() > 1) {
-        refuse(first, part, "parts of different runs: the drivers of " + cells.get(i) + " did not meet");
+        refuse(first, part, "parts of different runs: the drivers of " + cells.get(i) + " did not share a start barrier");
       }
     }
   }

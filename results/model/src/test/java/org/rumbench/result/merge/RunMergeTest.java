@@ -124,7 +124,7 @@ final class RunMergeTest {
     refused("the part of driver 2/2 is missing", first);
     refused("are both the part of driver 1/2", first, first);
     refused("is one of 2; merge the parts of one run", first, load.stored(store, Driver.of(2, 3), hands.get(1), 1));
-    refused("no part of a shared load", load.stored(store, Driver.of(1, 1), load.operations, 1));
+    refused("not a part of a shared load", load.stored(store, Driver.of(1, 1), load.operations, 1));
     refused("different settings: workload.records 500 / 600", first, load.stored(store,
         new Driver("resized", 2, 2, "together", "c0ffee", 7, Map.of("workload.records", "600")), hands.get(1), 1));
     refused("different seeds: 7 / 8", first,
