@@ -18,6 +18,10 @@ public final class GcPauses {
   private final List<Pause> pauses = new ArrayList<>();
   private final List<GarbageCollectorMXBean> collectors = new ArrayList<>();
 
+  /// The collector's clock starts after the JVM has initialised its heap, the uptime before. The promptest
+  /// notification so far gives the difference.
+  private long offsetMillis = Long.MAX_VALUE;
+
   /// Starts listening.
   public GcPauses() {
     for (GarbageCollectorMXBean bean : ManagementFactory.getGarbageCollectorMXBeans()) {
@@ -38,7 +42,9 @@ public final class GcPauses {
         && notification.getType().equals(GarbageCollectionNotificationInfo.GARBAGE_COLLECTION_NOTIFICATION)) {
       GarbageCollectionNotificationInfo info = GarbageCollectionNotificationInfo.from(data);
       synchronized (pauses) {
-        pauses.add(new Pause(info.getGcInfo().getStartTime(), info.getGcInfo().getEndTime()));
+        offsetMillis = Math.min(offsetMillis, uptimeMillis() - info.getGcInfo().getEndTime());
+        pauses.add(
+            new Pause(info.getGcInfo().getStartTime() + offsetMillis, info.getGcInfo().getEndTime() + offsetMillis));
       }
     }
   }

@@ -83,7 +83,7 @@ class CommandLineTest {
   @Test
   void aFigureThatNobodyDrawsIsNamed() throws IOException {
     Path odd = Files.writeString(directory.resolve("odd.yaml"), "question: q\nfigures: [open-time, opening]\n");
-    refused("odd.yaml: figures has 'opening'; known: max-throughput, load-throughput", "run", odd.toString());
+    refused("odd.yaml: figures has the unknown metric 'opening'", "run", odd.toString());
   }
 
   @Test

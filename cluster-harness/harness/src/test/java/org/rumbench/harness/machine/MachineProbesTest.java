@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import org.HdrHistogram.Histogram;
 import org.HdrHistogram.SingleWriterRecorder;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 
 /// What is said of the machine is what it did.
 class MachineProbesTest {
@@ -41,5 +42,18 @@ class MachineProbesTest {
     assumeThat(Files.getFileStore(shared).type()).isEqualTo("tmpfs");
     assertThat(Machine.isInMemory(shared)).isTrue();
     assertThat(Machine.isInMemory(Path.of("/proc"))).isFalse();
+  }
+
+  @Test
+  @Timeout(60)
+  void pausesAreReportedOnTheUptimeClock() {
+    GcPauses pauses = new GcPauses();
+    long beforeMillis = GcPauses.uptimeMillis();
+    System.gc();
+    // Notifications are asynchronous. Each of the three clock readings may be rounded down by a millisecond.
+    while (pauses.take().stream().noneMatch(pause -> pause.beginMillis() >= beforeMillis - 3)) {
+      assertThat(Thread.interrupted()).as("no pause started after uptime %d ms", beforeMillis).isFalse();
+      Thread.onSpinWait();
+    }
   }
 }
