@@ -59,6 +59,8 @@ public final class Warnings {
           : metric.isTimed() && phase != null && isInScope;
       case NO_BACKGROUND -> metric.isTimed() && phase != null && !isOfLoad;
       case NOT_DURABLE -> metric.isTimed() || metric.equals(Metric.STORAGE_WRITE);
+      // The excess memory is itself a valid result; what it bought is not.
+      case OVER_BUDGET -> !metric.key().contains("memory");
       case OWN_COUNTERS -> !metric.isTimed();
       case MISSED_WRITES, COPIES_DIFFER, PROFILED, SHARE, PARTIAL, NOT_APPLICABLE, FAILED -> true;
     };

@@ -27,5 +27,7 @@ public enum MarkKind {
   /// The design lacks a capability that the workload needs: nothing was run.
   NOT_APPLICABLE,
   /// The cell died or exceeded its error budget.
-  FAILED
+  FAILED,
+  /// The design needed more memory than its budget, so its results are not at equal memory.
+  OVER_BUDGET
 }

@@ -78,6 +78,15 @@ public final class Driver {
     observers.add(observer);
   }
 
+  /// Makes the coming phases issue only gets, with the workload's key distribution, or restores the workload's mix. On
+  /// the loop, between two phases.
+  public void setReadOnly(boolean isReadOnly) {
+    stream.setReadOnly(isReadOnly, ahead != null);
+    if (ahead != null) {
+      stream.next(ahead);
+    }
+  }
+
   /// Starts a phase, from any thread; `listener` hears its end on the loop, after which the next may start. The
   /// completion fails when the driver itself breaks, never for what a target answers.
   public Completion start(DrivenPhase phase, PhaseListener listener) {

@@ -27,6 +27,7 @@ final class OperationStream {
   private long counted;
   private long inserts;
   private long deletes;
+  private boolean isReadOnly;
 
   /// Driver `shard` of `shards`, from 0; `entropy` is the run's own root and the same for all of them.
   OperationStream(WorkloadSpec spec, Entropy entropy, int shard, int shards) {
@@ -112,8 +113,25 @@ final class OperationStream {
     countUpTo(index);
     cursor.moveTo(index, inserts, deletes);
     sink.aimAt(operation);
-    workload.doTransaction(sink, noThreadState);
+    if (isReadOnly) {
+      workload.doTransactionRead(sink);
+    } else {
+      workload.doTransaction(sink, noThreadState);
+    }
     issued++;
+  }
+
+  /// Replaces the coming operations by reads, or ends that. If the latest one was not issued (`redrawsLatest`), [#next]
+  /// draws it again.
+  void setReadOnly(boolean readOnly, boolean redrawsLatest) {
+    if (shards > 1) {
+      throw new IllegalStateException("drivers that share a workload cannot change its mix");
+    }
+    if (redrawsLatest) {
+      issued--;
+    }
+    countUpTo(issued);
+    isReadOnly = readOnly;
   }
 
   private void countUpTo(long index) {
@@ -122,7 +140,7 @@ final class OperationStream {
     }
     for (; counted < index; counted++) {
       cursor.moveTo(counted, inserts, deletes);
-      OperationType type = workload.drawType();
+      OperationType type = isReadOnly ? OperationType.READ : workload.drawType();
       if (type == OperationType.INSERT) {
         inserts++;
       } else if (type == OperationType.DELETE) {

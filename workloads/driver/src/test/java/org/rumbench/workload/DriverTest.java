@@ -84,6 +84,24 @@ class DriverTest extends DriverFixture {
         .isCloseTo(100_000L, within(200L));
   }
 
+  /// Workload d inserts and reads the latest records: a replaced insert must not count as done.
+  @ParameterizedTest
+  @ValueSource(strings = {"a", "d"})
+  void aReadOnlyPhaseIssuesOnlyGetsAndTheMixResumesAfterIt(String name) {
+    Driver driver = driver(spec(name));
+    loop.run(driver, new DrivenPhase.Load("load", 8));
+    for (int round = 0; round < 10; round++) {
+      driver.setReadOnly(true);
+      PhaseResult reads = loop.run(driver, DrivenPhase.Max.forOperations("read", 1, 100));
+      driver.setReadOnly(false);
+      PhaseResult mixed = loop.run(driver, DrivenPhase.Max.forOperations("max", 1, 400));
+
+      assertThat(reads.count(OperationType.READ, OperationOutcome.OK)).isEqualTo(100);
+      assertThat(mixed.totals().acknowledgedBytes()).isPositive();
+      assertThat(mixed.count(OperationType.READ, OperationOutcome.NOT_FOUND)).isZero();
+    }
+  }
+
   @Test
   void wholeRecordUpdatesDoNotRead() {
     Driver driver = driver(spec("a", "workload.update", "whole-record"));

@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.Consumer;
+import java.util.stream.IntStream;
 import org.HdrHistogram.Histogram;
 import org.jspecify.annotations.Nullable;
 import org.rumbench.engine.OwnAccount;
@@ -15,6 +16,7 @@ import org.rumbench.harness.outside.Targets;
 import org.rumbench.harness.plan.CommonRate;
 import org.rumbench.harness.plan.Configuration;
 import org.rumbench.harness.plan.ExperimentPlan;
+import org.rumbench.harness.plan.NodeDirectories;
 import org.rumbench.harness.plan.PhasePlan;
 import org.rumbench.harness.plan.PlannedCell;
 import org.rumbench.harness.plan.Share;
@@ -86,7 +88,9 @@ final class CellRun {
       }
       try (Sampler sampler = new Sampler(target, time, startNanos)) {
         if (settings.text("durability").equals("synced") && settings.text("storage").matches("channel|direct|mapped")
-            && !settings.text("target").equals("simulated") && Targets.isStoredHere(settings) && Machine.isInMemory(Path.of(order.data()))) {
+            && !settings.text("target").equals("simulated") && Targets.isStoredHere(settings)
+            && IntStream.range(0, target.sample().size()).anyMatch(
+                node -> Machine.isInMemory(NodeDirectories.parentOf(settings, Path.of(order.data()), node)))) {
           assembly.mark(MarkKind.NOT_DURABLE, "the data are on an in-memory file system, where fsync is free; set data.dir");
         }
         try {

@@ -9,6 +9,7 @@ import org.rumbench.harness.outside.OutsideTarget;
 import org.rumbench.harness.outside.TargetFactory;
 import org.rumbench.harness.outside.Targets;
 import org.rumbench.harness.plan.Configuration;
+import org.rumbench.harness.plan.NodeDirectories;
 import org.rumbench.harness.targets.CellTime;
 import org.rumbench.harness.targets.ClusterTarget;
 import org.rumbench.harness.targets.EngineTarget;
@@ -81,7 +82,7 @@ final class CellStage implements AutoCloseable {
           setup.durability(), time.loop(), time.runtime(), entropy, isTraced);
     }
     Environment environment = time.runtime().environment("engine", time.loop(), entropy.child("engine"));
-    Path directory = Path.of(order.data()).resolve("engine");
+    Path directory = NodeDirectories.parentOf(order.settings(), Path.of(order.data()), 0).resolve("engine");
     return new EngineTarget(
         setup.factory(), setup.options(), time.loop(), environment, () -> setup.storage(directory, environment),
         setup.durability(), isTraced);

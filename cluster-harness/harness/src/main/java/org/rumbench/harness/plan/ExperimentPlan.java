@@ -198,6 +198,9 @@ public record ExperimentPlan(
     differing.addAll(varied);
     effective = Levels.effective(
         effective.with(mixWith(effective, shares)), written.keySet(), given.keySet(), differing);
+    Set<String> explicitKeys = new HashSet<>(written.keySet());
+    explicitKeys.addAll(given.keySet());
+    effective = MemoryBudget.effective(effective, explicitKeys, settings.designs());
     if (Settings.isExternal(effective)) {
       Map<String, String> explicit = new TreeMap<>(written);
       explicit.putAll(given);

@@ -88,7 +88,7 @@ public final class Settings {
                   + "clock (millis=)"),
           choice("durability", "buffered", List.of("none", "buffered", "synced"),
               "when a replica acknowledges a write. none: in memory; buffered: in the page cache; synced: after fsync"),
-          choice("storage", "channel", List.of("channel", "direct", "mapped", "memory"),
+          choice("storage", "channel", List.of("channel", "direct", "direct-reads", "mapped", "memory"),
               "how files are read and written"),
           text("plugins.path", "-", "jars, or folders of jars, with further engines, separated by ':', from the working directory; '-': none"),
           text("data.dir", "-", "directory for the data files; '-': a temporary one, removed afterwards"),
@@ -118,12 +118,23 @@ public final class Settings {
 
   private final NavigableMap<String, Setting> byKey = new TreeMap<>();
 
-  private Settings() {}
+  private final List<EngineFactory> designs;
+
+  private Settings(List<EngineFactory> designs) {
+    this.designs = designs;
+  }
+
+  /// The designs whose options it has.
+  List<EngineFactory> designs() {
+    return designs;
+  }
 
   /// The catalogue for the designs found and the phases of an experiment.
   public static Settings of(List<EngineFactory> designs, List<PhasePlan> phases) {
-    Settings settings = new Settings();
+    Settings settings = new Settings(designs);
     FIXED.forEach(settings::add);
+    MemoryBudget.SETTINGS.forEach(settings::add);
+    settings.add(NodeDirectories.SETTING);
     PlanExtension.all().forEach(extension -> extension.settings().forEach(settings::add));
     for (PhasePlan phase : phases) {
       phase.settings().forEach(settings::add);

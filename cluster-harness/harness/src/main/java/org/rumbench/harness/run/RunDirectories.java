@@ -15,10 +15,12 @@ import org.rumbench.harness.UserException;
 import org.rumbench.harness.outside.Targets;
 import org.rumbench.harness.plan.Configuration;
 import org.rumbench.harness.plan.ExperimentPlan;
+import org.rumbench.harness.plan.NodeDirectories;
 import org.rumbench.harness.plan.PlannedCell;
 import org.rumbench.result.Directories;
 import org.rumbench.result.PendingRun;
 import org.rumbench.result.RunStore;
+import org.rumbench.storage.system.DirectReadStorage;
 
 /// The two places that a run writes to: its unpublished run directory, and the directory for data files. One owner.
 final class RunDirectories implements AutoCloseable {
@@ -27,13 +29,16 @@ final class RunDirectories implements AutoCloseable {
 
   private final PendingRun pending;
   private final Path data;
+  private final Path firstNodeData;
   private final boolean isDataOurs;
   private final boolean keepsData;
   private final List<Path> made;
 
-  private RunDirectories(PendingRun pending, Path data, boolean isDataOurs, boolean keepsData, List<Path> made) {
+  private RunDirectories(
+      PendingRun pending, Path data, Path firstNodeData, boolean isDataOurs, boolean keepsData, List<Path> made) {
     this.pending = pending;
     this.data = data;
+    this.firstNodeData = firstNodeData;
     this.isDataOurs = isDataOurs;
     this.keepsData = keepsData;
     this.made = made;
@@ -115,47 +120,70 @@ final class RunDirectories implements AutoCloseable {
     Configuration configuration = plan.base();
     String text = configuration.text("data.dir");
     boolean isTemporary = text.equals("-");
-    Path data = null;
+    String origin = "data.dir " + text;
     try {
+      Path data;
       if (isTemporary) {
         data = Files.createTempDirectory("rumbench-data-");
         made.add(data);
       } else {
-        data = Path.of(text).toAbsolutePath();
-        if (Files.isDirectory(data) && !isEmpty(data)) {
-          throw new UserException("data.dir " + text + " is not empty; give an empty or a new directory");
-        }
-        made.addAll(missing(data));
-        Files.createDirectories(data);
-        Files.delete(Files.createTempFile(data, "writable-", ".tmp"));
+        data = Path.of(text).toAbsolutePath().normalize();
+        prepare(origin, data, made);
       }
       for (PlannedCell cell : plan.cells()) {
-        checkSpace(data, isTemporary ? data.getParent() : data, cell.configuration());
+        List<Path> roots = NodeDirectories.roots(cell.configuration());
+        if (roots.isEmpty()) {
+          check("data.dir", isTemporary ? data.getParent() : data, data, 1, cell.configuration());
+        }
+        for (Path root : roots) {
+          origin = NodeDirectories.KEY + " " + root;
+          prepare(origin, root, made);
+          check(NodeDirectories.KEY, root, root, roots.size(), cell.configuration());
+        }
       }
+      Path first = plan.cells().stream().limit(1).flatMap(cell -> NodeDirectories.roots(cell.configuration()).stream())
+          .findFirst().orElse(data);
+      return new RunDirectories(pending, data, first, isTemporary, configuration.booleanOf("data.keep"), made);
     } catch (FileAlreadyExistsException e) {
-      throw new UserException("data.dir " + text + ": " + e.getFile() + " is a file, not a directory");
+      throw new UserException(origin + ": " + e.getFile() + " is a file, not a directory");
     } catch (IOException e) {
-      throw new UserException("data.dir " + text + ": cannot be written (" + reason(e) + ")");
+      throw new UserException(origin + ": cannot be written (" + reason(e) + ")");
     }
-    return new RunDirectories(pending, data, isTemporary, configuration.booleanOf("data.keep"), made);
   }
 
-  /// Refuses a run that cannot fit. A design may need several times as much while it merges, which only shows when it
-  /// runs.
-  private static void checkSpace(Path data, @Nullable Path named, Configuration configuration) throws IOException {
+  /// Creates a data directory that the user named, unless it exists and is empty.
+  private static void prepare(String origin, Path directory, List<Path> made) throws IOException {
+    if (Files.isDirectory(directory) && !isEmpty(directory)) {
+      throw new UserException(origin + " is not empty; give an empty or a new directory");
+    }
+    made.addAll(0, missing(directory));
+    Files.createDirectories(directory);
+    Files.delete(Files.createTempFile(directory, "writable-", ".tmp"));
+  }
+
+  /// Refuses one of `count` data directories if it lacks direct I/O that the cell needs, or room for its share of the
+  /// records. A design may need several times as much while it merges, which only shows when it runs.
+  private static void check(String key, @Nullable Path named, Path data, int count, Configuration configuration)
+      throws IOException {
     if (configuration.text("storage").equals("memory") || !Targets.isStoredHere(configuration)) {
       return;
+    }
+    if (configuration.text("storage").equals("direct-reads")) {
+      DirectReadStorage.obstacle(data).ifPresent(reason -> {
+        throw new UserException(key + " " + named + ": " + reason + "; storage=direct-reads needs " + key
+            + " on a disk under Linux, such as ext4 or XFS");
+      });
     }
     long copies = configuration.text("target").equals("engine") ? 1 : configuration.longOf("cluster.replicas");
     long nodes = configuration.text("target").equals("engine") ? 1 : configuration.longOf("cluster.nodes");
     double stored = 1 - configuration.doubleOf("workload.valueCompressibility");
-    double needed = ExperimentPlan.workload(configuration).loadedBytes() * stored * copies;
+    double needed = ExperimentPlan.workload(configuration).loadedBytes() * stored * copies / Math.min(count, nodes);
     long limit = configuration.longOf("data.limitMiB") << 20;
     long usable = Files.getFileStore(data).getUsableSpace();
     long free = limit == 0 ? usable : Math.min(usable, limit * nodes);
     if (free < needed) {
-      throw new UserException(String.format(Locale.ROOT, "data.dir %s: %,.0f MB of records, %,d MB free; free some, lower "
-          + "workload.records or give another data.dir", named, Math.ceil(needed / 1e6), free / 1_000_000));
+      throw new UserException(String.format(Locale.ROOT, "%s %s: %,.0f MB of records, %,d MB free; free some, lower "
+          + "workload.records or give another %s", key, named, Math.ceil(needed / 1e6), free / 1_000_000, key));
     }
   }
 
@@ -175,23 +203,39 @@ final class RunDirectories implements AutoCloseable {
     return pending;
   }
 
+  /// The data directory whose disk the run describes: that of the first node.
   Path data() {
-    return data;
+    return firstNodeData;
   }
 
-  /// An empty directory for the data of one cell.
-  Path dataOf(String cell) throws IOException {
+  /// An empty directory for the data of one cell. Each of its [NodeDirectories] gets one of the same name.
+  Path dataOf(String cell, Configuration configuration) throws IOException {
     Path directory = Files.createDirectory(data.resolve(cell));
     if (!isDataOurs && !keepsData) {
       pending.note(directory);
     }
+    for (Path root : nodeRoots(configuration)) {
+      Path ofNodes = Files.createDirectory(root.resolve(cell));
+      if (!keepsData) {
+        pending.note(ofNodes);
+      }
+    }
     return directory;
   }
 
+  private List<Path> nodeRoots(Configuration configuration) {
+    return NodeDirectories.roots(configuration).stream().distinct().filter(root -> !root.equals(data)).toList();
+  }
+
   /// Drops the data of a cell unless it is to be kept.
-  void dropData(Path directory) throws IOException {
+  void dropData(Path directory, Configuration configuration) throws IOException {
     if (!keepsData || isDataOurs) {
       Directories.delete(directory);
+    }
+    if (!keepsData) {
+      for (Path root : nodeRoots(configuration)) {
+        Directories.delete(root.resolve(directory.getFileName()));
+      }
     }
   }
 

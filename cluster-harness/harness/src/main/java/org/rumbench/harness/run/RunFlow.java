@@ -162,7 +162,7 @@ final class RunFlow {
 
   private CellResult runCell(PlannedCell cell, String id)
       throws IOException, InterruptedException {
-    Path data = directories.dataOf(id);
+    Path data = directories.dataOf(id, cell.configuration());
     Path output = directories.pending().path();
     try {
       CellRequest order =
@@ -190,7 +190,7 @@ final class RunFlow {
       }
       return failed(cell, id, status, process.lastLines(), result);
     } finally {
-      directories.dropData(data);
+      directories.dropData(data, cell.configuration());
     }
   }
 

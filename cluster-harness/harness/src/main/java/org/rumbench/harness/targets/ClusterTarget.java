@@ -23,6 +23,7 @@ import org.rumbench.engine.Durability;
 import org.rumbench.engine.EngineFactory;
 import org.rumbench.engine.EngineOptions;
 import org.rumbench.harness.plan.Configuration;
+import org.rumbench.harness.plan.NodeDirectories;
 import org.rumbench.harness.plan.PhasePlan;
 import org.rumbench.harness.plan.PlannedFault;
 import org.rumbench.harness.plan.PlannedFaults;
@@ -75,7 +76,7 @@ public final class ClusterTarget implements MeasuredTarget {
     for (int nodeId = 0; nodeId < settings.intOf("cluster.nodes"); nodeId++) {
       int id = nodeId;
       String node = "node-" + id;
-      Path directory = data.resolve(node);
+      Path directory = NodeDirectories.parentOf(settings, data, id).resolve(node);
       specs.add(
           new NodeSpec(
               environment -> {

@@ -7,14 +7,17 @@ import org.rumbench.engine.Capability;
 import org.rumbench.engine.Durability;
 import org.rumbench.engine.EngineFactory;
 import org.rumbench.engine.EngineOptions;
+import org.rumbench.engine.budget.BudgetedFactory;
 import org.rumbench.harness.UserException;
 import org.rumbench.harness.plan.Configuration;
 import org.rumbench.harness.plan.Engines;
+import org.rumbench.harness.plan.MemoryBudget;
 import org.rumbench.harness.plan.Settings;
 import org.rumbench.runtime.Environment;
 import org.rumbench.storage.Storage;
 import org.rumbench.storage.sim.MemoryMedium;
 import org.rumbench.storage.system.ChannelStorage;
+import org.rumbench.storage.system.DirectReadStorage;
 import org.rumbench.storage.system.DirectStorage;
 import org.rumbench.storage.system.MappedStorage;
 import org.rumbench.storage.system.SmallDisk;
@@ -31,6 +34,9 @@ public record StoreSetup(Configuration settings, EngineFactory factory, EngineOp
   /// or cannot read, with a [UserException].
   public static StoreSetup of(String design, Configuration settings) {
     EngineFactory factory = Engines.named(design);
+    if (MemoryBudget.bytes(settings) > 0 && !factory.isOutside()) {
+      factory = new BudgetedFactory(factory, MemoryBudget.bytes(settings));
+    }
     String prefix = Settings.ENGINE_PREFIX + design + ".";
     try {
       return new StoreSetup(
@@ -53,6 +59,9 @@ public record StoreSetup(Configuration settings, EngineFactory factory, EngineOp
     }
     if (factory.isOutside() && settings.longOf("data.limitMiB") > 0) {
       return Optional.of(factory.name() + " does its own file I/O, which bypasses data.limitMiB");
+    }
+    if (factory.isOutside() && MemoryBudget.bytes(settings) > 0) {
+      return Optional.of(factory.name() + " does its own I/O and caching, so " + MemoryBudget.KEY + " cannot apply");
     }
     if (factory.isOutside() && !settings.text("storage").equals("channel")) {
       return Optional.of(
@@ -83,6 +92,7 @@ public record StoreSetup(Configuration settings, EngineFactory factory, EngineOp
     return switch (settings.text("storage")) {
       case "channel" -> ChannelStorage.open(directory, environment);
       case "direct" -> DirectStorage.open(directory, environment);
+      case "direct-reads" -> DirectReadStorage.open(directory, environment);
       case "mapped" -> MappedStorage.open(directory, environment);
       case "memory" -> new MemoryMedium().open(environment);
       default -> throw new UserException("no storage " + settings.text("storage"));

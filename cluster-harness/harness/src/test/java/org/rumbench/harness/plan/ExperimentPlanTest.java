@@ -264,7 +264,7 @@ class ExperimentPlanTest {
     refused("settings: {}", Map.of("workload.records", "0"), "workload.records is '0', but must be a whole number");
     refused("settings: {}", Map.of("engines", "leveled,rocket"), "unknown engine 'rocket'; known: ");
     refused("settings: {}", Map.of("workload.spec", "no/such/file"), "no/such/file");
-    refused("settings: {}", Map.of("storage", "tape"), "must be one of channel, direct, mapped, memory");
+    refused("settings: {}", Map.of("storage", "tape"), "must be one of channel, direct, direct-reads, mapped, memory");
     refused("designs: leveled", Map.of(), "designs must be a list");
     refused("colour: red", Map.of(), "unknown field colour");
     refused("sweep: {cluster.writeQuorum: [1]}", Map.of("cluster.writeQuorum", "2"), "the experiment sweeps this key");

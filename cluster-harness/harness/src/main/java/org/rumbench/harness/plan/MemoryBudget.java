@@ -1,0 +1,70 @@
+package org.rumbench.harness.plan;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import org.rumbench.engine.EngineFactory;
+import org.rumbench.harness.UserException;
+import org.rumbench.workload.WorkloadSpec;
+
+/// The memory budget of a node, and the settings that follow from it.
+public final class MemoryBudget {
+  /// Key of the budget.
+  public static final String KEY = "memory.budgetMiB";
+
+  private static final String RATIO = "memory.dataRatio";
+  private static final String RECORDS = "workload.records";
+  private static final long MAX_MIB = 1 << 20;
+
+  static final List<Setting> SETTINGS = List.of(
+      new Setting(KEY, Setting.Kind.COUNT, "0", List.of(),
+          "memory of each node's engine: memtables, indexes, key directory, and a read cache from what is left; scales "
+              + "the engine's size options unless they are set; 0: no budget"),
+      new Setting(RATIO, Setting.Kind.DECIMAL, "0", List.of(),
+          "live data of each node as a multiple of " + KEY + "; decides " + RECORDS + " unless that is set; 0: off"));
+
+  private MemoryBudget() {}
+
+  /// The budget; 0 for none.
+  public static long bytes(Configuration settings) {
+    return settings.longOf(KEY) << 20;
+  }
+
+  /// Adds the engine options and the record count that follow from the budget, so that the run records them. Keys
+  /// that the experiment or the user set (`explicit`) keep their values.
+  static Configuration effective(Configuration settings, Set<String> explicit, List<EngineFactory> designs) {
+    boolean derivesRecords = settings.doubleOf(RATIO) > 0 && !explicit.contains(RECORDS);
+    if (settings.longOf(KEY) == 0) {
+      if (derivesRecords) {
+        throw new UserException(RATIO + " needs a budget; set " + KEY + " above 0, or set " + RECORDS);
+      }
+      return settings;
+    }
+    if (settings.longOf(KEY) > MAX_MIB) {
+      throw new UserException(KEY + " is " + settings.text(KEY) + ", but must be at most " + MAX_MIB + " (1 TiB)");
+    }
+    if (Settings.isExternal(settings)) {
+      throw new UserException(KEY + " does not apply to target " + settings.text(Settings.TARGET) + "; leave it out");
+    }
+    Map<String, String> derived = new TreeMap<>();
+    for (EngineFactory design : designs) {
+      design.optionsForBudget(bytes(settings))
+          .forEach((name, text) -> derived.put(Settings.ENGINE_PREFIX + design.name() + "." + name, text));
+    }
+    derived.keySet().removeAll(explicit);
+    if (derivesRecords) {
+      derived.put(RECORDS, Long.toString(records(settings)));
+    }
+    return settings.with(derived);
+  }
+
+  private static long records(Configuration settings) {
+    WorkloadSpec spec = ExperimentPlan.workload(settings);
+    double recordBytes = spec.loadedBytes() / (double) spec.insertCount();
+    double nodesPerCopy = settings.text(Settings.TARGET).equals("engine")
+        ? 1
+        : settings.doubleOf("cluster.nodes") / settings.doubleOf("cluster.replicas");
+    return (long) Math.ceil(settings.doubleOf(RATIO) * bytes(settings) * nodesPerCopy / recordBytes);
+  }
+}

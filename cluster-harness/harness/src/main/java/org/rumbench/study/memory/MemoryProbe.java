@@ -1,0 +1,111 @@
+package org.rumbench.study.memory;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.ToLongFunction;
+import org.rumbench.engine.EngineMetrics;
+import org.rumbench.harness.plan.MemoryBudget;
+import org.rumbench.harness.targets.NodeSample;
+import org.rumbench.result.Cell;
+import org.rumbench.result.Mark;
+import org.rumbench.result.MarkKind;
+import org.rumbench.result.Timeline;
+import org.rumbench.result.TimelineRow;
+import org.rumbench.storage.IoPurpose;
+import org.rumbench.study.Probe;
+import org.rumbench.study.StudyContext;
+import org.rumbench.workload.PhaseResult;
+
+/// Records the memory of the fullest node, and runs the read-only phase.
+final class MemoryProbe implements Probe {
+  static final String BUDGET = "budgetBytes";
+  static final String NODES = "nodes";
+  static final String PEAK = "peakBytes";
+  static final String MEMTABLES = "memtableBytes";
+  static final String INDEXES = "indexAndFilterBytes";
+  static final String KEY_DIRECTORY = "keyDirectoryBytes";
+  static final String CACHE = "cacheBytes";
+  static final String GETS = "engineGets";
+  static final String FILE_READS = "fileReads";
+
+  private final StudyContext context;
+  private final long budgetBytes;
+  private final int nodes;
+  private final Map<String, Double> observations = new TreeMap<>();
+  private List<NodeSample> beforeReads = List.of();
+  private long peakBytes;
+
+  MemoryProbe(StudyContext context) {
+    this.context = context;
+    this.budgetBytes = MemoryBudget.bytes(context.settings());
+    this.nodes = context.settings().text("target").equals("engine") ? 1 : context.settings().intOf("cluster.nodes");
+    observe(BUDGET, budgetBytes);
+    observe(NODES, nodes);
+  }
+
+  private boolean isReadOnly(String phase) {
+    return phase.equals(context.settings().text(MemoryStudy.READ_ONLY_PHASE));
+  }
+
+  @Override
+  public void beforePhase(String phase) {
+    if (isReadOnly(phase)) {
+      context.driver().setReadOnly(true);
+      beforeReads = context.target().sample();
+    }
+  }
+
+  @Override
+  public void afterPhase(PhaseResult result) {
+    List<NodeSample> now = context.target().sample();
+    if (isReadOnly(result.phase().name())) {
+      context.driver().setReadOnly(false);
+      observeGrowth(GETS, now, node -> node.metrics().reads().pointReads());
+      observeGrowth(FILE_READS, now, node -> node.ledger().row(IoPurpose.USER_READ).readCalls());
+    }
+    now.stream().map(node -> node.metrics().memory()).max(Comparator.comparingLong(EngineMetrics.Memory::totalBytes))
+        .ifPresent(memory -> {
+          peakBytes = Math.max(peakBytes, memory.totalBytes());
+          if (!observations.containsKey(CACHE)) {
+            observe(MEMTABLES, memory.memtableBytes());
+            observe(INDEXES, memory.indexBytes() + memory.filterBytes());
+            observe(KEY_DIRECTORY, memory.keyDirectoryBytes());
+            observe(CACHE, memory.cacheBytes());
+          }
+        });
+  }
+
+  private void observeGrowth(String key, List<NodeSample> now, ToLongFunction<NodeSample> counter) {
+    observe(key, now.stream().mapToLong(counter).sum() - beforeReads.stream().mapToLong(counter).sum());
+  }
+
+  private void observe(String key, long value) {
+    observations.put(key, (double) value);
+  }
+
+  /// The timeline has the sum over all nodes, so within a phase only their mean is known.
+  @Override
+  public Cell amend(Cell cell, List<TimelineRow> timeline) {
+    for (TimelineRow row : timeline) {
+      peakBytes = Math.max(peakBytes, Timeline.orZero(row.memoryBytes()) / nodes);
+    }
+    observe(PEAK, peakBytes);
+    if (peakBytes <= budgetBytes) {
+      return cell;
+    }
+    List<Mark> marks = new ArrayList<>(cell.marks());
+    marks.add(new Mark(MarkKind.OVER_BUDGET, String.format(Locale.ROOT,
+        "a node needed %.2f MiB of memory with a budget of %d MiB; its other results used that extra memory",
+        peakBytes / MemoryStudy.MIB, budgetBytes >> 20)));
+    return cell.withMarks(marks);
+  }
+
+  @Override
+  public Map<String, Double> observations() {
+    return observations;
+  }
+}
