@@ -27,7 +27,7 @@ final class CompactionPlan implements MergePlan {
   private final CompactionDecision decision;
   private final List<Table> inputs;
   private final List<TableWalk> walks = new ArrayList<>();
-  private @Nullable TreeState pinned;
+  private @Nullable TableSet pinned;
   private long outputBytes;
 
   /// `inputs` are the decision's tables in its order, marked busy by the caller.
@@ -78,8 +78,15 @@ final class CompactionPlan implements MergePlan {
     // The fence first, then the state: a write below the fence has been applied to a memtable seen here.
     long purgeVersion = tree.purgeVersion();
     long guarded = tree.guards().minVersion();
-    TreeState state = tree.states().acquire();
-    pinned = state;
+    TableSet tables;
+    TreeOutside outside;
+    try (TreeState state = tree.states().acquire()) {
+      // Only the tables stay pinned, so that memtables are freed when they are flushed.
+      tables = state.tables();
+      tables.retain();
+      pinned = tables;
+      outside = new TreeOutside(state, Set.copyOf(inputs), guarded);
+    }
     RangeTombstones ownRanges = RangeTombstones.NONE;
     KeyBytes anchor = inputs.getFirst().metadata().smallest();
     for (Table input : inputs) {
@@ -94,8 +101,7 @@ final class CompactionPlan implements MergePlan {
     // there.
     Retention retention =
         new Retention(
-            tree.snapshots().sequences(), purgeVersion, tree.earliestReadMillis(), state.tables().rangeTombstones(),
-            new TreeOutside(state, Set.copyOf(inputs), guarded));
+            tree.snapshots().sequences(), purgeVersion, tree.earliestReadMillis(), tables.rangeTombstones(), outside);
     return new MergeRun(
         new MergeWalk(walks), retention, ownRanges, anchor,
         new OutputCuts(decision.outputTableBytes(), decision.grandparents(), decision.cuts()), newestMillis(), outputs, new ObserverWatcher(observer));
@@ -146,10 +152,10 @@ final class CompactionPlan implements MergePlan {
   @Override
   public void end(boolean isInstalled) {
     walks.forEach(TableWalk::close);
-    TreeState state = pinned;
-    if (state != null) {
+    TableSet tables = pinned;
+    if (tables != null) {
       pinned = null;
-      state.close();
+      tables.release();
     }
   }
 }

@@ -8,13 +8,13 @@ import org.rumbench.lsm.table.Table;
 
 /// The memtables, tables and guarded records outside a merge, as they were when it began.
 final class TreeOutside implements OutsideSources {
-  private final TreeState state;
+  private final TableSet tables;
   private final Set<Table> inputs;
   private final long minElsewhere;
 
-  /// `state` is held by the caller as long as this is used; `guardedMin` is the lowest version kept outside the tree.
+  /// The caller holds the tables of `state` while this is used; `guardedMin` is the lowest version kept outside the tree.
   TreeOutside(TreeState state, Set<Table> inputs, long guardedMin) {
-    this.state = state;
+    this.tables = state.tables();
     this.inputs = inputs;
     long min = Math.min(guardedMin, state.active().memtable().minVersion());
     for (MemtableSlot slot : state.immutables()) {
@@ -26,7 +26,7 @@ final class TreeOutside implements OutsideSources {
   @Override
   public long minVersionOf(DirectBuffer key, int offset, int length) {
     long min = minElsewhere;
-    for (TableRun run : state.tables().runs()) {
+    for (TableRun run : tables.runs()) {
       for (Table table : run.tables()) {
         if (table.metadata().minVersion() < min
             && !inputs.contains(table)
@@ -42,7 +42,7 @@ final class TreeOutside implements OutsideSources {
   @Override
   public long minVersionIn(RangeTombstone range) {
     long min = minElsewhere;
-    for (TableRun run : state.tables().runs()) {
+    for (TableRun run : tables.runs()) {
       for (Table table : run.tables()) {
         if (!inputs.contains(table)
             && table.metadata().smallest().compareTo(range.to()) < 0

@@ -66,12 +66,12 @@ final class LsmMutants {
             .with(LSM + "TreeOutside.java", """
                   public long minVersionOf(DirectBuffer key, int offset, int length) {
                     long min = minElsewhere;
-                    for (TableRun run : state.tables().runs()) {
+                    for (TableRun run : tables.runs()) {
                 """, """
                   public long minVersionOf(DirectBuffer key, int offset, int length) {
                     long min = minElsewhere;
                     for (TableRun run : java.util.Arrays.copyOf(
-                        state.tables().runs(), Math.min(2, state.tables().runs().length))) {
+                        tables.runs(), Math.min(2, tables.runs().length))) {
                 """));
     leveled("model", 2,
         SourceMutant.of("purge-never", "a tombstone stays when it hides nothing and may go",

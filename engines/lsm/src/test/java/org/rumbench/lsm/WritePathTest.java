@@ -45,6 +45,19 @@ class WritePathTest {
     return store.events().stream().filter(EngineEvent.FlushEnded.class::isInstance).count();
   }
 
+  /// A compaction outlasts many flushes, and must not keep the memtables of its start alive.
+  @Test
+  void compactionsDoNotRetainFlushedMemtables() {
+    Seeds.pinned(3).forEach(seed -> {
+      TestStore store = store(seed, Map.of("maxImmutableMemtables", "1", "memtableBytes", "4k"));
+      for (int i = 0; i < 2_000; i++) {
+        put(store, i * 7919 % 2_000);
+        assertThat(store.engine().metrics().memory().memtableBytes()).as("seed %d", seed).isLessThanOrEqualTo(2 * 4096);
+      }
+      assertThat(store.engine().metrics().work().compactions()).isPositive();
+    });
+  }
+
   /// Goal: range deletes alone fill memtables too, and do not grow in memory without bound.
   @Test
   void aLoadOfRangeDeletesAloneIsFlushed() {
