@@ -82,6 +82,9 @@ public final class Leaders {
     if (metric.isLatency() && OfferedRate.common(designs, phase).isEmpty()) {
       return Optional.of("the offered rates differ");
     }
+    if (designs.stream().anyMatch(summary -> summary.warnings(metric).contains(MarkKind.OVER_BUDGET))) {
+      return Optional.of("a design exceeded its memory budget");
+    }
     return designs.stream().anyMatch(summary -> summary.warnings(metric).contains(MarkKind.DISTURBED))
         ? Optional.of("the machine was busy")
         : Optional.empty();

@@ -56,6 +56,14 @@ class LeadersTest {
   }
 
   @Test
+  void aDesignOverItsMemoryBudgetDoesNotLead() throws IOException {
+    RunRecord run = ChangedRuns.cells(run(8),
+        cell -> cell.design().equals("bitcask") ? ChangedRuns.marked(cell, MarkKind.OVER_BUDGET) : cell);
+
+    assertThat(leaders(run).at(0, Metric.ENGINE_WRITE)).isEmpty();
+  }
+
+  @Test
   void timesOnADisturbedMachineHaveNoLeader() throws IOException {
     RunRecord run = ChangedRuns.cells(run(8), cell ->
         ChangedRuns.marked(ChangedRuns.rate(cell, Phase.MAX, cell.design().equals("leveled") ? 9 : 1), MarkKind.DISTURBED));
