@@ -21,6 +21,11 @@ public final class UserException extends RuntimeException {
     this.exitStatus = exitStatus;
   }
 
+  /// The same error without the line breaks of values that it quotes.
+  public UserException onOneLine() {
+    return new UserException(String.valueOf(getMessage()).replaceAll("\\R", " "), exitStatus);
+  }
+
   /// What the process exits with.
   public int exitStatus() {
     return exitStatus;

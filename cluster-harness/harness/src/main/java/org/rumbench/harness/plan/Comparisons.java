@@ -5,49 +5,47 @@ import org.jspecify.annotations.Nullable;
 import org.rumbench.harness.UserException;
 import org.rumbench.result.Goal;
 
-/// Checks what an experiment compares: references between designs, and goals.
+/// Checks that baselines and goals refer to designs, points and phases of the experiment.
 final class Comparisons {
   private Comparisons() {}
 
-  /// Goals and references must refer to something that exists.
   static void check(ExperimentFile experiment, List<String> designs) {
     List<String> known = experiment.designs().isEmpty() ? designs : experiment.designs();
-    experiment.against().forEach((design, reference) -> {
-      if (!known.contains(design) || !known.contains(reference)) {
-        throw new UserException(experiment.path() + ": against " + design + ": " + reference
-            + " names a design that is none of " + String.join(", ", known));
-      }
+    experiment.against().forEach((design, baseline) -> {
+      require(experiment.where("against." + design), "design", design, known);
+      require(experiment.where("against." + design), "design", baseline, known);
     });
+    for (int i = 0; i < experiment.goals().size(); i++) {
+      Goal goal = experiment.goals().get(i);
+      checkGoal(experiment, goal, known, experiment.where("goals[" + i + "]") + ": goal " + goal.name());
+    }
+  }
+
+  private static void checkGoal(ExperimentFile experiment, Goal goal, List<String> known, String where) {
     List<String> points = experiment.points().stream().map(ExperimentPoint::name).toList();
-    for (Goal goal : experiment.goals()) {
-      for (String point : new String[] {goal.point(), goal.againstPoint()}) {
-        if (point != null && !points.contains(point)) {
-          throw new UserException(experiment.path() + ": goal " + goal.name() + ": no point " + point);
-        }
+    require(where, "point", goal.point(), points);
+    require(where, "point", goal.againstPoint(), points);
+    require(where, "phase", goal.phase(), experiment.phases().stream().map(PhasePlan::name).toList());
+    String other = goal.againstDesign();
+    require(where, "design", other, known);
+    boolean needsBaseline = goal.isRatio() && goal.againstPoint() == null;
+    String advice = "; add againstDesign, or 'of: value'";
+    if (goal.designs() == null && needsBaseline && designsOf(experiment, goal.point(), known).stream()
+        .allMatch(design -> other == null ? !experiment.against().containsKey(design) : other.equals(design))) {
+      throw new UserException(where + " bounds a ratio, but no design has a baseline" + advice);
+    }
+    for (String design : goal.designs() == null ? List.<String>of() : goal.designs()) {
+      require(where, "design", design, known);
+      if (needsBaseline && other == null && !experiment.against().containsKey(design)) {
+        throw new UserException(where + " bounds a ratio, but " + design + " has no baseline" + advice);
       }
-      if (goal.phase() != null) {
-        ExperimentPlan.phase(experiment, goal.phase());
-      }
-      String other = goal.againstDesign();
-      if (other != null && !known.contains(other)) {
-        throw new UserException(experiment.path() + ": goal " + goal.name() + " is held against " + other
-            + ", which is not part of the experiment");
-      }
-      if (goal.designs() == null && goal.isRatio() && goal.againstPoint() == null
-          && designsOf(experiment, goal.point(), known).stream().allMatch(
-              design -> other == null ? !experiment.against().containsKey(design) : other.equals(design))) {
-        throw new UserException(experiment.path() + ": goal " + goal.name() + " is of a ratio, but no design is held "
-            + "against another; say against which with againstDesign, or give it of: value");
-      }
-      List<String> asked = goal.designs() == null ? List.of() : goal.designs();
-      for (String design : asked) {
-        boolean hasReference =
-            other != null || goal.againstPoint() != null || experiment.against().containsKey(design);
-        if (!known.contains(design) || (goal.isRatio() && !hasReference)) {
-          throw new UserException(experiment.path() + ": goal " + goal.name() + ": design " + design
-              + " is not part of the experiment, or held against none");
-        }
-      }
+    }
+  }
+
+  private static void require(String where, String noun, @Nullable String name, List<String> known) {
+    if (name != null && !known.contains(name)) {
+      throw new UserException(
+          where + ": no " + noun + " " + name + "; known: " + (known.isEmpty() ? "none" : String.join(", ", known)));
     }
   }
 

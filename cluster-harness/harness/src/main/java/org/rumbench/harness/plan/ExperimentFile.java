@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -23,30 +24,32 @@ import org.rumbench.result.Goal;
 /// @param question    what it answers, in one sentence
 /// @param description how to read the answer; may be empty
 /// @param designs     designs compared, in order of display
-/// @param settings    key to text
+/// @param assignments the values that apply to all points: settings, fields of phases, repeats and faults
 /// @param phases      measured phases, in order
 /// @param sweep       key to the texts it takes; every combination is a point
 /// @param aliases     key of this experiment only to the keys that it sets; `{}` in their texts is its own text
 /// @param points      named points, in order; empty: those of the sweep
-/// @param against     design to the design that it is held against
-/// @param goals       what is asked of the figures
+/// @param against     design to its baseline
+/// @param goals       bounds on metrics
 /// @param figures     metrics that the report draws first, by name; empty: the usual order
 /// @param notice      what was assumed to read the file, in one line; empty when nothing was
+/// @param lines       line numbers of the top-level fields, the goals and the baselines
 public record ExperimentFile(
     Path path,
     String name,
     String question,
     String description,
     List<String> designs,
-    SortedMap<String, String> settings,
+    List<Assignment> assignments,
     List<PhasePlan> phases,
-    SortedMap<String, List<String>> sweep,
+    SortedMap<String, List<Assignment>> sweep,
     SortedMap<String, SortedMap<String, String>> aliases,
     List<ExperimentPoint> points,
     SortedMap<String, String> against,
     List<Goal> goals,
     List<String> figures,
-    String notice) {
+    String notice,
+    Map<String, Integer> lines) {
 
   /// Stands in an alias for the text it is given.
   static final String PLACE = "{}";
@@ -67,7 +70,11 @@ public record ExperimentFile(
       throw new UserException("no experiment " + nameOrPath + "; known: " + String.join(", ", known(directory))
           + ", or the path of a .yaml file");
     }
-    return ExperimentReader.read(path, onSettings);
+    try {
+      return ExperimentReader.read(path, onSettings);
+    } catch (UserException e) {
+      throw e.onOneLine();
+    }
   }
 
   /// The names of the experiments in `directory`, sorted; empty if it cannot be read.
@@ -81,6 +88,20 @@ public record ExperimentFile(
     } catch (IOException e) {
       return List.of();
     }
+  }
+
+  /// The settings that apply to all points, key to value, without the fields of phases.
+  public SortedMap<String, String> settings() {
+    return Assignment.texts(assignments.stream().filter(each -> each.layer() != Assignment.Layer.PHASE).toList());
+  }
+
+  Optional<PhasePlan> phase(String phaseName) {
+    return phases.stream().filter(phase -> phase.name().equals(phaseName)).findFirst();
+  }
+
+  /// File, line and field, for messages.
+  String where(String field) {
+    return path + " line " + lines.getOrDefault(field, 1) + ": " + field;
   }
 
   /// The settings with every alias among them replaced by those it makes; the others win over these.

@@ -130,7 +130,7 @@ public record PlannedFault(
   private static long number(Map<String, String> fields, String field, long least, long most) {
     String text = fields.getOrDefault(field, "");
     try {
-      long number = Long.parseLong(text);
+      long number = Long.parseLong(SettingUnits.convert(field, text));
       if (number >= least && number <= most) {
         return number;
       }
@@ -145,7 +145,7 @@ public record PlannedFault(
   private static double seconds(Map<String, String> fields, String field, double least) {
     String text = fields.getOrDefault(field, "");
     try {
-      double number = Double.parseDouble(text);
+      double number = Double.parseDouble(SettingUnits.convert("seconds", text));
       if (number >= least && number <= MOST_SECONDS) {
         return number;
       }

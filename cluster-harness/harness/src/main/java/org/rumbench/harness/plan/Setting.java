@@ -1,5 +1,6 @@
 package org.rumbench.harness.plan;
 
+import java.math.BigDecimal;
 import java.util.List;
 import java.util.Locale;
 import org.rumbench.harness.UserException;
@@ -34,30 +35,31 @@ public record Setting(String key, Kind kind, String defaultValue, List<String> c
   /// setting cannot have, where `origin` says where it was given.
   String checked(String given, String origin) {
     String text = given.strip();
+    String number = SettingUnits.convert(key, text);
     try {
       return switch (kind) {
         case COUNT -> whole(text, 0, origin);
         case POSITIVE -> whole(text, 1, origin);
-        case LONG -> Long.toString(Long.parseLong(text));
+        case LONG -> Long.toString(Long.parseLong(number));
         case DECIMAL -> {
-          double value = Double.parseDouble(text);
+          double value = new BigDecimal(number).doubleValue();
           require(value >= 0 && Double.isFinite(value), text, origin, "a number of at least 0");
-          yield text;
+          yield number;
         }
         case BOOLEAN -> chosen(List.of("true", "false"), text, origin, "true or false");
         case CHOICE -> chosen(choices, text, origin, "one of " + String.join(", ", choices));
         case TEXT -> {
-          require(!text.isEmpty(), text, origin, "a text");
+          require(!text.isEmpty(), text, origin, "non-empty");
           yield text;
         }
       };
     } catch (NumberFormatException e) {
-      throw refusal(text, origin, kind == Kind.DECIMAL ? "a number" : "a whole number");
+      throw refusal(text, origin, (kind == Kind.DECIMAL ? "a number" : "a whole number") + SettingUnits.hint(key));
     }
   }
 
   private String whole(String text, long least, String origin) {
-    long value = Long.parseLong(text);
+    long value = Long.parseLong(SettingUnits.convert(key, text));
     require(value >= least, text, origin, "a whole number of at least " + least);
     return Long.toString(value);
   }
@@ -72,7 +74,7 @@ public record Setting(String key, Kind kind, String defaultValue, List<String> c
     }
   }
 
-  private UserException refusal(String text, String origin, String wanted) {
+  UserException refusal(String text, String origin, String wanted) {
     return new UserException(
         String.format(Locale.ROOT, "%s: %s is '%s', but must be %s", origin, key, text, wanted));
   }

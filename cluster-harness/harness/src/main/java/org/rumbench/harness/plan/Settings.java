@@ -4,9 +4,11 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.rumbench.engine.EngineFactory;
+import org.rumbench.engine.EngineOptions;
 import org.rumbench.engine.OptionSpec;
 import org.rumbench.harness.UserException;
 import org.rumbench.harness.plan.Setting.Kind;
@@ -117,6 +119,7 @@ public final class Settings {
                   + "limited by operations"));
 
   private final NavigableMap<String, Setting> byKey = new TreeMap<>();
+  private final Map<String, OptionSpec> engineOptions = new TreeMap<>();
 
   private final List<EngineFactory> designs;
 
@@ -141,6 +144,7 @@ public final class Settings {
     }
     for (EngineFactory design : designs) {
       for (OptionSpec option : design.options()) {
+        settings.engineOptions.put(ENGINE_PREFIX + design.name() + "." + option.name(), option);
         settings.add(
             new Setting(
                 ENGINE_PREFIX + design.name() + "." + option.name(), Kind.TEXT, option.defaultValue(), List.of(),
@@ -177,8 +181,11 @@ public final class Settings {
   /// The text in the form in which runs record it. Refuses an unknown key or an invalid text with a message that names
   /// `origin`, and for an unknown key also the nearest known one.
   public String checked(String key, String text, String origin) {
+    if (key.equals(WorkloadSettings.RECORD_COUNT)) {
+      return positive(key, "", "").checked(text, origin);
+    }
     if (key.startsWith(YCSB_PREFIX) && key.length() > YCSB_PREFIX.length()) {
-      return text;
+      return SettingUnits.convert(key, text);
     }
     Setting setting = byKey.get(key);
     if (setting == null) {
@@ -189,7 +196,40 @@ public final class Settings {
           .map(known -> "; did you mean " + known + "?").orElse("");
       throw new UserException(origin + ": unknown key " + key + hint + " (./rumbench settings lists all)");
     }
-    return setting.checked(text, origin);
+    OptionSpec option = engineOptions.get(key);
+    return option == null ? setting.checked(text, origin) : checkedOption(option, setting, text.strip(), origin);
+  }
+
+  private static String checkedOption(OptionSpec option, Setting setting, String text, String origin) {
+    String key = setting.key();
+    return switch (option.kind()) {
+      case TEXT -> setting.checked(text, origin);
+      case BOOLEAN -> bool(key, "", "").checked(text, origin);
+      case DOUBLE, LONG -> {
+        String number = SettingUnits.convert(key, text);
+        // An engine would read the duration `5m` as 5 × 2^20.
+        boolean isAmbiguous = number.matches(".*[mM]") && !SettingUnits.of(key).orElse("B").endsWith("B");
+        if (isAmbiguous || !parses(option, number)) {
+          throw setting.refusal(text, origin,
+              (option.kind() == OptionSpec.Kind.LONG ? "a whole number" : "a number") + SettingUnits.hint(key));
+        }
+        yield number;
+      }
+    };
+  }
+
+  private static boolean parses(OptionSpec option, String text) {
+    try {
+      EngineOptions.of(List.of(option), Map.of(option.name(), text));
+      return true;
+    } catch (IllegalArgumentException e) {
+      return false;
+    }
+  }
+
+  /// The names of the targets, which also prefix their own settings.
+  List<String> targets() {
+    return Objects.requireNonNull(byKey.get(TARGET)).choices();
   }
 
   /// Every key with its default, overridden by each map in turn. Texts from users must have been [#checked]; they are

@@ -74,7 +74,9 @@ public final class ExperimentRun {
         Plugins.add(plugins);
       }
     });
-    return ExperimentPlan.of(file, new TreeMap<>(given), Engines.all());
+    ExperimentPlan plan = ExperimentPlan.of(file, new TreeMap<>(given), Engines.all());
+    RunDirectories.checkSpace(plan);
+    return plan;
   }
 
   /// Runs it and returns the exit status; bad input is a [org.rumbench.harness.UserException] before anything ran.

@@ -6,6 +6,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.stream.Collectors;
 import org.rumbench.harness.cell.TimeForecast;
@@ -60,13 +61,9 @@ public final class PlanText {
 
   /// One line where all points agree, else one for each text with the points that it is true of.
   private static void add(List<String> lines, ExperimentPlan plan, String name, Words words) {
-    Map<String, List<String>> points = new LinkedHashMap<>();
+    Map<String, Set<String>> points = new LinkedHashMap<>();
     for (PlannedCell cell : plan.cells()) {
-      List<String> same = points.computeIfAbsent(words.of(cell), text -> new ArrayList<>());
-      String point = point(cell.sweep());
-      if (!same.contains(point)) {
-        same.add(point);
-      }
+      points.computeIfAbsent(words.of(cell), text -> new LinkedHashSet<>()).add(point(cell.sweep()));
     }
     points.forEach((text, where) -> {
       if (!text.isEmpty()) {
@@ -174,6 +171,7 @@ public final class PlanText {
 
   private static List<String> notices(ExperimentPlan plan) {
     LinkedHashSet<String> notices = new LinkedHashSet<>();
+    notices.addAll(plan.notices());
     notices.addAll(plan.experiment().goalNotices());
     if (!plan.experiment().notice().isEmpty()) {
       notices.add("the experiment file was " + plan.experiment().notice());

@@ -5,6 +5,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.rumbench.harness.cell.CellProcess;
 import org.rumbench.harness.machine.Machine;
@@ -55,7 +56,8 @@ final class RecordAssembly {
     if (!plugins.isEmpty()) {
       configuration.put(Plugins.FILES, String.join(", ", plugins));
     }
-    plan.experiment().sweep().forEach((key, texts) -> configuration.put(key, String.join(" | ", texts)));
+    plan.experiment().sweep().keySet().forEach(key -> configuration.put(key,
+        plan.cells().stream().map(cell -> cell.sweep().get(key)).distinct().collect(Collectors.joining(" | "))));
     configuration.replaceAll(Redaction::setting);
     boolean hasPoints = !plan.experiment().points().isEmpty();
     Provenance provenance =

@@ -133,12 +133,12 @@ final class RunDirectories implements AutoCloseable {
       for (PlannedCell cell : plan.cells()) {
         List<Path> roots = NodeDirectories.roots(cell.configuration());
         if (roots.isEmpty()) {
-          check("data.dir", isTemporary ? data.getParent() : data, data, 1, cell.configuration());
+          checkDirectIo("data.dir", isTemporary ? data.getParent() : data, data, cell.configuration());
         }
         for (Path root : roots) {
           origin = NodeDirectories.KEY + " " + root;
           prepare(origin, root, made);
-          check(NodeDirectories.KEY, root, root, roots.size(), cell.configuration());
+          checkDirectIo(NodeDirectories.KEY, root, root, cell.configuration());
         }
       }
       Path first = plan.cells().stream().limit(1).flatMap(cell -> NodeDirectories.roots(cell.configuration()).stream())
@@ -161,25 +161,48 @@ final class RunDirectories implements AutoCloseable {
     Files.delete(Files.createTempFile(directory, "writable-", ".tmp"));
   }
 
-  /// Refuses one of `count` data directories if it lacks direct I/O that the cell needs, or room for its share of the
-  /// records. A design may need several times as much while it merges, which only shows when it runs.
-  private static void check(String key, @Nullable Path named, Path data, int count, Configuration configuration)
+  /// Refuses a data directory that lacks the direct I/O that the cell needs.
+  private static void checkDirectIo(String key, @Nullable Path named, Path data, Configuration configuration)
       throws IOException {
-    if (configuration.text("storage").equals("memory") || !Targets.isStoredHere(configuration)) {
-      return;
-    }
     if (configuration.text("storage").equals("direct-reads")) {
       DirectReadStorage.obstacle(data).ifPresent(reason -> {
         throw new UserException(key + " " + named + ": " + reason + "; storage=direct-reads needs " + key
             + " on a disk under Linux, such as ext4 or XFS");
       });
     }
+  }
+
+  /// Refuses a plan whose records cannot fit, without creating any directory.
+  static void checkSpace(ExperimentPlan plan) {
+    String text = plan.base().text("data.dir");
+    Path data = Path.of(text.equals("-") ? System.getProperty("java.io.tmpdir") : text).toAbsolutePath().normalize();
+    for (PlannedCell cell : plan.cells()) {
+      Configuration configuration = cell.configuration();
+      if (cell.repeat() > 1 || !usesDisk(configuration)) {
+        continue;
+      }
+      List<Path> roots = NodeDirectories.roots(configuration);
+      String key = roots.isEmpty() ? "data.dir" : NodeDirectories.KEY;
+      for (Path root : roots.isEmpty() ? List.of(data) : roots) {
+        checkSpace(key, root, Math.max(1, roots.size()), configuration);
+      }
+    }
+  }
+
+  private static boolean usesDisk(Configuration configuration) {
+    return !configuration.text("storage").equals("memory") && Targets.isStoredHere(configuration);
+  }
+
+  /// One of `count` data directories needs room for its share of the records. A design may need several times as much
+  /// during compaction, which shows only when it runs.
+  private static void checkSpace(String key, Path named, int count, Configuration configuration) {
     long copies = configuration.text("target").equals("engine") ? 1 : configuration.longOf("cluster.replicas");
     long nodes = configuration.text("target").equals("engine") ? 1 : configuration.longOf("cluster.nodes");
     double stored = 1 - configuration.doubleOf("workload.valueCompressibility");
     double needed = ExperimentPlan.workload(configuration).loadedBytes() * stored * copies / Math.min(count, nodes);
     long limit = configuration.longOf("data.limitMiB") << 20;
-    long usable = Files.getFileStore(data).getUsableSpace();
+    Path existing = named.resolve("../".repeat(missing(named).size())).normalize();
+    long usable = existing.toFile().getUsableSpace();
     long free = limit == 0 ? usable : Math.min(usable, limit * nodes);
     if (free < needed) {
       throw new UserException(String.format(Locale.ROOT, "%s %s: %,.0f MB of records, %,d MB free; free some, lower "

@@ -14,6 +14,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.rumbench.harness.UserException;
+import org.rumbench.harness.run.PlanText;
 import org.rumbench.result.Goal;
 import org.rumbench.result.GoalFigure;
 
@@ -75,7 +76,7 @@ class ExperimentPlanTest {
         .isEqualTo("engine.leveled.levelMultiplier={}; engine.unified.scalingParameters=T{}, L{}");
     refused(yaml, Map.of("sizeRatio", "3"), "the experiment sweeps this key");
     refused(yaml, Map.of("engine.leveled.levelMultiplier", "3"), "the experiment sweeps this key");
-    refused("aliases: {t: {engine.leveled.levelMultiplier: 4}}", Map.of(), "each with {} where its text goes");
+    refused("aliases: {t: {engine.leveled.levelMultiplier: 4}}", Map.of(), "an alias needs settings");
     refused("aliases: {t: {engine.leveled.nothing: '{}'}}\nsweep: {t: [1]}", Map.of(),
         "unknown key engine.leveled.nothing");
   }
@@ -137,22 +138,22 @@ class ExperimentPlanTest {
   void pointsGoalsAndReferencesThatMeanNothingAreRefused() {
     refused(POINTS.replace("[max], settings", "[rest], settings"), Map.of(), "no phase rest; known: warm, max, run");
     refused(POINTS.replace("workload.records: 10,", "workload.recrods: 10,"), Map.of(),
-        "point small: unknown key workload.recrods; did you mean workload.records?");
-    refused(POINTS.replace("settings: {run.rateOf", "setings: {run.rateOf"), Map.of(), "unknown field setings of point");
-    refused(POINTS.replace("{leveled: bitcask}", "{leveled: bitcsk}"), Map.of(), "names a design that is none of");
+        "line 6: unknown key workload.recrods; did you mean workload.records?");
+    refused(POINTS.replace("settings: {run.rateOf", "setings: {run.rateOf"), Map.of(), "unknown field points.paced.setings");
+    refused(POINTS.replace("{leveled: bitcask}", "{leveled: bitcsk}"), Map.of(), "line 2: against.leveled: no design bitcsk");
     refused(POINTS.replace("point: small, figure", "point: tiny, figure"), Map.of(), "goal fast: no point tiny");
     refused(POINTS.replace("figure: rate", "figure: speed"), Map.of(), "unknown metric 'speed'");
     refused(POINTS.replace(", atLeast: 1.5", ""), Map.of(), "neither atLeast nor atMost");
     refused(POINTS.replace("figure: rate, phase: max", "figure: rate"), Map.of(), "the metric rate needs a phase");
-    refused(POINTS.replace("of: value", "of: ratio"), Map.of(), "held against none");
+    refused(POINTS.replace("of: value", "of: ratio"), Map.of(), "wisckey has no baseline");
     refused(POINTS.replace("atLeast: 1.5", "againstPoint: tiny, atLeast: 1.5"), Map.of(), "goal fast: no point tiny");
     refused(POINTS.replace("atLeast: 1.5", "againstDesign: leveld, atLeast: 1.5"), Map.of(),
-        "held against leveld, which is not part of the experiment");
+        "goal fast: no design leveld");
     refused(POINTS.replace("of: value", "of: value, againstDesign: leveled"), Map.of(), "so it needs 'of: ratio'");
     refused(POINTS.replace("against: {leveled: bitcask}", ""), Map.of(),
-        "goal fast is of a ratio, but no design is held");
+        "goal fast bounds a ratio, but no design has a baseline");
     refused(POINTS.replace("{leveled: bitcask}", "{wisckey: bitcask}"), Map.of(),
-        "goal fast is of a ratio, but no design is held");
+        "goal fast bounds a ratio, but no design has a baseline");
     refused(POINTS + "sweep: {cluster.writeQuorum: [1, 2]}\n", Map.of(), "either points or a sweep");
     refused(POINTS, Map.of("engines", "leveled,wisckey"), "the rate of leveled comes from bitcask");
     refused(POINTS.replace("wisckey]\n", "leveld]\n"), Map.of(), "unknown engine 'leveld'");
@@ -172,6 +173,7 @@ class ExperimentPlanTest {
         ExperimentPlan plan =
             ExperimentPlan.of(ExperimentFile.find(file.toString(), directory), Map.of(), List.copyOf(Engines.all()));
         assertThat(plan.cells()).as("%s", file).isNotEmpty();
+        assertThat(PlanText.lines(plan)).as("%s", file).noneMatch(line -> line.contains("no effect"));
         assertThat(plan.experiment().question()).as("%s", file).endsWith("?");
       }
     }

@@ -201,11 +201,11 @@ class OrdinaryFilesTest {
 
   @Test
   void whatStandsTwiceInAnExperimentIsRefused() {
-    refusedExperiment(EXPERIMENT + "settings:\n  max.seconds: 2\n", "line 10: settings stands there twice; keep one");
+    refusedExperiment(EXPERIMENT + "settings:\n  max.seconds: 2\n", "line 10: settings is set twice; keep one");
     refusedExperiment(EXPERIMENT.replace("  floor: false\n", "  floor: false\n  target: engine\n"),
-        "line 7: target stands there twice; keep one");
+        "line 7: settings.target is set twice; keep one");
     refusedExperiment(EXPERIMENT.replace("  floor: false\n", "  floor: false\n  max: {seconds: 3}\n"),
-        "setting max.seconds stands there twice, once with dots and once nested");
+        "max.seconds is set twice, in different spellings");
     refusedExperiment(EXPERIMENT + "sweep:\n  cluster.nodes: [4, 04]\n", "sweep cluster.nodes has the value 04 twice");
   }
 

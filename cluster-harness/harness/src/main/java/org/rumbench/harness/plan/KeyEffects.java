@@ -1,0 +1,159 @@
+package org.rumbench.harness.plan;
+
+import java.math.BigDecimal;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
+import org.rumbench.harness.UserException;
+import org.rumbench.harness.plan.Assignment.Layer;
+import org.rumbench.result.Goal;
+
+/// Enforces the rule that every value given takes effect on at least one cell, or the plan names its key.
+///
+/// A value is ineffective if another one replaces it, or if no cell reads it ([KeyScope]). That is a notice, unless
+/// cells would be labelled with one value and run with another: then the plan is refused.
+final class KeyEffects {
+  /// Keys that are read once per run, each with the advice for someone who varies it.
+  private static final Map<String, String> PER_RUN = Map.of(
+      "engines", "list the engines under designs",
+      "data.dir", "vary " + NodeDirectories.KEY + " instead",
+      "run.repeats", "use repeats",
+      "data.keep", "move it to settings",
+      "floor", "move it to settings",
+      Plugins.PATH, "move it to settings");
+
+  private KeyEffects() {}
+
+  /// Refuses a `--set` that would make the points of an experiment equal.
+  static void checkOverrides(List<Assignment> assignments) {
+    for (Assignment given : assignments) {
+      if (given.layer() != Layer.COMMAND_LINE) {
+        continue;
+      }
+      for (Assignment varied : assignments) {
+        if (varied.isVaried() && isProportion(given) && isProportion(varied)) {
+          throw new UserException(given.origin() + ": the experiment varies " + varied.key() + "; remove one of them");
+        }
+        if (varied.layer() == Layer.SWEEP && varied.key().equals(given.key())) {
+          throw new UserException(given.origin() + ": the experiment sweeps this key; remove one of them");
+        }
+      }
+    }
+  }
+
+  /// The notices, one for each reason. They name keys but no given values, which may be secrets or local paths.
+  static List<String> check(
+      ExperimentFile experiment, Settings catalogue, Configuration base, List<PlannedPoint> points) {
+    List<String> notices = new ArrayList<>();
+    Set<Assignment> effective = new HashSet<>();
+    Map<Assignment, String> reasons = new LinkedHashMap<>();
+    for (PlannedPoint point : points) {
+      if (point.designs().isEmpty()) {
+        notices.add("point " + point.label().get(Goal.POINT) + " is skipped: engines selects none of its designs");
+        continue;
+      }
+      KeyScope scope = new KeyScope(experiment, catalogue, point);
+      for (Assignment each : point.assignments()) {
+        String reason = perRun(each, base);
+        reason = reason != null ? reason : replaced(each, point);
+        reason = reason != null ? reason : scope.whyUnused(each);
+        if (reason == null || isOverriddenOnPurpose(each, point)) {
+          effective.add(each);
+        } else {
+          reasons.putIfAbsent(each, reason);
+        }
+      }
+    }
+    reasons.keySet().removeAll(effective);
+    Map<String, Set<String>> keys = new LinkedHashMap<>();
+    reasons.forEach((each, reason) -> keys.computeIfAbsent(reason, _ -> new TreeSet<>()).add(each.key()));
+    if (experiment.settings().containsKey("engines") && !experiment.designs().isEmpty()) {
+      keys.put("the setting engines overrides it", Set.of("designs"));
+    }
+    keys.forEach((reason, names) ->
+        notices.add(String.join(", ", names) + (names.size() == 1 ? " has" : " have") + " no effect: " + reason));
+    return List.copyOf(notices);
+  }
+
+  private static @Nullable String perRun(Assignment value, Configuration base) {
+    String advice = PER_RUN.get(value.key());
+    if (advice == null || !value.isVaried() || base.text(value.key()).equals(value.text())) {
+      return null;
+    }
+    if (value.layer() == Layer.SWEEP || value.key().equals("engines") || value.key().equals("data.dir")) {
+      throw new UserException(value.origin() + ": " + value.key() + " cannot vary within a run; " + advice);
+    }
+    return "a point cannot change a setting of the whole run; " + advice;
+  }
+
+  private static @Nullable String replaced(Assignment value, PlannedPoint point) {
+    String key = value.key();
+    String setting = settingOf(value);
+    String actual = point.configuration().text(key.equals(WorkloadSettings.RECORD_COUNT) ? setting : key);
+    boolean isShadowed =
+        key.equals(WorkloadSettings.REQUEST_DISTRIBUTION) && !point.configuration().text(setting).equals("file");
+    // The workload has its own notice for the properties that it ignores.
+    boolean isIgnored = point.workload().ignored().stream().anyMatch(name -> key.equals(Settings.YCSB_PREFIX + name));
+    if (isIgnored || (!isShadowed && isEqual(actual, value.text()))
+        || (value.layer() == Layer.COMMAND_LINE && isProportion(value))) {
+      return null;
+    }
+    String reason = point.assignments().reversed().stream()
+        .filter(other -> !other.equals(value) && other.layer().compareTo(value.layer()) >= 0
+            && settingOf(other).equals(setting))
+        .findFirst().map(other -> (value.layer() == Layer.POINT ? "a point's value is " : "") + "overridden by "
+            + (other.key().equals(key) ? nameOf(other.layer()) : other.key()))
+        .orElse("other settings imply " + setting + "=" + actual);
+    if (value.layer() == Layer.SWEEP) {
+      throw new UserException(
+          value.origin() + ": the sweep of " + key + " would have no effect: " + reason + "; remove one of them");
+    }
+    return reason;
+  }
+
+  /// Overriding a fixed value of the file is the purpose of `--set`, and needs no notice.
+  private static boolean isOverriddenOnPurpose(Assignment value, PlannedPoint point) {
+    String setting = settingOf(value);
+    boolean isOfWorkloadFile = value.key().startsWith(Settings.YCSB_PREFIX) || setting.equals(WorkloadSettings.RECORDS);
+    return value.layer().compareTo(Layer.POINT) < 0
+        && point.assignments().stream().filter(each -> each.layer() == Layer.COMMAND_LINE).anyMatch(given ->
+            settingOf(given).equals(setting) || (isProportion(given) && isProportion(value))
+                || (given.key().equals(WorkloadSettings.SPEC) && isOfWorkloadFile));
+  }
+
+  /// The key, or our name for it if it is a YCSB synonym.
+  private static String settingOf(Assignment value) {
+    return switch (value.key()) {
+      case WorkloadSettings.RECORD_COUNT -> WorkloadSettings.RECORDS;
+      case WorkloadSettings.REQUEST_DISTRIBUTION -> WorkloadSettings.DISTRIBUTION;
+      default -> value.key();
+    };
+  }
+
+  private static boolean isProportion(Assignment value) {
+    return WorkloadSettings.operationOf(value.key()).isPresent();
+  }
+
+  private static boolean isEqual(String a, String b) {
+    try {
+      return a.equals(b) || new BigDecimal(a).compareTo(new BigDecimal(b)) == 0;
+    } catch (NumberFormatException e) {
+      return false;
+    }
+  }
+
+  private static String nameOf(Layer layer) {
+    return switch (layer) {
+      case PHASE, SETTINGS -> "settings";
+      case FIELD -> "the top-level field";
+      case POINT -> "the points";
+      case SWEEP -> "the sweep";
+      case COMMAND_LINE -> "--set";
+    };
+  }
+}

@@ -1,0 +1,17 @@
+package org.rumbench.harness.plan;
+
+import java.util.List;
+import java.util.SortedMap;
+import org.rumbench.workload.WorkloadSpec;
+
+/// One point of a sweep, a named point, or the only point of an experiment, before it is repeated.
+///
+/// @param label         the swept keys and values, or the point's name
+/// @param designs       the designs measured at it
+/// @param phases        its phases, in order
+/// @param assignments   every value given for it, from the lowest precedence to the highest
+/// @param configuration its effective settings
+/// @param workload      the workload that they describe
+record PlannedPoint(
+    SortedMap<String, String> label, List<String> designs, List<PhasePlan> phases, List<Assignment> assignments,
+    Configuration configuration, WorkloadSpec workload) {}

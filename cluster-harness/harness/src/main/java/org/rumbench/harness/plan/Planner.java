@@ -1,0 +1,199 @@
+package org.rumbench.harness.plan;
+
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.rumbench.engine.EngineFactory;
+import org.rumbench.harness.UserException;
+import org.rumbench.harness.plan.Assignment.Layer;
+import org.rumbench.result.Goal;
+
+/// Expands an experiment into points and cells. It counts them first, so that an oversized one is refused at once.
+final class Planner {
+  private static final int MAX_CELLS = 10_000;
+  private static final int MAX_REPEATS = 1_000;
+  private static final String SEED = "workload.seed";
+
+  private final ExperimentFile experiment;
+  private final List<EngineFactory> factories;
+  private final Settings settings;
+  private final Precedence precedence;
+  private final PointChecks checks;
+  private final List<Assignment> inFile;
+  private final List<Assignment> given;
+
+  Planner(ExperimentFile experiment, Map<String, String> arguments, List<EngineFactory> factories) {
+    this.experiment = experiment;
+    this.factories = factories;
+    this.settings = Settings.of(factories, experiment.phases());
+    this.precedence = new Precedence(experiment, settings);
+    this.checks = new PointChecks(factories, experiment.against());
+    this.inFile = validated(experiment.assignments());
+    this.given = validated(new TreeMap<>(arguments).entrySet().stream()
+        .map(each -> new Assignment(
+            Settings.keyOf(each.getKey()), each.getValue(), Layer.COMMAND_LINE, "--set " + each.getKey()))
+        .toList());
+  }
+
+  ExperimentPlan plan() {
+    List<Assignment> common = assignments(List.of());
+    Configuration base = located(common, () -> precedence.resolve(common))
+        .with(experiment.aliasTexts()).with(experiment.pointTexts(Assignment.texts(given).keySet()));
+    List<String> designs = designs(base);
+    int repeats = located(common, () -> repeats(base));
+    checkCellCount(designs, repeats);
+    Comparisons.check(experiment, designs);
+    List<PlannedPoint> points = experiment.points().isEmpty() ? sweptPoints(designs) : namedPoints(designs);
+    List<String> notices = KeyEffects.check(experiment, settings, base, points);
+    List<PlannedCell> cells = new ArrayList<>();
+    int rotation = 0;
+    for (int repeat = 1; repeat <= repeats; repeat++) {
+      for (PlannedPoint point : points) {
+        cells.addAll(cells(point, repeat, rotation++));
+      }
+    }
+    return new ExperimentPlan(experiment, base, designs, experiment.phases(), List.copyOf(cells), notices);
+  }
+
+  /// Expands aliases and normalizes the values. Within a layer, a key that is set directly wins over an alias.
+  private List<Assignment> validated(List<Assignment> assignments) {
+    return assignments.stream()
+        .sorted(Comparator.comparing(Assignment::layer)
+            .thenComparing(each -> !experiment.aliases().containsKey(each.key())))
+        .flatMap(each -> experiment.expanded(Map.of(each.key(), each.text())).entrySet().stream()
+            .map(set -> each.with(set.getKey(), settings.checked(set.getKey(), set.getValue(), each.origin()))))
+        .toList();
+  }
+
+  private List<Assignment> assignments(List<Assignment> varied) {
+    return Stream.of(inFile, validated(varied), given).flatMap(List::stream).toList();
+  }
+
+  private List<String> designs(Configuration base) {
+    List<String> known = factories.stream().map(EngineFactory::name).sorted().toList();
+    String chosen = base.text("engines");
+    List<String> designs =
+        chosen.isBlank() ? experiment.designs() : Arrays.stream(chosen.split(",", -1)).map(String::strip).toList();
+    if (designs.isEmpty()) {
+      return factories.stream().filter(factory -> !factory.isTestEngine() && !factory.isOutside())
+          .map(EngineFactory::name).sorted().toList();
+    }
+    String origin = assignments(List.of()).reversed().stream().filter(each -> each.key().equals("engines"))
+        .map(Assignment::origin).findFirst().orElse(experiment.where("designs"));
+    for (String design : designs) {
+      if (!known.contains(design)) {
+        throw new UserException(origin + ": unknown engine '" + design + "'; known: " + String.join(", ", known));
+      }
+    }
+    if (Set.copyOf(designs).size() < designs.size()) {
+      throw new UserException(origin + ": an engine is named twice: " + String.join(", ", designs));
+    }
+    return designs;
+  }
+
+  private static int repeats(Configuration base) {
+    if (base.longOf("run.repeats") > MAX_REPEATS) {
+      throw new UserException(String.format(Locale.ROOT, "run.repeats is %,d, above the limit of %,d; lower it",
+          base.longOf("run.repeats"), MAX_REPEATS));
+    }
+    return base.intOf("run.repeats");
+  }
+
+  private void checkCellCount(List<String> designs, int repeats) {
+    double perRepeat = experiment.points().isEmpty()
+        ? experiment.sweep().values().stream().mapToDouble(List::size).reduce(designs.size(), (a, b) -> a * b)
+        : experiment.points().stream().mapToInt(point -> designsOf(point, designs).size()).sum();
+    if (perRepeat * repeats > MAX_CELLS) {
+      throw new UserException(String.format(Locale.ROOT,
+          "%s: %,.0f cells (designs × points × repeats), above the limit of %,d; shorten the sweep or split the file",
+          experiment.path(), perRepeat * repeats, MAX_CELLS));
+    }
+  }
+
+  private List<PlannedPoint> sweptPoints(List<String> designs) {
+    List<List<Assignment>> combinations = List.of(List.of());
+    for (List<Assignment> values : experiment.sweep().values()) {
+      Set<Map<String, String>> seen = new HashSet<>();
+      for (Assignment value : values) {
+        if (!seen.add(Assignment.texts(validated(List.of(value))))) {
+          throw new UserException(
+              value.origin() + ": sweep " + value.key() + " has the value " + value.text() + " twice; keep one");
+        }
+      }
+      combinations = combinations.stream()
+          .flatMap(head -> values.stream().map(value -> Stream.concat(head.stream(), Stream.of(value)).toList()))
+          .toList();
+    }
+    return combinations.stream().map(swept -> {
+      SortedMap<String, String> label = Assignment.texts(swept);
+      label.replaceAll((key, text) -> experiment.aliases().containsKey(key) ? text : settings.checked(key, text, key));
+      return point(label, designs, experiment.phases(), swept);
+    }).toList();
+  }
+
+  private List<PlannedPoint> namedPoints(List<String> designs) {
+    return experiment.points().stream().map(point -> {
+      List<PhasePlan> phases = point.phases().stream().map(name -> experiment.phase(name).orElseThrow()).toList();
+      return point(new TreeMap<>(Map.of(Goal.POINT, point.name())), designsOf(point, designs),
+          phases.isEmpty() ? experiment.phases() : phases, point.assignments());
+    }).toList();
+  }
+
+  private static List<String> designsOf(ExperimentPoint point, List<String> designs) {
+    return designs.stream().filter(design -> point.designs().isEmpty() || point.designs().contains(design)).toList();
+  }
+
+  private PlannedPoint point(
+      SortedMap<String, String> label, List<String> designs, List<PhasePlan> phases, List<Assignment> varied) {
+    List<Assignment> assignments = assignments(varied);
+    KeyEffects.checkOverrides(assignments);
+    return located(assignments, () -> {
+      Configuration configuration = precedence.resolve(assignments);
+      PlannedPoint point = new PlannedPoint(
+          label, designs, phases, assignments, configuration, WorkloadSettings.workload(configuration));
+      checks.check(point);
+      return point;
+    });
+  }
+
+  /// The designs of one point, rotated. A baseline whose throughput others need runs before them.
+  private List<PlannedCell> cells(PlannedPoint point, int repeat, int rotation) {
+    Configuration first = point.configuration();
+    Configuration seeded =
+        repeat == 1 ? first : first.with(Map.of(SEED, Long.toString(RepeatSeed.of(first.longOf(SEED), repeat))));
+    List<String> order = new ArrayList<>(point.designs());
+    Collections.rotate(order, -rotation);
+    if (point.phases().stream().anyMatch(phase -> phase.isAtRateOfReference(first))) {
+      order.sort(Comparator.comparing(design -> experiment.against().containsKey(design)));
+    }
+    return order.stream()
+        .map(design -> new PlannedCell(design, point.label(), repeat, seeded, point.phases(), PlannedCell.Role.MEASURE))
+        .toList();
+  }
+
+  /// Engines, targets and the workload parser know keys but not lines. This prefixes their errors with the line of the
+  /// first key that they mention.
+  private static <T> T located(List<Assignment> assignments, Supplier<T> step) {
+    try {
+      return step.get();
+    } catch (UserException e) {
+      String message = String.valueOf(e.getMessage());
+      List<String> words = List.of(message.split("[^\\w.-]+", -1));
+      // An engine's error starts with `engine.DESIGN:` and names its options without that prefix.
+      throw words.stream().flatMap(word -> Stream.of(word, Settings.YCSB_PREFIX + word, words.getFirst() + "." + word))
+          .flatMap(key -> assignments.reversed().stream().filter(each -> each.key().equals(key))).findFirst()
+          .filter(each -> each.layer() != Layer.COMMAND_LINE)
+          .map(each -> new UserException(each.origin() + ": " + message, e.exitStatus())).orElse(e);
+    }
+  }
+}

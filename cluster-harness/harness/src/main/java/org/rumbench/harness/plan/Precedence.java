@@ -1,0 +1,98 @@
+package org.rumbench.harness.plan;
+
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import org.rumbench.harness.UserException;
+import org.rumbench.harness.plan.Assignment.Layer;
+
+/// Merges the values given for a point into its effective settings. From the lowest precedence to the highest:
+///
+/// 1. defaults, and the fields of phases;
+/// 2. the workload file, if the experiment names it;
+/// 3. the experiment's settings;
+/// 4. the workload file, if `--set` names it;
+/// 5. the point's or the sweep's values;
+/// 6. `--set`.
+///
+/// Derived settings, such as R and W of a consistency level, are computed from the result.
+final class Precedence {
+  private static final String MEMORY = "memory";
+
+  private final ExperimentFile experiment;
+  private final Settings settings;
+  private final WorkloadSettings workloads;
+  private final Set<String> sweptKeys = new TreeSet<>();
+
+  Precedence(ExperimentFile experiment, Settings settings) {
+    this.experiment = experiment;
+    this.settings = settings;
+    this.workloads = new WorkloadSettings(experiment.path());
+    experiment.sweep().keySet().forEach(key -> sweptKeys.addAll(experiment.expanded(Map.of(key, "")).keySet()));
+  }
+
+  Configuration resolve(List<Assignment> assignments) {
+    Map<String, String> fixed = layers(assignments, Layer.SETTINGS, Layer.FIELD);
+    Map<String, String> overrides = layers(assignments, Layer.POINT, Layer.COMMAND_LINE);
+    Map<String, String> given = layers(assignments, Layer.COMMAND_LINE, Layer.COMMAND_LINE);
+    Map<String, String> explicit = layers(assignments, Layer.SETTINGS, Layer.COMMAND_LINE);
+    Configuration merged = new Configuration(settings.effective(List.of(explicit)));
+    Map<String, String> derived = given.containsKey(WorkloadSettings.SPEC)
+        ? workloads.fromFile(merged, fixed.keySet(), overrides.keySet())
+        : workloads.fromFile(merged, Set.of(), explicit.keySet());
+    derived.putAll(CommonRate.overriddenBy(overrides, experiment.phases()));
+    merged = WorkloadSettings.withExactProportions(merged.with(derived), given.keySet());
+
+    Set<String> varied = new TreeSet<>(sweptKeys);
+    varied.addAll(layers(assignments, Layer.POINT, Layer.POINT).keySet());
+    Map<String, String> required = layers(assignments, Layer.SWEEP, Layer.COMMAND_LINE);
+    Set<String> written = layers(assignments, Layer.SETTINGS, Layer.POINT).keySet();
+    merged = Levels.effective(merged, written, required.keySet(), varied);
+    merged = MemoryBudget.effective(merged, explicit.keySet(), settings.designs());
+    if (!Settings.isExternal(merged)) {
+      return forOwnTarget(merged, required);
+    }
+    if (varied.contains(Settings.TARGET)) {
+      // These are meant for the points with our own nodes.
+      explicit.keySet().removeIf(key -> key.startsWith(Settings.ENGINE_PREFIX));
+    }
+    for (PlanExtension extension : PlanExtension.all()) {
+      merged = extension.effective(merged, explicit);
+    }
+    return merged;
+  }
+
+  /// Merges a range of layers. Synonyms are resolved per layer, so that precedence holds between them too.
+  private static Map<String, String> layers(List<Assignment> assignments, Layer first, Layer last) {
+    Map<String, String> merged = new TreeMap<>();
+    for (Layer layer : EnumSet.range(first, last)) {
+      merged.putAll(WorkloadSettings.withSynonyms(
+          Assignment.texts(assignments.stream().filter(each -> each.layer() == layer).toList())));
+    }
+    return merged;
+  }
+
+  private static Configuration forOwnTarget(Configuration merged, Map<String, String> required) {
+    if (merged.text(Settings.TARGET).equals("simulated")) {
+      return forced(merged, Map.of("storage", MEMORY), required, "a simulated cluster stores in memory only");
+    }
+    // A fault on one node must not delay the others.
+    return PlannedFaults.isDeclared(merged)
+        ? forced(merged, Map.of("cluster.eventLoops", "0", "cluster.ownBackgroundThreads", "true"), required,
+            "with faults each node needs threads of its own")
+        : merged;
+  }
+
+  private static Configuration forced(
+      Configuration merged, Map<String, String> values, Map<String, String> required, String reason) {
+    new TreeMap<>(values).forEach((key, text) -> {
+      if (!required.getOrDefault(key, text).equals(text)) {
+        throw new UserException(key + " is " + required.get(key) + ", but " + reason + "; leave it out");
+      }
+    });
+    return merged.with(values);
+  }
+}

@@ -1,0 +1,42 @@
+package org.rumbench.harness.plan;
+
+import java.math.BigDecimal;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import org.rumbench.analysis.Units;
+
+/// Converts durations and sizes to the unit that ends the name of their setting: `2min` for `run.seconds` is 120.
+final class SettingUnits {
+  private static final Map<String, String> BY_SUFFIX = Map.of("seconds", "s", "millis", "ms", "micros", "us",
+      "nanos", "ns", "minutes", "min", "mib", "MiB", "bytes", "B", "bytespersecond", "B", "fieldlength", "B",
+      ".rate", "op/s");
+
+  private SettingUnits() {}
+
+  /// The unit of a key, if it has one.
+  static Optional<String> of(String key) {
+    String name = key.toLowerCase(Locale.ROOT);
+    return BY_SUFFIX.entrySet().stream().filter(each -> name.endsWith(each.getKey())).map(Map.Entry::getValue)
+        .findFirst();
+  }
+
+  /// A quantity with a unit as a bare number. Any other text is returned unchanged, for the caller to validate.
+  static String convert(String key, String text) {
+    Optional<String> unit = of(key);
+    if (unit.isEmpty() || text.isEmpty() || !Character.isLetter(text.charAt(text.length() - 1))) {
+      return text;
+    }
+    try {
+      return BigDecimal.valueOf(Units.parse(text, unit.get())).stripTrailingZeros().toPlainString();
+    } catch (IllegalArgumentException e) {
+      return text;
+    }
+  }
+
+  /// The end of an error message that says which units a key takes; empty if none.
+  static String hint(String key) {
+    return of(key).filter(Units::isDurationOrSize)
+        .map(unit -> " (in " + unit + "); it may be written as " + Units.expected(unit)).orElse("");
+  }
+}

@@ -1,0 +1,140 @@
+package org.rumbench.harness.plan;
+
+import java.math.BigDecimal;
+import java.math.MathContext;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.EnumMap;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Supplier;
+import org.rumbench.harness.UserException;
+import org.rumbench.workload.OperationMix;
+import org.rumbench.workload.OperationType;
+import org.rumbench.workload.WorkloadSpec;
+import org.rumbench.workload.system.WorkloadFiles;
+
+/// Translates between workload files and settings. A file is read once and copied into the settings, because it may
+/// change or disappear during a run.
+final class WorkloadSettings {
+  static final String SPEC = "workload.spec";
+  static final String RECORDS = "workload.records";
+  static final String RECORD_COUNT = Settings.YCSB_PREFIX + "recordcount";
+  static final String DISTRIBUTION = "workload.distribution";
+  static final String REQUEST_DISTRIBUTION = Settings.YCSB_PREFIX + "requestdistribution";
+
+  private static final String INSERT_START = Settings.YCSB_PREFIX + "insertstart";
+  private static final String INSERT_COUNT = Settings.YCSB_PREFIX + "insertcount";
+
+  private final Path experiment;
+  private final Map<String, WorkloadFiles.Content> files = new HashMap<>();
+
+  WorkloadSettings(Path experiment) {
+    this.experiment = experiment;
+  }
+
+  /// The settings that the workload file contributes. `below` are the keys set with lower precedence than the file,
+  /// `above` those with higher.
+  Map<String, String> fromFile(Configuration settings, Set<String> below, Set<String> above) {
+    String spec = settings.text(SPEC);
+    WorkloadFiles.Content file = files.computeIfAbsent(spec, name -> checked(() -> WorkloadFiles.read(locate(name))));
+    Map<String, String> content = new TreeMap<>();
+    file.properties().forEach((name, text) -> content.put(Settings.YCSB_PREFIX + name, text));
+    boolean hasCount = content.remove(RECORD_COUNT) != null;
+    if (WorkloadFiles.isBuiltIn(spec)) {
+      // The name implies the properties; only those that override the experiment must be listed.
+      content.keySet().retainAll(below);
+    } else {
+      content.remove(INSERT_START);
+      content.remove(INSERT_COUNT);
+      if (hasCount && !above.contains(RECORDS)) {
+        Map<String, String> others = parserSettings(settings);
+        others.keySet().removeIf(key -> key.equals(RECORDS) || key.equals(RECORD_COUNT));
+        WorkloadSpec alone = checked(() -> WorkloadFiles.load(spec, file, others));
+        content.put(RECORDS, Long.toString(alone.records()));
+        if (alone.insertCount() != alone.records()) {
+          content.put(INSERT_START, Long.toString(alone.insertStart()));
+          content.put(INSERT_COUNT, Long.toString(alone.insertCount()));
+        }
+      }
+      content.put(ExperimentPlan.READ, file.notice().isEmpty() ? "whole" : file.notice());
+    }
+    content.keySet().removeAll(above);
+    return content;
+  }
+
+  /// Looks for a relative path in the working directory, then beside the experiment.
+  private String locate(String spec) {
+    Path beside = experiment.resolveSibling(spec);
+    return WorkloadFiles.isBuiltIn(spec) || Files.isRegularFile(Path.of(spec)) || !Files.exists(beside)
+        ? spec
+        : beside.toString();
+  }
+
+  /// Adds what YCSB's names for the record count and the distribution mean for ours, unless those are set too.
+  static Map<String, String> withSynonyms(Map<String, String> texts) {
+    Map<String, String> all = new TreeMap<>(texts);
+    String count = texts.get(RECORD_COUNT);
+    if (count != null) {
+      all.putIfAbsent(RECORDS, count);
+    }
+    if (texts.containsKey(REQUEST_DISTRIBUTION)) {
+      all.putIfAbsent(DISTRIBUTION, "file");
+    }
+    return all;
+  }
+
+  /// The operation whose proportion a key sets, if any.
+  static Optional<OperationType> operationOf(String key) {
+    return Arrays.stream(OperationType.values())
+        .filter(type -> key.equals(Settings.YCSB_PREFIX + type.shareProperty())).findFirst();
+  }
+
+  /// Keeps the proportions among `keys` exact, and scales the others to fill the remainder.
+  static Configuration withExactProportions(Configuration settings, Set<String> keys) {
+    OperationMix weights = workload(settings).mix();
+    Map<OperationType, Double> exact = new EnumMap<>(OperationType.class);
+    keys.forEach(key -> operationOf(key).ifPresent(type -> exact.put(type, weights.of(type))));
+    if (exact.isEmpty()) {
+      return settings;
+    }
+    OperationMix mix = weights.with(exact);
+    Map<String, String> all = new TreeMap<>();
+    for (OperationType type : OperationType.values()) {
+      all.put(Settings.YCSB_PREFIX + type.shareProperty(),
+          new BigDecimal(mix.of(type)).round(new MathContext(12)).stripTrailingZeros().toPlainString());
+    }
+    return settings.with(all);
+  }
+
+  static WorkloadSpec workload(Configuration settings) {
+    String spec = settings.text(SPEC);
+    return checked(() -> settings.texts().containsKey(ExperimentPlan.READ)
+        ? WorkloadFiles.load(spec, new WorkloadFiles.Content(Map.of(), ""), parserSettings(settings))
+        : WorkloadFiles.load(spec, parserSettings(settings)));
+  }
+
+  private static Map<String, String> parserSettings(Configuration settings) {
+    Map<String, String> texts = new TreeMap<>();
+    settings.under(Settings.YCSB_PREFIX).forEach((key, text) -> texts.put(Settings.YCSB_PREFIX + key, text));
+    for (String key : List.of(RECORDS, DISTRIBUTION, "workload.update", "workload.valueCompressibility",
+        "workload.keyBytes", "workload.absentShare")) {
+      texts.put(key, settings.text(key));
+    }
+    texts.remove(DISTRIBUTION, "file");
+    return texts;
+  }
+
+  private static <T> T checked(Supplier<T> step) {
+    try {
+      return step.get();
+    } catch (IllegalArgumentException e) {
+      throw new UserException(String.valueOf(e.getMessage()));
+    }
+  }
+}

@@ -1,0 +1,98 @@
+package org.rumbench.harness.plan;
+
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import org.rumbench.harness.UserException;
+
+/// A YAML value that knows its place. Each accessor rejects a value of another shape with file, line and field.
+/// A missing or null value reads as empty in every shape.
+///
+/// @param file    the file
+/// @param line    from 1; for the value of a map, the line of its key
+/// @param field   the path from the root, such as `phases[1].rate`
+/// @param scalar  the text, if it is a scalar
+/// @param items   the items, if it is a list
+/// @param entries the entries in file order, if it is a map
+record YamlValue(
+    Path file, int line, String field, @Nullable String scalar, @Nullable List<YamlValue> items,
+    @Nullable Map<String, YamlValue> entries) {
+
+  boolean isAbsent() {
+    return scalar == null && items == null && entries == null;
+  }
+
+  boolean isMap() {
+    return entries != null;
+  }
+
+  /// The scalar without surrounding space.
+  String text() {
+    require(scalar != null, "a single value");
+    return scalar == null ? "" : scalar.strip();
+  }
+
+  String textOr(String fallback) {
+    return text().isEmpty() ? fallback : text();
+  }
+
+  /// The value of a setting, where a list is probably meant as a sweep.
+  String settingText() {
+    if (items != null) {
+      throw new UserException(where() + ": " + field + " must be a single value; a list belongs under sweep");
+    }
+    return text();
+  }
+
+  List<YamlValue> list() {
+    require(items != null, "a list");
+    return items == null ? List.of() : items;
+  }
+
+  List<String> texts() {
+    return list().stream().map(YamlValue::text).toList();
+  }
+
+  Map<String, YamlValue> map() {
+    require(entries != null, "a map");
+    return entries == null ? Map.of() : entries;
+  }
+
+  YamlValue get(String key) {
+    return map().getOrDefault(key, new YamlValue(file, line, child(field, key), null, null, null));
+  }
+
+  boolean has(String key) {
+    return !get(key).isAbsent();
+  }
+
+  /// Rejects a map with other keys than these.
+  void allowOnly(List<String> known) {
+    map().forEach((key, value) -> {
+      if (!known.contains(key)) {
+        throw new UserException(
+            value.where() + ": unknown field " + value.field + "; known: " + String.join(", ", known));
+      }
+    });
+  }
+
+  String where() {
+    return file + " line " + line;
+  }
+
+  UserException error(String problem) {
+    return new UserException(where() + ": " + (field.isEmpty() ? "" : field + ": ") + problem);
+  }
+
+  static String child(String field, String key) {
+    return field.isEmpty() ? key : field + "." + key;
+  }
+
+  private void require(boolean hasShape, String shape) {
+    if (!hasShape && !isAbsent()) {
+      throw new UserException(where() + ": " + field + " must be " + shape + ", not "
+          + (isMap() ? "a map" : items != null ? "a list" : "a single value"));
+    }
+  }
+}
