@@ -21,7 +21,7 @@ final class PhaseTables {
         "achieved, op/s", "ok", "not found", "read during its insert", "unavailable", "timed out", "failed", "unsupported", "not started"));
     Table rates = new Table("Closed loops: throughput of the final seconds, with its drift and noise",
         List.of("cell", "phase", "op/s", "seconds", "drift, %", "noise, %", "steady"));
-    Table lost = new Table("Response times of unsuccessful operations, including absent keys, ms; not in the "
+    Table lost = new Table("Response times of unsuccessful operations, ms; not in the "
         + "percentiles above", List.of("cell", "phase", "count", "p50", "p99", "max"));
     Table machine = new Table("Resource use by the kernel's count, for the driver and all nodes that it started. "
         + "Scheduling delay is how late an idle thread woke up. Device writes count whole pages when they become dirty",

@@ -123,7 +123,7 @@ public record CellSummary(String design, SortedMap<String, String> sweep, List<C
 
   /// Operations of all repeats after loading that started and ended neither ok nor with an absent key.
   public long errors() {
-    return counts().stream().mapToLong(count -> count.notOk() - count.absent()).sum();
+    return counts().stream().mapToLong(OperationCount::errors).sum();
   }
 
   /// Operations of all repeats after loading that answered that the key is absent.

@@ -61,6 +61,7 @@ public final class Warnings {
       case NOT_DURABLE -> metric.isTimed() || metric.equals(Metric.STORAGE_WRITE);
       // The excess memory is itself a valid result; what it bought is not.
       case OVER_BUDGET -> !metric.key().contains("memory");
+      case EMPTY_STORE -> isInScope;
       case OWN_COUNTERS -> !metric.isTimed();
       case MISSED_WRITES, COPIES_DIFFER, PROFILED, SHARE, PARTIAL, NOT_APPLICABLE, FAILED -> true;
     };

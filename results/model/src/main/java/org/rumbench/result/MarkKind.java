@@ -29,5 +29,7 @@ public enum MarkKind {
   /// The cell died or exceeded its error budget.
   FAILED,
   /// The design needed more memory than its budget, so its results are not at equal memory.
-  OVER_BUDGET
+  OVER_BUDGET,
+  /// The workload deleted most of the records, so a phase measured a nearly empty store.
+  EMPTY_STORE
 }

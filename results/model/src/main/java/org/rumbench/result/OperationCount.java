@@ -13,6 +13,9 @@ import org.jspecify.annotations.Nullable;
 /// @param unsupported not a capability of the design.
 /// @param notStarted scheduled but not started before the phase ended.
 /// @param early reads that found nothing because the insert of their record was still under way; absent when there were none.
+/// @param correctNotFound those of notFound and early that were the correct answer. They count as successful in
+///     throughput, latency and the timeline. Absent when there were none, in the sides of a partition, and in
+///     older runs.
 public record OperationCount(
     String operation,
     long ok,
@@ -22,7 +25,15 @@ public record OperationCount(
     long failed,
     long unsupported,
     long notStarted,
-    @Nullable Long early) {
+    @Nullable Long early,
+    @Nullable Long correctNotFound) {
+
+  /// Without correct "not found" answers.
+  public OperationCount(
+      String operation, long ok, long notFound, long unavailable, long timedOut, long failed, long unsupported,
+      long notStarted, @Nullable Long early) {
+    this(operation, ok, notFound, unavailable, timedOut, failed, unsupported, notStarted, early, null);
+  }
 
   /// Without early reads.
   public OperationCount(
@@ -36,13 +47,29 @@ public record OperationCount(
     return notFound + (early == null ? 0 : early);
   }
 
-  /// Operations that started and did not end ok.
+  /// The same counts, of which so many absent records were the correct answer.
+  public OperationCount withCorrectNotFound(long count) {
+    return new OperationCount(operation, ok, notFound, unavailable, timedOut, failed, unsupported, notStarted, early,
+        count == 0 ? null : Long.valueOf(count));
+  }
+
+  /// Operations that count in throughput and latency: ok, or correctly not found.
+  public long successful() {
+    return ok + (correctNotFound == null ? 0 : correctNotFound);
+  }
+
+  /// Operations that started and got no answer.
+  public long errors() {
+    return unavailable + timedOut + failed + unsupported;
+  }
+
+  /// Operations that started and were not successful.
   public long notOk() {
-    return absent() + unavailable + timedOut + failed + unsupported;
+    return ok + absent() + errors() - successful();
   }
 
   /// All operations, whatever became of them.
   public long offered() {
-    return ok + notOk() + notStarted;
+    return successful() + notOk() + notStarted;
   }
 }

@@ -104,7 +104,7 @@ final class OutageChecks {
           outage.stages().stream().flatMap(stage -> stage.latencies().stream())
               .filter(latency -> latency.operation().equals(operation.operation()))
               .mapToLong(LatencySummary::count).sum(),
-          operation.ok(), Relation.HISTOGRAM_COUNT, where + " latencies " + operation.operation(),
+          operation.successful(), Relation.HISTOGRAM_COUNT, where + " latencies " + operation.operation(),
           "the number of those operations in phase " + phase.name());
     }
     findings.equal(outage.stages().stream().mapToLong(OutageStage::failedOperations).sum(), phase.operations().stream()

@@ -11,10 +11,10 @@ import org.jspecify.annotations.Nullable;
 /// @param beginSeconds begin, in seconds since the begin of the cell.
 /// @param durationSeconds length of the measured stretch.
 /// @param targetOperationsPerSecond target rate of an open loop; absent for a closed loop.
-/// @param achievedOperationsPerSecond operations that ended ok, over durationSeconds.
+/// @param achievedOperationsPerSecond successful operations, over durationSeconds.
 /// @param offeredOperations all operations of the phase, whatever became of them.
 /// @param operations outcomes by operation type.
-/// @param latencies latency by operation type and kind, of operations that ended ok.
+/// @param latencies latency by operation type and kind, of successful operations.
 /// @param background background work that began in this phase.
 /// @param updateReads reads that the workload itself did in order to update one field.
 /// @param steadyRate the rate of a closed loop once steady; absent for others and in older runs.
@@ -64,8 +64,7 @@ public record Phase(
   /// Operation under which a phase that began with opening the engine again holds the time of that, as a probe.
   public static final String OPEN = "OPEN";
 
-  /// Operation under which a phase holds the response times of all that did not end ok, absent keys included, as a
-  /// probe.
+  /// Operation under which a phase holds the response times of unsuccessful operations, as a probe.
   public static final String NOT_OK = "NOT_OK";
 
   /// An open loop that answers a smaller fraction of its operations in time is overloaded.
@@ -99,9 +98,9 @@ public record Phase(
         : targetOperationsPerSecond * answeredInWindow / offeredOperations;
   }
 
-  /// Operations that ended ok, of all types.
+  /// Successful operations of all types, including those that correctly found no record.
   public long okOperations() {
-    return operations.stream().mapToLong(OperationCount::ok).sum();
+    return operations.stream().mapToLong(OperationCount::successful).sum();
   }
 
   /// Operations that started and did not end ok, of all types.
@@ -126,7 +125,7 @@ public record Phase(
   public Optional<LatencySummary> response(List<String> anyOf, double percentile) {
     return latency(anyOf, LatencyKind.RESPONSE).filter(latency -> operations.stream()
         .filter(count -> count.operation().equals(latency.operation()))
-        .allMatch(count -> count.notOk() - count.absent() <= (1 - percentile) * (count.ok() + count.notOk())))
+        .allMatch(count -> count.errors() <= (1 - percentile) * (count.successful() + count.notOk())))
         .filter(latency -> percentile == 0 || latency.supports(percentile));
   }
 

@@ -57,8 +57,10 @@ final class PhaseChecks {
         findings.equal(phase.updateReads(), reads.count(), Relation.HISTOGRAM_COUNT, where + " updateReads",
             "the count of the histogram of UPDATE_GET"));
     Long inTime = phase.answeredInWindow();
-    findings.check(inTime == null || inTime <= phase.okOperations() + absent(phase), Relation.RANGE,
+    findings.check(inTime == null || inTime <= answered(phase), Relation.RANGE,
         where + " answeredInWindow", "more than were answered at all");
+    phase.operations().forEach(each -> findings.check(each.successful() <= each.ok() + each.absent(), Relation.RANGE,
+        where + " operations " + each.operation() + " correctNotFound", "exceeds notFound plus early"));
     checkStaleness(phase.staleness(), where + " staleness");
     findings.close(phase.achievedOperationsPerSecond(), rate == null ? Double.valueOf(0) : rate, Relation.OPERATION_SUM,
         where + " achievedOperationsPerSecond", "ok operations over durationSeconds");
@@ -78,7 +80,7 @@ final class PhaseChecks {
 
   private void checkLatencies(Phase phase, String where) {
     for (OperationCount operation : phase.operations()) {
-      findings.check(operation.ok() == 0 || phase.latencies().stream().anyMatch(each ->
+      findings.check(operation.successful() == 0 || phase.latencies().stream().anyMatch(each ->
               each.operation().equals(operation.operation()) && each.kind() != LatencyKind.PROBE),
           Relation.HISTOGRAM_COUNT, where + " " + operation.operation(), "operations without a histogram");
     }
@@ -88,7 +90,7 @@ final class PhaseChecks {
       if (latency.kind() != LatencyKind.PROBE) {
         long ok = phase.operations().stream()
             .filter(each -> each.operation().equals(latency.operation()))
-            .mapToLong(OperationCount::ok)
+            .mapToLong(OperationCount::successful)
             .sum();
         findings.equal(ok, latency.count(), Relation.HISTOGRAM_COUNT,
             where + " operations " + latency.operation() + " ok", "the count of the " + latency.kind() + " histogram");
@@ -188,11 +190,11 @@ final class PhaseChecks {
       return inTime < TARGET_SHARE * phase.offeredOperations();
     }
     return target != null
-        && phase.okOperations() + absent(phase) < TARGET_SHARE * target * phase.durationSeconds();
+        && answered(phase) < TARGET_SHARE * target * phase.durationSeconds();
   }
 
-  private static long absent(Phase phase) {
-    return phase.operations().stream().mapToLong(OperationCount::absent).sum();
+  private static long answered(Phase phase) {
+    return phase.operations().stream().mapToLong(each -> each.ok() + each.absent()).sum();
   }
 
   /// Whether no measured phase saw background work, although the engine reports such work.

@@ -14,8 +14,8 @@ import org.jspecify.annotations.Nullable;
 /// @param cell cell id
 /// @param phase phase name, or drain
 /// @param second whole seconds since the begin of the cell
-/// @param okOperations operations that ended ok
-/// @param notOkOperations operations that started and ended otherwise, absent keys included
+/// @param okOperations successful operations, including those that correctly found no record
+/// @param notOkOperations operations that started and ended otherwise
 /// @param p50Nanos median response of the operations that ended ok; 0 without any
 /// @param p99Nanos 99th percentile of the same
 /// @param maxNanos largest of the same

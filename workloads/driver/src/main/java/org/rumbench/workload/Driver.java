@@ -262,6 +262,7 @@ public final class Driver {
     switch (operation.request) {
       case GET -> {
         operation.isSurelyLive = isSurelyLive(operation);
+        operation.isRecordExpected = operation.isSurelyLive || isUndeleted(operation);
         operation.isInsertUnderWay =
             !operation.isSurelyLive && !operation.isAbsent && liveBytes.isInsertUnderWay(operation.keyNumber);
         staleReads.onReadBegun(operation, operation.partStartedNanos);
@@ -278,6 +279,11 @@ public final class Driver {
 
   private boolean isSurelyLive(Operation operation) {
     return !operation.isAbsent && spec.mix().delete() == 0 && liveBytes.isSurelyLive(operation.keyNumber);
+  }
+
+  /// Whether a workload with deletes has left the record in place. Deletes of other drivers are unknown.
+  private boolean isUndeleted(Operation operation) {
+    return !operation.isAbsent && settings.shards() == 1 && liveBytes.isSurelyLive(operation.keyNumber);
   }
 
   private void beginWrite(Operation operation, int bytes) {
@@ -345,6 +351,8 @@ public final class Driver {
     if (outcome == OperationOutcome.NOT_FOUND && operation.isSurelyLive) {
       run.recorder().missing++;
       staleReads.onMissing(operation);
+    } else if (outcome == OperationOutcome.NOT_FOUND) {
+      operation.isRecordExpected &= isUndeleted(operation); // A delete may have overtaken the get.
     }
     if (operation.isAbsent && outcome == OperationOutcome.NOT_FOUND) {
       return OperationOutcome.OK;

@@ -37,6 +37,8 @@ public final class Operation {
   long stallNanos;
   boolean isSurelyLive;
   boolean isInsertUnderWay;
+  /// Whether the record of a get exists, as far as this driver knows.
+  boolean isRecordExpected;
   boolean isInFlight;
   boolean isAbandoned;
   private boolean isWithoutEffect;
@@ -203,5 +205,11 @@ public final class Operation {
   /// Sets the target's own state for this slot.
   public void attach(Object state) {
     attachment = state;
+  }
+
+  /// Whether an outcome counts in throughput and latency: done, or a correct "not found".
+  public boolean isSuccess(OperationOutcome outcome) {
+    return outcome == OperationOutcome.OK
+        || (outcome.isAnswer() && (request == Request.DELETE || (request == Request.GET && !isRecordExpected)));
   }
 }

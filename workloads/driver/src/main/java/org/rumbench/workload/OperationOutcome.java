@@ -1,7 +1,6 @@
 package org.rumbench.workload;
 
-
-/// How a request ended. Only [#OK] counts as throughput; every other outcome is counted by its own name.
+/// How a request ended. [Operation#isSuccess] decides which outcomes count as throughput.
 public enum OperationOutcome {
   /// Done; for a write, acknowledged at the durability of the run.
   OK(Effect.APPLIED),

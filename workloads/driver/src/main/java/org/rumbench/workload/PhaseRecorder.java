@@ -59,7 +59,7 @@ final class PhaseRecorder {
       stalledOperations++;
     }
     long response = operation.endedNanos - operation.intendedNanos;
-    if (outcome != OperationOutcome.OK) {
+    if (!operation.isSuccess(outcome)) {
       failed.record(response);
       if (!outcome.isAnswer()) {
         countFailed(operation.startedNanos);

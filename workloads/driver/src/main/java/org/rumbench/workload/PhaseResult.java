@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 
 /// What was measured in a phase. Written by the driver until the phase has ended, read by others afterwards.
 ///
-/// Throughput counts operations done ([OperationOutcome#OK]) and nothing else. Latencies are those of
+/// Throughput counts operations done ([Operation#isSuccess]) and nothing else. Latencies are those of
 /// operations done; failed ones have a histogram of their own.
 public final class PhaseResult {
   private static final long TENTH_NANOS = 100_000_000;
@@ -305,6 +305,11 @@ public final class PhaseResult {
   /// Operations of a type that ended so.
   public long count(OperationType type, OperationOutcome outcome) {
     return counts.getOrDefault(type, Map.of()).getOrDefault(outcome, 0L);
+  }
+
+  /// Operations of a type that correctly found no record.
+  public long correctNotFound(OperationType type) {
+    return timeline.stream().mapToLong(row -> row.ok().getOrDefault(type, 0L)).sum() - count(type, OperationOutcome.OK);
   }
 
   /// Operations of all types that ended so.

@@ -88,7 +88,7 @@ final class PhaseRun {
     inFlight--;
     lastEndNanos = nanos;
     if (nanos <= windowEndNanos) {
-      doneInWindow += outcome == OperationOutcome.OK ? 1 : 0;
+      doneInWindow += operation.isSuccess(outcome) ? 1 : 0;
       answeredInWindow += outcome.isAnswer() ? 1 : 0;
     }
     recorder.onEnded(operation, outcome);

@@ -78,6 +78,18 @@ class DriverFaultsTest extends DriverFixture {
     assertThat(wrong.totals().wrongValues()).isGreaterThan(100);
   }
 
+  @Test
+  void lostRecordsAreNoThroughputEvenInAWorkloadWithDeletes() {
+    Driver driver = driver(spec("c", "workload.ycsb.deleteproportion", "0.01", "workload.distribution", "uniform"));
+    loop.run(driver, new DrivenPhase.Load("load", 8));
+    target.records.clear();
+
+    PhaseResult result = loop.run(driver, DrivenPhase.Max.forOperations("max", 4, 1_000));
+
+    assertConsistent(result);
+    assertThat(result.totals().doneInWindow()).isLessThan(100);
+  }
+
   /// An engine that has lost its records scans very fast.
   @Test
   void scansThatDoNotFindTheirFirstRecordAreFoundOut() {

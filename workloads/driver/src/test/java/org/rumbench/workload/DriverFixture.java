@@ -53,12 +53,14 @@ class DriverFixture {
       ended += result.count(outcome);
     }
     for (OperationType type : OperationType.values()) {
-      long count = result.count(type, OperationOutcome.OK);
+      assertThat(result.correctNotFound(type))
+          .isBetween(0L, result.count(type, OperationOutcome.NOT_FOUND) + result.count(type, OperationOutcome.EARLY));
+      long count = result.count(type, OperationOutcome.OK) + result.correctNotFound(type);
       assertThat(ok.getOrDefault(type, 0L)).isEqualTo(count);
       LatencyHistogram response = result.latency(LatencySeries.of(type), LatencyPart.RESPONSE);
       assertThat(response == null ? 0 : response.count()).isEqualTo(count);
     }
-    assertThat(result.failed().count()).isEqualTo(ended - result.count(OperationOutcome.OK));
+    assertThat(result.failed().count()).isEqualTo(ended - ok.values().stream().mapToLong(Long::longValue).sum());
     assertThat(result.totals().started()).isEqualTo(ended + result.totals().unfinished());
     assertThat(result.totals().offered())
         .isEqualTo(result.totals().started() + result.totals().notStarted());

@@ -163,6 +163,7 @@ final class CellAssembly {
       fail(String.format(Locale.ROOT, "phase %s: %d of %d operations failed, more than 1 %%: %s", phase.name(), errors,
           phase.okOperations() + errors, FailureReason.of(result, lastFailure.get(), Engines.named(order.design()), settings)));
     }
+    EmptyStore.mark(phase, spec, liveBytes.extent()).ifPresent(marks::add);
     marks.addAll(Disturbance.marks(phase, isCluster, totals.waited()));
   }
 

@@ -26,6 +26,7 @@ import org.rumbench.harness.targets.NodeSample;
 import org.rumbench.result.HistogramLog;
 import org.rumbench.result.LedgerSection;
 import org.rumbench.result.MarkKind;
+import org.rumbench.result.OperationCount;
 import org.rumbench.result.Phase;
 import org.rumbench.result.Steadiness;
 import org.rumbench.runtime.Completion;
@@ -361,10 +362,12 @@ final class CellRun {
   }
 
   private static String remarks(Phase phase) {
-    long early = phase.earlyReads();
-    long others = phase.notOkOperations() - early;
-    return (others == 0 ? "" : "  " + others + " unsuccessful")
-        + (early == 0 ? "" : "  " + early + " read before their insert completed");
+    long errors = phase.operations().stream().mapToLong(OperationCount::errors).sum();
+    long missing = phase.notOkOperations() - errors;
+    long absent = phase.operations().stream().mapToLong(OperationCount::absent).sum() - missing;
+    return (errors == 0 ? "" : "  " + errors + " failed")
+        + (missing == 0 ? "" : "  " + missing + " unexpectedly not found")
+        + (absent == 0 ? "" : "  " + absent + " not found (deleted or not yet inserted)");
   }
 
   /// What it is doing now. Any thread.

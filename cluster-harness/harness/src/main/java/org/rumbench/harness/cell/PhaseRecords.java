@@ -44,11 +44,12 @@ final class PhaseRecords {
     List<OperationCount> counts = new ArrayList<>();
     for (OperationType type : OperationType.values()) {
       if (result.counts().containsKey(type)) {
-        counts.add(OperationCounts.of(type, outcome -> result.count(type, outcome)));
+        counts.add(OperationCounts.of(type, outcome -> result.count(type, outcome))
+            .withCorrectNotFound(result.correctNotFound(type)));
       }
     }
     addLost(counts, totals);
-    long ok = counts.stream().mapToLong(OperationCount::ok).sum();
+    long ok = counts.stream().mapToLong(OperationCount::successful).sum();
     List<LatencySummary> latencies = latencies(result, name, beginMillis, seconds);
     probes.histograms().getFirst().setTag(Phase.HICCUP);
     for (Histogram probe : probes.histograms()) {

@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.stream.Collectors;
+import org.rumbench.harness.cell.EmptyStore;
 import org.rumbench.harness.cell.TimeForecast;
 import org.rumbench.harness.cell.WarmUp;
 import org.rumbench.harness.machine.OutsideOptions;
@@ -186,6 +187,7 @@ public final class PlanText {
         notices.add("reads include records that are not loaded, and return not found");
       }
       notices.add(spec.notice(cell.phases().getLast().name()));
+      notices.add(EmptyStore.notice(cell, spec));
       notices.add(PlannedFaults.notice(cell.configuration(), cell.phases()));
     }
     OutsideOptions.present().forEach(option -> notices.add("the environment passes an option to the measured JVMs: " + option));

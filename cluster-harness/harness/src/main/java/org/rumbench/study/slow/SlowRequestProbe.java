@@ -61,7 +61,7 @@ final class SlowRequestProbe implements Probe, OperationObserver {
   @Override
   public void onEnded(Operation operation, OperationOutcome outcome) {
     RequestPath path = paths.of(operation);
-    if (path == null || outcome != OperationOutcome.OK) {
+    if (path == null || !operation.isSuccess(outcome)) {
       return;
     }
     long begin = operation.intendedNanos();

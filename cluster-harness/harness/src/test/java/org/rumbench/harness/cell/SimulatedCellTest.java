@@ -3,6 +3,7 @@ package org.rumbench.harness.cell;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.PrintStream;
@@ -25,6 +26,7 @@ import org.rumbench.harness.plan.ExperimentFile;
 import org.rumbench.harness.plan.ExperimentPlan;
 import org.rumbench.harness.plan.PlannedCell;
 import org.rumbench.harness.run.ExperimentRun;
+import org.rumbench.harness.run.PlanText;
 import org.rumbench.harness.targets.ClusterTarget;
 import org.rumbench.result.Cell;
 import org.rumbench.result.Copies;
@@ -151,7 +153,7 @@ class SimulatedCellTest {
         "100", "max.inFlight", "64")), "max");
     assertThat(newest.earlyReads()).isPositive();
     assertThat(newest.operations()).allMatch(count -> count.notFound() == 0);
-    assertThat(newest.notOkOperations()).isEqualTo(newest.earlyReads());
+    assertThat(newest.notOkOperations()).isZero();
   }
 
   /// Amplifications compare after equal work, and a rate counts once it is steady.
@@ -221,6 +223,41 @@ class SimulatedCellTest {
     assertThatThrownBy(() -> plan(Map.of("storage", "direct")))
         .isInstanceOf(UserException.class)
         .hasMessageContaining("storage is direct");
+  }
+
+  @Test
+  void correctNotFoundIsAnAnswerAndAnEmptiedStoreIsMarked() throws IOException, InterruptedException {
+    Path workload = Files.writeString(directory.resolve("deletes.properties"),
+        "recordcount=300\nreadproportion=0.8\nupdateproportion=0\ndeleteproportion=0.2");
+    Path run = directory.resolve("run");
+    ByteArrayOutputStream output = new ByteArrayOutputStream();
+
+    int status = new ExperimentRun(new Home(directory), "", new PrintStream(output, true, StandardCharsets.UTF_8))
+        .run(file().toString(), Map.of("workload.spec", workload.toString(), "max.inFlight", "1"), run);
+
+    assertThat(status).isZero();
+    assertThat(RunChecks.verify(run)).isEmpty();
+    assertThat(output.toString(StandardCharsets.UTF_8))
+        .contains("nearly empty after about 1,350 operations, during the warm-up", " not found (deleted");
+    Cell cell = RunStore.load(run).record().cells().getFirst();
+    assertThat(cell.hasMark(MarkKind.EMPTY_STORE)).isTrue();
+    for (String name : List.of("max", "run")) {
+      Phase phase = cell.phase(name).orElseThrow();
+      assertThat(Math.round(phase.achievedOperationsPerSecond() * phase.durationSeconds()))
+          .isEqualTo(phase.offeredOperations());
+      assertThat(phase.response(List.of("READ"), 0.5).orElseThrow().count())
+          .isEqualTo(phase.operations().getFirst().notFound());
+    }
+  }
+
+  @Test
+  void queueWorkloadKeepsItsRecordsAndAllItsOperationsSucceed() throws IOException {
+    Map<String, String> given = Map.of("workload.spec", "delete", "max.operations", "2000");
+    Cell cell = cell(given).cell();
+
+    assertThat(PlanText.lines(plan(given))).noneMatch(line -> line.contains("empty"));
+    assertThat(cell.hasMark(MarkKind.EMPTY_STORE)).isFalse();
+    assertThat(cell.phases()).allMatch(phase -> phase.notOkOperations() == 0);
   }
 
   @Test

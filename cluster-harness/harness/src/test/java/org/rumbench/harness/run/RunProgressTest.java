@@ -27,7 +27,7 @@ class RunProgressTest {
         workload.overwrites: 0
         workload.ycsb: {fieldcount: 1, fieldlength: 16}
         run.seconds: 100
-      phases: [run]
+      phases: [{name: run, rate: 1000}]
       """;
 
   @TempDir

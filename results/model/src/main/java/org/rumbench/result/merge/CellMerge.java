@@ -153,7 +153,7 @@ final class CellMerge {
     Set<String> changes = new HashSet<>();
     for (CellPart part : parts) {
       for (Phase phase : part.cell().phases()) {
-        phase.operations().stream().filter(each -> !phase.name().equals(Phase.LOAD) && each.ok() > 0)
+        phase.operations().stream().filter(each -> !phase.name().equals(Phase.LOAD) && each.successful() > 0)
             .map(OperationCount::operation).filter(each -> !READS.contains(each)).forEach(changes::add);
       }
     }

@@ -39,7 +39,7 @@ final class PhaseMerge {
   /// The phase, with its histograms written into `into`; `timeline` and `events` are those of the whole cell.
   Phase merged(PendingRun into, List<TimelineRow> timeline, List<Event> events) throws IOException {
     List<OperationCount> operations = operations();
-    long ok = operations.stream().mapToLong(OperationCount::ok).sum();
+    long ok = operations.stream().mapToLong(OperationCount::successful).sum();
     // They began together, so it lasted as long as for the slowest.
     double seconds = phases.stream().mapToDouble(Phase::durationSeconds).max().orElse(0);
     return new Phase(first.name(), first.arrival(), first.beginSeconds(), seconds,
@@ -78,7 +78,8 @@ final class PhaseMerge {
     long early = a.absent() - a.notFound() + b.absent() - b.notFound();
     return new OperationCount(a.operation(), a.ok() + b.ok(), a.notFound() + b.notFound(),
         a.unavailable() + b.unavailable(), a.timedOut() + b.timedOut(), a.failed() + b.failed(),
-        a.unsupported() + b.unsupported(), a.notStarted() + b.notStarted(), early == 0 ? null : Long.valueOf(early));
+        a.unsupported() + b.unsupported(), a.notStarted() + b.notStarted(), early == 0 ? null : Long.valueOf(early))
+        .withCorrectNotFound(a.successful() - a.ok() + b.successful() - b.ok());
   }
 
   private List<LatencySummary> latencies(PendingRun into) throws IOException {
