@@ -3,23 +3,29 @@ question: What does each compaction strategy cost on Rumbench's cluster and on A
 description: >
   One driver runs the same records, quorums and durability on both clusters. Cassandra's memtables and SSTables are
   scaled down so that both sides compact within minutes. Needs either cassandra.contactPoints, or Java 17 for three
-  local nodes, which compete with the driver for CPU. Cassandra does not count commit-log bytes, so compare its write
-  amplification only between its strategies.
+  local nodes, which compete with the driver for CPU. Cassandra does not count commit-log bytes, so write
+  amplification is compared without the log.
 designs: [leveled, size-tiered, unified]
 settings:
   workload.spec: a
   workload.records: 3000
   workload.ycsb: {fieldcount: 10, fieldlength: 400}
   cluster: {nodes: 3, replicas: 3, readQuorum: 2, writeQuorum: 2, timeoutMillis: 10000}
+  cluster.readRepair: blocking
+  cluster.ownBackgroundThreads: true
+  parity: true
   durability: buffered
-  max: {seconds: 10, extraSeconds: 10}
-  run: {seconds: 10, rate: 100}
+  max: {seconds: 10, extraSeconds: 5}
+  run: {seconds: 15, rate: 150}
+  # As in Cassandra: no extra size-tiered compactions, and a fixed level 1 of ten SSTables.
+  engine.size-tiered.starvationCure: false
+  engine.leveled: {dynamicLevels: false, baseLevelBytes: 20m}
   cassandra:
     memtableMiB: 4
     leveled: sstable_size_in_mb=2
-    size-tiered: min_sstable_size=1
+    size-tiered: min_sstable_size=1048576
     unified: target_sstable_size=16MiB min_sstable_size=1MiB
 phases: [max, run]
 sweep:
   target: [embedded, cassandra]
-figures: [max-throughput, read-p99, write-p99, engine-write, table-write, engine-space]
+figures: [max-throughput, read-p99, write-p99, parity.table-write, parity.mean-space]

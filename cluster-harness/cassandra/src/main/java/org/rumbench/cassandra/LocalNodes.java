@@ -162,6 +162,8 @@ final class LocalNodes implements AutoCloseable {
         "-Dcassandra.ring_delay_ms=2000",
         "-Dcassandra.skip_wait_for_gossip_to_settle=0",
         "-Dcassandra.consistent.rangemovement=false",
+        // Size estimates, which only analytics connectors read, would take a third of a small memtable space.
+        "-Dcassandra.size_recorder_interval=0",
         "-cp", libraries + "/*", MAIN));
     return command;
   }

@@ -157,5 +157,7 @@ final class SettingsMappingTest {
         ExperimentPlan.of(file, Map.of(CassandraSettings.CONTACT_POINTS, "host"), List.copyOf(Engines.all()));
     assertThat(plan.cells()).hasSize(6).filteredOn(cell -> cell.configuration().text("target").equals("cassandra")).hasSize(3)
         .allSatisfy(cell -> assertThat(cell.configuration().text(CassandraSettings.MEMTABLES)).isEqualTo("0"));
+    assertThat(plan.cells()).as("equal settings").allSatisfy(cell -> assertThat(cell.configuration().texts())
+        .containsEntry("cluster.readRepair", "blocking").containsEntry("engine.size-tiered.starvationCure", "false"));
   }
 }

@@ -1,0 +1,125 @@
+package org.rumbench.study.parity;
+
+import java.lang.management.CompilationMXBean;
+import java.lang.management.ManagementFactory;
+import java.util.ArrayList;
+import java.util.DoubleSummaryStatistics;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.function.ToLongFunction;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.rumbench.harness.plan.Settings;
+import org.rumbench.harness.targets.NodeSample;
+import org.rumbench.harness.targets.OutsideStore;
+import org.rumbench.result.Cell;
+import org.rumbench.result.Mark;
+import org.rumbench.result.MarkKind;
+import org.rumbench.result.Phase;
+import org.rumbench.result.TimelineRow;
+import org.rumbench.storage.IoPurpose;
+import org.rumbench.storage.LedgerSnapshot;
+import org.rumbench.study.Probe;
+import org.rumbench.study.StudyContext;
+import org.rumbench.workload.PhaseResult;
+
+/// Observes flushes and space during the warm-up, and JIT compilation during the measured phases.
+final class ParityProbe implements Probe {
+  static final String FLUSHES = "flushesPerNode";
+  static final String FLUSHED_BYTES = "flushedBytesPerNode";
+  static final String SPACE_BYTES = "meanSpaceBytesPerNode";
+  static final String JIT_SHARE = "jitShare";
+
+  /// Compiler time over elapsed time above which a JVM counts as still warming up.
+  private static final double MAX_JIT_SHARE = 0.1;
+
+  private final StudyContext context;
+  private final boolean isReported;
+  private final Map<String, Double> observations = new HashMap<>();
+  private final DoubleSummaryStatistics spaceBytes = new DoubleSummaryStatistics();
+  private final List<Mark> warnings = new ArrayList<>();
+  private List<NodeSample> loaded = List.of();
+  private long[] startJitMillis = {};
+  private long startNanos;
+  private String phase = "";
+
+  ParityProbe(StudyContext context, boolean isReported) {
+    this.context = context;
+    this.isReported = isReported;
+  }
+
+  @Override
+  public void afterSlice(String name) {
+    List<NodeSample> nodes = context.target().sample();
+    if (name.equals(Phase.LOAD)) {
+      loaded = nodes;
+      return;
+    }
+    observations.put(FLUSHES, sinceLoad(nodes, node -> node.metrics().work().flushes()));
+    observations.put(FLUSHED_BYTES, sinceLoad(nodes, node -> node.ledger().row(IoPurpose.FLUSH).issuedBytes()));
+    spaceBytes.accept(mean(nodes, node -> {
+      LedgerSnapshot.Space space = node.ledger().space();
+      return space.live().plus(space.pinned()).allocatedBytes();
+    }));
+    observations.put(SPACE_BYTES, spaceBytes.getAverage());
+  }
+
+  /// Not measured if a node has restarted, which resets its counters.
+  private double sinceLoad(List<NodeSample> nodes, ToLongFunction<NodeSample> counter) {
+    return nodes.stream().map(NodeSample::life).toList().equals(loaded.stream().map(NodeSample::life).toList())
+        ? mean(nodes, counter) - mean(loaded, counter)
+        : Double.NaN;
+  }
+
+  private static double mean(List<NodeSample> nodes, ToLongFunction<NodeSample> counter) {
+    return nodes.stream().mapToLong(counter).average().orElse(Double.NaN);
+  }
+
+  @Override
+  public void beforePhase(String name) {
+    phase = name;
+    startNanos = context.time().loop().nanos();
+    startJitMillis = jitMillis();
+  }
+
+  @Override
+  public void afterPhase(PhaseResult result) {
+    long[] endMillis = jitMillis();
+    double elapsedMillis = (context.time().loop().nanos() - startNanos) / 1e6;
+    IntStream.range(0, Math.min(endMillis.length, startJitMillis.length))
+        // A counter that fell belongs to a restarted server.
+        .mapToLong(i -> endMillis[i] < startJitMillis[i] ? endMillis[i] : endMillis[i] - startJitMillis[i])
+        .max().ifPresent(millis -> onJitShare(millis / elapsedMillis));
+  }
+
+  private void onJitShare(double share) {
+    observations.merge(JIT_SHARE, share, Math::max);
+    if (share > MAX_JIT_SHARE) {
+      warnings.add(new Mark(MarkKind.NOT_STEADY, String.format(Locale.ROOT, "phase %s: the store's JVM was still "
+          + "warming up (JIT compilation for %.0f %% of the time); raise workload.overwrites", phase, 100 * share)));
+    }
+  }
+
+  /// One value per JVM that runs the store; none in simulated time.
+  private long[] jitMillis() {
+    if (context.target() instanceof OutsideStore store) {
+      return store.jitMillis();
+    }
+    CompilationMXBean compiler = ManagementFactory.getCompilationMXBean();
+    return compiler == null || context.settings().text(Settings.TARGET).equals("simulated")
+        ? new long[0]
+        : new long[] {compiler.getTotalCompilationTime()};
+  }
+
+  @Override
+  public Map<String, Double> observations() {
+    return isReported ? observations : Map.of();
+  }
+
+  @Override
+  public Cell amend(Cell cell, List<TimelineRow> timeline) {
+    return cell.withMarks(Stream.concat(cell.marks().stream(), warnings.stream()).toList());
+  }
+}
