@@ -52,7 +52,7 @@ final class AnswerSection {
     List<String> notes = new ArrayList<>();
     List<String> warnings = finding.warnings();
     if (!warnings.isEmpty()) {
-      notes.add("* Warnings. " + String.join("; ", warnings) + ".");
+      notes.add("*  " + String.join("; ", warnings) + ".");
     }
     if (!cards.cards().isEmpty()) {
       notes.add("Lower is better unless stated."

@@ -6,10 +6,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.SortedMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.rumbench.analysis.CellSummary;
 import org.rumbench.analysis.Comparison;
 import org.rumbench.analysis.Estimate;
+import org.rumbench.analysis.Leaders;
 import org.rumbench.analysis.Metric;
 import org.rumbench.analysis.Units;
 import org.rumbench.analysis.Warnings;
@@ -20,38 +22,42 @@ import org.rumbench.result.MarkKind;
 
 /// The answer first: one row per design and sweep point, the marks with their reasons, and what may be claimed.
 final class SummarySection {
-  private static final List<Metric> METRICS = List.of(
+  private static final List<Metric> SPEED = List.of(
       Metric.MAX_THROUGHPUT, Metric.RUN_THROUGHPUT, Metric.READ_P50, Metric.READ_P99, Metric.READ_P999, Metric.READ_MAX,
-      Metric.WRITE_P50, Metric.WRITE_P99, Metric.WRITE_P999, Metric.WRITE_MAX, Metric.PUT_P99,
-      Metric.ENGINE_WRITE,
-      Metric.CLUSTER_WRITE, Metric.FILE_READS, Metric.FILE_BYTES, Metric.ENGINE_SPACE, Metric.CLUSTER_SPACE,
-      Metric.MEMORY_FIXED, Metric.MEMORY_PER_KEY, Metric.DEBT, Metric.DRAIN_TIME);
+      Metric.WRITE_P50, Metric.WRITE_P99, Metric.WRITE_P999, Metric.WRITE_MAX, Metric.PUT_P99, Metric.DRAIN_TIME);
+  private static final List<Metric> COST = List.of(
+      Metric.ENGINE_WRITE, Metric.CLUSTER_WRITE, Metric.FILE_READS, Metric.FILE_BYTES, Metric.ENGINE_SPACE,
+      Metric.CLUSTER_SPACE, Metric.MEMORY_FIXED, Metric.MEMORY_PER_KEY, Metric.DEBT);
   private static final int SHORT_LIST = 8;
-  private static final List<String> HEADER = List.of("design", "errors", "max", "run", "p50", "p99", "p99.9", "max",
-      "p50", "p99", "p99.9", "max", "put p99", "engine", "cluster", "reads", "bytes", "engine", "cluster", "MiB", "B/key",
-      "MiB", "drain, s");
-  private static final List<String> GROUPS = List.of("", "", "throughput, op/s", "read latency, ms",
-      "update latency, ms", "write amp., ×", "read amp.", "space amp., ×", "memory", "backlog");
-  private static final List<Integer> SPANS = List.of(1, 1, 2, 4, 5, 2, 2, 2, 2, 2);
 
   private SummarySection() {}
 
   static String html(View view) {
-    Table table = new Table("Median of the repeats, with its confidence interval or range; * marks the values that a "
-        + "warning affects. Amplification covers the warm-up (equal work for every design), or the whole run without "
-        + "one. Storage: synced writes by the kernel's count. Peak: the most space used after loading. Memory: fixed "
-        + "per node, plus per key.", HEADER).groups(GROUPS, SPANS);
+    Table speed = new Table("Median of the repeats, with its confidence interval or range; * flags the values that a "
+        + "warning affects. Drain: the time to clear the compaction backlog.", List.of("design", "errors", "max", "run",
+        "p50", "p99", "p99.9", "max", "p50", "p99", "p99.9", "max", "put p99", "drain, s"))
+        .groups(List.of("", "", "throughput, op/s", "read latency, ms", "update latency, ms", ""),
+            List.of(1, 1, 2, 4, 5, 1));
+    Table cost = new Table("Amplification covers the warm-up (equal work for every design), or the whole run without "
+        + "one. Storage: synced writes by the kernel's count. Peak: the most space used after loading.",
+        List.of("design", "engine", "cluster", "file reads", "bytes", "engine", "cluster", "fixed, MiB per node",
+            "per key, B", "MiB"))
+        .groups(List.of("", "write amplification", "read amplification, per get", "space amplification", "memory",
+            "backlog"), List.of(1, 2, 2, 2, 2, 1));
     for (CellSummary summary : view.summaries()) {
-      List<String> details = new ArrayList<>(summary.marks().stream().map(SummarySection::name).toList());
-      if (!summary.sweep().isEmpty()) {
-        details.addFirst(View.name(summary.sweep()));
-      }
-      if (!summary.marks().contains(MarkKind.NOT_APPLICABLE)) {
-        details.add(summary.kind());
-      }
-      table.rowOf(new Table.Value(summary.design(), String.join("; ", details), ""), values(summary));
+      speed.rowOf(rowName(summary, SPEED),
+          Stream.concat(Stream.of(errors(summary)), values(summary, SPEED).stream()).toList());
+      cost.rowOf(rowName(summary, COST), values(summary, COST));
     }
-    return table.html() + phases(view) + consistency(view) + marks(view) + claims(view);
+    return speed.html() + phases(view) + cost.html() + consistency(view) + marks(view) + claims(view);
+  }
+
+  /// The design, with its point, the warnings that affect these metrics, and its repeats.
+  private static Table.Value rowName(CellSummary summary, List<Metric> metrics) {
+    List<MarkKind> warnings = metrics.stream().flatMap(metric -> summary.warnings(metric).stream()).toList();
+    return new Table.Value(summary.design(), Stream.of(View.name(summary.sweep()), Warnings.words(warnings),
+        warnings.contains(MarkKind.NOT_APPLICABLE) ? "" : summary.kind())
+        .filter(text -> !text.isEmpty()).collect(Collectors.joining("; ")), "");
   }
 
   /// Phases that the columns above do not have, each by its own name.
@@ -84,14 +90,15 @@ final class SummarySection {
     return String.join("\n", parts);
   }
 
-  private static List<Table.Value> values(CellSummary summary) {
-    List<Table.Value> values = new ArrayList<>();
+  private static Table.Value errors(CellSummary summary) {
     long errors = summary.errors();
-    long notFound = summary.notFound();
-    boolean isNotApplicable = summary.marks().contains(MarkKind.NOT_APPLICABLE);
-    values.add(new Table.Value(isNotApplicable ? "n/a" : Text.count(errors),
-        besides(notFound, summary), errors > 0 ? "facts bad" : "facts"));
-    for (Metric metric : METRICS) {
+    return new Table.Value(summary.marks().contains(MarkKind.NOT_APPLICABLE) ? "n/a" : Text.count(errors),
+        besides(summary.notFound(), summary), errors > 0 ? "facts bad" : "facts");
+  }
+
+  private static List<Table.Value> values(CellSummary summary, List<Metric> metrics) {
+    List<Table.Value> values = new ArrayList<>();
+    for (Metric metric : metrics) {
       Table.Value value = value(summary, metric);
       values.add(switch (metric.key()) {
         case "engine-write" -> with(value, "storage", summary.estimate(Metric.STORAGE_WRITE));
@@ -177,6 +184,9 @@ final class SummarySection {
     StringBuilder html = new StringBuilder();
     int needed = 0;
     for (SortedMap<String, String> point : view.points()) {
+      if (Leaders.obstacle(Metric.MAX_THROUGHPUT, view.at(point)).isPresent()) {
+        continue;
+      }
       SequencedMap<String, double[]> values = new LinkedHashMap<>();
       for (CellSummary summary : view.at(point)) {
         values.put(summary.design(), summary.values(Metric.MAX_THROUGHPUT));

@@ -74,7 +74,7 @@ public final class Leaders {
   }
 
   /// Why no number of such repeats would rank these designs in a metric.
-  static Optional<String> obstacle(Metric metric, List<CellSummary> designs) {
+  public static Optional<String> obstacle(Metric metric, List<CellSummary> designs) {
     if (metric.isTimed() && designs.stream().anyMatch(summary -> summary.shown().isSimulated())) {
       return Optional.of("times are modelled");
     }

@@ -113,7 +113,8 @@ public final class SummaryTable {
       List<MarkKind> warnings = floor.warnings(phase).stream().map(Mark::kind).toList();
       Double max = floor.noopOperationsPerSecond();
       add(names, metrics.stream().map(metric -> metric.equals(Metric.MAX_THROUGHPUT)
-          ? value(FLOOR, metric, max == null ? OptionalDouble.empty() : OptionalDouble.of(max), List.of())
+          ? value(FLOOR, metric, max == null ? OptionalDouble.empty() : OptionalDouble.of(max),
+              floor.warnings(Phase.MAX).stream().map(Mark::kind).toList())
           : value(FLOOR, metric, metric.ofPhase(open), warnings)));
     });
   }

@@ -24,6 +24,7 @@ import org.rumbench.harness.machine.Home;
 import org.rumbench.harness.run.ExperimentRun;
 import org.rumbench.report.IndexPage;
 import org.rumbench.report.ReportPage;
+import org.rumbench.result.Goal;
 import org.rumbench.result.GoldenRun;
 import org.rumbench.result.RunFixture;
 import org.rumbench.result.RunStore;
@@ -59,6 +60,8 @@ class ReportInBrowserTest {
         List.of("100", "1000", "4000"), 5, 8, 150, "tiered", "bitcask"));
     StoredRun golden = RunStore.load(GoldenRun.first(Files.createDirectories(root.resolve("golden"))));
     add("golden", ReportPage.render(golden));
+    add("named", ReportPage.render(RunFixture.write(store, new RunFixture.Plan("named", 9, DESIGNS.subList(0, 2),
+        Goal.POINT, List.of("read-100", "read-1000", "put-synced", "overwrite"), 1, 4, 150, "", ""))));
     add("sweep", ReportPage.render(sweep));
     add("hostile", ReportPage.render(RunFixture.withText(sweep.record(), HOSTILE), sweep.timeline(), Map.of()));
     add("index", IndexPage.render(new TreeMap<>(Map.of("a", sweep.record(), "b", golden.record()))));
