@@ -40,6 +40,10 @@ public final class RunFinding {
       return value(high, metric) / value(low, metric);
     }
 
+    boolean isFreeOfDoubt() {
+      return doubts(metric, List.of(high, low)).isEmpty();
+    }
+
     String words() {
       String times = String.format(Locale.ROOT, ratio() < 10 ? "%.1f times" : "%,.0f times", ratio());
       return high.name() + (metric.equals(Metric.ENGINE_WRITE)
@@ -133,13 +137,15 @@ public final class RunFinding {
     return clauses.isEmpty() ? "" : "In this run " + String.join(", and ", clauses) + ".";
   }
 
-  /// The largest ratio between designs at one point; for a single design, between its points.
+  /// The largest ratio between designs at one point, preferably without warnings; for a single design, between its
+  /// points.
   private Optional<Contrast> contrast(Metric metric) {
     Comparator<CellSummary> order = Comparator.comparingDouble(summary -> value(summary, metric));
     return (run.experiment().designs().size() == 1 ? List.of(summaries) : points).stream()
         .map(group -> group.stream().filter(summary -> value(summary, metric) > 0).sorted(order).toList())
         .filter(group -> group.size() > 1).map(group -> new Contrast(metric, group.getLast(), group.getFirst()))
-        .max(Comparator.comparingDouble(Contrast::ratio)).filter(contrast -> contrast.ratio() >= NOTABLE);
+        .max(Comparator.comparing(Contrast::isFreeOfDoubt).thenComparingDouble(Contrast::ratio))
+        .filter(contrast -> contrast.ratio() >= NOTABLE);
   }
 
   private Optional<String> range(Metric metric) {
