@@ -122,7 +122,8 @@ class ReportInBrowserTest {
       browser.open(PAGES.get(name), WIDE, HIGH);
       assertThat(ask("wrongTicks()")).as(name).isEqualTo(List.of());
       assertThat(ask("differences()")).as(name).isEqualTo(List.of());
-      assertThat((Long) ask("comparedPoints()")).as(name).isGreaterThan(40);
+      // The golden run is so small that few of its percentiles have ten samples beyond them.
+      assertThat((Long) ask("comparedPoints()")).as(name).isGreaterThan(name.equals("golden") ? 30 : 40);
     }
   }
 
