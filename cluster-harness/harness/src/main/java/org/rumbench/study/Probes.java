@@ -1,11 +1,15 @@
 package org.rumbench.study;
 
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.rumbench.result.Cell;
+import org.rumbench.result.Mark;
+import org.rumbench.result.MarkKind;
 import org.rumbench.result.TimelineRow;
 
 /// The probes of one cell, in the order of their studies' names. One owner.
@@ -31,12 +35,18 @@ public final class Probes {
   /// The cell with what the probes add to it, and with the result of every study.
   public Cell record(Cell core, List<TimelineRow> timeline) {
     Cell cell = core;
-    for (Probe probe : all()) {
-      cell = probe.amend(cell, timeline);
+    Map<String, Map<String, Double>> observations = new HashMap<>();
+    for (Map.Entry<String, Probe> probe : byStudy.entrySet()) {
+      try {
+        cell = probe.getValue().amend(cell, timeline);
+        observations.put(probe.getKey(), probe.getValue().observations());
+      } catch (RuntimeException e) {
+        Mark failure = new Mark(MarkKind.FAILED, "study " + probe.getKey() + ": " + e);
+        cell = cell.withMarks(Stream.concat(cell.marks().stream(), Stream.of(failure)).toList());
+      }
     }
     for (Study study : studies) {
-      Probe probe = byStudy.get(study.name());
-      cell = Studies.withResult(study, cell, probe == null ? Map.of() : probe.observations());
+      cell = Studies.withResult(study, cell, observations.getOrDefault(study.name(), Map.of()));
     }
     return cell;
   }

@@ -60,8 +60,12 @@ public final class Studies {
     RunRecord run = stored.record();
     List<Cell> cells = new ArrayList<>(run.cells());
     for (Study study : all()) {
-      cells.replaceAll(
-          cell -> cell.studyResults().containsKey(study.name()) ? cell : withResult(study, cell, Map.of()));
+      cells.replaceAll(cell -> {
+        StudyResult result = cell.studyResults().get(study.name());
+        return result != null && !result.metrics().isEmpty()
+            ? cell
+            : withResult(study, cell, result == null ? Map.of() : result.observations());
+      });
     }
     return new StoredRun(stored.directory(),
         new RunRecord(run.schemaVersion(), run.id(), run.provenance(), run.experiment(), run.floor(), cells, ""),
@@ -78,7 +82,13 @@ public final class Studies {
   }
 
   private static List<MetricValue> derive(Study study, Cell cell, Map<String, Double> observations) {
-    return study.derive(cell, observations).stream().filter(each -> Double.isFinite(each.value())).toList();
+    try {
+      return study.derive(cell, observations).stream().filter(each -> Double.isFinite(each.value())).toList();
+    } catch (RuntimeException | LinkageError e) {
+      // A bug in a study must not cost the cell. Its observations are kept, so a fixed study can derive them later.
+      System.err.println("rumbench: study " + study.name() + " has no metrics for " + cell.id() + ": " + e);
+      return List.of();
+    }
   }
 
   /// Derives the stored metrics again, where the same version of their study is installed, and returns the differences.
@@ -115,12 +125,20 @@ public final class Studies {
       List<CellSummary> summaries = all.stream().filter(each -> !metrics(name, each.cells()).isEmpty()).toList();
       if (!summaries.isEmpty()) {
         StudyView view = installed.stream().filter(study -> study.name().equals(name)).findFirst()
-            .map(study -> study.present(run, summaries)).orElse(new StudyView(name, name, "", false, List.of()));
+            .map(study -> present(study, run, summaries)).orElse(new StudyView(name, name, "", false, List.of()));
         views.add(withRemaining(view, summaries, metrics(name, run.record().cells())));
       }
     }
     views.sort(Comparator.comparing(view -> !view.isLead()));
     return views;
+  }
+
+  private static StudyView present(Study study, StoredRun run, List<CellSummary> summaries) {
+    try {
+      return study.present(run, summaries);
+    } catch (RuntimeException | LinkageError e) {
+      return new StudyView(study.name(), study.name(), "The study failed to present this run: " + e, false, List.of());
+    }
   }
 
   private static List<Metric> metrics(String study, List<Cell> cells) {

@@ -60,9 +60,7 @@ record FigurePair(
       case MISSING -> change(Verdict.MISSING, "");
       case ZERO -> isCandidateZero()
           ? passed(Verdict.NO_CHANGE)
-          : change(Verdict.REGRESSION, samples.isEmpty()
-              ? "must be zero; the base has no value"
-              : "zero in every repeat of the base, but not of the candidate");
+          : change(Verdict.REGRESSION, "zero in every repeat of the base, but not of the candidate");
       case PAIRED -> judgedByInterval(!isDisputed(), "the seeds neither show nor exclude a 5 % loss");
       case INDEPENDENT ->
           judgedByInterval(isSignificant, "a 5 % loss is neither shown nor excluded: raise run.repeats");
@@ -90,17 +88,19 @@ record FigurePair(
 
   /// A repeat without a value may be the worst: a node that never recovers has no recovery time.
   private FigureChange passed(Verdict verdict) {
-    return hasGaps ? change(Verdict.CANNOT_DECIDE, "some repeats of the candidate have no value") : change(verdict, "");
+    return hasGaps
+        ? change(Verdict.CANNOT_DECIDE, "some repeats of the candidate have no usable value")
+        : change(verdict, "");
   }
 
   private boolean isCandidateZero() {
     return Arrays.stream(samples.second()).allMatch(each -> each == 0);
   }
 
-  /// Whether a seed changed in the opposite direction by enough to count.
+  /// Whether a seed changed in the opposite direction by enough to count. None can outweigh the worst repeat.
   private boolean isDisputed() {
     boolean hasRisen = ratio() > 1;
-    return Arrays.stream(samples.ratios())
+    return metric.spec().aggregation() == Aggregation.MEDIAN && Arrays.stream(samples.ratios())
         .anyMatch(each -> Math.abs(each - 1) >= FigureChange.LEAST && each > 1 != hasRisen);
   }
 

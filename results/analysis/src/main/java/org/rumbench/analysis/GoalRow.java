@@ -37,9 +37,10 @@ import org.rumbench.result.RunRecord;
 /// @param other     the reference's figure; null when there is none
 /// @param ratio     own over other; null when there is none
 /// @param leftOut   for each repeat that was left out, why
+/// @param gaps      repeats that count but have no value, which may be the worst: a node that never recovered, say
 public record GoalRow(
     Goal goal, String design, SortedMap<String, String> sweep, @Nullable String reference, @Nullable Estimate own,
-    @Nullable Estimate other, @Nullable Estimate ratio, List<MarkKind> leftOut) {
+    @Nullable Estimate other, @Nullable Estimate ratio, List<MarkKind> leftOut, int gaps) {
 
   private static final Set<MarkKind> TELLING =
       Set.of(MarkKind.OVERLOADED, MarkKind.FAILED, MarkKind.MISSED_WRITES, MarkKind.COPIES_DIFFER);
@@ -129,13 +130,14 @@ public record GoalRow(
           .map(metric::of)
           .orElse(OptionalDouble.empty());
       held.ifPresent(other::add);
-      if (value.isPresent() && held.isPresent() && held.getAsDouble() != 0) {
-        ratios.add(value.getAsDouble() / held.getAsDouble());
+      if (value.isPresent() && held.isPresent()) {
+        ratios.add(SamplePair.ratio(held.getAsDouble(), value.getAsDouble()));
       }
     }
     String point = goal.againstPoint();
     return new GoalRow(goal, design, sweep, point == null ? reference : reference + " at " + point,
-        estimate(metric, own), estimate(metric, other), estimate(metric, ratios), leftOut);
+        estimate(metric, own), estimate(metric, other), estimate(metric, ratios), leftOut,
+        Repeats.withoutCopies(counted).size() - own.size());
   }
 
   /// No warning excuses a lost write: such a value counts wherever it was measured.
@@ -184,9 +186,10 @@ public record GoalRow(
     Estimate estimate = judged();
     if (estimate != null && MetricCatalogue.ofGoal(goal).spec().aggregation() == Aggregation.WORST) {
       // One counter-example is proof; its absence needs as many repeats as an interval does.
-      return verdict() == Verdict.MISSED || (leftOut.isEmpty() && estimate.count() >= MedianInterval.FEWEST);
+      return verdict() == Verdict.MISSED
+          || (leftOut.isEmpty() && gaps == 0 && estimate.count() >= MedianInterval.FEWEST);
     }
-    if (estimate == null || !estimate.isInterval() || !Collections.disjoint(leftOut, TELLING)) {
+    if (estimate == null || !estimate.isInterval() || gaps > 0 || !Collections.disjoint(leftOut, TELLING)) {
       return false;
     }
     double low = Objects.requireNonNull(estimate.low());
@@ -206,7 +209,7 @@ public record GoalRow(
       boolean lacksSamples = own == null && MetricCatalogue.ofGoal(goal).isLatency();
       return verdict + (!leftOut.isEmpty() ? ": " + reasons : lacksSamples ? ": too few successful operations" : "");
     }
-    return verdict + (isCertain() ? "" : "?")
+    return verdict + (isCertain() ? "" : "?") + (gaps == 0 ? "" : " (" + gaps + " without a value)")
         + (leftOut.isEmpty() ? "" : " (" + leftOut.size() + " left out: " + reasons + ")");
   }
 

@@ -40,7 +40,9 @@ record PointPair(CellSummary base, CellSummary candidate) {
 
   /// What the design did in the first run and does not do in the second; empty when there is no such thing.
   Optional<String> loss() {
-    if (!base.measured().isEmpty() && candidate.measured().isEmpty()) {
+    boolean isInterrupted =
+        candidate.marks().contains(MarkKind.PARTIAL) && !candidate.marks().contains(MarkKind.FAILED);
+    if (!base.measured().isEmpty() && candidate.measured().isEmpty() && !isInterrupted) {
       return Optional.of(candidate.name() + ": no repeat completed: " + candidate.marks());
     }
     for (MarkKind kind : BROKEN) {
@@ -48,7 +50,11 @@ record PointPair(CellSummary base, CellSummary candidate) {
         return Optional.of(candidate.name() + ": new warning " + kind);
       }
     }
-    return !base.isOverloaded() && candidate.isOverloaded() && offeredRates().stream().noneMatch(OfferedRates::hasRisen)
+    // Other load on the machine can overload a few repeats of any build; the latencies are then undecided.
+    List<Cell> overloaded = candidate.cells().stream().filter(cell -> cell.hasMark(MarkKind.OVERLOADED)).toList();
+    boolean isOverloaded = 2 * overloaded.size() > candidate.cells().size()
+        || overloaded.stream().anyMatch(cell -> !cell.hasMark(MarkKind.DISTURBED));
+    return !base.isOverloaded() && isOverloaded && offeredRates().stream().noneMatch(OfferedRates::hasRisen)
         ? Optional.of(candidate.name() + ": no longer sustains the offered rate")
         : Optional.empty();
   }

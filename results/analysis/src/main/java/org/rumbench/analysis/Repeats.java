@@ -49,9 +49,4 @@ final class Repeats {
   static boolean isLikeOthers(Cell cell) {
     return UNLIKE.stream().noneMatch(cell::hasMark);
   }
-
-  /// The reasons for which repeats were left out, for people, each once.
-  static String words(List<MarkKind> reasons) {
-    return Warnings.words(reasons);
-  }
 }

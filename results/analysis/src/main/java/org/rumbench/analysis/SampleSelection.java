@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.Set;
+import java.util.stream.IntStream;
 import org.rumbench.analysis.FigurePair.Basis;
 import org.rumbench.result.Aggregation;
 import org.rumbench.result.Cell;
@@ -17,6 +18,8 @@ import org.rumbench.result.MarkKind;
 /// @param point  a design at one sweep point in both runs
 /// @param metric the metric
 record SampleSelection(PointPair point, Metric metric) {
+  private static final double LEAST_SECONDS = 0.05;
+
   /// Counts that include the work of open-loop phases.
   private static final Set<Metric> RATE_DEPENDENT =
       Set.of(Metric.DEBT, Metric.ENGINE_WRITE_BURST, Metric.ENGINE_SPACE_PEAK, Metric.MEMORY_PEAK);
@@ -27,7 +30,8 @@ record SampleSelection(PointPair point, Metric metric) {
     if (all.second().length == 0) {
       return all.first().length == 0 ? Optional.empty() : Optional.of(pair(all, Basis.MISSING, ""));
     }
-    if (metric.spec().direction() == Direction.ZERO && Arrays.stream(all.first()).allMatch(each -> each == 0)) {
+    if (metric.spec().direction() == Direction.ZERO && !all.isEmpty()
+        && Arrays.stream(all.first()).allMatch(each -> each == 0)) {
       return Optional.of(pair(all, Basis.ZERO, ""));
     }
     String refusal = all.isEmpty()
@@ -48,8 +52,14 @@ record SampleSelection(PointPair point, Metric metric) {
         coverage(point.candidate()) < coverage(point.base()), note);
   }
 
+  /// The fraction of the repeats that completed with a value, without failures or overload.
   private double coverage(CellSummary summary) {
-    return (double) values(summary.measured()).length / Math.max(1, summary.measured().size());
+    long sound = summary.cells().stream()
+        .filter(cell -> cell.isComplete() && metric.of(cell).isPresent()
+            && PointPair.BROKEN.stream().noneMatch(cell::hasMark)
+            && !Warnings.on(cell, metric).contains(MarkKind.OVERLOADED))
+        .count();
+    return (double) sound / summary.cells().size();
   }
 
   private FigurePair refused(String reason) {
@@ -61,13 +71,20 @@ record SampleSelection(PointPair point, Metric metric) {
     List<Cell> base = usable(point.base(), excluded);
     List<Cell> candidate = usable(point.candidate(), excluded);
     SamplePair samples = point.isSimulated() ? ofEqualSeeds(base, candidate) : samples(base, candidate);
-    String note = excluded.isEmpty() ? "" : excluded.size() + " excluded: " + Repeats.words(excluded);
+    String note = excluded.isEmpty() ? "" : excluded.size() + " excluded: " + Warnings.words(excluded);
     if (samples.isEmpty()) {
       return refused(note.isEmpty() ? "no seed has a value in both runs" : note);
     }
     // Any change that reorders events moves simulated tails as much as another seed does, so they need a test.
-    boolean isExact = point.isSimulated() && (!metric.isLatency() || samples.isEqual());
+    // So do small differences of durations, which may be a tick of the clock that polls them.
+    boolean isExact = point.isSimulated() && (samples.isEqual() || !(metric.isLatency() || isWithinTicks(samples)));
     return pair(samples, isExact ? Basis.PAIRED : Basis.INDEPENDENT, note);
+  }
+
+  private boolean isWithinTicks(SamplePair samples) {
+    return metric.unit().equals("s") && IntStream.range(0, samples.first().length)
+        .allMatch(i -> Math.abs(samples.first()[i] - samples.second()[i]) < LEAST_SECONDS)
+        && Arrays.stream(samples.ratios()).anyMatch(ratio -> ratio - 1 >= FigureChange.LEAST);
   }
 
   /// The worst repeat may be one that failed.

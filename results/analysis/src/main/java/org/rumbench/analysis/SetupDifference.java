@@ -20,7 +20,7 @@ import org.rumbench.result.RunRecord;
 /// experiments.
 ///
 /// Settings that affect no common metric are ignored: those of other designs, the data directory, the repeats. A
-/// setting that only one build knows is part of that build, unless the command line gave it. In virtual time the
+/// setting that only one build knows is part of that build, unless it was set explicitly. In virtual time the
 /// machine makes no difference either.
 ///
 /// @param name      configuration key, or name of the fact
@@ -109,9 +109,11 @@ public record SetupDifference(String name, @Nullable String base, @Nullable Stri
     return run.experiment().sweepKeys().contains(key);
   }
 
-  /// Whether only `run` knows a setting, and its command line did not give it.
+  /// Whether only `run` knows a setting, and did not set it explicitly.
   private static boolean isOfSource(RunRecord run, RunRecord other, String key) {
-    return !other.provenance().configuration().containsKey(key) && !run.provenance().commandLine().contains(key + "=");
+    List<String> explicit = run.provenance().explicitKeys();
+    return !other.provenance().configuration().containsKey(key) && !run.provenance().commandLine().contains(key + "=")
+        && (explicit == null || !explicit.contains(key));
   }
 
   private static void add(List<SetupDifference> all, String name, @Nullable String base, @Nullable String candidate) {

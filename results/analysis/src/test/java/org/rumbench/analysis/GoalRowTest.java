@@ -168,7 +168,7 @@ final class GoalRowTest {
   }
 
   private static String words(Goal goal, Estimate ratio) {
-    return new GoalRow(goal, "a", new TreeMap<>(), "b", null, null, ratio, List.of()).words();
+    return new GoalRow(goal, "a", new TreeMap<>(), "b", null, null, ratio, List.of(), 0).words();
   }
 
   private static RunRecord marked(RunRecord run, MarkKind kind, Predicate<Cell> which) {

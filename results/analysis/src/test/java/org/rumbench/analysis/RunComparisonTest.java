@@ -59,7 +59,7 @@ final class RunComparisonTest {
   @Test
   void judgesStudyMetricsByDirectionAndAggregation() {
     assertThat(verdict(LOST, _ -> 0, _ -> 0)).isEqualTo(Verdict.NO_CHANGE);
-    assertThat(verdict(LOST, _ -> Double.NaN, _ -> 1)).isEqualTo(Verdict.REGRESSION);
+    assertThat(verdict(LOST, _ -> Double.NaN, _ -> 1)).isEqualTo(Verdict.NONE);
     assertThat(verdict(LOST, _ -> 10, _ -> 20)).isEqualTo(Verdict.REGRESSION);
     assertThat(verdict(TIME, _ -> 1, repeat -> repeat == 2 ? 9 : 1)).isEqualTo(Verdict.NO_CHANGE);
     assertThat(verdict(TIME.ofWorstRepeat(), _ -> 1, repeat -> repeat == 2 ? 9 : 1)).isEqualTo(Verdict.CANNOT_DECIDE);

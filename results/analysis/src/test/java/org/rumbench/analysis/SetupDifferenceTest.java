@@ -60,6 +60,8 @@ final class SetupDifferenceTest {
     assertThat(differences(run, ChangedRuns.settings(run, added, "run quickstart"))).isEmpty();
     assertThat(differences(run, ChangedRuns.settings(run, added, "run quickstart --set engine.leveled.added=true")))
         .containsExactly("engine.leveled.added unknown / true");
+    assertThat(differences(run, ChangedRuns.explicit(ChangedRuns.settings(run, added, ""), "engine.leveled.added")))
+        .as("set by the experiment file").hasSize(1);
   }
 
   @Test

@@ -319,6 +319,7 @@ final class CellAssembly {
       EnoughWrites.mark(results).ifPresent(all::add);
     }
     Cell cell = studies.record(cell(counted, ledger, amplifications, space, memory, events, all), timeline);
+    hasFailed |= cell.hasMark(MarkKind.FAILED);
     return new CellResult(
         cell.withMarks(Stream.concat(cell.marks().stream(), Marks.of(cell).stream()).toList()), timeline);
   }

@@ -12,6 +12,7 @@ import org.rumbench.analysis.MetricCatalogue;
 import org.rumbench.analysis.RunFinding;
 import org.rumbench.analysis.StudyView;
 import org.rumbench.analysis.Units;
+import org.rumbench.analysis.Warnings;
 import org.rumbench.result.RunRecord;
 import org.rumbench.result.StoredRun;
 import org.rumbench.study.Studies;
@@ -73,15 +74,26 @@ public final class RunText {
     List<List<String>> columns = new ArrayList<>(List.of(headings));
     for (CellSummary summary : table.columns()) {
       List<String> column = new ArrayList<>(List.of(summary.pointName(), summary.design()));
-      table.rows().forEach(metric ->
-          column.add(summary.estimate(metric).map(each -> Units.number(each.median())).orElse("-")));
+      table.rows().forEach(metric -> column.add(value(summary, metric)));
       if (columns.size() > 1 && columns.stream().mapToInt(RunText::width).sum() + width(column) > COLUMNS) {
         text.append(sideBySide(columns)).append('\n');
         columns.subList(1, columns.size()).clear();
       }
       columns.add(column);
     }
-    return text + sideBySide(columns);
+    String warnings = Warnings.words(table.columns().stream()
+        .flatMap(summary -> table.rows().stream().filter(metric -> summary.estimate(metric).isPresent())
+            .flatMap(metric -> summary.doubts(metric).stream()))
+        .toList());
+    return text + sideBySide(columns) + (warnings.isEmpty() ? "" : "* affected by a warning: " + warnings + "\n");
+  }
+
+  private static String value(CellSummary summary, Metric metric) {
+    int repeats = summary.measured().size();
+    return summary.estimate(metric)
+        .map(each -> Units.number(each.median()) + (summary.doubts(metric).isEmpty() ? "" : "*")
+            + (each.count() < repeats ? " (" + each.count() + " of " + repeats + ")" : ""))
+        .orElse("-");
   }
 
   private static int width(List<String> column) {

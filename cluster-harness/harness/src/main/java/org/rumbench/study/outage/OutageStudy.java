@@ -30,6 +30,7 @@ import org.rumbench.study.StudyContext;
 /// ones are labelled `fault2`, `fault3` and so on.
 public final class OutageStudy implements Study {
   static final String NAME = "outage";
+  private static final int LEAST_RECOVERY_SECONDS = 5;
 
   /// Keys whose replicas differ after the cluster has settled.
   public static final MetricSpec DIVERGED_KEYS =
@@ -43,7 +44,9 @@ public final class OutageStudy implements Study {
   private static final MetricSpec LATE = timed("late-failures", "Failures after the first second", "");
   private static final MetricSpec RECOVERY = timed("recovery-time", "Recovery time", "s");
   private static final MetricSpec CATCH_UP = timed("catch-up-time", "Catch-up time", "s");
-  static final List<MetricSpec> AVAILABILITY = List.of(UNAVAILABLE, FAILED, LATE, RECOVERY, CATCH_UP);
+  private static final MetricSpec UNRECOVERED =
+      metric("unrecovered", "Nodes still down at phase end", "", Direction.ZERO, MetricKind.COUNT).ofWorstRepeat();
+  static final List<MetricSpec> AVAILABILITY = List.of(UNAVAILABLE, FAILED, LATE, UNRECOVERED, RECOVERY, CATCH_UP);
 
   /// A latency percentile that is measured in every stage of a fault.
   enum Tail {
@@ -134,19 +137,23 @@ public final class OutageStudy implements Study {
     boolean hasKeptHints = agreement == null || agreement.droppedHints() == 0;
     for (int index = 0; index < faults.outages().size(); index++) {
       Outage outage = faults.outages().get(index);
-      for (MetricValue each : values(outage, hasKeptHints)) {
+      for (MetricValue each : values(outage, hasKeptHints, agreement != null)) {
         values.add(new MetricValue(ofFault(each.metric(), index).inPhase(outage.phase()), each.value()));
       }
     }
     return values;
   }
 
-  private static List<MetricValue> values(Outage outage, boolean hasKeptHints) {
+  private static List<MetricValue> values(Outage outage, boolean hasKeptHints, boolean hasFinished) {
     List<MetricValue> values = new ArrayList<>(List.of(
         new MetricValue(UNAVAILABLE, (double) outage.silentSeconds()),
         new MetricValue(FAILED, (double) outage.failedOperations()),
         new MetricValue(LATE, (double) outage.lateFailures()),
         new MetricValue(RECOVERY, Objects.requireNonNullElse(outage.recoverySeconds(), Double.NaN))));
+    // A fault that lasts until the end of its phase leaves no time to recover.
+    if (hasFinished && outage.stages().getLast().endSecond() - outage.endSeconds() > LEAST_RECOVERY_SECONDS) {
+      values.add(new MetricValue(UNRECOVERED, outage.recoverySeconds() == null ? 1 : 0));
+    }
     if (hasKeptHints) {
       values.add(new MetricValue(CATCH_UP, Objects.requireNonNullElse(outage.catchUpSeconds(), Double.NaN)));
     }

@@ -43,7 +43,7 @@ public final class PartitionStudy implements Study {
   static final MetricSpec CONTESTED = count("contested-keys", "Keys written on both sides", Direction.NONE);
   static final MetricSpec SIBLINGS = count("sibling-keys", "Keys with siblings", Direction.NONE);
   static final MetricSpec LOST = count("lost-writes", "Lost writes", Direction.ZERO).ofWorstRepeat();
-  static final MetricSpec OVERTAKEN = count("overtaken-writes", "Overtaken writes", Direction.ZERO).ofWorstRepeat();
+  static final MetricSpec OVERTAKEN = count("overtaken-writes", "Overtaken writes", Direction.LOWER).ofWorstRepeat();
   static final MetricSpec MISSING = count("missing-writes", "Missing writes", Direction.ZERO).ofWorstRepeat();
   static final MetricSpec UNCHECKED = count("unchecked-keys", "Unchecked keys", Direction.NONE);
 

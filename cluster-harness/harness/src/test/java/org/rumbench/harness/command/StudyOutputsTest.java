@@ -24,8 +24,11 @@ import org.rumbench.analysis.Units;
 import org.rumbench.harness.machine.Home;
 import org.rumbench.harness.plan.Plugins;
 import org.rumbench.harness.run.ExperimentRun;
+import org.rumbench.result.Cell;
 import org.rumbench.result.FaultOutcome;
 import org.rumbench.result.GoldenRun;
+import org.rumbench.result.MetricSpec;
+import org.rumbench.result.MetricValue;
 import org.rumbench.result.Outage;
 import org.rumbench.result.RunStore;
 import org.rumbench.result.Split;
@@ -60,13 +63,44 @@ class StudyOutputsTest {
     System.setProperty("java.class.path", classPath);
   }
 
-  @Test
-  void oneServiceLineIsEnough() throws IOException, InterruptedException {
+  /// Fails on every cell.
+  public static final class BrokenStudy implements Study {
+    @Override
+    public String name() {
+      return "broken";
+    }
+
+    @Override
+    public List<MetricSpec> metrics() {
+      return List.of();
+    }
+
+    @Override
+    public List<MetricValue> derive(Cell cell, Map<String, Double> observations) {
+      throw new IllegalStateException("a bug");
+    }
+  }
+
+  private Path serviceJar(Class<? extends Study> study) throws IOException {
     Path jar = directory.resolve("study.jar");
     try (JarOutputStream out = new JarOutputStream(Files.newOutputStream(jar))) {
       out.putNextEntry(new ZipEntry("META-INF/services/" + Study.class.getName()));
-      out.write(CopiesStudy.class.getName().getBytes(StandardCharsets.UTF_8));
+      out.write(study.getName().getBytes(StandardCharsets.UTF_8));
     }
+    return jar;
+  }
+
+  @Test
+  void aBrokenStudyCostsNoOtherResult() throws IOException {
+    Plugins.add(serviceJar(BrokenStudy.class).toString());
+    Path run = GoldenRun.unpack("node-loss", directory);
+    assertThat(command(0, "results", "show", run)).containsPattern("Nodes still down at phase end +0");
+    assertThat(command(0, "compare", run, run)).contains("no change");
+  }
+
+  @Test
+  void oneServiceLineIsEnough() throws IOException, InterruptedException {
+    Path jar = serviceJar(CopiesStudy.class);
     Path file = Files.writeString(directory.resolve("copies.yaml"), EXPERIMENT);
     Path run = directory.resolve("run");
     ByteArrayOutputStream terminal = new ByteArrayOutputStream();
