@@ -14,7 +14,7 @@ settings:
   cluster: {storageThreads: 4, ownBackgroundThreads: true}
   read: {arrival: closed, inFlight: 64, seconds: 3, extraSeconds: 0}
   max: {seconds: 5, extraSeconds: 0}
-  run: {seconds: 5, commonShare: 0.2}
+  run: {seconds: 12, commonShare: 0.2}
 phases: [read, max, run]
 points:
   cluster-1000: {settings: {target: embedded, workload.ycsb.fieldlength: 1000}}

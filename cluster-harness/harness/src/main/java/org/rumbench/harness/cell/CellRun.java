@@ -170,7 +170,9 @@ final class CellRun {
         // Drivers that share a load divide each rate among them. So this asks each for a share of its own maximum, and all
         // together for that share of the sum.
         closedRate = record.sustainedOperationsPerSecond() * share.drivers();
-        baseRate = baseRate > 0 ? baseRate : CommonRate.baseOf(closedRate);
+        if (baseRate == 0 && CommonRate.basePhase(settings, order.phases()).orElseThrow().equals(plan)) {
+          baseRate = CommonRate.baseOf(closedRate);
+        }
       }
       tell(record);
       keep(stage, sampler, assembly);

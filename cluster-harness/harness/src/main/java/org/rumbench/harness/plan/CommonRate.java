@@ -2,12 +2,13 @@ package org.rumbench.harness.plan;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import org.rumbench.harness.UserException;
 
 /// Offered rates that are equal for all designs and repeats of a sweep point: fractions of one base rate.
 ///
-/// Unless it is set, the base rate is the throughput of the first closed loop measured at that point. This needs no
+/// Unless it is set, the base rate is the throughput of the first cell at that point in its [#basePhase]. This needs no
 /// calibration run, and reflects the target, the workload and a warm JVM. It is rounded coarsely, so that runs on one
 /// machine usually agree.
 public final class CommonRate {
@@ -22,6 +23,12 @@ public final class CommonRate {
   /// The base rate for a throughput: the nearest of ... 500, 1,000, 2,000, 4,000 ... on a logarithmic scale.
   public static double baseOf(double operationsPerSecond) {
     return Math.scalb(1000.0, Math.getExponent(Math.max(1, operationsPerSecond) * Math.sqrt(2) / 1000));
+  }
+
+  /// The closed loop that gives the base rate: the last one before a common rate follows.
+  public static Optional<PhasePlan> basePhase(Configuration settings, List<PhasePlan> phases) {
+    return phases.stream().dropWhile(phase -> !phase.isClosed(settings)).takeWhile(phase -> !applies(settings, phase))
+        .filter(phase -> phase.isClosed(settings)).reduce((_, later) -> later);
   }
 
   /// Whether a phase is an open loop with a common rate, even if an explicit rate overrides its fraction.

@@ -36,7 +36,8 @@ final class ChosenRates {
     Configuration configuration = apply(planned).configuration();
     List<PhasePlan> common =
         planned.phases().stream().filter(phase -> CommonRate.applies(configuration, phase)).toList();
-    Optional<Phase> closed = cell.phases().stream().filter(Phase::isMeasured).filter(Phase::isClosedLoop).findFirst();
+    Optional<Phase> closed =
+        CommonRate.basePhase(configuration, planned.phases()).flatMap(phase -> cell.phase(phase.name()));
     if (common.isEmpty() || closed.isEmpty() || !cell.isComplete()) {
       return Optional.empty();
     }
@@ -55,9 +56,10 @@ final class ChosenRates {
       if (planned.sweep().isEmpty()) {
         settings.put(CommonRate.BASE, text);
       }
-      return note(String.format(Locale.ROOT,
-          "offered rate: %,.0f op/s%s for all designs, chosen from %s; repeat it with --set %s=%s", rate,
-          common.size() > 1 ? " and up" : "", cell.id(), CommonRate.BASE, text));
+      // With several points, --set would give them all this one's rate.
+      String hint = planned.sweep().isEmpty() ? "repeat it with --set" : "this point has";
+      return note(String.format(Locale.ROOT, "offered rate: %,.0f op/s%s for all designs, chosen from %s; %s %s=%s",
+          rate, common.size() > 1 ? " and up" : "", cell.id(), hint, CommonRate.BASE, text));
     }
     return rate <= MAX_UTILIZATION * throughput
         ? Optional.empty()

@@ -89,6 +89,17 @@ class CommonRateTest {
   }
 
   @Test
+  void theMixedLoopChoosesRatherThanTheReadOnlyOneAndForItsPointAlone() throws IOException {
+    PlannedCell cell = ExperimentPlan
+        .of(ExperimentFile.find("larger-than-memory", HOME.experiments()), Map.of(), Engines.all()).cells().getFirst();
+    Cell measured = RunStore.load(GoldenRun.unpack("versioning-cost", directory)).record().cells().getFirst();
+
+    assertThat(CommonRate.basePhase(cell.configuration(), cell.phases()).orElseThrow().name()).isEqualTo("max");
+    assertThat(new ChosenRates().onMeasured(cell, measured).orElseThrow())
+        .contains("this point has rate.base=").doesNotContain("--set");
+  }
+
+  @Test
   @Tag("deep")
   void designsAndFloorRunAtTheRecordedRate() throws IOException, InterruptedException {
     ByteArrayOutputStream terminal = new ByteArrayOutputStream();
