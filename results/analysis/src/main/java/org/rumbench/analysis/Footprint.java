@@ -11,6 +11,8 @@ import org.rumbench.result.Cell;
 import org.rumbench.result.Layer;
 import org.rumbench.result.LedgerSection;
 import org.rumbench.result.MemoryOverhead;
+import org.rumbench.result.OperationCount;
+import org.rumbench.result.OperationGroup;
 import org.rumbench.result.Phase;
 import org.rumbench.result.Ratio;
 import org.rumbench.result.RunRecord;
@@ -21,6 +23,9 @@ import org.rumbench.result.Workload;
 public final class Footprint {
   private static final List<String> GROWING_PARTS = List.of("index", "filter", "keyDirectory");
   private static final double MIB = 1 << 20;
+  /// With fewer keys per node, Bitcask's first slabs add more than a tenth to its memory per key.
+  private static final int MIN_KEYS = 25_000;
+  private static final int PAGE_BYTES = 4096;
 
   private Footprint() {}
 
@@ -32,6 +37,12 @@ public final class Footprint {
   static OptionalDouble bytesPerKey(Cell cell) {
     double recordBytes = cell.workload().keyBytes() + cell.workload().valueBytes();
     return CellValues.memory(cell, memory -> Ratio.of(growingBytes(memory) * recordBytes, (double) memory.liveBytes()));
+  }
+
+  /// Whether some cell has too few keys per node for its memory per key to hold at other sizes.
+  static boolean hasFewKeys(RunRecord run) {
+    return run.cells().stream().filter(cell -> bytesPerKey(cell).orElse(0) > 0).anyMatch(cell ->
+        dataMebibytes(cell).orElse(0) * MIB / (cell.workload().keyBytes() + cell.workload().valueBytes()) < MIN_KEYS);
   }
 
   static OptionalDouble dataMebibytes(Cell cell) {
@@ -79,10 +90,19 @@ public final class Footprint {
     if (cells.stream().allMatch(Cell::isSimulated)) {
       return "Device reads: none, the disks are simulated.";
     }
+    String end = cells.stream().allMatch(Footprint::hasOnlyStrayReads) ? ", so memory served nearly every read." : ".";
     return range(cells, Metric.DEVICE_READ::of)
         .map(size -> "Device reads in the measured phases: "
-            + (size.equals("0") ? "none, so memory served every read." : size + " MiB per cell."))
+            + (size.equals("0") ? "none, so memory served every read." : size + " MiB per cell" + end))
         .orElse("Device reads were not measured.");
+  }
+
+  /// Under one page per 1,000 reads. The kernel also counts what the JVM reads, such as classes.
+  private static boolean hasOnlyStrayReads(Cell cell) {
+    long reads = cell.phases().stream().filter(Phase::isMeasured).flatMap(phase -> phase.operations().stream())
+        .filter(count -> OperationGroup.READS.operations().contains(count.operation()))
+        .mapToLong(OperationCount::ok).sum();
+    return deviceReadMebibytes(cell).stream().anyMatch(size -> size * MIB / PAGE_BYTES < reads / 1000.0);
   }
 
   private static Optional<String> range(List<Cell> cells, Function<Cell, OptionalDouble> value) {

@@ -46,10 +46,9 @@ public final class RunFinding {
 
     String words() {
       String times = String.format(Locale.ROOT, ratio() < 10 ? "%.1f times" : "%,.0f times", ratio());
-      return high.name() + (metric.equals(Metric.ENGINE_WRITE)
+      return name(high, metric) + (metric.equals(Metric.ENGINE_WRITE)
           ? " wrote " + times + " as much as "
-          : " had " + times + " the " + Headlines.noun(metric) + " of ") + low.name()
-          + doubts(metric, List.of(high, low));
+          : " had " + times + " the " + Headlines.noun(metric) + " of ") + name(low, metric);
     }
   }
 
@@ -86,9 +85,11 @@ public final class RunFinding {
 
   /// The conditions under which the metrics hold.
   public List<String> conditions() {
-    return Stream.of(Footprint.describe(run), run.cells().stream().anyMatch(Cell::isSimulated)
-        ? "Throughput and latency come from the simulator's timing model, not from a measurement."
-        : "").filter(text -> !text.isEmpty()).toList();
+    return Stream.of(Footprint.describe(run),
+        Footprint.hasFewKeys(run) ? "With so few keys, fixed allocations inflate the memory per key." : "",
+        run.cells().stream().anyMatch(Cell::isSimulated)
+            ? "Throughput and latency come from the simulator's timing model, not from a measurement."
+            : "").filter(text -> !text.isEmpty()).toList();
   }
 
   /// The command that would give enough repeats for a ranking, if this run has too few.
@@ -127,11 +128,13 @@ public final class RunFinding {
 
   private String measured() {
     List<Metric> counts = Stream.concat(STATED_FIRST.stream().filter(metrics::contains), metrics.stream())
-        .distinct().filter(metric -> !metric.isTimed()).toList();
+        .distinct().filter(metric -> !metric.isTimed())
+        .filter(metric -> !metric.equals(Metric.MEMORY_PER_KEY) || !Footprint.hasFewKeys(run)).toList();
     List<String> clauses = counts.stream().flatMap(metric -> contrast(metric).stream()).limit(MOST_CONTRASTS)
         .map(Contrast::words).toList();
     if (clauses.isEmpty()) {
-      clauses = Stream.concat(counts.stream(), metrics.stream()).distinct().flatMap(metric -> range(metric).stream())
+      clauses = Stream.concat(counts.stream(), metrics.stream().filter(Metric::isTimed))
+          .flatMap(metric -> range(metric).stream())
           .limit(summaries.size() == 1 ? MOST_CONTRASTS : 1).toList();
     }
     return clauses.isEmpty() ? "" : "In this run " + String.join(", and ", clauses) + ".";
@@ -157,10 +160,11 @@ public final class RunFinding {
     String low = Units.format(value(sorted.getFirst(), metric), metric.unit(), Units::number);
     String high = Units.format(value(sorted.getLast(), metric), metric.unit(), Units::number);
     String values = low.equals(high)
-        ? " came to " + low
-        : " ranged from " + low + " for " + sorted.getFirst().name() + " to " + high + " for " + sorted.getLast().name();
+        ? " came to " + low + doubts(metric, sorted)
+        : " ranged from " + low + " for " + name(sorted.getFirst(), metric) + " to " + high + " for "
+            + name(sorted.getLast(), metric);
     boolean isModelled = metric.isTimed() && sorted.getFirst().shown().isSimulated();
-    return Optional.of((isModelled ? "modelled " : "") + Headlines.noun(metric) + values + doubts(metric, sorted));
+    return Optional.of((isModelled ? "modelled " : "") + Headlines.noun(metric) + values);
   }
 
   /// A sentence on the ranking in a metric, with `{}` in place of the metric.
@@ -214,6 +218,10 @@ public final class RunFinding {
     return nouns.size() < 2
         ? String.join("", nouns)
         : String.join(", ", nouns.subList(0, nouns.size() - 1)) + " and " + nouns.getLast();
+  }
+
+  private static String name(CellSummary summary, Metric metric) {
+    return summary.name() + doubts(metric, List.of(summary));
   }
 
   private static String doubts(Metric metric, List<CellSummary> summaries) {

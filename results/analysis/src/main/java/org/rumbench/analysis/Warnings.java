@@ -24,7 +24,7 @@ public final class Warnings {
   private static final Set<String> NEED_OVERWRITES = Set.of("engine-write", "engine-write-burst", "cluster-write",
       "storage-write", "table-write", "table-read", "file-reads", "file-bytes", "read-sources", "read-blocks",
       "read-bytes", "engine-space", "engine-space-peak", "cluster-space", "write-over-forecast",
-      "write-over-cleaning-cost");
+      "write-over-cleaning-cost", "memory-per-key");
 
   private Warnings() {}
 

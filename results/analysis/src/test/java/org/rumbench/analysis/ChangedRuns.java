@@ -13,6 +13,7 @@ import org.rumbench.result.MarkKind;
 import org.rumbench.result.MetricSpec;
 import org.rumbench.result.MetricValue;
 import org.rumbench.result.Phase;
+import org.rumbench.result.ProcessUse;
 import org.rumbench.result.Provenance;
 import org.rumbench.result.RunRecord;
 import org.rumbench.result.StudyResult;
@@ -110,5 +111,14 @@ final class ChangedRuns {
     return RunRecord.sealed(run.id(), new Provenance(commit, of.isDirty(), of.seed(), host, of.cpu(), of.cores(),
         of.memoryBytes(), of.kernel(), of.filesystem(), of.javaVersion(), of.jvmFlags(), configuration, of.startTime(),
         commandLine, of.cache(), of.cellOrder(), ""), run.experiment(), run.floor(), run.cells());
+  }
+
+  /// The cell with so many bytes read from the device in each phase.
+  static Cell deviceReads(Cell cell, long bytes) {
+    return with(cell, cell.isSimulated(), cell.workload(), cell.phases().stream().map(phase -> new Phase(
+        phase.name(), phase.arrival(), phase.beginSeconds(), phase.durationSeconds(), phase.targetOperationsPerSecond(),
+        phase.achievedOperationsPerSecond(), phase.offeredOperations(), phase.operations(), phase.latencies(),
+        phase.background(), phase.updateReads(), phase.steadyRate(), phase.answeredInWindow(),
+        new ProcessUse(1, null, null, bytes, null), phase.staleness())).toList());
   }
 }

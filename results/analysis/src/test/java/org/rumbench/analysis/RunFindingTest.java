@@ -14,6 +14,8 @@ import org.rumbench.result.Amplification;
 import org.rumbench.result.Cell;
 import org.rumbench.result.GoldenRun;
 import org.rumbench.result.Layer;
+import org.rumbench.result.Mark;
+import org.rumbench.result.MarkKind;
 import org.rumbench.result.RunFixture;
 import org.rumbench.result.RunRecord;
 import org.rumbench.result.RunStore;
@@ -63,5 +65,31 @@ class RunFindingTest {
     assertThat(Metric.MEMORY_FIXED.of(cell).orElseThrow() * 3 * (1 << 20))
         .isCloseTo((double) (parts.getOrDefault("memtable", 0L) + parts.getOrDefault("cache", 0L)), within(1.0));
     assertThat(Footprint.describe(run)).endsWith("none, so memory served every read.");
+  }
+
+  @Test
+  void aWarningFollowsTheNameOfItsOwnDesign() throws IOException {
+    RunRecord run = ChangedRuns.cells(run(1, "leveled", "bitcask"), cell -> cell.design().equals("leveled")
+        ? cell.withMarks(List.of(new Mark(MarkKind.NOT_STEADY, "amplification: few overwrites"))) : cell);
+    assertThat(new RunFinding(run).lead()).contains("leveled (not steady) wrote").doesNotContain("bitcask (");
+  }
+
+  @Test
+  void memoryPerKeyIsQuotedOnlyWithEnoughKeys() throws IOException {
+    RunFinding small = new RunFinding(RunStore.load(GoldenRun.unpack("node-loss", root)).record());
+    RunFinding large = new RunFinding(run(1, "leveled"));
+    assertThat(small.lead()).doesNotContain("memory per key");
+    assertThat(small.conditions()).anyMatch(text -> text.contains("few keys"));
+    assertThat(large.lead()).contains("memory per key");
+    assertThat(large.conditions()).noneMatch(text -> text.contains("few keys"));
+  }
+
+  @Test
+  void strayDeviceReadsDoNotHideThatMemoryServedTheReads() throws IOException {
+    RunRecord run = run(1, "leveled");
+    assertThat(Footprint.describe(ChangedRuns.cells(run, cell -> ChangedRuns.deviceReads(cell, 4096))))
+        .endsWith("so memory served nearly every read.");
+    assertThat(Footprint.describe(ChangedRuns.cells(run, cell -> ChangedRuns.deviceReads(cell, 1 << 20))))
+        .endsWith("MiB per cell.");
   }
 }

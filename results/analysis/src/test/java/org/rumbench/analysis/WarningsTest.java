@@ -51,8 +51,9 @@ class WarningsTest {
 
   @Test
   void tooFewOverwritesAffectOnlyAmplification() throws IOException {
-    assertThat(affected(marked(MarkKind.NOT_STEADY, "amplification: phase max ended by time")))
-        .containsExactly(Metric.ENGINE_WRITE);
+    Cell cell = marked(MarkKind.NOT_STEADY, "amplification: phase max ended by time");
+    assertThat(affected(cell)).containsExactly(Metric.ENGINE_WRITE);
+    assertThat(Warnings.on(cell, Metric.MEMORY_PER_KEY)).containsExactly(MarkKind.NOT_STEADY);
   }
 
   @Test

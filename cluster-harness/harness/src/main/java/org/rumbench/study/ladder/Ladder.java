@@ -67,6 +67,12 @@ record Ladder(List<Step> steps, double percentile, double targetNanos) {
     return steps.stream().anyMatch(step -> step.rate < highest && judge(step) == Verdict.MISSED);
   }
 
+  /// Whether a step above [#rateAtTarget] has too few samples to be judged.
+  boolean hasHigherUnjudged() {
+    double highest = rateAtTarget().orElse(Double.POSITIVE_INFINITY);
+    return steps.stream().anyMatch(step -> step.rate > highest && judge(step) == Verdict.TOO_FEW_SAMPLES);
+  }
+
   /// Whether latencies within the target can leave enough operations unanswered at a step's end to count as overload.
   boolean hasShortSteps() {
     return steps.stream()

@@ -74,6 +74,8 @@ final class LadderView {
 
   private static String caveats(List<CellSummary> summaries) {
     return caveat(summaries, "Missed the target at a lower rate", each -> ladders(each).anyMatch(Ladder::hasLowerMiss))
+        + caveat(summaries, "Too few samples to judge a higher rate",
+            each -> ladders(each).anyMatch(Ladder::hasHigherUnjudged))
         + caveat(summaries, "Never overloaded, so the limit may be higher", each -> !each.isOverloaded())
         + (summaries.stream().flatMap(LadderView::ladders).anyMatch(Ladder::hasShortSteps)
             ? " These rates may be too low: steps should last 100 times the target." : "")

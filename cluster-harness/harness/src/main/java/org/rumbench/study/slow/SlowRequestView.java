@@ -12,6 +12,7 @@ import java.util.stream.Stream;
 import org.rumbench.analysis.CellSummary;
 import org.rumbench.analysis.Metric;
 import org.rumbench.analysis.StudyView;
+import org.rumbench.analysis.Warnings;
 import org.rumbench.cluster.trace.LatencyCause;
 import org.rumbench.result.MetricSpec;
 import org.rumbench.result.Phase;
@@ -34,7 +35,8 @@ final class SlowRequestView {
       List<StudyView.Bar> bars =
           summaries.stream().map(summary -> bar(summary, phase)).filter(bar -> !bar.parts().isEmpty()).toList();
       if (!bars.isEmpty()) {
-        finding = "Largest part of the slowest 1 % of requests in phase " + phase + ": " + largestParts(bars) + ".";
+        finding = "Largest part of the slowest 1 % of requests in phase " + phase + ": " + largestParts(bars) + "."
+            + summaries.stream().map(summary -> caveats(summary, phase)).collect(Collectors.joining());
         blocks.add(new StudyView.Stacks(title + ": mean response time by cause", "ms", bars));
       }
       blocks.add(table(title, summaries, phase, Stream.of(SlowRequestStudy.REQUESTS, SlowRequestStudy.MEAN,
@@ -50,6 +52,17 @@ final class SlowRequestView {
             ? "Simulated times are modelled, with no engine CPU time or GC pauses."
             : "Driver queue and event loop time include waiting for a free CPU.")));
     return new StudyView(SlowRequestStudy.NAME, "Why was it slow?", finding, false, blocks);
+  }
+
+  /// The warnings on a design's split, and the requests that it omits, which may well be the slowest.
+  private static String caveats(CellSummary summary, String phase) {
+    // Overload does not invalidate the split, but explains it; so these are the warnings on the phase's latency.
+    String warnings = Warnings.words(summary.doubts(Metric.READ_P99.in(phase)));
+    long failed = summary.measured().stream().flatMap(cell -> cell.phase(phase).stream())
+        .mapToLong(Phase::notOkOperations).sum();
+    String text = Stream.of(warnings, failed == 0 ? "" : String.format(Locale.ROOT, "%,d failed requests omitted", failed))
+        .filter(part -> !part.isEmpty()).collect(Collectors.joining(", "));
+    return text.isEmpty() ? "" : " Warning for " + summary.name() + ": " + text + ".";
   }
 
   private static StudyView.MetricTable table(

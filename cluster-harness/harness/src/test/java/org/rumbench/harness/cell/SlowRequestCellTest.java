@@ -14,12 +14,19 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.rumbench.analysis.CellSummary;
+import org.rumbench.analysis.StudyView;
 import org.rumbench.harness.plan.Engines;
 import org.rumbench.harness.plan.ExperimentFile;
 import org.rumbench.harness.plan.ExperimentPlan;
 import org.rumbench.harness.plan.PlannedCell;
 import org.rumbench.result.Cell;
+import org.rumbench.result.GoldenRun;
+import org.rumbench.result.Mark;
+import org.rumbench.result.MarkKind;
 import org.rumbench.result.MetricValue;
+import org.rumbench.result.RunStore;
+import org.rumbench.study.slow.SlowRequestStudy;
 
 /// Plants a cause in a simulated cell and expects the slow-request study to name it.
 class SlowRequestCellTest {
@@ -126,6 +133,26 @@ class SlowRequestCellTest {
   void splitsNeitherClosedLoopsNorTooFewRequests() throws IOException {
     assertThat(cell("run.arrival=closed,run.operations=100").studyResults()).doesNotContainKey("slow");
     assertThat(metrics(cell("run.operations=999"))).isEqualTo(Map.of("slow.requests", 9.0));
+  }
+
+  @Test
+  void countsACorrectNotFound() throws IOException {
+    Cell cell = cell("run.seconds=2,run.operations=1200",
+        "workload.ycsb.updateproportion=0,workload.ycsb.deleteproportion=0.5");
+
+    assertThat(cell.phases().getLast().operations()).anyMatch(count -> count.notFound() > 100);
+    assertThat(value(cell, "requests")).isEqualTo(12);
+  }
+
+  @Test
+  void theFindingNamesWarningsAndFailedRequests() throws IOException {
+    Cell cell = cell("run.seconds=2,faults=kill node=0 at=1.5 for=0.3;kill node=1 at=1.5 for=0.3")
+        .withMarks(List.of(new Mark(MarkKind.DISTURBED, "phase run: busy")));
+    StudyView view = new SlowRequestStudy().present(RunStore.load(GoldenRun.unpack("node-loss", directory)),
+        List.of(new CellSummary(cell.design(), cell.sweep(), List.of(cell))));
+
+    assertThat(view.finding()).endsWith("Warning for bitcask: disturbed, "
+        + cell.phases().getLast().notOkOperations() + " failed requests omitted.");
   }
 
   /// Real time, so this asserts only that the parts which every synced write has are measured.

@@ -78,6 +78,9 @@ class LadderStudyTest {
   void tooFewSamplesAreNeitherMetNorMissed() {
     assertThat(ladder(step(999, 1, 0, 1), step(2000, 11, 0, 1)).rateAtTarget()).isEmpty();
     assertThat(ladder(step(2000, 11, 0, 1)).rateAtTarget()).contains(0.0);
+    Ladder.Step brief = new Ladder.Step(2000, step(999, 1, 0, 1).phase());
+    assertThat(ladder(step(1000, 1, 0, 1), brief).hasHigherUnjudged()).isTrue();
+    assertThat(ladder(brief, step(3000, 1, 0, 1)).hasHigherUnjudged()).isFalse();
   }
 
   @Test
