@@ -126,7 +126,7 @@ public final class ReportPage {
     return plan == null
         ? List.of()
         : List.of(plan.stream().filter(line -> line.matches("(workload|records|target): .*"))
-            .map(line -> line.substring(line.indexOf(": ") + 2).replaceAll("; records chosen [a-z-]+|, storage [a-z]+|; [0-9,]+ .?B with keys", ""))
+            .map(line -> line.substring(line.indexOf(": ") + 2).replaceAll("; records chosen [a-z-]+|, storage [a-z-]+|; [0-9,]+ .?B with keys", ""))
             .collect(Collectors.joining(" · ")));
   }
 

@@ -36,7 +36,8 @@ final class MemoryView {
         .filter(each -> each.estimate(MemoryStudy.CACHE).isPresent()).toList();
     List<StudyView.Block> blocks = new ArrayList<>();
     if (!measured.isEmpty()) {
-      blocks.add(new StudyView.Stacks("Memory per node", "MiB", measured.stream().map(MemoryView::bar).toList()));
+      blocks.add(new StudyView.Stacks(
+          "Memory per node after the first phase", "MiB", measured.stream().map(MemoryView::bar).toList()));
     }
     byPoint.forEach((point, columns) -> blocks.add(
         StudyView.MetricTable.of("Memory and device reads" + (point.isEmpty() ? "" : ": " + point), columns, rows)));
@@ -53,7 +54,7 @@ final class MemoryView {
 
   private static String fit(List<CellSummary> summaries) {
     List<String> over = summaries.stream().filter(each -> value(each, MemoryStudy.EXCESS) > 0)
-        .map(each -> String.format(Locale.ROOT, "%s was over budget at %.2f MiB", each.name(),
+        .map(each -> String.format(Locale.ROOT, "%s was over budget with a peak of %.2f MiB", each.name(),
             value(each, MemoryStudy.BUDGET) + value(each, MemoryStudy.EXCESS)))
         .toList();
     String verdict = over.isEmpty()

@@ -17,6 +17,7 @@ public final class BudgetOptions {
   private static final long MAX_SCALED_BYTES = 512L << 20;
 
   private static final String BLOCK_CACHE = "blockCacheBytes";
+  private static final String IMMUTABLES = "maxImmutableMemtables";
 
   private BudgetOptions() {}
 
@@ -33,6 +34,10 @@ public final class BudgetOptions {
     }
     if (defaults.texts().containsKey(BLOCK_CACHE)) {
       options.put(BLOCK_CACHE, "160k");
+    }
+    // Arenas are kept for reuse, so one burst of writes would otherwise take half the budget for good.
+    if (defaults.texts().containsKey(IMMUTABLES)) {
+      options.put(IMMUTABLES, Long.toString(Math.min(2, defaults.longOf(IMMUTABLES))));
     }
     return Collections.unmodifiableMap(options);
   }
