@@ -12,6 +12,7 @@ import org.jspecify.annotations.Nullable;
 import org.rumbench.harness.UserException;
 import org.rumbench.harness.plan.Assignment.Layer;
 import org.rumbench.result.Goal;
+import org.rumbench.workload.OperationMix;
 
 /// Enforces the rule that every value given takes effect on at least one cell, or the plan names its key.
 ///
@@ -77,7 +78,17 @@ final class KeyEffects {
     }
     keys.forEach((reason, names) ->
         notices.add(String.join(", ", names) + (names.size() == 1 ? " has" : " have") + " no effect: " + reason));
+    points.stream().flatMap(point -> point.assignments().stream().filter(each -> isRescaled(each, point)))
+        .map(Assignment::key).distinct().forEach(key -> notices.add(
+            key + " is rescaled, because the proportions do not add up to 1; set the others too"));
     return List.copyOf(notices);
+  }
+
+  /// Whether a proportion that reads as a fraction runs as another one. A value above 1 is evidently a weight.
+  private static boolean isRescaled(Assignment value, PlannedPoint point) {
+    OperationMix mix = point.workload().mix();
+    return WorkloadSettings.operationOf(value.key())
+        .filter(type -> mix.of(type) <= 1 && Math.abs(mix.of(type) - mix.shareOf(type)) > 0.005).isPresent();
   }
 
   private static @Nullable String perRun(Assignment value, Configuration base) {

@@ -10,8 +10,10 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
+import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.rumbench.engine.EngineFactory;
 import org.rumbench.harness.UserException;
@@ -22,6 +24,7 @@ import org.rumbench.result.Goal;
 final class Planner {
   private static final int MAX_CELLS = 10_000;
   private static final int MAX_REPEATS = 1_000;
+  private static final int LARGE_SWEEP_POINTS = 100;
   private static final String SEED = "workload.seed";
 
   private final ExperimentFile experiment;
@@ -134,11 +137,19 @@ final class Planner {
           .flatMap(head -> values.stream().map(value -> Stream.concat(head.stream(), Stream.of(value)).toList()))
           .toList();
     }
-    return combinations.stream().map(swept -> {
+    List<Integer> order = new ArrayList<>(IntStream.range(0, combinations.size()).boxed().toList());
+    if (order.size() > LARGE_SWEEP_POINTS) {
+      // In sweep order, thousands of valid points may precede the first one with an invalid value.
+      Collections.shuffle(order, new SplittableRandom(0));
+    }
+    SortedMap<Integer, PlannedPoint> points = new TreeMap<>();
+    for (int index : order) {
+      List<Assignment> swept = combinations.get(index);
       SortedMap<String, String> label = Assignment.texts(swept);
       label.replaceAll((key, text) -> experiment.aliases().containsKey(key) ? text : settings.checked(key, text, key));
-      return point(label, designs, experiment.phases(), swept);
-    }).toList();
+      points.put(index, point(label, designs, experiment.phases(), swept));
+    }
+    return List.copyOf(points.values());
   }
 
   private List<PlannedPoint> namedPoints(List<String> designs) {

@@ -14,7 +14,8 @@ final class PointChecks {
   private static final Map<String, Integer> MAX_NODES = Map.of("embedded", 128, "simulated", 512);
 
   private static final List<String> INT_KEYS = List.of("load.inFlight", "cluster.virtualNodes", "cluster.eventLoops",
-      "cluster.storageThreads", "cluster.backgroundThreads", "cluster.maxRecordBytes", "jvm.heapMiB");
+      "cluster.storageThreads", "cluster.backgroundThreads", "cluster.maxRecordBytes", "cluster.replicas",
+      "cluster.timeoutMillis", "jvm.heapMiB");
 
   private final List<EngineFactory> factories;
   private final Map<String, String> baselines;
@@ -25,9 +26,18 @@ final class PointChecks {
     this.baselines = baselines;
   }
 
+  /// Refuses values that overflow an int. It must run before other settings are derived from them.
+  static void checkIntegers(Configuration settings, List<PhasePlan> phases) {
+    INT_KEYS.forEach(key -> checkLimit(settings, key, Integer.MAX_VALUE, ""));
+    for (PhasePlan phase : phases) {
+      for (String field : List.of(".seconds", PhasePlan.EXTRA, ".inFlight", ".burst")) {
+        checkLimit(settings, phase.name() + field, Integer.MAX_VALUE, "");
+      }
+    }
+  }
+
   void check(PlannedPoint point) {
     Configuration settings = point.configuration();
-    INT_KEYS.forEach(key -> checkLimit(settings, key, Integer.MAX_VALUE, ""));
     checkAtMost(settings, "cluster.readQuorum", "cluster.replicas", " (N)");
     checkAtMost(settings, "cluster.writeQuorum", "cluster.replicas", " (N)");
     if (!settings.text(Settings.TARGET).equals("engine")) {
@@ -79,9 +89,6 @@ final class PointChecks {
     boolean hasThroughput = false;
     for (PhasePlan phase : point.phases()) {
       String name = phase.name();
-      for (String field : List.of(".seconds", PhasePlan.EXTRA, ".inFlight", ".burst")) {
-        checkLimit(settings, name + field, Integer.MAX_VALUE, "");
-      }
       if (settings.booleanOf(name + PhasePlan.REOPEN) && !settings.text(Settings.TARGET).equals("engine")) {
         throw new UserException(name + PhasePlan.REOPEN
             + " is true, but only a bare engine can be reopened; set target=engine, or leave it out");

@@ -40,6 +40,7 @@ final class Precedence {
     Map<String, String> given = layers(assignments, Layer.COMMAND_LINE, Layer.COMMAND_LINE);
     Map<String, String> explicit = layers(assignments, Layer.SETTINGS, Layer.COMMAND_LINE);
     Configuration merged = new Configuration(settings.effective(List.of(explicit)));
+    PointChecks.checkIntegers(merged, experiment.phases());
     Map<String, String> derived = given.containsKey(WorkloadSettings.SPEC)
         ? workloads.fromFile(merged, fixed.keySet(), overrides.keySet())
         : workloads.fromFile(merged, Set.of(), explicit.keySet());

@@ -14,6 +14,7 @@ import java.util.SplittableRandom;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -116,6 +117,11 @@ class KeyEffectsTest {
       settings: {cluster.nodes: 1000} | line 2: cluster.nodes is 1,000, above the limit
       settings: {target: simulated, cluster.nodes: 1000} | above the limit
       settings: {max.inFlight: 9999999999} | line 2: max.inFlight is 9,999,999,999, above the limit
+      settings: {cluster.replicas: 9999999999, cluster.level: all} | line 2: cluster.replicas is 9,999,999,999
+      settings: {cluster.timeoutMillis: 9999999999} | line 2: cluster.timeoutMillis is 9,999,999,999
+      settings: {cluster.nodes: 20}, sweep: {cluster.replicas: [3, 17]} | line 2: cluster.replicas is 17, outside
+      sweep: {cluster.virtualNodes: [64, 8192]} | line 2: cluster.virtualNodes is 8192, outside
+      settings: {target: simulated, cluster.maxRecordBytes: 2MiB} | line 2: cluster.maxRecordBytes is 2097152
       repeats: 9999999999 | line 2: run.repeats is 9,999,999,999, above the limit of 1,000
       """)
   void whatWouldBeMislabelledOrCannotRunIsRefused(String fields, String message) {
@@ -140,6 +146,27 @@ class KeyEffectsTest {
         "load.inFlight").map(key -> key + ": [1, 2, 3, 4, 5, 6, 7, 8, 9, 10]").collect(Collectors.joining(", "));
 
     plans.assertRefused(leveled("sweep: {" + sweep + "}"), "1,000,000 cells");
+  }
+
+  @Test
+  void rescaledProportionIsNamed() throws IOException {
+    String key = "workload.ycsb.readproportion";
+
+    assertThat(plans.of(leveled("sweep: {" + key + ": [0.1, 0.9]}")).notices())
+        .singleElement().asString().startsWith(key + " is rescaled");
+    assertThat(plans.of(leveled("settings: {" + key + ": 0.9, workload.ycsb.updateproportion: 0.1}")).notices())
+        .isEmpty();
+    assertThat(plans.of(leveled("name: x"), key + "=0.9").notices()).isEmpty();
+  }
+
+  @Test
+  void largeSweepIsCheckedOutOfOrderButRunsInOrder() throws IOException {
+    List<String> values = IntStream.rangeClosed(1, 120).mapToObj(Integer::toString).toList();
+
+    assertThat(Plans.values(plans.of(leveled("sweep: {max.seconds: " + values + "}")), "max.seconds"))
+        .isEqualTo(values);
+    assertThatThrownBy(() -> plans.of(leveled("sweep: {cluster.readQuorum: " + values + "}")))
+        .hasMessageContaining("above cluster.replicas").hasMessageNotContaining("readQuorum is 4,");
   }
 
   /// A key, and the cells that read it.
