@@ -99,7 +99,7 @@ goals:
     againstDesign: rocksdb-leveled
     figure: max-throughput
     atLeast: 2
-  - {name: write amplification before collection, point: put-4096, designs: [wisckey], figure: engine-write-load, of: value, atMost: 1.1}
+  - {name: write amplification before value-log GC, point: put-4096, designs: [wisckey], figure: engine-write-load, of: value, atMost: 1.1}
   - {name: settled space after three overwrites, point: overwrite, designs: [wisckey], figure: engine-space, of: value, atMost: 1.5}
   - {name: write amplification of them, point: overwrite, designs: [wisckey], figure: engine-write, of: value, atMost: 2.5}
   - {name: "cold scan of 4 KiB values, ahead", point: scan-ahead, designs: [wisckey], againstPoint: scan-plain, figure: max-throughput, atLeast: 3}

@@ -251,11 +251,19 @@ final class AmplificationSection {
       for (StallTotal each : totals == null ? List.<StallTotal>of() : totals) {
         if (each.stallCount() > 0) {
           table.row(view.name(summary),
-              List.of(each.cause(), Text.count(each.stallCount()), Text.number(each.stallSeconds())));
+              List.of(stallCause(each.cause()), Text.count(each.stallCount()), Text.number(each.stallSeconds())));
         }
       }
     }
     return table.isEmpty() ? "" : table.html();
+  }
+
+  private static String stallCause(String stored) {
+    return switch (stored) {
+      case "debt" -> "compaction backlog";
+      case "collections" -> "value-log GC backlog";
+      default -> stored;
+    };
   }
 
   private static String shapes(View view) {
@@ -290,6 +298,10 @@ final class AmplificationSection {
   }
 
   private static String title(String purpose) {
-    return purpose.toLowerCase(Locale.ROOT).replace('_', ' ');
+    return switch (purpose) {
+      case "GARBAGE_COLLECTION" -> "value-log GC";
+      case "COLLECTION_LOOKUP" -> "value-log GC lookup";
+      default -> purpose.toLowerCase(Locale.ROOT).replace('_', ' ');
+    };
   }
 }

@@ -171,7 +171,8 @@ final class SummarySection {
   private static String marks(View view) {
     Table table = new Table("Warnings", List.of("cell", "warning", "reason"));
     view.run().cells().forEach(cell -> cell.marks().forEach(mark ->
-        table.row(cell.id(), List.of(name(mark.kind()), mark.reason()))));
+        table.row(cell.id(),
+            List.of(name(mark.kind()), mark.reason().replace("rate of phase ", "throughput of phase ")))));
     long count = view.run().cells().stream().mapToLong(cell -> cell.marks().size()).sum();
     return count == 0
         ? Page.paragraph("note", "No warnings.")

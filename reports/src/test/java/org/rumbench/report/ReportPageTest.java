@@ -157,6 +157,17 @@ final class ReportPageTest {
         .doesNotContain("class=\"value first");
   }
 
+  @Test
+  void anUnsteadyClosedLoopIsReportedAsThroughput(@TempDir Path root) throws IOException {
+    RunRecord run = RunFixture.write(new RunStore(root),
+        new RunFixture.Plan("unsteady", 1, DESIGNS, "", List.of(), 8, 4, 200, "", "")).record();
+    List<Cell> cells = run.cells().stream()
+        .map(cell -> cell.withMarks(List.of(new Mark(MarkKind.NOT_STEADY, "rate of phase max: a drift")))).toList();
+    String page = ReportPage.render(
+        new RunRecord(1, run.id(), run.provenance(), run.experiment(), run.floor(), cells, ""), List.of(), Map.of());
+    assertThat(page).contains("throughput of phase max: a drift");
+  }
+
   /// The part of one driver looks like a run, but its rates are those of a share. The driver stands in a table of its own.
   @Test
   void aShareOfALoadRanksNothingAndNamesItsDriver(@TempDir Path root) throws IOException {

@@ -40,6 +40,6 @@ public record BackgroundWork(
   @Override
   public String toString() {
     return flushes + " flushes, " + compactions + " compactions, " + merges + " merges, " + collections
-        + " collections, " + stalls + " stalls, " + failures + " engine failures";
+        + " value-log GCs, " + stalls + " stalls, " + failures + " engine failures";
   }
 }

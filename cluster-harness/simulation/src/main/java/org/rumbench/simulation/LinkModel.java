@@ -32,7 +32,7 @@ public record LinkModel(
       throw new IllegalArgumentException("a link needs times of 0 or more and a bandwidth of 1 byte/s or more");
     }
     if (!(slowShare >= 0 && slowShare <= 1)) {
-      throw new IllegalArgumentException("the slow share is " + slowShare + ", outside 0 to 1");
+      throw new IllegalArgumentException("the slow fraction is " + slowShare + ", outside 0 to 1");
     }
   }
 

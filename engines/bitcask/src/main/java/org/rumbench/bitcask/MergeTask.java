@@ -414,7 +414,7 @@ final class MergeTask implements Task {
     synchronized (store.lock) {
       for (Segment input : inputs) {
         Invariant.check(input.liveBytes == 0, "nothing alive is unlinked", input.liveBytes, 0);
-        Invariant.check(input.idleBytes == 0, "no deletion is unlinked", input.idleBytes, 0);
+        Invariant.check(input.idleBytes == 0, "no tombstone is unlinked", input.idleBytes, 0);
       }
       store.removeSegments(inputs);
     }

@@ -119,7 +119,7 @@ final class SegmentAccounting {
     directory.read(reference, present);
     int others = directory.others(reference);
     Invariant.check(
-        others == 0 || others == KeyEntryDescriptor.MANY_OTHERS, "a deletion that goes hides nothing", others, 0);
+        others == 0 || others == KeyEntryDescriptor.MANY_OTHERS, "a purged tombstone shadows nothing", others, 0);
     lose(holder(present), present, others);
     directory.remove(hash, reference);
   }

@@ -11,7 +11,7 @@ import org.rumbench.engine.EngineMetrics;
 ///
 /// Waiting listeners run through the scheduler, once. State is guarded by the store's lock.
 final class Stalls {
-  private static final String DEAD_BYTES = "dead bytes owed to merges";
+  private static final String DEAD_BYTES = "merge backlog over maximumDeadBytes";
   private static final String SEALS = "closed segments waiting to be sealed";
   private static final int MAXIMUM_UNSEALED = 8;
   private static final String ROLL = "the active segment is being replaced";

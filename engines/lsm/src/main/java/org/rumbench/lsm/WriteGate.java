@@ -104,7 +104,7 @@ final class WriteGate {
       case MEMTABLES ->
           state.immutables().length + " memtables of " + immutableBytes(state) + " bytes wait for their flush";
       case LEVEL_ZERO -> state.tables().levelZeroCount() + " tables in level 0";
-      case DEBT -> "compactions owe more than " + options.debtStopBytes() + " bytes";
+      case DEBT -> "compaction backlog over " + options.debtStopBytes() + " bytes";
     };
   }
 

@@ -16,7 +16,7 @@ public final class CorruptionException extends StorageException {
 
   /// The same, noticed through another exception.
   public CorruptionException(String file, long offsetBytes, String expected, String found, @Nullable Throwable cause) {
-    super("damaged " + file + " at offset " + offsetBytes + ": expected " + expected + ", found " + found, cause);
+    super("corrupt " + file + " at offset " + offsetBytes + ": expected " + expected + ", found " + found, cause);
     this.file = file;
     this.offsetBytes = offsetBytes;
   }

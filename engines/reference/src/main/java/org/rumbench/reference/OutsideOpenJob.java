@@ -53,7 +53,7 @@ public final class OutsideOpenJob implements OpenJob {
     this.opener = opener;
     if (context.storage().directory() == null) {
       throw new IllegalArgumentException(
-          design + " keeps files of its own and needs a directory of a file system; this storage has none");
+          design + " does its own file I/O and needs a directory of a file system; this storage has none");
     }
   }
 

@@ -114,7 +114,7 @@ final class CollectionJob implements Job {
 
   @Override
   public String name() {
-    return "collection of segment " + victims.getFirst().id() + " and " + (victims.size() - 1) + " more";
+    return "value-log GC of segment " + victims.getFirst().id() + " and " + (victims.size() - 1) + " more";
   }
 
   /// Bytes of records in the segments being collected.

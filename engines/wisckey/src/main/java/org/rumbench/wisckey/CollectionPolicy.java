@@ -36,7 +36,7 @@ record CollectionPolicy(double deadFraction, double deadShare, long outputBytes,
   CollectionPolicy {
     if (!(deadFraction > 0 && deadFraction <= 1) || !(deadShare > 0 && deadShare <= 1)) {
       throw new IllegalArgumentException(
-          "dead fraction " + deadFraction + ", dead share " + deadShare + ": outside 0 (exclusive) to 1");
+          "dead fraction " + deadFraction + ", overall " + deadShare + ": outside 0 (exclusive) to 1");
     }
     if (outputBytes < 1 || maxVictims < 1) {
       throw new IllegalArgumentException("output " + outputBytes + " bytes, victims " + maxVictims + ": below 1");

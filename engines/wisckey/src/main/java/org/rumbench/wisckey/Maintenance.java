@@ -224,7 +224,7 @@ final class Maintenance {
   }
 
   private String cause() {
-    return debtBytes + " bytes of value-log segments wait for collection";
+    return debtBytes + " bytes of value-log segments wait for GC";
   }
 
   /// As [#stall], without remembering.

@@ -66,7 +66,7 @@ public final class HistogramLog {
     } catch (FileNotFoundException e) {
       throw new IOException("histogram log " + file.getFileName() + " is missing", e);
     } catch (RuntimeException e) {
-      throw new IOException("histogram log " + file.getFileName() + " is damaged: " + e.getMessage(), e);
+      throw new IOException("histogram log " + file.getFileName() + " is corrupt: " + e.getMessage(), e);
     }
     return intervals;
   }

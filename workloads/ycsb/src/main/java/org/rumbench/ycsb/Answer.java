@@ -11,7 +11,7 @@ import site.ycsb.Status;
 /// @param cause  one line on what went wrong; empty if nothing did
 record Answer(Status status, List<byte[]> values, String cause) {
   /// No answer in time. YCSB has no name for it, and it is neither a success nor a plain failure.
-  static final Status TIMED_OUT = new Status("TIMED_OUT", "No answer in time; a write may take effect all the same.");
+  static final Status TIMED_OUT = new Status("TIMED_OUT", "Timed out; a write may still take effect.");
 
   /// A write that is done.
   static final Answer DONE = new Answer(Status.OK, List.of(), "");

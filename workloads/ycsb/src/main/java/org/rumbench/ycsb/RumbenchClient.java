@@ -37,7 +37,7 @@ public final class RumbenchClient extends DB {
   private static final Set<Status> EXPLAINED = ConcurrentHashMap.newKeySet();
 
   private static final Answer DAMAGED =
-      Answer.failed(Status.UNEXPECTED_STATE, "a value is damaged, or no record of this client");
+      Answer.failed(Status.UNEXPECTED_STATE, "a value is corrupt, or was not written by this client");
 
   private @Nullable Store store;
   private String table = "";
@@ -74,7 +74,7 @@ public final class RumbenchClient extends DB {
     try {
       SharedStore.leave();
     } catch (RuntimeException e) {
-      throw new DBException("the store did not close well: " + e.getMessage(), e);
+      throw new DBException("closing the store failed: " + e.getMessage(), e);
     }
   }
 

@@ -327,7 +327,7 @@ public final class ClientOperation extends InFlight implements Runnable {
     version = chosen.version();
     result.wrap(chosen.value(), 0, chosen.value().capacity());
     if (state.siblings().size() >= DottedVersions.MANY_SIBLINGS) {
-      text = "the key has " + state.siblings().size() + " siblings; put what they come to, after their context";
+      text = "the key has " + state.siblings().size() + " siblings; merge them and put the result with their context";
     }
   }
 

@@ -68,7 +68,7 @@ final class NodeConnections implements FrameHandler {
     if (!isClosed) {
       environment.scheduler().schedule(FailureDetector.HEARTBEAT_NANOS, this::tick);
       detector.tick(
-          environment.clock().nanos(), nodeId -> listener.onGone(nodeId, "node " + nodeId + " gives no signs of life"));
+          environment.clock().nanos(), nodeId -> listener.onGone(nodeId, "node " + nodeId + " has stopped responding"));
     }
   }
 

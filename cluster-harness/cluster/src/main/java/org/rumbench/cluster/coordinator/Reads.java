@@ -188,7 +188,7 @@ final class Reads {
     if (isOlderOnly(request, hopeful)) {
       fail(request, Outcome.UNAVAILABLE, OLDER_ONLY);
     } else if (Integer.bitCount(hopeful) < request.needed()) {
-      fail(request, Outcome.UNAVAILABLE, "node " + nodeId + " gives no signs of life");
+      fail(request, Outcome.UNAVAILABLE, "node " + nodeId + " has stopped responding");
     }
   }
 

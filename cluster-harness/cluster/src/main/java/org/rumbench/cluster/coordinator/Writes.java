@@ -323,7 +323,7 @@ final class Writes {
     }
     int hopeful = (request.hopeful() & request.liveTargets(peers)) | request.acknowledged;
     if (Integer.bitCount(hopeful) < request.quorum) {
-      fail(request, Outcome.UNAVAILABLE, true, "node " + nodeId + " gives no signs of life");
+      fail(request, Outcome.UNAVAILABLE, true, "node " + nodeId + " has stopped responding");
     }
   }
 

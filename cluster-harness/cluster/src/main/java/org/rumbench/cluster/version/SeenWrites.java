@@ -100,14 +100,14 @@ final class SeenWrites {
   /// that it was not replaced, and has to remember it.
   @Nullable String refusal(Write write, long wallMillis) {
     if (HybridTime.millisOf(write.version) < wallMillis - SLOW_MILLIS) {
-      return "a write that was sent again, over an hour old: check the client's clock";
+      return "a write retried by a client, over an hour old: check the client's clock";
     }
     if (write.version <= forgotten || write.version < HybridTime.earlier(newest(recent), RECENT_MILLIS)) {
-      return "a write that was sent again so late that it may have been replaced";
+      return "a write retried by a client so late that it may have been replaced";
     }
     return hasRoomFor(write)
         ? null
-        : "a write that was sent again, as were " + MOST_RESENT + " others of its key within a day";
+        : "a write retried by a client, as were " + MOST_RESENT + " others of its key within a day";
   }
 
   private static long newest(List<Write> writes) {

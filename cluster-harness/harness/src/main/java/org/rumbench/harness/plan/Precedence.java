@@ -83,7 +83,7 @@ final class Precedence {
     // A fault on one node must not delay the others.
     return PlannedFaults.isDeclared(merged)
         ? forced(merged, Map.of("cluster.eventLoops", "0", "cluster.ownBackgroundThreads", "true"), required,
-            "with faults each node needs threads of its own")
+            "with faults each node needs separate threads")
         : merged;
   }
 

@@ -34,7 +34,7 @@ public final class SlowRequestStudy implements Study {
   static final int MIN_SLOW_REQUESTS = 10;
   static final MetricSpec REQUESTS = metric("requests", "Slow requests", "");
   static final MetricSpec MEAN = metric("mean", "Mean response time", "ms");
-  static final MetricSpec UNATTRIBUTED_SHARE = metric("unattributed-share", "Unattributed share", "%");
+  static final MetricSpec UNATTRIBUTED_SHARE = metric("unattributed-share", "Unattributed fraction", "%");
   static final MetricSpec BACKGROUND_SLOW = metric("background-slow", "Slow requests during flush or compaction", "%");
   static final MetricSpec BACKGROUND_ALL = metric("background-all", "All requests during flush or compaction", "%");
   private static final String SETTING = "slowRequests";

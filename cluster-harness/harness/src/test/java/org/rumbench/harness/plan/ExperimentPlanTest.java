@@ -296,7 +296,7 @@ class ExperimentPlanTest {
     refused("settings: {}", Map.of("faults", "kill node=1 at=soon for=3"), "at is 'soon', but must be seconds");
     refused("settings: {}", Map.of("faults", "kill 1"), "'1' is not a field");
     refused("settings: {}", Map.of("faults", "kill node=1 at=1 for=1", "cluster.eventLoops", "1"),
-        "each node needs threads of its own");
+        "each node needs separate threads");
   }
 
   @Test

@@ -105,7 +105,7 @@ public record LazyLeveledPolicy(int sizeRatio, long baseRunBytes, long tableByte
     }
     return Optional.of(
         new CompactionDecision(
-            "everything was asked for", Kind.MERGE, 0, last, true, last, all, List.of(), tableBytes, List.of()));
+            "manual full compaction", Kind.MERGE, 0, last, true, last, all, List.of(), tableBytes, List.of()));
   }
 
   @Override

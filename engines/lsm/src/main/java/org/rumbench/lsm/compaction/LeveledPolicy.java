@@ -218,7 +218,7 @@ public record LeveledPolicy(
         int present = level;
         List<TableSummary> ofLevel = heavy.stream().filter(table -> table.level() == present).toList();
         Optional<CompactionDecision> decision =
-            ofLevel.isEmpty() ? Optional.empty() : pickDown(shape, level, ofLevel, "has deletions that hide much");
+            ofLevel.isEmpty() ? Optional.empty() : pickDown(shape, level, ofLevel, "has tombstones that shadow many bytes");
         if (decision.isPresent()) {
           return decision;
         }
@@ -247,9 +247,9 @@ public record LeveledPolicy(
       Optional<TableSummary> hidden = Purge.hiddenBy(shape, table);
       Optional<CompactionDecision> decision =
           hidden.isPresent()
-              ? pickDown(shape, hidden.get().level(), List.of(hidden.get()), "holds what deletions below it may hide")
+              ? pickDown(shape, hidden.get().level(), List.of(hidden.get()), "holds records that deeper tombstones may shadow")
               : Optional.of(
-                  decision(shape, "deletions that no longer hide anything", deepest, deepest, List.of(table), List.of()));
+                  decision(shape, "purgeable tombstones", deepest, deepest, List.of(table), List.of()));
       if (decision.isPresent()) {
         return decision;
       }
@@ -288,7 +288,7 @@ public record LeveledPolicy(
     int outputLevel = Math.max(targets(shape).base(), deepest);
     return Optional.of(
         new CompactionDecision(
-            "everything was asked for", Kind.MERGE, 0, outputLevel, true, outputLevel, all, List.of(), tableBytes,
+            "manual full compaction", Kind.MERGE, 0, outputLevel, true, outputLevel, all, List.of(), tableBytes,
             List.of()));
   }
 

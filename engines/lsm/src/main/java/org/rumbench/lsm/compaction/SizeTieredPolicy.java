@@ -74,7 +74,7 @@ public record SizeTieredPolicy(SizeBuckets buckets, double tombstoneThreshold, b
         .filter(table -> table.tombstones() > tombstoneThreshold * table.records())
         .filter(table -> Purge.isAllPurgeable(shape, List.of(table)))
         .max(Comparator.comparingLong(TableSummary::bytes))
-        .map(table -> decision(List.of(table), "deletions that no longer hide anything"));
+        .map(table -> decision(List.of(table), "purgeable tombstones"));
   }
 
   @Override
@@ -83,7 +83,7 @@ public record SizeTieredPolicy(SizeBuckets buckets, double tombstoneThreshold, b
     if (all.isEmpty() || (all.size() == 1 && all.getFirst().tombstones() == 0)) {
       return Optional.empty();
     }
-    return Optional.of(decision(all, "everything was asked for"));
+    return Optional.of(decision(all, "manual full compaction"));
   }
 
   private CompactionDecision decision(List<TableSummary> tables, String reason) {

@@ -77,7 +77,7 @@ public record TimeWindowPolicy(long windowMillis, SizeBuckets buckets) implement
     if (all.isEmpty() || (all.size() == 1 && all.getFirst().tombstones() == 0)) {
       return Optional.empty();
     }
-    return Optional.of(merge(all, "everything was asked for"));
+    return Optional.of(merge(all, "manual full compaction"));
   }
 
   @Override

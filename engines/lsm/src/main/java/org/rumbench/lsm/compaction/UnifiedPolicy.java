@@ -202,7 +202,7 @@ public record UnifiedPolicy(
       return Optional.empty();
     }
     KeySpan span = new KeySpan(all);
-    return Optional.of(decision(span, levelOf((double) TableSummary.bytesOf(all)), all, "everything was asked for"));
+    return Optional.of(decision(span, levelOf((double) TableSummary.bytesOf(all)), all, "manual full compaction"));
   }
 
   @Override

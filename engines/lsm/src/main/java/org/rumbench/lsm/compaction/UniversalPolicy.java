@@ -140,7 +140,7 @@ public record UniversalPolicy(
     boolean hasTombstones = shape.tables().stream().anyMatch(table -> table.tombstones() > 0);
     return runs.isEmpty() || (runs.size() == 1 && !hasTombstones)
         ? Optional.empty()
-        : Optional.of(decision(runs, "everything was asked for"));
+        : Optional.of(decision(runs, "manual full compaction"));
   }
 
   @Override

@@ -101,7 +101,7 @@ final class SubtreeWriter {
   /// Ends the leaves, writes the inner nodes and the footer, and seals the file; `ranges` go into what is known of it.
   /// Sync and release are the caller's.
   SubtreeMetadata finish(RangeTombstones ranges) {
-    Invariant.check(records > 0 || !ranges.isEmpty(), "a subtree has records or range deletions");
+    Invariant.check(records > 0 || !ranges.isEmpty(), "a subtree has records or range tombstones");
     ranges.asList().forEach(this::count);
     smallest = firstKey(ranges);
     endLeaf();

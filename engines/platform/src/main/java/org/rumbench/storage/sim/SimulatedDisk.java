@@ -27,7 +27,7 @@ public record SimulatedDisk(
         || syncSpreadNanos < 0
         || bytesPerSecond < 0
         || capacityBytes < 0) {
-      throw new IllegalArgumentException("a disk has no negative figures");
+      throw new IllegalArgumentException("disk parameters must not be negative");
     }
   }
 

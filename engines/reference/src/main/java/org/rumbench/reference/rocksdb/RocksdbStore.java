@@ -116,7 +116,7 @@ final class RocksdbStore implements OutsideStore {
     try {
       batch.delete(lane.keyBytes());
     } catch (RocksDBException e) {
-      throw RocksdbFailures.of("add a deletion", e);
+      throw RocksdbFailures.of("add a tombstone", e);
     }
   }
 
@@ -125,7 +125,7 @@ final class RocksdbStore implements OutsideStore {
     try {
       batch.deleteRange(from, to);
     } catch (RocksDBException e) {
-      throw RocksdbFailures.of("add the deletion of a range", e);
+      throw RocksdbFailures.of("add a range tombstone", e);
     }
   }
 

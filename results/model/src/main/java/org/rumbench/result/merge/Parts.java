@@ -120,7 +120,7 @@ final class Parts {
   private static void checkSound(StoredRun part) {
     List<Violation> violations = RunChecks.verify(part.directory());
     if (!violations.isEmpty()) {
-      throw new IllegalArgumentException(part.directory() + " is damaged: " + Objects.toString(violations.getFirst()));
+      throw new IllegalArgumentException(part.directory() + " is corrupt: " + Objects.toString(violations.getFirst()));
     }
   }
 }

@@ -137,7 +137,7 @@ final class RunMergeTest {
         load.stored(store, Driver.of(2, 2).named("again"), hands.get(0), 1));
     Files.writeString(second.directory().resolve(RunStore.TIMELINE_FILE),
         Files.readString(first.directory().resolve(RunStore.TIMELINE_FILE)));
-    refused("is damaged: ", first, second);
+    refused("is corrupt: ", first, second);
   }
 
   private static void refused(String reason, StoredRun... parts) {

@@ -304,7 +304,7 @@ public final class EmbeddedCluster implements AutoCloseable {
         sinceNanos = System.nanoTime();
       } else if (System.nanoTime() - sinceNanos > SILENCE_NANOS) {
         throw new IllegalStateException(
-            "replicas have not written all that they were sent, and for a minute none has gone on");
+            "replicas have pending writes and made no progress for a minute");
       }
     }
   }
