@@ -65,8 +65,8 @@ final class KeyEffects {
         reason = reason != null ? reason : scope.whyUnused(each);
         if (reason == null || isOverriddenOnPurpose(each, point)) {
           effective.add(each);
-        } else {
-          reasons.putIfAbsent(each, reason);
+        } else if (!reasons.containsKey(each) || scope.whyUnused(each) == null) {
+          reasons.put(each, reason); // A point that would have read the value has the more useful reason.
         }
       }
     }
