@@ -36,8 +36,9 @@ final class ClientArguments {
   /// All the client's properties. Throws [UserException] for what it cannot run.
   static Properties parse(List<String> arguments) {
     Properties properties = new Properties();
-    properties.setProperty("db", BINDING);
     Map<String, String> options = new LinkedHashMap<>();
+    // An option, so that it overrides the binding that a workload file names.
+    options.put("db", BINDING);
     List<Path> files = new ArrayList<>();
     for (Iterator<String> rest = arguments.iterator(); rest.hasNext();) {
       String option = rest.next();

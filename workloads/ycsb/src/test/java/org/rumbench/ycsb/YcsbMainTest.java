@@ -31,6 +31,13 @@ class YcsbMainTest {
   }
 
   @Test
+  void onlyTheCommandLineSelectsAnotherBinding() throws IOException {
+    String file = file("db=site.ycsb.BasicDB");
+    assertThat(ClientArguments.parse(List.of("-P", file))).containsEntry("db", RumbenchClient.class.getName());
+    assertThat(ClientArguments.parse(List.of("-P", file, "-db", "Other"))).containsEntry("db", "Other");
+  }
+
+  @Test
   void loadsAndRunsAnOldFileWithTheStoreOpenedOutsideTheClock() throws Exception {
     String file = file("workload=com.yahoo.ycsb.workloads.CoreWorkload\nrecordcount=100\noperationcount=50\n"
         + "updateproportion=0\ncassandra.password=made-up-secret\nrumbench.target=engine");
