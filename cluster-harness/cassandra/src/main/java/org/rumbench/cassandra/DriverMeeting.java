@@ -20,6 +20,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 import org.rumbench.harness.UserException;
+import org.rumbench.harness.machine.Redaction;
 import org.rumbench.harness.plan.Configuration;
 import org.rumbench.harness.plan.Share;
 import org.rumbench.result.SharedSettings;
@@ -60,6 +61,7 @@ final class DriverMeeting {
     this.keyspace = CassandraSettings.keyspace(settings);
     this.patienceSeconds = settings.longOf(Share.WAIT);
     this.settings = new TreeMap<>(SharedSettings.of(settings.texts()));
+    this.settings.replaceAll(Redaction::setting);
     this.settings.put("design", strategy.name());
   }
 

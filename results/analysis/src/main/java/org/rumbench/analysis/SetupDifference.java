@@ -7,6 +7,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -28,6 +29,9 @@ import org.rumbench.result.RunRecord;
 /// @param candidate its value in the second run; null likewise
 /// @param isDefault whether it is a setting that neither run set, so that it changed with the build
 public record SetupDifference(String name, @Nullable String base, @Nullable String candidate, boolean isDefault) {
+  /// What a run stores in place of a value that may be a credential.
+  public static final String REDACTED = "REDACTED";
+
   private static final String WORKLOAD = "workload.";
   private static final String ENGINE = "engine.";
   private static final String CLUSTER = "cluster.";
@@ -68,7 +72,7 @@ public record SetupDifference(String name, @Nullable String base, @Nullable Stri
     for (String key : keys) {
       String first = base.provenance().configuration().get(key);
       String second = candidate.provenance().configuration().get(key);
-      if (!Objects.equals(first, second)) {
+      if (first == null || second == null || !canBeEqual(first, second, key.startsWith(WORKLOAD) ? "(?s).*" : "[^;]*")) {
         all.add(new SetupDifference(key, first, second,
             isFromBuild(base, candidate, key) && isFromBuild(candidate, base, key)));
       }
@@ -177,6 +181,18 @@ public record SetupDifference(String name, @Nullable String base, @Nullable Stri
 
   /// The flags that the other run does not have.
   private static String flags(Provenance own, Provenance other) {
-    return own.jvmFlags().stream().filter(flag -> !other.jvmFlags().contains(flag)).collect(Collectors.joining(" "));
+    return own.jvmFlags().stream()
+        .filter(flag -> other.jvmFlags().stream().noneMatch(each -> canBeEqual(flag, each, "\\S*")))
+        .collect(Collectors.joining(" "));
+  }
+
+  /// Whether two texts are equal but for redacted values, which older runs have in full. `value` is their pattern.
+  private static boolean canBeEqual(String a, String b, String value) {
+    if (a.contains(REDACTED) == b.contains(REDACTED)) {
+      return a.equals(b);
+    }
+    String redacted = a.contains(REDACTED) ? a : b;
+    String full = a.contains(REDACTED) ? b : a;
+    return full.matches(Stream.of(redacted.split(REDACTED, -1)).map(Pattern::quote).collect(Collectors.joining(value)));
   }
 }

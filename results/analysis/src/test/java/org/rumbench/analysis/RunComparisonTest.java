@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
+import java.util.TreeMap;
 import java.util.function.IntToDoubleFunction;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeAll;
@@ -22,6 +23,7 @@ import org.rumbench.result.MarkKind;
 import org.rumbench.result.MetricKind;
 import org.rumbench.result.MetricSpec;
 import org.rumbench.result.Phase;
+import org.rumbench.result.Provenance;
 import org.rumbench.result.RunFixture;
 import org.rumbench.result.RunRecord;
 import org.rumbench.result.RunStore;
@@ -54,6 +56,26 @@ final class RunComparisonTest {
     assertThat(comparison.summary()).isEqualTo("2 regressions; not the same experiment: host other / bench-host");
     assertThat(Objects.requireNonNull(comparison.regressions().getFirst().candidate()).median()).isOne();
     assertThat(RunComparison.of(lossy, lossy).isWorse()).isFalse();
+  }
+
+  @Test
+  void redactedValuesMatchThoseOfAnOlderRun() {
+    RunRecord older = withLogin("made-up", "");
+    RunRecord redacted = withLogin("REDACTED", "");
+    assertThat(RunComparison.of(older, redacted).differences()).isEmpty();
+    assertThat(RunComparison.of(redacted, older).differences()).isEmpty();
+    assertThat(RunComparison.of(withLogin("made-up", " -Xint"), redacted).differences())
+        .extracting(SetupDifference::name).containsExactly("JVM flags");
+  }
+
+  private static RunRecord withLogin(String value, String otherFlags) {
+    Provenance of = run().provenance();
+    TreeMap<String, String> settings = new TreeMap<>(of.configuration());
+    settings.put("workload.ycsb.db.passwd", value);
+    return ChangedRuns.unsealed(run(), new Provenance(of.commit(), of.isDirty(), of.seed(), of.host(), of.cpu(),
+        of.cores(), of.memoryBytes(), of.kernel(), of.filesystem(), of.javaVersion(),
+        List.of("JAVA_TOOL_OPTIONS=-Dlogin=" + value + otherFlags), settings, of.startTime(), of.commandLine(),
+        of.cache(), of.cellOrder(), ""), run().cells());
   }
 
   @Test

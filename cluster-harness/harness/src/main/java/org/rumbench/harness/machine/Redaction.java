@@ -3,20 +3,20 @@ package org.rumbench.harness.machine;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import org.rumbench.analysis.SetupDifference;
 import org.rumbench.workload.KnownProperties;
 
 /// Removes possible secrets from what a run records. A secret cannot be recognised by its name, so this keeps the values
 /// that are known to be harmless and replaces all others.
 public final class Redaction {
   /// Replaces a value.
-  public static final String MASK = "REDACTED";
+  public static final String MASK = SetupDifference.REDACTED;
 
   private static final String PROPERTY = "workload.ycsb.";
-  /// The boundary between the `key=value` pairs that describe a point or an alias.
-  private static final Pattern NEXT_SETTING = Pattern.compile("; (?=[\\w.-]+=)");
   private static final Pattern WORD = Pattern.compile("(?:[^\\s\"']++|\"[^\"]*+\"?|'[^']*+'?)++");
   private static final Pattern HARMLESS_OPTION = Pattern.compile(String.join("|",
-      "-XX:[+-]\\w+", "-XX:\\w+=[\\d.]+[kKmMgGtT]?", "-X[a-z]+(\\d+[kKmMgGtT]?|:[a-z]+)?", "-D[\\w.-]+(=true|=false)?",
+      "-XX:[+-]\\w+", "-XX:(?!On)\\w+=-?[\\w.]+", "-X[a-z]+(\\d+[kKmMgGtT]?|:[a-z]+)?", "-D[\\w.-]+(=true|=false)?",
+      "-D(agrona|io\\.netty|java\\.util\\.concurrent|jdk\\.nio|jdk\\.virtualThreadScheduler)\\.[\\w.]+=-?\\w+",
       "-(ea|da|esa|dsa|server|verbose:\\w+)", "--enable-preview",
       "--(add-\\w+|enable-native-access|sun-misc-unsafe-memory-access)=[\\w./,=-]+"));
   private static final Pattern OPTION_NAME = Pattern.compile("-(XX:)?[\\w.-]+[=:]");
@@ -25,10 +25,18 @@ public final class Redaction {
 
   /// The value to record for a setting.
   public static String setting(String key, String value) {
-    if (key.startsWith("point.") || key.startsWith("alias.")) {
-      return NEXT_SETTING.splitAsStream(value).map(Redaction::assignment).collect(Collectors.joining("; "));
-    }
-    return key.startsWith(PROPERTY) && !KnownProperties.contains(key.substring(PROPERTY.length())) ? MASK : value;
+    return isSecret(key) ? MASK : value;
+  }
+
+  /// Whether the value of a setting may be a credential.
+  public static boolean isSecret(String key) {
+    return key.startsWith(PROPERTY) && !KnownProperties.contains(key.substring(PROPERTY.length()));
+  }
+
+  /// A shell command without the values that its `--set` options, quoted or not, give to a key.
+  public static String commandLine(String line, String key) {
+    return line.replaceAll(" --set (?='?\\s*" + Pattern.quote(key) + "\\s*=)(?:'[^']*+'|\\\\'|\\S)++",
+        Matcher.quoteReplacement(" --set " + key + "=" + MASK));
   }
 
   /// The text to record for a setting written as `key=value`.

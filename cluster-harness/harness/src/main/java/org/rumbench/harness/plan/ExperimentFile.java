@@ -15,6 +15,7 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.rumbench.harness.UserException;
+import org.rumbench.harness.machine.Redaction;
 import org.rumbench.result.Goal;
 
 /// An experiment as written in YAML: a question, designs, settings, phases, a sweep.
@@ -117,6 +118,13 @@ public record ExperimentFile(
     return result;
   }
 
+  /// Whether the value of a setting may be a credential, or that of an alias goes only to such settings.
+  public boolean isSecret(String key) {
+    List<String> receivers = expanded(Map.of(key, PLACE)).entrySet().stream()
+        .filter(each -> each.getValue().contains(PLACE)).map(Map.Entry::getKey).toList();
+    return !receivers.isEmpty() && receivers.stream().allMatch(Redaction::isSecret);
+  }
+
   /// The points as they are recorded with a run: `point.<name>` to what it sets, runs and compares. What was `given`
   /// otherwise for all is not the point's.
   SortedMap<String, String> pointTexts(Set<String> given) {
@@ -131,7 +139,7 @@ public record ExperimentFile(
       }
       point.settings().forEach((key, text) -> {
         if (!given.contains(key)) {
-          parts.add(key + "=" + text);
+          parts.add(key + "=" + (isSecret(key) ? Redaction.MASK : text));
         }
       });
       texts.put("point." + point.name(), String.join("; ", parts));
@@ -143,7 +151,8 @@ public record ExperimentFile(
   SortedMap<String, String> aliasTexts() {
     SortedMap<String, String> texts = new TreeMap<>();
     aliases.forEach((key, made) -> texts.put("alias." + key, made.entrySet().stream()
-        .map(entry -> entry.getKey() + "=" + entry.getValue()).collect(Collectors.joining("; "))));
+        .map(entry -> entry.getKey() + "=" + Redaction.setting(entry.getKey(), entry.getValue()))
+        .collect(Collectors.joining("; "))));
     return texts;
   }
 

@@ -17,6 +17,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.rumbench.engine.EngineFactory;
 import org.rumbench.harness.UserException;
+import org.rumbench.harness.machine.Redaction;
 import org.rumbench.harness.plan.Assignment.Layer;
 import org.rumbench.result.Goal;
 
@@ -147,6 +148,9 @@ final class Planner {
       List<Assignment> swept = combinations.get(index);
       SortedMap<String, String> label = Assignment.texts(swept);
       label.replaceAll((key, text) -> experiment.aliases().containsKey(key) ? text : settings.checked(key, text, key));
+      experiment.sweep().values().forEach(values -> swept.stream()
+          .filter(each -> experiment.isSecret(each.key()) && values.contains(each))
+          .forEach(each -> label.put(each.key(), Redaction.MASK + "-" + (values.indexOf(each) + 1))));
       points.put(index, point(label, designs, experiment.phases(), swept));
     }
     return List.copyOf(points.values());

@@ -12,6 +12,7 @@ import org.rumbench.analysis.Estimate;
 import org.rumbench.analysis.FigureChange;
 import org.rumbench.analysis.RatioInterval;
 import org.rumbench.analysis.RunComparison;
+import org.rumbench.analysis.SetupDifference;
 import org.rumbench.result.Aggregation;
 import org.rumbench.result.Mark;
 import org.rumbench.result.MarkKind;
@@ -44,6 +45,9 @@ public final class ComparisonTable {
     if (!lines.getLast().isEmpty()) {
       lines.add("");
     }
+    Stream.of(base, candidate).flatMap(run -> run.provenance().jvmFlags().stream())
+        .filter(flags -> flags.contains(SetupDifference.REDACTED)).distinct()
+        .forEach(flags -> lines.add("warning: redacted JVM options may differ between the runs: " + flags));
     comparison.changedDefaults().forEach(each -> lines.add("changed default: " + each.words()));
     comparison.added().forEach(name -> lines.add("only in the candidate, not compared: " + name));
     comparison.losses().forEach(loss -> lines.add("REGRESSION " + loss));

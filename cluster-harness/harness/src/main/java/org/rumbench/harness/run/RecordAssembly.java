@@ -42,7 +42,11 @@ final class RecordAssembly {
     this.id = id;
     this.machine = machine;
     this.startTime = startTime;
-    this.commandLine = commandLine;
+    String redacted = commandLine;
+    for (String key : explicitKeys) {
+      redacted = plan.experiment().isSecret(key) ? Redaction.commandLine(redacted, key) : redacted;
+    }
+    this.commandLine = redacted;
     this.explicitKeys = explicitKeys;
     this.probes = List.copyOf(probes);
   }

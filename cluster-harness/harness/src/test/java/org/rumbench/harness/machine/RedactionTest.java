@@ -16,14 +16,15 @@ import org.rumbench.workload.system.WorkloadFiles;
 class RedactionTest {
   @Test
   void keepsWhatDescribesTheMeasurement() {
-    String options = String.join(" ", JvmFlags.REQUIRED) + " -Xmx1g -XX:+UseZGC -XX:TieredStopAtLevel=1 -Dchecks=false";
+    String options = String.join(" ", JvmFlags.REQUIRED) + " -Xmx1g -XX:+UseZGC -XX:TieredStopAtLevel=1 -Dchecks=false"
+        + " -XX:CompilationMode=default -XX:AllocatePrefetchDistance=-1 -Djdk.nio.maxCachedBufferSize=4096";
     assertThat(Redaction.jvmOptions(options)).isEqualTo(options);
     for (String workload : WorkloadFiles.builtIn()) {
       WorkloadFiles.read(workload).properties().forEach(
           (name, value) -> assertThat(Redaction.setting("workload.ycsb." + name, value)).isEqualTo(value));
     }
-    assertThat(Redaction.setting("point.a", "workload.ycsb.db.url=x; y; workload.ycsb.fieldCount=2"))
-        .isEqualTo("workload.ycsb.db.url=REDACTED; workload.ycsb.fieldCount=2");
+    assertThat(Redaction.commandLine("run --set 'pw=a'\\''b c' --set pw=d --set pwx=1", "pw"))
+        .isEqualTo("run --set pw=REDACTED --set pw=REDACTED --set pwx=1");
   }
 
   static LongStream seeds() {

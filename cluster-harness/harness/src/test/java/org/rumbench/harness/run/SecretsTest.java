@@ -14,7 +14,14 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.rumbench.analysis.RunComparison;
 import org.rumbench.harness.Main;
+import org.rumbench.harness.plan.Engines;
+import org.rumbench.harness.plan.ExperimentFile;
+import org.rumbench.harness.plan.ExperimentPlan;
+import org.rumbench.harness.run.ComparisonTable;
+import org.rumbench.result.RunRecord;
+import org.rumbench.result.RunStore;
 import org.rumbench.runtime.system.JvmFlags;
 
 /// Plants a secret in workload properties, the command line, JVM options and the environment of a profiled run, and
@@ -26,6 +33,14 @@ class SecretsTest {
   private Path directory;
 
   @Test
+  void sweptSecretsDoNotNameTheCells() throws IOException {
+    Path file = Files.writeString(directory.resolve("sweep.yaml"),
+        "designs: [bitcask]\nphases: [max]\nsweep: {workload.ycsb.db.Passwd: [a, b]}");
+    assertThat(ExperimentPlan.of(ExperimentFile.find(file.toString(), directory), Map.of(), Engines.all()).cells())
+        .flatExtracting(cell -> cell.sweep().values()).containsExactly("REDACTED-1", "REDACTED-2");
+  }
+
+  @Test
   void noFileOfAProfiledRunContainsASecret() throws Exception {
     Process process = start("max.operations=2000");
     String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
@@ -35,6 +50,9 @@ class SecretsTest {
     assertThat(directory.resolve("run")).isDirectoryContaining("glob:**.jfr");
     assertThat(Files.readString(directory.resolve("run/run.json")))
         .contains("cassandra.password", "db.passwd=REDACTED", "-Dstore.key=REDACTED", "-XX:TieredStopAtLevel=1");
+    RunRecord run = RunStore.load(directory.resolve("run")).record();
+    assertThat(ComparisonTable.render(run, run, RunComparison.of(run, run)))
+        .contains("may differ between the runs: JDK_JAVA_OPTIONS=-Dlogin=REDACTED");
   }
 
   /// The last line that a killed JVM printed is its "Picked up JAVA_TOOL_OPTIONS".
@@ -61,15 +79,19 @@ class SecretsTest {
           target: engine
           jvm: {heapMiB: 64, gc: serial}
           workload.ycsb.mongodb.url: %1$s
+        aliases:
+          login: {workload.ycsb.db.login: "User={}; Password=%1$s"}
+          token: {workload.ycsb.db.token: "{}"}
         points:
-          only: {settings: {workload.ycsb.measurement.token: %1$s}}
+          only: {settings: {workload.ycsb.db.url: "Server=a; Password=%1$s", login: %1$s}}
         phases: [max]
         """.formatted(SECRET));
     List<String> command = new ArrayList<>(List.of(Path.of(System.getProperty("java.home"), "bin", "java").toString()));
     command.addAll(JvmFlags.REQUIRED);
     command.addAll(List.of("-cp", System.getProperty("java.class.path"), "-Drumbench.home=" + directory,
         Main.class.getName(), "run", experiment.toString(), "--profile", "--out", directory.resolve("run").toString(),
-        "--set", bound, "--set", "workload.spec=" + workload, "--set", "workload.ycsb.db.passwd=" + SECRET));
+        "--set", bound, "--set", "token=it's " + SECRET,
+        "--set", "workload.spec=" + workload, "--set", "workload.ycsb.db.passwd=" + SECRET));
     ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true);
     builder.environment().putAll(Map.of("API_TOKEN", SECRET, "JDK_JAVA_OPTIONS", "-Dlogin='me " + SECRET + "'",
         "JAVA_TOOL_OPTIONS", "-XX:TieredStopAtLevel=1\n-Dstore.key=" + SECRET));
