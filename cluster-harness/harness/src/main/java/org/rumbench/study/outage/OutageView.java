@@ -93,7 +93,7 @@ final class OutageView {
     List<MetricSpec> tails = Stream.of(OutageStudy.Tail.values()).flatMap(OutageStudy.Tail::stages)
         .map(metric -> OutageStudy.ofFault(metric, fault.index)).toList();
     return List.of(StudyView.MetricTable.of("Fault: " + fault.text, columns, main),
-        timeline(run, fault, columns, "Latency p99 of all operations", "ms", true, row -> row.p99Nanos() / 1e6),
+        timeline(run, fault, columns, "Maximum latency per second", "ms", true, row -> row.maxNanos() / 1e6),
         timeline(run, fault, columns, "Hints written", "MiB/s", false,
             row -> row.writtenIssuedBytesByPurpose().getOrDefault("HINTED_HANDOFF", 0L) / MIB),
         new StudyView.Details("Tail latency by stage", StudyView.MetricTable.of("Tail latency", columns, tails)),

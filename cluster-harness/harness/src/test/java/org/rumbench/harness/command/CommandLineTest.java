@@ -59,7 +59,7 @@ class CommandLineTest {
     runRefused("1,023,000 MB of records, ", "workload.records=1000000000", "target=engine");
     runRefused("81 MB of records, 50 MB free", "target=engine", "workload.records=8000", "workload.ycsb.fieldcount=1",
         "workload.ycsb.fieldlength=10000", "data.limitMiB=48");
-    runRefused("engine option memtableBytes is long, not 'abc'", "engine.leveled.memtableBytes=abc");
+    runRefused("memtableBytes is 'abc', but must be a whole number", "engine.leveled.memtableBytes=abc");
     runRefused("the last node would need port 65536", "cluster.basePort=65534");
   }
 
@@ -77,13 +77,13 @@ class CommandLineTest {
   @Test
   void malformedYamlIsToldWithItsLine() throws IOException {
     Path bad = Files.writeString(directory.resolve("bad.yaml"), "question: q\nsettings:\n  a: [1\n  b: 2\n");
-    refused("bad.yaml line 4: not YAML: while parsing a flow sequence: expected", "run", bad.toString());
+    refused("bad.yaml line 4: not YAML: expected ',' or ']'", "run", bad.toString());
   }
 
   @Test
   void aFigureThatNobodyDrawsIsNamed() throws IOException {
     Path odd = Files.writeString(directory.resolve("odd.yaml"), "question: q\nfigures: [open-time, opening]\n");
-    refused("odd.yaml: figures has the unknown metric 'opening'", "run", odd.toString());
+    refused("odd.yaml line 2: figures[1]: unknown metric 'opening'", "run", odd.toString());
   }
 
   @Test

@@ -40,7 +40,7 @@ class ReferenceTest {
     paragraph("## Exit codes");
     table("Code", "Meaning");
     root.getCommandSpec().usageMessage().exitCodeList().forEach((code, meaning) -> row(code, escaped(meaning)));
-    paragraph("`ycsb` returns the exit code of [YCSB's client](ycsb.md#behaviour).");
+    paragraph("`ycsb` has [separate rules](ycsb.md#behaviour).");
     experiments();
     settings();
     engineOptions();

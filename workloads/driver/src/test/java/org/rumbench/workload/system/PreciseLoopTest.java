@@ -84,7 +84,8 @@ class PreciseLoopTest {
 
     assertThat(early).isEmpty();
     assertThat(result.totals().started()).isEqualTo(400);
-    assertThat(result.failed().count()).isEqualTo(400);
+    assertThat(result.count(OperationType.READ, OperationOutcome.NOT_FOUND)).isEqualTo(400);
+    assertThat(result.failed().count()).as("nothing was loaded, so these answers are correct").isZero();
   }
 
   @Test
