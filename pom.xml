@@ -314,6 +314,7 @@
           <configuration>
             <appendAssemblyId>false</appendAssemblyId>
             <attach>false</attach>
+            <tarLongFileMode>posix</tarLongFileMode>
           </configuration>
         </plugin>
       </plugins>

@@ -155,7 +155,7 @@ class RumbenchClientTest {
   void aLevelIsKeptOrRefused() throws DBException {
     assertThatThrownBy(() -> clusterClient("rumbench.cluster.level", "strong")).hasMessageContaining("needs durability=synced");
     assertThatThrownBy(() -> clusterClient("rumbench.cluster.level", "one", "rumbench.cluster.readQuorum", "2"))
-        .hasMessageContaining("leave one of them out");
+        .hasMessageContaining("remove one");
     RumbenchClient client =
         clusterClient("rumbench.cluster.level", "strong", "rumbench.cluster.session", "true", "rumbench.durability", "synced");
     assertThat(client.insert(TABLE, "k", fields("a", "1"))).isEqualTo(Status.OK);
@@ -214,7 +214,7 @@ class RumbenchClientTest {
       rumbench.storage                   | memory    | rumbench.storage is memory, which ends with the process
       rumbench.data.dir                  | -         | add -p rumbench.data.dir=PATH
       dotransactions                     | true      | run it with -load first
-      rumbench.engine.leveled.tableBytes | big       | tableBytes is long, not 'big'
+      rumbench.engine.leveled.tableBytes | big       | tableBytes is 'big', but must be a whole number
       """)
   void aMistakeIsOneLineAndWritesNothing(String name, String text, String told) {
     assertThatThrownBy(() -> client(name, text)).isInstanceOf(DBException.class).hasMessageContaining(told)
