@@ -24,6 +24,7 @@ import org.rumbench.result.Direction;
 final class StudySection {
   private static final int MOST_COLUMNS = 8;
   private static final int MOST_MARKERS = 12;
+  private static final double LEAST_GOOD_PERCENT = 50;
   private static final int COLOURS = 12;
 
   private StudySection() {}
@@ -82,8 +83,11 @@ final class StudySection {
     }
     Table.Value plain = SummarySection.value(summary, metric, estimate);
     double value = estimate.median();
-    return new Table.Value(value == Math.rint(value) ? Text.count((long) value) : plain.text(), plain.detail(),
-        metric.spec().direction() == Direction.ZERO && value > 0 ? "bad" : plain.style());
+    String whole = Text.count((long) value) + (summary.doubts(metric).isEmpty() ? "" : "*");
+    boolean isBad = (metric.spec().direction() == Direction.ZERO && value > 0)
+        || (metric.isMoreBetter() && metric.unit().equals("%") && value < LEAST_GOOD_PERCENT);
+    return new Table.Value(
+        value == Math.rint(value) ? whole : plain.text(), plain.detail(), isBad ? "bad" : plain.style());
   }
 
   private static String curves(View view, StudyView.Curves curves) {

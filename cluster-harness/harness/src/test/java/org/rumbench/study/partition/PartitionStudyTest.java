@@ -20,6 +20,8 @@ import org.rumbench.result.Conflicts;
 import org.rumbench.result.Experiment;
 import org.rumbench.result.FaultOutcome;
 import org.rumbench.result.Goal;
+import org.rumbench.result.Mark;
+import org.rumbench.result.MarkKind;
 import org.rumbench.result.OperationCount;
 import org.rumbench.result.RunFixture;
 import org.rumbench.result.RunRecord;
@@ -126,7 +128,8 @@ class PartitionStudyTest {
     OperationCount writes = new OperationCount("UPDATE", 0, 0, 800, 0, 200, 0, 0);
     add("a", NOTHING, 0, new SplitSide(others(3), List.of(writes), 200, 0, 0),
         new SplitSide(List.of("node-2"), List.of(writes), 200, 0, 0));
-    assertThat(html()).contains("Successful writes, main side, %<td>0", "Unknown outcome, main side, %<td>20");
+    assertThat(html())
+        .contains("Successful writes, main side, %<td class=\"bad\">0", "Unknown outcome, main side, %<td>20");
   }
 
   @Test
@@ -155,5 +158,12 @@ class PartitionStudyTest {
   void aSideWithoutCountedWritesIsNotSaidToRefuseThem() {
     add("a", NOTHING, 0, side(others(3), count("UPDATE", 1_000, 0)), side(List.of("node-2"), READS));
     assertThat(html()).doesNotContain("on the side of node-0 and node-1 alone");
+  }
+
+  @Test
+  void wholeNumbersKeepTheirWarning() {
+    add("a", 3, NOTHING, 0, READS);
+    cells.replaceAll(cell -> cell.withMarks(List.of(new Mark(MarkKind.DISTURBED, "busy"))));
+    assertThat(html()).contains("Successful reads, main side, %<td class=\"grey\">100*", "Lost writes<td>0<");
   }
 }

@@ -35,7 +35,7 @@ public final class BudgetOptions {
     if (defaults.texts().containsKey(BLOCK_CACHE)) {
       options.put(BLOCK_CACHE, "160k");
     }
-    // Arenas are kept for reuse, so one burst of writes would otherwise take half the budget for good.
+    // Arenas are kept for reuse, so one burst of writes would otherwise take half the budget permanently.
     if (defaults.texts().containsKey(IMMUTABLES)) {
       options.put(IMMUTABLES, Long.toString(Math.min(2, defaults.longOf(IMMUTABLES))));
     }
