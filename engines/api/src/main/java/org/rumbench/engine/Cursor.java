@@ -4,8 +4,8 @@ import org.agrona.DirectBuffer;
 
 /// A walk over records, pinned to the state at the call that opened it. One owner; closed by it, on any thread.
 ///
-/// Starts before the first record. Views are valid until the next call. It pins files: no cursor outlives a message,
-/// paged scans resume by key.
+/// Starts before the first record. Views are valid until the next call. It pins files, so paged scans resume by key;
+/// only repair and transfer keep a cursor open for a whole pass.
 public interface Cursor extends AutoCloseable {
   /// Moves to the next record; false at the end, also when asked again. [IllegalStateException] once the cursor or its
   /// engine is closed.

@@ -1,7 +1,9 @@
 package org.rumbench.cluster.replica;
 
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.rumbench.engine.OpenJob;
+import org.rumbench.runtime.Completion;
 import org.rumbench.runtime.Job;
 import org.rumbench.runtime.JobHandle;
 import org.rumbench.runtime.Step;
@@ -11,8 +13,10 @@ final class CloseJob implements Job {
   private final Lanes lanes;
   private final @Nullable OpenJob opening;
   private final @Nullable JobHandle openingHandle;
+  private final List<Completion> closingPasses;
 
-  CloseJob(Lanes lanes, @Nullable OpenJob opening, @Nullable JobHandle openingHandle) {
+  CloseJob(Lanes lanes, @Nullable OpenJob opening, @Nullable JobHandle openingHandle, List<Completion> closingPasses) {
+    this.closingPasses = closingPasses;
     this.lanes = lanes;
     this.opening = opening;
     this.openingHandle = openingHandle;
@@ -27,6 +31,11 @@ final class CloseJob implements Job {
   public Step step(long budgetBytes) {
     if (openingHandle != null && !openingHandle.isDone()) {
       return Step.awaits(openingHandle.completion());
+    }
+    for (Completion pass : closingPasses) {
+      if (!pass.isDone()) {
+        return Step.awaits(pass);
+      }
     }
     lanes.close();
     if (opening != null && openingHandle != null && openingHandle.completion().failure() == null) {

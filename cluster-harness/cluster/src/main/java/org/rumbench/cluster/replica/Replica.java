@@ -1,26 +1,23 @@
 package org.rumbench.cluster.replica;
 
 import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.rumbench.cluster.ClusterConfig;
 import org.rumbench.cluster.detector.FailureDetector;
 import org.rumbench.cluster.message.RecordState;
-import org.rumbench.cluster.message.ReplicaAck;
 import org.rumbench.cluster.message.ReplicaPage;
 import org.rumbench.cluster.message.ReplicaRead;
 import org.rumbench.cluster.message.ReplicaScan;
 import org.rumbench.cluster.message.ReplicaStatus;
 import org.rumbench.cluster.message.ReplicaValue;
 import org.rumbench.cluster.message.ReplicaWrite;
-import org.rumbench.cluster.trace.LatencyCause;
 import org.rumbench.cluster.trace.TaskTrace;
 import org.rumbench.cluster.trace.TraceEndpoint;
 import org.rumbench.cluster.version.Actor;
-import org.rumbench.cluster.version.HybridTime;
-import org.rumbench.cluster.version.StoredValue;
 import org.rumbench.cluster.version.VersionHorizon;
-import org.rumbench.cluster.version.VersionMode;
 import org.rumbench.engine.Capability;
 import org.rumbench.engine.Cursor;
 import org.rumbench.engine.Durability;
@@ -38,8 +35,7 @@ import org.rumbench.storage.Storage;
 /// One node's copy of its keys: executes reads, writes and scans on its engine and answers each exactly once.
 ///
 /// Every call and answer is on the owner's loop. Until [#open] is done it answers STARTING. Reads, writes and scans
-/// wait in one bounded queue for a lane; writes also wait there for an engine that has stalled. Those writes are tried
-/// again in order once the engine takes writes; while there are any, newer ones wait after them. A request that finds
+/// wait in one bounded queue for a lane; writes also wait there for an engine that has stalled. A request that finds
 /// the queue full is refused, and one that has waited longer than its sender will is not executed.
 ///
 /// A write whose version is too far ahead of this node's clock is refused: it would hide every later one.
@@ -50,7 +46,7 @@ import org.rumbench.storage.Storage;
 /// Where keys can have siblings, each write is a [MergeTask].
 public final class Replica {
   /// Tasks kept for reuse, each with its buffers.
-  private static final int MOST_POOLED = 256;
+  static final int MOST_POOLED = 256;
 
   private final ReplicaSpec spec;
   private final Environment environment;
@@ -58,17 +54,14 @@ public final class Replica {
   private final Lanes lanes;
   private final int maxQueued;
   private final VersionHorizon versions;
-  private final VersionMode mode;
-  private final int mostStateBytes;
+  private final WriteQueue writes;
   private final int nodeId;
   private long life;
 
   private final RequestCounts counts = new RequestCounts();
   private final ArrayDeque<ReadTask> freeReads = new ArrayDeque<>();
-  private final ArrayDeque<WriteTask> freeWrites = new ArrayDeque<>();
-  private final ArrayDeque<WriteTask> parked = new ArrayDeque<>();
   private final ReplicaValue value = new ReplicaValue();
-  private final ReplicaAck ack = new ReplicaAck();
+  private final List<RecordPass> passes = new ArrayList<>();
   private final ReplicaPage page = new ReplicaPage();
   private final UnsyncedWrites unsynced = new UnsyncedWrites(this);
   private @Nullable TraceEndpoint tracing;
@@ -80,10 +73,6 @@ public final class Replica {
   private int underWay;
   /// When the node's loop last reached its heartbeat.
   private long tickNanos;
-  /// Whether a parked write is being tried again, and whether the engine was asked to report when it is writable.
-  private boolean isRetrying;
-  private boolean isAwaitingWritable;
-  private boolean isDraining;
 
   /// The replica on node `nodeId`, not open yet. `storage` is for the engine alone, `versions` belongs to the node.
   public Replica(
@@ -95,10 +84,9 @@ public final class Replica {
     this.lanes = lanes;
     this.maxQueued = config.limits().maxQueuedRequests();
     this.versions = versions;
-    this.mode = config.versionMode();
-    this.mostStateBytes = MergeTask.mostStateBytes(config.quorums().replicas());
+    this.writes = new WriteQueue(this, config, versions, counts, unsynced);
     this.nodeId = nodeId;
-    value.versionMode = mode.code();
+    value.versionMode = config.versionMode().code();
     this.tickNanos = environment.clock().nanos();
   }
 
@@ -107,7 +95,13 @@ public final class Replica {
     tracing = endpoint;
   }
 
-  private TaskTrace beginTrace() {
+  void traceStall(boolean isStalled) {
+    if (tracing != null) {
+      tracing.setStalled(isStalled);
+    }
+  }
+
+  TaskTrace beginTrace() {
     return tracing == null ? TaskTrace.NONE : tracing.beginTask();
   }
 
@@ -162,15 +156,10 @@ public final class Replica {
     }
   }
 
-  private void submit(long keyHash, LaneTask task, TaskTrace trace) {
+  void submit(long keyHash, LaneTask task, TaskTrace trace) {
     underWay++;
     trace.onSubmitted(lanes.laneOf(keyHash, task));
     lanes.submit(keyHash, task);
-  }
-
-  private void submit(WriteTask task) {
-    unsynced.begun(task);
-    submit(task.keyHash(), task, task.trace);
   }
 
   /// The engine has completed a task or refused it.
@@ -180,11 +169,9 @@ public final class Replica {
 
   /// Whether there is no room for another request, after dropping parked writes whose time limit is over. Those are
   /// answered inside the call, and whoever gets the answers may use the message of the new request again: copy it first.
-  private boolean isFull() {
-    if (!parked.isEmpty()) {
-      dropExpiredHead();
-    }
-    return underWay + parked.size() + unsynced.waitingReads() >= maxQueued;
+  boolean isFull() {
+    writes.dropExpiredHead();
+    return underWay + writes.parkedCount() + unsynced.waitingReads() >= maxQueued;
   }
 
   void onRead(ReadTask task, AnswerSink sink) {
@@ -234,164 +221,17 @@ public final class Replica {
 
   /// Applies one version of one key.
   public void write(ReplicaWrite message, AnswerSink sink) {
-    if (!isOpen()) {
-      refuse(message, sink, ReplicaStatus.STARTING, "");
-      return;
-    }
-    if (!isStoredForm(message)) {
-      refuse(message, sink, ReplicaStatus.FAILED, "a value that is not in stored form");
-      return;
-    }
-    if (versions.isBeyond(message.version)) {
-      long aheadMillis = HybridTime.millisOf(message.version) - wallMillis();
-      refuse(message, sink, ReplicaStatus.CLOCK_AHEAD, "the write's clock is " + aheadMillis / 1000 + " s ahead");
-      return;
-    }
-    versions.taken(message.version);
-    WriteTask task = freeWrites.pollLast();
-    if (task == null) {
-      task = mode.hasSiblings()
-          ? new MergeTask(this, mode, new Actor(nodeId, life), mostStateBytes)
-          : new WriteTask(this);
-    }
-    task.trace = beginTrace();
-    task.fill(message, sink, deadline(message.budgetMillis));
-    if (isFull()) {
-      counts.overloaded++;
-      counts.refusedWrites++;
-      ack.state.clear();
-      answerAck(task.takeSink(), task.requestId(), ReplicaStatus.OVERLOADED, "");
-      recycle(task);
-    } else if (parked.isEmpty() && !isRetrying) {
-      submit(task);
-    } else {
-      park(task);
-    }
+    writes.write(message, sink);
   }
 
-  private void refuse(ReplicaWrite message, AnswerSink sink, ReplicaStatus status, String text) {
-    counts.refusedWrites++;
-    ack.state.clear();
-    answerAck(sink, message.requestId, status, text);
+  /// Fsyncs everything that the engine shows, whatever the configured durability. Queued and acknowledged like a write.
+  public void sync(long requestId, int budgetMillis, AnswerSink sink) {
+    writes.sync(requestId, budgetMillis, sink);
   }
 
-  private boolean isStoredForm(ReplicaWrite message) {
-    return message.versionMode == mode.code()
-        && (message.isDelete || (message.value.length() >= StoredValue.HEADER_BYTES
-            && StoredValue.isStored(message.value.buffer().getByte(message.value.offset()), mode)));
-  }
-
-  void onWriteEnded(WriteTask task, ReplicaStatus status) {
-    if (status == ReplicaStatus.OK) {
-      counts.writes++;
-      task.countInto(counts.accepted);
-    } else {
-      counts.writeNotDone(status, task.text());
-    }
-    boolean wasRetry = task.isRetry();
-    unsynced.ended(task, status == ReplicaStatus.FAILED && task.isShown());
-    task.describe(status, ack);
-    answerAck(task.takeSink(), task.requestId(), status, task.text());
-    recycle(task);
-    if (wasRetry) {
-      isRetrying = false;
-      drain();
-    }
-  }
-
-  /// The engine has taken the write; those that wait after it need not wait for its sync.
-  void onWritePending(WriteTask task) {
-    if (task.isRetry()) {
-      task.setRetry(false);
-      isRetrying = false;
-      drain();
-    }
-  }
-
-  void onWriteStalled(WriteTask task) {
-    unsynced.ended(task, false);
-    if (task.isRetry()) {
-      isRetrying = false;
-      parked.addFirst(task);
-    } else {
-      park(task);
-    }
-    traceStall();
-    awaitWritable();
-  }
-
-  private void traceStall() {
-    if (tracing != null) {
-      tracing.setStalled(isRetrying || !parked.isEmpty());
-    }
-  }
-
-  private void park(WriteTask task) {
-    task.setRetry(true);
-    counts.parkedEver++;
-    parked.addLast(task);
-  }
-
-  private void awaitWritable() {
-    if (!isAwaitingWritable) {
-      isAwaitingWritable = true;
-      engine().onWritable(() -> {
-        isAwaitingWritable = false;
-        if (closed == null) {
-          drain();
-        }
-      });
-    }
-  }
-
-  /// Tries parked writes again, oldest first and one at a time, until none is left or the engine stalls again.
-  private void drain() {
-    if (isDraining) {
-      return;
-    }
-    isDraining = true;
-    while (!isRetrying && !isAwaitingWritable) {
-      dropExpiredHead();
-      WriteTask task = parked.pollFirst();
-      if (task == null) {
-        break;
-      }
-      isRetrying = true;
-      task.trace.onWaited(LatencyCause.WRITE_STALL);
-      task.restart();
-      submit(task);
-    }
-    isDraining = false;
-    traceStall();
-  }
-
-  private void dropExpiredHead() {
-    long now = nanos();
-    for (WriteTask task = parked.peekFirst(); task != null && task.isExpired(now); task = parked.peekFirst()) {
-      parked.removeFirst();
-      task.trace.onWaited(LatencyCause.WRITE_STALL);
-      counts.writeNotDone(ReplicaStatus.EXPIRED, "");
-      ack.state.clear();
-      answerAck(task.takeSink(), task.requestId(), ReplicaStatus.EXPIRED, "");
-      recycle(task);
-    }
-  }
-
-  private void recycle(WriteTask task) {
-    if (task.release() && freeWrites.size() < MOST_POOLED) {
-      freeWrites.addLast(task);
-    }
-  }
-
-  private void answerAck(AnswerSink sink, long requestId, ReplicaStatus status, String text) {
-    ack.requestId = requestId;
-    ack.status = status;
-    if (text.isEmpty()) {
-      ack.text.clear();
-    } else {
-      ack.text.wrapText(text);
-    }
-    sink.onAck(ack);
+  /// Runs `action` once all writes admitted so far have ended, parked ones included; never inside this call.
+  public void awaitWrites(Runnable action) {
+    writes.await(() -> environment.scheduler().execute(action));
   }
 
   /// Reads one page of records in key order.
@@ -441,7 +281,7 @@ public final class Replica {
 
   /// The deadline of a request. If the whole node has paused, the pause is deducted, because the request has waited in
   /// its socket for as long.
-  private long deadline(int budgetMillis) {
+  long deadline(int budgetMillis) {
     long now = nanos();
     long pausedNanos = Math.max(0, now - tickNanos - 2 * FailureDetector.HEARTBEAT_NANOS);
     return now + budgetMillis * 1_000_000L - pausedNanos;
@@ -472,10 +312,17 @@ public final class Replica {
     return engine().entries(wanted, IoPurpose.HARNESS);
   }
 
+  /// A background pass over its records, with the reads counted under `purpose`; the replica must be open.
+  public RecordPass pass(IoPurpose purpose, PassThrottle throttle) {
+    passes.removeIf(RecordPass::isClosed);
+    passes.add(new RecordPass(engine(), purpose, throttle, environment.scheduler()));
+    return passes.getLast();
+  }
+
   /// The current counters.
   public ReplicaMetrics metrics() {
     StorageEngine opened = engine;
-    return counts.metrics(opened == null || closed != null ? null : opened.metrics(), parked.size());
+    return counts.metrics(opened == null || closed != null ? null : opened.metrics(), writes.parkedCount());
   }
 
   /// Takes no more requests, and has a background worker end the lanes and close the engine, so that the loop, which
@@ -487,7 +334,8 @@ public final class Replica {
     }
     Completion begun = closed;
     if (begun == null) {
-      begun = environment.scheduler().submit(new CloseJob(lanes, opening, openingHandle), Priority.OPEN).completion();
+      CloseJob job = new CloseJob(lanes, opening, openingHandle, passes.stream().map(RecordPass::close).toList());
+      begun = environment.scheduler().submit(job, Priority.OPEN).completion();
       closed = begun;
     }
     return begun;
@@ -499,6 +347,14 @@ public final class Replica {
       throw new IllegalStateException("the engine is not open");
     }
     return opened;
+  }
+
+  WriteQueue writes() {
+    return writes;
+  }
+
+  Actor actor() {
+    return new Actor(nodeId, life);
   }
 
   Durability durability() {

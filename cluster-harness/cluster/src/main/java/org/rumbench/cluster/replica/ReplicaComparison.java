@@ -1,6 +1,5 @@
 package org.rumbench.cluster.replica;
 
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
@@ -10,14 +9,13 @@ import java.util.Map;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import org.rumbench.cluster.message.ByteRegion;
 import org.rumbench.cluster.ring.KeyHash;
 import org.rumbench.cluster.ring.Ring;
 import org.rumbench.cluster.version.DottedVersions;
 import org.rumbench.cluster.version.VersionMode;
-import org.rumbench.cluster.version.VersionsCodec;
 import org.rumbench.engine.Cursor;
 import org.rumbench.engine.KeyPredicate;
-import org.rumbench.engine.ReadOutcome;
 
 /// Finds the keys whose replicas differ, from what the engines hold and without any read through the cluster.
 ///
@@ -58,7 +56,7 @@ public final class ReplicaComparison {
 
   private Result run(List<Integer> nodeIds) {
     for (int nodeId : nodeIds) {
-      source.visit(nodeId, KeyPredicate.ALL, cursor -> addUp(nodeId, cursor));
+      source.visit(nodeId, KeyPredicate.ALL, cursor -> addUp(nodeId, new RecordCursor(cursor)));
     }
     BitSet differing = new BitSet();
     long keys = 0;
@@ -75,7 +73,7 @@ public final class ReplicaComparison {
       KeyPredicate wanted =
           (buffer, offset, length) -> differing.get(ring.partitionOf(KeyHash.of(buffer, offset, length)));
       for (int nodeId : nodeIds) {
-        source.visit(nodeId, wanted, cursor -> collect(nodeId, cursor, records));
+        source.visit(nodeId, wanted, cursor -> collect(nodeId, new RecordCursor(cursor), records));
       }
     }
     TreeSet<String> different = new TreeSet<>();
@@ -87,45 +85,34 @@ public final class ReplicaComparison {
     return new Result(keys + records.size(), new ArrayList<>(different));
   }
 
-  private void addUp(int nodeId, Cursor cursor) {
+  private void addUp(int nodeId, RecordCursor cursor) {
     while (cursor.next()) {
-      long token = KeyHash.of(cursor.keyBuffer(), cursor.keyOffset(), cursor.keyLength());
-      int partition = ring.partitionOf(token);
+      int partition = ring.partitionOf(cursor.token());
       int rank = ring.rankOf(partition, nodeId);
       if (rank >= 0) {
-        sums[partition][rank] += hash(token, cursor);
+        sums[partition][rank] += hash(cursor);
         counts[partition][rank]++;
       }
     }
   }
 
-  private void collect(int nodeId, Cursor cursor, Map<String, long[]> records) {
+  private void collect(int nodeId, RecordCursor cursor, Map<String, long[]> records) {
     Function<String, long[]> none = key -> new long[ring.replicas()];
     while (cursor.next()) {
-      long token = KeyHash.of(cursor.keyBuffer(), cursor.keyOffset(), cursor.keyLength());
-      int rank = ring.rankOf(ring.partitionOf(token), nodeId);
+      int rank = ring.rankOf(ring.partitionOf(cursor.token()), nodeId);
       if (rank >= 0) {
-        byte[] key = new byte[cursor.keyLength()];
-        cursor.keyBuffer().getBytes(cursor.keyOffset(), key);
-        records.computeIfAbsent(new String(key, StandardCharsets.UTF_8), none)[rank] = hash(token, cursor);
+        records.computeIfAbsent(cursor.key().text(), none)[rank] = hash(cursor);
       }
     }
   }
 
-  /// Of key and siblings, or of key, version and whether it is a value; never 0, which stands for nothing.
-  private long hash(long token, Cursor cursor) {
-    long content = mode.hasSiblings() ? siblings(cursor) : cursor.version();
-    long mixed = token ^ Long.rotateLeft(content * 0x9E3779B97F4A7C15L, 31);
-    mixed = (mixed ^ (mixed >>> 30)) * 0xBF58476D1CE4E5B9L + (cursor.outcome() == ReadOutcome.TOMBSTONE ? 1 : 0);
-    return (mixed ^ (mixed >>> 27)) * 0x94D049BB133111EBL | 1;
-  }
-
-  /// What cannot be read counts by its bytes.
-  private long siblings(Cursor cursor) {
-    DottedVersions state =
-        VersionsCodec.decode(mode, cursor.valueBuffer(), cursor.valueOffset(), cursor.valueLength());
-    return state == null
-        ? KeyHash.of(cursor.valueBuffer(), cursor.valueOffset(), cursor.valueLength())
-        : state.digest();
+  /// Siblings that cannot be decoded count by their bytes.
+  private long hash(RecordCursor cursor) {
+    if (!mode.hasSiblings()) {
+      return cursor.hash(cursor.version());
+    }
+    DottedVersions state = cursor.siblings(mode);
+    ByteRegion value = cursor.value();
+    return cursor.hash(state == null ? KeyHash.of(value.buffer(), value.offset(), value.length()) : state.digest());
   }
 }

@@ -8,6 +8,7 @@ import org.rumbench.cluster.message.WriteOrigin;
 import org.rumbench.cluster.trace.LatencyCause;
 import org.rumbench.cluster.trace.TaskTrace;
 import org.rumbench.cluster.version.StoredValue;
+import org.rumbench.engine.Durability;
 import org.rumbench.engine.WriteBatch;
 import org.rumbench.engine.WriteCompletion;
 import org.rumbench.engine.WriteStatus;
@@ -29,6 +30,8 @@ class WriteTask implements LaneTask, WriteCompletion {
   /// The writes that began before and after it; see [UnsyncedWrites].
   @Nullable WriteTask older;
   @Nullable WriteTask newer;
+  /// Its place in the order of admission.
+  long sequence;
   int keyBytes;
   int valueBytes;
   int versionBytes;
@@ -97,12 +100,16 @@ class WriteTask implements LaneTask, WriteCompletion {
     trace.enterEngine();
     try {
       prepare();
-      status = replica.engine().write(batch, replica.durability(), this);
+      status = replica.engine().write(batch, durability(), this);
     } catch (StorageException | IllegalStateException e) {
       failure = e;
     } finally {
       trace.leaveEngine();
     }
+  }
+
+  Durability durability() {
+    return replica.durability();
   }
 
   /// On the lane, before each attempt to write the batch.
@@ -129,24 +136,24 @@ class WriteTask implements LaneTask, WriteCompletion {
       replica.onTaskLeft();
     }
     if (isLate) {
-      replica.onWriteEnded(this, ReplicaStatus.EXPIRED);
+      replica.writes().onWriteEnded(this, ReplicaStatus.EXPIRED);
       return;
     }
     if (outcome == null) {
       Invariant.check(failure != null, "a write has a status or a failure");
-      replica.onWriteEnded(this, failureStatus());
+      replica.writes().onWriteEnded(this, failureStatus());
       return;
     }
     switch (outcome) {
-      case DONE -> replica.onWriteEnded(this, ReplicaStatus.OK);
+      case DONE -> replica.writes().onWriteEnded(this, ReplicaStatus.OK);
       case PENDING -> {
         isPending = true;
-        replica.onWritePending(this);
+        replica.writes().onWritePending(this);
         if (isWritten) {
           end();
         }
       }
-      case STALLED -> replica.onWriteStalled(this);
+      case STALLED -> replica.writes().onWriteStalled(this);
     }
   }
 
@@ -162,7 +169,7 @@ class WriteTask implements LaneTask, WriteCompletion {
   private void end() {
     trace.onWaited(LatencyCause.FSYNC);
     replica.onTaskLeft();
-    replica.onWriteEnded(this, failure == null ? ReplicaStatus.OK : ReplicaStatus.FAILED);
+    replica.writes().onWriteEnded(this, failure == null ? ReplicaStatus.OK : ReplicaStatus.FAILED);
   }
 
   /// Takes the sink out: it is answered once.
@@ -206,7 +213,8 @@ class WriteTask implements LaneTask, WriteCompletion {
     isRetry = retry;
   }
 
-  void countInto(AcceptedBytes.Counters counters) {
-    counters.add(origin, keyBytes, valueBytes, versionBytes);
+  void countInto(RequestCounts counts) {
+    counts.writes++;
+    counts.accepted.add(origin, keyBytes, valueBytes, versionBytes);
   }
 }

@@ -36,7 +36,7 @@ final class ClusterMutants {
             632),
         new Planted(
             SourceMutant.of("clock-bound-missing", "a replica takes versions however far ahead they are")
-                .with(CLUSTER + "replica/Replica.java",
+                .with(CLUSTER + "replica/WriteQueue.java",
                     "versions.isBeyond(message.version)",
                     "message.key.length() < 0"),
             64),

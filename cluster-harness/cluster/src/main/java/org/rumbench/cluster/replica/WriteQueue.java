@@ -1,0 +1,261 @@
+package org.rumbench.cluster.replica;
+
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.List;
+import org.rumbench.cluster.ClusterConfig;
+import org.rumbench.cluster.message.ReplicaAck;
+import org.rumbench.cluster.message.ReplicaStatus;
+import org.rumbench.cluster.message.ReplicaWrite;
+import org.rumbench.cluster.trace.LatencyCause;
+import org.rumbench.cluster.version.HybridTime;
+import org.rumbench.cluster.version.StoredValue;
+import org.rumbench.cluster.version.VersionHorizon;
+import org.rumbench.cluster.version.VersionMode;
+
+/// The write path of a [Replica]: admits writes, parks them while the engine stalls, and acknowledges each once.
+///
+/// Parked writes are retried in order, and newer writes wait behind them. Belongs to the node's loop.
+final class WriteQueue {
+  /// Waits for the writes up to a sequence number.
+  private static final class Barrier {
+    final long sequence;
+    final Runnable action;
+    int remaining;
+
+    Barrier(long sequence, int remaining, Runnable action) {
+      this.sequence = sequence;
+      this.remaining = remaining;
+      this.action = action;
+    }
+  }
+
+  private final Replica replica;
+  private final RequestCounts counts;
+  private final UnsyncedWrites unsynced;
+  private final VersionHorizon versions;
+  private final VersionMode mode;
+  private final int mostStateBytes;
+  private final ArrayDeque<WriteTask> freeWrites = new ArrayDeque<>();
+  private final ArrayDeque<WriteTask> parked = new ArrayDeque<>();
+  private final List<Barrier> barriers = new ArrayList<>();
+  private final ReplicaAck ack = new ReplicaAck();
+  private long sequence;
+  private int unanswered;
+  /// Whether a parked write is being tried again, and whether the engine was asked to report when it is writable.
+  private boolean isRetrying;
+  private boolean isAwaitingWritable;
+  private boolean isDraining;
+
+  WriteQueue(
+      Replica replica, ClusterConfig config, VersionHorizon versions, RequestCounts counts, UnsyncedWrites unsynced) {
+    this.replica = replica;
+    this.counts = counts;
+    this.unsynced = unsynced;
+    this.versions = versions;
+    this.mode = config.versionMode();
+    this.mostStateBytes = MergeTask.mostStateBytes(config.quorums().replicas());
+  }
+
+  int parkedCount() {
+    return parked.size();
+  }
+
+  void await(Runnable action) {
+    if (unanswered == 0) {
+      action.run();
+    } else {
+      barriers.add(new Barrier(sequence, unanswered, action));
+    }
+  }
+
+  void sync(long requestId, int budgetMillis, AnswerSink sink) {
+    ReplicaWrite message = new ReplicaWrite();
+    message.requestId = requestId;
+    message.budgetMillis = budgetMillis;
+    if (replica.isOpen()) {
+      admit(new SyncTask(replica), message, sink);
+    } else {
+      refuse(message, sink, ReplicaStatus.STARTING, "");
+    }
+  }
+
+  void write(ReplicaWrite message, AnswerSink sink) {
+    if (!replica.isOpen()) {
+      refuse(message, sink, ReplicaStatus.STARTING, "");
+      return;
+    }
+    if (!isStoredForm(message)) {
+      refuse(message, sink, ReplicaStatus.FAILED, "a value that is not in stored form");
+      return;
+    }
+    if (versions.isBeyond(message.version)) {
+      long aheadMillis = HybridTime.millisOf(message.version) - replica.wallMillis();
+      refuse(message, sink, ReplicaStatus.CLOCK_AHEAD, "the write's clock is " + aheadMillis / 1000 + " s ahead");
+      return;
+    }
+    versions.taken(message.version);
+    WriteTask task = freeWrites.pollLast();
+    if (task == null) {
+      task = mode.hasSiblings()
+          ? new MergeTask(replica, mode, replica.actor(), mostStateBytes)
+          : new WriteTask(replica);
+    }
+    admit(task, message, sink);
+  }
+
+  private void admit(WriteTask task, ReplicaWrite message, AnswerSink sink) {
+    task.sequence = ++sequence;
+    unanswered++;
+    task.trace = replica.beginTrace();
+    task.fill(message, sink, replica.deadline(message.budgetMillis));
+    if (replica.isFull()) {
+      counts.overloaded++;
+      counts.refusedWrites++;
+      ack.state.clear();
+      answerAck(task.takeSink(), task.requestId(), ReplicaStatus.OVERLOADED, "");
+      recycle(task);
+    } else if (parked.isEmpty() && !isRetrying) {
+      submit(task);
+    } else {
+      park(task);
+    }
+  }
+
+  private void submit(WriteTask task) {
+    unsynced.begun(task);
+    replica.submit(task.keyHash(), task, task.trace);
+  }
+
+  private void refuse(ReplicaWrite message, AnswerSink sink, ReplicaStatus status, String text) {
+    counts.refusedWrites++;
+    ack.state.clear();
+    answerAck(sink, message.requestId, status, text);
+  }
+
+  private boolean isStoredForm(ReplicaWrite message) {
+    return message.versionMode == mode.code()
+        && (message.isDelete || (message.value.length() >= StoredValue.HEADER_BYTES
+            && StoredValue.isStored(message.value.buffer().getByte(message.value.offset()), mode)));
+  }
+
+  void onWriteEnded(WriteTask task, ReplicaStatus status) {
+    if (status == ReplicaStatus.OK) {
+      task.countInto(counts);
+    } else {
+      counts.writeNotDone(status, task.text());
+    }
+    boolean wasRetry = task.isRetry();
+    unsynced.ended(task, status == ReplicaStatus.FAILED && task.isShown());
+    task.describe(status, ack);
+    answerAck(task.takeSink(), task.requestId(), status, task.text());
+    recycle(task);
+    if (wasRetry) {
+      isRetrying = false;
+      drain();
+    }
+  }
+
+  /// The engine has taken the write; those that wait after it need not wait for its sync.
+  void onWritePending(WriteTask task) {
+    if (task.isRetry()) {
+      task.setRetry(false);
+      isRetrying = false;
+      drain();
+    }
+  }
+
+  void onWriteStalled(WriteTask task) {
+    unsynced.ended(task, false);
+    if (task.isRetry()) {
+      isRetrying = false;
+      parked.addFirst(task);
+    } else {
+      park(task);
+    }
+    traceStall();
+    awaitWritable();
+  }
+
+  private void traceStall() {
+    replica.traceStall(isRetrying || !parked.isEmpty());
+  }
+
+  private void park(WriteTask task) {
+    task.setRetry(true);
+    counts.parkedEver++;
+    parked.addLast(task);
+  }
+
+  private void awaitWritable() {
+    if (!isAwaitingWritable) {
+      isAwaitingWritable = true;
+      replica.engine().onWritable(() -> {
+        isAwaitingWritable = false;
+        if (replica.isOpen()) {
+          drain();
+        }
+      });
+    }
+  }
+
+  /// Tries parked writes again, oldest first and one at a time, until none is left or the engine stalls again.
+  private void drain() {
+    if (isDraining) {
+      return;
+    }
+    isDraining = true;
+    while (!isRetrying && !isAwaitingWritable) {
+      dropExpiredHead();
+      WriteTask task = parked.pollFirst();
+      if (task == null) {
+        break;
+      }
+      isRetrying = true;
+      task.trace.onWaited(LatencyCause.WRITE_STALL);
+      task.restart();
+      submit(task);
+    }
+    isDraining = false;
+    traceStall();
+  }
+
+  void dropExpiredHead() {
+    if (parked.isEmpty()) {
+      return;
+    }
+    long now = replica.nanos();
+    for (WriteTask task = parked.peekFirst(); task != null && task.isExpired(now); task = parked.peekFirst()) {
+      parked.removeFirst();
+      task.trace.onWaited(LatencyCause.WRITE_STALL);
+      counts.writeNotDone(ReplicaStatus.EXPIRED, "");
+      ack.state.clear();
+      answerAck(task.takeSink(), task.requestId(), ReplicaStatus.EXPIRED, "");
+      recycle(task);
+    }
+  }
+
+  private void recycle(WriteTask task) {
+    unanswered--;
+    for (int i = barriers.size() - 1; i >= 0; i--) {
+      Barrier barrier = barriers.get(i);
+      if (task.sequence <= barrier.sequence && --barrier.remaining == 0) {
+        barriers.remove(i).action.run();
+      }
+    }
+    if (task.release() && freeWrites.size() < Replica.MOST_POOLED) {
+      freeWrites.addLast(task);
+    }
+  }
+
+  private void answerAck(AnswerSink sink, long requestId, ReplicaStatus status, String text) {
+    ack.requestId = requestId;
+    ack.status = status;
+    if (text.isEmpty()) {
+      ack.text.clear();
+    } else {
+      ack.text.wrapText(text);
+    }
+    sink.onAck(ack);
+  }
+}
