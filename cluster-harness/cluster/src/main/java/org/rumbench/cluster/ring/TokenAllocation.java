@@ -65,7 +65,7 @@ final class TokenAllocation {
     return dealt[node] != dealt[best] ? dealt[node] < dealt[best] : mix(token, node) < mix(token, best);
   }
 
-  private static long mix(int token, int node) {
+  static long mix(int token, int node) {
     long z = (((long) token << 32) | node) * 0x9E3779B97F4A7C15L;
     z = (z ^ (z >>> 30)) * 0xBF58476D1CE4E5B9L;
     return z ^ (z >>> 31);
