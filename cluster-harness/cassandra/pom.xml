@@ -16,12 +16,6 @@
   </properties>
   <dependencyManagement>
     <dependencies>
-      <!-- The driver works on the Netty that our own cluster has. -->
-      <dependency>
-        <groupId>io.netty</groupId>
-        <artifactId>netty-handler</artifactId>
-        <version>4.2.20.Final</version>
-      </dependency>
       <dependency>
         <groupId>com.fasterxml.jackson.core</groupId>
         <artifactId>jackson-annotations</artifactId>

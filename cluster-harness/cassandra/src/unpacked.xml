@@ -14,9 +14,6 @@
         <include>com.typesafe:config</include>
         <include>io.dropwizard.metrics:*</include>
         <include>org.reactivestreams:*</include>
-        <include>io.netty:netty-handler</include>
-        <include>io.netty:netty-codec-base</include>
-        <include>io.netty:netty-transport-native-unix-common</include>
         <include>com.fasterxml.jackson.core:jackson-core</include>
         <include>com.fasterxml.jackson.core:jackson-databind</include>
       </includes>

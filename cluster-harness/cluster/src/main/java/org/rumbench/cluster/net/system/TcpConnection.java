@@ -7,12 +7,16 @@ import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.socket.DuplexChannel;
+import io.netty.handler.codec.DecoderException;
+import io.netty.handler.ssl.SslHandshakeCompletionEvent;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.channels.ClosedChannelException;
+import java.util.Objects;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
+import javax.net.ssl.SSLException;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.jspecify.annotations.Nullable;
 import org.rumbench.cluster.net.Connection;
@@ -22,8 +26,9 @@ import org.rumbench.cluster.net.FrameHandler;
 ///
 /// Outgoing frames are encoded straight into a pooled direct buffer that the socket writes from; incoming ones are
 /// handed up from the buffer that the socket read into. Only a frame cut by the end of a read is copied.
-final class TcpConnection extends ChannelInboundHandlerAdapter implements Connection {
-  private static final int LENGTH_BYTES = Integer.BYTES;
+final class TcpConnection extends ChannelInboundHandlerAdapter implements Connection, FrameDecoder.Sink {
+  private static final int LENGTH_BYTES = FrameDecoder.LENGTH_BYTES;
+  private static final int TICKS_PER_IDLE_TIMEOUT = 10;
   private static final int BATCH_BYTES = 32 * 1024;
 
   /// A peer that has not read everything by then loses it.
@@ -44,8 +49,10 @@ final class TcpConnection extends ChannelInboundHandlerAdapter implements Connec
   private boolean isDirty;
 
   private final UnsafeBuffer in = new UnsafeBuffer(new byte[0]);
-  private final UnsafeBuffer partial = new UnsafeBuffer(new byte[0]);
-  private int partialLength;
+  private final FrameDecoder decoder = new FrameDecoder(this);
+  private boolean hasReceivedFrame;
+  private int idleTicks;
+  private @Nullable Future<?> ticks;
 
   TcpConnection(TcpLoop owner, Channel channel, FrameHandler handler, @Nullable Object attachment) {
     this.owner = owner;
@@ -162,6 +169,9 @@ final class TcpConnection extends ChannelInboundHandlerAdapter implements Connec
       return;
     }
     isClosed = true;
+    if (ticks != null) {
+      ticks.cancel(false);
+    }
     ByteBuf unsent = batch;
     if (unsent != null) {
       batch = null;
@@ -173,8 +183,41 @@ final class TcpConnection extends ChannelInboundHandlerAdapter implements Connec
 
   @Override
   public void channelActive(ChannelHandlerContext context) {
-    isOpen = true;
-    handler.onOpened(this);
+    long tickMicros = owner.options().idleTimeoutMillis() * 1_000L / TICKS_PER_IDLE_TIMEOUT;
+    if (tickMicros > 0) {
+      ticks = channel.eventLoop().scheduleWithFixedDelay(this::tick, tickMicros, tickMicros, TimeUnit.MICROSECONDS);
+    }
+    if (owner.options().tls() == null) {
+      open();
+    }
+  }
+
+  @Override
+  public void userEventTriggered(ChannelHandlerContext context, Object event) {
+    if (event instanceof SslHandshakeCompletionEvent handshake) {
+      if (handshake.isSuccess()) {
+        open();
+      } else {
+        cause = "TLS handshake failed: " + describe(handshake.cause());
+      }
+    }
+  }
+
+  private void open() {
+    if (!isClosing && !isClosed) {
+      isOpen = true;
+      handler.onOpened(this);
+    }
+  }
+
+  /// Idle time is counted in ticks, so that a pause of this process is not blamed on the peer.
+  private void tick() {
+    if (++idleTicks > TICKS_PER_IDLE_TIMEOUT) {
+      abort("no response for " + owner.options().idleTimeoutMillis() + " ms");
+    } else if (isOpen) {
+      ByteBuf keepalive = channel.alloc().directBuffer(LENGTH_BYTES).writeIntLE(FrameDecoder.KEEPALIVE);
+      ChannelFuture _ = channel.writeAndFlush(keepalive, channel.voidPromise());
+    }
   }
 
   @Override
@@ -183,9 +226,10 @@ final class TcpConnection extends ChannelInboundHandlerAdapter implements Connec
   }
 
   @Override
-  public void exceptionCaught(ChannelHandlerContext context, Throwable failure) {
+  public void exceptionCaught(ChannelHandlerContext context, Throwable thrown) {
+    Throwable failure = thrown instanceof DecoderException && thrown.getCause() != null ? thrown.getCause() : thrown;
     if (!(failure instanceof ClosedChannelException)) {
-      cause = failure.getMessage() == null ? failure.getClass().getSimpleName() : failure.getMessage();
+      cause = (failure instanceof SSLException ? "TLS failed: " : "") + describe(failure);
     }
     if (!(failure instanceof IOException)) {
       Thread thread = Thread.currentThread();
@@ -194,86 +238,56 @@ final class TcpConnection extends ChannelInboundHandlerAdapter implements Connec
     ChannelFuture _ = channel.close();
   }
 
+  /// The innermost cause in one line.
+  static String describe(Throwable failure) {
+    if (failure.getCause() != null) {
+      return describe(failure.getCause());
+    }
+    if (failure instanceof ClosedChannelException) {
+      return "closed by the other end";
+    }
+    return Objects.requireNonNullElse(failure.getMessage(), failure.getClass().getSimpleName());
+  }
+
   @Override
   public void channelRead(ChannelHandlerContext context, Object message) {
     ByteBuf bytes = (ByteBuf) message;
     try {
-      if (isClosing) {
+      if (!isOpen) {
         return;
       }
       ByteBuffer view = bytes.internalNioBuffer(bytes.readerIndex(), bytes.readableBytes());
       in.wrap(view, view.position(), view.remaining());
-      receive(in.capacity());
+      decoder.decode(in);
     } finally {
       bytes.release();
     }
   }
 
-  private void receive(int length) {
-    int offset = partialLength == 0 ? 0 : completePartial(length);
-    while (offset >= 0 && length - offset >= LENGTH_BYTES && !isClosed && !isClosing) {
-      int frameLength = in.getInt(offset, ByteOrder.LITTLE_ENDIAN);
-      if (!isAcceptable(frameLength)) {
-        return;
-      }
-      if (length - offset - LENGTH_BYTES < frameLength) {
-        break;
-      }
-      handler.onFrame(this, in, offset + LENGTH_BYTES, frameLength);
-      offset += LENGTH_BYTES + frameLength;
-    }
-    if (offset >= 0 && offset < length && !isClosed && !isClosing) {
-      int rest = length - offset;
-      int whole = rest < LENGTH_BYTES ? LENGTH_BYTES : LENGTH_BYTES + in.getInt(offset, ByteOrder.LITTLE_ENDIAN);
-      makeRoom(whole);
-      partial.putBytes(0, in, offset, rest);
-      partialLength = rest;
+  @Override
+  public boolean onFrame(UnsafeBuffer buffer, int offset, int length) {
+    hasReceivedFrame = true;
+    idleTicks = 0;
+    handler.onFrame(this, buffer, offset, length);
+    return !isClosed && !isClosing;
+  }
+
+  /// Keepalives do not extend the time for the first frame.
+  @Override
+  public void onKeepalive() {
+    if (hasReceivedFrame) {
+      idleTicks = 0;
     }
   }
 
-  /// Adds what is missing to the frame begun in an earlier read. Returns where the next frame starts, -1 when nothing
-  /// is left to look at.
-  private int completePartial(int length) {
-    int offset = 0;
-    if (partialLength < LENGTH_BYTES) {
-      int missing = Math.min(LENGTH_BYTES - partialLength, length);
-      partial.putBytes(partialLength, in, 0, missing);
-      partialLength += missing;
-      offset = missing;
-      if (partialLength < LENGTH_BYTES) {
-        return -1;
-      }
-    }
-    int frameLength = partial.getInt(0, ByteOrder.LITTLE_ENDIAN);
-    if (!isAcceptable(frameLength)) {
-      return -1;
-    }
-    makeRoom(LENGTH_BYTES + frameLength);
-    int missing = Math.min(LENGTH_BYTES + frameLength - partialLength, length - offset);
-    partial.putBytes(partialLength, in, offset, missing);
-    partialLength += missing;
-    if (partialLength < LENGTH_BYTES + frameLength) {
-      return -1;
-    }
-    partialLength = 0;
-    handler.onFrame(this, partial, LENGTH_BYTES, frameLength);
-    return offset + missing;
+  @Override
+  public void onInvalidLength(int length) {
+    abort("a frame of " + length + " bytes");
   }
 
-  private boolean isAcceptable(int frameLength) {
-    if (frameLength >= 1 && frameLength <= MAX_FRAME_BYTES) {
-      return true;
-    }
-    cause = "a frame of " + frameLength + " bytes";
-    ChannelFuture _ = channel.close();
-    return false;
-  }
-
-  private void makeRoom(int bytes) {
-    if (partial.capacity() < bytes) {
-      byte[] larger = new byte[Math.max(bytes, 4 * 1024)];
-      partial.getBytes(0, larger, 0, partialLength);
-      partial.wrap(larger);
-    }
+  private void abort(String reason) {
+    cause = reason;
+    isOpen = false;
+    closeNow();
   }
 }

@@ -4,7 +4,9 @@ import io.netty.bootstrap.Bootstrap;
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.buffer.PooledByteBufAllocator;
 import io.netty.channel.Channel;
+import io.netty.channel.ChannelFactory;
 import io.netty.channel.ChannelFuture;
+import io.netty.channel.ChannelFutureListener;
 import io.netty.channel.ChannelInitializer;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoop;
@@ -18,9 +20,12 @@ import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.rumbench.cluster.membership.NodeAddress;
 import org.rumbench.cluster.net.Connection;
@@ -40,13 +45,15 @@ public final class TcpLoop implements Network, AutoCloseable {
 
   private final MultiThreadIoEventLoopGroup group;
   private final EventLoop loop;
+  private final TcpOptions options;
   private final Map<NodeAddress, Reservation> reservations = new ConcurrentHashMap<>();
   private final Runnable flush = this::flushAll;
   private volatile Runnable flushListener = () -> {};
   private List<TcpConnection> dirty = new ArrayList<>();
   private List<TcpConnection> flushing = new ArrayList<>();
 
-  private TcpLoop(String name) {
+  private TcpLoop(String name, TcpOptions options) {
+    this.options = options;
     group =
         new MultiThreadIoEventLoopGroup(
             1, Thread.ofPlatform().daemon().name(name).factory(), NioIoHandler.newFactory());
@@ -55,7 +62,35 @@ public final class TcpLoop implements Network, AutoCloseable {
 
   /// Starts a loop thread with the given name.
   public static TcpLoop start(String name) {
-    return new TcpLoop(name);
+    return start(name, TcpOptions.EMBEDDED);
+  }
+
+  /// Starts a loop thread whose connections all have these options.
+  public static TcpLoop start(String name, TcpOptions options) {
+    return new TcpLoop(name, options);
+  }
+
+  TcpOptions options() {
+    return options;
+  }
+
+  /// Runs `action` on the loop and returns its result or throws its exception. Do not call it on the loop itself.
+  public <T> T call(Supplier<T> action) {
+    return await(CompletableFuture.supplyAsync(action, loop));
+  }
+
+  /// As [#call], without a result.
+  public void run(Runnable action) {
+    await(CompletableFuture.runAsync(action, loop));
+  }
+
+  /// Waits for a future, and throws its failure unwrapped. Not for event loops.
+  public static <T> T await(CompletableFuture<T> future) {
+    try {
+      return future.join();
+    } catch (CompletionException e) {
+      throw e.getCause() instanceof RuntimeException cause ? cause : e;
+    }
   }
 
   /// Runs tasks on the loop thread, one at a time, in order; also a [java.util.concurrent.ScheduledExecutorService].
@@ -66,6 +101,11 @@ public final class TcpLoop implements Network, AutoCloseable {
   /// Takes an address to listen at later; port 0 lets the system choose. Blocks briefly; do not call it on the loop
   /// itself. Throws [IllegalArgumentException] with one clear line if the address is not available.
   public NodeAddress reserve(NodeAddress wanted) {
+    InetSocketAddress local = options.resolve(wanted);
+    MutualTls tls = options.tls();
+    if (tls != null) {
+      tls.checkCanServe(wanted);
+    }
     Reservation reservation = new Reservation();
     ServerBootstrap bootstrap =
         new ServerBootstrap()
@@ -81,10 +121,13 @@ public final class TcpLoop implements Network, AutoCloseable {
                 new ChannelInitializer<Channel>() {
                   @Override
                   protected void initChannel(Channel channel) {
+                    if (tls != null) {
+                      channel.pipeline().addLast(tls.accepting());
+                    }
                     reservation.accept(TcpLoop.this, channel);
                   }
                 });
-    ChannelFuture bound = bootstrap.bind(new InetSocketAddress(wanted.host(), wanted.port())).awaitUninterruptibly();
+    ChannelFuture bound = bootstrap.bind(local).awaitUninterruptibly();
     Throwable cause = bound.cause();
     if (cause != null) {
       throw new IllegalArgumentException("cannot listen on " + wanted + ": " + cause.getMessage(), cause);
@@ -153,52 +196,34 @@ public final class TcpLoop implements Network, AutoCloseable {
     Bootstrap bootstrap =
         new Bootstrap()
             .group(group)
-            .channel(NioSocketChannel.class)
             .option(ChannelOption.TCP_NODELAY, true)
             .option(ChannelOption.CONNECT_TIMEOUT_MILLIS, 5_000)
             .option(ChannelOption.ALLOCATOR, PooledByteBufAllocator.DEFAULT)
             .option(ChannelOption.RECVBUF_ALLOCATOR, new FixedRecvByteBufAllocator(READ_BYTES))
             .option(ChannelOption.WRITE_BUFFER_WATER_MARK, waterMark());
-    ConnectionHolder holder = new ConnectionHolder(this, handler, attachment);
-    bootstrap.handler(holder);
-    ChannelFuture connecting = bootstrap.connect(new InetSocketAddress(address.host(), address.port()));
-    TcpConnection connection = holder.connection(connecting.channel());
+    NioSocketChannel channel = new NioSocketChannel();
+    TcpConnection connection = new TcpConnection(this, channel, handler, attachment);
+    MutualTls tls = options.tls();
+    if (tls != null) {
+      channel.pipeline().addLast(tls.dialling(address));
+    }
+    ChannelFactory<Channel> factory = () -> channel;
+    bootstrap.channelFactory(factory).handler(connection);
+    ChannelFuture connecting;
+    try {
+      connecting = bootstrap.connect(options.resolve(address));
+    } catch (IllegalArgumentException e) {
+      ChannelFuture _ = bootstrap.register().addListener(ChannelFutureListener.CLOSE);
+      connecting = channel.newFailedFuture(e);
+    }
     ChannelFuture _ = connecting.addListener(
         done -> {
           Throwable cause = done.cause();
           if (cause != null) {
-            loop.execute(() -> connection.onConnectFailed(String.valueOf(cause.getMessage())));
+            loop.execute(() -> connection.onConnectFailed(TcpConnection.describe(cause)));
           }
         });
     return connection;
-  }
-
-  /// Makes the connection of a channel that is being dialled when it is first asked for, by Netty or by the caller.
-  private static final class ConnectionHolder extends ChannelInitializer<Channel> {
-    private final TcpLoop owner;
-    private final FrameHandler handler;
-    private final Object attachment;
-    private @Nullable TcpConnection connection;
-
-    ConnectionHolder(TcpLoop owner, FrameHandler handler, Object attachment) {
-      this.owner = owner;
-      this.handler = handler;
-      this.attachment = attachment;
-    }
-
-    synchronized TcpConnection connection(Channel channel) {
-      TcpConnection made = connection;
-      if (made == null) {
-        made = new TcpConnection(owner, channel, handler, attachment);
-        connection = made;
-      }
-      return made;
-    }
-
-    @Override
-    protected void initChannel(Channel channel) {
-      channel.pipeline().addLast(connection(channel));
-    }
   }
 
   /// Sets what runs on the loop just before the frames of a turn are written to their sockets.

@@ -8,6 +8,7 @@ import java.net.Socket;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -96,6 +97,29 @@ class TcpLoopTest {
         }
         assertThat(notes.frames).isEmpty();
       }
+    }
+  }
+
+  /// The idle connection is the oldest, so it would time out first. Its two ends share the loop and stall together.
+  @Test
+  void silentConnectionsAreClosedWhileAnIdleOneStays() throws Exception {
+    try (TcpLoop loop = TcpLoop.start("test", new TcpOptions(null, 150))) {
+      NodeAddress address = loop.reserve(new NodeAddress("127.0.0.1", 0));
+      Notes notes = new Notes() {
+        @Override
+        public void onOpened(Connection connection) {
+          send(connection, 1, 8);
+        }
+      };
+      loop.call(() -> loop.listen(address, notes));
+      Connection idle = loop.call(() -> loop.connect(address, notes, "idle"));
+      for (byte[] sent : List.of(new byte[0], Arrays.copyOf(framed(new byte[9]), 6), framed(new byte[9]))) {
+        try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), address.port())) {
+          socket.getOutputStream().write(sent);
+          assertThat(notes.ends.poll(30, TimeUnit.SECONDS)).isEqualTo("no response for 150 ms");
+        }
+      }
+      assertThat(loop.call(idle::isOpen)).isTrue();
     }
   }
 
