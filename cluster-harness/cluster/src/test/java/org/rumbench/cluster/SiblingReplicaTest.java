@@ -162,7 +162,6 @@ class SiblingReplicaTest {
     replica.write(merged, answers);
     ReplicaWrite again = write();
     again.isEvent = true;
-    again.isResent = true;
     again.version = 1;
     again.nonce = 5;
     UnsafeBuffer bytes = new UnsafeBuffer(new byte[1_000_001]);

@@ -253,7 +253,6 @@ public final class ClusterClient implements AutoCloseable {
         write.value.wrap(operation.value);
         if (config.versionMode().hasSiblings()) {
           write.isOverwriting = operation.isOverwriting;
-          write.isResent = operation.isLeft;
           write.context.clear();
           if (!operation.seen.equals(VectorClock.NONE)) {
             UnsafeBuffer context = VersionsCodec.encode(operation.seen);
@@ -347,15 +346,6 @@ public final class ClusterClient implements AutoCloseable {
       time.follow(answer.version);
       if (operation.kind == ClientOperation.Kind.GET && Long.bitCount(operation.tried) == 1) {
         usual.add(table.ageNanos(operation));
-      }
-    }
-    if (isOk && operation.isLeft && config.versionMode().hasSiblings()) {
-      // Earlier coordinators do not know that another one has the write, whose replica may come back with it one day.
-      for (int place = 0; place < view.size(); place++) {
-        int id = view.members().get(place).id();
-        if ((operation.tried & 1L << place) != 0 && id != operation.coordinator) {
-          nodes.send(id, encode(operation));
-        }
       }
     }
     operation.isFound = answer.isFound;

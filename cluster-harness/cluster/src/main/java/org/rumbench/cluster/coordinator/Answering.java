@@ -93,7 +93,7 @@ final class Answering {
   /// What a replica's refusal means to a client, when it is why the quorum is missed.
   static Outcome outcomeOf(ReplicaStatus status) {
     return switch (status) {
-      case OK, FAILED, SENT_AGAIN -> Outcome.FAILED;
+      case OK, FAILED -> Outcome.FAILED;
       case STARTING -> Outcome.UNAVAILABLE;
       case OVERLOADED -> Outcome.OVERLOADED;
       case EXPIRED -> Outcome.TIMED_OUT;

@@ -5,7 +5,6 @@ import org.jspecify.annotations.Nullable;
 import org.rumbench.cluster.flight.FlightTable;
 import org.rumbench.cluster.flight.UsualTime;
 import org.rumbench.cluster.message.ByteRegion;
-import org.rumbench.cluster.message.ReplicaStatus;
 import org.rumbench.cluster.message.ReplicaWrite;
 import org.rumbench.cluster.message.WriteOrigin;
 import org.rumbench.cluster.version.DottedVersions;
@@ -72,7 +71,6 @@ final class Events {
     int target = times.choose(request.to.nodes, promptAmong(request, able), request.to.indexOf(peers.localId()));
     request.maker = target;
     request.makerNanos = table.ageNanos(request);
-    order.isResent = request.isAskedAgain();
     request.asked |= 1 << target;
     order.requestId = request.id();
     order.partition = request.partition;
@@ -94,20 +92,8 @@ final class Events {
     return prompt == 0 ? able : prompt;
   }
 
-  /// Whether another replica may do better than the one that gave this answer: the clock of one can be slow, but all have
-  /// the same siblings.
-  static boolean isWorthAnotherTry(ReplicaStatus status) {
-    return status != ReplicaStatus.TOO_LARGE;
-  }
-
-  /// Whether a replica says so of events alone, and takes the state that another one has made of the write.
-  static boolean isRefusal(ReplicaStatus status) {
-    return status == ReplicaStatus.SENT_AGAIN || status == ReplicaStatus.TOO_LARGE;
-  }
-
-  /// Takes the state that a replica has answered with; from now on the request is about that. Returns whether it says
-  /// more than that replica knows: another one, which has not answered, may have made the event too.
-  boolean made(WriteRequest request, int target, ByteRegion state) {
+  /// Takes the state that a replica has answered with; from now on the request is about that.
+  void made(WriteRequest request, int target, ByteRegion state) {
     if (target == request.maker) {
       long tookNanos = table.ageNanos(request) - request.makerNanos;
       times.took(request.to.nodes[target], tookNanos);
@@ -115,18 +101,6 @@ final class Events {
     }
     request.isEvent = false;
     request.replaceValue(state);
-    DottedVersions known = request.asked == 1 << target ? null : decode(state);
-    DottedVersions now = known == null ? null : known.resent(request.version, request.nonce);
-    if (now == null || now.equals(known)) {
-      return false;
-    }
-    take(request, now);
-    return true;
-  }
-
-  private void take(WriteRequest request, DottedVersions state) {
-    UnsafeBuffer bytes = VersionsCodec.encode(mode, state);
-    request.replaceValue(new ByteRegion().wrap(bytes, 0, bytes.capacity()));
   }
 
   /// Takes the state of a replica that made the event though another one had done so. Returns whether that adds
@@ -138,7 +112,8 @@ final class Events {
     if (known == null || other == null || known.merge(other).equals(known)) {
       return false;
     }
-    take(request, known.merge(other));
+    UnsafeBuffer merged = VersionsCodec.encode(mode, known.merge(other));
+    request.replaceValue(new ByteRegion().wrap(merged, 0, merged.capacity()));
     return true;
   }
 

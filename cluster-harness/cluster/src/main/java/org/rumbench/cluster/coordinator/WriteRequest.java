@@ -23,7 +23,6 @@ final class WriteRequest extends KeyRequest {
   /// The target that was asked last to make one, and how old the request was then.
   int maker;
   long makerNanos;
-  private boolean isResent;
   long version;
   int nonce;
   int acknowledged;
@@ -45,7 +44,6 @@ final class WriteRequest extends KeyRequest {
     isHeld = false;
     isEvent = mode.hasSiblings();
     isOverwriting = message.isOverwriting;
-    isResent = message.isResent;
     isDelete = message.isDelete;
     keyLength = message.key.length();
     valueLength = isDelete ? 0 : message.value.length() + StoredValue.HEADER_BYTES;
@@ -64,11 +62,6 @@ final class WriteRequest extends KeyRequest {
       record.putBytes(
           keyLength + valueLength, message.context.buffer(), message.context.offset(), message.context.length());
     }
-  }
-
-  /// Whether a replica may have made an event of it before one is asked now.
-  boolean isAskedAgain() {
-    return isResent || asked != 0;
   }
 
   void decline(int target) {

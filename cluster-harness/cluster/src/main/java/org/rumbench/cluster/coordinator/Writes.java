@@ -177,7 +177,7 @@ final class Writes {
     } else {
       long id = request.id();
       if (message.state.length() > 0 && events.madeAgain(request, message.state)) {
-        tell(request, request.to.places());
+        tell(request);
       }
       if (table.find(id) == request) {
         progress(request); // As below.
@@ -185,8 +185,9 @@ final class Writes {
     }
   }
 
-  /// Two replicas have made the event, or may have, and those whose bits are set in `targets` do not know all of it.
-  private void tell(WriteRequest request, int targets) {
+  /// Two replicas have made the event: all get the merged state.
+  private void tell(WriteRequest request) {
+    int targets = request.to.places();
     if (hints.isOn()) {
       hint(request, targets);
       return;
@@ -200,9 +201,7 @@ final class Writes {
   /// A replica has made the event: the others get the state that it answered with.
   private void spread(WriteRequest request, int target, ReplicaAck message) {
     long id = request.id();
-    if (events.made(request, target, message.state)) {
-      tell(request, 1 << target);
-    }
+    events.made(request, target, message.state);
     int others = request.liveTargets(peers) & ~request.asked;
     request.asked |= others;
     send(request, others);
@@ -328,7 +327,7 @@ final class Writes {
   }
 
   private void onFailure(WriteRequest request, int target, ReplicaStatus status, String text) {
-    if (!request.isEvent && Events.isRefusal(status)) {
+    if (!request.isEvent && status == ReplicaStatus.TOO_LARGE) {
       // It was asked to make the event too, and takes what another replica has made.
       prepare(request);
       sendTo(request, target);
@@ -348,7 +347,7 @@ final class Writes {
       request.failure = status;
       request.failureText = text;
     }
-    if (!request.isEvent || !Events.isWorthAnotherTry(status) || !events.make(request)) {
+    if (!request.isEvent || status == ReplicaStatus.TOO_LARGE || !events.make(request)) {
       failIfHopeless(request);
     }
   }

@@ -7,7 +7,6 @@ public final class ClientWrite implements Message {
   private static final int DELETE = 1;
   private static final int CONTEXT = 2;
   private static final int OVERWRITING = 4;
-  private static final int RESENT = 8;
   private static final int NONCE = 16;
 
   /// Chosen by the asker, returned in the answer.
@@ -16,8 +15,6 @@ public final class ClientWrite implements Message {
   public boolean isDelete;
   /// Whether it replaces whatever is there, seen or not; never in last-write-wins mode, where all writes do.
   public boolean isOverwriting;
-  /// Whether another coordinator may have it already; never in last-write-wins mode, where that makes no difference.
-  public boolean isResent;
   /// W of this request; 0 for the configured one.
   public int writeQuorum;
   /// Time the asker still waits; work not begun by then is not begun.
@@ -49,7 +46,7 @@ public final class ClientWrite implements Message {
   public void encode(WireWriter out) {
     out.putLong(requestId);
     out.putByte((isDelete ? DELETE : 0) | (context.length() > 0 ? CONTEXT : 0) | (isOverwriting ? OVERWRITING : 0)
-        | (isResent ? RESENT : 0) | (nonce != 0 ? NONCE : 0));
+        | (nonce != 0 ? NONCE : 0));
     out.putByte(writeQuorum);
     out.putInt(budgetMillis);
     out.putLong(version);
@@ -66,10 +63,9 @@ public final class ClientWrite implements Message {
   @Override
   public void decode(WireReader in) {
     requestId = in.getLong();
-    int flags = in.getCode(DELETE | CONTEXT | OVERWRITING | RESENT | NONCE);
+    int flags = in.getCode(DELETE | CONTEXT | OVERWRITING | NONCE);
     isDelete = (flags & DELETE) != 0;
     isOverwriting = (flags & OVERWRITING) != 0;
-    isResent = (flags & RESENT) != 0;
     writeQuorum = in.getCode(ClusterConfig.MAX_REPLICAS);
     budgetMillis = in.getCount();
     version = in.getLong();

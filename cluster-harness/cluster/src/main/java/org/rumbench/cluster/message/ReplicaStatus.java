@@ -17,9 +17,7 @@ public enum ReplicaStatus {
   /// The write's version is further ahead of this node's clock than anybody follows; not applied.
   CLOCK_AHEAD(6),
   /// The key has too many siblings, or too large ones, to take another; not applied.
-  TOO_LARGE(7),
-  /// The write may have been made by another replica, and this one could not tell from now on; not applied.
-  SENT_AGAIN(8);
+  TOO_LARGE(7);
 
   private static final ReplicaStatus[] BY_CODE = values();
 

@@ -9,7 +9,6 @@ public final class ReplicaWrite implements Message {
   private static final int STANDING_IN = 4;
   private static final int EVENT = 8;
   private static final int OVERWRITING = 16;
-  private static final int RESENT = 32;
   private static final int NONCE = 64;
 
   /// Chosen by the asker, returned in the answer.
@@ -27,8 +26,6 @@ public final class ReplicaWrite implements Message {
   public boolean isEvent;
   /// Whether an event replaces whatever is there, whatever its client had seen.
   public boolean isOverwriting;
-  /// Whether another replica may have made an event of it already.
-  public boolean isResent;
   /// Whether it is a tombstone; [#value] is empty then.
   public boolean isDelete;
   /// Time the asker still waits; work not begun by then is not begun.
@@ -62,7 +59,7 @@ public final class ReplicaWrite implements Message {
   public void encode(WireWriter out) {
     out.putLong(requestId);
     out.putByte((isDelete ? DELETE : 0) | (expiryMillis != 0 ? EXPIRING : 0) | (standsInFor >= 0 ? STANDING_IN : 0)
-        | (isEvent ? EVENT : 0) | (isOverwriting ? OVERWRITING : 0) | (isResent ? RESENT : 0)
+        | (isEvent ? EVENT : 0) | (isOverwriting ? OVERWRITING : 0)
         | (nonce != 0 ? NONCE : 0));
     out.putInt(partition);
     out.putLong(keyHash);
@@ -87,11 +84,10 @@ public final class ReplicaWrite implements Message {
   @Override
   public void decode(WireReader in) {
     requestId = in.getLong();
-    int flags = in.getCode(DELETE | EXPIRING | STANDING_IN | EVENT | OVERWRITING | RESENT | NONCE);
+    int flags = in.getCode(DELETE | EXPIRING | STANDING_IN | EVENT | OVERWRITING | NONCE);
     isDelete = (flags & DELETE) != 0;
     isEvent = (flags & EVENT) != 0;
     isOverwriting = (flags & OVERWRITING) != 0;
-    isResent = (flags & RESENT) != 0;
     partition = in.getCount();
     keyHash = in.getLong();
     origin = WriteOrigin.ofCode(in.getCode(WriteOrigin.highestCode()));

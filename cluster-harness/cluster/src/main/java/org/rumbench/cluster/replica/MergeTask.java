@@ -42,7 +42,6 @@ final class MergeTask extends WriteTask {
   private @Nullable Sibling written;
   private @Nullable VectorClock context;
   private boolean isOverwriting;
-  private boolean isResent;
   /// The state that was sent, if it is no event.
   private @Nullable DottedVersions sent;
   private UnsafeBuffer after = NOTHING;
@@ -71,7 +70,6 @@ final class MergeTask extends WriteTask {
     versionBytes = VERSION_BYTES + valueLength;
     valueBytes = 0;
     isOverwriting = message.isOverwriting;
-    isResent = message.isResent;
     written = null;
     context = null;
     sent = null;
@@ -132,14 +130,7 @@ final class MergeTask extends WriteTask {
     if (event == null) {
       return before.merge(valid(sent));
     }
-    String refusal = isResent ? before.refusal(event, valid(context), replica.wallMillis()) : null;
-    if (refusal != null) {
-      failureStatus = ReplicaStatus.SENT_AGAIN;
-      throw new IllegalStateException(refusal);
-    }
-    DottedVersions now =
-        isOverwriting ? before.overwrite(maker, event) : before.put(mode, maker, valid(context), event);
-    return isResent ? now.resent(event.version(), event.nonce()) : now;
+    return isOverwriting ? before.overwrite(maker, event) : before.put(mode, maker, valid(context), event);
   }
 
   private DottedVersions read() {

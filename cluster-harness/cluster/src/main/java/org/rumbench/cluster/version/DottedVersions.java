@@ -20,9 +20,8 @@ import org.rumbench.cluster.ring.KeyHash;
 /// has seen. With plain *vector clocks* only the clock of all siblings together is compared: a put replaces all of them
 /// if its client has seen everything, else none. So clients that take turns pile up siblings.
 ///
-/// A put that is sent again may become an event on another replica too, and then it has several dots. It is one write
-/// all the same: who replaces it by one dot replaces it everywhere, because clocks tell writes apart as well
-/// ([SeenWrites]).
+/// A retried put may become several events. They form one sibling with several dots, which remains until each dot is
+/// replaced. So a retried put can reappear after a client replaced it, under a dot that this client had not seen.
 ///
 /// Source: Preguiça et al., *Dotted Version Vectors*, 2010. Differs from plain vector clocks as other stores have them:
 /// replicas merge by dots in both modes, without which they would not agree in the end.
@@ -48,10 +47,9 @@ public final class DottedVersions {
     return clock;
   }
 
-  /// The same for the next put of a client that has read this. It names the writes that are left, however old they are,
-  /// since the replica that makes the event may know them by other dots.
+  /// The causal context for the next put of a client that has read this state.
   public VectorClock context() {
-    return clock.withWrites(clock.writes().withAll(siblings));
+    return clock;
   }
 
   /// What is not replaced, oldest version first; deletions among them.
@@ -59,28 +57,10 @@ public final class DottedVersions {
     return siblings;
   }
 
-  /// Why a write that is sent again cannot be taken here, for people; null if it can. Its client had read `context`,
-  /// whose writes would come along. `wallMillis` is the time of the replica.
-  public @Nullable String refusal(Sibling written, VectorClock context, long wallMillis) {
-    return hasMet(written) ? null : clock.writes().merge(context.writes()).refusal(written.identity(), wallMillis);
-  }
-
-  /// Whether it has the write or knows it to be replaced.
-  private boolean hasMet(Sibling written) {
-    return find(written) != null || clock.writes().contains(written);
-  }
-
-  /// The same state, which also knows, if there is room, that a write was sent again: other replicas may hold it under
-  /// other dots.
-  public DottedVersions resent(long version, int nonce) {
-    SeenWrites.Write write = new SeenWrites.Write(version, nonce);
-    return new DottedVersions(clock.withWrites(clock.writes().withResent(write)), siblings);
-  }
-
   /// The state after a write by a client that had read `context`; `maker` is the replica that holds this state. The
-  /// same state if it has met that write already.
+  /// same state if that write is among its siblings.
   public DottedVersions put(VersionMode mode, Actor maker, VectorClock context, Sibling written) {
-    if (hasMet(written)) {
+    if (find(written) != null) {
       return this;
     }
     boolean isReplacing = mode != VersionMode.VECTOR_CLOCKS || siblings.stream().allMatch(context::hasSeen);
@@ -91,7 +71,7 @@ public final class DottedVersions {
   /// version stay, because the write may have been sent again, after them; one with the same version is another
   /// client's.
   public DottedVersions overwrite(Actor maker, Sibling written) {
-    return hasMet(written)
+    return find(written) != null
         ? this
         : after(maker, VectorClock.NONE, written, sibling -> sibling.version() < written.version());
   }
@@ -115,8 +95,7 @@ public final class DottedVersions {
         left.add(sibling);
       }
     }
-    VectorClock now = seen.with(event, stamp).touched(concerned, stamp);
-    return of(now.merge(VectorClock.NONE.withWrites(SeenWrites.NONE.withAll(List.of(made)))), left);
+    return of(seen.with(event, stamp).touched(concerned, stamp), left);
   }
 
   /// What either state has seen, without what either knows to be replaced.
@@ -127,33 +106,22 @@ public final class DottedVersions {
     List<Sibling> merged = new ArrayList<>();
     for (Sibling sibling : siblings) {
       Sibling same = other.find(sibling);
-      if (same != null) {
-        merged.add(sibling.withDots(
-            Stream.concat(sibling.dots().stream(), same.dots().stream()).distinct().sorted().toList()));
-      } else if (!other.hasReplaced(sibling)) {
-        merged.add(sibling);
-      }
+      Stream<Dot> theirs = same == null ? Stream.empty() : survivingDots(same);
+      merged.add(sibling.withDots(Stream.concat(other.survivingDots(sibling), theirs).distinct().sorted().toList()));
     }
     for (Sibling sibling : other.siblings) {
-      if (find(sibling) == null && !hasReplaced(sibling)) {
-        merged.add(sibling);
+      if (find(sibling) == null) {
+        merged.add(sibling.withDots(survivingDots(sibling).toList()));
       }
     }
+    merged.removeIf(sibling -> sibling.dots().isEmpty());
     return of(clock.merge(other.clock), merged);
   }
 
-  /// Whether a write that is not among the siblings was seen, so that it must have been replaced. A dot that a sibling
-  /// here has says nothing: two writes have the same one after a loss of data that nobody noticed.
-  private boolean hasReplaced(Sibling missing) {
-    if (clock.writes().contains(missing)) {
-      return true;
-    }
-    for (Dot dot : missing.dots()) {
-      if (clock.hasSeen(dot) && !isLeft(dot)) {
-        return true;
-      }
-    }
-    return false;
+  /// The dots of another state's sibling that this state has not replaced. Deciding per dot keeps merging associative.
+  /// A dot survives if any sibling here has it: after undetected data loss, two writes can share one.
+  private Stream<Dot> survivingDots(Sibling sibling) {
+    return sibling.dots().stream().filter(dot -> !clock.hasSeen(dot) || isLeft(dot));
   }
 
   private boolean isLeft(Dot dot) {

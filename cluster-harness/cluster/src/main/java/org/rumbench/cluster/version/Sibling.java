@@ -41,11 +41,6 @@ public record Sibling(long version, int nonce, boolean isDelete, UnsafeBuffer va
     return ORDER.compare(this, other) == 0;
   }
 
-  /// What tells it from other writes wherever it is known.
-  SeenWrites.Write identity() {
-    return new SeenWrites.Write(version, nonce);
-  }
-
   Sibling withDots(List<Dot> events) {
     return new Sibling(version, nonce, isDelete, value, events);
   }

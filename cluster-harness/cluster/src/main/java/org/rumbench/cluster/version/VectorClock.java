@@ -8,7 +8,7 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /// The events of one key that somebody has seen: for each [Actor] the number of its latest one, and with that all
-/// before. Besides, which writes they belong to, as far as that matters ([SeenWrites]). Immutable.
+/// before. Immutable.
 ///
 /// One clock *descends* another if it has seen at least as much. If neither descends the other, what they belong to was
 /// written concurrently.
@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 /// Source: DeCandia et al., *Dynamo*, SOSP 2007, section 4.4.
 public final class VectorClock {
   /// A clock that has seen nothing.
-  public static final VectorClock NONE = new VectorClock(List.of(), 0, SeenWrites.NONE);
+  public static final VectorClock NONE = new VectorClock(List.of(), 0);
 
   /// What is known of one actor.
   ///
@@ -28,14 +28,12 @@ public final class VectorClock {
 
   private final List<Entry> entries;
   private final long floor;
-  private final SeenWrites writes;
 
   /// A clock of entries in the order of their actors, of which there is one each; what [ClockPruning] left out had
   /// counters up to `floor`.
-  VectorClock(List<Entry> entries, long floor, SeenWrites writes) {
+  VectorClock(List<Entry> entries, long floor) {
     this.entries = List.copyOf(entries);
     this.floor = floor;
-    this.writes = writes;
   }
 
   /// Its entries, in the order of their actors.
@@ -46,15 +44,6 @@ public final class VectorClock {
   /// The highest counter of any entry that was left out to keep the clock short; 0 for none.
   public long floor() {
     return floor;
-  }
-
-  /// Writes that it has seen.
-  SeenWrites writes() {
-    return writes;
-  }
-
-  VectorClock withWrites(SeenWrites seen) {
-    return new VectorClock(entries, floor, seen);
   }
 
   /// The highest stamp of any event seen; 0 for none.
@@ -79,7 +68,7 @@ public final class VectorClock {
 
   /// Whether it has seen a write, by whichever event.
   boolean hasSeen(Sibling write) {
-    return write.dots().stream().anyMatch(this::hasSeen) || writes.contains(write);
+    return write.dots().stream().anyMatch(this::hasSeen);
   }
 
   /// Whether it has seen all events that another clock has; true for equal ones.
@@ -100,7 +89,7 @@ public final class VectorClock {
 
   /// This clock after an event.
   public VectorClock with(Dot event, long stamp) {
-    return merge(new VectorClock(List.of(new Entry(event.actor(), event.counter(), stamp)), 0, SeenWrites.NONE));
+    return merge(new VectorClock(List.of(new Entry(event.actor(), event.counter(), stamp)), 0));
   }
 
   /// What either clock has seen.
@@ -120,7 +109,7 @@ public final class VectorClock {
         merged.add(later(entries.get(ours++), other.entries.get(theirs++)));
       }
     }
-    return new VectorClock(merged, Math.max(floor, other.floor), writes.merge(other.writes));
+    return new VectorClock(merged, Math.max(floor, other.floor));
   }
 
   private static Entry later(Entry one, Entry other) {
@@ -134,19 +123,18 @@ public final class VectorClock {
         entries.stream()
             .map(entry -> actors.contains(entry.actor()) ? new Entry(entry.actor(), entry.counter(), stamp) : entry)
             .toList(),
-        floor, writes);
+        floor);
   }
 
   /// This clock with some of its entries alone.
   VectorClock keep(Predicate<Entry> isKept) {
     long left = entries.stream().filter(isKept.negate()).mapToLong(Entry::counter).max().orElse(0);
-    return new VectorClock(entries.stream().filter(isKept).toList(), Math.max(floor, left), writes);
+    return new VectorClock(entries.stream().filter(isKept).toList(), Math.max(floor, left));
   }
 
   @Override
   public boolean equals(@Nullable Object other) {
-    return other instanceof VectorClock clock && entries.equals(clock.entries) && floor == clock.floor
-        && writes.equals(clock.writes);
+    return other instanceof VectorClock clock && entries.equals(clock.entries) && floor == clock.floor;
   }
 
   @Override

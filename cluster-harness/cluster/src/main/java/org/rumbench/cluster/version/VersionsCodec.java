@@ -12,9 +12,9 @@ import org.rumbench.coding.Varint;
 ///
 /// ```
 /// state   = header byte, clock, count, sibling...
-/// clock   = count, entry..., floor, forgotten, count, recent write..., count, resent write...
+/// clock   = count, entry..., floor, unused
 /// entry   = node, life, counter, stamp (8 bytes)
-/// write   = how much older it is than the one before (the first: its version), nonce (4 bytes)
+/// unused  = number, count, (number, nonce)..., count, (number, nonce)...; skipped, and written as three zeros
 /// sibling = flags (1: deletion), version (8 bytes), nonce (4 bytes), count, dot..., length, value
 /// dot     = index of the actor's entry in the clock, counter
 /// ```
@@ -29,7 +29,8 @@ public final class VersionsCodec {
   private static final int ENTRY_BOUND = 3 * LONGEST_VARINT + Long.BYTES;
   /// Of a sibling without its dots and value.
   private static final int SIBLING_BOUND = 1 + Long.BYTES + Integer.BYTES + 2 * LONGEST_VARINT;
-  private static final int WRITE_BOUND = LONGEST_VARINT + Integer.BYTES;
+  /// The unused fields of a clock, when empty.
+  private static final int UNUSED_BYTES = 3;
 
   private VersionsCodec() {}
 
@@ -70,8 +71,7 @@ public final class VersionsCodec {
   }
 
   private static int boundBytes(VectorClock clock) {
-    int writes = clock.writes().recent().size() + clock.writes().resent().size();
-    return 5 * LONGEST_VARINT + clock.entries().size() * ENTRY_BOUND + writes * WRITE_BOUND;
+    return 2 * LONGEST_VARINT + clock.entries().size() * ENTRY_BOUND + UNUSED_BYTES;
   }
 
   private static List<Actor> actors(VectorClock clock) {
@@ -88,21 +88,8 @@ public final class VersionsCodec {
       position += Long.BYTES;
     }
     position += Varint.putLong(target, position, clock.floor());
-    position += Varint.putLong(target, position, clock.writes().forgotten());
-    position = putWrites(target, position, clock.writes().recent());
-    return putWrites(target, position, clock.writes().resent());
-  }
-
-  private static int putWrites(UnsafeBuffer target, int offset, List<SeenWrites.Write> writes) {
-    int position = offset + Varint.putInt(target, offset, writes.size());
-    long newer = 0;
-    for (SeenWrites.Write write : writes) {
-      position += Varint.putLong(target, position, newer == 0 ? write.version() : newer - write.version());
-      target.putInt(position, write.nonce(), ByteOrder.LITTLE_ENDIAN);
-      position += Integer.BYTES;
-      newer = write.version();
-    }
-    return position;
+    target.setMemory(position, UNUSED_BYTES, (byte) 0);
+    return position + UNUSED_BYTES;
   }
 
   /// The clock in some bytes; null when they are none. No bytes are a clock that has seen nothing.
@@ -220,22 +207,17 @@ public final class VersionsCodec {
         entries.add(entry);
       }
       long floor = number();
-      long forgotten = number();
-      SeenWrites writes = new SeenWrites(writes(), writes(), forgotten);
-      return isFailed ? VectorClock.NONE : new VectorClock(entries, floor, writes);
+      number();
+      skipWrites();
+      skipWrites();
+      return isFailed ? VectorClock.NONE : new VectorClock(entries, floor);
     }
 
-    private List<SeenWrites.Write> writes() {
-      int count = count();
-      List<SeenWrites.Write> writes = new ArrayList<>();
-      while (!isFailed && writes.size() < count) {
-        long number = number();
-        long version = writes.isEmpty() ? number : writes.getLast().version() - number;
-        SeenWrites.Write write = new SeenWrites.Write(version, nonce());
-        check(version > 0 && (writes.isEmpty() || writes.getLast().compareTo(write) < 0));
-        writes.add(write);
+    private void skipWrites() {
+      for (int left = count(); left > 0; left--) {
+        number();
+        nonce();
       }
-      return writes;
     }
 
     Sibling sibling(List<Actor> actors) {

@@ -49,7 +49,6 @@ class MessageCodecTest {
     clientWrite.requestId = random.nextLong();
     clientWrite.isDelete = random.nextBoolean();
     clientWrite.isOverwriting = random.nextBoolean();
-    clientWrite.isResent = random.nextBoolean();
     clientWrite.writeQuorum = random.nextInt(17);
     clientWrite.version = random.nextLong();
     clientWrite.nonce = random.nextBoolean() ? 0 : random.nextInt();
@@ -93,7 +92,6 @@ class MessageCodecTest {
     write.isDelete = random.nextBoolean();
     write.isEvent = random.nextBoolean();
     write.isOverwriting = random.nextBoolean();
-    write.isResent = random.nextBoolean();
     write.version = random.nextLong();
     write.nonce = random.nextBoolean() ? 0 : random.nextInt();
     write.expiryMillis = random.nextBoolean() ? 0 : random.nextLong();

@@ -5,8 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.BiConsumer;
@@ -68,8 +70,7 @@ class CausalHistoryTest {
   private record Put(int event, Sibling written, Pair context) {}
 
   /// Draws a history and returns every state that it went through. One put in `resent` is sent again, none if that is
-  /// 0. Between two steps `stepMillis` pass. Unless that is 0, no other replica has made an event of a put that is sent
-  /// again.
+  /// 0. Between two steps `stepMillis` pass.
   private static List<Pair> draw(VersionMode mode, RandomStream random, int resent, long stepMillis) {
     Pair none = new Pair(DottedVersions.NONE, History.NONE);
     List<Pair> replicas = new ArrayList<>(Collections.nCopies(REPLICAS, none));
@@ -83,24 +84,18 @@ class CausalHistoryTest {
         after = there.merge(replicas.get(random.nextInt(REPLICAS)));
       } else {
         boolean isAgain = resent > 0 && !puts.isEmpty() && random.nextInt(resent) == 0;
-        Put put = isAgain && stepMillis == 0
+        Put put = isAgain
             ? puts.get(random.nextInt(puts.size()))
             : put(event, met, random, event * stepMillis);
         puts.add(put);
-        // A replica refuses what is sent again so late that it cannot tell whether it was replaced.
-        after = isAgain && there.state.refusal(put.written, put.context.state.context(), 0) != null ? there : new Pair(
-            put(there.state, mode, new Actor(replica, 1), put, isAgain),
+        after = new Pair(
+            there.state.put(mode, new Actor(replica, 1), put.context.state.context(), put.written),
             there.history.put(mode, put.event, put.context.history.seen));
       }
       replicas.set(replica, after);
       met.add(after);
     }
     return met;
-  }
-
-  private static DottedVersions put(DottedVersions state, VersionMode mode, Actor maker, Put put, boolean isAgain) {
-    DottedVersions now = state.put(mode, maker, put.context.state.context(), put.written);
-    return isAgain ? now.resent(put.written.version(), put.written.nonce()) : now;
   }
 
   /// The client has read lately, or long ago, or has merged two reads.
@@ -128,7 +123,7 @@ class CausalHistoryTest {
 
   @Test
   void siblingsAreTheWritesThatNothingReplaced() {
-    forEachHistory(200, 3, 0, (name, met) -> {
+    forEachHistory(200, 0, 0, (name, met) -> {
       for (Pair pair : met) {
         assertThat(values(pair.state)).as(name).isEqualTo(pair.history.left());
       }
@@ -167,19 +162,6 @@ class CausalHistoryTest {
     });
   }
 
-  /// A replica has met each put before it learns that it was sent again, so it refuses none.
-  @Test
-  void aReplicaRemembersNoMoreOfTheWritesThatWereSentAgainThanItMay() {
-    DottedVersions state = DottedVersions.NONE;
-    for (int event = 1; event <= 2 * SeenWrites.MOST_RESENT; event++) {
-      Sibling written = Sibling.delete(event, event);
-      state = state.put(VersionMode.DOTTED_VERSION_VECTORS, new Actor(0, 1), state.context(), written);
-      state = state.resent(written.version(), written.nonce());
-    }
-    assertThat(state.siblings()).hasSize(1);
-    assertThat(state.clock().writes().resent()).hasSize(SeenWrites.MOST_RESENT);
-  }
-
   @Test
   void clocksDescendAsSetsOfEventsDo() {
     forEachHistory(20, 0, 0, (name, met) -> {
@@ -193,7 +175,7 @@ class CausalHistoryTest {
     });
   }
 
-  /// Within a moment, a minute, and days, in which writes that were sent again are forgotten.
+  /// Within a moment, a minute, and days.
   @ParameterizedTest
   @ValueSource(longs = {0, 1_000, 3_600_000})
   void mergingIsCommutativeAssociativeAndIdempotent(long stepMillis) {
@@ -207,6 +189,23 @@ class CausalHistoryTest {
         assertThat(a.merge(b).merge(c)).as(name).isEqualTo(a.merge(b.merge(c)));
         assertThat(a.merge(a)).as(name).isEqualTo(a);
         assertThat(a.merge(b).merge(b)).as(name).isEqualTo(a.merge(b));
+      }
+    });
+  }
+
+  @Test
+  void retriesLoseNothingAndOnlyRetriedPutsReturn() {
+    Seeds.of(200).forEach(seed -> {
+      List<Pair> met = draw(VersionMode.DOTTED_VERSION_VECTORS, new RandomStream(seed), 3, 0);
+      Map<String, Set<Dot>> events = new HashMap<>();
+      for (Pair pair : met) {
+        pair.state.siblings().forEach(
+            sibling -> events.computeIfAbsent(sibling.text(), _ -> new HashSet<>()).addAll(sibling.dots()));
+        Set<String> expected = pair.history.left();
+        assertThat(pair.state.siblings().stream().map(Sibling::text)).as("seed %d", seed)
+            .doesNotHaveDuplicates()
+            .containsAll(expected)
+            .allMatch(value -> expected.contains(value) || events.getOrDefault(value, Set.of()).size() > 1);
       }
     });
   }

@@ -116,38 +116,6 @@ class DottedVersionsTest {
     }
   }
 
-  /// Two replicas have made an event of a put. One of them is away for 23 hours, while the put is replaced, and so are
-  /// many others that were sent again.
-  @Test
-  void aPutThatWasSentAgainStaysReplacedForADay() {
-    long minute = 60_000L << (HybridTime.TAG_BITS + HybridTime.COUNTER_BITS);
-    Sibling milk = Sibling.put(minute, 1, new UnsafeBuffer("milk".getBytes(StandardCharsets.UTF_8)));
-    DottedVersions away = DottedVersions.NONE.put(DOTTED_VERSION_VECTORS, SY, VectorClock.NONE, milk);
-    DottedVersions state = DottedVersions.NONE.put(DOTTED_VERSION_VECTORS, SX, VectorClock.NONE, milk)
-        .resent(milk.version(), milk.nonce());
-    int sentAgain = 1;
-    Sibling next = milk;
-    for (int minutes = 2; minutes < 23 * 60; minutes++) {
-      next = Sibling.put(minutes * minute, minutes, new UnsafeBuffer(new byte[] {'a'}));
-      if (state.refusal(next, VectorClock.NONE, 0) == null) {
-        state = state.put(DOTTED_VERSION_VECTORS, SX, state.context(), next).resent(next.version(), next.nonce());
-        sentAgain++;
-      } else {
-        state = state.put(DOTTED_VERSION_VECTORS, SX, state.context(), next);
-      }
-    }
-    assertThat(sentAgain).isEqualTo(SeenWrites.MOST_RESENT);
-    assertThat(texts(state.merge(away))).containsExactly("a");
-    assertThat(state.refusal(next, VectorClock.NONE, 0)).as("one that is there").isNull();
-    Sibling later = Sibling.delete(next.version() + 1, 0);
-    assertThat(state.refusal(later, VectorClock.NONE, 0)).contains("256 others of its key within a day");
-    assertThat(DottedVersions.NONE.refusal(later, state.context(), 0)).as("of a client that has read them")
-        .contains("256 others of its key within a day");
-    Sibling muchLater = Sibling.delete(milk.version() + 26 * 60 * minute, 0);
-    assertThat(state.refusal(muchLater, VectorClock.NONE, 0)).as("a day later").isNull();
-    assertThat(VersionsCodec.encode(DOTTED_VERSION_VECTORS, state).capacity()).as("bytes").isLessThan(3_000);
-  }
-
   @Test
   void anOverwritingPutReplacesWhatIsOlder() {
     Sibling late = value("late");

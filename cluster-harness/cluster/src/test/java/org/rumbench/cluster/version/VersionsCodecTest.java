@@ -26,7 +26,6 @@ class VersionsCodecTest {
           ? Sibling.delete(version, nonce)
           : Sibling.put(version, nonce, new UnsafeBuffer(value));
       state = state.put(MODE, actor, context, written);
-      state = random.nextInt(4) == 0 ? state.resent(version, nonce) : state;
     }
     return state;
   }
@@ -57,8 +56,6 @@ class VersionsCodecTest {
     long milli = 1L << (HybridTime.TAG_BITS + HybridTime.COUNTER_BITS);
     Sibling eggs = state.siblings().getFirst();
     assertThat(eggs.version()).isEqualTo(moment + 2 * milli);
-    assertThat(state.clock().writes().resent()).containsExactly(eggs.identity());
-    assertThat(state.clock().writes().recent()).hasSize(3).contains(eggs.identity());
     UnsafeBuffer bytes = VersionsCodec.encode(MODE, state);
     assertThat(bytes.getByte(0)).isNotEqualTo(former[0]);
     assertThat(VersionsCodec.decode(MODE, bytes, 0, bytes.capacity())).isEqualTo(state);

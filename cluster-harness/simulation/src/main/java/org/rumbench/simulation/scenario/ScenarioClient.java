@@ -2,12 +2,10 @@ package org.rumbench.simulation.scenario;
 
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Queue;
-import java.util.Set;
 import java.util.function.Consumer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.jspecify.annotations.Nullable;
@@ -18,6 +16,7 @@ import org.rumbench.cluster.client.ClusterClient;
 import org.rumbench.cluster.message.Outcome;
 import org.rumbench.cluster.message.PageReader;
 import org.rumbench.cluster.net.Network;
+import org.rumbench.cluster.version.Dot;
 import org.rumbench.cluster.version.VectorClock;
 import org.rumbench.runtime.Environment;
 import org.rumbench.runtime.RandomStream;
@@ -144,8 +143,8 @@ final class ScenarioClient {
   }
 
   /// What a get has returned of a key with siblings.
-  private record Sight(VectorClock context, Set<String> names) {
-    static final Sight NOTHING = new Sight(VectorClock.NONE, Set.of());
+  private record Sight(VectorClock context, Map<String, List<Dot>> names) {
+    static final Sight NOTHING = new Sight(VectorClock.NONE, Map.of());
   }
 
   /// One operation in flight.
@@ -216,9 +215,9 @@ final class ScenarioClient {
             : UniqueValue.nameOfDelete(operation.version(), request.nonce());
         siblings.wrote(new SiblingCheck.Write(operation, name, seen.names));
       } else if (operation.isDone()) {
-        Set<String> names = new HashSet<>();
-        request.siblings().forEach(sibling -> names.add(UniqueValue.nameOf(sibling)));
-        siblings.read(new SiblingCheck.Read(operation, names));
+        Map<String, List<Dot>> names = new HashMap<>();
+        request.siblings().forEach(sibling -> names.put(UniqueValue.nameOf(sibling), sibling.dots()));
+        siblings.read(new SiblingCheck.Read(operation, names, request.context()));
         sights.put(operation.key(), new Sight(request.context(), names));
       }
     }

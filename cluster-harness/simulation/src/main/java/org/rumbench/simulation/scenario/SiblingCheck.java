@@ -7,9 +7,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.rumbench.analysis.history.Operation;
 import org.rumbench.analysis.history.Violation;
+import org.rumbench.cluster.version.Dot;
+import org.rumbench.cluster.version.VectorClock;
 
 /// What clients may expect of keys that can have siblings, whatever the clocks say:
 ///
@@ -17,17 +20,18 @@ import org.rumbench.analysis.history.Violation;
 /// 2. a read shows no write that an acknowledged one before it has replaced; with plain vector clocks a put does not
 ///    always replace what its client has seen, but what a read of all replicas shows to be replaced does not return.
 ///
-/// Both hold for reads whose quorum has a replica in common with that of the write.
+/// Both hold for reads whose quorum has a replica in common with that of the write. The only exception to the second
+/// is a retried write that became several events: it may return under dots that had not been seen when it was replaced.
 final class SiblingCheck {
   /// A put or delete.
   ///
   /// @param operation what its client knows of it
   /// @param name      how reads name it
-  /// @param seen      names of the siblings that its client had read, and so replaces
-  record Write(Operation operation, String name, Set<String> seen) {}
+  /// @param seen      names and dots of the siblings that its client had read, and so replaces
+  record Write(Operation operation, String name, Map<String, List<Dot>> seen) {}
 
-  /// A get, with the names of all siblings that it returned.
-  record Read(Operation operation, Set<String> siblings) {}
+  /// A get, with the names and dots of all siblings that it returned, and its causal context.
+  record Read(Operation operation, Map<String, List<Dot>> siblings, VectorClock context) {}
 
   private record OfKey(List<Write> writes, List<Read> reads) {}
 
@@ -35,6 +39,7 @@ final class SiblingCheck {
   private final boolean isReplacingAlways;
   private final Map<String, OfKey> byKey = new TreeMap<>();
   private final List<Violation> violations = new ArrayList<>();
+  private final Set<String> excusedReturns = new HashSet<>();
 
   /// A check without operations. `isReplacingAlways`: whether a put replaces all that its client has seen.
   SiblingCheck(int replicas, boolean isReplacingAlways) {
@@ -67,7 +72,7 @@ final class SiblingCheck {
   private void check(OfKey key, long fromNanos) {
     Map<String, List<Write>> replacers = new HashMap<>();
     key.writes.forEach(
-        write -> write.seen.forEach(name -> replacers.computeIfAbsent(name, _ -> new ArrayList<>()).add(write)));
+        write -> write.seen.forEach((name, _) -> replacers.computeIfAbsent(name, _ -> new ArrayList<>()).add(write)));
     Set<String> reported = new HashSet<>();
     for (Read read : key.reads) {
       if (read.operation.beginNanos() < fromNanos) {
@@ -75,7 +80,8 @@ final class SiblingCheck {
       }
       for (Write write : key.writes) {
         List<Write> by = replacers.getOrDefault(write.name, List.of());
-        Violation broken = read.siblings.contains(write.name) ? returned(key, read, write, by) : lost(read, write, by);
+        Violation broken =
+            read.siblings.containsKey(write.name) ? returned(key, read, write, by) : lost(read, write, by);
         if (broken != null && reported.add(write.name)) {
           violations.add(broken);
         }
@@ -100,7 +106,8 @@ final class SiblingCheck {
   private @Nullable Violation returned(
       OfKey key, Read read, Write write, List<Write> replacers) {
     for (Write by : replacers) {
-      if (isReplacingAlways && mustShow(read, by)) {
+      if (isReplacingAlways && mustShow(read, by)
+          && !isRetry(read, write, by.seen.getOrDefault(write.name, List.of())::contains)) {
         return new Violation(
             "return", read.operation.key() + " shows " + write.name + ", which " + by.name + " had replaced",
             List.of(write.operation, by.operation, read.operation));
@@ -111,11 +118,26 @@ final class SiblingCheck {
     }
     for (Read earlier : key.reads) {
       if (earlier.operation.quorum() == replicas && earlier.operation.isBefore(read.operation)
-          && !earlier.siblings.contains(write.name) && mustShow(earlier, write)) {
+          && !earlier.siblings.containsKey(write.name) && mustShow(earlier, write)
+          && !isRetry(read, write, earlier.context::hasSeen)) {
         return new Violation("return", read.operation.key() + " shows " + write.name + " again, which was gone",
             List.of(write.operation, earlier.operation, read.operation));
       }
     }
     return null;
+  }
+
+  /// Whether a read shows only other events of a write than those that were replaced.
+  private boolean isRetry(Read read, Write write, Predicate<Dot> isReplaced) {
+    boolean isRetry = read.siblings.getOrDefault(write.name, List.of()).stream().noneMatch(isReplaced);
+    if (isRetry) {
+      excusedReturns.add(write.name);
+    }
+    return isRetry;
+  }
+
+  /// How many retried writes [#violations] allowed to return.
+  int excusedReturns() {
+    return excusedReturns.size();
   }
 }

@@ -113,9 +113,8 @@ final class ClusterMutants {
                 .with(CLUSTER + "detector/FailureDetector.java", "lateNanos > HEARTBEAT_NANOS ? lateNanos : 0", "0"),
             5),
         new Planted(
-            SourceMutant.of("second-event-is-another-write", "a put that is sent again counts as two")
-                .with(CLUSTER + "version/SeenWrites.java",
-                    "return contains(recent, write) || contains(resent, write);", "return false;"),
+            SourceMutant.of("replaced-dot-survives", "a merge keeps siblings that the other replica has replaced")
+                .with(CLUSTER + "version/DottedVersions.java", "!clock.hasSeen(dot) || isLeft(dot)", "true"),
             120),
         new Planted(
             SourceMutant.of("two-deletions-are-one", "two deletions with the same version count as one")

@@ -3,15 +3,21 @@ package org.rumbench.simulation.scenario;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
-import java.util.Set;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.rumbench.analysis.history.Operation;
 import org.rumbench.analysis.history.Violation;
+import org.rumbench.cluster.version.Actor;
+import org.rumbench.cluster.version.Dot;
+import org.rumbench.cluster.version.VectorClock;
 
 /// Histories of one key with three replicas and quorums of two, an operation a second.
 class SiblingCheckTest {
   private final SiblingCheck check = new SiblingCheck(3, true);
   private long seconds;
+  private VectorClock context = VectorClock.NONE;
 
   private Operation next(Operation.Kind kind, String value, Operation.Fate fate, int quorum) {
     seconds++;
@@ -19,7 +25,7 @@ class SiblingCheckTest {
   }
 
   private void put(String name, Operation.Fate fate, String... seen) {
-    check.wrote(new SiblingCheck.Write(next(Operation.Kind.PUT, name, fate, 2), name, Set.of(seen)));
+    check.wrote(new SiblingCheck.Write(next(Operation.Kind.PUT, name, fate, 2), name, events(seen)));
   }
 
   private void put(String name, String... seen) {
@@ -27,7 +33,15 @@ class SiblingCheckTest {
   }
 
   private void read(int quorum, String... siblings) {
-    check.read(new SiblingCheck.Read(next(Operation.Kind.GET, "", Operation.Fate.DONE, quorum), Set.of(siblings)));
+    Map<String, List<Dot>> shown = events(siblings);
+    shown.values().forEach(dots -> dots.forEach(dot -> context = context.with(dot, 0)));
+    check.read(new SiblingCheck.Read(next(Operation.Kind.GET, "", Operation.Fate.DONE, quorum), shown, context));
+  }
+
+  /// `a` is the first event of write a, and `a'` the event of its retry.
+  private static Map<String, List<Dot>> events(String... names) {
+    return Stream.of(names).collect(Collectors.groupingBy(name -> name.substring(0, 1),
+        Collectors.mapping(name -> new Dot(new Actor(name.charAt(0), name.length()), 1), Collectors.toList())));
   }
 
   private List<String> broken() {
@@ -76,5 +90,17 @@ class SiblingCheckTest {
     put("a");
     read(1);
     assertThat(broken()).isEmpty();
+  }
+
+  @Test
+  void aRetriedPutMayReturnOnlyUnderADotThatWasNotReplaced() {
+    put("a");
+    put("b", "a");
+    read(3, "b");
+    read(3, "a'", "b");
+    assertThat(broken()).isEmpty();
+    assertThat(check.excusedReturns()).isEqualTo(1);
+    read(3, "a", "a'", "b");
+    assertThat(broken()).containsExactly("key shows a, which b had replaced");
   }
 }
