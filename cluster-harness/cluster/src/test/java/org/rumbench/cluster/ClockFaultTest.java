@@ -207,4 +207,73 @@ class ClockFaultTest {
     }
     assertThat(ends).containsOnly("OK ");
   }
+
+  /// Many of these pairs fall into one millisecond.
+  @Test
+  void theLaterOfTwoClientsWritesWinsWithEqualClocks() {
+    TestCluster cluster = TestCluster.start(CONFIG, 5);
+    OtherClient other = new OtherClient(cluster, 5, 0);
+    for (int i = 0; i < 50; i++) {
+      cluster.put("a" + i, "first");
+      other.put("a" + i, "second");
+      other.put("b" + i, "first");
+      cluster.put("b" + i, "second");
+      assertThat(cluster.get("a" + i, 3).value()).isEqualTo("second");
+      assertThat(cluster.get("b" + i, 3).value()).isEqualTo("second");
+    }
+  }
+
+  /// Node 2 is unreachable, so the put is indeterminate. When it returns, the version is less than a minute ahead.
+  @Test
+  void aWriteRejectedForItsClockIsNotReplayedAsAHint() {
+    TestCluster cluster = TestCluster.start(CONFIG, 3);
+    OtherClient other = new OtherClient(cluster, 3, 0);
+    cluster.network.lose("node-0", "node-2");
+    cluster.runtime.setWallClock("client", 63_000, 0);
+    assertThat(cluster.await(TestCluster.put("key", "ahead", 0).andThen(put -> put.via(0))).outcome())
+        .isNotEqualTo(Outcome.OK);
+    assertThat(other.put("key", "later")).isEqualTo(Outcome.OK);
+    cluster.runtime.runFor(5 * SECOND);
+    cluster.heal();
+    cluster.runtime.runFor(2 * SECOND);
+    assertThat(cluster.get("key", 3).value()).isEqualTo("later");
+  }
+
+  /// Node 0 and a client on its host are ten minutes ahead for one put, which only node 0 stores.
+  private static TestCluster afterWrongHostClock(VersionMode mode, int writeQuorum) {
+    TestCluster cluster = TestCluster.start(CONFIG.withVersionMode(mode), 3);
+    ClusterClient wrong = cluster.clientOf(0);
+    cluster.runtime.setWallClock("node-0", 600_000, 0);
+    cluster.runtime.setWallClock("client of node-0", 600_000, 0);
+    cluster.submitTo(0, wrong, TestCluster.put("key", "ahead", writeQuorum));
+    cluster.runtime.runFor(SECOND / 2);
+    cluster.runtime.setWallClock("node-0", 0, 0);
+    return cluster;
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void readingAVersionFarAheadBlocksOnlyItsKey(VersionMode mode) {
+    for (boolean isScan : new boolean[] {false, true}) {
+      TestCluster cluster = afterWrongHostClock(mode, 0);
+      assertThat(isScan ? cluster.scan("", 9, 3).records().getFirst() : cluster.get("key", 3).value())
+          .endsWith("ahead");
+      assertThat(cluster.put("other", "value").outcome()).isEqualTo(Outcome.OK);
+      assertThat(cluster.put("key", "would be hidden").outcome()).isEqualTo(Outcome.CLOCK_AHEAD);
+      assertThat(cluster.put("other", "value").outcome()).isEqualTo(Outcome.OK);
+      cluster.runtime.runFor(541 * SECOND);
+      assertThat(cluster.put("key", "later").outcome()).isEqualTo(Outcome.OK);
+      assertThat(cluster.get("key", 3).value()).isEqualTo("later");
+    }
+  }
+
+  @Test
+  void aHintFarAheadDoesNotBlockLaterHints() {
+    TestCluster cluster = afterWrongHostClock(VersionMode.LAST_WRITE_WINS, 1);
+    cluster.network.lose("node-0", "node-2");
+    cluster.await(TestCluster.put("other", "value", 0).andThen(put -> put.via(0)));
+    cluster.heal();
+    cluster.runtime.runFor(3 * SECOND);
+    assertThat(cluster.held(2, "other")).isEqualTo("value");
+  }
 }

@@ -78,7 +78,7 @@ class SiblingIdentityTest {
     return texts;
   }
 
-  /// Ann has read one sibling and Bob the other. Both delete what they have read in the same millisecond, with the same
+  /// Ann has read one sibling and Bob the other. Both delete what they have read at the same wall time, with the same
   /// tag, and Bob's replica has Ann's deletion by then.
   @ParameterizedTest
   @EnumSource(names = "LAST_WRITE_WINS", mode = EnumSource.Mode.EXCLUDE)
@@ -95,9 +95,9 @@ class SiblingIdentityTest {
     cluster.heal();
     cluster.runtime.runFor(5 * SECOND);
     assertThat(readAll(cluster)).containsExactlyInAnyOrder("milk", "eggs");
-    cluster.runtime.runFor(MILLI - cluster.runtime.nanos() % MILLI);
+    long beginNanos = cluster.runtime.nanos();
     ClientOperation first = done(cluster, beginDelete(cluster, 0, ann, milk));
-    cluster.runtime.runFor(MILLI / 5);
+    rewindBobsClock(cluster, beginNanos);
     ClientOperation second = done(cluster, beginDelete(cluster, 1, bob, eggs));
     assertThat(second.version()).isEqualTo(first.version());
     cluster.runtime.runFor(SECOND);
@@ -113,8 +113,9 @@ class SiblingIdentityTest {
     TestCluster cluster = TestCluster.start(config(VersionMode.DOTTED_VERSION_VECTORS), 3);
     ClusterClient ann = cluster.clientOf(0, 7);
     ClusterClient bob = cluster.clientOf(1, 7);
-    cluster.runtime.runFor(MILLI - cluster.runtime.nanos() % MILLI);
+    long beginNanos = cluster.runtime.nanos();
     ClientOperation first = done(cluster, cluster.submitTo(0, ann, blindPut("Ann")));
+    rewindBobsClock(cluster, beginNanos);
     ClientOperation second = done(cluster, cluster.submitTo(1, bob, blindPut("Bob")));
     assertThat(second.version()).isEqualTo(first.version());
     assertThat(readAll(cluster)).containsExactlyInAnyOrder("Ann", "Bob");
@@ -254,5 +255,10 @@ class SiblingIdentityTest {
     cluster.heal();
     assertThat(readAll(cluster)).containsExactly("Ann", "later 39");
     assertThat(cluster.get("name", 3).value()).isEqualTo("later 39");
+  }
+
+  private static void rewindBobsClock(TestCluster cluster, long toNanos) {
+    cluster.runtime.runFor(toNanos + MILLI - cluster.runtime.nanos());
+    cluster.runtime.setWallClock("client of node-1", -1, 0);
   }
 }

@@ -7,6 +7,8 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.rumbench.cluster.detector.Health;
 import org.rumbench.cluster.membership.ClusterView;
 import org.rumbench.cluster.membership.Member;
@@ -97,24 +99,6 @@ class SloppyQuorumTest {
     assertThat(cluster.get(other).text()).contains("fallback node");
   }
 
-  /// Hints are dropped three hours after the write, as its version counts them. Two of three replicas are down.
-  @Test
-  void aWriteThatStandInsWouldDropIsRefused() {
-    int[] replicas = replicasOf("key");
-    TestCluster cluster = TestCluster.start(SLOPPY, NODES);
-    stop(cluster, replicas[0], replicas[1]);
-    cluster.runtime.setWallClock("client", -4 * 3_600_000, 0);
-    TestCluster.Result late = cluster.put("key", "four hours behind");
-    assertThat(late.outcome()).isEqualTo(Outcome.FAILED);
-    assertThat(late.text()).contains("cluster.hintMinutes");
-    assertThat(late.isIndeterminate()).isFalse();
-    cluster.runtime.setWallClock("client", -2 * 3_600_000, 0);
-    assertThat(cluster.put("key", "two hours behind").outcome()).isEqualTo(Outcome.OK);
-    startAgain(cluster, replicas[0], replicas[1]);
-    assertThat(cluster.held(replicas[0], "key")).isEqualTo("two hours behind");
-    assertThat(cluster.held(replicas[1], "key")).isEqualTo("two hours behind");
-  }
-
   @Test
   void whoeverOneNodeAloneDoesNotReachGetsNoStandIn() {
     int[] replicas = replicasOf("key");
@@ -152,5 +136,20 @@ class SloppyQuorumTest {
     assertThat(cluster.get("key").outcome()).isEqualTo(Outcome.UNAVAILABLE);
     startAgain(cluster, replicas);
     assertThat(cluster.get("key", 3).value()).isEqualTo("value");
+  }
+
+  /// The hints are the only copies. All clocks jump past the hints' age limit, or back.
+  @ParameterizedTest
+  @ValueSource(longs = {4, -4})
+  void hintsThatCountedForTheQuorumAreNeverDropped(long hours) {
+    int[] replicas = replicasOf("key");
+    TestCluster cluster = TestCluster.start(SLOPPY, NODES);
+    stop(cluster, replicas);
+    assertThat(cluster.put("key", "value").outcome()).isEqualTo(Outcome.OK);
+    IntStream.range(0, NODES).forEach(id -> cluster.runtime.setWallClock("node-" + id, hours * 3_600_000, 0));
+    startAgain(cluster, replicas);
+    IntStream.range(0, NODES).forEach(id -> cluster.runtime.setWallClock("node-" + id, 0, 0));
+    cluster.runtime.runFor(SECOND);
+    assertThat(cluster.get("key").value()).isEqualTo("value");
   }
 }

@@ -8,6 +8,7 @@ import org.agrona.DirectBuffer;
 import org.jspecify.annotations.Nullable;
 import org.rumbench.cluster.replica.ReplicaSpec;
 import org.rumbench.engine.Capability;
+import org.rumbench.engine.Cursor;
 import org.rumbench.engine.Durability;
 import org.rumbench.engine.EngineContext;
 import org.rumbench.engine.EngineFactory;
@@ -16,6 +17,7 @@ import org.rumbench.engine.EngineOptions;
 import org.rumbench.engine.OpenJob;
 import org.rumbench.engine.OptionSpec;
 import org.rumbench.engine.ReadResult;
+import org.rumbench.engine.Snapshot;
 import org.rumbench.engine.StorageEngine;
 import org.rumbench.engine.WriteBatch;
 import org.rumbench.engine.WriteCompletion;
@@ -70,6 +72,16 @@ public final class TestEngine extends HeapEngine {
     }
     cost.run();
     super.get(key, offset, length, purpose, nowMillis, result);
+  }
+
+  @Override
+  public synchronized Cursor scan(
+      @Nullable DirectBuffer from, @Nullable DirectBuffer to, IoPurpose purpose, long nowMillis,
+      @Nullable Snapshot snapshot) {
+    if (isFailing) {
+      throw new DeviceException("scan failed on demand", null);
+    }
+    return super.scan(from, to, purpose, nowMillis, snapshot);
   }
 
   @Override

@@ -7,4 +7,10 @@ public interface Clock {
 
   /// Wall time in milliseconds since the Unix epoch; may step in either direction, so it is never used for a deadline.
   long wallMillis();
+
+  /// [#wallMillis] in microseconds. The default has only millisecond resolution, which cannot order the writes of
+  /// different clients within one millisecond.
+  default long wallMicros() {
+    return Math.clamp(wallMillis(), Long.MIN_VALUE / 1_000, Long.MAX_VALUE / 1_000) * 1_000;
+  }
 }

@@ -37,8 +37,8 @@ import org.rumbench.runtime.RandomStream;
 /// An operation is sent to another coordinator if the first cannot serve it, falls silent or is lost, and a get also if
 /// its answer takes longer than usual. A write keeps its version, so it counts once however often it is sent. Versions
 /// grow with everything that the client has seen and with what nodes report. So a later write of the same client always
-/// wins; over what it has read or written at level STRONG, only at that level or in the same session. A later write of
-/// another client wins once a node has reported the earlier one, which takes half a second at most.
+/// wins. A later write of another client wins if their clocks agree, and otherwise once a node has reported the earlier
+/// one.
 public final class ClusterClient implements AutoCloseable {
   private static final long SLACK_NANOS = 100_000_000;
 
@@ -47,6 +47,7 @@ public final class ClusterClient implements AutoCloseable {
   private final Environment environment;
   private final Ring ring;
   private final HybridTime time;
+  private final WriteVersions versions;
   private final RandomStream nonces;
   private final NodeConnections nodes;
   private final FlightTable<ClientOperation> table;
@@ -78,6 +79,7 @@ public final class ClusterClient implements AutoCloseable {
     this.environment = environment;
     this.ring = Ring.of(view, config.virtualNodes(), config.quorums().replicas());
     this.time = new HybridTime(environment.clock(), tag);
+    this.versions = new WriteVersions(environment.clock(), time);
     this.nonces = environment.entropy().stream("nonces of " + tag);
     this.table = new FlightTable<>(environment, config.limits().maxRequestsInFlight(), new TimeEvents());
     this.timeoutNanos = config.limits().requestTimeoutMillis() * 1_250_000L + SLACK_NANOS;
@@ -137,10 +139,8 @@ public final class ClusterClient implements AutoCloseable {
       refuse(operation, Outcome.OVERLOADED);
     } else {
       if (operation.isWriting()) {
-        // What a session has seen at level STRONG may be newer than all that this client follows.
-        operation.writeVersion = operation.session == null
-            ? time.next()
-            : time.nextAfter(operation.session.leastVersion(operation.key));
+        long floor = operation.session == null ? 0 : operation.session.leastVersion(operation.key);
+        operation.writeVersion = versions.next(operation.key, floor);
         operation.nonce = config.versionMode().hasSiblings() ? nonces.nextInt() : 0;
       }
       begin(operation, timeoutNanos);
@@ -333,13 +333,13 @@ public final class ClusterClient implements AutoCloseable {
       table.end(operation);
       operation.isLearning = false;
       operation.tried = 0;
-      operation.writeVersion = time.nextAfter(answer.version);
+      operation.writeVersion = versions.next(operation.key, answer.version);
       begin(operation, leftNanos);
       return;
     }
     long version = operation.isWrite() ? operation.writeVersion : answer.version;
     if (isOk) {
-      see(operation, version);
+      versions.observe(operation.key, version);
       if (operation.session != null) {
         operation.session.seen(operation.key, version);
       }
@@ -376,16 +376,6 @@ public final class ClusterClient implements AutoCloseable {
     end(operation, isLeft ? Outcome.FAILED : answer.outcome);
   }
 
-  /// Later writes have to win over what was read or written. One at level STRONG learns what it has to exceed, so that
-  /// a key whose version is too far ahead need not hold up the others.
-  private void see(ClientOperation operation, long version) {
-    if (operation.level == ConsistencyLevel.STRONG) {
-      time.follow(version);
-    } else {
-      time.observe(version);
-    }
-  }
-
   private void onPage(ClientOperation operation, ClientPage page) {
     if (page.outcome == Outcome.UNAVAILABLE && sendElsewhere(operation)) {
       return;
@@ -398,11 +388,17 @@ public final class ClusterClient implements AutoCloseable {
     } else if (!operation.add(page, config.versionMode(), resolver)) {
       operation.text = "a corrupt page";
       end(operation, Outcome.FAILED);
-    } else if (operation.isMoreWanted) {
+    } else {
+      versions.observe(page, operation.version);
+      continueScan(operation);
+    }
+  }
+
+  private void continueScan(ClientOperation operation) {
+    if (operation.isMoreWanted) {
       operation.tried = 0;
       begin(operation, timeoutNanos);
     } else {
-      time.observe(operation.version);
       operation.isFound = operation.recordCount() > 0;
       end(operation, Outcome.OK);
     }

@@ -42,6 +42,8 @@ final class NodeConnections implements FrameHandler {
   private final Hello hello = new Hello();
   private final @Nullable Connection[] connections;
   private final boolean[] isServing;
+  /// By node, 1 plus the heartbeats since the first request after its last reply; 0 without such a request.
+  private final int[] waitingTicks;
   private boolean isClosed;
 
   NodeConnections(
@@ -54,6 +56,7 @@ final class NodeConnections implements FrameHandler {
     this.detector = new FailureDetector(view.idBound(), environment.clock().nanos());
     this.connections = new @Nullable Connection[view.idBound()];
     this.isServing = new boolean[view.idBound()];
+    this.waitingTicks = new int[isServing.length];
     hello.clusterName.wrapText(config.name());
     hello.secret.wrapText(config.secret());
     hello.senderId = Hello.CLIENT_ID;
@@ -69,6 +72,21 @@ final class NodeConnections implements FrameHandler {
       environment.scheduler().schedule(FailureDetector.HEARTBEAT_NANOS, this::tick);
       detector.tick(
           environment.clock().nanos(), nodeId -> listener.onGone(nodeId, "node " + nodeId + " has stopped responding"));
+      closeUnresponsive();
+    }
+  }
+
+  /// A coordinator replies within the request timeout. If only its heartbeats arrive, it does not receive the requests.
+  /// Closing the connection retries them elsewhere, and the node is avoided until a new handshake succeeds.
+  private void closeUnresponsive() {
+    long limitNanos = Math.max(config.limits().requestTimeoutMillis() * 1_000_000L, FailureDetector.SILENCE_NANOS);
+    long limitTicks = Math.ceilDiv(limitNanos, FailureDetector.HEARTBEAT_NANOS) + 2;
+    for (int id = 0; id < connections.length; id++) {
+      Connection connection = connections[id];
+      if (connection != null && waitingTicks[id] > 0 && !detector.isSilent(id) && ++waitingTicks[id] > limitTicks) {
+        connection.close();
+        listener.onGone(id, "node " + id + " does not answer");
+      }
     }
   }
 
@@ -96,6 +114,7 @@ final class NodeConnections implements FrameHandler {
   void send(int nodeId, Message message) {
     Connection connection = connections[nodeId];
     if (connection != null) {
+      waitingTicks[nodeId] = Math.max(waitingTicks[nodeId], 1);
       send(connection, message);
     }
   }
@@ -133,7 +152,10 @@ final class NodeConnections implements FrameHandler {
         isServing[nodeId] = status.isServing;
         listener.onVersion(status.newestVersion);
       }
-      default -> listener.onMessage(nodeId, message);
+      default -> {
+        waitingTicks[nodeId] = 0;
+        listener.onMessage(nodeId, message);
+      }
     }
   }
 
@@ -143,6 +165,7 @@ final class NodeConnections implements FrameHandler {
       return;
     }
     connections[nodeId] = connection;
+    waitingTicks[nodeId] = 0;
     isServing[nodeId] = greeting.isServing;
     listener.onVersion(greeting.newestVersion);
     dialler.reached(nodeId);

@@ -59,7 +59,7 @@ public final class Coordinator {
         peers, view.idBound(), (int) Math.max(READ_QUIET_TICKS, heartbeats),
         Math.max(1, config.limits().maxQueuedRequests() / (QUEUE_SHARE * view.size())));
     readsAndScans = new Outstanding(view.idBound(), READ_QUIET_TICKS);
-    hints = new Hints(config, view.idBound(), ring, environment, hintStorage, versions, backlog::send);
+    hints = new Hints(config, view.idBound(), ring, environment, hintStorage, backlog::send);
     repairs = new Repairs(config, peers, backlog, versions);
     TargetChoice choice = new TargetChoice(ring, view, peers, config.quorums().isSloppy());
     reads = new Reads(config, ring, choice, peers, table, answering, repairs, readsAndScans);

@@ -23,6 +23,8 @@ final class ScanRequest extends ClientRequest {
   static final int PAGE_BYTES = 512 * 1024;
 
   final List<Source> sources = new ArrayList<>();
+  /// Nodes that failed to deliver a page, and are not asked again.
+  final List<Integer> excluded = new ArrayList<>();
   final PageWriter merged = new PageWriter();
   final int count;
   private final ByteRegion first;

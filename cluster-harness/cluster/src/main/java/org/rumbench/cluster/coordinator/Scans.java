@@ -1,6 +1,7 @@
 package org.rumbench.cluster.coordinator;
 
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import org.rumbench.cluster.ClusterConfig;
 import org.rumbench.cluster.flight.FlightTable;
@@ -16,8 +17,8 @@ import org.rumbench.cluster.ring.Ring;
 /// states of all replicas are merged, and clients get them as they are.
 ///
 /// The covering set is chosen greedily, without stuck nodes if possible, and kept until liveness changes. A page starts
-/// again with another set if one of its nodes falls silent, gets stuck or loses its connection. Scans find stale
-/// replicas but do not repair them.
+/// again with another set if one of its nodes falls silent, gets stuck, fails or loses its connection. Scans find
+/// stale replicas but do not repair them.
 final class Scans {
   /// Records of a page that is longer than what is wanted.
   private static final int MOST_RECORDS = 10_000;
@@ -69,11 +70,11 @@ final class Scans {
   private void start(ScanRequest request) {
     int needed = request.quorum;
     long epoch = peers.livenessEpoch() + outstanding.epoch();
-    if (coverQuorum != needed || coverEpoch != epoch || cover.isEmpty()) {
-      List<Integer> prompt = coveringSet(needed, false);
-      cover = prompt.isEmpty() ? coveringSet(needed, true) : prompt;
+    if (coverQuorum != needed || coverEpoch != epoch || cover.isEmpty() || !request.excluded.isEmpty()) {
+      List<Integer> prompt = coveringSet(request, false);
+      cover = prompt.isEmpty() ? coveringSet(request, true) : prompt;
       coverQuorum = needed;
-      coverEpoch = epoch;
+      coverEpoch = request.excluded.isEmpty() ? epoch : -1;
     }
     if (cover.isEmpty()) {
       fail(request, Outcome.UNAVAILABLE, "some partition has fewer than " + needed + " live replicas");
@@ -95,17 +96,17 @@ final class Scans {
     start(request);
   }
 
-  /// Live nodes such that every partition has `needed` of them; empty if there is no such set. The most useful nodes
+  /// Live nodes such that every partition has a quorum of them; empty if there is no such set. The most useful nodes
   /// are chosen first and asked last; among equally useful ones the local node is preferred.
-  private List<Integer> coveringSet(int needed, boolean withStuck) {
+  private List<Integer> coveringSet(ScanRequest request, boolean withStuck) {
     int[] missing = new int[ring.partitionCount()];
-    java.util.Arrays.fill(missing, needed);
+    Arrays.fill(missing, request.quorum);
     int open = missing.length;
     List<Integer> candidates = new ArrayList<>();
     for (int i = 0; i < nodeIds.length; i++) {
       // Each coordinator starts with itself, so that different coordinators ask different nodes.
       int nodeId = nodeIds[(i + indexOfLocal()) % nodeIds.length];
-      if (peers.isLive(nodeId) && (withStuck || !outstanding.isStuck(nodeId))) {
+      if (peers.isLive(nodeId) && !request.excluded.contains(nodeId) && (withStuck || !outstanding.isStuck(nodeId))) {
         candidates.add(nodeId);
       }
     }
@@ -203,11 +204,11 @@ final class Scans {
     for (ScanRequest.Source source : request.sources) {
       if (source.nodeId == from && source.isWaiting) {
         if (message.status != ReplicaStatus.OK) {
-          fail(request, Answering.outcomeOf(message.status), message.text.text());
+          exclude(request, from, Answering.outcomeOf(message.status), message.text.text());
           return;
         }
         if (!source.take(message)) {
-          fail(request, Outcome.FAILED, "node " + from + " sent a corrupt page");
+          exclude(request, from, Outcome.FAILED, "node " + from + " sent a corrupt page");
           return;
         }
         request.pages++;
@@ -215,6 +216,16 @@ final class Scans {
     }
     if (!request.isWaiting()) {
       advance(request);
+    }
+  }
+
+  /// Restarts the page without a node that failed, or reports its failure if the others do not cover its partitions.
+  private void exclude(ScanRequest request, int nodeId, Outcome outcome, String text) {
+    request.excluded.add(nodeId);
+    if (outcome == Outcome.UNSUPPORTED || coveringSet(request, true).isEmpty()) {
+      fail(request, outcome, text);
+    } else {
+      restart(request);
     }
   }
 
@@ -230,7 +241,7 @@ final class Scans {
 
   /// A node answers neither reads nor scans; it is waited for only if no other nodes have its keys.
   void onPeerStuck(ScanRequest request, int nodeId) {
-    if (!coveringSet(request.quorum, false).isEmpty()) {
+    if (!coveringSet(request, false).isEmpty()) {
       onPeerLost(request, nodeId);
     }
   }

@@ -83,11 +83,6 @@ final class Writes {
           "a record of " + recordBytes + " bytes is over " + config.limits().maxRecordBytes());
       return;
     }
-    if (config.quorums().isSloppy() && hints.isTooOld(message.version)) {
-      answering.failed(sink, message.requestId, Outcome.FAILED, false, 0, 0,
-          "the version is older than cluster.hintMinutes, so fallback nodes would drop it: check the client's clock");
-      return;
-    }
     int quorum = message.writeQuorum == 0 ? config.quorums().writeQuorum() : message.writeQuorum;
     long hash = KeyHash.of(message.key.buffer(), message.key.offset(), message.key.length());
     int partition = ring.partitionOf(hash);
@@ -386,9 +381,10 @@ final class Writes {
         acknowledged + " of " + request.quorum + " replicas acknowledged in " + request.budgetMillis + " ms");
   }
 
-  /// A failed write that some replica may have is kept for the others too, so that they agree in the end.
+  /// A failed write that some replica may have is kept for the others too, so that they agree in the end. Not if
+  /// its version is too far ahead: replicas would accept the hint later, and it would hide the writes made meanwhile.
   private void fail(WriteRequest request, Outcome outcome, boolean isIndeterminate, String text) {
-    if (isIndeterminate) {
+    if (isIndeterminate && request.failure != ReplicaStatus.CLOCK_AHEAD && !versions.isBeyond(request.version)) {
       hint(request, request.to.places() & ~request.acknowledged);
     }
     answering.failed(

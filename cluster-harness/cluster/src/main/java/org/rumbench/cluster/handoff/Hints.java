@@ -8,7 +8,6 @@ import org.rumbench.cluster.message.ReplicaAck;
 import org.rumbench.cluster.message.ReplicaWrite;
 import org.rumbench.cluster.ring.Ring;
 import org.rumbench.cluster.version.HybridTime;
-import org.rumbench.cluster.version.VersionHorizon;
 import org.rumbench.runtime.Completion;
 import org.rumbench.runtime.Environment;
 import org.rumbench.storage.Storage;
@@ -19,6 +18,7 @@ import org.rumbench.storage.StorageFile;
 /// Dynamo. They do not count for a quorum. Owned by the node's loop.
 ///
 /// Bounded for each node in bytes and in age, which counts from the write; what is over a bound is dropped and counted.
+/// With sloppy quorums a stored hint is never dropped: it may be the only copy of an acknowledged write ([StandIn]).
 public final class Hints {
   /// Sends a replica a write; returns whether it was sent. The own replica may answer inside the call.
   public interface Sender {
@@ -30,7 +30,6 @@ public final class Hints {
   private final Ring ring;
   private final Environment environment;
   private final Storage storage;
-  private final VersionHorizon versions;
   private final Sender sender;
   private final SiblingHints siblings;
   private final @Nullable HintLog[] logs;
@@ -43,15 +42,13 @@ public final class Hints {
   long handedBack;
   long dropped;
 
-  /// Hints for nodes with ids below `idBound`. The storage stays its owner's, `versions` belongs to the node.
+  /// Hints for nodes with ids below `idBound`. The storage stays its owner's.
   public Hints(
-      ClusterConfig config, int idBound, Ring ring, Environment environment, Storage storage, VersionHorizon versions,
-      Sender sender) {
+      ClusterConfig config, int idBound, Ring ring, Environment environment, Storage storage, Sender sender) {
     this.config = config;
     this.ring = ring;
     this.environment = environment;
     this.storage = storage;
-    this.versions = versions;
     this.sender = sender;
     this.siblings = new SiblingHints(config.versionMode(), config.quorums().isSloppy());
     this.logs = new @Nullable HintLog[idBound];
@@ -192,15 +189,15 @@ public final class Hints {
     return sender.send(nodeId, message);
   }
 
-  /// Whether a version is too far ahead of this node's clock too.
+  /// Whether a hint that its replica rejected as too far ahead is dropped, because this node's clock agrees.
   boolean isBeyond(long version) {
-    return versions.isBeyond(version);
+    return !config.quorums().isSloppy() && HybridTime.isTooFarAhead(version, environment.clock().wallMillis());
   }
 
-  /// Whether a write is older than hints may get.
-  public boolean isTooOld(long version) {
+  /// Whether a hint has expired.
+  boolean isTooOld(long version) {
     long ageMillis = environment.clock().wallMillis() - HybridTime.millisOf(version);
-    return ageMillis > config.hints().mostAgeMillis();
+    return !config.quorums().isSloppy() && ageMillis > config.hints().mostAgeMillis();
   }
 
   /// Figures as of now.

@@ -6,16 +6,17 @@ import org.rumbench.runtime.Clock;
 ///
 /// A version is a positive 64-bit number, compared as signed: 42 bits of wall-clock milliseconds (to the year 2109), 11
 /// bits of counter, 10 bits of tag. Each new version is higher than every version that the client has made or seen,
-/// whatever its clock says, and follows the wall clock while that runs forward; more than 2048 versions in one
-/// millisecond continue into the next.
+/// whatever its clock says, and follows the wall clock while that runs forward. The counter starts at the elapsed
+/// fraction of the millisecond, so equal clocks order the writes of different clients to the microsecond. More than
+/// 2048 versions in one millisecond continue into the next.
 ///
 /// Clients make versions, not coordinators. So a write can be sent again, even through another coordinator, and stays
 /// the same write, and a coordinator that receives it late does not make it newer. Tags distinguish clients; if two
 /// clients have the same tag and write one key at the same moment, coordinators let the greater value win and engines the later
 /// arrival, so that replicas may differ until they are repaired. Clients of one process get tags of their own. One owner.
 ///
-/// Replicas refuse a version that [#isTooFarAhead] of their clocks, so clients may safely follow any version that
-/// replicas hold. Nodes report the newest version that they know ([VersionHorizon]). Clocks decide only between two
+/// Replicas refuse a version that [#isTooFarAhead] of their clocks, and clients do not follow such a
+/// version. Nodes report the newest version that they know ([VersionHorizon]). Clocks decide only between two
 /// clients that write one key within less time than such a report takes, as in every store where the last write wins.
 ///
 /// Source: Kulkarni et al., *Logical Physical Clocks*, OPODIS 2014. Differs from the paper: the counter is folded into
@@ -56,7 +57,21 @@ public final class HybridTime {
 
   /// Returns a new version, higher than every one made or seen here.
   public long next() {
-    long now = wallMillis(clock.wallMillis()) << COUNTER_BITS;
+    long now = now();
+    forgetRefused(now);
+    last = Math.max(last + 1, now);
+    if (last > beyondFrom && last <= beyond) {
+      last = beyond + 1; // Those in between are taken.
+    }
+    return last << TAG_BITS | tag;
+  }
+
+  private long now() {
+    long micros = Math.clamp(clock.wallMicros(), 0, MAX_MILLIS * 1_000);
+    return ((micros / 1_000) << COUNTER_BITS) + ((micros % 1_000) << COUNTER_BITS) / 1_000;
+  }
+
+  private void forgetRefused(long now) {
     if (refused > held && last - now > SECOND) {
       // The clock was wrong and is right again. No replica has taken the versions made meanwhile, except perhaps one
       // whose clock is a little ahead of the others'.
@@ -65,11 +80,6 @@ public final class HybridTime {
       refused = 0;
       left = 0;
     }
-    last = Math.max(last + 1, now);
-    if (last > beyondFrom && last <= beyond) {
-      last = beyond + 1; // Those in between are taken.
-    }
-    return last << TAG_BITS | tag;
   }
 
   /// Returns a new version for a key that some replica holds with `version`; higher than that one.
@@ -77,6 +87,7 @@ public final class HybridTime {
   /// If that one is too far ahead of this client's clock, versions made later do not follow: replicas may refuse this
   /// one, and would refuse them too.
   public long nextAfter(long version) {
+    forgetRefused(now());
     long seen = version >> TAG_BITS;
     if (seen <= last || !isTooFarAhead(version, clock.wallMillis())) {
       observe(version);

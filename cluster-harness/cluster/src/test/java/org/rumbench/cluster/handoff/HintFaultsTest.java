@@ -18,7 +18,6 @@ import org.rumbench.cluster.message.ReplicaStatus;
 import org.rumbench.cluster.message.ReplicaWrite;
 import org.rumbench.cluster.ring.Ring;
 import org.rumbench.cluster.version.HybridTime;
-import org.rumbench.cluster.version.VersionHorizon;
 import org.rumbench.runtime.Environment;
 import org.rumbench.runtime.sim.SimRuntime;
 import org.rumbench.storage.fault.FaultPlan;
@@ -63,7 +62,7 @@ class HintFaultsTest {
     for (int nth = 1; nth <= 12; nth++) {
       FaultStorage storage = new FaultStorage(new MemoryMedium().open(environment), environment, FaultPlan.NONE);
       Hints hints = new Hints(
-          CONFIG, ABSENT + 1, ring, environment, storage, new VersionHorizon(environment.clock()), this::send);
+          CONFIG, ABSENT + 1, ring, environment, storage, this::send);
       hints.open(1);
       Set<Long> kept = new TreeSet<>();
       for (int i = 0; i < COUNT; i++) {

@@ -78,7 +78,7 @@ public final class Settings {
                   + "these are counted"),
           count("cluster.hintMiB", "1024",
               "limit on the hints that a coordinator stores for one replica; 0: no hinted handoff"),
-          positive("cluster.hintMinutes", "180", "age, counted from the write, at which hints are dropped"),
+          positive("cluster.hintMinutes", "180", "age, counted from the write, at which strict quorums drop hints"),
           positive("cluster.timeoutMillis", "2000", "timeout of an operation"),
           positive("cluster.maxRecordBytes", "10240", "longest key plus value that a client may send"),
           choice("version.mode", "last-write-wins", List.of("last-write-wins", "vector-clocks", "dotted-version-vectors"),

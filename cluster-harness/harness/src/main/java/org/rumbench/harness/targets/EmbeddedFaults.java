@@ -48,6 +48,11 @@ final class EmbeddedFaults implements FaultTarget, Surroundings, AutoCloseable {
     public long wallMillis() {
       return clock.wallMillis() + offMillis;
     }
+
+    @Override
+    public long wallMicros() {
+      return clock.wallMicros() + 1_000 * offMillis;
+    }
   }
 
   /// What belongs to one node over all its lives.

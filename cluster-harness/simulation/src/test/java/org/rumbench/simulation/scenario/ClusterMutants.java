@@ -31,7 +31,7 @@ final class ClusterMutants {
             2),
         new Planted(
             SourceMutant.of("sight-not-observed", "a client writes versions below those it has read")
-                .with(CLUSTER + "client/ClusterClient.java", "if (isOk) {\n      see(operation, version);",
+                .with(CLUSTER + "client/ClusterClient.java", "if (isOk) {\n      versions.observe(operation.key, version);",
                     "if (isOk) {"),
             632),
         new Planted(
@@ -129,7 +129,7 @@ final class ClusterMutants {
             122, StrongJudge.class),
         new Planted(
             SourceMutant.of("strong-write-learns-nothing", "a strong write has the version that its client's clock gives it")
-                .with(CLUSTER + "client/ClusterClient.java", "time.nextAfter(answer.version)", "time.next()"),
+                .with(CLUSTER + "client/ClusterClient.java", "versions.next(operation.key, answer.version)", "time.next()"),
             1, StrongJudge.class),
         new Planted(
             SourceMutant.of("lost-write-still-counts", "a strong read counts a replica that shows what its disk has lost")

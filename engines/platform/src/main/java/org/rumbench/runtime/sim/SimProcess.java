@@ -81,7 +81,12 @@ final class SimProcess implements Scheduler, Clock {
 
   @Override
   public long wallMillis() {
-    return wallClock.millis(runtime.nanos());
+    return Math.floorDiv(wallMicros(), 1_000);
+  }
+
+  @Override
+  public long wallMicros() {
+    return wallClock.micros(runtime.nanos());
   }
 
   @Override

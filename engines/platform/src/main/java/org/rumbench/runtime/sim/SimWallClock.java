@@ -17,8 +17,8 @@ final class SimWallClock {
   }
 
   /// What it shows at a virtual time.
-  long millis(long nanos) {
+  long micros(long nanos) {
     long drifted = nanos + nanos / NANOS_PER_MILLI * driftPartsPerMillion;
-    return START_MILLIS + offsetMillis + drifted / NANOS_PER_MILLI;
+    return (START_MILLIS + offsetMillis) * 1_000 + drifted / 1_000;
   }
 }
