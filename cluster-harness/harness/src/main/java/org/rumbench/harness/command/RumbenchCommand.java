@@ -35,6 +35,7 @@ import picocli.CommandLine.Command;
       EnginesCommand.class,
       SettingsCommand.class, MetricsCommand.class,
       ClusterCommand.class,
+      RingCommand.class,
       SimCommand.class,
       StalenessCommand.class,
       CrashCommand.class,
