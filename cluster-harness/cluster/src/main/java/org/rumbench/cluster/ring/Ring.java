@@ -5,11 +5,10 @@ import org.rumbench.cluster.membership.ClusterView;
 /// A consistent-hash ring with virtual nodes: for each key its partition, and for each partition its preference list.
 ///
 /// The tokens (unsigned 64-bit numbers, ascending) cut the ring into partitions; partition i holds the keys whose token
-/// is above token i - 1 and at most token i, the first one also those above the last. The preference list is the first
-/// N distinct nodes met from the partition's token on. Immutable; equal views and numbers give equal rings everywhere.
+/// is above token i - 1 and at most token i, the first one also those above the last. The preference lists are the rows of
+/// a table that [Placement] computes. Immutable.
 ///
-/// Source: DeCandia et al., *Dynamo*, SOSP 2007, sections 4.2, 4.3 and 6.2. Racks and data centres do not influence the
-/// walk yet.
+/// Source: DeCandia et al., *Dynamo*, SOSP 2007, sections 4.2, 4.3 and 6.2.
 public final class Ring {
   private final long[] tokens;
   private final int[][] preferences;
@@ -21,41 +20,25 @@ public final class Ring {
     this.replicas = replicas;
   }
 
-  /// The ring of a view with `virtualNodes` tokens per node and `replicas` nodes per key.
+  /// The ring of a new cluster with `virtualNodes` tokens per node and `replicas` nodes per key.
   public static Ring of(ClusterView view, int virtualNodes, int replicas) {
-    int nodeCount = view.size();
-    if (replicas > nodeCount) {
-      throw new IllegalArgumentException(
-          "cluster.replicas is " + replicas + " but the cluster has " + nodeCount + " nodes");
-    }
-    int[] owners = TokenAllocation.deal(nodeCount, virtualNodes, replicas);
-    int count = owners.length;
+    return of(Placement.initial(view.members(), virtualNodes, Replication.of(replicas)));
+  }
+
+  /// The ring with these owners, by partition and rank; the table is kept.
+  public static Ring of(int[][] table) {
+    int count = table.length;
     long[] tokens = new long[count];
     long step = Long.divideUnsigned(-1L, count);
     for (int i = 0; i < count; i++) {
       tokens[i] = step * (i + 1);
     }
-    int[][] preferences = new int[count][];
-    for (int i = 0; i < count; i++) {
-      preferences[i] = walk(view, owners, i, replicas);
-    }
-    return new Ring(tokens, preferences, replicas);
+    return new Ring(tokens, table, table[0].length);
   }
 
-  private static int[] walk(ClusterView view, int[] owners, int start, int replicas) {
-    int[] list = new int[replicas];
-    int found = 0;
-    for (int i = 0; found < replicas; i++) {
-      int id = view.members().get(owners[(start + i) % owners.length]).id();
-      boolean isNew = true;
-      for (int j = 0; j < found; j++) {
-        isNew &= list[j] != id;
-      }
-      if (isNew) {
-        list[found++] = id;
-      }
-    }
-    return list;
+  /// The owners by partition and rank. The ring's own array: not to be changed.
+  public int[][] table() {
+    return preferences;
   }
 
   /// N: nodes per key.
