@@ -7,14 +7,15 @@ final class Admission {
   Outcome outcome = Outcome.OK;
   String text = "";
 
-  /// Looks at a request that needs `needed` of `replicas`, `live` of which are worth asking. False when it cannot
+  /// Looks at a request that needs `needed` of its targets; the mask `live` is worth asking. False when it cannot
   /// begin; [#outcome] and [#text] then say why.
-  boolean admits(int needed, int replicas, int live, boolean isFull) {
+  boolean admits(int needed, Targets targets, int live, boolean isFull) {
+    int replicas = targets.replicas();
     if (needed > replicas) {
       return refuse(Outcome.FAILED, "a quorum of " + needed + " is above " + replicas + " replicas");
     }
-    if (live < needed) {
-      return refuse(Outcome.UNAVAILABLE, needed + " replicas needed, " + live + " live");
+    if (!targets.quorum(needed).isMet(live)) {
+      return refuse(Outcome.UNAVAILABLE, targets.quorum(needed).shortfall(live));
     }
     return !isFull || refuse(Outcome.OVERLOADED, "too many requests in flight");
   }

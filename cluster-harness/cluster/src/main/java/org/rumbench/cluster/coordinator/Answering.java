@@ -94,7 +94,7 @@ final class Answering {
   static Outcome outcomeOf(ReplicaStatus status) {
     return switch (status) {
       case OK, FAILED -> Outcome.FAILED;
-      case STARTING -> Outcome.UNAVAILABLE;
+      case STARTING, WRONG_EPOCH -> Outcome.UNAVAILABLE;
       case OVERLOADED -> Outcome.OVERLOADED;
       case EXPIRED -> Outcome.TIMED_OUT;
       case UNSUPPORTED -> Outcome.UNSUPPORTED;

@@ -2,6 +2,7 @@ package org.rumbench.cluster.coordinator;
 
 import java.util.Arrays;
 import org.rumbench.cluster.message.ReplicaWrite;
+import org.rumbench.cluster.topology.Topology;
 
 /// The writes that this coordinator has sent to replicas and that they have not answered yet: shows which replicas are
 /// behind, and when the last write has arrived. One owner.
@@ -15,18 +16,23 @@ final class Backlog {
 
   private final Peers peers;
   private final Outstanding writes;
-  private final int widestWindow;
+  private final Topology topology;
+  private final int sharedWindow;
   private final int[] windows;
   long lostWrites;
 
-  /// For nodes with ids below `idBound`; a replica with more than `widestWindow` unanswered writes is behind at any
-  /// speed.
-  Backlog(Peers peers, int idBound, int mostQuietTicks, int widestWindow) {
+  /// A replica is behind at any speed once this coordinator has used up its share of `sharedWindow` unanswered writes.
+  Backlog(Peers peers, Topology topology, int mostQuietTicks, int sharedWindow) {
     this.peers = peers;
-    this.widestWindow = widestWindow;
-    this.writes = new Outstanding(idBound, mostQuietTicks);
-    this.windows = new int[idBound];
-    Arrays.fill(windows, Math.min(widestWindow, LEAST_WINDOW));
+    this.topology = topology;
+    this.sharedWindow = sharedWindow;
+    this.writes = new Outstanding(Topology.ID_BOUND, mostQuietTicks);
+    this.windows = new int[Topology.ID_BOUND];
+    Arrays.fill(windows, Math.min(widestWindow(), LEAST_WINDOW));
+  }
+
+  private int widestWindow() {
+    return Math.max(1, sharedWindow / topology.view().size());
   }
 
   /// Sends a write to a replica and returns whether it was sent; the local replica may answer inside the call.
@@ -52,10 +58,10 @@ final class Backlog {
 
   /// Checks how many writes each replica has completed since the last call; called with each heartbeat.
   void tick() {
-    for (int nodeId = 0; nodeId < windows.length; nodeId++) {
+    for (int nodeId = 0; nodeId < topology.view().idBound(); nodeId++) {
       int done = writes.done(nodeId);
       if (done > 0 || writes.count(nodeId) > 0) {
-        windows[nodeId] = Math.min(widestWindow, Math.max(LEAST_WINDOW, 2 * done));
+        windows[nodeId] = Math.min(widestWindow(), Math.max(LEAST_WINDOW, 2 * done));
       }
     }
     writes.tick(_ -> {});

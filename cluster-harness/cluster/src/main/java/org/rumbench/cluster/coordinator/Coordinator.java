@@ -5,8 +5,6 @@ import org.rumbench.cluster.ClusterConfig;
 import org.rumbench.cluster.detector.FailureDetector;
 import org.rumbench.cluster.flight.FlightTable;
 import org.rumbench.cluster.handoff.Hints;
-import org.rumbench.cluster.membership.ClusterView;
-import org.rumbench.cluster.membership.Member;
 import org.rumbench.cluster.message.ClientRead;
 import org.rumbench.cluster.message.ClientScan;
 import org.rumbench.cluster.message.ClientWrite;
@@ -15,7 +13,7 @@ import org.rumbench.cluster.message.ReplicaAck;
 import org.rumbench.cluster.message.ReplicaPage;
 import org.rumbench.cluster.message.ReplicaStatus;
 import org.rumbench.cluster.message.ReplicaValue;
-import org.rumbench.cluster.ring.Ring;
+import org.rumbench.cluster.topology.Topology;
 import org.rumbench.cluster.trace.RemoteTrace;
 import org.rumbench.cluster.trace.TraceEndpoint;
 import org.rumbench.cluster.version.VersionHorizon;
@@ -37,6 +35,7 @@ public final class Coordinator {
   private final FlightTable<ClientRequest> table;
   private final Answering answering;
   private final Peers peers;
+  private final Topology topology;
   private final Backlog backlog;
   private final Outstanding readsAndScans;
   private final Repairs repairs;
@@ -49,23 +48,23 @@ public final class Coordinator {
   /// A coordinator without requests; `versions` are the node's, and `hintStorage` keeps the writes that other nodes
   /// miss.
   public Coordinator(
-      ClusterConfig config, ClusterView view, Ring ring, Environment environment, Peers peers, VersionHorizon versions,
+      ClusterConfig config, Topology topology, Environment environment, Peers peers, VersionHorizon versions,
       Storage hintStorage) {
     this.peers = peers;
+    this.topology = topology;
     answering = new Answering(config.versionMode());
     table = new FlightTable<>(environment, config.limits().maxRequestsInFlight(), new TimeEvents());
     long heartbeats = config.limits().requestTimeoutMillis() * 1_000_000L / FailureDetector.HEARTBEAT_NANOS;
     backlog = new Backlog(
-        peers, view.idBound(), (int) Math.max(READ_QUIET_TICKS, heartbeats),
-        Math.max(1, config.limits().maxQueuedRequests() / (QUEUE_SHARE * view.size())));
-    readsAndScans = new Outstanding(view.idBound(), READ_QUIET_TICKS);
-    hints = new Hints(config, view.idBound(), ring, environment, hintStorage, backlog::send);
+        peers, topology, (int) Math.max(READ_QUIET_TICKS, heartbeats),
+        config.limits().maxQueuedRequests() / QUEUE_SHARE);
+    readsAndScans = new Outstanding(Topology.ID_BOUND, READ_QUIET_TICKS);
+    hints = new Hints(config, topology, environment, hintStorage, backlog::send);
     repairs = new Repairs(config, peers, backlog, versions);
-    TargetChoice choice = new TargetChoice(ring, view, peers, config.quorums().isSloppy());
-    reads = new Reads(config, ring, choice, peers, table, answering, repairs, readsAndScans);
-    writes = new Writes(config, view.idBound(), ring, choice, peers, table, answering, backlog, hints, versions);
-    int[] nodeIds = view.members().stream().mapToInt(Member::id).toArray();
-    scans = new Scans(config, ring, peers, table, answering, nodeIds, readsAndScans);
+    TargetChoice choice = new TargetChoice(topology, peers, config.quorums().isSloppy());
+    reads = new Reads(config, topology, choice, peers, table, answering, repairs, readsAndScans);
+    writes = new Writes(config, topology, choice, peers, table, answering, backlog, hints, versions);
+    scans = new Scans(config, topology, peers, table, answering, choice, readsAndScans);
   }
 
   /// Traces clients' requests; the node then reports each message to a replica with [#onSending].
@@ -96,7 +95,7 @@ public final class Coordinator {
 
   /// Whether all replicas have answered what they were sent, and live ones have received what they missed before.
   public boolean isSettled() {
-    return backlog.total() == 0 && hints.isEmptyFor(peers::isLive);
+    return backlog.total() == 0 && hints.isEmptyFor(id -> peers.isLive(id) || topology.layout().isGone(id));
   }
 
   /// A client's read.
@@ -114,20 +113,30 @@ public final class Coordinator {
   }
 
   private boolean serves(ClientSink sink, long requestId) {
-    boolean isServing = peers.isLive(peers.localId());
+    boolean isServing = isServing();
     if (!isServing) {
       answering.failed(sink, requestId, Outcome.UNAVAILABLE, false, 0, 0, notServing());
     }
     return isServing;
   }
 
+  private boolean isServing() {
+    return peers.isLive(peers.localId()) && !topology.layout().isInTransit(peers.localId());
+  }
+
   private String notServing() {
-    return "node " + peers.localId() + " does not serve yet";
+    int id = peers.localId();
+    return "node " + id + (id == topology.layout().leavingId() ? " is leaving" : " does not serve yet");
+  }
+
+  /// Whether it has no request in flight and no hint, so that nothing is lost if its node leaves.
+  public boolean isDrained() {
+    return table.size() == 0 && hints.isEmptyFor(_ -> true);
   }
 
   /// A client's scan.
   public void scan(ClientScan message, ClientSink sink) {
-    if (peers.isLive(peers.localId())) {
+    if (isServing()) {
       scans.begin(message, sink);
     } else {
       answering.scanFailed(sink, message.requestId, Outcome.UNAVAILABLE, notServing());

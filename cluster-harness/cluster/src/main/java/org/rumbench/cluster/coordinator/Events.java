@@ -7,6 +7,7 @@ import org.rumbench.cluster.flight.UsualTime;
 import org.rumbench.cluster.message.ByteRegion;
 import org.rumbench.cluster.message.ReplicaWrite;
 import org.rumbench.cluster.message.WriteOrigin;
+import org.rumbench.cluster.topology.Topology;
 import org.rumbench.cluster.version.DottedVersions;
 import org.rumbench.cluster.version.VersionMode;
 import org.rumbench.cluster.version.VersionsCodec;
@@ -30,12 +31,12 @@ final class Events {
   private final UsualTime usual = new UsualTime();
   private final ReplicaWrite order = new ReplicaWrite();
 
-  Events(VersionMode mode, int idBound, Peers peers, FlightTable<ClientRequest> table, Backlog backlog) {
+  Events(VersionMode mode, Peers peers, FlightTable<ClientRequest> table, Backlog backlog) {
     this.mode = mode;
     this.peers = peers;
     this.table = table;
     this.backlog = backlog;
-    this.times = new EventTimes(idBound);
+    this.times = new EventTimes(Topology.ID_BOUND);
     order.versionMode = mode.code();
     order.origin = WriteOrigin.CLIENT;
     order.isEvent = true;
@@ -64,7 +65,7 @@ final class Events {
   /// Asks a live replica that was not asked yet, the local one if it is not slow. Returns false if there is none. The
   /// local one may answer inside the call, and so end the request.
   boolean make(WriteRequest request) {
-    int able = request.liveTargets(peers) & ~request.to.standIns() & ~request.asked & ~request.declined;
+    int able = request.liveTargets(peers) & request.to.oldOwners() & ~request.asked & ~request.declined;
     if (able == 0) {
       return false;
     }
@@ -73,6 +74,7 @@ final class Events {
     request.makerNanos = table.ageNanos(request);
     request.asked |= 1 << target;
     order.requestId = request.id();
+    order.epoch = request.to.epoch;
     order.partition = request.partition;
     order.keyHash = request.keyHash;
     order.budgetMillis = request.budgetMillis;

@@ -2,9 +2,10 @@ package org.rumbench.cluster.coordinator;
 
 import org.rumbench.cluster.message.ReplicaStatus;
 
-/// A request for one key. It keeps the targets that it was begun with, whatever becomes of the ring meanwhile.
+/// A request for one key. It keeps its targets across a change of the view, unless one of them fails or fences it.
 abstract sealed class KeyRequest extends ClientRequest permits ReadRequest, WriteRequest {
   Targets to = Targets.NONE;
+  Quorum need = Quorum.NONE;
   int partition;
   long keyHash;
   /// Who was asked, and who of them will not answer with success.
@@ -13,8 +14,9 @@ abstract sealed class KeyRequest extends ClientRequest permits ReadRequest, Writ
   ReplicaStatus failure = ReplicaStatus.FAILED;
   String failureText = "";
 
-  final void aim(Targets targets, int partitionOfKey, long hash) {
+  final void aim(Targets targets, int needed, int partitionOfKey, long hash) {
     to = targets;
+    need = targets.quorum(needed);
     partition = partitionOfKey;
     keyHash = hash;
     asked = 0;

@@ -12,6 +12,8 @@ final class Outstanding {
   private final int[] counts;
   private final int[] done;
   private final int[] quietTicks;
+  /// One more than the highest id that was sent anything.
+  private int usedIds;
   private long total;
   private long epoch;
 
@@ -24,6 +26,7 @@ final class Outstanding {
   }
 
   void sent(int nodeId) {
+    usedIds = Math.max(usedIds, nodeId + 1);
     counts[nodeId]++;
     total++;
   }
@@ -58,7 +61,7 @@ final class Outstanding {
   /// Looks at who has done anything since the last look; called with each heartbeat. `onStuck` receives each node that
   /// has become stuck.
   void tick(IntConsumer onStuck) {
-    for (int nodeId = 0; nodeId < counts.length; nodeId++) {
+    for (int nodeId = 0; nodeId < usedIds; nodeId++) {
       boolean wasStuck = isStuck(nodeId);
       quietTicks[nodeId] = counts[nodeId] > 0 && done[nodeId] == 0 ? quietTicks[nodeId] + 1 : 0;
       done[nodeId] = 0;

@@ -35,6 +35,10 @@ final class ReadRequest extends KeyRequest {
     }
     key.putBytes(0, source.buffer(), source.offset(), keyLength);
     holdersNeeded = holders;
+    forgetAnswers();
+  }
+
+  void forgetAnswers() {
     repairing = 0;
     isHedged = false;
     answers.clear();
@@ -42,7 +46,7 @@ final class ReadRequest extends KeyRequest {
 
   /// Whether the client may be given the winner: it is as new as the client asks, or no replica has a newer one.
   boolean isNewEnough() {
-    return answers.version() >= leastVersion || Integer.bitCount(answers.answered() & ~to.standIns()) == to.replicas();
+    return answers.version() >= leastVersion || (to.oldOwners() & ~answers.answered()) == 0;
   }
 
   /// How many replicas must answer before the client is.

@@ -15,7 +15,7 @@ import org.rumbench.cluster.message.ReplicaRead;
 import org.rumbench.cluster.message.ReplicaStatus;
 import org.rumbench.cluster.message.ReplicaValue;
 import org.rumbench.cluster.ring.KeyHash;
-import org.rumbench.cluster.ring.Ring;
+import org.rumbench.cluster.topology.Topology;
 import org.rumbench.cluster.version.StoredValue;
 import org.rumbench.cluster.version.VersionsCodec;
 
@@ -38,7 +38,7 @@ final class Reads {
   private static final String NO_REPLICA = "no replica of the key answered, and no fallback node has it";
 
   private final ClusterConfig config;
-  private final Ring ring;
+  private final Topology topology;
   private final TargetChoice choice;
   private final Peers peers;
   private final FlightTable<ClientRequest> table;
@@ -55,10 +55,10 @@ final class Reads {
   long extraReads;
 
   Reads(
-      ClusterConfig config, Ring ring, TargetChoice choice, Peers peers, FlightTable<ClientRequest> table, Answering answering,
+      ClusterConfig config, Topology topology, TargetChoice choice, Peers peers, FlightTable<ClientRequest> table, Answering answering,
       Repairs repairs, Outstanding outstanding) {
     this.config = config;
-    this.ring = ring;
+    this.topology = topology;
     this.choice = choice;
     this.peers = peers;
     this.table = table;
@@ -73,7 +73,7 @@ final class Reads {
       return;
     }
     long hash = KeyHash.of(message.key.buffer(), message.key.offset(), message.key.length());
-    int partition = ring.partitionOf(hash);
+    int partition = topology.ring().partitionOf(hash);
     Targets targets = choice.of(partition);
     int live = KeyRequest.liveAmong(targets, peers);
     int quorum = message.isStrong ? ConsistencyLevel.STRONG.quorumOf(targets.replicas())
@@ -83,7 +83,7 @@ final class Reads {
         ? 0
         : Math.max(quorum, targets.replicas() - quorum + 1);
     int needed = Math.max(quorum, holders);
-    if (!admission.admits(needed, targets.replicas(), Integer.bitCount(live), table.isFull())) {
+    if (!admission.admits(needed, targets, live, table.isFull())) {
       answering.failed(sink, message.requestId, admission.outcome, false, 0, 0, admission.text);
       return;
     }
@@ -93,46 +93,67 @@ final class Reads {
     }
     int budget = Math.min(message.budgetMillis, config.limits().requestTimeoutMillis());
     request.open(sink, message.requestId, quorum, budget);
-    request.aim(targets, partition, hash);
+    request.aim(targets, needed, partition, hash);
     request.fill(message.key, holders);
     request.isVersionOnly = message.isVersionOnly;
     request.isDurable = (message.isStrong || message.isInSession) && !message.isVersionOnly;
     request.leastVersion = message.leastVersion;
-    int wanted = config.reads().asksAll() ? Integer.bitCount(live) : needed;
-    table.begin(request, Integer.bitCount(live) > wanted ? usual.nanos() : 0, budget * 1_000_000L);
-    askFirst(request, live, wanted);
+    int first = firstTargets(request, live);
+    table.begin(request, first == live ? 0 : usual.nanos(), budget * 1_000_000L);
+    askAll(request, first);
   }
 
-  /// Those of the given replicas that are not stuck, or all of them if these are too few.
-  private int promptAmong(ReadRequest request, int replicas, int wanted) {
+  /// Begins again with the targets of the present epoch; no earlier answer counts.
+  private void restart(ReadRequest request) {
+    request.aim(choice.of(request.partition), request.needed(), request.partition, request.keyHash);
+    request.forgetAnswers();
+    int live = request.liveTargets(peers);
+    if (request.need.isMet(live)) {
+      table.restart(request, usual.nanos());
+      askAll(request, firstTargets(request, live));
+    } else {
+      fail(request, Outcome.UNAVAILABLE, request.need.shortfall(live));
+    }
+  }
+
+  /// Those of the given replicas that are not stuck.
+  private int promptAmong(ReadRequest request, int replicas) {
     int prompt = replicas;
     for (int i = 0; i < request.to.nodes.length; i++) {
       if (outstanding.isStuck(request.to.nodes[i])) {
         prompt &= ~(1 << i);
       }
     }
-    return Integer.bitCount(prompt) < wanted ? replicas : prompt;
+    return prompt;
   }
 
-  private void askFirst(ReadRequest request, int all, int wanted) {
-    int live = promptAmong(request, all, wanted);
-    int replicas = live & ~request.to.standIns();
-    boolean isWithoutStandIns = Integer.bitCount(replicas) >= wanted;
-    live = isWithoutStandIns ? replicas : live;
+  private int firstTargets(ReadRequest request, int all) {
+    if (config.reads().asksAll()) {
+      return all;
+    }
+    int prompt = promptAmong(request, all);
+    int live = request.need.isMet(prompt) ? prompt : all;
+    boolean areReplicasEnough = request.need.isMet(live & request.to.oldOwners());
+    live &= areReplicasEnough ? request.to.oldOwners() : -1;
     int local = request.to.indexOf(peers.localId());
-    boolean isLocal = local >= 0 && (live & 1 << local) != 0;
-    int remote = isLocal ? wanted - 1 : wanted;
+    int chosen = local < 0 ? 0 : live & 1 << local;
     int count = request.to.nodes.length;
-    // Replicas take turns; if stand-ins are needed, the replicas come first.
-    int start = isWithoutStandIns ? turn++ & 0xffff : 0;
-    for (int i = 0; i < count && remote > 0; i++) {
-      int target = (start + i) % count;
-      if (target != local && (live & 1 << target) != 0) {
-        remote--;
+    // Replicas take turns; if others are needed, the replicas come first.
+    int start = areReplicasEnough ? turn++ & 0xffff : 0;
+    for (int i = 0; i < count; i++) {
+      chosen |= live & request.need.useful(chosen) & (1 << ((start + i) % count));
+    }
+    return chosen;
+  }
+
+  private void askAll(ReadRequest request, int targets) {
+    int local = request.to.indexOf(peers.localId());
+    for (int target = 0; target < request.to.nodes.length; target++) {
+      if (target != local && (targets & 1 << target) != 0) {
         ask(request, target);
       }
     }
-    if (isLocal) {
+    if (local >= 0 && (targets & 1 << local) != 0) {
       ask(request, local);
     }
   }
@@ -140,6 +161,7 @@ final class Reads {
   private void ask(ReadRequest request, int target) {
     request.asked |= 1 << target;
     ask.requestId = request.id();
+    ask.epoch = request.to.epoch;
     ask.partition = request.partition;
     ask.keyHash = request.keyHash;
     ask.budgetMillis = request.budgetMillis;
@@ -162,7 +184,8 @@ final class Reads {
     }
     extraReads++;
     request.isHedged = true;
-    ask(request, Integer.numberOfTrailingZeros(promptAmong(request, spare, 1)));
+    int prompt = promptAmong(request, spare);
+    ask(request, Integer.numberOfTrailingZeros(prompt == 0 ? spare : prompt));
     return true;
   }
 
@@ -187,7 +210,7 @@ final class Reads {
     int hopeful = (request.asked & ~request.failed & request.liveTargets(peers)) | request.answers.answered();
     if (isOlderOnly(request, hopeful)) {
       fail(request, Outcome.UNAVAILABLE, OLDER_ONLY);
-    } else if (Integer.bitCount(hopeful) < request.needed()) {
+    } else if (!request.need.isMet(hopeful)) {
       fail(request, Outcome.UNAVAILABLE, "node " + nodeId + " has stopped responding");
     }
   }
@@ -235,14 +258,14 @@ final class Reads {
       }
       return;
     }
-    if (!request.isAnswered() && request.answers.answeredCount() >= request.needed()) {
+    if (!request.isAnswered() && request.need.isMet(request.answers.answered())) {
       if (!request.isNewEnough()) {
         if (!request.isWaiting() && !askAnother(request)) {
           fail(request, Outcome.UNAVAILABLE, OLDER_ONLY);
         }
         return;
       }
-      if (Integer.bitCount(request.answers.holders()) < request.holdersNeeded) {
+      if (request.holdersNeeded > 0 && !request.need.isMet(request.answers.holders())) {
         spread(request);
         return;
       }
@@ -250,6 +273,12 @@ final class Reads {
       if (request.isWaiting()) {
         table.wakeAfter(request, usual.nanos());
       }
+    } else if (!request.isAnswered() && !request.isWaiting()) {
+      // In a joint quorum, the replica that was asked in place of another may count for one side only.
+      if (!askAnother(request)) {
+        fail(request, Outcome.UNAVAILABLE, request.need.shortfall(request.answers.answered()));
+      }
+      return;
     }
     endIfQuiet(request);
   }
@@ -257,7 +286,7 @@ final class Reads {
   /// Whether enough replicas have answered, but only with older records than the client has seen, and none of the
   /// `hopeful` can still have it.
   private static boolean isOlderOnly(ReadRequest request, int hopeful) {
-    return request.answers.answeredCount() >= request.needed() && !request.isNewEnough()
+    return request.need.isMet(request.answers.answered()) && !request.isNewEnough()
         && (hopeful & ~request.answers.answered()) == 0;
   }
 
@@ -265,7 +294,7 @@ final class Reads {
   private static boolean isUnfounded(ReadRequest request) {
     int answered = request.answers.answered();
     return !request.isAnswered() && request.answers.state() == RecordState.ABSENT && answered != 0
-        && (answered & ~request.to.standIns()) == 0;
+        && (answered & request.to.oldOwners()) == 0;
   }
 
   /// Replicas disagree, and too few hold the winner: writes it to those that are behind and asks the remaining ones, so
@@ -299,7 +328,7 @@ final class Reads {
     if ((++answeredReads & 7) == 0 && !request.isHedged) {
       usual.add(table.ageNanos(request));
     }
-    boolean isDisagreed = (request.answers.stale() & ~request.to.standIns()) != 0 || request.repairing != 0;
+    boolean isDisagreed = (request.answers.stale() & request.to.oldOwners()) != 0 || request.repairing != 0;
     if (isDisagreed) {
       staleReads++;
     }
@@ -327,7 +356,7 @@ final class Reads {
 
   private void finish(ReadRequest request) {
     table.end(request);
-    int behind = request.isVersionOnly ? 0 : request.answers.stale() & ~request.repairing & ~request.to.standIns();
+    int behind = request.isVersionOnly ? 0 : request.answers.stale() & ~request.repairing & request.to.oldOwners();
     if (behind != 0 && repairs.isDue(request)) {
       repairs.sendAll(request, behind & request.liveTargets(peers));
     }
@@ -370,11 +399,13 @@ final class Reads {
     request.failureText = text;
     if (request.isAnswered()) {
       endIfQuiet(request);
+    } else if (request.to.epoch != topology.epoch()) {
+      restart(request);
     } else if (!askAnother(request)) {
       int hopeful = (request.asked & ~request.failed) | request.answers.holders();
       if (isOlderOnly(request, hopeful)) {
         fail(request, Outcome.UNAVAILABLE, OLDER_ONLY);
-      } else if (Integer.bitCount(hopeful) < request.needed() || (isUnfounded(request) && !request.isWaiting())) {
+      } else if (!request.need.isMet(hopeful) || (isUnfounded(request) && !request.isWaiting())) {
         fail(request, Answering.outcomeOf(request.failure), request.failureText);
       }
     }

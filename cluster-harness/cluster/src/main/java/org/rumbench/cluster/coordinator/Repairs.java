@@ -51,6 +51,7 @@ final class Repairs {
   void send(ReadRequest request, int target, long requestId) {
     repairWrites++;
     repair.requestId = requestId;
+    repair.epoch = request.to.epoch;
     repair.partition = request.partition;
     repair.keyHash = request.keyHash;
     repair.standsInFor = request.to.standsInFor(target);

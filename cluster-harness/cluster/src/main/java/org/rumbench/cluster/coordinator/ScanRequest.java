@@ -10,6 +10,8 @@ import org.rumbench.cluster.message.PageWriter;
 import org.rumbench.cluster.message.RecordState;
 import org.rumbench.cluster.message.ReplicaPage;
 import org.rumbench.cluster.repair.Reconciliation;
+import org.rumbench.cluster.ring.KeyHash;
+import org.rumbench.cluster.topology.Layout;
 import org.rumbench.cluster.version.DottedVersions;
 import org.rumbench.cluster.version.Sibling;
 import org.rumbench.cluster.version.StoredValue;
@@ -30,6 +32,7 @@ final class ScanRequest extends ClientRequest {
   private final ByteRegion first;
   private final VersionMode mode;
   int pages;
+  int epoch;
   boolean hasMore;
   boolean isAdvancing;
 
@@ -42,19 +45,21 @@ final class ScanRequest extends ClientRequest {
   }
 
   /// Starts with the given nodes and with nothing merged.
-  void begin(List<Integer> nodeIds) {
+  void begin(List<Integer> nodeIds, Layout layout) {
+    epoch = layout.epoch();
     sources.clear();
     merged.clear();
     hasMore = false;
     isAdvancing = false;
     for (int nodeId : nodeIds) {
-      sources.add(new Source(nodeId, first, mode));
+      sources.add(new Source(nodeId, first, layout));
     }
   }
 
   /// The pages of one node.
   static final class Source {
     final int nodeId;
+    private final Layout layout;
     private final VersionMode mode;
     private final PageReader reader = new PageReader();
     private UnsafeBuffer page = new UnsafeBuffer(new byte[0]);
@@ -66,9 +71,10 @@ final class ScanRequest extends ClientRequest {
     int pages;
     private boolean hasRecord;
 
-    Source(int nodeId, ByteRegion first, VersionMode mode) {
+    Source(int nodeId, ByteRegion first, Layout layout) {
       this.nodeId = nodeId;
-      this.mode = mode;
+      this.layout = layout;
+      this.mode = layout.versionMode();
       byte[] bytes = new byte[first.length()];
       first.buffer().getBytes(first.offset(), bytes);
       from = new UnsafeBuffer(bytes);
@@ -108,6 +114,7 @@ final class ScanRequest extends ClientRequest {
       reader.wrap(page, 0, bytes.length);
       isLast = message.isLast;
       hasRecord = reader.next();
+      skipMovedRecords();
       return true;
     }
 
@@ -117,6 +124,22 @@ final class ScanRequest extends ClientRequest {
     }
 
     void advance() {
+      next();
+      skipMovedRecords();
+    }
+
+    /// A former owner keeps the records of partitions that moved away, and they go stale there.
+    private void skipMovedRecords() {
+      while (hasRecord && layout.epoch() > 1) {
+        int partition = layout.ring().partitionOf(KeyHash.of(reader.buffer(), reader.keyOffset(), reader.keyLength()));
+        if (layout.ring().rankOf(partition, nodeId) >= 0 || layout.newOwner(partition) == nodeId) {
+          return;
+        }
+        next();
+      }
+    }
+
+    private void next() {
       int keyOffset = reader.keyOffset();
       int keyLength = reader.keyLength();
       hasRecord = reader.next();

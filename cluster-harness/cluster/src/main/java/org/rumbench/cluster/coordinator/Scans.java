@@ -1,16 +1,17 @@
 package org.rumbench.cluster.coordinator;
 
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 import org.rumbench.cluster.ClusterConfig;
 import org.rumbench.cluster.flight.FlightTable;
+import org.rumbench.cluster.membership.Member;
 import org.rumbench.cluster.message.ClientScan;
 import org.rumbench.cluster.message.Outcome;
 import org.rumbench.cluster.message.ReplicaPage;
 import org.rumbench.cluster.message.ReplicaScan;
 import org.rumbench.cluster.message.ReplicaStatus;
-import org.rumbench.cluster.ring.Ring;
+import org.rumbench.cluster.topology.Topology;
 
 /// Scans in key order: asks a covering set of nodes, in which every partition has R replicas, for their own keys in the
 /// range, and merges their pages by key. For each key the highest version wins; where keys can have siblings, the
@@ -24,11 +25,11 @@ final class Scans {
   private static final int MOST_RECORDS = 10_000;
 
   private final ClusterConfig config;
-  private final Ring ring;
+  private final Topology topology;
   private final Peers peers;
   private final FlightTable<ClientRequest> table;
   private final Answering answering;
-  private final int[] nodeIds;
+  private final TargetChoice choice;
   private final Outstanding outstanding;
   private final ReplicaScan ask = new ReplicaScan();
   private List<Integer> cover = List.of();
@@ -37,23 +38,23 @@ final class Scans {
   long answeredScans;
 
   Scans(
-      ClusterConfig config, Ring ring, Peers peers, FlightTable<ClientRequest> table, Answering answering,
-      int[] nodeIds, Outstanding outstanding) {
+      ClusterConfig config, Topology topology, Peers peers, FlightTable<ClientRequest> table, Answering answering,
+      TargetChoice choice, Outstanding outstanding) {
     this.config = config;
-    this.ring = ring;
+    this.topology = topology;
     this.peers = peers;
     this.table = table;
     this.answering = answering;
-    this.nodeIds = nodeIds;
+    this.choice = choice;
     this.outstanding = outstanding;
   }
 
   void begin(ClientScan message, ClientSink sink) {
     int needed = message.readQuorum == 0 ? config.quorums().readQuorum() : message.readQuorum;
-    if (needed > ring.replicas()) {
+    if (needed > topology.ring().replicas()) {
       answering.scanFailed(
           sink, message.requestId, Outcome.FAILED,
-          "read quorum " + needed + " is above " + ring.replicas() + " replicas");
+          "read quorum " + needed + " is above " + topology.ring().replicas() + " replicas");
       return;
     }
     if (table.isFull()) {
@@ -69,7 +70,7 @@ final class Scans {
 
   private void start(ScanRequest request) {
     int needed = request.quorum;
-    long epoch = peers.livenessEpoch() + outstanding.epoch();
+    long epoch = peers.livenessEpoch() + outstanding.epoch() + topology.epoch();
     if (coverQuorum != needed || coverEpoch != epoch || cover.isEmpty() || !request.excluded.isEmpty()) {
       List<Integer> prompt = coveringSet(request, false);
       cover = prompt.isEmpty() ? coveringSet(request, true) : prompt;
@@ -80,7 +81,7 @@ final class Scans {
       fail(request, Outcome.UNAVAILABLE, "some partition has fewer than " + needed + " live replicas");
       return;
     }
-    request.begin(cover);
+    request.begin(cover, topology.layout());
     if (request.count == 0) {
       finish(request);
     } else {
@@ -90,69 +91,55 @@ final class Scans {
 
   /// Starts the page again under another id, so that pages still sent for the old id are ignored.
   private void restart(ScanRequest request) {
-    long remainingNanos = table.remainingNanos(request);
-    table.end(request);
-    table.begin(request, 0, remainingNanos);
+    table.restart(request, 0);
     start(request);
   }
 
   /// Live nodes such that every partition has a quorum of them; empty if there is no such set. The most useful nodes
   /// are chosen first and asked last; among equally useful ones the local node is preferred.
   private List<Integer> coveringSet(ScanRequest request, boolean withStuck) {
-    int[] missing = new int[ring.partitionCount()];
-    Arrays.fill(missing, request.quorum);
-    int open = missing.length;
+    List<Member> members = topology.view().members();
+    int local = Math.max(0, topology.view().placeOf(peers.localId()));
     List<Integer> candidates = new ArrayList<>();
-    for (int i = 0; i < nodeIds.length; i++) {
+    for (int i = 0; i < members.size(); i++) {
       // Each coordinator starts with itself, so that different coordinators ask different nodes.
-      int nodeId = nodeIds[(i + indexOfLocal()) % nodeIds.length];
+      int nodeId = members.get((i + local) % members.size()).id();
       if (peers.isLive(nodeId) && !request.excluded.contains(nodeId) && (withStuck || !outstanding.isStuck(nodeId))) {
         candidates.add(nodeId);
       }
     }
     List<Integer> chosen = new ArrayList<>();
-    while (open > 0) {
+    int[] covered = new int[topology.ring().partitionCount()];
+    for (int[] gains = gains(request, covered); gains != null; gains = gains(request, covered)) {
       int best = -1;
-      int bestGain = 0;
-      for (int i = 0; i < candidates.size(); i++) {
-        int gain = gain(candidates.get(i), missing);
-        if (gain > bestGain) {
-          best = i;
-          bestGain = gain;
-        }
+      for (int nodeId : candidates) {
+        best = gains[nodeId] > (best < 0 ? 0 : gains[best]) ? nodeId : best;
       }
       if (best < 0) {
         return List.of();
       }
-      int nodeId = candidates.get(best);
-      candidates.removeIf(candidate -> candidate == nodeId);
-      for (int partition = 0; partition < missing.length; partition++) {
-        if (missing[partition] > 0 && ring.rankOf(partition, nodeId) >= 0 && --missing[partition] == 0) {
-          open--;
-        }
+      for (int partition = 0; partition < covered.length; partition++) {
+        int target = choice.ownersOf(partition).indexOf(best);
+        covered[partition] |= target < 0 ? 0 : 1 << target;
       }
-      chosen.addFirst(nodeId);
+      chosen.addFirst(best);
     }
     return chosen;
   }
 
-  private int indexOfLocal() {
-    for (int i = 0; i < nodeIds.length; i++) {
-      if (nodeIds[i] == peers.localId()) {
-        return i;
+  /// By node, the partitions that it would bring closer to their quorums; null if the `covered` targets meet them all.
+  private int @Nullable [] gains(ScanRequest request, int[] covered) {
+    int[] gains = new int[topology.view().idBound()];
+    boolean isCovered = true;
+    for (int partition = 0; partition < covered.length; partition++) {
+      Targets owners = choice.ownersOf(partition);
+      Quorum need = owners.quorum(request.quorum);
+      isCovered &= need.isMet(covered[partition]);
+      for (int useful = need.useful(covered[partition]); useful != 0; useful &= useful - 1) {
+        gains[owners.nodes[Integer.numberOfTrailingZeros(useful)]]++;
       }
     }
-    return 0;
-  }
-
-  private int gain(int nodeId, int[] missing) {
-    int gain = 0;
-    for (int partition = 0; partition < missing.length; partition++) {
-      if (missing[partition] > 0 && ring.rankOf(partition, nodeId) >= 0) {
-        gain++;
-      }
-    }
-    return gain;
+    return isCovered ? null : gains;
   }
 
   /// Merges and asks for pages until the request has ended or waits for another node. The local replica answers inside
@@ -189,6 +176,7 @@ final class Scans {
 
   private void ask(ScanRequest request, ScanRequest.Source source) {
     ask.requestId = request.id();
+    ask.epoch = request.epoch;
     ask.budgetMillis = request.budgetMillis;
     // Deletions count here and not for the client: so that many of them are passed in a few pages, each is longer.
     long wanted = (long) request.count - request.merged.recordCount();
@@ -221,6 +209,10 @@ final class Scans {
 
   /// Restarts the page without a node that failed, or reports its failure if the others do not cover its partitions.
   private void exclude(ScanRequest request, int nodeId, Outcome outcome, String text) {
+    if (request.epoch != topology.epoch()) {
+      restart(request);
+      return;
+    }
     request.excluded.add(nodeId);
     if (outcome == Outcome.UNSUPPORTED || coveringSet(request, true).isEmpty()) {
       fail(request, outcome, text);

@@ -6,6 +6,7 @@ import org.rumbench.cluster.detector.Health;
 import org.rumbench.cluster.membership.ClusterView;
 import org.rumbench.cluster.membership.Member;
 import org.rumbench.cluster.ring.Ring;
+import org.rumbench.cluster.topology.Topology;
 
 /// Chooses the targets of each partition: always its replicas in a strict quorum. In a sloppy one the next node of the ring
 /// that is up stands in for each replica that is down, if possible one from a rack that has no copy.
@@ -13,25 +14,32 @@ import org.rumbench.cluster.ring.Ring;
 /// Only nodes that are down get a stand-in, on which most coordinators agree; a suspect is reached by others, who would look
 /// for its records there. One owner; choices are kept until the health of a node changes.
 final class TargetChoice {
-  private final Ring ring;
-  private final ClusterView view;
+  private final Topology topology;
   private final Peers peers;
   private final boolean isSloppy;
-  private final Targets[] replicas;
-  private final @Nullable Targets[] chosen;
+  private Targets[] replicas = {};
+  private @Nullable Targets[] chosen = {};
   private long epoch = -1;
   private boolean isAnyDown;
 
-  TargetChoice(Ring ring, ClusterView view, Peers peers, boolean isSloppy) {
-    this.ring = ring;
-    this.view = view;
+  TargetChoice(Topology topology, Peers peers, boolean isSloppy) {
+    this.topology = topology;
     this.peers = peers;
     this.isSloppy = isSloppy;
-    this.replicas = new Targets[ring.partitionCount()];
-    this.chosen = new @Nullable Targets[isSloppy ? replicas.length : 0];
-    for (int partition = 0; partition < replicas.length; partition++) {
-      replicas[partition] = new Targets(ring.preferences(partition));
-    }
+    topology.onChange(this::rebuild);
+    rebuild();
+  }
+
+  private void rebuild() {
+    replicas = new Targets[topology.ring().partitionCount()];
+    Arrays.setAll(replicas, partition -> Targets.of(topology.layout(), partition));
+    chosen = new @Nullable Targets[isSloppy ? replicas.length : 0];
+    epoch = -1;
+  }
+
+  /// The targets without stand-ins.
+  Targets ownersOf(int partition) {
+    return replicas[partition];
   }
 
   Targets of(int partition) {
@@ -50,34 +58,35 @@ final class TargetChoice {
     if (epoch != peers.livenessEpoch()) {
       epoch = peers.livenessEpoch();
       Arrays.fill(chosen, null);
-      isAnyDown = view.members().stream().anyMatch(member -> peers.health(member.id()) == Health.DOWN);
+      isAnyDown = topology.view().members().stream().anyMatch(member -> peers.health(member.id()) == Health.DOWN);
     }
     return isAnyDown;
   }
 
   private Targets choose(int partition) {
-    int[] owners = ring.preferences(partition);
+    int[] owners = replicas[partition].nodes;
     int[] nodes = Arrays.copyOf(owners, 2 * owners.length);
     int[] absent = new int[owners.length];
     int count = 0;
     for (int owner : owners) {
       int standIn = peers.health(owner) == Health.DOWN ? standIn(partition, nodes, owners.length + count) : -1;
-      if (standIn >= 0) {
+      if (standIn >= 0 && owners.length + count < Integer.SIZE - 1) {
         nodes[owners.length + count] = standIn;
         absent[count++] = owner;
       }
     }
     return count == 0
         ? replicas[partition]
-        : new Targets(Arrays.copyOf(nodes, owners.length + count), Arrays.copyOf(absent, count));
+        : replicas[partition].withStandIns(Arrays.copyOf(nodes, owners.length + count), Arrays.copyOf(absent, count));
   }
 
   /// The next node after the partition's own that is up and not among the first `count` of `nodes`; -1 when there is none.
   private int standIn(int partition, int[] nodes, int count) {
+    Ring ring = topology.ring();
     int next = -1;
     for (int step = 1; step < ring.partitionCount(); step++) {
       int candidate = ring.preference((partition + step) % ring.partitionCount(), 0);
-      boolean isFree = peers.health(candidate) == Health.UP
+      boolean isFree = peers.health(candidate) == Health.UP && !topology.layout().isInTransit(candidate)
           && Arrays.stream(nodes, 0, count).noneMatch(node -> node == candidate);
       if (isFree && isOnAnotherRack(candidate, nodes, count)) {
         return candidate;
@@ -88,6 +97,7 @@ final class TargetChoice {
   }
 
   private boolean isOnAnotherRack(int candidate, int[] nodes, int count) {
+    ClusterView view = topology.view();
     Member member = view.member(candidate);
     return Arrays.stream(nodes, 0, count)
         .noneMatch(node -> peers.health(node) == Health.UP && view.member(node).isOnRackOf(member));

@@ -12,7 +12,7 @@ import org.rumbench.cluster.message.ReplicaStatus;
 import org.rumbench.cluster.message.ReplicaWrite;
 import org.rumbench.cluster.message.WriteOrigin;
 import org.rumbench.cluster.ring.KeyHash;
-import org.rumbench.cluster.ring.Ring;
+import org.rumbench.cluster.topology.Topology;
 import org.rumbench.cluster.version.VersionHorizon;
 
 /// Quorum writes: sends the write to those of the N replicas that are live, and waits for W acknowledgements.
@@ -35,7 +35,7 @@ final class Writes {
   private static final int MOST_POOLED = 1_024;
 
   private final ClusterConfig config;
-  private final Ring ring;
+  private final Topology topology;
   private final TargetChoice choice;
   private final Peers peers;
   private final FlightTable<ClientRequest> table;
@@ -57,10 +57,10 @@ final class Writes {
   long slowReplicaWaitNanos;
 
   Writes(
-      ClusterConfig config, int idBound, Ring ring, TargetChoice choice, Peers peers,
+      ClusterConfig config, Topology topology, TargetChoice choice, Peers peers,
       FlightTable<ClientRequest> table, Answering answering, Backlog backlog, Hints hints, VersionHorizon versions) {
     this.config = config;
-    this.ring = ring;
+    this.topology = topology;
     this.choice = choice;
     this.peers = peers;
     this.table = table;
@@ -68,7 +68,7 @@ final class Writes {
     this.backlog = backlog;
     this.hints = hints;
     this.versions = versions;
-    this.events = new Events(config.versionMode(), idBound, peers, table, backlog);
+    this.events = new Events(config.versionMode(), peers, table, backlog);
   }
 
   void begin(ClientWrite message, ClientSink sink) {
@@ -85,33 +85,53 @@ final class Writes {
     }
     int quorum = message.writeQuorum == 0 ? config.quorums().writeQuorum() : message.writeQuorum;
     long hash = KeyHash.of(message.key.buffer(), message.key.offset(), message.key.length());
-    int partition = ring.partitionOf(hash);
+    int partition = topology.ring().partitionOf(hash);
     Targets targets = choice.of(partition);
     int live = KeyRequest.liveAmong(targets, peers);
-    if (!admission.admits(quorum, targets.replicas(), Integer.bitCount(live), table.isFull())) {
+    if (!admission.admits(quorum, targets, live, table.isFull())) {
       answering.failed(sink, message.requestId, admission.outcome, false, 0, 0, admission.text);
       return;
     }
-    missedReplicaWrites += targets.replicas() - Integer.bitCount(live & ~targets.standIns());
+    missedReplicaWrites += targets.replicas() - Integer.bitCount(live & targets.oldOwners());
     WriteRequest request = free.pollLast();
     if (request == null) {
       request = new WriteRequest();
     }
     int budget = Math.min(message.budgetMillis, config.limits().requestTimeoutMillis());
     request.open(sink, message.requestId, quorum, budget);
-    request.aim(targets, partition, hash);
+    request.aim(targets, quorum, partition, hash);
     request.fill(message, config.versionMode());
     table.begin(request, events.isOn() ? events.wakeNanos(budget) : 0, budget * 1_000_000L);
-    if (!events.isOn()) {
+    start(request, live);
+  }
+
+  /// Begins again with the targets of the present epoch; no earlier acknowledgement counts.
+  private void restart(WriteRequest request) {
+    request.isLeft = true;
+    request.acknowledged = 0;
+    request.declined = 0;
+    request.aim(choice.of(request.partition), request.quorum, request.partition, request.keyHash);
+    int live = request.liveTargets(peers);
+    if (request.need.isMet(live)) {
+      table.restart(request, request.isEvent ? events.wakeNanos(request.budgetMillis) : 0);
+      start(request, live);
+    } else {
+      fail(request, Outcome.UNAVAILABLE, true, request.need.shortfall(live));
+    }
+  }
+
+  private void start(WriteRequest request, int live) {
+    if (!request.isEvent) {
       request.asked = live;
       send(request, live);
     } else if (!events.make(request)) {
-      fail(request, Outcome.UNAVAILABLE, false, "no replica of the key is live, only fallback nodes");
+      fail(request, Outcome.UNAVAILABLE, request.isLeft, "no replica of the key is live, only fallback nodes");
     }
   }
 
   private void prepare(WriteRequest request) {
     order.requestId = request.id();
+    order.epoch = request.to.epoch;
     order.partition = request.partition;
     order.keyHash = request.keyHash;
     order.origin = WriteOrigin.CLIENT;
@@ -213,7 +233,7 @@ final class Writes {
     if (request.isHeld) {
       return;
     }
-    if (Integer.bitCount(request.acknowledged) < request.quorum) {
+    if (!request.need.isMet(request.acknowledged)) {
       failIfHopeless(request);
       return;
     }
@@ -316,7 +336,7 @@ final class Writes {
       return;
     }
     int hopeful = (request.hopeful() & request.liveTargets(peers)) | request.acknowledged;
-    if (Integer.bitCount(hopeful) < request.quorum) {
+    if (!request.need.isMet(hopeful)) {
       fail(request, Outcome.UNAVAILABLE, true, "node " + nodeId + " has stopped responding");
     }
   }
@@ -330,6 +350,10 @@ final class Writes {
     }
     if (request.isAnswered()) {
       missed(request, target);
+      return;
+    }
+    if (request.to.epoch != topology.epoch() && !request.isHeld) {
+      restart(request);
       return;
     }
     if (request.isEvent && status != ReplicaStatus.FAILED) {
@@ -351,7 +375,7 @@ final class Writes {
   /// first: its client must know whether any replica has taken it.
   private void failIfHopeless(WriteRequest request) {
     int open = request.asked & ~request.failed;
-    if (Integer.bitCount(request.hopeful()) >= request.quorum
+    if (request.need.isMet(request.hopeful())
         || (request.failure == ReplicaStatus.CLOCK_AHEAD && (open & ~request.acknowledged) != 0)) {
       return;
     }

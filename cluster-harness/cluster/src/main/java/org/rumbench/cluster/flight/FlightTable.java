@@ -208,4 +208,11 @@ public final class FlightTable<T extends InFlight> {
     }
     setTimer(now);
   }
+
+  /// Gives a request a new id and keeps its deadline, so that answers to what it has sent so far find nothing.
+  public void restart(T request, long wakeNanos) {
+    long remainingNanos = remainingNanos(request);
+    end(request);
+    begin(request, wakeNanos, remainingNanos);
+  }
 }

@@ -1,10 +1,13 @@
 package org.rumbench.cluster.handoff;
 
+import java.util.Arrays;
+import java.util.BitSet;
 import org.jspecify.annotations.Nullable;
 import org.rumbench.cluster.message.ReplicaStatus;
 import org.rumbench.cluster.message.ReplicaWrite;
 import org.rumbench.cluster.message.WriteOrigin;
 import org.rumbench.cluster.ring.KeyHash;
+import org.rumbench.cluster.topology.Topology;
 import org.rumbench.coding.RecordLogReader;
 import org.rumbench.storage.CorruptionException;
 import org.rumbench.storage.IoPurpose;
@@ -29,7 +32,8 @@ final class Handback {
   private final ReplicaWrite message = new ReplicaWrite();
   private final long[] offsets = new long[MOST_UNDER_WAY];
   private final long[] versions = new long[MOST_UNDER_WAY];
-  private final boolean[] isEnded = new boolean[MOST_UNDER_WAY];
+  /// For each hint under way, the nodes that have not written it yet.
+  private final BitSet[] awaited = new BitSet[MOST_UNDER_WAY];
   private @Nullable StorageFile file;
   private @Nullable RecordLogReader reader;
   /// Numbers of the hints sent: the first that is not written yet, and the next to be sent.
@@ -43,6 +47,12 @@ final class Handback {
     this.nodeId = nodeId;
     this.log = log;
     this.storage = storage;
+    Arrays.setAll(awaited, _ -> new BitSet());
+  }
+
+  /// The node for which the hint with this request id is kept.
+  static int addressee(long requestId) {
+    return Math.floorMod(-requestId, Topology.ID_BOUND);
   }
 
   /// Continues; called with each heartbeat while the node is live.
@@ -58,27 +68,30 @@ final class Handback {
     send();
   }
 
-  /// The node is gone: hints that are under way will not be answered.
-  void stop() {
-    isToRepeat = first != next;
+  /// A node is gone: hints that are under way to it will not be answered.
+  void onLost(int lostId) {
+    for (long number = first; number < next; number++) {
+      isToRepeat |= awaited[slot(number)].get(lostId);
+    }
   }
 
   /// The node has answered a hint, identified by the id that it was sent with.
-  void onAck(long requestId, ReplicaStatus status) {
-    long number = -requestId;
-    if (number < first || number >= next) {
+  void onAck(int from, long requestId, ReplicaStatus status) {
+    long number = -requestId / Topology.ID_BOUND;
+    if (number < first || number >= next || !awaited[slot(number)].get(from)) {
       return; // It has been sent again since.
     }
+    int ended = awaited[slot(number)].cardinality() == 1 ? 1 : 0;
     if (status == ReplicaStatus.CLOCK_AHEAD && hints.isBeyond(versions[slot(number)])) {
-      hints.dropped++; // Its version comes from a wrong clock and must not be followed. Else the node's own clock is slow.
+      hints.dropped += ended; // Its version comes from a wrong clock and must not be followed. Else the node's own clock is slow.
     } else if (status == ReplicaStatus.OK) {
-      hints.handedBack++;
+      hints.handedBack += ended;
     } else {
       isToRepeat = true;
       return;
     }
-    isEnded[slot(number)] = true;
-    while (first < next && isEnded[slot(first)]) {
+    awaited[slot(number)].clear(from);
+    while (first < next && awaited[slot(first)].isEmpty()) {
       first++;
     }
     send();
@@ -111,11 +124,16 @@ final class Handback {
     isSending = true;
     try {
       while (!isToRepeat && next - first < MOST_UNDER_WAY && isAtHint()) {
-        isEnded[slot(next)] = false;
+        BitSet recipients = awaited[slot(next)];
+        hints.findRecipients(nodeId, message.keyHash, recipients);
+        boolean isSent = !recipients.isEmpty();
         versions[slot(next)] = message.version;
-        message.requestId = -next;
+        message.requestId = -(next * Topology.ID_BOUND + nodeId);
         next++;
-        if (!hints.send(nodeId, message)) {
+        for (int id = recipients.nextSetBit(0); id >= 0; id = recipients.nextSetBit(id + 1)) {
+          isSent &= hints.send(id, message);
+        }
+        if (!isSent) {
           isToRepeat = true;
         }
       }

@@ -1,12 +1,15 @@
 package org.rumbench.cluster.handoff;
 
+import java.util.Arrays;
+import java.util.BitSet;
 import java.util.function.Consumer;
 import java.util.function.IntPredicate;
 import org.jspecify.annotations.Nullable;
 import org.rumbench.cluster.ClusterConfig;
 import org.rumbench.cluster.message.ReplicaAck;
 import org.rumbench.cluster.message.ReplicaWrite;
-import org.rumbench.cluster.ring.Ring;
+import org.rumbench.cluster.topology.Layout;
+import org.rumbench.cluster.topology.Topology;
 import org.rumbench.cluster.version.HybridTime;
 import org.rumbench.runtime.Completion;
 import org.rumbench.runtime.Environment;
@@ -27,13 +30,15 @@ public final class Hints {
   }
 
   private final ClusterConfig config;
-  private final Ring ring;
+  private final Topology topology;
   private final Environment environment;
   private final Storage storage;
   private final Sender sender;
   private final SiblingHints siblings;
   private final @Nullable HintLog[] logs;
   private final @Nullable Handback[] handbacks;
+  /// One more than the highest id that has a log.
+  private int usedIds;
   private long life;
   private long logCount;
   /// So many of them have durable names.
@@ -42,17 +47,17 @@ public final class Hints {
   long handedBack;
   long dropped;
 
-  /// Hints for nodes with ids below `idBound`. The storage stays its owner's.
+  /// The storage stays its owner's.
   public Hints(
-      ClusterConfig config, int idBound, Ring ring, Environment environment, Storage storage, Sender sender) {
+      ClusterConfig config, Topology topology, Environment environment, Storage storage, Sender sender) {
     this.config = config;
-    this.ring = ring;
+    this.topology = topology;
     this.environment = environment;
     this.storage = storage;
     this.sender = sender;
     this.siblings = new SiblingHints(config.versionMode(), config.quorums().isSloppy());
-    this.logs = new @Nullable HintLog[idBound];
-    this.handbacks = new @Nullable Handback[idBound];
+    this.logs = new @Nullable HintLog[Topology.ID_BOUND];
+    this.handbacks = new @Nullable Handback[Topology.ID_BOUND];
   }
 
   /// Whether missed writes are kept at all.
@@ -76,6 +81,7 @@ public final class Hints {
       // The names of logs grow from life to life, so that a listing has them in the order in which they were written.
       log = new HintLog(storage, nodeId, config.quorums().isSloppy(), () -> life << Integer.SIZE | ++logCount);
       logs[nodeId] = log;
+      usedIds = Math.max(usedIds, nodeId + 1);
       handbacks[nodeId] = new Handback(this, nodeId, log, storage);
     }
     return log;
@@ -88,7 +94,7 @@ public final class Hints {
 
   /// Keeps a write for a replica that missed it.
   public void keep(int nodeId, ReplicaWrite write) {
-    if (append(nodeId, write) == null) {
+    if (!topology.layout().isGone(nodeId) && append(nodeId, write) == null) {
       dropped++; // The write has its quorum without this.
     }
   }
@@ -143,12 +149,12 @@ public final class Hints {
 
   /// Makes new hints durable and hands back what can be; called with each heartbeat.
   public void tick(IntPredicate isLive) {
-    for (int nodeId = 0; nodeId < logs.length; nodeId++) {
+    for (int nodeId = 0; nodeId < usedIds; nodeId++) {
       HintLog log = logs[nodeId];
       Handback handback = handbacks[nodeId];
       if (log != null && handback != null && !log.isEmpty()) {
         log.sync();
-        if (isLive.test(nodeId)) {
+        if (isLive.test(nodeId) || topology.layout().isGone(nodeId)) {
           handback.tick();
         }
       }
@@ -157,7 +163,7 @@ public final class Hints {
 
   /// Whether nothing is kept for any live node.
   public boolean isEmptyFor(IntPredicate isLive) {
-    for (int nodeId = 0; nodeId < logs.length; nodeId++) {
+    for (int nodeId = 0; nodeId < usedIds; nodeId++) {
       HintLog log = logs[nodeId];
       if (log != null && !log.isEmpty() && isLive.test(nodeId)) {
         return false;
@@ -168,22 +174,44 @@ public final class Hints {
 
   /// A replica's answer to a write; only those to hints are for here.
   public void onAck(int from, ReplicaAck message) {
-    Handback handback = message.requestId < 0 ? handbacks[from] : null;
+    Handback handback = message.requestId < 0 ? handbacks[Handback.addressee(message.requestId)] : null;
     if (handback != null) {
-      handback.onAck(message.requestId, message.status);
+      handback.onAck(from, message.requestId, message.status);
     }
   }
 
   /// The connection to a node is gone.
   public void onLost(int nodeId) {
-    Handback handback = handbacks[nodeId];
-    if (handback != null) {
-      handback.stop();
+    for (int addressee = 0; addressee < usedIds; addressee++) {
+      Handback handback = handbacks[addressee];
+      if (handback != null) {
+        handback.onLost(nodeId);
+      }
     }
   }
 
+  /// Sets the nodes that must write a hint for `addressee`: that node, both ends of a move that it is part of, or the
+  /// present owners once it is none. In a sloppy quorum the hint may be the only copy.
+  void findRecipients(int addressee, long keyHash, BitSet recipients) {
+    Layout layout = topology.layout();
+    int partition = layout.ring().partitionOf(keyHash);
+    int rank = Math.max(layout.ring().rankOf(partition, addressee), layout.next().rankOf(partition, addressee));
+    recipients.clear();
+    if (rank >= 0) {
+      recipients.set(layout.ring().preference(partition, rank));
+      recipients.set(layout.next().preference(partition, rank));
+    }
+    // A new owner alone is not enough for the only copy: its move may be aborted.
+    boolean mayBeOnlyCopy = config.quorums().isSloppy();
+    if (rank < 0 || layout.isGone((mayBeOnlyCopy ? layout.ring() : layout.next()).preference(partition, rank))) {
+      Arrays.stream(layout.owners(partition)).forEach(recipients::set);
+    }
+    layout.lost().forEach(recipients::clear);
+  }
+
   boolean send(int nodeId, ReplicaWrite message) {
-    message.partition = ring.partitionOf(message.keyHash);
+    message.epoch = topology.epoch();
+    message.partition = topology.ring().partitionOf(message.keyHash);
     message.budgetMillis = config.limits().requestTimeoutMillis();
     message.versionMode = config.versionMode().code();
     return sender.send(nodeId, message);

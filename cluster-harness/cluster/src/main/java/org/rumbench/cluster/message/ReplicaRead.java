@@ -8,6 +8,8 @@ public final class ReplicaRead implements Message {
 
   /// Chosen by the asker, returned in the answer.
   public long requestId;
+  /// The epoch of the view that chose this replica; 0 for a request that is not fenced.
+  public int epoch;
   /// The ring's partition of the key.
   public int partition;
   /// The key's token.
@@ -40,6 +42,7 @@ public final class ReplicaRead implements Message {
     out.putInt(partition);
     out.putLong(keyHash);
     out.putInt(budgetMillis);
+    out.putInt(epoch);
     if (standsInFor >= 0) {
       out.putInt(standsInFor);
     }
@@ -55,6 +58,7 @@ public final class ReplicaRead implements Message {
     partition = in.getCount();
     keyHash = in.getLong();
     budgetMillis = in.getCount();
+    epoch = in.getCount();
     standsInFor = (flags & STANDING_IN) != 0 ? in.getCount() : -1;
     in.getBytes(key, 1, MAX_KEY_BYTES);
   }

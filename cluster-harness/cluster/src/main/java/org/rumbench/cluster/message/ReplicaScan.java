@@ -4,6 +4,8 @@ package org.rumbench.cluster.message;
 public final class ReplicaScan implements Message {
   /// Chosen by the asker, returned in the answer.
   public long requestId;
+  /// The epoch of the view that chose this replica; 0 for a request that is not fenced.
+  public int epoch;
   /// Time the asker still waits; work not begun by then is not begun.
   public int budgetMillis;
   /// Most records wanted.
@@ -26,6 +28,7 @@ public final class ReplicaScan implements Message {
     out.putLong(requestId);
     out.putByte(0);
     out.putInt(budgetMillis);
+    out.putInt(epoch);
     out.putInt(count);
     out.putBytes(from);
   }
@@ -35,6 +38,7 @@ public final class ReplicaScan implements Message {
     requestId = in.getLong();
     in.getCode(0);
     budgetMillis = in.getCount();
+    epoch = in.getCount();
     count = in.getCount();
     in.getBytes(from, 0, MAX_KEY_BYTES + 1); // Just after the longest key.
   }

@@ -17,7 +17,9 @@ public enum ReplicaStatus {
   /// The write's version is further ahead of this node's clock than anybody follows; not applied.
   CLOCK_AHEAD(6),
   /// The key has too many siblings, or too large ones, to take another; not applied.
-  TOO_LARGE(7);
+  TOO_LARGE(7),
+  /// Partitions have begun to move since the epoch of the request; not executed.
+  WRONG_EPOCH(8);
 
   private static final ReplicaStatus[] BY_CODE = values();
 

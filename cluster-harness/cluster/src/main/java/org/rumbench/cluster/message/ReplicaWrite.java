@@ -13,6 +13,8 @@ public final class ReplicaWrite implements Message {
 
   /// Chosen by the asker, returned in the answer.
   public long requestId;
+  /// The epoch of the view that chose this replica; 0 for a request that is not fenced.
+  public int epoch;
   /// The ring's partition of the key.
   public int partition;
   /// The key's token.
@@ -65,6 +67,7 @@ public final class ReplicaWrite implements Message {
     out.putLong(keyHash);
     out.putByte(origin.code());
     out.putInt(budgetMillis);
+    out.putInt(epoch);
     out.putByte(versionMode);
     out.putLong(version);
     if (nonce != 0) {
@@ -92,6 +95,7 @@ public final class ReplicaWrite implements Message {
     keyHash = in.getLong();
     origin = WriteOrigin.ofCode(in.getCode(WriteOrigin.highestCode()));
     budgetMillis = in.getCount();
+    epoch = in.getCount();
     versionMode = in.getByte();
     if (!VersionMode.isKnown(versionMode)) {
       in.refuse();

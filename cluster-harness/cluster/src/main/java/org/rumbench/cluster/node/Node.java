@@ -34,7 +34,8 @@ import org.rumbench.cluster.replica.AnswerSink;
 import org.rumbench.cluster.replica.Lanes;
 import org.rumbench.cluster.replica.Replica;
 import org.rumbench.cluster.replica.ReplicaSpec;
-import org.rumbench.cluster.ring.Ring;
+import org.rumbench.cluster.topology.Layout;
+import org.rumbench.cluster.topology.Topology;
 import org.rumbench.cluster.trace.TraceEndpoint;
 import org.rumbench.cluster.version.VersionHorizon;
 import org.rumbench.runtime.Completion;
@@ -55,6 +56,7 @@ public final class Node implements FrameHandler {
   private final int id;
   private final ClusterConfig config;
   private final ClusterView view;
+  private final Topology topology;
   private final Environment environment;
   private final Network network;
   private final Storage storage;
@@ -87,13 +89,13 @@ public final class Node implements FrameHandler {
     this.environment = environment;
     this.network = network;
     this.storage = storage;
-    Ring ring = Ring.of(view, config.virtualNodes(), config.quorums().replicas());
+    this.topology = new Topology(Layout.initial(config, view));
     VersionHorizon versions = new VersionHorizon(environment.clock());
     this.replica = new Replica(
         spec, environment, storage.sub("engine"), lanes, config, versions, id);
     this.links = new PeerLinks(id, config, view, environment, network, this, new PeerEvents(), versions);
     this.coordinator = new Coordinator(
-        config, view, ring, environment, new RoutedPeers(), versions, storage.sub("hints"));
+        config, topology, environment, new RoutedPeers(), versions, storage.sub("hints"));
     this.standIn = new StandIn(coordinator.hints(), versions, spec.isSynced(), config.versionMode());
   }
 

@@ -26,7 +26,8 @@ import org.rumbench.cluster.message.ReplicaValue;
 import org.rumbench.cluster.message.ReplicaWrite;
 import org.rumbench.cluster.node.Node;
 import org.rumbench.cluster.node.NodeMetrics;
-import org.rumbench.cluster.ring.Ring;
+import org.rumbench.cluster.topology.Layout;
+import org.rumbench.cluster.topology.Topology;
 import org.rumbench.cluster.version.VersionHorizon;
 import org.rumbench.runtime.Environment;
 import org.rumbench.runtime.sim.SimRuntime;
@@ -70,10 +71,10 @@ class CoordinatorCostTest {
     cluster.runtime.runFor(3_000_000_000L);
     Traffic puts = ofHundred(cluster, () -> cluster.put("key000", "v".repeat(100)));
     assertThat(puts.frames).as("request, answer, two writes, two acknowledgements").isEqualTo(100 * (2 + 2 * 4));
-    assertThat(puts.bytes).isEqualTo(100 * 790);
+    assertThat(puts.bytes).isEqualTo(100 * 806);
     Traffic gets = ofHundred(cluster, () -> cluster.get("key000"));
     assertThat(gets.frames).as("request, answer, one read, one value").isEqualTo(100 * (2 + 2 * 2));
-    assertThat(gets.bytes).isEqualTo(100 * 465);
+    assertThat(gets.bytes).isEqualTo(100 * 473);
   }
 
   /// Replicas that answer when they are told to.
@@ -153,7 +154,8 @@ class CoordinatorCostTest {
     Replicas replicas = new Replicas();
     Environment environment = new SimRuntime(1).environment("node-0");
     Coordinator coordinator = new Coordinator(
-        CONFIG, view, Ring.of(view, 64, 3), environment, replicas, new VersionHorizon(environment.clock()),
+        CONFIG, new Topology(Layout.initial(CONFIG, view)), environment, replicas,
+        new VersionHorizon(environment.clock()),
         new MemoryMedium().open(environment));
     Client client = new Client();
     ClientRead read = new ClientRead();

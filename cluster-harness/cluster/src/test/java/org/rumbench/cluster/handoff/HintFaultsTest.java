@@ -16,7 +16,8 @@ import org.rumbench.cluster.membership.NodeAddress;
 import org.rumbench.cluster.message.ReplicaAck;
 import org.rumbench.cluster.message.ReplicaStatus;
 import org.rumbench.cluster.message.ReplicaWrite;
-import org.rumbench.cluster.ring.Ring;
+import org.rumbench.cluster.topology.Layout;
+import org.rumbench.cluster.topology.Topology;
 import org.rumbench.cluster.version.HybridTime;
 import org.rumbench.runtime.Environment;
 import org.rumbench.runtime.sim.SimRuntime;
@@ -58,11 +59,11 @@ class HintFaultsTest {
     for (int id = 0; id <= ABSENT; id++) {
       members.add(Member.of(id, new NodeAddress("node-" + id, 1)));
     }
-    Ring ring = Ring.of(new ClusterView(1, members), CONFIG.virtualNodes(), 3);
+    Topology topology = new Topology(Layout.initial(CONFIG, new ClusterView(1, members)));
     for (int nth = 1; nth <= 12; nth++) {
       FaultStorage storage = new FaultStorage(new MemoryMedium().open(environment), environment, FaultPlan.NONE);
       Hints hints = new Hints(
-          CONFIG, ABSENT + 1, ring, environment, storage, this::send);
+          CONFIG, topology, environment, storage, this::send);
       hints.open(1);
       Set<Long> kept = new TreeSet<>();
       for (int i = 0; i < COUNT; i++) {

@@ -79,8 +79,8 @@ final class ClusterMutants {
             5),
         new Planted(
             SourceMutant.of("hint-counts-for-a-strict-quorum", "a write is acknowledged for what is only kept")
-                .with(CLUSTER + "coordinator/Writes.java", "if (Integer.bitCount(request.acknowledged) < request.quorum) {",
-                    "if (Integer.bitCount(request.acknowledged | request.to.places() & ~request.asked) < request.quorum) {"),
+                .with(CLUSTER + "coordinator/Writes.java", "if (!request.need.isMet(request.acknowledged)) {",
+                    "if (!request.need.isMet(request.acknowledged | request.to.places() & ~request.asked)) {"),
             2),
         new Planted(
             SourceMutant.of("one-observer-convicts", "a node is down when one observer does not reach it")
