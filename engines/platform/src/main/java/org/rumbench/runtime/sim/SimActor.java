@@ -2,7 +2,7 @@ package org.rumbench.runtime.sim;
 
 /// Something that does one thing at a time in virtual time: an owner's loop, its workers, or the world outside every
 /// owner (faults, checks, clients).
-abstract sealed class SimActor permits SimLoop, SimWorkers {
+abstract sealed class SimActor permits SimInterrupts, SimLoop, SimWorkers {
   /// The time of an actor that has nothing to do.
   static final long NEVER = Long.MAX_VALUE;
 

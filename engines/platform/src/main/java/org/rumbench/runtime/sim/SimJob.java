@@ -14,6 +14,8 @@ final class SimJob implements JobHandle {
   private enum State {
     READY,
     RUNNING,
+    /// The code of a slice has returned, but its time has not passed yet.
+    PLAYING,
     AWAITING,
     ENDED
   }
@@ -25,6 +27,8 @@ final class SimJob implements JobHandle {
   private final Completion completion = new Completion();
   private State state = State.READY;
   private long notBeforeNanos = Long.MIN_VALUE;
+  private Step step = Step.MORE;
+  private Completion slicePlayed = Completion.done();
   private long moves;
   private boolean isCancelled;
 
@@ -61,6 +65,16 @@ final class SimJob implements JobHandle {
     return state == State.RUNNING;
   }
 
+  boolean isPlaying() {
+    return state == State.PLAYING;
+  }
+
+  /// Blocks the running task until the slice that is being played has ended.
+  void awaitSlice() {
+    Completion played = slicePlayed;
+    runtime.await(resume -> played.onDone(failure -> resume.run()));
+  }
+
   /// Whether a slice may run right now.
   boolean isReady() {
     return state == State.READY && notBeforeNanos <= runtime.nanos() && process.isAlive();
@@ -78,7 +92,6 @@ final class SimJob implements JobHandle {
   void runSlice() {
     state = State.RUNNING;
     moves++;
-    Step step;
     try {
       step = job.step(runtime.drawBudget());
     } catch (RuntimeException failure) {
@@ -88,6 +101,23 @@ final class SimJob implements JobHandle {
       state = State.ENDED;
       throw failure;
     }
+    if (!runtime.defersSliceEnd()) {
+      endSlice();
+      return;
+    }
+    state = State.PLAYING;
+    long seen = moves;
+    runtime.record(new Playback.Continuation(() -> {
+      if (isPlaying() && moves == seen) {
+        endSlice();
+      }
+    }));
+    slicePlayed = new Completion();
+    runtime.defer(slicePlayed::complete);
+  }
+
+  /// Applies the outcome of the latest slice.
+  void endSlice() {
     switch (step) {
       case Step.Done() -> end(null);
       case Step.More() -> becomeReady(Long.MIN_VALUE);
@@ -110,7 +140,7 @@ final class SimJob implements JobHandle {
   @Override
   public void cancel() {
     isCancelled = true;
-    if (state != State.RUNNING && state != State.ENDED) {
+    if (state == State.READY || state == State.AWAITING) {
       end(new CancellationException(job.name()));
     }
   }

@@ -46,8 +46,15 @@ final class SimLoop extends SimActor {
     try {
       event.task.run();
     } finally {
-      long endNanos = runtime.leave();
-      busyUntilNanos = process == null ? endNanos : endNanos + runtime.options().taskNanos();
+      if (runtime.hasSteps()) {
+        busyUntilNanos = NEVER;
+        runtime.play(endNanos -> {
+          busyUntilNanos = endNanos + runtime.options().taskNanos();
+          runtime.arm(this);
+        });
+      } else {
+        busyUntilNanos = runtime.leave() + (process == null ? 0 : runtime.options().taskNanos());
+      }
     }
   }
 }

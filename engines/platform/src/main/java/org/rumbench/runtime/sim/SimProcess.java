@@ -2,6 +2,7 @@ package org.rumbench.runtime.sim;
 
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 import org.rumbench.runtime.Clock;
 import org.rumbench.runtime.Entropy;
 import org.rumbench.runtime.Environment;
@@ -20,14 +21,17 @@ final class SimProcess implements Scheduler, Clock {
   private final SimWorkers workers;
   private final Environment environment;
   private final SimWallClock wallClock;
+  private final @Nullable SimCores cores;
   private long endedNanos = SimActor.NEVER;
   private long pausedUntilNanos;
 
-  SimProcess(SimRuntime runtime, String name, long life, Entropy entropy, SimWallClock wallClock) {
+  SimProcess(
+      SimRuntime runtime, String name, long life, Entropy entropy, SimWallClock wallClock, @Nullable SimCores cores) {
     this.runtime = runtime;
     this.name = name;
     this.life = life;
     this.wallClock = wallClock;
+    this.cores = cores;
     this.loop = new SimLoop(runtime, this);
     this.workers = new SimWorkers(runtime, this);
     this.environment = new Environment(this, this, entropy);
@@ -68,6 +72,11 @@ final class SimProcess implements Scheduler, Clock {
   /// Until when nothing of it runs; 0 unless it was paused.
   long pausedUntilNanos() {
     return pausedUntilNanos;
+  }
+
+  /// When CPU work that is ready now ends.
+  long compute(long nowNanos, long workNanos) {
+    return cores == null ? nowNanos + workNanos : cores.occupy(nowNanos, workNanos);
   }
 
   void pauseUntil(long nanos) {
@@ -119,6 +128,9 @@ final class SimProcess implements Scheduler, Clock {
     }
     if (job.isReady()) {
       runtime.runInline(job);
+    } else if (job.isPlaying() && runtime.isInside()) {
+      job.awaitSlice();
+      job.endSlice(); // The caller loops until the job is done, and no time passes inside its task.
     } else if (job.isRunning() || runtime.isInside()) {
       throw new IllegalStateException("a task of a simulation cannot wait for " + job);
     } else {
@@ -132,8 +144,10 @@ final class SimProcess implements Scheduler, Clock {
     if (!(handle instanceof SimJob job)) {
       throw new IllegalArgumentException("not a job of this simulation: " + handle);
     }
-    if (!job.isDone() && job.isReady()) {
+    if (job.isReady()) {
       runtime.runInline(job);
+    } else if (job.isPlaying()) {
+      job.awaitSlice();
     }
     return job.isDone();
   }

@@ -4,7 +4,10 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import java.util.function.LongConsumer;
 import org.agrona.DirectBuffer;
 import org.jspecify.annotations.Nullable;
 import org.rumbench.runtime.Entropy;
@@ -18,6 +21,8 @@ import org.rumbench.runtime.Timer;
 /// slice runs at once but lasts as long as it [#charge]s: its owner's loop or worker is busy until then, and what it
 /// schedules, completes or sends leaves at its end. Everything that runs is fed into the [#trace], so two runs of one
 /// seed have equal hashes, and a difference means that something asked the machine instead of its environment.
+///
+/// A task that uses a shared device records steps ([#defer], [#await]), and lasts until they have been played.
 ///
 /// A failure of a loop's task is thrown out of the `run…` call; a failure of a slice is its handle's, except an
 /// [Error], which is thrown. One thread only. To replay a run, make it again from its seed and options.
@@ -36,6 +41,12 @@ public final class SimRuntime {
   private final Map<String, SimWallClock> wallClocks = new HashMap<>();
   private final SimLoop world = new SimLoop(this, null);
   private final List<SimEmission> outbox = new ArrayList<>();
+  private final SimInterrupts interrupts = new SimInterrupts();
+  private final Map<String, SimCores> cores = new HashMap<>();
+  private final List<Playback.Entry> steps = new ArrayList<>();
+  /// The part of `chargedNanos` that `steps` account for.
+  private long recordedNanos;
+  private boolean hasTimedSlices;
   private long nowNanos;
   private long chargedNanos;
   private long sequences;
@@ -64,7 +75,7 @@ public final class SimRuntime {
     if (process == null) {
       long life = lives.merge(owner, 1L, Long::sum);
       Entropy own = life == 1 ? entropy.child(owner) : entropy.child(owner).child("life-" + life);
-      process = new SimProcess(this, owner, life, own, wallClock(owner));
+      process = new SimProcess(this, owner, life, own, wallClock(owner), cores.get(machineOf(owner)));
       living.put(owner, process);
     }
     return process.environment();
@@ -112,10 +123,26 @@ public final class SimRuntime {
     wallClock(owner).set(offsetMillis, driftPartsPerMillion);
   }
 
-  /// The parts of an owner run on the same machine.
   private SimWallClock wallClock(String owner) {
+    return wallClocks.computeIfAbsent(machineOf(owner), name -> new SimWallClock());
+  }
+
+  /// The parts of an owner run on the same machine.
+  private static String machineOf(String owner) {
     int slash = owner.indexOf('/');
-    return wallClocks.computeIfAbsent(slash < 0 ? owner : owner.substring(0, slash), name -> new SimWallClock());
+    return slash < 0 ? owner : owner.substring(0, slash);
+  }
+
+  /// From its next life on, the loops and workers of an owner and its parts share `count` cores instead of having one
+  /// each.
+  public void setCores(String owner, int count) {
+    cores.put(owner, new SimCores(count));
+  }
+
+  /// Makes every slice keep its job running until its charges have elapsed, as measurements of time need. Otherwise
+  /// only slices with steps do, and the outcome of the others shows at once.
+  public void enableTimedSlices() {
+    hasTimedSlices = true;
   }
 
   private SimProcess process(String owner) {
@@ -146,6 +173,49 @@ public final class SimRuntime {
     } else {
       nowNanos += nanos;
     }
+  }
+
+  /// Runs an event of the simulated hardware at a time, outside every task. The handler must not charge.
+  public void at(long nanos, Runnable handler) {
+    interrupts.add(nanos, handler);
+    arm(interrupts);
+  }
+
+  /// Runs `effect` when virtual time reaches this point of the running task; at once outside an owner's task.
+  public void defer(Runnable effect) {
+    if (inside == null) {
+      effect.run();
+    } else {
+      record(new Playback.Effect(effect));
+    }
+  }
+
+  /// As [#defer], but the task then stays blocked until the callback given to `wait` runs. This call returns at once.
+  public void await(Consumer<Runnable> wait) {
+    if (inside == null) {
+      wait.accept(() -> {});
+    } else {
+      record(new Playback.Wait(wait));
+    }
+  }
+
+  /// Tells `observer` the time at this point of the running task, including the waits that [#nanos] cannot know yet.
+  public void timestamp(LongConsumer observer) {
+    if (steps.isEmpty()) {
+      observer.accept(nanos());
+    } else {
+      steps.add(new Playback.Entry(chargedNanos - recordedNanos, new Playback.Timestamp(observer)));
+    }
+  }
+
+  void record(Playback.Action action) {
+    steps.add(new Playback.Entry(chargedNanos - recordedNanos, action));
+    recordedNanos = chargedNanos;
+  }
+
+  /// Whether the outcome of the slice that has just run must wait for playback.
+  boolean defersSliceEnd() {
+    return !steps.isEmpty() || (hasTimedSlices && inside != null && chargedNanos > 0);
   }
 
   /// Runs `task` on the loop of `owner`, `delayNanos` after the end of the current task: how a message travels. It is
@@ -228,7 +298,7 @@ public final class SimRuntime {
     return false;
   }
 
-  private void arm(SimActor actor) {
+  void arm(SimActor actor) {
     long nextNanos = actor.nextNanos();
     if (nextNanos == SimActor.NEVER || (actor.agendaIndex >= 0 && actor.wakeNanos() <= nextNanos)) {
       return;
@@ -258,19 +328,62 @@ public final class SimRuntime {
     trace.add(label);
   }
 
-  /// Ends it: what it sent leaves now. Returns the time of its end.
+  /// Whether the running task must end with [#play] instead of [#leave].
+  boolean hasSteps() {
+    return !steps.isEmpty();
+  }
+
+  /// Ends a task without steps. Returns the time of its end, at which what it sent leaves.
   long leave() {
-    long endNanos = nanos();
-    SimProcess sender = inside;
+    long endNanos = finish(inside, chargedNanos, outbox);
+    exit();
+    return endNanos;
+  }
+
+  /// Ends a task with steps. `onEnd` gets the time of its end after the last one, unless its owner dies first.
+  void play(LongConsumer onEnd) {
+    Playback playback = new Playback(this, Objects.requireNonNull(inside), onEnd);
+    handOver(playback);
+    playback.resume();
+  }
+
+  /// Runs more code of a task that is being played.
+  void reenter(SimProcess process, Runnable code, Playback playback) {
+    enter(process, "continuation");
+    try {
+      code.run();
+    } finally {
+      handOver(playback);
+    }
+  }
+
+  private void handOver(Playback playback) {
+    if (chargedNanos > recordedNanos) {
+      defer(() -> {}); // Carries the CPU time after the last step.
+    }
+    playback.take(steps, outbox);
+    exit();
+  }
+
+  private void exit() {
     isInside = false;
     inside = null;
     chargedNanos = 0;
+    recordedNanos = 0;
+    steps.clear();
+    outbox.clear();
+  }
+
+  /// Spends a task's last CPU time and releases what it sent. The fixed cost of a task follows the returned end.
+  long finish(@Nullable SimProcess sender, long cpuNanos, List<SimEmission> sent) {
+    long endNanos = sender == null
+        ? nowNanos + cpuNanos
+        : sender.compute(nowNanos, cpuNanos + options.taskNanos()) - options.taskNanos();
     if (sender == null || sender.isAlive()) {
-      for (int i = 0; i < outbox.size(); i++) {
-        release(outbox.get(i), endNanos);
+      for (int i = 0; i < sent.size(); i++) {
+        release(sent.get(i), endNanos);
       }
     }
-    outbox.clear();
     return endNanos;
   }
 
@@ -319,7 +432,12 @@ public final class SimRuntime {
     try {
       job.runSlice();
     } finally {
-      nowNanos = leave();
+      if (hasSteps()) {
+        play(endNanos -> {});
+        runUntil(() -> !job.isPlaying(), LONGEST_WAIT_NANOS);
+      } else {
+        nowNanos = leave();
+      }
     }
   }
 

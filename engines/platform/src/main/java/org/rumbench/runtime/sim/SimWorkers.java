@@ -89,7 +89,15 @@ final class SimWorkers extends SimActor {
     try {
       job.runSlice();
     } finally {
-      busyUntilNanos[worker] = runtime.leave() + runtime.options().taskNanos();
+      if (runtime.hasSteps()) {
+        busyUntilNanos[worker] = NEVER;
+        runtime.play(endNanos -> {
+          busyUntilNanos[worker] = endNanos + runtime.options().taskNanos();
+          runtime.arm(this);
+        });
+      } else {
+        busyUntilNanos[worker] = runtime.leave() + runtime.options().taskNanos();
+      }
     }
   }
 }

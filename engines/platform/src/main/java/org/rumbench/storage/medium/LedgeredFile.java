@@ -191,7 +191,7 @@ final class LedgeredFile implements StorageFile, SyncQueue.Target {
     if (offsetBytes < 0 || lengthBytes > end - offsetBytes) {
       throw new CorruptionException(name, offsetBytes, lengthBytes + " bytes", "the end at " + end);
     }
-    long transferred = medium.read(offsetBytes, target, targetOffset, lengthBytes);
+    long transferred = medium.read(offsetBytes, target, targetOffset, lengthBytes, readPurpose);
     ledger.countRead(readPurpose, lengthBytes, transferred);
   }
 
@@ -228,6 +228,11 @@ final class LedgeredFile implements StorageFile, SyncQueue.Target {
       ledger.countIssued(purpose, issued);
       accountAllocated(medium);
     }
+  }
+
+  @Override
+  public @Nullable MediumFile file() {
+    return bytes;
   }
 
   @Override

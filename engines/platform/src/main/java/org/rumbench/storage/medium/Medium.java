@@ -51,6 +51,11 @@ public interface Medium {
   /// Runs a sync of about `dirtyBytes` asynchronously, never inside this call.
   void dispatch(long dirtyBytes, Runnable sync);
 
+  /// The same with the file to be synced, or null for the directory's names.
+  default void dispatch(@Nullable MediumFile file, long dirtyBytes, Runnable sync) {
+    dispatch(dirtyBytes, sync);
+  }
+
   /// Waits for dispatched syncs and releases the lock. Does nothing for a sub-directory.
   void close();
 }

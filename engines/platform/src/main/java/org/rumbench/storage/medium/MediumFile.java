@@ -2,6 +2,7 @@ package org.rumbench.storage.medium;
 
 import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
+import org.rumbench.storage.IoPurpose;
 
 /// The bytes of one open file of a [Medium]. Reads by any thread, everything else by the owner, except [#sync].
 public interface MediumFile {
@@ -11,6 +12,12 @@ public interface MediumFile {
 
   /// Copies bytes that exist; returns the bytes moved to do so.
   long read(long offsetBytes, MutableDirectBuffer target, int targetOffset, int lengthBytes);
+
+  /// The same read with its purpose, for a medium that schedules by it.
+  default long read(
+      long offsetBytes, MutableDirectBuffer target, int targetOffset, int lengthBytes, IoPurpose purpose) {
+    return read(offsetBytes, target, targetOffset, lengthBytes);
+  }
 
   /// Allocates space for `lengthBytes` in total.
   void reserve(long lengthBytes);

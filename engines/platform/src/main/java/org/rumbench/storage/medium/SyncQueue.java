@@ -12,6 +12,11 @@ import org.rumbench.runtime.Scheduler;
 final class SyncQueue {
   /// What is synced.
   interface Target {
+    /// The file; null for a directory.
+    default @Nullable MediumFile file() {
+      return null;
+    }
+
     /// About how much there is to write.
     long dirtyBytes();
 
@@ -84,7 +89,7 @@ final class SyncQueue {
       return;
     }
     try {
-      medium.dispatch(sync.dirtyBytes, () -> run(sync.served, sync.coveredBytes));
+      medium.dispatch(target.file(), sync.dirtyBytes, () -> run(sync.served, sync.coveredBytes));
     } catch (RuntimeException e) {
       end(sync.served, e, true);
     }

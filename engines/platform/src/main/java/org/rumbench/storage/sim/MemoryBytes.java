@@ -1,9 +1,11 @@
 package org.rumbench.storage.sim;
 
 import java.util.Arrays;
+import java.util.Objects;
 import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
+import org.jspecify.annotations.Nullable;
 
 /// The bytes of one file in memory, in chunks, so that growing copies nothing. They stay when the file is closed.
 ///
@@ -18,6 +20,7 @@ final class MemoryBytes {
   private volatile long allocatedBytes;
   private int openCount;
   private boolean isUnlinked;
+  private @Nullable Inode inode;
 
   /// An empty file.
   MemoryBytes() {}
@@ -31,6 +34,15 @@ final class MemoryBytes {
       write(0, new UnsafeBuffer(content), 0, content.length);
     }
     allocatedBytes = content.length;
+  }
+
+  /// The file in the page cache; only on a medium with a device.
+  Inode inode() {
+    return Objects.requireNonNull(inode);
+  }
+
+  void setInode(Inode created) {
+    inode = created;
   }
 
   long lengthBytes() {

@@ -61,6 +61,9 @@ final class MemoryDirectory implements Medium {
         throw new IllegalArgumentException(path(name) + " exists");
       }
     }
+    if (medium.io != null) {
+      bytes.setInode(medium.io.cache().create(purpose));
+    }
     return new MemoryFile(medium, path(name), bytes, environment.clock());
   }
 
@@ -95,6 +98,10 @@ final class MemoryDirectory implements Medium {
   }
 
   private void free(String name, @Nullable MemoryBytes bytes) {
+    // Not at the last close: the crash wrapper keeps removed files open until their directory is synced.
+    if (bytes != null && medium.io != null) {
+      medium.io.remove(bytes.inode());
+    }
     if (bytes != null && bytes.unlinked()) {
       medium.allocate(path(name), -bytes.allocatedBytes());
     }
@@ -138,6 +145,17 @@ final class MemoryDirectory implements Medium {
   public void dispatch(long dirtyBytes, Runnable sync) {
     long delayNanos = medium.syncDelayNanos(environment.clock().nanos(), dirtyBytes, syncs);
     environment.scheduler().schedule(delayNanos, sync);
+  }
+
+  @Override
+  public void dispatch(@Nullable MediumFile file, long dirtyBytes, Runnable sync) {
+    if (medium.io == null) {
+      dispatch(dirtyBytes, sync);
+    } else if (file instanceof MemoryFile synced) {
+      medium.io.sync(synced.bytes.inode(), synced.issuedBytes(), () -> environment.scheduler().execute(sync));
+    } else {
+      medium.io.syncNames(() -> environment.scheduler().execute(sync));
+    }
   }
 
   @Override

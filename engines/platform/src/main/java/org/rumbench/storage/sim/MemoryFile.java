@@ -3,13 +3,14 @@ package org.rumbench.storage.sim;
 import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
 import org.rumbench.runtime.Clock;
+import org.rumbench.storage.IoPurpose;
 import org.rumbench.storage.medium.MediumFile;
 
 /// A file of a [MemoryMedium], open in one process life.
 final class MemoryFile implements MediumFile {
   private final MemoryMedium medium;
   private final String path;
-  private final MemoryBytes bytes;
+  final MemoryBytes bytes;
   private final Clock clock;
   private final ReadAhead ahead = new ReadAhead();
 
@@ -27,6 +28,9 @@ final class MemoryFile implements MediumFile {
     allocateTo(Math.max(bytes.allocatedBytes(), end));
     medium.onWrite("append", path, offsetBytes, lengthBytes);
     bytes.write(offsetBytes, source, offset, lengthBytes);
+    if (medium.io != null) {
+      medium.io.append(bytes.inode(), offsetBytes, lengthBytes);
+    }
     return lengthBytes;
   }
 
@@ -45,8 +49,16 @@ final class MemoryFile implements MediumFile {
   }
 
   @Override
+  public long read(long offsetBytes, MutableDirectBuffer target, int targetOffset, int lengthBytes, IoPurpose purpose) {
+    if (medium.io != null) {
+      medium.io.read(bytes.inode(), offsetBytes, lengthBytes, purpose);
+    }
+    return read(offsetBytes, target, targetOffset, lengthBytes);
+  }
+
+  @Override
   public void reserve(long lengthBytes) {
-    medium.onWrite("reserve", path, 0, lengthBytes);
+    medium.onReserve(path, lengthBytes);
     allocateTo(Math.max(bytes.allocatedBytes(), lengthBytes));
   }
 
@@ -64,6 +76,9 @@ final class MemoryFile implements MediumFile {
   public long truncate(long lengthBytes) {
     medium.onWrite("truncate", path, lengthBytes, 0);
     bytes.truncate(lengthBytes);
+    if (medium.io != null) {
+      medium.io.truncate(bytes.inode(), lengthBytes);
+    }
     allocateTo(lengthBytes);
     return 0;
   }
@@ -92,6 +107,9 @@ final class MemoryFile implements MediumFile {
 
   @Override
   public void adviseWillNeed(long offsetBytes, long lengthBytes) {
+    if (medium.io != null) {
+      medium.io.prefetch(bytes.inode(), offsetBytes, lengthBytes);
+    }
     long lastsNanos = medium.readNanos(lengthBytes);
     if (lastsNanos > 0) {
       ahead.begin(offsetBytes, lengthBytes, clock.nanos() + lastsNanos);
@@ -100,7 +118,9 @@ final class MemoryFile implements MediumFile {
 
   @Override
   public void adviseDoNotCache() {
-    // Memory has no cache in front of it.
+    if (medium.io != null) {
+      medium.io.drop(bytes.inode());
+    }
   }
 
   @Override

@@ -2,6 +2,7 @@ package org.rumbench.storage.sim;
 
 import java.util.Map;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 import org.rumbench.runtime.Clock;
 import org.rumbench.runtime.Environment;
 import org.rumbench.runtime.RandomStream;
@@ -31,6 +32,7 @@ public final class MemoryMedium {
   private final SimulatedDisk disk;
   private final IoCost cost;
   private final StorageTrace trace;
+  final @Nullable DeviceIo io;
   private long allocatedBytes;
   private long busyUntilNanos;
 
@@ -67,6 +69,16 @@ public final class MemoryMedium {
 
   /// A disk that charges `cost` by the model `disk` and reports each call to `trace`.
   public MemoryMedium(SimulatedDisk disk, IoCost cost, StorageTrace trace) {
+    this(disk, cost, trace, null);
+  }
+
+  /// A disk whose times come from a modelled device. For the simulation's thread only.
+  public MemoryMedium(DeviceIo io, StorageTrace trace) {
+    this(SimulatedDisk.free(), IoCost.FREE, trace, io);
+  }
+
+  private MemoryMedium(SimulatedDisk disk, IoCost cost, StorageTrace trace, @Nullable DeviceIo io) {
+    this.io = io;
     this.disk = disk;
     this.cost = cost;
     this.trace = trace;
@@ -93,6 +105,12 @@ public final class MemoryMedium {
   void onWrite(String call, String file, long offsetBytes, long lengthBytes) {
     trace.onCall(call, file, offsetBytes, lengthBytes);
     cost.charge(disk.writeNanos() + disk.transferNanos(lengthBytes));
+  }
+
+  /// A reservation moves no data.
+  void onReserve(String file, long lengthBytes) {
+    trace.onCall("reserve", file, 0, lengthBytes);
+    cost.charge(disk.writeNanos());
   }
 
   void onCall(String call, String file, long lengthBytes) {

@@ -1,0 +1,28 @@
+package org.rumbench.storage.sim;
+
+/// A modelled machine: its device, page cache and CPU.
+///
+/// @param device          the device's costs
+/// @param isReadsFirst    whether reads for clients pass other queued requests
+/// @param cacheBytes      size of the page cache until it is resized
+/// @param isDirectReads   whether the page cache holds only dirty pages
+/// @param writeBackBytes  dirty bytes of a file at which its write-back starts, at least one page
+/// @param writeBackDepth  write requests in flight per file, 1 or more
+/// @param dirtyShare      fraction of the page cache that may be dirty before writers wait
+/// @param cores           CPU cores, 1 or more
+/// @param cpuNanosPerByte CPU time per byte that background work reads or writes
+public record HostModel(
+    DeviceModel device, boolean isReadsFirst, long cacheBytes, boolean isDirectReads, long writeBackBytes,
+    int writeBackDepth, double dirtyShare, int cores, double cpuNanosPerByte) {
+  /// Checks the bounds without which it could not make progress.
+  public HostModel {
+    if (writeBackBytes < Device.PAGE_BYTES || writeBackDepth < 1 || cores < 1) {
+      throw new IllegalArgumentException("a host needs a core, and write-back of at least one page and one request");
+    }
+  }
+
+  /// A machine with default write-back and CPU.
+  public static HostModel of(DeviceModel device, long cacheBytes) {
+    return new HostModel(device, false, cacheBytes, false, 256 << 10, 2, 0.5, 4, 1);
+  }
+}
