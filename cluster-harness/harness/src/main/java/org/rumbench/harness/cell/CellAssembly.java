@@ -360,7 +360,7 @@ final class CellAssembly {
           new Event(piece.kind(), phaseAt(begin), piece.node(), begin, end, piece.readBytes(), piece.writtenBytes()));
     }
     for (Sampler.GcPause pause : pauses) {
-      events.add(new Event(EventKind.GC_PAUSE, pause.phase(), "", pause.beginSeconds(),
+      events.add(new Event(EventKind.GC_PAUSE, pause.phase(), pause.node(), pause.beginSeconds(),
           Math.max(pause.beginSeconds(), pause.endSeconds()), 0, 0));
     }
     events.sort(Comparator.comparingDouble(Event::beginSeconds).thenComparingDouble(Event::endSeconds));

@@ -10,6 +10,8 @@ import org.rumbench.harness.outside.TargetFactory;
 import org.rumbench.harness.outside.Targets;
 import org.rumbench.harness.plan.Configuration;
 import org.rumbench.harness.plan.NodeDirectories;
+import org.rumbench.harness.plan.Settings;
+import org.rumbench.harness.processes.ProcessTarget;
 import org.rumbench.harness.targets.CellTime;
 import org.rumbench.harness.targets.ClusterTarget;
 import org.rumbench.harness.targets.EngineTarget;
@@ -76,6 +78,9 @@ final class CellStage implements AutoCloseable {
 
   private static MeasuredTarget measured(
       CellRequest order, Entropy entropy, StoreSetup setup, WallTime time, boolean isTraced) {
+    if (Settings.hasNodeProcesses(order.settings())) {
+      return new ProcessTarget(setup, Path.of(order.data()), CellProcess.jvmFlags(order.settings()), time);
+    }
     if (!setup.isBare()) {
       return ClusterTarget.open(
           order.settings(), order.phases(), Path.of(order.data()), setup.factory(), setup.options(),

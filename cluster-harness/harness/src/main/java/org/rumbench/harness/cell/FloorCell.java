@@ -11,6 +11,7 @@ import org.rumbench.harness.plan.ExperimentPlan;
 import org.rumbench.harness.plan.PhasePlan;
 import org.rumbench.harness.plan.PlannedCell;
 import org.rumbench.harness.plan.PlannedFaults;
+import org.rumbench.harness.plan.Settings;
 import org.rumbench.workload.RecordShape;
 
 /// Plans the floor: the cluster of the first sweep point on the engine that stores nothing.
@@ -21,7 +22,7 @@ public final class FloorCell {
 
   /// A short closed loop, then the phases with a common rate, all without faults. Empty if the plan has no floor.
   public static Optional<PlannedCell> of(ExperimentPlan plan) {
-    if (!plan.base().booleanOf("floor") || !plan.base().text("target").equals("embedded") || plan.cells().isEmpty()) {
+    if (!plan.base().booleanOf("floor") || !Settings.isRealCluster(plan.base()) || plan.cells().isEmpty()) {
       return Optional.empty();
     }
     PlannedCell first = plan.cells().getFirst();

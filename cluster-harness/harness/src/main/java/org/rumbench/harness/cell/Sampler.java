@@ -6,6 +6,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import org.rumbench.harness.machine.GcPauses;
 import org.rumbench.harness.targets.CellTime;
+import org.rumbench.harness.targets.EventLog;
 import org.rumbench.harness.targets.MeasuredTarget;
 import org.rumbench.harness.targets.NodeSample;
 import org.rumbench.storage.IoPurpose;
@@ -51,8 +52,8 @@ final class Sampler implements AutoCloseable {
     }
   }
 
-  /// A pause of the virtual machine, in seconds since the begin of the cell.
-  record GcPause(String phase, double beginSeconds, double endSeconds) {}
+  /// A pause of a node's JVM, or of this one if `node` is empty, in seconds since the begin of the cell.
+  record GcPause(String phase, String node, double beginSeconds, double endSeconds) {}
 
   private static final double BORDER_SECONDS = 0.05;
 
@@ -83,6 +84,7 @@ final class Sampler implements AutoCloseable {
     if (last.isEmpty()) {
       time.takeGcPauses();
       last = lives.add(target.sample());
+      target.takeGcPauses();
       lastSeconds = secondsNow();
     }
     return last;
@@ -132,8 +134,13 @@ final class Sampler implements AutoCloseable {
     row.memoryBytes = Math.max(row.memoryBytes, memory);
     for (GcPauses.Pause pause : time.takeGcPauses()) {
       row.gcMillis += pause.endMillis() - pause.beginMillis();
-      pauses.add(new GcPause(phase, Math.max(0, (pause.beginMillis() - startUptimeMillis) / 1e3),
+      pauses.add(new GcPause(phase, "", Math.max(0, (pause.beginMillis() - startUptimeMillis) / 1e3),
           Math.max(0, (pause.endMillis() - startUptimeMillis) / 1e3)));
+    }
+    for (EventLog.Piece pause : target.takeGcPauses()) {
+      row.gcMillis += (pause.endNanos() - pause.beginNanos()) / 1e6;
+      pauses.add(new GcPause(phase, pause.node(), Math.max(0, (pause.beginNanos() - startNanos) / 1e9),
+          Math.max(0, (pause.endNanos() - startNanos) / 1e9)));
     }
     last = now;
     lastSeconds = secondsNow();

@@ -56,7 +56,8 @@ public record Machine(
         .orElse(System.getProperty("os.arch"));
   }
 
-  private static long physicalMemoryBytes() {
+  /// Physical memory, or the control group's limit if lower; 0 if unknown.
+  public static long physicalMemoryBytes() {
     java.lang.management.OperatingSystemMXBean bean = ManagementFactory.getOperatingSystemMXBean();
     return bean instanceof com.sun.management.OperatingSystemMXBean system ? system.getTotalMemorySize() : 0;
   }

@@ -42,7 +42,7 @@ public final class ProcessMeter {
     Map<String, Long> now = fields(IO);
     long nowTicks = busyTicks();
     Long residentKib = fields(STATUS).get("VmRSS");
-    double seconds = (nowNanos - processorNanos) / 1e9;
+    double seconds = Math.max(0, nowNanos - processorNanos) / 1e9;
     Double others =
         nowTicks == 0 ? null : Double.valueOf(Math.max(0, (nowTicks - busyTicks) / TICKS_PER_SECOND - seconds));
     ProcessUse use = new ProcessUse(seconds, others, residentKib == null ? null : residentKib * 1024,
@@ -51,6 +51,17 @@ public final class ProcessMeter {
     busyTicks = nowTicks;
     io = now;
     return use;
+  }
+
+  /// What one running process has used since it started.
+  public static ProcessUse totalOf(long pid) {
+    Path directory = Path.of("/proc", Long.toString(pid));
+    Map<String, Long> io = fields(directory.resolve(IO));
+    Long residentKib = fields(directory.resolve(STATUS)).get("VmRSS");
+    Long written = io.get("write_bytes");
+    return new ProcessUse(ProcessHandle.of(pid).map(ProcessMeter::processorNanos).orElse(0L) / 1e9, null,
+        residentKib == null ? null : residentKib * 1024, io.get("read_bytes"),
+        written == null ? null : written - io.getOrDefault("cancelled_write_bytes", 0L));
   }
 
   private @Nullable Long written(Map<String, Long> now) {
@@ -69,8 +80,24 @@ public final class ProcessMeter {
     long own = ManagementFactory.getOperatingSystemMXBean() instanceof OperatingSystemMXBean system
         ? system.getProcessCpuTime()
         : 0;
-    return own + ProcessHandle.current().descendants()
-        .mapToLong(each -> each.info().totalCpuDuration().map(Duration::toNanos).orElse(0L)).sum();
+    return own + endedChildrenNanos()
+        + ProcessHandle.current().descendants().mapToLong(ProcessMeter::processorNanos).sum();
+  }
+
+  private static long processorNanos(ProcessHandle process) {
+    return process.info().totalCpuDuration().map(Duration::toNanos).orElse(0L);
+  }
+
+  /// `cutime` and `cstime`; without them the sum would fall when a node is killed. `/proc/self/io` includes ended
+  /// children by itself.
+  private static long endedChildrenNanos() {
+    try {
+      String stat = Files.readString(Path.of("/proc/self/stat"));
+      String[] afterName = stat.substring(stat.lastIndexOf(')') + 2).split(" ", -1);
+      return (long) ((Long.parseLong(afterName[13]) + Long.parseLong(afterName[14])) / TICKS_PER_SECOND * 1e9);
+    } catch (IOException e) {
+      return 0;
+    }
   }
 
   /// Ticks in which any processor was busy, since the machine started; 0 where the system does not say, or where this

@@ -13,8 +13,8 @@ public final class TargetPlanning implements PlanExtension {
   @Override
   public List<Setting> settings() {
     Setting target = new Setting(Targets.KEY, Setting.Kind.CHOICE, "embedded", Targets.names(),
-        "system under test: one bare engine, a cluster in one JVM over loopback TCP, a simulated cluster, or a cluster of "
-            + "Apache Cassandra");
+        "system under test: one bare engine, a cluster in one JVM over loopback TCP, one JVM per node, a simulated "
+            + "cluster, or a cluster of Apache Cassandra");
     return Stream.concat(Stream.of(target), Targets.found().stream().flatMap(each -> each.settings().stream())).toList();
   }
 

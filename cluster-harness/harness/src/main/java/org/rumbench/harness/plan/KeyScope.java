@@ -79,7 +79,9 @@ final class KeyScope {
   private @Nullable String ofRun(Assignment value, String group) {
     boolean isInMemory = settings.text("storage").equals("memory");
     return switch (value.key()) {
-      case "floor" -> when(isOn(value) && !target.equals("embedded"), "target is " + target);
+      case "floor" -> when(isOn(value) && !Settings.isRealCluster(settings), "target is " + target);
+      case "slowRequests" -> when(Settings.hasNodeProcesses(settings) && !value.text().equals("off"),
+          "requests are not traced across processes");
       case "cache" -> when(value.text().equals("cold") && isInMemory, "storage is memory");
       case "data.dir", NodeDirectories.KEY -> when(isOn(value) && isInMemory, "storage is memory");
       case "data.keep" -> when(

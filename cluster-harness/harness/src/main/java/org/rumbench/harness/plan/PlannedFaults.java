@@ -84,6 +84,10 @@ public record PlannedFaults(List<PlannedFault> faults) {
     if (target.equals("engine")) {
       throw refused(text, "a bare engine has no nodes; set target=embedded or target=simulated");
     }
+    if (Settings.hasNodeProcesses(configuration)
+        && fault.kind() != PlannedFault.Kind.KILL && fault.kind() != PlannedFault.Kind.PAUSE) {
+      throw refused(text, "target=processes supports only kill and pause; set target=embedded or target=simulated");
+    }
     long nodes = configuration.longOf("cluster.nodes");
     if (fault.node() >= nodes || fault.to() >= nodes) {
       throw refused(text, "there is no node " + Math.max(fault.node(), fault.to()) + "; nodes are 0 to " + (nodes - 1));
@@ -108,7 +112,8 @@ public record PlannedFaults(List<PlannedFault> faults) {
     if (fault.kind() == PlannedFault.Kind.KILL && durability.equals("none")) {
       throw refused(text, "unlogged writes are lost with the process; set durability=buffered or synced");
     }
-    if (fault.kind().isEndOfLife() && target.equals("embedded") && configuration.text("storage").equals("memory")) {
+    if (fault.kind().isEndOfLife() && Settings.isRealCluster(configuration)
+        && configuration.text("storage").equals("memory")) {
       throw refused(text, "files in memory are lost with the process; set storage=channel");
     }
   }

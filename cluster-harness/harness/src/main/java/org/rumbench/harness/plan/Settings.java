@@ -26,7 +26,7 @@ public final class Settings {
   public static final String TARGET = "target";
 
   /// The targets that run our own engines.
-  public static final List<String> OWN_TARGETS = List.of("engine", "embedded", "simulated");
+  public static final List<String> OWN_TARGETS = List.of("engine", "embedded", "processes", "simulated");
 
   private static final String HOME = "home";
 
@@ -157,6 +157,16 @@ public final class Settings {
   /// Whether the target is an external store.
   public static boolean isExternal(Configuration configuration) {
     return !OWN_TARGETS.contains(configuration.text(TARGET));
+  }
+
+  /// Whether each node has a JVM of its own.
+  public static boolean hasNodeProcesses(Configuration configuration) {
+    return configuration.text(TARGET).equals("processes");
+  }
+
+  /// Whether the target is our own cluster over real sockets and files.
+  public static boolean isRealCluster(Configuration configuration) {
+    return configuration.text(TARGET).equals("embedded") || hasNodeProcesses(configuration);
   }
 
   /// Whether each client belongs to one node and asks no other.

@@ -107,6 +107,7 @@ public final class PlanText {
     return switch (configuration.text("target")) {
       case "engine" -> "a bare engine" + durability;
       case "simulated" -> "a simulated cluster, " + cluster(configuration) + durability;
+      case "processes" -> "a cluster with one JVM per node, " + cluster(configuration) + durability;
       case "embedded" -> "a cluster, " + cluster(configuration) + durability;
       default -> configuration.text("target") + ", " + cluster(configuration) + ", " + configuration.text("durability")
           + " writes";

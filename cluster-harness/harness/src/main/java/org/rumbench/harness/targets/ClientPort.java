@@ -24,7 +24,7 @@ import org.rumbench.workload.Request;
 
 /// The workload's port on a cluster client that lives on a loop of its own: requests are handed over to that loop,
 /// answers back to the driver's. One pending object per slot of the driver, so that nothing is allocated per operation.
-final class ClientPort implements KeyValueTarget {
+public final class ClientPort implements KeyValueTarget {
   private final ClusterClient client;
   private final DriverLoop loop;
   private final boolean isStrong;
@@ -34,7 +34,8 @@ final class ClientPort implements KeyValueTarget {
   private final List<Session> sessions;
   private final @Nullable OperationPaths paths;
 
-  ClientPort(ClusterClient client, DriverLoop loop, Configuration settings, @Nullable Tracer tracer) {
+  /// A port whose completions run on `loop`; requests are traced unless `tracer` is null.
+  public ClientPort(ClusterClient client, DriverLoop loop, Configuration settings, @Nullable Tracer tracer) {
     this.paths = tracer == null ? null : new OperationPaths(tracer, null);
     this.client = client;
     this.loop = loop;

@@ -23,7 +23,7 @@ public final class EventLog {
   private final List<String> failures = new ArrayList<>();
 
   /// The listener to open the engine of `node` with.
-  EngineListener listener(String node) {
+  public EngineListener listener(String node) {
     return event -> on(node, event);
   }
 
@@ -65,7 +65,21 @@ public final class EventLog {
     pieces.add(new Piece(kind, node, beginNanos == null ? atNanos : beginNanos, atNanos, readBytes, writtenBytes));
   }
 
-  /// Pieces that have ended, in order of their ends.
+  /// Moves out what has ended or failed so far, for the log of another process.
+  public synchronized void drainTo(List<Piece> ended, List<String> failed) {
+    ended.addAll(pieces);
+    failed.addAll(failures);
+    pieces.clear();
+    failures.clear();
+  }
+
+  /// Adds what was drained from the log of another process.
+  public synchronized void addAll(List<Piece> ended, List<String> failed) {
+    pieces.addAll(ended);
+    failures.addAll(failed);
+  }
+
+  /// Pieces that have ended, those of each node in order of their ends.
   public synchronized List<Piece> pieces() {
     return List.copyOf(pieces);
   }

@@ -10,7 +10,7 @@ import org.rumbench.storage.system.PageCache;
 import org.rumbench.workload.system.PreciseLoop;
 
 /// Waiting and file hints for the thread that controls a cell; never used on a loop.
-final class Jobs {
+public final class Jobs {
   /// Share of the data that may stay cached in a cell that counts as cold.
   private static final double MOST_CACHED = 0.05;
 
@@ -26,7 +26,7 @@ final class Jobs {
   /// Has the operating system drop the pages of all files in a storage's directory from its cache, including those of
   /// external engines, and returns the share of their bytes that stayed; 0 for a storage without files. Throws
   /// [IllegalStateException] if so much stayed that the cache is not cold, or if the system does not say how much.
-  static double dropCache(Storage storage) {
+  public static double dropCache(Storage storage) {
     for (String name : storage.list()) {
       StorageFile file;
       try {

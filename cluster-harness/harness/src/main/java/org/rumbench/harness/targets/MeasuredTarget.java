@@ -20,6 +20,11 @@ public interface MeasuredTarget extends AutoCloseable {
   /// The counters of each running node now. Any thread.
   List<NodeSample> sample();
 
+  /// The GC pauses of nodes in other JVMs that [#sample] has learned of since the last call.
+  default List<EventLog.Piece> takeGcPauses() {
+    return List.of();
+  }
+
   /// Time from one look at the counters to the next.
   default long lookNanos() {
     return 100_000_000L;

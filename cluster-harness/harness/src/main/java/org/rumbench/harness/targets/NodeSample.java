@@ -34,7 +34,7 @@ public record NodeSample(
   private static final EngineMetrics.Memory NO_MEMORY = new EngineMetrics.Memory(0, 0, 0, 0, 0);
 
   /// The counters of those nodes of a cluster whose engines are open. `replicas` is N.
-  static List<NodeSample> ofAll(List<NodeMetrics> nodes, int replicas) {
+  public static List<NodeSample> ofAll(List<NodeMetrics> nodes, int replicas) {
     List<NodeSample> samples = new ArrayList<>();
     for (NodeMetrics node : nodes) {
       EngineMetrics engine = node.replica().engine();

@@ -24,9 +24,18 @@ import org.rumbench.engine.ReadOutcome;
 ///
 /// @param config  the cluster's settings
 /// @param view    its members
-/// @param running the figures of the running nodes
-/// @param visit   how to get at a node
-public record Replicas(ClusterConfig config, ClusterView view, List<NodeMetrics> running, Visit visit) {
+/// @param running the ids of the running nodes
+/// @param source  their records
+public record Replicas(ClusterConfig config, ClusterView view, List<Integer> running, ReplicaComparison.Source source) {
+  /// The replicas of nodes in this JVM.
+  Replicas(ClusterConfig config, ClusterView view, List<NodeMetrics> nodes, Visit visit) {
+    this(config, view, nodes.stream().map(NodeMetrics::nodeId).toList(), (id, wanted, visitor) -> visit.on(id, node -> {
+      try (Cursor cursor = node.replica().entries(wanted)) {
+        visitor.accept(cursor);
+      }
+    }));
+  }
+
   /// Runs something on a node's own loop and returns when it is over.
   public interface Visit {
     /// Runs `action` on the loop of the node with `id`.
@@ -43,22 +52,13 @@ public record Replicas(ClusterConfig config, ClusterView view, List<NodeMetrics>
   /// Compares the replicas of all keys.
   public ReplicaComparison.Result compare() {
     Ring ring = Ring.of(view, config.virtualNodes(), config.quorums().replicas());
-    return ReplicaComparison.of(
-        ring, running.stream().map(NodeMetrics::nodeId).toList(), config.versionMode(), this::visit);
-  }
-
-  private void visit(int id, KeyPredicate wanted, Consumer<Cursor> visitor) {
-    visit.on(id, node -> {
-      try (Cursor cursor = node.replica().entries(wanted)) {
-        visitor.accept(cursor);
-      }
-    });
+    return ReplicaComparison.of(ring, running, config.versionMode(), source);
   }
 
   /// Visits every value that any replica holds, siblings one by one; deletions are none.
   public void eachValue(ValueVisitor visitor) {
-    for (NodeMetrics node : running) {
-      visit(node.nodeId(), KeyPredicate.ALL, cursor -> {
+    for (int id : running) {
+      source.visit(id, KeyPredicate.ALL, cursor -> {
         while (cursor.next()) {
           if (cursor.outcome() != ReadOutcome.TOMBSTONE) {
             eachValue(cursor, visitor);

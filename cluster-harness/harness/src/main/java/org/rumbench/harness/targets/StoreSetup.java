@@ -3,9 +3,12 @@ package org.rumbench.harness.targets;
 import java.nio.file.Path;
 import java.util.Optional;
 import org.rumbench.cluster.ClusterConfig;
+import org.rumbench.cluster.node.system.NodeSpec;
+import org.rumbench.cluster.replica.ReplicaSpec;
 import org.rumbench.engine.Capability;
 import org.rumbench.engine.Durability;
 import org.rumbench.engine.EngineFactory;
+import org.rumbench.engine.EngineListener;
 import org.rumbench.engine.EngineOptions;
 import org.rumbench.engine.budget.BudgetedFactory;
 import org.rumbench.harness.UserException;
@@ -74,6 +77,12 @@ public record StoreSetup(Configuration settings, EngineFactory factory, EngineOp
   /// can be none.
   public ClusterConfig cluster() {
     return ClusterTarget.config(settings);
+  }
+
+  /// A node of this design on a directory.
+  public NodeSpec node(Path directory, EngineListener listener) {
+    return new NodeSpec(
+        environment -> storage(directory, environment), new ReplicaSpec(factory, options, durability, listener));
   }
 
   /// Opens the storage backend over a directory, which is made when absent. The caller closes it.

@@ -12,6 +12,7 @@ import java.util.function.ToLongFunction;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.rumbench.harness.plan.Settings;
+import org.rumbench.harness.processes.ProcessTarget;
 import org.rumbench.harness.targets.NodeSample;
 import org.rumbench.harness.targets.OutsideStore;
 import org.rumbench.result.Cell;
@@ -106,6 +107,9 @@ final class ParityProbe implements Probe {
   private long[] jitMillis() {
     if (context.target() instanceof OutsideStore store) {
       return store.jitMillis();
+    }
+    if (context.target() instanceof ProcessTarget processes) {
+      return processes.jitMillis();
     }
     CompilationMXBean compiler = ManagementFactory.getCompilationMXBean();
     return compiler == null || context.settings().text(Settings.TARGET).equals("simulated")

@@ -1,0 +1,34 @@
+package org.rumbench.harness.processes;
+
+import org.jspecify.annotations.Nullable;
+import org.rumbench.result.ProcessUse;
+
+/// What the processes of one node have used so far, by the kernel's count. NaN where the system does not report it.
+///
+/// @param cpuSeconds         of all threads
+/// @param residentBytes      of the running process; NaN if there is none
+/// @param deviceReadBytes    bytes read from storage
+/// @param deviceWrittenBytes bytes sent towards storage, less those deleted before write-back
+/// @param gcPauseMillis      stop-the-world pauses
+/// @param unrecordedMillis   time between the last sample and SIGKILL, whose bytes are missing from the ledger
+public record NodeUsage(
+    double cpuSeconds, double residentBytes, double deviceReadBytes, double deviceWrittenBytes, double gcPauseMillis,
+    double unrecordedMillis) {
+  static final NodeUsage NONE = new NodeUsage(0, Double.NaN, 0, 0, 0, 0);
+
+  /// With the counters of a running process added, and its memory.
+  NodeUsage plus(ProcessUse use) {
+    return new NodeUsage(cpuSeconds + use.processorSeconds(), orNan(use.residentBytes()),
+        deviceReadBytes + orNan(use.deviceReadBytes()), deviceWrittenBytes + orNan(use.deviceWrittenBytes()),
+        gcPauseMillis, unrecordedMillis);
+  }
+
+  NodeUsage plusMillis(double gcPause, double unrecorded) {
+    return new NodeUsage(cpuSeconds, Double.NaN, deviceReadBytes, deviceWrittenBytes, gcPauseMillis + gcPause,
+        unrecordedMillis + unrecorded);
+  }
+
+  private static double orNan(@Nullable Long bytes) {
+    return bytes == null ? Double.NaN : bytes.doubleValue();
+  }
+}

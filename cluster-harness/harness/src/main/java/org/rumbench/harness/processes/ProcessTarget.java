@@ -1,0 +1,173 @@
+package org.rumbench.harness.processes;
+
+import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.function.Function;
+import java.util.stream.IntStream;
+import org.rumbench.cluster.ClusterConfig;
+import org.rumbench.cluster.client.ClusterClient;
+import org.rumbench.cluster.membership.ClusterView;
+import org.rumbench.cluster.membership.Member;
+import org.rumbench.cluster.membership.NodeAddress;
+import org.rumbench.cluster.net.system.TcpLoop;
+import org.rumbench.cluster.node.system.Waiting;
+import org.rumbench.harness.plan.Configuration;
+import org.rumbench.harness.plan.NodeDirectories;
+import org.rumbench.harness.targets.ClientPort;
+import org.rumbench.harness.targets.EventLog;
+import org.rumbench.harness.targets.MeasuredTarget;
+import org.rumbench.harness.targets.NodeSample;
+import org.rumbench.harness.targets.Replicas;
+import org.rumbench.harness.targets.StoreSetup;
+import org.rumbench.harness.targets.WallTime;
+import org.rumbench.result.EventKind;
+import org.rumbench.runtime.Entropy;
+import org.rumbench.runtime.Environment;
+import org.rumbench.simulation.scenario.FaultTarget;
+import org.rumbench.workload.KeyValueTarget;
+
+/// A cluster with one JVM for each node as a target. The driver and its client stay in this JVM.
+public final class ProcessTarget implements MeasuredTarget {
+  private final ClusterConfig config;
+  private final List<SupervisedNode> nodes;
+  private final EventLog events = new EventLog();
+  private final BlockingQueue<EventLog.Piece> gcPauses = new LinkedBlockingQueue<>();
+  private final TcpLoop clientLoop = TcpLoop.start("client-loop");
+  private final SignalFaults faults;
+  private final ClusterView view;
+  private final ClusterClient client;
+  private final ClientPort port;
+
+  /// Starts the nodes with these flags and their directories below `data`, and connects the client.
+  public ProcessTarget(StoreSetup setup, Path data, List<String> jvmFlags, WallTime time) {
+    config = setup.cluster();
+    nodes = IntStream.range(0, setup.settings().intOf("cluster.nodes"))
+        .mapToObj(id -> new SupervisedNode(id, jvmFlags, this::onSample)).toList();
+    faults = new SignalFaults(nodes);
+    try {
+      ClusterView started = startNodes(setup, data);
+      Environment environment =
+          time.runtime().environment("client", clientLoop.executor(), Entropy.of(new SecureRandom().nextLong()));
+      ClusterClient connecting = clientLoop.call(() -> new ClusterClient(config, started, environment, clientLoop, 0));
+      Waiting.until(() -> clientLoop.call(connecting::isConnected), "the client to connect");
+      view = started;
+      client = connecting;
+    } catch (RuntimeException e) {
+      release();
+      throw e;
+    }
+    port = new ClientPort(client, time.loop(), setup.settings(), null);
+  }
+
+  private ClusterView startNodes(StoreSetup setup, Path data) {
+    Configuration settings = setup.settings();
+    int basePort = settings.intOf("cluster.basePort");
+    List<NodeAddress> addresses = onAll(id -> nodes.get(id).launch(basePort == 0 ? 0 : basePort + id));
+    ClusterView members = new ClusterView(1, ids().stream().map(id -> Member.of(id, addresses.get(id))).toList());
+    onAll(id -> nodes.get(id).start(new Pipe.Start(id, setup.factory().name(), settings.texts(),
+        NodeDirectories.parentOf(settings, data, id).resolve("node-" + id).toString(), members)));
+    Waiting.until(() -> ids().stream().allMatch(faults::isBack), "the nodes to connect");
+    sample();
+    return members;
+  }
+
+  private List<Integer> ids() {
+    return IntStream.range(0, nodes.size()).boxed().toList();
+  }
+
+  /// Begins something on every node before it waits for any.
+  private <T> List<T> onAll(Function<Integer, CompletableFuture<T>> action) {
+    return ids().stream().map(action).toList().stream().map(TcpLoop::await).toList();
+  }
+
+  private void onSample(Pipe.Counters counters) {
+    counters.events().stream().filter(event -> event.kind() == EventKind.GC_PAUSE).forEach(gcPauses::add);
+    events.addAll(
+        counters.events().stream().filter(event -> event.kind() != EventKind.GC_PAUSE).toList(), counters.failures());
+  }
+
+  /// What each node has used so far, in order of id.
+  public List<NodeUsage> usage() {
+    return nodes.stream().map(SupervisedNode::usage).toList();
+  }
+
+  /// The JIT compilation time of each node's latest JVM.
+  public long[] jitMillis() {
+    return nodes.stream().mapToLong(node -> node.lastCounters().jitMillis()).toArray();
+  }
+
+  @Override
+  public KeyValueTarget port() {
+    return port;
+  }
+
+  @Override
+  public List<NodeSample> sample() {
+    return nodes.stream().map(SupervisedNode::sample).toList();
+  }
+
+  @Override
+  public List<EventLog.Piece> takeGcPauses() {
+    List<EventLog.Piece> taken = new ArrayList<>();
+    gcPauses.drainTo(taken);
+    return taken;
+  }
+
+  @Override
+  public long resentWrites() {
+    return clientLoop.call(() -> client.metrics().resentWrites());
+  }
+
+  @Override
+  public String lastFailure() {
+    return nodes.stream().map(node -> node.lastCounters().lastFailure()).filter(text -> !text.isEmpty()).findFirst()
+        .orElse("");
+  }
+
+  @Override
+  public EventLog events() {
+    return events;
+  }
+
+  @Override
+  public void settle() {
+    Waiting.untilZero(
+        () -> nodes.stream().flatMap(node -> node.status().stream()).mapToLong(Pipe.Status::backlog).sum(),
+        "the replicas to write");
+    onAll(id -> nodes.get(id).process().send(Pipe.Command.SETTLE, "", Boolean.class));
+  }
+
+  @Override
+  public double dropCache() {
+    return Collections.max(onAll(id -> nodes.get(id).process().send(Pipe.Command.DROP_CACHE, "", Double.class)));
+  }
+
+  @Override
+  public FaultTarget faults() {
+    return faults;
+  }
+
+  @Override
+  public Replicas replicas() {
+    return new Replicas(config, view, ids(),
+        (id, wanted, visitor) -> visitor.accept(new RemoteCursor(nodes.get(id).process(), wanted)));
+  }
+
+  @Override
+  public void close() {
+    clientLoop.run(client::close);
+    release();
+  }
+
+  private void release() {
+    faults.close();
+    nodes.forEach(SupervisedNode::close);
+    clientLoop.close();
+  }
+}

@@ -1,0 +1,140 @@
+package org.rumbench.harness.processes;
+
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+import org.rumbench.cluster.membership.NodeAddress;
+import org.rumbench.cluster.net.system.TcpLoop;
+import org.rumbench.harness.machine.ProcessMeter;
+import org.rumbench.harness.targets.NodeSample;
+import org.rumbench.result.EventKind;
+import org.rumbench.result.ProcessUse;
+
+/// One node across its processes, with the last counters of one that cannot answer. Any thread; the lock keeps a
+/// signal from arriving while a sample is being taken.
+final class SupervisedNode {
+  private final String name;
+  private final List<String> jvmFlags;
+  private final Consumer<Pipe.Counters> onSample;
+  private @Nullable NodeProcess process;
+  private CompletableFuture<Boolean> serving = new CompletableFuture<>();
+  private Pipe.@Nullable Start start;
+  private Pipe.@Nullable Counters counters;
+  /// Without the kernel's counters of the running process.
+  private NodeUsage usage = NodeUsage.NONE;
+
+  SupervisedNode(int id, List<String> jvmFlags, Consumer<Pipe.Counters> onSample) {
+    this.name = "node-" + id;
+    this.jvmFlags = jvmFlags;
+    this.onSample = onSample;
+  }
+
+  /// Starts a JVM, which binds `port`, or any port if that is 0.
+  synchronized CompletableFuture<NodeAddress> launch(int port) {
+    process = new NodeProcess(name, jvmFlags);
+    return process.send(Pipe.Command.BIND, port, NodeAddress.class);
+  }
+
+  /// Starts the node in the launched JVM; the future completes when it serves.
+  synchronized CompletableFuture<Boolean> start(Pipe.Start first) {
+    start = first;
+    serving = process().send(Pipe.Command.START, first, Boolean.class);
+    return serving;
+  }
+
+  /// Begins to start a killed node again, on its directory and port.
+  synchronized void restart() {
+    Pipe.Start same = Objects.requireNonNull(start);
+    CompletableFuture<NodeAddress> bound = launch(same.view().member(same.id()).address().port());
+    NodeProcess launched = process();
+    serving = bound.thenCompose(_ -> launched.send(Pipe.Command.START, same, Boolean.class));
+  }
+
+  synchronized NodeProcess process() {
+    if (process == null) {
+      throw new IllegalStateException(name + " is not running");
+    }
+    return process;
+  }
+
+  synchronized boolean isOn() {
+    return process != null;
+  }
+
+  /// Whether it serves and is not paused. Throws [IllegalStateException] if it failed to start.
+  private boolean isResponsive() {
+    return process != null && !process.isPaused() && serving.isDone() && TcpLoop.await(serving);
+  }
+
+  /// Empty while it is killed, recovering or paused.
+  synchronized Optional<Pipe.Status> status() {
+    return isResponsive() ? Optional.of(process().call(Pipe.Command.STATUS, Pipe.Status.class)) : Optional.empty();
+  }
+
+  /// Its counters now, or the last ones that it could report.
+  synchronized NodeSample sample() {
+    if (isResponsive()) {
+      counters = process().call(Pipe.Command.SAMPLE, Pipe.Counters.class);
+      onSample.accept(counters);
+      usage = usage.plusMillis(counters.events().stream().filter(event -> event.kind() == EventKind.GC_PAUSE)
+          .mapToDouble(pause -> (pause.endNanos() - pause.beginNanos()) / 1e6).sum(), 0);
+    }
+    NodeSample sample = lastCounters().sample();
+    return process != null && serving.isDone() ? sample : sample.whileOff();
+  }
+
+  synchronized Pipe.Counters lastCounters() {
+    return Objects.requireNonNull(counters);
+  }
+
+  synchronized NodeUsage usage() {
+    return process == null ? usage : usage.plus(ProcessMeter.totalOf(process.pid()));
+  }
+
+  synchronized void pause() {
+    resume();
+    sample();
+    process().pause();
+  }
+
+  synchronized void resume() {
+    if (process != null) {
+      process.resume();
+    }
+  }
+
+  /// Samples first, because the ledger dies with the process. Nothing is known of one that is still recovering.
+  synchronized void kill() {
+    resume();
+    NodeProcess victim = process();
+    ProcessUse used = ProcessMeter.totalOf(victim.pid());
+    long sampledNanos = isResponsive() ? System.nanoTime() : victim.startNanos();
+    sample();
+    victim.kill();
+    usage = usage.plus(used).plusMillis(0, (System.nanoTime() - sampledNanos) / 1e6);
+    process = null;
+    victim.awaitExit();
+  }
+
+  /// Stops the node cleanly if it serves, and ends its process in any case.
+  synchronized void close() {
+    NodeProcess last = process;
+    if (last == null) {
+      return;
+    }
+    try {
+      if (isResponsive()) {
+        last.call(Pipe.Command.STOP, Boolean.class);
+      }
+    } catch (IllegalStateException e) {
+      System.out.println(e.getMessage());
+    } finally {
+      process = null;
+      last.kill();
+      last.awaitExit();
+    }
+  }
+}
