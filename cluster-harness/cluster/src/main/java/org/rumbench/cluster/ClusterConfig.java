@@ -14,6 +14,7 @@ import org.rumbench.cluster.version.VersionMode;
 /// @param limits            timeouts and size limits
 /// @param hints             writes kept for replicas that missed them
 /// @param threads           which threads run what
+/// @param repair            anti-entropy
 public record ClusterConfig(
     String name,
     String secret,
@@ -24,7 +25,8 @@ public record ClusterConfig(
     ReadOptions reads,
     Limits limits,
     Hints hints,
-    Threads threads) {
+    Threads threads,
+    RepairConfig repair) {
 
   /// Most replicas per key.
   public static final int MAX_REPLICAS = 16;
@@ -36,6 +38,14 @@ public record ClusterConfig(
       throw new IllegalArgumentException(
           "cluster.quorum is sloppy, but fallback nodes need hints: set cluster.hintMiB above 0");
     }
+  }
+
+  /// A configuration that repairs on request only.
+  public ClusterConfig(
+      String name, String secret, int virtualNodes, VersionMode versionMode, CoordinatorChoice coordinatorChoice,
+      Quorums quorums, ReadOptions reads, Limits limits, Hints hints, Threads threads) {
+    this(name, secret, virtualNodes, versionMode, coordinatorChoice, quorums, reads, limits, hints, threads,
+        RepairConfig.DEFAULT);
   }
 
   /// Copies of a key, and how many answers a request waits for; R and W may be overridden per request.
@@ -133,7 +143,7 @@ public record ClusterConfig(
 
   private ClusterConfig withQuorums(Quorums other) {
     return new ClusterConfig(
-        name, secret, virtualNodes, versionMode, coordinatorChoice, other, reads, limits, hints, threads);
+        name, secret, virtualNodes, versionMode, coordinatorChoice, other, reads, limits, hints, threads, repair);
   }
 
   /// With or without sloppy quorums, in which stand-ins count.
@@ -144,47 +154,54 @@ public record ClusterConfig(
   /// With another number of tokens per node.
   public ClusterConfig withVirtualNodes(int tokens) {
     return new ClusterConfig(
-        name, secret, tokens, versionMode, coordinatorChoice, quorums, reads, limits, hints, threads);
+        name, secret, tokens, versionMode, coordinatorChoice, quorums, reads, limits, hints, threads, repair);
   }
 
   /// With another way to order the versions of a key.
   public ClusterConfig withVersionMode(VersionMode mode) {
     return new ClusterConfig(
-        name, secret, virtualNodes, mode, coordinatorChoice, quorums, reads, limits, hints, threads);
+        name, secret, virtualNodes, mode, coordinatorChoice, quorums, reads, limits, hints, threads, repair);
   }
 
   /// With another read repair, asking all replicas or only R.
   public ClusterConfig withReads(ReadRepair repair, boolean asksAll) {
     return new ClusterConfig(name, secret, virtualNodes, versionMode, coordinatorChoice, quorums,
-        new ReadOptions(repair, asksAll), limits, hints, threads);
+        new ReadOptions(repair, asksAll), limits, hints, threads, this.repair);
   }
 
   /// With another choice of coordinator.
   public ClusterConfig withCoordinatorChoice(CoordinatorChoice choice) {
-    return new ClusterConfig(name, secret, virtualNodes, versionMode, choice, quorums, reads, limits, hints, threads);
+    return new ClusterConfig(
+        name, secret, virtualNodes, versionMode, choice, quorums, reads, limits, hints, threads, repair);
   }
 
   /// With other time and size limits.
   public ClusterConfig withLimits(Limits other) {
     return new ClusterConfig(
-        name, secret, virtualNodes, versionMode, coordinatorChoice, quorums, reads, other, hints, threads);
+        name, secret, virtualNodes, versionMode, coordinatorChoice, quorums, reads, other, hints, threads, repair);
   }
 
   /// With other limits on hints.
   public ClusterConfig withHints(Hints other) {
     return new ClusterConfig(
-        name, secret, virtualNodes, versionMode, coordinatorChoice, quorums, reads, limits, other, threads);
+        name, secret, virtualNodes, versionMode, coordinatorChoice, quorums, reads, limits, other, threads, repair);
+  }
+
+  /// With other settings of anti-entropy.
+  public ClusterConfig withRepair(RepairConfig other) {
+    return new ClusterConfig(
+        name, secret, virtualNodes, versionMode, coordinatorChoice, quorums, reads, limits, hints, threads, other);
   }
 
   /// With other threads.
   public ClusterConfig withThreads(int storageThreads, int eventLoops) {
     return new ClusterConfig(name, secret, virtualNodes, versionMode, coordinatorChoice, quorums, reads, limits, hints,
-        new Threads(storageThreads, eventLoops, threads.ownBackgroundThreads()));
+        new Threads(storageThreads, eventLoops, threads.ownBackgroundThreads()), repair);
   }
 
   /// With this many background threads for each embedded node; 0 has all nodes share those of the process.
   public ClusterConfig withOwnBackgroundThreads(int count) {
     return new ClusterConfig(name, secret, virtualNodes, versionMode, coordinatorChoice, quorums, reads, limits, hints,
-        new Threads(threads.storageThreads(), threads.eventLoops(), count));
+        new Threads(threads.storageThreads(), threads.eventLoops(), count), repair);
   }
 }

@@ -2,9 +2,11 @@ package org.rumbench.simulation;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 import org.rumbench.cluster.ClusterConfig;
+import org.rumbench.cluster.antientropy.RepairReport;
 import org.rumbench.cluster.membership.ClusterView;
 import org.rumbench.cluster.membership.Member;
 import org.rumbench.cluster.membership.NodeAddress;
@@ -239,6 +241,18 @@ public final class SimCluster {
   /// The node with the given id; null if its power is off.
   public @Nullable Node node(int id) {
     return places.get(id).node;
+  }
+
+  /// Has the first running node lead a round of anti-entropy, and runs the simulation until it has ended.
+  public RepairReport repair() {
+    Node leader = places.stream().map(place -> place.node).filter(Objects::nonNull).findFirst()
+        .orElseThrow(() -> new IllegalStateException("no node is running"));
+    List<RepairReport> reports = new ArrayList<>();
+    runtime.deliver(owner(leader.id()), 0, "repair", () -> leader.antiEntropy().repair(reports::add));
+    if (!runtime.runUntil(() -> !reports.isEmpty(), 3_600_000_000_000L)) {
+      throw new IllegalStateException("the repair has not ended after an hour of virtual time");
+    }
+    return reports.getFirst();
   }
 
   /// Whether every node serves and sees all others serve.

@@ -50,7 +50,7 @@ public enum IoPurpose {
   SCAN(Kind.READ),
   /// The read of a read-modify-write that the cluster makes (siblings, dotted versions).
   READ_BEFORE_WRITE(Kind.READ),
-  /// Reading for read repair and anti-entropy; Merkle leaves.
+  /// The passes of anti-entropy over a replica's records.
   REPAIR(Kind.CLUSTER),
   /// Moving ranges between nodes.
   TRANSFER(Kind.CLUSTER),

@@ -6,8 +6,10 @@ public enum AcceptedOrigin {
   CLIENT,
   /// A write that another node kept while the replica was away.
   HINT,
-  /// A replica that was behind was mended.
+  /// Read repair.
   REPAIR,
   /// A range of keys moved here.
-  TRANSFER
+  TRANSFER,
+  /// A round of anti-entropy; the row is left out where none wrote.
+  ANTI_ENTROPY
 }

@@ -49,6 +49,7 @@ public final class MessageReader {
       case MessageType.REPLICA_VALUE -> replicaValue;
       case MessageType.REPLICA_ACK -> replicaAck;
       case MessageType.REPLICA_PAGE -> replicaPage;
+      case MessageType.REPAIR -> new RepairMessage();
       default -> null;
     };
   }

@@ -11,7 +11,7 @@ package org.rumbench.cluster.message;
 /// | 32 to 63   | client and coordinator                                  |
 /// | 64 to 95   | coordinator and replica                                 |
 /// | 96 to 111  | reserved: hints                                         |
-/// | 112 to 127 | reserved: Merkle trees and repair                       |
+/// | 112 to 127 | Merkle trees and repair                                 |
 /// | 128 to 143 | reserved: moving ranges                                 |
 public final class MessageType {
   /// First field of the handshake: `RMBQ`.
@@ -45,6 +45,8 @@ public final class MessageType {
   public static final int REPLICA_ACK = 73;
   /// [ReplicaPage].
   public static final int REPLICA_PAGE = 74;
+  /// [RepairMessage].
+  public static final int REPAIR = 112;
 
   private MessageType() {}
 }

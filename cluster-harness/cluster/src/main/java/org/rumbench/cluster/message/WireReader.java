@@ -28,6 +28,11 @@ public final class WireReader {
     return !isFailed && position == limit;
   }
 
+  /// The bytes not read yet; 0 once the reader has failed.
+  public int remainingBytes() {
+    return isFailed ? 0 : limit - position;
+  }
+
   /// Makes the reader failed, because a field has a value that no sender writes.
   public void refuse() {
     isFailed = true;

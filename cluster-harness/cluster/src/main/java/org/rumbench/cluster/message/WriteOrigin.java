@@ -6,10 +6,12 @@ public enum WriteOrigin {
   CLIENT(0),
   /// A hint handed back.
   HINT(1),
-  /// Read repair or anti-entropy.
+  /// Read repair.
   REPAIR(2),
   /// A range that moves here.
-  TRANSFER(3);
+  TRANSFER(3),
+  /// A round of anti-entropy.
+  ANTI_ENTROPY(4);
 
   private static final WriteOrigin[] BY_CODE = values();
 

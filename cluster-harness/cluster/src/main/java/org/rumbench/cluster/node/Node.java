@@ -4,6 +4,7 @@ import java.util.function.Consumer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.jspecify.annotations.Nullable;
 import org.rumbench.cluster.ClusterConfig;
+import org.rumbench.cluster.antientropy.AntiEntropy;
 import org.rumbench.cluster.coordinator.Coordinator;
 import org.rumbench.cluster.coordinator.Peers;
 import org.rumbench.cluster.detector.FailureDetector;
@@ -20,6 +21,7 @@ import org.rumbench.cluster.message.Hello;
 import org.rumbench.cluster.message.Message;
 import org.rumbench.cluster.message.MessageReader;
 import org.rumbench.cluster.message.NodeStatus;
+import org.rumbench.cluster.message.RepairMessage;
 import org.rumbench.cluster.message.ReplicaAck;
 import org.rumbench.cluster.message.ReplicaPage;
 import org.rumbench.cluster.message.ReplicaRead;
@@ -64,6 +66,7 @@ public final class Node implements FrameHandler {
   private final PeerLinks links;
   private final Coordinator coordinator;
   private final StandIn standIn;
+  private final AntiEntropy antiEntropy;
   private final MessageReader reader = new MessageReader();
   private final AnswerSink localAnswers = new LocalAnswers();
   private final Completion started = new Completion();
@@ -97,6 +100,8 @@ public final class Node implements FrameHandler {
     this.coordinator = new Coordinator(
         config, topology, environment, new RoutedPeers(), versions, storage.sub("hints"));
     this.standIn = new StandIn(coordinator.hints(), versions, spec.isSynced(), config.versionMode());
+    this.antiEntropy = new AntiEntropy(
+        id, config, environment, replica, storage.ledger(), topology::ring, new LinkedRepairPeers(links));
   }
 
   /// Sets a listener for what this node's coordinator and replicas say to each other; call it before [#start].
@@ -145,6 +150,7 @@ public final class Node implements FrameHandler {
       links.tick();
       coordinator.tick();
       replica.tick();
+      antiEntropy.tick();
     }
   }
 
@@ -192,6 +198,7 @@ public final class Node implements FrameHandler {
     }
     links.close();
     coordinator.stop();
+    antiEntropy.stop();
     return replica.close();
   }
 
@@ -230,6 +237,11 @@ public final class Node implements FrameHandler {
     return replica;
   }
 
+  /// Its repairs and transfers.
+  public AntiEntropy antiEntropy() {
+    return antiEntropy;
+  }
+
   /// Whether replicas have answered everything that it sent them, including writes that they had missed before.
   public boolean isSettled() {
     return coordinator.isSettled();
@@ -251,7 +263,8 @@ public final class Node implements FrameHandler {
     return new NodeMetrics(
         id, state, incarnation, storage.ledger().snapshot(), replica.metrics(), coordinator.metrics(), coordinator.hints().metrics(),
         new NodeMetrics.Traffic(
-            counts.framesSent, counts.bytesSent, counts.framesReceived, counts.bytesReceived, counts.refusedFrames));
+            counts.framesSent, counts.bytesSent, counts.framesReceived, counts.bytesReceived, counts.refusedFrames),
+        antiEntropy.repairMetrics(), antiEntropy.transferMetrics());
   }
 
   @Override
@@ -296,7 +309,7 @@ public final class Node implements FrameHandler {
         yield true;
       }
       case Hello _, NodeStatus _, ClientAnswer _, ClientPage _, ReplicaRead _, ReplicaWrite _, ReplicaScan _,
-          ReplicaValue _, ReplicaAck _, ReplicaPage _ -> false;
+          ReplicaValue _, ReplicaAck _, ReplicaPage _, RepairMessage _ -> false;
     };
   }
 
@@ -319,6 +332,7 @@ public final class Node implements FrameHandler {
       case ReplicaValue value -> answered(link.peerId, value);
       case ReplicaAck ack -> answered(link.peerId, ack);
       case ReplicaPage page -> coordinator.onPage(link.peerId, page);
+      case RepairMessage repair -> antiEntropy.onMessage(link.peerId, repair);
       case Hello _, ClientRead _, ClientWrite _, ClientScan _, ClientAnswer _, ClientPage _ -> {
         return false;
       }
@@ -362,6 +376,7 @@ public final class Node implements FrameHandler {
     public void onLost(int nodeId) {
       if (state != NodeState.STOPPED) {
         coordinator.onPeerLost(nodeId);
+        antiEntropy.onPeerLost(nodeId);
       }
     }
 

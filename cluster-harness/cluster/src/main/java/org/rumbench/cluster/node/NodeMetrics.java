@@ -1,5 +1,6 @@
 package org.rumbench.cluster.node;
 
+import org.rumbench.cluster.antientropy.RepairMetrics;
 import org.rumbench.cluster.coordinator.CoordinatorMetrics;
 import org.rumbench.cluster.handoff.HintMetrics;
 import org.rumbench.cluster.replica.ReplicaMetrics;
@@ -15,6 +16,8 @@ import org.rumbench.storage.LedgerSnapshot;
 /// @param coordinator what it coordinated
 /// @param hints       what it keeps for others
 /// @param traffic     its frames
+/// @param repair      its share of anti-entropy, whose frames are also in `traffic`
+/// @param transfer    the same for moving partitions
 public record NodeMetrics(
     int nodeId,
     NodeState state,
@@ -23,7 +26,17 @@ public record NodeMetrics(
     ReplicaMetrics replica,
     CoordinatorMetrics coordinator,
     HintMetrics hints,
-    Traffic traffic) {
+    Traffic traffic,
+    RepairMetrics repair,
+    RepairMetrics transfer) {
+  /// The metrics of a node without repairs and transfers.
+  public NodeMetrics(
+      int nodeId, NodeState state, long incarnation, LedgerSnapshot ledger, ReplicaMetrics replica,
+      CoordinatorMetrics coordinator, HintMetrics hints, Traffic traffic) {
+    this(nodeId, state, incarnation, ledger, replica, coordinator, hints, traffic, RepairMetrics.NONE,
+        RepairMetrics.NONE);
+  }
+
 
   /// Frames of a node; those between a node's own coordinator and replica are none.
   ///

@@ -229,11 +229,6 @@ public final class Replica {
     writes.sync(requestId, budgetMillis, sink);
   }
 
-  /// Runs `action` once all writes admitted so far have ended, parked ones included; never inside this call.
-  public void awaitWrites(Runnable action) {
-    writes.await(() -> environment.scheduler().execute(action));
-  }
-
   /// Reads one page of records in key order.
   public void scan(ReplicaScan message, AnswerSink sink) {
     if (!isOpen()) {

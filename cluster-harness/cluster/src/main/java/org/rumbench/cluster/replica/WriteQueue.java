@@ -1,8 +1,6 @@
 package org.rumbench.cluster.replica;
 
 import java.util.ArrayDeque;
-import java.util.ArrayList;
-import java.util.List;
 import org.rumbench.cluster.ClusterConfig;
 import org.rumbench.cluster.message.ReplicaAck;
 import org.rumbench.cluster.message.ReplicaStatus;
@@ -17,19 +15,6 @@ import org.rumbench.cluster.version.VersionMode;
 ///
 /// Parked writes are retried in order, and newer writes wait behind them. Belongs to the node's loop.
 final class WriteQueue {
-  /// Waits for the writes up to a sequence number.
-  private static final class Barrier {
-    final long sequence;
-    final Runnable action;
-    int remaining;
-
-    Barrier(long sequence, int remaining, Runnable action) {
-      this.sequence = sequence;
-      this.remaining = remaining;
-      this.action = action;
-    }
-  }
-
   private final Replica replica;
   private final RequestCounts counts;
   private final UnsyncedWrites unsynced;
@@ -38,10 +23,7 @@ final class WriteQueue {
   private final int mostStateBytes;
   private final ArrayDeque<WriteTask> freeWrites = new ArrayDeque<>();
   private final ArrayDeque<WriteTask> parked = new ArrayDeque<>();
-  private final List<Barrier> barriers = new ArrayList<>();
   private final ReplicaAck ack = new ReplicaAck();
-  private long sequence;
-  private int unanswered;
   /// Whether a parked write is being tried again, and whether the engine was asked to report when it is writable.
   private boolean isRetrying;
   private boolean isAwaitingWritable;
@@ -59,14 +41,6 @@ final class WriteQueue {
 
   int parkedCount() {
     return parked.size();
-  }
-
-  void await(Runnable action) {
-    if (unanswered == 0) {
-      action.run();
-    } else {
-      barriers.add(new Barrier(sequence, unanswered, action));
-    }
   }
 
   void sync(long requestId, int budgetMillis, AnswerSink sink) {
@@ -105,8 +79,6 @@ final class WriteQueue {
   }
 
   private void admit(WriteTask task, ReplicaWrite message, AnswerSink sink) {
-    task.sequence = ++sequence;
-    unanswered++;
     task.trace = replica.beginTrace();
     task.fill(message, sink, replica.deadline(message.budgetMillis));
     if (replica.isFull()) {
@@ -236,13 +208,6 @@ final class WriteQueue {
   }
 
   private void recycle(WriteTask task) {
-    unanswered--;
-    for (int i = barriers.size() - 1; i >= 0; i--) {
-      Barrier barrier = barriers.get(i);
-      if (task.sequence <= barrier.sequence && --barrier.remaining == 0) {
-        barriers.remove(i).action.run();
-      }
-    }
     if (task.release() && freeWrites.size() < Replica.MOST_POOLED) {
       freeWrites.addLast(task);
     }

@@ -30,8 +30,6 @@ class WriteTask implements LaneTask, WriteCompletion {
   /// The writes that began before and after it; see [UnsyncedWrites].
   @Nullable WriteTask older;
   @Nullable WriteTask newer;
-  /// Its place in the order of admission.
-  long sequence;
   int keyBytes;
   int valueBytes;
   int versionBytes;

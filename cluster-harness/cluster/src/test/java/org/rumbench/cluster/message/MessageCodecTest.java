@@ -114,7 +114,7 @@ class MessageCodecTest {
     all.add(value);
     ReplicaAck ack = new ReplicaAck();
     ack.requestId = random.nextLong();
-    ack.status = ReplicaStatus.ofCode(random.nextInt(9));
+    ack.status = ReplicaStatus.ofCode(random.nextInt(ReplicaStatus.highestCode() + 1));
     bytes(random, ack.text, 0, 100);
     bytes(random, ack.state, 0, 3);
     all.add(ack);
@@ -124,6 +124,10 @@ class MessageCodecTest {
     page.recordCount = random.nextInt(1000);
     bytes(random, page.records, 0, 3000);
     all.add(page);
+    RepairMessage.RoundId round = new RepairMessage.RoundId(random.nextInt(9), random.nextBoolean(), random.nextInt());
+    all.add(RepairMessage.of(RepairMessage.Kind.values()[random.nextInt(RepairMessage.Kind.values().length)], round)
+        .indexes(random.ints(random.nextInt(20), 0, 4_000).sorted().toArray())
+        .values(random.longs(random.nextInt(9)).toArray()).bytes(new byte[random.nextInt(300)]));
     assertThat(all).hasSize(Message.class.getPermittedSubclasses().length);
     return all;
   }

@@ -3,6 +3,7 @@ package org.rumbench.harness.targets;
 import java.util.ArrayList;
 import java.util.List;
 import org.rumbench.cluster.coordinator.CoordinatorMetrics;
+import org.rumbench.cluster.message.WriteOrigin;
 import org.rumbench.cluster.node.NodeMetrics;
 import org.rumbench.cluster.replica.AcceptedBytes;
 import org.rumbench.cluster.replica.ReplicaMetrics;
@@ -55,6 +56,7 @@ public record NodeSample(
 
   private static List<AcceptedRow> accepted(AcceptedBytes bytes) {
     return bytes.rows().stream()
+        .filter(row -> row.origin() != WriteOrigin.ANTI_ENTROPY || row.records() > 0)
         .map(row -> new AcceptedRow(AcceptedOrigin.valueOf(row.origin().name()), row.records(), row.keyBytes(),
             row.valueBytes(), row.versionBytes()))
         .toList();

@@ -89,7 +89,7 @@ final class Conversation {
     return switch (message.origin) {
       case CLIENT -> Exchange.Purpose.WRITE;
       case HINT -> Exchange.Purpose.HINT;
-      case REPAIR, TRANSFER -> Exchange.Purpose.REPAIR;
+      case REPAIR, TRANSFER, ANTI_ENTROPY -> Exchange.Purpose.REPAIR;
     };
   }
 

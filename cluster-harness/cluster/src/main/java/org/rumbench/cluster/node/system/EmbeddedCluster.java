@@ -11,8 +11,10 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.rumbench.cluster.ClusterConfig;
+import org.rumbench.cluster.antientropy.RepairReport;
 import org.rumbench.cluster.client.ClusterClient;
 import org.rumbench.cluster.membership.ClusterView;
 import org.rumbench.cluster.membership.Member;
@@ -312,6 +314,14 @@ public final class EmbeddedCluster implements AutoCloseable {
   private long unanswered() {
     return metrics().stream()
         .mapToLong(node -> node.coordinator().unansweredReplicaWrites() + node.hints().waitingBytes()).sum();
+  }
+
+  /// Runs one round of anti-entropy, led by the first running node, and returns when it has ended.
+  public RepairReport repair() {
+    int leaderId = IntStream.range(0, slots.size()).filter(this::isOn).findFirst().orElse(0);
+    CompletableFuture<RepairReport> report = new CompletableFuture<>();
+    on(leaderId, node -> node.antiEntropy().repair(report::complete));
+    return report.join();
   }
 
   /// Moves what all engines have in memory to disk, and returns when it is there.

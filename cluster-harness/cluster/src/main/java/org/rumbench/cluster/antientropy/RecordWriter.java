@@ -1,0 +1,162 @@
+package org.rumbench.cluster.antientropy;
+
+import java.util.ArrayDeque;
+import java.util.function.Consumer;
+import java.util.function.IntConsumer;
+import java.util.stream.IntStream;
+import org.agrona.concurrent.UnsafeBuffer;
+import org.jspecify.annotations.Nullable;
+import org.rumbench.cluster.ClusterConfig;
+import org.rumbench.cluster.message.ReplicaAck;
+import org.rumbench.cluster.message.ReplicaPage;
+import org.rumbench.cluster.message.ReplicaValue;
+import org.rumbench.cluster.message.ReplicaWrite;
+import org.rumbench.cluster.message.WriteOrigin;
+import org.rumbench.cluster.replica.AnswerSink;
+import org.rumbench.cluster.replica.Replica;
+import org.rumbench.runtime.Scheduler;
+import org.rumbench.runtime.Timer;
+
+/// Writes pulled records through the replica's ordinary write path, in windows that leave its queue to the clients.
+///
+/// A write that finds the replica busy is retried. One that is refused makes the pull fail at its end, so that a single
+/// bad record does not keep the others from being repaired.
+final class RecordWriter implements AnswerSink {
+  private static final int MAX_WINDOW = 64;
+  private static final int MAX_REFUSALS = 1_000;
+  private static final long RETRY_NANOS = 50_000_000;
+  private static final long STALL_SECONDS = 60;
+
+  private final Session session;
+  private final Replica replica;
+  private final ClusterConfig config;
+  private final Scheduler scheduler;
+  private final Consumer<String> onFailure;
+  /// The request ids that are still to be submitted.
+  private final ArrayDeque<Integer> waiting = new ArrayDeque<>();
+  private IntConsumer submit = _ -> {};
+  private Runnable then = () -> {};
+  private @Nullable Timer watchdog;
+  private int inFlight;
+  private int refusals;
+  private String refusal = "";
+  private boolean hasProgress;
+  private boolean isBusy;
+  private boolean isClosed;
+
+  /// `onFailure` gets a reason of which the local node is the subject.
+  RecordWriter(Session session, Consumer<String> onFailure) {
+    this.session = session;
+    this.replica = session.context.replica();
+    this.config = session.context.config();
+    this.scheduler = session.context.environment().scheduler();
+    this.onFailure = onFailure;
+  }
+
+  /// Writes the records of a [RecordPage], then runs `done`.
+  void write(UnsafeBuffer page, int[] offsets, Runnable done) {
+    ReplicaWrite write = new ReplicaWrite();
+    write.origin = session.id.isTransfer() ? WriteOrigin.TRANSFER : WriteOrigin.ANTI_ENTROPY;
+    write.versionMode = config.versionMode().code();
+    write.budgetMillis = config.limits().requestTimeoutMillis();
+    start(offsets, offset -> {
+      RecordPage.read(page, offset, write);
+      write.requestId = offset;
+      // The record will be in the listing for the next source.
+      session.forest.addListingBytes(
+          write.keyHash, write.key.length() + Listing.outline(config.versionMode(), write.value).length());
+      replica.write(write, this);
+    }, done);
+  }
+
+  /// Fsyncs the replica, and runs `done` if that succeeded.
+  void sync(Runnable done) {
+    start(new int[1], id -> replica.sync(id, config.limits().requestTimeoutMillis(), this), () -> finish(done));
+  }
+
+  /// Runs `done` if every write succeeded, and fails otherwise.
+  void finish(Runnable done) {
+    if (refusals == 0) {
+      done.run();
+    } else {
+      fail(refusal);
+    }
+  }
+
+  private void start(int[] requestIds, IntConsumer submitter, Runnable done) {
+    IntStream.of(requestIds).forEach(waiting::add);
+    submit = submitter;
+    then = done;
+    watch();
+    nextWindow();
+  }
+
+  private void watch() {
+    hasProgress = false;
+    watchdog = scheduler.schedule(STALL_SECONDS * 1_000_000_000, () -> {
+      if (hasProgress) {
+        watch();
+      } else {
+        fail("its engine has taken no write for " + STALL_SECONDS + " s");
+      }
+    });
+  }
+
+  private void nextWindow() {
+    if (isClosed) {
+      return;
+    }
+    if (refusals >= MAX_REFUSALS) {
+      fail(refusal);
+    } else if (waiting.isEmpty()) {
+      cancelWatchdog();
+      then.run();
+    } else {
+      isBusy = false;
+      inFlight = Math.min(waiting.size(), Math.clamp(config.limits().maxQueuedRequests() / 4, 1, MAX_WINDOW));
+      for (int left = inFlight; left > 0; left--) {
+        submit.accept(waiting.remove());
+      }
+    }
+  }
+
+  @Override
+  public void onAck(ReplicaAck ack) {
+    switch (ack.status) {
+      case OK -> hasProgress = true;
+      case OVERLOADED, EXPIRED -> {
+        isBusy = true;
+        waiting.add((int) ack.requestId);
+      }
+      default -> {
+        refusals++;
+        refusal = ack.text.length() > 0 ? ack.text.text() : ack.status.name();
+      }
+    }
+    if (--inFlight == 0) {
+      scheduler.schedule(isBusy ? RETRY_NANOS : 0, this::nextWindow);
+    }
+  }
+
+  @Override
+  public void onValue(ReplicaValue message) {}
+
+  @Override
+  public void onPage(ReplicaPage message) {}
+
+  private void fail(String reason) {
+    close();
+    onFailure.accept("cannot write: " + reason);
+  }
+
+  void close() {
+    isClosed = true;
+    cancelWatchdog();
+  }
+
+  private void cancelWatchdog() {
+    if (watchdog != null) {
+      watchdog.cancel();
+    }
+  }
+}
