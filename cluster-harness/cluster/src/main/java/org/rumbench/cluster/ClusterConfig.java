@@ -1,5 +1,8 @@
 package org.rumbench.cluster;
 
+import java.util.Collections;
+import java.util.Map;
+import java.util.TreeMap;
 import org.rumbench.cluster.version.VersionMode;
 
 /// The settings of a cluster that all nodes and clients share; recorded with every result. Immutable.
@@ -54,9 +57,17 @@ public record ClusterConfig(
   /// @param readQuorum  R, answers a read waits for
   /// @param writeQuorum W, acknowledgements a write waits for
   /// @param isSloppy    whether other nodes stand in for replicas that are down, and count towards the quorum
-  public record Quorums(int replicas, int readQuorum, int writeQuorum, boolean isSloppy) {
+  /// @param perDataCentre copies in each data centre, which add up to N; empty to spread them evenly
+  public record Quorums(
+      int replicas, int readQuorum, int writeQuorum, boolean isSloppy, Map<String, Integer> perDataCentre) {
+    /// With the copies spread evenly over the data centres.
+    public Quorums(int replicas, int readQuorum, int writeQuorum, boolean isSloppy) {
+      this(replicas, readQuorum, writeQuorum, isSloppy, Map.of());
+    }
+
     /// Checks every bound.
     public Quorums {
+      perDataCentre = Collections.unmodifiableMap(new TreeMap<>(perDataCentre));
       between("cluster.replicas", replicas, 1, MAX_REPLICAS);
       between("cluster.readQuorum", readQuorum, 1, replicas);
       between("cluster.writeQuorum", writeQuorum, 1, replicas);
@@ -138,7 +149,7 @@ public record ClusterConfig(
 
   /// With other N, R and W.
   public ClusterConfig withQuorums(int n, int r, int w) {
-    return withQuorums(new Quorums(n, r, w, quorums.isSloppy()));
+    return withQuorums(new Quorums(n, r, w, quorums.isSloppy(), quorums.perDataCentre()));
   }
 
   private ClusterConfig withQuorums(Quorums other) {
@@ -148,7 +159,15 @@ public record ClusterConfig(
 
   /// With or without sloppy quorums, in which stand-ins count.
   public ClusterConfig withSloppyQuorums(boolean isSloppy) {
-    return withQuorums(new Quorums(quorums.replicas(), quorums.readQuorum(), quorums.writeQuorum(), isSloppy));
+    return withQuorums(new Quorums(
+        quorums.replicas(), quorums.readQuorum(), quorums.writeQuorum(), isSloppy, quorums.perDataCentre()));
+  }
+
+  /// With a fixed number of replicas in each data centre. N becomes their sum, R and W a majority of it.
+  public ClusterConfig withReplicasPerDataCentre(Map<String, Integer> replicas) {
+    int total = replicas.values().stream().mapToInt(Integer::intValue).sum();
+    int majority = ConsistencyLevel.QUORUM.quorumOf(total);
+    return withQuorums(new Quorums(total, majority, majority, quorums.isSloppy(), replicas));
   }
 
   /// With another number of tokens per node.

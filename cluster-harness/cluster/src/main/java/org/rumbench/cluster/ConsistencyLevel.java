@@ -18,13 +18,18 @@ public enum ConsistencyLevel {
   ///
   /// Source: Attiya, Bar-Noy and Dolev, *Sharing Memory Robustly in Message-Passing Systems*, JACM 1995; Lynch and
   /// Shvartsman, *Robust Emulation of Shared Memory*, FTCS 1997, for several writers.
-  STRONG;
+  STRONG,
+  /// A majority of the replicas in the coordinator's data centre. The request waits for no reply from another one, so
+  /// it only sees for certain what was written in the same data centre or at [#EACH_QUORUM].
+  LOCAL_QUORUM,
+  /// A majority of the replicas in each data centre.
+  EACH_QUORUM;
 
-  /// Replicas out of `replicas` that a request waits for.
+  /// Replicas out of `replicas` that a request waits for; with a level per data centre, both count one centre.
   public int quorumOf(int replicas) {
     return switch (this) {
       case ONE -> 1;
-      case QUORUM, STRONG -> replicas / 2 + 1;
+      case QUORUM, STRONG, LOCAL_QUORUM, EACH_QUORUM -> replicas / 2 + 1;
       case ALL -> replicas;
     };
   }

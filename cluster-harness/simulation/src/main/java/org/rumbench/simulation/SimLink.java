@@ -4,6 +4,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Queue;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.rumbench.runtime.RandomStream;
 import org.rumbench.runtime.Timer;
@@ -28,11 +29,14 @@ final class SimLink {
   private final RandomStream random;
   private final Queue<Sent> held = new ArrayDeque<>();
   private final List<Timer> breaks = new ArrayList<>();
+  private final Queue<Sent> inTransit = new ArrayDeque<>();
+  private final long latencyNanos;
   private LinkModel model;
   private State state = State.OPEN;
   private long busyUntilNanos;
 
-  SimLink(SimRuntime runtime, RandomStream random, LinkModel model) {
+  SimLink(SimRuntime runtime, RandomStream random, LinkModel model, long latencyNanos) {
+    this.latencyNanos = latencyNanos;
     this.runtime = runtime;
     this.random = random;
     this.model = model;
@@ -65,6 +69,20 @@ final class SimLink {
     breaks.add(timer);
   }
 
+  /// Passes `sent` on after the link's added latency, unless its connection is forgotten first.
+  void delay(Sent sent, Consumer<Sent> next) {
+    if (latencyNanos == 0) {
+      next.accept(sent);
+      return;
+    }
+    inTransit.add(sent);
+    runtime.schedule(latencyNanos, "latency", () -> {
+      if (inTransit.remove(sent)) {
+        next.accept(sent);
+      }
+    });
+  }
+
   void hold(Sent sent) {
     held.add(sent);
   }
@@ -79,6 +97,7 @@ final class SimLink {
   /// Drops what a connection sent and the link still holds.
   void forget(SimConnection connection) {
     held.removeIf(sent -> sent.from().equals(connection));
+    inTransit.removeIf(sent -> sent.from().equals(connection));
   }
 
   /// When something sent now would arrive; its bytes queue after those sent before.

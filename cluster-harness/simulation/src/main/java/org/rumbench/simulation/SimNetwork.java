@@ -3,6 +3,7 @@ package org.rumbench.simulation;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.ToLongBiFunction;
 import org.rumbench.cluster.membership.NodeAddress;
 import org.rumbench.cluster.net.Connection;
 import org.rumbench.cluster.net.FrameHandler;
@@ -41,6 +42,7 @@ public final class SimNetwork {
   private int connections;
   private long frames;
   private long bytes;
+  private ToLongBiFunction<String, String> latency = (_, _) -> 0;
 
   /// A network without owners, whose links all behave as `model`.
   public SimNetwork(SimRuntime runtime, LinkModel model) {
@@ -93,6 +95,12 @@ public final class SimNetwork {
     return endpoint.die();
   }
 
+  /// Adds a one-way latency in nanoseconds, by sender and receiver, to the links not used yet. Frames wait at the sender,
+  /// so a cut or a power cut also stops those in transit.
+  public void setLatency(ToLongBiFunction<String, String> nanos) {
+    latency = nanos;
+  }
+
   /// Sets how one direction behaves.
   public void setModel(String from, String to, LinkModel model) {
     link(from, to).setModel(model);
@@ -138,7 +146,7 @@ public final class SimNetwork {
   public void heal(String from, String to) {
     SimLink link = link(from, to);
     link.setState(SimLink.State.OPEN);
-    link.release().forEach(this::transmit);
+    link.release().forEach(this::forward);
   }
 
   /// Frames sent so far.
@@ -153,7 +161,7 @@ public final class SimNetwork {
 
   private SimLink link(String from, String to) {
     return links.computeIfAbsent(
-        from + ">" + to, name -> new SimLink(runtime, entropy.stream(name), defaultModel));
+        from + ">" + to, name -> new SimLink(runtime, entropy.stream(name), defaultModel, latency.applyAsLong(from, to)));
   }
 
   Listening listen(SimEndpoint endpoint, NodeAddress address, FrameHandler handler) {
@@ -229,6 +237,12 @@ public final class SimNetwork {
 
   /// Sends frames or a closing, unless the link holds them for now. What a closed end would receive is lost.
   private void transmit(SimLink.Sent sent) {
+    if (sent.from().peer() != null) {
+      sent.from().link().delay(sent, this::forward);
+    }
+  }
+
+  private void forward(SimLink.Sent sent) {
     SimConnection from = sent.from();
     SimConnection to = from.peer();
     if (to == null || !to.endpoint().isAlive() || to.isClosed()) {

@@ -1,6 +1,7 @@
 package org.rumbench.cluster.coordinator;
 
 import org.rumbench.cluster.message.Outcome;
+import org.rumbench.cluster.message.QuorumCode;
 
 /// Whether a request for one key can begin, and if not, why: the same for reads and writes. Reusable; one owner.
 final class Admission {
@@ -11,7 +12,7 @@ final class Admission {
   /// begin; [#outcome] and [#text] then say why.
   boolean admits(int needed, Targets targets, int live, boolean isFull) {
     int replicas = targets.replicas();
-    if (needed > replicas) {
+    if (QuorumCode.exceeds(needed, replicas)) {
       return refuse(Outcome.FAILED, "a quorum of " + needed + " is above " + replicas + " replicas");
     }
     if (!targets.quorum(needed).isMet(live)) {

@@ -65,11 +65,12 @@ final class Events {
   /// Asks a live replica that was not asked yet, the local one if it is not slow. Returns false if there is none. The
   /// local one may answer inside the call, and so end the request.
   boolean make(WriteRequest request) {
-    int able = request.liveTargets(peers) & request.to.oldOwners() & ~request.asked & ~request.declined;
+    int able = request.liveInScope(peers) & request.to.oldOwners() & ~request.asked & ~request.declined;
     if (able == 0) {
       return false;
     }
-    int target = times.choose(request.to.nodes, promptAmong(request, able), request.to.indexOf(peers.localId()));
+    int preferred = Targets.prefer(promptAmong(request, able), request.to.nearby());
+    int target = times.choose(request.to.nodes, preferred, request.to.indexOf(peers.localId()));
     request.maker = target;
     request.makerNanos = table.ageNanos(request);
     request.asked |= 1 << target;

@@ -30,6 +30,11 @@ abstract sealed class KeyRequest extends ClientRequest permits ReadRequest, Writ
     return liveAmong(to, peers);
   }
 
+  /// The live targets whose replies the request may wait for.
+  final int liveInScope(Peers peers) {
+    return liveTargets(peers) & to.scope(quorum);
+  }
+
   static int liveAmong(Targets targets, Peers peers) {
     int live = 0;
     for (int i = 0; i < targets.nodes.length; i++) {

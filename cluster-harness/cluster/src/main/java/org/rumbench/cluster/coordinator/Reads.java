@@ -9,6 +9,7 @@ import org.rumbench.cluster.flight.UsualTime;
 import org.rumbench.cluster.message.ByteRegion;
 import org.rumbench.cluster.message.ClientRead;
 import org.rumbench.cluster.message.Outcome;
+import org.rumbench.cluster.message.QuorumCode;
 import org.rumbench.cluster.message.RecordState;
 import org.rumbench.cluster.message.ReplicaAck;
 import org.rumbench.cluster.message.ReplicaRead;
@@ -75,14 +76,15 @@ final class Reads {
     long hash = KeyHash.of(message.key.buffer(), message.key.offset(), message.key.length());
     int partition = topology.ring().partitionOf(hash);
     Targets targets = choice.of(partition);
-    int live = KeyRequest.liveAmong(targets, peers);
     int quorum = message.isStrong ? ConsistencyLevel.STRONG.quorumOf(targets.replicas())
         : message.readQuorum == 0 ? config.quorums().readQuorum() : message.readQuorum;
     // If this many replicas hold the winner, any later read of R replicas is certain to meet one of them.
+    // A QuorumCode is above any N, so it stands for the holders too.
     int holders = message.isVersionOnly || (config.reads().repair() != ReadRepair.BLOCKING && !message.isStrong)
         ? 0
         : Math.max(quorum, targets.replicas() - quorum + 1);
     int needed = Math.max(quorum, holders);
+    int live = KeyRequest.liveAmong(targets, peers) & targets.scope(needed);
     if (!admission.admits(needed, targets, live, table.isFull())) {
       answering.failed(sink, message.requestId, admission.outcome, false, 0, 0, admission.text);
       return;
@@ -107,7 +109,7 @@ final class Reads {
   private void restart(ReadRequest request) {
     request.aim(choice.of(request.partition), request.needed(), request.partition, request.keyHash);
     request.forgetAnswers();
-    int live = request.liveTargets(peers);
+    int live = request.liveInScope(peers);
     if (request.need.isMet(live)) {
       table.restart(request, usual.nanos());
       askAll(request, firstTargets(request, live));
@@ -138,10 +140,11 @@ final class Reads {
     int local = request.to.indexOf(peers.localId());
     int chosen = local < 0 ? 0 : live & 1 << local;
     int count = request.to.nodes.length;
-    // Replicas take turns; if others are needed, the replicas come first.
+    // Replicas take turns, those in this data centre first; if others are needed, the replicas come first.
     int start = areReplicasEnough ? turn++ & 0xffff : 0;
-    for (int i = 0; i < count; i++) {
-      chosen |= live & request.need.useful(chosen) & (1 << ((start + i) % count));
+    int nearby = live & request.to.nearby();
+    for (int i = 0; i < 2 * count; i++) {
+      chosen |= (i < count ? nearby : live) & request.need.useful(chosen) & (1 << ((start + i) % count));
     }
     return chosen;
   }
@@ -178,14 +181,15 @@ final class Reads {
 
   /// Asks a replica that has not been asked yet, if there is one; the request may have ended when this returns.
   private boolean askAnother(ReadRequest request) {
-    int spare = request.liveTargets(peers) & ~request.asked;
+    int spare = request.liveInScope(peers) & ~request.asked;
     if (spare == 0) {
       return false;
     }
     extraReads++;
     request.isHedged = true;
-    int prompt = promptAmong(request, spare);
-    ask(request, Integer.numberOfTrailingZeros(prompt == 0 ? spare : prompt));
+    int useful = Targets.prefer(spare, request.need.useful(request.answers.answered()));
+    int prompt = Targets.prefer(useful, promptAmong(request, useful));
+    ask(request, Integer.numberOfTrailingZeros(Targets.prefer(prompt, request.to.nearby())));
     return true;
   }
 
@@ -207,7 +211,7 @@ final class Reads {
     if (target < 0 || !request.isWaitingFor(target) || request.isAnswered() || askAnother(request)) {
       return;
     }
-    int hopeful = (request.asked & ~request.failed & request.liveTargets(peers)) | request.answers.answered();
+    int hopeful = (request.asked & ~request.failed & request.liveInScope(peers)) | request.answers.answered();
     if (isOlderOnly(request, hopeful)) {
       fail(request, Outcome.UNAVAILABLE, OLDER_ONLY);
     } else if (!request.need.isMet(hopeful)) {
@@ -305,7 +309,7 @@ final class Reads {
       return;
     }
     request.repairing |= behind;
-    int others = request.liveTargets(peers) & ~request.asked;
+    int others = request.liveInScope(peers) & ~request.asked;
     request.asked |= others;
     int local = request.to.indexOf(peers.localId());
     int localBit = local < 0 ? 0 : 1 << local;
@@ -358,7 +362,7 @@ final class Reads {
     table.end(request);
     int behind = request.isVersionOnly ? 0 : request.answers.stale() & ~request.repairing & request.to.oldOwners();
     if (behind != 0 && repairs.isDue(request)) {
-      repairs.sendAll(request, behind & request.liveTargets(peers));
+      repairs.sendAll(request, behind & request.liveInScope(peers));
     }
     recycle(request);
   }
@@ -417,7 +421,7 @@ final class Reads {
     } else {
       fail(
           request, Outcome.TIMED_OUT,
-          request.answers.answeredCount() + " of " + request.needed()
+          request.answers.answeredCount() + " of " + QuorumCode.text(request.needed())
               + " replicas answered in " + request.budgetMillis + " ms");
     }
   }

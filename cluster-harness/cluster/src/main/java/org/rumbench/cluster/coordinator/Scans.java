@@ -8,6 +8,7 @@ import org.rumbench.cluster.flight.FlightTable;
 import org.rumbench.cluster.membership.Member;
 import org.rumbench.cluster.message.ClientScan;
 import org.rumbench.cluster.message.Outcome;
+import org.rumbench.cluster.message.QuorumCode;
 import org.rumbench.cluster.message.ReplicaPage;
 import org.rumbench.cluster.message.ReplicaScan;
 import org.rumbench.cluster.message.ReplicaStatus;
@@ -51,7 +52,7 @@ final class Scans {
 
   void begin(ClientScan message, ClientSink sink) {
     int needed = message.readQuorum == 0 ? config.quorums().readQuorum() : message.readQuorum;
-    if (needed > topology.ring().replicas()) {
+    if (QuorumCode.exceeds(needed, topology.ring().replicas())) {
       answering.scanFailed(
           sink, message.requestId, Outcome.FAILED,
           "read quorum " + needed + " is above " + topology.ring().replicas() + " replicas");
@@ -78,7 +79,7 @@ final class Scans {
       coverEpoch = request.excluded.isEmpty() ? epoch : -1;
     }
     if (cover.isEmpty()) {
-      fail(request, Outcome.UNAVAILABLE, "some partition has fewer than " + needed + " live replicas");
+      fail(request, Outcome.UNAVAILABLE, "some partition has fewer than " + QuorumCode.text(needed) + " live replicas");
       return;
     }
     request.begin(cover, topology.layout());

@@ -9,7 +9,7 @@ import org.rumbench.cluster.ring.Ring;
 import org.rumbench.cluster.topology.Topology;
 
 /// Chooses the targets of each partition: always its replicas in a strict quorum. In a sloppy one the next node of the ring
-/// that is up stands in for each replica that is down, if possible one from a rack that has no copy.
+/// that is up stands in for each replica that is down, from the same data centre and if possible from a rack that has no copy.
 ///
 /// Only nodes that are down get a stand-in, on which most coordinators agree; a suspect is reached by others, who would look
 /// for its records there. One owner; choices are kept until the health of a node changes.
@@ -32,7 +32,11 @@ final class TargetChoice {
 
   private void rebuild() {
     replicas = new Targets[topology.ring().partitionCount()];
-    Arrays.setAll(replicas, partition -> Targets.of(topology.layout(), partition));
+    String[] centres = new String[Topology.ID_BOUND];
+    Arrays.fill(centres, "");
+    topology.view().members().forEach(member -> centres[member.id()] = member.dataCentre());
+    Arrays.setAll(
+        replicas, partition -> Targets.of(topology.layout(), partition, centres[peers.localId()], id -> centres[id]));
     chosen = new @Nullable Targets[isSloppy ? replicas.length : 0];
     epoch = -1;
   }
@@ -69,7 +73,7 @@ final class TargetChoice {
     int[] absent = new int[owners.length];
     int count = 0;
     for (int owner : owners) {
-      int standIn = peers.health(owner) == Health.DOWN ? standIn(partition, nodes, owners.length + count) : -1;
+      int standIn = peers.health(owner) == Health.DOWN ? standIn(partition, owner, nodes, owners.length + count) : -1;
       if (standIn >= 0 && owners.length + count < Integer.SIZE - 1) {
         nodes[owners.length + count] = standIn;
         absent[count++] = owner;
@@ -81,11 +85,13 @@ final class TargetChoice {
   }
 
   /// The next node after the partition's own that is up and not among the first `count` of `nodes`; -1 when there is none.
-  private int standIn(int partition, int[] nodes, int count) {
+  private int standIn(int partition, int absent, int[] nodes, int count) {
     Ring ring = topology.ring();
+    String centre = topology.view().member(absent).dataCentre();
     int next = -1;
     for (int step = 1; step < ring.partitionCount(); step++) {
-      int candidate = ring.preference((partition + step) % ring.partitionCount(), 0);
+      int candidate = Arrays.stream(ring.preferences((partition + step) % ring.partitionCount()))
+          .filter(node -> topology.view().member(node).dataCentre().equals(centre)).findFirst().orElse(absent);
       boolean isFree = peers.health(candidate) == Health.UP && !topology.layout().isInTransit(candidate)
           && Arrays.stream(nodes, 0, count).noneMatch(node -> node == candidate);
       if (isFree && isOnAnotherRack(candidate, nodes, count)) {

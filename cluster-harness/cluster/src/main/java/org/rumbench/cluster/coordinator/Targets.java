@@ -1,12 +1,16 @@
 package org.rumbench.cluster.coordinator;
 
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
+import org.rumbench.cluster.message.QuorumCode;
 import org.rumbench.cluster.topology.Layout;
 
 /// The nodes that requests for one partition go to at one epoch: its N replicas, its new owner while it moves, and in
 /// a sloppy quorum stand-ins that take the places of those that are down. Masks have bit i for the i-th target.
 final class Targets {
-  static final Targets NONE = new Targets(0, new int[0], 0, -1, new int[0]);
+  static final Targets NONE = new Targets(0, new int[0], 0, -1, new int[0], new int[1]);
 
   final int epoch;
   /// The replicas, the new owner and the stand-ins, in this order; not to be changed.
@@ -16,15 +20,20 @@ final class Targets {
   private final int outgoing;
   /// For each stand-in the node whose place it has.
   private final int[] absent;
+  /// The owners in each data centre, as masks; first those in the coordinator's, which may be none.
+  private final int[] centres;
   private final int places;
   private final @Nullable Quorum[] quorums;
+  private @Nullable Quorum localQuorum;
+  private @Nullable Quorum eachQuorum;
 
-  private Targets(int epoch, int[] nodes, int replicas, int outgoing, int[] absent) {
+  private Targets(int epoch, int[] nodes, int replicas, int outgoing, int[] absent, int[] centres) {
     this.epoch = epoch;
     this.nodes = nodes;
     this.replicas = replicas;
     this.outgoing = outgoing;
     this.absent = absent;
+    this.centres = centres;
     int taken = 0;
     for (int nodeId : absent) {
       taken |= 1 << indexOf(nodeId);
@@ -33,38 +42,81 @@ final class Targets {
     this.quorums = new @Nullable Quorum[replicas + 1];
   }
 
-  /// The owners of a partition, without stand-ins.
-  static Targets of(Layout layout, int partition) {
+  /// The owners of a partition, without stand-ins, for a coordinator in the data centre `home`.
+  static Targets of(Layout layout, int partition, String home, IntFunction<String> centreOf) {
     int outgoing = layout.next().rankOf(partition, layout.newOwner(partition));
-    return new Targets(layout.epoch(), layout.owners(partition), layout.ring().replicas(), outgoing, NONE.absent);
+    int[] owners = layout.owners(partition);
+    Map<String, Integer> centres = new LinkedHashMap<>(Map.of(home, 0));
+    for (int i = 0; i < owners.length; i++) {
+      centres.merge(centreOf.apply(owners[i]), 1 << i, Integer::sum);
+    }
+    return new Targets(layout.epoch(), owners, layout.ring().replicas(), outgoing, NONE.absent,
+        centres.values().stream().mapToInt(Integer::intValue).toArray());
   }
 
   /// With stand-ins for the `down` nodes; `all` has these targets and then the stand-ins.
   Targets withStandIns(int[] all, int[] down) {
-    return new Targets(epoch, all, replicas, outgoing, down);
+    return new Targets(epoch, all, replicas, outgoing, down, centres);
   }
 
   private static int first(int count) {
     return (int) ((1L << count) - 1);
   }
 
-  /// `needed` of the old owners and as many of the new ones.
+  /// `needed` of the old owners and as many of the new ones, or what a [QuorumCode] asks of both.
   Quorum quorum(int needed) {
+    if (needed == QuorumCode.LOCAL) {
+      if (localQuorum == null) {
+        localQuorum = majority(majority(Quorum.NONE, centres[0] & oldOwners()), centres[0] & newOwners());
+      }
+      return localQuorum;
+    }
+    if (needed == QuorumCode.EACH) {
+      if (eachQuorum == null) {
+        eachQuorum = majorityInEachCentre(majorityInEachCentre(Quorum.NONE, oldOwners()), newOwners());
+      }
+      return eachQuorum;
+    }
     if (needed > replicas) {
-      return among(Quorum.NONE, -1, needed);
+      return joint(needed);
     }
     Quorum quorum = quorums[needed];
     if (quorum == null) {
-      quorum = among(Quorum.NONE, -1, needed);
+      quorum = joint(needed);
       quorums[needed] = quorum;
     }
     return quorum;
   }
 
-  /// Adds to a quorum `needed` of the old owners in `mask`, and as many of the new ones.
-  private Quorum among(Quorum quorum, int mask, int needed) {
-    Quorum old = quorum.and(placesOf(oldOwners() & mask), needed);
-    return outgoing < 0 ? old : old.and(placesOf(first(replicas + 1) & ~(1 << outgoing) & mask), needed);
+  private Quorum joint(int needed) {
+    Quorum old = Quorum.NONE.and(placesOf(oldOwners()), needed);
+    return outgoing < 0 ? old : old.and(placesOf(newOwners()), needed);
+  }
+
+  private Quorum majority(Quorum quorum, int owners) {
+    return quorum.and(placesOf(owners), Integer.bitCount(owners) / 2 + 1);
+  }
+
+  private Quorum majorityInEachCentre(Quorum quorum, int owners) {
+    Quorum all = quorum;
+    for (int centre : centres) {
+      all = (centre & owners) == 0 ? all : majority(all, centre & owners);
+    }
+    return all;
+  }
+
+  private int newOwners() {
+    return outgoing < 0 ? oldOwners() : first(replicas + 1) & ~(1 << outgoing);
+  }
+
+  /// The targets in the coordinator's data centre, as a mask.
+  int nearby() {
+    return placesOf(centres[0]);
+  }
+
+  /// The targets whose replies a request with this quorum may wait for, as a mask.
+  int scope(int needed) {
+    return needed == QuorumCode.LOCAL ? nearby() : places;
   }
 
   private int placesOf(int owners) {
@@ -109,5 +161,10 @@ final class Targets {
       }
     }
     return -1;
+  }
+
+  /// The `preferred` ones among `targets`, or all if there is none.
+  static int prefer(int targets, int preferred) {
+    return (targets & preferred) == 0 ? targets : targets & preferred;
   }
 }

@@ -7,6 +7,7 @@ import org.rumbench.cluster.flight.FlightTable;
 import org.rumbench.cluster.handoff.Hints;
 import org.rumbench.cluster.message.ClientWrite;
 import org.rumbench.cluster.message.Outcome;
+import org.rumbench.cluster.message.QuorumCode;
 import org.rumbench.cluster.message.ReplicaAck;
 import org.rumbench.cluster.message.ReplicaStatus;
 import org.rumbench.cluster.message.ReplicaWrite;
@@ -22,7 +23,7 @@ import org.rumbench.cluster.version.VersionHorizon;
 ///
 /// If a write has its quorum while one of its replicas has fallen behind, it is answered once that replica has caught
 /// up or no longer answers at all. So clients are slowed down to the speed of the slowest replica, and no replica is
-/// spared work.
+/// spared work. Replicas in other data centres are not waited for: their writes in transit would count as a backlog.
 ///
 /// In a sloppy quorum stand-ins take the write for replicas that are down, and count towards the quorum.
 ///
@@ -248,8 +249,9 @@ final class Writes {
   }
 
   private boolean isHeldUp(WriteRequest request) {
+    int nearby = request.asked & request.to.nearby();
     for (int i = 0; i < request.to.nodes.length; i++) {
-      if ((request.asked & 1 << i) != 0 && backlog.isWorthWaitingFor(request.to.nodes[i])) {
+      if ((nearby & 1 << i) != 0 && backlog.isWorthWaitingFor(request.to.nodes[i])) {
         laggingId = request.to.nodes[i];
         return true;
       }
@@ -375,8 +377,9 @@ final class Writes {
   /// first: its client must know whether any replica has taken it.
   private void failIfHopeless(WriteRequest request) {
     int open = request.asked & ~request.failed;
+    int awaited = request.unanswered() & request.to.scope(request.quorum);
     if (request.need.isMet(request.hopeful())
-        || (request.failure == ReplicaStatus.CLOCK_AHEAD && (open & ~request.acknowledged) != 0)) {
+        || (request.failure == ReplicaStatus.CLOCK_AHEAD && awaited != 0)) {
       return;
     }
     boolean isIndeterminate = request.isLeft || open != 0;
@@ -402,7 +405,8 @@ final class Writes {
     int acknowledged = Integer.bitCount(request.acknowledged);
     fail(
         request, Outcome.TIMED_OUT, true,
-        acknowledged + " of " + request.quorum + " replicas acknowledged in " + request.budgetMillis + " ms");
+        acknowledged + " of " + QuorumCode.text(request.quorum) + " replicas acknowledged in "
+            + request.budgetMillis + " ms");
   }
 
   /// A failed write that some replica may have is kept for the others too, so that they agree in the end. Not if

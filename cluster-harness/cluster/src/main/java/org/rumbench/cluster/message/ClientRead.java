@@ -1,7 +1,5 @@
 package org.rumbench.cluster.message;
 
-import org.rumbench.cluster.ClusterConfig;
-
 /// A client asks a coordinator for one key.
 public final class ClientRead implements Message {
   private static final int STRONG = 1;
@@ -10,7 +8,7 @@ public final class ClientRead implements Message {
 
   /// Chosen by the asker, returned in the answer.
   public long requestId;
-  /// R of this request; 0 for the configured one.
+  /// R of this request; 0 for the configured one, or a [QuorumCode].
   public int readQuorum;
   /// Whether the newest record is written back to a majority of the replicas before it is answered, if they disagree.
   public boolean isStrong;
@@ -54,7 +52,7 @@ public final class ClientRead implements Message {
     int flags = in.getCode(STRONG | VERSION_ONLY | IN_SESSION);
     isStrong = (flags & STRONG) != 0;
     isVersionOnly = (flags & VERSION_ONLY) != 0;
-    readQuorum = in.getCode(ClusterConfig.MAX_REPLICAS);
+    readQuorum = in.getCode(QuorumCode.HIGHEST);
     budgetMillis = in.getCount();
     isInSession = (flags & IN_SESSION) != 0;
     leastVersion = isInSession ? in.getLong() : 0;

@@ -1,12 +1,10 @@
 package org.rumbench.cluster.message;
 
-import org.rumbench.cluster.ClusterConfig;
-
 /// A client asks a coordinator for records in key order.
 public final class ClientScan implements Message {
   /// Chosen by the asker, returned in the answer.
   public long requestId;
-  /// R of this request; 0 for the configured one.
+  /// R of this request; 0 for the configured one, or a [QuorumCode].
   public int readQuorum;
   /// Time the asker still waits; work not begun by then is not begun.
   public int budgetMillis;
@@ -39,7 +37,7 @@ public final class ClientScan implements Message {
   public void decode(WireReader in) {
     requestId = in.getLong();
     in.getCode(0);
-    readQuorum = in.getCode(ClusterConfig.MAX_REPLICAS);
+    readQuorum = in.getCode(QuorumCode.HIGHEST);
     budgetMillis = in.getCount();
     count = in.getCount();
     in.getBytes(from, 0, MAX_KEY_BYTES + 1); // Just after the longest key.

@@ -1,7 +1,5 @@
 package org.rumbench.cluster.message;
 
-import org.rumbench.cluster.ClusterConfig;
-
 /// A client asks a coordinator to put or delete one key.
 public final class ClientWrite implements Message {
   private static final int DELETE = 1;
@@ -15,7 +13,7 @@ public final class ClientWrite implements Message {
   public boolean isDelete;
   /// Whether it replaces whatever is there, seen or not; never in last-write-wins mode, where all writes do.
   public boolean isOverwriting;
-  /// W of this request; 0 for the configured one.
+  /// W of this request; 0 for the configured one, or a [QuorumCode].
   public int writeQuorum;
   /// Time the asker still waits; work not begun by then is not begun.
   public int budgetMillis;
@@ -66,7 +64,7 @@ public final class ClientWrite implements Message {
     int flags = in.getCode(DELETE | CONTEXT | OVERWRITING | NONCE);
     isDelete = (flags & DELETE) != 0;
     isOverwriting = (flags & OVERWRITING) != 0;
-    writeQuorum = in.getCode(ClusterConfig.MAX_REPLICAS);
+    writeQuorum = in.getCode(QuorumCode.HIGHEST);
     budgetMillis = in.getCount();
     version = in.getLong();
     nonce = (flags & NONCE) != 0 ? in.getInt() : 0;

@@ -65,7 +65,7 @@ public record Layout(
 
   /// Epoch 1 of a new cluster, or of directories that were written before views were stored.
   public static Layout initial(ClusterConfig config, ClusterView founders) {
-    Replication replication = Replication.of(config.quorums().replicas());
+    Replication replication = new Replication(config.quorums().replicas(), config.quorums().perDataCentre());
     if ((long) founders.size() * config.virtualNodes() * replication.replicas() > MAX_COPIES) {
       throw new IllegalArgumentException(
           "nodes x cluster.virtualNodes x cluster.replicas is above " + MAX_COPIES + "; lower cluster.virtualNodes");

@@ -18,18 +18,21 @@ final class CuttableConnection implements Connection {
   private final FrameHandler handler;
   private final Scheduler scheduler;
   private final long breakNanos;
+  private final long latencyNanos;
   private final ArrayDeque<byte[]> held = new ArrayDeque<>();
   private final UnsafeBuffer holding = new UnsafeBuffer(new byte[0]);
   private @Nullable Connection below;
   private @Nullable Object attachment;
   private long heldBytes;
+  /// How many of the newest held frames still wait for the latency to pass.
+  private int inTransit;
   private boolean isHolding;
   private boolean isOpen;
   private boolean isEnded;
 
   CuttableConnection(
       String owner, String other, CuttableLinks.Link there, CuttableLinks.Link back, FrameHandler handler,
-      Scheduler scheduler, long breakNanos) {
+      Scheduler scheduler, long breakNanos, long latencyNanos) {
     this.owner = owner;
     this.other = other;
     this.there = there;
@@ -37,6 +40,7 @@ final class CuttableConnection implements Connection {
     this.handler = handler;
     this.scheduler = scheduler;
     this.breakNanos = breakNanos;
+    this.latencyNanos = latencyNanos;
   }
 
   boolean isBetween(String one, String another) {
@@ -85,21 +89,24 @@ final class CuttableConnection implements Connection {
 
   /// A link is whole again.
   void release() {
-    scheduler.execute(() -> {
-      Connection sending = below;
-      if (sending == null || there.isCut()) {
-        return;
-      }
-      for (byte[] frame = held.poll(); frame != null; frame = held.poll()) {
-        int index = sending.claim(frame.length);
-        sending.buffer().putBytes(index, frame);
-        sending.commit(frame.length);
-      }
-      heldBytes = 0;
-      if (isEnded) {
-        sending.close();
-      }
-    });
+    scheduler.execute(() -> sendAllBut(inTransit));
+  }
+
+  private void sendAllBut(int keptFrames) {
+    Connection sending = below;
+    if (sending == null || there.isCut()) {
+      return;
+    }
+    while (held.size() > keptFrames) {
+      byte[] frame = held.remove();
+      heldBytes -= frame.length;
+      int index = sending.claim(frame.length);
+      sending.buffer().putBytes(index, frame);
+      sending.commit(frame.length);
+    }
+    if (isEnded) {
+      sending.close();
+    }
   }
 
   private Connection opened() {
@@ -122,7 +129,7 @@ final class CuttableConnection implements Connection {
 
   @Override
   public int claim(int maxLengthBytes) {
-    isHolding = below == null || isEnded || there.isCut() || !held.isEmpty();
+    isHolding = below == null || isEnded || there.isCut() || !held.isEmpty() || latencyNanos > 0;
     if (isHolding) {
       holding.wrap(new byte[maxLengthBytes]);
       return 0;
@@ -144,6 +151,10 @@ final class CuttableConnection implements Connection {
       holding.getBytes(0, frame);
       held.add(frame);
       heldBytes += lengthBytes;
+      if (latencyNanos > 0) {
+        inTransit++;
+        scheduler.schedule(latencyNanos, () -> sendAllBut(--inTransit));
+      }
     }
   }
 
@@ -161,6 +172,7 @@ final class CuttableConnection implements Connection {
   @Override
   public void close() {
     if (below != null && !there.isCut()) {
+      sendAllBut(0);
       opened().close();
     }
     scheduler.execute(() -> end("closed here"));

@@ -4,6 +4,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.ToLongBiFunction;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.jspecify.annotations.Nullable;
 import org.rumbench.cluster.membership.NodeAddress;
@@ -37,6 +38,13 @@ public final class CuttableLinks {
   private final Map<String, Link> links = new ConcurrentHashMap<>();
   private final Map<NodeAddress, String> listeners = new ConcurrentHashMap<>();
   private final Set<CuttableConnection> connections = ConcurrentHashMap.newKeySet();
+  private volatile ToLongBiFunction<String, String> latency = (_, _) -> 0;
+
+  /// Adds a one-way latency in nanoseconds, by sender and receiver, to the connections opened from now on. Frames wait
+  /// at the sender, so a cut also stops those in transit.
+  public void setLatency(ToLongBiFunction<String, String> nanos) {
+    latency = nanos;
+  }
 
   /// The network of one life of an owner.
   public Network over(String owner, Environment environment, Network network) {
@@ -75,7 +83,8 @@ public final class CuttableLinks {
     private CuttableConnection connection(FrameHandler handler, String other) {
       long breakNanos = SOONEST_BREAK_NANOS + breaks.nextLong(BREAK_SPREAD_NANOS);
       return new CuttableConnection(
-          owner, other, link(owner, other), link(other, owner), handler, environment.scheduler(), breakNanos);
+          owner, other, link(owner, other), link(other, owner), handler, environment.scheduler(), breakNanos,
+          latency.applyAsLong(owner, other));
     }
 
     @Override
