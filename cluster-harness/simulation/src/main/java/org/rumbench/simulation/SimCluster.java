@@ -238,6 +238,11 @@ public final class SimCluster {
     places.get(id).disk.setFailingSyncs(isFailing);
   }
 
+  /// Whether a node's disk is out of space from now on.
+  public void setDiskFull(int id, boolean isFull) {
+    places.get(id).disk.setFull(isFull);
+  }
+
   /// The node with the given id; null if its power is off.
   public @Nullable Node node(int id) {
     return places.get(id).node;

@@ -21,6 +21,7 @@ final class SimDisk {
   private final RandomStream powerCuts;
   private long slowness = 1;
   private boolean isFailingSyncs;
+  private boolean isFull;
 
   SimDisk(SimRuntime runtime, String owner, SimulatedDisk model) {
     this.runtime = runtime;
@@ -49,7 +50,15 @@ final class SimDisk {
     isFailingSyncs = isFailing;
   }
 
+  /// Whether calls that need space fail from now on; an append may leave a part of its bytes.
+  void setFull(boolean isOn) {
+    isFull = isOn;
+  }
+
   private FaultPlan.Fate fate(StorageCall call, IoPurpose purpose) {
+    if (isFull && (call == StorageCall.APPEND || call == StorageCall.CREATE || call == StorageCall.RESERVE)) {
+      return FaultPlan.Fate.SHORT_FULL;
+    }
     boolean isFailed = isFailingSyncs && call == StorageCall.SYNC && purpose != IoPurpose.HINTED_HANDOFF;
     return isFailed ? FaultPlan.Fate.DEVICE_ERROR : FaultPlan.Fate.PASS;
   }
