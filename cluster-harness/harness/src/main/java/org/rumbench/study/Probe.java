@@ -7,6 +7,7 @@ import java.util.OptionalLong;
 import org.rumbench.harness.targets.NodeSample;
 import org.rumbench.result.Cell;
 import org.rumbench.result.TimelineRow;
+import org.rumbench.workload.DrivenSecond;
 import org.rumbench.workload.PhaseResult;
 
 /// A study's hooks into one running cell. All are called on the driver's thread. The phase hooks cover the measured
@@ -31,6 +32,9 @@ public interface Probe {
   /// The driver has just started the phase: the moment to schedule actions.
   default void onPhaseStart(String phase) {}
 
+  /// A second of any phase has ended, including the load and the warm-up. Must not block.
+  default void onSecond(DrivenSecond second) {}
+
   /// The phase has ended; the nodes' counters are sampled next.
   default void afterPhase(PhaseResult result) throws IOException {}
 
@@ -47,6 +51,12 @@ public interface Probe {
 
   /// The target has settled after the last phase; `nodes` are its final counters.
   default void afterSettle(List<NodeSample> nodes) {}
+
+  /// Key and value bytes that the engines hold after the last phase for partitions that have moved away. To an engine
+  /// they are live data, so they are not its space amplification.
+  default long leftoverBytes() {
+    return 0;
+  }
 
   /// The raw values for [Study#derive] so far. Stored after every phase, so that a killed cell keeps them.
   default Map<String, Double> observations() {

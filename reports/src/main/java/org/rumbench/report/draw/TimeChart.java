@@ -187,6 +187,7 @@ public record TimeChart(
       case FAULT -> "fault";
       case RECOVERY -> "recovery";
       case CATCH_UP -> "catching up";
+      case MEMBERSHIP -> "rebalance";
     };
   }
 }

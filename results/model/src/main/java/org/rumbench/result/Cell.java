@@ -131,7 +131,7 @@ public record Cell(
   }
 
   /// Returns the cell with the outcome of its faults, and with events that include theirs.
-  public Cell withFaults(FaultOutcome outcome, List<Event> allEvents) {
+  public Cell withFaults(@Nullable FaultOutcome outcome, List<Event> allEvents) {
     return new Cell(id, design, sweep, repeat, target, durability, storage, isSimulated, marks, workload, phases,
         ledger, amplifications, forecasts, space, memory, drain, shapes, allEvents, stalls, replicaWrites,
         outcome, drivers, studies, "");
@@ -202,5 +202,10 @@ public record Cell(
   /// Whether a declared fault hit a node in a phase.
   boolean hasFaultIn(Phase phase) {
     return faults != null && faults.outages().stream().anyMatch(outage -> outage.phase().equals(phase.name()));
+  }
+
+  /// Whether every write was due on exactly N replicas: no fault was declared, and no partition moved.
+  boolean hasFixedReplicas() {
+    return faults == null && events.stream().noneMatch(event -> event.kind() == EventKind.MEMBERSHIP);
   }
 }

@@ -15,11 +15,12 @@ import java.util.Optional;
 /// @param engines what the engines accepted of it, all replicas together, repairs apart
 public record Copies(ReplicaWrites writes, AcceptedRow client, AcceptedRow engines) {
   /// Returns the copies of a cell; empty if its record does not say. That is so for a bare engine, an unfinished cell,
-  /// one with declared faults, whose dead nodes take their last counts with them, and older runs.
+  /// one with declared faults, whose dead nodes take their last counts with them, one whose members change, and
+  /// older runs.
   public static Optional<Copies> of(Cell cell) {
     ReplicaWrites writes = cell.replicaWrites();
     boolean isSettled = cell.ledger().stream().anyMatch(each -> each.window().equals(Amplification.SETTLED));
-    if (writes == null || !isSettled || cell.faults() != null) {
+    if (writes == null || !isSettled || !cell.hasFixedReplicas()) {
       return Optional.empty();
     }
     return Optional.of(new Copies(writes, clientRow(cell, Layer.CLUSTER), clientRow(cell, Layer.ENGINE)));

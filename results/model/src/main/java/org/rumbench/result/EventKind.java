@@ -19,5 +19,7 @@ public enum EventKind {
   /// A node was on its way back after a fault, until every other one reached it.
   RECOVERY,
   /// A node was handed the writes that it had missed.
-  CATCH_UP
+  CATCH_UP,
+  /// A node joined, left or replaced another.
+  MEMBERSHIP
 }

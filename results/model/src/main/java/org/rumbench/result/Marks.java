@@ -61,7 +61,7 @@ public final class Marks {
   /// fault was to bring that about.
   static boolean hasMissedWrites(Cell cell) {
     ReplicaWrites writes = cell.replicaWrites();
-    return writes != null && cell.faults() == null && (writes.missedWrites() > 0
+    return writes != null && cell.hasFixedReplicas() && (writes.missedWrites() > 0
         || Copies.of(cell).filter(copies -> copies.isExplained() && copies.missingWrites() > 0).isPresent());
   }
 

@@ -165,7 +165,8 @@ final class PhaseChecks {
     if (!cell.hasFaultIn(phase)) {
       return isOverloaded(phase);
     }
-    if (before.isEmpty() || target == null) {
+    // The target of a ramp is its mean, which says nothing about the seconds before the fault.
+    if (before.isEmpty() || target == null || phase.arrival().equals("ramp")) {
       return false;
     }
     long seconds = before.get().endSecond() - before.get().beginSecond();

@@ -48,6 +48,46 @@ public sealed interface Arrivals {
     }
   }
 
+  /// Poisson arrivals whose rate rises linearly to a peak in the middle of a period, and falls back by its end.
+  ///
+  /// @param basePerSecond the rate at both ends, above zero
+  /// @param peakFactor    the peak over the base, at least 1
+  /// @param periodNanos   length of the rise and the fall together
+  record Ramp(double basePerSecond, double peakFactor, long periodNanos) implements Arrivals {
+    /// Checks the bounds.
+    public Ramp {
+      checkRate(basePerSecond * peakFactor);
+      if (peakFactor < 1 || periodNanos < 1) {
+        throw new IllegalArgumentException("a ramp to " + peakFactor + " times its base in " + periodNanos + " ns");
+      }
+    }
+
+    @Override
+    public double ratePerSecond() {
+      return basePerSecond * (1 + peakFactor) / 2;
+    }
+
+    @Override
+    public Arrivals shareOf(int shards) {
+      return new Ramp(basePerSecond / shards, peakFactor, periodNanos);
+    }
+
+    /// Thins arrivals at the peak rate down to the rate of their moment.
+    @Override
+    public Schedule schedule(RandomStream random) {
+      Schedule peak = new Poisson(basePerSecond * peakFactor).schedule(random);
+      return () -> {
+        while (true) {
+          long nanos = peak.nextNanos();
+          double height = 1 - Math.abs(2.0 * (nanos % periodNanos) / periodNanos - 1);
+          if (random.nextDouble() * peakFactor < 1 + (peakFactor - 1) * height) {
+            return nanos;
+          }
+        }
+      };
+    }
+  }
+
   /// A clockwork: equal gaps, the first after a random part of one.
   ///
   /// @param ratePerSecond above zero

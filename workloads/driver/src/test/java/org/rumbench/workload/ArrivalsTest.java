@@ -80,4 +80,19 @@ class ArrivalsTest {
     assertThatThrownBy(() -> new Arrivals.Uniform(Double.NaN)).isInstanceOf(IllegalArgumentException.class);
     assertThatThrownBy(() -> new Arrivals.Burst(1, 0)).isInstanceOf(IllegalArgumentException.class);
   }
+
+  @Test
+  void aRampRisesToItsPeakAndFallsBack() {
+    Seeds.of(2).forEach(seed -> {
+      Arrivals ramp = new Arrivals.Ramp(20_000, 5, 4_000_000_000L).shareOf(2);
+      Arrivals.Schedule schedule = ramp.schedule(new RandomStream(seed));
+      double[] perSecond = new double[4];
+      for (long nanos = schedule.nextNanos(); nanos < 4_000_000_000L; nanos = schedule.nextNanos()) {
+        perSecond[(int) (nanos / 1_000_000_000)]++;
+      }
+      assertThat(perSecond).as("seed %d", seed)
+          .containsExactly(new double[] {20_000, 40_000, 40_000, 20_000}, within(1_200.0));
+      assertThat(ramp.ratePerSecond()).isEqualTo(30_000);
+    });
+  }
 }

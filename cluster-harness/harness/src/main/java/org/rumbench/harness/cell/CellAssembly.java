@@ -44,6 +44,7 @@ import org.rumbench.result.TimelineRow;
 import org.rumbench.result.TreeShape;
 import org.rumbench.result.Workload;
 import org.rumbench.runtime.Entropy;
+import org.rumbench.study.Probe;
 import org.rumbench.study.Probes;
 import org.rumbench.workload.Driver;
 import org.rumbench.workload.LiveBytes;
@@ -307,7 +308,8 @@ final class CellAssembly {
       memory = MemoryUse.of(order.id(), timeline, point.samples.stream().mapToLong(Sampler::resident).sum());
       amplifications.addAll(
           overheads.at(point.name, ledger, loaded, point.samples, point.live.highBytes(), indeterminateBytes,
-              point.clientReads, point.clientReturnedBytes));
+              point.clientReads, point.clientReturnedBytes,
+              point.name.equals(Phase.WARM_UP) ? 0 : studies.all().stream().mapToLong(Probe::leftoverBytes).sum()));
     }
     if (isStopped) {
       all.add(new Mark(MarkKind.PARTIAL, "interrupted"));

@@ -290,6 +290,8 @@ final class CellRun {
     return switch (arrival) {
       case "closed" -> new DrivenPhase.Max(name, inFlight, nanos, operations);
       case "uniform" -> new DrivenPhase.Run(name, inFlight, new Arrivals.Uniform(rate), nanos, operations);
+      case "ramp" -> new DrivenPhase.Run(
+          name, inFlight, new Arrivals.Ramp(rate, settings.doubleOf(name + PhasePlan.PEAK), nanos), nanos, operations);
       case "burst" ->
           new DrivenPhase.Run(
               name, inFlight, new Arrivals.Burst(rate, settings.intOf(name + ".burst")), nanos, operations);
@@ -336,6 +338,7 @@ final class CellRun {
       @Override
       public void onSecond(DrivenSecond row) {
         present.onSecond(row);
+        probes.all().forEach(probe -> probe.onSecond(row));
         okPerSecond.add(row.okCount());
         if (leastSeconds > 0 && okPerSecond.size() >= leastSeconds && SteadyRates.isSteady(okPerSecond)) {
           running.stop();

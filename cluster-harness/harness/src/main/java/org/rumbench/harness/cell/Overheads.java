@@ -37,13 +37,13 @@ final class Overheads {
 
   /// Amplifications of every layer at `point` (burst or settled). `begin` has the counters from the start of the first
   /// measured phase, `liveBytes` is the size of one copy according to the oracle, and `clientReturnedBytes` are the
-  /// value bytes that the client received.
+  /// value bytes that the client received. `leftoverBytes` are live in engines that no longer own them.
   List<Amplification> at(
       String point, List<LedgerSection> ledger, List<NodeSample> begin, List<NodeSample> now, long liveBytes,
-      long indeterminateBytes, long clientReads, long clientReturnedBytes) {
+      long indeterminateBytes, long clientReads, long clientReturnedBytes, long leftoverBytes) {
     long allocated = now.stream().mapToLong(Sampler::allocated).sum();
     SortedMap<String, Long> memory = memory(now);
-    long copiesLive = liveBytes * copies;
+    long copiesLive = liveBytes * copies + leftoverBytes;
     List<Amplification> result = new ArrayList<>();
     ReadAmplification engineReads =
         reads(begin, now, pointReads(now) - pointReads(begin), returned(now) - returned(begin));

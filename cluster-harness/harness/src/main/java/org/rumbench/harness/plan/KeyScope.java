@@ -107,6 +107,7 @@ final class KeyScope {
     return switch (field) {
       case "rate", "commonShare", "rateShare", "rateOf" -> isOn(value) ? ofRate(phase, field, value.layer()) : null;
       case "burst" -> when(!settings.text(name + ".arrival").equals("burst"), name + ".arrival is not burst");
+      case "peakFactor" -> when(!settings.text(name + ".arrival").equals("ramp"), name + ".arrival is not ramp");
       case "extraSeconds" -> when(
           isOn(value) && (!phase.isClosed(settings) || settings.longOf(name + ".operations") > 0
               || settings.longOf(name + ".seconds") < Steadiness.LEAST_SECONDS || Share.of(settings).isPart()),

@@ -18,7 +18,7 @@ import org.rumbench.harness.plan.Setting.Kind;
 public record PhasePlan(
     String name, String arrival, long seconds, long inFlight, double rate, double rateShare, double commonShare) {
   /// Arrival processes.
-  public static final List<String> ARRIVALS = List.of("closed", "poisson", "uniform", "burst");
+  public static final List<String> ARRIVALS = List.of("closed", "poisson", "uniform", "burst", "ramp");
 
   /// The rate of an open phase comes from the design's own closed phase.
   public static final String OWN = "own";
@@ -34,6 +34,9 @@ public record PhasePlan(
 
   /// Ends the key of whether a phase ends by waiting for the compaction backlog.
   public static final String SETTLE = ".settle";
+
+  /// Ends the key of a ramp's peak rate over its base rate.
+  public static final String PEAK = ".peakFactor";
 
   private static final Set<String> RESERVED = Set.of("load", "drain", "burst", "settled", "workload", "cluster", "data",
       "jvm", "engine", "ycsb", "version");
@@ -101,6 +104,8 @@ public record PhasePlan(
             "after phase " + name + ", wait for the compaction backlog, so that the next phase does not inherit it"),
         new Setting(name + ".burst", Kind.POSITIVE, "64", List.of(),
             "operations that arrive together when the arrival process is burst"),
+        new Setting(name + PEAK, Kind.DECIMAL, "4", List.of(),
+            "with arrival=ramp, the offered rate rises to this multiple in mid-phase and falls back; 1 to 1000"),
         new Setting(name + ".rateShare", Kind.DECIMAL, plain(rateShare), List.of(),
             "offered rate as a fraction of the preceding closed loop's throughput; with --set it turns commonShare off"),
         new Setting(name + ".rateOf", Kind.CHOICE, OWN, List.of(OWN, REFERENCE),

@@ -93,6 +93,10 @@ final class PointChecks {
         throw new UserException(name + PhasePlan.REOPEN
             + " is true, but only a bare engine can be reopened; set target=engine, or leave it out");
       }
+      double peak = settings.doubleOf(name + PhasePlan.PEAK);
+      if (peak < 1 || peak > 1000) {
+        throw new UserException(name + PhasePlan.PEAK + " is " + peak + ", but must be 1 to 1000");
+      }
       if (phase.isClosed(settings)) {
         hasThroughput = true;
       } else if (settings.doubleOf(name + ".rate") == 0 && !CommonRate.applies(settings, phase)

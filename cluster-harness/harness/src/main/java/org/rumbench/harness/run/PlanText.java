@@ -138,7 +138,8 @@ public final class PlanText {
     String arrival = configuration.text(name + ".arrival");
     String pace = arrival.equals("closed")
         ? "closed loop, " + configuration.text(name + ".inFlight") + " in flight"
-        : arrival + " arrivals at " + rate(configuration, phase);
+        : arrival + " arrivals at " + rate(configuration, phase)
+            + (arrival.equals("ramp") ? ", peaking at " + configuration.text(name + PhasePlan.PEAK) + " times that" : "");
     long more = arrival.equals("closed") && operations == 0 && !Share.of(configuration).isPart() ? configuration.longOf(name + PhasePlan.EXTRA) : 0;
     long seconds = configuration.longOf(name + ".seconds");
     return name + " " + pace + ", " + seconds + " s"
