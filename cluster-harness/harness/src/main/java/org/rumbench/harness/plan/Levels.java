@@ -4,7 +4,9 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 import org.rumbench.cluster.ConsistencyLevel;
+import org.rumbench.cluster.ring.Replication;
 import org.rumbench.harness.UserException;
 
 /// The setting `cluster.level`: R and W of all requests by name.
@@ -14,7 +16,8 @@ public final class Levels {
   /// R and W are what their own settings say.
   static final String NUMBERS = "numbers";
   /// Its values.
-  static final List<String> NAMES = List.of(NUMBERS, "one", "quorum", "all", "read-one", "write-one", "strong");
+  static final List<String> NAMES =
+      List.of(NUMBERS, "one", "quorum", "all", "read-one", "write-one", "strong", "local-quorum", "each-quorum");
 
   private static final String READ = "cluster.readQuorum";
   private static final String WRITE = "cluster.writeQuorum";
@@ -27,9 +30,38 @@ public final class Levels {
     return settings.text(KEY).equals(STRONG);
   }
 
-  /// Whether each read meets each write that was acknowledged before it: not in a sloppy quorum, where others stand in.
+  /// The level that requests must name because R and W cannot express it; null for the others.
+  public static @Nullable ConsistencyLevel ofRequests(Configuration settings) {
+    return switch (settings.text(KEY)) {
+      case STRONG -> ConsistencyLevel.STRONG;
+      case "local-quorum" -> ConsistencyLevel.LOCAL_QUORUM;
+      case "each-quorum" -> ConsistencyLevel.EACH_QUORUM;
+      default -> null;
+    };
+  }
+
+  /// Whether quorums are counted per data centre.
+  public static boolean isPerDataCentre(Configuration settings) {
+    return ofRequests(settings) != null && !isStrong(settings);
+  }
+
+  /// The replicas that a request at `level` waits for in total.
+  private static String count(ConsistencyLevel level, Configuration settings) {
+    Replication replication = TopologySettings.replication(settings);
+    if (!isPerDataCentre(settings) || replication.perDataCentre().isEmpty()) {
+      return Integer.toString(level.quorumOf(replication.replicas()));
+    }
+    boolean isEach = ofRequests(settings) == ConsistencyLevel.EACH_QUORUM;
+    return Integer.toString(replication.perDataCentre().entrySet().stream()
+        .filter(centre -> isEach || centre.getKey().equals(TopologySettings.HOME))
+        .mapToInt(centre -> level.quorumOf(centre.getValue())).sum());
+  }
+
+  /// Whether each read meets each write that was acknowledged before it: not in a sloppy quorum, where others stand in,
+  /// nor with local quorums, since the client may fail over.
   public static boolean isMeeting(Configuration settings) {
     return settings.text("cluster.quorum").equals("strict")
+        && !(ofRequests(settings) == ConsistencyLevel.LOCAL_QUORUM && TopologySettings.hasDataCentres(settings))
         && settings.intOf(READ) + settings.intOf(WRITE) > settings.intOf("cluster.replicas");
   }
 
@@ -67,7 +99,6 @@ public final class Levels {
       need("cluster.level=strong", settings, "cluster.quorum", "strict");
       need("cluster.level=strong", settings, "durability", "synced");
     }
-    int replicas = settings.intOf("cluster.replicas");
     ConsistencyLevel reads = switch (level) {
       case "one", "read-one" -> ConsistencyLevel.ONE;
       case "all", "write-one" -> ConsistencyLevel.ALL;
@@ -78,8 +109,7 @@ public final class Levels {
       case "all", "read-one" -> ConsistencyLevel.ALL;
       default -> ConsistencyLevel.QUORUM;
     };
-    Map<String, String> meant = Map.of(
-        READ, Integer.toString(reads.quorumOf(replicas)), WRITE, Integer.toString(writes.quorumOf(replicas)));
+    Map<String, String> meant = Map.of(READ, count(reads, settings), WRITE, count(writes, settings));
     for (String key : List.of(READ, WRITE)) {
       boolean isSaid = given.contains(key) || (written.contains(key) && (!set.contains(KEY) || varied.contains(key)));
       if (isSaid && !settings.text(key).equals(meant.get(key))) {

@@ -138,6 +138,7 @@ public final class Settings {
     FIXED.forEach(settings::add);
     MemoryBudget.SETTINGS.forEach(settings::add);
     settings.add(NodeDirectories.SETTING);
+    TopologySettings.SETTINGS.forEach(settings::add);
     PlanExtension.all().forEach(extension -> extension.settings().forEach(settings::add));
     for (PhasePlan phase : phases) {
       phase.settings().forEach(settings::add);
