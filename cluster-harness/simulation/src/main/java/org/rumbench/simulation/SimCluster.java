@@ -19,10 +19,13 @@ import org.rumbench.cluster.trace.ThreadTimeline;
 import org.rumbench.cluster.trace.TraceEndpoint;
 import org.rumbench.cluster.trace.Tracer;
 import org.rumbench.engine.EngineListener;
+import org.rumbench.engine.budget.BudgetedFactory;
 import org.rumbench.runtime.Environment;
 import org.rumbench.runtime.sim.SimOptions;
 import org.rumbench.runtime.sim.SimRuntime;
 import org.rumbench.storage.Storage;
+import org.rumbench.storage.sim.HostModel;
+import org.rumbench.storage.sim.SimPageCache;
 import org.rumbench.storage.sim.SimulatedDisk;
 
 /// A cluster of real [Node]s in a simulation: each with a loop, workers and a disk of its own, over a [SimNetwork].
@@ -101,6 +104,7 @@ public final class SimCluster {
   private final ClusterView view;
   private final List<Place> places = new ArrayList<>();
   private final IntFunction<ReplicaSpec> replicas;
+  private final @Nullable HostModel host;
   private @Nullable Tracer tracer;
 
   /// A cluster whose power is off.
@@ -110,18 +114,24 @@ public final class SimCluster {
 
   /// As [#SimCluster(Spec)], with a listener for the engine events of each node in place of the one in `spec`.
   public SimCluster(Spec spec, IntFunction<EngineListener> listeners) {
+    this(spec, listeners, null);
+  }
+
+  /// As [#SimCluster(Spec, IntFunction)], on modelled machines in place of the disks in `spec` unless `host` is null.
+  public SimCluster(Spec spec, IntFunction<EngineListener> listeners, @Nullable HostModel host) {
     this(id -> {
       ReplicaSpec used = spec.replica();
       return new ReplicaSpec(used.factory(), used.options(), used.durability(), listeners.apply(id));
-    }, spec);
+    }, spec, host);
   }
 
   /// As [#SimCluster(Spec)], with a design and its use for each life of each node in place of those in `spec`.
   public static SimCluster withReplicas(Spec spec, IntFunction<ReplicaSpec> replicas) {
-    return new SimCluster(replicas, spec);
+    return new SimCluster(replicas, spec, null);
   }
 
-  private SimCluster(IntFunction<ReplicaSpec> replicas, Spec spec) {
+  private SimCluster(IntFunction<ReplicaSpec> replicas, Spec spec, @Nullable HostModel host) {
+    this.host = host;
     this.spec = spec;
     this.replicas = replicas;
     this.runtime = new SimRuntime(spec.seed(), spec.options());
@@ -130,7 +140,7 @@ public final class SimCluster {
     for (int id = 0; id < spec.nodes(); id++) {
       String owner = owner(id);
       members.add(Member.of(id, new NodeAddress(owner, PORT)));
-      places.add(new Place(owner, new SimDisk(runtime, owner, spec.disk())));
+      places.add(new Place(owner, new SimDisk(runtime, owner, spec.disk(), host)));
     }
     this.view = new ClusterView(1, members);
   }
@@ -167,7 +177,7 @@ public final class SimCluster {
 
   /// Returns a tracer in virtual time, to which the nodes report that are switched on from now on.
   public Tracer trace() {
-    tracer = new Tracer(runtime::nanos, runtime::nanos);
+    tracer = new Tracer(runtime::nanos, runtime::nanos, host == null ? null : runtime::timestamp);
     return tracer;
   }
 
@@ -183,13 +193,29 @@ public final class SimCluster {
     Storage storage = place.disk.open(environment);
     int laneCount = spec.config().threads().storageThreads();
     Lanes lanes = laneCount == 0 ? Lanes.inline() : new SimLanes(runtime, place.owner, laneCount);
-    Node node = new Node(id, spec.config(), view, environment, endpoint, storage, replicas.apply(id), lanes);
+    Node node = new Node(id, spec.config(), view, environment, endpoint, storage, replicaOf(id), lanes);
     place.node = node;
     if (tracer != null && loop != null) {
       place.tracing = tracer.addNode(id, loop);
       node.trace(place.tracing);
+      place.disk.traceWaits(tracer, place.tracing);
     }
     environment.scheduler().execute(node::start);
+  }
+
+  /// What an engine leaves of its memory budget goes to the page cache, unless reads bypass that.
+  private ReplicaSpec replicaOf(int id) {
+    ReplicaSpec used = replicas.apply(id);
+    SimPageCache cache = host == null || host.isDirectReads() ? null : places.get(id).disk.pageCache();
+    return cache != null && used.factory() instanceof BudgetedFactory budgeted
+        ? new ReplicaSpec(new BudgetedFactory(budgeted.design(), budgeted.budgetBytes(), cache::resize),
+            used.options(), used.durability(), used.listener())
+        : used;
+  }
+
+  /// The page cache of each node, by id; empty without modelled devices.
+  public List<SimPageCache> pageCaches() {
+    return places.stream().map(place -> place.disk.pageCache()).filter(Objects::nonNull).toList();
   }
 
   /// Switches all nodes on.

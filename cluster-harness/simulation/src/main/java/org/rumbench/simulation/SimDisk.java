@@ -1,5 +1,9 @@
 package org.rumbench.simulation;
 
+import org.jspecify.annotations.Nullable;
+import org.rumbench.cluster.trace.ThreadTimeline;
+import org.rumbench.cluster.trace.TraceEndpoint;
+import org.rumbench.cluster.trace.Tracer;
 import org.rumbench.runtime.Environment;
 import org.rumbench.runtime.RandomStream;
 import org.rumbench.runtime.sim.SimRuntime;
@@ -9,7 +13,10 @@ import org.rumbench.storage.fault.CrashStorage;
 import org.rumbench.storage.fault.FaultPlan;
 import org.rumbench.storage.fault.FaultStorage;
 import org.rumbench.storage.fault.StorageCall;
+import org.rumbench.storage.sim.DeviceIo;
+import org.rumbench.storage.sim.HostModel;
 import org.rumbench.storage.sim.MemoryMedium;
+import org.rumbench.storage.sim.SimPageCache;
 import org.rumbench.storage.sim.SimulatedDisk;
 
 /// A node's disk: charges the time of its calls to its owner's tasks, feeds every call into the trace, and outlives the
@@ -19,16 +26,39 @@ final class SimDisk {
   private final String owner;
   private final CrashStorage disk;
   private final RandomStream powerCuts;
+  private final @Nullable DeviceIo io;
   private long slowness = 1;
   private boolean isFailingSyncs;
   private boolean isFull;
 
-  SimDisk(SimRuntime runtime, String owner, SimulatedDisk model) {
+  /// A `host` replaces `model`.
+  SimDisk(SimRuntime runtime, String owner, SimulatedDisk model, @Nullable HostModel host) {
     this.runtime = runtime;
     this.owner = owner;
     this.powerCuts = runtime.entropy().child("disks").child(owner).stream("power-cuts");
-    MemoryMedium medium = new MemoryMedium(model, this::charge, this::trace);
+    this.io = host == null ? null : new DeviceIo(runtime, host);
+    MemoryMedium medium =
+        io == null ? new MemoryMedium(model, this::charge, this::trace) : new MemoryMedium(io, this::trace);
     this.disk = new CrashStorage(medium::open);
+    if (host != null) {
+      runtime.setCores(owner, host.cores());
+    }
+  }
+
+  @Nullable SimPageCache pageCache() {
+    return io == null ? null : io.cache();
+  }
+
+  /// Reports whose I/O the node's requests wait behind, if there is a device.
+  void traceWaits(Tracer tracer, TraceEndpoint node) {
+    if (io != null) {
+      ThreadTimeline device = node.addDevice();
+      io.cache().device().observe(device::setServing);
+      io.observe(() -> {
+        ThreadTimeline caller = tracer.storageCaller();
+        return caller == null ? null : (fromNanos, toNanos) -> caller.onQueued(device, fromNanos, toNanos);
+      });
+    }
   }
 
   /// What the power cut itself does on the medium takes no time.
@@ -38,10 +68,12 @@ final class SimDisk {
     }
   }
 
-  /// Makes every read and write take `times` as long from now on. Syncs run alongside their caller and take as long as
-  /// before.
+  /// Makes every read and write take `times` as long from now on; on a modelled device, every fsync too.
   void setSlowness(long times) {
     slowness = times;
+    if (io != null) {
+      io.cache().device().setSlowness(times);
+    }
   }
 
   /// Whether syncs fail from now on: what they should have written stays in view, and is gone after the next power cut.
@@ -84,5 +116,8 @@ final class SimDisk {
   /// Ends the life that has the disk open; what was not synced may be lost, torn or reordered.
   void powerCut() {
     disk.powerCut(powerCuts);
+    if (io != null) {
+      io.powerCut();
+    }
   }
 }

@@ -242,7 +242,7 @@ public final class Replica {
         answerPage(sink, task.requestId(), ReplicaStatus.OVERLOADED, "");
       } else {
         task.trace = beginTrace();
-        submit(0, task, task.trace);
+        submit(Long.hashCode(task.requestId()), task, task.trace); // A page has no key; any read lane will do.
       }
     }
   }

@@ -98,6 +98,9 @@ public final class RequestPath {
     long idleNanos = to - from;
     if (thread != null) {
       thread.measure(from, to, busyNanos);
+      if (cause == LatencyCause.FSYNC) {
+        busyNanos[LatencyCause.BEHIND_LOG.ordinal()] = 0; // Writing the log is the fsync's own work.
+      }
       for (int busy = 0; busy < busyNanos.length; busy++) {
         boolean isQueued = !isOwnCall && busy == LatencyCause.ENGINE_CPU.ordinal();
         partNanos[isQueued ? LatencyCause.LANE_QUEUE.ordinal() : busy] += busyNanos[busy];

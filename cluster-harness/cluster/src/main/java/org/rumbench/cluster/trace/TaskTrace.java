@@ -41,6 +41,10 @@ public final class TaskTrace {
     if (thread != null) {
       path.extend(LatencyCause.ENGINE_CPU, thread.leaveEngine(), thread);
     }
+    // On the loop, the reply's wait for the end of the turn covers the device waits.
+    if (isOnLane && node != null && node.tracer.timestamps != null) {
+      node.tracer.timestamps.accept(nanos -> path.extend(LatencyCause.ENGINE_CPU, nanos, thread));
+    }
   }
 
   /// The task is back on the node's loop.
@@ -53,7 +57,7 @@ public final class TaskTrace {
   /// A wait for an fsync or a stalled engine ends.
   public void onWaited(LatencyCause cause) {
     if (node != null) {
-      path.extend(cause, node.tracer.nanos(), null);
+      path.extend(cause, node.tracer.nanos(), cause == LatencyCause.FSYNC ? node.device : null);
     }
   }
 

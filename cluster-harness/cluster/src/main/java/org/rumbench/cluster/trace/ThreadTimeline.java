@@ -3,6 +3,8 @@ package org.rumbench.cluster.trace;
 import java.lang.invoke.VarHandle;
 import java.util.Arrays;
 import java.util.concurrent.atomic.AtomicLong;
+import org.jspecify.annotations.Nullable;
+import org.rumbench.storage.IoPurpose;
 
 /// The recent engine activity of one event loop or lane: a ring of state changes. One writer, any reader.
 ///
@@ -14,8 +16,8 @@ public final class ThreadTimeline {
   /// Readers skip the oldest entries, which the writer may be replacing.
   private static final int READABLE = CAPACITY - 64 * BLOCK;
   /// States are the ordinals of [LatencyCause] and the two idle states below.
-  private static final int STATE_BITS = 4;
-  private static final int STATES = 1 << STATE_BITS;
+  private static final int STATE_BITS = 5;
+  private static final int STATES = LatencyCause.COUNT + 2;
   private static final int IDLE = STATES - 1;
   private static final int FLUSHED = STATES - 2;
   private static final int COMPUTING = LatencyCause.ENGINE_CPU.ordinal();
@@ -31,6 +33,8 @@ public final class ThreadTimeline {
   /// The writer's release publishes entries and block totals to a reader's acquire.
   private final AtomicLong count = new AtomicLong();
   private int state = IDLE;
+  /// The state of the running code. It is ahead of `state` while a simulated task has device waits to play.
+  private int callState = IDLE;
   private long sinceNanos;
   private long cpuNanos;
   private long cpuReadNanos;
@@ -55,7 +59,29 @@ public final class ThreadTimeline {
   }
 
   boolean isComputing() {
-    return state == COMPUTING;
+    return callState == COMPUTING;
+  }
+
+  boolean isInStorageCall() {
+    return callState == LatencyCause.STORAGE_READ.ordinal() || callState == LatencyCause.STORAGE_WRITE.ordinal();
+  }
+
+  /// For a timeline that follows a modelled device: it starts to serve a request, or with null becomes idle.
+  public void setServing(@Nullable IoPurpose purpose) {
+    int next = purpose == null ? IDLE : LatencyCause.behind(purpose).ordinal();
+    if (next != state) {
+      change(next, tracer.nanos());
+    }
+  }
+
+  /// This thread's present storage call has waited for a device: charges that interval to what the device served.
+  public void onQueued(ThreadTimeline device, long fromNanos, long toNanos) {
+    int own = state;
+    long size = device.count.getAcquire();
+    for (long index = device.indexAt(fromNanos, size); index < size && device.nanosAt(index) < toNanos; index++) {
+      change(device.stateAt(index) == IDLE ? own : device.stateAt(index), Math.max(fromNanos, device.nanosAt(index)));
+    }
+    change(own, toNanos);
   }
 
   void switchTo(LatencyCause cause) {
@@ -65,7 +91,7 @@ public final class ThreadTimeline {
   /// For a timeline that follows a replica's parked writes instead of a thread.
   void setStalled(boolean isStalled) {
     int next = isStalled ? LatencyCause.WRITE_STALL.ordinal() : IDLE;
-    if (next != state) {
+    if (next != callState) {
       change(next);
     }
   }
@@ -78,7 +104,16 @@ public final class ThreadTimeline {
   }
 
   private long change(int next) {
-    long now = Math.max(sinceNanos, tracer.nanos());
+    callState = next;
+    if (tracer.timestamps == null) {
+      return change(next, tracer.nanos());
+    }
+    tracer.timestamps.accept(nanos -> change(next, nanos));
+    return tracer.nanos();
+  }
+
+  private long change(int next, long nanos) {
+    long now = Math.max(sinceNanos, nanos);
     if (state == COMPUTING && now - sinceNanos >= CPU_CHECK_NANOS) {
       long onCpuNanos = readCpu(now);
       if (onCpuNanos < now - sinceNanos) {
@@ -176,7 +211,7 @@ public final class ThreadTimeline {
   }
 
   private int stateAt(long index) {
-    return (int) (entries[(int) (index & (CAPACITY - 1))] & (STATES - 1));
+    return (int) (entries[(int) (index & (CAPACITY - 1))] & ((1 << STATE_BITS) - 1));
   }
 
   private static int totalsOffset(long index) {

@@ -15,6 +15,8 @@ public final class TraceEndpoint {
   final int id;
   /// Null for the client, whose loop calls no engine.
   final @Nullable ThreadTimeline loop;
+  /// What the node's modelled device serves; null without one.
+  @Nullable ThreadTimeline device;
   private final List<ThreadTimeline> lanes = new ArrayList<>();
   private final ArrayDeque<TaskTrace> freeTasks = new ArrayDeque<>();
   /// By slot of the owner's flight table; peers look traces up here to deliver their paths.
@@ -60,6 +62,12 @@ public final class TraceEndpoint {
     TaskTrace trace = freeTasks.isEmpty() ? new TaskTrace(this) : freeTasks.removeLast();
     trace.begin(tracer.nanos());
     return trace;
+  }
+
+  /// Returns the timeline to which the node's modelled device must report.
+  public ThreadTimeline addDevice() {
+    device = tracer.newTimeline();
+    return device;
   }
 
   void recycle(TaskTrace trace) {

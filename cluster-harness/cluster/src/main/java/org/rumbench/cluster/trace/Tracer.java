@@ -1,6 +1,8 @@
 package org.rumbench.cluster.trace;
 
 import java.util.Arrays;
+import java.util.function.Consumer;
+import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -13,6 +15,7 @@ public final class Tracer {
   /// The timeline on which this thread last entered an engine.
   private static final ThreadLocal<@Nullable ThreadTimeline> CURRENT = new ThreadLocal<>();
 
+  final @Nullable Consumer<LongConsumer> timestamps;
   private final LongSupplier clock;
   private final LongSupplier threadCpuNanos;
   private final BackgroundHistory background = new BackgroundHistory();
@@ -22,6 +25,13 @@ public final class Tracer {
 
   /// `clock` is common to all nodes. `threadCpuNanos` reads the calling thread's CPU time; in a simulation, the clock.
   public Tracer(LongSupplier clock, LongSupplier threadCpuNanos) {
+    this(clock, threadCpuNanos, null);
+  }
+
+  /// For a simulation whose clock lacks a task's device waits while the task's code runs. `timestamps` tells an
+  /// observer the true time of the present point in the task, once that is known.
+  public Tracer(LongSupplier clock, LongSupplier threadCpuNanos, @Nullable Consumer<LongConsumer> timestamps) {
+    this.timestamps = timestamps;
     this.clock = clock;
     this.threadCpuNanos = threadCpuNanos;
     this.client = new TraceEndpoint(this, CLIENT, null);
@@ -97,6 +107,12 @@ public final class Tracer {
     }
     timeline.switchTo(cause);
     return timeline;
+  }
+
+  /// This thread's timeline if it is in a storage call of a traced engine call.
+  public @Nullable ThreadTimeline storageCaller() {
+    ThreadTimeline timeline = isEnabled ? CURRENT.get() : null;
+    return timeline != null && timeline.isInStorageCall() ? timeline : null;
   }
 
   static void resume(@Nullable ThreadTimeline suspended) {

@@ -37,6 +37,7 @@ final class KeyScope {
       case "engine" -> ofEngine(key.substring(group.length() + 1, key.indexOf('.', group.length() + 1)));
       case "cluster" -> ofCluster(key);
       case "workload" -> ofWorkload(value);
+      case "device", "cpu", "link" -> DeviceSettings.whyUnused(key, settings);
       default -> ofRun(value, group);
     };
   }
@@ -82,7 +83,8 @@ final class KeyScope {
       case "floor" -> when(isOn(value) && !Settings.isRealCluster(settings), "target is " + target);
       case "slowRequests" -> when(Settings.hasNodeProcesses(settings) && !value.text().equals("off"),
           "requests are not traced across processes");
-      case "cache" -> when(value.text().equals("cold") && isInMemory, "storage is memory");
+      case "cache" -> when(value.text().equals("cold") && isInMemory && !DeviceSettings.isOn(settings),
+          "storage is memory");
       case "data.dir", NodeDirectories.KEY -> when(isOn(value) && isInMemory, "storage is memory");
       case "data.keep" -> when(
           isOn(value) && settings.text("data.dir").equals("-") && settings.text(NodeDirectories.KEY).equals("-"),

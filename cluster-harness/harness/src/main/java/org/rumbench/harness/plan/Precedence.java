@@ -52,6 +52,7 @@ final class Precedence {
     Map<String, String> required = layers(assignments, Layer.SWEEP, Layer.COMMAND_LINE);
     Set<String> written = layers(assignments, Layer.SETTINGS, Layer.POINT).keySet();
     merged = Levels.effective(merged, written, required.keySet(), varied);
+    merged = DeviceSettings.effective(merged, explicit.keySet());
     merged = MemoryBudget.effective(merged, explicit.keySet(), settings.designs());
     if (!Settings.isExternal(merged)) {
       return forOwnTarget(merged, required);

@@ -137,6 +137,7 @@ public final class Settings {
     Settings settings = new Settings(designs);
     FIXED.forEach(settings::add);
     MemoryBudget.SETTINGS.forEach(settings::add);
+    DeviceSettings.SETTINGS.forEach(settings::add);
     settings.add(NodeDirectories.SETTING);
     TopologySettings.SETTINGS.forEach(settings::add);
     PlanExtension.all().forEach(extension -> extension.settings().forEach(settings::add));

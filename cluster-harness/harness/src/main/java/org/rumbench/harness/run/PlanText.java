@@ -16,6 +16,7 @@ import org.rumbench.harness.machine.OutsideOptions;
 import org.rumbench.harness.machine.ProcessMeter;
 import org.rumbench.harness.plan.CommonRate;
 import org.rumbench.harness.plan.Configuration;
+import org.rumbench.harness.plan.DeviceSettings;
 import org.rumbench.harness.plan.ExperimentPlan;
 import org.rumbench.harness.plan.Levels;
 import org.rumbench.harness.plan.PhasePlan;
@@ -103,7 +104,9 @@ public final class PlanText {
   }
 
   private static String target(Configuration configuration) {
-    String durability = ", " + configuration.text("durability") + " writes, storage " + configuration.text("storage");
+    String durability = ", " + configuration.text("durability") + " writes, " + (DeviceSettings.isOn(configuration)
+        ? "modelled device " + configuration.text(DeviceSettings.KEY)
+        : "storage " + configuration.text("storage"));
     return switch (configuration.text("target")) {
       case "engine" -> "a bare engine" + durability;
       case "simulated" -> "a simulated cluster, " + cluster(configuration) + durability;

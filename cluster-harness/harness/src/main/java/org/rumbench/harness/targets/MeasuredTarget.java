@@ -5,6 +5,7 @@ import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 import org.rumbench.engine.OwnAccount;
 import org.rumbench.simulation.scenario.FaultTarget;
+import org.rumbench.storage.sim.SimPageCache;
 import org.rumbench.workload.KeyValueTarget;
 
 /// What a cell measures: a bare engine or a cluster, with its port for the workload and its counters.
@@ -71,6 +72,11 @@ public interface MeasuredTarget extends AutoCloseable {
   /// declared.
   default FaultTarget faults() {
     throw new UnsupportedOperationException("this target does not support faults");
+  }
+
+  /// The page cache and device of each node; empty unless they are modelled.
+  default List<SimPageCache> pageCaches() {
+    return List.of();
   }
 
   /// The replicas of all keys, once everything is settled.

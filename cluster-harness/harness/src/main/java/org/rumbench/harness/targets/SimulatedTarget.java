@@ -19,13 +19,16 @@ import org.rumbench.engine.Durability;
 import org.rumbench.engine.EngineFactory;
 import org.rumbench.engine.EngineOptions;
 import org.rumbench.harness.plan.Configuration;
+import org.rumbench.harness.plan.DeviceSettings;
 import org.rumbench.runtime.Environment;
 import org.rumbench.runtime.JobHandle;
 import org.rumbench.runtime.sim.SimOptions;
 import org.rumbench.runtime.system.SystemRuntime;
+import org.rumbench.simulation.LinkModel;
 import org.rumbench.simulation.SimCluster;
 import org.rumbench.simulation.scenario.FaultTarget;
 import org.rumbench.simulation.scenario.SimulatedFaults;
+import org.rumbench.storage.sim.SimPageCache;
 import org.rumbench.workload.KeyValueTarget;
 
 /// A simulated cluster as a target: the same nodes and client as in a measured one, over simulated links and disks, in
@@ -36,9 +39,6 @@ import org.rumbench.workload.KeyValueTarget;
 public final class SimulatedTarget implements MeasuredTarget {
   private static final String CLIENT = "client";
   private static final long START_NANOS = 600_000_000_000L;
-
-  /// About what a task of a node costs on a current machine; it also limits how much work fits into a virtual second.
-  private static final long TASK_NANOS = 10_000;
 
   private final VirtualTime time;
   private final SimCluster cluster;
@@ -62,17 +62,26 @@ public final class SimulatedTarget implements MeasuredTarget {
             new ReplicaSpec(factory, options, durability, event -> {}));
     SimOptions costs =
         new SimOptions(
-            settings.intOf("cluster.backgroundThreads"), SystemRuntime.DEFAULT_SLICE_BYTES, TASK_NANOS);
-    SimCluster cluster = new SimCluster(spec.withOptions(costs), id -> {
+            settings.intOf("cluster.backgroundThreads"), SystemRuntime.DEFAULT_SLICE_BYTES,
+            Math.max(1, DeviceSettings.nanos(settings, "cpu.taskMicros")));
+    SimCluster cluster = new SimCluster(spec.withOptions(costs).withLink(link(settings)), id -> {
       events.newLife(SimCluster.owner(id));
       return events.listener(SimCluster.owner(id));
-    });
+    }, DeviceSettings.host(settings));
+    cluster.runtime().enableTimedSlices();
     VirtualTime time = new VirtualTime(cluster.runtime());
     Tracer tracer = isTraced ? cluster.trace() : null;
     cluster.powerOnAll();
     cluster.awaitWhole(START_NANOS);
     ClusterClient client = connect(cluster, time);
     return new SimulatedTarget(time, cluster, events, new ClientPort(client, time.loop(), settings, tracer));
+  }
+
+  private static LinkModel link(Configuration settings) {
+    LinkModel rack = LinkModel.steady();
+    return new LinkModel(DeviceSettings.nanos(settings, "link.latencyMicros"),
+        DeviceSettings.nanos(settings, "link.jitterMicros"), settings.doubleOf("link.slowShare"),
+        Math.round(1e6 * settings.doubleOf("link.slowMillis")), rack.bytesPerSecond(), rack.frameNanos());
   }
 
   private static ClusterClient connect(SimCluster cluster, VirtualTime time) {
@@ -163,9 +172,14 @@ public final class SimulatedTarget implements MeasuredTarget {
     });
   }
 
-  /// A simulated disk has no cache above it.
+  @Override
+  public List<SimPageCache> pageCaches() {
+    return cluster.pageCaches();
+  }
+
   @Override
   public double dropCache() {
+    pageCaches().forEach(SimPageCache::drop);
     return 0;
   }
 

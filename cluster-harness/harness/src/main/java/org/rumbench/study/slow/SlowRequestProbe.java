@@ -24,6 +24,7 @@ final class SlowRequestProbe implements Probe, OperationObserver {
   private final Predicate<String> isSelected;
   private final GcWindows gc;
   private final boolean hasBackgroundEvents;
+  private final boolean hasDevice;
   private final long[] partNanos = new long[LatencyCause.COUNT];
   private final Map<String, Double> observations = new LinkedHashMap<>();
   private TailHistogram histogram = new TailHistogram();
@@ -31,11 +32,14 @@ final class SlowRequestProbe implements Probe, OperationObserver {
   private int tracedPerPeriod = WARM_OPERATIONS;
   private long started;
 
-  SlowRequestProbe(OperationPaths paths, Predicate<String> isSelected, GcWindows gc, boolean hasBackgroundEvents) {
+  SlowRequestProbe(
+      OperationPaths paths, Predicate<String> isSelected, GcWindows gc, boolean hasBackgroundEvents,
+      boolean hasDevice) {
     this.paths = paths;
     this.isSelected = isSelected;
     this.gc = gc;
     this.hasBackgroundEvents = hasBackgroundEvents;
+    this.hasDevice = hasDevice;
   }
 
   @Override
@@ -79,7 +83,9 @@ final class SlowRequestProbe implements Probe, OperationObserver {
   @Override
   public void afterPhase(PhaseResult result) {
     if (selectedPhase != null) {
-      observations.putAll(SlowRequestStudy.observations(selectedPhase, histogram.tail(), hasBackgroundEvents));
+      PhaseTail tail = histogram.tail();
+      tail.meanNanos().keySet().removeIf(cause -> cause.needsDevice() && !hasDevice);
+      observations.putAll(SlowRequestStudy.observations(selectedPhase, tail, hasBackgroundEvents));
       selectedPhase = null;
       tracedPerPeriod = WARM_OPERATIONS;
     }

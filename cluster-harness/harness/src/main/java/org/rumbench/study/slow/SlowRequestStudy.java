@@ -12,6 +12,7 @@ import org.rumbench.analysis.CellSummary;
 import org.rumbench.analysis.StudyView;
 import org.rumbench.cluster.trace.LatencyCause;
 import org.rumbench.harness.plan.Configuration;
+import org.rumbench.harness.plan.DeviceSettings;
 import org.rumbench.harness.plan.Setting;
 import org.rumbench.harness.targets.OperationPaths;
 import org.rumbench.result.Cell;
@@ -73,6 +74,12 @@ public final class SlowRequestStudy implements Study {
       case WRITE_STALL -> "write stall";
       case BACKPRESSURE -> "backpressure";
       case GC_PAUSE -> "GC pause";
+      case BEHIND_COMPACTION -> "behind compaction I/O";
+      case BEHIND_FLUSH -> "behind flush I/O";
+      case BEHIND_VALUE_LOG_GC -> "behind value-log GC I/O";
+      case BEHIND_REPAIR -> "behind repair I/O";
+      case BEHIND_READS -> "behind other reads";
+      case BEHIND_LOG -> "behind log write-back";
       case UNATTRIBUTED -> "unattributed";
     };
     return metric(cause.name().toLowerCase(Locale.ROOT).replace('_', '-'), title, "ms");
@@ -102,7 +109,8 @@ public final class SlowRequestStudy implements Study {
     boolean isAll = settings.text(SETTING).equals("all");
     SlowRequestProbe probe = new SlowRequestProbe(
         paths, phase -> isAll || !settings.text(phase + ".arrival").equals("closed"),
-        new GcWindows(paths.tracer()::nanos, context.time()::totalGcPauseNanos), context.target().account() == null);
+        new GcWindows(paths.tracer()::nanos, context.time()::totalGcPauseNanos), context.target().account() == null,
+        DeviceSettings.isOn(settings));
     context.driver().observe(probe);
     return Optional.of(probe);
   }
@@ -133,7 +141,7 @@ public final class SlowRequestStudy implements Study {
         for (LatencyCause cause : LatencyCause.values()) {
           double nanos = observed.apply("meanNanos." + cause);
           values.add(new MetricValue(in(phase, metric(cause)), nanos / 1e6));
-          meanNanos += nanos;
+          meanNanos += cause.needsDevice() && Double.isNaN(nanos) ? 0 : nanos;
         }
         values.add(new MetricValue(in(phase, MEAN), meanNanos / 1e6));
         values.add(new MetricValue(in(phase, UNATTRIBUTED_SHARE),

@@ -37,6 +37,9 @@ final class SlowRequestView {
       if (!bars.isEmpty()) {
         finding = "Largest part of the slowest 1 % of requests in phase " + phase + ": " + largestParts(bars) + "."
             + summaries.stream().map(summary -> caveats(summary, phase)).collect(Collectors.joining());
+        if (bars.stream().anyMatch(bar -> bar.parts().size() == LatencyCause.COUNT)) {
+          dropEmptyParts(bars); // With a device there are more causes than colours.
+        }
         blocks.add(new StudyView.Stacks(title + ": mean response time by cause", "ms", bars));
       }
       blocks.add(table(title, summaries, phase, Stream.of(SlowRequestStudy.REQUESTS, SlowRequestStudy.MEAN,
@@ -52,6 +55,11 @@ final class SlowRequestView {
             ? "Simulated times are modelled, with no engine CPU time or GC pauses."
             : "Driver queue and event loop time include waiting for a free CPU.")));
     return new StudyView(SlowRequestStudy.NAME, "Why was it slow?", finding, false, blocks);
+  }
+
+  private static void dropEmptyParts(List<StudyView.Bar> bars) {
+    bars.forEach(bar -> bar.parts().keySet()
+        .removeIf(part -> bars.stream().allMatch(other -> other.parts().getOrDefault(part, 0.0) == 0)));
   }
 
   /// The warnings on a design's split, and the requests that it omits, which may well be the slowest.

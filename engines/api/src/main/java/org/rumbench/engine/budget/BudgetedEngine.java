@@ -1,6 +1,7 @@
 package org.rumbench.engine.budget;
 
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.LongUnaryOperator;
 import org.agrona.DirectBuffer;
 import org.jspecify.annotations.Nullable;
 import org.rumbench.engine.Cursor;
@@ -24,12 +25,14 @@ final class BudgetedEngine implements StorageEngine {
 
   private final StorageEngine engine;
   private final CachedStorage storage;
+  private final LongUnaryOperator resize;
   private final long budgetBytes;
   private final AtomicLong bytesSinceResize = new AtomicLong();
 
-  BudgetedEngine(StorageEngine engine, CachedStorage storage, long budgetBytes) {
+  BudgetedEngine(StorageEngine engine, CachedStorage storage, LongUnaryOperator resize, long budgetBytes) {
     this.engine = engine;
     this.storage = storage;
+    this.resize = resize;
     this.budgetBytes = budgetBytes;
     resizeCache(engine.metrics().memory());
   }
@@ -61,7 +64,7 @@ final class BudgetedEngine implements StorageEngine {
   /// Returns the bytes that the cache holds afterwards.
   private long resizeCache(EngineMetrics.Memory own) {
     bytesSinceResize.set(0);
-    return storage.cache().resize(Math.max(0, budgetBytes - own.totalBytes()));
+    return resize.applyAsLong(Math.max(0, budgetBytes - own.totalBytes()));
   }
 
   @Override

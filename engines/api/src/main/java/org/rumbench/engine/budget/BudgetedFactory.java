@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.LongUnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.rumbench.engine.Capability;
 import org.rumbench.engine.DataProfile;
@@ -21,12 +22,20 @@ import org.rumbench.runtime.Step;
 ///
 /// @param design      any design that reads through its storage
 /// @param budgetBytes for all parts of [org.rumbench.engine.EngineMetrics.Memory] together
-public record BudgetedFactory(EngineFactory design, long budgetBytes) implements EngineFactory {
+/// @param pageCache   resizes a cache below the storage that replaces the read cache, and returns its bytes in use;
+///                    null for none
+public record BudgetedFactory(EngineFactory design, long budgetBytes, @Nullable LongUnaryOperator pageCache)
+    implements EngineFactory {
   /// Refuses external engines.
   public BudgetedFactory {
     if (design.isOutside()) {
       throw new IllegalArgumentException(design.name() + " does its own I/O, so a memory budget cannot apply to it");
     }
+  }
+
+  /// Engines with a read cache.
+  public BudgetedFactory(EngineFactory design, long budgetBytes) {
+    this(design, budgetBytes, null);
   }
 
   @Override
@@ -37,8 +46,9 @@ public record BudgetedFactory(EngineFactory design, long budgetBytes) implements
   @Override
   public OpenJob open(EngineContext context) {
     CachedStorage storage = new CachedStorage(context.storage());
-    OpenJob opening =
-        design.open(new EngineContext(context.environment(), storage, context.options(), context.listener()));
+    OpenJob opening = design.open(pageCache != null
+        ? context
+        : new EngineContext(context.environment(), storage, context.options(), context.listener()));
     return new OpenJob() {
       private @Nullable StorageEngine engine;
 
@@ -55,7 +65,8 @@ public record BudgetedFactory(EngineFactory design, long budgetBytes) implements
       @Override
       public synchronized StorageEngine engine() {
         if (engine == null) {
-          engine = new BudgetedEngine(opening.engine(), storage, budgetBytes);
+          engine = new BudgetedEngine(
+              opening.engine(), storage, pageCache != null ? pageCache : storage.cache()::resize, budgetBytes);
         }
         return engine;
       }
