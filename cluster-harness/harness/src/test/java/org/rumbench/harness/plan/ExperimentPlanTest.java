@@ -55,7 +55,7 @@ class ExperimentPlanTest {
   @Test
   void aTargetWhoseModuleIsAbsentIsRefusedWithTheWayToGetIt() {
     refused("designs: [leveled]", Map.of("target", "cassandra"), "target=cassandra needs its module, which is not installed");
-    refused("designs: [leveled]", Map.of("target", "nothing"), "one of engine, embedded, simulated, cassandra");
+    refused("designs: [leveled]", Map.of("target", "nothing"), "one of engine, embedded, processes, simulated, cassandra");
   }
 
   @Test
