@@ -21,4 +21,9 @@ public record RepairConfig(long intervalMillis, long bytesPerSecond, int leaves,
       throw new IllegalArgumentException("repair needs an interval of 0 or more, and a positive rate and listing size");
     }
   }
+
+  /// With another limit on the leaves.
+  public RepairConfig withLeaves(int limit) {
+    return new RepairConfig(intervalMillis, bytesPerSecond, limit, listingBytes);
+  }
 }

@@ -15,6 +15,7 @@ import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.rumbench.cluster.ClusterConfig;
+import org.rumbench.cluster.RepairConfig;
 import org.rumbench.cluster.version.VersionMode;
 import org.rumbench.engine.EngineFactory;
 import org.rumbench.harness.UserException;
@@ -37,6 +38,8 @@ import picocli.CommandLine.Spec;
 final class ClusterCommand implements Callable<Integer> {
   private static final int LEAST_NODES = 3;
   private static final int MOST_NODES = 7;
+  /// Four or eight leaves per partition, so that `merkle` can draw a tree in a few lines.
+  private static final int LEAVES = 2_560;
 
   @Spec
   @SuppressWarnings("NullAway.Init") // picocli sets it before call
@@ -66,6 +69,9 @@ final class ClusterCommand implements Callable<Integer> {
   @SuppressWarnings("NullAway.Init") // it has a default
   private String quorum;
 
+  @Option(names = "--no-hints", description = "Turn hinted handoff off, so that replicas stay stale until a repair.")
+  private boolean hasNoHints;
+
   @Option(names = "--versions", paramLabel = "MODE", defaultValue = "last-write-wins",
       description = "Conflict handling: last-write-wins, vector-clocks or dotted-version-vectors (default: "
           + "${DEFAULT-VALUE}).")
@@ -90,6 +96,9 @@ final class ClusterCommand implements Callable<Integer> {
     if (!quorum.equals("strict") && !quorum.equals("sloppy")) {
       throw new UserException("--quorum " + quorum + ": one of strict, sloppy");
     }
+    if (hasNoHints && quorum.equals("sloppy")) {
+      throw new UserException("--quorum sloppy needs hints; remove --no-hints");
+    }
     VersionMode mode = Stream.of(VersionMode.values()).filter(each -> each.text().equals(versions)).findFirst()
         .orElseThrow(() -> new UserException("--versions " + versions + ": one of "
             + String.join(", ", Stream.of(VersionMode.values()).map(VersionMode::text).toList())));
@@ -98,7 +107,8 @@ final class ClusterCommand implements Callable<Integer> {
     PromptSession session = session();
     ClusterConfig config = ClusterConfig.defaults()
         .withQuorums(replicas, readQuorum, writeQuorum).withSloppyQuorums(quorum.equals("sloppy"))
-        .withVersionMode(mode);
+        .withHints(hasNoHints ? ClusterConfig.Hints.NONE : ClusterConfig.defaults().hints())
+        .withRepair(RepairConfig.DEFAULT.withLeaves(LEAVES)).withVersionMode(mode);
     session.say(String.format(Locale.ROOT, "%d nodes with engine %s are up; N=%d R=%d W=%d, %s quorum%s, seed %d",
         nodes, design.name(), replicas, readQuorum, writeQuorum, quorum, mode.hasSiblings() ? ", " + versions : "", seed));
     return session.run(new Prompt(new StoryCluster(seed, nodes, config, design))) ? 0 : UserException.BAD_INPUT;

@@ -284,4 +284,16 @@ class ClusterCommandTest {
     cluster("--seed 8 --engine bitcask", lines);
     assertThat(told).isNotEqualTo(first);
   }
+
+  @Test
+  void merkleFindsAMissedDeleteAndRepairSendsIt() throws IOException {
+    String script = "put a 1\nput b 2\nkill 2\ndelete a\nrepair\nstart 2\nmerkle 0 2\nrepair\nmerkle 0 2\n";
+
+    assertThat(cluster("--nodes 3 --no-hints", script)).as(told).isZero();
+
+    assertThat(told).containsSubsequence("cannot reach node 2", "the repair is incomplete", "the roots differ in 1",
+        "leaf: differs in a\n", "node 2 pulls from node 0", "receives 1 record", "complete and fsynced",
+        "1 record sent", "no roots differ");
+    assertThat(cluster("--quorum sloppy --no-hints", "")).isEqualTo(2);
+  }
 }

@@ -72,6 +72,9 @@ public final class Prompt {
         new Verb("heal NODE NODE", "heal that partition", words -> cluster.mend(node(words.get(0)), other(words))),
         new Verb("members", "show each node's state and how the others see it", _ -> cluster.members()),
         new Verb("hints", "show pending hints", _ -> cluster.keepers()),
+        new Verb("merkle NODE NODE", "show two nodes' Merkle trees and where they differ", words ->
+            cluster.merkle(node(words.get(0), true), node(Integer.toString(other(words)), true))),
+        new Verb("repair", "run a round of anti-entropy", _ -> cluster.repair()),
         new Verb("wait SECONDS", "advance the clock", words -> cluster.pass(nanos(words.get(0)))),
         new Verb("help", "this list", _ -> help()),
         new Verb("quit", "exit, as end of input does", _ -> List.of()));

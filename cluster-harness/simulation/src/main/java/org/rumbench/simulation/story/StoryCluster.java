@@ -234,6 +234,23 @@ public final class StoryCluster {
     return step(Plain.nodes(List.of(one, other)) + " can reach each other");
   }
 
+  /// Shows the Merkle trees of two running nodes.
+  List<String> merkle(int one, int other) {
+    return new MerkleDrawing(cluster.spec().config(), ring, node(one), node(other)).draw();
+  }
+
+  /// Runs a round of anti-entropy.
+  List<String> repair() {
+    if (IntStream.range(0, nodes()).noneMatch(this::isOn)) {
+      throw new Mistake("no node is running; start one");
+    }
+    long beginNanos = nanos();
+    List<String> lines = RepairNarration.of(cluster.repair());
+    passUntil(beginNanos + STEP_NANOS);
+    lines.addAll(HandbackTale.tell(conversation.take(), beginNanos));
+    return lines;
+  }
+
   /// Lets time pass.
   public List<String> pass(long nanos) {
     return pass(nanos(), nanos, String.format(Locale.ROOT, "%.1f s pass", nanos / 1e9));
