@@ -19,6 +19,7 @@ import org.rumbench.result.Phase;
 /// A stored warning has its scope at the start of its reason. One that names no phase applies to every phase.
 public final class Warnings {
   private static final Pattern PHASE = Pattern.compile("(?:driver \\d+: )?(?:(?:rate|throughput) of )?phase ([^ :]+)");
+  private static final Pattern STUDY = Pattern.compile("study ([a-z0-9-]+):");
   private static final Pattern AMPLIFICATION = Pattern.compile("(?:driver \\d+: )?amplification:");
   /// Keys of the metrics that settle only after the data have been overwritten several times.
   private static final Set<String> NEED_OVERWRITES = Set.of("engine-write", "engine-write-burst", "cluster-write",
@@ -47,6 +48,10 @@ public final class Warnings {
   }
 
   private static boolean affects(Mark mark, Metric metric, @Nullable String phase) {
+    Matcher study = STUDY.matcher(mark.reason());
+    if (mark.kind() == MarkKind.NOT_STEADY && study.lookingAt()) {
+      return metric.key().startsWith(study.group(1) + ".");
+    }
     boolean isOfLoad = Phase.LOAD.equals(phase);
     Matcher named = PHASE.matcher(mark.reason());
     boolean isInScope = phase == null || !named.lookingAt() || named.group(1).equals(phase);

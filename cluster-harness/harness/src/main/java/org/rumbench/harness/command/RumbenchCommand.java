@@ -37,6 +37,7 @@ import picocli.CommandLine.Command;
       ClusterCommand.class,
       RingCommand.class,
       SimCommand.class,
+      CalibrateCommand.class,
       StalenessCommand.class,
       CrashCommand.class,
       DumpCommand.class,

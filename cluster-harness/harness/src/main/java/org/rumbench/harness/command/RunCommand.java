@@ -89,7 +89,7 @@ class RunCommand implements Callable<Integer> {
   }
 
   /// One word for a shell: in quotes if it has blanks or characters that mean something there.
-  private static String typed(String word) {
+  static String typed(String word) {
     return word.matches("[\\w@%+=:,./-]+") ? word : "'" + word.replace("'", "'\\''") + "'";
   }
 

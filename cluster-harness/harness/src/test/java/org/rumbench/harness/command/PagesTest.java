@@ -34,9 +34,10 @@ import picocli.CommandLine;
 class PagesTest {
   private static final Path HOME = Path.of("../..");
   private static final Pattern LINK = Pattern.compile("]\\(([^)#:]*)(?:#([^)]+))?\\)");
-  private static final Pattern FILE = Pattern.compile("```[a-z]*\n(?:# (\\S+\\.properties)\n|(?=question:))(.*?)```", Pattern.DOTALL);
+  private static final Pattern FILE = Pattern.compile("```[a-z]*\n(?:# (\\S+\\.(?:properties|args))\n|(?=question:))(.*?)```", Pattern.DOTALL);
   private static final Pattern INLINE = Pattern.compile("`(\\./rumbench [^`]+)`");
-  private static final Set<String> READ_ONLY = Set.of("cluster", "flame", "micro", "staleness", "ycsb", "merge");
+  private static final Set<String> READ_ONLY =
+      Set.of("calibrate", "cluster", "flame", "micro", "staleness", "ycsb", "merge");
   private static final Path STORE = HOME.resolve("engines/lsm/src/test/resources/golden/leveled/v3.zip");
 
   @TempDir
@@ -106,6 +107,7 @@ class PagesTest {
   private List<String> arguments(String line) throws IOException {
     List<String> words = new ArrayList<>(Arrays.asList(line.replaceFirst("\\s+#.*", "").split("\\s+", -1)));
     words.removeFirst();
+    words.replaceAll(word -> word.startsWith("@") ? "@" + directory.resolve(word.substring(1)) : word);
     String verb = words.getFirst();
     if (words.size() == 1 && !Set.of("engines", "experiments", "settings", "leftovers", "report").contains(verb)) {
       return List.of("help", verb); // The text only mentions the command.
