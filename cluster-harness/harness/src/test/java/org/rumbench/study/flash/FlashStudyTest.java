@@ -11,7 +11,9 @@ import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -25,6 +27,7 @@ import org.rumbench.harness.run.ExperimentRun;
 import org.rumbench.result.Cell;
 import org.rumbench.result.MarkKind;
 import org.rumbench.result.MetricSpec;
+import org.rumbench.result.MetricValue;
 import org.rumbench.result.RunRecord;
 import org.rumbench.result.RunStore;
 import org.rumbench.storage.flash.FlashVolume;
@@ -64,6 +67,10 @@ class FlashStudyTest {
     RunRecord run = RunStore.load(directory.resolve(name)).record();
     assertThat(Studies.verify(run)).isEmpty();
     return run.cells().getFirst();
+  }
+
+  private static List<MetricValue> metrics(Cell cell) {
+    return Objects.requireNonNull(cell.studyResults().get(FlashStudy.NAME)).metrics();
   }
 
   private static double value(Cell cell, MetricSpec metric) {
@@ -110,8 +117,7 @@ class FlashStudyTest {
 
     Cell single = run("one", Map.of("flash.allocator", "first-fit", "flash.trim", "false", "flash.streams", "false"), 0);
 
-    assertThat(single.studyResults().get("flash").metrics()).hasSize(9)
-        .isSubsetOf(cell.studyResults().get("flash").metrics());
+    assertThat(metrics(single)).hasSize(9).isSubsetOf(metrics(cell));
     assertThat(directory.resolve("one/report.html")).content().contains("File-system allocator: first-fit.");
   }
 
