@@ -70,7 +70,7 @@ class PeerTest {
     cluster.runtime.runFor(2 * SECOND);
     assertThat(empty.state()).isEqualTo(NodeState.FAILED);
     assertThat(empty.failure()).hasMessageMatching(
-        "node 1 starts with an older or empty directory: node [02] has met it with a later one; start it with that");
+        "node 1 starts with an older or empty directory: node [02] has met it with a later one; start it with that.*");
     assertThat(cluster.get("key").value()).isEqualTo("value");
   }
 

@@ -4,17 +4,23 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.IntFunction;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.rumbench.cluster.ClusterConfig;
 import org.rumbench.cluster.antientropy.RepairReport;
 import org.rumbench.cluster.membership.ClusterView;
-import org.rumbench.cluster.membership.Member;
 import org.rumbench.cluster.membership.NodeAddress;
+import org.rumbench.cluster.membership.Site;
 import org.rumbench.cluster.net.Network;
+import org.rumbench.cluster.node.ChangeTracker;
+import org.rumbench.cluster.node.MembershipChange;
 import org.rumbench.cluster.node.Node;
 import org.rumbench.cluster.node.NodeState;
 import org.rumbench.cluster.replica.Lanes;
 import org.rumbench.cluster.replica.ReplicaSpec;
+import org.rumbench.cluster.topology.ChangeRequest;
+import org.rumbench.cluster.topology.Layout;
 import org.rumbench.cluster.trace.ThreadTimeline;
 import org.rumbench.cluster.trace.TraceEndpoint;
 import org.rumbench.cluster.trace.Tracer;
@@ -88,7 +94,14 @@ public final class SimCluster {
   /// One node's place: its disk, and the node's present life if the power is on.
   private static final class Place {
     final String owner;
-    final SimDisk disk;
+    SimDisk disk;
+    Site site = Site.DEFAULT;
+    /// Its join, if it is not one of the first members.
+    @Nullable MembershipChange join;
+    int replacedId = Layout.NOBODY;
+    List<Integer> seedIds = List.of();
+    /// The changes that its present life was asked for.
+    final List<MembershipChange> asked = new ArrayList<>();
     @Nullable Node node;
     @Nullable TraceEndpoint tracing;
 
@@ -101,7 +114,7 @@ public final class SimCluster {
   private final Spec spec;
   private final SimRuntime runtime;
   private final SimNetwork network;
-  private final ClusterView view;
+  private @Nullable ChangeTracker tracker;
   private final List<Place> places = new ArrayList<>();
   private final IntFunction<ReplicaSpec> replicas;
   private final @Nullable HostModel host;
@@ -136,13 +149,34 @@ public final class SimCluster {
     this.replicas = replicas;
     this.runtime = new SimRuntime(spec.seed(), spec.options());
     this.network = new SimNetwork(runtime, spec.link());
-    List<Member> members = new ArrayList<>();
     for (int id = 0; id < spec.nodes(); id++) {
-      String owner = owner(id);
-      members.add(Member.of(id, new NodeAddress(owner, PORT)));
-      places.add(new Place(owner, new SimDisk(runtime, owner, spec.disk(), host)));
+      places.add(new Place(owner(id), newDisk(id)));
     }
-    this.view = new ClusterView(1, members);
+  }
+
+  private SimDisk newDisk(int id) {
+    return new SimDisk(runtime, owner(id), spec.disk(), host);
+  }
+
+  private static NodeAddress addressOf(int id) {
+    return new NodeAddress(owner(id), PORT);
+  }
+
+  private ClusterView viewOf(IntStream ids) {
+    return new ClusterView(1, ids.mapToObj(id -> places.get(id).site.member(id, addressOf(id))).toList());
+  }
+
+  private ChangeTracker tracker() {
+    if (tracker == null) {
+      tracker = new ChangeTracker(Layout.initial(spec.config(), viewOf(IntStream.range(0, spec.nodes()))));
+    }
+    return tracker;
+  }
+
+  /// Sets rack, data centre and weight of the first members; call it before any is switched on.
+  public void setSites(IntFunction<Site> sites) {
+    IntStream.range(0, spec.nodes()).forEach(id -> places.get(id).site = sites.apply(id));
+    tracker = null;
   }
 
   /// The owner's name of a node.
@@ -165,9 +199,95 @@ public final class SimCluster {
     return network;
   }
 
-  /// Its members.
+  /// Its present members.
   public ClusterView view() {
-    return view;
+    return layout().view();
+  }
+
+  /// The newest view that any node has had, with its partition tables.
+  public Layout layout() {
+    return tracker().layout();
+  }
+
+  /// Whether a membership change is in progress or waiting.
+  public boolean isChanging() {
+    return tracker().isChanging();
+  }
+
+  /// The id that the next node gets.
+  public int idBound() {
+    return places.size();
+  }
+
+  /// Switches on a node that joins. Like the other changes it returns at once, and throws [IllegalArgumentException]
+  /// with one line if the change is impossible.
+  public MembershipChange join() {
+    return join(Site.DEFAULT);
+  }
+
+  /// As [#join()], at a site.
+  public MembershipChange join(Site site) {
+    return join(site, Layout.NOBODY, List.of());
+  }
+
+  /// As [#join(Site)], in place of a stopped node unless `replacedId` is -1. The node calls `seedIds` first.
+  public MembershipChange join(Site site, int replacedId, List<Integer> seedIds) {
+    int id = places.size();
+    MembershipChange change = tracker().expect(ChangeRequest.join(site.member(id, addressOf(id)), 0, replacedId));
+    Place place = new Place(owner(id), newDisk(id));
+    place.site = site;
+    place.join = change;
+    place.replacedId = replacedId;
+    place.seedIds = seedIds;
+    places.add(place);
+    powerOn(id);
+    return change;
+  }
+
+  /// Kills a node if it is on, and has a new one at its site take over its partitions.
+  public MembershipChange replace(int id) {
+    MembershipChange change = join(Site.of(view().member(id)), id, List.of());
+    if (node(id) != null) {
+      kill(id);
+    }
+    return change;
+  }
+
+  /// Has a node hand its partitions to the others and stop.
+  public MembershipChange leave(int id) {
+    return change(ChangeRequest.leave(id));
+  }
+
+  /// Declares a stopped node lost; the others take over its partitions.
+  public MembershipChange remove(int id) {
+    return change(ChangeRequest.remove(id));
+  }
+
+  /// Aborts the change in progress.
+  public MembershipChange abort() {
+    return change(ChangeRequest.abort());
+  }
+
+  private MembershipChange change(ChangeRequest request) {
+    return change(tracker().memberToAsk(request, this::serves), request);
+  }
+
+  /// Asks a running node for a leave, a removal or an abort.
+  public MembershipChange change(int viaId, ChangeRequest request) {
+    Node node = Objects.requireNonNull(node(viaId), () -> owner(viaId) + " is off");
+    MembershipChange change = tracker().expect(request);
+    places.get(viaId).asked.add(change);
+    runtime.deliver(
+        owner(viaId), 0, "change", () -> node.change(request).onDone(cause -> tracker().onOutcome(change, cause)));
+    return change;
+  }
+
+  /// Kills a node if it is on, and gives it an empty disk.
+  public void loseDisk(int id) {
+    if (places.get(id).node != null) {
+      kill(id);
+    }
+    places.get(id).disk = newDisk(id);
   }
 
   /// What it was made from.
@@ -184,8 +304,10 @@ public final class SimCluster {
   /// Switches one node on. It starts serving some time later.
   public void powerOn(int id) {
     Place place = places.get(id);
-    if (place.node != null) {
+    if (node(id) != null) {
       throw new IllegalStateException(place.owner + " is on");
+    } else if (place.node != null) {
+      return; // It was removed.
     }
     Environment environment = runtime.environment(place.owner);
     ThreadTimeline loop = tracer == null ? null : tracer.newTimeline();
@@ -193,8 +315,16 @@ public final class SimCluster {
     Storage storage = place.disk.open(environment);
     int laneCount = spec.config().threads().storageThreads();
     Lanes lanes = laneCount == 0 ? Lanes.inline() : new SimLanes(runtime, place.owner, laneCount);
+    MembershipChange join = place.join;
+    ClusterView view = viewOf(join == null ? IntStream.range(0, spec.nodes()) : IntStream.of(id));
     Node node = new Node(id, spec.config(), view, environment, endpoint, storage, replicaOf(id), lanes);
     place.node = node;
+    tracker().watch(node);
+    if (join != null) {
+      node.joinThrough(Stream.concat(place.seedIds.stream(), layout().voters().stream())
+          .filter(seed -> seed != id && seed != place.replacedId).map(SimCluster::addressOf).toList(), place.replacedId);
+      node.joined().onDone(cause -> tracker().onOutcome(join, cause));
+    }
     if (tracer != null && loop != null) {
       place.tracing = tracer.addNode(id, loop);
       node.trace(place.tracing);
@@ -220,9 +350,7 @@ public final class SimCluster {
 
   /// Switches all nodes on.
   public void powerOnAll() {
-    for (int id = 0; id < spec.nodes(); id++) {
-      powerOn(id);
-    }
+    layout().activeIds().forEach(this::powerOn);
   }
 
   /// Cuts one node's power: everything in memory is lost, and so may be what its disk had not synced.
@@ -248,6 +376,8 @@ public final class SimCluster {
       throw new IllegalStateException(place.owner + " is off");
     }
     place.node = null;
+    place.asked.forEach(change -> tracker().onOutcome(change, new IllegalStateException("node " + id + " stopped")));
+    place.asked.clear();
     if (place.tracing != null) {
       place.tracing.close();
     }
@@ -269,14 +399,20 @@ public final class SimCluster {
     places.get(id).disk.setFull(isFull);
   }
 
-  /// The node with the given id; null if its power is off.
+  /// The node with the given id; null if its power is off or it has been removed.
   public @Nullable Node node(int id) {
-    return places.get(id).node;
+    Node node = places.get(id).node;
+    return node == null || node.removed().isDone() ? null : node;
+  }
+
+  private boolean serves(int id) {
+    Node node = node(id);
+    return node != null && node.state() == NodeState.SERVING;
   }
 
   /// Has the first running node lead a round of anti-entropy, and runs the simulation until it has ended.
   public RepairReport repair() {
-    Node leader = places.stream().map(place -> place.node).filter(Objects::nonNull).findFirst()
+    Node leader = layout().activeIds().stream().map(this::node).filter(Objects::nonNull).findFirst()
         .orElseThrow(() -> new IllegalStateException("no node is running"));
     List<RepairReport> reports = new ArrayList<>();
     runtime.deliver(owner(leader.id()), 0, "repair", () -> leader.antiEntropy().repair(reports::add));
@@ -286,17 +422,13 @@ public final class SimCluster {
     return reports.getFirst();
   }
 
-  /// Whether every node serves and sees all others serve.
+  /// Whether every member serves, has the newest view and sees all others serve.
   public boolean isWhole() {
-    for (Place place : places) {
-      Node node = place.node;
-      if (node == null || node.state() != NodeState.SERVING) {
+    List<Integer> members = layout().activeIds();
+    for (int id : members) {
+      Node node = node(id);
+      if (node == null || node.topology().epoch() != layout().epoch() || !members.stream().allMatch(node::isLive)) {
         return false;
-      }
-      for (int other = 0; other < spec.nodes(); other++) {
-        if (!node.isLive(other)) {
-          return false;
-        }
       }
     }
     return true;

@@ -17,7 +17,8 @@ import org.rumbench.cluster.message.Message;
 import org.rumbench.cluster.message.Outcome;
 import org.rumbench.cluster.net.Network;
 import org.rumbench.cluster.ring.KeyHash;
-import org.rumbench.cluster.ring.Ring;
+import org.rumbench.cluster.topology.Layout;
+import org.rumbench.cluster.topology.Topology;
 import org.rumbench.cluster.version.DottedVersions;
 import org.rumbench.cluster.version.HybridTime;
 import org.rumbench.cluster.version.VectorClock;
@@ -43,9 +44,8 @@ public final class ClusterClient implements AutoCloseable {
   private static final long SLACK_NANOS = 100_000_000;
 
   private final ClusterConfig config;
-  private final ClusterView view;
+  private final Topology topology;
   private final Environment environment;
-  private final Ring ring;
   private final HybridTime time;
   private final WriteVersions versions;
   private final RandomStream nonces;
@@ -75,15 +75,16 @@ public final class ClusterClient implements AutoCloseable {
   /// As the other, with a tag. Clients with tags of their own never make equal versions.
   public ClusterClient(ClusterConfig config, ClusterView view, Environment environment, Network network, int tag) {
     this.config = config;
-    this.view = view;
+    this.topology = new Topology(Layout.unknown(config, view));
     this.environment = environment;
-    this.ring = Ring.of(view, config.virtualNodes(), config.quorums().replicas());
     this.time = new HybridTime(environment.clock(), tag);
     this.versions = new WriteVersions(environment.clock(), time);
     this.nonces = environment.entropy().stream("nonces of " + tag);
     this.table = new FlightTable<>(environment, config.limits().maxRequestsInFlight(), new TimeEvents());
     this.timeoutNanos = config.limits().requestTimeoutMillis() * 1_250_000L + SLACK_NANOS;
-    this.nodes = new NodeConnections(config, view, environment, network, new NodeEvents());
+    this.nodes = new NodeConnections(config, view, topology, environment, network, new NodeEvents());
+    // Places shift with the members.
+    topology.onChange(() -> table.forEach(operation -> operation.tried = 0));
     nodes.begin();
   }
 
@@ -94,7 +95,7 @@ public final class ClusterClient implements AutoCloseable {
 
   /// Whether all nodes are connected and serving.
   public boolean isConnected() {
-    return nodes.liveCount() == view.size();
+    return nodes.liveCount() == topology.layout().activeIds().size();
   }
 
   /// Sends the operation; call it on the client's loop. `listener` is called with the outcome on that loop, never
@@ -153,6 +154,8 @@ public final class ClusterClient implements AutoCloseable {
       operation.text = "STRONG needs strict quorums and last-write-wins";
     } else if (operation.session != null && (hasSiblings || config.quorums().isSloppy())) {
       operation.text = "a session needs strict quorums and last-write-wins";
+    } else {
+      operation.text = nodes.conflict(operation.level != null);
     }
     return !operation.text.isEmpty();
   }
@@ -170,7 +173,7 @@ public final class ClusterClient implements AutoCloseable {
   }
 
   private void send(ClientOperation operation, int place) {
-    operation.coordinator = view.members().get(place).id();
+    operation.coordinator = topology.view().members().get(place).id();
     operation.tried |= 1L << place;
     operation.traceSend();
     nodes.send(operation.coordinator, encode(operation));
@@ -196,22 +199,22 @@ public final class ClusterClient implements AutoCloseable {
   /// The place in the view of a live node that has not been asked yet; -1 if there is none.
   private int choose(ClientOperation operation) {
     if (operation.via >= 0) {
-      int place = view.placeOf(operation.via);
+      int place = topology.view().placeOf(operation.via);
       return isWorthAsking(operation, place) ? place : -1;
     }
     turn++;
     if (config.coordinatorChoice() == CoordinatorChoice.REPLICA && operation.kind != ClientOperation.Kind.SCAN) {
       long hash = KeyHash.of(operation.key.buffer(), operation.key.offset(), operation.key.length());
-      int[] replicas = ring.preferences(ring.partitionOf(hash));
+      int[] replicas = topology.ring().preferences(topology.ring().partitionOf(hash));
       for (int i = 0; i < replicas.length; i++) {
-        int place = view.placeOf(replicas[Math.floorMod(turn + i, replicas.length)]);
+        int place = topology.view().placeOf(replicas[Math.floorMod(turn + i, replicas.length)]);
         if (isWorthAsking(operation, place)) {
           return place;
         }
       }
     }
-    for (int i = 0; i < view.size(); i++) {
-      int place = Math.floorMod(turn + i, view.size());
+    for (int i = 0; i < topology.view().size(); i++) {
+      int place = Math.floorMod(turn + i, topology.view().size());
       if (isWorthAsking(operation, place)) {
         return place;
       }
@@ -221,7 +224,11 @@ public final class ClusterClient implements AutoCloseable {
 
   /// In views of more than 64 members several share a bit, and at most one of them is asked.
   private boolean isWorthAsking(ClientOperation operation, int place) {
-    return (operation.tried & 1L << place) == 0 && nodes.isLive(view.members().get(place).id());
+    if (place < 0 || (operation.tried & 1L << place) != 0) {
+      return false;
+    }
+    int nodeId = topology.view().members().get(place).id();
+    return nodes.isLive(nodeId) && !topology.layout().isInTransit(nodeId);
   }
 
   private Message encode(ClientOperation operation) {

@@ -7,6 +7,7 @@ import org.rumbench.cluster.detector.FailureDetector;
 import org.rumbench.cluster.membership.ClusterView;
 import org.rumbench.cluster.membership.Member;
 import org.rumbench.cluster.message.Hello;
+import org.rumbench.cluster.message.MembershipMessage;
 import org.rumbench.cluster.message.Message;
 import org.rumbench.cluster.message.MessageReader;
 import org.rumbench.cluster.message.MessageWriter;
@@ -15,6 +16,9 @@ import org.rumbench.cluster.net.Connection;
 import org.rumbench.cluster.net.Dialler;
 import org.rumbench.cluster.net.FrameHandler;
 import org.rumbench.cluster.net.Network;
+import org.rumbench.cluster.topology.Layout;
+import org.rumbench.cluster.topology.LayoutCodec;
+import org.rumbench.cluster.topology.Topology;
 import org.rumbench.runtime.Environment;
 
 /// A client's connections, one to each node, dialled again after a pause when they break; and which nodes give signs of
@@ -32,7 +36,8 @@ final class NodeConnections implements FrameHandler {
   }
 
   private final ClusterConfig config;
-  private final ClusterView view;
+  private final ClusterView given;
+  private final Topology topology;
   private final Environment environment;
   private final Listener listener;
   private final Dialler dialler;
@@ -44,18 +49,21 @@ final class NodeConnections implements FrameHandler {
   private final boolean[] isServing;
   /// By node, 1 plus the heartbeats since the first request after its last reply; 0 without such a request.
   private final int[] waitingTicks;
+  private @Nullable Layout heard;
   private boolean isClosed;
 
   NodeConnections(
-      ClusterConfig config, ClusterView view, Environment environment, Network network, Listener listener) {
+      ClusterConfig config, ClusterView given, Topology topology, Environment environment, Network network,
+      Listener listener) {
     this.config = config;
-    this.view = view;
+    this.given = given;
+    this.topology = topology;
     this.environment = environment;
     this.listener = listener;
-    this.dialler = new Dialler(view, environment, network, this);
-    this.detector = new FailureDetector(view.idBound(), environment.clock().nanos());
-    this.connections = new @Nullable Connection[view.idBound()];
-    this.isServing = new boolean[view.idBound()];
+    this.dialler = new Dialler(topology, environment, network, this);
+    this.detector = new FailureDetector(Topology.ID_BOUND, environment.clock().nanos());
+    this.connections = new @Nullable Connection[Topology.ID_BOUND];
+    this.isServing = new boolean[Topology.ID_BOUND];
     this.waitingTicks = new int[isServing.length];
     hello.clusterName.wrapText(config.name());
     hello.secret.wrapText(config.secret());
@@ -63,7 +71,7 @@ final class NodeConnections implements FrameHandler {
   }
 
   void begin() {
-    view.members().forEach(dialler::dial);
+    dialler.dialNew(Topology.ID_BOUND);
     tick();
   }
 
@@ -81,7 +89,7 @@ final class NodeConnections implements FrameHandler {
   private void closeUnresponsive() {
     long limitNanos = Math.max(config.limits().requestTimeoutMillis() * 1_000_000L, FailureDetector.SILENCE_NANOS);
     long limitTicks = Math.ceilDiv(limitNanos, FailureDetector.HEARTBEAT_NANOS) + 2;
-    for (int id = 0; id < connections.length; id++) {
+    for (int id = 0; id < topology.view().idBound(); id++) {
       Connection connection = connections[id];
       if (connection != null && waitingTicks[id] > 0 && !detector.isSilent(id) && ++waitingTicks[id] > limitTicks) {
         connection.close();
@@ -103,7 +111,7 @@ final class NodeConnections implements FrameHandler {
 
   int liveCount() {
     int count = 0;
-    for (Member member : view.members()) {
+    for (Member member : topology.view().members()) {
       if (isLive(member.id())) {
         count++;
       }
@@ -148,6 +156,7 @@ final class NodeConnections implements FrameHandler {
     detector.heard(nodeId);
     switch (message) {
       case Hello greeting -> greeted(connection, nodeId, greeting);
+      case MembershipMessage view -> follow(LayoutCodec.decode(view.payload));
       case NodeStatus status -> {
         isServing[nodeId] = status.isServing;
         listener.onVersion(status.newestVersion);
@@ -157,6 +166,27 @@ final class NodeConnections implements FrameHandler {
         listener.onMessage(nodeId, message);
       }
     }
+  }
+
+  /// Takes a node's view. A client that was given some members of an epoch keeps to these during that epoch.
+  private void follow(@Nullable Layout layout) {
+    if (layout == null || (heard != null && layout.clusterId() != heard.clusterId())) {
+      return;
+    }
+    heard = layout;
+    boolean isPinned = layout.epoch() == given.epoch() && given.size() < layout.view().size();
+    if (!isPinned && layout.epoch() >= topology.epoch() && !layout.view().equals(topology.view())) {
+      topology.set(layout.withAddresses(
+          topology.view().members().stream().filter(member -> isLive(member.id())).toList()));
+      dialler.dialNew(Topology.ID_BOUND);
+    }
+  }
+
+  /// One line if the client's settings would misread the cluster's values, or miscount a level; otherwise empty.
+  String conflict(boolean hasLevel) {
+    return heard != null && (heard.versionMode() != config.versionMode() || (hasLevel && topology.epoch() > 0))
+        ? heard.conflictWith(config)
+        : "";
   }
 
   private void greeted(Connection connection, int nodeId, Hello greeting) {
@@ -184,7 +214,7 @@ final class NodeConnections implements FrameHandler {
       detector.forget(nodeId);
       listener.onGone(nodeId, "connection to node " + nodeId + " lost");
     }
-    dialler.dialLater(view.member(nodeId));
+    dialler.dialLater(nodeId);
   }
 
   void close() {

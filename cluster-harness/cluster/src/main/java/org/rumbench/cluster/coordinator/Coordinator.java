@@ -44,6 +44,7 @@ public final class Coordinator {
   private final Hints hints;
   private final Scans scans;
   private @Nullable TraceEndpoint tracing;
+  private boolean isInTransit;
 
   /// A coordinator without requests; `versions` are the node's, and `hintStorage` keeps the writes that other nodes
   /// miss.
@@ -52,6 +53,8 @@ public final class Coordinator {
       Storage hintStorage) {
     this.peers = peers;
     this.topology = topology;
+    topology.onChange(() ->
+        isInTransit = topology.layout().isInTransit(peers.localId()) || topology.layout().isGone(peers.localId()));
     answering = new Answering(config.versionMode());
     table = new FlightTable<>(environment, config.limits().maxRequestsInFlight(), new TimeEvents());
     long heartbeats = config.limits().requestTimeoutMillis() * 1_000_000L / FailureDetector.HEARTBEAT_NANOS;
@@ -121,7 +124,7 @@ public final class Coordinator {
   }
 
   private boolean isServing() {
-    return peers.isLive(peers.localId()) && !topology.layout().isInTransit(peers.localId());
+    return peers.isLive(peers.localId()) && !isInTransit;
   }
 
   private String notServing() {

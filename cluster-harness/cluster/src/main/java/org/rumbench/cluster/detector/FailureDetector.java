@@ -18,6 +18,8 @@ public final class FailureDetector {
   private final boolean[] isWatched;
   private final boolean[] isSilent;
   private final long[] heardNanos;
+  /// One more than the highest id that was ever watched.
+  private int usedIds;
   private long tickNanos;
 
   /// A detector for nodes with ids below `idBound`, none of them watched yet; `now` is the owner's monotonic time.
@@ -31,6 +33,7 @@ public final class FailureDetector {
 
   /// Starts to watch a node, which is now connected.
   public void watch(int nodeId) {
+    usedIds = Math.max(usedIds, nodeId + 1);
     isWatched[nodeId] = true;
     hasSpoken[nodeId] = true;
     isSilent[nodeId] = false;
@@ -62,7 +65,7 @@ public final class FailureDetector {
     long lateNanos = now - tickNanos - HEARTBEAT_NANOS;
     long excusedNanos = lateNanos > HEARTBEAT_NANOS ? lateNanos : 0;
     tickNanos = now;
-    for (int nodeId = 0; nodeId < isWatched.length; nodeId++) {
+    for (int nodeId = 0; nodeId < usedIds; nodeId++) {
       heardNanos[nodeId] = hasSpoken[nodeId] ? now : heardNanos[nodeId] + excusedNanos;
       hasSpoken[nodeId] = false;
       if (isWatched[nodeId] && !isSilent[nodeId] && now - heardNanos[nodeId] >= SILENCE_NANOS) {

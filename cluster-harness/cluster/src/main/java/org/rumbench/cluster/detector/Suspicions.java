@@ -1,5 +1,6 @@
 package org.rumbench.cluster.detector;
 
+import java.util.Arrays;
 import java.util.BitSet;
 import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
@@ -14,21 +15,29 @@ import org.rumbench.cluster.membership.Member;
 /// one rack may be behind the same broken switch. One owner.
 public final class Suspicions {
   private final int localId;
-  private final ClusterView view;
+  private ClusterView view;
   /// By observer: the nodes that it does not reach.
-  private final BitSet[] unreached;
-  private final Health[] healths;
+  private BitSet[] unreached = {};
+  private Health[] healths = {};
 
   /// For the observer `localId`, which reaches every node so far.
   public Suspicions(int localId, ClusterView view) {
     this.localId = localId;
     this.view = view;
-    this.unreached = new BitSet[view.idBound()];
-    this.healths = new Health[view.idBound()];
-    for (int id = 0; id < unreached.length; id++) {
+    setView(view);
+  }
+
+  /// Takes other members, among which this observer is; it reaches the new ones so far.
+  public void setView(ClusterView members) {
+    view = members;
+    int known = unreached.length;
+    unreached = Arrays.copyOf(unreached, Math.max(known, view.idBound()));
+    healths = Arrays.copyOf(healths, unreached.length);
+    for (int id = known; id < unreached.length; id++) {
       unreached[id] = new BitSet();
       healths[id] = Health.UP;
     }
+    judge();
   }
 
   /// Records whether this observer reaches a node now. Returns whether its view of any node has changed.
@@ -67,7 +76,7 @@ public final class Suspicions {
 
   /// This observer's view of a node.
   public Health health(int nodeId) {
-    return healths[nodeId];
+    return nodeId < healths.length ? healths[nodeId] : Health.UP;
   }
 
   private boolean judge() {

@@ -19,6 +19,12 @@ public final class Hello implements Message {
   public long life;
   /// The latest life of the receiver that the sender has met; 0 for none.
   public long receiverLife;
+  /// The node that the sender, a node, expects at the other end.
+  public int receiverId;
+  /// A hash of the version mode and first partition table of the sender, a node; it covers N and Q.
+  public long clusterId;
+  /// The epoch of the sender's view; 0 for a client.
+  public int epoch;
 
   @Override
   public int type() {
@@ -39,6 +45,9 @@ public final class Hello implements Message {
     out.putLong(newestVersion);
     out.putLong(life);
     out.putLong(receiverLife);
+    out.putInt(receiverId);
+    out.putLong(clusterId);
+    out.putInt(epoch);
     out.putBytes(clusterName);
     out.putBytes(secret);
   }
@@ -53,6 +62,9 @@ public final class Hello implements Message {
     newestVersion = in.getLong();
     life = in.getLong();
     receiverLife = in.getLong();
+    receiverId = in.getCount();
+    clusterId = in.getLong();
+    epoch = in.getCount();
     in.getBytes(clusterName, 0, 255);
     in.getBytes(secret, 0, 255);
   }

@@ -5,7 +5,7 @@ package org.rumbench.cluster.message;
 /// [ByteRegion] fields refer to bytes elsewhere: the sender's buffers until it is encoded, the frame after it is decoded.
 public sealed interface Message
     permits Hello, NodeStatus, ClientRead, ClientWrite, ClientScan, ClientAnswer, ClientPage, ReplicaRead,
-        ReplicaWrite, ReplicaScan, ReplicaValue, ReplicaAck, ReplicaPage, RepairMessage {
+        ReplicaWrite, ReplicaScan, ReplicaValue, ReplicaAck, ReplicaPage, MembershipMessage, RepairMessage {
   /// Longest key on the wire, in bytes.
   int MAX_KEY_BYTES = 64 * 1024 - 1;
   /// Longest value, page or text on the wire, in bytes.

@@ -38,6 +38,7 @@ public final class MessageReader {
     return switch (type) {
       case MessageType.HELLO -> hello;
       case MessageType.NODE_STATUS -> nodeStatus;
+      case MessageType.MEMBERSHIP -> new MembershipMessage();
       case MessageType.CLIENT_READ -> clientRead;
       case MessageType.CLIENT_WRITE -> clientWrite;
       case MessageType.CLIENT_SCAN -> clientScan;

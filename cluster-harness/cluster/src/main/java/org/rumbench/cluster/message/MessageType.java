@@ -7,12 +7,12 @@ package org.rumbench.cluster.message;
 /// | codes      | family                                                  |
 /// |------------|---------------------------------------------------------|
 /// | 1 to 15    | connection: handshake, node state                       |
-/// | 16 to 31   | reserved: membership gossip                             |
+/// | 16 to 31   | membership                                              |
 /// | 32 to 63   | client and coordinator                                  |
 /// | 64 to 95   | coordinator and replica                                 |
 /// | 96 to 111  | reserved: hints                                         |
 /// | 112 to 127 | Merkle trees and repair                                 |
-/// | 128 to 143 | reserved: moving ranges                                 |
+/// | 128 to 143 | reserved                                                |
 public final class MessageType {
   /// First field of the handshake: `RMBQ`.
   public static final int MAGIC = 0x51424d52;
@@ -23,6 +23,8 @@ public final class MessageType {
   public static final int HELLO = 1;
   /// [NodeStatus].
   public static final int NODE_STATUS = 2;
+  /// [MembershipMessage].
+  public static final int MEMBERSHIP = 18;
   /// [ClientRead].
   public static final int CLIENT_READ = 32;
   /// [ClientWrite].

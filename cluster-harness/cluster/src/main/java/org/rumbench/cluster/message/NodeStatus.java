@@ -9,6 +9,8 @@ public final class NodeStatus implements Message {
   public boolean isServing;
   /// The newest version that the sender knows; 0 for none.
   public long newestVersion;
+  /// The epoch of the sender's view.
+  public int epoch;
   /// How many it has sent in this life.
   public int heartbeat;
   /// Whom it does not reach: a bit for each node id, the lowest first; empty when it reaches everybody.
@@ -28,6 +30,7 @@ public final class NodeStatus implements Message {
   public void encode(WireWriter out) {
     out.putByte(isServing ? 1 : 0);
     out.putLong(newestVersion);
+    out.putInt(epoch);
     out.putInt(heartbeat);
     out.putBytes(unreached);
   }
@@ -36,6 +39,7 @@ public final class NodeStatus implements Message {
   public void decode(WireReader in) {
     isServing = in.getCode(1) == 1;
     newestVersion = in.getLong();
+    epoch = in.getCount();
     heartbeat = in.getCount();
     in.getBytes(unreached, 0, (Member.MAX_ID + Byte.SIZE) / Byte.SIZE);
   }

@@ -4,7 +4,7 @@ package org.rumbench.cluster.message;
 public final class ReplicaScan implements Message {
   /// Chosen by the asker, returned in the answer.
   public long requestId;
-  /// The epoch of the view that chose this replica; 0 for a request that is not fenced.
+  /// The epoch of the view that chose this replica.
   public int epoch;
   /// Time the asker still waits; work not begun by then is not begun.
   public int budgetMillis;

@@ -13,7 +13,7 @@ public final class ReplicaWrite implements Message {
 
   /// Chosen by the asker, returned in the answer.
   public long requestId;
-  /// The epoch of the view that chose this replica; 0 for a request that is not fenced.
+  /// The epoch of the view that chose this replica.
   public int epoch;
   /// The ring's partition of the key.
   public int partition;

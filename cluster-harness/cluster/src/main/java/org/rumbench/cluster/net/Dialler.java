@@ -1,7 +1,8 @@
 package org.rumbench.cluster.net;
 
-import org.rumbench.cluster.membership.ClusterView;
+import java.util.BitSet;
 import org.rumbench.cluster.membership.Member;
+import org.rumbench.cluster.topology.Topology;
 import org.rumbench.runtime.Environment;
 import org.rumbench.runtime.RandomStream;
 
@@ -13,35 +14,49 @@ public final class Dialler {
   private static final long LONGEST_PAUSE_NANOS = 1_000_000_000;
 
   private final Environment environment;
+  private final Topology topology;
+  private final BitSet dialled = new BitSet();
   private final Network network;
   private final FrameHandler handler;
   private final RandomStream jitter;
   private final long[] pauseNanos;
   private boolean isStopped;
 
-  /// A dialler for the members of `view`; `handler` receives the events of the connections.
-  public Dialler(ClusterView view, Environment environment, Network network, FrameHandler handler) {
+  /// A dialler for the members of `topology`; `handler` receives the events of the connections.
+  public Dialler(Topology topology, Environment environment, Network network, FrameHandler handler) {
     this.environment = environment;
+    this.topology = topology;
     this.network = network;
     this.handler = handler;
     this.jitter = environment.entropy().stream("reconnect");
-    this.pauseNanos = new long[view.idBound()];
+    this.pauseNanos = new long[Topology.ID_BOUND];
     java.util.Arrays.fill(pauseNanos, FIRST_PAUSE_NANOS);
   }
 
-  /// Dials a member now.
-  public void dial(Member member) {
-    if (!isStopped) {
+  /// Dials the members with ids below `idBound` that it has never dialled.
+  public void dialNew(int idBound) {
+    for (int nodeId : topology.layout().activeIds()) {
+      if (nodeId < idBound && !dialled.get(nodeId)) {
+        dialled.set(nodeId);
+        dial(nodeId);
+      }
+    }
+  }
+
+  private void dial(int nodeId) {
+    dialled.set(nodeId, topology.layout().isActive(nodeId));
+    if (!isStopped && dialled.get(nodeId)) {
+      Member member = topology.view().member(nodeId);
       network.connect(member.address(), handler, member);
     }
   }
 
-  /// Dials a member after its pause.
-  public void dialLater(Member member) {
+  /// Dials a member after its pause, at the address that it has by then.
+  public void dialLater(int nodeId) {
     if (!isStopped) {
-      long pause = pauseNanos[member.id()];
-      pauseNanos[member.id()] = Math.min(2 * pause, LONGEST_PAUSE_NANOS);
-      environment.scheduler().schedule(pause / 2 + jitter.nextLong(pause), () -> dial(member));
+      long pause = pauseNanos[nodeId];
+      pauseNanos[nodeId] = Math.min(2 * pause, LONGEST_PAUSE_NANOS);
+      environment.scheduler().schedule(pause / 2 + jitter.nextLong(pause), () -> dial(nodeId));
     }
   }
 

@@ -14,8 +14,8 @@ package org.rumbench.cluster.node;
 final class IdentityDescriptor {
   /// `RMBI`.
   static final int MAGIC = 0x49424d52;
-  /// Version of this layout.
-  static final int FORMAT_VERSION = 1;
+  /// Version 2 has the layout of 1. It keeps out releases that would compute the ring instead of reading the view.
+  static final int FORMAT_VERSION = 2;
   static final int MAGIC_OFFSET = 0;
   static final int FORMAT_VERSION_OFFSET = 4;
   static final int NODE_ID_OFFSET = 8;

@@ -50,7 +50,7 @@ public final class IdentityFormat implements FileFormat {
             + Long.toHexString(bytes.getLong(IdentityDescriptor.CLUSTER_NAME_HASH_OFFSET, ByteOrder.LITTLE_ENDIAN)),
         "format " + version, "checksum ok");
     int magic = bytes.getInt(IdentityDescriptor.MAGIC_OFFSET, ByteOrder.LITTLE_ENDIAN);
-    if (magic != IdentityDescriptor.MAGIC || version != IdentityDescriptor.FORMAT_VERSION) {
+    if (magic != IdentityDescriptor.MAGIC || version < 1 || version > IdentityDescriptor.FORMAT_VERSION) {
       sink.damage(0, "magic 0x" + Integer.toHexString(magic) + " and format " + version + " instead of 0x"
           + Integer.toHexString(IdentityDescriptor.MAGIC) + " and " + IdentityDescriptor.FORMAT_VERSION);
     }

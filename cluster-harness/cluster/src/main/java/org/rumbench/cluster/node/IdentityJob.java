@@ -25,6 +25,7 @@ final class IdentityJob implements Job {
 
   private enum Stage {
     READ,
+    WRITE,
     PUBLISH,
     END
   }
@@ -36,6 +37,7 @@ final class IdentityJob implements Job {
   private Completion awaited = Completion.done();
   private @Nullable StorageFile file;
   private long incarnation = 1;
+  private int formatVersion = IdentityDescriptor.FORMAT_VERSION;
 
   IdentityJob(Storage storage, int nodeId, String clusterName) {
     this.storage = storage;
@@ -54,12 +56,26 @@ final class IdentityJob implements Job {
     return incarnation;
   }
 
+  /// Whether the directory is from before views were stored; it stays so until [#upgrade].
+  boolean isFormatOne() {
+    return formatVersion == 1;
+  }
+
+  /// Prepares this finished job to write the same identity in the present format.
+  IdentityJob upgrade() {
+    formatVersion = IdentityDescriptor.FORMAT_VERSION;
+    stage = Stage.WRITE;
+    return this;
+  }
+
   @Override
   public Step step(long budgetBytes) {
     awaited.throwIfFailed();
     switch (stage) {
-      case READ -> {
-        read();
+      case READ, WRITE -> {
+        if (stage == Stage.READ) {
+          read();
+        }
         write();
         stage = Stage.PUBLISH;
       }
@@ -114,9 +130,10 @@ final class IdentityJob implements Job {
     }
     int magic = bytes.getInt(IdentityDescriptor.MAGIC_OFFSET, ByteOrder.LITTLE_ENDIAN);
     int version = bytes.getInt(IdentityDescriptor.FORMAT_VERSION_OFFSET, ByteOrder.LITTLE_ENDIAN);
-    if (magic != IdentityDescriptor.MAGIC || version != IdentityDescriptor.FORMAT_VERSION) {
-      throw new CorruptionException(NAME, 0, "an identity of format 1", Integer.toHexString(magic) + " " + version);
+    if (magic != IdentityDescriptor.MAGIC || version < 1 || version > IdentityDescriptor.FORMAT_VERSION) {
+      throw new CorruptionException(NAME, 0, "identity format 1 or 2", Integer.toHexString(magic) + " " + version);
     }
+    formatVersion = version;
     int owner = bytes.getInt(IdentityDescriptor.NODE_ID_OFFSET, ByteOrder.LITTLE_ENDIAN);
     long cluster = bytes.getLong(IdentityDescriptor.CLUSTER_NAME_HASH_OFFSET, ByteOrder.LITTLE_ENDIAN);
     if (owner != nodeId || cluster != clusterNameHash) {
@@ -129,8 +146,7 @@ final class IdentityJob implements Job {
   private void write() {
     UnsafeBuffer bytes = new UnsafeBuffer(new byte[IdentityDescriptor.LENGTH]);
     bytes.putInt(IdentityDescriptor.MAGIC_OFFSET, IdentityDescriptor.MAGIC, ByteOrder.LITTLE_ENDIAN);
-    bytes.putInt(
-        IdentityDescriptor.FORMAT_VERSION_OFFSET, IdentityDescriptor.FORMAT_VERSION, ByteOrder.LITTLE_ENDIAN);
+    bytes.putInt(IdentityDescriptor.FORMAT_VERSION_OFFSET, formatVersion, ByteOrder.LITTLE_ENDIAN);
     bytes.putInt(IdentityDescriptor.NODE_ID_OFFSET, nodeId, ByteOrder.LITTLE_ENDIAN);
     bytes.putLong(IdentityDescriptor.INCARNATION_OFFSET, incarnation, ByteOrder.LITTLE_ENDIAN);
     bytes.putLong(IdentityDescriptor.CLUSTER_NAME_HASH_OFFSET, clusterNameHash, ByteOrder.LITTLE_ENDIAN);

@@ -3,6 +3,8 @@ package org.rumbench.cluster.node;
 import org.rumbench.cluster.coordinator.ClientSink;
 import org.rumbench.cluster.message.ClientAnswer;
 import org.rumbench.cluster.message.ClientPage;
+import org.rumbench.cluster.message.Hello;
+import org.rumbench.cluster.message.MembershipMessage;
 import org.rumbench.cluster.message.Message;
 import org.rumbench.cluster.message.MessageWriter;
 import org.rumbench.cluster.message.ReplicaAck;
@@ -10,6 +12,8 @@ import org.rumbench.cluster.message.ReplicaPage;
 import org.rumbench.cluster.message.ReplicaValue;
 import org.rumbench.cluster.net.Connection;
 import org.rumbench.cluster.replica.AnswerSink;
+import org.rumbench.cluster.topology.Layout;
+import org.rumbench.cluster.topology.LayoutCodec;
 
 /// What a node knows about one connection: who is at the other end, and whether the handshake is over.
 final class Link implements AnswerSink, ClientSink {
@@ -19,6 +23,9 @@ final class Link implements AnswerSink, ClientSink {
   private final MessageWriter writer;
   private final FrameCounts counts;
   int peerId;
+  long life;
+  /// The newest epoch that the other end has or was sent.
+  int viewEpoch;
   boolean isGreeted;
   boolean isServing;
   /// Whether this node's own greeting said that it serves.
@@ -47,6 +54,22 @@ final class Link implements AnswerSink, ClientSink {
   /// Whether the node at the other end can be asked, as far as the connection shows.
   boolean isLive() {
     return isServing && isGreeted && connection.isOpen() && !connection.isCongested();
+  }
+
+  boolean isClient() {
+    return peerId == Hello.CLIENT_ID;
+  }
+
+  /// Sends a layout unless the other end has it.
+  void share(Layout layout) {
+    if (viewEpoch < layout.epoch()) {
+      sendView(layout);
+    }
+  }
+
+  void sendView(Layout layout) {
+    viewEpoch = Math.max(viewEpoch, layout.epoch());
+    send(MembershipMessage.of(MembershipMessage.Kind.VIEW, layout.epoch()).with(LayoutCodec.encode(layout)));
   }
 
   void send(Message message) {

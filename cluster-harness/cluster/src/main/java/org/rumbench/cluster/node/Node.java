@@ -1,23 +1,24 @@
 package org.rumbench.cluster.node;
 
+import java.util.List;
 import java.util.function.Consumer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.jspecify.annotations.Nullable;
 import org.rumbench.cluster.ClusterConfig;
 import org.rumbench.cluster.antientropy.AntiEntropy;
 import org.rumbench.cluster.coordinator.Coordinator;
-import org.rumbench.cluster.coordinator.Peers;
 import org.rumbench.cluster.detector.FailureDetector;
 import org.rumbench.cluster.detector.Health;
 import org.rumbench.cluster.handoff.StandIn;
 import org.rumbench.cluster.membership.ClusterView;
-import org.rumbench.cluster.membership.NodeLife;
+import org.rumbench.cluster.membership.NodeAddress;
 import org.rumbench.cluster.message.ClientAnswer;
 import org.rumbench.cluster.message.ClientPage;
 import org.rumbench.cluster.message.ClientRead;
 import org.rumbench.cluster.message.ClientScan;
 import org.rumbench.cluster.message.ClientWrite;
 import org.rumbench.cluster.message.Hello;
+import org.rumbench.cluster.message.MembershipMessage;
 import org.rumbench.cluster.message.Message;
 import org.rumbench.cluster.message.MessageReader;
 import org.rumbench.cluster.message.NodeStatus;
@@ -36,14 +37,13 @@ import org.rumbench.cluster.replica.AnswerSink;
 import org.rumbench.cluster.replica.Lanes;
 import org.rumbench.cluster.replica.Replica;
 import org.rumbench.cluster.replica.ReplicaSpec;
+import org.rumbench.cluster.topology.ChangeRequest;
 import org.rumbench.cluster.topology.Layout;
 import org.rumbench.cluster.topology.Topology;
 import org.rumbench.cluster.trace.TraceEndpoint;
 import org.rumbench.cluster.version.VersionHorizon;
 import org.rumbench.runtime.Completion;
 import org.rumbench.runtime.Environment;
-import org.rumbench.runtime.JobHandle;
-import org.rumbench.runtime.Priority;
 import org.rumbench.storage.Storage;
 
 /// One node of the cluster: a single-threaded event handler.
@@ -52,11 +52,10 @@ import org.rumbench.storage.Storage;
 /// timers and engine calls, all through what the constructor is given. Every method is called on the owner's loop,
 /// which is also the loop of the environment's scheduler and of the network.
 ///
-/// Storage: `node` keeps its identity, `hints` the writes that other nodes missed, `engine` belongs to the engine. The
+/// Storage: `node` keeps identity and view, `hints` the writes that other nodes missed, `engine` belongs to the engine. The
 /// node closes none of them; the code that started it does, after [#stop].
 public final class Node implements FrameHandler {
   private final int id;
-  private final ClusterConfig config;
   private final ClusterView view;
   private final Topology topology;
   private final Environment environment;
@@ -64,19 +63,20 @@ public final class Node implements FrameHandler {
   private final Storage storage;
   private final Replica replica;
   private final PeerLinks links;
-  private final Coordinator coordinator;
-  private final StandIn standIn;
+  final Coordinator coordinator;
+  final ReplicaGate gate;
+  private final Membership membership;
+  private final Startup startup;
   private final AntiEntropy antiEntropy;
   private final MessageReader reader = new MessageReader();
-  private final AnswerSink localAnswers = new LocalAnswers();
+  private final RoutedPeers peers;
   private final Completion started = new Completion();
-  private QuorumListener listener = QuorumListener.NONE;
   private NodeState state = NodeState.NEW;
   private @Nullable Listening listening;
   private @Nullable RuntimeException failure;
-  private long incarnation;
 
-  /// A node that has not started. `view` contains the node's own address; the node closes `lanes`.
+  /// A node that has not started; it closes `lanes`. `view` contains the node itself. For a new cluster it has all
+  /// members; once the directory stores a view, it only gives the present addresses of the nodes that it names.
   public Node(
       int id,
       ClusterConfig config,
@@ -87,32 +87,62 @@ public final class Node implements FrameHandler {
       ReplicaSpec spec,
       Lanes lanes) {
     this.id = id;
-    this.config = config;
     this.view = view;
     this.environment = environment;
     this.network = network;
     this.storage = storage;
-    this.topology = new Topology(Layout.initial(config, view));
+    this.topology = new Topology(Layout.unknown(config, view));
     VersionHorizon versions = new VersionHorizon(environment.clock());
     this.replica = new Replica(
         spec, environment, storage.sub("engine"), lanes, config, versions, id);
-    this.links = new PeerLinks(id, config, view, environment, network, this, new PeerEvents(), versions);
-    this.coordinator = new Coordinator(
-        config, topology, environment, new RoutedPeers(), versions, storage.sub("hints"));
-    this.standIn = new StandIn(coordinator.hints(), versions, spec.isSynced(), config.versionMode());
+    this.links = new PeerLinks(id, config, topology, environment, network, this, new PeerEvents(), versions);
+    this.peers = new RoutedPeers(this, links);
+    this.coordinator = new Coordinator(config, topology, environment, peers, versions, storage.sub("hints"));
+    Storage directory = storage.sub("node");
+    this.membership = new Membership(this, config, view, environment, network, directory, links);
+    this.startup = new Startup(this, config, environment, directory, membership);
+    this.gate = new ReplicaGate(
+        replica, new StandIn(coordinator.hints(), versions, spec.isSynced(), config.versionMode()), this::shareView,
+        () -> environment.scheduler().execute(membership::advance));
     this.antiEntropy = new AntiEntropy(
         id, config, environment, replica, storage.ledger(), topology::ring, new LinkedRepairPeers(links));
   }
 
   /// Sets a listener for what this node's coordinator and replicas say to each other; call it before [#start].
   public void listen(QuorumListener told) {
-    listener = told;
+    peers.listener = told;
   }
 
   /// Traces the requests that this node coordinates or executes; call it before [#start].
   public void trace(TraceEndpoint endpoint) {
     coordinator.trace(endpoint);
     replica.trace(endpoint);
+  }
+
+  /// Has a new directory join the cluster that answers at one of the `seeds`, in place of the stopped node `replacedId`
+  /// unless that is -1. Call it before [#start]. A directory that has joined before just resumes.
+  public void joinThrough(List<NodeAddress> seeds, int replacedId) {
+    membership.joinThrough(seeds, replacedId);
+  }
+
+  /// Done once the node serves as a full member; fails with one line if its join is refused or aborted.
+  public Completion joined() {
+    return membership.joined;
+  }
+
+  /// Asks for a leave, a removal or an abort. Done with the final view; fails with one line if refused or aborted.
+  public Completion change(ChangeRequest request) {
+    return membership.request(request);
+  }
+
+  /// Done once the node has learned that it is no longer a member, and has stopped itself.
+  public Completion removed() {
+    return membership.removed;
+  }
+
+  /// Its view of the cluster; of epoch 0 until it has read or received one.
+  public Topology topology() {
+    return topology;
   }
 
   /// Opens identity and engine as jobs, and in between starts listening and dials the peers; [#started] has an outcome
@@ -122,26 +152,14 @@ public final class Node implements FrameHandler {
       throw new IllegalStateException("node " + id + " is " + state + ", not new");
     }
     state = NodeState.STARTING;
-    IdentityJob identity = new IdentityJob(storage.sub("node"), id, config.name());
-    JobHandle handle = environment.scheduler().submit(identity, Priority.OPEN);
-    handle.completion().onDone(cause -> environment.scheduler().execute(() -> onIdentity(identity, cause)));
+    startup.begin();
   }
 
-  private void onIdentity(IdentityJob identity, @Nullable RuntimeException cause) {
-    if (state != NodeState.STARTING) {
-      return;
-    }
-    if (cause != null) {
-      fail(cause);
-      return;
-    }
-    incarnation = identity.incarnation();
-    coordinator.hints().open(incarnation);
+  void connect(long life) {
     listening = network.listen(view.member(id).address(), this);
-    long life = NodeLife.of(incarnation, environment.clock().wallMillis());
     links.begin(life);
     environment.scheduler().schedule(FailureDetector.HEARTBEAT_NANOS, this::tick);
-    replica.open(life, this::onEngine);
+    membership.begin();
   }
 
   private void tick() {
@@ -151,23 +169,18 @@ public final class Node implements FrameHandler {
       coordinator.tick();
       replica.tick();
       antiEntropy.tick();
+      membership.tick();
     }
   }
 
-  private void onEngine(@Nullable RuntimeException cause) {
-    if (state != NodeState.STARTING) {
-      return;
-    }
-    if (cause != null) {
-      fail(cause);
-      return;
-    }
+  void serve() {
     state = NodeState.SERVING;
     links.announce(true);
     started.complete();
+    membership.advance();
   }
 
-  private void fail(RuntimeException cause) {
+  void fail(RuntimeException cause) {
     boolean wasStarting = state == NodeState.STARTING;
     state = NodeState.FAILED;
     failure = cause;
@@ -196,6 +209,7 @@ public final class Node implements FrameHandler {
       open.close();
       listening = null;
     }
+    membership.stop(failure != null ? failure : new IllegalStateException("node " + id + " stopped while it joined"));
     links.close();
     coordinator.stop();
     antiEntropy.stop();
@@ -261,7 +275,8 @@ public final class Node implements FrameHandler {
   public NodeMetrics metrics() {
     Link.FrameCounts counts = links.counts();
     return new NodeMetrics(
-        id, state, incarnation, storage.ledger().snapshot(), replica.metrics(), coordinator.metrics(), coordinator.hints().metrics(),
+        id, state, startup.incarnation(),
+        storage.ledger().snapshot(), replica.metrics(), coordinator.metrics(), coordinator.hints().metrics(),
         new NodeMetrics.Traffic(
             counts.framesSent, counts.bytesSent, counts.framesReceived, counts.bytesReceived, counts.refusedFrames),
         antiEntropy.repairMetrics(), antiEntropy.transferMetrics());
@@ -278,7 +293,7 @@ public final class Node implements FrameHandler {
 
   @Override
   public void onFrame(Connection connection, UnsafeBuffer buffer, int offset, int length) {
-    if (state == NodeState.STOPPED || !(connection.attachment() instanceof Link link)) {
+    if (state == NodeState.STOPPED || state == NodeState.FAILED || !(connection.attachment() instanceof Link link)) {
       return;
     }
     links.counts().framesReceived++;
@@ -308,6 +323,7 @@ public final class Node implements FrameHandler {
         coordinator.scan(scan, link);
         yield true;
       }
+      case MembershipMessage change -> membership.onMessage(link, change);
       case Hello _, NodeStatus _, ClientAnswer _, ClientPage _, ReplicaRead _, ReplicaWrite _, ReplicaScan _,
           ReplicaValue _, ReplicaAck _, ReplicaPage _, RepairMessage _ -> false;
     };
@@ -326,13 +342,16 @@ public final class Node implements FrameHandler {
     }
     switch (message) {
       case NodeStatus status -> links.statusChanged(link, status);
-      case ReplicaRead read -> read(read, link);
-      case ReplicaWrite write -> write(write, link);
-      case ReplicaScan scan -> replica.scan(scan, link);
-      case ReplicaValue value -> answered(link.peerId, value);
-      case ReplicaAck ack -> answered(link.peerId, ack);
+      case ReplicaRead read -> gate.read(read, link);
+      case ReplicaWrite write -> gate.write(write, link);
+      case ReplicaScan scan -> gate.scan(scan, link);
+      case ReplicaValue value -> peers.answered(link.peerId, value);
+      case ReplicaAck ack -> peers.answered(link.peerId, ack);
       case ReplicaPage page -> coordinator.onPage(link.peerId, page);
       case RepairMessage repair -> antiEntropy.onMessage(link.peerId, repair);
+      case MembershipMessage change -> {
+        return membership.onMessage(link, change);
+      }
       case Hello _, ClientRead _, ClientWrite _, ClientScan _, ClientAnswer _, ClientPage _ -> {
         return false;
       }
@@ -340,30 +359,10 @@ public final class Node implements FrameHandler {
     return true;
   }
 
-  private void read(ReplicaRead message, AnswerSink sink) {
-    if (message.standsInFor >= 0) {
-      standIn.read(message, sink);
-    } else {
-      replica.read(message, sink);
+  private void shareView(AnswerSink sink) {
+    if (sink instanceof Link link) {
+      link.share(topology.layout());
     }
-  }
-
-  private void write(ReplicaWrite message, AnswerSink sink) {
-    if (message.standsInFor >= 0) {
-      standIn.write(message, sink);
-    } else {
-      replica.write(message, sink);
-    }
-  }
-
-  private void answered(int from, ReplicaValue message) {
-    listener.onAnswer(from, message);
-    coordinator.onValue(from, message);
-  }
-
-  private void answered(int from, ReplicaAck message) {
-    listener.onAnswer(from, message);
-    coordinator.onAck(from, message);
   }
 
   @Override
@@ -386,97 +385,18 @@ public final class Node implements FrameHandler {
     }
 
     @Override
-    public void onOlderDirectory(int witnessId) {
-      fail(new IllegalStateException(
-          "node " + id + " starts with an older or empty directory: node " + witnessId
-              + " has met it with a later one; start it with that"));
-    }
-  }
-
-  /// The coordinator's way to replicas: over a link, or directly to the local replica.
-  private final class RoutedPeers implements Peers {
-    @Override
-    public int localId() {
-      return id;
+    public long lifeOf(int nodeId) {
+      return membership.lifeOf(nodeId);
     }
 
     @Override
-    public boolean isLive(int nodeId) {
-      return Node.this.isLive(nodeId);
+    public boolean accepts(Hello hello) {
+      return membership.accepts(hello);
     }
 
     @Override
-    public Health health(int nodeId) {
-      return Node.this.health(nodeId);
-    }
-
-    @Override
-    public long livenessEpoch() {
-      return links.epoch();
-    }
-
-    @Override
-    public boolean send(int nodeId, ReplicaRead message) {
-      coordinator.onSending(nodeId, message.requestId);
-      listener.onAsk(nodeId, message);
-      if (nodeId == id) {
-        Node.this.read(message, localAnswers);
-        return true;
-      }
-      return sendTo(nodeId, message);
-    }
-
-    @Override
-    public boolean send(int nodeId, ReplicaWrite message) {
-      coordinator.onSending(nodeId, message.requestId);
-      listener.onAsk(nodeId, message);
-      if (nodeId == id) {
-        Node.this.write(message, localAnswers);
-        return true;
-      }
-      return sendTo(nodeId, message);
-    }
-
-    @Override
-    public boolean send(int nodeId, ReplicaScan message) {
-      coordinator.onSending(nodeId, message.requestId);
-      if (nodeId == id) {
-        replica.scan(message, localAnswers);
-        return true;
-      }
-      return sendTo(nodeId, message);
-    }
-
-    private boolean sendTo(int nodeId, Message message) {
-      Link link = links.peer(nodeId);
-      if (link == null) {
-        return false;
-      }
-      link.send(message);
-      return true;
-    }
-  }
-
-  /// Passes the local replica's answers to the coordinator without a connection.
-  private final class LocalAnswers implements AnswerSink {
-    @Override
-    public int coordinatorId() {
-      return id;
-    }
-
-    @Override
-    public void onValue(ReplicaValue message) {
-      answered(id, message);
-    }
-
-    @Override
-    public void onAck(ReplicaAck message) {
-      answered(id, message);
-    }
-
-    @Override
-    public void onPage(ReplicaPage message) {
-      coordinator.onPage(id, message);
+    public void onGreeted(Link link) {
+      membership.onGreeted(link);
     }
   }
 }

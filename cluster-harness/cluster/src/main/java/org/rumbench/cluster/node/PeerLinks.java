@@ -1,16 +1,16 @@
 package org.rumbench.cluster.node;
 
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.List;
+import java.util.function.Consumer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.jspecify.annotations.Nullable;
 import org.rumbench.cluster.ClusterConfig;
 import org.rumbench.cluster.detector.FailureDetector;
 import org.rumbench.cluster.detector.Health;
 import org.rumbench.cluster.detector.Suspicions;
-import org.rumbench.cluster.membership.ClusterView;
 import org.rumbench.cluster.membership.Member;
-import org.rumbench.cluster.membership.NodeLife;
 import org.rumbench.cluster.message.ByteRegion;
 import org.rumbench.cluster.message.Hello;
 import org.rumbench.cluster.message.MessageWriter;
@@ -19,6 +19,7 @@ import org.rumbench.cluster.net.Connection;
 import org.rumbench.cluster.net.Dialler;
 import org.rumbench.cluster.net.FrameHandler;
 import org.rumbench.cluster.net.Network;
+import org.rumbench.cluster.topology.Topology;
 import org.rumbench.cluster.version.VersionHorizon;
 import org.rumbench.runtime.Environment;
 
@@ -33,13 +34,19 @@ final class PeerLinks {
     /// A peer is connected but gives no signs of life.
     void onSilent(int nodeId);
 
-    /// A peer has met this node before with a later state of its directory than the present one.
-    void onOlderDirectory(int witnessId);
+    /// The latest life of a peer that this node has stored; 0 for none.
+    long lifeOf(int nodeId);
+
+    /// Whether a peer's greeting fits this node's cluster and directory.
+    boolean accepts(Hello hello);
+
+    /// The handshake of a peer or client is over.
+    void onGreeted(Link link);
   }
 
   private final int localId;
   private final ClusterConfig config;
-  private final ClusterView view;
+  private final Topology topology;
   private final Environment environment;
   private final Listener listener;
   private final VersionHorizon versions;
@@ -50,8 +57,7 @@ final class PeerLinks {
   private final MessageWriter writer = new MessageWriter();
   private final Link.FrameCounts counts = new Link.FrameCounts();
   private final @Nullable Link[] peers;
-  /// The latest life of each peer.
-  private final long[] lives;
+  private final BitSet met = new BitSet();
   private final List<Link> clients = new ArrayList<>();
   /// All established connections, with or without a greeting.
   private final List<Connection> connections = new ArrayList<>();
@@ -62,20 +68,19 @@ final class PeerLinks {
   private long beginNanos;
 
   PeerLinks(
-      int localId, ClusterConfig config, ClusterView view, Environment environment, Network network,
+      int localId, ClusterConfig config, Topology topology, Environment environment, Network network,
       FrameHandler handler, Listener listener, VersionHorizon versions) {
     this.localId = localId;
     this.config = config;
-    this.view = view;
+    this.topology = topology;
     this.environment = environment;
     this.listener = listener;
     this.versions = versions;
-    this.dialler = new Dialler(view, environment, network, handler);
-    this.detector = new FailureDetector(view.idBound(), environment.clock().nanos());
-    this.suspicions = new Suspicions(localId, view);
-    this.unreached = new UnsafeBuffer(new byte[view.idBound() / Byte.SIZE + 1]);
-    this.peers = new @Nullable Link[view.idBound()];
-    this.lives = new long[view.idBound()];
+    this.dialler = new Dialler(topology, environment, network, handler);
+    this.detector = new FailureDetector(Topology.ID_BOUND, environment.clock().nanos());
+    this.suspicions = new Suspicions(localId, topology.view());
+    this.unreached = new UnsafeBuffer(new byte[Topology.ID_BOUND / Byte.SIZE + 1]);
+    this.peers = new @Nullable Link[Topology.ID_BOUND];
     hello.clusterName.wrapText(config.name());
     hello.secret.wrapText(config.secret());
     hello.senderId = localId;
@@ -108,7 +113,7 @@ final class PeerLinks {
   private void observe(int nodeId) {
     Link link = peers[nodeId];
     boolean isReached = link != null && link.isServing && !detector.isSilent(nodeId);
-    boolean isExpected = lives[nodeId] != 0
+    boolean isExpected = met.get(nodeId)
         || environment.clock().nanos() - beginNanos >= FailureDetector.SILENCE_NANOS;
     if ((isReached || isExpected) && suspicions.observe(nodeId, isReached)) {
       epoch++;
@@ -119,11 +124,37 @@ final class PeerLinks {
   void begin(long life) {
     hello.life = life;
     beginNanos = environment.clock().nanos();
-    for (Member member : view.members()) {
-      if (member.id() < localId) {
-        dialler.dial(member);
+    topology.onChange(this::followView);
+    followView();
+  }
+
+  private void followView() {
+    epoch++;
+    if (topology.layout().isActive(localId)) {
+      suspicions.setView(topology.view());
+      dialler.dialNew(localId);
+    }
+    forEach(link -> {
+      if (topology.layout().isGone(link.peerId)) {
+        link.connection().close();
+      }
+    });
+  }
+
+  /// Whether a peer is connected and responsive, whether or not it serves.
+  boolean reaches(int nodeId) {
+    return peer(nodeId) != null && !detector.isSilent(nodeId);
+  }
+
+  /// Visits the links to peers, then those to clients.
+  void forEach(Consumer<Link> action) {
+    for (int id = met.nextSetBit(0); id >= 0; id = met.nextSetBit(id + 1)) {
+      Link link = peers[id];
+      if (link != null) {
+        action.accept(link);
       }
     }
+    clients.forEach(action);
   }
 
   /// Reports to all peers and clients whether this node serves; those that connect later learn it in the handshake.
@@ -140,8 +171,8 @@ final class PeerLinks {
       epoch++;
       listener.onSilent(nodeId);
     });
-    for (Member member : view.members()) {
-      if (member.id() != localId) {
+    for (Member member : topology.view().members()) {
+      if (member.id() != localId && !topology.layout().isGone(localId)) {
         observe(member.id());
       }
     }
@@ -150,18 +181,12 @@ final class PeerLinks {
 
   private void sendStatus() {
     fillStatus();
-    for (Link link : peers) {
-      if (link != null) {
-        link.send(status);
-      }
-    }
-    for (Link link : clients) {
-      link.send(status);
-    }
+    forEach(link -> link.send(status));
   }
 
   private void fillStatus() {
     status.isServing = isServing;
+    status.epoch = topology.epoch();
     status.newestVersion = versions.newest();
     status.heartbeat = status.heartbeat + 1 & Integer.MAX_VALUE;
     status.unreached.wrap(unreached, 0, suspicions.write(unreached));
@@ -182,7 +207,10 @@ final class PeerLinks {
   private void greet(Link link) {
     hello.isServing = isServing;
     hello.newestVersion = versions.newest();
-    hello.receiverLife = link.peerId < lives.length ? lives[link.peerId] : 0;
+    hello.receiverLife = listener.lifeOf(link.peerId);
+    hello.receiverId = link.peerId;
+    hello.clusterId = topology.layout().clusterId();
+    hello.epoch = topology.epoch();
     link.hasSaidServing = isServing;
     link.send(hello);
   }
@@ -196,7 +224,8 @@ final class PeerLinks {
     }
     boolean isClient = message.senderId == Hello.CLIENT_ID;
     if (link.peerId == Link.UNKNOWN) {
-      if (!isClient && (message.senderId <= localId || !view.contains(message.senderId))) {
+      if (!isClient && (message.senderId <= localId || message.senderId > Member.MAX_ID
+          || message.receiverId != localId)) {
         return false;
       }
       link.peerId = message.senderId;
@@ -206,14 +235,14 @@ final class PeerLinks {
     }
     if (isClient) {
       clients.add(link);
-    } else if (!NodeLife.follows(hello.life, message.receiverLife)) {
-      listener.onOlderDirectory(link.peerId);
-      return false;
-    } else if (!NodeLife.follows(message.life, lives[link.peerId])) {
+    } else if (topology.layout().isGone(localId) || topology.layout().isGone(link.peerId)
+        || !listener.accepts(message) || !topology.view().contains(link.peerId)) {
       return false;
     } else {
       versions.heard(message.newestVersion);
-      takeOver(link, message.life);
+      link.life = message.life;
+      link.viewEpoch = message.epoch;
+      takeOver(link);
     }
     link.isGreeted = true;
     link.isServing = message.isServing;
@@ -225,15 +254,16 @@ final class PeerLinks {
       fillStatus();
       link.send(status);
     }
+    listener.onGreeted(link);
     return true;
   }
 
   /// A peer that connects again has lost its former connection, whether that was noticed or not.
-  private void takeOver(Link link, long life) {
+  private void takeOver(Link link) {
     int nodeId = link.peerId;
     Link former = peers[nodeId];
     peers[nodeId] = link;
-    lives[nodeId] = life;
+    met.set(nodeId);
     dialler.reached(nodeId);
     detector.watch(nodeId);
     epoch++;
@@ -244,6 +274,8 @@ final class PeerLinks {
   }
 
   void statusChanged(Link link, NodeStatus message) {
+    link.viewEpoch = message.epoch;
+    link.share(topology.layout());
     versions.heard(message.newestVersion);
     if (link.isServing != message.isServing) {
       link.isServing = message.isServing;
@@ -272,7 +304,7 @@ final class PeerLinks {
   void closed(Connection connection) {
     connections.remove(connection);
     if (connection.attachment() instanceof Member member) {
-      dialler.dialLater(member);
+      dialler.dialLater(member.id());
     } else if (connection.attachment() instanceof Link link) {
       closed(link);
     }
@@ -287,7 +319,7 @@ final class PeerLinks {
       return;
     }
     if (link.peerId < localId) {
-      dialler.dialLater(view.member(link.peerId));
+      dialler.dialLater(link.peerId);
     }
     if (peers[link.peerId] == link) {
       peers[link.peerId] = null;

@@ -146,6 +146,11 @@ public record Layout(
     return lost().contains(nodeId) || retired().contains(nodeId);
   }
 
+  /// Whether a node has joined, or begun to, with this directory.
+  public boolean hasAdmitted(int nodeId, long directoryId) {
+    return Long.valueOf(directoryId).equals(history.directories().get(nodeId));
+  }
+
   /// Ids of the members that are not lost, ascending.
   public List<Integer> activeIds() {
     return view.members().stream().map(Member::id).filter(id -> !lost().contains(id)).toList();
@@ -205,7 +210,8 @@ public record Layout(
     return replicas == ring.replicas() ? "" : conflict("cluster.replicas", replicas, ring.replicas());
   }
 
-  private static String conflict(String key, Object given, Object stored) {
+  /// The line for a setting that differs from the stored one.
+  public static String conflict(String key, Object given, Object stored) {
     return key + " is " + given + ", but the cluster was created with " + stored + "; set " + key + "=" + stored;
   }
 

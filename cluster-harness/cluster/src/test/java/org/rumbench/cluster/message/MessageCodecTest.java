@@ -24,7 +24,12 @@ class MessageCodecTest {
 
   /// One message of every kind, with random fields.
   private static List<Message> oneOfEach(RandomStream random) {
-    List<Message> all = new ArrayList<>();
+    MembershipMessage.Kind[] kinds = MembershipMessage.Kind.values();
+    MembershipMessage vote = MembershipMessage.of(kinds[random.nextInt(kinds.length)], random.nextInt(1000))
+        .with(new byte[random.nextInt(40)]);
+    vote.ballot = random.nextLong();
+    vote.acceptedBallot = random.nextLong();
+    List<Message> all = new ArrayList<>(List.of(vote));
     Hello hello = new Hello();
     hello.clusterName.wrapText("cluster");
     hello.senderId = random.nextInt(1000);

@@ -2,85 +2,70 @@ package org.rumbench.cluster.node.system;
 
 import java.security.SecureRandom;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
-import java.util.concurrent.TimeUnit;
-import java.util.function.BooleanSupplier;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
-import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.rumbench.cluster.ClusterConfig;
 import org.rumbench.cluster.antientropy.RepairReport;
+import org.rumbench.cluster.change.ViewFile;
 import org.rumbench.cluster.client.ClusterClient;
 import org.rumbench.cluster.membership.ClusterView;
 import org.rumbench.cluster.membership.Member;
 import org.rumbench.cluster.membership.NodeAddress;
 import org.rumbench.cluster.net.Network;
 import org.rumbench.cluster.net.system.TcpLoop;
+import org.rumbench.cluster.node.ChangeTracker;
+import org.rumbench.cluster.node.MembershipChange;
 import org.rumbench.cluster.node.Node;
 import org.rumbench.cluster.node.NodeMetrics;
-import org.rumbench.cluster.replica.Lanes;
 import org.rumbench.cluster.replica.Replica;
-import org.rumbench.cluster.replica.system.ThreadLanes;
+import org.rumbench.cluster.topology.ChangeRequest;
+import org.rumbench.cluster.topology.Layout;
 import org.rumbench.cluster.trace.ThreadTimeline;
+import org.rumbench.cluster.trace.TraceEndpoint;
 import org.rumbench.cluster.trace.Tracer;
 import org.rumbench.runtime.Entropy;
 import org.rumbench.runtime.Environment;
 import org.rumbench.runtime.JobHandle;
 import org.rumbench.runtime.system.SystemRuntime;
-import org.rumbench.storage.Storage;
 
 /// A whole cluster in one virtual machine, its nodes talking over loopback TCP. Methods block; not for event loops.
 ///
 /// Nodes have ids 0 to n - 1 and share `cluster.eventLoops` loops in turn. Clients run on loops of their own. Nodes can
-/// be stopped and started again one by one.
+/// be stopped and started again one by one, and can join, leave and be replaced. An id is never used twice.
 public final class EmbeddedCluster implements AutoCloseable {
-  private static final long START_TIMEOUT_SECONDS = 600;
-  private static final long SILENCE_NANOS = 60_000_000_000L;
   private static final SecureRandom CHANCE = new SecureRandom();
 
   private final ClusterConfig config;
   private final SystemRuntime runtime;
   private final Entropy entropy;
-  private final List<NodeSpec> specs;
   private final Surroundings surroundings;
   private final @Nullable Tracer tracer;
   /// One for each loop, if there is a tracer.
   private final List<ThreadTimeline> timelines = new ArrayList<>();
   private final List<TcpLoop> loops = new ArrayList<>();
-  private final List<Slot> slots = new ArrayList<>();
+  private final List<NodeSlot> slots = new CopyOnWriteArrayList<>();
   private final List<AttachedClient> clients = new ArrayList<>();
-  private ClusterView view = new ClusterView(0, List.of(Member.of(0, new NodeAddress("127.0.0.1", 0))));
+  private ChangeTracker tracker;
+  private int basePort;
   private boolean isClosed;
-
-  /// One node and what only it uses.
-  private static final class Slot {
-    final TcpLoop loop;
-    volatile @Nullable Node node;
-    @Nullable Storage storage;
-    /// Figures of the moment at which it began to stand still; null while it does not.
-    @Nullable NodeMetrics stillMetrics;
-    /// Background threads of its own; null when it uses those of the process.
-    @Nullable SystemRuntime ownRuntime;
-
-    Slot(TcpLoop loop) {
-      this.loop = loop;
-    }
-  }
 
   private record AttachedClient(ClusterClient client, TcpLoop loop) {}
 
   private EmbeddedCluster(
-      ClusterConfig config, List<NodeSpec> specs, SystemRuntime runtime, Entropy entropy, Surroundings surroundings,
+      ClusterConfig config, SystemRuntime runtime, Entropy entropy, Surroundings surroundings,
       @Nullable Tracer tracer) {
+    this.tracker = new ChangeTracker(Layout.unknown(config, new ClusterView(0, List.of(Member.of(0, addressOf(0))))));
     this.tracer = tracer;
     this.config = config;
     this.surroundings = surroundings;
-    this.specs = List.copyOf(specs);
     this.runtime = runtime;
     this.entropy = entropy;
   }
@@ -88,6 +73,8 @@ public final class EmbeddedCluster implements AutoCloseable {
   /// Starts one node per spec and returns when all serve and know each other. `basePort` is node 0's port, the others
   /// follow; 0 lets the system choose all. On failure everything already started is stopped again; a port in use is an
   /// [IllegalArgumentException] with one clear line.
+  ///
+  /// If the directories store a view, there must be a spec for each id that was ever used; only members are started.
   public static EmbeddedCluster start(
       ClusterConfig config, List<NodeSpec> specs, SystemRuntime runtime, Entropy entropy, int basePort) {
     return start(config, specs, runtime, entropy, basePort, Surroundings.NONE);
@@ -108,9 +95,10 @@ public final class EmbeddedCluster implements AutoCloseable {
       throw new IllegalArgumentException(
           "cluster.replicas is " + config.quorums().replicas() + " but the cluster has " + specs.size() + " nodes");
     }
-    EmbeddedCluster cluster = new EmbeddedCluster(config, specs, runtime, entropy, surroundings, tracer);
+    EmbeddedCluster cluster = new EmbeddedCluster(config, runtime, entropy, surroundings, tracer);
     try {
-      cluster.startAll(basePort);
+      cluster.basePort = basePort;
+      cluster.startAll(specs);
       return cluster;
     } catch (RuntimeException | Error e) {
       cluster.close();
@@ -118,94 +106,164 @@ public final class EmbeddedCluster implements AutoCloseable {
     }
   }
 
-  private void startAll(int basePort) {
-    for (int i = 0; i < Math.min(config.threads().eventLoops(), specs.size()); i++) {
-      loops.add(TcpLoop.start("cluster-loop-" + i));
+  private NodeAddress addressOf(int id) {
+    return new NodeAddress("127.0.0.1", basePort == 0 ? 0 : basePort + id);
+  }
+
+  /// Reserves a loop and an address for the next id.
+  private NodeSlot nextSlot(NodeSpec spec) {
+    int id = slots.size();
+    if (id == loops.size() && id < config.threads().eventLoops()) {
+      loops.add(TcpLoop.start("cluster-loop-" + id));
       if (tracer != null) {
         timelines.add(tracer.newTimeline());
         loops.getLast().onFlush(timelines.getLast()::onFlush);
       }
     }
-    List<Member> members = new ArrayList<>();
-    for (int id = 0; id < specs.size(); id++) {
-      TcpLoop loop = loops.get(id % loops.size());
-      slots.add(new Slot(loop));
-      int port = basePort == 0 ? 0 : basePort + id;
-      members.add(Member.of(id, loop.reserve(new NodeAddress("127.0.0.1", port))));
+    TcpLoop loop = loops.get(id % loops.size());
+    return new NodeSlot(spec.site().member(id, loop.reserve(addressOf(id))), spec, loop);
+  }
+
+  private List<Member> addresses() {
+    return slots.stream().map(slot -> slot.member).toList();
+  }
+
+  private void startAll(List<NodeSpec> specs) {
+    specs.forEach(spec -> slots.add(nextSlot(spec)));
+    slots.forEach(this::open);
+    Layout layout = slots.stream().map(slot -> ViewFile.layoutIn(slot.required().storage())).filter(Objects::nonNull)
+        .max(Comparator.comparingInt(Layout::epoch))
+        .orElseGet(() -> Layout.initial(config, new ClusterView(1, addresses())));
+    if (layout.idBound() != specs.size()) {
+      throw new IllegalArgumentException("the directories belong to a cluster with node ids 0 to "
+          + (layout.idBound() - 1) + ", not to one of " + specs.size() + " nodes; start it with all of them");
     }
-    view = new ClusterView(1, members);
-    List<CompletableFuture<Void>> starts = new ArrayList<>();
-    for (int id = 0; id < specs.size(); id++) {
-      starts.add(startReserved(id));
-    }
+    tracker = new ChangeTracker(layout);
+    IntStream.range(0, slots.size()).filter(id -> !layout.isActive(id)).forEach(this::stop);
+    List<CompletableFuture<Void>> starts = layout.activeIds().stream().map(id -> launch(slots.get(id))).toList();
+    // New nodes wait for each other, so one failure must end the wait.
+    CompletableFuture<Void> all = CompletableFuture.allOf(starts.toArray(CompletableFuture<?>[]::new));
     for (CompletableFuture<Void> start : starts) {
-      await(start);
+      CompletableFuture<Boolean> _ = start.handle((_, cause) -> cause != null && all.completeExceptionally(cause));
     }
-    awaitUntil(this::isFullyConnected, "the nodes to connect");
+    TcpLoop.await(all);
+    Waiting.until(this::isFullyConnected, "the nodes to connect");
   }
 
-  private CompletableFuture<Void> startReserved(int id) {
-    Slot slot = slots.get(id);
-    NodeSpec spec = specs.get(id);
-    int ownThreads = config.threads().ownBackgroundThreads();
-    SystemRuntime used = ownThreads == 0 ? runtime : SystemRuntime.start(ownThreads);
-    slot.ownRuntime = ownThreads == 0 ? null : used;
-    String owner = "node-" + id;
-    Environment environment =
-        surroundings.environment(id, used.environment(owner, slot.loop.executor(), entropy));
-    Network network = surroundings.network(owner, environment, slot.loop);
-    Storage storage = spec.storage().apply(environment);
-    slot.storage = storage;
-    Lanes lanes =
-        config.threads().storageThreads() == 0
-            ? Lanes.inline()
-            : new ThreadLanes(owner, config.threads().storageThreads(), environment.scheduler());
-    CompletableFuture<Void> started = new CompletableFuture<>();
-    Node node = call(
-        slot.loop,
-        () -> new Node(id, config, view, environment, network, storage, spec.engine(), lanes));
-    slot.node = node;
-    run(slot.loop, () -> {
-      if (tracer != null) {
-        node.trace(tracer.addNode(id, timelines.get(id % timelines.size())));
-      }
-      node.started().onDone(failure -> settle(started, failure));
-      node.start();
-    });
-    return started;
+  private void open(NodeSlot slot) {
+    ClusterView known = new ClusterView(1, addresses());
+    slot.host = new NodeHost(slot.member.id(), config, known, slot.spec, slot.loop, runtime, entropy, surroundings);
+    slot.departedMetrics = null;
   }
 
-  private static void settle(CompletableFuture<Void> future, @Nullable RuntimeException failure) {
-    if (failure == null) {
-      future.complete(null);
-    } else {
-      future.completeExceptionally(failure);
+  private CompletableFuture<Void> launch(NodeSlot slot) {
+    if (tracer != null) {
+      TraceEndpoint endpoint = tracer.addNode(slot.member.id(), timelines.get(loops.indexOf(slot.loop)));
+      slot.required().run(node -> node.trace(endpoint));
     }
+    return slot.start(tracker, layout().voters().stream().filter(id -> id != slot.member.id())
+        .map(id -> slots.get(id).member.address()).toList());
   }
 
-  /// Whether every running node has every other running one as a live peer.
+  private List<Integer> runningMembers() {
+    return layout().activeIds().stream().filter(this::isOn).toList();
+  }
+
+  /// Whether every running member has every other one as a live peer. Throws the failure of one that was refused.
   private boolean isFullyConnected() {
-    for (Slot slot : slots) {
-      Node node = slot.node;
-      if (node != null && !call(slot.loop, () -> knowsAll(node))) {
-        return false;
+    List<Integer> members = runningMembers();
+    return allMatch(node -> {
+      RuntimeException failure = node.failure();
+      if (failure != null) {
+        throw failure;
       }
-    }
-    return true;
+      return !members.contains(node.id()) || members.stream().allMatch(node::isLive);
+    });
   }
 
-  private boolean knowsAll(Node node) {
-    for (int id = 0; id < slots.size(); id++) {
-      if (slots.get(id).node != null && !node.isLive(id)) {
-        return false;
-      }
-    }
-    return true;
-  }
-
-  /// The members with their real addresses.
+  /// The present members with their real addresses.
   public ClusterView view() {
-    return view;
+    return layout().view();
+  }
+
+  /// The newest view that any node has, with its partition tables.
+  public Layout layout() {
+    return tracker.layout().withAddresses(addresses());
+  }
+
+  /// Whether a membership change is in progress or waiting.
+  public boolean isChanging() {
+    return tracker.isChanging();
+  }
+
+  /// The id that the next node gets.
+  public int idBound() {
+    return slots.size();
+  }
+
+  /// Starts a node that joins. Like the other changes it returns at once, and throws [IllegalArgumentException] with
+  /// one line if the change is impossible.
+  public MembershipChange join(NodeSpec spec) {
+    return replace(Layout.NOBODY, spec);
+  }
+
+  /// Stops a node if it runs, and starts one with a new id that takes over its partitions from the other replicas.
+  public synchronized MembershipChange replace(int id, NodeSpec spec) {
+    Member newcomer = spec.site().member(slots.size(), addressOf(slots.size()));
+    MembershipChange change = tracker.expect(ChangeRequest.join(newcomer, 0, id));
+    try {
+      NodeSlot slot = nextSlot(spec);
+      slot.join = change;
+      slot.replacedId = id;
+      slots.add(slot);
+      open(slot);
+      if (layout().view().contains(id) && isOn(id)) {
+        slots.get(id).departedMetrics = slots.get(id).required().call(Node::metrics);
+        stop(id);
+      }
+      CompletableFuture<Void> _ = launch(slot);
+    } catch (RuntimeException e) {
+      tracker.onOutcome(change, e);
+      throw e;
+    }
+    return change;
+  }
+
+  /// Has a node hand its partitions to the others and stop.
+  public MembershipChange leave(int id) {
+    return change(ChangeRequest.leave(id));
+  }
+
+  /// Declares a stopped node lost; the others take over its partitions.
+  public MembershipChange remove(int id) {
+    return change(ChangeRequest.remove(id));
+  }
+
+  /// Aborts the change in progress.
+  public MembershipChange abort() {
+    return change(ChangeRequest.abort());
+  }
+
+  private synchronized MembershipChange change(ChangeRequest request) {
+    int asked = tracker.memberToAsk(request, id -> slots.get(id).isResponsive());
+    MembershipChange change = tracker.expect(request);
+    on(asked, node -> node.change(request).onDone(failure -> tracker.onOutcome(change, failure)));
+    return change;
+  }
+
+  /// Returns when a change has finished and all running nodes know it; throws its one line if it was refused or
+  /// aborted.
+  public void await(MembershipChange change) {
+    Waiting.futureOf(change.done()).exceptionally(_ -> null).join();
+    change.done().throwIfFailed();
+    Layout after = layout();
+    Waiting.until(() -> allMatch(node -> !after.isGone(node.id())
+        && (!after.isActive(node.id()) || node.topology().epoch() >= after.epoch())), "the view to spread");
+  }
+
+  /// The last metrics of the nodes that have left, or were running when they were replaced.
+  public List<NodeMetrics> departedMetrics() {
+    return slots.stream().map(slot -> slot.departedMetrics).filter(Objects::nonNull).toList();
   }
 
   /// A client whose loop, network and connections are those of `loop`, connected to all running nodes on return. The
@@ -217,10 +275,9 @@ public final class EmbeddedCluster implements AutoCloseable {
     Network network = surroundings.network(owner, environment, loop);
     // A run is repeated with its seed, on a clock that may have been set back. Its writes are others all the same.
     Environment own = new Environment(environment.clock(), environment.scheduler(), Entropy.of(CHANCE.nextLong()));
-    ClusterClient client = call(loop, () -> new ClusterClient(config, view, own, network, number));
+    ClusterClient client = loop.call(() -> new ClusterClient(config, view(), own, network, number));
     clients.add(new AttachedClient(client, loop));
-    int running = (int) slots.stream().filter(slot -> slot.node != null).count();
-    awaitUntil(() -> call(loop, () -> client.metrics().connected() >= running), "the client to connect");
+    Waiting.until(() -> loop.call(client::metrics).connected() >= runningMembers().size(), "the client to connect");
     return client;
   }
 
@@ -233,13 +290,13 @@ public final class EmbeddedCluster implements AutoCloseable {
   /// from the moment at which it began to.
   public synchronized List<NodeMetrics> metrics() {
     List<NodeMetrics> all = new ArrayList<>();
-    for (Slot slot : slots) {
-      Node node = slot.node;
-      NodeMetrics still = slot.stillMetrics;
+    for (NodeSlot slot : slots) {
+      NodeHost host = slot.running();
+      NodeMetrics still = slot.pausedMetrics;
       if (still != null) {
         all.add(still);
-      } else if (node != null) {
-        all.add(call(slot.loop, node::metrics));
+      } else if (host != null) {
+        all.add(host.call(Node::metrics));
       }
     }
     return all;
@@ -247,19 +304,19 @@ public final class EmbeddedCluster implements AutoCloseable {
 
   /// Whether a node runs.
   public boolean isOn(int id) {
-    return slots.get(id).node != null;
+    return slots.get(id).running() != null;
   }
 
-  /// Whether every node runs and none stands still.
+  /// Whether every member runs and none stands still.
   public synchronized boolean isWhole() {
-    return slots.stream().allMatch(slot -> slot.node != null && slot.stillMetrics == null);
+    return layout().activeIds().stream().allMatch(id -> slots.get(id).isResponsive());
   }
 
   /// Whether `holds` says so of every running node, asked on its own loop; those that stand still are left out.
   public synchronized boolean allMatch(Predicate<Node> holds) {
-    for (Slot slot : slots) {
-      Node node = slot.node;
-      if (node != null && slot.stillMetrics == null && !call(slot.loop, () -> holds.test(node))) {
+    for (NodeSlot slot : slots) {
+      NodeHost host = slot.running();
+      if (host != null && slot.pausedMetrics == null && !host.call(holds::test)) {
         return false;
       }
     }
@@ -268,52 +325,30 @@ public final class EmbeddedCluster implements AutoCloseable {
 
   /// Runs `action` on a running node's own loop, and returns when it is over.
   public void on(int id, Consumer<Node> action) {
-    Slot slot = slots.get(id);
-    Node node = slot.node;
-    if (node == null) {
-      throw new IllegalStateException("node " + id + " is off");
-    }
-    run(slot.loop, () -> action.accept(node));
+    slots.get(id).required().run(action);
   }
 
   /// Has a node's loop, which must be its own, stand still until `end` has an outcome.
   public synchronized void standStill(int id, CompletableFuture<Void> end) {
-    Slot slot = slots.get(id);
-    Node node = slot.node;
-    if (node == null || slot.stillMetrics != null) {
+    NodeSlot slot = slots.get(id);
+    NodeHost host = slot.running();
+    if (host == null || slot.pausedMetrics != null) {
       throw new IllegalStateException("node " + id + " is already off or paused");
     }
-    slot.stillMetrics = call(slot.loop, node::metrics);
+    slot.pausedMetrics = host.call(Node::metrics);
     slot.loop.executor().execute(end::join);
     CompletableFuture<Void> _ = end.thenRun(() -> goOn(slot));
   }
 
-  private synchronized void goOn(Slot slot) {
-    slot.stillMetrics = null;
+  private synchronized void goOn(NodeSlot slot) {
+    slot.pausedMetrics = null;
   }
 
   /// Returns when every replica has written what it was sent, or was given what it missed: clients have their answers
   /// once W of them have written. Nobody writes meanwhile. Throws [IllegalStateException] if for a minute none has gone
   /// on.
   public void awaitReplicas() {
-    long owed = unanswered();
-    long sinceNanos = System.nanoTime();
-    while (owed > 0) {
-      pause("the replicas to write");
-      long now = unanswered();
-      if (now != owed) {
-        owed = now;
-        sinceNanos = System.nanoTime();
-      } else if (System.nanoTime() - sinceNanos > SILENCE_NANOS) {
-        throw new IllegalStateException(
-            "replicas have pending writes and made no progress for a minute");
-      }
-    }
-  }
-
-  private long unanswered() {
-    return metrics().stream()
-        .mapToLong(node -> node.coordinator().unansweredReplicaWrites() + node.hints().waitingBytes()).sum();
+    Waiting.untilZero(() -> metrics().stream().mapToLong(NodeHost::backlog).sum(), "the replicas to write");
   }
 
   /// Runs one round of anti-entropy, led by the first running node, and returns when it has ended.
@@ -341,82 +376,55 @@ public final class EmbeddedCluster implements AutoCloseable {
 
   private void onAll(Function<Replica, JobHandle> action) {
     List<CompletableFuture<Void>> pending = new ArrayList<>();
-    for (Slot slot : slots) {
-      Node node = slot.node;
-      if (node != null) {
-        CompletableFuture<Void> done = new CompletableFuture<>();
-        pending.add(done);
-        JobHandle handle = call(slot.loop, () -> action.apply(node.replica()));
-        handle.completion().onDone(failure -> settle(done, failure));
+    for (NodeSlot slot : slots) {
+      NodeHost host = slot.running();
+      if (host != null) {
+        pending.add(host.begin(node -> action.apply(node.replica()).completion()));
       }
     }
-    pending.forEach(EmbeddedCluster::await);
+    pending.forEach(TcpLoop::await);
   }
 
   /// Stops one node and closes its storage; the others keep running.
   public void stop(int id) {
-    await(end(id, () -> {}));
-    release(id);
+    end(id, NodeHost::close);
   }
 
   /// Ends one node as `kill -9` does: on its loop `stopDisk` has its storage refuse every call from now on, and its
   /// connections close. Returns when its directory can be opened again.
   public void kill(int id, Runnable stopDisk) {
-    // What its engine makes of a disk that is gone concerns nobody.
-    end(id, stopDisk).exceptionally(failure -> null).join();
-    release(id);
+    end(id, host -> host.kill(stopDisk));
   }
 
-  private CompletableFuture<Void> end(int id, Runnable first) {
-    Slot slot = slots.get(id);
-    CompletableFuture<Void> stopped = new CompletableFuture<>();
-    Node node;
+  private void end(int id, Consumer<NodeHost> ending) {
+    NodeSlot slot = slots.get(id);
+    NodeHost host;
     synchronized (this) {
-      node = slot.node;
-      slot.node = null;
+      host = slot.host;
+      slot.host = null;
     }
-    if (node == null) {
-      stopped.complete(null);
-    } else {
-      run(slot.loop, () -> {
-        first.run();
-        node.stop().onDone(failure -> settle(stopped, failure));
-      });
+    if (host != null) {
+      ending.accept(host);
     }
-    return stopped;
-  }
-
-  private void release(int id) {
-    Slot slot = slots.get(id);
-    if (view.contains(id)) {
-      slot.loop.release(view.member(id).address()); // It may have ended before it listened.
-    }
-    Storage storage = slot.storage;
-    if (storage != null) {
-      slot.storage = null;
-      storage.close();
-    }
-    SystemRuntime ownRuntime = slot.ownRuntime;
-    if (ownRuntime != null) {
-      slot.ownRuntime = null;
-      ownRuntime.close();
-    }
+    slot.loop.release(slot.member.address()); // It may have ended before it listened.
   }
 
   /// Starts a stopped node again, at its address and from its storage, and returns when it serves.
   public void restart(int id) {
-    await(begin(id));
-    awaitUntil(this::isFullyConnected, "node " + id + " to connect");
+    TcpLoop.await(begin(id));
+    Waiting.until(this::isFullyConnected, "node " + id + " to connect");
   }
 
   /// Begins to start a stopped node again; the outcome comes when it serves.
   public CompletableFuture<Void> begin(int id) {
-    Slot slot = slots.get(id);
-    if (slot.node != null) {
+    NodeSlot slot = slots.get(id);
+    if (isOn(id)) {
       throw new IllegalStateException("node " + id + " is running");
     }
-    slot.loop.reserve(view.member(id).address());
-    return startReserved(id);
+    stop(id);
+    slot.loop.reserve(slot.member.address());
+    open(slot);
+    return launch(slot);
   }
 
   /// Closes clients, nodes, storages and loops. Idempotent.
@@ -427,52 +435,11 @@ public final class EmbeddedCluster implements AutoCloseable {
     }
     isClosed = true;
     for (AttachedClient attached : clients) {
-      run(attached.loop, attached.client::close);
+      attached.loop.run(attached.client::close);
     }
     for (int id = 0; id < slots.size(); id++) {
       stop(id);
     }
     loops.forEach(TcpLoop::close);
-  }
-
-  private static void run(TcpLoop loop, Runnable action) {
-    call(loop, () -> {
-      action.run();
-      return Boolean.TRUE;
-    });
-  }
-
-  private static <T> T call(TcpLoop loop, Supplier<T> action) {
-    return await(CompletableFuture.supplyAsync(action, loop.executor()));
-  }
-
-  private static <T> T await(CompletableFuture<T> future) {
-    try {
-      return future.orTimeout(START_TIMEOUT_SECONDS, TimeUnit.SECONDS).join();
-    } catch (CompletionException e) {
-      if (e.getCause() instanceof RuntimeException cause) {
-        throw cause;
-      }
-      throw e;
-    }
-  }
-
-  private static void awaitUntil(BooleanSupplier condition, String what) {
-    long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(30);
-    while (!condition.getAsBoolean()) {
-      if (System.nanoTime() - deadline > 0) {
-        throw new IllegalStateException("waited 30 s for " + what);
-      }
-      pause(what);
-    }
-  }
-
-  private static void pause(String what) {
-    try {
-      Thread.sleep(1);
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      throw new IllegalStateException("interrupted while waiting for " + what, e);
-    }
   }
 }

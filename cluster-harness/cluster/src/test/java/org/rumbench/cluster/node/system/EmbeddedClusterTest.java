@@ -121,7 +121,7 @@ class EmbeddedClusterTest {
       assertThat(metrics.stream().mapToLong(node -> node.replica().accepted().row(WriteOrigin.CLIENT).records()).sum())
           .isEqualTo(6_000);
       assertThat(metrics).allSatisfy(node -> {
-        assertThat(node.ledger().row(IoPurpose.NODE_METADATA).appendedBytes()).isEqualTo(36);
+        assertThat(node.ledger().row(IoPurpose.NODE_METADATA).appendedBytes()).as("identity and views").isBetween(1_000L, 20_000L);
         assertThat(node.traffic().refusedFrames()).isZero();
       });
     }

@@ -1,0 +1,136 @@
+package org.rumbench.cluster.change;
+
+import java.util.BitSet;
+import java.util.Map;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+import org.rumbench.cluster.message.MembershipMessage;
+import org.rumbench.cluster.message.MembershipMessage.Kind;
+import org.rumbench.cluster.topology.Layout;
+import org.rumbench.cluster.topology.Topology;
+import org.rumbench.cluster.topology.Transitions;
+
+/// One node's part in one move, and what it has heard of the others' parts.
+///
+/// A move has no leader. Each node passes its barrier, copies its new partitions once their old owners have passed
+/// theirs, and tells all members how far it is. None of this is stored: after a restart it is done again, and the
+/// transfer sends only what is still missing.
+final class MoveProgress {
+  private static final int RETRY_TICKS = 4;
+  /// Heartbeats without the joining node after which its join is aborted: 30 s.
+  private static final int ABSENT_TICKS = 120;
+
+  final int fenceEpoch;
+  private final ChangeHost host;
+  private final Topology topology;
+  private final BitSet fenced = new BitSet();
+  private final BitSet ready = new BitSet();
+  /// The nodes that receive a partition or leave.
+  private final BitSet awaited = new BitSet();
+  private final Map<Integer, BitSet> sources = new TreeMap<>();
+  private boolean isStored;
+  private boolean isCopying;
+  private boolean isCopied;
+  private boolean isEnded;
+  private int retryTicks;
+  private int absentTicks;
+  private int completeTicks;
+
+  MoveProgress(ChangeHost host, Topology topology) {
+    this.host = host;
+    this.topology = topology;
+    Layout joint = topology.layout();
+    fenceEpoch = joint.history().fenceEpoch();
+    for (int partition = 0; partition < joint.ring().partitionCount(); partition++) {
+      int newOwner = joint.newOwner(partition);
+      if (newOwner != Layout.NOBODY) {
+        awaited.set(newOwner);
+      }
+      if (newOwner == host.localId()) {
+        // Any one old owner may have missed an acknowledged write.
+        for (int oldOwner : joint.ring().preferences(partition)) {
+          sources.computeIfAbsent(oldOwner, _ -> new BitSet()).set(partition);
+        }
+      }
+    }
+    if (joint.leavingId() != Layout.NOBODY) {
+      awaited.set(joint.leavingId());
+    }
+    isCopied = sources.isEmpty();
+  }
+
+  /// The joint view is durable here, so the fence survives a restart.
+  void onStored() {
+    isStored = true;
+    advance();
+  }
+
+  void onReport(int from, MembershipMessage report) {
+    if (report.epoch == topology.epoch()) {
+      fenced.set(from);
+      ready.set(from, report.kind == Kind.READY || ready.get(from));
+      advance();
+    }
+  }
+
+  void tick() {
+    int joiningId = topology.layout().joiningId();
+    absentTicks = joiningId == Layout.NOBODY || host.reaches(joiningId) ? 0 : absentTicks + 1;
+    completeTicks += isComplete() ? 1 : 0;
+    retryTicks = Math.max(0, retryTicks - 1);
+    report();
+    advance();
+  }
+
+  void advance() {
+    int id = host.localId();
+    if (isEnded || !isStored || !host.hasPassedBarrier()) {
+      return;
+    }
+    boolean isReady = isCopied && (id != topology.layout().leavingId() || host.isDrained());
+    if (!fenced.get(id) || (isReady && !ready.get(id))) {
+      fenced.set(id);
+      ready.set(id, isReady);
+      report();
+    }
+    sources.keySet().removeAll(topology.layout().lost());
+    if (!isCopied && !isCopying && retryTicks == 0
+        && sources.keySet().stream().allMatch(source -> fenced.get(source) && host.reaches(source))) {
+      isCopying = true;
+      host.transfer(new TreeMap<>(sources), isComplete -> {
+        isCopying = false;
+        isCopied = isComplete;
+        retryTicks = RETRY_TICKS;
+        advance();
+      });
+    }
+  }
+
+  void report() {
+    if (fenced.get(host.localId())) {
+      Kind kind = ready.get(host.localId()) ? Kind.READY : Kind.FENCED;
+      topology.layout().activeIds().forEach(member -> host.send(member, MembershipMessage.of(kind, topology.epoch())));
+    }
+  }
+
+  private boolean isComplete() {
+    return awaited.stream().allMatch(id -> ready.get(id) || topology.layout().isGone(id));
+  }
+
+  /// The layout that ends the move, if it is this node's turn to propose it: members with lower ids go first.
+  @Nullable Layout ending() {
+    Layout joint = topology.layout();
+    long turnTicks = 2 * joint.voters().stream().filter(id -> id < host.localId() && host.reaches(id)).count();
+    if (isComplete()) {
+      return completeTicks >= turnTicks ? Transitions.end(joint, true) : null;
+    }
+    return absentTicks >= ABSENT_TICKS + turnTicks ? Transitions.end(joint, false) : null;
+  }
+
+  void end() {
+    isEnded = true;
+    if (isCopying) {
+      host.cancelTransfer();
+    }
+  }
+}

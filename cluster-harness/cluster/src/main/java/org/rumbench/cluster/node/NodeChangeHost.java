@@ -1,0 +1,59 @@
+package org.rumbench.cluster.node;
+
+import java.util.BitSet;
+import java.util.Map;
+import java.util.function.Consumer;
+import org.rumbench.cluster.change.ChangeHost;
+import org.rumbench.cluster.message.MembershipMessage;
+import org.rumbench.cluster.topology.Layout;
+import org.rumbench.runtime.Scheduler;
+
+/// Gives membership changes the parts of a node that they need.
+record NodeChangeHost(Node node, PeerLinks links, Membership membership, Scheduler scheduler) implements ChangeHost {
+  @Override
+  public int localId() {
+    return node.id();
+  }
+
+  @Override
+  public boolean reaches(int nodeId) {
+    return nodeId == node.id() || links.reaches(nodeId);
+  }
+
+  @Override
+  public void send(int nodeId, MembershipMessage message) {
+    Link link = links.peer(nodeId);
+    if (link != null) {
+      link.share(node.topology().layout());
+      link.send(message);
+    } else if (nodeId == node.id()) {
+      scheduler.execute(() -> membership.onChangeMessage(nodeId, message));
+    }
+  }
+
+  @Override
+  public void onDecided(Layout layout) {
+    links.forEach(link -> link.share(layout));
+    membership.learn(layout);
+  }
+
+  @Override
+  public boolean hasPassedBarrier() {
+    return node.state() == NodeState.SERVING && node.gate.hasPassedBarrier();
+  }
+
+  @Override
+  public boolean isDrained() {
+    return node.coordinator.isDrained();
+  }
+
+  @Override
+  public void transfer(Map<Integer, BitSet> partitionsBySource, Consumer<Boolean> done) {
+    node.antiEntropy().transfer(partitionsBySource, report -> done.accept(report.isComplete()));
+  }
+
+  @Override
+  public void cancelTransfer() {
+    node.antiEntropy().cancelTransfer();
+  }
+}
