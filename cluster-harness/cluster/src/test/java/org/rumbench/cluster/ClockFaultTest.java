@@ -276,4 +276,18 @@ class ClockFaultTest {
     cluster.runtime.runFor(3 * SECOND);
     assertThat(cluster.held(2, "other")).isEqualTo("value");
   }
+
+  @Test
+  void aClientOnAHostWhoseClockWasAheadRecoversForOtherKeys() {
+    TestCluster cluster = TestCluster.start(CONFIG, 3);
+    List.of("node-0", "client").forEach(owner -> cluster.runtime.setWallClock(owner, 600_000, 0));
+    assertThat(cluster.put("key", "ahead").outcome()).isEqualTo(Outcome.CLOCK_AHEAD);
+    assertThat(cluster.get("key", 3).value()).isEqualTo("ahead");
+    cluster.runtime.runFor(SECOND / 2);
+    List.of("node-0", "client").forEach(owner -> cluster.runtime.setWallClock(owner, 0, 0));
+
+    assertThat(cluster.put("other", "value").outcome()).isEqualTo(Outcome.OK);
+    assertThat(cluster.put("key", "would be hidden").outcome()).isEqualTo(Outcome.CLOCK_AHEAD);
+    assertThat(cluster.put("other", "value").outcome()).isEqualTo(Outcome.OK);
+  }
 }

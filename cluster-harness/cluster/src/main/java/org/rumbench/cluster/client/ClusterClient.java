@@ -78,7 +78,7 @@ public final class ClusterClient implements AutoCloseable {
     this.topology = new Topology(Layout.unknown(config, view));
     this.environment = environment;
     this.time = new HybridTime(environment.clock(), tag);
-    this.versions = new WriteVersions(environment.clock(), time);
+    this.versions = new WriteVersions(time);
     this.nonces = environment.entropy().stream("nonces of " + tag);
     this.table = new FlightTable<>(environment, config.limits().maxRequestsInFlight(), new TimeEvents());
     this.timeoutNanos = config.limits().requestTimeoutMillis() * 1_250_000L + SLACK_NANOS;

@@ -7,7 +7,6 @@ import org.rumbench.cluster.message.ClientPage;
 import org.rumbench.cluster.message.PageReader;
 import org.rumbench.cluster.ring.KeyHash;
 import org.rumbench.cluster.version.HybridTime;
-import org.rumbench.runtime.Clock;
 
 /// Assigns a client's write versions, so that a write supersedes all that the client has seen of its key.
 ///
@@ -17,19 +16,17 @@ final class WriteVersions {
   /// With more keys ahead, the client's own clock is probably slow, and it follows their versions after all.
   private static final int MAX_KEYS_AHEAD = 65_536;
 
-  private final Clock clock;
   private final HybridTime time;
   private final Long2LongHashMap aheadByKeyHash = new Long2LongHashMap(0);
   private long highestAhead;
 
-  WriteVersions(Clock clock, HybridTime time) {
-    this.clock = clock;
+  WriteVersions(HybridTime time) {
     this.time = time;
   }
 
   /// A new version for a key, also higher than `floor`.
   long next(ByteRegion key, long floor) {
-    if (highestAhead != 0 && !isAhead(highestAhead)) {
+    if (highestAhead != 0 && !time.isAhead(highestAhead)) {
       followAll();
     }
     long seen = highestAhead == 0
@@ -39,7 +36,7 @@ final class WriteVersions {
       return time.next();
     }
     long version = time.nextAfter(seen);
-    if (isAhead(seen)) {
+    if (time.isAhead(seen)) {
       observe(key, version); // The write may take effect even if it fails.
     }
     return version;
@@ -52,7 +49,7 @@ final class WriteVersions {
 
   /// Records the versions in a page of a scan.
   void observe(ClientPage page, long highest) {
-    if (!isAhead(highest)) {
+    if (!time.isAhead(highest)) {
       time.observe(highest);
       return;
     }
@@ -63,7 +60,7 @@ final class WriteVersions {
   }
 
   private void observe(DirectBuffer key, int offset, int length, long version) {
-    if (!isAhead(version)) {
+    if (!time.isAhead(version)) {
       time.observe(version);
       return;
     }
@@ -73,10 +70,6 @@ final class WriteVersions {
     if (aheadByKeyHash.size() > MAX_KEYS_AHEAD) {
       followAll();
     }
-  }
-
-  private boolean isAhead(long version) {
-    return HybridTime.isTooFarAhead(version, clock.wallMillis());
   }
 
   private void followAll() {

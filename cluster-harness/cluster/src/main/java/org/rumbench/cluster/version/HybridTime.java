@@ -35,6 +35,10 @@ public final class HybridTime {
   private static final long MAX_MILLIS = Long.MAX_VALUE >>> MILLIS_SHIFT;
   private static final long SECOND = 1_000L << COUNTER_BITS;
 
+  private static final long LEAST_STEP_MILLIS = 1_000;
+  /// A step of the wall clock that has lasted this long is taken for a correction.
+  private static final long STEP_TRUSTED_AFTER_MILLIS = 600_000;
+
   private final Clock clock;
   private final long tag;
   /// Milliseconds and counter of the newest version made or seen.
@@ -48,11 +52,29 @@ public final class HybridTime {
   /// The same for the newest version made after one that was too far ahead, and for that one.
   private long beyond;
   private long beyondFrom;
+  /// The wall clock minus the monotonic clock before any recent step, and when that was last measured.
+  private long steadyOffsetMillis;
+  private long steadyAtMillis;
 
   /// The versions of one client; only the lowest [#TAG_BITS] bits of `tag` count.
   public HybridTime(Clock clock, int tag) {
     this.clock = clock;
     this.tag = tag & ((1 << TAG_BITS) - 1);
+    this.steadyAtMillis = clock.nanos() / 1_000_000;
+    this.steadyOffsetMillis = clock.wallMillis() - steadyAtMillis;
+  }
+
+  /// Whether a version is too far ahead for all later ones to follow it. A recent forward step of the wall clock does
+  /// not count: if it is undone, replicas would refuse every write of a client that had followed.
+  public boolean isAhead(long version) {
+    long monotonicMillis = clock.nanos() / 1_000_000;
+    long offsetMillis = clock.wallMillis() - monotonicMillis;
+    if (Math.abs(offsetMillis - steadyOffsetMillis) < LEAST_STEP_MILLIS
+        || monotonicMillis - steadyAtMillis > STEP_TRUSTED_AFTER_MILLIS) {
+      steadyOffsetMillis = offsetMillis;
+      steadyAtMillis = monotonicMillis;
+    }
+    return isTooFarAhead(version, monotonicMillis + Math.min(offsetMillis, steadyOffsetMillis));
   }
 
   /// Returns a new version, higher than every one made or seen here.
@@ -89,8 +111,10 @@ public final class HybridTime {
   public long nextAfter(long version) {
     forgetRefused(now());
     long seen = version >> TAG_BITS;
-    if (seen <= last || !isTooFarAhead(version, clock.wallMillis())) {
+    if (!isAhead(version)) {
       observe(version);
+    }
+    if (seen <= last || seen < now()) {
       return next();
     }
     if (seen > beyond) {
@@ -110,7 +134,7 @@ public final class HybridTime {
 
   /// Takes note of the newest version that a node knows; ignored if it is too far ahead of this client's clock.
   public void follow(long version) {
-    if (!isTooFarAhead(version, clock.wallMillis())) {
+    if (!isAhead(version)) {
       observe(version);
     }
   }
