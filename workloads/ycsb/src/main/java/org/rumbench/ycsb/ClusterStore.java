@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.jspecify.annotations.Nullable;
+import org.rumbench.cluster.ClusterConfig;
 import org.rumbench.cluster.ConsistencyLevel;
 import org.rumbench.cluster.client.ClientOperation;
 import org.rumbench.cluster.client.ClusterClient;
@@ -15,45 +16,41 @@ import org.rumbench.cluster.message.PageReader;
 import org.rumbench.cluster.net.system.TcpLoop;
 import org.rumbench.cluster.node.system.EmbeddedCluster;
 import org.rumbench.cluster.node.system.NodeSpec;
-import org.rumbench.cluster.replica.ReplicaSpec;
 import org.rumbench.engine.Durability;
 import org.rumbench.engine.EngineListener;
+import org.rumbench.harness.plan.Configuration;
 import org.rumbench.harness.plan.Levels;
+import org.rumbench.harness.targets.ClusterTarget;
 import org.rumbench.harness.targets.StoreSetup;
 import org.rumbench.runtime.Entropy;
 import org.rumbench.runtime.system.SystemRuntime;
 import site.ycsb.Status;
 
-/// A cluster in this process, its nodes talking over loopback TCP, with one client that all threads share. Its writes
-/// replace what is older, as those of `./rumbench run` do.
+/// A cluster, in this process or elsewhere, with one client that all threads share. Its writes replace what is older,
+/// as those of `./rumbench run` do.
 final class ClusterStore implements Store {
-  private final StoreSetup setup;
-  private final SystemRuntime runtime;
-  private final TcpLoop loop;
-  private final EmbeddedCluster cluster;
   private final ClusterClient client;
-  private final boolean isStrong;
+  private final Runnable onClose;
+  /// Sent with each request, because running nodes may have other defaults.
+  private final ClusterConfig.Quorums quorums;
+  private final @Nullable ConsistencyLevel level;
   /// What all threads together have seen, if they are to remember it; belongs to the client's loop.
   private final @Nullable Session session;
   private final ThreadLocal<ClientOperation> requests = ThreadLocal.withInitial(ClientOperation::new);
 
-  private ClusterStore(StoreSetup setup, SystemRuntime runtime, TcpLoop loop, EmbeddedCluster cluster) {
-    this.setup = setup;
-    this.runtime = runtime;
-    this.loop = loop;
-    this.cluster = cluster;
-    this.client = cluster.connect(loop);
-    this.isStrong = Levels.isStrong(setup.settings());
-    this.session = setup.settings().booleanOf("cluster.session") ? new Session() : null;
+  ClusterStore(ClusterClient client, Configuration settings, Runnable onClose) {
+    this.client = client;
+    this.onClose = onClose;
+    this.quorums = ClusterTarget.config(settings).quorums();
+    this.level = Levels.ofRequests(settings);
+    this.session = settings.booleanOf("cluster.session") ? new Session() : null;
   }
 
   /// Starts the nodes that have their data below `directory`, or makes new ones there.
   static ClusterStore open(StoreSetup setup, Path directory) {
-    ReplicaSpec replica = new ReplicaSpec(setup.factory(), setup.options(), setup.durability(), EngineListener.NONE);
     List<NodeSpec> nodes = new ArrayList<>();
     for (int id = 0; id < setup.settings().intOf("cluster.nodes"); id++) {
-      Path own = directory.resolve("node-" + id);
-      nodes.add(new NodeSpec(environment -> setup.storage(own, environment), replica));
+      nodes.add(setup.node(directory.resolve("node-" + id), EngineListener.NONE));
     }
     SystemRuntime runtime = SystemRuntime.start(setup.settings().intOf("cluster.backgroundThreads"));
     TcpLoop loop = TcpLoop.start("client-loop");
@@ -61,7 +58,15 @@ final class ClusterStore implements Store {
       EmbeddedCluster cluster = EmbeddedCluster.start(
           setup.cluster(), nodes, runtime, Entropy.of(1), setup.settings().intOf("cluster.basePort"));
       try {
-        return new ClusterStore(setup, runtime, loop, cluster);
+        return new ClusterStore(cluster.connect(loop), setup.settings(), () -> {
+          try (runtime; loop; cluster) {
+            // A run may ask fewer replicas than the load did.
+            cluster.awaitReplicas();
+            if (setup.durability() == Durability.NONE) {
+              cluster.flushAll();
+            }
+          }
+        });
       } catch (RuntimeException | Error e) {
         cluster.close();
         throw e;
@@ -95,8 +100,13 @@ final class ClusterStore implements Store {
   }
 
   private Answer ask(ClientOperation request) {
-    if (isStrong) {
-      request.at(ConsistencyLevel.STRONG);
+    if (level != null) {
+      request.at(level);
+    } else {
+      request.quorum(switch (request.kind()) {
+        case GET, SCAN -> quorums.readQuorum();
+        case PUT, DELETE -> quorums.writeQuorum();
+      });
     }
     if (session != null) {
       request.in(session);
@@ -150,12 +160,6 @@ final class ClusterStore implements Store {
 
   @Override
   public void close() {
-    try (runtime; loop; cluster) {
-      // A run may ask fewer replicas than the load did.
-      cluster.awaitReplicas();
-      if (setup.durability() == Durability.NONE) {
-        cluster.flushAll();
-      }
-    }
+    onClose.run();
   }
 }

@@ -23,6 +23,9 @@ public final class MessageType {
   public static final int HELLO = 1;
   /// [NodeStatus].
   public static final int NODE_STATUS = 2;
+
+  /// A control frame, which never reaches a node's own handler.
+  public static final int CONTROL = 3;
   /// [MembershipMessage].
   public static final int MEMBERSHIP = 18;
   /// [ClientRead].
