@@ -170,6 +170,12 @@ public record ClusterConfig(
     return withQuorums(new Quorums(total, majority, majority, quorums.isSloppy(), replicas));
   }
 
+  /// With another cluster name.
+  public ClusterConfig withName(String other) {
+    return new ClusterConfig(
+        other, secret, virtualNodes, versionMode, coordinatorChoice, quorums, reads, limits, hints, threads, repair);
+  }
+
   /// With another number of tokens per node.
   public ClusterConfig withVirtualNodes(int tokens) {
     return new ClusterConfig(
