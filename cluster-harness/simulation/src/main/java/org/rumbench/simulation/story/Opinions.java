@@ -6,6 +6,7 @@ import java.util.Locale;
 import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 import org.rumbench.cluster.detector.Health;
+import org.rumbench.cluster.membership.Member;
 import org.rumbench.cluster.node.Node;
 import org.rumbench.cluster.node.NodeState;
 import org.rumbench.simulation.SimCluster;
@@ -25,9 +26,9 @@ final class Opinions {
   }
 
   static Opinions of(SimCluster cluster) {
-    int nodes = cluster.spec().nodes();
+    int nodes = cluster.idBound();
     List<Observer> observers = new ArrayList<>();
-    for (int id = 0; id < nodes; id++) {
+    for (int id : cluster.view().members().stream().map(Member::id).toList()) {
       Node node = cluster.node(id);
       if (node == null || node.state() != NodeState.SERVING) {
         observers.add(new Observer(id, node == null ? "killed" : Plain.words(node.state()), false, List.of()));
@@ -46,7 +47,7 @@ final class Opinions {
 
   /// Whether an observer takes any of some nodes to be up.
   boolean isAnyUp(int observer, IntPredicate some) {
-    return IntStream.range(0, observers.size()).filter(some)
+    return observers.stream().mapToInt(Observer::id).filter(some)
         .anyMatch(node -> health(observer, node) == Health.UP);
   }
 

@@ -1,5 +1,6 @@
 package org.rumbench.simulation.story;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.BiFunction;
@@ -70,6 +71,15 @@ public final class Prompt {
         new Verb("cut NODE NODE", "partition two nodes from each other", words -> cluster.cut(
             node(words.get(0)), other(words))),
         new Verb("heal NODE NODE", "heal that partition", words -> cluster.mend(node(words.get(0)), other(words))),
+        new Verb("join", "add a node", _ -> cluster.change(MembershipSteps::join)),
+        new Verb("leave NODE", "move a node's partitions to the others and remove it", words ->
+            cluster.change(steps -> steps.leave(node(words.get(0))))),
+        new Verb("lose-disk NODE", "stop a node and erase its disk", words ->
+            cluster.change(steps -> steps.loseDisk(node(words.get(0))))),
+        new Verb("replace NODE", "rebuild a stopped node's partitions on a new node", words ->
+            cluster.change(steps -> steps.replace(node(words.get(0))))),
+        new Verb("abort", "cancel the join, leave or replacement in progress", _ ->
+            cluster.change(MembershipSteps::abort)),
         new Verb("members", "show each node's state and how the others see it", _ -> cluster.members()),
         new Verb("hints", "show pending hints", _ -> cluster.keepers()),
         new Verb("merkle NODE NODE", "show two nodes' Merkle trees and where they differ", words ->
@@ -107,7 +117,8 @@ public final class Prompt {
             + "contains spaces)" : ""));
       }
       Way way = hasWay ? way(typed.subList(verb.arguments(), typed.size())) : Way.ANY;
-      List<String> lines = verb.action.apply(arguments, way);
+      List<String> lines = new ArrayList<>(verb.action.apply(arguments, way));
+      lines.addAll(cluster.takeOutcomes());
       return new Answer(verb.name().equals("quit") ? Fate.END : Fate.DONE, lines);
     } catch (Mistake mistake) {
       return new Answer(Fate.MISTAKE, List.of(String.valueOf(mistake.getMessage())));
@@ -146,6 +157,9 @@ public final class Prompt {
     int id = NUMBER.matcher(word).matches() ? Integer.parseInt(word) : -1;
     if (id < 0 || id >= cluster.nodes()) {
       throw new Mistake("no node " + Words.shown(word) + ": they are 0 to " + (cluster.nodes() - 1));
+    }
+    if (!cluster.isMember(id)) {
+      throw new Mistake("node " + id + " is not a member; members lists them");
     }
     return id;
   }

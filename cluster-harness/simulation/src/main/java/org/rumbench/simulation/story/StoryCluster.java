@@ -6,7 +6,9 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.rumbench.cluster.ClusterConfig;
 import org.rumbench.cluster.client.ClientOperation;
@@ -17,6 +19,7 @@ import org.rumbench.cluster.node.NodeState;
 import org.rumbench.cluster.replica.ReplicaSpec;
 import org.rumbench.cluster.ring.KeyHash;
 import org.rumbench.cluster.ring.Ring;
+import org.rumbench.cluster.topology.Layout;
 import org.rumbench.cluster.version.HybridTime;
 import org.rumbench.cluster.version.VectorClock;
 import org.rumbench.engine.Durability;
@@ -41,7 +44,7 @@ public final class StoryCluster {
   private static final String CLIENT = "client";
 
   private final SimCluster cluster;
-  private final Ring ring;
+  private final MembershipSteps membership;
   private final Conversation conversation;
   private final Environment environment;
   private final long startNanos;
@@ -57,8 +60,8 @@ public final class StoryCluster {
     ReplicaSpec replica = new ReplicaSpec(
         design, SimulatedSmoke.scaledDown(design), Durability.BUFFERED, EngineListener.NONE);
     cluster = new SimCluster(SimCluster.Spec.of(seed, nodes, config, replica));
-    ring = Ring.of(cluster.view(), config.virtualNodes(), config.quorums().replicas());
     conversation = new Conversation(cluster.runtime()::nanos);
+    membership = new MembershipSteps(cluster, id -> node(id).listen(conversation.at(id)));
     environment = cluster.runtime().environment(CLIENT);
     IntStream.range(0, nodes).forEach(this::powerOn);
     cluster.awaitWhole(LIMIT_NANOS);
@@ -83,9 +86,28 @@ public final class StoryCluster {
     return node;
   }
 
-  /// Number of nodes; their ids start at 0.
+  /// Number of node ids ever used; they start at 0.
   public int nodes() {
-    return cluster.spec().nodes();
+    return cluster.idBound();
+  }
+
+  /// Whether a node belongs to the present view.
+  boolean isMember(int id) {
+    return cluster.view().contains(id);
+  }
+
+  /// Runs a membership command, and a step after it.
+  List<String> change(Function<MembershipSteps, List<String>> command) {
+    long beginNanos = nanos();
+    List<String> lines = new ArrayList<>(command.apply(membership));
+    passUntil(nanos() + STEP_NANOS);
+    lines.addAll(HandbackTale.tell(conversation.take(), beginNanos));
+    return lines;
+  }
+
+  /// How membership changes ended in the background since the last call.
+  List<String> takeOutcomes() {
+    return membership.takeOutcomes();
   }
 
   /// Whether a node's process runs.
@@ -186,9 +208,10 @@ public final class StoryCluster {
     return String.format(Locale.ROOT, "%.3f s", (HybridTime.millisOf(version) - startMillis) / 1e3);
   }
 
-  /// The nodes that a key belongs to, in the order of the ring.
+  /// The nodes that a key belongs to, in the order of the ring; during a move, its new owner too.
   List<Integer> owners(String key) {
-    return IntStream.of(ring.preferences(ring.partitionOf(token(key)))).boxed().toList();
+    Layout layout = cluster.layout();
+    return IntStream.of(layout.owners(layout.ring().partitionOf(token(key)))).boxed().toList();
   }
 
   private static long token(String key) {
@@ -204,6 +227,9 @@ public final class StoryCluster {
 
   /// Starts a node that was killed. The step begins when the other nodes have reached it, if they can.
   public List<String> start(int id) {
+    if (membership.isLost(id)) {
+      throw new Mistake("node " + id + " has lost its data and cannot return; use replace " + id + " or leave " + id);
+    }
     long beginNanos = nanos();
     powerOn(id);
     Node node = node(id);
@@ -217,7 +243,7 @@ public final class StoryCluster {
   }
 
   private boolean isReachedByAll(int id) {
-    return IntStream.range(0, nodes()).mapToObj(cluster::node).allMatch(node -> node == null || node.isLive(id));
+    return cluster.layout().activeIds().stream().map(cluster::node).allMatch(node -> node == null || node.isLive(id));
   }
 
   /// Cuts the network between two nodes.
@@ -236,12 +262,12 @@ public final class StoryCluster {
 
   /// Shows the Merkle trees of two running nodes.
   List<String> merkle(int one, int other) {
-    return new MerkleDrawing(cluster.spec().config(), ring, node(one), node(other)).draw();
+    return new MerkleDrawing(cluster.spec().config(), cluster.layout().ring(), node(one), node(other)).draw();
   }
 
   /// Runs a round of anti-entropy.
   List<String> repair() {
-    if (IntStream.range(0, nodes()).noneMatch(this::isOn)) {
+    if (cluster.layout().activeIds().stream().noneMatch(this::isOn)) {
       throw new Mistake("no node is running; start one");
     }
     long beginNanos = nanos();
@@ -269,7 +295,9 @@ public final class StoryCluster {
 
   /// What each node does, and how the others see it.
   public List<String> members() {
-    return Opinions.of(cluster).lines();
+    Layout layout = cluster.layout();
+    return Stream.concat(Opinions.of(cluster).lines().stream(),
+        layout.epoch() == 1 ? Stream.empty() : Stream.of(layout.describe())).toList();
   }
 
   /// Which node keeps how many writes for which other.
@@ -302,8 +330,11 @@ public final class StoryCluster {
   /// Where a key is on the ring, and which nodes it therefore belongs to.
   public List<String> place(String key) {
     long token = token(key);
+    Ring ring = cluster.layout().ring();
     return List.of(String.format(Locale.ROOT, "%s has token %016x, in partition %d of %d of the ring",
         Words.shown(key), token, ring.partitionOf(token), ring.partitionCount()),
-        "the first " + ring.replicas() + " nodes from there are its replicas: " + Plain.nodes(owners(key)));
+        (cluster.layout().epoch() == 1
+            ? "the first " + ring.replicas() + " nodes from there are its replicas: "
+            : "its replicas in epoch " + cluster.layout().epoch() + " are ") + Plain.nodes(owners(key)));
   }
 }

@@ -7,6 +7,7 @@ import java.util.ServiceLoader;
 import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.rumbench.cluster.ClusterConfig;
 import org.rumbench.cluster.version.VersionMode;
@@ -17,7 +18,7 @@ import org.rumbench.runtime.Seeds;
 class PromptTest {
   private static final List<String> VERBS = List.of(
       "put", "GET", "delete", "ring", "kill", "start", "cut", "mend", "members", "hints", "wait", "help",
-      "merkle", "repair");
+      "merkle", "repair", "join", "leave", "replace", "lose-disk", "abort");
   private static final List<String> WORDS = List.of(
       "put", "a", "b", "0", "1", "2", "0", "1", "2", "3", "-1", "0.5", "99999999999", "\"", "'", "\"a b\"", "''", "#",
       "\u001b[2J", "\u202e", "\ud800", "\u0000", "ü", "x".repeat(20_000));
@@ -44,7 +45,7 @@ class PromptTest {
       RandomGenerator random = Entropy.of(seed).stream("lines");
       Prompt prompt = prompt(seed);
       int done = 0;
-      for (int i = 0; i < 300; i++) {
+      for (int i = 0; i < 450; i++) {
         String line = IntStream.range(0, random.nextInt(5))
             .mapToObj(place -> draw(random, place == 0 ? VERBS : WORDS) + draw(random, GAPS))
             .collect(Collectors.joining());
@@ -80,5 +81,30 @@ class PromptTest {
     for (String word : List.of("a", "a b", "", "#1", "\"", "it's", "'", "say \"hi\" now", "ü", "日本 語", "a#b")) {
       assertThat(Words.of("put " + Words.shown(word) + " # and " + word)).containsExactly("put", word);
     }
+  }
+
+  private static String lastAnswer(Prompt prompt, String... lines) {
+    return Stream.of(lines).map(line -> String.join("\n", prompt.answer(line).lines())).toList().getLast();
+  }
+
+  @Test
+  void aValueOutlivesAllTheNodesThatStoredIt() {
+    Prompt prompt = prompt(1);
+    assertThat(lastAnswer(prompt, "put a kept", "leave 0")).contains("2 nodes for 3 replicas");
+    assertThat(lastAnswer(prompt, "lose-disk 0", "start 0")).contains("cannot return");
+    assertThat(lastAnswer(prompt, "replace 0")).contains("192 of 576 copies move", "1 record streamed");
+    assertThat(lastAnswer(prompt, "join")).contains("144 of 576 copies move", "join of node 4 is complete");
+    assertThat(lastAnswer(prompt, "leave 1", "join", "lose-disk 2", "leave 2", "members")).endsWith("nodes [3, 4, 5]");
+    assertThat(lastAnswer(prompt, "get a")).contains("kept");
+    assertThat(lastAnswer(prompt, "kill 1")).contains("not a member");
+  }
+
+  @Test
+  void aChangeNeedsAMajorityAndWaitsForEveryOwner() {
+    Prompt prompt = prompt(1);
+    assertThat(lastAnswer(prompt, "kill 0", "kill 1", "join")).contains("needs a majority");
+    assertThat(lastAnswer(prompt, "start 1", "join")).contains("join of node 3 is waiting");
+    assertThat(lastAnswer(prompt, "abort")).contains("node 3 was aborted");
+    assertThat(lastAnswer(prompt, "join", "start 0") + lastAnswer(prompt, "wait 5")).contains("node 4 is complete");
   }
 }
