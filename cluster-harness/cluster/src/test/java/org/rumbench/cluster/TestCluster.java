@@ -66,7 +66,8 @@ public final class TestCluster {
     network = new TestNetwork(runtime);
     List<Member> members = new ArrayList<>();
     for (int id = 0; id < nodeCount; id++) {
-      members.add(Member.of(id, new NodeAddress("node-" + id, 1)));
+      int centre = 1 + id % Math.max(1, config.quorums().perDataCentre().size());
+      members.add(new Member(id, new NodeAddress("node-" + id, 1), "rack-1", "dc-" + centre));
       factories.add(new TestEngine.Factory());
       media.add(new MemoryMedium());
     }

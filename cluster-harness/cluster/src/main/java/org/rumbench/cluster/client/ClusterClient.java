@@ -4,7 +4,6 @@ import java.util.stream.LongStream;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.rumbench.cluster.ClusterConfig;
 import org.rumbench.cluster.ConsistencyLevel;
-import org.rumbench.cluster.CoordinatorChoice;
 import org.rumbench.cluster.flight.FlightTable;
 import org.rumbench.cluster.flight.UsualTime;
 import org.rumbench.cluster.membership.ClusterView;
@@ -15,8 +14,8 @@ import org.rumbench.cluster.message.ClientScan;
 import org.rumbench.cluster.message.ClientWrite;
 import org.rumbench.cluster.message.Message;
 import org.rumbench.cluster.message.Outcome;
+import org.rumbench.cluster.message.QuorumCode;
 import org.rumbench.cluster.net.Network;
-import org.rumbench.cluster.ring.KeyHash;
 import org.rumbench.cluster.topology.Layout;
 import org.rumbench.cluster.topology.Topology;
 import org.rumbench.cluster.version.DottedVersions;
@@ -50,6 +49,7 @@ public final class ClusterClient implements AutoCloseable {
   private final WriteVersions versions;
   private final RandomStream nonces;
   private final NodeConnections nodes;
+  private final CoordinatorSelector coordinators;
   private final FlightTable<ClientOperation> table;
   private final UsualTime usual = new UsualTime();
   private final long timeoutNanos;
@@ -59,7 +59,6 @@ public final class ClusterClient implements AutoCloseable {
   private final long[] outcomes = new long[Outcome.values().length];
   private long resent;
   private long resentWrites;
-  private int turn;
   private boolean isClosed;
   private Resolver resolver = Resolver.NEWEST;
 
@@ -83,9 +82,16 @@ public final class ClusterClient implements AutoCloseable {
     this.table = new FlightTable<>(environment, config.limits().maxRequestsInFlight(), new TimeEvents());
     this.timeoutNanos = config.limits().requestTimeoutMillis() * 1_250_000L + SLACK_NANOS;
     this.nodes = new NodeConnections(config, view, topology, environment, network, new NodeEvents());
+    this.coordinators = new CoordinatorSelector(topology, nodes, config.coordinatorChoice());
     // Places shift with the members.
     topology.onChange(() -> table.forEach(operation -> operation.tried = 0));
     nodes.begin();
+  }
+
+  /// Sets the client's data centre; the default is the first by name. The client fails over to another one while it
+  /// reaches fewer nodes there than a local quorum needs. Throws [IllegalArgumentException] if no member is in it.
+  public void setDataCentre(String name) {
+    coordinators.setHome(name);
   }
 
   /// Has siblings resolved in another way than by [Resolver#NEWEST].
@@ -161,7 +167,7 @@ public final class ClusterClient implements AutoCloseable {
   }
 
   private void begin(ClientOperation operation, long limitNanos) {
-    int place = isClosed ? -1 : choose(operation);
+    int place = isClosed ? -1 : coordinators.choose(operation);
     if (place < 0) {
       operation.text = isClosed ? "the client is closed" : "no node is connected";
       refuse(operation, Outcome.UNAVAILABLE);
@@ -181,7 +187,7 @@ public final class ClusterClient implements AutoCloseable {
 
   /// Sends an operation to a coordinator that has not been asked yet; returns false if there is none.
   private boolean sendElsewhere(ClientOperation operation) {
-    int place = isClosed ? -1 : choose(operation);
+    int place = isClosed ? -1 : coordinators.choose(operation);
     if (place < 0) {
       return false;
     }
@@ -196,46 +202,11 @@ public final class ClusterClient implements AutoCloseable {
     environment.scheduler().execute(() -> end(operation, outcome));
   }
 
-  /// The place in the view of a live node that has not been asked yet; -1 if there is none.
-  private int choose(ClientOperation operation) {
-    if (operation.via >= 0) {
-      int place = topology.view().placeOf(operation.via);
-      return isWorthAsking(operation, place) ? place : -1;
-    }
-    turn++;
-    if (config.coordinatorChoice() == CoordinatorChoice.REPLICA && operation.kind != ClientOperation.Kind.SCAN) {
-      long hash = KeyHash.of(operation.key.buffer(), operation.key.offset(), operation.key.length());
-      int[] replicas = topology.ring().preferences(topology.ring().partitionOf(hash));
-      for (int i = 0; i < replicas.length; i++) {
-        int place = topology.view().placeOf(replicas[Math.floorMod(turn + i, replicas.length)]);
-        if (isWorthAsking(operation, place)) {
-          return place;
-        }
-      }
-    }
-    for (int i = 0; i < topology.view().size(); i++) {
-      int place = Math.floorMod(turn + i, topology.view().size());
-      if (isWorthAsking(operation, place)) {
-        return place;
-      }
-    }
-    return -1;
-  }
-
-  /// In views of more than 64 members several share a bit, and at most one of them is asked.
-  private boolean isWorthAsking(ClientOperation operation, int place) {
-    if (place < 0 || (operation.tried & 1L << place) != 0) {
-      return false;
-    }
-    int nodeId = topology.view().members().get(place).id();
-    return nodes.isLive(nodeId) && !topology.layout().isInTransit(nodeId);
-  }
-
   private Message encode(ClientOperation operation) {
     long remainingMillis = table.remainingNanos(operation) / 1_000_000;
     int budgetMillis = Math.clamp(remainingMillis, 1, config.limits().requestTimeoutMillis());
     ConsistencyLevel level = operation.level;
-    int quorum = level == null ? operation.quorum : level.quorumOf(config.quorums().replicas());
+    int quorum = level == null ? operation.quorum : QuorumCode.of(level, config.quorums().replicas());
     if (operation.kind == ClientOperation.Kind.GET || operation.isLearning) {
       read.requestId = operation.id();
       read.readQuorum = quorum;
@@ -304,7 +275,8 @@ public final class ClusterClient implements AutoCloseable {
     @Override
     public void onGone(int nodeId, String cause) {
       table.forEach(operation -> {
-        if (operation.coordinator == nodeId) {
+        // This loss may start a failover, which offers new coordinators to operations that had run out of them.
+        if (operation.coordinator == nodeId || !nodes.isReachable(operation.coordinator)) {
           operation.isLeft |= operation.isWriting();
           if (!sendElsewhere(operation)) {
             onAbandoned(operation, cause);
@@ -330,6 +302,7 @@ public final class ClusterClient implements AutoCloseable {
       // The operation has been sent to another coordinator, whose answer decides.
       return;
     }
+    operation.coordinator = nodeId;
     operation.traceReply(nodeId);
     operation.isLeft |= answer.isIndeterminate;
     if (answer.outcome == Outcome.UNAVAILABLE && sendElsewhere(operation)) {

@@ -105,8 +105,13 @@ final class NodeConnections implements FrameHandler {
 
   boolean isLive(int nodeId) {
     Connection connection = connections[nodeId];
-    return connection != null && isServing[nodeId] && connection.isOpen() && !connection.isCongested()
-        && !detector.isSilent(nodeId);
+    return connection != null && isReachable(nodeId) && !connection.isCongested();
+  }
+
+  /// Whether a node serves and responds, however congested its connection is.
+  boolean isReachable(int nodeId) {
+    Connection connection = connections[nodeId];
+    return connection != null && isServing[nodeId] && connection.isOpen() && !detector.isSilent(nodeId);
   }
 
   int liveCount() {
