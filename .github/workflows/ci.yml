@@ -37,7 +37,7 @@ jobs:
         run: |
           apt-get update
           apt-get install -y --no-install-recommends \
-            ca-certificates git procps maven openjdk-17-jdk-headless chromium chromium-driver
+            ca-certificates openssl git procps maven openjdk-17-jdk-headless chromium chromium-driver
           git config --global --add safe.directory "$GITHUB_WORKSPACE"
       - uses: actions/checkout@v5
         with:

@@ -17,13 +17,17 @@ final class SharedStore {
   static synchronized Store join(Properties properties) {
     Store open = store;
     if (open == null) {
-      StoreSetup setup = StoreProperties.setup(properties);
-      Path directory = DataDirectory.of(setup, ClientArguments.isLoading(properties));
-      open = setup.isBare() ? EngineStore.open(setup, directory) : ClusterStore.open(setup, directory);
+      open = ContactPoints.areGiven(properties) ? ContactPoints.connect(properties) : openHere(properties);
       store = open;
     }
     users++;
     return open;
+  }
+
+  private static Store openHere(Properties properties) {
+    StoreSetup setup = StoreProperties.setup(properties);
+    Path directory = DataDirectory.of(setup, ClientArguments.isLoading(properties));
+    return setup.isBare() ? EngineStore.open(setup, directory) : ClusterStore.open(setup, directory);
   }
 
   /// Leaves them, once for each [#join].

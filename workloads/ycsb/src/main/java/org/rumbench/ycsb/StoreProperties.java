@@ -36,15 +36,9 @@ final class StoreProperties {
   /// The store that the properties describe.
   static StoreSetup setup(Properties properties) {
     Settings catalogue = Settings.of(Engines.all(), List.of());
-    Set<String> known = new TreeSet<>(Set.of(ENGINE));
-    catalogue.all().stream().map(Setting::key).filter(StoreProperties::isOfStore).forEach(known::add);
-    Map<String, String> given = new TreeMap<>();
-    for (String name : properties.stringPropertyNames()) {
-      if (name.startsWith(PREFIX)) {
-        String key = name.substring(PREFIX.length());
-        checkKnown(name, key, known);
-        given.put(key, properties.getProperty(name).strip());
-      }
+    Map<String, String> given = given(properties, catalogue);
+    if (given.containsKey(ContactPoints.TLS)) {
+      throw new UserException(PREFIX + ContactPoints.TLS + " needs " + PREFIX + ContactPoints.KEY);
     }
     String design = Objects.requireNonNullElse(given.remove(ENGINE), USUAL_DESIGN);
     given.put(TARGET, target(given.getOrDefault(TARGET, CLUSTER)));
@@ -60,6 +54,21 @@ final class StoreProperties {
       checkCluster(setup);
     }
     return setup;
+  }
+
+  /// Our properties without their prefix.
+  static Map<String, String> given(Properties properties, Settings catalogue) {
+    Set<String> known = new TreeSet<>(Set.of(ENGINE, ContactPoints.KEY, ContactPoints.TLS));
+    catalogue.all().stream().map(Setting::key).filter(StoreProperties::isOfStore).forEach(known::add);
+    Map<String, String> given = new TreeMap<>();
+    for (String name : properties.stringPropertyNames()) {
+      if (name.startsWith(PREFIX)) {
+        String key = name.substring(PREFIX.length());
+        checkKnown(name, key, known);
+        given.put(key, properties.getProperty(name).strip());
+      }
+    }
+    return given;
   }
 
   private static boolean isOfStore(String key) {

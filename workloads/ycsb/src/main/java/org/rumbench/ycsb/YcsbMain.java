@@ -27,7 +27,8 @@ public final class YcsbMain {
     } catch (UserException | IllegalArgumentException | IllegalStateException | StorageException e) {
       System.err.println("rumbench: " + (e instanceof NumberFormatException ? "a property is not a number. " : "")
           + e.getMessage());
-      System.exit(e instanceof StorageException ? 1 : UserException.BAD_INPUT);
+      System.exit(e instanceof UserException mistake ? mistake.exitStatus()
+          : e instanceof StorageException ? 1 : UserException.BAD_INPUT);
     }
   }
 

@@ -13,6 +13,8 @@ import java.util.Map;
 import java.util.Properties;
 import java.util.Set;
 import java.util.Vector;
+import java.util.concurrent.CompletableFuture;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -20,7 +22,11 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.rumbench.cluster.membership.NodeAddress;
 import org.rumbench.cluster.message.Outcome;
+import org.rumbench.cluster.topology.Layout;
+import org.rumbench.harness.node.NodeOptions;
+import org.rumbench.harness.node.StandaloneNode;
 import site.ycsb.ByteIterator;
 import site.ycsb.DBException;
 import site.ycsb.Status;
@@ -70,6 +76,40 @@ class RumbenchClientTest {
     Map<String, ByteIterator> result = new HashMap<>();
     assertThat(client.read(TABLE, key, fields, result)).isEqualTo(Status.OK);
     return StringByteIterator.getStringMap(result);
+  }
+
+  @Test
+  void contactPointsReachARunningNode() throws DBException {
+    NodeAddress anyPort = NodeAddress.parse("0");
+    CompletableFuture<String> address = new CompletableFuture<>();
+    StandaloneNode node = new StandaloneNode(
+        new NodeOptions(directory, anyPort, List.of(anyPort), List.of(), Layout.NOBODY, site -> site, null, Map.of()),
+        line -> Pattern.compile("serving at (\\S+)").matcher(line).results().forEach(at -> address.complete(at.group(1))));
+    CompletableFuture<Void> ended = CompletableFuture.runAsync(node::run, Thread.ofPlatform()::start);
+    try {
+      Properties properties = new Properties();
+      properties.setProperty("rumbench.contactPoints", String.valueOf(CompletableFuture.anyOf(address, ended).join()));
+      properties.setProperty("rumbench.cluster.level", "strong");
+      RumbenchClient client = new RumbenchClient();
+      opened.add(client);
+      client.setProperties(properties);
+      client.init();
+      assertThat(client.insert(TABLE, "k", fields("a", "1"))).isEqualTo(Status.OK);
+      client.cleanup();
+
+      properties.remove("rumbench.cluster.level");
+      client.init();
+      assertThat(read(client, "k", null)).isEqualTo(Map.of("a", "1"));
+      client.cleanup();
+
+      properties.setProperty("rumbench.cluster.readQuorum", "2");
+      assertThatThrownBy(client::init).hasMessageContaining("cluster.readQuorum is 2");
+      properties.setProperty("rumbench.engine", "bitcask");
+      assertThatThrownBy(client::init).hasMessageContaining("set it on the nodes");
+    } finally {
+      node.stop();
+      ended.join();
+    }
   }
 
   @Test

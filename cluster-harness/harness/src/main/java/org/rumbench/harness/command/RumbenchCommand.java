@@ -20,6 +20,7 @@ import picocli.CommandLine.Command;
       "2:invalid usage or input",
       "3:overloaded: the offered rate was not sustained",
       "4:compare --strict: no verdict",
+      "5:client get: key not found",
       "130:interrupted"
     },
     subcommands = {
@@ -34,6 +35,8 @@ import picocli.CommandLine.Command;
       ExperimentsCommand.class,
       EnginesCommand.class,
       SettingsCommand.class, MetricsCommand.class,
+      NodeCommand.class,
+      ClientCommand.class,
       ClusterCommand.class,
       RingCommand.class,
       SimCommand.class,
@@ -69,6 +72,8 @@ public final class RumbenchCommand implements Runnable {
       command.getErr().println("rumbench: " + said(failure) + " (./rumbench " + help + ")");
       return UserException.BAD_INPUT;
     });
+    // A key or a value that starts with @ does not name an argument file.
+    line.setExpandAtFiles(arguments.length == 0 || !arguments[0].equals("client"));
     return line.execute(arguments);
   }
 

@@ -3,12 +3,12 @@ package org.rumbench.harness.run;
 import java.util.List;
 
 /// Rows of texts as a table of columns for the terminal.
-final class TextTable {
+public final class TextTable {
   private TextTable() {}
 
   /// The rows below each other, each as long as the first: the first `left` columns and the last one begin at the left,
   /// the others end at the right.
-  static String render(List<List<String>> rows, int left) {
+  public static String render(List<List<String>> rows, int left) {
     int columns = rows.getFirst().size();
     int[] widths = new int[columns];
     for (List<String> row : rows) {

@@ -37,7 +37,7 @@ class PagesTest {
   private static final Pattern FILE = Pattern.compile("```[a-z]*\n(?:# (\\S+\\.(?:properties|args))\n|(?=question:))(.*?)```", Pattern.DOTALL);
   private static final Pattern INLINE = Pattern.compile("`(\\./rumbench [^`]+)`");
   private static final Set<String> READ_ONLY =
-      Set.of("calibrate", "cluster", "flame", "micro", "staleness", "ycsb", "merge");
+      Set.of("node", "client", "calibrate", "cluster", "flame", "micro", "staleness", "ycsb", "merge");
   private static final Path STORE = HOME.resolve("engines/lsm/src/test/resources/golden/leveled/v3.zip");
 
   @TempDir
@@ -105,7 +105,7 @@ class PagesTest {
   }
 
   private List<String> arguments(String line) throws IOException {
-    List<String> words = new ArrayList<>(Arrays.asList(line.replaceFirst("\\s+#.*", "").split("\\s+", -1)));
+    List<String> words = new ArrayList<>(Arrays.asList(line.replaceFirst("\\s+[#&].*", "").split("\\s+", -1)));
     words.removeFirst();
     words.replaceAll(word -> word.startsWith("@") ? "@" + directory.resolve(word.substring(1)) : word);
     String verb = words.getFirst();

@@ -70,7 +70,8 @@ public final class TcpLoop implements Network, AutoCloseable {
     return new TcpLoop(name, options);
   }
 
-  TcpOptions options() {
+  /// The options of its connections.
+  public TcpOptions options() {
     return options;
   }
 

@@ -1,0 +1,170 @@
+package org.rumbench.harness.node;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import org.rumbench.cluster.ClusterConfig;
+import org.rumbench.cluster.client.system.ClusterException;
+import org.rumbench.cluster.membership.ClusterView;
+import org.rumbench.cluster.membership.Member;
+import org.rumbench.cluster.membership.NodeAddress;
+import org.rumbench.cluster.net.system.MutualTls;
+import org.rumbench.cluster.net.system.TcpLoop;
+import org.rumbench.cluster.net.system.TcpOptions;
+import org.rumbench.cluster.node.Node;
+import org.rumbench.cluster.node.system.NodeHost;
+import org.rumbench.cluster.node.system.NodeSpec;
+import org.rumbench.cluster.topology.Layout;
+import org.rumbench.engine.EngineEvent;
+import org.rumbench.harness.UserException;
+import org.rumbench.harness.plan.TopologySettings;
+import org.rumbench.harness.targets.StoreSetup;
+import org.rumbench.runtime.Entropy;
+import org.rumbench.runtime.system.SystemRuntime;
+import org.rumbench.storage.StorageException;
+
+/// One node with a loop of its own, from its start until it is stopped, leaves or fails. One owner; [#stop] from any
+/// thread.
+public final class StandaloneNode {
+  private static final long POLL_MILLIS = 500;
+
+  private final NodeOptions options;
+  private final Consumer<String> log;
+  private final CompletableFuture<Void> stopped = new CompletableFuture<>();
+
+  /// A node that reports its progress to `log`, from any thread.
+  public StandaloneNode(NodeOptions options, Consumer<String> log) {
+    this.options = options;
+    this.log = log;
+  }
+
+  /// Has [#run] shut down cleanly and return.
+  public void stop() {
+    stopped.complete(null);
+  }
+
+  /// Runs the node. Throws [UserException] if it is refused or fails.
+  public void run() {
+    try (NodeDirectory directory = new NodeDirectory(options.directory())) {
+      Optional<NodeFile> stored = directory.read();
+      Path given = options.tls();
+      String tls = given == null ? stored.map(NodeFile::tls).orElse("") : given.toAbsolutePath().toString();
+      TcpOptions tcp = TcpOptions.of(tls.isEmpty() ? null : MutualTls.load(Path.of(tls)));
+      try (TcpLoop loop = TcpLoop.start("cluster-loop", tcp)) {
+        Bootstrap bootstrap = new Bootstrap(options, loop, tls);
+        NodeFile file = stored.map(bootstrap::restart).orElseGet(bootstrap::create);
+        StoreSetup setup = checkedSetup(file);
+        if (stored.isEmpty()) {
+          directory.write(file);
+        }
+        host(file, setup, directory, loop, bootstrap);
+        log.accept("node " + file.member().id() + " has stopped");
+      }
+    } catch (IllegalArgumentException | ArithmeticException e) {
+      throw new UserException(String.valueOf(e.getMessage())).onOneLine();
+    } catch (IllegalStateException e) {
+      throw new UserException(options.directory() + ": " + e.getMessage());
+    } catch (IOException e) {
+      throw new UserException(
+          options.directory() + " cannot be used (" + e.getClass().getSimpleName() + ": " + e.getMessage() + ")");
+    } catch (StorageException | ClusterException e) {
+      throw new UserException(options.directory() + ": " + e.getMessage(), 1);
+    }
+  }
+
+  private static StoreSetup checkedSetup(NodeFile file) {
+    StoreSetup setup = StoreSetup.of(file.settings().engine(), file.settings().effective());
+    setup.obstacle().ifPresent(obstacle -> {
+      throw new UserException(obstacle);
+    });
+    setup.factory().checkOptions(setup.options());
+    ClusterConfig config = setup.cluster();
+    if (isFounding(file)) {
+      Layout.initial(config, knownMembers(file, setup));
+    }
+    return setup;
+  }
+
+  private static boolean isFounding(NodeFile file) {
+    return file.seeds().isEmpty() && !file.hasServed();
+  }
+
+  /// Once it has served, the stored view has the other members, whose addresses may have changed.
+  private static ClusterView knownMembers(NodeFile file, StoreSetup setup) {
+    List<Member> members = new ArrayList<>(List.of(file.member()));
+    List<NodeAddress> founders = isFounding(file) ? file.settings().founders() : List.of();
+    for (int id = 0; id < founders.size(); id++) {
+      if (id != file.member().id()) {
+        members.add(TopologySettings.siteOf(setup.settings(), id).member(id, founders.get(id)));
+      }
+    }
+    return new ClusterView(1, members);
+  }
+
+  private void host(NodeFile file, StoreSetup setup, NodeDirectory directory, TcpLoop loop, Bootstrap bootstrap)
+      throws IOException {
+    int id = file.member().id();
+    String name = "node " + id;
+    ClusterConfig config = setup.cluster().withName(file.settings().clusterName());
+    NodeControl control = new NodeControl(config, file.settings());
+    NodeSpec spec = setup.node(directory.data(), event -> {
+      if (event instanceof EngineEvent.Failed failed) {
+        log.accept(name + ": its engine failed: " + failed.message());
+      }
+    });
+    try (SystemRuntime runtime = SystemRuntime.start(setup.settings().intOf("cluster.backgroundThreads"));
+        NodeHost host = new NodeHost(id, config, knownMembers(file, setup), spec, loop, runtime,
+            Entropy.of(new SecureRandom().nextLong()), control)) {
+      host.run(control::attach);
+      if (!file.seeds().isEmpty()) {
+        host.run(node -> node.joinThrough(file.seeds(), file.replacedId()));
+      }
+      log.accept(name + " is starting with engine " + setup.factory().name()
+          + (isFounding(file) ? ", and waits for all of " + NodeFile.textOf(file.settings().founders()) : ""));
+      // Founders that start at the same moment have not compared their settings yet.
+      Runnable compare = isFounding(file) ? () -> bootstrap.otherFounders(file.settings(), id) : () -> {};
+      if (!await(host.start(), host, compare)) {
+        return;
+      }
+      compare.run();
+      directory.write(file.expecting(directory.populated()));
+      if (!file.seeds().isEmpty() && !await(host.begin(Node::joined), host, () -> {})) {
+        return;
+      }
+      log.accept(name + " is serving at " + file.member().address() + " ("
+          + host.call(node -> node.topology().layout().describe()) + ")");
+      if (await(host.begin(Node::removed), host, () -> {})) {
+        log.accept(name + " has left the cluster; " + options.directory() + " can be deleted");
+      }
+    }
+  }
+
+  /// Returns false if the node is to stop first. Throws the failure of `step` or of the node.
+  private boolean await(CompletableFuture<Void> step, NodeHost host, Runnable poll) {
+    Semaphore wakeUp = new Semaphore(0);
+    CompletableFuture<?> _ = CompletableFuture.anyOf(step, stopped).whenComplete((_, _) -> wakeUp.release());
+    try {
+      while (!wakeUp.tryAcquire(POLL_MILLIS, TimeUnit.MILLISECONDS)) {
+        Optional<RuntimeException> failure = host.call(node -> Optional.ofNullable(node.failure()));
+        if (failure.isPresent()) {
+          throw failure.get();
+        }
+        poll.run();
+      }
+    } catch (InterruptedException e) {
+      stop();
+    }
+    if (stopped.isDone()) {
+      return false;
+    }
+    TcpLoop.await(step);
+    return true;
+  }
+}

@@ -1,0 +1,136 @@
+package org.rumbench.harness.plan;
+
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+import org.rumbench.cluster.ConsistencyLevel;
+import org.rumbench.cluster.membership.NodeAddress;
+import org.rumbench.harness.UserException;
+
+/// The settings of a standalone node: those that were given, and the pinned defaults of those that decide where and
+/// how records are stored. Immutable. Every mistake is a [UserException].
+///
+/// @param texts key to text, including [#ENGINE] and [#FOUNDERS]
+public record NodeSettings(SortedMap<String, String> texts) {
+  /// The design.
+  public static final String ENGINE = "engine";
+  /// The addresses with which the cluster was created.
+  public static final String FOUNDERS = "founders";
+
+  private static final String REPLICAS = "cluster.replicas";
+  /// Equal on all nodes, and fixed for the life of the cluster.
+  private static final List<String> OF_CLUSTER = List.of(FOUNDERS, REPLICAS, "cluster.virtualNodes", "cluster.quorum",
+      "cluster.maxRecordBytes", "version.mode", "topology.datacenters", "topology.racks", "topology.weights",
+      "topology.replicas");
+  /// Fixed for the life of a directory.
+  private static final List<String> OF_DIRECTORY = List.of(ENGINE, "storage");
+  private static final Pattern ACCEPTED = Pattern.compile(
+      "(cluster|engine|topology|version)\\..*|durability|storage|data\\.limitMiB|memory\\.budgetMiB");
+  private static final Set<String> OF_RUNS = Set.of("cluster.nodes", "cluster.eventLoops", "cluster.basePort",
+      "cluster.ownBackgroundThreads", "cluster.session", Levels.KEY, TopologySettings.LATENCY);
+
+  /// Copies the map.
+  public NodeSettings {
+    texts = Collections.unmodifiableSortedMap(new TreeMap<>(texts));
+  }
+
+  /// The values of `--set` in the form in which they are stored.
+  public static SortedMap<String, String> checked(Map<String, String> given) {
+    Settings catalogue = catalogue();
+    SortedMap<String, String> checked = new TreeMap<>();
+    given.forEach((key, text) -> {
+      String value = catalogue.checked(key, text, "--set " + key);
+      if (!ACCEPTED.matcher(key).matches() || OF_RUNS.contains(key)
+          || (key + "=" + value).equals("cluster.coordinator=home")) {
+        throw new UserException("--set " + key + " applies to runs or clients, not to a node; leave it out");
+      }
+      if (Set.of("storage=memory", "durability=none").contains(key + "=" + value)) {
+        throw new UserException("--set " + key + "=" + value + " would lose writes when the node stops; leave it out");
+      }
+      checked.put(key, value);
+    });
+    return checked;
+  }
+
+  private static Settings catalogue() {
+    return Settings.of(Engines.all(), List.of());
+  }
+
+  /// For a new cluster; `given` has the founders.
+  public static NodeSettings ofNewCluster(Map<String, String> given) {
+    NodeSettings settings = new NodeSettings(new TreeMap<>(Map.of(ENGINE, "leveled", "durability", "synced"))).with(given);
+    Map<String, String> pinned = new TreeMap<>(settings.effective().texts());
+    pinned.keySet().removeIf(key -> !OF_CLUSTER.contains(key) && !OF_DIRECTORY.contains(key));
+    return settings.with(pinned);
+  }
+
+  /// With other values for some keys.
+  public NodeSettings with(Map<String, String> changes) {
+    SortedMap<String, String> changed = new TreeMap<>(texts);
+    changed.putAll(changes);
+    return new NodeSettings(changed);
+  }
+
+  /// Refuses settings that do not fit into the cluster of `owner`, which has these.
+  public void checkSameCluster(NodeSettings other, String owner) {
+    checkEqual(OF_CLUSTER, other, owner);
+  }
+
+  /// Refuses settings that would misread `directory`, which has these.
+  public void checkSameDirectory(NodeSettings other, String directory) {
+    checkEqual(OF_CLUSTER, other, directory);
+    checkEqual(OF_DIRECTORY, other, directory);
+  }
+
+  private void checkEqual(List<String> keys, NodeSettings other, String owner) {
+    for (String key : keys) {
+      if (!Objects.equals(texts.get(key), other.texts.get(key))) {
+        throw new UserException((key.equals(FOUNDERS) ? "--new" : key) + " is " + other.texts.get(key) + ", but " + owner
+            + " was created with " + texts.get(key) + "; use that");
+      }
+    }
+  }
+
+  /// The design.
+  public String engine() {
+    return texts.getOrDefault(ENGINE, "");
+  }
+
+  /// Derived from the founders, so that a node of another cluster is refused if it takes over a member's address.
+  public String clusterName() {
+    return "rumbench-" + Integer.toHexString(texts.getOrDefault(FOUNDERS, "").hashCode());
+  }
+
+  /// The first members, in order of id.
+  public List<NodeAddress> founders() {
+    return NodeAddress.parseAll(texts.getOrDefault(FOUNDERS, ""));
+  }
+
+  /// Every setting. Unless they are given, N is 3 or the number of founders if that is lower, and R and W are
+  /// majorities.
+  public Configuration effective() {
+    Map<String, String> given = new TreeMap<>(texts);
+    given.keySet().removeIf(key -> key.equals(ENGINE) || key.equals(FOUNDERS));
+    int nodes = founders().size();
+    Settings catalogue = catalogue();
+    Configuration settings = new Configuration(catalogue.effective(List.of(
+        Map.of("cluster.nodes", Integer.toString(nodes), REPLICAS, Integer.toString(Math.min(3, nodes))), given)));
+    PointChecks.checkIntegers(settings, List.of());
+    settings = TopologySettings.effective(settings, given.keySet());
+    TopologySettings.check(settings);
+    if (settings.intOf(REPLICAS) > nodes) {
+      throw new UserException(REPLICAS + " is " + settings.text(REPLICAS) + ", but --new lists only " + nodes
+          + "; lower it or add nodes");
+    }
+    String majority = Integer.toString(ConsistencyLevel.QUORUM.quorumOf(settings.intOf(REPLICAS)));
+    for (String key : List.of("cluster.readQuorum", "cluster.writeQuorum")) {
+      settings = settings.with(Map.of(key, given.getOrDefault(key, majority)));
+    }
+    return MemoryBudget.effective(settings, given.keySet(), catalogue.designs());
+  }
+}
