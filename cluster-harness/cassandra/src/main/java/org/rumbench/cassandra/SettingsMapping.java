@@ -15,7 +15,9 @@ final class SettingsMapping {
   /// Texts that have no counterpart, with the reason.
   private static final Map<String, Map<String, String>> REFUSED = Map.of(
       "cluster.quorum", Map.of("sloppy", "it has only strict quorums; leave it out"),
-      Levels.KEY, Map.of("strong", "its lightweight transactions are not supported here; set quorum"),
+      Levels.KEY, Map.of("strong", "its lightweight transactions are not supported here; set quorum",
+          "local-quorum", "data centres are not supported here; set quorum",
+          "each-quorum", "data centres are not supported here; set quorum"),
       "cluster.coordinator", Map.of("any", "its driver uses token-aware routing; leave it out",
           "home", "its driver uses token-aware routing; leave it out"),
       "cluster.slowReplicas", Map.of("refuse", "its nodes manage backpressure themselves; leave it out"),

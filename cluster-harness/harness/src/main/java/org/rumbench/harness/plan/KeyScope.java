@@ -91,6 +91,10 @@ final class KeyScope {
       case "data.keep" -> when(
           isOn(value) && settings.text("data.dir").equals("-") && settings.text(NodeDirectories.KEY).equals("-"),
           "data.dir is not set");
+      case TopologySettings.LATENCY ->
+          when(isOn(value) && !TopologySettings.hasDataCentres(settings), "there is only one data centre");
+      case "datacenter.lost", "datacenter.partitionSeconds" ->
+          when(isOn(value) && settings.doubleOf("datacenter.lossAtSeconds") == 0, "datacenter.lossAtSeconds is 0");
       case "jvm.pauseMillis" -> when(!settings.text("jvm.gc").equals("g1"), "jvm.gc is not g1");
       case "memory.dataRatio" -> when(isOn(value)
           && WorkloadSettings.withSynonyms(Assignment.texts(point.assignments())).containsKey(WorkloadSettings.RECORDS),

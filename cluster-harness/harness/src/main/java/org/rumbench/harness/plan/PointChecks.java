@@ -40,7 +40,10 @@ final class PointChecks {
     Configuration settings = point.configuration();
     checkAtMost(settings, "cluster.readQuorum", "cluster.replicas", " (N)");
     checkAtMost(settings, "cluster.writeQuorum", "cluster.replicas", " (N)");
-    if (!settings.text(Settings.TARGET).equals("engine")) {
+    String target = settings.text(Settings.TARGET);
+    checkLimit(settings, "cluster.nodes", MAX_NODES.getOrDefault(target, Integer.MAX_VALUE), " for target " + target);
+    TopologySettings.check(settings);
+    if (!target.equals("engine")) {
       checkCluster(settings, point.workload());
     }
     Share.check(settings);
@@ -53,7 +56,6 @@ final class PointChecks {
 
   private static void checkCluster(Configuration settings, WorkloadSpec workload) {
     String target = settings.text(Settings.TARGET);
-    checkLimit(settings, "cluster.nodes", MAX_NODES.getOrDefault(target, Integer.MAX_VALUE), " for target " + target);
     checkAtMost(settings, "cluster.replicas", "cluster.nodes", "");
     if (settings.text("cluster.quorum").equals("sloppy") && settings.longOf("cluster.hintMiB") == 0) {
       throw new UserException("cluster.quorum is sloppy, but cluster.hintMiB is 0, so fallback nodes cannot store "

@@ -51,6 +51,7 @@ final class Precedence {
     varied.addAll(layers(assignments, Layer.POINT, Layer.POINT).keySet());
     Map<String, String> required = layers(assignments, Layer.SWEEP, Layer.COMMAND_LINE);
     Set<String> written = layers(assignments, Layer.SETTINGS, Layer.POINT).keySet();
+    merged = TopologySettings.effective(merged, explicit.keySet());
     merged = Levels.effective(merged, written, required.keySet(), varied);
     merged = DeviceSettings.effective(merged, explicit.keySet());
     merged = MemoryBudget.effective(merged, explicit.keySet(), settings.designs());

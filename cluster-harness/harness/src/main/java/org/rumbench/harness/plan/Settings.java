@@ -52,7 +52,8 @@ public final class Settings {
           positive("cluster.writeQuorum", "2", "W: acknowledgements a write waits for; it is sent to all N"),
           choice(Levels.KEY, Levels.NUMBERS, Levels.NAMES,
               "consistency level, which sets R and W. one: 1 and 1; quorum: majorities; all: N and N; read-one: 1 and N; "
-                  + "write-one: N and 1; strong: majorities, and a linearizable register for each key, which needs synced writes, "
+                  + "write-one: N and 1; local-quorum, each-quorum: majorities in the client's data centre, or in each; "
+                  + "strong: majorities, and a linearizable register for each key, which needs synced writes, "
                   + "strict quorums and last-write-wins. A level that conflicts with R or W is an error, but --set "
                   + "overrides the experiment file"),
           bool("cluster.session", "false",

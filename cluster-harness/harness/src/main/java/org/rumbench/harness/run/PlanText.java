@@ -23,6 +23,7 @@ import org.rumbench.harness.plan.PhasePlan;
 import org.rumbench.harness.plan.PlannedCell;
 import org.rumbench.harness.plan.PlannedFaults;
 import org.rumbench.harness.plan.Share;
+import org.rumbench.harness.plan.TopologySettings;
 import org.rumbench.result.Steadiness;
 import org.rumbench.workload.OperationType;
 import org.rumbench.workload.RecordShape;
@@ -121,6 +122,9 @@ public final class PlanText {
     return counted(configuration.longOf("cluster.nodes"), "node") + ", N=" + configuration.text("cluster.replicas")
         + " R=" + configuration.text("cluster.readQuorum") + " W=" + configuration.text("cluster.writeQuorum")
         + (configuration.text("cluster.quorum").equals("sloppy") ? ", sloppy quorums" : "")
+        + (TopologySettings.hasDataCentres(configuration)
+            ? ", " + counted(configuration.longOf(TopologySettings.DATA_CENTRES), "data centre") : "")
+        + (Levels.isPerDataCentre(configuration) ? ", " + configuration.text(Levels.KEY) : "")
         + (Levels.isStrong(configuration) ? ", linearizable" : "")
         + (configuration.booleanOf("cluster.session") ? ", in a session" : "");
   }

@@ -27,7 +27,7 @@ import org.rumbench.workload.Request;
 public final class ClientPort implements KeyValueTarget {
   private final ClusterClient client;
   private final DriverLoop loop;
-  private final boolean isStrong;
+  private final @Nullable ConsistencyLevel level;
   /// Nodes of which each has clients of its own; 0 if the client asks any.
   private final int homes;
   /// What each home's clients have seen, or all clients together; none if they do not remember.
@@ -39,7 +39,7 @@ public final class ClientPort implements KeyValueTarget {
     this.paths = tracer == null ? null : new OperationPaths(tracer, null);
     this.client = client;
     this.loop = loop;
-    this.isStrong = Levels.isStrong(settings);
+    this.level = Levels.ofRequests(settings);
     this.homes = Settings.hasHomes(settings) ? settings.intOf("cluster.nodes") : 0;
     this.sessions = settings.booleanOf("cluster.session")
         ? Stream.generate(Session::new).limit(Math.max(1, homes)).toList()
@@ -68,8 +68,8 @@ public final class ClientPort implements KeyValueTarget {
         request.scan(operation.key(), 0, operation.keyLength(), operation.scanLimit());
       }
     }
-    if (isStrong) {
-      request.at(ConsistencyLevel.STRONG);
+    if (level != null) {
+      request.at(level);
     }
     if (homes > 0) {
       request.via(operation.client(homes));
@@ -97,7 +97,7 @@ public final class ClientPort implements KeyValueTarget {
   }
 
   /// One slot's request on its way to the cluster and back.
-  private final class Pending implements OperationListener, Runnable {
+  private final class Pending implements OperationListener, Runnable, WriteReceipt {
     private final Operation operation;
     private final ClientOperation request = new ClientOperation();
     private OperationCompletion completion = (ended, outcome) -> {};
@@ -133,6 +133,11 @@ public final class ClientPort implements KeyValueTarget {
     public void run() {
       stamp(LatencyCause.DRIVER_QUEUE);
       completion.onCompleted(operation, outcome);
+    }
+
+    @Override
+    public long version() {
+      return request.version();
     }
 
     private void stamp(LatencyCause cause) {

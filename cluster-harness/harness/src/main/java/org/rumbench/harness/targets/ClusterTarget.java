@@ -3,6 +3,7 @@ package org.rumbench.harness.targets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -27,6 +28,7 @@ import org.rumbench.harness.plan.NodeDirectories;
 import org.rumbench.harness.plan.PhasePlan;
 import org.rumbench.harness.plan.PlannedFault;
 import org.rumbench.harness.plan.PlannedFaults;
+import org.rumbench.harness.plan.TopologySettings;
 import org.rumbench.runtime.Entropy;
 import org.rumbench.runtime.Environment;
 import org.rumbench.runtime.system.SystemRuntime;
@@ -70,9 +72,13 @@ public final class ClusterTarget implements MeasuredTarget {
     EventLog events = new EventLog();
     List<Storage> storages = new ArrayList<>();
     List<NodeSpec> specs = new ArrayList<>();
-    EmbeddedFaults faults = PlannedFaults.isDeclared(settings)
+    EmbeddedFaults faults = PlannedFaults.isDeclared(settings) || TopologySettings.hasDataCentres(settings)
         ? new EmbeddedFaults(settings.intOf("cluster.nodes"), hasPowerCuts(settings, phases), entropy)
         : null;
+    NodeSites sites = new NodeSites(settings);
+    if (faults != null) {
+      faults.setSites(sites);
+    }
     for (int nodeId = 0; nodeId < settings.intOf("cluster.nodes"); nodeId++) {
       int id = nodeId;
       String node = "node-" + id;
@@ -87,7 +93,8 @@ public final class ClusterTarget implements MeasuredTarget {
                 storages.add(storage);
                 return storage;
               },
-              new ReplicaSpec(factory, options, durability, faults == null ? events.listener(node) : faults.whileAlive(id, events.listener(node)))));
+              new ReplicaSpec(factory, options, durability, faults == null ? events.listener(node) : faults.whileAlive(id, events.listener(node))),
+              sites.of(id)));
     }
     Tracer tracer = isTraced ? OperationPaths.systemTracer(loop) : null;
     EmbeddedCluster cluster =
@@ -119,7 +126,8 @@ public final class ClusterTarget implements MeasuredTarget {
       case "off" -> ReadRepair.NONE;
       default -> ReadRepair.ASYNCHRONOUS;
     };
-    return defaults
+    Map<String, Integer> perDataCentre = TopologySettings.replication(settings).perDataCentre();
+    return (perDataCentre.isEmpty() ? defaults : defaults.withReplicasPerDataCentre(perDataCentre))
         .withQuorums(settings.intOf("cluster.replicas"), settings.intOf("cluster.readQuorum"),
             settings.intOf("cluster.writeQuorum"))
         .withSloppyQuorums(settings.text("cluster.quorum").equals("sloppy"))

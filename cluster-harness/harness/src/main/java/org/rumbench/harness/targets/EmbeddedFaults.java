@@ -91,6 +91,11 @@ final class EmbeddedFaults implements FaultTarget, Surroundings, AutoCloseable {
     }
   }
 
+  /// Delays the frames between data centres; call it before the nodes start.
+  void setSites(NodeSites sites) {
+    links.setLatency(sites::latencyNanos);
+  }
+
   /// Sets the cluster in which to cause faults, once it runs.
   void befall(EmbeddedCluster running) {
     cluster = running;

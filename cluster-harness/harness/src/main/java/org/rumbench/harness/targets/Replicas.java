@@ -10,6 +10,7 @@ import org.rumbench.cluster.node.Node;
 import org.rumbench.cluster.node.NodeMetrics;
 import org.rumbench.cluster.replica.ReplicaComparison;
 import org.rumbench.cluster.ring.Ring;
+import org.rumbench.cluster.topology.Layout;
 import org.rumbench.cluster.version.DottedVersions;
 import org.rumbench.cluster.version.Sibling;
 import org.rumbench.cluster.version.StoredValue;
@@ -51,7 +52,7 @@ public record Replicas(ClusterConfig config, ClusterView view, List<Integer> run
 
   /// Compares the replicas of all keys.
   public ReplicaComparison.Result compare() {
-    Ring ring = Ring.of(view, config.virtualNodes(), config.quorums().replicas());
+    Ring ring = Layout.initial(config, view).ring();
     return ReplicaComparison.of(ring, running, config.versionMode(), source);
   }
 

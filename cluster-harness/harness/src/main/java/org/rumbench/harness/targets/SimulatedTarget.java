@@ -71,6 +71,9 @@ public final class SimulatedTarget implements MeasuredTarget {
     cluster.runtime().enableTimedSlices();
     VirtualTime time = new VirtualTime(cluster.runtime());
     Tracer tracer = isTraced ? cluster.trace() : null;
+    NodeSites sites = new NodeSites(settings);
+    cluster.setSites(sites::of);
+    cluster.network().setLatency(sites::latencyNanos);
     cluster.powerOnAll();
     cluster.awaitWhole(START_NANOS);
     ClusterClient client = connect(cluster, time);
