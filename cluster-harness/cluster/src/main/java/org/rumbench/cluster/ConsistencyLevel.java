@@ -13,8 +13,8 @@ public enum ConsistencyLevel {
   /// A read asks a majority, and writes the newest record back to a majority if they disagree, before it answers. A write
   /// first learns the newest version of a majority. It needs last-write-wins and strict quorums. It holds as long as no
   /// majority of the replicas loses what it has acknowledged, so with synced writes, and for keys that only requests of
-  /// this level write, from clients with tags of their own ([org.rumbench.cluster.version.HybridTime]). A replica that comes back
-  /// with an empty disk breaks it. It compares nothing before it sets, and scans get only a majority.
+  /// this level write, from clients with tags of their own ([org.rumbench.cluster.version.HybridTime]). A replica that has lost
+  /// its disk must be replaced. It compares nothing before it sets, and scans get only a majority.
   ///
   /// Source: Attiya, Bar-Noy and Dolev, *Sharing Memory Robustly in Message-Passing Systems*, JACM 1995; Lynch and
   /// Shvartsman, *Robust Emulation of Shared Memory*, FTCS 1997, for several writers.

@@ -116,7 +116,7 @@ class MembershipTest {
     test.until(() -> test.node(3).metrics().replica().writes() > 0);
     test.cluster.powerCut(victim);
     test.runSeconds(10);
-    assertThat(join.done().isDone()).isFalse();
+    assertThat(test.node(1).changeProgress()).contains("of nodes [3]; nodes [" + victim + "] are unreachable");
     test.cluster.powerOn(victim);
     test.finish(join);
     test.restartAll();

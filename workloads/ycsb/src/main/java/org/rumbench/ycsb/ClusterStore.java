@@ -46,11 +46,11 @@ final class ClusterStore implements Store {
     this.session = settings.booleanOf("cluster.session") ? new Session() : null;
   }
 
-  /// Starts the nodes that have their data below `directory`, or makes new ones there.
-  static ClusterStore open(StoreSetup setup, Path directory) {
+  /// Starts the nodes that have their data in `directories`, or makes new ones there.
+  static ClusterStore open(StoreSetup setup, List<Path> directories) {
     List<NodeSpec> nodes = new ArrayList<>();
-    for (int id = 0; id < setup.settings().intOf("cluster.nodes"); id++) {
-      nodes.add(setup.node(directory.resolve("node-" + id), EngineListener.NONE));
+    for (int id = 0; id < directories.size(); id++) {
+      nodes.add(setup.node(directories.get(id), EngineListener.NONE));
     }
     SystemRuntime runtime = SystemRuntime.start(setup.settings().intOf("cluster.backgroundThreads"));
     TcpLoop loop = TcpLoop.start("client-loop");

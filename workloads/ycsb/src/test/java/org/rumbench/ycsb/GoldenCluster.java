@@ -4,7 +4,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Properties;
@@ -52,14 +51,14 @@ final class GoldenCluster {
 
   static EmbeddedCluster start(Properties properties, SystemRuntime runtime, Surroundings surroundings) {
     StoreSetup setup = StoreProperties.setup(properties);
-    Path directory = DataDirectory.of(setup, true);
-    ReplicaSpec replica = new ReplicaSpec(setup.factory(), setup.options(), setup.durability(), EngineListener.NONE);
-    List<NodeSpec> nodes = new ArrayList<>();
-    for (int id = 0; id < NODES; id++) {
-      Path own = directory.resolve("node-" + id);
-      nodes.add(new NodeSpec(environment -> setup.storage(own, environment), replica));
-    }
+    List<NodeSpec> nodes = NodeDirectories.of(setup, DataDirectory.of(setup, true), true).stream()
+        .map(own -> node(setup, own)).toList();
     return EmbeddedCluster.start(setup.cluster(), nodes, runtime, Entropy.of(1), 0, surroundings);
+  }
+
+  static NodeSpec node(StoreSetup setup, Path own) {
+    ReplicaSpec replica = new ReplicaSpec(setup.factory(), setup.options(), setup.durability(), EngineListener.NONE);
+    return new NodeSpec(environment -> setup.storage(own, environment), replica);
   }
 
   static String key(int number) {

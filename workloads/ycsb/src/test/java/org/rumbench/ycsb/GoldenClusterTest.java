@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Properties;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipInputStream;
@@ -24,15 +25,22 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.rumbench.cluster.ClusterConfig;
+import org.rumbench.cluster.node.NodeMetrics;
 import org.rumbench.cluster.node.system.EmbeddedCluster;
+import org.rumbench.cluster.node.system.NodeSpec;
 import org.rumbench.cluster.node.system.Surroundings;
+import org.rumbench.cluster.ring.KeyHash;
+import org.rumbench.cluster.ring.Ring;
 import org.rumbench.cluster.version.StoredValue;
 import org.rumbench.cluster.version.VersionMode;
 import org.rumbench.cluster.version.VersionsCodec;
 import org.rumbench.engine.Cursor;
 import org.rumbench.engine.KeyPredicate;
 import org.rumbench.engine.ReadOutcome;
+import org.rumbench.harness.targets.StoreSetup;
 import org.rumbench.runtime.Clock;
+import org.rumbench.runtime.Entropy;
 import org.rumbench.runtime.Environment;
 import org.rumbench.runtime.system.SystemRuntime;
 import site.ycsb.ByteIterator;
@@ -59,7 +67,65 @@ class GoldenClusterTest {
       String key = "user" + Utils.hash(number);
       records.put(key, Map.of("field0", ycsbValue(key, "field0"), "field1", ycsbValue(key, "field1")));
     }
-    assertClientReads(GoldenCluster.properties(engine, mode, directory), records);
+    Properties properties = GoldenCluster.properties(engine, mode, directory);
+    assertClientReads(properties, records);
+    join(properties);
+    assertClientReads(properties, records);
+  }
+
+  private void join(Properties properties) {
+    try (SystemRuntime runtime = SystemRuntime.start(1);
+        EmbeddedCluster cluster = GoldenCluster.start(properties, runtime, new LaterClocks())) {
+      cluster.await(cluster.join(GoldenCluster.node(StoreProperties.setup(properties), directory.resolve("node-5"))));
+      assertThat(cluster.layout().activeIds()).hasSize(6);
+    }
+  }
+
+  /// The changes begin while the hints for node 4 are pending, and each start has other ports.
+  @Test
+  void aDirectoryReopensAfterAReplacementAndALeave() throws Exception {
+    unpack("outage-bitcask-last-write-wins-v1", name -> true);
+    Properties properties = GoldenCluster.properties("bitcask", "last-write-wins", directory);
+    try (SystemRuntime runtime = SystemRuntime.start(1);
+        EmbeddedCluster cluster = GoldenCluster.start(properties, runtime, new LaterClocks())) {
+      NodeSpec successor = GoldenCluster.node(StoreProperties.setup(properties), directory.resolve("node-5"));
+      cluster.await(cluster.replace(GoldenCluster.STOPPED_NODE, successor));
+      cluster.await(cluster.leave(0));
+      assertThat(cluster.departedMetrics()).map(NodeMetrics::nodeId).containsExactly(0, 4);
+    }
+    Files.move(directory.resolve("node-0"), directory.resolve("former"));
+    assertWhole(properties, VersionMode.LAST_WRITE_WINS);
+    Files.move(directory.resolve("node-5/engine"), directory.resolve("elsewhere"));
+    assertThatThrownBy(() -> assertClientReads(properties, Map.of())).hasMessageContaining("engine is missing");
+  }
+
+  @Test
+  void aMissingNodeIsRefused() throws IOException {
+    unpack("loaded-leveled-last-write-wins-v1", name -> !name.startsWith("node-1/"));
+    Properties properties = GoldenCluster.properties("leveled", "last-write-wins", directory);
+    assertThatThrownBy(() -> assertClientReads(properties, Map.of()))
+        .hasMessage(directory.resolve("node-1") + " is missing; restore it, or load into another directory");
+    assertThatThrownBy(() -> replicas(properties, VersionMode.LAST_WRITE_WINS))
+        .hasMessageStartingWith("node 1 starts with an older or empty directory");
+  }
+
+  /// Without `ycsb.properties`, only the records tell how a directory without a view was written.
+  @Test
+  void nodesRefuseSettingsThatContradictTheirRecords() throws Exception {
+    unpack("outage-leveled-vector-clocks-v1", name -> true);
+    Properties properties = GoldenCluster.properties("leveled", "vector-clocks", directory);
+    StoreSetup setup = StoreProperties.setup(properties);
+    List<NodeSpec> nodes =
+        NodeDirectories.of(setup, directory, false).stream().map(own -> GoldenCluster.node(setup, own)).toList();
+    try (SystemRuntime runtime = SystemRuntime.start(1)) {
+      Consumer<ClusterConfig> start = config -> EmbeddedCluster.start(config, nodes, runtime, Entropy.of(1), 0).close();
+      assertThatThrownBy(() -> start.accept(setup.cluster().withVersionMode(VersionMode.LAST_WRITE_WINS)))
+          .hasMessageEndingWith("set version.mode=vector-clocks");
+      assertThatThrownBy(() -> start.accept(setup.cluster().withVirtualNodes(32)))
+          .hasMessageContaining("holds keys that it would not own");
+    }
+    assertWhole(properties, VersionMode.VECTOR_CLOCKS);
+    assertThat(Files.readAllBytes(directory.resolve("node-0/node/identity"))[4]).as("format").isEqualTo((byte) 2);
   }
 
   /// What YCSB writes with `dataintegrity=true` and `fieldlength=40`.
@@ -82,7 +148,10 @@ class GoldenClusterTest {
       throws Exception {
     unpack("outage-" + engine + "-" + mode + "-" + version, name -> true);
     assertRefused(engine, mode, wrongMode);
-    assertWhole(GoldenCluster.properties(engine, mode, directory), VersionMode.parse(mode));
+    Properties properties = GoldenCluster.properties(engine, mode, directory);
+    assertWhole(properties, VersionMode.parse(mode));
+    join(properties);
+    assertWhole(properties, VersionMode.parse(mode));
   }
 
   /// The control: without the hint files, a replica misses every kind of write of the outage, and no other.
@@ -176,9 +245,11 @@ class GoldenClusterTest {
       cluster.awaitReplicas();
       assertThat(cluster.metrics()).allSatisfy(node -> assertThat(node.hints().dropped()).isZero());
       cluster.compactAll();
-      for (int id = 0; id < GoldenCluster.NODES; id++) {
+      Ring ring = cluster.layout().ring();
+      for (int id : cluster.layout().activeIds()) {
+        KeyPredicate isOwned = (key, at, length) -> ring.rankOf(ring.partitionOf(KeyHash.of(key, at, length)), id) >= 0;
         cluster.on(id, node -> {
-          try (Cursor cursor = node.replica().entries(KeyPredicate.ALL)) {
+          try (Cursor cursor = node.replica().entries(isOwned)) {
             while (cursor.next()) {
               String key = new String(Answer.value(cursor.keyBuffer(), cursor.keyOffset(), cursor.keyLength()), UTF_8);
               replicas.computeIfAbsent(key, absent -> new ArrayList<>()).add(siblings(cursor, mode));

@@ -159,7 +159,7 @@ public final class Changes {
   public void tick() {
     for (Pending pending : List.copyOf(queue)) {
       // A refusal promises that nothing changes, which nobody can promise of a proposal that is out.
-      String obstacle = pending.next == null || paxos.hasProposed() ? "" : obstacle(pending.request);
+      String obstacle = pending.hasBegun || paxos.hasProposed() ? "" : obstacle(pending.request);
       pending.blockedTicks = obstacle.isEmpty() ? 0 : pending.blockedTicks + 1;
       if (pending.blockedTicks > GRACE_TICKS) {
         end(pending, obstacle);
@@ -172,6 +172,11 @@ public final class Changes {
     }
     paxos.tick();
     paxos.propose();
+  }
+
+  /// One line on what the move in progress waits for; empty if there is none.
+  public String progress() {
+    return move == null ? "" : move.describe();
   }
 
   /// The node stops.

@@ -1,6 +1,7 @@
 package org.rumbench.cluster.change;
 
 import java.util.BitSet;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -28,6 +29,7 @@ final class MoveProgress {
   /// The nodes that receive a partition or leave.
   private final BitSet awaited = new BitSet();
   private final Map<Integer, BitSet> sources = new TreeMap<>();
+  private String failure = "";
   private boolean isStored;
   private boolean isCopying;
   private boolean isCopied;
@@ -97,9 +99,10 @@ final class MoveProgress {
     if (!isCopied && !isCopying && retryTicks == 0
         && sources.keySet().stream().allMatch(source -> fenced.get(source) && host.reaches(source))) {
       isCopying = true;
-      host.transfer(new TreeMap<>(sources), isComplete -> {
+      host.transfer(new TreeMap<>(sources), failures -> {
         isCopying = false;
-        isCopied = isComplete;
+        isCopied = failures.isEmpty();
+        failure = isCopied ? "" : failures.getFirst();
         retryTicks = RETRY_TICKS;
         advance();
       });
@@ -125,6 +128,15 @@ final class MoveProgress {
       return completeTicks >= turnTicks ? Transitions.end(joint, true) : null;
     }
     return absentTicks >= ABSENT_TICKS + turnTicks ? Transitions.end(joint, false) : null;
+  }
+
+  String describe() {
+    List<Integer> members = topology.layout().activeIds();
+    List<Integer> busy = members.stream().filter(id -> awaited.get(id) && !ready.get(id)).toList();
+    List<Integer> away = members.stream().filter(id -> !fenced.get(id) || !host.reaches(id)).toList();
+    return (busy.isEmpty() ? "waiting for the final vote" : "waiting for the transfers or hints of nodes " + busy)
+        + (away.isEmpty() ? "" : "; nodes " + away + " are unreachable or have not passed the barrier")
+        + (failure.isEmpty() ? "" : "; the last transfer to node " + host.localId() + " failed: " + failure);
   }
 
   void end() {

@@ -18,7 +18,7 @@ final class Paxos {
   private static final int ROUND_TICKS = 4;
   private static final int MAX_BACKOFF = 4;
 
-  private final ChangeHost host;
+  private final VoteHost host;
   private final ViewStore store;
   private final RandomStream random;
   private final Supplier<@Nullable Layout> wanted;
@@ -34,7 +34,7 @@ final class Paxos {
   private int pauseTicks;
 
   /// `wanted` gives the layout that this node would like to follow, or null.
-  Paxos(ChangeHost host, ViewStore store, RandomStream random, Supplier<@Nullable Layout> wanted) {
+  Paxos(VoteHost host, ViewStore store, RandomStream random, Supplier<@Nullable Layout> wanted) {
     this.host = host;
     this.store = store;
     this.random = random;

@@ -1,5 +1,7 @@
 package org.rumbench.cluster.client;
 
+import java.util.Objects;
+import java.util.stream.IntStream;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.jspecify.annotations.Nullable;
 import org.rumbench.cluster.ClusterConfig;
@@ -184,6 +186,9 @@ final class NodeConnections implements FrameHandler {
       topology.set(layout.withAddresses(
           topology.view().members().stream().filter(member -> isLive(member.id())).toList()));
       dialler.dialNew(Topology.ID_BOUND);
+      // A node that was declared lost may be running without knowing it.
+      IntStream.range(0, connections.length).filter(layout::isGone).mapToObj(id -> connections[id])
+          .filter(Objects::nonNull).forEach(Connection::close);
     }
   }
 

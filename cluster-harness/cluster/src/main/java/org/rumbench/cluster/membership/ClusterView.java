@@ -3,7 +3,7 @@ package org.rumbench.cluster.membership;
 import java.util.Comparator;
 import java.util.List;
 
-/// The members of a cluster at one epoch. A static list now; later epochs come from gossip.
+/// The members of a cluster at one epoch. The owners of the partitions are in its layout.
 ///
 /// @param epoch   grows with every change
 /// @param members sorted by id, ids distinct, at least one

@@ -125,7 +125,10 @@ final class Membership {
 
   private void admitIfWitnessed() {
     witnesses.set(self.id());
-    if (!store.file().isAdmitted && topology.layout().voters().stream().allMatch(witnesses::get)) {
+    List<Integer> voters = topology.layout().voters();
+    // A directory with records is not empty; a majority confirms its settings, and can then replace a lost node.
+    int needed = store.file().lives.contains(NodeLife.UNRECORDED) ? voters.size() / 2 + 1 : voters.size();
+    if (!store.file().isAdmitted && voters.stream().filter(witnesses::get).count() >= needed) {
       admit();
     }
   }
@@ -148,6 +151,10 @@ final class Membership {
         joined.complete();
       }
     }
+  }
+
+  String progress() {
+    return changes.progress();
   }
 
   long lifeOf(int peerId) {

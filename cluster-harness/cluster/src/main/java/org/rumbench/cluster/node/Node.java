@@ -135,6 +135,11 @@ public final class Node implements FrameHandler {
     return membership.request(request);
   }
 
+  /// One line on what the membership change in progress waits for; empty if there is none.
+  public String changeProgress() {
+    return membership.progress();
+  }
+
   /// Done once the node has learned that it is no longer a member, and has stopped itself.
   public Completion removed() {
     return membership.removed;

@@ -1,6 +1,7 @@
 package org.rumbench.cluster.node;
 
 import java.util.BitSet;
+import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 import org.rumbench.cluster.change.ChangeHost;
@@ -48,8 +49,8 @@ record NodeChangeHost(Node node, PeerLinks links, Membership membership, Schedul
   }
 
   @Override
-  public void transfer(Map<Integer, BitSet> partitionsBySource, Consumer<Boolean> done) {
-    node.antiEntropy().transfer(partitionsBySource, report -> done.accept(report.isComplete()));
+  public void transfer(Map<Integer, BitSet> partitionsBySource, Consumer<List<String>> done) {
+    node.antiEntropy().transfer(partitionsBySource, report -> done.accept(report.failures()));
   }
 
   @Override

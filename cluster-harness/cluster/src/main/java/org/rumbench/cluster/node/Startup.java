@@ -1,5 +1,7 @@
 package org.rumbench.cluster.node;
 
+import java.util.EnumSet;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.rumbench.cluster.ClusterConfig;
 import org.rumbench.cluster.membership.NodeLife;
@@ -76,7 +78,7 @@ final class Startup {
     // A record that cannot be read says nothing about the settings, and other replicas have it.
     pass.run(sample, _ -> {
       pass.close();
-      settle(checked, sample.conflict.isEmpty() ? null : new IllegalArgumentException(sample.conflict));
+      settle(checked, sample.conflict().isEmpty() ? null : new IllegalArgumentException(sample.conflict()));
     });
     return checked;
   }
@@ -84,15 +86,23 @@ final class Startup {
   private final class Sample implements RecordPass.Visitor {
     private final Layout layout;
     private int records;
-    private String conflict = "";
+    private String misplaced = "";
+    private final Set<VersionMode> modes = EnumSet.noneOf(VersionMode.class);
 
     Sample(Layout layout) {
       this.layout = layout;
     }
 
+    /// Earlier releases could write several modes into one directory; any of them is accepted.
+    String conflict() {
+      return modes.isEmpty() || modes.contains(config.versionMode())
+          ? misplaced
+          : Layout.conflict("version.mode", config.versionMode().text(), modes.iterator().next().text());
+    }
+
     @Override
     public boolean isFull() {
-      return records >= SAMPLE_RECORDS || !conflict.isEmpty();
+      return records >= SAMPLE_RECORDS || !misplaced.isEmpty();
     }
 
     @Override
@@ -103,12 +113,12 @@ final class Startup {
           ? StoredValue.header(VersionMode.LAST_WRITE_WINS)
           : value.buffer().getByte(value.offset());
       for (VersionMode mode : VersionMode.values()) {
-        if (mode != config.versionMode() && StoredValue.isStored(header, mode)) {
-          conflict = Layout.conflict("version.mode", config.versionMode().text(), mode.text());
+        if (StoredValue.isStored(header, mode)) {
+          modes.add(mode);
         }
       }
       if (layout.epoch() == 1 && layout.ring().rankOf(layout.ring().partitionOf(record.token()), node.id()) < 0) {
-        conflict = "node " + node.id() + " holds keys that it would not own; start it with the cluster.nodes, "
+        misplaced = "node " + node.id() + " holds keys that it would not own; start it with the cluster.nodes, "
             + "cluster.replicas and cluster.virtualNodes that its data were written with";
       }
     }

@@ -35,6 +35,7 @@ import org.rumbench.runtime.Entropy;
 import org.rumbench.runtime.Environment;
 import org.rumbench.runtime.JobHandle;
 import org.rumbench.runtime.system.SystemRuntime;
+import org.rumbench.storage.IoPurpose;
 
 /// A whole cluster in one virtual machine, its nodes talking over loopback TCP. Methods block; not for event loops.
 ///
@@ -252,9 +253,12 @@ public final class EmbeddedCluster implements AutoCloseable {
   }
 
   /// Returns when a change has finished and all running nodes know it; throws its one line if it was refused or
-  /// aborted.
+  /// aborted. Stops waiting after a minute without progress.
   public void await(MembershipChange change) {
-    Waiting.futureOf(change.done()).exceptionally(_ -> null).join();
+    Waiting.untilZero(() -> change.done().isDone() ? 0 : layout().epoch() + metrics().stream()
+        .mapToLong(node -> node.transfer().recordsSent() + node.hints().handedBack()
+            + node.ledger().row(IoPurpose.TRANSFER).requestedBytes()).sum(),
+        "a membership change; start, replace or remove the nodes that are off");
     change.done().throwIfFailed();
     Layout after = layout();
     Waiting.until(() -> allMatch(node -> !after.isGone(node.id())
