@@ -4,13 +4,14 @@ import java.io.PrintWriter;
 import java.util.Locale;
 import java.util.function.LongFunction;
 import org.rumbench.harness.sim.ScenarioCase;
+import org.rumbench.simulation.scenario.Coverage;
 
 /// Runs a drawn scenario for each of many seeds, prints them, and sums them up.
 final class ScenarioSeeds {
   private final PrintWriter out;
   private long seeds;
   private long broken;
-  private long overwrittenByClocks;
+  private final Coverage coverage = new Coverage();
   private double virtualSeconds;
 
   ScenarioSeeds(PrintWriter out) {
@@ -22,9 +23,12 @@ final class ScenarioSeeds {
     long startNanos = System.nanoTime();
     SeedRunner.run(range.map(seed -> cases.apply(seed)::run), this::tell);
     double seconds = (System.nanoTime() - startNanos) / 1e9;
+    if (seeds > 1) {
+      coverage.lines().forEach(out::println);
+    }
     out.println(String.format(Locale.ROOT,
         "%d seeds, %d with violations, %.1f virtual seconds per second, %d writes lost to timestamp order", seeds, broken,
-        virtualSeconds / seconds, overwrittenByClocks));
+        virtualSeconds / seconds, coverage.count(Coverage.Event.LOST_TO_SKEW)));
     out.flush();
     return broken;
   }
@@ -32,7 +36,7 @@ final class ScenarioSeeds {
   private void tell(ScenarioCase.Verdict verdict) {
     seeds++;
     broken += verdict.isGood() ? 0 : 1;
-    overwrittenByClocks += verdict.overwrittenByClocks();
+    coverage.addAll(verdict.coverage());
     virtualSeconds += verdict.virtualNanos() / 1e9;
     verdict.lines().forEach(out::println);
     out.flush();

@@ -8,6 +8,7 @@ import org.jspecify.annotations.Nullable;
 import org.rumbench.analysis.history.Violation;
 import org.rumbench.engine.EngineFactory;
 import org.rumbench.harness.UserException;
+import org.rumbench.simulation.scenario.Coverage;
 import org.rumbench.simulation.scenario.FaultSchedule;
 import org.rumbench.simulation.scenario.Scenario;
 import org.rumbench.simulation.scenario.ScenarioDraw;
@@ -29,8 +30,8 @@ public record ScenarioCase(
   /// @param lines               for people: one, or several when a promise was broken
   /// @param isGood              whether every promise was kept
   /// @param virtualNanos        how long it lasted in virtual time
-  /// @param overwrittenByClocks acknowledged writes that an older write beat because of a clock
-  public record Verdict(List<String> lines, boolean isGood, long virtualNanos, int overwrittenByClocks) {
+  /// @param coverage            what occurred, and what the checks excused
+  public record Verdict(List<String> lines, boolean isGood, long virtualNanos, Coverage coverage) {
     /// Copies the list.
     public Verdict {
       lines = List.copyOf(lines);
@@ -64,7 +65,7 @@ public record ScenarioCase(
       schedule.lines().forEach(fault -> lines.add("  fault " + fault));
       lines.add("  replay " + replayCommand(scenario));
     }
-    return new Verdict(lines, isGood, result.virtualNanos(), result.overwrittenByClocks());
+    return new Verdict(lines, isGood, result.virtualNanos(), result.coverage());
   }
 
   private FaultSchedule schedule(Scenario scenario) {

@@ -7,12 +7,16 @@ import java.util.Set;
 import java.util.TreeSet;
 import org.rumbench.analysis.history.Span;
 import org.rumbench.cluster.ReadRepair;
+import org.rumbench.cluster.version.HybridTime;
+import org.rumbench.simulation.SimCluster;
 
 /// When every operation has to succeed: from some seconds after a change of the faults to the next one, if all that
-/// lasts meanwhile is that a few nodes are off, stand still or are cut off from everybody, and every quorum can do
-/// without them.
+/// lasts meanwhile affects so few nodes that every quorum can do without them. Slow disks are exempt, because
+/// coordinators wait for them by design, and so are clocks that are off by about as much as replicas refuse.
 final class CalmTimes {
   private static final long NANOS_PER_MILLI = 1_000_000;
+  /// Leaves room for the permanent errors of two clocks.
+  private static final long HARMLESS_SKEW_MILLIS = HybridTime.MAX_AHEAD_MILLIS - 3_000;
 
   private CalmTimes() {}
 
@@ -28,7 +32,7 @@ final class CalmTimes {
     for (long change : changes) {
       Long next = changes.higher(change);
       long fromNanos = startNanos + change * NANOS_PER_MILLI + graceNanos;
-      if (next != null && startNanos + next * NANOS_PER_MILLI > fromNanos && stopped(schedule, change) <= spare) {
+      if (next != null && startNanos + next * NANOS_PER_MILLI > fromNanos && impaired(schedule, change) <= spare) {
         calm.add(new Span(fromNanos, startNanos + next * NANOS_PER_MILLI));
       }
     }
@@ -41,17 +45,26 @@ final class CalmTimes {
     return scenario.readRepair() == ReadRepair.BLOCKING ? Math.max(quorum, scenario.replicas() - quorum + 1) : quorum;
   }
 
-  /// Nodes that are stopped at a time; more than there are when something else is wrong as well.
-  private static int stopped(FaultSchedule schedule, long millis) {
+  /// Nodes that are impaired at a time, counting one end of a faulty link; more than there are if nothing is promised.
+  private static int impaired(FaultSchedule schedule, long millis) {
     Set<String> nodes = new HashSet<>();
+    long skewMillis = 0;
     for (Fault fault : schedule.faults()) {
       if (fault.isOnAt(millis)) {
-        if (!fault.kind().stopsANode()) {
-          return Integer.MAX_VALUE;
+        List<String> own = fault.targets().stream().filter(SimCluster::isNode).toList();
+        switch (fault.kind()) {
+          case CLIENT_RESTART -> {}
+          case WALL_CLOCK -> skewMillis += Math.abs(fault.amount());
+          case CUT, CUT_ONE_WAY, CLOG -> own.stream().limit(1).forEach(nodes::add);
+          default -> {
+            if (fault.kind() == Fault.Kind.SLOW_DISK || own.size() < fault.targets().size()) {
+              return Integer.MAX_VALUE;
+            }
+            nodes.addAll(own);
+          }
         }
-        nodes.add(fault.targets().getFirst());
       }
     }
-    return nodes.size();
+    return skewMillis > HARMLESS_SKEW_MILLIS ? Integer.MAX_VALUE : nodes.size();
   }
 }

@@ -3,6 +3,7 @@ package org.rumbench.simulation.scenario;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import org.rumbench.simulation.SimCluster;
 
 /// One thing that goes wrong for a time. Times count from the beginning of the clients' load.
 ///
@@ -33,7 +34,17 @@ public record Fault(long beginMillis, long endMillis, Kind kind, List<String> ta
     /// An owner's wall clock is off, on top of what it always is.
     WALL_CLOCK("wall-clock", 1, "ms"),
     /// A node's disk fails to sync. An engine that has met this takes no writes until it is opened again.
-    FAILED_SYNC("failed-sync", 1, "");
+    FAILED_SYNC("failed-sync", 1, ""),
+    /// The owners named, one or more, are cut off from all the others.
+    PARTITION("partition", 0, ""),
+    /// A node's engine stalls all writes.
+    STALL("stall", 1, ""),
+    /// A node's disk has no space left. The engine may need a restart afterwards.
+    FULL_DISK("full-disk", 1, ""),
+    /// Half of what a node's open engine reads from disk has a flipped bit. The engine may need a restart afterwards.
+    CORRUPT_DISK("corrupt-disk", 1, ""),
+    /// A client is killed with its operations in flight; at the end a new one starts, which remembers nothing.
+    CLIENT_RESTART("client-restart", 1, "");
 
     private final String text;
     private final int targets;
@@ -60,14 +71,10 @@ public record Fault(long beginMillis, long endMillis, Kind kind, List<String> ta
       return this == POWER_CUT || this == KILL;
     }
 
-    /// Whether it needs a node, not a client.
-    boolean isOfNodes() {
-      return targets == 1 && this != ISOLATE && this != WALL_CLOCK;
-    }
-
-    /// Whether it stops the whole of one node for everybody.
-    boolean stopsANode() {
-      return this == POWER_CUT || this == KILL || this == PAUSE || this == ISOLATE;
+    /// Whether it can happen to an owner, node or client.
+    boolean canTarget(String owner) {
+      boolean isOfBoth = targets != 1 || this == ISOLATE || this == WALL_CLOCK;
+      return isOfBoth || SimCluster.isNode(owner) != (this == CLIENT_RESTART);
     }
 
     static Optional<Kind> named(String text) {
@@ -81,7 +88,11 @@ public record Fault(long beginMillis, long endMillis, Kind kind, List<String> ta
     if (beginMillis < 0 || endMillis <= beginMillis) {
       throw new IllegalArgumentException(beginMillis + " to " + endMillis + " ms: a fault ends after it begins, at 0 or later");
     }
-    if (targets.size() != kind.targets || targets.stream().distinct().count() != kind.targets) {
+    if (kind == Kind.PARTITION) {
+      if (targets.isEmpty()) {
+        throw new IllegalArgumentException("partition needs the owners of one group");
+      }
+    } else if (targets.size() != kind.targets || targets.stream().distinct().count() != kind.targets) {
       throw new IllegalArgumentException(kind.text + " needs " + (kind.targets == 1 ? "one owner" : "two owners"));
     }
     if (kind == Kind.SLOW_DISK && (amount < 1 || amount > 1_000_000)) {
@@ -90,6 +101,16 @@ public record Fault(long beginMillis, long endMillis, Kind kind, List<String> ta
     if (Math.abs(amount) > 86_400_000L) {
       throw new IllegalArgumentException("a clock off by " + amount + " ms: the maximum is one day");
     }
+  }
+
+  /// Whether it cuts the link from one owner to another.
+  boolean cuts(String from, String to) {
+    return switch (kind) {
+      case ISOLATE, PARTITION -> targets.contains(from) != targets.contains(to);
+      case CUT -> targets.contains(from) && targets.contains(to);
+      case CUT_ONE_WAY -> targets.equals(List.of(from, to));
+      default -> false;
+    };
   }
 
   /// Whether it lasts at a time.

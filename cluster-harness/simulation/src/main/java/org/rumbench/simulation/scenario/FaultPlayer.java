@@ -2,7 +2,6 @@ package org.rumbench.simulation.scenario;
 
 import java.util.ArrayList;
 import java.util.List;
-import org.rumbench.simulation.SimCluster;
 
 /// Plays a [FaultSchedule] on a running cluster. Where faults overlap, something is well again once the last of them
 /// has ended.
@@ -11,10 +10,6 @@ public final class FaultPlayer {
 
   private final FaultTarget cluster;
   private final List<Fault> lasting = new ArrayList<>();
-
-  FaultPlayer(SimCluster cluster, Scenario scenario) {
-    this(new SimulatedFaults(cluster, scenario.owners(), scenario::clockOf));
-  }
 
   /// A player for a running cluster.
   public FaultPlayer(FaultTarget cluster) {
@@ -49,11 +44,13 @@ public final class FaultPlayer {
     switch (fault.kind()) {
       case POWER_CUT, KILL -> setPower(target, fault.kind());
       case PAUSE -> {}
-      case ISOLATE -> {
-        for (String other : cluster.owners()) {
-          if (!other.equals(target)) {
-            setLink(target, other);
-            setLink(other, target);
+      case ISOLATE, PARTITION -> {
+        for (String inside : fault.targets()) {
+          for (String other : cluster.owners()) {
+            if (fault.cuts(inside, other)) {
+              setLink(inside, other);
+              setLink(other, inside);
+            }
           }
         }
       }
@@ -70,12 +67,12 @@ public final class FaultPlayer {
             .mapToLong(Fault::amount).sum();
         cluster.setWallClock(target, off);
       }
-      case FAILED_SYNC -> cluster.setFailingSyncs(idOf(target), lasting.stream()
-          .anyMatch(each -> each.kind() == Fault.Kind.FAILED_SYNC && each.targets().contains(target)));
+      default -> cluster.inject(fault.kind(), idOf(target),
+          lasting.stream().anyMatch(each -> each.kind() == fault.kind() && each.targets().contains(target)));
     }
   }
 
-  private static int idOf(String node) {
+  static int idOf(String node) {
     return Integer.parseInt(node.substring(node.indexOf('-') + 1));
   }
 
@@ -97,16 +94,8 @@ public final class FaultPlayer {
     boolean isCut = false;
     boolean isClogged = false;
     for (Fault fault : lasting) {
-      List<String> targets = fault.targets();
-      boolean isThisWay = targets.getFirst().equals(from) && targets.getLast().equals(to);
-      boolean isOtherWay = targets.getFirst().equals(to) && targets.getLast().equals(from);
-      isCut |= switch (fault.kind()) {
-        case ISOLATE -> targets.contains(from) || targets.contains(to);
-        case CUT -> isThisWay || isOtherWay;
-        case CUT_ONE_WAY -> isThisWay;
-        case POWER_CUT, KILL, PAUSE, CLOG, SLOW_DISK, WALL_CLOCK, FAILED_SYNC -> false;
-      };
-      isClogged |= fault.kind() == Fault.Kind.CLOG && isThisWay;
+      isCut |= fault.cuts(from, to);
+      isClogged |= fault.kind() == Fault.Kind.CLOG && fault.targets().equals(List.of(from, to));
     }
     if (isCut) {
       cluster.cut(from, to);

@@ -5,7 +5,6 @@ import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
-import org.rumbench.cluster.version.HybridTime;
 
 /// What goes wrong in a run and when, fixed before it begins. As text it has a fault a line, such as
 ///
@@ -55,7 +54,7 @@ public record FaultSchedule(List<Fault> faults) {
     int end = kind.unit().isEmpty() ? words.size() : words.size() - 1;
     List<String> targets = words.subList(3, end);
     for (String target : targets) {
-      if (!owners.contains(target) || (kind.isOfNodes() && !target.startsWith("node-"))) {
+      if (!owners.contains(target) || !kind.canTarget(target)) {
         throw new IllegalArgumentException(
             "'" + target + "' cannot be a target of " + kind.text() + " in this run");
       }
@@ -77,18 +76,21 @@ public record FaultSchedule(List<Fault> faults) {
     return faults.stream().mapToLong(Fault::endMillis).max().orElse(0);
   }
 
+  /// The faults of one kind.
+  List<Fault> of(Fault.Kind kind) {
+    return faults.stream().filter(fault -> fault.kind() == kind).toList();
+  }
+
   /// How far versions can be ahead of right clocks because of these faults.
-  long mostAheadMillis() {
-    long ahead = faults.stream().filter(fault -> fault.kind() == Fault.Kind.WALL_CLOCK)
-        .mapToLong(fault -> Math.max(0, fault.amount())).sum();
-    return Math.min(ahead, HybridTime.MAX_AHEAD_MILLIS);
+  long aheadMillis() {
+    return of(Fault.Kind.WALL_CLOCK).stream().mapToLong(fault -> Math.max(0, fault.amount())).sum();
   }
 
   /// Whether anything keeps messages from arriving or being read in time.
   boolean holdsMessagesBack() {
     return faults.stream().anyMatch(fault -> switch (fault.kind()) {
-      case PAUSE, ISOLATE, CUT, CUT_ONE_WAY, CLOG -> true;
-      case POWER_CUT, KILL, SLOW_DISK, WALL_CLOCK, FAILED_SYNC -> false;
+      case PAUSE, ISOLATE, CUT, CUT_ONE_WAY, CLOG, PARTITION -> true;
+      default -> false;
     });
   }
 

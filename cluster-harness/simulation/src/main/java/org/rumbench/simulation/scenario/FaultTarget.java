@@ -38,9 +38,9 @@ public interface FaultTarget {
   /// Makes every read and write of a node's disk take `times` as long, until it is set again.
   void setDiskSlowness(int node, long times);
 
-  /// Has the syncs of a node's disk fail, until it is set again. Only simulated disks can.
-  default void setFailingSyncs(int node, boolean isFailing) {
-    throw new UnsupportedOperationException("syncs fail in simulations only");
+  /// Begins or ends a fault that only a scenario can inject, such as a full disk.
+  default void inject(Fault.Kind kind, int id, boolean isOn) {
+    throw new UnsupportedOperationException(kind.text() + " is available in simulated scenarios only");
   }
 
   /// Sets how far an owner's wall clock is off, in addition to its permanent error.

@@ -2,12 +2,15 @@ package org.rumbench.simulation.scenario;
 
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
 import org.rumbench.cluster.ClusterConfig;
 import org.rumbench.cluster.ConsistencyLevel;
 import org.rumbench.cluster.CoordinatorChoice;
 import org.rumbench.cluster.ReadRepair;
+import org.rumbench.cluster.RepairConfig;
 import org.rumbench.cluster.SlowReplicas;
 import org.rumbench.cluster.version.VersionMode;
 import org.rumbench.engine.Durability;
@@ -37,6 +40,7 @@ import org.rumbench.simulation.SimCluster;
 /// @param isStrong      whether all requests are of the level STRONG
 /// @param clocks        how far the wall clocks are off, first those of the nodes and then those of the clients
 /// @param load          what the clients do
+/// @param options       limits and optional mechanisms
 public record Scenario(
     long seed,
     String design,
@@ -59,7 +63,31 @@ public record Scenario(
     boolean isOneTag,
     boolean isStrong,
     List<WallClock> clocks,
-    Load load) {
+    Load load,
+    Options options) {
+  /// Limits and optional mechanisms.
+  ///
+  /// @param queuedRequests capacity of each replica's queue
+  /// @param hintAgeMillis  age at which hints expire
+  /// @param isMiniature    whether engines flush and compact after a few records
+  /// @param repair         anti-entropy: periodic, or requested after the load if it has no interval; null for none
+  public record Options(int queuedRequests, long hintAgeMillis, boolean isMiniature, @Nullable RepairConfig repair) {
+    /// Those of [ClusterConfig#defaults].
+    static final Options DEFAULT = new Options(
+        ClusterConfig.defaults().limits().maxQueuedRequests(), ClusterConfig.defaults().hints().mostAgeMillis(), false,
+        null);
+
+    boolean repairsPeriodically() {
+      return repair != null && repair.intervalMillis() > 0;
+    }
+
+    @Override
+    public String toString() {
+      return "queues of " + queuedRequests + ", hints expire after " + hintAgeMillis + " ms"
+          + (isMiniature ? ", miniature engines" : "") + (repair == null ? "" : ", " + repair);
+    }
+  }
+
   /// A wall clock that is always wrong.
   ///
   /// @param offsetMillis         how far it is off
@@ -104,7 +132,7 @@ public record Scenario(
     return new Scenario(
         seed, design, nodes, replicas, majority, majority, readRepair, readsAskAll, coordinator, lanes, Durability.SYNCED,
         timeoutMillis, isOverloaded, isLossy, slowReplicas, keepsHints, false, VersionMode.LAST_WRITE_WINS, false, true,
-        clocks, load.withoutScans());
+        clocks, load.withoutScans(), options);
   }
 
   /// The cluster's settings.
@@ -117,11 +145,14 @@ public record Scenario(
         .withReads(readRepair, readsAskAll)
         .withCoordinatorChoice(coordinator)
         .withLimits(
-            new ClusterConfig.Limits(timeoutMillis, limits.maxQueuedRequests(), limits.maxRequestsInFlight(),
+            new ClusterConfig.Limits(timeoutMillis, options.queuedRequests(), limits.maxRequestsInFlight(),
                 limits.maxRecordBytes(), slowReplicas))
-        .withHints(keepsHints ? defaults.hints() : ClusterConfig.Hints.NONE)
+        .withHints(keepsHints
+            ? new ClusterConfig.Hints(defaults.hints().mostBytes(), options.hintAgeMillis())
+            : ClusterConfig.Hints.NONE)
         .withSloppyQuorums(isSloppy)
         .withVersionMode(versionMode)
+        .withRepair(Objects.requireNonNullElse(options.repair(), RepairConfig.DEFAULT))
         .withThreads(lanes, 1);
   }
 
@@ -143,6 +174,11 @@ public record Scenario(
     return clocks.get(owner.equals(client(id)) ? nodes + id : id);
   }
 
+  /// Whether all wall clocks agree, unless a fault moves one.
+  boolean hasEqualClocks() {
+    return clocks.stream().distinct().count() == 1;
+  }
+
   static String client(int id) {
     return "client-" + id;
   }
@@ -153,7 +189,7 @@ public record Scenario(
     return String.format(Locale.ROOT,
         "%s on %d nodes, N=%d R=%d W=%d, %s, %s repair%s, %s coordinators, %d lanes, timeout %d ms, slow replicas: "
             + "%s%s%s%s%s%s%s; %d clients with %d in flight, %d keys%s, %d B, pauses of %d us, %d %% gets, %d %% "
-            + "deletes, %d %% scans; clock skew %s ms",
+            + "deletes, %d %% scans; clock skew %s ms; %s",
         design, nodes, replicas, readQuorum, writeQuorum, lower(durability), lower(readRepair),
         readsAskAll ? " of all" : "", lower(coordinator), lanes, timeoutMillis, lower(slowReplicas),
         isOverloaded ? ", overloaded" : "", isLossy ? ", lossy links" : "", keepsHints ? ", hints" : "",
@@ -162,7 +198,7 @@ public record Scenario(
         isOneTag ? ", one tag" : "",
         load.clients(), load.inFlight(), load.keys(), load.movesOn() ? ", a few at a time" : "", load.valueBytes(),
         load.pauseMicros(), load.getPercent(), load.deletePercent(), load.scanPercent(),
-        String.join(", ", clocks.stream().map(clock -> Long.toString(clock.offsetMillis())).toList()));
+        String.join(", ", clocks.stream().map(clock -> Long.toString(clock.offsetMillis())).toList()), options);
   }
 
   private static String lower(Enum<?> value) {

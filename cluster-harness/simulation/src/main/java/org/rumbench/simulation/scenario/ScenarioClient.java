@@ -1,6 +1,7 @@
 package org.rumbench.simulation.scenario;
 
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -24,12 +25,20 @@ import org.rumbench.simulation.SimCluster;
 
 /// One client of a run: the real [ClusterClient] under a random load, which reports every outcome to a listener as an
 /// [Operation]. Everything happens on its own loop.
+///
+/// Besides the shared keys it writes cold keys of its own, which nobody reads during the load, so that neither later
+/// writes nor read repair can hide a loss. Most are written once; some are overwritten or deleted once more.
 final class ScenarioClient {
+  /// The outcome of a write whose client was killed.
+  static final String KILLED = "client killed";
+
   private static final long FIRST_PAUSE_NANOS = 1_000_000;
   /// Clients that move on leave one key each time this much time has passed, and use this many at a time.
   private static final long MOVE_NANOS = 64_000_000;
   private static final int KEYS_AT_A_TIME = 8;
   private static final int MOST_SCANNED = 64;
+  private static final long COLD_INTERVAL_NANOS = 64_000_000;
+  private static final int SLOWDOWN = 4;
 
   private final int id;
   private final SimCluster cluster;
@@ -46,25 +55,26 @@ final class ScenarioClient {
   private boolean isStopping;
   private int active;
   private int writes;
+  private final List<Slot> slots = new ArrayList<>();
+  private final List<String> writtenOnce = new ArrayList<>();
+  private long nextColdNanos;
+  private int pauseFactor = 1;
 
-  ScenarioClient(int id, SimCluster cluster, Scenario scenario, List<String> keys, Consumer<Operation> history,
-      SiblingCheck siblings) {
+  /// A client on the host `owner`. No other client has its `id`, nor had an earlier one on that host.
+  ScenarioClient(int id, String owner, SimCluster cluster, Scenario scenario, List<String> keys,
+      Consumer<Operation> history, SiblingCheck siblings) {
     this.id = id;
     this.cluster = cluster;
     this.scenario = scenario;
     this.keys = keys;
     this.history = history;
     this.siblings = siblings;
-    String owner = Scenario.client(id);
     environment = cluster.runtime().environment(owner);
     random = environment.entropy().stream("operations");
     contexts = environment.entropy().stream("contexts");
     Network network = cluster.network().endpoint(owner);
-    environment.scheduler().execute(
-        () -> client = scenario.isStrong() || scenario.isOneTag()
-            ? new ClusterClient(
-                cluster.spec().config(), cluster.view(), environment, network, scenario.isOneTag() ? 0 : id)
-            : new ClusterClient(cluster.spec().config(), cluster.view(), environment, network));
+    environment.scheduler().execute(() -> client = new ClusterClient(
+        cluster.spec().config(), cluster.view(), environment, network, scenario.isOneTag() ? 0 : id));
   }
 
   private ClusterClient client() {
@@ -90,8 +100,24 @@ final class ScenarioClient {
     for (int i = 0; i < scenario.load().inFlight(); i++) {
       active++;
       Slot slot = new Slot();
+      slots.add(slot);
       environment.scheduler().schedule(random.nextLong(FIRST_PAUSE_NANOS), () -> nextDrawn(slot));
     }
+  }
+
+  /// Goes on at a fraction of its rate.
+  void slowDown() {
+    pauseFactor = SLOWDOWN;
+  }
+
+  /// Its process was killed: nobody will learn the outcome of the writes in flight.
+  void onKilled() {
+    active = 0;
+    slots.forEach(Slot::abandon);
+  }
+
+  long retries() {
+    return client == null ? 0 : client().metrics().resent();
   }
 
   /// Sends nothing more; what is in flight still ends.
@@ -127,8 +153,25 @@ final class ScenarioClient {
     Operation.Kind kind = drawn < load.getPercent() ? Operation.Kind.GET
         : drawn < deletes ? Operation.Kind.DELETE
         : drawn < deletes + load.scanPercent() ? Operation.Kind.SCAN : Operation.Kind.PUT;
-    long pauseNanos = (long) (1_000L * load.pauseMicros() * random.nextExponential());
-    slot.submit(kind, key, 0, () -> environment.scheduler().schedule(pauseNanos, () -> nextDrawn(slot)));
+    long pauseNanos = (long) (1_000L * pauseFactor * load.pauseMicros() * random.nextExponential());
+    Runnable next = () -> environment.scheduler().schedule(pauseNanos, () -> nextDrawn(slot));
+    if (kind == Operation.Kind.PUT && cluster.runtime().nanos() >= nextColdNanos && random.nextBoolean()) {
+      nextColdNanos = cluster.runtime().nanos() + pauseFactor * COLD_INTERVAL_NANOS;
+      writeCold(slot, next);
+    } else {
+      slot.submit(kind, key, 0, next);
+    }
+  }
+
+  /// Cold keys sort before the shared ones, so no scan reaches them.
+  private void writeCold(Slot slot, Runnable next) {
+    if (writtenOnce.isEmpty() || random.nextInt(4) > 0) {
+      writtenOnce.add("cold-" + id + "-" + writes);
+      slot.submit(Operation.Kind.PUT, writtenOnce.getLast(), 0, next);
+    } else {
+      String key = writtenOnce.remove(random.nextInt(writtenOnce.size()));
+      slot.submit(random.nextBoolean() ? Operation.Kind.PUT : Operation.Kind.DELETE, key, 0, next);
+    }
   }
 
   /// Half of the operations use a few keys, so that clients meet.
@@ -155,6 +198,15 @@ final class ScenarioClient {
 
     private Sight seen = Sight.NOTHING;
 
+    /// The write in flight, as it is recorded if the client dies.
+    private @Nullable Operation unanswered;
+
+    void abandon() {
+      if (unanswered != null) {
+        record(unanswered);
+      }
+    }
+
     void submit(Operation.Kind kind, String key, int quorum, Runnable next) {
       keyBytes.wrap(key.getBytes(StandardCharsets.US_ASCII));
       String value = kind == Operation.Kind.PUT ? "c" + id + "-" + ++writes : Operation.ABSENT;
@@ -179,7 +231,13 @@ final class ScenarioClient {
       if (scenario.isStrong() && quorum == 0) {
         request.at(ConsistencyLevel.STRONG);
       }
+      if (kind == Operation.Kind.PUT || kind == Operation.Kind.DELETE) {
+        long endNanos = beginNanos + scenario.timeoutMillis() * 1_250_000L;
+        unanswered = new Operation(
+            id, kind, key, value, beginNanos, endNanos, Operation.Fate.UNKNOWN, scenario.writeQuorum(), 0, KILLED);
+      }
       client().submit(request.quorum(quorum), ended -> {
+        unanswered = null;
         if (kind == Operation.Kind.SCAN && ended.outcome() == Outcome.OK) {
           tellScan(key, count, beginNanos);
         } else {
@@ -198,12 +256,16 @@ final class ScenarioClient {
       Operation.Fate fate = request.outcome() == Outcome.OK ? Operation.Fate.DONE
           : request.isIndeterminate() ? Operation.Fate.UNKNOWN : Operation.Fate.FAILED;
       int usual = isWrite ? scenario.writeQuorum() : scenario.readQuorum();
-      String outcome = request.outcome().name().toLowerCase(Locale.ROOT).replace('_', ' ')
+      String outcome = fate == Operation.Fate.DONE ? "ok" : request.outcome().name().toLowerCase(Locale.ROOT).replace('_', ' ')
           + (request.text().isEmpty() ? "" : " (" + request.text() + ")");
       Operation operation = new Operation(id, kind, key, value, beginNanos, cluster.runtime().nanos(), fate,
           quorum == 0 ? usual : quorum, version, outcome);
+      record(operation);
+    }
+
+    private void record(Operation operation) {
       history.accept(operation);
-      if (scenario.versionMode().hasSiblings() && kind != Operation.Kind.SCAN) {
+      if (scenario.versionMode().hasSiblings() && operation.kind() != Operation.Kind.SCAN) {
         tellSiblings(operation);
       }
     }

@@ -1,11 +1,11 @@
 package org.rumbench.simulation.scenario;
 
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import org.rumbench.cluster.CoordinatorChoice;
 import org.rumbench.cluster.ReadRepair;
+import org.rumbench.cluster.RepairConfig;
 import org.rumbench.cluster.SlowReplicas;
 import org.rumbench.cluster.version.VersionMode;
 import org.rumbench.engine.Capability;
@@ -13,19 +13,14 @@ import org.rumbench.engine.Durability;
 import org.rumbench.engine.EngineFactory;
 import org.rumbench.runtime.Entropy;
 import org.rumbench.runtime.RandomStream;
-import org.rumbench.simulation.SimCluster;
 
 /// Draws scenarios and their faults. Each concern has a stream of its own, so restricting the designs changes nothing
 /// else, and neither does replacing the faults.
 public final class ScenarioDraw {
   private static final int NORMAL_TIMEOUT_MILLIS = 2_000;
   private static final int SHORT_TIMEOUT_MILLIS = 500;
-  private static final int FIRST_FAULT_MILLIS = 300;
-  private static final int FAULTS_SPREAD_MILLIS = 8_000;
-  private static final int LONGEST_FAULT_MILLIS = 10_000;
-  private static final int MOST_FAULTS = 5;
-  /// Longer than a heartbeat, so that the last thing a node notices is silence; too short to be one.
-  private static final int NETWORK_STOPS_EARLIER_MILLIS = 280;
+  private static final int SHORT_QUEUE_REQUESTS = 48;
+  private static final int SHORT_HINT_AGE_MILLIS = 3_000;
   /// So many that no key is used twice while things go wrong.
   private static final int KEYS_TO_MOVE_ON = 256;
 
@@ -54,7 +49,10 @@ public final class ScenarioDraw {
     boolean movesOn = !isOverloaded && entropy.stream("keys").nextInt(4) == 0;
     Scenario.Load load = load(
         entropy.stream("load"), isOverloaded, design.capabilities().contains(Capability.ORDERED_SCAN), movesOn);
-    List<Scenario.WallClock> clocks = clocks(entropy.stream("clocks"), nodes + load.clients());
+    boolean hasEqualClocks = entropy.stream("equal clocks").nextInt(5) < 2;
+    List<Scenario.WallClock> clocks = hasEqualClocks
+        ? Collections.nCopies(nodes + load.clients(), new Scenario.WallClock(0, 0))
+        : clocks(entropy.stream("clocks"), nodes + load.clients());
     VersionMode versionMode = versionMode(entropy.stream("versions"));
     boolean isOneTag = versionMode.hasSiblings() && entropy.stream("tags").nextInt(2) == 0;
     return new Scenario(
@@ -66,7 +64,24 @@ public final class ScenarioDraw {
         !isOverloaded && entropy.stream("links").nextInt(6) == 0, SlowReplicas.values()[random.nextInt(2)],
         keepsHints, keepsHints && entropy.stream("sloppy").nextInt(4) == 0, versionMode,
         isOneTag, false, isOneTag ? withOneClock(clocks, nodes) : clocks,
-        isOneTag ? load.withDeletes(ONE_TAG_DELETE_PERCENT) : load);
+        isOneTag ? load.withDeletes(ONE_TAG_DELETE_PERCENT) : load,
+        options(entropy.stream("options"), isOverloaded, hasEqualClocks));
+  }
+
+  /// Hints expire early only with equal clocks: a sloppy quorum refuses writes that look older than a hint may be.
+  private static Scenario.Options options(RandomStream random, boolean isOverloaded, boolean hasEqualClocks) {
+    Scenario.Options usual = Scenario.Options.DEFAULT;
+    return new Scenario.Options(
+        random.nextInt(3) == 0 ? SHORT_QUEUE_REQUESTS : usual.queuedRequests(),
+        random.nextInt(4) == 0 && hasEqualClocks ? SHORT_HINT_AGE_MILLIS : usual.hintAgeMillis(),
+        random.nextInt(4) == 0 && !isOverloaded,
+        random.nextInt(3) == 0 ? null : repair(random));
+  }
+
+  /// Small trees and listings, so that leaves hold several keys and a pull takes several batches.
+  private static RepairConfig repair(RandomStream random) {
+    return new RepairConfig(random.nextInt(3) == 0 ? 1_000 + random.nextInt(3_000) : 0,
+        RepairConfig.DEFAULT.bytesPerSecond(), 16 << random.nextInt(7), 256 << random.nextInt(8));
   }
 
   /// The first client's clock for all clients.
@@ -106,129 +121,6 @@ public final class ScenarioDraw {
 
   /// What goes wrong in `scenario`.
   public static FaultSchedule faults(Scenario scenario) {
-    Entropy entropy = Entropy.of(scenario.seed()).child("scenario");
-    RandomStream random = entropy.stream("faults");
-    if (scenario.isOverloaded()) {
-      return new FaultSchedule(slowDisks(random, scenario));
-    }
-    RandomStream syncs = entropy.stream("failed syncs");
-    if (scenario.isStrong() && syncs.nextInt(5) == 0) {
-      return new FaultSchedule(failedSyncs(syncs, scenario));
-    }
-    if (scenario.load().movesOn() && random.nextInt(3) == 0) {
-      return new FaultSchedule(stopsInTurn(random, scenario));
-    }
-    return new FaultSchedule(random.nextInt(4) == 0 ? oneLongStop(random, scenario) : anyFaults(random, scenario));
-  }
-
-  /// All disks at once, so that no quorum does without a slow one.
-  private static List<Fault> slowDisks(RandomStream random, Scenario scenario) {
-    List<Fault> faults = new ArrayList<>();
-    long endMillis = 2_000L + random.nextInt(3_000);
-    long slower = 2_000L + random.nextInt(8_000);
-    for (int id = 0; id < scenario.nodes(); id++) {
-      faults.add(new Fault(FIRST_FAULT_MILLIS, endMillis, Fault.Kind.SLOW_DISK, List.of(SimCluster.owner(id)), slower));
-    }
-    return faults;
-  }
-
-  /// One node stops for so long that the others have to get on without it.
-  private static List<Fault> oneLongStop(RandomStream random, Scenario scenario) {
-    List<Fault.Kind> kinds = List.of(Fault.Kind.PAUSE, Fault.Kind.PAUSE, Fault.Kind.ISOLATE, Fault.Kind.KILL);
-    String node = SimCluster.owner(random.nextInt(scenario.nodes()));
-    long endMillis = LONGEST_FAULT_MILLIS / 2 + (long) random.nextInt(LONGEST_FAULT_MILLIS / 2);
-    Fault.Kind kind = kinds.get(random.nextInt(kinds.size()));
-    return kind == Fault.Kind.PAUSE
-        ? standstill(scenario, node, endMillis)
-        : List.of(new Fault(FIRST_FAULT_MILLIS, endMillis, kind, List.of(node), 0));
-  }
-
-  /// A node stands still as a machine does that is moved to another host: its network stops first, and goes on first.
-  private static List<Fault> standstill(Scenario scenario, String node, long endMillis) {
-    long pauseMillis = FIRST_FAULT_MILLIS + NETWORK_STOPS_EARLIER_MILLIS;
-    List<Fault> faults = new ArrayList<>();
-    faults.add(new Fault(pauseMillis, endMillis, Fault.Kind.PAUSE, List.of(node), 0));
-    for (int id = 0; id < scenario.nodes(); id++) {
-      String other = SimCluster.owner(id);
-      if (!other.equals(node)) {
-        faults.add(new Fault(
-            FIRST_FAULT_MILLIS, pauseMillis + NETWORK_STOPS_EARLIER_MILLIS, Fault.Kind.CLOG, List.of(other, node), 0));
-      }
-    }
-    return faults;
-  }
-
-  /// One node is away; another, which keeps what the first misses, is restarted meanwhile; and the first fails again
-  /// soon after its return, when a slow disk still has it write what it missed.
-  private static List<Fault> stopsInTurn(RandomStream random, Scenario scenario) {
-    Fault.Kind stop = scenario.durability() == Durability.SYNCED && random.nextBoolean()
-        ? Fault.Kind.POWER_CUT
-        : Fault.Kind.KILL;
-    int first = random.nextInt(scenario.nodes());
-    int second = (first + 1 + random.nextInt(scenario.nodes() - 1)) % scenario.nodes();
-    List<String> away = List.of(SimCluster.owner(first));
-    long restartMillis = LONGEST_FAULT_MILLIS / 2 + (long) random.nextInt(1_000);
-    long returnMillis = restartMillis + 200 + random.nextInt(1_500);
-    long againMillis = returnMillis + 300 + random.nextInt(1_500);
-    return List.of(
-        new Fault(FIRST_FAULT_MILLIS, returnMillis, stop, away, 0),
-        new Fault(restartMillis, restartMillis + 100 + random.nextInt(500), stop, List.of(SimCluster.owner(second)), 0),
-        new Fault(returnMillis, againMillis, Fault.Kind.SLOW_DISK, away, 16L << random.nextInt(5)),
-        new Fault(againMillis, againMillis + 500, stop, away, 0));
-  }
-
-  /// No disk syncs, as when the storage that all share has failed; some time later each node loses its power and starts
-  /// again. Meanwhile engines show what no disk has.
-  private static List<Fault> failedSyncs(RandomStream random, Scenario scenario) {
-    List<Fault> faults = new ArrayList<>();
-    long beginMillis = FIRST_FAULT_MILLIS + (long) random.nextInt(1_000);
-    for (int id = 0; id < scenario.nodes(); id++) {
-      List<String> node = List.of(SimCluster.owner(id));
-      long cutMillis = beginMillis + 200 + random.nextInt(2_000);
-      faults.add(new Fault(beginMillis, cutMillis, Fault.Kind.FAILED_SYNC, node, 0));
-      faults.add(new Fault(cutMillis, cutMillis + 100 + random.nextInt(500), Fault.Kind.POWER_CUT, node, 0));
-    }
-    return faults;
-  }
-
-  private static List<Fault> anyFaults(RandomStream random, Scenario scenario) {
-    List<Fault> faults = new ArrayList<>();
-    List<String> owners = List.copyOf(scenario.owners());
-    List<Fault.Kind> kinds =
-        Arrays.stream(Fault.Kind.values()).filter(kind -> kind != Fault.Kind.FAILED_SYNC).toList();
-    for (int left = random.nextInt(MOST_FAULTS + 1); left > 0; left--) {
-      Fault.Kind kind = kinds.get(random.nextInt(kinds.size()));
-      if (kind == Fault.Kind.POWER_CUT && scenario.durability() != Durability.SYNCED) {
-        kind = Fault.Kind.KILL;
-      }
-      String node = SimCluster.owner(random.nextInt(scenario.nodes()));
-      String other = owners.get(random.nextInt(owners.size()));
-      while (other.equals(node)) {
-        other = owners.get(random.nextInt(owners.size()));
-      }
-      String only = kind == Fault.Kind.WALL_CLOCK && random.nextInt(3) > 0
-          ? Scenario.client(random.nextInt(scenario.load().clients()))
-          : node;
-      boolean isOfPair = kind == Fault.Kind.CUT || kind == Fault.Kind.CUT_ONE_WAY || kind == Fault.Kind.CLOG;
-      List<String> pair = random.nextBoolean() ? List.of(node, other) : List.of(other, node);
-      long beginMillis = FIRST_FAULT_MILLIS + (long) random.nextInt(FAULTS_SPREAD_MILLIS);
-      // Short ones are as likely as long ones of any magnitude.
-      long lasts = 1L + random.nextInt(Math.min(LONGEST_FAULT_MILLIS, 64 << random.nextInt(9)));
-      List<String> targets = isOfPair ? pair : List.of(only);
-      faults.add(new Fault(beginMillis, beginMillis + lasts, kind, targets, amount(random, kind)));
-    }
-    return faults;
-  }
-
-  private static long amount(RandomStream random, Fault.Kind kind) {
-    return switch (kind) {
-      case SLOW_DISK -> 2L << random.nextInt(11);
-      case WALL_CLOCK -> {
-        // Milliseconds to minutes; replicas notice what is over one minute.
-        long millis = 1L + random.nextInt(32 << random.nextInt(16));
-        yield random.nextInt(3) == 0 ? -millis : millis;
-      }
-      case POWER_CUT, KILL, PAUSE, ISOLATE, CUT, CUT_ONE_WAY, CLOG, FAILED_SYNC -> 0;
-    };
+    return new FaultSchedule(FaultDraw.faults(scenario));
   }
 }

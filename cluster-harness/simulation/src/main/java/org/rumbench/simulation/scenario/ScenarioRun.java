@@ -1,27 +1,23 @@
 package org.rumbench.simulation.scenario;
 
-import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.stream.IntStream;
-import org.jspecify.annotations.Nullable;
-import org.rumbench.analysis.history.Copy;
-import org.rumbench.analysis.history.ExpiryCheck;
+import java.util.function.BooleanSupplier;
+import org.rumbench.analysis.history.History;
 import org.rumbench.analysis.history.Operation;
 import org.rumbench.analysis.history.Violation;
 import org.rumbench.cluster.ReadRepair;
-import org.rumbench.cluster.replica.ReplicaSpec;
+import org.rumbench.cluster.antientropy.RepairReport;
+import org.rumbench.cluster.node.Node;
+import org.rumbench.cluster.version.HybridTime;
 import org.rumbench.cluster.version.VersionMode;
 import org.rumbench.engine.Durability;
 import org.rumbench.engine.EngineFactory;
-import org.rumbench.engine.EngineListener;
-import org.rumbench.simulation.LinkModel;
 import org.rumbench.simulation.SimCluster;
-import org.rumbench.simulation.SimulatedSmoke;
 
-/// One run of a [Scenario] with a [FaultSchedule]: load under faults, then some calm seconds, every key read from all
-/// its replicas, and everybody's restart. Nothing is judged while it runs; [Verdicts] does that with what it leaves.
+/// One run of a [Scenario] with a [FaultSchedule]: load under faults, then some calm seconds, anti-entropy if drawn,
+/// every key read from all its replicas, everybody's restart, and the same reads again. [Verdicts] judges the outcome.
 ///
 /// One thread; runs of different seeds share nothing and may go side by side.
 public final class ScenarioRun {
@@ -29,6 +25,9 @@ public final class ScenarioRun {
   private static final long CALM_NANOS = 6 * SECOND;
   private static final long MOST_CLOCKS_APART_NANOS = 3 * SECOND;
   private static final long LIMIT_NANOS = 30 * SECOND;
+  private static final long POLL_NANOS = SECOND / 100;
+  /// The full load lasts this long after the last fault; a lighter one suffices to check liveness.
+  private static final long RECOVERY_NANOS = 3 * SECOND / 2;
 
   /// What a run came to.
   ///
@@ -38,7 +37,7 @@ public final class ScenarioRun {
   /// @param virtualNanos        how long it lasted
   /// @param operations          operations that ended
   /// @param notDone             those of them that did not end well
-  /// @param overwrittenByClocks acknowledged writes that an older write beat because of a clock
+  /// @param coverage            what occurred, and what the checks excused
   /// @param violations          broken promises; none in a good run
   public record Result(
       Scenario scenario,
@@ -47,7 +46,7 @@ public final class ScenarioRun {
       long virtualNanos,
       int operations,
       int notDone,
-      int overwrittenByClocks,
+      Coverage coverage,
       List<Violation> violations) {
     /// Copies the list.
     public Result {
@@ -61,20 +60,20 @@ public final class ScenarioRun {
               + "%d lost to timestamp order, %s",
           scenario.seed(), traceHash, scenario.design(), scenario.nodes(), scenario.replicas(), scenario.readQuorum(),
           scenario.writeQuorum(), scenario.versionMode().hasSiblings() ? " " + scenario.versionMode().text() : "",
-          faults.faults().size(), virtualNanos / 1e9, operations, notDone, overwrittenByClocks,
+          faults.faults().size(), virtualNanos / 1e9, operations, notDone, coverage.count(Coverage.Event.LOST_TO_SKEW),
           violations.isEmpty() ? "no violations" : violations.size() + " violations");
     }
   }
 
   private final Scenario scenario;
   private final FaultSchedule faults;
-  private final SimCluster cluster;
-  private final List<String> keys;
-  private final List<ScenarioClient> clients = new ArrayList<>();
-  private final List<Operation> operations = new ArrayList<>();
+  private final Coverage coverage = new Coverage();
   private final SiblingCheck siblings;
-  private final List<ExpiryCheck.Execution> executions = new ArrayList<>();
-  private final @Nullable WatchedEngine[] engines;
+  private final ScenarioNodes nodes;
+  private final SimCluster cluster;
+  private final ScenarioClients clients;
+  private final ScenarioFaults target;
+  private final Verdicts verdicts;
   private final List<Violation> violations = new ArrayList<>();
 
   private ScenarioRun(Scenario scenario, FaultSchedule faults, EngineFactory design) {
@@ -82,15 +81,11 @@ public final class ScenarioRun {
     this.faults = faults;
     this.siblings =
         new SiblingCheck(scenario.replicas(), scenario.versionMode() == VersionMode.DOTTED_VERSION_VECTORS);
-    this.engines = new @Nullable WatchedEngine[scenario.nodes()];
-    this.keys = IntStream.range(0, scenario.load().keys())
-        .mapToObj(i -> String.format(Locale.ROOT, "key-%03d", i)).toList();
-    ReplicaSpec replica =
-        new ReplicaSpec(design, SimulatedSmoke.scaledDown(design), scenario.durability(), EngineListener.NONE);
-    SimCluster.Spec spec = SimCluster.Spec.of(scenario.seed(), scenario.nodes(), scenario.config(), replica);
-    SimCluster.Spec linked = scenario.isLossy() ? spec.withLink(LinkModel.lossy()) : spec;
-    this.cluster = SimCluster.withReplicas(linked, id -> new ReplicaSpec(
-        watched(id, design), replica.options(), replica.durability(), replica.listener()));
+    this.nodes = new ScenarioNodes(scenario, design, coverage);
+    this.cluster = nodes.cluster();
+    this.clients = new ScenarioClients(scenario, cluster, siblings);
+    this.target = new ScenarioFaults(scenario, nodes, clients);
+    this.verdicts = new Verdicts(scenario, faults, coverage);
   }
 
   /// Runs it with `design`, the one that the scenario names.
@@ -101,39 +96,37 @@ public final class ScenarioRun {
     return new ScenarioRun(scenario, faults, design).run();
   }
 
-  private EngineFactory watched(int id, EngineFactory design) {
-    return new WatchedFactory(
-        design,
-        (key, version, nanos) -> executions.add(new ExpiryCheck.Execution(id, key, version, nanos)),
-        engine -> engines[id] = engine);
-  }
-
   private Result run() {
-    Verdicts verdicts = new Verdicts(scenario, faults);
+    long originMillis = cluster.runtime().environment("true-time").clock().wallMillis();
+    ClockSkew skew = new ClockSkew(scenario, faults, originMillis, nodes.executions());
     try {
       begin();
-      long startNanos = cluster.runtime().nanos();
       underFaults();
-      verdicts.onLoadEnded(startNanos, cluster.runtime().nanos());
+      List<String> keys = clients.keys();
       awaitHandoff();
-      verdicts.onHandedBack(copies(), cluster.runtime().nanos());
-      readEverything();
-      if (scenario.readRepair() != ReadRepair.NONE) {
-        verdicts.onRepaired(copies());
+      verdicts.onHandedBack(nodes.copies(keys), cluster.runtime().nanos());
+      boolean isFsynced = false;
+      if (scenario.options().repair() != null) {
+        isFsynced = repair(skew.futureKeys().isEmpty());
+        verdicts.onRepaired("anti-entropy", nodes.copies(keys));
       }
-      restartEverybody();
-      readEverything();
+      readEverything(keys);
+      if (scenario.readRepair() != ReadRepair.NONE) {
+        verdicts.onRepaired("read repair", nodes.copies(keys));
+      }
+      restartEverybody(isFsynced || scenario.durability() == Durability.SYNCED);
+      readEverything(keys);
     } catch (RuntimeException | AssertionError broken) {
       violations.add(new Violation("whole", "the run broke: " + oneLine(broken), List.of()));
     }
-    Verdicts.Judgement judgement = scenario.versionMode().hasSiblings()
-        ? verdicts.judge(operations, siblings)
-        : verdicts.judge(operations, executions);
-    violations.addAll(judgement.violations());
+    List<Operation> operations = clients.operations();
+    violations.addAll(verdicts.judge(new History(operations), nodes.executions(), siblings, skew));
+    faults.faults().forEach(fault -> coverage.add(fault.kind()));
+    coverage.add(Coverage.Event.RETRIES, clients.retries());
     int notDone = (int) operations.stream().filter(operation -> !operation.isDone()).count();
     return new Result(
         scenario, faults, cluster.runtime().trace().value(), cluster.runtime().nanos(), operations.size(), notDone,
-        judgement.overwrittenByClocks(), violations);
+        coverage, violations);
   }
 
   private static String oneLine(Throwable broken) {
@@ -143,82 +136,93 @@ public final class ScenarioRun {
   }
 
   private void begin() {
-    for (String owner : scenario.owners()) {
-      Scenario.WallClock clock = scenario.clockOf(owner);
-      cluster.runtime().setWallClock(owner, clock.offsetMillis(), clock.driftPartsPerMillion());
-    }
+    scenario.owners().forEach(owner -> target.setWallClock(owner, 0));
     cluster.powerOnAll();
-    for (int id = 0; id < scenario.load().clients(); id++) {
-      clients.add(new ScenarioClient(id, cluster, scenario, keys, operations::add, siblings));
+    for (int host = 0; host < scenario.load().clients(); host++) {
+      clients.start(host);
     }
     awaitEverybody();
+  }
+
+  private void underFaults() {
+    long startNanos = cluster.runtime().nanos();
+    long faultsNanos = faults.endMillis() * 1_000_000;
+    new FaultPlayer(target).begin(faults);
+    SuspicionWatch suspicions = new SuspicionWatch(cluster, faults);
+    clients.running().forEach(ScenarioClient::begin);
+    cluster.runtime().schedule(
+        faultsNanos + RECOVERY_NANOS, "slow down", () -> clients.running().forEach(ScenarioClient::slowDown));
+    violations.addAll(suspicions.runFor(faultsNanos + CALM_NANOS));
+    clients.running().forEach(ScenarioClient::stop);
+    awaitIdle();
+    awaitEverybody();
+    // Until then repairs leave the last writes alone, which might still be under way.
+    long aheadMillis = Math.min(faults.aheadMillis(), HybridTime.MAX_AHEAD_MILLIS);
+    cluster.runtime().runFor((scenario.timeoutMillis() + aheadMillis) * 1_000_000L + MOST_CLOCKS_APART_NANOS);
+    verdicts.onLoadEnded(startNanos, cluster.runtime().nanos());
+  }
+
+  /// Polls, because a condition costs more than most events do.
+  private void await(String problem, BooleanSupplier condition) {
+    for (long waitedNanos = 0; !condition.getAsBoolean(); waitedNanos += POLL_NANOS) {
+      if (waitedNanos >= LIMIT_NANOS) {
+        throw new IllegalStateException(problem + " after " + LIMIT_NANOS / SECOND + " s");
+      }
+      cluster.runtime().runFor(POLL_NANOS);
+    }
   }
 
   private void awaitEverybody() {
     cluster.awaitWhole(LIMIT_NANOS);
-    if (!cluster.runtime().runUntil(() -> clients.stream().allMatch(ScenarioClient::isConnected), LIMIT_NANOS)) {
-      throw new IllegalStateException("a client is not connected to every node after " + LIMIT_NANOS / SECOND + " s");
-    }
-  }
-
-  private void underFaults() {
-    new FaultPlayer(cluster, scenario).begin(faults);
-    SuspicionWatch suspicions = new SuspicionWatch(cluster, faults);
-    clients.forEach(ScenarioClient::begin);
-    List<Violation> groundless = suspicions.runFor(faults.endMillis() * 1_000_000 + CALM_NANOS);
-    clients.forEach(ScenarioClient::stop);
-    violations.addAll(groundless);
-    awaitIdle();
-    awaitEverybody();
-    // Until then repairs leave the last writes alone, which might still be under way.
-    cluster.runtime().runFor(
-        (scenario.timeoutMillis() + faults.mostAheadMillis()) * 1_000_000L + MOST_CLOCKS_APART_NANOS);
+    await("a client is not connected to every node",
+        () -> clients.running().stream().allMatch(ScenarioClient::isConnected));
   }
 
   private void awaitIdle() {
-    if (!cluster.runtime().runUntil(() -> clients.stream().allMatch(ScenarioClient::isIdle), LIMIT_NANOS)) {
-      throw new IllegalStateException("operations are in flight after " + LIMIT_NANOS / SECOND + " s");
-    }
+    await("operations are in flight", () -> clients.running().stream().allMatch(ScenarioClient::isIdle));
   }
 
+  /// A sloppy quorum drops no hint, so one with a version from the future waits until replicas accept it.
   private void awaitHandoff() {
-    if (!cluster.runtime().runUntil(() -> IntStream.range(0, scenario.nodes()).mapToObj(cluster::node)
-        .allMatch(node -> node == null || node.metrics().hints().waitingBytes() == 0), LIMIT_NANOS)) {
-      throw new IllegalStateException("hints are not replayed after " + LIMIT_NANOS / SECOND + " s");
+    BooleanSupplier isDone =
+        () -> nodes.running().stream().allMatch(node -> node.metrics().hints().waitingBytes() == 0);
+    if (scenario.isSloppy() && !isDone.getAsBoolean()) {
+      cluster.runtime().runFor(faults.aheadMillis() * 1_000_000);
     }
+    await("hints are not replayed", isDone);
   }
 
-  private void readEverything() {
-    clients.getFirst().readAll(new ArrayDeque<>(keys));
+  /// Runs two rounds of anti-entropy and returns whether the second was complete. It must be, and must send nothing, if
+  /// `isRepairable`.
+  private boolean repair(boolean isRepairable) {
+    List<RepairReport> rounds = new ArrayList<>();
+    nodes.running().forEach(node -> node.antiEntropy().listen(rounds::add));
+    for (int wanted : List.of(1, 2)) {
+      if (!scenario.options().repairsPeriodically()) {
+        cluster.repair();
+      }
+      await("no round of anti-entropy has ended", () -> rounds.size() >= wanted);
+    }
+    RepairReport second = rounds.getLast();
+    if (isRepairable && (!second.isComplete() || second.records() > 0)) {
+      violations.add(new Violation("repair", "the second round of anti-entropy at rest sent " + second.records()
+          + " records; failures: " + second.failures(), List.of()));
+    }
+    return second.isComplete();
+  }
+
+  private void readEverything(List<String> keys) {
+    clients.readAll(keys);
     awaitIdle();
     // Repairs after the answer are on their way.
     cluster.runtime().runFor(SECOND / 2);
   }
 
-  private List<Copy> copies() {
-    List<Copy> copies = new ArrayList<>();
-    for (int id = 0; id < engines.length; id++) {
-      WatchedEngine engine = engines[id];
-      for (String key : keys) {
-        Copy copy = engine == null ? null : engine.copy(id, key);
-        if (copy != null) {
-          copies.add(copy);
-        }
-      }
-    }
-    return copies;
-  }
-
-  private void restartEverybody() {
-    for (int id = 0; id < scenario.nodes(); id++) {
-      if (scenario.durability() == Durability.SYNCED) {
-        cluster.powerCut(id);
-      } else {
-        cluster.kill(id);
-      }
-    }
+  private void restartEverybody(boolean isDurable) {
+    List<Integer> ids = nodes.running().stream().map(Node::id).toList();
+    ids.forEach(isDurable ? target::powerCut : target::kill);
     cluster.runtime().runFor(cluster.spec().noticeNanos());
-    cluster.powerOnAll();
+    ids.forEach(cluster::powerOn);
     awaitEverybody();
   }
 }

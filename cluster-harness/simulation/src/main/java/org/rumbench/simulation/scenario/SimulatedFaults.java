@@ -3,7 +3,6 @@ package org.rumbench.simulation.scenario;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.Function;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.rumbench.cluster.detector.Health;
 import org.rumbench.cluster.node.Node;
@@ -11,7 +10,7 @@ import org.rumbench.cluster.node.NodeState;
 import org.rumbench.simulation.SimCluster;
 
 /// Faults of a simulated cluster.
-public final class SimulatedFaults implements FaultTarget {
+public class SimulatedFaults implements FaultTarget {
   private final SimCluster cluster;
   private final Set<String> owners;
   private final Function<String, Scenario.WallClock> usualClocks;
@@ -69,11 +68,12 @@ public final class SimulatedFaults implements FaultTarget {
 
   @Override
   public boolean hasCaughtUp(int node) {
-    return running().count() == cluster.spec().nodes() && running().noneMatch(other -> other.owes(node));
+    return running().count() == cluster.layout().activeIds().size()
+        && running().noneMatch(other -> other.owes(node));
   }
 
   private Stream<Node> running() {
-    return IntStream.range(0, cluster.spec().nodes()).mapToObj(cluster::node).filter(Objects::nonNull);
+    return cluster.layout().activeIds().stream().map(cluster::node).filter(Objects::nonNull);
   }
 
   @Override
@@ -84,11 +84,6 @@ public final class SimulatedFaults implements FaultTarget {
   @Override
   public void setDiskSlowness(int node, long times) {
     cluster.setDiskSlowness(node, times);
-  }
-
-  @Override
-  public void setFailingSyncs(int node, boolean isFailing) {
-    cluster.setFailingSyncs(node, isFailing);
   }
 
   @Override

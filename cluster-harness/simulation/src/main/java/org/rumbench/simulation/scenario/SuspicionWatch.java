@@ -43,9 +43,11 @@ final class SuspicionWatch {
   /// Runs the cluster for so long, then looks no more and returns what was wrong.
   List<Violation> runFor(long nanos) {
     long endNanos = cluster.runtime().nanos() + nanos;
-    List<Fault> pauses = faults.faults().stream().filter(fault -> fault.kind() == Fault.Kind.PAUSE).toList();
+    Fault[] pauses = faults.of(Fault.Kind.PAUSE).toArray(Fault[]::new);
     cluster.runtime().runUntil(() -> {
-      pauses.forEach(this::lookAtAwakened);
+      for (Fault pause : pauses) {
+        lookAtAwakened(pause);
+      }
       return false;
     }, nanos);
     cluster.runtime().runFor(endNanos - cluster.runtime().nanos());
@@ -108,10 +110,18 @@ final class SuspicionWatch {
           case SLOW_DISK -> isOfHidden ? LEAST_SILENCE_MILLIS : 0;
           case POWER_CUT, KILL, ISOLATE -> isOfHidden || isOfObserver ? LEAST_SILENCE_MILLIS : 0;
           case CUT, CUT_ONE_WAY -> isOfHidden && isOfObserver ? LEAST_SILENCE_MILLIS : 0;
-          case WALL_CLOCK, FAILED_SYNC -> 0;
+          case PARTITION -> isOfHidden != isOfObserver ? LEAST_SILENCE_MILLIS : 0;
+          // A node cannot start on such a disk.
+          case FULL_DISK, FAILED_SYNC -> isOfHidden && hasRestartedDuring(fault) ? LEAST_SILENCE_MILLIS : 0;
+          default -> 0;
         };
       }
     }
     return silentMillis >= LEAST_SILENCE_MILLIS;
+  }
+
+  private boolean hasRestartedDuring(Fault fault) {
+    return faults.faults().stream().anyMatch(stop ->
+        stop.kind().isEndOfLife() && stop.targets().equals(fault.targets()) && fault.isOnAt(stop.endMillis()));
   }
 }

@@ -2,9 +2,12 @@ package org.rumbench.simulation.scenario;
 
 import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
-import java.util.stream.LongStream;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import org.rumbench.analysis.history.ConvergenceCheck;
 import org.rumbench.analysis.history.Copy;
 import org.rumbench.analysis.history.ExpiryCheck;
@@ -18,10 +21,12 @@ import org.rumbench.analysis.history.QuorumCheck;
 import org.rumbench.analysis.history.RegisterCheck;
 import org.rumbench.analysis.history.SourceCheck;
 import org.rumbench.analysis.history.Span;
+import org.rumbench.analysis.history.VersionCheck;
 import org.rumbench.analysis.history.Violation;
 import org.rumbench.cluster.ReadRepair;
+import org.rumbench.simulation.scenario.Coverage.Event;
 
-/// What a scenario lets its clients expect, and the checks of that.
+/// What a scenario lets its clients expect, and the checks of that. Whatever is exempt from a check is counted.
 final class Verdicts {
   private static final long NANOS_PER_MILLI = 1_000_000;
   private static final long SECOND = 1_000_000_000L;
@@ -30,28 +35,21 @@ final class Verdicts {
   private static final long EXPIRY_ALLOWANCE_NANOS = SECOND / 10;
   /// Hints are on the device after so long.
   private static final long HINT_SYNC_MILLIS = 1_000;
-  /// Versions count whole milliseconds.
-  private static final long CLOCK_STEP_MILLIS = 2;
-  /// Replicas refuse versions of a clock that is further ahead.
-  private static final long MOST_AHEAD_MILLIS = 60_000;
-
-  /// How the outcome of such an operation begins.
-  private static final String TOO_LARGE = "too large";
-
-  /// The outcome of all checks.
-  record Judgement(List<Violation> violations, int overwrittenByClocks) {}
 
   private final Scenario scenario;
   private final FaultSchedule faults;
+  private final Coverage coverage;
   private final List<Violation> violations = new ArrayList<>();
+  private final Map<String, Map<String, List<Copy>>> repaired = new LinkedHashMap<>();
   private List<Span> calm = List.of();
   private long startNanos;
-  private long handedBackNanos;
-  private List<Copy> handedBack = List.of();
+  private long handedBackNanos = Long.MAX_VALUE;
+  private Map<String, List<Copy>> handedBack = Map.of();
 
-  Verdicts(Scenario scenario, FaultSchedule faults) {
+  Verdicts(Scenario scenario, FaultSchedule faults, Coverage coverage) {
     this.scenario = scenario;
     this.faults = faults;
+    this.coverage = coverage;
   }
 
   /// The load under faults lasted from `beganNanos` to `endNanos`; what follows is calm.
@@ -62,115 +60,152 @@ final class Verdicts {
     calm = spans;
   }
 
-  /// By `nanos` all hints were handed back, and nothing was read since: the replicas hold `copies`.
-  void onHandedBack(List<Copy> copies, long nanos) {
+  /// By `nanos` all hints were handed back, and nothing was read since: the owners hold `copies`.
+  void onHandedBack(Map<String, List<Copy>> copies, long nanos) {
     handedBackNanos = nanos;
     handedBack = copies;
   }
 
-  /// Every key was read from all its replicas, which now hold `copies`.
-  void onRepaired(List<Copy> copies) {
-    violations.addAll(ConvergenceCheck.check(copies, scenario.replicas()));
+  /// A repair mechanism has visited every key, and the owners now hold `copies`.
+  void onRepaired(String mechanism, Map<String, List<Copy>> copies) {
+    repaired.put(mechanism, copies);
   }
 
-  Judgement judge(List<Operation> operations, List<ExpiryCheck.Execution> executions) {
-    History history = new History(operations);
-    History binding = scenario.isSloppy() ? withoutEarlyReads(operations) : history;
-    Promises promises = promises(operations);
+  List<Violation> judge(
+      History history, List<ExpiryCheck.Execution> executions, SiblingCheck siblings, ClockSkew skew) {
+    Set<String> future = skew.futureKeys();
+    coverage.add(Event.FUTURE_KEYS, future.size());
+    count(history);
     violations.addAll(SourceCheck.check(history));
-    if (scenario.keepsHints()) {
-      Set<String> excused = keysOfDeadCoordinators(operations);
-      violations.addAll(ConvergenceCheck.check(
-          handedBack.stream().filter(copy -> !excused.contains(copy.key())).toList(), scenario.replicas()));
+    violations.addAll(skew.violations());
+    if (skew.isZero()) {
+      coverage.add(Event.EQUAL_CLOCK_WRITES, coverage.count(Event.ACKNOWLEDGED_WRITES));
+      violations.addAll(VersionCheck.order(history));
     }
-    if (!scenario.isSloppy()) {
-      violations.addAll(QuorumCheck.check(history, executions));
-    }
-    int overwrittenByClocks = 0;
-    if (scenario.isStrong()) {
-      // Says all that the other two do, and more. They expect overlapping writes of a client in the order of their beginning.
-      violations.addAll(RegisterCheck.check(history));
+    if (scenario.versionMode().hasSiblings()) {
+      violations.addAll(siblings.violations(scenario.isSloppy() ? handedBackNanos : 0));
+      coverage.add(Event.RETURNED_RETRIES, siblings.excusedReturns());
     } else {
-      LossCheck.Result losses = LossCheck.check(binding, promises);
-      overwrittenByClocks = losses.overwrittenByClocks();
-      violations.addAll(losses.violations());
-      violations.addAll(MonotonicCheck.check(binding, promises));
+      checkReads(history, skew.promises(startNanos), future);
+      checkExecutions(history, executions);
     }
-    violations.addAll(LivenessCheck.check(history, calm, SLOWEST_NANOS));
-    if (scenario.lanes() > 0 && !scenario.keepsHints() && !scenario.isLossy() && !faults.holdsMessagesBack()) {
-      violations.addAll(ExpiryCheck.check(
-          history, executions, "timed out", EXPIRY_ALLOWANCE_NANOS, scenario.readRepair() != ReadRepair.NONE || scenario.isStrong()));
-    }
-    return new Judgement(violations, overwrittenByClocks);
+    checkCopies(history, skew, future);
+    checkLiveness(history, future);
+    return violations;
   }
 
-  /// The same where keys can have siblings. A put that adds one to a key with too many is refused, which is no fault.
-  Judgement judge(List<Operation> operations, SiblingCheck siblings) {
-    violations.addAll(SourceCheck.check(new History(operations)));
-    violations.addAll(siblings.violations(scenario.isSloppy() ? handedBackNanos : 0));
-    violations.addAll(LivenessCheck.check(
-        new History(operations.stream().filter(operation -> !operation.outcome().startsWith(TOO_LARGE)).toList()), calm,
-        SLOWEST_NANOS));
-    return new Judgement(violations, 0);
-  }
-
-  /// Keys with a write that was under way when a node died: its coordinator may have taken along who had missed it.
-  private Set<String> keysOfDeadCoordinators(List<Operation> operations) {
-    Set<String> keys = new HashSet<>();
-    for (Fault fault : faults.faults()) {
-      long unsyncedMillis = fault.kind() == Fault.Kind.POWER_CUT ? HINT_SYNC_MILLIS : 0;
-      long mostNanos = (scenario.timeoutMillis() + unsyncedMillis) * NANOS_PER_MILLI;
-      long deathNanos = startNanos + fault.beginMillis() * NANOS_PER_MILLI;
-      operations.stream()
-          .filter(operation -> fault.kind().isEndOfLife() && operation.isWrite()
-              && operation.beginNanos() <= deathNanos && deathNanos <= operation.endNanos() + mostNanos)
-          .forEach(operation -> keys.add(operation.key()));
+  private void checkReads(History history, Promises promises, Set<String> future) {
+    History binding = history.filter(operation -> !isSloppyRead(operation));
+    violations.addAll(VersionCheck.survival(binding, scenario.replicas()));
+    if (scenario.isStrong()) {
+      // Implies the other two, except that they order a client's overlapping writes by their beginning.
+      violations.addAll(RegisterCheck.check(history));
+      return;
     }
-    return keys;
+    History ordered = binding.filter(operation -> !future.contains(operation.key()));
+    LossCheck.Result losses = LossCheck.check(ordered, promises);
+    coverage.add(Event.LOST_TO_SKEW, losses.overwrittenByClocks());
+    violations.addAll(losses.violations());
+    violations.addAll(MonotonicCheck.check(ordered, promises));
   }
 
   /// A read of a sloppy quorum need not meet the writes before it, not until all are handed back.
-  private History withoutEarlyReads(List<Operation> operations) {
-    return new History(operations.stream()
-        .filter(operation -> operation.kind() == Operation.Kind.PUT || operation.kind() == Operation.Kind.DELETE
-            || operation.beginNanos() >= handedBackNanos)
-        .toList());
+  private boolean isSloppyRead(Operation operation) {
+    return scenario.isSloppy() && !operation.isWrite() && operation.beginNanos() < handedBackNanos;
   }
 
-  private Promises promises(List<Operation> operations) {
-    long endNanos = operations.stream().mapToLong(Operation::endNanos).max().orElse(0);
-    long highest = Long.MIN_VALUE;
-    long lowest = Long.MAX_VALUE;
-    for (int id = 0; id < scenario.load().clients(); id++) {
-      String client = Scenario.client(id);
-      Scenario.WallClock clock = scenario.clockOf(client);
-      long driftMillis = endNanos / NANOS_PER_MILLI * clock.driftPartsPerMillion() / 1_000_000;
-      for (long steps : steps(client)) {
-        highest = Math.max(highest, clock.offsetMillis() + steps + Math.max(0, driftMillis));
-        lowest = Math.min(lowest, clock.offsetMillis() + steps + Math.min(0, driftMillis));
+  private void checkExecutions(History history, List<ExpiryCheck.Execution> executions) {
+    if (!scenario.isSloppy()) {
+      violations.addAll(QuorumCheck.check(history, executions));
+    }
+    if (scenario.lanes() > 0 && !scenario.keepsHints() && !scenario.isLossy() && !faults.holdsMessagesBack()) {
+      boolean isRepairing = scenario.readRepair() != ReadRepair.NONE || scenario.isStrong()
+          || scenario.options().repair() != null;
+      violations.addAll(ExpiryCheck.check(history, executions, "timed out", EXPIRY_ALLOWANCE_NANOS, isRepairing));
+    }
+  }
+
+  /// With siblings, a record's version identifies a write only if the key has no other.
+  private void checkCopies(History history, ClockSkew skew, Set<String> future) {
+    Set<String> written = new HashSet<>();
+    Set<String> rewritten = new HashSet<>();
+    for (Operation operation : history.operations()) {
+      if (operation.isWrite() && !written.add(operation.key())) {
+        rewritten.add(operation.key());
       }
     }
-    boolean isMonotonic = scenario.readRepair() == ReadRepair.BLOCKING;
-    return new Promises(
-        scenario.replicas(), (highest - lowest + CLOCK_STEP_MILLIS) * NANOS_PER_MILLI, slowClocks(), isMonotonic);
+    coverage.add(Event.KEYS, written.size());
+    coverage.add(Event.WRITE_ONCE_KEYS, written.size() - rewritten.size());
+    boolean hasSiblings = scenario.versionMode().hasSiblings();
+    violations.addAll(ConvergenceCheck.durability(history, hasSiblings ? without(handedBack, rewritten) : handedBack));
+    if (scenario.keepsHints() && !hasSiblings) {
+      Set<String> excused = keysWithoutHints(history, skew);
+      coverage.add(Event.HINTS_UNCHECKED, excused.size());
+      violations.addAll(ConvergenceCheck.check(without(without(handedBack, excused), future), "hinted handoff"));
+    }
+    repaired.forEach((by, copies) -> violations.addAll(ConvergenceCheck.check(without(copies, future), by)));
   }
 
-  /// By how much a client's clock, which gives its writes their versions, was ever off beyond its usual, without what
-  /// replicas refuse.
-  private long[] steps(String client) {
-    List<Fault> own = faults.faults().stream()
-        .filter(fault -> fault.kind() == Fault.Kind.WALL_CLOCK && fault.targets().contains(client))
-        .toList();
-    LongStream sums = own.stream().mapToLong(fault -> own.stream()
-        .filter(other -> other.isOnAt(fault.beginMillis())).mapToLong(Fault::amount).sum());
-    return LongStream.concat(LongStream.of(0), sums).filter(sum -> Math.abs(sum) < MOST_AHEAD_MILLIS).toArray();
+  private static Map<String, List<Copy>> without(Map<String, List<Copy>> copies, Set<String> keys) {
+    Map<String, List<Copy>> rest = new LinkedHashMap<>(copies);
+    rest.keySet().removeAll(keys);
+    return rest;
   }
 
-  private List<Span> slowClocks() {
-    return faults.faults().stream()
-        .filter(fault -> fault.kind() == Fault.Kind.WALL_CLOCK && fault.amount() <= -MOST_AHEAD_MILLIS)
-        .map(fault -> new Span(
-            startNanos + fault.beginMillis() * NANOS_PER_MILLI, startNanos + fault.endMillis() * NANOS_PER_MILLI))
-        .toList();
+  /// Keys whose newest stored write may have lost its hint: the coordinator died first, its disk was full, or the
+  /// hint expired. A failed write whose version is too far ahead gets no hint.
+  private Set<String> keysWithoutHints(History history, ClockSkew skew) {
+    List<Span> losses = new ArrayList<>();
+    for (Fault fault : faults.faults()) {
+      long beginNanos = startNanos + fault.beginMillis() * NANOS_PER_MILLI;
+      long unsyncedMillis = fault.kind() == Fault.Kind.POWER_CUT ? HINT_SYNC_MILLIS : 0;
+      long fromNanos = beginNanos - (scenario.timeoutMillis() + unsyncedMillis) * NANOS_PER_MILLI;
+      if (fault.kind().isEndOfLife()) {
+        losses.add(new Span(fromNanos, beginNanos + 1));
+      } else if (fault.kind() == Fault.Kind.FULL_DISK) {
+        losses.add(new Span(fromNanos, startNanos + fault.endMillis() * NANOS_PER_MILLI));
+      }
+    }
+    if (coverage.count(Event.HINTS_DROPPED) > 0) {
+      losses.add(new Span(0, handedBackNanos - scenario.options().hintAgeMillis() * NANOS_PER_MILLI));
+    }
+    return history.operations().stream()
+        .filter(write -> write.isWrite() && mayBeNewest(write))
+        .filter(write -> (!write.isDone() && skew.mayBeRefused(write))
+            || losses.stream().anyMatch(span -> span.overlaps(write.beginNanos(), write.endNanos())))
+        .map(Operation::key).collect(Collectors.toSet());
+  }
+
+  private boolean mayBeNewest(Operation write) {
+    return write.fate() != Operation.Fate.FAILED && (write.version() == 0
+        || handedBack.getOrDefault(write.key(), List.of()).stream().allMatch(copy -> copy.version() <= write.version()));
+  }
+
+  /// A put that adds a sibling to a key with too many is refused, which is no fault.
+  private void checkLiveness(History history, Set<String> future) {
+    History judged = history.filter(operation -> LivenessCheck.isJudged(operation, calm)
+        && !future.contains(operation.key()) && !operation.outcome().equals(ScenarioClient.KILLED)
+        && !(scenario.versionMode().hasSiblings() && operation.outcome().startsWith("too large")));
+    violations.addAll(LivenessCheck.check(judged, calm, SLOWEST_NANOS));
+    coverage.add(Event.LIVENESS_UNCHECKED, history.operations().size() - judged.operations().size());
+    coverage.add(Event.FAILURES_EXCUSED, count(history, each -> !each.isDone()) - count(judged, each -> !each.isDone()));
+  }
+
+  private void count(History history) {
+    Predicate<Operation> isRead = each -> each.isDone() && !each.isWrite();
+    Predicate<Operation> isRefused = each -> each.isWrite() && each.outcome().startsWith("clock ahead");
+    Set<String> read = history.operations().stream().filter(isRead).map(Operation::value).collect(Collectors.toSet());
+    coverage.add(Event.OPERATIONS, history.operations().size());
+    coverage.add(Event.ACKNOWLEDGED_WRITES, count(history, each -> each.isDone() && each.isWrite()));
+    coverage.add(Event.READS, count(history, isRead));
+    coverage.add(Event.WEAK_READS, count(history,
+        isRead.and(each -> isSloppyRead(each) || each.quorum() + scenario.writeQuorum() <= scenario.replicas())));
+    coverage.add(Event.CLOCK_REFUSALS, count(history, isRefused));
+    coverage.add(Event.REFUSED_PUTS_READ,
+        count(history, isRefused.and(each -> each.kind() == Operation.Kind.PUT && read.contains(each.value()))));
+  }
+
+  private static long count(History history, Predicate<Operation> isCounted) {
+    return history.operations().stream().filter(isCounted).count();
   }
 }

@@ -24,21 +24,22 @@ import org.rumbench.engine.StorageEngine;
 import org.rumbench.engine.WriteBatch;
 import org.rumbench.engine.WriteCompletion;
 import org.rumbench.engine.WriteStatus;
-import org.rumbench.runtime.Clock;
+import org.rumbench.runtime.Environment;
 import org.rumbench.runtime.JobHandle;
 import org.rumbench.storage.IoPurpose;
 
-/// A node's engine that reports every record it takes to a listener and is otherwise the engine itself.
-record WatchedEngine(StorageEngine engine, Clock clock, Listener listener) implements StorageEngine {
-  private static final int USUAL_VALUE_BYTES = 16 << 10;
+/// A node's engine that reports every record it takes to a listener, and stalls when `faults` say so.
+record WatchedEngine(StorageEngine engine, Environment environment, EngineFaults faults, Listener listener)
+    implements StorageEngine {
+  private static final int USUAL_VALUE_BYTES = 1 << 10;
 
   /// Notified of each record that an engine has taken, with the time at which the engine was given it.
   interface Listener {
     void onWritten(String key, long version, long nanos);
   }
 
-  /// What the engine holds for a key; null if it knows nothing of it.
-  @Nullable Copy copy(int node, String key) {
+  /// What the engine holds for a key.
+  Copy copy(int node, String key) {
     UnsafeBuffer name = new UnsafeBuffer(key.getBytes(StandardCharsets.US_ASCII));
     UnsafeBuffer value = new UnsafeBuffer(new byte[USUAL_VALUE_BYTES]);
     ReadResult result = new ReadResult(value);
@@ -48,7 +49,7 @@ record WatchedEngine(StorageEngine engine, Clock clock, Listener listener) imple
       engine.get(name, 0, name.capacity(), IoPurpose.HARNESS, 0, result);
     }
     return switch (result.outcome()) {
-      case ABSENT -> null;
+      case ABSENT -> new Copy(node, key, 0, Operation.ABSENT);
       case TOMBSTONE -> new Copy(node, key, result.version(), Operation.ABSENT);
       case VALUE -> new Copy(node, key, result.version(), text(result));
     };
@@ -67,7 +68,10 @@ record WatchedEngine(StorageEngine engine, Clock clock, Listener listener) imple
 
   @Override
   public WriteStatus write(WriteBatch batch, Durability durability, WriteCompletion completion) {
-    long beganNanos = clock.nanos();
+    if (faults.isStalled()) {
+      return WriteStatus.STALLED;
+    }
+    long beganNanos = environment.clock().nanos();
     WriteStatus status = engine.write(batch, durability, completion);
     if (status != WriteStatus.STALLED) {
       RecordView record = new RecordView();
@@ -83,7 +87,11 @@ record WatchedEngine(StorageEngine engine, Clock clock, Listener listener) imple
 
   @Override
   public void onWritable(Runnable told) {
-    engine.onWritable(told);
+    if (faults.isStalled()) {
+      faults.afterStall(() -> environment.scheduler().execute(told));
+    } else {
+      engine.onWritable(told);
+    }
   }
 
   @Override

@@ -13,7 +13,8 @@ import org.rumbench.engine.StorageEngine;
 import org.rumbench.runtime.Step;
 
 /// A design whose engines are watched. `onOpened` is given each once it is open.
-record WatchedFactory(EngineFactory design, WatchedEngine.Listener listener, Consumer<WatchedEngine> onOpened)
+record WatchedFactory(
+    EngineFactory design, EngineFaults faults, WatchedEngine.Listener listener, Consumer<WatchedEngine> onOpened)
     implements EngineFactory {
   @Override
   public String name() {
@@ -47,7 +48,9 @@ record WatchedFactory(EngineFactory design, WatchedEngine.Listener listener, Con
 
   @Override
   public OpenJob open(EngineContext context) {
-    OpenJob opening = design.open(context);
+    faults.setOpen(false);
+    OpenJob opening = design.open(
+        new EngineContext(context.environment(), faults.wrap(context.storage()), context.options(), context.listener()));
     return new OpenJob() {
       @Override
       public String name() {
@@ -61,7 +64,8 @@ record WatchedFactory(EngineFactory design, WatchedEngine.Listener listener, Con
 
       @Override
       public StorageEngine engine() {
-        WatchedEngine watched = new WatchedEngine(opening.engine(), context.environment().clock(), listener);
+        WatchedEngine watched = new WatchedEngine(opening.engine(), context.environment(), faults, listener);
+        faults.setOpen(true);
         onOpened.accept(watched);
         return watched;
       }

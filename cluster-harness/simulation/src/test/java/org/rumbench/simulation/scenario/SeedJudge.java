@@ -19,9 +19,13 @@ public class SeedJudge implements LongFunction<List<Violation>> {
   @Override
   public List<Violation> apply(long seed) {
     Scenario scenario = changed(ScenarioDraw.scenario(seed, designs));
+    return run(scenario, ScenarioDraw.faults(scenario)).violations();
+  }
+
+  ScenarioRun.Result run(Scenario scenario, FaultSchedule faults) {
     EngineFactory design =
         designs.stream().filter(each -> each.name().equals(scenario.design())).findFirst().orElseThrow();
-    return ScenarioRun.run(scenario, ScenarioDraw.faults(scenario), design).violations();
+    return ScenarioRun.run(scenario, faults, design);
   }
 
   /// What is run in place of the drawn scenario.

@@ -23,6 +23,7 @@ import org.rumbench.cluster.ring.Ring;
 import org.rumbench.engine.Durability;
 import org.rumbench.engine.EngineFactory;
 import org.rumbench.engine.EngineListener;
+import org.rumbench.runtime.Entropy;
 import org.rumbench.runtime.Environment;
 import org.rumbench.simulation.SimCluster;
 import org.rumbench.simulation.SimulatedSmoke;
@@ -46,7 +47,8 @@ public final class StandInJudge implements LongFunction<List<Violation>> {
     ReplicaSpec replica =
         new ReplicaSpec(design, SimulatedSmoke.scaledDown(design), Durability.SYNCED, EngineListener.NONE);
     SimCluster cluster = SimCluster.withReplicas(SimCluster.Spec.of(seed, NODES, config, replica), id -> new ReplicaSpec(
-        new WatchedFactory(design, (_, _, _) -> {}, engine -> engines[id] = engine),
+        new WatchedFactory(design, new EngineFaults(Entropy.of(0).stream("no faults")),
+            (_, _, _) -> {}, engine -> engines[id] = engine),
         replica.options(), replica.durability(), replica.listener()));
     cluster.powerOnAll();
     cluster.awaitWhole(LIMIT_NANOS);

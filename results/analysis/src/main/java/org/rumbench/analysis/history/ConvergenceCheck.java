@@ -2,25 +2,41 @@ package org.rumbench.analysis.history;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.SortedMap;
-import java.util.TreeMap;
+import java.util.Map;
 
-/// When everything is mended and every key was read from all its replicas, they all hold the same record.
+/// Checks of what the owners of each key store at rest. Each takes one [Copy] per owner, by key; copies on other nodes
+/// do not count.
 public final class ConvergenceCheck {
   private ConvergenceCheck() {}
 
-  /// Keys of which fewer than `replicas` nodes hold a copy, or different ones. Keys that nobody holds are not known here.
-  public static List<Violation> check(List<Copy> copies, int replicas) {
-    SortedMap<String, List<Copy>> byKey = new TreeMap<>();
-    copies.forEach(copy -> byKey.computeIfAbsent(copy.key(), key -> new ArrayList<>()).add(copy));
+  /// Keys whose owners differ; `after` names the mechanism that should have made them agree.
+  public static List<Violation> check(Map<String, List<Copy>> copies, String after) {
     List<Violation> found = new ArrayList<>();
-    byKey.forEach((key, held) -> {
-      long different = held.stream().map(copy -> copy.version() + " " + copy.value()).distinct().count();
-      if (held.size() < replicas || different > 1) {
-        found.add(new Violation("convergence",
-            key + " is held differently by its " + replicas + " replicas after repair: " + held, List.of()));
+    copies.forEach((key, held) -> {
+      Copy first = held.getFirst();
+      if (held.stream().anyMatch(copy -> copy.version() != first.version() || !copy.value().equals(first.value()))) {
+        found.add(
+            new Violation("convergence", "the owners of " + key + " differ after " + after + ": " + held, List.of()));
       }
     });
+    return found;
+  }
+
+  /// Acknowledged writes that fewer owners than their quorum store, themselves or replaced by a higher version. Some
+  /// quorum read would miss such a write, whether or not one did. Reports the first of each key.
+  public static List<Violation> durability(History history, Map<String, List<Copy>> copies) {
+    List<Violation> found = new ArrayList<>();
+    for (History.OfKey key : history.keys()) {
+      List<Copy> held = copies.get(key.key());
+      if (held != null) {
+        key.writes().stream()
+            .filter(write -> write.isDone()
+                && held.stream().filter(copy -> copy.version() >= write.version()).count() < write.quorum())
+            .findFirst()
+            .ifPresent(write -> found.add(new Violation("durability", "fewer than " + write.quorum() + " owners of "
+                + key.key() + " store an acknowledged write: " + held, List.of(write))));
+      }
+    }
     return found;
   }
 }

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /// All operations of a run. Immutable.
@@ -41,6 +42,12 @@ public final class History {
   /// Every operation, by beginning.
   public List<Operation> operations() {
     return operations;
+  }
+
+  /// The history of the operations that satisfy `isKept`.
+  public History filter(Predicate<Operation> isKept) {
+    List<Operation> kept = operations.stream().filter(isKept).toList();
+    return kept.size() == operations.size() ? this : new History(kept);
   }
 
   /// The operations by key, keys in order.

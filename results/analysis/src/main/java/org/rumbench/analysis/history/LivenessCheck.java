@@ -12,7 +12,7 @@ public final class LivenessCheck {
   public static List<Violation> check(History history, List<Span> calm, long limitNanos) {
     List<Violation> found = new ArrayList<>();
     for (Operation operation : history.operations()) {
-      if (calm.stream().noneMatch(span -> span.contains(operation.beginNanos(), operation.endNanos()))) {
+      if (!isJudged(operation, calm)) {
         continue;
       }
       if (!operation.isDone()) {
@@ -25,5 +25,15 @@ public final class LivenessCheck {
       }
     }
     return found;
+  }
+
+  /// Whether an operation lies within one of the `calm` times.
+  public static boolean isJudged(Operation operation, List<Span> calm) {
+    for (Span span : calm) {
+      if (span.contains(operation.beginNanos(), operation.endNanos())) {
+        return true;
+      }
+    }
+    return false;
   }
 }

@@ -6,6 +6,7 @@ import static org.rumbench.analysis.history.HistoryBuilder.MILLI;
 import static org.rumbench.analysis.history.HistoryBuilder.promises;
 
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.rumbench.analysis.history.Operation.Fate;
 
@@ -118,12 +119,40 @@ class HistoryChecksTest {
   }
 
   @Test
-  void allReplicasHoldTheSame() {
+  void allOwnersHoldTheSame() {
     Copy one = new Copy(0, KEY, 7, "a");
-    assertThat(ConvergenceCheck.check(List.of(one, new Copy(1, KEY, 7, "a")), 2)).isEmpty();
-    assertThat(ConvergenceCheck.check(List.of(one, new Copy(1, KEY, 8, "b")), 2)).hasSize(1);
-    assertThat(ConvergenceCheck.check(List.of(one, new Copy(1, KEY, 7, "")), 2)).hasSize(1);
-    assertThat(ConvergenceCheck.check(List.of(one), 2)).hasSize(1);
+    assertThat(ConvergenceCheck.check(Map.of(KEY, List.of(one, new Copy(1, KEY, 7, "a"))), "repair")).isEmpty();
+    for (Copy other : List.of(new Copy(1, KEY, 8, "a"), new Copy(1, KEY, 7, ""), new Copy(1, KEY, 0, ""))) {
+      assertThat(ConvergenceCheck.check(Map.of(KEY, List.of(one, other)), "repair")).hasSize(1);
+    }
+  }
+
+  @Test
+  void aQuorumOfOwnersStoresAnAcknowledgedWriteOrAHigherVersion() {
+    History history = of().put(1, 0, 1, "a").put(1, 2, 3, "b", Fate.UNKNOWN).history();
+    Copy one = new Copy(0, KEY, 1, "a");
+    assertThat(ConvergenceCheck.durability(history, Map.of(KEY, List.of(one, new Copy(1, KEY, 2, "b"))))).isEmpty();
+    assertThat(ConvergenceCheck.durability(history, Map.of(KEY, List.of(one, new Copy(1, KEY, 0, ""))))).hasSize(1);
+  }
+
+  /// The builder numbers versions in the order of its calls.
+  @Test
+  void onlyAHigherVersionReplacesAnAcknowledgedWrite() {
+    History lost = of().put(1, 0, 1, "a").put(2, 0, 1, "b").get(1, 2, 3, "a").history();
+    assertThat(VersionCheck.survival(lost, 3)).hasSize(1);
+    assertThat(VersionCheck.survival(lost, 4)).as("the quorums do not overlap").isEmpty();
+    assertThat(VersionCheck.survival(of().put(1, 2, 3, "a").put(2, 0, 1, "b").get(1, 4, 5, "b").history(), 3))
+        .isEmpty();
+    assertThat(VersionCheck.survival(of().delete(2, 0, 1).put(1, 0, 1, "a").get(1, 2, 3, "").history(), 3)).hasSize(1);
+    assertThat(VersionCheck.survival(of().put(1, 0, 1, "a").delete(2, 3, 9).get(1, 2, 3, "").history(), 3)).isEmpty();
+    assertThat(VersionCheck.survival(of().put(1, 0, 1, "a").delete(2, 4, 9).get(1, 2, 3, "").history(), 3)).hasSize(1);
+  }
+
+  @Test
+  void theLaterOfTwoWritesThatDoNotOverlapHasTheHigherVersion() {
+    assertThat(VersionCheck.order(of().put(1, 0, 1, "a").put(2, 2, 3, "b").history())).isEmpty();
+    assertThat(VersionCheck.order(of().put(1, 2, 3, "a").put(2, 0, 1, "b").history())).hasSize(1);
+    assertThat(VersionCheck.order(of().put(1, 1, 3, "a").put(2, 0, 2, "b").history())).isEmpty();
   }
 
   @Test

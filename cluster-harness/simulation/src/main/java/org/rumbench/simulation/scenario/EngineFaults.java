@@ -1,0 +1,85 @@
+package org.rumbench.simulation.scenario;
+
+import java.util.ArrayList;
+import java.util.List;
+import org.agrona.MutableDirectBuffer;
+import org.rumbench.runtime.RandomStream;
+import org.rumbench.storage.ForwardingFile;
+import org.rumbench.storage.ForwardingStorage;
+import org.rumbench.storage.IoPurpose;
+import org.rumbench.storage.Storage;
+import org.rumbench.storage.StorageFile;
+
+/// The faults injected into one node's engine: write stalls and corrupt reads. Outlives the node's restarts.
+final class EngineFaults {
+  private final RandomStream random;
+  private final List<Runnable> waiting = new ArrayList<>();
+  private boolean isStalled;
+  private boolean isCorrupt;
+  private boolean isOpen;
+
+  EngineFaults(RandomStream random) {
+    this.random = random;
+  }
+
+  boolean isStalled() {
+    return isStalled;
+  }
+
+  void setStalled(boolean isOn) {
+    isStalled = isOn;
+    if (!isOn) {
+      waiting.forEach(Runnable::run);
+      waiting.clear();
+    }
+  }
+
+  void afterStall(Runnable task) {
+    waiting.add(task);
+  }
+
+  void setCorrupt(boolean isOn) {
+    isCorrupt = isOn;
+  }
+
+  /// Recovery reads correct bytes: it would truncate a corrupt log tail as torn, which amounts to a lost disk.
+  void setOpen(boolean isOn) {
+    isOpen = isOn;
+  }
+
+  /// `disk` as the engine sees it.
+  Storage wrap(Storage disk) {
+    return new ForwardingStorage(disk) {
+      @Override
+      public StorageFile create(String name, IoPurpose purpose) {
+        return new CorruptibleFile(storage.create(name, purpose));
+      }
+
+      @Override
+      public StorageFile open(String name, IoPurpose purpose) {
+        return new CorruptibleFile(storage.open(name, purpose));
+      }
+
+      @Override
+      public Storage sub(String name) {
+        return wrap(storage.sub(name));
+      }
+    };
+  }
+
+  private final class CorruptibleFile extends ForwardingFile {
+    CorruptibleFile(StorageFile file) {
+      super(file);
+    }
+
+    @Override
+    public void read(
+        long offsetBytes, MutableDirectBuffer target, int targetOffset, int lengthBytes, IoPurpose purpose) {
+      file.read(offsetBytes, target, targetOffset, lengthBytes, purpose);
+      if (isCorrupt && isOpen && lengthBytes > 0 && random.nextBoolean()) {
+        int index = targetOffset + random.nextInt(lengthBytes);
+        target.putByte(index, (byte) (target.getByte(index) ^ (1 << random.nextInt(Byte.SIZE))));
+      }
+    }
+  }
+}
