@@ -6,6 +6,7 @@ import java.util.Locale;
 import java.util.LongSummaryStatistics;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
 import org.rumbench.harness.UserException;
 import org.rumbench.harness.plan.Configuration;
@@ -19,6 +20,7 @@ import org.rumbench.storage.flash.FlashGeometry;
 import org.rumbench.storage.flash.FlashTranslationLayer;
 import org.rumbench.storage.flash.FlashVolume;
 import org.rumbench.storage.sim.PageListener;
+import org.rumbench.storage.sim.SimPageCache;
 import org.rumbench.study.Probe;
 
 /// Feeds each node's write-back to one flash volume per variant, and counts from the first measured phase until the
@@ -37,18 +39,23 @@ final class FlashProbe implements Probe {
   /// Drive writes after which the initial layout no longer decides what GC finds.
   static final int STEADY_DRIVE_WRITES = 3;
 
+  private final Supplier<List<SimPageCache>> caches;
+  private final List<SimPageCache> observedCaches;
   private final FlashGeometry geometry;
   private final List<FlashVolume.Options> variants;
   private final List<List<FlashVolume>> volumesByNode = new ArrayList<>();
   private final Map<String, Double> observations = new TreeMap<>();
 
-  FlashProbe(Configuration settings) {
+  FlashProbe(Configuration settings, Supplier<List<SimPageCache>> caches) {
+    this.caches = caches;
     geometry = FlashSettings.geometry(settings);
     variants = FlashSettings.variants(settings);
+    observedCaches = caches.get();
+    observedCaches.forEach(cache -> cache.setListener(addNode()));
   }
 
   /// Adds the drives of a node.
-  PageListener addNode() {
+  private PageListener addNode() {
     List<FlashVolume> volumes = variants.stream().map(variant -> new FlashVolume(geometry, variant)).toList();
     volumesByNode.add(volumes);
     return new PageListener() {
@@ -86,6 +93,10 @@ final class FlashProbe implements Probe {
   @Override
   public void afterSettle(List<NodeSample> nodes) {
     checkCapacity();
+    if (!observedCaches.containsAll(caches.get())) {
+      throw new UserException("the flash model does not cover a disk that is added or replaced during the run; set "
+          + FlashSettings.CAPACITY + "=0");
+    }
     observe(NODES, volumesByNode.size());
     observe(CAPACITY_PAGES, geometry.logicalPages());
     observe(BLOCK_PAGES, geometry.blockPages());

@@ -77,12 +77,9 @@ public final class FlashStudy implements Study {
 
   @Override
   public Optional<Probe> open(StudyContext context) {
-    if (!FlashSettings.isOn(context.settings())) {
-      return Optional.empty();
-    }
-    FlashProbe probe = new FlashProbe(context.settings());
-    context.target().pageCaches().forEach(cache -> cache.setListener(probe.addNode()));
-    return Optional.of(probe);
+    return FlashSettings.isOn(context.settings())
+        ? Optional.of(new FlashProbe(context.settings(), context.target()::pageCaches))
+        : Optional.empty();
   }
 
   @Override

@@ -11,9 +11,11 @@ import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.TreeMap;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -23,6 +25,7 @@ import org.rumbench.analysis.Metric;
 import org.rumbench.analysis.Warnings;
 import org.rumbench.harness.UserException;
 import org.rumbench.harness.machine.Home;
+import org.rumbench.harness.plan.Configuration;
 import org.rumbench.harness.run.ExperimentRun;
 import org.rumbench.result.Cell;
 import org.rumbench.result.MarkKind;
@@ -30,7 +33,12 @@ import org.rumbench.result.MetricSpec;
 import org.rumbench.result.MetricValue;
 import org.rumbench.result.RunRecord;
 import org.rumbench.result.RunStore;
+import org.rumbench.runtime.sim.SimRuntime;
 import org.rumbench.storage.flash.FlashVolume;
+import org.rumbench.storage.sim.DeviceIo;
+import org.rumbench.storage.sim.DeviceModel;
+import org.rumbench.storage.sim.HostModel;
+import org.rumbench.storage.sim.SimPageCache;
 import org.rumbench.study.Studies;
 
 class FlashStudyTest {
@@ -128,5 +136,18 @@ class FlashStudyTest {
 
     assertThat(cell.marks()).anyMatch(mark -> mark.reason().contains("the flash drive is full"));
     assertThat(Metric.stored(FlashStudy.ENGINE).of(cell)).isEmpty();
+  }
+
+  @Test
+  void aDiskAddedLaterIsNotSilentlyLeftOut() {
+    TreeMap<String, String> texts = new TreeMap<>(Map.of(FlashSettings.CAPACITY, "128"));
+    FlashSettings.SETTINGS.forEach(setting -> texts.putIfAbsent(setting.key(), setting.defaultValue()));
+    List<SimPageCache> caches = new ArrayList<>();
+    FlashProbe probe = new FlashProbe(new Configuration(texts), () -> List.copyOf(caches));
+    HostModel host = new HostModel(DeviceModel.NVME, false, 1 << 20, false, 1 << 16, 2, 0.2, 1, 1);
+
+    caches.add(new DeviceIo(new SimRuntime(1), host).cache());
+
+    assertThatThrownBy(() -> probe.afterSettle(List.of())).hasMessageContaining("added or replaced");
   }
 }
