@@ -21,6 +21,7 @@ final class SettingsMapping {
       "cluster.coordinator", Map.of("any", "its driver uses token-aware routing; leave it out",
           "home", "its driver uses token-aware routing; leave it out"),
       "cluster.slowReplicas", Map.of("refuse", "its nodes manage backpressure themselves; leave it out"),
+      "cluster.heartbeats", Map.of("all-to-all", "its nodes always gossip; leave it out"),
       READ_REPAIR, Map.of("async", "it has no asynchronous read repair; set blocking or off"),
       "cache", Map.of("cold", "the page cache of its nodes cannot be dropped; set cache=warm"));
 

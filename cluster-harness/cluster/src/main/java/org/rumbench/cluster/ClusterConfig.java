@@ -18,6 +18,7 @@ import org.rumbench.cluster.version.VersionMode;
 /// @param hints             writes kept for replicas that missed them
 /// @param threads           which threads run what
 /// @param repair            anti-entropy
+/// @param heartbeats        which peers a node sends its heartbeat to
 public record ClusterConfig(
     String name,
     String secret,
@@ -29,7 +30,8 @@ public record ClusterConfig(
     Limits limits,
     Hints hints,
     Threads threads,
-    RepairConfig repair) {
+    RepairConfig repair,
+    Heartbeats heartbeats) {
 
   /// Most replicas per key.
   public static final int MAX_REPLICAS = 16;
@@ -48,7 +50,7 @@ public record ClusterConfig(
       String name, String secret, int virtualNodes, VersionMode versionMode, CoordinatorChoice coordinatorChoice,
       Quorums quorums, ReadOptions reads, Limits limits, Hints hints, Threads threads) {
     this(name, secret, virtualNodes, versionMode, coordinatorChoice, quorums, reads, limits, hints, threads,
-        RepairConfig.DEFAULT);
+        RepairConfig.DEFAULT, Heartbeats.ALL_TO_ALL);
   }
 
   /// Copies of a key, and how many answers a request waits for; R and W may be overridden per request.
@@ -154,7 +156,8 @@ public record ClusterConfig(
 
   private ClusterConfig withQuorums(Quorums other) {
     return new ClusterConfig(
-        name, secret, virtualNodes, versionMode, coordinatorChoice, other, reads, limits, hints, threads, repair);
+        name, secret, virtualNodes, versionMode, coordinatorChoice, other, reads, limits, hints, threads, repair,
+        heartbeats);
   }
 
   /// With or without sloppy quorums, in which stand-ins count.
@@ -173,60 +176,71 @@ public record ClusterConfig(
   /// With another cluster name.
   public ClusterConfig withName(String other) {
     return new ClusterConfig(
-        other, secret, virtualNodes, versionMode, coordinatorChoice, quorums, reads, limits, hints, threads, repair);
+        other, secret, virtualNodes, versionMode, coordinatorChoice, quorums, reads, limits, hints, threads, repair, heartbeats);
   }
 
   /// With another number of tokens per node.
   public ClusterConfig withVirtualNodes(int tokens) {
     return new ClusterConfig(
-        name, secret, tokens, versionMode, coordinatorChoice, quorums, reads, limits, hints, threads, repair);
+        name, secret, tokens, versionMode, coordinatorChoice, quorums, reads, limits, hints, threads, repair,
+        heartbeats);
   }
 
   /// With another way to order the versions of a key.
   public ClusterConfig withVersionMode(VersionMode mode) {
     return new ClusterConfig(
-        name, secret, virtualNodes, mode, coordinatorChoice, quorums, reads, limits, hints, threads, repair);
+        name, secret, virtualNodes, mode, coordinatorChoice, quorums, reads, limits, hints, threads, repair,
+        heartbeats);
   }
 
   /// With another read repair, asking all replicas or only R.
   public ClusterConfig withReads(ReadRepair repair, boolean asksAll) {
     return new ClusterConfig(name, secret, virtualNodes, versionMode, coordinatorChoice, quorums,
-        new ReadOptions(repair, asksAll), limits, hints, threads, this.repair);
+        new ReadOptions(repair, asksAll), limits, hints, threads, this.repair, heartbeats);
   }
 
   /// With another choice of coordinator.
   public ClusterConfig withCoordinatorChoice(CoordinatorChoice choice) {
     return new ClusterConfig(
-        name, secret, virtualNodes, versionMode, choice, quorums, reads, limits, hints, threads, repair);
+        name, secret, virtualNodes, versionMode, choice, quorums, reads, limits, hints, threads, repair, heartbeats);
   }
 
   /// With other time and size limits.
   public ClusterConfig withLimits(Limits other) {
     return new ClusterConfig(
-        name, secret, virtualNodes, versionMode, coordinatorChoice, quorums, reads, other, hints, threads, repair);
+        name, secret, virtualNodes, versionMode, coordinatorChoice, quorums, reads, other, hints, threads, repair,
+        heartbeats);
   }
 
   /// With other limits on hints.
   public ClusterConfig withHints(Hints other) {
     return new ClusterConfig(
-        name, secret, virtualNodes, versionMode, coordinatorChoice, quorums, reads, limits, other, threads, repair);
+        name, secret, virtualNodes, versionMode, coordinatorChoice, quorums, reads, limits, other, threads, repair,
+        heartbeats);
   }
 
   /// With other settings of anti-entropy.
   public ClusterConfig withRepair(RepairConfig other) {
     return new ClusterConfig(
-        name, secret, virtualNodes, versionMode, coordinatorChoice, quorums, reads, limits, hints, threads, other);
+        name, secret, virtualNodes, versionMode, coordinatorChoice, quorums, reads, limits, hints, threads, other,
+        heartbeats);
   }
 
   /// With other threads.
   public ClusterConfig withThreads(int storageThreads, int eventLoops) {
     return new ClusterConfig(name, secret, virtualNodes, versionMode, coordinatorChoice, quorums, reads, limits, hints,
-        new Threads(storageThreads, eventLoops, threads.ownBackgroundThreads()), repair);
+        new Threads(storageThreads, eventLoops, threads.ownBackgroundThreads()), repair, heartbeats);
   }
 
   /// With this many background threads for each embedded node; 0 has all nodes share those of the process.
   public ClusterConfig withOwnBackgroundThreads(int count) {
     return new ClusterConfig(name, secret, virtualNodes, versionMode, coordinatorChoice, quorums, reads, limits, hints,
-        new Threads(threads.storageThreads(), threads.eventLoops(), count), repair);
+        new Threads(threads.storageThreads(), threads.eventLoops(), count), repair, heartbeats);
+  }
+
+  /// With gossip or all-to-all heartbeats.
+  public ClusterConfig withHeartbeats(Heartbeats mode) {
+    return new ClusterConfig(
+        name, secret, virtualNodes, versionMode, coordinatorChoice, quorums, reads, limits, hints, threads, repair, mode);
   }
 }

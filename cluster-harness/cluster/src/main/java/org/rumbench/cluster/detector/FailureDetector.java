@@ -55,6 +55,11 @@ public final class FailureDetector {
     return false;
   }
 
+  /// Whether a frame has arrived from a node since the last [#tick].
+  boolean hasSpoken(int nodeId) {
+    return hasSpoken[nodeId];
+  }
+
   /// Whether a watched node is silent.
   public boolean isSilent(int nodeId) {
     return isSilent[nodeId];

@@ -55,15 +55,14 @@ public final class Suspicions {
   /// Takes another observer's report of the nodes that it does not reach: a bit for each id. Returns as [#observe]
   /// does.
   public boolean heard(int observer, DirectBuffer bits, int offset, int lengthBytes) {
-    BitSet reported = unreached[observer];
-    if (lengthBytes == 0 && reported.isEmpty()) {
+    if (observer >= unreached.length || (lengthBytes == 0 && unreached[observer].isEmpty())) {
       return false;
     }
-    reported.clear();
-    for (int id = 0; id < Math.min(unreached.length, Byte.SIZE * lengthBytes); id++) {
-      reported.set(id, (bits.getByte(offset + id / Byte.SIZE) & 1 << id % Byte.SIZE) != 0);
-    }
-    return judge();
+    byte[] bytes = new byte[lengthBytes];
+    bits.getBytes(offset, bytes);
+    BitSet former = unreached[observer];
+    unreached[observer] = BitSet.valueOf(bytes);
+    return !former.equals(unreached[observer]) && judge();
   }
 
   /// Writes the nodes that this observer does not reach, in the form that [#heard] reads, and returns the length in

@@ -13,4 +13,9 @@ public final class NodeLife {
   public static long of(long incarnation, long beginMillis) {
     return (incarnation << BEGIN_BITS) | (beginMillis & 0xffff_ffffL);
   }
+
+  /// How often the node had started when this life began.
+  public static long incarnationOf(long life) {
+    return life >>> BEGIN_BITS;
+  }
 }

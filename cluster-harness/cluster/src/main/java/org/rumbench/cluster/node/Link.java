@@ -7,6 +7,7 @@ import org.rumbench.cluster.message.Hello;
 import org.rumbench.cluster.message.MembershipMessage;
 import org.rumbench.cluster.message.Message;
 import org.rumbench.cluster.message.MessageWriter;
+import org.rumbench.cluster.message.NodeStatus;
 import org.rumbench.cluster.message.ReplicaAck;
 import org.rumbench.cluster.message.ReplicaPage;
 import org.rumbench.cluster.message.ReplicaValue;
@@ -26,6 +27,8 @@ final class Link implements AnswerSink, ClientSink {
   long life;
   /// The newest epoch that the other end has or was sent.
   int viewEpoch;
+  /// Whether anything but a heartbeat was sent since the last frame arrived.
+  boolean isUnanswered;
   boolean isGreeted;
   boolean isServing;
   /// Whether this node's own greeting said that it serves.
@@ -79,6 +82,7 @@ final class Link implements AnswerSink, ClientSink {
     int offset = connection.claim(message.boundBytes());
     int length = writer.write(message, connection.buffer(), offset);
     connection.commit(length);
+    isUnanswered |= !(message instanceof NodeStatus);
     counts.framesSent++;
     counts.bytesSent += length;
   }

@@ -7,10 +7,13 @@ import java.util.function.Consumer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.jspecify.annotations.Nullable;
 import org.rumbench.cluster.ClusterConfig;
+import org.rumbench.cluster.Heartbeats;
 import org.rumbench.cluster.detector.FailureDetector;
+import org.rumbench.cluster.detector.Gossip;
 import org.rumbench.cluster.detector.Health;
 import org.rumbench.cluster.detector.Suspicions;
 import org.rumbench.cluster.membership.Member;
+import org.rumbench.cluster.membership.NodeLife;
 import org.rumbench.cluster.message.ByteRegion;
 import org.rumbench.cluster.message.Hello;
 import org.rumbench.cluster.message.MessageWriter;
@@ -63,6 +66,7 @@ final class PeerLinks {
   private final List<Connection> connections = new ArrayList<>();
   private final Hello hello = new Hello();
   private final NodeStatus status = new NodeStatus();
+  private @Nullable Gossip gossip;
   private boolean isServing;
   private long epoch;
   private long beginNanos;
@@ -123,6 +127,10 @@ final class PeerLinks {
   /// Dials every peer that this node has to dial; `life` identifies this node's present life.
   void begin(long life) {
     hello.life = life;
+    if (config.heartbeats() == Heartbeats.GOSSIP) {
+      gossip = new Gossip(
+          localId, NodeLife.incarnationOf(life), detector, suspicions, environment.entropy().stream("gossip"));
+    }
     beginNanos = environment.clock().nanos();
     topology.onChange(this::followView);
     followView();
@@ -164,9 +172,15 @@ final class PeerLinks {
     sendStatus();
   }
 
-  /// Sends a sign of life to all peers and clients, and checks which peers have given none; called every
+  /// Sends heartbeats, and checks which peers are silent; called every
   /// [FailureDetector#HEARTBEAT_NANOS].
   void tick() {
+    if (gossip != null) {
+      gossip.startRound(topology.view().members(), id -> {
+        Link link = peers[id];
+        return link != null && link.isUnanswered;
+      });
+    }
     detector.tick(environment.clock().nanos(), nodeId -> {
       epoch++;
       listener.onSilent(nodeId);
@@ -176,7 +190,18 @@ final class PeerLinks {
         observe(member.id());
       }
     }
-    sendStatus();
+    if (gossip == null) {
+      sendStatus();
+      return;
+    }
+    fillStatus();
+    clients.forEach(link -> link.send(status));
+    gossip.send(topology.view().members(), status, id -> {
+      Link link = peers[id];
+      if (link != null) {
+        link.send(status);
+      }
+    });
   }
 
   private void sendStatus() {
@@ -282,6 +307,13 @@ final class PeerLinks {
       epoch++;
       observe(link.peerId);
     }
+    if (message.isProbe) {
+      fillStatus();
+      link.send(status);
+    }
+    if (gossip != null && gossip.merge(message.gossip)) {
+      epoch++;
+    }
     ByteRegion bits = message.unreached;
     if (suspicions.heard(link.peerId, bits.buffer(), bits.offset(), bits.length())) {
       epoch++;
@@ -293,6 +325,7 @@ final class PeerLinks {
     if (peers[link.peerId] != link) {
       return false;
     }
+    link.isUnanswered = false;
     if (detector.heard(link.peerId)) {
       epoch++;
       observe(link.peerId);

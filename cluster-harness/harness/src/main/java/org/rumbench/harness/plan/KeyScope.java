@@ -95,6 +95,7 @@ final class KeyScope {
           when(isOn(value) && !TopologySettings.hasDataCentres(settings), "there is only one data centre");
       case "datacenter.lost", "datacenter.partitionSeconds" ->
           when(isOn(value) && settings.doubleOf("datacenter.lossAtSeconds") == 0, "datacenter.lossAtSeconds is 0");
+      case "gossip.lossPercent" -> when(settings.longOf("gossip.maxMembers") == 0, "gossip.maxMembers is 0");
       case "jvm.pauseMillis" -> when(!settings.text("jvm.gc").equals("g1"), "jvm.gc is not g1");
       case "memory.dataRatio" -> when(isOn(value)
           && WorkloadSettings.withSynonyms(Assignment.texts(point.assignments())).containsKey(WorkloadSettings.RECORDS),

@@ -7,6 +7,7 @@ import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import org.rumbench.cluster.Heartbeats;
 import org.rumbench.engine.EngineFactory;
 import org.rumbench.engine.EngineOptions;
 import org.rumbench.engine.OptionSpec;
@@ -73,6 +74,8 @@ public final class Settings {
                   + "separate clients, which take turns and never fail over"),
           choice("cluster.readRepair", "async", List.of("async", "blocking", "off"),
               "when stale replicas are repaired; blocking needs max(R, N-R+1) live ones"),
+          choice("cluster.heartbeats", "all-to-all", List.of("all-to-all", "gossip"),
+              "whether a node sends its heartbeat to every peer, or gossips all heartbeat counters to three random ones"),
           choice("cluster.slowReplicas", "wait", List.of("wait", "refuse"),
               "when a replica falls behind. wait: backpressure delays responses until it catches up or until the "
                   + "timeout, so each design does all its work; refuse: it rejects writes once its queue is full, and "
@@ -280,5 +283,10 @@ public final class Settings {
 
   private static Setting choice(String key, String value, List<String> choices, String description) {
     return new Setting(key, Kind.CHOICE, value, choices, description);
+  }
+
+  /// The value of `cluster.heartbeats`.
+  public static Heartbeats heartbeats(Configuration settings) {
+    return settings.text("cluster.heartbeats").equals("gossip") ? Heartbeats.GOSSIP : Heartbeats.ALL_TO_ALL;
   }
 }

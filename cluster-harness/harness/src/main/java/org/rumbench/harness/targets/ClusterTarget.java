@@ -29,6 +29,7 @@ import org.rumbench.harness.plan.PhasePlan;
 import org.rumbench.harness.plan.PlannedFault;
 import org.rumbench.harness.plan.PlannedFaults;
 import org.rumbench.harness.plan.TopologySettings;
+import org.rumbench.harness.plan.Settings;
 import org.rumbench.runtime.Entropy;
 import org.rumbench.runtime.Environment;
 import org.rumbench.runtime.system.SystemRuntime;
@@ -141,6 +142,7 @@ public final class ClusterTarget implements MeasuredTarget {
             new ClusterConfig.Limits(settings.intOf("cluster.timeoutMillis"), queue,
                 defaults.limits().maxRequestsInFlight(), settings.intOf("cluster.maxRecordBytes"),
                 settings.text("cluster.slowReplicas").equals("refuse") ? SlowReplicas.REFUSE : SlowReplicas.WAIT))
+        .withHeartbeats(Settings.heartbeats(settings))
         .withHints(new ClusterConfig.Hints(
             settings.longOf("cluster.hintMiB") << 20, settings.longOf("cluster.hintMinutes") * 60_000))
         .withThreads(settings.intOf("cluster.storageThreads"),

@@ -1,0 +1,181 @@
+package org.rumbench.study.gossip;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.function.ToDoubleFunction;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.rumbench.analysis.CellSummary;
+import org.rumbench.analysis.Estimate;
+import org.rumbench.analysis.StudyView;
+import org.rumbench.analysis.Units;
+import org.rumbench.cluster.Heartbeats;
+import org.rumbench.harness.UserException;
+import org.rumbench.harness.plan.Configuration;
+import org.rumbench.harness.plan.PhasePlan;
+import org.rumbench.harness.plan.Setting;
+import org.rumbench.harness.plan.Settings;
+import org.rumbench.harness.targets.NodeSample;
+import org.rumbench.result.Cell;
+import org.rumbench.result.Direction;
+import org.rumbench.result.MetricKind;
+import org.rumbench.result.MetricSpec;
+import org.rumbench.result.MetricValue;
+import org.rumbench.result.StoredRun;
+import org.rumbench.runtime.Entropy;
+import org.rumbench.study.Probe;
+import org.rumbench.study.Study;
+import org.rumbench.study.StudyContext;
+
+/// Messages, detection time and false suspicions of the cell's `cluster.heartbeats`, by the number of members.
+public final class GossipStudy implements Study {
+  private static final String NAME = "gossip";
+  private static final String MAX_MEMBERS = "gossip.maxMembers";
+  private static final String LOSS_PERCENT = "gossip.lossPercent";
+  private static final List<Integer> SIZES = List.of(5, 10, 20, 50, 100, 200);
+  private static final int MAX_LOSS_PERCENT = 10;
+  private static final int TRIALS = 6;
+  private static final int SECONDS = TRIALS * DetectorTrial.HEALTHY_SECONDS;
+  private static final String NOTE = "Modelled: the nodes' failure detectors on an idle cluster, " + TRIALS
+      + " trials per size. Traffic is that of the whole cluster, without TCP/IP headers. Detection time is the mean "
+      + "time until every other member reports a hung one as down. A false suspicion is one member suspecting one "
+      + "healthy peer, counted over " + SECONDS + " s. A lost packet is retransmitted after 200 ms, doubling. Gossip "
+      + "tests an idle link only when a heartbeat counter stops; under load it also probes links that do not reply, "
+      + "so it detects sooner, sends more and can suspect more.";
+
+  private static final MetricSpec MESSAGES = metric("messages", "Messages", "1/s");
+  private static final MetricSpec TRAFFIC = metric("traffic", "Traffic", "KiB/s");
+  private static final MetricSpec DETECTION = metric("detection-time", "Detection time", "s");
+  private static final MetricSpec FALSE_SUSPICIONS = metric("false-suspicions", "False suspicions", "");
+
+  private static MetricSpec metric(String key, String title, String unit) {
+    return MetricSpec.of(NAME + "." + key, title, unit, Direction.LOWER, MetricKind.COUNT);
+  }
+
+  private static MetricSpec at(MetricSpec metric, int members) {
+    return metric.labelled(members + "-members");
+  }
+
+  @Override
+  public String name() {
+    return NAME;
+  }
+
+  @Override
+  public List<MetricSpec> metrics() {
+    return List.of(MESSAGES, TRAFFIC, DETECTION, FALSE_SUSPICIONS);
+  }
+
+  @Override
+  public List<Setting> settings() {
+    return List.of(
+        new Setting(MAX_MEMBERS, Setting.Kind.CHOICE, "0",
+            Stream.concat(Stream.of(0), SIZES.stream()).map(String::valueOf).toList(),
+            "Models failure detection from 5 members up to this many; 0 turns the study off"),
+        new Setting(LOSS_PERCENT, Setting.Kind.DECIMAL, "1", List.of(),
+            "Packet loss in that model, from 0 to " + MAX_LOSS_PERCENT + " percent"));
+  }
+
+  @Override
+  public void check(Configuration settings, List<PhasePlan> phases) {
+    if (settings.doubleOf(LOSS_PERCENT) > MAX_LOSS_PERCENT) {
+      throw new UserException(
+          LOSS_PERCENT + " is " + settings.text(LOSS_PERCENT) + ", but must be at most " + MAX_LOSS_PERCENT);
+    }
+    if (settings.longOf(MAX_MEMBERS) > 0 && !settings.text("target").equals("simulated")) {
+      throw new UserException(MAX_MEMBERS + " runs a model; set target=simulated");
+    }
+  }
+
+  @Override
+  public Optional<Probe> open(StudyContext context) {
+    if (context.settings().longOf(MAX_MEMBERS) == 0) {
+      return Optional.empty();
+    }
+    Map<String, Double> observations = new TreeMap<>();
+    return Optional.of(new Probe() {
+      @Override
+      public void afterSettle(List<NodeSample> nodes) {
+        for (int members : SIZES) {
+          if (members <= context.settings().longOf(MAX_MEMBERS) && !context.isStopped().getAsBoolean()) {
+            observations.putAll(model(context.settings(), members));
+          }
+        }
+      }
+
+      @Override
+      public Map<String, Double> observations() {
+        return observations;
+      }
+    });
+  }
+
+  private static Map<String, Double> model(Configuration settings, int members) {
+    Heartbeats mode = Settings.heartbeats(settings);
+    List<DetectorTrial.Result> trials = Entropy.of(settings.longOf("workload.seed"))
+        .stream(members + " members").longs(TRIALS)
+        .mapToObj(seed -> new DetectorTrial(mode, members, settings.doubleOf(LOSS_PERCENT) / 100, seed).run()).toList();
+    return Map.of(
+        at(MESSAGES, members).key(), sum(trials, DetectorTrial.Result::messages) / SECONDS,
+        at(TRAFFIC, members).key(), sum(trials, DetectorTrial.Result::bytes) / 1024 / SECONDS,
+        at(DETECTION, members).key(), sum(trials, DetectorTrial.Result::detectionNanos) / 1e9 / TRIALS,
+        at(FALSE_SUSPICIONS, members).key(), sum(trials, DetectorTrial.Result::falseSuspicions));
+  }
+
+  private static double sum(List<DetectorTrial.Result> trials, ToDoubleFunction<DetectorTrial.Result> field) {
+    return trials.stream().mapToDouble(field).sum();
+  }
+
+  private List<MetricSpec> rows() {
+    return metrics().stream().flatMap(metric -> SIZES.stream().map(members -> at(metric, members))).toList();
+  }
+
+  @Override
+  public List<MetricValue> derive(Cell cell, Map<String, Double> observations) {
+    return rows().stream()
+        .flatMap(row -> Stream.ofNullable(observations.get(row.key())).map(value -> new MetricValue(row, value)))
+        .toList();
+  }
+
+  @Override
+  public StudyView present(StoredRun run, List<CellSummary> summaries) {
+    List<StudyView.Block> blocks = new ArrayList<>();
+    metrics().forEach(metric -> blocks.add(curves(metric, summaries)));
+    blocks.add(StudyView.MetricTable.of("By cluster size", summaries, rows()));
+    blocks.add(new StudyView.Note(NOTE));
+    String finding = summaries.stream().filter(summary -> !series(summary, MESSAGES).isEmpty())
+        .map(GossipStudy::finding).collect(Collectors.joining(" "));
+    return new StudyView(NAME, "Failure detection (modelled)", finding, true, blocks);
+  }
+
+  private static String finding(CellSummary summary) {
+    Function<MetricSpec, String> largest = metric -> Units.number(series(summary, metric).lastEntry().getValue().median());
+    return String.format(Locale.ROOT,
+        "%s: %.0f members send %s messages a second (%s KiB/s), detect a hung member in %s s, and raise %s false "
+            + "suspicions in %d s.",
+        summary.name(), series(summary, MESSAGES).lastKey(), largest.apply(MESSAGES), largest.apply(TRAFFIC),
+        largest.apply(DETECTION), largest.apply(FALSE_SUSPICIONS), SECONDS);
+  }
+
+  private static SortedMap<Double, Estimate> series(CellSummary summary, MetricSpec metric) {
+    SortedMap<Double, Estimate> points = new TreeMap<>();
+    SIZES.forEach(size -> summary.estimate(at(metric, size)).ifPresent(value -> points.put((double) size, value)));
+    return points;
+  }
+
+  private static StudyView.Curves curves(MetricSpec metric, List<CellSummary> summaries) {
+    SortedMap<Double, String> ticks = new TreeMap<>();
+    for (int members = 0; members <= SIZES.getLast(); members += 50) {
+      ticks.put((double) members, Integer.toString(members));
+    }
+    return new StudyView.Curves(
+        metric.title(), "members", ticks, metric.unit(), metric.equals(MESSAGES) || metric.equals(TRAFFIC),
+        summaries.stream().map(each -> new StudyView.Line(each.name(), each.design(), series(each, metric))).toList());
+  }
+}
