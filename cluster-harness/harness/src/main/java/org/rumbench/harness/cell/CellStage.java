@@ -49,7 +49,7 @@ final class CellStage implements AutoCloseable {
     boolean isTraced = Studies.all().stream().anyMatch(study -> study.needsTracing(settings));
     if (settings.text("target").equals("simulated")) {
       SimulatedTarget simulated =
-          SimulatedTarget.open(settings, setup.factory(), setup.options(), setup.durability(), isTraced);
+          SimulatedTarget.open(settings, order.phases(), setup.factory(), setup.options(), setup.durability(), isTraced);
       return new CellStage(order, simulated.time(), simulated);
     }
     WallTime time = new WallTime(settings.intOf("cluster.backgroundThreads"));

@@ -10,6 +10,7 @@ import org.rumbench.harness.plan.Configuration;
 import org.rumbench.harness.plan.ExperimentPlan;
 import org.rumbench.harness.plan.PhasePlan;
 import org.rumbench.harness.plan.PlannedCell;
+import org.rumbench.harness.plan.PlannedChanges;
 import org.rumbench.harness.plan.PlannedFaults;
 import org.rumbench.harness.plan.Settings;
 import org.rumbench.workload.RecordShape;
@@ -35,6 +36,7 @@ public final class FloorCell {
       String seconds = closed.name() + ".seconds";
       return new PlannedCell("noop", first.sweep(), 1, settings, phases, PlannedCell.Role.FLOOR).with(Map.of(
           "engine.noop.valueBytes", Long.toString(valueBytes), PlannedFaults.KEY, "none",
+          PlannedChanges.KEY, "none", PlannedChanges.SCALING, "0",
           seconds, Long.toString(Math.min(MAX_CLOSED_SECONDS, settings.longOf(seconds)))));
     });
   }

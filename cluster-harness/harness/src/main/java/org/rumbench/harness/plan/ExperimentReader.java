@@ -11,6 +11,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -22,7 +23,7 @@ import org.rumbench.workload.system.UserText;
 /// Reads an [ExperimentFile] from YAML. Every error is one line with file, line and field.
 final class ExperimentReader {
   private static final List<String> FIELDS = List.of("name", "question", "description", "designs", "settings",
-      "phases", "sweep", "points", "aliases", "repeats", "against", "goals", "figures", "faults");
+      "phases", "sweep", "points", "aliases", "repeats", "against", "goals", "figures", "faults", "membership");
   private static final List<String> PHASE_FIELDS =
       List.of("name", "arrival", "seconds", "inFlight", "rate", "rateShare", "commonShare");
   private static final List<String> POINT_FIELDS = List.of("designs", "phases", "settings");
@@ -51,11 +52,8 @@ final class ExperimentReader {
     if (!repeats.isAbsent()) {
       assignments.add(new Assignment("run.repeats", repeats.text(), Layer.FIELD, repeats.where()));
     }
-    YamlValue faults = root.get(PlannedFaults.KEY);
-    if (!faults.list().isEmpty()) {
-      String text = faults.list().stream().map(ExperimentReader::fault).collect(Collectors.joining("; "));
-      assignments.add(new Assignment(PlannedFaults.KEY, text, Layer.FIELD, faults.where()));
-    }
+    events(root, PlannedFaults.KEY, PlannedFault::of, assignments);
+    events(root, PlannedChanges.KEY, PlannedChange::of, assignments);
     onSettings.accept(Assignment.texts(assignments));
     if (!root.get("points").map().isEmpty() && !root.get("sweep").map().isEmpty()) {
       throw root.get("sweep").error("an experiment has either points or a sweep");
@@ -159,8 +157,17 @@ final class ExperimentReader {
     return node.texts();
   }
 
-  /// A fault in the syntax of the setting `faults`.
-  private static String fault(YamlValue node) {
+  /// Turns a list of faults or membership events into the setting of the same name.
+  private static void events(
+      YamlValue root, String key, Function<Map<String, String>, Object> parser, List<Assignment> assignments) {
+    YamlValue events = root.get(key);
+    if (!events.list().isEmpty()) {
+      String text = events.list().stream().map(each -> event(each, parser)).collect(Collectors.joining("; "));
+      assignments.add(new Assignment(key, text, Layer.FIELD, events.where()));
+    }
+  }
+
+  private static String event(YamlValue node, Function<Map<String, String>, Object> parser) {
     Map<String, String> fields = new TreeMap<>();
     try {
       if (node.isMap()) {
@@ -168,7 +175,7 @@ final class ExperimentReader {
       } else {
         fields.putAll(PlannedFault.fields(node.text()));
       }
-      return PlannedFault.of(fields).toString();
+      return parser.apply(fields).toString();
     } catch (IllegalArgumentException e) {
       throw node.error(String.valueOf(e.getMessage()));
     }

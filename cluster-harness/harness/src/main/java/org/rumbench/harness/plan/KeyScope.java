@@ -37,6 +37,8 @@ final class KeyScope {
       case "engine" -> ofEngine(key.substring(group.length() + 1, key.indexOf('.', group.length() + 1)));
       case "cluster" -> ofCluster(key);
       case "workload" -> ofWorkload(value);
+      case "scaling" -> when(
+          !key.equals(PlannedChanges.SCALING) && settings.doubleOf(PlannedChanges.SCALING) == 0, "scaling.nodeRate is 0");
       case "flash" ->
           when(!key.equals("flash.capacityMiB") && settings.longOf("flash.capacityMiB") == 0, "flash.capacityMiB is 0");
       case "device", "cpu", "link" -> DeviceSettings.whyUnused(key, settings);

@@ -86,6 +86,9 @@ public record PlannedFault(
         throw new IllegalArgumentException("unknown field " + field + "; known: " + String.join(", ", FIELDS));
       }
     }
+    if (Arrays.stream(PlannedChange.Kind.values()).anyMatch(each -> each.text().equals(fields.get("kind")))) {
+      throw new IllegalArgumentException(fields.get("kind") + " belongs under membership");
+    }
     Kind kind = choice(Kind.values(), Kind::text, "kind", fields.getOrDefault("kind", ""));
     for (String other : List.of("to", "way", "times", "millis")) {
       boolean isOfCut = other.equals("to") || other.equals("way");
@@ -120,14 +123,14 @@ public record PlannedFault(
     };
   }
 
-  private static <T> T choice(
+  static <T> T choice(
       T[] values, Function<T, String> text, String field, String written) {
     return Arrays.stream(values).filter(each -> text.apply(each).equals(written)).findFirst()
         .orElseThrow(() -> new IllegalArgumentException(field + " is '" + written + "', but must be one of "
             + Arrays.stream(values).map(text).collect(Collectors.joining(", "))));
   }
 
-  private static long number(Map<String, String> fields, String field, long least, long most) {
+  static long number(Map<String, String> fields, String field, long least, long most) {
     String text = fields.getOrDefault(field, "");
     try {
       long number = Long.parseLong(SettingUnits.convert(field, text));
@@ -142,7 +145,7 @@ public record PlannedFault(
             + (most == Integer.MAX_VALUE ? "" : " and at most " + most));
   }
 
-  private static double seconds(Map<String, String> fields, String field, double least) {
+  static double seconds(Map<String, String> fields, String field, double least) {
     String text = fields.getOrDefault(field, "");
     try {
       double number = Double.parseDouble(SettingUnits.convert("seconds", text));
@@ -233,7 +236,7 @@ public record PlannedFault(
     return phase == null ? text.toString() : text.append(" phase=").append(phase).toString();
   }
 
-  private static String plain(double seconds) {
+  static String plain(double seconds) {
     return seconds == Math.rint(seconds) ? Long.toString((long) seconds) : Double.toString(seconds);
   }
 

@@ -11,7 +11,7 @@ import org.rumbench.workload.WorkloadSpec;
 /// Refuses a point that cannot run, before any cell starts.
 final class PointChecks {
   /// Nodes on one machine, by target. Every node connects to every other, so the cost grows with the square.
-  private static final Map<String, Integer> MAX_NODES = Map.of("embedded", 128, "processes", 32, "simulated", 512);
+  static final Map<String, Integer> MAX_NODES = Map.of("embedded", 128, "processes", 32, "simulated", 512);
 
   private static final List<String> INT_KEYS = List.of("load.inFlight", "cluster.virtualNodes", "cluster.eventLoops",
       "cluster.storageThreads", "cluster.backgroundThreads", "cluster.maxRecordBytes", "cluster.replicas",

@@ -17,6 +17,7 @@ import org.rumbench.cluster.membership.Member;
 import org.rumbench.cluster.membership.NodeAddress;
 import org.rumbench.cluster.net.system.TcpLoop;
 import org.rumbench.cluster.node.system.Waiting;
+import org.rumbench.cluster.topology.Layout;
 import org.rumbench.harness.plan.Configuration;
 import org.rumbench.harness.plan.NodeDirectories;
 import org.rumbench.harness.targets.ClientPort;
@@ -155,7 +156,7 @@ public final class ProcessTarget implements MeasuredTarget {
 
   @Override
   public Replicas replicas() {
-    return new Replicas(config, view, ids(),
+    return new Replicas(config, Layout.initial(config, view).ring(), ids(),
         (id, wanted, visitor) -> visitor.accept(new RemoteCursor(nodes.get(id).process(), wanted)));
   }
 

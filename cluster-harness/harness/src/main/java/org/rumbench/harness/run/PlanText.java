@@ -21,6 +21,7 @@ import org.rumbench.harness.plan.ExperimentPlan;
 import org.rumbench.harness.plan.Levels;
 import org.rumbench.harness.plan.PhasePlan;
 import org.rumbench.harness.plan.PlannedCell;
+import org.rumbench.harness.plan.PlannedChanges;
 import org.rumbench.harness.plan.PlannedFaults;
 import org.rumbench.harness.plan.Share;
 import org.rumbench.harness.plan.TopologySettings;
@@ -49,6 +50,9 @@ public final class PlanText {
     add(lines, plan, "base rate", PlanText::baseRate);
     add(lines, plan, "faults", cell -> PlannedFaults.isDeclared(cell.configuration())
         ? cell.configuration().text(PlannedFaults.KEY) : "");
+    add(lines, plan, "membership", cell -> PlannedChanges.isDeclared(cell.configuration())
+        ? cell.configuration().text(PlannedChanges.KEY)
+        : PlannedChanges.mayChange(cell.configuration()) ? "follows the offered load" : "");
     long points = plan.cells().stream().map(PlannedCell::sweep).distinct().count();
     lines.add(String.format(Locale.ROOT, "cells: %d, one after another: %s, %s, %s", plan.cells().size(),
         counted(plan.designs().size(), "design"), counted(points, "point"),

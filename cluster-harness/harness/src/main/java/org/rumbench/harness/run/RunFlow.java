@@ -27,6 +27,7 @@ import org.rumbench.harness.plan.Engines;
 import org.rumbench.harness.plan.ExperimentPlan;
 import org.rumbench.harness.plan.PhasePlan;
 import org.rumbench.harness.plan.PlannedCell;
+import org.rumbench.harness.plan.PlannedChanges;
 import org.rumbench.harness.plan.PlannedFaults;
 import org.rumbench.harness.plan.Share;
 import org.rumbench.harness.targets.StoreSetup;
@@ -258,7 +259,8 @@ final class RunFlow {
     if (spec.mix().shareOf(OperationType.SCAN) > 0 && !factory.capabilities().contains(Capability.ORDERED_SCAN)) {
       return Optional.of(cell.design() + " has no ordered scan, which workload " + spec.name() + " needs");
     }
-    if (factory.isOutside() && PlannedFaults.isDeclared(cell.configuration())) {
+    if (factory.isOutside()
+        && (PlannedFaults.isDeclared(cell.configuration()) || PlannedChanges.mayChange(cell.configuration()))) {
       return Optional.of(cell.design() + " does its own file I/O, which bypasses fault injection");
     }
     return StoreSetup.of(cell.design(), cell.configuration()).obstacle();

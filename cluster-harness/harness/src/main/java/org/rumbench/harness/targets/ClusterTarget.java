@@ -5,13 +5,16 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BiFunction;
 import java.util.function.Function;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.rumbench.cluster.ClusterConfig;
 import org.rumbench.cluster.CoordinatorChoice;
 import org.rumbench.cluster.ReadRepair;
 import org.rumbench.cluster.SlowReplicas;
 import org.rumbench.cluster.client.ClusterClient;
+import org.rumbench.cluster.membership.Site;
 import org.rumbench.cluster.net.system.BareExchange;
 import org.rumbench.cluster.net.system.TcpLoop;
 import org.rumbench.cluster.node.system.EmbeddedCluster;
@@ -22,10 +25,12 @@ import org.rumbench.cluster.trace.Tracer;
 import org.rumbench.cluster.version.VersionMode;
 import org.rumbench.engine.Durability;
 import org.rumbench.engine.EngineFactory;
+import org.rumbench.engine.EngineListener;
 import org.rumbench.engine.EngineOptions;
 import org.rumbench.harness.plan.Configuration;
 import org.rumbench.harness.plan.NodeDirectories;
 import org.rumbench.harness.plan.PhasePlan;
+import org.rumbench.harness.plan.PlannedChanges;
 import org.rumbench.harness.plan.PlannedFault;
 import org.rumbench.harness.plan.PlannedFaults;
 import org.rumbench.harness.plan.TopologySettings;
@@ -51,10 +56,11 @@ public final class ClusterTarget implements MeasuredTarget {
   private final List<Storage> storages;
   private final ClusterConfig config;
   private final @Nullable EmbeddedFaults faults;
+  private final @Nullable EmbeddedMembership membership;
 
   private ClusterTarget(
       EmbeddedCluster cluster, TcpLoop clientLoop, ClientPort port, EventLog events, List<Storage> storages,
-      ClusterConfig config, @Nullable EmbeddedFaults faults) {
+      ClusterConfig config, @Nullable EmbeddedFaults faults, BiFunction<Integer, Site, NodeSpec> specOf) {
     this.cluster = cluster;
     this.clientLoop = clientLoop;
     this.port = port;
@@ -62,6 +68,7 @@ public final class ClusterTarget implements MeasuredTarget {
     this.storages = storages;
     this.config = config;
     this.faults = faults;
+    this.membership = faults == null ? null : new EmbeddedMembership(cluster, faults, specOf);
   }
 
   /// Starts the nodes and connects the client.
@@ -72,31 +79,29 @@ public final class ClusterTarget implements MeasuredTarget {
     ClusterConfig config = config(settings);
     EventLog events = new EventLog();
     List<Storage> storages = new ArrayList<>();
-    List<NodeSpec> specs = new ArrayList<>();
     EmbeddedFaults faults = PlannedFaults.isDeclared(settings) || TopologySettings.hasDataCentres(settings)
-        ? new EmbeddedFaults(settings.intOf("cluster.nodes"), hasPowerCuts(settings, phases), entropy)
+        || PlannedChanges.mayChange(settings)
+        ? new EmbeddedFaults(PlannedChanges.idBound(settings, phases), hasPowerCuts(settings, phases), entropy)
         : null;
     NodeSites sites = new NodeSites(settings);
     if (faults != null) {
       faults.setSites(sites);
     }
-    for (int nodeId = 0; nodeId < settings.intOf("cluster.nodes"); nodeId++) {
-      int id = nodeId;
+    BiFunction<Integer, Site, NodeSpec> specOf = (id, site) -> {
       String node = "node-" + id;
       Path directory = NodeDirectories.parentOf(settings, data, id).resolve(node);
-      specs.add(
-          new NodeSpec(
-              environment -> {
-                events.newLife(node);
-                Function<Environment, Storage> medium = life -> StoreSetup.storage(settings, directory, life);
-                Storage storage =
-                    faults == null ? medium.apply(environment) : faults.storage(id, environment, medium);
-                storages.add(storage);
-                return storage;
-              },
-              new ReplicaSpec(factory, options, durability, faults == null ? events.listener(node) : faults.whileAlive(id, events.listener(node))),
-              sites.of(id)));
-    }
+      sites.place(id, site);
+      EngineListener listener = faults == null ? events.listener(node) : faults.whileAlive(id, events.listener(node));
+      return new NodeSpec(environment -> {
+        events.newLife(node);
+        Function<Environment, Storage> medium = life -> StoreSetup.storage(settings, directory, life);
+        Storage storage = faults == null ? medium.apply(environment) : faults.storage(id, environment, medium);
+        storages.add(storage);
+        return storage;
+      }, new ReplicaSpec(factory, options, durability, listener), site);
+    };
+    List<NodeSpec> specs =
+        IntStream.range(0, settings.intOf("cluster.nodes")).mapToObj(id -> specOf.apply(id, sites.of(id))).toList();
     Tracer tracer = isTraced ? OperationPaths.systemTracer(loop) : null;
     EmbeddedCluster cluster =
         EmbeddedCluster.start(config, specs, runtime, entropy, settings.intOf("cluster.basePort"),
@@ -107,7 +112,7 @@ public final class ClusterTarget implements MeasuredTarget {
     TcpLoop clientLoop = TcpLoop.start("client-loop");
     ClusterClient client = cluster.connect(clientLoop);
     return new ClusterTarget(cluster, clientLoop, new ClientPort(client, loop, settings, tracer), events, storages,
-        config, faults);
+        config, faults, specOf);
   }
 
   private static boolean hasPowerCuts(Configuration settings, List<PhasePlan> phases) {
@@ -147,7 +152,7 @@ public final class ClusterTarget implements MeasuredTarget {
             settings.longOf("cluster.hintMiB") << 20, settings.longOf("cluster.hintMinutes") * 60_000))
         .withThreads(settings.intOf("cluster.storageThreads"),
             settings.intOf("cluster.eventLoops") == 0
-                ? Math.min(MOST_LOOPS, settings.intOf("cluster.nodes"))
+                ? Math.min(MOST_LOOPS, PlannedChanges.mayChange(settings) ? MOST_LOOPS : settings.intOf("cluster.nodes"))
                 : settings.intOf("cluster.eventLoops"))
         .withOwnBackgroundThreads(
             settings.booleanOf("cluster.ownBackgroundThreads") ? settings.intOf("cluster.backgroundThreads") : 0);
@@ -171,7 +176,8 @@ public final class ClusterTarget implements MeasuredTarget {
 
   @Override
   public List<NodeSample> sample() {
-    return NodeSample.ofAll(cluster.metrics(), config.quorums().replicas());
+    return NodeSample.ofAll(
+        cluster.metrics(), membership == null ? List.of() : membership.departed(), config.quorums().replicas());
   }
 
   @Override
@@ -186,6 +192,9 @@ public final class ClusterTarget implements MeasuredTarget {
 
   @Override
   public void settle() {
+    if (membership != null) {
+      membership.awaitView();
+    }
     cluster.awaitReplicas();
     cluster.flushAll();
     cluster.settleAll();
@@ -207,8 +216,13 @@ public final class ClusterTarget implements MeasuredTarget {
   }
 
   @Override
+  public MembershipControl membership() {
+    return membership == null ? MeasuredTarget.super.membership() : membership;
+  }
+
+  @Override
   public Replicas replicas() {
-    return new Replicas(config, cluster.view(), cluster.metrics(), cluster::on);
+    return new Replicas(config, cluster.layout().ring(), cluster.metrics(), cluster::on);
   }
 
   @Override

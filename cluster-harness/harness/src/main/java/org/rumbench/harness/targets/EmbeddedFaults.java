@@ -1,10 +1,10 @@
 package org.rumbench.harness.targets;
 
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
@@ -73,7 +73,7 @@ final class EmbeddedFaults implements FaultTarget, Surroundings, AutoCloseable {
     }
   }
 
-  private final List<Place> places = new ArrayList<>();
+  private final List<Place> places = new CopyOnWriteArrayList<>();
   private final CuttableLinks links = new CuttableLinks();
   private final boolean hasPowerCuts;
   private final RandomStream powerCuts;
@@ -86,7 +86,12 @@ final class EmbeddedFaults implements FaultTarget, Surroundings, AutoCloseable {
   EmbeddedFaults(int nodes, boolean hasPowerCuts, Entropy entropy) {
     this.hasPowerCuts = hasPowerCuts;
     this.powerCuts = entropy.child("faults").stream("power cuts");
-    for (int id = 0; id < nodes; id++) {
+    growTo(nodes);
+  }
+
+  /// Makes room for nodes with ids below `idBound`.
+  void growTo(int idBound) {
+    while (places.size() < idBound) {
       places.add(new Place());
     }
   }

@@ -18,7 +18,7 @@ public interface MeasuredTarget extends AutoCloseable {
     return null;
   }
 
-  /// The counters of each running node now. Any thread.
+  /// The counters of each running node now, and the final ones of former members. Any thread.
   List<NodeSample> sample();
 
   /// The GC pauses of nodes in other JVMs that [#sample] has learned of since the last call.
@@ -77,6 +77,11 @@ public interface MeasuredTarget extends AutoCloseable {
   /// The page cache and device of each node; empty unless they are modelled.
   default List<SimPageCache> pageCaches() {
     return List.of();
+  }
+
+  /// Where the members can be changed; throws [UnsupportedOperationException] if they are fixed.
+  default MembershipControl membership() {
+    throw new UnsupportedOperationException("this target cannot change its nodes");
   }
 
   /// The replicas of all keys, once everything is settled.

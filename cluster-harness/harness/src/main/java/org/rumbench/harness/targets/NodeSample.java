@@ -1,7 +1,9 @@
 package org.rumbench.harness.targets;
 
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import org.rumbench.cluster.coordinator.CoordinatorMetrics;
 import org.rumbench.cluster.message.WriteOrigin;
 import org.rumbench.cluster.node.NodeMetrics;
@@ -47,6 +49,22 @@ public record NodeSample(
       }
     }
     return samples;
+  }
+
+  /// The counters of the running nodes, and the final ones of those that have `departed` with their disks.
+  static List<NodeSample> ofAll(List<NodeMetrics> running, List<NodeMetrics> departed, int replicas) {
+    Map<String, NodeSample> samples = new LinkedHashMap<>();
+    ofAll(running, replicas).forEach(sample -> samples.put(sample.node, sample));
+    ofAll(departed, replicas).forEach(sample -> samples.put(sample.node, sample.withoutDisk()));
+    return List.copyOf(samples.values());
+  }
+
+  private NodeSample withoutDisk() {
+    LedgerSnapshot.Lengths zero = LedgerSnapshot.Lengths.ZERO;
+    LedgerSnapshot flows = new LedgerSnapshot(ledger.rows(), new LedgerSnapshot.Space(zero, zero, zero, zero, zero, 0));
+    EngineMetrics work = new EngineMetrics(
+        NO_MEMORY, metrics.reads(), metrics.work(), List.of(), 0, metrics.stalls(), metrics.refusedWrites(), 0);
+    return new NodeSample(node, life, flows, work, accepted, returnedBytes, writes, droppedHints);
   }
 
   /// What the engine of some node said of a request that it failed; empty when none did.

@@ -21,9 +21,9 @@ final class NodeSites {
     return byOwner.computeIfAbsent(SimCluster.owner(id), _ -> TopologySettings.siteOf(settings, id));
   }
 
-  /// Places a new node at the site of the one that it replaces.
-  void inherit(int id, int replacedId) {
-    byOwner.put(SimCluster.owner(id), of(replacedId));
+  /// Places a node that joins later, before it starts.
+  void place(int id, Site site) {
+    byOwner.put(SimCluster.owner(id), site);
   }
 
   /// The one-way latency to add between two nodes, or a node and the client.

@@ -5,12 +5,11 @@ import java.util.function.Consumer;
 import org.agrona.DirectBuffer;
 import org.jspecify.annotations.Nullable;
 import org.rumbench.cluster.ClusterConfig;
-import org.rumbench.cluster.membership.ClusterView;
 import org.rumbench.cluster.node.Node;
 import org.rumbench.cluster.node.NodeMetrics;
 import org.rumbench.cluster.replica.ReplicaComparison;
+import org.rumbench.cluster.ring.KeyHash;
 import org.rumbench.cluster.ring.Ring;
-import org.rumbench.cluster.topology.Layout;
 import org.rumbench.cluster.version.DottedVersions;
 import org.rumbench.cluster.version.Sibling;
 import org.rumbench.cluster.version.StoredValue;
@@ -24,13 +23,13 @@ import org.rumbench.engine.ReadOutcome;
 /// through the cluster, which could mend them.
 ///
 /// @param config  the cluster's settings
-/// @param view    its members
+/// @param ring    the owners of its partitions
 /// @param running the ids of the running nodes
 /// @param source  their records
-public record Replicas(ClusterConfig config, ClusterView view, List<Integer> running, ReplicaComparison.Source source) {
+public record Replicas(ClusterConfig config, Ring ring, List<Integer> running, ReplicaComparison.Source source) {
   /// The replicas of nodes in this JVM.
-  Replicas(ClusterConfig config, ClusterView view, List<NodeMetrics> nodes, Visit visit) {
-    this(config, view, nodes.stream().map(NodeMetrics::nodeId).toList(), (id, wanted, visitor) -> visit.on(id, node -> {
+  Replicas(ClusterConfig config, Ring ring, List<NodeMetrics> nodes, Visit visit) {
+    this(config, ring, nodes.stream().map(NodeMetrics::nodeId).toList(), (id, wanted, visitor) -> visit.on(id, node -> {
       try (Cursor cursor = node.replica().entries(wanted)) {
         visitor.accept(cursor);
       }
@@ -52,21 +51,32 @@ public record Replicas(ClusterConfig config, ClusterView view, List<Integer> run
 
   /// Compares the replicas of all keys.
   public ReplicaComparison.Result compare() {
-    Ring ring = Layout.initial(config, view).ring();
     return ReplicaComparison.of(ring, running, config.versionMode(), source);
   }
 
   /// Visits every value that any replica holds, siblings one by one; deletions are none.
   public void eachValue(ValueVisitor visitor) {
+    running.forEach(id -> eachValue(id, KeyPredicate.ALL, visitor));
+  }
+
+  /// Key and value bytes that nodes hold of partitions that they no longer own.
+  public long leftoverBytes() {
+    long[] bytes = new long[1];
     for (int id : running) {
-      source.visit(id, KeyPredicate.ALL, cursor -> {
-        while (cursor.next()) {
-          if (cursor.outcome() != ReadOutcome.TOMBSTONE) {
-            eachValue(cursor, visitor);
-          }
-        }
-      });
+      eachValue(id, (key, offset, length) -> ring.rankOf(ring.partitionOf(KeyHash.of(key, offset, length)), id) < 0,
+          (sibling, _, _, keyLength, _, _, length) -> bytes[0] += (sibling == 0 ? keyLength : 0) + length);
     }
+    return bytes[0];
+  }
+
+  private void eachValue(int id, KeyPredicate wanted, ValueVisitor visitor) {
+    source.visit(id, wanted, cursor -> {
+      while (cursor.next()) {
+        if (cursor.outcome() != ReadOutcome.TOMBSTONE) {
+          eachValue(cursor, visitor);
+        }
+      }
+    });
   }
 
   private void eachValue(Cursor cursor, ValueVisitor visitor) {

@@ -20,6 +20,8 @@ import org.rumbench.engine.EngineFactory;
 import org.rumbench.engine.EngineOptions;
 import org.rumbench.harness.plan.Configuration;
 import org.rumbench.harness.plan.DeviceSettings;
+import org.rumbench.harness.plan.PhasePlan;
+import org.rumbench.harness.plan.PlannedChanges;
 import org.rumbench.runtime.Environment;
 import org.rumbench.runtime.JobHandle;
 import org.rumbench.runtime.sim.SimOptions;
@@ -44,17 +46,24 @@ public final class SimulatedTarget implements MeasuredTarget {
   private final SimCluster cluster;
   private final EventLog events;
   private final ClientPort port;
+  private final SimulatedMembership membership;
+  /// Covers the nodes that will join, so that a partition includes them.
+  private final int idBound;
 
-  private SimulatedTarget(VirtualTime time, SimCluster cluster, EventLog events, ClientPort port) {
+  private SimulatedTarget(
+      VirtualTime time, SimCluster cluster, EventLog events, ClientPort port, NodeSites sites, int idBound) {
     this.time = time;
     this.cluster = cluster;
     this.events = events;
     this.port = port;
+    this.membership = new SimulatedMembership(cluster, sites);
+    this.idBound = idBound;
   }
 
   /// Powers the nodes on and connects the client.
   public static SimulatedTarget open(
-      Configuration settings, EngineFactory factory, EngineOptions options, Durability durability, boolean isTraced) {
+      Configuration settings, List<PhasePlan> phases, EngineFactory factory, EngineOptions options,
+      Durability durability, boolean isTraced) {
     EventLog events = new EventLog();
     SimCluster.Spec spec =
         SimCluster.Spec.of(
@@ -77,7 +86,8 @@ public final class SimulatedTarget implements MeasuredTarget {
     cluster.powerOnAll();
     cluster.awaitWhole(START_NANOS);
     ClusterClient client = connect(cluster, time);
-    return new SimulatedTarget(time, cluster, events, new ClientPort(client, time.loop(), settings, tracer));
+    return new SimulatedTarget(time, cluster, events, new ClientPort(client, time.loop(), settings, tracer), sites,
+        PlannedChanges.idBound(settings, phases));
   }
 
   private static LinkModel link(Configuration settings) {
@@ -114,7 +124,7 @@ public final class SimulatedTarget implements MeasuredTarget {
 
   @Override
   public List<NodeSample> sample() {
-    return NodeSample.ofAll(running().stream().map(Node::metrics).toList(), cluster.spec().config().quorums().replicas());
+    return NodeSample.ofAll(membership.metrics(), membership.departed(), cluster.spec().config().quorums().replicas());
   }
 
   @Override
@@ -124,11 +134,11 @@ public final class SimulatedTarget implements MeasuredTarget {
 
   @Override
   public String lastFailure() {
-    return NodeSample.lastFailure(running().stream().map(Node::metrics).toList());
+    return NodeSample.lastFailure(membership.metrics());
   }
 
   private List<Node> running() {
-    return IntStream.range(0, cluster.spec().nodes()).mapToObj(cluster::node).filter(Objects::nonNull).toList();
+    return IntStream.range(0, cluster.idBound()).mapToObj(cluster::node).filter(Objects::nonNull).toList();
   }
 
   @Override
@@ -138,7 +148,7 @@ public final class SimulatedTarget implements MeasuredTarget {
 
   @Override
   public void settle() {
-    time.runUntil(() -> running().stream().allMatch(Node::isSettled));
+    time.runUntil(() -> running().stream().allMatch(node -> node.isSettled() && cluster.layout().isActive(node.id())));
     onAll(Replica::flush);
     onAll(Replica::settle);
   }
@@ -158,14 +168,19 @@ public final class SimulatedTarget implements MeasuredTarget {
   @Override
   public FaultTarget faults() {
     Set<String> owners = new TreeSet<>(Set.of(CLIENT));
-    running().forEach(node -> owners.add(SimCluster.owner(node.id())));
+    IntStream.range(0, idBound).forEach(id -> owners.add(SimCluster.owner(id)));
     return new SimulatedFaults(cluster, owners);
+  }
+
+  @Override
+  public MembershipControl membership() {
+    return membership;
   }
 
   @Override
   public Replicas replicas() {
     ClusterConfig config = cluster.spec().config();
-    return new Replicas(config, cluster.view(), running().stream().map(Node::metrics).toList(), (id, action) -> {
+    return new Replicas(config, cluster.layout().ring(), membership.metrics(), (id, action) -> {
       boolean[] isDone = new boolean[1];
       cluster.runtime().environment(SimCluster.owner(id)).scheduler().execute(() -> {
         action.accept(Objects.requireNonNull(cluster.node(id)));

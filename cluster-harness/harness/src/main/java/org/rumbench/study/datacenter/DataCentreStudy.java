@@ -12,6 +12,7 @@ import org.rumbench.harness.UserException;
 import org.rumbench.harness.plan.Configuration;
 import org.rumbench.harness.plan.PhasePlan;
 import org.rumbench.harness.plan.PlannedCell;
+import org.rumbench.harness.plan.PlannedChanges;
 import org.rumbench.harness.plan.PlannedFaults;
 import org.rumbench.harness.plan.Setting;
 import org.rumbench.harness.plan.TopologySettings;
@@ -99,6 +100,7 @@ public final class DataCentreStudy implements Study {
     require(!phases.getLast().isClosed(settings), AT + " needs an open loop to measure availability; set " + phase
         + ".arrival=poisson and " + phase + ".rate");
     require(!PlannedFaults.isDeclared(settings), AT + " cannot be combined with faults; remove one");
+    require(!PlannedChanges.mayChange(settings), AT + " cannot be combined with membership changes; remove one");
   }
 
   private static void require(boolean holds, String otherwise) {

@@ -6,6 +6,7 @@ import java.util.stream.Stream;
 import org.rumbench.harness.UserException;
 import org.rumbench.harness.plan.Configuration;
 import org.rumbench.harness.plan.ExperimentPlan;
+import org.rumbench.harness.plan.PlannedChanges;
 import org.rumbench.harness.plan.Setting;
 import org.rumbench.storage.flash.FlashGeometry;
 import org.rumbench.storage.flash.FlashVolume;
@@ -109,6 +110,9 @@ final class FlashSettings {
     if (!settings.text("target").equals("simulated") || List.of("none", "hdd").contains(settings.text("device"))) {
       throw new UserException(CAPACITY + " needs target=simulated and a device other than hdd, such as device=nvme; "
           + "set those, or " + CAPACITY + "=0");
+    }
+    if (PlannedChanges.mayChange(settings)) {
+      throw new UserException(CAPACITY + " models only the initial nodes' disks; remove it or the membership changes");
     }
     FlashGeometry geometry = geometry(settings);
     double nodes = settings.doubleOf("cluster.nodes");

@@ -1,0 +1,131 @@
+package org.rumbench.study.membership;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.NavigableMap;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.function.ToDoubleFunction;
+import java.util.stream.IntStream;
+import org.rumbench.analysis.CellSummary;
+import org.rumbench.analysis.Estimate;
+import org.rumbench.analysis.Metric;
+import org.rumbench.analysis.StudyView;
+import org.rumbench.analysis.Units;
+import org.rumbench.result.Cell;
+import org.rumbench.result.MetricSpec;
+import org.rumbench.result.Phase;
+import org.rumbench.result.StoredRun;
+import org.rumbench.result.TimelineRow;
+
+/// Sentences and charts about the membership changes of a run; the scaling study uses them too.
+public record MembershipView(StoredRun run, List<CellSummary> summaries) {
+  private static final String NOTE = "A change lasts from its request to the final view. Write amplification of new "
+      + "nodes includes their client writes. Left on former owners: keys and values of partitions that moved away "
+      + "from nodes that are still members; cluster space counts them as overhead, engine space does not. Latencies "
+      + "are of open loops, by whole seconds.";
+
+  StudyView section() {
+    StudyView.Block table = StudyView.MetricTable.of("Cost of the changes", summaries, MembershipStudy.METRICS);
+    StudyView.Block note = new StudyView.Note(NOTE);
+    if (summaries.stream().allMatch(summary -> summary.shown().studyResults().containsKey("scaling"))) {
+      return new StudyView(MembershipStudy.NAME, "Membership changes", "", false, List.of(table, note));
+    }
+    return new StudyView(
+        MembershipStudy.NAME, "Membership changes", finding(), true, List.of(table, streamed(), latency(), note));
+  }
+
+  /// The cost and the safety of the changes. It names designs for bytes only: short times vary more between repeats.
+  public String finding() {
+    String cost = worst(MembershipStudy.CHANGES) == 0 ? "" : "Moving the data took " + range(MembershipStudy.TIME)
+        + (worst(MembershipStudy.CHANGES) > 1 ? " per change" : "") + ", streamed " + range(MembershipStudy.STREAMED)
+        + " and read " + range(MembershipStudy.READ, true) + " from files"
+        + (worst(MembershipStudy.LEFTOVER) > 0 ? "; " + range(MembershipStudy.LEFTOVER) + " stay on former owners" : "")
+        + ". ";
+    long failed = (long) worst(MembershipStudy.FAILED);
+    long diverged = (long) worst(MembershipStudy.DIVERGED_KEYS);
+    return cost + (failed == 0 ? "No operation failed" : "Failed operations: up to " + failed)
+        + (diverged == 0 ? "; all replicas converged." : "; replicas diverged in up to " + diverged + " keys.")
+        + (worst(MembershipStudy.LATE) > 0 ? " A change outlasted the load; lengthen the phase." : "")
+        + (run.record().cells().stream().allMatch(Cell::isComplete) ? "" : " Some cells are incomplete.");
+  }
+
+  /// The lowest and highest value of a metric over the designs, with its unit.
+  public String range(MetricSpec metric) {
+    return range(metric, false);
+  }
+
+  private String range(MetricSpec metric, boolean hasNames) {
+    TreeMap<Double, String> names = new TreeMap<>();
+    summaries.forEach(each -> each.estimate(metric).ifPresent(value -> names.put(value.median(), each.name())));
+    if (names.isEmpty()) {
+      return "(not measured)";
+    }
+    String low = number(names.firstKey());
+    String high = number(names.lastKey());
+    String unit = metric.unit().isEmpty() ? "" : " " + metric.unit();
+    if (low.equals(high)) {
+      return low + unit;
+    }
+    return hasNames
+        ? low + unit + " (" + names.get(names.firstKey()) + ") to " + high + unit + " (" + names.get(names.lastKey()) + ")"
+        : low + " to " + high + unit;
+  }
+
+  private static String number(double value) {
+    return value == Math.rint(value) ? String.format(Locale.ROOT, "%,.0f", value) : Units.number(value);
+  }
+
+  private double worst(MetricSpec metric) {
+    return summaries.stream().flatMap(summary -> summary.cells().stream())
+        .flatMapToDouble(cell -> Metric.stored(metric).of(cell).stream()).max().orElse(0);
+  }
+
+  /// Successful operations over time.
+  public StudyView.Curves throughput() {
+    return curves("Throughput", "op/s", false, _ -> row -> (double) row.okOperations());
+  }
+
+  /// The p99 of all operations over time.
+  public StudyView.Curves latency() {
+    return curves("p99 latency per second", "ms", true, _ -> row -> row.p99Nanos() / 1e6);
+  }
+
+  /// Serving nodes over time.
+  public StudyView.Curves nodes() {
+    return curves("Nodes", "nodes", false, cell -> atEndOfSecond(ChangeLog.of(cell).nodes()));
+  }
+
+  /// Cumulative streamed bytes over time.
+  public StudyView.Curves streamed() {
+    return curves("Streamed so far", "MiB", false, cell -> atEndOfSecond(ChangeLog.of(cell).streamedMiB()));
+  }
+
+  private static ToDoubleFunction<TimelineRow> atEndOfSecond(NavigableMap<Double, Double> steps) {
+    return row -> steps.headMap(row.second() + 1.0, true).sequencedValues().getLast();
+  }
+
+  private StudyView.Curves curves(
+      String title, String unit, boolean isLog, Function<Cell, ToDoubleFunction<TimelineRow>> values) {
+    List<StudyView.Line> lines = new ArrayList<>();
+    for (CellSummary summary : summaries) {
+      Cell cell = summary.shown();
+      ToDoubleFunction<TimelineRow> value = values.apply(cell);
+      SortedMap<Double, Estimate> points = new TreeMap<>();
+      for (Phase phase : cell.phases().stream().filter(Phase::isMeasured).toList()) {
+        long first = (long) phase.beginSeconds();
+        run.timeline().stream()
+            .filter(row -> row.cell().equals(cell.id()) && row.phase().equals(phase.name()) && row.second() >= first
+                && row.second() < first + Math.round(phase.durationSeconds()))
+            .forEach(row -> points.put(points.size() + 1.0, new Estimate(value.applyAsDouble(row), null, null, 1)));
+      }
+      lines.add(new StudyView.Line(summary.name(), summary.design(), points));
+    }
+    int seconds = lines.stream().mapToInt(line -> line.points().size()).reduce(1, Math::max);
+    SortedMap<Double, String> ticks = new TreeMap<>();
+    IntStream.rangeClosed(0, 4).map(i -> seconds * i / 4).forEach(at -> ticks.put((double) at, Integer.toString(at)));
+    return new StudyView.Curves(title + ", one repeat", "seconds of the measured phases", ticks, unit, isLog, lines);
+  }
+}

@@ -1,0 +1,149 @@
+package org.rumbench.study.scaling;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.ToDoubleFunction;
+import org.rumbench.analysis.CellSummary;
+import org.rumbench.analysis.StudyView;
+import org.rumbench.harness.UserException;
+import org.rumbench.harness.plan.Configuration;
+import org.rumbench.harness.plan.PhasePlan;
+import org.rumbench.harness.plan.PlannedChange;
+import org.rumbench.harness.plan.PlannedChanges;
+import org.rumbench.harness.plan.PlannedFault;
+import org.rumbench.harness.plan.PlannedFaults;
+import org.rumbench.harness.plan.Setting;
+import org.rumbench.result.Cell;
+import org.rumbench.result.Direction;
+import org.rumbench.result.MetricKind;
+import org.rumbench.result.MetricSpec;
+import org.rumbench.result.MetricValue;
+import org.rumbench.result.StoredRun;
+import org.rumbench.study.Probe;
+import org.rumbench.study.Study;
+import org.rumbench.study.StudyContext;
+import org.rumbench.study.membership.MembershipProbe;
+import org.rumbench.study.membership.MembershipView;
+
+/// How closely a cluster under a [ScalingPolicy] follows its load. The membership study reports what the changes cost.
+public final class ScalingStudy implements Study {
+  private static final String NAME = "scaling";
+
+  static final String SECONDS = "seconds";
+  static final MetricSpec PEAK_RATE = metric("peak-rate", "Peak offered load", "op/s", Direction.NONE);
+  static final MetricSpec INITIAL_NODES = metric("initial-nodes", "Nodes at the start", "", Direction.NONE);
+  static final MetricSpec PEAK_NODES = metric("peak-nodes", "Nodes at the peak", "", Direction.NONE);
+  static final MetricSpec FINAL_NODES = metric("final-nodes", "Nodes at the end", "", Direction.NONE);
+  static final MetricSpec NODE_SECONDS = metric("node-seconds", "Node-seconds", "", Direction.LOWER);
+  static final MetricSpec SHORTFALL = metric("shortfall-time", "Load above the provisioned rate", "s", Direction.LOWER);
+  private static final MetricSpec SAVED =
+      metric("saved", "Node-seconds saved against the peak size", "%", Direction.NONE);
+
+  private static MetricSpec metric(String key, String title, String unit, Direction direction) {
+    return MetricSpec.of(NAME + "." + key, title, unit, direction,
+        direction == Direction.NONE ? MetricKind.COUNT : MetricKind.TIMED);
+  }
+
+  private static Setting setting(String key, Setting.Kind kind, String defaultValue, String description) {
+    return new Setting(key, kind, defaultValue, List.of(), description);
+  }
+
+  @Override
+  public String name() {
+    return NAME;
+  }
+
+  @Override
+  public List<MetricSpec> metrics() {
+    return List.of(PEAK_RATE, INITIAL_NODES, PEAK_NODES, FINAL_NODES, NODE_SECONDS, SAVED, SHORTFALL);
+  }
+
+  @Override
+  public List<Setting> settings() {
+    return List.of(
+        setting(PlannedChanges.SCALING, Setting.Kind.DECIMAL, "0",
+            "offered op/s that one node is provisioned for; 0: no automatic scaling"),
+        setting("scaling.high", Setting.Kind.DECIMAL, "0.8", "utilization above which a node is added"),
+        setting("scaling.low", Setting.Kind.DECIMAL, "0.7",
+            "a node is removed if the utilization without it would be below this"),
+        setting("scaling.holdSeconds", Setting.Kind.POSITIVE, "2", "how long a threshold must be crossed"),
+        setting("scaling.cooldownSeconds", Setting.Kind.COUNT, "3", "least time from the end of a change to the next"),
+        setting("scaling.minNodes", Setting.Kind.COUNT, "0", "fewest nodes; 0: cluster.nodes"),
+        setting("scaling.maxNodes", Setting.Kind.POSITIVE, "8", "most nodes"));
+  }
+
+  private static ScalingPolicy policy(Configuration settings) {
+    return new ScalingPolicy(settings.doubleOf(PlannedChanges.SCALING), settings.doubleOf("scaling.high"),
+        settings.doubleOf("scaling.low"), settings.longOf("scaling.holdSeconds"),
+        settings.longOf("scaling.cooldownSeconds"),
+        settings.intOf(settings.longOf("scaling.minNodes") == 0 ? "cluster.nodes" : "scaling.minNodes"),
+        Math.clamp(settings.longOf("scaling.maxNodes"), 1, Integer.MAX_VALUE));
+  }
+
+  @Override
+  public void check(Configuration settings, List<PhasePlan> phases) {
+    if (settings.doubleOf(PlannedChanges.SCALING) == 0) {
+      return;
+    }
+    int nodes = settings.intOf("cluster.nodes");
+    require(!PlannedChanges.isDeclared(settings), "the policy chooses the members; set membership=none");
+    require(phases.stream().anyMatch(phase -> !phase.isClosed(settings)), "it needs a phase with an offered rate");
+    require(settings.longOf("scaling.minNodes") <= nodes && nodes <= settings.longOf("scaling.maxNodes"),
+        "cluster.nodes is " + nodes + ", but must lie between scaling.minNodes and scaling.maxNodes");
+    ScalingPolicy policy = policy(settings);
+    require(policy.low() < policy.high(), "scaling.low must be below scaling.high, or the size would oscillate");
+    for (PlannedFault fault : PlannedFaults.of(settings, phases).faults()) {
+      require(fault.kind() != PlannedFault.Kind.CUT && fault.node() < policy.minNodes(), "the fault " + fault
+          + " depends on nodes that may come or go; use no cut, and only nodes below " + policy.minNodes());
+    }
+    PlannedChanges rehearsal = new PlannedChanges(settings);
+    try {
+      for (int size = nodes; size < policy.maxNodes(); size++) {
+        rehearsal.apply(new PlannedChange(PlannedChange.Kind.JOIN, PlannedChange.NEXT, 0, ""));
+      }
+      for (int id = policy.maxNodes() - 1; id >= policy.minNodes(); id--) {
+        rehearsal.apply(new PlannedChange(PlannedChange.Kind.LEAVE, id, 0, ""));
+      }
+    } catch (IllegalArgumentException e) {
+      throw new UserException("scaling.minNodes to scaling.maxNodes is too wide: " + e.getMessage());
+    }
+  }
+
+  private static void require(boolean holds, String reason) {
+    if (!holds) {
+      throw new UserException(NAME + ": " + reason);
+    }
+  }
+
+  @Override
+  public Optional<Probe> open(StudyContext context) {
+    Configuration settings = context.settings();
+    return context.probes().find(MembershipProbe.class).filter(_ -> settings.doubleOf(PlannedChanges.SCALING) > 0)
+        .map(membership -> new ScalingProbe(settings, policy(settings), membership));
+  }
+
+  @Override
+  public List<MetricValue> derive(Cell cell, Map<String, Double> observations) {
+    ToDoubleFunction<MetricSpec> value = metric -> observations.getOrDefault(metric.key(), Double.NaN);
+    double fixed = value.applyAsDouble(PEAK_NODES) * observations.getOrDefault(SECONDS, 0.0);
+    return metrics().stream().map(metric -> new MetricValue(metric,
+        metric.equals(SAVED) ? 100 * (1 - value.applyAsDouble(NODE_SECONDS) / fixed) : value.applyAsDouble(metric)))
+        .toList();
+  }
+
+  @Override
+  public StudyView present(StoredRun run, List<CellSummary> summaries) {
+    MembershipView view = new MembershipView(run, summaries);
+    String finding = summaries.stream().allMatch(summary -> summary.measured().isEmpty()) ? ""
+        : "The cluster started with " + view.range(INITIAL_NODES) + " nodes, peaked at " + view.range(PEAK_NODES)
+            + " and ended with " + view.range(FINAL_NODES) + ", which saved " + view.range(SAVED)
+            + " of the node-seconds of its peak size. " + view.finding();
+    return new StudyView(NAME, "Automatic scaling", finding, true, List.of(
+        view.nodes(), view.latency(), view.throughput(), view.streamed(),
+        StudyView.MetricTable.of("Nodes and load", summaries, metrics()),
+        new StudyView.Note("scaling.nodeRate is a setting, not a measured capacity. Embedded nodes share one machine, "
+            + "and simulated times are modelled: the run shows the policy and the cost of moving data, not the "
+            + "throughput that a further server adds.")));
+  }
+}
