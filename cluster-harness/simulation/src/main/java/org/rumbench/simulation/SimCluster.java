@@ -246,6 +246,7 @@ public final class SimCluster {
 
   /// Kills a node if it is on, and has a new one at its site take over its partitions.
   public MembershipChange replace(int id) {
+    tracker().checkMajorityWithout(id, other -> node(other) != null);
     MembershipChange change = join(Site.of(view().member(id)), id, List.of());
     if (node(id) != null) {
       kill(id);

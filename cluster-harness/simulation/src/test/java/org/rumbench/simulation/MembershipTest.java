@@ -229,6 +229,7 @@ class MembershipTest {
     assertThatThrownBy(() -> test.finish(cluster.join(Site.DEFAULT, 1, List.of())))
         .hasMessage("node 1 is running; stop it before it is replaced or removed");
     cluster.kill(1);
+    assertThatThrownBy(() -> cluster.replace(2)).hasMessageStartingWith("replacing node 2 needs a majority");
     cluster.kill(2);
     assertThatThrownBy(() -> test.finish(cluster.join()))
         .hasMessageStartingWith("a membership change needs a majority, but node 0 reaches only 1 of 3 members");

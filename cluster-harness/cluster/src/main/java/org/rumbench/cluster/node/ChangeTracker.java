@@ -2,6 +2,7 @@ package org.rumbench.cluster.node;
 
 import java.util.Comparator;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.function.IntPredicate;
 import org.jspecify.annotations.Nullable;
@@ -88,5 +89,15 @@ public final class ChangeTracker {
         .min(Comparator.comparing((Integer id) -> id == request.leavingId()
             || open.values().stream().anyMatch(other -> other.leavingId() == id)))
         .orElseThrow(() -> new IllegalStateException("a membership change needs a majority, but no member is running"));
+  }
+
+  /// Throws [IllegalArgumentException] if a running member would be stopped for a replacement that then has no majority.
+  public synchronized void checkMajorityWithout(int nodeId, IntPredicate isRunning) {
+    List<Integer> voters = newest.voters();
+    long others = voters.stream().filter(id -> id != nodeId && isRunning.test(id)).count();
+    if (voters.contains(nodeId) && isRunning.test(nodeId) && others <= voters.size() / 2) {
+      throw new IllegalArgumentException("replacing node " + nodeId + " needs a majority, but only " + others + " of "
+          + voters.size() + " members would be running; start or add a node first");
+    }
   }
 }

@@ -210,6 +210,7 @@ public final class EmbeddedCluster implements AutoCloseable {
 
   /// Stops a node if it runs, and starts one with a new id that takes over its partitions from the other replicas.
   public synchronized MembershipChange replace(int id, NodeSpec spec) {
+    tracker.checkMajorityWithout(id, this::isOn);
     Member newcomer = spec.site().member(slots.size(), addressOf(slots.size()));
     MembershipChange change = tracker.expect(ChangeRequest.join(newcomer, 0, id));
     try {
