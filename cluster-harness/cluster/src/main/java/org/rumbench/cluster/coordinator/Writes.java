@@ -114,6 +114,7 @@ final class Writes {
     request.aim(choice.of(request.partition), request.quorum, request.partition, request.keyHash);
     int live = request.liveTargets(peers);
     if (request.need.isMet(live)) {
+      request.budgetMillis = Math.clamp(table.remainingNanos(request) / 1_000_000, 1, Integer.MAX_VALUE);
       table.restart(request, request.isEvent ? events.wakeNanos(request.budgetMillis) : 0);
       start(request, live);
     } else {
