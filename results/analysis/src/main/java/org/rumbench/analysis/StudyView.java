@@ -12,7 +12,7 @@ import org.rumbench.result.MetricSpec;
 /// @param name    the study's name
 /// @param title   heading of its section
 /// @param finding the result in a sentence or two; may be empty
-/// @param isLead  whether it answers the experiment's question, and so precedes the core metrics in the report
+/// @param isLead  whether it answers the experiment's question, and so precedes the core metrics
 /// @param blocks  what follows the finding
 public record StudyView(String name, String title, String finding, boolean isLead, List<Block> blocks) {
   /// Copies the list.

@@ -23,7 +23,7 @@ public final class RunText {
 
   private RunText() {}
 
-  /// The goals, the finding, the summary and the studies.
+  /// The goals, the studies that answer the experiment's question, the finding, the summary and the other studies.
   public static String render(StoredRun stored) {
     StoredRun run = Studies.complete(stored);
     RunFinding finding = new RunFinding(run.record());
