@@ -1,10 +1,12 @@
 package org.rumbench.harness.command;
 
 import java.io.PrintWriter;
+import java.util.List;
 import java.util.Locale;
 import java.util.function.LongFunction;
 import org.rumbench.harness.sim.ScenarioCase;
 import org.rumbench.simulation.scenario.Coverage;
+import org.rumbench.simulation.scenario.ScenarioKind;
 
 /// Runs a drawn scenario for each of many seeds, prints them, and sums them up.
 final class ScenarioSeeds {
@@ -31,6 +33,14 @@ final class ScenarioSeeds {
         virtualSeconds / seconds, coverage.count(Coverage.Event.LOST_TO_SKEW)));
     out.flush();
     return broken;
+  }
+
+  /// Whether the search met what its kind of scenario is for; prints what it missed.
+  boolean checkCoverage(ScenarioKind kind) {
+    List<String> missing = kind.missingFrom(coverage, seeds);
+    missing.forEach(event -> out.println("BROKEN coverage: no " + event + " in " + seeds + " seeds"));
+    out.flush();
+    return missing.isEmpty();
   }
 
   private void tell(ScenarioCase.Verdict verdict) {

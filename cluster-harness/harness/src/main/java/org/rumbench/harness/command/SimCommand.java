@@ -17,6 +17,7 @@ import org.rumbench.harness.plan.Engines;
 import org.rumbench.harness.sim.ScenarioCase;
 import org.rumbench.harness.sim.SimRun;
 import org.rumbench.simulation.SimulatedSmoke;
+import org.rumbench.simulation.scenario.ScenarioKind;
 import org.rumbench.simulation.story.OutageStory;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
@@ -39,10 +40,11 @@ final class SimCommand implements Callable<Integer> {
   @Option(names = "--engines", paramLabel = "A,B", description = "Designs to run; default: all but the test engines.")
   private @Nullable String engines;
 
-  @Option(names = "--scenario", paramLabel = "outage|chaos|any|strong", defaultValue = "outage",
+  @Option(names = "--scenario", paramLabel = "outage|chaos|any|strong|membership", defaultValue = "outage",
       description = "outage: one node loses power and restarts; chaos: continual power losses and congested links; "
           + "any: the seed selects faults, cluster, clients and design, and seeds run in parallel; strong: the same "
-          + "with linearizable requests (default: ${DEFAULT-VALUE}).")
+          + "with linearizable requests; membership: nodes also join, leave and are replaced "
+          + "(default: ${DEFAULT-VALUE}).")
   @SuppressWarnings("NullAway.Init") // it has a default
   private String scenario;
 
@@ -72,11 +74,13 @@ final class SimCommand implements Callable<Integer> {
     if (isShown) {
       return show(range);
     }
-    if (scenario.equals("any") || scenario.equals("strong")) {
-      return runAny(range);
+    for (ScenarioKind kind : ScenarioKind.values()) {
+      if (kind.text().equals(scenario)) {
+        return runDrawn(kind, range);
+      }
     }
     if (faults != null) {
-      throw new UserException("--faults needs --scenario any or strong");
+      throw new UserException("--faults needs --scenario any, strong or membership");
     }
     SimulatedSmoke.Scenario chosen = scenario();
     atLeastOne("--operations", operations);
@@ -113,14 +117,15 @@ final class SimCommand implements Callable<Integer> {
   /// A run and what came of it.
   private record Told(SimRun run, SimRun.Verdict verdict) {}
 
-  private int runAny(SeedRange range) {
+  private int runDrawn(ScenarioKind kind, SeedRange range) {
     List<EngineFactory> designs = designs();
     Path file = faults;
     List<String> lines = file == null ? List.of() : lines(file);
     String name = file == null ? null : file.toString();
-    long bad = new ScenarioSeeds(spec.commandLine().getOut())
-        .run(range, seed -> new ScenarioCase(seed, designs, name, lines, scenario.equals("strong"), isTwice));
-    return bad == 0 ? 0 : 1;
+    ScenarioSeeds search = new ScenarioSeeds(spec.commandLine().getOut());
+    long bad = search.run(range, seed -> new ScenarioCase(seed, designs, name, lines, kind, isTwice));
+    boolean isCovered = file != null || search.checkCoverage(kind);
+    return bad == 0 && isCovered ? 0 : 1;
   }
 
   private static List<String> lines(Path file) {
@@ -150,7 +155,7 @@ final class SimCommand implements Callable<Integer> {
         return each;
       }
     }
-    throw new UserException("--scenario " + scenario + ": one of outage, chaos, any, strong");
+    throw new UserException("--scenario " + scenario + ": one of outage, chaos, any, strong, membership");
   }
 
   private static void atLeastOne(String option, int given) {

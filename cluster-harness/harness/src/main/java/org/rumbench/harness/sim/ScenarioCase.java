@@ -12,6 +12,7 @@ import org.rumbench.simulation.scenario.Coverage;
 import org.rumbench.simulation.scenario.FaultSchedule;
 import org.rumbench.simulation.scenario.Scenario;
 import org.rumbench.simulation.scenario.ScenarioDraw;
+import org.rumbench.simulation.scenario.ScenarioKind;
 import org.rumbench.simulation.scenario.ScenarioRun;
 
 /// One seed whose scenario is drawn, and the verdict on it. Any thread; cases share nothing.
@@ -20,10 +21,10 @@ import org.rumbench.simulation.scenario.ScenarioRun;
 /// @param designs   from which its design is drawn
 /// @param faultFile whose faults replace the drawn ones, null for none
 /// @param faults    the lines of that file
-/// @param isStrong  all requests are of the level STRONG, and the history of each key must be that of a register
+/// @param kind      the family of scenarios
 /// @param isTwice   run again, and the second run must be equal to the first
 public record ScenarioCase(
-    long seed, List<EngineFactory> designs, @Nullable String faultFile, List<String> faults, boolean isStrong,
+    long seed, List<EngineFactory> designs, @Nullable String faultFile, List<String> faults, ScenarioKind kind,
     boolean isTwice) {
   /// What came of it.
   ///
@@ -46,8 +47,7 @@ public record ScenarioCase(
 
   /// Runs it. A bad line in the file of faults is a [UserException].
   public Verdict run() {
-    Scenario drawn = ScenarioDraw.scenario(seed, designs);
-    Scenario scenario = isStrong ? drawn.strong() : drawn;
+    Scenario scenario = kind.draw(seed, designs);
     FaultSchedule schedule = schedule(scenario);
     EngineFactory design =
         designs.stream().filter(each -> each.name().equals(scenario.design())).findFirst().orElseThrow();
@@ -91,7 +91,7 @@ public record ScenarioCase(
   }
 
   private String replayCommand(Scenario scenario) {
-    return "./rumbench sim --scenario " + (isStrong ? "strong" : "any") + " --seeds " + seed + ".." + seed + " --engines " + scenario.design()
+    return "./rumbench sim --scenario " + kind.text() + " --seeds " + seed + ".." + seed + " --engines " + scenario.design()
         + (faultFile == null ? "" : " --faults " + faultFile) + (isTwice ? " --twice" : "");
   }
 }

@@ -1,6 +1,7 @@
 package org.rumbench.simulation.scenario;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -27,11 +28,15 @@ final class CalmTimes {
       changes.add(fault.beginMillis());
       changes.add(fault.endMillis());
     }
-    int spare = scenario.replicas() - Math.max(readers(scenario), scenario.writeQuorum());
+    long firstFaultMillis = schedule.faults().isEmpty() ? Long.MAX_VALUE : schedule.faults().getFirst().beginMillis();
+    Deployment deployment = scenario.options().deployment();
+    int spare = deployment.readsLocally()
+        ? (Collections.min(deployment.replicasPerCentre()) - 1) / 2
+        : scenario.replicas() - Math.max(readers(scenario), scenario.writeQuorum());
     List<Span> calm = new ArrayList<>();
     for (long change : changes) {
       Long next = changes.higher(change);
-      long fromNanos = startNanos + change * NANOS_PER_MILLI + graceNanos;
+      long fromNanos = startNanos + change * NANOS_PER_MILLI + (change < firstFaultMillis ? 0 : graceNanos);
       if (next != null && startNanos + next * NANOS_PER_MILLI > fromNanos && impaired(schedule, change) <= spare) {
         calm.add(new Span(fromNanos, startNanos + next * NANOS_PER_MILLI));
       }

@@ -72,7 +72,7 @@ final class ClockSkew {
             startNanos + fault.beginMillis() * NANOS_PER_MILLI, startNanos + fault.endMillis() * NANOS_PER_MILLI))
         .toList();
     return new Promises(scenario.replicas(), isZero() ? RESOLUTION_NANOS : differenceMillis() * NANOS_PER_MILLI,
-        slowClocks, scenario.readRepair() == ReadRepair.BLOCKING);
+        slowClocks, scenario.readRepair() == ReadRepair.BLOCKING && !scenario.options().deployment().readsLocally());
   }
 
   /// A step beyond the bound counts only if its versions got in, as one just over the bound does after a delay.

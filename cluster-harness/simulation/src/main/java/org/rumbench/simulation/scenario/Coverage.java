@@ -17,6 +17,8 @@ public final class Coverage {
     ACKNOWLEDGED_WRITES("acknowledged writes"),
     EQUAL_CLOCK_WRITES("acknowledged writes with equal clocks"),
     READS("successful reads"),
+    STRONG_OPERATIONS("operations checked for linearizability"),
+    LOCAL_OPERATIONS("operations with quorums per data centre"),
     KEYS("keys"),
     WRITE_ONCE_KEYS("keys written once"),
     RETRIES("operations retried at another coordinator"),
@@ -29,6 +31,13 @@ public final class Coverage {
     COMPLETE_REPAIRS("anti-entropy rounds completed"),
     INCOMPLETE_REPAIRS("anti-entropy rounds interrupted"),
     REPAIRED_RECORDS("records sent by anti-entropy"),
+    FINISHED_CHANGES("membership changes finished"),
+    ABORTED_CHANGES("membership changes aborted"),
+    FAILED_CHANGES("change requests refused or interrupted"),
+    CONCURRENT_CHANGES("changes requested during another"),
+    STOPS_DURING_CHANGES("kills and power cuts during a change"),
+    INCOMPLETE_TRANSFERS("transfers interrupted"),
+    TRANSFERRED_RECORDS("records sent by transfers"),
     SLOW_REPLICA_WAITS("writes delayed for a slow replica"),
     STALLED_WRITES("stalled writes"),
     FULL_QUEUES("requests refused by a full queue"),
@@ -55,6 +64,10 @@ public final class Coverage {
     Event(String text, @Nullable Event total) {
       this.text = text;
       this.total = total;
+    }
+
+    String text() {
+      return text;
     }
   }
 

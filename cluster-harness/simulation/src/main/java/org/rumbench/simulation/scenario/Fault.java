@@ -44,7 +44,20 @@ public record Fault(long beginMillis, long endMillis, Kind kind, List<String> ta
     /// Half of what a node's open engine reads from disk has a flipped bit. The engine may need a restart afterwards.
     CORRUPT_DISK("corrupt-disk", 1, ""),
     /// A client is killed with its operations in flight; at the end a new one starts, which remembers nothing.
-    CLIENT_RESTART("client-restart", 1, "");
+    CLIENT_RESTART("client-restart", 1, ""),
+    /// A new node with the next id joins at the site of the node named. This and the next two are requests, made once at
+    /// the beginning, which the cluster may refuse.
+    JOIN("join", 1, ""),
+    /// A node leaves.
+    LEAVE("leave", 1, ""),
+    /// A node is asked to abort the membership change in progress.
+    ABORT("abort", 1, ""),
+    /// A node dies for good; from the end on, its replacement is requested until it succeeds.
+    REPLACE("replace", 1, ""),
+    /// The same, but the other nodes take over its partitions if they are enough.
+    REMOVE("remove", 1, ""),
+    /// A node restarts with an empty disk, and must not serve; at the end it is replaced.
+    LOSE_DISK("lose-disk", 1, "");
 
     private final String text;
     private final int targets;
@@ -69,6 +82,16 @@ public record Fault(long beginMillis, long endMillis, Kind kind, List<String> ta
     /// Whether a node's process ends with it.
     boolean isEndOfLife() {
       return this == POWER_CUT || this == KILL;
+    }
+
+    /// Whether a node's data are lost with it.
+    boolean isLoss() {
+      return this == REPLACE || this == REMOVE || this == LOSE_DISK;
+    }
+
+    /// Whether it only asks for a membership change.
+    boolean isRequest() {
+      return this == JOIN || this == LEAVE || this == ABORT;
     }
 
     /// Whether it can happen to an owner, node or client.

@@ -18,7 +18,7 @@ final class FaultDraw {
   private static final int MOST_FAULTS = 7;
   /// Longer than a heartbeat, so that the last thing a node notices is silence; too short to be one.
   private static final int NETWORK_STOPS_EARLIER_MILLIS = 280;
-  private static final List<Fault.Kind> MIXED =
+  static final List<Fault.Kind> MIXED =
       List.copyOf(EnumSet.range(Fault.Kind.POWER_CUT, Fault.Kind.CLIENT_RESTART));
 
   private FaultDraw() {}
@@ -179,7 +179,7 @@ final class FaultDraw {
   }
 
   private static String node(RandomStream random, Scenario scenario) {
-    return SimCluster.owner(random.nextInt(scenario.nodes()));
+    return SimCluster.owner(random.nextInt(Math.min(scenario.nodeIds(), scenario.nodes() + 1)));
   }
 
   private static String client(RandomStream random, Scenario scenario) {

@@ -35,7 +35,9 @@ public final class FaultPlayer {
 
   private void onEnd(Fault fault) {
     lasting.remove(fault);
-    apply(fault);
+    if (!fault.kind().isRequest()) {
+      apply(fault);
+    }
   }
 
   /// Brings what the fault concerns into the state that all lasting faults together ask for.

@@ -9,6 +9,7 @@ import org.jspecify.annotations.Nullable;
 import org.rumbench.cluster.ClusterConfig;
 import org.rumbench.cluster.ConsistencyLevel;
 import org.rumbench.cluster.CoordinatorChoice;
+import org.rumbench.cluster.Heartbeats;
 import org.rumbench.cluster.ReadRepair;
 import org.rumbench.cluster.RepairConfig;
 import org.rumbench.cluster.SlowReplicas;
@@ -71,11 +72,15 @@ public record Scenario(
   /// @param hintAgeMillis  age at which hints expire
   /// @param isMiniature    whether engines flush and compact after a few records
   /// @param repair         anti-entropy: periodic, or requested after the load if it has no interval; null for none
-  public record Options(int queuedRequests, long hintAgeMillis, boolean isMiniature, @Nullable RepairConfig repair) {
+  /// @param deployment     racks, data centres and membership
+  /// @param heartbeats     how nodes detect failures
+  public record Options(
+      int queuedRequests, long hintAgeMillis, boolean isMiniature, @Nullable RepairConfig repair,
+      Deployment deployment, Heartbeats heartbeats) {
     /// Those of [ClusterConfig#defaults].
     static final Options DEFAULT = new Options(
         ClusterConfig.defaults().limits().maxQueuedRequests(), ClusterConfig.defaults().hints().mostAgeMillis(), false,
-        null);
+        null, Deployment.FIXED, Heartbeats.ALL_TO_ALL);
 
     boolean repairsPeriodically() {
       return repair != null && repair.intervalMillis() > 0;
@@ -83,8 +88,9 @@ public record Scenario(
 
     @Override
     public String toString() {
-      return "queues of " + queuedRequests + ", hints expire after " + hintAgeMillis + " ms"
-          + (isMiniature ? ", miniature engines" : "") + (repair == null ? "" : ", " + repair);
+      return lower(heartbeats) + ", queues of " + queuedRequests + ", hints expire after " + hintAgeMillis + " ms"
+          + (isMiniature ? ", miniature engines" : "") + (repair == null ? "" : ", " + repair)
+          + (deployment.isElastic() ? ", " + deployment : "");
     }
   }
 
@@ -114,6 +120,10 @@ public record Scenario(
           clients, inFlight, keys, valueBytes, pauseMicros, getPercent, percent, scanPercent, movesOn);
     }
 
+    Load withInFlight(int count) {
+      return new Load(clients, count, keys, valueBytes, pauseMicros, getPercent, deletePercent, scanPercent, movesOn);
+    }
+
     Load withoutScans() {
       return new Load(
           clients, inFlight, keys, valueBytes, pauseMicros, getPercent, deletePercent, 0, movesOn);
@@ -139,9 +149,8 @@ public record Scenario(
   ClusterConfig config() {
     ClusterConfig defaults = ClusterConfig.defaults();
     ClusterConfig.Limits limits = defaults.limits();
-    return defaults
+    return options.deployment().applyTo(defaults)
         .withQuorums(replicas, readQuorum, writeQuorum)
-        .withVirtualNodes(8)
         .withReads(readRepair, readsAskAll)
         .withCoordinatorChoice(coordinator)
         .withLimits(
@@ -152,14 +161,20 @@ public record Scenario(
             : ClusterConfig.Hints.NONE)
         .withSloppyQuorums(isSloppy)
         .withVersionMode(versionMode)
+        .withHeartbeats(options.heartbeats())
         .withRepair(Objects.requireNonNullElse(options.repair(), RepairConfig.DEFAULT))
         .withThreads(lanes, 1);
+  }
+
+  /// The nodes that faults can hit: the founders and the first few that may join.
+  int nodeIds() {
+    return nodes + (options.deployment().isElastic() ? 3 : 0);
   }
 
   /// The owners that faults can hit.
   public Set<String> owners() {
     Set<String> owners = new TreeSet<>();
-    for (int id = 0; id < nodes; id++) {
+    for (int id = 0; id < nodeIds(); id++) {
       owners.add(SimCluster.owner(id));
     }
     for (int id = 0; id < load.clients(); id++) {
@@ -171,7 +186,7 @@ public record Scenario(
   /// How far an owner's wall clock is off when nothing else is wrong with it.
   WallClock clockOf(String owner) {
     int id = Integer.parseInt(owner.substring(owner.indexOf('-') + 1));
-    return clocks.get(owner.equals(client(id)) ? nodes + id : id);
+    return clocks.get(owner.equals(client(id)) ? nodes + id : id % nodes);
   }
 
   /// Whether all wall clocks agree, unless a fault moves one.

@@ -31,6 +31,8 @@ import org.rumbench.simulation.SimCluster;
 final class ScenarioClient {
   /// The outcome of a write whose client was killed.
   static final String KILLED = "client killed";
+  /// The outcome of a [#probe] that succeeded; the others are not recorded.
+  static final String PROBED = "ok at a fixed coordinator";
 
   private static final long FIRST_PAUSE_NANOS = 1_000_000;
   /// Clients that move on leave one key each time this much time has passed, and use this many at a time.
@@ -39,6 +41,8 @@ final class ScenarioClient {
   private static final int MOST_SCANNED = 64;
   private static final long COLD_INTERVAL_NANOS = 64_000_000;
   private static final int SLOWDOWN = 4;
+  private static final int PROBES = 48;
+  private static final long PROBE_INTERVAL_NANOS = 10_000_000;
 
   private final int id;
   private final SimCluster cluster;
@@ -73,8 +77,13 @@ final class ScenarioClient {
     random = environment.entropy().stream("operations");
     contexts = environment.entropy().stream("contexts");
     Network network = cluster.network().endpoint(owner);
-    environment.scheduler().execute(() -> client = new ClusterClient(
-        cluster.spec().config(), cluster.view(), environment, network, scenario.isOneTag() ? 0 : id));
+    environment.scheduler().execute(() -> {
+      client =
+          new ClusterClient(cluster.spec().config(), cluster.view(), environment, network, scenario.isOneTag() ? 0 : id);
+      if (scenario.options().deployment().readsLocally()) {
+        client.setDataCentre(scenario.options().deployment().siteOf(FaultPlayer.idOf(owner)).dataCentre());
+      }
+    });
   }
 
   private ClusterClient client() {
@@ -102,6 +111,18 @@ final class ScenarioClient {
       Slot slot = new Slot();
       slots.add(slot);
       environment.scheduler().schedule(random.nextLong(FIRST_PAUSE_NANOS), () -> nextDrawn(slot));
+    }
+  }
+
+  /// Sends gets to fixed coordinators for a while, without waiting for the answers. The ordinary load would fail over
+  /// from a coordinator with an outdated view, or be blocked by it, before that could answer wrongly.
+  void probe() {
+    for (int i = 0; i < PROBES && !isStopping; i++) {
+      environment.scheduler().schedule(i * PROBE_INTERVAL_NANOS, () -> {
+        Slot slot = new Slot();
+        slot.coordinatorId = random.nextInt(cluster.idBound());
+        slot.submit(Operation.Kind.GET, scenario.load().movesOn() ? nearbyKey() : popularKey(), 0, () -> {});
+      });
     }
   }
 
@@ -200,6 +221,7 @@ final class ScenarioClient {
 
     /// The write in flight, as it is recorded if the client dies.
     private @Nullable Operation unanswered;
+    private int coordinatorId = -1;
 
     void abandon() {
       if (unanswered != null) {
@@ -228,19 +250,22 @@ final class ScenarioClient {
         request.after(seen.context);
       }
       long beginNanos = cluster.runtime().nanos();
+      boolean isWrite = kind == Operation.Kind.PUT || kind == Operation.Kind.DELETE;
       if (scenario.isStrong() && quorum == 0) {
         request.at(ConsistencyLevel.STRONG);
+      } else if (scenario.options().deployment().readsLocally() && quorum == 0) {
+        request.at(isWrite ? ConsistencyLevel.EACH_QUORUM : ConsistencyLevel.LOCAL_QUORUM);
       }
-      if (kind == Operation.Kind.PUT || kind == Operation.Kind.DELETE) {
+      if (isWrite) {
         long endNanos = beginNanos + scenario.timeoutMillis() * 1_250_000L;
         unanswered = new Operation(
             id, kind, key, value, beginNanos, endNanos, Operation.Fate.UNKNOWN, scenario.writeQuorum(), 0, KILLED);
       }
-      client().submit(request.quorum(quorum), ended -> {
+      client().submit(request.quorum(quorum).via(coordinatorId), ended -> {
         unanswered = null;
         if (kind == Operation.Kind.SCAN && ended.outcome() == Outcome.OK) {
           tellScan(key, count, beginNanos);
-        } else {
+        } else if (coordinatorId < 0 || ended.outcome() == Outcome.OK) {
           boolean isGet = kind == Operation.Kind.GET && ended.isFound();
           String found = isGet
               ? UniqueValue.read(ended.valueBuffer(), ended.valueOffset(), ended.valueLength())
@@ -256,7 +281,9 @@ final class ScenarioClient {
       Operation.Fate fate = request.outcome() == Outcome.OK ? Operation.Fate.DONE
           : request.isIndeterminate() ? Operation.Fate.UNKNOWN : Operation.Fate.FAILED;
       int usual = isWrite ? scenario.writeQuorum() : scenario.readQuorum();
-      String outcome = fate == Operation.Fate.DONE ? "ok" : request.outcome().name().toLowerCase(Locale.ROOT).replace('_', ' ')
+      String outcome = coordinatorId >= 0 ? PROBED
+          : fate == Operation.Fate.DONE ? "ok"
+          : request.outcome().name().toLowerCase(Locale.ROOT).replace('_', ' ')
           + (request.text().isEmpty() ? "" : " (" + request.text() + ")");
       Operation operation = new Operation(id, kind, key, value, beginNanos, cluster.runtime().nanos(), fate,
           quorum == 0 ? usual : quorum, version, outcome);

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import org.rumbench.cluster.CoordinatorChoice;
+import org.rumbench.cluster.Heartbeats;
 import org.rumbench.cluster.ReadRepair;
 import org.rumbench.cluster.RepairConfig;
 import org.rumbench.cluster.SlowReplicas;
@@ -75,7 +76,8 @@ public final class ScenarioDraw {
         random.nextInt(3) == 0 ? SHORT_QUEUE_REQUESTS : usual.queuedRequests(),
         random.nextInt(4) == 0 && hasEqualClocks ? SHORT_HINT_AGE_MILLIS : usual.hintAgeMillis(),
         random.nextInt(4) == 0 && !isOverloaded,
-        random.nextInt(3) == 0 ? null : repair(random));
+        random.nextInt(3) == 0 ? null : repair(random), Deployment.FIXED,
+        random.nextInt(3) == 0 ? Heartbeats.GOSSIP : Heartbeats.ALL_TO_ALL);
   }
 
   /// Small trees and listings, so that leaves hold several keys and a pull takes several batches.
@@ -121,6 +123,7 @@ public final class ScenarioDraw {
 
   /// What goes wrong in `scenario`.
   public static FaultSchedule faults(Scenario scenario) {
-    return new FaultSchedule(FaultDraw.faults(scenario));
+    return new FaultSchedule(
+        scenario.options().deployment().isElastic() ? MembershipDraw.faults(scenario) : FaultDraw.faults(scenario));
   }
 }

@@ -1,37 +1,62 @@
 package org.rumbench.simulation.scenario;
 
-/// The faults of a simulated cluster, and those that need a scenario's engines or clients.
+/// The faults of a simulated cluster, and those that need a scenario's engines, clients or operator. A node that does
+/// not exist yet can only be cut off, stalled, or given a wrong clock or corrupt reads in advance.
 final class ScenarioFaults extends SimulatedFaults {
   private final ScenarioNodes nodes;
   private final ScenarioClients clients;
+  private final Operator operator;
 
-  ScenarioFaults(Scenario scenario, ScenarioNodes nodes, ScenarioClients clients) {
+  ScenarioFaults(Scenario scenario, ScenarioNodes nodes, ScenarioClients clients, Operator operator) {
     super(nodes.cluster(), scenario.owners(), scenario::clockOf);
     this.nodes = nodes;
     this.clients = clients;
+    this.operator = operator;
+  }
+
+  private boolean exists(int node) {
+    return node < nodes.cluster().idBound();
+  }
+
+  @Override
+  public boolean isOn(int node) {
+    return exists(node) && super.isOn(node);
+  }
+
+  @Override
+  public void start(int node) {
+    if (exists(node) && !operator.isDead(node)) {
+      super.start(node);
+    }
   }
 
   @Override
   public void kill(int node) {
-    nodes.count(node);
-    super.kill(node);
+    nodes.stop(node, false);
   }
 
   @Override
   public void powerCut(int node) {
-    nodes.count(node);
-    super.powerCut(node);
+    nodes.stop(node, true);
+  }
+
+  @Override
+  public void setDiskSlowness(int node, long times) {
+    if (exists(node)) {
+      super.setDiskSlowness(node, times);
+    }
   }
 
   @Override
   public void inject(Fault.Kind kind, int id, boolean isOn) {
     switch (kind) {
-      case FAILED_SYNC -> nodes.cluster().setFailingSyncs(id, isOn);
-      case FULL_DISK -> nodes.cluster().setDiskFull(id, isOn);
       case STALL -> nodes.engineFaults(id).setStalled(isOn);
       case CORRUPT_DISK -> nodes.engineFaults(id).setCorrupt(isOn);
       case CLIENT_RESTART -> clients.setKilled(id, isOn);
-      default -> super.inject(kind, id, isOn);
+      case Fault.Kind _ when !exists(id) -> {}
+      case FAILED_SYNC -> nodes.cluster().setFailingSyncs(id, isOn);
+      case FULL_DISK -> nodes.cluster().setDiskFull(id, isOn);
+      default -> operator.onFault(kind, id, isOn);
     }
   }
 }

@@ -9,14 +9,21 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.rumbench.analysis.history.Copy;
 import org.rumbench.analysis.history.ExpiryCheck;
+import org.rumbench.analysis.history.Violation;
+import org.rumbench.cluster.membership.Site;
+import org.rumbench.cluster.node.MembershipChange;
 import org.rumbench.cluster.node.Node;
 import org.rumbench.cluster.node.NodeMetrics;
 import org.rumbench.cluster.replica.ReplicaSpec;
 import org.rumbench.cluster.ring.KeyHash;
 import org.rumbench.cluster.ring.Ring;
+import org.rumbench.cluster.topology.Layout;
 import org.rumbench.engine.EngineFactory;
 import org.rumbench.engine.EngineListener;
 import org.rumbench.engine.EngineOptions;
@@ -33,6 +40,10 @@ final class ScenarioNodes {
   private final Map<Integer, WatchedEngine> engines = new HashMap<>();
   private final Map<Integer, EngineFaults> engineFaults = new HashMap<>();
   private final List<ExpiryCheck.Execution> executions = new ArrayList<>();
+  private final List<Site> sites = new ArrayList<>();
+  private final SortedMap<Integer, String> layouts = new TreeMap<>();
+  private final List<Violation> violations = new ArrayList<>();
+  private Runnable onEpoch = () -> {};
 
   ScenarioNodes(Scenario scenario, EngineFactory design, Coverage coverage) {
     this.scenario = scenario;
@@ -44,13 +55,62 @@ final class ScenarioNodes {
     SimCluster.Spec spec = SimCluster.Spec.of(scenario.seed(), scenario.nodes(), scenario.config(), replica);
     this.cluster = SimCluster.withReplicas(scenario.isLossy() ? spec.withLink(LinkModel.lossy()) : spec,
         id -> new ReplicaSpec(watched(id, design), options, replica.durability(), replica.listener()));
+    Deployment deployment = scenario.options().deployment();
+    IntStream.range(0, scenario.nodes()).mapToObj(deployment::siteOf).forEach(sites::add);
+    cluster.setSites(sites::get);
+    if (deployment.latencyMillis() > 0) {
+      cluster.network().setLatency(
+          (from, to) -> centreOf(from).equals(centreOf(to)) ? 0 : deployment.latencyMillis() * 1_000_000L);
+    }
+  }
+
+  private String centreOf(String owner) {
+    int id = FaultPlayer.idOf(owner);
+    boolean isPlaced = SimCluster.isNode(owner) && id < sites.size();
+    return (isPlaced ? sites.get(id) : scenario.options().deployment().siteOf(id)).dataCentre();
+  }
+
+  /// Starts a new node at the site of `neighbourId`, in place of `replacedId` unless that is [Layout#NOBODY].
+  MembershipChange join(int neighbourId, int replacedId) {
+    MembershipChange change = cluster.join(sites.get(neighbourId), replacedId, List.of(neighbourId));
+    sites.add(sites.get(neighbourId));
+    return change;
+  }
+
+  /// Runs `listener` whenever the first node reaches a new epoch.
+  void onEpoch(Runnable listener) {
+    onEpoch = listener;
+  }
+
+  private void onOpened(int id, WatchedEngine engine) {
+    WatchedEngine former = engines.put(id, engine);
+    Node node = cluster.node(id);
+    if (node != null && (former == null || !former.engine().equals(engine.engine()))) {
+      node.removed().onDone(_ -> count(node));
+      node.topology().onChange(() -> compare(id, node.topology().layout()));
+    }
+  }
+
+  private void compare(int id, Layout layout) {
+    String own = layout.describe() + ", table " + Arrays.deepHashCode(layout.next().table());
+    String first = layouts.putIfAbsent(layout.epoch(), own);
+    if (first == null) {
+      onEpoch.run();
+    } else if (!first.equals(own)) {
+      violations.add(new Violation("view", "node " + id + " has " + own + "; another has " + first, List.of()));
+    }
+  }
+
+  /// Epochs for which two nodes had different views.
+  List<Violation> violations() {
+    return violations;
   }
 
   private EngineFactory watched(int id, EngineFactory design) {
     return new WatchedFactory(
         design, engineFaults(id),
         (key, version, nanos) -> executions.add(new ExpiryCheck.Execution(id, key, version, nanos)),
-        engine -> engines.put(id, engine));
+        engine -> onOpened(id, engine));
   }
 
   SimCluster cluster() {
@@ -83,9 +143,22 @@ final class ScenarioNodes {
     return copies;
   }
 
-  /// Counts what a node has done since it started; call it just before the node stops.
-  void count(int id) {
-    NodeMetrics metrics = Objects.requireNonNull(cluster.node(id)).metrics();
+  /// Cuts a running node's power, or kills it.
+  void stop(int id, boolean isPowerCut) {
+    count(Objects.requireNonNull(cluster.node(id)));
+    coverage.add(Event.STOPS_DURING_CHANGES, cluster.layout().isChanging() ? 1 : 0);
+    if (isPowerCut) {
+      cluster.powerCut(id);
+    } else {
+      cluster.kill(id);
+    }
+  }
+
+  /// Counts what a node has done since it started.
+  private void count(Node node) {
+    NodeMetrics metrics = node.metrics();
+    coverage.add(Event.INCOMPLETE_TRANSFERS, metrics.transfer().incompleteRounds());
+    coverage.add(Event.TRANSFERRED_RECORDS, metrics.transfer().recordsSent());
     coverage.add(Event.TIMEOUTS, metrics.coordinator().timedOut());
     coverage.add(Event.EXTRA_READS, metrics.coordinator().extraReads());
     coverage.add(Event.READ_REPAIRS, metrics.coordinator().repairWrites());

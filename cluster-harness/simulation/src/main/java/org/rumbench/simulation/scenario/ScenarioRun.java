@@ -24,7 +24,7 @@ public final class ScenarioRun {
   private static final long SECOND = 1_000_000_000L;
   private static final long CALM_NANOS = 6 * SECOND;
   private static final long MOST_CLOCKS_APART_NANOS = 3 * SECOND;
-  private static final long LIMIT_NANOS = 30 * SECOND;
+  private static final long LIMIT_NANOS = 60 * SECOND;
   private static final long POLL_NANOS = SECOND / 100;
   /// The full load lasts this long after the last fault; a lighter one suffices to check liveness.
   private static final long RECOVERY_NANOS = 3 * SECOND / 2;
@@ -73,6 +73,7 @@ public final class ScenarioRun {
   private final SimCluster cluster;
   private final ScenarioClients clients;
   private final ScenarioFaults target;
+  private final Operator operator;
   private final Verdicts verdicts;
   private final List<Violation> violations = new ArrayList<>();
 
@@ -84,7 +85,8 @@ public final class ScenarioRun {
     this.nodes = new ScenarioNodes(scenario, design, coverage);
     this.cluster = nodes.cluster();
     this.clients = new ScenarioClients(scenario, cluster, siblings);
-    this.target = new ScenarioFaults(scenario, nodes, clients);
+    this.operator = new Operator(nodes, coverage);
+    this.target = new ScenarioFaults(scenario, nodes, clients, operator);
     this.verdicts = new Verdicts(scenario, faults, coverage);
   }
 
@@ -114,13 +116,18 @@ public final class ScenarioRun {
       if (scenario.readRepair() != ReadRepair.NONE) {
         verdicts.onRepaired("read repair", nodes.copies(keys));
       }
+      if (scenario.options().deployment().isElastic() && skew.futureKeys().isEmpty()) {
+        joinAtRest();
+      }
       restartEverybody(isFsynced || scenario.durability() == Durability.SYNCED);
+      verdicts.onRestarted(nodes.copies(keys));
       readEverything(keys);
     } catch (RuntimeException | AssertionError broken) {
       violations.add(new Violation("whole", "the run broke: " + oneLine(broken), List.of()));
     }
     List<Operation> operations = clients.operations();
     violations.addAll(verdicts.judge(new History(operations), nodes.executions(), siblings, skew));
+    violations.addAll(nodes.violations());
     faults.faults().forEach(fault -> coverage.add(fault.kind()));
     coverage.add(Coverage.Event.RETRIES, clients.retries());
     int notDone = (int) operations.stream().filter(operation -> !operation.isDone()).count();
@@ -147,6 +154,7 @@ public final class ScenarioRun {
   private void underFaults() {
     long startNanos = cluster.runtime().nanos();
     long faultsNanos = faults.endMillis() * 1_000_000;
+    nodes.onEpoch(() -> clients.running().stream().limit(1).forEach(ScenarioClient::probe));
     new FaultPlayer(target).begin(faults);
     SuspicionWatch suspicions = new SuspicionWatch(cluster, faults);
     clients.running().forEach(ScenarioClient::begin);
@@ -155,20 +163,40 @@ public final class ScenarioRun {
     violations.addAll(suspicions.runFor(faultsNanos + CALM_NANOS));
     clients.running().forEach(ScenarioClient::stop);
     awaitIdle();
+    awaitChanges();
     awaitEverybody();
     // Until then repairs leave the last writes alone, which might still be under way.
     long aheadMillis = Math.min(faults.aheadMillis(), HybridTime.MAX_AHEAD_MILLIS);
     cluster.runtime().runFor((scenario.timeoutMillis() + aheadMillis) * 1_000_000L + MOST_CLOCKS_APART_NANOS);
-    verdicts.onLoadEnded(startNanos, cluster.runtime().nanos());
+    verdicts.onLoadEnded(operator.impairments(faults, startNanos), startNanos, cluster.runtime().nanos());
   }
 
   /// Polls, because a condition costs more than most events do.
   private void await(String problem, BooleanSupplier condition) {
     for (long waitedNanos = 0; !condition.getAsBoolean(); waitedNanos += POLL_NANOS) {
       if (waitedNanos >= LIMIT_NANOS) {
-        throw new IllegalStateException(problem + " after " + LIMIT_NANOS / SECOND + " s");
+        throw new IllegalStateException(
+            problem + " after " + LIMIT_NANOS / SECOND + " s (" + cluster.layout().describe() + ")");
       }
       cluster.runtime().runFor(POLL_NANOS);
+    }
+  }
+
+  /// A transfer waits until the new owner accepts every version, so it may take as long as a clock was ahead.
+  private void awaitChanges() {
+    if (!operator.isSettled()) {
+      cluster.runtime().runFor(faults.aheadMillis() * 1_000_000);
+    }
+    await("a membership change has not ended", operator::isSettled);
+    coverage.add(Coverage.Event.FINISHED_CHANGES, cluster.layout().finished());
+    coverage.add(Coverage.Event.ABORTED_CHANGES, cluster.layout().aborted());
+  }
+
+  /// Returns the moment that the first node has the final view: what was durable before must be durable then.
+  private void joinAtRest() {
+    operator.onFault(Fault.Kind.JOIN, nodes.running().getFirst().id(), true);
+    if (!cluster.runtime().runUntil(() -> !cluster.isChanging(), LIMIT_NANOS)) {
+      throw new IllegalStateException("a join at rest has not ended after " + LIMIT_NANOS / SECOND + " s");
     }
   }
 

@@ -73,9 +73,9 @@ final class SuspicionWatch {
   }
 
   private void look(int observer) {
-    Node node = cluster.node(observer);
+    Node node = observer < cluster.spec().nodes() ? cluster.node(observer) : null;
     for (int id = 0; id < cluster.spec().nodes() && node != null && node.state() == NodeState.SERVING; id++) {
-      if (node.health(id) != Health.UP) {
+      if (node.health(id) != Health.UP && cluster.layout().isActive(id) && cluster.layout().isActive(observer)) {
         judge(observer, id, node.health(id));
       }
     }
@@ -84,7 +84,7 @@ final class SuspicionWatch {
   private void judge(int observer, int nodeId, Health health) {
     long millis = (cluster.runtime().nanos() - startNanos) / NANOS_PER_MILLI;
     int reasons = 0;
-    for (int id = 0; id < cluster.spec().nodes(); id++) {
+    for (int id = 0; id < cluster.idBound(); id++) {
       reasons += id != nodeId && isHidden(nodeId, id, millis) ? 1 : 0;
     }
     if (!isHidden(nodeId, observer, millis) || (health == Health.DOWN && reasons < 2)) {
@@ -100,14 +100,14 @@ final class SuspicionWatch {
     String from = SimCluster.owner(observer);
     long silentMillis = 0;
     for (Fault fault : faults.faults()) {
-      if (fault.beginMillis() <= millis && millis < fault.endMillis() + GRACE_MILLIS) {
+      if (fault.beginMillis() <= millis && (fault.kind().isLoss() || millis < fault.endMillis() + GRACE_MILLIS)) {
         boolean isOfHidden = fault.targets().contains(hidden);
         boolean isOfObserver = fault.targets().contains(from);
         long lastedMillis = Math.min(millis, fault.endMillis()) - fault.beginMillis();
         silentMillis += switch (fault.kind()) {
           case PAUSE -> isOfHidden ? lastedMillis : 0;
           case CLOG -> isOfHidden && isOfObserver ? lastedMillis : 0;
-          case SLOW_DISK -> isOfHidden ? LEAST_SILENCE_MILLIS : 0;
+          case SLOW_DISK, REPLACE, REMOVE, LOSE_DISK -> isOfHidden ? LEAST_SILENCE_MILLIS : 0;
           case POWER_CUT, KILL, ISOLATE -> isOfHidden || isOfObserver ? LEAST_SILENCE_MILLIS : 0;
           case CUT, CUT_ONE_WAY -> isOfHidden && isOfObserver ? LEAST_SILENCE_MILLIS : 0;
           case PARTITION -> isOfHidden != isOfObserver ? LEAST_SILENCE_MILLIS : 0;

@@ -45,6 +45,7 @@ final class Verdicts {
   private long startNanos;
   private long handedBackNanos = Long.MAX_VALUE;
   private Map<String, List<Copy>> handedBack = Map.of();
+  private Map<String, List<Copy>> restarted = Map.of();
 
   Verdicts(Scenario scenario, FaultSchedule faults, Coverage coverage) {
     this.scenario = scenario;
@@ -53,9 +54,9 @@ final class Verdicts {
   }
 
   /// The load under faults lasted from `beganNanos` to `endNanos`; what follows is calm.
-  void onLoadEnded(long beganNanos, long endNanos) {
+  void onLoadEnded(FaultSchedule impairments, long beganNanos, long endNanos) {
     startNanos = beganNanos;
-    List<Span> spans = new ArrayList<>(CalmTimes.of(scenario, faults, beganNanos, endNanos, GRACE_NANOS));
+    List<Span> spans = new ArrayList<>(CalmTimes.of(scenario, impairments, beganNanos, endNanos, GRACE_NANOS));
     spans.add(new Span(endNanos, Long.MAX_VALUE));
     calm = spans;
   }
@@ -69,6 +70,11 @@ final class Verdicts {
   /// A repair mechanism has visited every key, and the owners now hold `copies`.
   void onRepaired(String mechanism, Map<String, List<Copy>> copies) {
     repaired.put(mechanism, copies);
+  }
+
+  /// All nodes have restarted, and the owners now hold `copies`.
+  void onRestarted(Map<String, List<Copy>> copies) {
+    restarted = copies;
   }
 
   List<Violation> judge(
@@ -120,7 +126,7 @@ final class Verdicts {
     }
     if (scenario.lanes() > 0 && !scenario.keepsHints() && !scenario.isLossy() && !faults.holdsMessagesBack()) {
       boolean isRepairing = scenario.readRepair() != ReadRepair.NONE || scenario.isStrong()
-          || scenario.options().repair() != null;
+          || scenario.options().repair() != null || coverage.count(Event.TRANSFERRED_RECORDS) > 0;
       violations.addAll(ExpiryCheck.check(history, executions, "timed out", EXPIRY_ALLOWANCE_NANOS, isRepairing));
     }
   }
@@ -137,7 +143,12 @@ final class Verdicts {
     coverage.add(Event.KEYS, written.size());
     coverage.add(Event.WRITE_ONCE_KEYS, written.size() - rewritten.size());
     boolean hasSiblings = scenario.versionMode().hasSiblings();
-    violations.addAll(ConvergenceCheck.durability(history, hasSiblings ? without(handedBack, rewritten) : handedBack));
+    // A lost fallback node takes its hints along, and nobody knows to copy them.
+    long lostCopies = scenario.isSloppy() ? faults.faults().stream().filter(each -> each.kind().isLoss()).count() : 0;
+    for (Map<String, List<Copy>> copies : List.of(handedBack, restarted)) {
+      violations.addAll(
+          ConvergenceCheck.durability(history, hasSiblings ? without(copies, rewritten) : copies, lostCopies));
+    }
     if (scenario.keepsHints() && !hasSiblings) {
       Set<String> excused = keysWithoutHints(history, skew);
       coverage.add(Event.HINTS_UNCHECKED, excused.size());
@@ -152,7 +163,7 @@ final class Verdicts {
     return rest;
   }
 
-  /// Keys whose newest stored write may have lost its hint: the coordinator died first, its disk was full, or the
+  /// Keys whose newest stored write may have lost its hint: the coordinator died first, its disk was full or lost, or the
   /// hint expired. A failed write whose version is too far ahead gets no hint.
   private Set<String> keysWithoutHints(History history, ClockSkew skew) {
     List<Span> losses = new ArrayList<>();
@@ -162,6 +173,8 @@ final class Verdicts {
       long fromNanos = beginNanos - (scenario.timeoutMillis() + unsyncedMillis) * NANOS_PER_MILLI;
       if (fault.kind().isEndOfLife()) {
         losses.add(new Span(fromNanos, beginNanos + 1));
+      } else if (fault.kind().isLoss()) {
+        losses.add(new Span(0, beginNanos + 1));
       } else if (fault.kind() == Fault.Kind.FULL_DISK) {
         losses.add(new Span(fromNanos, startNanos + fault.endMillis() * NANOS_PER_MILLI));
       }
@@ -185,6 +198,7 @@ final class Verdicts {
   private void checkLiveness(History history, Set<String> future) {
     History judged = history.filter(operation -> LivenessCheck.isJudged(operation, calm)
         && !future.contains(operation.key()) && !operation.outcome().equals(ScenarioClient.KILLED)
+        && !operation.outcome().equals(ScenarioClient.PROBED)
         && !(scenario.versionMode().hasSiblings() && operation.outcome().startsWith("too large")));
     violations.addAll(LivenessCheck.check(judged, calm, SLOWEST_NANOS));
     coverage.add(Event.LIVENESS_UNCHECKED, history.operations().size() - judged.operations().size());
@@ -197,6 +211,8 @@ final class Verdicts {
     Set<String> read = history.operations().stream().filter(isRead).map(Operation::value).collect(Collectors.toSet());
     coverage.add(Event.OPERATIONS, history.operations().size());
     coverage.add(Event.ACKNOWLEDGED_WRITES, count(history, each -> each.isDone() && each.isWrite()));
+    coverage.add(Event.STRONG_OPERATIONS, scenario.isStrong() ? history.operations().size() : 0);
+    coverage.add(Event.LOCAL_OPERATIONS, scenario.options().deployment().readsLocally() ? history.operations().size() : 0);
     coverage.add(Event.READS, count(history, isRead));
     coverage.add(Event.WEAK_READS, count(history,
         isRead.and(each -> isSloppyRead(each) || each.quorum() + scenario.writeQuorum() <= scenario.replicas())));

@@ -14,8 +14,8 @@ import org.rumbench.testkit.mutant.PatchedSources;
 
 /// The checks find every bug planted into the quorum store, and nothing in the store without it.
 ///
-/// Each bug is tried with the seed that found it last; `-Dmutants.search=N` looks for the first of N seeds instead, and
-/// prints it.
+/// Each bug is tried with the seed that found it last, then with the next seeds whose scenarios can expose it, up to
+/// `-Dmutants.search` runs. `-Dmutants.only=REGEX` selects bugs by name.
 class ClusterMutantsTest {
   private static final List<Path> SOURCES = List.of(Path.of("../cluster/src/main/java"));
   private static final List<String> PACKAGES = List.of("org.rumbench.cluster", "org.rumbench.simulation");
@@ -32,15 +32,19 @@ class ClusterMutantsTest {
   @Test
   @Tag("deep")
   void everyPlantedBugIsFoundByTheRunOfASeed() {
-    long searched = Long.getLong("mutants.search", 0);
+    long searched = Long.getLong("mutants.search", 30);
+    String only = System.getProperty("mutants.only", ".*");
     List<String> survivors = new ArrayList<>();
     try (PatchedSources sources = new PatchedSources(SOURCES, PACKAGES)) {
-      ClusterMutants.all().parallelStream().forEach(planted -> {
+      ClusterMutants.all().parallelStream().filter(each -> each.mutant().name().matches(only)).forEach(planted -> {
         LongFunction<List<Violation>> judge = judge(planted, sources.loader(planted.mutant()));
-        long seed = searched == 0 ? planted.seed() : 1;
-        List<Violation> found = judge.apply(seed);
-        while (found.isEmpty() && seed < searched) {
-          seed++;
+        LongFunction<List<Violation>> real = judge(planted, getClass().getClassLoader());
+        long seed = planted.seed() - 1;
+        List<Violation> found = List.of();
+        for (int runs = 0; found.isEmpty() && runs < searched; runs++) {
+          do {
+            seed++;
+          } while (real instanceof SeedJudge drawing && !planted.needs().test(drawing.draw(seed)));
           found = judge.apply(seed);
         }
         System.out.println(planted.mutant().name() + ": seed " + seed + ", " + found.stream().findFirst());
@@ -49,7 +53,7 @@ class ClusterMutantsTest {
             survivors.add(planted.mutant().name());
           }
         } else {
-          assertThat(judge(planted, getClass().getClassLoader()).apply(seed)).as("without %s", planted.mutant().name()).isEmpty();
+          assertThat(real.apply(seed)).as("without %s", planted.mutant().name()).isEmpty();
         }
       });
     }

@@ -18,7 +18,7 @@ public class SeedJudge implements LongFunction<List<Violation>> {
 
   @Override
   public List<Violation> apply(long seed) {
-    Scenario scenario = changed(ScenarioDraw.scenario(seed, designs));
+    Scenario scenario = draw(seed);
     return run(scenario, ScenarioDraw.faults(scenario)).violations();
   }
 
@@ -28,8 +28,11 @@ public class SeedJudge implements LongFunction<List<Violation>> {
     return ScenarioRun.run(scenario, faults, design);
   }
 
-  /// What is run in place of the drawn scenario.
-  Scenario changed(Scenario drawn) {
-    return drawn;
+  Scenario draw(long seed) {
+    return kind().draw(seed, designs);
+  }
+
+  ScenarioKind kind() {
+    return ScenarioKind.ANY;
   }
 }

@@ -1,9 +1,9 @@
 package org.rumbench.simulation.scenario;
 
-/// As [SeedJudge], with requests of the level STRONG.
+/// As [SeedJudge], for [ScenarioKind#STRONG].
 public final class StrongJudge extends SeedJudge {
   @Override
-  Scenario changed(Scenario drawn) {
-    return drawn.strong();
+  ScenarioKind kind() {
+    return ScenarioKind.STRONG;
   }
 }

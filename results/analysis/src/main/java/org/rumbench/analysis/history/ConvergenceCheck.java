@@ -24,14 +24,17 @@ public final class ConvergenceCheck {
 
   /// Acknowledged writes that fewer owners than their quorum store, themselves or replaced by a higher version. Some
   /// quorum read would miss such a write, whether or not one did. Reports the first of each key.
-  public static List<Violation> durability(History history, Map<String, List<Copy>> copies) {
+  ///
+  /// @param lostCopies copies that may be missing because nothing restores them
+  public static List<Violation> durability(History history, Map<String, List<Copy>> copies, long lostCopies) {
     List<Violation> found = new ArrayList<>();
     for (History.OfKey key : history.keys()) {
       List<Copy> held = copies.get(key.key());
       if (held != null) {
         key.writes().stream()
             .filter(write -> write.isDone()
-                && held.stream().filter(copy -> copy.version() >= write.version()).count() < write.quorum())
+                && held.stream().filter(copy -> copy.version() >= write.version()).count()
+                    < write.quorum() - lostCopies)
             .findFirst()
             .ifPresent(write -> found.add(new Violation("durability", "fewer than " + write.quorum() + " owners of "
                 + key.key() + " store an acknowledged write: " + held, List.of(write))));

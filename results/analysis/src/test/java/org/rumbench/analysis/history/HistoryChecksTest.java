@@ -131,8 +131,8 @@ class HistoryChecksTest {
   void aQuorumOfOwnersStoresAnAcknowledgedWriteOrAHigherVersion() {
     History history = of().put(1, 0, 1, "a").put(1, 2, 3, "b", Fate.UNKNOWN).history();
     Copy one = new Copy(0, KEY, 1, "a");
-    assertThat(ConvergenceCheck.durability(history, Map.of(KEY, List.of(one, new Copy(1, KEY, 2, "b"))))).isEmpty();
-    assertThat(ConvergenceCheck.durability(history, Map.of(KEY, List.of(one, new Copy(1, KEY, 0, ""))))).hasSize(1);
+    assertThat(ConvergenceCheck.durability(history, Map.of(KEY, List.of(one, new Copy(1, KEY, 2, "b"))), 0)).isEmpty();
+    assertThat(ConvergenceCheck.durability(history, Map.of(KEY, List.of(one, new Copy(1, KEY, 0, ""))), 0)).hasSize(1);
   }
 
   /// The builder numbers versions in the order of its calls.

@@ -1,0 +1,151 @@
+package org.rumbench.simulation.scenario;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.rumbench.cluster.RepairConfig;
+import org.rumbench.engine.Durability;
+import org.rumbench.runtime.Entropy;
+import org.rumbench.runtime.RandomStream;
+import org.rumbench.simulation.SimCluster;
+
+/// Draws scenarios whose members change. A change takes milliseconds unless something delays it, so faults are aimed
+/// at the changes rather than spread over the run.
+final class MembershipDraw {
+  private static final int FIRST_CHANGE_MILLIS = 1_500;
+  private static final int MOST_CHANGES = 3;
+  /// Just below the silence after which a node is suspected.
+  private static final int UNNOTICED_MILLIS = 700;
+
+  private final Scenario scenario;
+  private final RandomStream random;
+  private final List<Fault> faults = new ArrayList<>();
+  /// The founders that neither leave nor die.
+  private final List<Integer> staying = new ArrayList<>();
+  private int losses;
+  private int nextId;
+
+  private MembershipDraw(Scenario scenario) {
+    this.scenario = scenario;
+    this.random = Entropy.of(scenario.seed()).child("scenario").stream("changes");
+    IntStream.range(0, scenario.nodes()).forEach(staying::add);
+    this.nextId = scenario.nodes();
+  }
+
+  /// `base` with racks, data centres and changing members.
+  static Scenario scenario(Scenario base) {
+    RandomStream random = Entropy.of(base.seed()).child("scenario").stream("deployment");
+    boolean isStrong = random.nextInt(3) == 0;
+    List<Integer> perCentre = random.nextInt(4) > 0
+        ? List.of()
+        : List.of(Math.min(2 + random.nextInt(2), (base.nodes() + 1) / 2), 1 + random.nextInt(base.nodes() / 2));
+    boolean readsLocally = !perCentre.isEmpty() && !isStrong && random.nextInt(3) > 0;
+    Deployment deployment = new Deployment(true, 1 << random.nextInt(4), 1 + random.nextInt(3), random.nextInt(4) == 0,
+        perCentre, perCentre.isEmpty() ? 0 : 1 << random.nextInt(6), readsLocally);
+    int replicas = base.replicas();
+    int readQuorum = base.readQuorum();
+    int writeQuorum = base.writeQuorum();
+    if (!perCentre.isEmpty()) {
+      replicas = perCentre.getFirst() + perCentre.getLast();
+      writeQuorum = readsLocally ? perCentre.stream().mapToInt(count -> count / 2 + 1).sum() : replicas / 2 + 1;
+      // A local quorum overlaps every each-quorum, so the checks count it as the smallest quorum that does.
+      readQuorum = replicas - writeQuorum + 1;
+    }
+    Scenario.Options options = base.options();
+    RepairConfig repair = options.repair();
+    if (repair != null && random.nextBoolean()) {
+      repair = new RepairConfig(repair.intervalMillis(), 1 << 20, repair.leaves(), RepairConfig.DEFAULT.listingBytes());
+    }
+    Scenario drawn = new Scenario(
+        base.seed(), base.design(), base.nodes(), replicas, readQuorum, writeQuorum, base.readRepair(),
+        base.readsAskAll(), base.coordinator(), base.lanes(), base.durability(), base.timeoutMillis(), false,
+        base.isLossy(), base.slowReplicas(), base.keepsHints(), base.isSloppy(), base.versionMode(), base.isOneTag(),
+        false, base.clocks(), base.load().withInFlight(Math.min(3, base.load().inFlight())),
+        new Scenario.Options(
+            options.queuedRequests(), options.hintAgeMillis(), options.isMiniature(), repair, deployment,
+            options.heartbeats()));
+    return isStrong ? drawn.strong() : drawn;
+  }
+
+  static List<Fault> faults(Scenario scenario) {
+    return new MembershipDraw(scenario).draw();
+  }
+
+  private List<Fault> draw() {
+    long millis = FIRST_CHANGE_MILLIS + (long) random.nextInt(1_000);
+    for (int left = 1 + random.nextInt(MOST_CHANGES); left > 0; left--) {
+      change(millis);
+      for (int count = random.nextInt(3); count > 0; count--) {
+        disturb(millis);
+      }
+      millis += random.nextInt(3) == 0 ? 0 : upTo(4_096);
+    }
+    return faults;
+  }
+
+  /// Stays within the guarantee: fewer than W disks are lost, and a majority of the members always survives.
+  private void change(long millis) {
+    int choice = random.nextInt(3);
+    if (choice == 0 && losses + 1 < scenario.writeQuorum() && staying.size() - 1 > losses + 1) {
+      Fault.Kind kind = oneOf(List.of(Fault.Kind.REPLACE, Fault.Kind.REMOVE, Fault.Kind.LOSE_DISK));
+      add(millis - upTo(1_024), millis, kind, staying.remove(/* index */ random.nextInt(staying.size())));
+      losses++;
+      nextId += kind == Fault.Kind.REMOVE ? 0 : 1;
+    } else if (choice == 1 && staying.size() - 1 > losses) {
+      add(millis, millis + 1, Fault.Kind.LEAVE, staying.remove(/* index */ random.nextInt(staying.size())));
+    } else {
+      add(millis, millis + 1, Fault.Kind.JOIN, oneOf(staying));
+      nextId++;
+    }
+  }
+
+  private void disturb(long millis) {
+    long soon = millis + upTo(512);
+    int victim = random.nextInt(3) == 0 ? nextId - 1 : random.nextInt(nextId);
+    Fault.Kind stop = scenario.durability() == Durability.SYNCED && random.nextBoolean()
+        ? Fault.Kind.POWER_CUT
+        : Fault.Kind.KILL;
+    switch (random.nextInt(10)) {
+      case 0 -> add(soon, soon + upTo(2_048), stop, victim);
+      case 1, 2 -> {
+        // A receiver that stalls keeps its transfer open until the stop.
+        add(millis, soon + 1, Fault.Kind.STALL, nextId - 1);
+        (random.nextInt(4) == 0 ? IntStream.range(0, nextId) : IntStream.of(victim))
+            .forEach(id -> add(soon, soon + upTo(2_048), stop, id));
+      }
+      case 3 -> {
+        add(millis, soon + upTo(256), Fault.Kind.STALL, victim);
+        add(soon, soon + 1, Fault.Kind.ABORT, oneOf(staying));
+      }
+      // Writes of the old epoch are parked when the change begins.
+      case 4 -> IntStream.range(0, scenario.nodes())
+          .forEach(id -> add(millis - 200, soon + 300, Fault.Kind.STALL, id));
+      // An old owner has missed writes when it is copied.
+      case 5 -> add(millis - 1_000, millis, stop, oneOf(staying));
+      // A coordinator hears nothing of the change and goes on with the old view.
+      case 6 -> {
+        int stale = oneOf(staying);
+        IntStream.range(0, nextId).filter(id -> id != stale)
+            .forEach(id -> add(millis, millis + UNNOTICED_MILLIS, Fault.Kind.CLOG, id, stale));
+      }
+      default -> {
+        Fault.Kind kind = random.nextInt(3) == 0 ? Fault.Kind.PARTITION : oneOf(FaultDraw.MIXED);
+        long beginMillis = random.nextBoolean() ? soon : millis - upTo(1_024);
+        faults.addAll(FaultDraw.fault(random, scenario, kind, beginMillis, soon + 16 * upTo(512)));
+      }
+    }
+  }
+
+  /// At least 1, with each order of magnitude about equally likely; `limit` is a power of two.
+  private long upTo(int limit) {
+    return 1L + random.nextInt(limit >> random.nextInt(Integer.numberOfTrailingZeros(limit) - 1));
+  }
+
+  private <T> T oneOf(List<T> choices) {
+    return choices.get(random.nextInt(choices.size()));
+  }
+
+  private void add(long beginMillis, long endMillis, Fault.Kind kind, int... ids) {
+    faults.add(new Fault(beginMillis, endMillis, kind, IntStream.of(ids).mapToObj(SimCluster::owner).toList(), 0));
+  }
+}

@@ -1,0 +1,121 @@
+package org.rumbench.simulation.scenario;
+
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Supplier;
+import java.util.stream.IntStream;
+import org.rumbench.cluster.node.MembershipChange;
+import org.rumbench.cluster.node.Node;
+import org.rumbench.cluster.node.NodeState;
+import org.rumbench.cluster.topology.ChangeRequest;
+import org.rumbench.cluster.topology.Layout;
+import org.rumbench.runtime.Completion;
+import org.rumbench.runtime.RandomStream;
+import org.rumbench.simulation.SimCluster;
+
+/// Requests the membership changes of a scenario, and insists until every dead node is replaced or removed.
+final class Operator {
+  private static final long RETRY_NANOS = 1_000_000_000;
+
+  private final ScenarioNodes nodes;
+  private final SimCluster cluster;
+  private final Coverage coverage;
+  private final RandomStream random;
+  /// The nodes that have lost their data, and when each ceased to be a member.
+  private final Map<Integer, Long> retiredNanos = new HashMap<>();
+  private final Set<Integer> dead = new HashSet<>();
+
+  Operator(ScenarioNodes nodes, Coverage coverage) {
+    this.nodes = nodes;
+    this.cluster = nodes.cluster();
+    this.coverage = coverage;
+    this.random = cluster.runtime().entropy().stream("operator");
+  }
+
+  /// Whether a node is never to be started again.
+  boolean isDead(int id) {
+    return dead.contains(id);
+  }
+
+  /// The beginning or the end of a membership fault.
+  void onFault(Fault.Kind kind, int id, boolean isBeginning) {
+    switch (kind) {
+      case JOIN -> request(() -> nodes.join(id, Layout.NOBODY), () -> {});
+      case LEAVE -> request(() -> cluster.change(anyMember(), ChangeRequest.leave(id)), () -> {});
+      case ABORT -> {
+        if (cluster.node(id) != null) {
+          request(() -> cluster.change(id, ChangeRequest.abort()), () -> {});
+        }
+      }
+      default -> {
+        if (cluster.node(id) != null) {
+          nodes.stop(id, kind == Fault.Kind.REPLACE);
+        }
+        if (kind == Fault.Kind.LOSE_DISK && isBeginning) {
+          cluster.loseDisk(id);
+          cluster.powerOn(id);
+        } else {
+          dead.add(id);
+        }
+        if (!isBeginning) {
+          retire(id, kind == Fault.Kind.REMOVE);
+        }
+      }
+    }
+  }
+
+  private void retire(int id, boolean isRemoving) {
+    if (cluster.view().contains(id)) {
+      request(() -> isRemoving ? cluster.change(anyMember(), ChangeRequest.remove(id)) : nodes.join(id, id),
+          () -> cluster.runtime().schedule(
+              cluster.view().contains(id) ? RETRY_NANOS : 0, "retire", () -> retire(id, false)));
+    } else {
+      retiredNanos.put(id, cluster.runtime().nanos());
+    }
+  }
+
+  private int anyMember() {
+    List<Node> serving = nodes.running().stream().filter(node -> node.state() == NodeState.SERVING).toList();
+    if (serving.isEmpty()) {
+      throw new IllegalArgumentException("no member is serving");
+    }
+    return serving.get(random.nextInt(serving.size())).id();
+  }
+
+  private void request(Supplier<MembershipChange> change, Runnable then) {
+    coverage.add(Coverage.Event.CONCURRENT_CHANGES, cluster.isChanging() ? 1 : 0);
+    Completion done;
+    try {
+      done = change.get().done();
+    } catch (IllegalArgumentException refused) {
+      done = new Completion();
+      done.fail(refused);
+    }
+    done.onDone(failure -> {
+      coverage.add(Coverage.Event.FAILED_CHANGES, failure == null ? 0 : 1);
+      then.run();
+    });
+  }
+
+  /// Whether no change is in progress or owed, and no node runs that is not a member.
+  boolean isSettled() {
+    return !cluster.isChanging() && dead.stream().noneMatch(cluster.view()::contains)
+        && IntStream.range(0, cluster.idBound()).filter(id -> !cluster.view().contains(id)).mapToObj(cluster::node)
+            .allMatch(node -> node == null || node.state() == NodeState.FAILED);
+  }
+
+  /// What impaired the cluster, of faults that began at `startNanos`: a request does not, and a loss lasts until its
+  /// node is no member.
+  FaultSchedule impairments(FaultSchedule faults, long startNanos) {
+    return new FaultSchedule(faults.faults().stream().filter(fault -> !fault.kind().isRequest()).map(fault -> {
+      if (!fault.kind().isLoss()) {
+        return fault;
+      }
+      long endNanos = retiredNanos.getOrDefault(FaultPlayer.idOf(fault.targets().getFirst()), cluster.runtime().nanos());
+      return new Fault(fault.beginMillis(), (endNanos - startNanos) / 1_000_000, fault.kind(), fault.targets(), 0);
+    }).toList());
+  }
+}
