@@ -19,9 +19,10 @@ import org.rumbench.cluster.topology.LayoutCodec;
 /// @param liveNodes the nodes that it reaches, itself included
 /// @param diskBytes the size of its files
 /// @param hintBytes the hints that it has not delivered
+/// @param progress  what the membership change in progress waits for; empty if there is none
 public record NodeReport(
     int nodeId, boolean isServing, Layout layout, ClusterConfig config, SortedMap<String, String> settings,
-    int liveNodes, long diskBytes, long hintBytes) {
+    int liveNodes, long diskBytes, long hintBytes, String progress) {
   /// Its bytes on the wire.
   public byte[] encode() {
     return LayoutCodec.bytesOf(out -> {
@@ -44,6 +45,7 @@ public record NodeReport(
       out.writeInt(liveNodes);
       out.writeLong(diskBytes);
       out.writeLong(hintBytes);
+      out.writeUTF(progress);
     });
   }
 
@@ -66,7 +68,8 @@ public record NodeReport(
       for (int left = in.readUnsignedShort(); left > 0; left--) {
         settings.put(in.readUTF(), in.readUTF());
       }
-      return new NodeReport(nodeId, isServing, layout, config, settings, in.readInt(), in.readLong(), in.readLong());
+      return new NodeReport(
+          nodeId, isServing, layout, config, settings, in.readInt(), in.readLong(), in.readLong(), in.readUTF());
     });
   }
 }

@@ -91,6 +91,8 @@ final class ClusterAdmin {
       rows.add(row);
     }
     TextTable.render(rows, 4).lines().forEach(out::println);
+    reports.values().stream().map(NodeReport::progress).filter(line -> !line.isEmpty()).distinct().sorted()
+        .forEach(out::println);
   }
 
   private String state(Member member) {

@@ -61,7 +61,7 @@ final class NodeControl implements ControlPort.Service, Surroundings {
     NodeMetrics metrics = node.metrics();
     return new NodeReport(node.id(), node.state() == NodeState.SERVING, layout, config, settings.texts(),
         (int) layout.activeIds().stream().filter(node::isLive).count(),
-        metrics.ledger().space().live().allocatedBytes(), metrics.hints().waitingBytes());
+        metrics.ledger().space().live().allocatedBytes(), metrics.hints().waitingBytes(), node.changeProgress());
   }
 
   private static ControlFrame summary(RepairReport report) {

@@ -26,7 +26,7 @@ public record NodeSettings(SortedMap<String, String> texts) {
   /// Equal on all nodes, and fixed for the life of the cluster.
   private static final List<String> OF_CLUSTER = List.of(FOUNDERS, REPLICAS, "cluster.virtualNodes", "cluster.quorum",
       "cluster.maxRecordBytes", "version.mode", "topology.datacenters", "topology.racks", "topology.weights",
-      "topology.replicas");
+      "topology.replicas", "cluster.heartbeats");
   /// Fixed for the life of a directory.
   private static final List<String> OF_DIRECTORY = List.of(ENGINE, "storage");
   private static final Pattern ACCEPTED = Pattern.compile(

@@ -16,7 +16,7 @@ import org.rumbench.cluster.membership.ClusterView;
 import org.rumbench.cluster.membership.Member;
 import org.rumbench.cluster.membership.NodeAddress;
 import org.rumbench.cluster.net.system.TcpLoop;
-import org.rumbench.cluster.node.system.Waiting;
+import org.rumbench.cluster.net.system.Waiting;
 import org.rumbench.cluster.topology.Layout;
 import org.rumbench.harness.plan.Configuration;
 import org.rumbench.harness.plan.NodeDirectories;

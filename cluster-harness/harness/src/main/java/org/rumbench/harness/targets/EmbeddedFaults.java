@@ -5,9 +5,6 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.ScheduledFuture;
-import java.util.concurrent.ScheduledThreadPoolExecutor;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.rumbench.cluster.detector.Health;
@@ -77,10 +74,8 @@ final class EmbeddedFaults implements FaultTarget, Surroundings, AutoCloseable {
   private final CuttableLinks links = new CuttableLinks();
   private final boolean hasPowerCuts;
   private final RandomStream powerCuts;
-  private final ScheduledThreadPoolExecutor thread =
-      new ScheduledThreadPoolExecutor(1, Thread.ofPlatform().daemon().name("faults").factory());
+  private final FaultTimer timer = new FaultTimer();
   private @Nullable EmbeddedCluster cluster;
-  private volatile @Nullable RuntimeException failure;
 
   /// For a cluster with this many nodes. With `hasPowerCuts`, what each disk has not synced is tracked.
   EmbeddedFaults(int nodes, boolean hasPowerCuts, Entropy entropy) {
@@ -163,13 +158,7 @@ final class EmbeddedFaults implements FaultTarget, Surroundings, AutoCloseable {
 
   @Override
   public void schedule(long delayNanos, String what, Runnable task) {
-    ScheduledFuture<?> _ = thread.schedule(() -> {
-      try {
-        task.run();
-      } catch (RuntimeException e) {
-        failure = new IllegalStateException("fault '" + what + "' could not be injected: " + e, e);
-      }
-    }, delayNanos, TimeUnit.NANOSECONDS);
+    timer.schedule(delayNanos, what, task);
   }
 
   @Override
@@ -181,7 +170,7 @@ final class EmbeddedFaults implements FaultTarget, Surroundings, AutoCloseable {
   public void start(int node) {
     CompletableFuture<Void> _ = cluster().begin(node).whenComplete((done, cause) -> {
       if (cause != null && isOn(node)) { // Otherwise it was killed while starting.
-        failure = new IllegalStateException(SimCluster.owner(node) + " cannot be restarted: " + cause, cause);
+        timer.fail(new IllegalStateException(SimCluster.owner(node) + " cannot be restarted: " + cause, cause));
       }
     });
   }
@@ -209,10 +198,7 @@ final class EmbeddedFaults implements FaultTarget, Surroundings, AutoCloseable {
 
   @Override
   public boolean isBack(int node) {
-    RuntimeException cause = failure;
-    if (cause != null) {
-      throw cause;
-    }
+    timer.throwIfFailed();
     return isOn(node) && cluster().allMatch(each -> each.id() == node
         ? each.state() == NodeState.SERVING
         : each.isLive(node) && each.health(node) == Health.UP);
@@ -232,11 +218,11 @@ final class EmbeddedFaults implements FaultTarget, Surroundings, AutoCloseable {
     // The loop first: one that already waits for its disk could not be paused.
     cluster().standStill(node, end);
     place.disk.hold(true);
-    ScheduledFuture<?> _ = thread.schedule(() -> {
+    schedule(nanos, "resume", () -> {
       if (!end.isDone()) {
         place.goOn();
       }
-    }, nanos, TimeUnit.NANOSECONDS);
+    });
   }
 
   @Override
@@ -273,6 +259,6 @@ final class EmbeddedFaults implements FaultTarget, Surroundings, AutoCloseable {
   @Override
   public void close() {
     places.forEach(place -> place.disk.hold(false));
-    thread.shutdownNow();
+    timer.close();
   }
 }

@@ -28,7 +28,7 @@ import org.rumbench.cluster.client.system.RemoteCluster;
 import org.rumbench.cluster.membership.NodeAddress;
 import org.rumbench.cluster.message.MessageType;
 import org.rumbench.cluster.net.Connection;
-import org.rumbench.cluster.node.system.Waiting;
+import org.rumbench.cluster.net.system.Waiting;
 import org.rumbench.cluster.version.HybridTime;
 import org.rumbench.runtime.RandomStream;
 import org.rumbench.runtime.Seeds;
@@ -195,6 +195,14 @@ class NodeCommandTest {
     assertThat(replacement.expect(0)).contains("has left the cluster");
     assertThat(client("get k --level all").expect(0)).isEqualTo("v");
     assertThat(nodes.thread("node ~/new").expect(2)).doesNotContain("is serving");
+
+    TestNodes.Started lost = nodes.thread("node ~/n5" + join + "0").awaitServing();
+    client("status --wait 60").expect(0);
+    client("remove 5").expectOneLine(2, "is running");
+    lost.stop();
+    assertThat(client("remove 5").expect(0)).endsWith("nodes [0, 1, 4]");
+    client("abort").expectOneLine(1, "no membership change");
+    assertThat(client("get k --level all").expect(0)).isEqualTo("v");
   }
 
   @Test

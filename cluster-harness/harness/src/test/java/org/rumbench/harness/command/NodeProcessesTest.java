@@ -27,7 +27,7 @@ import org.rumbench.analysis.history.SourceCheck;
 import org.rumbench.cluster.ConsistencyLevel;
 import org.rumbench.cluster.client.system.ClusterException;
 import org.rumbench.cluster.client.system.RemoteCluster;
-import org.rumbench.cluster.node.system.Waiting;
+import org.rumbench.cluster.net.system.Waiting;
 import org.rumbench.runtime.RandomStream;
 import org.rumbench.runtime.Seeds;
 

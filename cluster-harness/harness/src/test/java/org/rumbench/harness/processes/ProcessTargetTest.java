@@ -19,7 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.rumbench.cluster.membership.NodeAddress;
-import org.rumbench.cluster.node.system.Waiting;
+import org.rumbench.cluster.net.system.Waiting;
 import org.rumbench.harness.UserException;
 import org.rumbench.harness.machine.Home;
 import org.rumbench.harness.plan.Engines;

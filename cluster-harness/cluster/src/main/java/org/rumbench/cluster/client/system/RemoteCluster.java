@@ -22,7 +22,7 @@ import org.rumbench.cluster.message.PageReader;
 import org.rumbench.cluster.net.system.MutualTls;
 import org.rumbench.cluster.net.system.TcpLoop;
 import org.rumbench.cluster.net.system.TcpOptions;
-import org.rumbench.cluster.node.system.Waiting;
+import org.rumbench.cluster.net.system.Waiting;
 import org.rumbench.cluster.topology.Layout;
 import org.rumbench.cluster.version.HybridTime;
 import org.rumbench.runtime.Entropy;

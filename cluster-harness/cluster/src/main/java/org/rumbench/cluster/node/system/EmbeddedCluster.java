@@ -21,6 +21,7 @@ import org.rumbench.cluster.membership.Member;
 import org.rumbench.cluster.membership.NodeAddress;
 import org.rumbench.cluster.net.Network;
 import org.rumbench.cluster.net.system.TcpLoop;
+import org.rumbench.cluster.net.system.Waiting;
 import org.rumbench.cluster.node.ChangeTracker;
 import org.rumbench.cluster.node.MembershipChange;
 import org.rumbench.cluster.node.Node;

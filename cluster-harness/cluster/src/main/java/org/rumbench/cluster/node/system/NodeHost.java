@@ -8,6 +8,7 @@ import org.rumbench.cluster.ClusterConfig;
 import org.rumbench.cluster.membership.ClusterView;
 import org.rumbench.cluster.net.Network;
 import org.rumbench.cluster.net.system.TcpLoop;
+import org.rumbench.cluster.net.system.Waiting;
 import org.rumbench.cluster.node.Node;
 import org.rumbench.cluster.node.NodeMetrics;
 import org.rumbench.cluster.replica.Lanes;

@@ -1,4 +1,4 @@
-package org.rumbench.cluster.node.system;
+package org.rumbench.cluster.net.system;
 
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
