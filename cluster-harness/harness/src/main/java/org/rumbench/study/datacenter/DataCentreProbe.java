@@ -1,5 +1,6 @@
 package org.rumbench.study.datacenter;
 
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -11,13 +12,17 @@ import java.util.stream.IntStream;
 import org.HdrHistogram.Histogram;
 import org.rumbench.engine.KeyPredicate;
 import org.rumbench.harness.plan.TopologySettings;
+import org.rumbench.harness.targets.NodeSample;
 import org.rumbench.harness.targets.Replicas;
 import org.rumbench.harness.targets.WriteReceipt;
+import org.rumbench.result.Cell;
 import org.rumbench.result.MetricSpec;
+import org.rumbench.result.TimelineRow;
 import org.rumbench.simulation.SimCluster;
 import org.rumbench.simulation.scenario.FaultTarget;
 import org.rumbench.study.Probe;
 import org.rumbench.study.StudyContext;
+import org.rumbench.study.outage.OutageProbe;
 import org.rumbench.workload.Operation;
 import org.rumbench.workload.OperationObserver;
 import org.rumbench.workload.OperationOutcome;
@@ -30,7 +35,9 @@ final class DataCentreProbe implements Probe, OperationObserver {
 
   private final StudyContext context;
   private final FaultTarget faults;
+  private final OutageProbe outage;
   private final String phase;
+  private final String lost;
   private final List<String> lostNodes = new ArrayList<>();
   private final List<Integer> survivors = new ArrayList<>();
   private final AcknowledgedWrites writes = new AcknowledgedWrites();
@@ -51,7 +58,8 @@ final class DataCentreProbe implements Probe, OperationObserver {
     this.context = context;
     this.faults = context.target().faults();
     this.phase = context.cell().phases().getLast().name();
-    String lost = TopologySettings.dataCentre(context.settings().longOf(DataCentreStudy.WHICH));
+    this.outage = new OutageProbe(context);
+    this.lost = TopologySettings.dataCentre(context.settings().longOf(DataCentreStudy.WHICH));
     for (int id = 0; id < context.settings().intOf("cluster.nodes"); id++) {
       if (TopologySettings.siteOf(context.settings(), id).dataCentre().equals(lost)) {
         lostNodes.add(SimCluster.owner(id));
@@ -70,6 +78,7 @@ final class DataCentreProbe implements Probe, OperationObserver {
   public void beforePhase(String name) {
     if (name.equals(phase)) {
       context.driver().observe(this);
+      outage.beforePhase(name);
     }
   }
 
@@ -130,11 +139,12 @@ final class DataCentreProbe implements Probe, OperationObserver {
   }
 
   @Override
-  public void afterPhase(PhaseResult result) {
+  public void afterPhase(PhaseResult result) throws IOException {
     if (!result.phase().name().equals(phase) || context.isStopped().getAsBoolean()) {
       return;
     }
     context.time().runUntil(() -> lossNanos != NEVER);
+    outage.recordCut(result, "loss of " + lost, lost, partitionNanos);
     Replicas replicas = context.target().replicas();
     survivors.forEach(id -> replicas.source().visit(id, KeyPredicate.ALL, writes::addSurvivor));
     put(DataCentreStudy.ACKNOWLEDGED, writes.size());
@@ -191,5 +201,15 @@ final class DataCentreProbe implements Probe, OperationObserver {
   @Override
   public Map<String, Double> observations() {
     return observations;
+  }
+
+  @Override
+  public void afterSettle(List<NodeSample> nodes) {
+    outage.afterSettle(nodes);
+  }
+
+  @Override
+  public Cell amend(Cell cell, List<TimelineRow> timeline) {
+    return outage.amend(cell, timeline);
   }
 }

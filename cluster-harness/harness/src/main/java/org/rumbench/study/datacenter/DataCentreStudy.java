@@ -18,6 +18,7 @@ import org.rumbench.harness.plan.Setting;
 import org.rumbench.harness.plan.TopologySettings;
 import org.rumbench.result.Cell;
 import org.rumbench.result.Direction;
+import org.rumbench.result.MarkKind;
 import org.rumbench.result.MetricKind;
 import org.rumbench.result.MetricSpec;
 import org.rumbench.result.MetricValue;
@@ -32,7 +33,8 @@ public final class DataCentreStudy implements Study {
   private static final String NOTE = "The data centre falls silent, and messages in transit to or from it are lost. "
       + "The client survives in dc-1. Availability counts operations due after the loss, however late they succeed. "
       + "Latency after the loss starts with the first success. A write is lost if no surviving replica has it or a "
-      + "newer version at the end. Link latency is modelled on both targets.";
+      + "newer version at the end. Only then is the data centre reconnected, so that the replicas can converge. "
+      + "Link latency is modelled on both targets.";
 
   static final String AT = NAME + ".lossAtSeconds";
   static final String WHICH = NAME + ".lost";
@@ -99,7 +101,8 @@ public final class DataCentreStudy implements Study {
         AT + " must fall within phase " + phase + "; set it below " + phase + ".seconds, without an operation limit");
     require(!phases.getLast().isClosed(settings), AT + " needs an open loop to measure availability; set " + phase
         + ".arrival=poisson and " + phase + ".rate");
-    require(!PlannedFaults.isDeclared(settings), AT + " cannot be combined with faults; remove one");
+    require(!PlannedFaults.isDeclared(settings) && !PlannedChanges.mayChange(settings),
+        AT + " cannot be combined with faults or membership changes; remove one");
     require(!PlannedChanges.mayChange(settings), AT + " cannot be combined with membership changes; remove one");
   }
 
@@ -124,15 +127,22 @@ public final class DataCentreStudy implements Study {
 
   @Override
   public StudyView present(StoredRun run, List<CellSummary> summaries) {
-    String finding = summaries.stream().map(DataCentreStudy::finding).collect(Collectors.joining(" "))
+    boolean isOneDesign = summaries.stream().map(CellSummary::design).distinct().count() == 1;
+    String finding = summaries.stream()
+        .map(each -> (isOneDesign && !each.sweep().isEmpty() ? each.pointName() : each.name()) + ": " + finding(each))
+        .collect(Collectors.joining(" "))
         + (summaries.stream().anyMatch(each -> each.shown().isSimulated()) ? " These times are modelled." : "");
     return new StudyView(NAME, "Loss of a data centre", finding, true,
         List.of(StudyView.MetricTable.of("Before and after the loss", summaries, metrics()), new StudyView.Note(NOTE)));
   }
 
   private static String finding(CellSummary summary) {
-    return summary.name() + ": median write " + text(summary, latency("write", 50, "before")) + " ms before, "
-        + text(summary, AVAILABILITY) + " % available after, " + text(summary, LOST) + " acknowledged writes lost.";
+    if (summary.measured().isEmpty()) {
+      return "not measured.";
+    }
+    return "median write " + text(summary, latency("write", 50, "before")) + " ms, then "
+        + text(summary, AVAILABILITY) + " % available and " + text(summary, LOST) + " acknowledged writes lost"
+        + (summary.marks().contains(MarkKind.DISTURBED) ? " (disturbed)." : ".");
   }
 
   private static String text(CellSummary summary, MetricSpec metric) {

@@ -6,6 +6,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.rumbench.harness.plan.PlannedFault;
 import org.rumbench.harness.targets.CellTime;
+import org.rumbench.simulation.SimCluster;
 import org.rumbench.simulation.scenario.Fault;
 import org.rumbench.simulation.scenario.FaultPlayer;
 import org.rumbench.simulation.scenario.FaultSchedule;
@@ -21,13 +22,21 @@ final class FaultRun {
   /// One fault and its moments on the cell's clock; 0 where one has not come.
   static final class Course {
     final PlannedFault fault;
+    final String text;
+    final String subject;
     long beganNanos;
     long mendedNanos;
     long backNanos;
     long caughtUpNanos;
 
     Course(PlannedFault fault) {
+      this(fault, fault.withoutPhase().toString(), SimCluster.owner(fault.node()));
+    }
+
+    Course(PlannedFault fault, String text, String subject) {
       this.fault = fault;
+      this.text = text;
+      this.subject = subject;
     }
   }
 

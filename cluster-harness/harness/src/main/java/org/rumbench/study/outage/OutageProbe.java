@@ -40,6 +40,22 @@ public final class OutageProbe implements Probe {
     this.records = new OutageRecords(context.output(), context.cellId(), context.startNanos());
   }
 
+  /// A probe that injects nothing, for a study that cuts links itself and calls [#recordCut].
+  public OutageProbe(StudyContext context) {
+    this(context, new PlannedFaults(List.of()));
+  }
+
+  /// Records that `subject` was disconnected from `beganNanos` to the end of the phase that has just ended.
+  public void recordCut(PhaseResult result, String text, String subject, long beganNanos) throws IOException {
+    long endNanos = Math.max(beganNanos, result.totals().endNanos());
+    PlannedFault timing = new PlannedFault(PlannedFault.Kind.CUT, 0, (beganNanos - result.totals().startNanos()) / 1e9,
+        (endNanos - beganNanos) / 1e9, null, 0, PlannedFault.Way.BOTH, 0);
+    FaultRun.Course course = new FaultRun.Course(timing, text, subject);
+    course.beganNanos = beganNanos;
+    course.mendedNanos = endNanos;
+    records.add(result, List.of(course), phaseStartMillis);
+  }
+
   /// The cell's faults.
   public List<PlannedFault> faults() {
     return faults.faults();

@@ -17,7 +17,6 @@ import org.rumbench.result.Outage;
 import org.rumbench.result.OutageStage;
 import org.rumbench.result.StageKind;
 import org.rumbench.result.TimelineRow;
-import org.rumbench.simulation.SimCluster;
 import org.rumbench.workload.OperationType;
 import org.rumbench.workload.PhaseResult;
 
@@ -67,7 +66,7 @@ final class OutageRecords {
     long late = result.failedWithin(course.beganNanos - phaseNanos + SECOND_NANOS,
         course.backNanos == 0 ? Long.MAX_VALUE : course.backNanos - phaseNanos);
     return new Outage(
-        course.fault.withoutPhase().toString(), result.phase().name(), SimCluster.owner(course.fault.node()),
+        course.text, result.phase().name(), course.subject,
         (course.beganNanos - startNanos) / SECOND, (course.mendedNanos - startNanos) / SECOND,
         span(course.mendedNanos, course.backNanos), span(course.backNanos, course.caughtUpNanos), late, stages);
   }

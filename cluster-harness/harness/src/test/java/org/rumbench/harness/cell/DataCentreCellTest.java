@@ -19,7 +19,9 @@ import org.rumbench.harness.plan.Engines;
 import org.rumbench.harness.plan.ExperimentFile;
 import org.rumbench.harness.plan.ExperimentPlan;
 import org.rumbench.harness.plan.PlannedCell;
+import org.rumbench.result.Agreement;
 import org.rumbench.result.Cell;
+import org.rumbench.result.Mark;
 import org.rumbench.result.MarkKind;
 
 /// Runs the points of the experiment `datacenter-loss`, shortened.
@@ -32,6 +34,7 @@ class DataCentreCellTest {
   private Path directory;
 
   /// 200 writes a second are exposed for 40 ms, or for 1,040 ms if the link fails first.
+  @Tag("deep")
   @ParameterizedTest
   @CsvSource({"local, 100, 1, 20, 0", "local-cut, 100, 160, 260, 0", "each, 0, 0, 0, 80", "quorum, 0, 0, 0, 80",
       "quorum-3dc, 100, 0, 0, 80"})
@@ -56,7 +59,8 @@ class DataCentreCellTest {
   @Test
   @Tag("deep")
   void anEmbeddedClientFailsOverAcrossTheDelayedLink() throws IOException {
-    Map<String, Double> seen = observations("local-cut", Map.of("target", "embedded", "run.seconds", "7"));
+    Map<String, Double> seen = observations("local-cut", Map.of("target", "embedded", "run.seconds", "8",
+        "run.rate", "100", "datacenter.lossAtSeconds", "3", "datacenter.partitionSeconds", "3"));
     assertThat(seen.get("datacenter.lost-writes")).isPositive();
     assertThat(seen.get("datacenter.write-p50-after")).isGreaterThanOrEqualTo(80);
   }
@@ -86,7 +90,8 @@ class DataCentreCellTest {
         planned.design(), planned.sweep(), planned.repeat(), planned.role(), planned.configuration().texts(),
         planned.phases(), Files.createTempDirectory(directory, "output").toString(), directory.toString());
     Cell cell = new CellRun(request, _ -> {}).run().cell();
-    assertThat(cell.hasMark(MarkKind.FAILED)).as("%s", cell.marks()).isFalse();
+    assertThat(cell.marks()).extracting(Mark::kind).doesNotContain(MarkKind.FAILED, MarkKind.MISSED_WRITES);
+    assertThat(Objects.requireNonNull(cell.faults()).agreement()).returns(0L, Agreement::differingKeys);
     return Objects.requireNonNull(cell.studyResults().get("datacenter")).observations();
   }
 }
