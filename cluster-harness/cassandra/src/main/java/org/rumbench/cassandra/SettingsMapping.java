@@ -48,7 +48,8 @@ final class SettingsMapping {
       if (reason != null) {
         throw refused(key, text, reason);
       }
-      if (key.startsWith("engine.") || !OURS_ONLY.getOrDefault(key, text).equals(text)) {
+      if (key.startsWith("engine.") || (key.startsWith("cluster.repair") && !text.equals("0"))
+          || !OURS_ONLY.getOrDefault(key, text).equals(text)) {
         throw refused(key, text, OURS);
       }
       if (CassandraSettings.isRunning(settings) && OF_NODES.contains(key)) {

@@ -79,7 +79,7 @@ public final class Driver {
   }
 
   /// Makes the coming phases issue only gets, with the workload's key distribution, or restores the workload's mix. On
-  /// the loop, between two phases.
+  /// the loop, between two phases or from [OperationObserver#onStarted].
   public void setReadOnly(boolean isReadOnly) {
     stream.setReadOnly(isReadOnly, ahead != null);
     if (ahead != null) {

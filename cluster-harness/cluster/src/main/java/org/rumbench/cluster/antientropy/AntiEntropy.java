@@ -7,7 +7,6 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
-import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -21,6 +20,8 @@ import org.rumbench.cluster.message.RepairMessage.RoundId;
 import org.rumbench.cluster.replica.PassThrottle;
 import org.rumbench.cluster.replica.Replica;
 import org.rumbench.cluster.ring.Ring;
+import org.rumbench.cluster.topology.Layout;
+import org.rumbench.cluster.topology.Topology;
 import org.rumbench.runtime.Clock;
 import org.rumbench.runtime.Environment;
 import org.rumbench.storage.ByteLedger;
@@ -35,7 +36,7 @@ public final class AntiEntropy {
   private final int localId;
   private final ClusterConfig config;
   private final Clock clock;
-  private final Supplier<Ring> ring;
+  private final Topology topology;
   private final RepairPeers peers;
   private final Calls calls;
   private final Session.Context context;
@@ -49,14 +50,14 @@ public final class AntiEntropy {
   private int lastRound;
   private long idleSinceNanos;
 
-  /// The anti-entropy of a node whose storage counts into `ledger`; `ring` gives the present owners.
+  /// The anti-entropy of a node whose storage counts into `ledger`.
   public AntiEntropy(
       int localId, ClusterConfig config, Environment environment, Replica replica, ByteLedger ledger,
-      Supplier<Ring> ring, RepairPeers peers) {
+      Topology topology, RepairPeers peers) {
     this.localId = localId;
     this.config = config;
     this.clock = environment.clock();
-    this.ring = ring;
+    this.topology = topology;
     this.peers = peers;
     this.calls = new Calls(localId, peers, environment.scheduler(), this::serve);
     this.context = new Session.Context(
@@ -80,7 +81,7 @@ public final class AntiEntropy {
     }
     isRepairing = true;
     int waiting = requested.size();
-    lead(false, Round.betweenOwners(ring.get()), report -> {
+    lead(false, Round.betweenOwners(topology.ring()), report -> {
       List<Consumer<RepairReport>> served = List.copyOf(requested.subList(0, waiting));
       requested.subList(0, waiting).clear();
       isRepairing = false;
@@ -108,9 +109,10 @@ public final class AntiEntropy {
 
   private Round lead(boolean isTransfer, Map<Integer, Map<Integer, BitSet>> plan, Consumer<RepairReport> done) {
     long startNanos = clock.nanos();
-    Round round = new Round(new RoundId(localId, isTransfer, ++lastRound), calls, plan, ended -> {
-      if (!isTransfer && !plan.equals(Round.betweenOwners(ring.get()))) {
-        ended.addFailure("the owners changed during the round");
+    Layout layout = topology.layout();
+    Round round = new Round(new RoundId(localId, isTransfer, ++lastRound), layout.epoch(), calls, plan, ended -> {
+      if (!isTransfer && (layout.isChanging() || layout.epoch() != topology.epoch())) {
+        ended.addFailure(Round.CHANGING);
       }
       RepairReport report = ended.report(clock.nanos() - startNanos);
       if (report.isComplete()) {
@@ -120,7 +122,7 @@ public final class AntiEntropy {
       }
       done.accept(report);
     });
-    round.start(ring.get().partitionCount(), MerkleForest.leavesPerTree(ring.get(), config.repair().leaves()));
+    round.start(layout.ring().partitionCount(), MerkleForest.leavesPerTree(layout.ring(), config.repair().leaves()));
     return round;
   }
 
@@ -150,7 +152,7 @@ public final class AntiEntropy {
   }
 
   private void openSession(Request build) {
-    Ring present = ring.get();
+    Ring present = topology.ring();
     long[] shape = build.message.values;
     boolean isValid = shape.length == 2 && shape[0] == present.partitionCount() && shape[1] > 0
         && Long.bitCount(shape[1]) == 1 && shape[1] <= MerkleForest.leavesPerTree(present, RepairConfig.MAX_LEAVES)
@@ -161,7 +163,7 @@ public final class AntiEntropy {
     }
     BitSet partitions = Session.setOf(build.message.indexes);
     MerkleForest forest = new MerkleForest(present, config.versionMode(), partitions, (int) shape[1]);
-    sessions.add(new Session(context, forest, build));
+    sessions.add(new Session(context, forest, build, topology.epoch()));
     sessions.getLast().build();
   }
 
@@ -206,7 +208,7 @@ public final class AntiEntropy {
   }
 
   private boolean isLowestLiveOwner() {
-    Ring present = ring.get();
+    Ring present = topology.ring();
     return IntStream.range(0, present.partitionCount()).flatMap(each -> IntStream.of(present.preferences(each)))
         .filter(nodeId -> nodeId == localId || peers.isLive(nodeId)).min().orElse(-1) == localId;
   }

@@ -23,6 +23,13 @@ public record RepairMetrics(
     return treeBytesSent + listingBytesSent + recordBytesSent;
   }
 
+  /// The sum of both.
+  public RepairMetrics plus(RepairMetrics other) {
+    return new RepairMetrics(completeRounds + other.completeRounds, incompleteRounds + other.incompleteRounds,
+        passes + other.passes, treeBytesSent + other.treeBytesSent, listingBytesSent + other.listingBytesSent,
+        recordBytesSent + other.recordBytesSent, bytesReceived + other.bytesReceived, recordsSent + other.recordsSent);
+  }
+
   static final class Counters {
     long completeRounds;
     long incompleteRounds;

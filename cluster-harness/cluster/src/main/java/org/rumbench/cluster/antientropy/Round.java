@@ -18,7 +18,11 @@ import org.rumbench.cluster.ring.Ring;
 /// The leader's side of a repair or a transfer: all nodes build their trees concurrently, then one receiver at a time
 /// pulls from one source at a time, and fsyncs. A step that fails is reported, and the others still run.
 final class Round {
+  /// Future owners take no part in a repair.
+  static final String CHANGING = "the membership is changing";
+
   private final RoundId id;
+  private final int epoch;
   private final Calls calls;
   /// The partitions to pull, by receiver and source.
   private final Map<Integer, Map<Integer, BitSet>> plan;
@@ -31,8 +35,9 @@ final class Round {
   private int building;
   private boolean isOver;
 
-  Round(RoundId id, Calls calls, Map<Integer, Map<Integer, BitSet>> plan, Consumer<Round> done) {
+  Round(RoundId id, int epoch, Calls calls, Map<Integer, Map<Integer, BitSet>> plan, Consumer<Round> done) {
     this.id = id;
+    this.epoch = epoch;
     this.calls = calls;
     this.plan = plan;
     this.done = done;
@@ -65,7 +70,12 @@ final class Round {
     building = partitionsByNode.size();
     partitionsByNode.forEach((nodeId, partitions) -> call(nodeId,
         RepairMessage.of(Kind.BUILD, id).indexes(partitions.stream().toArray()).values(partitionCount, leavesPerTree),
-        _ -> built.set(nodeId), this::onBuilt));
+        reply -> {
+          built.set(nodeId);
+          if (!id.isTransfer() && !Arrays.equals(reply.values, new long[] {epoch})) {
+            addFailure(CHANGING);
+          }
+        }, this::onBuilt));
   }
 
   private void onBuilt() {

@@ -27,12 +27,14 @@ final class Session {
   /// more to give, though it still differs from the local tree.
   final long[] pulledHashes;
   private final Request build;
+  private final int epoch;
   private @Nullable RecordPass building;
   private @Nullable Pull pull;
   private @Nullable RecordSource source;
   private boolean isBuilt;
 
-  Session(Context context, MerkleForest forest, Request build) {
+  Session(Context context, MerkleForest forest, Request build, int epoch) {
+    this.epoch = epoch;
     this.id = build.message.round;
     this.context = context;
     this.forest = forest;
@@ -52,7 +54,7 @@ final class Session {
   private void onBuilt() {
     forest.seal();
     isBuilt = true;
-    build.reply();
+    build.reply(epoch);
   }
 
   RecordPass newPass() {

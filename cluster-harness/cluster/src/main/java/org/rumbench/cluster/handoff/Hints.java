@@ -43,6 +43,7 @@ public final class Hints {
   private long logCount;
   /// So many of them have durable names.
   private long namedLogCount;
+  private boolean isStoring = true;
   private long kept;
   long handedBack;
   long dropped;
@@ -92,9 +93,14 @@ public final class Hints {
     dropped += writes;
   }
 
+  /// Sets whether [#keep] stores or drops. Fallback writes and stored hints are not affected.
+  public void setStoring(boolean stores) {
+    isStoring = stores;
+  }
+
   /// Keeps a write for a replica that missed it.
   public void keep(int nodeId, ReplicaWrite write) {
-    if (!topology.layout().isGone(nodeId) && append(nodeId, write) == null) {
+    if (!topology.layout().isGone(nodeId) && (!isStoring || append(nodeId, write) == null)) {
       dropped++; // The write has its quorum without this.
     }
   }

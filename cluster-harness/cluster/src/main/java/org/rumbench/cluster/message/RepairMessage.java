@@ -12,6 +12,7 @@ public final class RepairMessage implements Message {
   /// What a message means. The ordinals are the protocol's codes.
   public enum Kind {
     /// Build the trees of the partitions in `indexes`; `values` are the partition count and the leaves of a tree.
+    /// The reply has the epoch of the node's view.
     BUILD,
     /// Pull the partitions in `indexes` from the node in `values`. The reply's `values` are the counts of the exchange.
     PULL,

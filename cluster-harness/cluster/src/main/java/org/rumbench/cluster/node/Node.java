@@ -105,10 +105,10 @@ public final class Node implements FrameHandler {
         replica, new StandIn(coordinator.hints(), versions, spec.isSynced(), config.versionMode()), this::shareView,
         () -> environment.scheduler().execute(membership::advance));
     this.antiEntropy = new AntiEntropy(
-        id, config, environment, replica, storage.ledger(), topology::ring, new LinkedRepairPeers(links));
+        id, config, environment, replica, storage.ledger(), topology, new LinkedRepairPeers(links));
   }
 
-  /// Sets a listener for what this node's coordinator and replicas say to each other; call it before [#start].
+  /// Sets a listener for what this node's coordinator and replicas say to each other.
   public void listen(QuorumListener told) {
     peers.listener = told;
   }
@@ -254,6 +254,11 @@ public final class Node implements FrameHandler {
   /// Its copy of the keys, for flushing, settling and reorganising between phases.
   public Replica replica() {
     return replica;
+  }
+
+  /// Turns the storing of new hints off or on again.
+  public void setStoringHints(boolean isStoring) {
+    coordinator.hints().setStoring(isStoring);
   }
 
   /// Its repairs and transfers.

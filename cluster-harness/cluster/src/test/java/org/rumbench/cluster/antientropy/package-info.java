@@ -1,4 +1,4 @@
-/// Tests of anti-entropy that need no cluster.
+/// Tests of anti-entropy.
 @NullMarked
 package org.rumbench.cluster.antientropy;
 

@@ -7,6 +7,7 @@ import org.rumbench.harness.plan.Configuration;
 import org.rumbench.harness.plan.ExperimentPlan;
 import org.rumbench.harness.plan.PhasePlan;
 import org.rumbench.harness.plan.PlannedCell;
+import org.rumbench.harness.plan.RepairSettings;
 import org.rumbench.result.LedgerSection;
 import org.rumbench.result.Phase;
 import org.rumbench.workload.WorkloadSpec;
@@ -91,6 +92,11 @@ public final class TimeForecast {
   /// Seconds after which a measured phase ends, when it has not done its operations before; a closed loop that goes on
   /// until it is steady counts with half of what it may.
   static double mostSeconds(Configuration settings, String phase) {
+    if (RepairSettings.hasOutages(settings)) {
+      // A warm-up and two outages for each percentage, each with about a second beside its window.
+      int outages = 1 + 2 * settings.text(RepairSettings.MISSED_PERCENTS).split(",", -1).length;
+      return outages * (1 + settings.longOf(RepairSettings.WINDOW) / 1e3);
+    }
     boolean mayGoOn =
         settings.text(phase + ".arrival").equals("closed") && settings.longOf(phase + ".operations") == 0;
     return settings.longOf(phase + ".seconds") + (mayGoOn ? settings.longOf(phase + PhasePlan.EXTRA) / 2.0 : 0);

@@ -84,6 +84,8 @@ final class KeyScope {
   private @Nullable String ofRun(Assignment value, String group) {
     boolean isInMemory = settings.text("storage").equals("memory");
     return switch (value.key()) {
+      case RepairSettings.WINDOW ->
+          when(!RepairSettings.hasOutages(settings), RepairSettings.MISSED_PERCENTS + " is not set");
       case "floor" -> when(isOn(value) && !Settings.isRealCluster(settings), "target is " + target);
       case "slowRequests" -> when(Settings.hasNodeProcesses(settings) && !value.text().equals("off"),
           "requests are not traced across processes");

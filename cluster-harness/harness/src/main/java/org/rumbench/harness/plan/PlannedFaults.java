@@ -25,6 +25,11 @@ public record PlannedFaults(List<PlannedFault> faults) {
     return !configuration.text(KEY).strip().equalsIgnoreCase(NONE);
   }
 
+  /// Whether faults are declared, or the repair study causes its own.
+  public static boolean needsInjection(Configuration configuration) {
+    return isDeclared(configuration) || RepairSettings.hasOutages(configuration);
+  }
+
   /// The faults of a configuration whose cells run `phases`; what cannot be is refused with one line.
   public static PlannedFaults of(Configuration configuration, List<PhasePlan> phases) {
     if (!isDeclared(configuration)) {

@@ -83,7 +83,7 @@ final class Precedence {
       return forced(merged, Map.of("storage", MEMORY), required, "a simulated cluster stores in memory only");
     }
     // A fault on one node must not delay the others.
-    return PlannedFaults.isDeclared(merged) || PlannedChanges.mayChange(merged) || Settings.hasNodeProcesses(merged)
+    return PlannedFaults.needsInjection(merged) || PlannedChanges.mayChange(merged) || Settings.hasNodeProcesses(merged)
         ? forced(merged, Map.of("cluster.eventLoops", "0", "cluster.ownBackgroundThreads", "true"), required,
             (Settings.hasNodeProcesses(merged) ? "as a process" : "with membership changes or with faults")
                 + " each node needs separate threads")

@@ -260,7 +260,7 @@ final class RunFlow {
       return Optional.of(cell.design() + " has no ordered scan, which workload " + spec.name() + " needs");
     }
     if (factory.isOutside()
-        && (PlannedFaults.isDeclared(cell.configuration()) || PlannedChanges.mayChange(cell.configuration()))) {
+        && (PlannedFaults.needsInjection(cell.configuration()) || PlannedChanges.mayChange(cell.configuration()))) {
       return Optional.of(cell.design() + " does its own file I/O, which bypasses fault injection");
     }
     return StoreSetup.of(cell.design(), cell.configuration()).obstacle();

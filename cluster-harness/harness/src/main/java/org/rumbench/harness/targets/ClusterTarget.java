@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiFunction;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -17,6 +18,7 @@ import org.rumbench.cluster.client.ClusterClient;
 import org.rumbench.cluster.membership.Site;
 import org.rumbench.cluster.net.system.BareExchange;
 import org.rumbench.cluster.net.system.TcpLoop;
+import org.rumbench.cluster.node.Node;
 import org.rumbench.cluster.node.system.EmbeddedCluster;
 import org.rumbench.cluster.node.system.NodeSpec;
 import org.rumbench.cluster.node.system.Surroundings;
@@ -33,6 +35,7 @@ import org.rumbench.harness.plan.PhasePlan;
 import org.rumbench.harness.plan.PlannedChanges;
 import org.rumbench.harness.plan.PlannedFault;
 import org.rumbench.harness.plan.PlannedFaults;
+import org.rumbench.harness.plan.RepairSettings;
 import org.rumbench.harness.plan.Settings;
 import org.rumbench.harness.plan.TopologySettings;
 import org.rumbench.runtime.Entropy;
@@ -79,7 +82,7 @@ public final class ClusterTarget implements MeasuredTarget {
     ClusterConfig config = config(settings);
     EventLog events = new EventLog();
     List<Storage> storages = new ArrayList<>();
-    EmbeddedFaults faults = PlannedFaults.isDeclared(settings) || TopologySettings.hasDataCentres(settings)
+    EmbeddedFaults faults = PlannedFaults.needsInjection(settings) || TopologySettings.hasDataCentres(settings)
         || PlannedChanges.mayChange(settings)
         ? new EmbeddedFaults(PlannedChanges.idBound(settings, phases), hasPowerCuts(settings, phases), entropy)
         : null;
@@ -148,6 +151,7 @@ public final class ClusterTarget implements MeasuredTarget {
                 defaults.limits().maxRequestsInFlight(), settings.intOf("cluster.maxRecordBytes"),
                 settings.text("cluster.slowReplicas").equals("refuse") ? SlowReplicas.REFUSE : SlowReplicas.WAIT))
         .withHeartbeats(Settings.heartbeats(settings))
+        .withRepair(RepairSettings.config(settings))
         .withHints(new ClusterConfig.Hints(
             settings.longOf("cluster.hintMiB") << 20, settings.longOf("cluster.hintMinutes") * 60_000))
         .withThreads(settings.intOf("cluster.storageThreads"),
@@ -218,6 +222,11 @@ public final class ClusterTarget implements MeasuredTarget {
   @Override
   public MembershipControl membership() {
     return membership == null ? MeasuredTarget.super.membership() : membership;
+  }
+
+  @Override
+  public void onNode(int id, Consumer<Node> action) {
+    cluster.on(id, action);
   }
 
   @Override

@@ -2,7 +2,9 @@ package org.rumbench.harness.targets;
 
 import java.util.List;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
+import org.rumbench.cluster.node.Node;
 import org.rumbench.engine.OwnAccount;
 import org.rumbench.simulation.scenario.FaultTarget;
 import org.rumbench.storage.sim.SimPageCache;
@@ -82,6 +84,11 @@ public interface MeasuredTarget extends AutoCloseable {
   /// Where the members can be changed; throws [UnsupportedOperationException] if they are fixed.
   default MembershipControl membership() {
     throw new UnsupportedOperationException("this target cannot change its nodes");
+  }
+
+  /// Runs `action` on the loop of a running node, at once or soon.
+  default void onNode(int id, Consumer<Node> action) {
+    throw new UnsupportedOperationException("the nodes are not in this JVM");
   }
 
   /// The replicas of all keys, once everything is settled.

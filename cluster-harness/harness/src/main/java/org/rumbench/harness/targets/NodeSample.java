@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import org.rumbench.cluster.antientropy.RepairMetrics;
 import org.rumbench.cluster.coordinator.CoordinatorMetrics;
 import org.rumbench.cluster.message.WriteOrigin;
 import org.rumbench.cluster.node.NodeMetrics;
@@ -25,6 +26,7 @@ import org.rumbench.storage.LedgerSnapshot;
 /// @param returnedBytes value bytes its engine returned for point reads
 /// @param writes        what went wrong with writes of replicas, here or on the way from here
 /// @param droppedHints  writes that others missed and that it did not keep for them, or not for long enough
+/// @param repair        its share of anti-entropy
 public record NodeSample(
     String node,
     long life,
@@ -33,8 +35,16 @@ public record NodeSample(
     List<AcceptedRow> accepted,
     long returnedBytes,
     ReplicaWrites writes,
-    long droppedHints) {
+    long droppedHints,
+    RepairMetrics repair) {
   private static final EngineMetrics.Memory NO_MEMORY = new EngineMetrics.Memory(0, 0, 0, 0, 0);
+
+  /// The counters of a node without anti-entropy.
+  public NodeSample(
+      String node, long life, LedgerSnapshot ledger, EngineMetrics metrics, List<AcceptedRow> accepted,
+      long returnedBytes, ReplicaWrites writes, long droppedHints) {
+    this(node, life, ledger, metrics, accepted, returnedBytes, writes, droppedHints, RepairMetrics.NONE);
+  }
 
   /// The counters of those nodes of a cluster whose engines are open. `replicas` is N.
   public static List<NodeSample> ofAll(List<NodeMetrics> nodes, int replicas) {
@@ -45,7 +55,7 @@ public record NodeSample(
         samples.add(
             new NodeSample("node-" + node.nodeId(), node.incarnation(), node.ledger(), engine,
                 accepted(node.replica().accepted()), node.replica().returnedBytes(),
-                writes(replicas, node.replica(), node.coordinator()), node.hints().dropped()));
+                writes(replicas, node.replica(), node.coordinator()), node.hints().dropped(), node.repair()));
       }
     }
     return samples;
@@ -64,7 +74,7 @@ public record NodeSample(
     LedgerSnapshot flows = new LedgerSnapshot(ledger.rows(), new LedgerSnapshot.Space(zero, zero, zero, zero, zero, 0));
     EngineMetrics work = new EngineMetrics(
         NO_MEMORY, metrics.reads(), metrics.work(), List.of(), 0, metrics.stalls(), metrics.refusedWrites(), 0);
-    return new NodeSample(node, life, flows, work, accepted, returnedBytes, writes, droppedHints);
+    return new NodeSample(node, life, flows, work, accepted, returnedBytes, writes, droppedHints, repair);
   }
 
   /// What the engine of some node said of a request that it failed; empty when none did.
@@ -92,12 +102,13 @@ public record NodeSample(
     rows.addAll(earlier.accepted);
     return new NodeSample(node, life, ledger.after(earlier.ledger), metrics.after(earlier.metrics),
         AcceptedRow.sum(rows), returnedBytes + earlier.returnedBytes, writes.plus(earlier.writes),
-        droppedHints + earlier.droppedHints);
+        droppedHints + earlier.droppedHints, repair.plus(earlier.repair));
   }
 
   /// The node while it is off: it keeps its files and counts nothing, and its memory is gone.
   public NodeSample whileOff() {
-    return new NodeSample(node, life, ledger, withMemory(NO_MEMORY), accepted, returnedBytes, writes, droppedHints);
+    return new NodeSample(node, life, ledger, withMemory(NO_MEMORY), accepted, returnedBytes, writes, droppedHints,
+        repair);
   }
 
   private EngineMetrics withMemory(EngineMetrics.Memory memory) {

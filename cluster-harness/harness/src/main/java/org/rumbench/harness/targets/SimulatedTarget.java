@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -178,12 +179,18 @@ public final class SimulatedTarget implements MeasuredTarget {
   }
 
   @Override
+  public void onNode(int id, Consumer<Node> action) {
+    cluster.runtime().environment(SimCluster.owner(id)).scheduler()
+        .execute(() -> action.accept(Objects.requireNonNull(cluster.node(id))));
+  }
+
+  @Override
   public Replicas replicas() {
     ClusterConfig config = cluster.spec().config();
     return new Replicas(config, cluster.layout().ring(), membership.metrics(), (id, action) -> {
       boolean[] isDone = new boolean[1];
-      cluster.runtime().environment(SimCluster.owner(id)).scheduler().execute(() -> {
-        action.accept(Objects.requireNonNull(cluster.node(id)));
+      onNode(id, node -> {
+        action.accept(node);
         isDone[0] = true;
       });
       time.runUntil(() -> isDone[0]);

@@ -117,6 +117,7 @@ class EmbeddedClusterTest {
       cluster.flushAll();
       cluster.settleAll();
       cluster.compactAll();
+      assertThat(cluster.repair().failures()).isEmpty();
       var metrics = cluster.metrics();
       assertThat(metrics.stream().mapToLong(node -> node.replica().accepted().row(WriteOrigin.CLIENT).records()).sum())
           .isEqualTo(6_000);

@@ -1,0 +1,5 @@
+/// What anti-entropy costs each design, beside hinted handoff.
+@NullMarked
+package org.rumbench.study.repair;
+
+import org.jspecify.annotations.NullMarked;
