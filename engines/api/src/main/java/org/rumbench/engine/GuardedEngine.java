@@ -146,6 +146,21 @@ public record GuardedEngine(StorageEngine inner, CallsInFlight calls) implements
   }
 
   @Override
+  public boolean supportsDiscard() {
+    return inner.supportsDiscard();
+  }
+
+  @Override
+  public JobHandle discard(KeyPredicate unwanted) {
+    calls.enter();
+    try {
+      return inner.discard(unwanted);
+    } finally {
+      calls.leave();
+    }
+  }
+
+  @Override
   public JobHandle settle() {
     calls.enter();
     try {

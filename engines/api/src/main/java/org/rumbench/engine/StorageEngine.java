@@ -65,7 +65,7 @@ public interface StorageEngine extends AutoCloseable {
   Snapshot snapshot();
 
   /// The owner's promise that no write at or below `version` follows; never decreases. It allows tombstones to be
-  /// dropped.
+  /// dropped. [WriteBatch#backfill] is the one exception.
   void setPurgeVersion(long version);
 
   /// The owner's promise that no read will judge expiry against a time before `millis`; never decreases. It allows
@@ -82,6 +82,22 @@ public interface StorageEngine extends AutoCloseable {
 
   /// Starts a full reorganisation (compact everything, merge all segments, collect all garbage above the floor).
   JobHandle compactAll();
+
+  /// Whether the engine implements [#discard] and accepts a [WriteBatch#backfill] batch at or below the purge version.
+  /// A cluster purges nothing and cleans nothing up without both. A wrapper forwards this method and [#discard].
+  default boolean supportsDiscard() {
+    return false;
+  }
+
+  /// Starts a full compaction that removes every record of the `unwanted` keys and leaves no tombstone. The removal is
+  /// durable when the job is done, and the keys can then be written again, with any version. After a crash before that,
+  /// each of them is unchanged or absent.
+  ///
+  /// Until the job is done the owner writes none of these keys and starts no other discard. Snapshots may lose the keys
+  /// too. `unwanted` is called on background threads. Needs [#supportsDiscard], else [UnsupportedOperationException].
+  default JobHandle discard(KeyPredicate unwanted) {
+    throw new UnsupportedOperationException("this design cannot discard keys");
+  }
 
   /// A job that is done when no background work is owed, that is, when all flushes, compactions, merges and collections
   /// that the design's own triggers ask for have ended. The caller must have stopped writing. It flushes nothing by

@@ -28,9 +28,11 @@ public final class WriteBatch {
   private long valueBytes;
   private long highestVersion = Long.MIN_VALUE;
   private long lowestVersion = Long.MAX_VALUE;
+  private boolean isBackfill;
 
   /// Empties it for reuse.
   public WriteBatch clear() {
+    isBackfill = false;
     lengthBytes = 0;
     recordCount = 0;
     keyBytes = 0;
@@ -38,6 +40,18 @@ public final class WriteBatch {
     highestVersion = Long.MIN_VALUE;
     lowestVersion = Long.MAX_VALUE;
     return this;
+  }
+
+  /// Until [#clear], lets the records pass the purge version of an engine that [StorageEngine#supportsDiscard]. They
+  /// must be current copies from another replica: a tombstone that would have hidden them may be gone.
+  public WriteBatch backfill() {
+    isBackfill = true;
+    return this;
+  }
+
+  /// Whether [#backfill] was called.
+  public boolean isBackfill() {
+    return isBackfill;
   }
 
   /// Adds a value. `expiryMillis` is 0 for none.

@@ -198,7 +198,7 @@ final class BitcaskEngine implements StorageEngine {
     DirectBuffer buffer = batch.buffer();
     for (int at = 0; at < limit; ) {
       at = view.wrap(buffer, at, limit);
-      if (view.version() <= store.purgeVersion) {
+      if (view.version() <= store.purgeVersion && (!batch.isBackfill() || isSuperseded(view))) {
         synchronized (store.lock) {
           store.refusedWrites++;
         }
@@ -211,6 +211,13 @@ final class BitcaskEngine implements StorageEngine {
       }
     }
     return accepted;
+  }
+
+  /// A backfilled record that loses is left out: a running merge may already have dropped the tombstone that hides it.
+  private boolean isSuperseded(RecordView record) {
+    int hash = KeyDirectory.hash(record.buffer(), record.keyOffset(), record.keyLength());
+    return store.directory.find(hash, record.buffer(), record.keyOffset(), record.keyLength(), written)
+        && written.version > record.version();
   }
 
   @Override
@@ -392,8 +399,18 @@ final class BitcaskEngine implements StorageEngine {
 
   @Override
   public JobHandle compactAll() {
+    return discard(KeyPredicate.NONE);
+  }
+
+  @Override
+  public boolean supportsDiscard() {
+    return true;
+  }
+
+  @Override
+  public JobHandle discard(KeyPredicate unwanted) {
     store.checkOpen();
-    return submit(new WaitJob("bitcask merge all", () -> rolled(store.maintenance::requestFullMerge)));
+    return submit(new WaitJob("bitcask merge all", () -> rolled(() -> store.maintenance.requestFullMerge(unwanted))));
   }
 
   @Override

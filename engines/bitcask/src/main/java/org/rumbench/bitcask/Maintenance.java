@@ -4,6 +4,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import org.rumbench.engine.KeyPredicate;
 import org.rumbench.runtime.Completion;
 import org.rumbench.runtime.Job;
 import org.rumbench.runtime.JobHandle;
@@ -24,6 +25,8 @@ final class Maintenance {
   private int slicesRunning;
   private Completion idle = Completion.done();
   private @Nullable Completion fullMerge;
+  /// What the requested full merge discards.
+  private KeyPredicate unwanted = KeyPredicate.NONE;
   private volatile @Nullable JobHandle handle;
   private volatile boolean isReadyForSlice;
   private long flushes;
@@ -55,9 +58,10 @@ final class Maintenance {
   }
 
   /// Requests a merge of all sealed segments, after those waiting have been sealed; done when it has ended.
-  Completion requestFullMerge() {
+  Completion requestFullMerge(KeyPredicate discarded) {
     Completion requested = new Completion();
     synchronized (store.lock) {
+      unwanted = discarded.equals(KeyPredicate.NONE) ? unwanted : discarded;
       Completion waiting = fullMerge;
       if (waiting == null) {
         fullMerge = requested;
@@ -229,9 +233,14 @@ final class Maintenance {
     synchronized (store.lock) {
       Completion full = fullMerge;
       if (full != null) {
+        if (!toSeal.isEmpty()) {
+          return null; // Rolled since this slice began; the merge must include it.
+        }
+        MergeTask merge = new MergeTask(store, sealedSegments(), false).without(unwanted);
         fullMerge = null;
         fullMergeRunning = full;
-        return new MergeTask(store, sealedSegments(), false);
+        unwanted = KeyPredicate.NONE;
+        return merge;
       }
       List<Integer> ids = store.planMerge().inputs();
       if (!ids.isEmpty()) {

@@ -6,6 +6,7 @@ import org.jspecify.annotations.Nullable;
 import org.rumbench.coding.Checksum;
 import org.rumbench.coding.RecordLogDescriptor;
 import org.rumbench.engine.EngineEvent;
+import org.rumbench.engine.KeyPredicate;
 import org.rumbench.engine.RecordView;
 import org.rumbench.engine.WriteBatch;
 import org.rumbench.runtime.Completion;
@@ -53,6 +54,7 @@ final class MergeTask implements Task {
   private final WriteBatch tombstone = new WriteBatch();
   private final Checksum checksum = new Checksum();
   private Phase phase = Phase.COPY;
+  private KeyPredicate unwanted = KeyPredicate.NONE;
   private @Nullable MergePace pace;
   private long purgeVersion;
   private long lowestOutside;
@@ -74,6 +76,12 @@ final class MergeTask implements Task {
     this.outputs = new MergeOutputs(store, purpose());
     this.putOff = store.hintBuffers.fresh();
     this.purged = store.hintBuffers.fresh();
+  }
+
+  /// Also drops these keys; all their records must be in the inputs.
+  MergeTask without(KeyPredicate keys) {
+    unwanted = keys;
+    return this;
   }
 
   @Override
@@ -207,7 +215,9 @@ final class MergeTask implements Task {
       return;
     }
     boolean isExpired = record.expiryMillis() != 0 && record.expiryMillis() <= store.earliestReadMillis;
-    if ((from.isTombstone() || isExpired) && from.version <= purgeVersion) {
+    if (unwanted.test(key, record.keyOffset(), record.keyLength())) {
+      purged.add(key, record.keyOffset(), record.keyLength(), from);
+    } else if ((from.isTombstone() || isExpired) && from.version <= purgeVersion) {
       HintBuffer target = from.version < lowestOutside ? purged : putOff;
       target.add(key, record.keyOffset(), record.keyLength(), from);
     } else if (isExpired) {

@@ -209,7 +209,7 @@ final class SegmentAccounting {
     synchronized (store.lock) {
       for (int at = 0; at < batch.lengthBytes(); ) {
         at = demanding.wrap(batch.buffer(), at, batch.lengthBytes());
-        if (demanding.version() > store.purgeVersion
+        if ((demanding.version() > store.purgeVersion || batch.isBackfill())
             && isNew(demanding.buffer(), demanding.keyOffset(), demanding.keyLength())
             && demanded.add(
                 new UnsafeBuffer(demanding.buffer(), demanding.keyOffset(), demanding.keyLength()))) {

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.rumbench.engine.EngineEvent;
+import org.rumbench.engine.KeyPredicate;
 import org.rumbench.lsm.compaction.CompactionDecision;
 import org.rumbench.lsm.compaction.CompactionDecision.Kind;
 import org.rumbench.lsm.manifest.VersionEdit;
@@ -26,12 +27,14 @@ final class CompactionPlan implements MergePlan {
   private final LsmTree tree;
   private final CompactionDecision decision;
   private final List<Table> inputs;
+  private final KeyPredicate unwanted;
   private final List<TableWalk> walks = new ArrayList<>();
   private @Nullable TableSet pinned;
   private long outputBytes;
 
   /// `inputs` are the decision's tables in its order, marked busy by the caller.
-  CompactionPlan(LsmTree tree, CompactionDecision decision, List<Table> inputs) {
+  CompactionPlan(LsmTree tree, CompactionDecision decision, List<Table> inputs, KeyPredicate unwanted) {
+    this.unwanted = unwanted;
     this.tree = tree;
     this.decision = decision;
     this.inputs = List.copyOf(inputs);
@@ -103,7 +106,7 @@ final class CompactionPlan implements MergePlan {
         new Retention(
             tree.snapshots().sequences(), purgeVersion, tree.earliestReadMillis(), tables.rangeTombstones(), outside);
     return new MergeRun(
-        new MergeWalk(walks), retention, ownRanges, anchor,
+        new MergeWalk(walks), retention.without(unwanted), ownRanges, anchor,
         new OutputCuts(decision.outputTableBytes(), decision.grandparents(), decision.cuts()), newestMillis(), outputs, new ObserverWatcher(observer));
   }
 

@@ -115,6 +115,16 @@ record LsmEngine(LsmTree tree) implements StorageEngine {
   }
 
   @Override
+  public boolean supportsDiscard() {
+    return true;
+  }
+
+  @Override
+  public JobHandle discard(KeyPredicate unwanted) {
+    return tree.discard(unwanted);
+  }
+
+  @Override
   public JobHandle settle() {
     return tree.settle();
   }

@@ -202,7 +202,13 @@ public final class LsmTree implements AutoCloseable {
   /// As [org.rumbench.engine.StorageEngine#compactAll].
   public JobHandle compactAll() {
     MemtableSlot slot = writePath.switchForFlush();
-    return submit(TreeJobs.compactionOfAll(this, slot), Priority.BACKGROUND);
+    return submit(TreeJobs.compactionOfAll(this, slot, null), Priority.BACKGROUND);
+  }
+
+  /// As [org.rumbench.engine.StorageEngine#discard]. No pointer may be relocated until the job is done.
+  public JobHandle discard(KeyPredicate unwanted) {
+    MemtableSlot slot = writePath.switchForFlush();
+    return submit(TreeJobs.compactionOfAll(this, slot, unwanted), Priority.BACKGROUND);
   }
 
   /// As [org.rumbench.engine.StorageEngine#settle].

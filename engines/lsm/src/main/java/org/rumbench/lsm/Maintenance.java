@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
+import org.rumbench.engine.KeyPredicate;
 import org.rumbench.lsm.compaction.CompactionDecision;
 import org.rumbench.lsm.compaction.TableSummary;
 import org.rumbench.lsm.compaction.TreeShape;
@@ -83,10 +84,10 @@ final class Maintenance {
     }
     TableSet tables = tree.states().peek().tables();
     Optional<CompactionDecision> decision = tree.policy().pick(shapeOf(tables));
-    return decision.map(due -> newCompactionLocked(due, tables)).orElse(null);
+    return decision.map(due -> newCompactionLocked(due, tables, KeyPredicate.NONE)).orElse(null);
   }
 
-  private MergeJob newCompactionLocked(CompactionDecision decision, TableSet tables) {
+  private MergeJob newCompactionLocked(CompactionDecision decision, TableSet tables, KeyPredicate unwanted) {
     Map<Long, Table> byNumber = new HashMap<>();
     for (TableRun run : tables.runs()) {
       for (Table table : run.tables()) {
@@ -102,7 +103,7 @@ final class Maintenance {
       inputs.add(table);
     }
     compactions++;
-    return new MergeJob(tree, new CompactionPlan(tree, decision, inputs));
+    return new MergeJob(tree, new CompactionPlan(tree, decision, inputs, unwanted));
   }
 
   /// A job has been installed or has failed; starts what has become due.
@@ -136,16 +137,17 @@ final class Maintenance {
   }
 
   /// Starts the merge of everything; null when there is nothing to merge. Nothing may be running.
-  @Nullable Completion startFull() {
+  /// With `unwanted` keys to discard, even a single run is rewritten.
+  @Nullable Completion startFull(@Nullable KeyPredicate unwanted) {
     MergeJob job;
     synchronized (this) {
       Invariant.check(isExclusive && compactions == 0, "a full merge runs alone", compactions, 0);
       TableSet tables = tree.states().peek().tables();
-      Optional<CompactionDecision> decision = tree.policy().full(shapeOf(tables));
+      Optional<CompactionDecision> decision = tree.policy().full(shapeOf(tables), unwanted != null);
       if (decision.isEmpty() || isStopped) {
         return null;
       }
-      job = newCompactionLocked(decision.get(), tables);
+      job = newCompactionLocked(decision.get(), tables, unwanted == null ? KeyPredicate.NONE : unwanted);
       running.add(job);
     }
     job.setHandle(scheduler.submit(job, Priority.BACKGROUND));

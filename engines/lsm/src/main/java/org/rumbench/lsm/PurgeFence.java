@@ -14,7 +14,8 @@ public final class PurgeFence {
   private int admittedCount;
   private volatile long refusedCount;
 
-  /// Copies the records of `batch` above `purgeVersion`, in their order, and counts the others.
+  /// Copies the records of `batch` above `purgeVersion`, in their order, and counts the others. A backfill is
+  /// copied whole.
   public void admit(WriteBatch batch, long purgeVersion) {
     admitted.clear();
     admittedCount = 0;
@@ -22,7 +23,7 @@ public final class PurgeFence {
     while (position < batch.lengthBytes()) {
       int end = view.wrap(batch.buffer(), position, batch.lengthBytes());
       Invariant.check(end > position, "a batch holds whole records", position, batch.lengthBytes());
-      if (view.version() > purgeVersion) {
+      if (view.version() > purgeVersion || batch.isBackfill()) {
         admitted.putBytes(batch.buffer(), position, end - position);
         admittedCount++;
       }

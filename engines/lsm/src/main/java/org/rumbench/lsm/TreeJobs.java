@@ -2,6 +2,7 @@ package org.rumbench.lsm;
 
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
+import org.rumbench.engine.KeyPredicate;
 import org.rumbench.runtime.Completion;
 import org.rumbench.runtime.Job;
 import org.rumbench.runtime.Step;
@@ -72,7 +73,7 @@ final class TreeJobs {
   }
 
   /// Done when `slot` is flushed and everything is one sorted run. One such job at a time keeps other compactions away.
-  static Job compactionOfAll(LsmTree tree, @Nullable MemtableSlot slot) {
+  static Job compactionOfAll(LsmTree tree, @Nullable MemtableSlot slot, @Nullable KeyPredicate unwanted) {
     return new Waiting(tree, "compaction of everything") {
       private boolean hasTurn;
       private boolean isFullStarted;
@@ -120,7 +121,7 @@ final class TreeJobs {
         }
         if (!isFullStarted) {
           isFullStarted = true;
-          Completion full = tree.background().startFull();
+          Completion full = tree.background().startFull(unwanted);
           if (full != null) {
             return await(full);
           }

@@ -7,7 +7,7 @@ import org.rumbench.runtime.system.JvmFlags;
 public abstract class EngineContract
     implements ModelContract, ReadContract, WriteContract, LifecycleContract, SliceContract, ScriptsContract,
         RegressionContract, BrokenDeviceContract, MetamorphicContract, CrashContract, DamageContract,
-        FaultContract, DumpContract, KillContract, SyncContract, StressContract, GoldenContract {
+        FaultContract, DumpContract, KillContract, SyncContract, StressContract, GoldenContract, DiscardContract {
   /// Without them nearly every test would fail, each in another way.
   @BeforeAll
   static void theJvmHasTheFlagsItNeeds() {

@@ -8,7 +8,7 @@ import java.nio.file.Path;
 public abstract class PolicyContract
     implements ModelContract, ReadContract, WriteContract, LifecycleContract, SliceContract, ScriptsContract,
         RegressionContract, BrokenDeviceContract, MetamorphicContract, CrashContract, DamageContract,
-        FaultContract, KillContract, GoldenContract {
+        FaultContract, KillContract, GoldenContract, DiscardContract {
   @Override
   public boolean isVariant() {
     return true;

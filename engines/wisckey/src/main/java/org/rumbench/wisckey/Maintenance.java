@@ -41,6 +41,7 @@ final class Maintenance {
   private @Nullable Completion ended;
   private volatile @Nullable JobHandle handle;
   private volatile boolean isStopped;
+  private boolean isPaused;
   private @Nullable Double fullFraction;
   private volatile boolean hasFailed;
   private volatile long debtBytes;
@@ -81,7 +82,7 @@ final class Maintenance {
     CollectionJob next = null;
     synchronized (this) {
       debtBytes = options.policy().debtBytes(owed);
-      if (!isStopped && !hasFailed && job == null) {
+      if (!isStopped && !hasFailed && !isPaused && job == null) {
         next = newJob(policy().pick(idle));
         job = next;
         ended = next == null ? null : new Completion();
@@ -167,6 +168,16 @@ final class Maintenance {
     synchronized (this) {
       return ended;
     }
+  }
+
+  /// Starts no collection until [#resume]; returns the end of the running one, null if there is none.
+  synchronized @Nullable Completion pause() {
+    isPaused = true;
+    return ended;
+  }
+
+  synchronized void resume() {
+    isPaused = false;
   }
 
   /// Collects down to the fraction of a full reorganisation until [#endFull].

@@ -32,6 +32,13 @@ final class UpkeepJob implements Job {
     this.stage = isFull ? Stage.REORGANISE : Stage.SETTLE;
   }
 
+  /// The rest of a full reorganisation, for a tree that has just been compacted.
+  static UpkeepJob afterFullCompaction(String name, LsmTree tree, Maintenance collector) {
+    UpkeepJob job = new UpkeepJob(name, tree, collector, true);
+    job.stage = Stage.SETTLE;
+    return job;
+  }
+
   @Override
   public String name() {
     return name;

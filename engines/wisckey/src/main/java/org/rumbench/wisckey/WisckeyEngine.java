@@ -255,6 +255,16 @@ final class WisckeyEngine implements StorageEngine {
   }
 
   @Override
+  public boolean supportsDiscard() {
+    return true;
+  }
+
+  @Override
+  public JobHandle discard(KeyPredicate unwanted) {
+    return submit(new DiscardJob(tree, collector, unwanted));
+  }
+
+  @Override
   public JobHandle settle() {
     return submit(new UpkeepJob("settle", tree, collector, false));
   }

@@ -155,6 +155,16 @@ record WatchedEngine(StorageEngine engine, Environment environment, EngineFaults
   }
 
   @Override
+  public boolean supportsDiscard() {
+    return engine.supportsDiscard();
+  }
+
+  @Override
+  public JobHandle discard(KeyPredicate unwanted) {
+    return engine.discard(unwanted);
+  }
+
+  @Override
   public JobHandle settle() {
     return engine.settle();
   }

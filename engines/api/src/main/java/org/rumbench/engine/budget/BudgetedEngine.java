@@ -141,6 +141,16 @@ final class BudgetedEngine implements StorageEngine {
   }
 
   @Override
+  public boolean supportsDiscard() {
+    return engine.supportsDiscard();
+  }
+
+  @Override
+  public JobHandle discard(KeyPredicate unwanted) {
+    return engine.discard(unwanted);
+  }
+
+  @Override
   public JobHandle settle() {
     return engine.settle();
   }

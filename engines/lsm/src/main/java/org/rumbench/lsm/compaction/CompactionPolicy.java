@@ -9,7 +9,12 @@ public interface CompactionPolicy {
   Optional<CompactionDecision> pick(TreeShape shape);
 
   /// The merge of everything into one sorted run; empty when it is one already. Only asked when nothing is busy.
-  Optional<CompactionDecision> full(TreeShape shape);
+  default Optional<CompactionDecision> full(TreeShape shape) {
+    return full(shape, false);
+  }
+
+  /// As [#full(TreeShape)]; if `isForced`, empty only for a tree without tables.
+  Optional<CompactionDecision> full(TreeShape shape, boolean isForced);
 
   /// Bytes that must be rewritten before [#pick] finds nothing, by the policy's own triggers: an estimate, 0 exactly
   /// when nothing is due.

@@ -96,11 +96,11 @@ public record LazyLeveledPolicy(int sizeRatio, long baseRunBytes, long tableByte
   }
 
   @Override
-  public Optional<CompactionDecision> full(TreeShape shape) {
+  public Optional<CompactionDecision> full(TreeShape shape, boolean isForced) {
     List<TableSummary> all = shape.tables();
     int last = lastLevel(shape);
     boolean isOneRun = all.size() == shape.level(last).size() && shape.runs().size() == 1;
-    if (all.isEmpty() || (isOneRun && all.stream().allMatch(table -> table.tombstones() == 0))) {
+    if (all.isEmpty() || (!isForced && isOneRun && all.stream().allMatch(table -> table.tombstones() == 0))) {
       return Optional.empty();
     }
     return Optional.of(

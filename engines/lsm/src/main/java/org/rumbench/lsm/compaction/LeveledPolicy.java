@@ -278,11 +278,11 @@ public record LeveledPolicy(
   }
 
   @Override
-  public Optional<CompactionDecision> full(TreeShape shape) {
+  public Optional<CompactionDecision> full(TreeShape shape, boolean isForced) {
     List<TableSummary> all = shape.tables();
     int deepest = shape.deepestLevel();
     boolean isOneRun = all.size() == shape.level(deepest).size() && deepest > 0;
-    if (all.isEmpty() || (isOneRun && all.stream().allMatch(table -> table.tombstones() == 0))) {
+    if (all.isEmpty() || (!isForced && isOneRun && all.stream().allMatch(table -> table.tombstones() == 0))) {
       return Optional.empty();
     }
     int outputLevel = Math.max(targets(shape).base(), deepest);

@@ -78,9 +78,9 @@ public record SizeTieredPolicy(SizeBuckets buckets, double tombstoneThreshold, b
   }
 
   @Override
-  public Optional<CompactionDecision> full(TreeShape shape) {
+  public Optional<CompactionDecision> full(TreeShape shape, boolean isForced) {
     List<TableSummary> all = shape.level(0);
-    if (all.isEmpty() || (all.size() == 1 && all.getFirst().tombstones() == 0)) {
+    if (all.isEmpty() || (!isForced && all.size() == 1 && all.getFirst().tombstones() == 0)) {
       return Optional.empty();
     }
     return Optional.of(decision(all, "manual full compaction"));

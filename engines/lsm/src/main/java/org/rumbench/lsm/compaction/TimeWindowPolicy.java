@@ -72,9 +72,9 @@ public record TimeWindowPolicy(long windowMillis, SizeBuckets buckets) implement
   }
 
   @Override
-  public Optional<CompactionDecision> full(TreeShape shape) {
+  public Optional<CompactionDecision> full(TreeShape shape, boolean isForced) {
     List<TableSummary> all = shape.level(0);
-    if (all.isEmpty() || (all.size() == 1 && all.getFirst().tombstones() == 0)) {
+    if (all.isEmpty() || (!isForced && all.size() == 1 && all.getFirst().tombstones() == 0)) {
       return Optional.empty();
     }
     return Optional.of(merge(all, "manual full compaction"));

@@ -195,10 +195,10 @@ public record UnifiedPolicy(
   }
 
   @Override
-  public Optional<CompactionDecision> full(TreeShape shape) {
+  public Optional<CompactionDecision> full(TreeShape shape, boolean isForced) {
     List<TableSummary> all = shape.tables();
     boolean isOneRun = shape.runs().size() <= 1;
-    if (all.isEmpty() || (isOneRun && all.stream().allMatch(table -> table.tombstones() == 0))) {
+    if (all.isEmpty() || (!isForced && isOneRun && all.stream().allMatch(table -> table.tombstones() == 0))) {
       return Optional.empty();
     }
     KeySpan span = new KeySpan(all);

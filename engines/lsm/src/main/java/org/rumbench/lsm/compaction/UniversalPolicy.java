@@ -135,10 +135,10 @@ public record UniversalPolicy(
   }
 
   @Override
-  public Optional<CompactionDecision> full(TreeShape shape) {
+  public Optional<CompactionDecision> full(TreeShape shape, boolean isForced) {
     List<RunSummary> runs = shape.runs();
     boolean hasTombstones = shape.tables().stream().anyMatch(table -> table.tombstones() > 0);
-    return runs.isEmpty() || (runs.size() == 1 && !hasTombstones)
+    return runs.isEmpty() || (!isForced && runs.size() == 1 && !hasTombstones)
         ? Optional.empty()
         : Optional.of(decision(runs, "manual full compaction"));
   }

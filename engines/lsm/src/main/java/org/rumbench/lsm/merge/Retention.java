@@ -2,6 +2,7 @@ package org.rumbench.lsm.merge;
 
 import java.util.Arrays;
 import java.util.List;
+import org.rumbench.engine.KeyPredicate;
 import org.rumbench.lsm.record.RangeTombstone;
 import org.rumbench.lsm.record.RangeTombstones;
 import org.rumbench.lsm.record.RecordCursor;
@@ -21,6 +22,7 @@ public final class Retention {
   private final OutsideSources outside;
   private long lowestBetterSequence = Long.MAX_VALUE;
   private boolean hasBetter;
+  private KeyPredicate unwanted = KeyPredicate.NONE;
 
   /// Rules for one merge.
   ///
@@ -38,8 +40,17 @@ public final class Retention {
     this.outside = outside;
   }
 
+  /// Also drops every record of these keys; all their records must be in the merge.
+  public Retention without(KeyPredicate keys) {
+    unwanted = keys;
+    return this;
+  }
+
   /// Whether the record is kept; `isNewKey` says that its key differs from the previous one.
   public boolean keeps(RecordCursor record, boolean isNewKey) {
+    if (unwanted.test(record.keyBuffer(), record.keyOffset(), record.keyLength())) {
+      return false;
+    }
     if (isNewKey) {
       hasBetter = false;
       lowestBetterSequence = Long.MAX_VALUE;

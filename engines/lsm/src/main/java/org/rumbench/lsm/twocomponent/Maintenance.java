@@ -2,6 +2,7 @@ package org.rumbench.lsm.twocomponent;
 
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import org.rumbench.engine.KeyPredicate;
 import org.rumbench.lsm.ObsoleteFiles;
 import org.rumbench.lsm.SideJobs;
 import org.rumbench.runtime.Completion;
@@ -25,6 +26,8 @@ final class Maintenance {
   private @Nullable RollingMerge running;
   private long sweepsAsked;
   private long sweepsBegun;
+  /// What the next sweep discards.
+  private KeyPredicate unwanted = KeyPredicate.NONE;
   private boolean isStopped;
   private long flushCount;
   private long sweepsEnded;
@@ -52,7 +55,8 @@ final class Maintenance {
         return;
       }
       sweepsBegun = isSweep ? sweepsAsked : sweepsBegun;
-      job = new RollingMerge(tree, oldest);
+      job = new RollingMerge(tree, oldest, isSweep ? unwanted : KeyPredicate.NONE);
+      unwanted = isSweep ? KeyPredicate.NONE : unwanted;
       running = job;
     }
     job.setHandle(scheduler.submit(job, job.isSweep() ? Priority.BACKGROUND : Priority.FLUSH));
@@ -60,11 +64,12 @@ final class Maintenance {
 
   /// Requests that every subtree is rewritten by a merge that has not begun yet; done when [#sweepsEnded] reaches the
   /// returned number.
-  long askForSweep() {
+  long askForSweep(KeyPredicate discarded) {
     long asked;
     synchronized (this) {
       asked = sweepsBegun + 1;
       sweepsAsked = asked;
+      unwanted = discarded.equals(KeyPredicate.NONE) ? unwanted : discarded;
     }
     schedule();
     return asked;

@@ -6,6 +6,7 @@ import java.util.List;
 import org.agrona.DirectBuffer;
 import org.jspecify.annotations.Nullable;
 import org.rumbench.engine.EngineEvent;
+import org.rumbench.engine.KeyPredicate;
 import org.rumbench.lsm.AllOf;
 import org.rumbench.lsm.manifest.VersionEdit;
 import org.rumbench.lsm.merge.MergeWalk;
@@ -51,6 +52,7 @@ final class RollingMerge implements Job {
   private final TwoComponentEngine tree;
   private final @Nullable MemoryTree memory;
   private final boolean isOneStep;
+  private final KeyPredicate unwanted;
   private final Completion ended = new Completion();
   private final List<Subtree> inputs = new ArrayList<>();
   private final List<Subtree> outputs = new ArrayList<>();
@@ -74,7 +76,8 @@ final class RollingMerge implements Job {
   private @Nullable SubtreeMerge merge;
 
   /// The merge of `memory`, the oldest sealed tree; null to rewrite every subtree.
-  RollingMerge(TwoComponentEngine tree, @Nullable MemoryTree memory) {
+  RollingMerge(TwoComponentEngine tree, @Nullable MemoryTree memory, KeyPredicate unwanted) {
+    this.unwanted = unwanted;
     this.tree = tree;
     this.memory = memory;
     this.isOneStep = !tree.isOpen();
@@ -289,7 +292,8 @@ final class RollingMerge implements Job {
     int count = Math.toIntExact(Math.max(1, (total + wanted / 2) / wanted));
     merge =
         new SubtreeMerge(
-            new MergeWalk(sources), retention, ranges, count, (total + count - 1) / count, this::nextOutput);
+            new MergeWalk(sources), retention.without(unwanted), ranges, count, (total + count - 1) / count,
+            this::nextOutput);
     tree.emit(new EngineEvent.CompactionBegan(tree.nowNanos(), 0, 1, total));
   }
 

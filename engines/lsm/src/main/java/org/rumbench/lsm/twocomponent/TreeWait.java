@@ -1,6 +1,7 @@
 package org.rumbench.lsm.twocomponent;
 
 import org.jspecify.annotations.Nullable;
+import org.rumbench.engine.KeyPredicate;
 import org.rumbench.runtime.Completion;
 import org.rumbench.runtime.Job;
 import org.rumbench.runtime.Step;
@@ -21,11 +22,18 @@ final class TreeWait implements Job {
   private final String name;
   private final @Nullable MemoryTree memory;
   private final Until until;
+  private final KeyPredicate unwanted;
   private long sweep;
   private @Nullable Completion awaited;
 
   /// A wait for `memory` (null: none) and more, as `until` says.
   TreeWait(TwoComponentEngine tree, String name, @Nullable MemoryTree memory, Until until) {
+    this(tree, name, memory, until, KeyPredicate.NONE);
+  }
+
+  /// The same, with keys that the rewrite discards.
+  TreeWait(TwoComponentEngine tree, String name, @Nullable MemoryTree memory, Until until, KeyPredicate unwanted) {
+    this.unwanted = unwanted;
     this.tree = tree;
     this.name = name;
     this.memory = memory;
@@ -59,7 +67,7 @@ final class TreeWait implements Job {
 
   private Step rewrite() {
     if (sweep == 0) {
-      sweep = tree.background().askForSweep();
+      sweep = tree.background().askForSweep(unwanted);
     }
     return tree.background().sweepsEnded() >= sweep ? Step.DONE : awaitOr(Step.MORE);
   }

@@ -247,6 +247,17 @@ final class TwoComponentEngine implements StorageEngine {
   }
 
   @Override
+  public boolean supportsDiscard() {
+    return true;
+  }
+
+  @Override
+  public JobHandle discard(KeyPredicate unwanted) {
+    MemoryTree newest = writes.switchForFlush();
+    return submit(new TreeWait(this, "discard", newest, TreeWait.Until.REWRITTEN, unwanted), Priority.BACKGROUND);
+  }
+
+  @Override
   public JobHandle settle() {
     return submit(new TreeWait(this, "settle", null, TreeWait.Until.IDLE), Priority.BACKGROUND);
   }
