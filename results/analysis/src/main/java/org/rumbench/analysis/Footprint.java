@@ -88,7 +88,7 @@ public final class Footprint {
 
   private static String deviceReads(List<Cell> cells) {
     if (cells.stream().allMatch(Cell::isSimulated)) {
-      return "Device reads: none, the disks are simulated.";
+      return "No real device was read: the disks are simulated.";
     }
     String end = cells.stream().allMatch(Footprint::hasOnlyStrayReads) ? ", so memory served nearly every read." : ".";
     return range(cells, Metric.DEVICE_READ::of)

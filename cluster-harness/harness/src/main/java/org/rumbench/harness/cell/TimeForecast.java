@@ -83,6 +83,10 @@ public final class TimeForecast {
     for (PhasePlan phase : cell.phases()) {
       long bound = settings.longOf(phase.name() + ".operations");
       double most = mostSeconds(settings, phase.name());
+      double offered = settings.doubleOf(phase.name() + ".rate");
+      if (isSimulated && !phase.isClosed(settings) && offered > 0) {
+        most *= offered / rate; // Virtual seconds cost nothing; operations do.
+      }
       phases.put(phase.name(), bound == 0 ? most : Math.min(most, bound / rate));
     }
     phases.put(LedgerSection.DRAIN, DRAIN_SECONDS);

@@ -106,6 +106,8 @@ public final class Settings {
           choice("jvm.gc", "g1", List.of("g1", "serial", "parallel", "z"), "garbage collector of each measured JVM"),
           positive("jvm.pauseMillis", "200",
               "G1's pause-time goal (MaxGCPauseMillis); a shorter one trades CPU time for tail latency"),
+          choice("jvm.compiler", "tiered", List.of("tiered", "c1"),
+              "JIT compiler of each measured JVM; c1 warms up sooner, which shortens small simulated cells"),
           bool("jvm.recording", "false",
               "profile each measured JVM and draw a flame graph of its CPU time"),
           text(Share.KEY, Share.ALL,

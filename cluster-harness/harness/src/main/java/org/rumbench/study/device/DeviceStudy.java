@@ -1,0 +1,79 @@
+package org.rumbench.study.device;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import org.rumbench.analysis.CellSummary;
+import org.rumbench.analysis.StudyView;
+import org.rumbench.harness.plan.DeviceSettings;
+import org.rumbench.result.Cell;
+import org.rumbench.result.Direction;
+import org.rumbench.result.MetricKind;
+import org.rumbench.result.MetricSpec;
+import org.rumbench.result.MetricValue;
+import org.rumbench.result.Phase;
+import org.rumbench.result.StoredRun;
+import org.rumbench.study.Probe;
+import org.rumbench.study.Study;
+import org.rumbench.study.StudyContext;
+
+/// Utilization and reads of the modelled devices of a simulated cluster.
+public final class DeviceStudy implements Study {
+  static final String NAME = "device";
+  static final MetricSpec UTILIZATION = metric("utilization", "Device utilization", "%", Direction.NONE);
+  static final MetricSpec BACKGROUND =
+      metric("background-utilization", "Utilization without client reads", "%", Direction.NONE);
+  static final MetricSpec READS = metric("reads-per-get", "Device reads per get", "", Direction.LOWER);
+  static final MetricSpec BYTES = metric("bytes-per-get", "Device bytes read per get", "B", Direction.LOWER);
+  static final MetricSpec THROTTLED = metric("throttled-appends", "Appends at the dirty limit", "", Direction.NONE);
+
+  private static MetricSpec metric(String key, String title, String unit, Direction direction) {
+    return MetricSpec.of(NAME + "." + key, title, unit, direction, MetricKind.TIMED);
+  }
+
+  /// A metric in one phase; any phase but `run` is its label.
+  static MetricSpec in(String phase, MetricSpec metric) {
+    return (phase.equals(Phase.RUN) ? metric : metric.labelled(phase)).inPhase(phase);
+  }
+
+  @Override
+  public String name() {
+    return NAME;
+  }
+
+  @Override
+  public List<MetricSpec> metrics() {
+    return List.of(UTILIZATION, BACKGROUND, READS, BYTES, THROTTLED);
+  }
+
+  @Override
+  public Optional<Probe> open(StudyContext context) {
+    return DeviceSettings.isOn(context.settings()) ? Optional.of(new DeviceProbe(context)) : Optional.empty();
+  }
+
+  @Override
+  public List<MetricValue> derive(Cell cell, Map<String, Double> observations) {
+    List<MetricValue> values = new ArrayList<>();
+    for (Phase each : cell.phases()) {
+      String phase = each.name();
+      Function<String, Double> observed = key -> observations.getOrDefault(phase + "." + key, Double.NaN);
+      double busyNanos = observed.apply(DeviceProbe.BUSY_NANOS);
+      double percentNanos = observed.apply(DeviceProbe.DEVICE_NANOS) / 100;
+      double gets = observed.apply(DeviceProbe.GETS);
+      values.addAll(List.of(
+          new MetricValue(in(phase, UTILIZATION), busyNanos / percentNanos),
+          new MetricValue(in(phase, BACKGROUND), (busyNanos - observed.apply(DeviceProbe.CLIENT_NANOS)) / percentNanos),
+          new MetricValue(in(phase, READS), observed.apply(DeviceProbe.READS) / gets),
+          new MetricValue(in(phase, BYTES), observed.apply(DeviceProbe.READ_BYTES) / gets),
+          new MetricValue(in(phase, THROTTLED), observed.apply(DeviceProbe.THROTTLED))));
+    }
+    return values;
+  }
+
+  @Override
+  public StudyView present(StoredRun run, List<CellSummary> summaries) {
+    return DeviceView.of(summaries, metrics());
+  }
+}

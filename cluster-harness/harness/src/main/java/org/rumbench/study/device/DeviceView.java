@@ -1,0 +1,83 @@
+package org.rumbench.study.device;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.rumbench.analysis.CellSummary;
+import org.rumbench.analysis.Metric;
+import org.rumbench.analysis.StudyView;
+import org.rumbench.result.MarkKind;
+import org.rumbench.result.MetricSpec;
+import org.rumbench.result.Phase;
+
+/// The study's section: for each point the modelled latencies, the device's load and the assumptions.
+final class DeviceView {
+  private static final List<Metric> LATENCIES =
+      List.of(Metric.READ_P50, Metric.READ_P99, Metric.READ_P999, Metric.WRITE_P99);
+  /// A smaller difference between two designs can change with the seed.
+  private static final double MIN_RATIO = 1.1;
+
+  private DeviceView() {}
+
+  static StudyView of(List<CellSummary> summaries, List<MetricSpec> metrics) {
+    List<String> designs = summaries.stream().map(CellSummary::design).distinct().toList();
+    Map<String, List<CellSummary>> byPoint = new LinkedHashMap<>();
+    List<String> common = new ArrayList<>(Assumptions.texts(summaries.getFirst().shown()));
+    for (CellSummary each : summaries) {
+      byPoint.computeIfAbsent(each.pointName(), _ -> new ArrayList<>()).add(each);
+      common.retainAll(Assumptions.texts(each.shown()));
+    }
+    List<StudyView.Block> blocks = new ArrayList<>();
+    blocks.add(new StudyView.Note("These times are modelled: they repeat exactly, but do not forecast a real device. "
+        + "Write-back can move p99 more than the design does. Assumed: " + String.join(", ", common) + "."));
+    List<String> findings = new ArrayList<>();
+    byPoint.forEach((point, columns) -> {
+      columns.sort(Comparator.comparingInt(each -> designs.indexOf(each.design())));
+      blocks.addAll(tables(point, columns, metrics));
+      List<String> own = new ArrayList<>(Assumptions.texts(columns.getFirst().shown()));
+      own.removeAll(common);
+      if (!own.isEmpty()) {
+        blocks.add(new StudyView.Note("Assumed for " + point + ": " + String.join(", ", own) + "."));
+      }
+      lowestP99(columns).ifPresent(text -> findings.add(text + (point.isEmpty() ? "" : " on " + point)));
+    });
+    boolean isVaried = summaries.stream().anyMatch(each -> !common.equals(Assumptions.texts(each.shown())));
+    String finding = findings.isEmpty()
+        ? ""
+        : "Lowest modelled read p99, or within 10 % of it: " + String.join("; ", findings) + ".";
+    return new StudyView(DeviceStudy.NAME, "Modelled devices", finding, isVaried, blocks);
+  }
+
+  private static List<StudyView.MetricTable> tables(String point, List<CellSummary> columns, List<MetricSpec> metrics) {
+    return columns.stream().flatMap(each -> each.shown().phases().stream()).filter(Phase::isMeasured).map(Phase::name)
+        .distinct().map(phase -> new StudyView.MetricTable(
+            "Modelled, phase " + phase + (point.isEmpty() ? "" : ": " + point), columns,
+            Stream.concat(LATENCIES.stream().map(each -> phase.equals(Phase.RUN) ? each : each.in(phase)),
+                metrics.stream().map(each -> Metric.stored(DeviceStudy.in(phase, each)))).toList()))
+        .toList();
+  }
+
+  /// Empty unless several designs were offered the same rate. Overloaded designs and those with errors cannot win.
+  private static Optional<String> lowestP99(List<CellSummary> columns) {
+    long rates = columns.stream()
+        .map(each -> each.shown().phase(Phase.RUN).map(Phase::targetOperationsPerSecond)).distinct().count();
+    List<CellSummary> valid = columns.stream()
+        .filter(each -> !each.isOverloaded() && each.errors() == 0 && each.estimate(Metric.READ_P99).isPresent())
+        .toList();
+    if (columns.size() < 2 || rates > 1 || valid.isEmpty()) {
+      return Optional.empty();
+    }
+    double lowest = valid.stream().mapToDouble(DeviceView::p99).min().orElseThrow();
+    List<String> best = valid.stream().filter(each -> p99(each) <= MIN_RATIO * lowest)
+        .map(each -> each.design() + (each.marks().contains(MarkKind.OVER_BUDGET) ? " (over budget)" : "")).toList();
+    return Optional.of(best.size() == columns.size() ? "all designs" : String.join(", ", best));
+  }
+
+  private static double p99(CellSummary summary) {
+    return summary.estimate(Metric.READ_P99).orElseThrow().median();
+  }
+}

@@ -1,0 +1,26 @@
+name: devices
+question: Which design has the lowest read latency on which device?
+description: >
+  A simulated cluster whose nodes hold six times their memory, under half gets and half updates. All designs get the
+  same rate on a device. Each device serves I/O in arrival order, and then with reads first. The last point has five nodes
+  and the same data and load per node, so that replicas no longer compact in step. All times are modelled.
+designs: [leveled, size-tiered, bitcask, wisckey]
+settings:
+  target: simulated
+  floor: false
+  jvm: {gc: serial, compiler: c1}
+  slowRequests: open-loop
+  memory: {budgetMiB: 2, dataRatio: 6}
+  workload: {spec: a, keyBytes: 16, update: whole-record, distribution: uniform, overwrites: 1}
+  workload.ycsb: {fieldcount: 1, fieldlength: 1000}
+phases: [run]
+points:
+  nvme: {settings: {device: nvme, run: {rate: 9000, seconds: 2}}}
+  nvme-reads-first: {settings: {device: nvme, device.order: reads-first, run: {rate: 9000, seconds: 2}}}
+  sata: {settings: {device: sata, run: {rate: 6000, seconds: 3}}}
+  sata-reads-first: {settings: {device: sata, device.order: reads-first, run: {rate: 6000, seconds: 3}}}
+  hdd: {settings: {device: hdd, run: {rate: 300, seconds: 60}}}
+  hdd-reads-first: {settings: {device: hdd, device.order: reads-first, run: {rate: 300, seconds: 60}}}
+  cloud: {settings: {device: cloud, run: {rate: 2000, seconds: 9}}}
+  cloud-reads-first: {settings: {device: cloud, device.order: reads-first, run: {rate: 2000, seconds: 9}}}
+  cloud-5-nodes: {settings: {device: cloud, cluster.nodes: 5, run: {rate: 3333, seconds: 9}}}

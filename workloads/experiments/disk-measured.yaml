@@ -1,0 +1,17 @@
+name: disk-measured
+question: What do gets cost on this disk, on a bare engine with data larger than memory?
+description: >
+  The point engine-1000 of larger-than-memory at fixed loads: first one get at a time, then half gets and half updates
+  at one rate. It is the reference for disk-modelled.
+designs: [leveled, size-tiered, bitcask, wisckey]
+settings:
+  target: engine
+  storage: direct-reads
+  memory: {budgetMiB: 4, dataRatio: 8, readOnlyPhase: read}
+  floor: false
+  workload: {spec: a, keyBytes: 16, update: whole-record, distribution: uniform}
+  workload.ycsb: {fieldcount: 1, fieldlength: 1000}
+  read: {arrival: closed, inFlight: 1, seconds: 3, extraSeconds: 0}
+  run: {seconds: 12, rate: 2000}
+phases: [read, run]
+figures: [read.read-p50, read.read-p99, read-p50, read-p99]

@@ -1,0 +1,21 @@
+name: disk-modelled
+question: How close does the device model come to disk-measured?
+description: >
+  The same engines, data and loads on a modelled device; run it with the settings from calibrate. One node with one
+  storage thread, without link delays or task costs, stands for the bare engine.
+designs: [leveled, size-tiered, bitcask, wisckey]
+settings:
+  target: simulated
+  device: nvme
+  device.directReads: true
+  cluster: {nodes: 1, replicas: 1, readQuorum: 1, writeQuorum: 1, storageThreads: 1}
+  link: {latencyMicros: 0, jitterMicros: 0}
+  cpu.taskMicros: 0
+  memory: {budgetMiB: 4, dataRatio: 8, readOnlyPhase: read}
+  floor: false
+  workload: {spec: a, keyBytes: 16, update: whole-record, distribution: uniform}
+  workload.ycsb: {fieldcount: 1, fieldlength: 1000}
+  read: {arrival: closed, inFlight: 1, seconds: 3, extraSeconds: 0}
+  run: {seconds: 12, rate: 2000}
+phases: [read, run]
+figures: [read.read-p50, read.read-p99, read-p50, read-p99]
