@@ -17,6 +17,7 @@ import org.rumbench.engine.EngineOptions;
 import org.rumbench.engine.OptionSpec;
 import org.rumbench.runtime.Entropy;
 import org.rumbench.runtime.RandomStream;
+import org.rumbench.storage.sim.HostModel;
 
 /// The simulated smoke test: a cluster of five nodes under load, with a power cut and restart of one node in the
 /// middle, and then of all nodes.
@@ -98,7 +99,7 @@ public final class SimulatedSmoke {
 
   private SimulatedSmoke(
       EngineFactory factory, EngineOptions options, long seed, SimWorkload workload, Scenario scenario,
-      boolean isChecked) {
+      boolean isChecked, @Nullable HostModel host) {
     this.factory = factory;
     this.scenario = scenario;
     this.isChecked = isChecked;
@@ -107,7 +108,7 @@ public final class SimulatedSmoke {
         factory, options, Durability.SYNCED, event -> background = background.plus(event));
     int lanes = Entropy.of(seed).child("smoke").stream("lanes").nextInt(MOST_LANES + 1);
     ClusterConfig config = ClusterConfig.defaults().withThreads(lanes, 1);
-    this.cluster = new SimCluster(SimCluster.Spec.of(seed, NODES, config, replica));
+    this.cluster = new SimCluster(SimCluster.Spec.of(seed, NODES, config, replica), id -> replica.listener(), host);
     this.replicas = cluster.spec().config().quorums().replicas();
     this.random = cluster.runtime().entropy().child("smoke").stream("faults");
     cluster.powerOnAll();
@@ -125,7 +126,12 @@ public final class SimulatedSmoke {
   public static Result run(
       EngineFactory factory, EngineOptions options, long seed, SimWorkload workload, Scenario scenario,
       boolean isChecked) {
-    return new SimulatedSmoke(factory, options, seed, workload, scenario, isChecked).run();
+    return new SimulatedSmoke(factory, options, seed, workload, scenario, isChecked, null).run();
+  }
+
+  /// Runs [Scenario#CHAOS] on modelled machines.
+  static Result runOn(HostModel host, EngineFactory factory, long seed, SimWorkload workload) {
+    return new SimulatedSmoke(factory, scaledDown(factory), seed, workload, Scenario.CHAOS, true, host).run();
   }
 
   /// The design's default options with every size (an option named `…Bytes` of 64 KiB or more) divided by 64, so that a

@@ -4,11 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.rumbench.engine.EngineFactory;
 import org.rumbench.runtime.Seeds;
 import org.rumbench.simulation.SimulatedSmoke.Result;
+import org.rumbench.storage.sim.DeviceModel;
+import org.rumbench.storage.sim.HostModel;
 
 class SimulatedSmokeTest {
   @Test
@@ -27,6 +30,23 @@ class SimulatedSmokeTest {
       });
     }
     assertThat(seen).isNotEmpty();
+  }
+
+  @Test
+  @Tag("deep")
+  void faultsOnAModelledDeviceLoseNothingAndOneSeedHasOneHash() {
+    HostModel host = HostModel.of(DeviceModel.CLOUD, 32 << 10);
+    for (EngineFactory factory : Designs.real()) {
+      Seeds.of(1).forEach(seed -> {
+        Supplier<Result> run =
+            () -> SimulatedSmoke.runOn(host, factory, seed, SimWorkload.halfAndHalf(seed, 200, 1_500, 1_000));
+        Result first = run.get();
+
+        assertThat(first.violations()).as(first.line()).isEmpty();
+        assertThat(first.background().failures()).as(first.line()).isZero();
+        assertThat(run.get()).isEqualTo(first);
+      });
+    }
   }
 
   @Test
