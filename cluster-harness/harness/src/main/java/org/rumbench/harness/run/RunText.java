@@ -27,9 +27,12 @@ public final class RunText {
   public static String render(StoredRun stored) {
     StoredRun run = Studies.complete(stored);
     RunFinding finding = new RunFinding(run.record());
-    List<String> parts = new ArrayList<>(List.of(GoalTable.render(run.record()),
-        wrap(finding.lead()) + wrap(String.join(" ", finding.conditions())), SummaryTable.render(run.record())));
-    Studies.views(run).forEach(study -> parts.add(study(study)));
+    List<StudyView> studies = Studies.views(run);
+    List<String> parts = new ArrayList<>(List.of(GoalTable.render(run.record())));
+    studies.stream().filter(StudyView::isLead).forEach(study -> parts.add(study(study)));
+    parts.add(wrap(finding.lead()) + wrap(String.join(" ", finding.conditions())));
+    parts.add(SummaryTable.render(run.record()));
+    studies.stream().filter(study -> !study.isLead()).forEach(study -> parts.add(study(study)));
     parts.removeIf(String::isEmpty);
     return String.join("\n", parts);
   }
