@@ -36,7 +36,8 @@ final class RepairView {
       + "hint files, and the log and flush of the node that catches up, without later compactions. Durations start "
       + "when that node is back, in steps of 2 ms: a repair is throttled by cluster.repairBytesPerSecond, and hints "
       + "wait up to 250 ms for a heartbeat. The p99 covers that time, but at least repair.windowMillis; hints with "
-      + "0 % missed are its baseline. The run's amplification includes a forced flush for each outage.";
+      + "0 % missed are its baseline. The run's amplification includes a forced flush for each outage. "
+      + "Apart from the missed updates, the clients only read.";
 
   private RepairView() {}
 
@@ -77,7 +78,8 @@ final class RepairView {
         .map(each -> new StudyView.Bar(
             each.name(), each.design(), new TreeMap<>(Map.of("Read on all nodes", value(each, trial.of(READ))))))
         .toList();
-    return bars.isEmpty() ? List.of() : List.of(new StudyView.Stacks(trial.of(READ).title(), "MB", bars));
+    String title = "Bytes that one repair reads, with " + trial.percent().toPlainString() + " % of the keys missed";
+    return bars.isEmpty() ? List.of() : List.of(new StudyView.Stacks(title, "MB", bars));
   }
 
   private static String reads(Trial trial, Map<String, List<CellSummary>> byPoint) {
