@@ -19,6 +19,9 @@ import org.rumbench.result.Phase;
 
 /// The study's section: for each phase a stacked bar per design, and the largest cause in the last phase.
 final class SlowRequestView {
+  /// With more bars, the finding counts them instead of naming each.
+  private static final int MAX_NAMED_BARS = 12;
+
   private SlowRequestView() {}
 
   static StudyView of(List<CellSummary> summaries) {
@@ -96,7 +99,9 @@ final class SlowRequestView {
       byCause.computeIfAbsent(largest.getKey(), cause -> new ArrayList<>())
           .add(bar.name() + " (" + Math.round(100 * largest.getValue() / total) + " %)");
     }
-    return byCause.entrySet().stream().map(each -> each.getKey() + " for " + String.join(", ", each.getValue()))
+    return byCause.entrySet().stream().map(each -> each.getKey() + " for " + (bars.size() > MAX_NAMED_BARS
+            ? each.getValue().size() + " of " + bars.size() + " cases"
+            : String.join(", ", each.getValue())))
         .collect(Collectors.joining("; "));
   }
 }
