@@ -48,7 +48,7 @@ final class SettingsMapping {
       if (reason != null) {
         throw refused(key, text, reason);
       }
-      if (key.startsWith("engine.") || (key.startsWith("cluster.repair") && !text.equals("0"))
+      if (key.startsWith("engine.") || (key.matches("cluster\\.(repair|purge|cleanup).*") && !text.equals("0"))
           || !OURS_ONLY.getOrDefault(key, text).equals(text)) {
         throw refused(key, text, OURS);
       }

@@ -19,6 +19,7 @@ import org.rumbench.cluster.version.VersionMode;
 /// @param threads           which threads run what
 /// @param repair            anti-entropy
 /// @param heartbeats        which peers a node sends its heartbeat to
+/// @param purge             tombstone purging and cleanup
 public record ClusterConfig(
     String name,
     String secret,
@@ -31,7 +32,8 @@ public record ClusterConfig(
     Hints hints,
     Threads threads,
     RepairConfig repair,
-    Heartbeats heartbeats) {
+    Heartbeats heartbeats,
+    PurgeConfig purge) {
 
   /// Most replicas per key.
   public static final int MAX_REPLICAS = 16;
@@ -50,7 +52,7 @@ public record ClusterConfig(
       String name, String secret, int virtualNodes, VersionMode versionMode, CoordinatorChoice coordinatorChoice,
       Quorums quorums, ReadOptions reads, Limits limits, Hints hints, Threads threads) {
     this(name, secret, virtualNodes, versionMode, coordinatorChoice, quorums, reads, limits, hints, threads,
-        RepairConfig.DEFAULT, Heartbeats.ALL_TO_ALL);
+        RepairConfig.DEFAULT, Heartbeats.ALL_TO_ALL, PurgeConfig.DEFAULT);
   }
 
   /// Copies of a key, and how many answers a request waits for; R and W may be overridden per request.
@@ -157,7 +159,7 @@ public record ClusterConfig(
   private ClusterConfig withQuorums(Quorums other) {
     return new ClusterConfig(
         name, secret, virtualNodes, versionMode, coordinatorChoice, other, reads, limits, hints, threads, repair,
-        heartbeats);
+        heartbeats, purge);
   }
 
   /// With or without sloppy quorums, in which stand-ins count.
@@ -176,71 +178,81 @@ public record ClusterConfig(
   /// With another cluster name.
   public ClusterConfig withName(String other) {
     return new ClusterConfig(
-        other, secret, virtualNodes, versionMode, coordinatorChoice, quorums, reads, limits, hints, threads, repair, heartbeats);
+        other, secret, virtualNodes, versionMode, coordinatorChoice, quorums, reads, limits, hints, threads, repair,
+        heartbeats, purge);
   }
 
   /// With another number of tokens per node.
   public ClusterConfig withVirtualNodes(int tokens) {
     return new ClusterConfig(
         name, secret, tokens, versionMode, coordinatorChoice, quorums, reads, limits, hints, threads, repair,
-        heartbeats);
+        heartbeats, purge);
   }
 
   /// With another way to order the versions of a key.
   public ClusterConfig withVersionMode(VersionMode mode) {
     return new ClusterConfig(
         name, secret, virtualNodes, mode, coordinatorChoice, quorums, reads, limits, hints, threads, repair,
-        heartbeats);
+        heartbeats, purge);
   }
 
   /// With another read repair, asking all replicas or only R.
   public ClusterConfig withReads(ReadRepair repair, boolean asksAll) {
     return new ClusterConfig(name, secret, virtualNodes, versionMode, coordinatorChoice, quorums,
-        new ReadOptions(repair, asksAll), limits, hints, threads, this.repair, heartbeats);
+        new ReadOptions(repair, asksAll), limits, hints, threads, this.repair, heartbeats, purge);
   }
 
   /// With another choice of coordinator.
   public ClusterConfig withCoordinatorChoice(CoordinatorChoice choice) {
     return new ClusterConfig(
-        name, secret, virtualNodes, versionMode, choice, quorums, reads, limits, hints, threads, repair, heartbeats);
+        name, secret, virtualNodes, versionMode, choice, quorums, reads, limits, hints, threads, repair,
+        heartbeats, purge);
   }
 
   /// With other time and size limits.
   public ClusterConfig withLimits(Limits other) {
     return new ClusterConfig(
         name, secret, virtualNodes, versionMode, coordinatorChoice, quorums, reads, other, hints, threads, repair,
-        heartbeats);
+        heartbeats, purge);
   }
 
   /// With other limits on hints.
   public ClusterConfig withHints(Hints other) {
     return new ClusterConfig(
         name, secret, virtualNodes, versionMode, coordinatorChoice, quorums, reads, limits, other, threads, repair,
-        heartbeats);
+        heartbeats, purge);
   }
 
   /// With other settings of anti-entropy.
   public ClusterConfig withRepair(RepairConfig other) {
     return new ClusterConfig(
         name, secret, virtualNodes, versionMode, coordinatorChoice, quorums, reads, limits, hints, threads, other,
-        heartbeats);
+        heartbeats, purge);
   }
 
   /// With other threads.
   public ClusterConfig withThreads(int storageThreads, int eventLoops) {
     return new ClusterConfig(name, secret, virtualNodes, versionMode, coordinatorChoice, quorums, reads, limits, hints,
-        new Threads(storageThreads, eventLoops, threads.ownBackgroundThreads()), repair, heartbeats);
+        new Threads(storageThreads, eventLoops, threads.ownBackgroundThreads()), repair, heartbeats, purge);
   }
 
   /// With this many background threads for each embedded node; 0 has all nodes share those of the process.
   public ClusterConfig withOwnBackgroundThreads(int count) {
     return new ClusterConfig(name, secret, virtualNodes, versionMode, coordinatorChoice, quorums, reads, limits, hints,
-        new Threads(threads.storageThreads(), threads.eventLoops(), count), repair, heartbeats);
+        new Threads(threads.storageThreads(), threads.eventLoops(), count), repair, heartbeats, purge);
   }
 
   /// With gossip or all-to-all heartbeats.
   public ClusterConfig withHeartbeats(Heartbeats mode) {
     return new ClusterConfig(
-        name, secret, virtualNodes, versionMode, coordinatorChoice, quorums, reads, limits, hints, threads, repair, mode);
+        name, secret, virtualNodes, versionMode, coordinatorChoice, quorums, reads, limits, hints, threads, repair,
+        mode, purge);
+  }
+
+  /// With other settings of purging and cleanup.
+  public ClusterConfig withPurge(PurgeConfig other) {
+    return new ClusterConfig(
+        name, secret, virtualNodes, versionMode, coordinatorChoice, quorums, reads, limits, hints, threads, repair,
+        heartbeats, other);
   }
 }

@@ -423,6 +423,17 @@ public final class SimCluster {
     return reports.getFirst();
   }
 
+  /// Asks the first serving node for a purge, and runs the simulation until it has ended. Returns one line on what
+  /// holds the fence back, empty on success.
+  public String purge() {
+    Node node = layout().activeIds().stream().filter(this::serves).findFirst().map(this::node)
+        .orElseThrow(() -> new IllegalStateException("no node is running"));
+    List<String> outcome = new ArrayList<>();
+    runtime.deliver(owner(node.id()), 0, "purge", () -> node.purges().request()
+        .onDone(failure -> outcome.add(failure == null ? "" : String.valueOf(failure.getMessage()))));
+    return runtime.runUntil(() -> !outcome.isEmpty(), 3_600_000_000_000L) ? outcome.getFirst() : node.purges().status();
+  }
+
   /// Whether every member serves, has the newest view and sees all others serve.
   public boolean isWhole() {
     List<Integer> members = layout().activeIds();

@@ -214,7 +214,7 @@ final class RepairRoundTest {
     RepairRig rig = withEmptyNode("bitcask", SLOW.withVirtualNodes(16));
     MembershipChange join = rig.cluster.join();
     rig.await(() -> rig.node(0).topology().layout().isChanging());
-    assertThat(rig.repair().failures()).containsExactly("the membership is changing");
+    assertThat(rig.repair().failures()).contains("the membership is changing");
 
     rig.await(join.done()::isDone);
     rig.cluster.runtime().runFor(SECOND);

@@ -21,7 +21,9 @@ import org.rumbench.cluster.replica.PassThrottle;
 import org.rumbench.cluster.replica.Replica;
 import org.rumbench.cluster.ring.Ring;
 import org.rumbench.cluster.topology.Layout;
+import org.rumbench.cluster.topology.LayoutCodec;
 import org.rumbench.cluster.topology.Topology;
+import org.rumbench.cluster.version.Fence;
 import org.rumbench.runtime.Clock;
 import org.rumbench.runtime.Environment;
 import org.rumbench.storage.ByteLedger;
@@ -61,7 +63,11 @@ public final class AntiEntropy {
     this.peers = peers;
     this.calls = new Calls(localId, peers, environment.scheduler(), this::serve);
     this.context = new Session.Context(
-        config, environment, replica, new PassThrottle(clock, ledger, config.repair().bytesPerSecond()), calls);
+        config, environment, replica, new PassThrottle(clock, ledger, config.repair().bytesPerSecond()), calls,
+        topology);
+    // A round from before the end of a move must not refill the partitions that former owners discard.
+    topology.onChange(() -> sessions.stream().filter(session -> session.endedMoves < topology.layout().endedMoves())
+        .toList().forEach(session -> closeSessions(session.id::equals)));
     this.idleSinceNanos = clock.nanos();
   }
 
@@ -122,7 +128,7 @@ public final class AntiEntropy {
       }
       done.accept(report);
     });
-    round.start(layout.ring().partitionCount(), MerkleForest.leavesPerTree(layout.ring(), config.repair().leaves()));
+    round.start(layout, MerkleForest.leavesPerTree(layout.ring(), config.repair().leaves()));
     return round;
   }
 
@@ -154,15 +160,16 @@ public final class AntiEntropy {
   private void openSession(Request build) {
     Ring present = topology.ring();
     long[] shape = build.message.values;
-    boolean isValid = shape.length == 2 && shape[0] == present.partitionCount() && shape[1] > 0
+    Fence fence = LayoutCodec.parse(build.message.bytes, LayoutCodec::readFence);
+    boolean isValid = shape.length == 3 && shape[0] == present.partitionCount() && shape[1] > 0
         && Long.bitCount(shape[1]) == 1 && shape[1] <= MerkleForest.leavesPerTree(present, RepairConfig.MAX_LEAVES)
         && IntStream.of(build.message.indexes).allMatch(partition -> partition < present.partitionCount());
-    if (!isValid) {
+    if (!isValid || fence == null || shape[2] < topology.layout().endedMoves()) {
       build.refuse("has other partitions than node " + build.senderId);
       return;
     }
     BitSet partitions = Session.setOf(build.message.indexes);
-    MerkleForest forest = new MerkleForest(present, config.versionMode(), partitions, (int) shape[1]);
+    MerkleForest forest = new MerkleForest(present, fence, config.versionMode(), partitions, (int) shape[1]);
     sessions.add(new Session(context, forest, build, topology.epoch()));
     sessions.getLast().build();
   }

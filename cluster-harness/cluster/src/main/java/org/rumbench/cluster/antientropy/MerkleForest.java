@@ -6,6 +6,7 @@ import org.rumbench.cluster.message.ByteRegion;
 import org.rumbench.cluster.replica.RecordCursor;
 import org.rumbench.cluster.ring.KeyHash;
 import org.rumbench.cluster.ring.Ring;
+import org.rumbench.cluster.version.Fence;
 import org.rumbench.cluster.version.VersionMode;
 
 /// A replica's Merkle trees, one binary tree per partition, in memory that does not depend on the number of keys.
@@ -13,6 +14,7 @@ import org.rumbench.cluster.version.VersionMode;
 /// The low bits of a token choose the leaf. A leaf is the sum of its records' hashes, so the engine's order does not
 /// matter; an empty subtree has the hash 0. One index addresses the nodes of all trees.
 public final class MerkleForest {
+  final Fence fence;
   private final Ring ring;
   private final VersionMode mode;
   private final BitSet partitions;
@@ -21,7 +23,8 @@ public final class MerkleForest {
   private final long[] listingBytes;
 
   /// Empty trees of `leaves` leaves each, a power of two, that take the records of `partitions`.
-  public MerkleForest(Ring ring, VersionMode mode, BitSet partitions, int leaves) {
+  public MerkleForest(Ring ring, Fence fence, VersionMode mode, BitSet partitions, int leaves) {
+    this.fence = fence;
     this.ring = ring;
     this.mode = mode;
     this.partitions = partitions;
@@ -35,9 +38,9 @@ public final class MerkleForest {
     return Integer.highestOneBit(Math.max(1, totalLeaves / ring.partitionCount()));
   }
 
-  /// Adds a record and returns its hash; returns 0 for a record of another partition.
+  /// Adds a record and returns its hash; returns 0 for a purged record or one of another partition.
   public long add(RecordCursor record) {
-    if (!partitions.get(ring.partitionOf(record.token()))) {
+    if (!partitions.get(ring.partitionOf(record.token())) || record.isPurged(fence)) {
       return 0;
     }
     ByteRegion outline = Listing.outline(mode, record);

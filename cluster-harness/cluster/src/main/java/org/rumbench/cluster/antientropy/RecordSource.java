@@ -64,7 +64,8 @@ final class RecordSource {
       return;
     }
     Session.run(pass, page.filledBy(record -> {
-      if (leaves.get(session.forest.leafOf(record.token())) && listing.lacks(record)) {
+      if (leaves.get(session.forest.leafOf(record.token())) && !record.isPurged(session.fence)
+          && listing.lacks(record)) {
         page.add(record, record.expiryMillis(), record.value());
       }
     }), () -> reply(page), current::refuse);

@@ -62,6 +62,7 @@ final class RecordWriter implements AnswerSink {
     start(offsets, offset -> {
       RecordPage.read(page, offset, write);
       write.requestId = offset;
+      write.isBackfill = session.fence.purges() >= session.context.topology().layout().fence().purges();
       // The record will be in the listing for the next source.
       session.forest.addListingBytes(
           write.keyHash, write.key.length() + Listing.outline(config.versionMode(), write.value).length());

@@ -14,6 +14,8 @@ import org.rumbench.cluster.message.RepairMessage;
 import org.rumbench.cluster.message.RepairMessage.Kind;
 import org.rumbench.cluster.message.RepairMessage.RoundId;
 import org.rumbench.cluster.ring.Ring;
+import org.rumbench.cluster.topology.Layout;
+import org.rumbench.cluster.topology.LayoutCodec;
 
 /// The leader's side of a repair or a transfer: all nodes build their trees concurrently, then one receiver at a time
 /// pulls from one source at a time, and fsyncs. A step that fails is reported, and the others still run.
@@ -66,10 +68,12 @@ final class Round {
     return plan;
   }
 
-  void start(int partitionCount, int leavesPerTree) {
+  void start(Layout layout, int leavesPerTree) {
+    byte[] fence = LayoutCodec.bytesOf(out -> LayoutCodec.writeFence(layout.fence(), out));
     building = partitionsByNode.size();
     partitionsByNode.forEach((nodeId, partitions) -> call(nodeId,
-        RepairMessage.of(Kind.BUILD, id).indexes(partitions.stream().toArray()).values(partitionCount, leavesPerTree),
+        RepairMessage.of(Kind.BUILD, id).indexes(partitions.stream().toArray())
+            .values(layout.ring().partitionCount(), leavesPerTree, layout.endedMoves()).bytes(fence),
         reply -> {
           built.set(nodeId);
           if (!id.isTransfer() && !Arrays.equals(reply.values, new long[] {epoch})) {

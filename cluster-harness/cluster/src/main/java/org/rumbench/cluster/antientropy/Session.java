@@ -12,17 +12,24 @@ import org.rumbench.cluster.message.RepairMessage.RoundId;
 import org.rumbench.cluster.replica.PassThrottle;
 import org.rumbench.cluster.replica.RecordPass;
 import org.rumbench.cluster.replica.Replica;
+import org.rumbench.cluster.topology.Topology;
+import org.rumbench.cluster.version.Fence;
 import org.rumbench.runtime.Environment;
 import org.rumbench.storage.IoPurpose;
 
 /// One node's part in a round: its trees, and the requests that it serves from them. Every request gets an answer.
 final class Session {
   /// What all sessions of a node share.
-  record Context(ClusterConfig config, Environment environment, Replica replica, PassThrottle throttle, Calls calls) {}
+  record Context(
+      ClusterConfig config, Environment environment, Replica replica, PassThrottle throttle, Calls calls,
+      Topology topology) {}
 
   final RoundId id;
   final Context context;
   final MerkleForest forest;
+  /// The fence and the number of ended moves that the leader knew before any cursor of the round was opened.
+  final Fence fence;
+  final long endedMoves;
   /// For each tree node, the hash of the subtree last pulled in this round. Another source with that hash has nothing
   /// more to give, though it still differs from the local tree.
   final long[] pulledHashes;
@@ -38,6 +45,8 @@ final class Session {
     this.id = build.message.round;
     this.context = context;
     this.forest = forest;
+    this.fence = forest.fence;
+    this.endedMoves = build.message.values[2];
     this.pulledHashes = new long[forest.nodeCount()];
     this.build = build;
   }

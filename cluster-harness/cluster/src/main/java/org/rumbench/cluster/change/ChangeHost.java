@@ -4,6 +4,8 @@ import java.util.BitSet;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+import org.rumbench.cluster.topology.Layout;
 
 /// What membership changes need from their node. All calls and callbacks are on its loop.
 public interface ChangeHost extends VoteHost {
@@ -21,4 +23,7 @@ public interface ChangeHost extends VoteHost {
 
   /// Ends the transfer in progress, if any.
   void cancelTransfer();
+
+  /// The epoch with which this node would move the purge fence; null if there is none.
+  @Nullable Layout nextFence();
 }

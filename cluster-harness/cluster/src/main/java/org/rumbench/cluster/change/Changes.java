@@ -134,7 +134,12 @@ public final class Changes {
         return pending.next;
       }
     }
-    return move == null ? null : move.ending();
+    return move == null ? host.nextFence() : move.ending();
+  }
+
+  /// Starts a vote if there is something to decide.
+  public void propose() {
+    paxos.propose();
   }
 
   /// Takes a vote or a progress report.

@@ -37,6 +37,8 @@ public final class ViewFile {
   public final Map<Integer, Long> peerLives = new TreeMap<>();
   /// Whether the cluster has admitted this directory. Until then the layout is only what the node was started with.
   public boolean isAdmitted;
+  /// Whether the engine may hold partitions that the node has given away.
+  public boolean hasLeftovers;
   long promisedBallot;
   long acceptedBallot;
   /// The successor of the layout that this node has voted for.
@@ -108,6 +110,7 @@ public final class ViewFile {
     }
     ViewFile file = new ViewFile(in.readLong(), LayoutCodec.read(in));
     file.isAdmitted = in.readBoolean();
+    file.hasLeftovers = in.readBoolean();
     for (int left = in.readInt(); left > 0; left--) {
       file.lives.add(in.readLong());
     }
@@ -129,6 +132,7 @@ public final class ViewFile {
     out.writeLong(directoryId);
     LayoutCodec.write(layout, out);
     out.writeBoolean(isAdmitted);
+    out.writeBoolean(hasLeftovers);
     out.writeInt(lives.size());
     for (long life : lives) {
       out.writeLong(life);

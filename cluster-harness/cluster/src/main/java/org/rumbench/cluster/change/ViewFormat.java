@@ -5,6 +5,7 @@ import java.util.Arrays;
 import org.agrona.DirectBuffer;
 import org.rumbench.cluster.membership.Member;
 import org.rumbench.cluster.topology.Layout;
+import org.rumbench.cluster.version.Fence;
 import org.rumbench.dump.DumpSink;
 import org.rumbench.dump.FileFormat;
 import org.rumbench.storage.ByteSource;
@@ -42,6 +43,11 @@ public final class ViewFormat implements FileFormat {
     Layout layout = file.layout();
     sink.part(0, "view", layout.describe(), layout.versionMode().text(), "replicas " + layout.ring().replicas(),
         file.isAdmitted ? "admitted" : "not admitted", "format " + ViewFile.FORMAT_VERSION, "checksum ok");
+    Fence fence = layout.fence();
+    if (!fence.equals(Fence.NONE)) {
+      sink.part(0, "fence", "purges " + fence.purges(), "closed up to version " + fence.closedVersion(),
+          "purged up to version " + Math.max(0, fence.purgedVersion()));
+    }
     if (file.accepted != null) {
       sink.part(0, "vote", "ballot " + file.acceptedBallot, file.accepted.describe());
     }

@@ -6,6 +6,7 @@ import java.util.Objects;
 import java.util.function.Consumer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.jspecify.annotations.Nullable;
+import org.rumbench.cluster.topology.Layout;
 import org.rumbench.runtime.Completion;
 import org.rumbench.storage.IoPurpose;
 import org.rumbench.storage.Storage;
@@ -15,10 +16,14 @@ import org.rumbench.storage.StorageFile;
 /// Keeps a [ViewFile] durable by replacing it atomically. Saves that are requested during a save share the next one.
 /// Belongs to the node's loop.
 public final class ViewStore {
+  /// The parts of the file that decide what a node may destroy.
+  public record Durable(Layout layout, boolean hasLeftovers) {}
+
   private final Storage storage;
   private final Consumer<RuntimeException> onFailure;
   private final List<Runnable> waiting = new ArrayList<>();
   private ViewFile file;
+  private Durable durable;
   private boolean isSaving;
   private boolean isStopped;
 
@@ -26,6 +31,7 @@ public final class ViewStore {
   public ViewStore(Storage storage, ViewFile fresh, Consumer<RuntimeException> onFailure) {
     this.storage = storage;
     this.file = fresh;
+    this.durable = new Durable(fresh.layout(), false);
     this.onFailure = onFailure;
   }
 
@@ -37,6 +43,11 @@ public final class ViewStore {
   /// The contents in memory.
   public ViewFile file() {
     return file;
+  }
+
+  /// What the latest finished save has stored.
+  public Durable durable() {
+    return durable;
   }
 
   /// Runs `then` once the present contents, or later ones, are durable.
@@ -59,6 +70,7 @@ public final class ViewStore {
       storage.remove(ViewFile.NEW_NAME);
     }
     byte[] bytes = file.encode();
+    Durable written = new Durable(file.layout(), file.hasLeftovers);
     StorageFile created = storage.create(ViewFile.NEW_NAME, IoPurpose.NODE_METADATA);
     Completion synced = new Completion();
     try {
@@ -75,15 +87,16 @@ public final class ViewStore {
       } finally {
         created.release();
       }
-      attempt(failure, () -> publish(covered));
+      attempt(failure, () -> publish(covered, written));
     }));
   }
 
-  private void publish(int covered) {
+  private void publish(int covered, Durable written) {
     storage.publish(ViewFile.NEW_NAME, ViewFile.NAME);
     Completion named = new Completion();
     storage.syncNames(named);
     named.onDone(failure -> attempt(failure, () -> {
+      durable = written;
       for (int i = 0; i < covered && !isStopped; i++) {
         waiting.removeFirst().run();
       }

@@ -147,11 +147,16 @@ public final class ClusterClient implements AutoCloseable {
     } else {
       if (operation.isWriting()) {
         long floor = operation.session == null ? 0 : operation.session.leastVersion(operation.key);
-        operation.writeVersion = versions.next(operation.key, floor);
+        operation.writeVersion = nextVersion(operation, floor);
         operation.nonce = config.versionMode().hasSiblings() ? nonces.nextInt() : 0;
       }
       begin(operation, timeoutNanos);
     }
+  }
+
+  /// Above the purge fence too, however slow this client's clock is.
+  private long nextVersion(ClientOperation operation, long floor) {
+    return versions.next(operation.key, Math.max(floor, topology.layout().fence().closedVersion()));
   }
 
   private boolean isUnsupported(ClientOperation operation) {
@@ -313,7 +318,7 @@ public final class ClusterClient implements AutoCloseable {
       table.end(operation);
       operation.isLearning = false;
       operation.tried = 0;
-      operation.writeVersion = versions.next(operation.key, answer.version);
+      operation.writeVersion = nextVersion(operation, answer.version);
       begin(operation, leftNanos);
       return;
     }

@@ -93,7 +93,7 @@ final class Answering {
   /// What a replica's refusal means to a client, when it is why the quorum is missed.
   static Outcome outcomeOf(ReplicaStatus status) {
     return switch (status) {
-      case OK, FAILED -> Outcome.FAILED;
+      case OK, FAILED, TOO_OLD -> Outcome.FAILED;
       case STARTING, WRONG_EPOCH -> Outcome.UNAVAILABLE;
       case OVERLOADED -> Outcome.OVERLOADED;
       case EXPIRED -> Outcome.TIMED_OUT;

@@ -99,16 +99,22 @@ final class Reads {
     request.fill(message.key, holders);
     request.isVersionOnly = message.isVersionOnly;
     request.isDurable = (message.isStrong || message.isInSession) && !message.isVersionOnly;
-    request.leastVersion = message.leastVersion;
+    request.leastVersion = unlessPurged(message.leastVersion);
     int first = firstTargets(request, live);
     table.begin(request, first == live ? 0 : usual.nanos(), budget * 1_000_000L);
     askAll(request, first);
+  }
+
+  /// Up to the fence every owner has what a session has seen, though a tombstone now reads as version 0.
+  private long unlessPurged(long leastVersion) {
+    return leastVersion <= topology.layout().fence().purgedVersion() ? 0 : leastVersion;
   }
 
   /// Begins again with the targets of the present epoch; no earlier answer counts.
   private void restart(ReadRequest request) {
     request.aim(choice.of(request.partition), request.needed(), request.partition, request.keyHash);
     request.forgetAnswers();
+    request.leastVersion = unlessPurged(request.leastVersion);
     int live = request.liveInScope(peers);
     if (request.need.isMet(live)) {
       table.restart(request, usual.nanos());

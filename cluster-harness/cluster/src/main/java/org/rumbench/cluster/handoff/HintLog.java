@@ -41,6 +41,8 @@ final class HintLog {
   private long sequence;
   /// Files of earlier lives that are not handed back yet; the index does not know their hints.
   private int foundFiles;
+  /// Files that were there at the latest [#mark] and are not delivered yet.
+  private int markedFiles;
 
   HintLog(Storage storage, int nodeId, boolean isIndexed, LongSupplier logIds) {
     this.storage = storage;
@@ -52,6 +54,7 @@ final class HintLog {
   /// A file of an earlier life; called in the order in which they were written.
   void found(String name) {
     foundFiles++;
+    markedFiles++;
     full.addLast(name);
     fullBytes += storage.lengthBytes(name);
   }
@@ -178,6 +181,14 @@ final class HintLog {
     }
   }
 
+  void mark() {
+    markedFiles = full.size() + (writer == null ? 0 : 1);
+  }
+
+  boolean hasMarked() {
+    return markedFiles > 0;
+  }
+
   boolean isEmpty() {
     return full.isEmpty() && writer == null;
   }
@@ -200,6 +211,7 @@ final class HintLog {
     String name = full.removeFirst();
     fullBytes -= storage.lengthBytes(name);
     foundFiles = Math.max(0, foundFiles - 1);
+    markedFiles = Math.max(0, markedFiles - 1);
     index.forget(name);
     return name;
   }

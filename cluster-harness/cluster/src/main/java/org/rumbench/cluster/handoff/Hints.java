@@ -2,6 +2,7 @@ package org.rumbench.cluster.handoff;
 
 import java.util.Arrays;
 import java.util.BitSet;
+import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.function.IntPredicate;
 import org.jspecify.annotations.Nullable;
@@ -100,9 +101,25 @@ public final class Hints {
 
   /// Keeps a write for a replica that missed it.
   public void keep(int nodeId, ReplicaWrite write) {
-    if (!topology.layout().isGone(nodeId) && (!isStoring || append(nodeId, write) == null)) {
+    if (!topology.layout().isGone(nodeId)
+        && (!isStoring || isClosed(write.version) || append(nodeId, write) == null)) {
       dropped++; // The write has its quorum without this.
     }
+  }
+
+  /// Whether a version is at or below the closed fence. It gets no new hint: the repair of the purge delivers it.
+  boolean isClosed(long version) {
+    return version <= topology.layout().fence().closedVersion();
+  }
+
+  /// Marks the present hints; those of earlier lives are marked from the start.
+  public void mark() {
+    Arrays.stream(logs).filter(Objects::nonNull).forEach(HintLog::mark);
+  }
+
+  /// Whether a marked hint is still to be delivered.
+  public boolean hasMarked() {
+    return Arrays.stream(logs).anyMatch(log -> log != null && log.hasMarked());
   }
 
   /// Keeps a write and returns the file that it is in, null when it cannot be kept.

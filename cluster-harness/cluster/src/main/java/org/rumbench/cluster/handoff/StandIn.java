@@ -6,6 +6,7 @@ import org.rumbench.cluster.message.ReplicaRead;
 import org.rumbench.cluster.message.ReplicaStatus;
 import org.rumbench.cluster.message.ReplicaValue;
 import org.rumbench.cluster.message.ReplicaWrite;
+import org.rumbench.cluster.message.WriteOrigin;
 import org.rumbench.cluster.replica.AnswerSink;
 import org.rumbench.cluster.version.VersionHorizon;
 import org.rumbench.cluster.version.VersionMode;
@@ -39,6 +40,12 @@ public final class StandIn {
     long requestId = message.requestId;
     if (!hints.isNode(message.standsInFor)) {
       answer(sink, requestId, ReplicaStatus.FAILED, "there is no node " + message.standsInFor);
+      return;
+    }
+    if (hints.isClosed(message.version)) {
+      boolean isRefused = message.origin == WriteOrigin.CLIENT;
+      answer(sink, requestId, isRefused ? ReplicaStatus.TOO_OLD : ReplicaStatus.OK,
+          isRefused ? ReplicaWrite.TOO_OLD : "");
       return;
     }
     if (versions.isBeyond(message.version)) {

@@ -29,7 +29,11 @@ public final class MembershipMessage implements Message {
     /// The sender has stored the joint view and finished all requests of older epochs.
     FENCED,
     /// As [#FENCED], and it has copied and synced its new partitions or, if it leaves, handed off its hints.
-    READY
+    READY,
+    /// Asks for a [#PURGE_REPORT].
+    PURGE_POLL,
+    /// The sender's clock, and how far it is with the purge.
+    PURGE_REPORT
   }
 
   /// What it says.

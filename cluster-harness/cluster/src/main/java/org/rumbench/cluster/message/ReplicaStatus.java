@@ -19,7 +19,9 @@ public enum ReplicaStatus {
   /// The key has too many siblings, or too large ones, to take another; not applied.
   TOO_LARGE(7),
   /// Partitions have begun to move since the epoch of the request; not executed.
-  WRONG_EPOCH(8);
+  WRONG_EPOCH(8),
+  /// A client's write is at or below the closed purge fence; not applied.
+  TOO_OLD(9);
 
   private static final ReplicaStatus[] BY_CODE = values();
 

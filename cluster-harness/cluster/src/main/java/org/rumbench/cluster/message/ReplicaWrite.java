@@ -4,6 +4,10 @@ import org.rumbench.cluster.version.VersionMode;
 
 /// A coordinator sends a replica one version of one key.
 public final class ReplicaWrite implements Message {
+  /// The text of [ReplicaStatus#TOO_OLD].
+  public static final String TOO_OLD =
+      "the write is older than the purge fence; write again, or raise cluster.purgeGraceSeconds";
+
   private static final int DELETE = 1;
   private static final int EXPIRING = 2;
   private static final int STANDING_IN = 4;
@@ -30,6 +34,8 @@ public final class ReplicaWrite implements Message {
   public boolean isOverwriting;
   /// Whether it is a tombstone; [#value] is empty then.
   public boolean isDelete;
+  /// Whether another owner held the record after the latest purge, so that it passes the fence. Never sent.
+  public boolean isBackfill;
   /// Time the asker still waits; work not begun by then is not begun.
   public int budgetMillis;
   /// Code of the [VersionMode] that version and clock belong to.

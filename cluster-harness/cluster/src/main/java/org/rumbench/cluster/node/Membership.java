@@ -44,8 +44,8 @@ final class Membership {
   private final Member self;
   private final Topology topology;
   private final PeerLinks links;
-  private final ViewStore store;
-  private final Changes changes;
+  final ViewStore store;
+  final Changes changes;
   private final SeedProbe probe;
   private final BitSet witnesses = new BitSet();
   private List<NodeAddress> seeds = List.of();
@@ -147,6 +147,7 @@ final class Membership {
   void advance() {
     if (isActive()) {
       changes.advance();
+      node.purges().advance();
       if (node.state() == NodeState.SERVING && topology.layout().joiningId() != self.id() && !joined.isDone()) {
         joined.complete();
       }
@@ -221,7 +222,12 @@ final class Membership {
   }
 
   void onChangeMessage(int from, MembershipMessage message) {
-    if (isActive()) {
+    if (!isActive()) {
+      return;
+    }
+    if (message.kind == Kind.PURGE_POLL || message.kind == Kind.PURGE_REPORT) {
+      node.purges().onMessage(from, message);
+    } else {
       changes.onMessage(from, message);
     }
   }
@@ -317,8 +323,11 @@ final class Membership {
   }
 
   private void take(Layout layout) {
+    node.cleanup().beforeView(layout);
     store.file().setLayout(layout);
     node.gate.fence(layout.history().fenceEpoch());
+    node.gate.fenceReads(layout.fence().epoch());
+    node.replica().onView(layout.fence());
     topology.set(layout);
   }
 
@@ -341,6 +350,8 @@ final class Membership {
     store.flush();
     probe.tick(this::unlinkedAddresses);
     if (isActive()) {
+      node.cleanup().tick();
+      node.purges().tick();
       changes.tick();
     } else if (!isOutside()) {
       admitIfWitnessed();

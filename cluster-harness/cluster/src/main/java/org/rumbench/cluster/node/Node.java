@@ -33,6 +33,10 @@ import org.rumbench.cluster.net.Connection;
 import org.rumbench.cluster.net.FrameHandler;
 import org.rumbench.cluster.net.Listening;
 import org.rumbench.cluster.net.Network;
+import org.rumbench.cluster.purge.Cleanup;
+import org.rumbench.cluster.purge.PurgeMember;
+import org.rumbench.cluster.purge.PurgeMetrics;
+import org.rumbench.cluster.purge.Purges;
 import org.rumbench.cluster.replica.AnswerSink;
 import org.rumbench.cluster.replica.Lanes;
 import org.rumbench.cluster.replica.Replica;
@@ -68,6 +72,8 @@ public final class Node implements FrameHandler {
   private final Membership membership;
   private final Startup startup;
   private final AntiEntropy antiEntropy;
+  private final Cleanup cleanup;
+  private final Purges purges;
   private final MessageReader reader = new MessageReader();
   private final RoutedPeers peers;
   private final Completion started = new Completion();
@@ -101,11 +107,16 @@ public final class Node implements FrameHandler {
     Storage directory = storage.sub("node");
     this.membership = new Membership(this, config, view, environment, network, directory, links);
     this.startup = new Startup(this, config, environment, directory, membership);
+    this.cleanup = new Cleanup(id, config.purge(), membership.store, replica);
     this.gate = new ReplicaGate(
         replica, new StandIn(coordinator.hints(), versions, spec.isSynced(), config.versionMode()), this::shareView,
-        () -> environment.scheduler().execute(membership::advance));
+        () -> environment.scheduler().execute(membership::advance), cleanup::admit);
     this.antiEntropy = new AntiEntropy(
         id, config, environment, replica, storage.ledger(), topology, new LinkedRepairPeers(links));
+    NodeChangeHost host = new NodeChangeHost(this, links, membership, environment.scheduler());
+    PurgeMember member = new PurgeMember(
+        host, membership.store, replica, coordinator.hints(), cleanup, environment.clock(), versions);
+    this.purges = new Purges(config.purge(), host, topology, member, antiEntropy, membership.changes::propose);
   }
 
   /// Sets a listener for what this node's coordinator and replicas say to each other.
@@ -217,6 +228,8 @@ public final class Node implements FrameHandler {
     membership.stop(failure != null ? failure : new IllegalStateException("node " + id + " stopped while it joined"));
     links.close();
     coordinator.stop();
+    purges.stop();
+    cleanup.stop();
     antiEntropy.stop();
     return replica.close();
   }
@@ -266,9 +279,20 @@ public final class Node implements FrameHandler {
     return antiEntropy;
   }
 
-  /// Whether replicas have answered everything that it sent them, including writes that they had missed before.
+  /// Its part in purging tombstones.
+  public Purges purges() {
+    return purges;
+  }
+
+  /// Its discarding of moved partitions.
+  public Cleanup cleanup() {
+    return cleanup;
+  }
+
+  /// Whether replicas have answered everything that it sent them, including writes that they had missed before,
+  /// and no cleanup is pending.
   public boolean isSettled() {
-    return coordinator.isSettled();
+    return coordinator.isSettled() && !cleanup.isPending();
   }
 
   /// Whether it keeps writes that another node has missed.
@@ -289,7 +313,9 @@ public final class Node implements FrameHandler {
         storage.ledger().snapshot(), replica.metrics(), coordinator.metrics(), coordinator.hints().metrics(),
         new NodeMetrics.Traffic(
             counts.framesSent, counts.bytesSent, counts.framesReceived, counts.bytesReceived, counts.refusedFrames),
-        antiEntropy.repairMetrics(), antiEntropy.transferMetrics());
+        antiEntropy.repairMetrics(), antiEntropy.transferMetrics(),
+        new PurgeMetrics(
+            topology.layout().fence().purges(), replica.tooOldWrites(), replica.droppedWrites(), cleanup.finished()));
   }
 
   @Override

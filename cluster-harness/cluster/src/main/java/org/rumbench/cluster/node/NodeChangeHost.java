@@ -4,6 +4,7 @@ import java.util.BitSet;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 import org.rumbench.cluster.change.ChangeHost;
 import org.rumbench.cluster.message.MembershipMessage;
 import org.rumbench.cluster.topology.Layout;
@@ -50,11 +51,21 @@ record NodeChangeHost(Node node, PeerLinks links, Membership membership, Schedul
 
   @Override
   public void transfer(Map<Integer, BitSet> partitionsBySource, Consumer<List<String>> done) {
-    node.antiEntropy().transfer(partitionsBySource, report -> done.accept(report.failures()));
+    if (node.cleanup().isRunning()) {
+      // The transfer would skip records that are about to disappear.
+      scheduler.execute(() -> done.accept(List.of("its cleanup after the previous move is still running")));
+    } else {
+      node.antiEntropy().transfer(partitionsBySource, report -> done.accept(report.failures()));
+    }
   }
 
   @Override
   public void cancelTransfer() {
     node.antiEntropy().cancelTransfer();
+  }
+
+  @Override
+  public @Nullable Layout nextFence() {
+    return node.purges().proposal();
   }
 }

@@ -3,6 +3,7 @@ package org.rumbench.cluster.node;
 import org.rumbench.cluster.antientropy.RepairMetrics;
 import org.rumbench.cluster.coordinator.CoordinatorMetrics;
 import org.rumbench.cluster.handoff.HintMetrics;
+import org.rumbench.cluster.purge.PurgeMetrics;
 import org.rumbench.cluster.replica.ReplicaMetrics;
 import org.rumbench.storage.LedgerSnapshot;
 
@@ -18,6 +19,7 @@ import org.rumbench.storage.LedgerSnapshot;
 /// @param traffic     its frames
 /// @param repair      its share of anti-entropy, whose frames are also in `traffic`
 /// @param transfer    the same for moving partitions
+/// @param purge       purges and cleanups
 public record NodeMetrics(
     int nodeId,
     NodeState state,
@@ -28,13 +30,14 @@ public record NodeMetrics(
     HintMetrics hints,
     Traffic traffic,
     RepairMetrics repair,
-    RepairMetrics transfer) {
+    RepairMetrics transfer,
+    PurgeMetrics purge) {
   /// The metrics of a node without repairs and transfers.
   public NodeMetrics(
       int nodeId, NodeState state, long incarnation, LedgerSnapshot ledger, ReplicaMetrics replica,
       CoordinatorMetrics coordinator, HintMetrics hints, Traffic traffic) {
     this(nodeId, state, incarnation, ledger, replica, coordinator, hints, traffic, RepairMetrics.NONE,
-        RepairMetrics.NONE);
+        RepairMetrics.NONE, PurgeMetrics.NONE);
   }
 
 

@@ -2,6 +2,7 @@ package org.rumbench.cluster.node;
 
 import java.util.Arrays;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.rumbench.cluster.handoff.StandIn;
 import org.rumbench.cluster.message.ByteRegion;
@@ -23,14 +24,20 @@ final class ReplicaGate {
   private final StandIn standIn;
   private final Consumer<AnswerSink> beforeRefusal;
   private final Runnable onBarrier;
+  private final Function<ReplicaWrite, ReplicaStatus> ownership;
   /// By coordinator, reused as long as its link and the fence stay the same.
   private final @Nullable CountedSink[] sinks = new @Nullable CountedSink[Topology.ID_BOUND];
   private int fenceEpoch;
+  private int writeFenceEpoch;
   private int inFlight;
   private int inFlightBeforeFence;
 
   /// `beforeRefusal` sends the coordinator the view, so that it can begin again when the refusal arrives.
-  ReplicaGate(Replica replica, StandIn standIn, Consumer<AnswerSink> beforeRefusal, Runnable onBarrier) {
+  /// `ownership` says whether the replica may take a write.
+  ReplicaGate(
+      Replica replica, StandIn standIn, Consumer<AnswerSink> beforeRefusal, Runnable onBarrier,
+      Function<ReplicaWrite, ReplicaStatus> ownership) {
+    this.ownership = ownership;
     this.replica = replica;
     this.standIn = standIn;
     this.beforeRefusal = beforeRefusal;
@@ -39,6 +46,12 @@ final class ReplicaGate {
 
   /// Refuses requests of epochs below this one from now on.
   void fence(int epoch) {
+    writeFenceEpoch = Math.max(writeFenceEpoch, epoch);
+    fenceReads(epoch);
+  }
+
+  /// The same for reads and scans alone.
+  void fenceReads(int epoch) {
     if (epoch > fenceEpoch) {
       fenceEpoch = epoch;
       inFlightBeforeFence = inFlight;
@@ -64,10 +77,12 @@ final class ReplicaGate {
   }
 
   void write(ReplicaWrite write, AnswerSink sink) {
-    if (isFenced(write.epoch)) {
+    ReplicaStatus status = write.epoch < writeFenceEpoch ? ReplicaStatus.WRONG_EPOCH : ownership.apply(write);
+    if (status != ReplicaStatus.OK) {
       ReplicaAck refusal = new ReplicaAck();
       refusal.requestId = write.requestId;
-      refusal.status = refuse(sink, refusal.text);
+      refusal.text.wrapText("a new owner is not ready for the partition");
+      refusal.status = status == ReplicaStatus.WRONG_EPOCH ? refuse(sink, refusal.text) : status;
       sink.onAck(refusal);
     } else if (write.standsInFor >= 0) {
       standIn.write(write, admit(sink));

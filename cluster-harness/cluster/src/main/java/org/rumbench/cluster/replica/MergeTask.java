@@ -33,7 +33,7 @@ final class MergeTask extends WriteTask {
   private static final UnsafeBuffer NOTHING = new UnsafeBuffer(new byte[0]);
 
   private final VersionMode mode;
-  private final Actor maker;
+  private Actor maker;
   private final int mostStateBytes;
   private final UnsafeBuffer stored = new UnsafeBuffer(new byte[4 * 1024]);
   private final ReadResult result = new ReadResult(stored);
@@ -47,12 +47,12 @@ final class MergeTask extends WriteTask {
   private UnsafeBuffer after = NOTHING;
   private ReplicaStatus failureStatus = ReplicaStatus.FAILED;
 
-  /// A task for any write to `replica`, which makes events as `maker` while the key's state has at most
+  /// A task for any write to `replica`, which makes events while the key's state has at most
   /// `mostStateBytes`.
-  MergeTask(Replica replica, VersionMode mode, Actor maker, int mostStateBytes) {
+  MergeTask(Replica replica, VersionMode mode, int mostStateBytes) {
     super(replica);
     this.mode = mode;
-    this.maker = maker;
+    this.maker = replica.actor();
     this.mostStateBytes = mostStateBytes;
   }
 
@@ -64,6 +64,7 @@ final class MergeTask extends WriteTask {
 
   @Override
   void take(ReplicaWrite message) {
+    maker = replica.actor();
     key = copy(message.key.buffer(), message.key.offset(), message.key.length());
     int valueOffset = message.value.offset();
     int valueLength = message.value.length();

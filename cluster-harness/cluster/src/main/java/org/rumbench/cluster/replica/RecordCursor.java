@@ -5,6 +5,7 @@ import org.jspecify.annotations.Nullable;
 import org.rumbench.cluster.message.ByteRegion;
 import org.rumbench.cluster.ring.KeyHash;
 import org.rumbench.cluster.version.DottedVersions;
+import org.rumbench.cluster.version.Fence;
 import org.rumbench.cluster.version.VersionMode;
 import org.rumbench.cluster.version.VersionsCodec;
 import org.rumbench.engine.Cursor;
@@ -53,6 +54,11 @@ public final class RecordCursor {
   /// Whether the record is a tombstone. With siblings a deletion is part of the value instead.
   public boolean isTombstone() {
     return cursor.outcome() == ReadOutcome.TOMBSTONE;
+  }
+
+  /// Whether the record counts as absent.
+  public boolean isPurged(Fence fence) {
+    return fence.isPurged(isTombstone(), version(), 0);
   }
 
   /// Absolute expiry in milliseconds, 0 for none; may read the value.

@@ -4,9 +4,11 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.function.LongPredicate;
 import org.jspecify.annotations.Nullable;
 import org.rumbench.cluster.ClusterConfig;
 import org.rumbench.cluster.detector.FailureDetector;
+import org.rumbench.cluster.membership.NodeLife;
 import org.rumbench.cluster.message.RecordState;
 import org.rumbench.cluster.message.ReplicaPage;
 import org.rumbench.cluster.message.ReplicaRead;
@@ -14,9 +16,11 @@ import org.rumbench.cluster.message.ReplicaScan;
 import org.rumbench.cluster.message.ReplicaStatus;
 import org.rumbench.cluster.message.ReplicaValue;
 import org.rumbench.cluster.message.ReplicaWrite;
+import org.rumbench.cluster.ring.KeyHash;
 import org.rumbench.cluster.trace.TaskTrace;
 import org.rumbench.cluster.trace.TraceEndpoint;
 import org.rumbench.cluster.version.Actor;
+import org.rumbench.cluster.version.Fence;
 import org.rumbench.cluster.version.VersionHorizon;
 import org.rumbench.engine.Capability;
 import org.rumbench.engine.Cursor;
@@ -57,6 +61,8 @@ public final class Replica {
   private final WriteQueue writes;
   private final int nodeId;
   private long life;
+  /// The fence that the engine has.
+  private Fence purged = Fence.NONE;
 
   private final RequestCounts counts = new RequestCounts();
   private final ArrayDeque<ReadTask> freeReads = new ArrayDeque<>();
@@ -67,6 +73,7 @@ public final class Replica {
   private @Nullable TraceEndpoint tracing;
   private @Nullable OpenJob opening;
   private @Nullable JobHandle openingHandle;
+  private @Nullable JobHandle discarding;
   private @Nullable StorageEngine engine;
   private @Nullable Completion closed;
   /// Tasks that the engine has not completed yet; a write counts until it is durable.
@@ -195,6 +202,11 @@ public final class Replica {
       value.state = task.state();
       value.version = task.result().version();
       value.expiryMillis = task.result().expiryMillis();
+      if (purged.isPurged(value.state == RecordState.TOMBSTONE, value.version, value.expiryMillis)) {
+        value.state = RecordState.ABSENT;
+        value.version = 0;
+        value.expiryMillis = 0;
+      }
       if (value.state == RecordState.VALUE && !task.isVersionOnly()) {
         value.value.wrap(task.result().buffer(), 0, task.result().valueLength());
         counts.returnedBytes += task.result().valueLength();
@@ -294,7 +306,58 @@ public final class Replica {
 
   /// Starts a full reorganisation; the replica must be open.
   public JobHandle compactAll() {
-    return engine().compactAll();
+    // A discard also rewrites a single run, and no concurrent value-log GC keeps its tombstones.
+    return purged.purges() > 0 && supportsDiscard() && !isDiscarding()
+        ? discard(_ -> false)
+        : engine().compactAll();
+  }
+
+  /// Whether the engine is open and [StorageEngine#supportsDiscard].
+  public boolean supportsDiscard() {
+    return isOpen() && engine().supportsDiscard();
+  }
+
+  /// As [StorageEngine#discard]; not while it [#isDiscarding].
+  public JobHandle discard(LongPredicate isUnwantedToken) {
+    // Dot counters go with the keys, so later events need a new actor.
+    life = NodeLife.of(NodeLife.incarnationOf(life), life + 1);
+    discarding = engine().discard((key, offset, length) -> isUnwantedToken.test(KeyHash.of(key, offset, length)));
+    return discarding;
+  }
+
+  /// Whether a discard is running.
+  public boolean isDiscarding() {
+    return discarding != null && !discarding.isDone();
+  }
+
+  /// Takes the fence of a new view for the writes from now on, and begins a barrier behind the earlier ones.
+  public void onView(Fence fence) {
+    writes.fence = fence;
+    writes.beginBarrier();
+  }
+
+  /// Whether all writes that were admitted before the latest [#onView] have ended, streamed ones included.
+  public boolean hasPassedBarrier() {
+    return writes.hasPassedBarrier();
+  }
+
+  /// Lets the engine drop what the fence has purged; reads show it as absent at once.
+  public void purge(Fence fence) {
+    purged = fence;
+    if (supportsDiscard()) {
+      engine().setPurgeVersion(fence.purgedVersion());
+      engine().setEarliestReadMillis(fence.expiredMillis());
+    }
+  }
+
+  /// Client writes that the fence has refused.
+  public long tooOldWrites() {
+    return writes.tooOldWrites;
+  }
+
+  /// Hints and repairs that the fence has dropped.
+  public long droppedWrites() {
+    return writes.droppedWrites;
   }
 
   /// A job that is done when no background work is owed; the replica must be open and receive no writes.

@@ -13,6 +13,7 @@ import org.rumbench.cluster.message.ByteRegion;
 import org.rumbench.cluster.ring.KeyHash;
 import org.rumbench.cluster.ring.Ring;
 import org.rumbench.cluster.version.DottedVersions;
+import org.rumbench.cluster.version.Fence;
 import org.rumbench.cluster.version.VersionMode;
 import org.rumbench.engine.Cursor;
 import org.rumbench.engine.KeyPredicate;
@@ -35,12 +36,14 @@ public final class ReplicaComparison {
   public record Result(long keys, List<String> differing) {}
 
   private final Ring ring;
+  private final Fence fence;
   private final Source source;
   private final VersionMode mode;
   private final long[][] sums;
   private final long[][] counts;
 
-  private ReplicaComparison(Ring ring, VersionMode mode, Source source) {
+  private ReplicaComparison(Ring ring, Fence fence, VersionMode mode, Source source) {
+    this.fence = fence;
     this.mode = mode;
     this.ring = ring;
     this.source = source;
@@ -51,7 +54,12 @@ public final class ReplicaComparison {
   /// Compares the replicas on `nodeIds`; records on a node that does not own them are left out. Where keys have
   /// siblings these are compared, and not what else a replica has seen: two may know one write by different events.
   public static Result of(Ring ring, List<Integer> nodeIds, VersionMode mode, Source source) {
-    return new ReplicaComparison(ring, mode, source).run(nodeIds);
+    return of(ring, Fence.NONE, nodeIds, mode, source);
+  }
+
+  /// The same, without the records that are purged.
+  public static Result of(Ring ring, Fence fence, List<Integer> nodeIds, VersionMode mode, Source source) {
+    return new ReplicaComparison(ring, fence, mode, source).run(nodeIds);
   }
 
   private Result run(List<Integer> nodeIds) {
@@ -89,7 +97,7 @@ public final class ReplicaComparison {
     while (cursor.next()) {
       int partition = ring.partitionOf(cursor.token());
       int rank = ring.rankOf(partition, nodeId);
-      if (rank >= 0) {
+      if (rank >= 0 && !cursor.isPurged(fence)) {
         sums[partition][rank] += hash(cursor);
         counts[partition][rank]++;
       }
@@ -100,7 +108,7 @@ public final class ReplicaComparison {
     Function<String, long[]> none = key -> new long[ring.replicas()];
     while (cursor.next()) {
       int rank = ring.rankOf(ring.partitionOf(cursor.token()), nodeId);
-      if (rank >= 0) {
+      if (rank >= 0 && !cursor.isPurged(fence)) {
         records.computeIfAbsent(cursor.key().text(), none)[rank] = hash(cursor);
       }
     }

@@ -5,7 +5,9 @@ import org.rumbench.cluster.ClusterConfig;
 import org.rumbench.cluster.message.ReplicaAck;
 import org.rumbench.cluster.message.ReplicaStatus;
 import org.rumbench.cluster.message.ReplicaWrite;
+import org.rumbench.cluster.message.WriteOrigin;
 import org.rumbench.cluster.trace.LatencyCause;
+import org.rumbench.cluster.version.Fence;
 import org.rumbench.cluster.version.HybridTime;
 import org.rumbench.cluster.version.StoredValue;
 import org.rumbench.cluster.version.VersionHorizon;
@@ -28,6 +30,12 @@ final class WriteQueue {
   private boolean isRetrying;
   private boolean isAwaitingWritable;
   private boolean isDraining;
+  private int barriers;
+  private int admitted;
+  private int admittedBeforeBarrier;
+  Fence fence = Fence.NONE;
+  long tooOldWrites;
+  long droppedWrites;
 
   WriteQueue(
       Replica replica, ClusterConfig config, VersionHorizon versions, RequestCounts counts, UnsyncedWrites unsynced) {
@@ -41,6 +49,15 @@ final class WriteQueue {
 
   int parkedCount() {
     return parked.size();
+  }
+
+  void beginBarrier() {
+    barriers++;
+    admittedBeforeBarrier = admitted;
+  }
+
+  boolean hasPassedBarrier() {
+    return admittedBeforeBarrier == 0;
   }
 
   void sync(long requestId, int budgetMillis, AnswerSink sink) {
@@ -63,6 +80,18 @@ final class WriteQueue {
       refuse(message, sink, ReplicaStatus.FAILED, "a value that is not in stored form");
       return;
     }
+    if (message.origin == WriteOrigin.CLIENT && message.version <= fence.closedVersion()) {
+      tooOldWrites++;
+      refuse(message, sink, ReplicaStatus.TOO_OLD, ReplicaWrite.TOO_OLD);
+      return;
+    }
+    if (message.version <= fence.purgedVersion() && !message.isBackfill) {
+      // Every owner has had this version or a newer one, which may be a tombstone that is gone.
+      droppedWrites++;
+      ack.state.clear();
+      answerAck(sink, message.requestId, ReplicaStatus.OK, "");
+      return;
+    }
     if (versions.isBeyond(message.version)) {
       long aheadMillis = HybridTime.millisOf(message.version) - replica.wallMillis();
       refuse(message, sink, ReplicaStatus.CLOCK_AHEAD, "the write's clock is " + aheadMillis / 1000 + " s ahead");
@@ -72,13 +101,15 @@ final class WriteQueue {
     WriteTask task = freeWrites.pollLast();
     if (task == null) {
       task = mode.hasSiblings()
-          ? new MergeTask(replica, mode, replica.actor(), mostStateBytes)
+          ? new MergeTask(replica, mode, mostStateBytes)
           : new WriteTask(replica);
     }
     admit(task, message, sink);
   }
 
   private void admit(WriteTask task, ReplicaWrite message, AnswerSink sink) {
+    admitted++;
+    task.barriers = barriers;
     task.trace = replica.beginTrace();
     task.fill(message, sink, replica.deadline(message.budgetMillis));
     if (replica.isFull()) {
@@ -208,6 +239,8 @@ final class WriteQueue {
   }
 
   private void recycle(WriteTask task) {
+    admitted--;
+    admittedBeforeBarrier -= task.barriers == barriers ? 0 : 1;
     if (task.release() && freeWrites.size() < Replica.MOST_POOLED) {
       freeWrites.addLast(task);
     }

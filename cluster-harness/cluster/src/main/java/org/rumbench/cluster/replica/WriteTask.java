@@ -33,6 +33,8 @@ class WriteTask implements LaneTask, WriteCompletion {
   int keyBytes;
   int valueBytes;
   int versionBytes;
+  /// How many barriers its queue had begun when it was admitted.
+  int barriers;
   TaskTrace trace = TaskTrace.NONE;
   private @Nullable WriteStatus status;
   private @Nullable RuntimeException failure;
@@ -62,6 +64,9 @@ class WriteTask implements LaneTask, WriteCompletion {
   /// Keeps what is to be written.
   void take(ReplicaWrite message) {
     batch.clear();
+    if (message.isBackfill) {
+      batch.backfill();
+    }
     if (message.isDelete) {
       batch.delete(message.key.buffer(), message.key.offset(), keyBytes, message.version);
       valueBytes = 0;

@@ -16,6 +16,7 @@ import org.rumbench.cluster.membership.Site;
 import org.rumbench.cluster.ring.Placement;
 import org.rumbench.cluster.ring.Replication;
 import org.rumbench.cluster.ring.Ring;
+import org.rumbench.cluster.version.Fence;
 import org.rumbench.cluster.version.VersionMode;
 
 /// One epoch of the cluster, as every node stores it. Immutable. Addresses are no part of what nodes agree on.
@@ -27,9 +28,10 @@ import org.rumbench.cluster.version.VersionMode;
 /// @param ring        the present owners
 /// @param move        the change in progress; null if there is none
 /// @param history     what earlier epochs decided
+/// @param fence       how far tombstones are purged
 public record Layout(
     long clusterId, ClusterView view, VersionMode versionMode, Replication replication, Ring ring, @Nullable Move move,
-    History history) {
+    History history, Fence fence) {
   /// Stands for no node.
   public static final int NOBODY = -1;
   /// Limit of partitions times N, so that a layout with two tables fits in one frame.
@@ -76,14 +78,15 @@ public record Layout(
       clusterId = clusterId * 0x9E3779B97F4A7C15L + Arrays.hashCode(row);
     }
     ClusterView view = new ClusterView(1, founders.members());
-    return new Layout(clusterId, view, config.versionMode(), replication, ring, null, History.NONE);
+    return new Layout(clusterId, view, config.versionMode(), replication, ring, null, History.NONE, Fence.NONE);
   }
 
   /// Epoch 0, which any real layout replaces: some members are known, their partitions are not.
   public static Layout unknown(ClusterConfig config, ClusterView known) {
     Ring ring = Ring.of(known.members().stream().map(member -> new int[] {member.id()}).toArray(int[][]::new));
     return new Layout(
-        0, new ClusterView(0, known.members()), config.versionMode(), Replication.of(1), ring, null, History.NONE);
+        0, new ClusterView(0, known.members()), config.versionMode(), Replication.of(1), ring, null, History.NONE,
+        Fence.NONE);
   }
 
   /// Grows by one with each decision.
@@ -134,6 +137,22 @@ public record Layout(
   /// Moves that were aborted since the cluster was founded.
   public int aborted() {
     return history.aborted();
+  }
+
+  /// Moves that finished or were aborted.
+  public int endedMoves() {
+    return finished() + aborted();
+  }
+
+  /// Whether a node owns a partition or is receiving it.
+  public boolean holds(int nodeId, int partition) {
+    return ring.rankOf(partition, nodeId) >= 0 || next().rankOf(partition, nodeId) >= 0;
+  }
+
+  /// The next epoch, which only moves the fence.
+  public Layout withFence(Fence moved) {
+    return new Layout(
+        clusterId, new ClusterView(epoch() + 1L, view.members()), versionMode, replication, ring, move, history, moved);
   }
 
   /// Whether a node is a member and not lost.
@@ -198,7 +217,8 @@ public record Layout(
         members.set(place, Site.of(members.get(place)).member(member.id(), member.address()));
       }
     }
-    return new Layout(clusterId, new ClusterView(epoch(), members), versionMode, replication, ring, move, history);
+    return new Layout(
+        clusterId, new ClusterView(epoch(), members), versionMode, replication, ring, move, history, fence);
   }
 
   /// One line on the setting with which a node would misread this cluster's data; empty if there is none.

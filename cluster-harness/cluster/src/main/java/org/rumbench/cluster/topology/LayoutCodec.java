@@ -22,6 +22,7 @@ import org.rumbench.cluster.membership.Member;
 import org.rumbench.cluster.membership.NodeAddress;
 import org.rumbench.cluster.ring.Replication;
 import org.rumbench.cluster.ring.Ring;
+import org.rumbench.cluster.version.Fence;
 import org.rumbench.cluster.version.VersionMode;
 
 /// A [Layout] as bytes, on disk and on the wire; see this module's FORMAT.md.
@@ -103,6 +104,7 @@ public final class LayoutCodec {
     writeById(layout.history().directories(), out);
     out.writeInt(layout.finished());
     out.writeInt(layout.aborted());
+    writeFence(layout.fence(), out);
   }
 
   /// Reads a layout.
@@ -129,7 +131,27 @@ public final class LayoutCodec {
         : null;
     return new Layout(
         clusterId, view, VersionMode.ofCode(mode), new Replication(replicas, centres), ring, move,
-        new Layout.History(in.readInt(), readIds(in), readIds(in), readById(in), in.readInt(), in.readInt()));
+        new Layout.History(in.readInt(), readIds(in), readIds(in), readById(in), in.readInt(), in.readInt()),
+        readFence(in));
+  }
+
+  /// Writes a purge fence.
+  public static void writeFence(Fence fence, DataOutput out) throws IOException {
+    out.writeInt(fence.epoch());
+    out.writeInt(fence.purges());
+    out.writeLong(fence.closedVersion());
+    out.writeLong(fence.closedMillis());
+    out.writeLong(fence.purgedVersion());
+    out.writeLong(fence.expiredMillis());
+    out.writeBoolean(fence.isClosing());
+  }
+
+  /// Reads a purge fence.
+  public static Fence readFence(DataInput in) throws IOException {
+    Fence fence = new Fence(
+        in.readInt(), in.readInt(), in.readLong(), in.readLong(), in.readLong(), in.readLong(), in.readBoolean());
+    check(fence.purgedVersion() <= fence.closedVersion() && fence.expiredMillis() <= fence.closedMillis());
+    return fence;
   }
 
   /// Writes a member.

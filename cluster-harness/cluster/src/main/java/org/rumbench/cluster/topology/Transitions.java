@@ -108,7 +108,8 @@ public final class Transitions {
   private static Layout successor(
       Layout layout, List<Member> members, Ring ring, Layout.@Nullable Move move, Layout.History history) {
     ClusterView view = new ClusterView(layout.epoch() + 1L, members);
-    return new Layout(layout.clusterId(), view, layout.versionMode(), layout.replication(), ring, move, history);
+    return new Layout(
+        layout.clusterId(), view, layout.versionMode(), layout.replication(), ring, move, history, layout.fence());
   }
 
   private static Set<Integer> with(Set<Integer> ids, int id) {

@@ -161,6 +161,11 @@ public final class HybridTime {
     return version >> MILLIS_SHIFT;
   }
 
+  /// The highest version of a wall time.
+  static long lastOf(long millis) {
+    return (wallMillis(millis) << MILLIS_SHIFT) | ((1L << MILLIS_SHIFT) - 1);
+  }
+
   /// The version that is as many milliseconds older than another one; 0 if there is none.
   static long earlier(long version, long millis) {
     return Math.max(0, version - (millis << MILLIS_SHIFT));

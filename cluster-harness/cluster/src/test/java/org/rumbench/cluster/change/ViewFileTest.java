@@ -23,6 +23,7 @@ import org.rumbench.cluster.topology.ChangeRequest;
 import org.rumbench.cluster.topology.Layout;
 import org.rumbench.cluster.topology.LayoutCodec;
 import org.rumbench.cluster.topology.Transitions;
+import org.rumbench.cluster.version.Fence;
 import org.rumbench.cluster.version.VersionMode;
 import org.rumbench.runtime.Entropy;
 import org.rumbench.runtime.RandomStream;
@@ -33,6 +34,7 @@ import org.rumbench.storage.CorruptionException;
 /// The stored view: its golden file, damage, and layouts that are malformed behind a good checksum.
 class ViewFileTest {
   private static final Path GOLDEN = Path.of("src/test/resources/golden/view/v1");
+  private static final Fence FENCE = new Fence(3, 1, 600, 60, 500, 50, true);
 
   private static Member member(int id) {
     return new Member(id, new NodeAddress("node-" + id, 40_000 + id), "rack-" + id % 2, "Zürich", id == 3 ? 1.5 : 1);
@@ -45,9 +47,11 @@ class ViewFileTest {
     Layout layout = Layout.initial(config, new ClusterView(1, List.of(member(0), member(1), member(2), member(3))));
     layout = Objects.requireNonNull(Transitions.towards(layout, ChangeRequest.join(member(4), 44, 0)));
     layout = Transitions.end(layout, true);
+    layout = layout.withFence(FENCE);
     layout = Objects.requireNonNull(Transitions.towards(layout, ChangeRequest.join(member(5), 55, 1)));
     ViewFile file = new ViewFile(44, layout);
     file.isAdmitted = true;
+    file.hasLeftovers = true;
     file.lives.addAll(List.of(7L, 8L));
     file.peerLives.put(2, 9L);
     file.promisedBallot = 2_050;
@@ -67,13 +71,15 @@ class ViewFileTest {
     ViewFile file = ViewFile.read(ByteSource.of("view", bytes));
     Layout layout = file.layout();
     assertThat(layout.describe())
-        .isEqualTo("epoch 4, nodes [2, 3, 4, 5], lost [1], node 5 is joining, node 1 is leaving");
+        .isEqualTo("epoch 5, nodes [2, 3, 4, 5], lost [1], node 5 is joining, node 1 is leaving");
     assertThat(layout.view()).isEqualTo(example().layout().view());
-    assertThat(layout.history()).isEqualTo(new Layout.History(4, Set.of(1), Set.of(0), Map.of(4, 44L, 5, 55L), 1, 0));
+    assertThat(layout.history()).isEqualTo(new Layout.History(5, Set.of(1), Set.of(0), Map.of(4, 44L, 5, 55L), 1, 0));
     assertThat(layout.replication()).isEqualTo(Replication.of(Map.of("Zürich", 3)));
     assertThat(layout.versionMode()).isEqualTo(VersionMode.VECTOR_CLOCKS);
     assertThat(layout.ring().table()).hasDimensions(8, 3);
     assertThat(List.of(file.directoryId, file.promisedBallot, file.acceptedBallot)).containsExactly(44L, 2_050L, 1_027L);
+    assertThat(layout.fence()).isEqualTo(FENCE);
+    assertThat(file.hasLeftovers).isTrue();
     assertThat(file.lives).containsExactly(7L, 8L);
     assertThat(file.peerLives).isEqualTo(Map.of(2, 9L));
     assertThat(Objects.requireNonNull(file.accepted).ring().table()).isDeepEqualTo(layout.next().table());

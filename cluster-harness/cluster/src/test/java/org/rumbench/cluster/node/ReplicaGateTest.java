@@ -55,7 +55,8 @@ class ReplicaGateTest implements AnswerSink {
     Layout layout = Layout.unknown(config, new ClusterView(1, List.of(Member.of(0, new NodeAddress("node", 1)))));
     Hints hints = new Hints(config, new Topology(layout), environment, storage.sub("hints"), (_, _) -> false);
     gate = new ReplicaGate(
-        replica, new StandIn(hints, versions, false, config.versionMode()), _ -> sharedViews++, () -> barriers++);
+        replica, new StandIn(hints, versions, false, config.versionMode()), _ -> sharedViews++, () -> barriers++,
+        _ -> ReplicaStatus.OK);
     read.key.wrapText("key");
     read.budgetMillis = 1_000;
     read.epoch = 1;

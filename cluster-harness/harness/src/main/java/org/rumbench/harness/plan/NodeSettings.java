@@ -123,6 +123,7 @@ public record NodeSettings(SortedMap<String, String> texts) {
     PointChecks.checkIntegers(settings, List.of());
     settings = TopologySettings.effective(settings, given.keySet());
     TopologySettings.check(settings);
+    PurgeSettings.check(settings);
     if (settings.intOf(REPLICAS) > nodes) {
       throw new UserException(REPLICAS + " is " + settings.text(REPLICAS) + ", but --new lists only " + nodes
           + "; lower it or add nodes");

@@ -18,6 +18,7 @@ import org.rumbench.cluster.membership.NodeAddress;
 import org.rumbench.cluster.net.system.TcpLoop;
 import org.rumbench.cluster.net.system.Waiting;
 import org.rumbench.cluster.topology.Layout;
+import org.rumbench.cluster.version.Fence;
 import org.rumbench.harness.plan.Configuration;
 import org.rumbench.harness.plan.NodeDirectories;
 import org.rumbench.harness.targets.ClientPort;
@@ -156,7 +157,7 @@ public final class ProcessTarget implements MeasuredTarget {
 
   @Override
   public Replicas replicas() {
-    return new Replicas(config, Layout.initial(config, view).ring(), ids(),
+    return new Replicas(config, Layout.initial(config, view).ring(), Fence.NONE, ids(),
         (id, wanted, visitor) -> visitor.accept(new RemoteCursor(nodes.get(id).process(), wanted)));
   }
 

@@ -35,6 +35,7 @@ import org.rumbench.harness.plan.PhasePlan;
 import org.rumbench.harness.plan.PlannedChanges;
 import org.rumbench.harness.plan.PlannedFault;
 import org.rumbench.harness.plan.PlannedFaults;
+import org.rumbench.harness.plan.PurgeSettings;
 import org.rumbench.harness.plan.RepairSettings;
 import org.rumbench.harness.plan.Settings;
 import org.rumbench.harness.plan.TopologySettings;
@@ -151,7 +152,7 @@ public final class ClusterTarget implements MeasuredTarget {
                 defaults.limits().maxRequestsInFlight(), settings.intOf("cluster.maxRecordBytes"),
                 settings.text("cluster.slowReplicas").equals("refuse") ? SlowReplicas.REFUSE : SlowReplicas.WAIT))
         .withHeartbeats(Settings.heartbeats(settings))
-        .withRepair(RepairSettings.config(settings))
+        .withRepair(RepairSettings.config(settings)).withPurge(PurgeSettings.config(settings))
         .withHints(new ClusterConfig.Hints(
             settings.longOf("cluster.hintMiB") << 20, settings.longOf("cluster.hintMinutes") * 60_000))
         .withThreads(settings.intOf("cluster.storageThreads"),
@@ -231,7 +232,7 @@ public final class ClusterTarget implements MeasuredTarget {
 
   @Override
   public Replicas replicas() {
-    return new Replicas(config, cluster.layout().ring(), cluster.metrics(), cluster::on);
+    return new Replicas(config, cluster.layout(), cluster.metrics(), cluster::on);
   }
 
   @Override

@@ -10,7 +10,9 @@ import org.rumbench.cluster.node.NodeMetrics;
 import org.rumbench.cluster.replica.ReplicaComparison;
 import org.rumbench.cluster.ring.KeyHash;
 import org.rumbench.cluster.ring.Ring;
+import org.rumbench.cluster.topology.Layout;
 import org.rumbench.cluster.version.DottedVersions;
+import org.rumbench.cluster.version.Fence;
 import org.rumbench.cluster.version.Sibling;
 import org.rumbench.cluster.version.StoredValue;
 import org.rumbench.cluster.version.VersionMode;
@@ -24,16 +26,19 @@ import org.rumbench.engine.ReadOutcome;
 ///
 /// @param config  the cluster's settings
 /// @param ring    the owners of its partitions
+/// @param fence   what is purged
 /// @param running the ids of the running nodes
 /// @param source  their records
-public record Replicas(ClusterConfig config, Ring ring, List<Integer> running, ReplicaComparison.Source source) {
+public record Replicas(
+    ClusterConfig config, Ring ring, Fence fence, List<Integer> running, ReplicaComparison.Source source) {
   /// The replicas of nodes in this JVM.
-  Replicas(ClusterConfig config, Ring ring, List<NodeMetrics> nodes, Visit visit) {
-    this(config, ring, nodes.stream().map(NodeMetrics::nodeId).toList(), (id, wanted, visitor) -> visit.on(id, node -> {
-      try (Cursor cursor = node.replica().entries(wanted)) {
-        visitor.accept(cursor);
-      }
-    }));
+  Replicas(ClusterConfig config, Layout layout, List<NodeMetrics> nodes, Visit visit) {
+    this(config, layout.ring(), layout.fence(), nodes.stream().map(NodeMetrics::nodeId).toList(),
+        (id, wanted, visitor) -> visit.on(id, node -> {
+          try (Cursor cursor = node.replica().entries(wanted)) {
+            visitor.accept(cursor);
+          }
+        }));
   }
 
   /// Runs something on a node's own loop and returns when it is over.
@@ -51,7 +56,7 @@ public record Replicas(ClusterConfig config, Ring ring, List<Integer> running, R
 
   /// Compares the replicas of all keys.
   public ReplicaComparison.Result compare() {
-    return ReplicaComparison.of(ring, running, config.versionMode(), source);
+    return ReplicaComparison.of(ring, fence, running, config.versionMode(), source);
   }
 
   /// Visits every value that any replica holds, siblings one by one; deletions are none.

@@ -187,7 +187,7 @@ public final class SimulatedTarget implements MeasuredTarget {
   @Override
   public Replicas replicas() {
     ClusterConfig config = cluster.spec().config();
-    return new Replicas(config, cluster.layout().ring(), membership.metrics(), (id, action) -> {
+    return new Replicas(config, cluster.layout(), membership.metrics(), (id, action) -> {
       boolean[] isDone = new boolean[1];
       onNode(id, node -> {
         action.accept(node);

@@ -6,6 +6,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.ObjDoubleConsumer;
 import java.util.function.ToLongFunction;
+import java.util.stream.Stream;
 import org.rumbench.analysis.CellSummary;
 import org.rumbench.analysis.StudyView;
 import org.rumbench.cluster.antientropy.RepairMetrics;
@@ -15,6 +16,7 @@ import org.rumbench.harness.plan.ExperimentPlan;
 import org.rumbench.harness.plan.PhasePlan;
 import org.rumbench.harness.plan.PlannedChanges;
 import org.rumbench.harness.plan.PlannedFaults;
+import org.rumbench.harness.plan.PurgeSettings;
 import org.rumbench.harness.plan.RepairSettings;
 import org.rumbench.harness.plan.Setting;
 import org.rumbench.harness.plan.Settings;
@@ -76,11 +78,12 @@ public final class RepairStudy implements Study {
 
   @Override
   public List<Setting> settings() {
-    return RepairSettings.ALL;
+    return Stream.concat(RepairSettings.ALL.stream(), PurgeSettings.ALL.stream()).toList();
   }
 
   @Override
   public void check(Configuration settings, List<PhasePlan> phases) {
+    PurgeSettings.check(settings);
     if (!RepairSettings.hasOutages(settings)) {
       return;
     }

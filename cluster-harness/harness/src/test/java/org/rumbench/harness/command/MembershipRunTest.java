@@ -73,7 +73,7 @@ class MembershipRunTest {
   /// then receives stays on the former owners.
   private void checkBytes(String target) throws IOException {
     Cell cell = run("node-replace", "target=" + target, "workload.spec=c", "cluster.nodes=3", "run.seconds=3",
-        "run.rate=100", "membership=lose-disk node=1 at=0.5; replace node=1 at=1; join at=1");
+        "run.rate=100", "cluster.cleanup=false", "membership=lose-disk node=1 at=0.5; replace node=1 at=1; join at=1");
     double copyMiB = space(cell, Layer.CLUSTER).liveBytes() / MIB;
     double leftover = metric(cell, "membership.leftover");
     assertThat(leftover / copyMiB).isBetween(0.68, 0.82);
@@ -84,6 +84,16 @@ class MembershipRunTest {
         .isBetween(1.0, 1.15);
     assertThat(cell.events()).filteredOn(event -> event.kind() == EventKind.MEMBERSHIP).map(Event::node)
         .containsExactly("node-3", "node-4");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"simulated", "embedded"})
+  @Tag("deep")
+  void formerOwnersCleanUpWhilePurgesRun(String target) throws IOException {
+    Cell cell = run("node-replace", "target=" + target, "cluster.nodes=3", "run.seconds=3", "run.rate=100",
+        "cluster.purgeIntervalSeconds=1", "cluster.purgeGraceSeconds=3", "membership=join at=2");
+    assertThat(metric(cell, "membership.moved")).isPositive();
+    assertThat(metric(cell, "membership.leftover")).isZero();
   }
 
   @Test

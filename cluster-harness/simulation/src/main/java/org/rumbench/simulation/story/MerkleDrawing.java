@@ -49,13 +49,15 @@ final class MerkleDrawing {
     if (!node.replica().isOpen()) {
       throw new Mistake("node " + node.id() + " is not serving; wait until it is");
     }
-    MerkleForest forest = new MerkleForest(
-        ring, config.versionMode(), shared, MerkleForest.leavesPerTree(ring, config.repair().leaves()));
+    MerkleForest forest = new MerkleForest(ring, node.topology().layout().fence(), config.versionMode(), shared,
+        MerkleForest.leavesPerTree(ring, config.repair().leaves()));
     Map<Integer, Map<String, Long>> leaves = new HashMap<>();
     try (Cursor cursor = node.replica().entries(KeyPredicate.ALL)) {
       for (RecordCursor record = new RecordCursor(cursor); record.next(); ) {
-        leaves.computeIfAbsent(forest.leafOf(record.token()), _ -> new HashMap<>())
-            .put(record.key().text(), forest.add(record));
+        long hash = forest.add(record);
+        if (hash != 0) {
+          leaves.computeIfAbsent(forest.leafOf(record.token()), _ -> new HashMap<>()).put(record.key().text(), hash);
+        }
       }
     }
     forest.seal();

@@ -365,13 +365,26 @@ public final class EmbeddedCluster implements AutoCloseable {
     return report.join();
   }
 
+  /// Purges tombstones, and returns one line on what holds the fence back, empty on success.
+  public String purge() {
+    CompletableFuture<String> outcome = new CompletableFuture<>();
+    on(IntStream.range(0, slots.size()).filter(this::isOn).findFirst().orElse(0), node -> node.purges().request()
+        .onDone(failure -> outcome.complete(failure == null ? "" : String.valueOf(failure.getMessage()))));
+    return outcome.join();
+  }
+
   /// Moves what all engines have in memory to disk, and returns when it is there.
   public void flushAll() {
     onAll(Replica::flush);
   }
 
-  /// Returns when no engine owes background work; nobody writes meanwhile.
+  /// Returns when no engine owes background work or a cleanup; nobody writes meanwhile.
   public void settleAll() {
+    for (int id : IntStream.range(0, slots.size()).filter(this::isOn).toArray()) {
+      CompletableFuture<Void> clean = new CompletableFuture<>();
+      on(id, node -> node.cleanup().whenIdle(() -> clean.complete(null)));
+      clean.join();
+    }
     onAll(Replica::settle);
   }
 

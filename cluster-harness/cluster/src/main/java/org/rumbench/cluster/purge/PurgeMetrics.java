@@ -1,0 +1,12 @@
+package org.rumbench.cluster.purge;
+
+/// Counters of purging on one node.
+///
+/// @param purges        purges of the whole cluster since it was founded
+/// @param tooOldWrites  client writes that the replica refused at the fence
+/// @param droppedWrites hints and repairs that it dropped at the fence
+/// @param cleanups      finished discards of moved partitions
+public record PurgeMetrics(long purges, long tooOldWrites, long droppedWrites, long cleanups) {
+  /// All zero.
+  public static final PurgeMetrics NONE = new PurgeMetrics(0, 0, 0, 0);
+}
