@@ -78,6 +78,10 @@ class NodeProcessesTest {
         awaitWrites(50, budget);
         running.set(victim, nodes.process("node n" + victim).awaitServing());
       }
+      // Two intact replicas hide what the third has lost, so the load ends with a kill of all three.
+      awaitWrites(200, budget);
+      running.forEach(node -> node.kill().run());
+      running.forEach(TestNodes.Started::killAndWait);
     } finally {
       isOver = true;
       budget.release(CLIENTS);
@@ -85,7 +89,9 @@ class NodeProcessesTest {
     clients.forEach(CompletableFuture::join);
 
     // With a node down, each acknowledged write must still be on one of the other two.
-    running.get(random.nextInt(ports.size())).killAndWait();
+    int first = random.nextInt(ports.size());
+    List.of(nodes.process("node n" + first), nodes.process("node n" + (first + 1) % ports.size()))
+        .forEach(TestNodes.Started::awaitServing);
     try (RemoteCluster cluster = RemoteCluster.connect(String.join(",", ports))) {
       for (String key : history.stream().map(Operation::key).distinct().toList()) {
         Waiting.until(() -> request(cluster, CLIENTS, Operation.Kind.GET, key, ""), "a read of " + key);
