@@ -175,9 +175,11 @@ public record Layout(
     return view.members().stream().map(Member::id).filter(id -> !lost().contains(id)).toList();
   }
 
-  /// The members of which a majority decides the next epoch.
+  /// The members of which a majority decides the next epoch. A leaving node stops once it knows the final view, so
+  /// the others must be a majority without it.
   public List<Integer> voters() {
-    return activeIds().stream().filter(id -> id != joiningId()).toList();
+    List<Integer> members = activeIds().stream().filter(id -> id != joiningId()).toList();
+    return members.size() == 2 ? members.stream().filter(id -> id != leavingId()).toList() : members;
   }
 
   /// One more than the highest id ever used.
