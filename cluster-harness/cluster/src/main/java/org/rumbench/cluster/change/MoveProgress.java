@@ -77,7 +77,10 @@ final class MoveProgress {
 
   void tick() {
     int joiningId = topology.layout().joiningId();
-    absentTicks = joiningId == Layout.NOBODY || host.reaches(joiningId) ? 0 : absentTicks + 1;
+    List<Integer> voters = topology.layout().voters();
+    // A member in a minority cannot tell whether the joining node is absent.
+    boolean isIsolated = voters.stream().filter(host::reaches).count() <= voters.size() / 2;
+    absentTicks = joiningId == Layout.NOBODY || host.reaches(joiningId) || isIsolated ? 0 : absentTicks + 1;
     completeTicks += isComplete() ? 1 : 0;
     retryTicks = Math.max(0, retryTicks - 1);
     report();
