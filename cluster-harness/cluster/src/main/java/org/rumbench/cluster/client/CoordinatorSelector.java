@@ -71,7 +71,8 @@ final class CoordinatorSelector {
       Centre centre = centres.get(i);
       int reachable = 0;
       for (int m = 0; m < centre.members.size(); m++) {
-        reachable += nodes.isReachable(centre.members.get(m).id()) ? 1 : 0;
+        int id = centre.members.get(m).id();
+        reachable += nodes.isReachable(id) && id != topology.layout().joiningId() ? 1 : 0;
       }
       if (reachable >= centre.quorum) {
         return centre.name;
