@@ -229,7 +229,13 @@ public final class Hints {
     if (rank < 0 || layout.isGone((mayBeOnlyCopy ? layout.ring() : layout.next()).preference(partition, rank))) {
       Arrays.stream(layout.owners(partition)).forEach(recipients::set);
     }
-    layout.lost().forEach(recipients::clear);
+    // If all present owners are lost they stay awaited, which keeps the hint until the partition has others.
+    for (int owner : layout.ring().preferences(partition)) {
+      if (!layout.isGone(owner)) {
+        layout.lost().forEach(recipients::clear);
+        break;
+      }
+    }
   }
 
   boolean send(int nodeId, ReplicaWrite message) {
@@ -237,7 +243,7 @@ public final class Hints {
     message.partition = topology.ring().partitionOf(message.keyHash);
     message.budgetMillis = config.limits().requestTimeoutMillis();
     message.versionMode = config.versionMode().code();
-    return sender.send(nodeId, message);
+    return !topology.layout().isGone(nodeId) && sender.send(nodeId, message);
   }
 
   /// Whether a hint that its replica rejected as too far ahead is dropped, because this node's clock agrees.
