@@ -14,6 +14,7 @@ import org.rumbench.cluster.ClusterConfig;
 import org.rumbench.cluster.ReadRepair;
 import org.rumbench.cluster.client.ClientOperation;
 import org.rumbench.cluster.client.ClusterClient;
+import org.rumbench.cluster.membership.Site;
 import org.rumbench.cluster.message.ByteRegion;
 import org.rumbench.cluster.message.Outcome;
 import org.rumbench.cluster.message.PageReader;
@@ -42,6 +43,10 @@ final class ChangingCluster {
     ReplicaSpec replica =
         new ReplicaSpec(factory, SimulatedSmoke.scaledDown(factory), Durability.SYNCED, EngineListener.NONE);
     cluster = new SimCluster(SimCluster.Spec.of(seed, nodes, config, replica));
+    int centres = config.quorums().perDataCentre().size();
+    if (centres > 0) {
+      cluster.setSites(id -> new Site("rack-1", "dc-" + (1 + id % centres), 1));
+    }
     cluster.powerOnAll();
     cluster.awaitWhole(10 * SECOND);
     Environment environment = cluster.runtime().environment("client");
