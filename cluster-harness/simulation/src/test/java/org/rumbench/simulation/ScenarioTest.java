@@ -14,10 +14,12 @@ import org.junit.jupiter.api.Test;
 import org.rumbench.cluster.version.VersionMode;
 import org.rumbench.engine.EngineFactory;
 import org.rumbench.runtime.Seeds;
+import org.rumbench.simulation.scenario.Coverage;
 import org.rumbench.simulation.scenario.Fault;
 import org.rumbench.simulation.scenario.FaultSchedule;
 import org.rumbench.simulation.scenario.Scenario;
 import org.rumbench.simulation.scenario.ScenarioDraw;
+import org.rumbench.simulation.scenario.ScenarioKind;
 import org.rumbench.simulation.scenario.ScenarioRun;
 
 class ScenarioTest {
@@ -40,6 +42,25 @@ class ScenarioTest {
   }
 
   @Test
+  void aRunWithMembershipChangesRepeatsItself() {
+    EngineFactory design = Designs.named("bitcask");
+    Seeds.of(1).forEach(seed -> {
+      Scenario scenario = ScenarioKind.MEMBERSHIP.draw(seed, List.of(design));
+      ScenarioRun.Result first = ScenarioRun.run(scenario, ScenarioDraw.faults(scenario), design);
+      assertThat(first.violations()).as(first.line()).isEmpty();
+      assertThat(ScenarioRun.run(scenario, first.faults(), design)).isEqualTo(first);
+    });
+  }
+
+  @Test
+  void aLongSearchWithoutMembershipChangesFails() {
+    assertThat(ScenarioKind.MEMBERSHIP.missingFrom(new Coverage(), 100))
+        .containsExactly("membership changes finished", "membership changes aborted");
+    assertThat(ScenarioKind.MEMBERSHIP.missingFrom(new Coverage(), 1)).isEmpty();
+    assertThat(ScenarioKind.ANY.missingFrom(new Coverage(), 100)).isEmpty();
+  }
+
+  @Test
   void aSeedDrawsTheSameClusterForEveryDesignAndEveryFaultIsDrawn() {
     Set<Fault.Kind> kinds = new TreeSet<>();
     Seeds.pinned(200).forEach(seed -> {
@@ -47,8 +68,12 @@ class ScenarioTest {
       Scenario all = ScenarioDraw.scenario(seed, Designs.real());
       assertThat(one.clocks()).isEqualTo(all.clocks());
       assertThat(ScenarioDraw.faults(one)).isEqualTo(ScenarioDraw.faults(all));
-      ScenarioDraw.faults(one).faults().forEach(fault -> kinds.add(fault.kind()));
-      ScenarioDraw.faults(one.strong()).faults().forEach(fault -> kinds.add(fault.kind()));
+      for (ScenarioKind kind : ScenarioKind.values()) {
+        Scenario scenario = kind.draw(seed, List.of(Designs.named("leveled")));
+        FaultSchedule drawn = ScenarioDraw.faults(scenario);
+        drawn.faults().forEach(fault -> kinds.add(fault.kind()));
+        assertThat(FaultSchedule.parse(drawn.lines(), scenario.owners())).isEqualTo(drawn);
+      }
     });
     assertThat(kinds).containsExactly(Fault.Kind.values());
   }
@@ -77,7 +102,8 @@ class ScenarioTest {
     for (String bad : List.of(
         "x", "1 2 pause", "1 2 rain node-0", "1 1 pause node-0", "-1 2 pause node-0", "1 2 pause node-7",
         "1 2 pause client-0", "1 2 cut node-0", "1 2 cut node-0 node-0", "1 2 pause node-0 5", "1 2 slow-disk node-0",
-        "1 2 slow-disk node-0 0", "1 2 wall-clock node-0 many", "one 2 pause node-0")) {
+        "1 2 slow-disk node-0 0", "1 2 wall-clock node-0 many", "one 2 pause node-0", "1 2 client-restart node-0",
+        "1 2 leave client-0", "1 2 partition")) {
       assertThatThrownBy(() -> FaultSchedule.parse(List.of("", bad), OWNERS)).as(bad)
           .isInstanceOf(IllegalArgumentException.class).hasMessageStartingWith("line 2: ").hasMessageNotContaining("\n");
     }

@@ -46,6 +46,7 @@ class SimCommandTest {
     assertThat(lines.stream().filter(line -> line.startsWith("seed ")).map(line -> line.substring(0, 6)))
         .containsExactly("seed 3", "seed 4", "seed 5");
     assertThat(lines).last().asString().startsWith("3 seeds, ");
+    assertThat(told.toString()).containsPattern("keys written once +\\d+ +3").contains("% of acknowledged writes");
     assertThat(lines).noneMatch(line -> line.contains("gave another run"));
   }
 

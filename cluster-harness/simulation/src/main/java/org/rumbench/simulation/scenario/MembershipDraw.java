@@ -1,9 +1,14 @@
 package org.rumbench.simulation.scenario;
 
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.rumbench.cluster.RepairConfig;
+import org.rumbench.cluster.membership.ClusterView;
+import org.rumbench.cluster.membership.NodeAddress;
+import org.rumbench.cluster.ring.Placement;
+import org.rumbench.cluster.topology.Layout;
 import org.rumbench.engine.Durability;
 import org.rumbench.runtime.Entropy;
 import org.rumbench.runtime.RandomStream;
@@ -74,6 +79,10 @@ final class MembershipDraw {
   private List<Fault> draw() {
     long millis = FIRST_CHANGE_MILLIS + (long) random.nextInt(1_000);
     for (int left = 1 + random.nextInt(MOST_CHANGES); left > 0; left--) {
+      if (faults.isEmpty() && random.nextBoolean() && joinUnnoticed(millis)) {
+        millis += UNNOTICED_MILLIS;
+        continue;
+      }
       change(millis);
       for (int count = random.nextInt(3); count > 0; count--) {
         disturb(millis);
@@ -81,6 +90,36 @@ final class MembershipDraw {
       millis += random.nextInt(3) == 0 ? 0 : upTo(4_096);
     }
     return faults;
+  }
+
+  /// A whole join passes while one coordinator keeps the old view. False if the join needs every node as a source.
+  private boolean joinUnnoticed(long millis) {
+    Deployment deployment = scenario.options().deployment();
+    NodeAddress address = new NodeAddress("unused", 1);
+    Layout first = Layout.initial(scenario.config(),
+        new ClusterView(1, staying.stream().map(id -> deployment.siteOf(id).member(id, address)).toList()));
+    int[][] next;
+    try {
+      next = Placement.join(
+          first.ring().table(), first.view().members(), deployment.siteOf(0).member(nextId, address), first.replication());
+    } catch (IllegalArgumentException tooFewPartitions) {
+      return false;
+    }
+    List<Integer> bystanders = staying.stream().filter(id -> id > 0 && IntStream.range(0, next.length).allMatch(
+        partition -> first.ring().rankOf(partition, id) < 0
+            || Arrays.equals(next[partition], first.ring().preferences(partition)))).toList();
+    if (!bystanders.isEmpty()) {
+      add(millis, millis + 1, Fault.Kind.JOIN, 0);
+      nextId++;
+      deafen(oneOf(bystanders), millis);
+    }
+    return !bystanders.isEmpty();
+  }
+
+  /// A node hears no other for a while, but its requests get through.
+  private void deafen(int deafId, long millis) {
+    IntStream.range(0, nextId).filter(id -> id != deafId)
+        .forEach(id -> add(millis, millis + UNNOTICED_MILLIS, Fault.Kind.CLOG, id, deafId));
   }
 
   /// Stays within the guarantee: fewer than W disks are lost, and a majority of the members always survives.
@@ -122,12 +161,7 @@ final class MembershipDraw {
           .forEach(id -> add(millis - 200, soon + 300, Fault.Kind.STALL, id));
       // An old owner has missed writes when it is copied.
       case 5 -> add(millis - 1_000, millis, stop, oneOf(staying));
-      // A coordinator hears nothing of the change and goes on with the old view.
-      case 6 -> {
-        int stale = oneOf(staying);
-        IntStream.range(0, nextId).filter(id -> id != stale)
-            .forEach(id -> add(millis, millis + UNNOTICED_MILLIS, Fault.Kind.CLOG, id, stale));
-      }
+      case 6 -> deafen(oneOf(staying), millis);
       default -> {
         Fault.Kind kind = random.nextInt(3) == 0 ? Fault.Kind.PARTITION : oneOf(FaultDraw.MIXED);
         long beginMillis = random.nextBoolean() ? soon : millis - upTo(1_024);

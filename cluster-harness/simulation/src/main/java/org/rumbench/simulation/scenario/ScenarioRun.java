@@ -7,6 +7,7 @@ import java.util.function.BooleanSupplier;
 import org.rumbench.analysis.history.History;
 import org.rumbench.analysis.history.Operation;
 import org.rumbench.analysis.history.Violation;
+import org.rumbench.cluster.Heartbeats;
 import org.rumbench.cluster.ReadRepair;
 import org.rumbench.cluster.antientropy.RepairReport;
 import org.rumbench.cluster.node.Node;
@@ -149,6 +150,9 @@ public final class ScenarioRun {
       clients.start(host);
     }
     awaitEverybody();
+    if (scenario.options().heartbeats() == Heartbeats.GOSSIP) {
+      cluster.runtime().runFor(2 * SECOND); // Reports from before the nodes had connected still circulate.
+    }
   }
 
   private void underFaults() {
@@ -192,12 +196,11 @@ public final class ScenarioRun {
     coverage.add(Coverage.Event.ABORTED_CHANGES, cluster.layout().aborted());
   }
 
-  /// Returns the moment that the first node has the final view: what was durable before must be durable then.
+  /// Returns as soon as all nodes have stored the final view: what was durable before must be durable then.
   private void joinAtRest() {
     operator.onFault(Fault.Kind.JOIN, nodes.running().getFirst().id(), true);
-    if (!cluster.runtime().runUntil(() -> !cluster.isChanging(), LIMIT_NANOS)) {
-      throw new IllegalStateException("a join at rest has not ended after " + LIMIT_NANOS / SECOND + " s");
-    }
+    await("a join at rest has not ended", () -> !cluster.isChanging() && cluster.isWhole());
+    cluster.runtime().runFor(POLL_NANOS);
   }
 
   private void awaitEverybody() {

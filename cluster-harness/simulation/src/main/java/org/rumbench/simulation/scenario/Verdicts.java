@@ -121,6 +121,7 @@ final class Verdicts {
   }
 
   private void checkExecutions(History history, List<ExpiryCheck.Execution> executions) {
+    violations.addAll(VersionCheck.origin(history, executions));
     if (!scenario.isSloppy()) {
       violations.addAll(QuorumCheck.check(history, executions));
     }

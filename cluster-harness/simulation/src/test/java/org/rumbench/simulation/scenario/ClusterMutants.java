@@ -45,6 +45,14 @@ final class ClusterMutants {
     return with(1, fault -> List.of(kinds).contains(fault.kind()) && fault.endMillis() - fault.beginMillis() >= millis);
   }
 
+  private static Predicate<Scenario> joinsDuring(Kind kind) {
+    return run -> {
+      FaultSchedule faults = ScenarioDraw.faults(run);
+      return faults.of(Kind.JOIN).stream().anyMatch(
+          join -> faults.of(kind).stream().filter(fault -> fault.isOnAt(join.beginMillis())).count() >= run.nodes());
+    };
+  }
+
   static List<Planted> all() {
     return List.of(
         new Planted(
@@ -60,7 +68,8 @@ final class ClusterMutants {
             SourceMutant.of("sight-not-observed", "a client writes versions below those it has read")
                 .with(CLUSTER + "client/ClusterClient.java", "if (isOk) {\n      versions.observe(operation.key, version);",
                     "if (isOk) {"),
-            1, LWW.and(run -> run.isLossy() && !run.hasEqualClocks() && run.load().keys() <= 8)),
+            5452, LWW.and(with(1, fault -> fault.amount() < -70_000 && fault.endMillis() - fault.beginMillis() > 1_000
+                && !SimCluster.isNode(fault.targets().getFirst())))),
         new Planted(
             SourceMutant.of("clock-bound-missing", "a replica takes versions however far ahead they are")
                 .with(CLUSTER + "replica/WriteQueue.java",
@@ -72,7 +81,7 @@ final class ClusterMutants {
             SourceMutant.of("repair-with-its-own-version", "read repair writes what it found as if it were new")
                 .with(CLUSTER + "coordinator/Repairs.java", "repair.version = request.answers.version();",
                     "repair.version = versions.newest() + (1 << 21);"),
-            1, READ_REPAIR),
+            25, READ_REPAIR),
         new Planted(
             SourceMutant.of("delete-is-absence", "a replica that deleted a key answers that it knows nothing of it")
                 .with(CLUSTER + "replica/ReadTask.java", "case TOMBSTONE -> RecordState.TOMBSTONE;",
@@ -87,14 +96,17 @@ final class ClusterMutants {
                 .with(CLUSTER + "detector/FailureDetector.java", "now - heardNanos[nodeId] >= SILENCE_NANOS",
                     "now - heardNanos[nodeId] < 0")
                 .with(CLUSTER + "coordinator/Reads.java",
-                    "table.wakeAfter(request, usual.nanos());\n      askAnother(request);", ""),
-            1, lasting(7_000, Kind.PAUSE)),
+                    "table.wakeAfter(request, usual.nanos());\n      askAnother(request);", "")
+                .with(CLUSTER + "coordinator/Outstanding.java", "boolean isStuck(int nodeId) {",
+                    "boolean isStuck(int nodeId) {\n    if (nodeId >= 0) return false;"),
+            239, lasting(7_000, Kind.PAUSE).and(run -> run.load().scanPercent() > 0 && run.readQuorum() == 2
+                && run.options().heartbeats() == Heartbeats.ALL_TO_ALL)),
         new Planted(
             SourceMutant.of("repair-regresses-a-newer-value", "a replica takes a repair over whatever newer it holds")
                 .with(CLUSTER + "replica/WriteTask.java", "keyBytes, message.version, message.expiryMillis",
                     "keyBytes, origin == WriteOrigin.REPAIR ? replica.engine().highestVersion() + 1\n"
                         + "              : message.version, message.expiryMillis"),
-            1, READ_REPAIR),
+            25, READ_REPAIR),
         new Planted(
             SourceMutant.of("answer-of-an-earlier-request", "an answer goes to whoever has the slot of its request now")
                 .with(CLUSTER + "flight/FlightTable.java", "request != null && request.id() == id ? request : null",
@@ -164,7 +176,8 @@ final class ClusterMutants {
         new Planted(
             SourceMutant.of("lost-write-still-counts", "a strong read counts a replica that shows what its disk has lost")
                 .with(CLUSTER + "replica/UnsyncedWrites.java", "hasLost |= isLost;", ""),
-            1, StrongJudge.class, with(3, fault -> fault.kind() == Kind.FAILED_SYNC)),
+            215, StrongJudge.class,
+            with(3, fault -> fault.kind() == Kind.FAILED_SYNC).and(run -> run.load().keys() <= 8)),
         new Planted(
             SourceMutant.of("stand-in-answers-early", "a stand-in acknowledges a write that is not on its device yet")
                 .with(CLUSTER + "handoff/StandIn.java", "} else if (isSynced) {", "} else if (isSynced && file.name().isEmpty()) {"),
@@ -195,20 +208,20 @@ final class ClusterMutants {
             SourceMutant.of("reads-not-fenced", "a former owner answers reads of an old epoch")
                 .with(CLUSTER + "node/ReplicaGate.java", "if (isFenced(read.epoch)) {",
                     "if (read.epoch < 0) {"),
-            1, MembershipJudge.class,
-            with(5, fault -> fault.kind() == Kind.CLOG).and(LWW).and(run -> run.nodes() > 5 && run.readQuorum() == 1
-                && run.options().deployment().virtualNodes() == 1 && run.load().keys() <= 16)),
+            142, MembershipJudge.class,
+            LWW.and(run -> run.nodes() > 4 && run.readQuorum() == 1 && run.options().deployment().virtualNodes() == 1)
+                .and(joinsDuring(Kind.CLOG))),
         new Planted(
             SourceMutant.of("parked-writes-not-awaited", "a transfer begins before writes of the old epoch have ended")
                 .with(CLUSTER + "node/ReplicaGate.java", "return inFlightBeforeFence == 0;",
                     "return true;"),
-            1, MembershipJudge.class,
-            UNREPAIRED.and(with(4, fault -> fault.kind() == Kind.STALL)).and(run -> run.readQuorum() == 1)),
+            4269, MembershipJudge.class,
+            UNREPAIRED.and(run -> run.readQuorum() == 1 && run.load().inFlight() == 3).and(joinsDuring(Kind.STALL))),
         new Planted(
             SourceMutant.of("no-fsync-before-the-final-view", "a new owner reports its copy complete without an fsync")
                 .with(CLUSTER + "antientropy/Round.java", "steps.add(() -> call(receiverId, RepairMessage.of(Kind.SYNC",
                     "if (!id.isTransfer()) steps.add(() -> call(receiverId, RepairMessage.of(Kind.SYNC"),
-            1, MembershipJudge.class,
+            18, MembershipJudge.class,
             run -> run.durability() == Durability.BUFFERED && run.options().repair() != null && run.readQuorum() == 1));
   }
 }

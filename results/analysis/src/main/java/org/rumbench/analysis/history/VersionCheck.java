@@ -7,12 +7,14 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.ToLongFunction;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// The store's two guarantees in terms of versions. Neither has a tolerance, and clock skew excuses nothing.
+/// The store's guarantees in terms of versions. None has a tolerance, and clock skew excuses nothing.
 ///
 /// Cost: n log n.
 public final class VersionCheck {
@@ -55,6 +57,18 @@ public final class VersionCheck {
       }
     }
     return found;
+  }
+
+  /// A record keeps the version that its client gave it, whether it travels as a write, a hint or a repair.
+  public static List<Violation> origin(History history, List<ExpiryCheck.Execution> executions) {
+    Map<String, Set<Long>> given = new HashMap<>();
+    history.keys().forEach(key -> given.put(key.key(), key.writes().stream()
+        .filter(write -> write.fate() != Operation.Fate.FAILED).map(Operation::version).collect(Collectors.toSet())));
+    return executions.stream().filter(each -> {
+      Set<Long> versions = given.getOrDefault(each.key(), Set.of());
+      return !versions.contains(each.version()) && !versions.contains(0L);
+    }).map(each -> new Violation("origin", "node " + each.node() + " stored " + each.key() + " with version "
+        + each.version() + ", which belongs to no write that may have succeeded", List.of())).toList();
   }
 
   /// A write whose client never learned its version may have any.
