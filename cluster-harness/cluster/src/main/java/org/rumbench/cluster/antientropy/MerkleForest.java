@@ -47,7 +47,7 @@ public final class MerkleForest {
     long content = mode.hasSiblings()
         ? KeyHash.of(outline.buffer(), outline.offset(), outline.length())
         : record.version();
-    long hash = record.hash(content);
+    long hash = record.hash(content, fence);
     hashes[leafOf(record.token())] += hash;
     addListingBytes(record.token(), record.key().length() + outline.length());
     return hash;

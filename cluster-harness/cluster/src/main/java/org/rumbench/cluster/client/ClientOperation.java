@@ -17,6 +17,7 @@ import org.rumbench.cluster.trace.RemoteTrace;
 import org.rumbench.cluster.trace.RequestPath;
 import org.rumbench.cluster.trace.Tracer;
 import org.rumbench.cluster.version.DottedVersions;
+import org.rumbench.cluster.version.Expiry;
 import org.rumbench.cluster.version.Sibling;
 import org.rumbench.cluster.version.VectorClock;
 import org.rumbench.cluster.version.VersionMode;
@@ -45,6 +46,7 @@ public final class ClientOperation extends InFlight implements Runnable {
   Kind kind = Kind.GET;
   int count;
   int quorum;
+  long ttlMillis;
   @Nullable ConsistencyLevel level;
   @Nullable Session session;
   /// Whether it is a write that asks for the newest version first, and has sent nothing else yet.
@@ -98,6 +100,7 @@ public final class ClientOperation extends InFlight implements Runnable {
     isOverwriting = false;
     via = -1;
     quorum = 0;
+    ttlMillis = 0;
     level = null;
     session = null;
     tracer = null;
@@ -132,6 +135,24 @@ public final class ClientOperation extends InFlight implements Runnable {
     prepare(Kind.SCAN, fromKey, offset, length);
     count = recordCount;
     return this;
+  }
+
+  /// Makes a put expire this long after the timestamp of its version, or never if 0. The key then reads as deleted.
+  /// The put ends as [Outcome#UNSUPPORTED] with siblings, or on an engine without expiry.
+  public ClientOperation ttlMillis(long millis) {
+    if (kind != Kind.PUT) {
+      throw new IllegalStateException("only a put takes a TTL");
+    }
+    if (millis < 0 || millis > Expiry.MAX_TTL_MILLIS) {
+      throw new IllegalArgumentException("a TTL of " + millis + " ms is negative or over 100 years");
+    }
+    ttlMillis = millis;
+    return this;
+  }
+
+  /// When the value of a put that was sent expires, in wall milliseconds; otherwise 0.
+  public long expiryMillis() {
+    return writeVersion == 0 ? 0 : Expiry.of(writeVersion, ttlMillis);
   }
 
   /// Overrides R (of a get or scan) or W (of a put or delete) for this request; 0 uses the cluster's own.

@@ -232,6 +232,7 @@ public final class ClusterClient implements AutoCloseable {
         write.budgetMillis = budgetMillis;
         write.version = operation.writeVersion;
         write.nonce = operation.nonce;
+        write.expiryMillis = operation.expiryMillis();
         write.key.wrap(operation.key);
         write.value.wrap(operation.value);
         if (config.versionMode().hasSiblings()) {

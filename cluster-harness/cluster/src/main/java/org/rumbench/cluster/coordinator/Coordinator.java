@@ -1,5 +1,6 @@
 package org.rumbench.cluster.coordinator;
 
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 import org.rumbench.cluster.ClusterConfig;
 import org.rumbench.cluster.detector.FailureDetector;
@@ -65,9 +66,11 @@ public final class Coordinator {
     hints = new Hints(config, topology, environment, hintStorage, backlog::send);
     repairs = new Repairs(config, peers, backlog, versions);
     TargetChoice choice = new TargetChoice(topology, peers, config.quorums().isSloppy());
-    reads = new Reads(config, topology, choice, peers, table, answering, repairs, readsAndScans);
+    LongSupplier expiryClock =
+        () -> Math.max(environment.clock().wallMillis(), topology.layout().fence().expiredMillis());
+    reads = new Reads(config, topology, choice, peers, table, answering, repairs, readsAndScans, expiryClock);
     writes = new Writes(config, topology, choice, peers, table, answering, backlog, hints, versions);
-    scans = new Scans(config, topology, peers, table, answering, choice, readsAndScans);
+    scans = new Scans(config, topology, peers, table, answering, choice, readsAndScans, expiryClock);
   }
 
   /// Traces clients' requests; the node then reports each message to a replica with [#onSending].

@@ -12,6 +12,9 @@ public interface Peers {
   /// The node the coordinator is on.
   int localId();
 
+  /// Whether that node's engine can store a value with a TTL.
+  boolean supportsExpiry();
+
   /// Whether a node is connected, serves, gives signs of life and is not congested: it is worth asking.
   boolean isLive(int nodeId);
 

@@ -1,6 +1,7 @@
 package org.rumbench.cluster.coordinator;
 
 import java.util.ArrayDeque;
+import java.util.function.LongSupplier;
 import org.rumbench.cluster.ClusterConfig;
 import org.rumbench.cluster.ConsistencyLevel;
 import org.rumbench.cluster.ReadRepair;
@@ -46,6 +47,7 @@ final class Reads {
   private final Answering answering;
   private final Repairs repairs;
   private final Outstanding outstanding;
+  private final LongSupplier expiryClock;
   private final Admission admission = new Admission();
   private final UsualTime usual = new UsualTime();
   private final ArrayDeque<ReadRequest> free = new ArrayDeque<>();
@@ -57,7 +59,7 @@ final class Reads {
 
   Reads(
       ClusterConfig config, Topology topology, TargetChoice choice, Peers peers, FlightTable<ClientRequest> table, Answering answering,
-      Repairs repairs, Outstanding outstanding) {
+      Repairs repairs, Outstanding outstanding, LongSupplier expiryClock) {
     this.config = config;
     this.topology = topology;
     this.choice = choice;
@@ -66,6 +68,7 @@ final class Reads {
     this.answering = answering;
     this.repairs = repairs;
     this.outstanding = outstanding;
+    this.expiryClock = expiryClock;
   }
 
   void begin(ClientRead message, ClientSink sink) {
@@ -347,13 +350,16 @@ final class Reads {
           request.answers.version(), request.answers.value(), 0, 0);
       return;
     }
-    boolean isFound = request.answers.state() == RecordState.VALUE;
+    long expiryMillis = request.answers.expiryMillis();
+    boolean isFound = request.answers.state() == RecordState.VALUE
+        && (expiryMillis == 0 || expiryMillis > expiryClock.getAsLong());
     // A client gets all siblings of a key, and the clock, in stored form.
     int header = isFound && !config.versionMode().hasSiblings() ? StoredValue.HEADER_BYTES : 0;
     answering.found(
         request.takeSink(), request.clientRequestId, isFound,
         isDisagreed && (request.repairing != 0 || repairs.isDue(request)), request.answers.answeredCount(),
-        request.answers.version(), request.answers.value(), header, request.answers.valueLength() - header);
+        request.answers.version(), request.answers.value(), header,
+        isFound ? request.answers.valueLength() - header : 0);
   }
 
   /// Ends the request if it is answered and no replica is waited for any longer; replicas that are still behind are

@@ -13,6 +13,7 @@ import org.rumbench.cluster.repair.Reconciliation;
 import org.rumbench.cluster.ring.KeyHash;
 import org.rumbench.cluster.topology.Layout;
 import org.rumbench.cluster.version.DottedVersions;
+import org.rumbench.cluster.version.Expiry;
 import org.rumbench.cluster.version.Sibling;
 import org.rumbench.cluster.version.StoredValue;
 import org.rumbench.cluster.version.VersionMode;
@@ -163,8 +164,8 @@ final class ScanRequest extends ClientRequest {
   }
 
   /// Merges as far as the available pages allow. Returns true when the client's page is complete, false when some
-  /// source [Source#needsPage] first.
-  boolean merge() {
+  /// source [Source#needsPage] first. Values that have expired at `nowMillis` count as tombstones.
+  boolean merge(long nowMillis) {
     while (true) {
       Source winner = null;
       for (Source source : sources) {
@@ -184,7 +185,7 @@ final class ScanRequest extends ClientRequest {
           hasMore = true;
           return true;
         }
-      } else if (record.state() == RecordState.VALUE) {
+      } else if (record.state() == RecordState.VALUE && !Expiry.hasPassed(record.expiryMillis(), nowMillis)) {
         if (merged.lengthBytes() >= PAGE_BYTES) {
           hasMore = true;
           return true;
@@ -193,6 +194,7 @@ final class ScanRequest extends ClientRequest {
             RecordState.VALUE, record.version(), record.buffer(), record.keyOffset(), record.keyLength(),
             record.buffer(), record.valueOffset() + StoredValue.HEADER_BYTES,
             Math.max(0, record.valueLength() - StoredValue.HEADER_BYTES));
+        merged.addExpiry(record.expiryMillis());
       }
       skip(winner);
       if (merged.recordCount() == count) {

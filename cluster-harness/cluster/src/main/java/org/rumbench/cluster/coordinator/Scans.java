@@ -2,6 +2,7 @@ package org.rumbench.cluster.coordinator;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 import org.rumbench.cluster.ClusterConfig;
 import org.rumbench.cluster.flight.FlightTable;
@@ -32,6 +33,7 @@ final class Scans {
   private final Answering answering;
   private final TargetChoice choice;
   private final Outstanding outstanding;
+  private final LongSupplier expiryClock;
   private final ReplicaScan ask = new ReplicaScan();
   private List<Integer> cover = List.of();
   private int coverQuorum;
@@ -40,7 +42,7 @@ final class Scans {
 
   Scans(
       ClusterConfig config, Topology topology, Peers peers, FlightTable<ClientRequest> table, Answering answering,
-      TargetChoice choice, Outstanding outstanding) {
+      TargetChoice choice, Outstanding outstanding, LongSupplier expiryClock) {
     this.config = config;
     this.topology = topology;
     this.peers = peers;
@@ -48,6 +50,7 @@ final class Scans {
     this.answering = answering;
     this.choice = choice;
     this.outstanding = outstanding;
+    this.expiryClock = expiryClock;
   }
 
   void begin(ClientScan message, ClientSink sink) {
@@ -153,7 +156,7 @@ final class Scans {
     request.isAdvancing = true;
     long id = request.id();
     while (request.id() == id && !request.isWaiting()) {
-      if (request.merge()) {
+      if (request.merge(expiryClock.getAsLong())) {
         finish(request);
         return;
       }

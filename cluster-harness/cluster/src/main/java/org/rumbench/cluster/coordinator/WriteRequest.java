@@ -17,6 +17,7 @@ final class WriteRequest extends KeyRequest {
   private int valueLength;
   private int contextLength;
   private boolean isDelete;
+  private long expiryMillis;
   /// Whether no replica has made an event of it yet; never in last-write-wins mode.
   boolean isEvent;
   boolean isOverwriting;
@@ -45,6 +46,7 @@ final class WriteRequest extends KeyRequest {
     isEvent = mode.hasSiblings();
     isOverwriting = message.isOverwriting;
     isDelete = message.isDelete;
+    expiryMillis = isDelete ? 0 : message.expiryMillis;
     keyLength = message.key.length();
     valueLength = isDelete ? 0 : message.value.length() + StoredValue.HEADER_BYTES;
     contextLength = message.context.length();
@@ -97,6 +99,7 @@ final class WriteRequest extends KeyRequest {
   void copyInto(ReplicaWrite order) {
     order.isDelete = isDelete;
     order.version = version;
+    order.expiryMillis = expiryMillis;
     order.key.wrap(record, 0, keyLength);
     order.value.wrap(record, keyLength, valueLength);
   }

@@ -77,6 +77,11 @@ final class Writes {
       answering.failed(sink, message.requestId, Outcome.FAILED, false, 0, 0, "a write without a version");
       return;
     }
+    if (message.expiryMillis != 0 && (events.isOn() || !peers.supportsExpiry())) {
+      String text = events.isOn() ? "a TTL needs version.mode=last-write-wins" : ReplicaWrite.NO_EXPIRY;
+      answering.failed(sink, message.requestId, Outcome.UNSUPPORTED, false, 0, 0, text);
+      return;
+    }
     int recordBytes = message.key.length() + message.value.length();
     if (recordBytes > config.limits().maxRecordBytes()) {
       answering.failed(

@@ -6,6 +6,7 @@ public final class ClientWrite implements Message {
   private static final int CONTEXT = 2;
   private static final int OVERWRITING = 4;
   private static final int NONCE = 16;
+  private static final int EXPIRING = 32;
 
   /// Chosen by the asker, returned in the answer.
   public long requestId;
@@ -22,6 +23,9 @@ public final class ClientWrite implements Message {
   /// Where keys can have siblings, what the client drew to tell the write from others with its version; else 0, and not
   /// sent.
   public int nonce;
+
+  /// Absolute expiry in wall milliseconds; 0 for none, and not sent.
+  public long expiryMillis;
   /// The key.
   public final ByteRegion key = new ByteRegion();
   /// The user's value.
@@ -44,12 +48,15 @@ public final class ClientWrite implements Message {
   public void encode(WireWriter out) {
     out.putLong(requestId);
     out.putByte((isDelete ? DELETE : 0) | (context.length() > 0 ? CONTEXT : 0) | (isOverwriting ? OVERWRITING : 0)
-        | (nonce != 0 ? NONCE : 0));
+        | (nonce != 0 ? NONCE : 0) | (expiryMillis != 0 ? EXPIRING : 0));
     out.putByte(writeQuorum);
     out.putInt(budgetMillis);
     out.putLong(version);
     if (nonce != 0) {
       out.putInt(nonce);
+    }
+    if (expiryMillis != 0) {
+      out.putLong(expiryMillis);
     }
     out.putBytes(key);
     out.putBytes(value);
@@ -61,13 +68,17 @@ public final class ClientWrite implements Message {
   @Override
   public void decode(WireReader in) {
     requestId = in.getLong();
-    int flags = in.getCode(DELETE | CONTEXT | OVERWRITING | NONCE);
+    int flags = in.getCode(DELETE | CONTEXT | OVERWRITING | NONCE | EXPIRING);
     isDelete = (flags & DELETE) != 0;
     isOverwriting = (flags & OVERWRITING) != 0;
     writeQuorum = in.getCode(QuorumCode.HIGHEST);
     budgetMillis = in.getCount();
     version = in.getLong();
     nonce = (flags & NONCE) != 0 ? in.getInt() : 0;
+    expiryMillis = (flags & EXPIRING) != 0 ? in.getLong() : 0;
+    if (expiryMillis < 0) {
+      in.refuse();
+    }
     in.getBytes(key, 1, MAX_KEY_BYTES);
     in.getBytes(value, 0, MAX_BYTES);
     if ((flags & CONTEXT) != 0) {

@@ -12,6 +12,7 @@ public final class PageReader {
   private boolean isDamaged;
   private RecordState state = RecordState.ABSENT;
   private long version;
+  private long expiryMillis;
   private int keyOffset;
   private int keyLength;
   private int valueOffset;
@@ -42,7 +43,8 @@ public final class PageReader {
     if (at > limit) {
       return false;
     }
-    int code = buffer.getByte(position);
+    int code = buffer.getByte(position) & ~PageWriter.EXPIRING;
+    int expiryBytes = code == buffer.getByte(position) ? 0 : Long.BYTES;
     if (code < 0 || code > RecordState.highestCode()) {
       return false;
     }
@@ -54,13 +56,14 @@ public final class PageReader {
     keyLength = Varint.getInt(buffer, at);
     valueLength = Varint.getInt(buffer, at + keySize);
     keyOffset = at + keySize + valueSize;
-    if (keyLength < 1 || valueLength < 0 || (long) keyOffset + keyLength + valueLength > limit) {
+    if (keyLength < 1 || valueLength < 0 || (long) keyOffset + keyLength + valueLength + expiryBytes > limit) {
       return false;
     }
     state = RecordState.ofCode(code);
     version = buffer.getLong(position + 1, ByteOrder.LITTLE_ENDIAN);
     valueOffset = keyOffset + keyLength;
-    position = valueOffset + valueLength;
+    expiryMillis = expiryBytes == 0 ? 0 : buffer.getLong(valueOffset + valueLength, ByteOrder.LITTLE_ENDIAN);
+    position = valueOffset + valueLength + expiryBytes;
     isDamaged = false;
     return true;
   }
@@ -78,6 +81,11 @@ public final class PageReader {
   /// Its version.
   public long version() {
     return version;
+  }
+
+  /// Its absolute expiry in wall milliseconds, 0 for none.
+  public long expiryMillis() {
+    return expiryMillis;
   }
 
   /// The buffer that key and value lie in.

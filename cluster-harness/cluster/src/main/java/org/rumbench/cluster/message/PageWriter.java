@@ -13,12 +13,16 @@ import org.rumbench.coding.Varint;
 ///  | state  | version    | key length| value length | key | value |
 ///  +--------+------------+-----------+--------------+-----+-------+
 /// ```
+///
+/// If bit 4 of the state is set, an expiry of 8 bytes follows the value.
 public final class PageWriter {
+  static final int EXPIRING = 16;
   private static final int HEADER_BYTES = 1 + 8 + 5 + 5;
 
   private UnsafeBuffer buffer = new UnsafeBuffer(new byte[8 * 1024]);
   private int lengthBytes;
   private int recordCount;
+  private int lastOffset;
 
   /// Empties it.
   public PageWriter clear() {
@@ -38,6 +42,7 @@ public final class PageWriter {
       int valueOffset,
       int valueLength) {
     makeRoom(HEADER_BYTES + keyLength + valueLength);
+    lastOffset = lengthBytes;
     int position = lengthBytes;
     buffer.putByte(position, (byte) state.code());
     buffer.putLong(position + 1, version, ByteOrder.LITTLE_ENDIAN);
@@ -49,6 +54,16 @@ public final class PageWriter {
     buffer.putBytes(position, valueBuffer, valueOffset, valueLength);
     lengthBytes = position + valueLength;
     recordCount++;
+  }
+
+  /// Gives the record that was just added an expiry; 0 adds no byte.
+  public void addExpiry(long expiryMillis) {
+    if (expiryMillis != 0) {
+      makeRoom(Long.BYTES);
+      buffer.putByte(lastOffset, (byte) (buffer.getByte(lastOffset) | EXPIRING));
+      buffer.putLong(lengthBytes, expiryMillis, ByteOrder.LITTLE_ENDIAN);
+      lengthBytes += Long.BYTES;
+    }
   }
 
   private void makeRoom(int bytes) {

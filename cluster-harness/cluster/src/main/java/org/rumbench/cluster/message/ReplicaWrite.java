@@ -8,6 +8,9 @@ public final class ReplicaWrite implements Message {
   public static final String TOO_OLD =
       "the write is older than the purge fence; write again, or raise cluster.purgeGraceSeconds";
 
+  /// Why a write with an expiry is [ReplicaStatus#UNSUPPORTED].
+  public static final String NO_EXPIRY = "the storage engine has no expiry; omit the TTL, or use another design";
+
   private static final int DELETE = 1;
   private static final int EXPIRING = 2;
   private static final int STANDING_IN = 4;

@@ -23,6 +23,11 @@ final class RoutedPeers implements Peers, AnswerSink {
   }
 
   @Override
+  public boolean supportsExpiry() {
+    return node.replica().supportsExpiry();
+  }
+
+  @Override
   public int localId() {
     return node.id();
   }

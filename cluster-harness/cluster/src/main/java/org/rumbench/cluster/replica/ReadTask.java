@@ -61,7 +61,7 @@ final class ReadTask implements LaneTask {
     }
     trace.enterEngine();
     try {
-      long now = replica.wallMillis();
+      long now = replica.expiredMillis();
       replica.engine().get(key, 0, keyLength, IoPurpose.USER_READ, now, result);
       while (result.outcome() == ReadOutcome.VALUE && !result.isCopied()) { // A longer one may be written meanwhile.
         value.wrap(new byte[result.valueLength()]);

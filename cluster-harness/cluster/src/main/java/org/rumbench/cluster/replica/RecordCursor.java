@@ -5,6 +5,7 @@ import org.jspecify.annotations.Nullable;
 import org.rumbench.cluster.message.ByteRegion;
 import org.rumbench.cluster.ring.KeyHash;
 import org.rumbench.cluster.version.DottedVersions;
+import org.rumbench.cluster.version.Expiry;
 import org.rumbench.cluster.version.Fence;
 import org.rumbench.cluster.version.VersionMode;
 import org.rumbench.cluster.version.VersionsCodec;
@@ -58,7 +59,12 @@ public final class RecordCursor {
 
   /// Whether the record counts as absent.
   public boolean isPurged(Fence fence) {
-    return fence.isPurged(isTombstone(), version(), 0);
+    return version() <= fence.purgedVersion() && isDeleted(fence);
+  }
+
+  /// Bitcask rewrites a value that expired before the fence as a tombstone, so the two must compare equal.
+  private boolean isDeleted(Fence fence) {
+    return isTombstone() || (fence.expiredMillis() > 0 && Expiry.hasPassed(expiryMillis(), fence.expiredMillis()));
   }
 
   /// Absolute expiry in milliseconds, 0 for none; may read the value.
@@ -82,9 +88,9 @@ public final class RecordCursor {
     return VersionsCodec.decode(mode, stored.buffer(), stored.offset(), stored.length());
   }
 
-  /// A hash of the key, `content` and whether the record is a tombstone; never 0, which stands for no record.
-  public long hash(long content) {
-    long hash = Hashing.xxh3_64().hashLongLongLongToLong(token, content, isTombstone() ? 1 : 0);
+  /// A hash of the key, `content` and whether the record is deleted or expired; never 0, which stands for no record.
+  public long hash(long content, Fence fence) {
+    long hash = Hashing.xxh3_64().hashLongLongLongToLong(token, content, isDeleted(fence) ? 1 : 0);
     return hash == 0 ? 1 : hash;
   }
 

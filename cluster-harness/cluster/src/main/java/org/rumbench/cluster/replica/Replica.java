@@ -60,9 +60,10 @@ public final class Replica {
   private final VersionHorizon versions;
   private final WriteQueue writes;
   private final int nodeId;
+  private final boolean supportsExpiry;
   private long life;
   /// The fence that the engine has.
-  private Fence purged = Fence.NONE;
+  private volatile Fence purged = Fence.NONE;
 
   private final RequestCounts counts = new RequestCounts();
   private final ArrayDeque<ReadTask> freeReads = new ArrayDeque<>();
@@ -93,6 +94,7 @@ public final class Replica {
     this.versions = versions;
     this.writes = new WriteQueue(this, config, versions, counts, unsynced);
     this.nodeId = nodeId;
+    this.supportsExpiry = spec.factory().capabilities().contains(Capability.EXPIRY);
     value.versionMode = config.versionMode().code();
     this.tickNanos = environment.clock().nanos();
   }
@@ -140,6 +142,11 @@ public final class Replica {
   /// Whether the design can scan in key order.
   public boolean canScan() {
     return spec.factory().capabilities().contains(Capability.ORDERED_SCAN);
+  }
+
+  /// Whether the design can store a value with a TTL.
+  public boolean supportsExpiry() {
+    return supportsExpiry;
   }
 
   /// Reads one key.
@@ -421,6 +428,11 @@ public final class Replica {
 
   long nanos() {
     return environment.clock().nanos();
+  }
+
+  /// The time at which reads judge expiry: the fence's, because this node's clock may be fast. Any thread.
+  long expiredMillis() {
+    return purged.expiredMillis();
   }
 
   long wallMillis() {

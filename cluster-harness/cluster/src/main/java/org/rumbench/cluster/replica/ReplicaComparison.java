@@ -117,10 +117,11 @@ public final class ReplicaComparison {
   /// Siblings that cannot be decoded count by their bytes.
   private long hash(RecordCursor cursor) {
     if (!mode.hasSiblings()) {
-      return cursor.hash(cursor.version());
+      return cursor.hash(cursor.version(), fence);
     }
     DottedVersions state = cursor.siblings(mode);
     ByteRegion value = cursor.value();
-    return cursor.hash(state == null ? KeyHash.of(value.buffer(), value.offset(), value.length()) : state.digest());
+    return cursor.hash(
+        state == null ? KeyHash.of(value.buffer(), value.offset(), value.length()) : state.digest(), fence);
   }
 }

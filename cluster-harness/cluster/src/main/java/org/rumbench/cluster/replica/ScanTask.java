@@ -56,13 +56,14 @@ final class ScanTask implements LaneTask {
       return;
     }
     trace.enterEngine();
-    try (Cursor cursor = replica.engine().scan(from, null, IoPurpose.SCAN, replica.wallMillis(), null)) {
+    try (Cursor cursor = replica.engine().scan(from, null, IoPurpose.SCAN, replica.expiredMillis(), null)) {
       boolean hasRecord = cursor.next();
       while (hasRecord && page.recordCount() < count && page.lengthBytes() < PAGE_BYTES) {
         page.add(
             cursor.outcome() == ReadOutcome.TOMBSTONE ? RecordState.TOMBSTONE : RecordState.VALUE, cursor.version(),
             cursor.keyBuffer(), cursor.keyOffset(), cursor.keyLength(),
             cursor.valueBuffer(), cursor.valueOffset(), cursor.valueLength());
+        page.addExpiry(cursor.expiryMillis());
         hasRecord = cursor.next();
       }
       isLast = !hasRecord;

@@ -92,6 +92,10 @@ final class WriteQueue {
       answerAck(sink, message.requestId, ReplicaStatus.OK, "");
       return;
     }
+    if (message.expiryMillis != 0 && !replica.supportsExpiry()) {
+      refuse(message, sink, ReplicaStatus.UNSUPPORTED, ReplicaWrite.NO_EXPIRY);
+      return;
+    }
     if (versions.isBeyond(message.version)) {
       long aheadMillis = HybridTime.millisOf(message.version) - replica.wallMillis();
       refuse(message, sink, ReplicaStatus.CLOCK_AHEAD, "the write's clock is " + aheadMillis / 1000 + " s ahead");

@@ -30,6 +30,6 @@ public record Fence(
 
   /// Whether a record counts as absent, because any engine may have dropped it.
   public boolean isPurged(boolean isTombstone, long version, long expiryMillis) {
-    return version <= purgedVersion && (isTombstone || (expiryMillis != 0 && expiryMillis <= expiredMillis));
+    return version <= purgedVersion && (isTombstone || Expiry.hasPassed(expiryMillis, expiredMillis));
   }
 }

@@ -92,6 +92,11 @@ class CoordinatorCostTest {
     }
 
     @Override
+    public boolean supportsExpiry() {
+      return true;
+    }
+
+    @Override
     public int localId() {
       return 0;
     }

@@ -57,6 +57,7 @@ class MessageCodecTest {
     clientWrite.writeQuorum = random.nextInt(17);
     clientWrite.version = random.nextLong();
     clientWrite.nonce = random.nextBoolean() ? 0 : random.nextInt();
+    clientWrite.expiryMillis = Math.max(0, random.nextLong());
     bytes(random, clientWrite.key, 1, 300);
     bytes(random, clientWrite.value, 0, 3000);
     bytes(random, clientWrite.context, 0, 3);
@@ -264,6 +265,7 @@ class MessageCodecTest {
         page.add(
             RecordState.VALUE, i, key.buffer(), key.offset(), key.length(), value.buffer(), value.offset(),
             value.length());
+        page.addExpiry(i % 3);
       }
       PageReader records = new PageReader();
       for (int length = 0; length <= page.lengthBytes(); length++) {
@@ -273,6 +275,7 @@ class MessageCodecTest {
         int found = 0;
         while (records.next()) {
           assertThat(records.version()).isEqualTo(found);
+          assertThat(records.expiryMillis()).isEqualTo(found % 3);
           found++;
         }
         assertThat(found == 20).as("seed %d, cut to %d", seed, length).isEqualTo(length == page.lengthBytes());

@@ -26,6 +26,7 @@ import org.rumbench.cluster.net.system.MutualTls;
 import org.rumbench.cluster.net.system.TcpLoop;
 import org.rumbench.cluster.net.system.TcpOptions;
 import org.rumbench.cluster.topology.Layout;
+import org.rumbench.cluster.version.Expiry;
 import org.rumbench.harness.UserException;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
@@ -69,6 +70,9 @@ final class ClientCommand implements Callable<Integer> {
       description = "Consistency level: one, quorum, all, strong, local-quorum or each-quorum (default: quorum).")
   private String level = "quorum";
 
+  @Option(names = "--ttl", paramLabel = "SECONDS", description = "Makes the value of a put expire (default: never).")
+  private @Nullable String ttl;
+
   @Option(names = "--limit", paramLabel = "N", description = "Most records that a scan prints (default: all).")
   private long limit = Long.MAX_VALUE;
 
@@ -88,11 +92,12 @@ final class ClientCommand implements Callable<Integer> {
     checkArguments(request);
     ConsistencyLevel wanted = level();
     try {
+      long ttlMillis = ttl == null ? 0 : Expiry.parseTtlMillis(ttl);
       List<NodeAddress> addresses = NodeAddress.parseAll(contacts);
       MutualTls credentials = tls == null ? null : MutualTls.load(tls);
       if (request.matches("put|get|delete|scan")) {
         try (RemoteCluster cluster = RemoteCluster.connect(addresses, credentials)) {
-          return access(cluster, request, wanted);
+          return access(cluster, request, wanted, ttlMillis);
         }
       }
       try (TcpLoop loop = TcpLoop.start("client-loop", TcpOptions.of(credentials))) {
@@ -124,6 +129,9 @@ final class ClientCommand implements Callable<Integer> {
       case "status", "repair", "abort" -> count == 0 ? "" : "no argument";
       default -> throw new UserException("unknown request " + request + " (./rumbench help client)").onOneLine();
     };
+    if (ttl != null && !request.equals("put")) {
+      throw new UserException("only put takes --ttl");
+    }
     if (!expected.isEmpty()) {
       throw new UserException(request + " takes " + expected + " (./rumbench help client)");
     }
@@ -139,10 +147,11 @@ final class ClientCommand implements Callable<Integer> {
     return ConsistencyLevel.values()[index];
   }
 
-  private int access(RemoteCluster cluster, String request, ConsistencyLevel wanted) throws IOException {
+  private int access(RemoteCluster cluster, String request, ConsistencyLevel wanted, long ttlMillis)
+      throws IOException {
     byte[] key = words.size() > 1 ? words.get(1).getBytes(UTF_8) : new byte[0];
     switch (request) {
-      case "put" -> cluster.put(key, value(cluster.contact().config().limits().maxRecordBytes()), wanted);
+      case "put" -> cluster.put(key, value(cluster.contact().config().limits().maxRecordBytes()), wanted, ttlMillis);
       case "delete" -> cluster.delete(key, wanted);
       case "scan" -> scan(cluster, key, wanted);
       default -> {

@@ -101,6 +101,12 @@ class NodeCommandTest {
     assertThat(client("scan k").expect(0).lines()).isEqualTo(keys.stream().map(key -> key + "\t\\\\\\x1b\\xff").toList());
     client("delete k1000").expect(0);
     client("get k1000").expectOneLine(5, "not found");
+    client("put brief v --ttl 3600").expect(0);
+    client("get brief").expect(0);
+    client("put brief v --ttl 0.001").expect(0);
+    client("get brief --ttl 1").expectOneLine(2, "only put");
+    client("put brief v --ttl 0").expectOneLine(2, "number of seconds");
+    client("get brief").expectOneLine(5, "not found");
     client("put k " + "x".repeat(20_000)).expectOneLine(2, "cluster.maxRecordBytes");
     client("get k --level two").expectOneLine(2, "one of one, quorum");
     client("leave 7").expectOneLine(2, "not a member");

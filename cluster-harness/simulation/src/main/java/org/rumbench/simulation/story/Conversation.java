@@ -60,14 +60,14 @@ final class Conversation {
       @Override
       public void onAnswer(int nodeId, ReplicaValue message) {
         answer(new Link(coordinator, nodeId, message.requestId), new Exchange.Answer(clock.getAsLong(),
-            refusal(message.status, message.text), message.state, message.version,
+            refusal(message.status, message.text), message.state, message.version, message.expiryMillis,
             userValue(VersionMode.ofCode(message.versionMode), message.value)));
       }
 
       @Override
       public void onAnswer(int nodeId, ReplicaAck message) {
         answer(new Link(coordinator, nodeId, message.requestId), new Exchange.Answer(
-            clock.getAsLong(), refusal(message.status, message.text), RecordState.ABSENT, 0, ""));
+            clock.getAsLong(), refusal(message.status, message.text), RecordState.ABSENT, 0, 0, ""));
       }
     };
   }

@@ -19,7 +19,7 @@ final class Exchange {
 
   /// The answer; `refusal` is empty if the replica did what it was asked. The rest is what it knows about the key, for
   /// a read.
-  record Answer(long nanos, String refusal, RecordState state, long version, String value) {}
+  record Answer(long nanos, String refusal, RecordState state, long version, long expiryMillis, String value) {}
 
   final long nanos;
   final int coordinator;

@@ -7,6 +7,7 @@ import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.rumbench.cluster.version.Expiry;
 
 /// Takes lines such as `put a 1` and answers with what they did to a [StoryCluster]. Whatever a line holds, it is
 /// answered.
@@ -31,7 +32,7 @@ public final class Prompt {
   ///
   /// @param usage   the verb and its arguments, in capitals
   /// @param meaning what it does
-  /// @param hasWay  whether `via` and `after` may follow
+  /// @param hasWay  whether `via`, `after` and `ttl` may follow
   /// @param action  takes the arguments, gives the answer's lines
   private record Verb(
       String usage, String meaning, boolean hasWay, BiFunction<List<String>, Way, List<String>> action) {
@@ -50,7 +51,7 @@ public final class Prompt {
 
   private static final Pattern NUMBER = Pattern.compile("[0-9]{1,9}");
   private static final Pattern SECONDS = Pattern.compile("[0-9]{1,4}(\\.[0-9]{1,3})?");
-  private static final List<String> WAYS = List.of("via", "after");
+  private static final List<String> WAYS = List.of("via", "after", "ttl");
   private static final int MOST_SECONDS = 3_600;
 
   private final StoryCluster cluster;
@@ -60,8 +61,8 @@ public final class Prompt {
   public Prompt(StoryCluster cluster) {
     this.cluster = cluster;
     this.verbs = List.of(
-        new Verb("put KEY VALUE", "write a value; quote text that contains spaces", true, (words, way) ->
-            cluster.put(key(words.get(0)), words.get(1), way)),
+        new Verb("put KEY VALUE", "write a value; quote text with spaces; append ttl SECONDS to expire it", true,
+            (words, way) -> cluster.put(key(words.get(0)), words.get(1), way)),
         new Verb("get KEY", "read it", true, (words, way) -> cluster.get(key(words.get(0)), way)),
         new Verb("delete KEY", "delete it", true, (words, way) -> cluster.delete(key(words.get(0)), way)),
         new Verb("ring KEY", "show a key's token and replicas", words -> cluster.place(key(words.get(0)))),
@@ -117,6 +118,9 @@ public final class Prompt {
             + "contains spaces)" : ""));
       }
       Way way = hasWay ? way(typed.subList(verb.arguments(), typed.size())) : Way.ANY;
+      if (way.ttlMillis() > 0 && !verb.name().equals("put")) {
+        throw new Mistake("only put takes a ttl");
+      }
       List<String> lines = new ArrayList<>(verb.action.apply(arguments, way));
       lines.addAll(cluster.takeOutcomes());
       return new Answer(verb.name().equals("quit") ? Fate.END : Fate.DONE, lines);
@@ -129,12 +133,24 @@ public final class Prompt {
     Way way = Way.ANY;
     for (int i = 0; i < words.size(); i += 2) {
       if (!WAYS.contains(words.get(i)) || i + 1 == words.size()) {
-        throw new Mistake("optional arguments: via NODE after CONTEXT");
+        throw new Mistake("optional arguments: via NODE after CONTEXT ttl SECONDS");
       }
       String value = words.get(i + 1);
-      way = words.get(i).equals("via") ? new Way(node(value, true), way.after()) : new Way(way.via(), value);
+      way = switch (words.get(i)) {
+        case "via" -> new Way(node(value, true), way.after(), way.ttlMillis());
+        case "ttl" -> new Way(way.via(), way.after(), ttlMillis(value));
+        default -> new Way(way.via(), value, way.ttlMillis());
+      };
     }
     return way;
+  }
+
+  private static long ttlMillis(String word) {
+    try {
+      return Expiry.parseTtlMillis(word);
+    } catch (IllegalArgumentException e) {
+      throw new Mistake(String.valueOf(e.getMessage()));
+    }
   }
 
   private Verb verb(String typed) {

@@ -10,13 +10,14 @@ import org.rumbench.cluster.ClusterConfig;
 import org.rumbench.cluster.client.ClientOperation;
 import org.rumbench.cluster.detector.Health;
 import org.rumbench.cluster.message.Outcome;
+import org.rumbench.cluster.version.HybridTime;
 import org.rumbench.cluster.version.Sibling;
 
 /// Tells a request in lines: whom its coordinator asked, what each answered and when, and what came of it.
 final class RequestTale {
   private final Request request;
   private final List<Conversation.Step> steps;
-  private final LongFunction<String> versions;
+  private final LongFunction<String> times;
   private final boolean isSloppy;
   private final boolean hasSiblings;
   private final List<String> lines = new ArrayList<>();
@@ -24,15 +25,16 @@ final class RequestTale {
   private final List<Exchange> asked = new ArrayList<>();
   private final Set<Integer> coordinators = new HashSet<>();
   private final Set<Long> versionsFound = new HashSet<>();
+  private final Set<Long> expiringVersions = new HashSet<>();
   private int answers;
 
-  /// Of what was said since `request` began; `versions` shows a version.
-  RequestTale(Request request, List<Conversation.Step> said, LongFunction<String> versions, ClusterConfig config) {
+  /// Of what was said since `request` began; `times` shows a wall time.
+  RequestTale(Request request, List<Conversation.Step> said, LongFunction<String> times, ClusterConfig config) {
     this.request = request;
     this.steps = said.stream()
         .filter(step -> step.exchange().purpose != Exchange.Purpose.HINT)
         .filter(step -> step.exchange().nanos >= request.beginNanos()).toList();
-    this.versions = versions;
+    this.times = times;
     this.isSloppy = config.quorums().isSloppy();
     this.hasSiblings = config.versionMode().hasSiblings();
   }
@@ -93,7 +95,7 @@ final class RequestTale {
       String name = each.replica == each.coordinator ? "itself" : "node " + each.replica;
       return each.standsInFor < 0 ? name : name + " in place of node " + each.standsInFor;
     }).toList());
-    String version = versions.apply(first.version);
+    String version = version(first.version);
     String who = "node " + first.coordinator + (coordinators.add(first.coordinator) ? " coordinates and" : " also");
     at(first.nanos, who + switch (first.purpose) {
       case READ -> " asks " + names;
@@ -125,10 +127,15 @@ final class RequestTale {
 
   private String found(Exchange.Answer answer) {
     versionsFound.add(answer.version());
+    if (answer.expiryMillis() != 0) {
+      expiringVersions.add(answer.version());
+    }
     return switch (answer.state()) {
       case ABSENT -> " does not have the key";
-      case VALUE -> hasSiblings ? " has " + answer.value() : " has " + Words.shown(answer.value()) + ", version " + versions.apply(answer.version());
-      case TOMBSTONE -> " has a tombstone, version " + versions.apply(answer.version());
+      case VALUE -> hasSiblings ? " has " + answer.value()
+          : " has " + Words.shown(answer.value()) + ", version " + version(answer.version())
+              + (answer.expiryMillis() == 0 ? "" : ", expiry " + times.apply(answer.expiryMillis()));
+      case TOMBSTONE -> " has a tombstone, version " + version(answer.version());
     };
   }
 
@@ -152,8 +159,13 @@ final class RequestTale {
           + (end.reason().isEmpty() ? "" : "; " + end.reason());
     }
     String choice = versionsFound.size() > 1 ? "; the newest version wins" : "; the answers agree";
-    return key + (end.isFound() ? " is " + Words.shown(end.value()) : " has no value") + ", read " + time
+    String absence = expiringVersions.contains(end.version()) ? " has expired" : " has no value";
+    return key + (end.isFound() ? " is " + Words.shown(end.value()) : absence) + ", read " + time
         + (answers > 1 ? choice : "");
+  }
+
+  private String version(long version) {
+    return times.apply(HybridTime.millisOf(version));
   }
 
   private void at(long nanos, String what) {

@@ -20,7 +20,6 @@ import org.rumbench.cluster.replica.ReplicaSpec;
 import org.rumbench.cluster.ring.KeyHash;
 import org.rumbench.cluster.ring.Ring;
 import org.rumbench.cluster.topology.Layout;
-import org.rumbench.cluster.version.HybridTime;
 import org.rumbench.cluster.version.VectorClock;
 import org.rumbench.engine.Durability;
 import org.rumbench.engine.EngineFactory;
@@ -138,7 +137,7 @@ public final class StoryCluster {
     ByteRegion valueBytes = new ByteRegion().wrapText(value);
     return ask(key, new ClientOperation().put(
         keyBytes.buffer(), 0, keyBytes.length(), valueBytes.buffer(), 0, valueBytes.length())
-        .via(way.via()).after(context(key, way.after())));
+        .ttlMillis(way.ttlMillis()).via(way.via()).after(context(key, way.after())));
   }
 
   /// Deletes a key.
@@ -185,7 +184,7 @@ public final class StoryCluster {
     passUntil(beginNanos + STEP_NANOS);
     List<Conversation.Step> said = conversation.take();
     Request request = new Request(operation.kind(), key, owners(key), before, beginNanos, end[0]);
-    List<String> lines = new RequestTale(request, said, this::version, cluster.spec().config()).tell();
+    List<String> lines = new RequestTale(request, said, this::time, cluster.spec().config()).tell();
     long version = said.stream().map(Conversation.Step::exchange)
         .filter(each -> each.purpose == Exchange.Purpose.WRITE && each.nanos >= beginNanos)
         .mapToLong(each -> each.version).findFirst().orElse(-1);
@@ -203,9 +202,9 @@ public final class StoryCluster {
     return begun;
   }
 
-  /// A version is a time, counted from the same start as [#ageNanos].
-  private String version(long version) {
-    return String.format(Locale.ROOT, "%.3f s", (HybridTime.millisOf(version) - startMillis) / 1e3);
+  /// A wall time, counted from the same start as [#ageNanos].
+  private String time(long millis) {
+    return String.format(Locale.ROOT, "%.3f s", (millis - startMillis) / 1e3);
   }
 
   /// The nodes that a key belongs to, in the order of the ring; during a move, its new owner too.

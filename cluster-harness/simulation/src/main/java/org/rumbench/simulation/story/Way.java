@@ -4,6 +4,7 @@ package org.rumbench.simulation.story;
 ///
 /// @param via   the node that coordinates it; -1 for any
 /// @param after the clock that a get has shown, for a put that replaces what that get found; empty for none
-record Way(int via, String after) {
-  static final Way ANY = new Way(-1, "");
+/// @param ttlMillis the TTL of a put; 0 for none
+record Way(int via, String after, long ttlMillis) {
+  static final Way ANY = new Way(-1, "", 0);
 }

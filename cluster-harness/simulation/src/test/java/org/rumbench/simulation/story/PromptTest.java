@@ -107,4 +107,17 @@ class PromptTest {
     assertThat(lastAnswer(prompt, "abort")).contains("node 3 was aborted");
     assertThat(lastAnswer(prompt, "join", "start 0") + lastAnswer(prompt, "wait 5")).contains("node 4 is complete");
   }
+
+  @Test
+  void aValueExpiresAfterItsTtl() {
+    Prompt prompt = prompt(1);
+    prompt.answer("put a 1 ttl 5 via 0");
+    assertThat(String.join("\n", prompt.answer("get a").lines())).contains(", expiry ", "a is 1");
+    prompt.answer("wait 5");
+    assertThat(prompt.answer("get a").lines().getLast()).startsWith("a has expired");
+    for (String line : List.of("get a ttl 5", "put a 1 ttl", "put a 1 ttl 0", "put a 1 ttl -1", "put a 1 ttl NaN",
+        "put a 1 ttl 9999999999")) {
+      assertThat(prompt.answer(line).fate()).as(line).isEqualTo(Prompt.Fate.MISTAKE);
+    }
+  }
 }

@@ -98,8 +98,13 @@ public final class RemoteCluster implements AutoCloseable {
 
   /// Sets the value of a key.
   public void put(byte[] key, byte[] value, ConsistencyLevel level) {
+    put(key, value, level, 0);
+  }
+
+  /// Sets a value that expires; see [ClientOperation#ttlMillis(long)].
+  public void put(byte[] key, byte[] value, ConsistencyLevel level, long ttlMillis) {
     execute(new ClientOperation().put(new UnsafeBuffer(key), 0, key.length, new UnsafeBuffer(value), 0, value.length)
-        .overwriting().at(level), ClientOperation::version);
+        .ttlMillis(ttlMillis).overwriting().at(level), ClientOperation::version);
   }
 
   /// The value of a key; empty if it has none.
