@@ -78,8 +78,13 @@ public final class Driver {
     observers.add(observer);
   }
 
-  /// Makes the coming phases issue only gets, with the workload's key distribution, or restores the workload's mix. On
-  /// the loop, between two phases or from [OperationObserver#onStarted].
+  /// The live data as of now. Any thread.
+  public LiveBytes.Extent liveExtent() {
+    return liveBytes.extent();
+  }
+
+  /// Makes the coming phases issue only scans, or gets if the workload has no scans, with its key distribution; or
+  /// restores the workload's mix. On the loop, between two phases or from [OperationObserver#onStarted].
   public void setReadOnly(boolean isReadOnly) {
     stream.setReadOnly(isReadOnly, ahead != null);
     if (ahead != null) {
@@ -253,12 +258,15 @@ public final class Driver {
       return free.removeLast();
     }
     Operation added = stream.newOperation(all.size(), settings.isVerifying() ? check : UNCHECKED);
+    added.ttlMillis = spec.ttlMillis();
     all.add(added);
     return added;
   }
 
   private void submit(Operation operation) {
     operation.begin(loop.nanos());
+    operation.earliestExpiryNanos =
+        spec.ttlMillis() == 0 ? Long.MAX_VALUE : liveBytes.earliestExpiryNanos(operation.keyNumber);
     switch (operation.request) {
       case GET -> {
         operation.isSurelyLive = isSurelyLive(operation);
@@ -333,6 +341,10 @@ public final class Driver {
 
   /// Takes in an answer; returns the operation's outcome, or null when it has another request to make.
   private @Nullable OperationOutcome goOn(PhaseRun run, Operation operation, OperationOutcome outcome) {
+    if (operation.endedNanos >= operation.earliestExpiryNanos) {
+      operation.isSurelyLive = false;
+      operation.isRecordExpected = false;
+    }
     return switch (operation.request) {
       case GET -> onGot(run, operation, outcome);
       case PUT, DELETE -> onWritten(run, operation, outcome);

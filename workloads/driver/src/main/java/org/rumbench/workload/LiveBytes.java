@@ -1,6 +1,7 @@
 package org.rumbench.workload;
 
 import java.util.Arrays;
+import java.util.function.LongSupplier;
 import org.agrona.collections.Long2ObjectHashMap;
 import org.jspecify.annotations.Nullable;
 
@@ -10,7 +11,10 @@ import org.jspecify.annotations.Nullable;
 /// greatest it may hold, while writes are under way and after writes whose outcome nobody knows. A write that is done
 /// settles the record, whatever was unknown before it began: the later version wins. Of writes that overlap, any may be
 /// the last. Costs 8 bytes of heap a record. Any thread; several drivers share one.
+///
+/// With a TTL, a record stops being live when it expires, whether or not the store has dropped it.
 public final class LiveBytes {
+  private final @Nullable ExpiryBounds expiries;
   private int[] low;
   private int[] high;
   private long lowTotal;
@@ -23,6 +27,7 @@ public final class LiveBytes {
   /// The writes under way on one record, since there were none.
   private static final class Writes {
     private int count;
+    private long startNanos;
     private int baseLow;
     private int baseHigh;
     private boolean isAnyApplied;
@@ -42,9 +47,15 @@ public final class LiveBytes {
 
   /// An empty store, with room for `expectedRecords` before the first growth.
   public LiveBytes(long expectedRecords) {
+    this(expectedRecords, 0, () -> 0);
+  }
+
+  /// The same for a workload whose puts expire after `ttlMillis`, unless that is 0. `nanos` is the driver's clock.
+  public LiveBytes(long expectedRecords, long ttlMillis, LongSupplier nanos) {
     int capacity = Math.clamp(expectedRecords, 16, Integer.MAX_VALUE - 64);
     low = new int[capacity];
     high = new int[capacity];
+    expiries = ttlMillis == 0 ? null : new ExpiryBounds(capacity, ttlMillis, nanos);
   }
 
   /// A write is about to be submitted that leaves the record with `bytes` of key and value, 0 for a delete. Returns whether
@@ -54,6 +65,10 @@ public final class LiveBytes {
     Writes writes = underWay.get(record);
     if (writes == null) {
       writes = take();
+      if (expiries != null) {
+        writes.startNanos = expiries.nowNanos();
+        expire(expiries, index, writes.startNanos);
+      }
       writes.begin(low[index], high[index]);
       underWay.put(record, writes);
     }
@@ -72,12 +87,18 @@ public final class LiveBytes {
       writes.isAnyApplied |= effect == OperationOutcome.Effect.APPLIED;
       writes.outcomeLow = Math.min(writes.outcomeLow, bytes);
       writes.outcomeHigh = Math.max(writes.outcomeHigh, bytes);
+      if (expiries != null) {
+        expiries.onPossiblyApplied(indexOf(record));
+      }
     }
     writes.count--;
     if (writes.count > 0) {
       return;
     }
     if (writes.isAnyApplied) {
+      if (expiries != null) {
+        expiries.onApplied(indexOf(record), writes.startNanos);
+      }
       set(indexOf(record), writes.outcomeLow, writes.outcomeHigh);
     } else {
       set(indexOf(record), Math.min(writes.baseLow, writes.outcomeLow), Math.max(writes.baseHigh, writes.outcomeHigh));
@@ -102,6 +123,9 @@ public final class LiveBytes {
       int capacity = (int) Math.min(Integer.MAX_VALUE - 64, Math.max(index + 1L, low.length * 3L / 2));
       low = Arrays.copyOf(low, capacity);
       high = Arrays.copyOf(high, capacity);
+      if (expiries != null) {
+        expiries.grow(capacity);
+      }
     }
     return index;
   }
@@ -115,7 +139,19 @@ public final class LiveBytes {
     high[index] = newHigh;
   }
 
-  /// Whether the store certainly holds the record, whichever writes under way come out how.
+  private void expire(ExpiryBounds bounds, int index, long nowNanos) {
+    if (high[index] > 0 && nowNanos >= bounds.earliestNanos(index)) {
+      boolean isGone = nowNanos >= bounds.latestNanos(index) && !underWay.containsKey(index);
+      set(index, 0, isGone ? 0 : high[index]);
+    }
+  }
+
+  /// The earliest time at which a live record can expire.
+  synchronized long earliestExpiryNanos(long record) {
+    return expiries == null || record >= low.length ? Long.MAX_VALUE : expiries.earliestNanos((int) record);
+  }
+
+  /// Whether the store certainly holds the record until [#earliestExpiryNanos], however the writes in flight end.
   synchronized boolean isSurelyLive(long record) {
     return record < low.length && low[(int) record] > 0;
   }
@@ -126,8 +162,14 @@ public final class LiveBytes {
     return writes != null && writes.baseLow == 0 && !writes.isAnyApplied;
   }
 
-  /// The state as of now.
+  /// The state as of now. With a TTL it visits every record.
   public synchronized Extent extent() {
+    if (expiries != null) {
+      long nowNanos = expiries.nowNanos();
+      for (int index = 0; index < high.length; index++) {
+        expire(expiries, index, nowNanos);
+      }
+    }
     return new Extent(lowTotal, highTotal, lowRecords, highRecords);
   }
 

@@ -39,6 +39,9 @@ public final class Operation {
   boolean isInsertUnderWay;
   /// Whether the record of a get exists, as far as this driver knows.
   boolean isRecordExpected;
+  /// From when on the record that a get or scan expects may have expired.
+  long earliestExpiryNanos;
+  long ttlMillis;
   boolean isInFlight;
   boolean isAbandoned;
   private boolean isWithoutEffect;
@@ -211,5 +214,10 @@ public final class Operation {
   public boolean isSuccess(OperationOutcome outcome) {
     return outcome == OperationOutcome.OK
         || (outcome.isAnswer() && (request == Request.DELETE || (request == Request.GET && !isRecordExpected)));
+  }
+
+  /// The TTL that a put must be stored with; 0 for none.
+  public long ttlMillis() {
+    return ttlMillis;
   }
 }

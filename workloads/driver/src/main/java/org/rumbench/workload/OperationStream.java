@@ -113,7 +113,9 @@ final class OperationStream {
     countUpTo(index);
     cursor.moveTo(index, inserts, deletes);
     sink.aimAt(operation);
-    if (isReadOnly) {
+    if (isReadOnly && spec.mix().scan() > 0) {
+      workload.doTransactionScan(sink);
+    } else if (isReadOnly) {
       workload.doTransactionRead(sink);
     } else {
       workload.doTransaction(sink, noThreadState);

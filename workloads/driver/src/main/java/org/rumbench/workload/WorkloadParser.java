@@ -21,7 +21,7 @@ import org.rumbench.workload.RecordShape.FieldLengths;
 /// of the reads, 0..1, that ask for keys that no record has; `workload.ycsb.NAME` replaces any property of the file.
 /// Defaults are CoreWorkload's. Properties of our own, in addition to YCSB's: `deleteproportion`, `deleteorder`
 /// (`oldest` or `request`), and the inline histogram `fieldlengthblock` and `fieldlengthweights`, which the loader puts
-/// in place of `fieldlengthhistogram`.
+/// in place of `fieldlengthhistogram`; `ttlseconds` gives every put a TTL.
 final class WorkloadParser {
   private static final String RAW_PREFIX = "workload.ycsb.";
   private static final Set<String> SETTINGS =
@@ -101,9 +101,10 @@ final class WorkloadParser {
       boolean isOrdered = choice("insertorder", "hashed", "ordered").equals("ordered");
       int padding = whole("zeropadding", 1);
       int retries = whole("core_workload_insertion_retry_limit", 0);
+      long ttlMillis = 1_000L * whole("ttlseconds", 0);
       return new WorkloadSpec(
           name, source, records, insertStart, insertCount, operations, mix, requests, shape, minScan, maxScan,
-          isScanZipfian, isOrdered, padding, retries, updateMode(), keyBytes(), absentShare(), ignored());
+          isScanZipfian, isOrdered, padding, retries, updateMode(), keyBytes(), absentShare(), ignored(), ttlMillis);
     } catch (InvalidProperty e) {
       throw e;
     } catch (IllegalArgumentException e) {

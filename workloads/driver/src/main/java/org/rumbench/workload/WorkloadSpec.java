@@ -24,6 +24,7 @@ import java.util.Map;
 /// @param keyBytes       length of every key, 14..22, scattered over the key space; 0: as YCSB names them
 /// @param absentShare    share of the reads, 0..1, that ask for a key that no record has
 /// @param ignored        properties of the file that have no effect here though their author may expect one, sorted
+/// @param ttlMillis      TTL of every put, those of the load included; 0 for none
 public record WorkloadSpec(
     String name,
     String source,
@@ -43,7 +44,8 @@ public record WorkloadSpec(
     UpdateMode updateMode,
     int keyBytes,
     double absentShare,
-    List<String> ignored) {
+    List<String> ignored,
+    long ttlMillis) {
   /// Most records a workload may have: record numbers index arrays of the oracle.
   public static final long MAX_RECORDS = 1L << 30;
 
@@ -110,6 +112,17 @@ public record WorkloadSpec(
     if (requests.distribution() == RequestDistribution.LATEST && records < 2) {
       throw new IllegalArgumentException("requestdistribution=latest needs recordcount 2 or more, found " + records);
     }
+  }
+
+  /// A workload without a TTL.
+  public WorkloadSpec(
+      String name, String source, long records, long insertStart, long insertCount, long operationCount,
+      OperationMix mix, Requests requests, RecordShape shape, int minScanLength, int maxScanLength,
+      boolean isScanZipfian, boolean isOrdered, int zeroPadding, int insertRetries, UpdateMode updateMode, int keyBytes,
+      double absentShare, List<String> ignored) {
+    this(name, source, records, insertStart, insertCount, operationCount, mix, requests, shape, minScanLength,
+        maxScanLength, isScanZipfian, isOrdered, zeroPadding, insertRetries, updateMode, keyBytes, absentShare, ignored,
+        0);
   }
 
   /// Reads a workload from its properties.

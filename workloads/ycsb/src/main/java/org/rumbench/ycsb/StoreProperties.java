@@ -58,6 +58,9 @@ final class StoreProperties {
 
   /// Our properties without their prefix.
   static Map<String, String> given(Properties properties, Settings catalogue) {
+    if (!properties.getProperty("ttlseconds", "0").strip().equals("0")) {
+      throw new UserException("the YCSB binding sets no TTL; use ./rumbench run, or add -p ttlseconds=0");
+    }
     Set<String> known = new TreeSet<>(Set.of(ENGINE, ContactPoints.KEY, ContactPoints.TLS));
     catalogue.all().stream().map(Setting::key).filter(StoreProperties::isOfStore).forEach(known::add);
     Map<String, String> given = new TreeMap<>();

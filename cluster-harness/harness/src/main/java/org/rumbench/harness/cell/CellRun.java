@@ -72,10 +72,10 @@ final class CellRun {
     }
     WorkloadSpec spec = ExperimentPlan.workload(settings);
     Entropy entropy = Entropy.of(settings.longOf("workload.seed"));
-    LiveBytes liveBytes = new LiveBytes(spec.records());
     try (CellStage stage = CellStage.open(order, entropy, () -> isStopped)) {
       MeasuredTarget target = stage.target();
       CellTime time = stage.time();
+      LiveBytes liveBytes = new LiveBytes(spec.records(), spec.ttlMillis(), time.loop()::nanos);
       Driver running = new Driver(spec, entropy, target.port(), time.loop(), driverSettings(), liveBytes);
       stopping = () -> time.fromOutside(running::stop);
       long startNanos = time.loop().nanos();
@@ -372,7 +372,7 @@ final class CellRun {
     long absent = phase.operations().stream().mapToLong(OperationCount::absent).sum() - missing;
     return (errors == 0 ? "" : "  " + errors + " failed")
         + (missing == 0 ? "" : "  " + missing + " unexpectedly not found")
-        + (absent == 0 ? "" : "  " + absent + " not found (deleted or not yet inserted)");
+        + (absent == 0 ? "" : "  " + absent + " not found (deleted, expired or not yet inserted)");
   }
 
   /// What it is doing now. Any thread.

@@ -46,11 +46,12 @@ public final class EmptyStore {
 
   /// The warning for a measured phase that ended with `live` records.
   static Optional<Mark> mark(Phase phase, WorkloadSpec spec, LiveBytes.Extent live) {
-    if (!phase.isMeasured() || spec.mix().delete() == 0
+    if (!phase.isMeasured() || (spec.mix().delete() == 0 && spec.ttlMillis() == 0)
         || live.highRecords() >= MIN_LIVE_FRACTION * spec.insertCount()) {
       return Optional.empty();
     }
     return Optional.of(new Mark(MarkKind.EMPTY_STORE, String.format(Locale.ROOT,
-        "phase %s: deletes left %,d of %,d records", phase.name(), live.highRecords(), spec.insertCount())));
+        "phase %s: %s left %,d of %,d records", phase.name(), spec.ttlMillis() == 0 ? "deletes" : "expiry",
+        live.highRecords(), spec.insertCount())));
   }
 }

@@ -61,6 +61,12 @@ final class PointChecks {
       throw new UserException("cluster.quorum is sloppy, but cluster.hintMiB is 0, so fallback nodes cannot store "
           + "hints; set it above 0, or cluster.quorum=strict");
     }
+    if (workload.ttlMillis() > 0 && Settings.isExternal(settings)) {
+      throw new UserException("workload.ycsb.ttlseconds is not supported on target " + target + "; set it to 0");
+    }
+    if (workload.ttlMillis() > 0 && !settings.text("version.mode").equals("last-write-wins")) {
+      throw new UserException("workload.ycsb.ttlseconds needs version.mode=last-write-wins: siblings cannot expire");
+    }
     long maxBytes = settings.longOf("cluster.maxRecordBytes");
     if (workload.greatestRecordBytes() > maxBytes) {
       throw new UserException(String.format(Locale.ROOT,

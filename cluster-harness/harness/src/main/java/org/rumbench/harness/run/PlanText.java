@@ -96,7 +96,8 @@ public final class PlanText {
     }
     String absent = spec.absentShare() == 0 ? "" : ", " + percent(spec.absentShare()) + " of the reads for absent keys";
     return spec.name() + ": " + String.join(", ", parts) + absent + "; records chosen "
-        + spec.requests().distribution().settingName();
+        + spec.requests().distribution().settingName()
+        + (spec.ttlMillis() == 0 ? "" : "; TTL " + spec.ttlMillis() / 1_000 + " s");
   }
 
   private static String records(Configuration configuration) {

@@ -259,6 +259,9 @@ final class RunFlow {
     if (spec.mix().shareOf(OperationType.SCAN) > 0 && !factory.capabilities().contains(Capability.ORDERED_SCAN)) {
       return Optional.of(cell.design() + " has no ordered scan, which workload " + spec.name() + " needs");
     }
+    if (spec.ttlMillis() > 0 && !factory.capabilities().contains(Capability.EXPIRY)) {
+      return Optional.of(cell.design() + " has no expiry, which ttlseconds needs");
+    }
     if (factory.isOutside()
         && (PlannedFaults.needsInjection(cell.configuration()) || PlannedChanges.mayChange(cell.configuration()))) {
       return Optional.of(cell.design() + " does its own file I/O, which bypasses fault injection");

@@ -61,7 +61,7 @@ public final class ClientPort implements KeyValueTarget {
       case GET -> request.get(operation.key(), 0, operation.keyLength());
       case PUT ->
           request.put(operation.key(), 0, operation.keyLength(), operation.value(), 0, operation.valueLength())
-              .overwriting();
+              .ttlMillis(operation.ttlMillis()).overwriting();
       case DELETE -> request.delete(operation.key(), 0, operation.keyLength()).overwriting();
       case SCAN -> {
         operation.clearRows();

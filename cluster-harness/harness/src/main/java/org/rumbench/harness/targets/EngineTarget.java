@@ -47,6 +47,7 @@ import org.rumbench.workload.system.PreciseLoop;
 /// from a counter. The figures of a cluster with the same design, minus these, are the cost of replication.
 public final class EngineTarget implements MeasuredTarget, KeyValueTarget {
   private static final String NODE = "engine";
+  private static final long EXPIRY_INTERVAL_MILLIS = 100;
 
   private final PreciseLoop loop;
   private final Environment environment;
@@ -62,6 +63,8 @@ public final class EngineTarget implements MeasuredTarget, KeyValueTarget {
   private final @Nullable ThreadTimeline timeline;
   private @Nullable TraceEndpoint tracing;
   private long version;
+  /// The latest time up to which the engine was allowed to drop expired values; 0 without a TTL.
+  private long earliestReadMillis;
   private boolean isStalled;
   private final AtomicLong acceptedRecords = new AtomicLong();
   private final AtomicLong acceptedKeyBytes = new AtomicLong();
@@ -189,7 +192,7 @@ public final class EngineTarget implements MeasuredTarget, KeyValueTarget {
 
   private OperationOutcome get(Operation operation) {
     ReadResult result = resultOf(operation);
-    long nowMillis = environment.clock().wallMillis();
+    long nowMillis = readMillis();
     engine.get(operation.key(), 0, operation.keyLength(), IoPurpose.USER_READ, nowMillis, result);
     if (result.outcome() != ReadOutcome.VALUE) {
       return OperationOutcome.NOT_FOUND;
@@ -219,7 +222,7 @@ public final class EngineTarget implements MeasuredTarget, KeyValueTarget {
     operation.clearRows();
     UnsafeBuffer from = new UnsafeBuffer(operation.key(), 0, operation.keyLength());
     int rows = 0;
-    try (Cursor cursor = engine.scan(from, null, IoPurpose.SCAN, environment.clock().wallMillis(), null)) {
+    try (Cursor cursor = engine.scan(from, null, IoPurpose.SCAN, readMillis(), null)) {
       while (rows < operation.scanLimit() && cursor.next()) {
         if (cursor.outcome() == ReadOutcome.VALUE) {
           operation.addRow(cursor.keyBuffer(), cursor.keyOffset(), cursor.keyLength(), cursor.valueBuffer(),
@@ -242,7 +245,8 @@ public final class EngineTarget implements MeasuredTarget, KeyValueTarget {
     long next = version + 1;
     batch.clear();
     if (isPut) {
-      batch.put(operation.key(), 0, operation.keyLength(), next, 0, operation.value(), 0, operation.valueLength());
+      batch.put(operation.key(), 0, operation.keyLength(), next, expiryMillis(operation.ttlMillis()),
+          operation.value(), 0, operation.valueLength());
     } else {
       batch.delete(operation.key(), 0, operation.keyLength(), next);
     }
@@ -261,6 +265,28 @@ public final class EngineTarget implements MeasuredTarget, KeyValueTarget {
     acceptedKeyBytes.lazySet(acceptedKeyBytes.getPlain() + batch.keyBytes());
     acceptedValueBytes.lazySet(acceptedValueBytes.getPlain() + batch.valueBytes());
     return status == WriteStatus.DONE ? OperationOutcome.OK : null;
+  }
+
+  private long expiryMillis(long ttlMillis) {
+    if (ttlMillis == 0) {
+      return 0;
+    }
+    long nowMillis = readMillis();
+    if (nowMillis - earliestReadMillis >= EXPIRY_INTERVAL_MILLIS) {
+      releaseExpired();
+    }
+    return nowMillis + ttlMillis;
+  }
+
+  /// A single engine has no replica to wait for, so it may drop a value as soon as that has expired.
+  private void releaseExpired() {
+    earliestReadMillis = readMillis();
+    engine.setPurgeVersion(version);
+    engine.setEarliestReadMillis(earliestReadMillis);
+  }
+
+  private long readMillis() {
+    return Math.max(earliestReadMillis, environment.clock().wallMillis());
   }
 
   private void onWritten(
@@ -315,6 +341,9 @@ public final class EngineTarget implements MeasuredTarget, KeyValueTarget {
   public void settle() {
     Jobs.join(loop, engine.flush());
     engine.setPurgeVersion(version);
+    if (earliestReadMillis > 0) {
+      releaseExpired();
+    }
     Jobs.join(loop, engine.settle());
   }
 

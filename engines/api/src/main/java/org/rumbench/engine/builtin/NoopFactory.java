@@ -22,7 +22,7 @@ public final class NoopFactory implements EngineFactory {
 
   @Override
   public Set<Capability> capabilities() {
-    return Set.of(Capability.VERSIONED);
+    return Set.of(Capability.VERSIONED, Capability.EXPIRY);
   }
 
   @Override
