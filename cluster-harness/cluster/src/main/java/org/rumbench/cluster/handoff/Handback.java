@@ -8,7 +8,9 @@ import org.rumbench.cluster.message.ReplicaWrite;
 import org.rumbench.cluster.message.WriteOrigin;
 import org.rumbench.cluster.ring.KeyHash;
 import org.rumbench.cluster.topology.Topology;
+import org.rumbench.coding.RecordLogDescriptor;
 import org.rumbench.coding.RecordLogReader;
+import org.rumbench.storage.ByteSource;
 import org.rumbench.storage.CorruptionException;
 import org.rumbench.storage.IoPurpose;
 import org.rumbench.storage.Storage;
@@ -20,7 +22,7 @@ import org.rumbench.storage.StorageFile;
 ///
 /// If a hint was not written, sending starts again from there: since a record has a version of its own, it can be
 /// written twice without harm. A file is removed once the node has written all of it. One that cannot be read for now is
-/// begun again later; one that is damaged is set aside.
+/// begun again later; one that is damaged is set aside once its intact hints are written.
 final class Handback {
   /// Limit of hints that are sent but not yet written by the node.
   private static final int MOST_UNDER_WAY = 32;
@@ -41,6 +43,9 @@ final class Handback {
   private long next = 1;
   private boolean isToRepeat;
   private boolean isSending;
+  private boolean isDamaged;
+  /// Where bytes of the file were first skipped. A power cut may leave a gap, but not in what was fsynced.
+  private long gapOffset;
 
   Handback(Hints hints, int nodeId, HintLog log, Storage storage) {
     this.hints = hints;
@@ -115,8 +120,27 @@ final class Handback {
   }
 
   private RecordLogReader read(StorageFile open) {
-    return RecordLogReader.open(
-        open, HintDescriptor.MAGIC, HintDescriptor.logId(open.name()), IoPurpose.HINTED_HANDOFF);
+    long logId = HintDescriptor.logId(open.name());
+    try {
+      return RecordLogReader.open(open, HintDescriptor.MAGIC, logId, IoPurpose.HINTED_HANDOFF);
+    } catch (CorruptionException e) {
+      isDamaged = true;
+      return RecordLogReader.inspect(
+          ByteSource.of(open, IoPurpose.HINTED_HANDOFF), logId, RecordLogDescriptor.FORMAT_VERSION);
+    }
+  }
+
+  /// Moves to the next intact unit. Hints are independent, and those after a corrupt one may be acknowledged writes.
+  private boolean advance(RecordLogReader units) {
+    long offset = units.positionBytes();
+    if (!units.unitAt(offset)) {
+      if (!units.unitBehind(offset + 1, Long.MAX_VALUE)) {
+        return false;
+      }
+      gapOffset = Math.min(gapOffset, offset);
+    }
+    isDamaged |= units.durableToBytes() > gapOffset;
+    return !units.isEndUnit();
   }
 
   private void send() {
@@ -174,8 +198,10 @@ final class Handback {
         }
         StorageFile opened = storage.open(name, IoPurpose.HINTED_HANDOFF);
         file = opened;
+        isDamaged = false;
+        gapOffset = Long.MAX_VALUE;
         reader = read(opened);
-      } else if (open.next()) {
+      } else if (advance(open)) {
         if (decode(open)) {
           offsets[slot(next)] = open.unitOffset();
           return true;
@@ -194,7 +220,12 @@ final class Handback {
       open.release();
       file = null;
       reader = null;
-      log.removeFirst();
+      if (isDamaged) {
+        hints.dropped++;
+        log.setFirstAside();
+      } else {
+        log.removeFirst();
+      }
     }
   }
 

@@ -67,9 +67,7 @@ final class HintLog {
   StorageFile append(ReplicaWrite write) {
     RecordLogWriter open = writer;
     if (open == null) {
-      long logId = logIds.getAsLong();
-      StorageFile file = storage.create(HintDescriptor.name(nodeId, logId), IoPurpose.HINTED_HANDOFF);
-      open = new RecordLogWriter(file, HintDescriptor.MAGIC, logId);
+      open = newFile();
       writer = open;
     }
     int bound = HintCodec.boundBytes(write);
@@ -88,6 +86,20 @@ final class HintLog {
       endFile();
     }
     return file;
+  }
+
+  private RecordLogWriter newFile() {
+    long logId = logIds.getAsLong();
+    String name = HintDescriptor.name(nodeId, logId);
+    StorageFile file = storage.create(name, IoPurpose.HINTED_HANDOFF);
+    try {
+      return new RecordLogWriter(new FailStopFile(file), HintDescriptor.MAGIC, logId);
+    } catch (StorageException e) {
+      // A full disk still creates empty files, and every further hint would leak one.
+      file.release();
+      storage.remove(name);
+      throw e;
+    }
   }
 
   /// Fills in the newest record of a key that is kept here, found by the key's hash. Returns false when there is none, or only
@@ -150,10 +162,13 @@ final class HintLog {
     return foundFiles == 0;
   }
 
-  /// Makes durable what was appended.
+  /// Makes durable what was appended. After a failed fsync, new hints go to a new file.
   void sync() {
     RecordLogWriter open = writer;
-    if (!isSynced && open != null) {
+    if (open != null && open.file() instanceof FailStopFile file && file.hasFailed()) {
+      endFile();
+      storage.syncNames(new Completion());
+    } else if (!isSynced && open != null) {
       isSynced = true;
       open.file().sync(new Completion());
       storage.syncNames(new Completion());

@@ -5,9 +5,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.agrona.concurrent.UnsafeBuffer;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.rumbench.cluster.ClusterConfig;
 import org.rumbench.cluster.membership.ClusterView;
@@ -19,20 +25,25 @@ import org.rumbench.cluster.message.ReplicaWrite;
 import org.rumbench.cluster.topology.Layout;
 import org.rumbench.cluster.topology.Topology;
 import org.rumbench.cluster.version.HybridTime;
+import org.rumbench.runtime.Completion;
 import org.rumbench.runtime.Environment;
 import org.rumbench.runtime.sim.SimRuntime;
+import org.rumbench.storage.IoPurpose;
+import org.rumbench.storage.Storage;
+import org.rumbench.storage.StorageFile;
 import org.rumbench.storage.fault.FaultPlan;
 import org.rumbench.storage.fault.FaultStorage;
 import org.rumbench.storage.fault.StorageCall;
 import org.rumbench.storage.sim.MemoryMedium;
 
-/// The storage of the node that keeps hints fails once while it hands them back.
+/// The storage of the node that keeps hints fails.
 class HintFaultsTest {
   private static final ClusterConfig CONFIG = ClusterConfig.defaults();
   private static final int COUNT = 100;
   private static final int ABSENT = 2;
 
-  private final Environment environment = new SimRuntime(1).environment("node");
+  private final SimRuntime runtime = new SimRuntime(1);
+  private final Environment environment = runtime.environment("node");
   private final HybridTime time = new HybridTime(environment.clock(), 1);
   private final ArrayDeque<ReplicaAck> answers = new ArrayDeque<>();
   private final Set<Long> refused = new TreeSet<>();
@@ -52,39 +63,105 @@ class HintFaultsTest {
     return true;
   }
 
-  @ParameterizedTest
-  @EnumSource
-  void everyHintArrivesThoughOneCallFails(StorageCall failing) {
+  private Hints open(Storage storage, int incarnation) {
     List<Member> members = new ArrayList<>();
     for (int id = 0; id <= ABSENT; id++) {
       members.add(Member.of(id, new NodeAddress("node-" + id, 1)));
     }
     Topology topology = new Topology(Layout.initial(CONFIG, new ClusterView(1, members)));
-    for (int nth = 1; nth <= 12; nth++) {
-      FaultStorage storage = new FaultStorage(new MemoryMedium().open(environment), environment, FaultPlan.NONE);
-      Hints hints = new Hints(
-          CONFIG, topology, environment, storage, this::send);
-      hints.open(1);
-      Set<Long> kept = new TreeSet<>();
-      for (int i = 0; i < COUNT; i++) {
-        ReplicaWrite write = new ReplicaWrite();
-        write.key.wrapText("key" + i);
-        write.value.wrapText("value");
-        write.version = time.next();
-        assertThat(hints.append(ABSENT, write)).isNotNull();
-        kept.add(write.version);
+    Hints hints = new Hints(CONFIG, topology, environment, storage, this::send);
+    hints.open(incarnation);
+    return hints;
+  }
+
+  private FaultStorage newStorage() {
+    return new FaultStorage(new MemoryMedium().open(environment), environment, FaultPlan.NONE);
+  }
+
+  private ReplicaWrite newWrite() {
+    ReplicaWrite write = new ReplicaWrite();
+    write.version = time.next();
+    write.key.wrapText("key" + write.version);
+    write.value.wrapText("value");
+    return write;
+  }
+
+  /// The versions of the hints that were stored, of [#COUNT] attempts.
+  private Set<Long> store(Hints hints) {
+    return Stream.generate(this::newWrite).limit(COUNT).filter(write -> hints.append(ABSENT, write) != null)
+        .map(write -> write.version).collect(Collectors.toSet());
+  }
+
+  private void replay(Hints hints) {
+    written.clear();
+    refused.clear();
+    for (int heartbeat = 0; heartbeat < 100; heartbeat++) {
+      hints.tick(id -> true);
+      while (!answers.isEmpty()) {
+        hints.onAck(ABSENT, answers.removeFirst());
       }
-      storage.follow(FaultPlan.nth(failing, nth, FaultPlan.Fate.DEVICE_ERROR));
-      written.clear();
-      for (int heartbeat = 0; heartbeat < 100; heartbeat++) {
-        hints.tick(id -> true);
-        while (!answers.isEmpty()) {
-          hints.onAck(ABSENT, answers.removeFirst());
-        }
-      }
-      assertThat(written).as("call %d to %s fails", nth, failing).containsAll(kept);
-      assertThat(hints.metrics().dropped()).isZero();
-      assertThat(hints.metrics().waitingBytes()).isZero();
     }
+    assertThat(hints.metrics().waitingBytes()).isZero();
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void everyHintArrivesThoughOneCallFails(StorageCall failing) {
+    for (int nth = 1; nth <= 12; nth++) {
+      FaultStorage storage = newStorage();
+      Hints hints = open(storage, 1);
+      Set<Long> kept = store(hints);
+      storage.follow(FaultPlan.nth(failing, nth, FaultPlan.Fate.DEVICE_ERROR));
+      replay(hints);
+      assertThat(written).as("call %d to %s fails", nth, failing).hasSize(COUNT).containsAll(kept);
+      assertThat(hints.metrics().dropped()).isZero();
+    }
+  }
+
+  @Test
+  void aFullDiskLeaksNoFiles() {
+    FaultStorage storage = newStorage();
+    storage.follow(FaultPlan.every(StorageCall.APPEND, FaultPlan.Fate.FULL));
+    assertThat(store(open(storage, 1))).isEmpty();
+    assertThat(storage.list().size()).isZero();
+  }
+
+  /// A failed fsync may drop the dirty pages, although the next one succeeds.
+  @Test
+  void aFileIsNeverDurableAfterAFailedFsync() {
+    FaultStorage storage = newStorage();
+    Hints hints = open(storage, 1);
+    StorageFile first = Objects.requireNonNull(hints.append(ABSENT, newWrite()));
+    storage.follow(FaultPlan.nth(StorageCall.SYNC, 1, FaultPlan.Fate.DEVICE_ERROR));
+    assertThat(List.of(syncs(first), syncs(first))).containsOnly(false);
+    hints.tick(_ -> false);
+    assertThat(syncs(Objects.requireNonNull(hints.append(ABSENT, newWrite())))).isTrue();
+    replay(hints);
+    assertThat(written).hasSize(2);
+  }
+
+  private boolean syncs(StorageFile file) {
+    Completion synced = new Completion();
+    file.sync(synced);
+    return runtime.runUntil(synced::isDone, 1_000_000_000) && synced.failure() == null;
+  }
+
+  @ParameterizedTest
+  @CsvSource({"1,0", "500,1"})
+  void aFlippedBitCostsAtMostOneHint(int offset, int lostHints) {
+    Hints before = open(newStorage(), 1);
+    StorageFile file = Objects.requireNonNull(before.append(ABSENT, newWrite()));
+    store(before);
+    assertThat(syncs(file)).isTrue();
+    store(before);
+    UnsafeBuffer bytes = new UnsafeBuffer(new byte[(int) file.lengthBytes()]);
+    file.read(0, bytes, 0, bytes.capacity(), IoPurpose.HARNESS);
+    bytes.putByte(offset, (byte) (bytes.getByte(offset) ^ 1));
+    Storage damaged = newStorage();
+    damaged.create(file.name(), IoPurpose.HARNESS).append(bytes, 0, bytes.capacity());
+
+    replay(open(damaged, 2));
+    assertThat(written.size()).isEqualTo(1 + 2 * COUNT - lostHints);
+    assertThat(damaged.list()).containsExactly(file.name() + ".damaged");
   }
 }
