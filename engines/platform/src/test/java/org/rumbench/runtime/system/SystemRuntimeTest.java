@@ -3,6 +3,8 @@ package org.rumbench.runtime.system;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.sun.management.ThreadMXBean;
+import java.lang.management.ManagementFactory;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -348,5 +350,19 @@ class SystemRuntimeTest {
     assertThatThrownBy(() -> scheduler.submit(job("late", () -> Step.DONE), Priority.FLUSH))
         .isInstanceOf(IllegalStateException.class)
         .hasMessageContaining("late");
+  }
+
+  /// Clients read this clock for every write.
+  @Test
+  void wallMicrosAgreeWithMillisAndAllocateNothing() {
+    long beforeMillis = SystemClock.MACHINE.wallMillis();
+    assertThat(SystemClock.MACHINE.wallMicros() / 1_000).isBetween(beforeMillis, SystemClock.MACHINE.wallMillis());
+    ThreadMXBean threads = ManagementFactory.getPlatformMXBean(ThreadMXBean.class);
+    int calls = 200_000;
+    long beforeBytes = threads.getCurrentThreadAllocatedBytes();
+    for (int i = 0; i < calls; i++) {
+      long _ = SystemClock.MACHINE.wallMicros();
+    }
+    assertThat((threads.getCurrentThreadAllocatedBytes() - beforeBytes) / calls).isZero();
   }
 }
