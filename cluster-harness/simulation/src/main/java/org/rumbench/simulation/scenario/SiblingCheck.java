@@ -1,5 +1,6 @@
 package org.rumbench.simulation.scenario;
 
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -16,7 +17,8 @@ import org.rumbench.cluster.version.VectorClock;
 
 /// What clients may expect of keys that can have siblings, whatever the clocks say:
 ///
-/// 1. a read shows every acknowledged write before it, unless a write has replaced it whose client had seen it;
+/// 1. a read shows every acknowledged write before it, or a successor: a write whose client had seen it, or had seen
+///    another successor;
 /// 2. a read shows no write that an acknowledged one before it has replaced; with plain vector clocks a put does not
 ///    always replace what its client has seen, but what a read of all replicas shows to be replaced does not return.
 ///
@@ -73,15 +75,18 @@ final class SiblingCheck {
     Map<String, List<Write>> replacers = new HashMap<>();
     key.writes.forEach(
         write -> write.seen.forEach((name, _) -> replacers.computeIfAbsent(name, _ -> new ArrayList<>()).add(write)));
+    Map<String, Write> byName = new HashMap<>();
+    key.writes.forEach(write -> byName.put(write.name, write));
     Set<String> reported = new HashSet<>();
     for (Read read : key.reads) {
       if (read.operation.beginNanos() < fromNanos) {
         continue;
       }
+      Set<String> replaced = predecessors(key, read, byName);
       for (Write write : key.writes) {
         List<Write> by = replacers.getOrDefault(write.name, List.of());
         Violation broken =
-            read.siblings.containsKey(write.name) ? returned(key, read, write, by) : lost(read, write, by);
+            read.siblings.containsKey(write.name) ? returned(key, read, write, by) : lost(read, write, replaced);
         if (broken != null && reported.add(write.name)) {
           violations.add(broken);
         }
@@ -94,10 +99,28 @@ final class SiblingCheck {
         && write.operation.meets(read.operation, replicas);
   }
 
-  private @Nullable Violation lost(Read read, Write write, List<Write> replacers) {
-    boolean isExplained =
-        replacers.stream().anyMatch(by -> by.operation.beginNanos() <= read.operation.endNanos());
-    return isExplained || !mustShow(read, write) ? null : new Violation(
+  /// The writes of which a read shows a successor. A delete whose client never learned its version has no name, so it
+  /// may be any unknown sibling.
+  private static Set<String> predecessors(OfKey key, Read read, Map<String, Write> byName) {
+    Set<String> found = new HashSet<>();
+    ArrayDeque<String> pending = new ArrayDeque<>(read.siblings.keySet());
+    while (!pending.isEmpty()) {
+      Write named = byName.get(pending.remove());
+      List<Write> candidates = named != null ? List.of(named) : key.writes.stream()
+          .filter(write -> write.operation.kind() == Operation.Kind.DELETE && write.operation.version() == 0).toList();
+      for (Write write : candidates) {
+        for (String name : write.seen.keySet()) {
+          if (found.add(name)) {
+            pending.add(name);
+          }
+        }
+      }
+    }
+    return found;
+  }
+
+  private @Nullable Violation lost(Read read, Write write, Set<String> replaced) {
+    return replaced.contains(write.name) || !mustShow(read, write) ? null : new Violation(
         "loss",
         read.operation.key() + " does not show " + write.name + ", which was acknowledged and which nobody replaced",
         List.of(write.operation, read.operation));

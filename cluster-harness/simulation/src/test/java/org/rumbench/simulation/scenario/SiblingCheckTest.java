@@ -103,4 +103,15 @@ class SiblingCheckTest {
     read(3, "a", "a'", "b");
     assertThat(broken()).containsExactly("key shows a, which b had replaced");
   }
+
+  @Test
+  void anUnacknowledgedPutExplainsALossOnlyIfItOrASuccessorIsShown() {
+    put("a");
+    put("b", Operation.Fate.UNKNOWN, "a");
+    put("c", Operation.Fate.UNKNOWN, "b");
+    read(2, "c");
+    assertThat(broken()).isEmpty();
+    read(2);
+    assertThat(broken()).containsExactly("key does not show a, which was acknowledged and which nobody replaced");
+  }
 }
