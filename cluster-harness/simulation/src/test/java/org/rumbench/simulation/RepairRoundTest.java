@@ -183,6 +183,25 @@ final class RepairRoundTest {
         .isLessThan(heldBytes * 2 / 3);
   }
 
+  /// All trees differ, as under a write load. With one pair at a time, the ratio would be over 4.
+  @Test
+  void twiceTheNodesAndDataTakeAboutTwiceAsLong() {
+    assertThat(durationNanosWithAllPairsDiffering(8) / durationNanosWithAllPairsDiffering(4)).isLessThan(3);
+  }
+
+  private static double durationNanosWithAllPairsDiffering(int nodes) {
+    RepairRig rig = new RepairRig(1, "bitcask", nodes, SLOW.withVirtualNodes(16), Durability.NONE);
+    for (int key = 0; key < 50 * nodes; key++) {
+      for (int owner : rig.owners(key)) {
+        rig.write(key, 1 + owner, false, owner);
+      }
+    }
+    RepairReport report = rig.repair();
+    assertThat(report.failures()).isEmpty();
+    assertThat(report.exchanges()).hasSize(nodes * (nodes - 1));
+    return (double) report.durationNanos();
+  }
+
   @Test
   void theThrottleBoundsTheBytesRead() {
     RepairRig rig = withEmptyNode("leveled", SLOW);

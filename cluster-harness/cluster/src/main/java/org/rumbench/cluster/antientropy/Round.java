@@ -7,6 +7,7 @@ import java.util.BitSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
@@ -17,8 +18,10 @@ import org.rumbench.cluster.ring.Ring;
 import org.rumbench.cluster.topology.Layout;
 import org.rumbench.cluster.topology.LayoutCodec;
 
-/// The leader's side of a repair or a transfer: all nodes build their trees concurrently, then one receiver at a time
-/// pulls from one source at a time, and fsyncs. A step that fails is reported, and the others still run.
+/// The leader's side of a repair or a transfer: all nodes build their trees concurrently, then each receiver pulls
+/// from each of its sources, and fsyncs. A node is in one pull at a time; disjoint pairs run concurrently.
+///
+/// A step that fails is reported, and the others still run.
 final class Round {
   /// Future owners take no part in a repair.
   static final String CHANGING = "the membership is changing";
@@ -31,6 +34,10 @@ final class Round {
   private final Consumer<Round> done;
   private final Map<Integer, BitSet> partitionsByNode = new TreeMap<>();
   private final BitSet built = new BitSet();
+  /// By receiver, the sources of the pulls that have not started.
+  private final Map<Integer, BitSet> waitingSources = new TreeMap<>();
+  private final BitSet idle = new BitSet();
+  /// What follows the pulls.
   private final ArrayDeque<Runnable> steps = new ArrayDeque<>();
   private final List<RepairReport.Exchange> exchanges = new ArrayList<>();
   private final Set<String> failures = new LinkedHashSet<>();
@@ -88,29 +95,49 @@ final class Round {
     }
     plan.forEach((receiverId, sources) -> {
       if (built.get(receiverId)) {
-        sources.forEach((sourceId, partitions) -> {
-          if (built.get(sourceId)) {
-            steps.add(() -> pull(receiverId, sourceId, partitions.stream().toArray()));
-          }
-        });
+        BitSet sourceIds = new BitSet();
+        sources.keySet().stream().filter(built::get).forEach(sourceIds::set);
+        waitingSources.put(receiverId, sourceIds);
         // Even if nothing arrived: the trees include records that are not durable yet.
         steps.add(() -> call(receiverId, RepairMessage.of(Kind.SYNC, id), _ -> {}, this::next));
       }
     });
     steps.add(this::end);
-    next();
+    idle.or(built);
+    startPulls();
+  }
+
+  private void startPulls() {
+    waitingSources.forEach((receiverId, sourceIds) -> {
+      if (idle.get(receiverId)) {
+        sourceIds.stream().filter(idle::get).findFirst().ifPresent(sourceId -> {
+          sourceIds.clear(sourceId);
+          pull(receiverId, sourceId);
+        });
+      }
+    });
+    if (idle.equals(built)) {
+      next();
+    }
   }
 
   private void next() {
     steps.remove().run();
   }
 
-  private void pull(int receiverId, int sourceId, int[] partitions) {
+  private void pull(int receiverId, int sourceId) {
+    int[] partitions = Objects.requireNonNull(plan.getOrDefault(receiverId, Map.of()).get(sourceId)).stream().toArray();
+    idle.clear(receiverId);
+    idle.clear(sourceId);
     call(receiverId, RepairMessage.of(Kind.PULL, id).indexes(partitions).values(sourceId), reply -> {
       long[] counts = Arrays.copyOf(reply.values, 5);
       exchanges.add(new RepairReport.Exchange(
           receiverId, sourceId, partitions.length, counts[0], counts[1], counts[2], counts[3], counts[4]));
-    }, this::next);
+    }, () -> {
+      idle.set(receiverId);
+      idle.set(sourceId);
+      startPulls();
+    });
   }
 
   private void call(int nodeId, RepairMessage request, Consumer<RepairMessage> onReply, Runnable then) {
