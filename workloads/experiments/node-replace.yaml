@@ -7,8 +7,7 @@ designs: [leveled, size-tiered, bitcask, wisckey]
 settings:
   target: embedded
   workload.spec: a
-  workload.records: 30000
-  workload.overwrites: 1
+  workload.records: 20000
   cluster: {nodes: 5, replicas: 3, readQuorum: 2, writeQuorum: 2}
   durability: buffered
   floor: false

@@ -8,7 +8,6 @@ settings:
   target: embedded
   workload.spec: a
   workload.records: 10000
-  workload.overwrites: 1
   cluster: {nodes: 3, replicas: 3, readQuorum: 2, writeQuorum: 2}
   durability: buffered
   floor: false

@@ -2,11 +2,13 @@ package org.rumbench.analysis;
 
 import java.util.DoubleSummaryStatistics;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.rumbench.result.Amplification;
 import org.rumbench.result.Cell;
 import org.rumbench.result.Layer;
 import org.rumbench.result.LedgerSection;
@@ -62,9 +64,12 @@ public final class Footprint {
     return GROWING_PARTS.stream().mapToLong(part -> memory.bytesByPart().getOrDefault(part, 0L)).sum();
   }
 
+  /// The members at the point where the amplifications are compared: after the warm-up, or else at the end.
   private static double nodes(Cell cell) {
-    return (double) cell.ledger().stream().filter(each -> each.layer() == Layer.ENGINE).map(LedgerSection::scope)
-        .distinct().count();
+    Map<String, Long> byWindow = cell.ledger().stream().filter(each -> each.layer() == Layer.ENGINE)
+        .collect(Collectors.groupingBy(LedgerSection::window, Collectors.counting()));
+    return (double) Stream.of(Phase.WARM_UP, LedgerSection.DRAIN, Amplification.BURST, Phase.LOAD)
+        .flatMap(window -> Stream.ofNullable(byWindow.get(window))).findFirst().orElse(0L);
   }
 
   /// States how large the data were against memory, and how much was read from the device; empty if no cell ran.

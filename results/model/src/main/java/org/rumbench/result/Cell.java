@@ -209,4 +209,8 @@ public record Cell(
     return faults == null
         && events.stream().noneMatch(event -> event.kind() == EventKind.MEMBERSHIP || event.kind() == EventKind.FAULT);
   }
+
+  boolean hasMembershipChange() {
+    return events.stream().anyMatch(event -> event.kind() == EventKind.MEMBERSHIP);
+  }
 }

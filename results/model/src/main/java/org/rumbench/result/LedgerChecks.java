@@ -81,7 +81,9 @@ final class LedgerChecks {
     for (String part : partWindows) {
       all.stream().filter(each -> each.window().equals(part)).findFirst().ifPresent(parts::add);
     }
-    if (whole.isEmpty() || parts.size() != partWindows.size()) {
+    // A node has no sections before it joins or after it has left. One that is lost otherwise breaks the sums.
+    boolean mayLackParts = cell.hasMembershipChange() && all.getFirst().layer() != Layer.CLUSTER;
+    if (whole.isEmpty() || (parts.size() != partWindows.size() && !mayLackParts)) {
       findings.check(!cell.isComplete(), Relation.LEDGER_SUM, place + " ledger " + all.getFirst().layer() + " "
           + all.getFirst().scope(), "a section is missing among " + partWindows + " and " + window);
       return;

@@ -34,6 +34,9 @@ final class LedgerWindows {
     for (NodeWindow each : NodeWindow.between(begin, end)) {
       List<AcceptedRow> accepted = each.accepted();
       LedgerSnapshot ledger = each.ledger();
+      if (isCluster && ledger.space().files() == 0 && accepted.isEmpty() && rows(ledger, true).isEmpty()) {
+        continue; // It left the cluster before this window.
+      }
       sections.add(LedgerSection.of(Layer.ENGINE, each.node(), window, accepted, rows(ledger, false)));
       if (isCluster) {
         nodes.add(LedgerSection.of(Layer.NODE, each.node(), window, accepted, rows(ledger, true)));

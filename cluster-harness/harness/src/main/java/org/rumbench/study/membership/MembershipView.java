@@ -15,6 +15,7 @@ import org.rumbench.analysis.Metric;
 import org.rumbench.analysis.StudyView;
 import org.rumbench.analysis.Units;
 import org.rumbench.result.Cell;
+import org.rumbench.result.MarkKind;
 import org.rumbench.result.MetricSpec;
 import org.rumbench.result.Phase;
 import org.rumbench.result.StoredRun;
@@ -22,10 +23,11 @@ import org.rumbench.result.TimelineRow;
 
 /// Sentences and charts about the membership changes of a run; the scaling study uses them too.
 public record MembershipView(StoredRun run, List<CellSummary> summaries) {
-  private static final String NOTE = "A change lasts from its request to the final view. Write amplification of new "
+  private static final String NOTE = "A change lasts from its request to the final view; each node reads at most "
+      + "cluster.repairBytesPerSecond for it. Write amplification of new "
       + "nodes includes their client writes. Left on former owners: keys and values of partitions that moved away "
       + "from nodes that are still members; cluster space counts them as overhead, engine space does not. Latencies "
-      + "are of open loops, by whole seconds.";
+      + "are of open loops, by whole seconds; under a ramp, those seconds also differ in load.";
 
   StudyView section() {
     StudyView.Block table = StudyView.MetricTable.of("Cost of the changes", summaries, MembershipStudy.METRICS);
@@ -40,7 +42,8 @@ public record MembershipView(StoredRun run, List<CellSummary> summaries) {
   /// The cost and the safety of the changes. It names designs for bytes only: short times vary more between repeats.
   public String finding() {
     String cost = worst(MembershipStudy.CHANGES) == 0 ? "" : "Moving the data took " + range(MembershipStudy.TIME)
-        + (worst(MembershipStudy.CHANGES) > 1 ? " per change" : "") + ", streamed " + range(MembershipStudy.STREAMED)
+        + (worst(MembershipStudy.CHANGES) > 1 ? " per change. In total it" : ",")
+        + " streamed " + range(MembershipStudy.STREAMED)
         + " and read " + range(MembershipStudy.READ, true) + " from files"
         + (worst(MembershipStudy.LEFTOVER) > 0 ? "; " + range(MembershipStudy.LEFTOVER) + " stay on former owners" : "")
         + ". ";
@@ -49,6 +52,8 @@ public record MembershipView(StoredRun run, List<CellSummary> summaries) {
     return cost + (failed == 0 ? "No operation failed" : "Failed operations: up to " + failed)
         + (diverged == 0 ? "; all replicas converged." : "; replicas diverged in up to " + diverged + " keys.")
         + (worst(MembershipStudy.LATE) > 0 ? " A change outlasted the load; lengthen the phase." : "")
+        + (summaries.stream().anyMatch(each -> each.isOverloaded() || each.marks().contains(MarkKind.DISTURBED))
+            ? " The machine was busy or the cluster overloaded, which inflates the times." : "")
         + (run.record().cells().stream().allMatch(Cell::isComplete) ? "" : " Some cells are incomplete.");
   }
 

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.within;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -16,6 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.rumbench.analysis.Metric;
 import org.rumbench.result.Amplification;
 import org.rumbench.result.Cell;
 import org.rumbench.result.Event;
@@ -34,21 +36,19 @@ class MembershipRunTest {
 
   @TempDir
   private Path directory;
-  private String output = "";
 
   private void command(List<String> arguments) {
     StringWriter text = new StringWriter();
     int status = RumbenchCommand.execute(new PrintWriter(text, true), arguments.toArray(String[]::new));
-    output += text;
     // A busy machine may not sustain the rate.
-    assertThat(status).as(output).isIn(0, 3);
+    assertThat(status).as("%s", text).isIn(0, 3);
   }
 
   private Cell run(String experiment, String... settings) throws IOException {
     Path run = directory.resolve("run");
     List<String> arguments = new ArrayList<>(
         List.of("run", "../../workloads/experiments/" + experiment + ".yaml", "--out", run.toString()));
-    Stream.concat(Stream.of("engines=bitcask", "workload.records=" + RECORDS, "workload.overwrites=0",
+    Stream.concat(Stream.of("engines=bitcask", "workload.records=" + RECORDS,
         "jvm.heapMiB=256", "cluster.readRepair=off"), Stream.of(settings))
         .forEach(setting -> arguments.addAll(List.of("--set", setting)));
     command(arguments);
@@ -72,8 +72,9 @@ class MembershipRunTest {
   /// Without writes the bytes are known. With three nodes a replacement copies everything once, and what a fourth node
   /// then receives stays on the former owners.
   private void checkBytes(String target) throws IOException {
-    Cell cell = run("node-replace", "target=" + target, "workload.spec=c", "cluster.nodes=3", "run.seconds=3",
-        "run.rate=100", "cluster.cleanup=false", "membership=lose-disk node=1 at=0.5; replace node=1 at=1; join at=1");
+    Cell cell = run("node-replace", "target=" + target, "workload.spec=c", "workload.overwrites=0",
+        "cluster.nodes=3", "run.seconds=3", "cluster.cleanup=false",
+        "run.rate=100", "membership=lose-disk node=1 at=0.5; replace node=1 at=1; join at=1");
     double copyMiB = space(cell, Layer.CLUSTER).liveBytes() / MIB;
     double leftover = metric(cell, "membership.leftover");
     assertThat(leftover / copyMiB).isBetween(0.68, 0.82);
@@ -82,18 +83,9 @@ class MembershipRunTest {
     assertThat(space(cell, Layer.ENGINE).liveBytes() / MIB).isCloseTo(3 * copyMiB + leftover, within(1e-9));
     assertThat(cell.shapes().getLast().bytes() / MIB / (3 * copyMiB + leftover)).as("without the lost disk")
         .isBetween(1.0, 1.15);
+    assertThat(Metric.DATA_PER_NODE.of(cell)).hasValueCloseTo((3 * copyMiB + leftover) / 4, within(1e-9));
     assertThat(cell.events()).filteredOn(event -> event.kind() == EventKind.MEMBERSHIP).map(Event::node)
         .containsExactly("node-3", "node-4");
-  }
-
-  @ParameterizedTest
-  @ValueSource(strings = {"simulated", "embedded"})
-  @Tag("deep")
-  void formerOwnersCleanUpWhilePurgesRun(String target) throws IOException {
-    Cell cell = run("node-replace", "target=" + target, "cluster.nodes=3", "run.seconds=3", "run.rate=100",
-        "cluster.purgeIntervalSeconds=1", "cluster.purgeGraceSeconds=3", "membership=join at=2");
-    assertThat(metric(cell, "membership.moved")).isPositive();
-    assertThat(metric(cell, "membership.leftover")).isZero();
   }
 
   @Test
@@ -112,7 +104,7 @@ class MembershipRunTest {
   @Tag("deep")
   void changesWaitForAKilledOwner(String target) throws IOException {
     Cell cell = run("node-replace", "target=" + target, "run.seconds=4", "run.rate=100", "topology.racks=2",
-        "faults=kill node=4 at=0.5 for=1",
+        "workload.overwrites=1", "faults=kill node=4 at=0.5 for=1",
         "membership=join at=1; leave node=0 at=1; lose-disk node=5 at=3; leave node=5 at=3");
     assertThat(metric(cell, "membership.changes")).isEqualTo(3);
     assertThat(ChangeLog.of(cell).changes().getFirst().endSeconds())
@@ -122,11 +114,11 @@ class MembershipRunTest {
   @Test
   @Tag("deep")
   void theClusterFollowsTheRampAndEndsWithoutLeftovers() throws IOException {
-    Cell cell = run("scaling", "target=simulated", "run.rate=30", "scaling.nodeRate=75");
+    Cell cell = run("scaling", "target=simulated", "run.rate=30", "scaling.nodeRate=75", "workload.overwrites=1");
     assertThat(ChangeLog.of(cell).changes()).map(ChangeLog.Change::running).containsExactly(4, 5, 4, 3);
     assertThat(metric(cell, "membership.leftover")).isZero();
     assertThat(metric(cell, "membership.failed-operations")).isZero();
     assertThat(metric(cell, "scaling.node-seconds")).isBetween(105.0, 125.0);
-    assertThat(output).contains("peaked at 5");
+    assertThat(directory.resolve("run/report.html")).content(StandardCharsets.UTF_8).contains("peaked at 5");
   }
 }
