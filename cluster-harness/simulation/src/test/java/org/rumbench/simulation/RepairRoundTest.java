@@ -12,8 +12,10 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.rumbench.cluster.ClusterConfig;
+import org.rumbench.cluster.Heartbeats;
 import org.rumbench.cluster.RepairConfig;
 import org.rumbench.cluster.SlowReplicas;
 import org.rumbench.cluster.antientropy.RepairReport;
@@ -161,6 +163,27 @@ final class RepairRoundTest {
     assertThat(reports).hasSize(1);
   }
 
+  /// Node 1's heartbeats still arrive.
+  @ParameterizedTest
+  @EnumSource(Heartbeats.class)
+  void aPeerThatReceivesNothingDoesNotBlockTheRound(Heartbeats heartbeats) {
+    RepairRig rig = withEmptyNode("bitcask", SMALL.withHeartbeats(heartbeats));
+    rig.cluster.network().clog("node-0", "node-1");
+    List<RepairReport> reports = new ArrayList<>();
+    rig.on(0, node -> node.antiEntropy().repair(reports::add));
+
+    assertThat(rig.end(reports).failures()).containsExactly("node 0 cannot reach node 1");
+    assertThat(rig.records(2)).hasSize(KEYS);
+  }
+
+  @Test
+  void aLongPassIsNoFailure() {
+    RepairReport report = withEmptyNode("bitcask", SMALL.withRepair(new RepairConfig(0, KEYS, 64, 1 << 20))).repair();
+
+    assertThat(report.failures()).isEmpty();
+    assertThat(report.durationNanos()).isGreaterThan(30 * SECOND);
+  }
+
   @Test
   void aStoppedLeaderEndsItsRepairAndThePassesOfOthers() {
     RepairRig rig = withEmptyNode("leveled", SLOW);
@@ -233,7 +256,7 @@ final class RepairRoundTest {
     RepairRig rig = withEmptyNode("bitcask", SLOW.withVirtualNodes(16));
     MembershipChange join = rig.cluster.join();
     rig.await(() -> rig.node(0).topology().layout().isChanging());
-    assertThat(rig.repair().failures()).contains("the membership is changing");
+    assertThat(rig.repair().failures()).contains("a membership change or a purge overlapped it");
 
     rig.await(join.done()::isDone);
     rig.cluster.runtime().runFor(SECOND);

@@ -204,8 +204,10 @@ public final class AntiEntropy {
   }
 
   private void watchPeers() {
+    calls.probe();
     List<Integer> silent = Stream.concat(calls.awaitedPeers(), sessions.stream().map(each -> each.id.leaderId()))
-        .filter(nodeId -> nodeId != localId && !peers.isLive(nodeId)).distinct().toList();
+        .filter(nodeId -> nodeId != localId && (!peers.isLive(nodeId) || calls.hasUnansweredProbe(nodeId)))
+        .distinct().toList();
     silentTicks.keySet().retainAll(silent);
     for (int nodeId : silent) {
       if (silentTicks.merge(nodeId, 1, Integer::sum) >= LOST_AFTER_TICKS) {

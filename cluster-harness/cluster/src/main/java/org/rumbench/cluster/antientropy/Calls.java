@@ -4,19 +4,24 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.rumbench.cluster.message.Message;
 import org.rumbench.cluster.message.RepairMessage;
 import org.rumbench.cluster.message.RepairMessage.Kind;
+import org.rumbench.cluster.message.RepairMessage.RoundId;
 import org.rumbench.runtime.Scheduler;
 
 /// Requests and replies between nodes, the local one included. Each call ends once, and never inside [#call].
 ///
-/// A pass may take hours, so a call has no timeout: it fails when its peer is lost.
+/// A pass may take hours, so a call has no timeout: it fails when its peer is lost or ignores a probe.
 final class Calls {
-  private record Call(int peerId, Consumer<RepairMessage> onReply, Consumer<String> onFailure) {}
+  /// Heartbeats without a reply after which a peer is probed: 5 s.
+  private static final int PROBE_AFTER_TICKS = 20;
+
+  private record Call(int peerId, RoundId round, Consumer<RepairMessage> onReply, Consumer<String> onFailure) {}
 
   /// A request from a peer; only its first answer is sent.
   final class Request {
@@ -72,6 +77,8 @@ final class Calls {
   private final RepairMetrics.Counters transfers = new RepairMetrics.Counters();
   /// Messages to the local node, which must keep their order as those of a connection do.
   private final ArrayDeque<RepairMessage> loopback = new ArrayDeque<>();
+  /// By awaited peer, the heartbeats since its last reply.
+  private final Map<Integer, Integer> waitingTicks = new TreeMap<>();
   private int lastRequestId;
   private boolean isStopped;
 
@@ -88,7 +95,7 @@ final class Calls {
 
   void call(int peerId, RepairMessage request, Consumer<RepairMessage> onReply, Consumer<String> onFailure) {
     request.requestId = ++lastRequestId;
-    pending.put(request.requestId, new Call(peerId, onReply, onFailure));
+    pending.put(request.requestId, new Call(peerId, request.round, onReply, onFailure));
     if (!send(peerId, request)) {
       failLater(request.requestId);
     }
@@ -120,6 +127,7 @@ final class Calls {
       server.accept(new Request(senderId, message));
       return;
     }
+    waitingTicks.remove(senderId);
     Call call = pending.get(message.requestId);
     if (call != null && call.peerId == senderId) {
       pending.remove(message.requestId);
@@ -139,6 +147,22 @@ final class Calls {
     return pending.values().stream().map(Call::peerId);
   }
 
+  /// Asks slow peers for no hashes, which they answer at once: their heartbeats do not show that requests reach them.
+  /// Called with each heartbeat.
+  void probe() {
+    Map<Integer, RoundId> awaited = new TreeMap<>();
+    pending.values().forEach(call -> awaited.put(call.peerId, call.round));
+    awaited.forEach((peerId, round) -> {
+      if (waitingTicks.merge(peerId, 1, Integer::sum) == PROBE_AFTER_TICKS) {
+        send(peerId, RepairMessage.of(Kind.HASHES, round));
+      }
+    });
+  }
+
+  boolean hasUnansweredProbe(int peerId) {
+    return waitingTicks.getOrDefault(peerId, 0) > PROBE_AFTER_TICKS;
+  }
+
   void onPeerLost(int peerId) {
     pending.forEach((requestId, call) -> {
       if (call.peerId == peerId) {
@@ -151,6 +175,7 @@ final class Calls {
     later(() -> {
       Call call = pending.remove(requestId);
       if (call != null) {
+        waitingTicks.remove(call.peerId);
         call.onFailure.accept("node " + localId + " cannot reach node " + call.peerId);
       }
     });

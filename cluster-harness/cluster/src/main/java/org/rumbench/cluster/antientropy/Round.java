@@ -24,7 +24,7 @@ import org.rumbench.cluster.topology.LayoutCodec;
 /// A step that fails is reported, and the others still run.
 final class Round {
   /// Future owners take no part in a repair.
-  static final String CHANGING = "the membership is changing";
+  static final String CHANGING = "a membership change or a purge overlapped it";
 
   private final RoundId id;
   private final int epoch;
