@@ -40,11 +40,11 @@ final class SimCommand implements Callable<Integer> {
   @Option(names = "--engines", paramLabel = "A,B", description = "Designs to run; default: all but the test engines.")
   private @Nullable String engines;
 
-  @Option(names = "--scenario", paramLabel = "outage|chaos|any|strong|membership", defaultValue = "outage",
+  @Option(names = "--scenario", paramLabel = "outage|chaos|any|strong|membership|purge", defaultValue = "outage",
       description = "outage: one node loses power and restarts; chaos: continual power losses and congested links; "
           + "any: the seed selects faults, cluster, clients and design, and seeds run in parallel; strong: the same "
-          + "with linearizable requests; membership: nodes also join, leave and are replaced "
-          + "(default: ${DEFAULT-VALUE}).")
+          + "with linearizable requests; membership: nodes also join, leave and are replaced; "
+          + "purge: also TTLs and tombstone purging (default: ${DEFAULT-VALUE}).")
   @SuppressWarnings("NullAway.Init") // it has a default
   private String scenario;
 
@@ -80,7 +80,7 @@ final class SimCommand implements Callable<Integer> {
       }
     }
     if (faults != null) {
-      throw new UserException("--faults needs --scenario any, strong or membership");
+      throw new UserException("--faults needs --scenario any, strong, membership or purge");
     }
     SimulatedSmoke.Scenario chosen = scenario();
     atLeastOne("--operations", operations);
@@ -155,7 +155,7 @@ final class SimCommand implements Callable<Integer> {
         return each;
       }
     }
-    throw new UserException("--scenario " + scenario + ": one of outage, chaos, any, strong, membership");
+    throw new UserException("--scenario " + scenario + ": one of outage, chaos, any, strong, membership, purge");
   }
 
   private static void atLeastOne(String option, int given) {

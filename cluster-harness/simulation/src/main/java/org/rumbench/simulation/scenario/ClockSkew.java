@@ -65,12 +65,37 @@ final class ClockSkew {
         || leadMillis > offsets(SimCluster::isNode, _ -> true).getMin() + HybridTime.MAX_AHEAD_MILLIS);
   }
 
+  /// The range of wall times that nodes showed during an operation of a load that began at `startNanos`.
+  LongSummaryStatistics nodeMillis(Operation operation, long startNanos) {
+    long beginMillis = operation.beginNanos() / NANOS_PER_MILLI - ROUNDING_MILLIS;
+    long endMillis = operation.endNanos() / NANOS_PER_MILLI + ROUNDING_MILLIS;
+    long behind = 0;
+    long ahead = 0;
+    for (Fault step : steps) {
+      if (SimCluster.isNode(step.targets().getFirst())
+          && spanOf(step, startNanos).overlaps(operation.beginNanos(), operation.endNanos())) {
+        behind += Math.min(0, step.amount());
+        ahead += Math.max(0, step.amount());
+      }
+    }
+    LongSummaryStatistics millis = new LongSummaryStatistics();
+    for (Scenario.WallClock clock : scenario.clocks().subList(0, scenario.nodes())) {
+      long zeroMillis = originMillis + clock.offsetMillis() + endMillis * clock.driftPartsPerMillion() / 1_000_000;
+      millis.accept(zeroMillis + beginMillis + behind);
+      millis.accept(zeroMillis + endMillis + ahead);
+    }
+    return millis;
+  }
+
+  private static Span spanOf(Fault fault, long startNanos) {
+    return new Span(
+        startNanos + fault.beginMillis() * NANOS_PER_MILLI, startNanos + fault.endMillis() * NANOS_PER_MILLI);
+  }
+
   /// The order of writes on all but the [#futureKeys], for a load that began at `startNanos`.
   Promises promises(long startNanos) {
     List<Span> slowClocks = steps.stream().filter(fault -> fault.amount() <= -HybridTime.MAX_AHEAD_MILLIS)
-        .map(fault -> new Span(
-            startNanos + fault.beginMillis() * NANOS_PER_MILLI, startNanos + fault.endMillis() * NANOS_PER_MILLI))
-        .toList();
+        .map(fault -> spanOf(fault, startNanos)).toList();
     return new Promises(scenario.replicas(), isZero() ? RESOLUTION_NANOS : differenceMillis() * NANOS_PER_MILLI,
         slowClocks, scenario.readRepair() == ReadRepair.BLOCKING && !scenario.options().deployment().readsLocally());
   }

@@ -68,7 +68,7 @@ final class MembershipDraw {
         false, base.clocks(), base.load().withInFlight(Math.min(3, base.load().inFlight())),
         new Scenario.Options(
             options.queuedRequests(), options.hintAgeMillis(), options.isMiniature(), repair, deployment,
-            options.heartbeats()));
+            options.heartbeats(), null));
     return isStrong ? drawn.strong() : drawn;
   }
 
@@ -89,7 +89,22 @@ final class MembershipDraw {
       }
       millis += random.nextInt(3) == 0 ? 0 : upTo(4_096);
     }
+    if (scenario.options().purge() != null) {
+      outlastGracePeriod();
+    }
     return faults;
+  }
+
+  /// A node is away for longer than the grace period, or its clock takes live records for expired.
+  private void outlastGracePeriod() {
+    long beginMillis = 500L + random.nextInt(3_000);
+    long endMillis = beginMillis + 2_000 + random.nextInt(4_000);
+    if (!scenario.hasEqualClocks() && random.nextInt(3) == 0) {
+      faults.add(new Fault(
+          beginMillis, endMillis, Fault.Kind.WALL_CLOCK, List.of(SimCluster.owner(oneOf(staying))), 1_000 * upTo(512)));
+    } else if (random.nextInt(4) > 0) {
+      add(beginMillis, endMillis, oneOf(List.of(Fault.Kind.KILL, Fault.Kind.ISOLATE, Fault.Kind.PAUSE)), oneOf(staying));
+    }
   }
 
   /// A whole join passes while one coordinator keeps the old view. False if the join needs every node as a source.

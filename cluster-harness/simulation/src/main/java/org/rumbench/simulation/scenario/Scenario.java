@@ -10,11 +10,14 @@ import org.rumbench.cluster.ClusterConfig;
 import org.rumbench.cluster.ConsistencyLevel;
 import org.rumbench.cluster.CoordinatorChoice;
 import org.rumbench.cluster.Heartbeats;
+import org.rumbench.cluster.PurgeConfig;
 import org.rumbench.cluster.ReadRepair;
 import org.rumbench.cluster.RepairConfig;
 import org.rumbench.cluster.SlowReplicas;
 import org.rumbench.cluster.version.VersionMode;
 import org.rumbench.engine.Durability;
+import org.rumbench.runtime.Entropy;
+import org.rumbench.runtime.RandomStream;
 import org.rumbench.simulation.SimCluster;
 
 /// Everything that a seed decides before a run begins, except faults. Drawn by [ScenarioDraw].
@@ -74,13 +77,14 @@ public record Scenario(
   /// @param repair         anti-entropy: periodic, or requested after the load if it has no interval; null for none
   /// @param deployment     racks, data centres and membership
   /// @param heartbeats     how nodes detect failures
+  /// @param purge          null unless tombstones are purged and puts have TTLs
   public record Options(
       int queuedRequests, long hintAgeMillis, boolean isMiniature, @Nullable RepairConfig repair,
-      Deployment deployment, Heartbeats heartbeats) {
+      Deployment deployment, Heartbeats heartbeats, @Nullable PurgeConfig purge) {
     /// Those of [ClusterConfig#defaults].
     static final Options DEFAULT = new Options(
         ClusterConfig.defaults().limits().maxQueuedRequests(), ClusterConfig.defaults().hints().mostAgeMillis(), false,
-        null, Deployment.FIXED, Heartbeats.ALL_TO_ALL);
+        null, Deployment.FIXED, Heartbeats.ALL_TO_ALL, null);
 
     boolean repairsPeriodically() {
       return repair != null && repair.intervalMillis() > 0;
@@ -90,7 +94,7 @@ public record Scenario(
     public String toString() {
       return lower(heartbeats) + ", queues of " + queuedRequests + ", hints expire after " + hintAgeMillis + " ms"
           + (isMiniature ? ", miniature engines" : "") + (repair == null ? "" : ", " + repair)
-          + (deployment.isElastic() ? ", " + deployment : "");
+          + (deployment.isElastic() ? ", " + deployment : "") + (purge == null ? "" : ", " + purge);
     }
   }
 
@@ -145,6 +149,19 @@ public record Scenario(
         clocks, load.withoutScans(), options);
   }
 
+  /// The same with purges, TTLs and many deletes. The grace period just covers the clock skew and a slow write.
+  Scenario purging() {
+    RandomStream random = Entropy.of(seed).child("scenario").stream("purge");
+    long skewMillis = 2 * clocks.stream().mapToLong(clock -> Math.abs(clock.offsetMillis())).max().orElse(0);
+    PurgeConfig purge = new PurgeConfig(0, skewMillis + 1_000 + random.nextInt(1_000), random.nextInt(4) > 0);
+    return new Scenario(
+        seed, design, nodes, replicas, readQuorum, writeQuorum, readRepair, readsAskAll, coordinator, lanes, durability,
+        timeoutMillis, isOverloaded, isLossy, slowReplicas, keepsHints, isSloppy, VersionMode.LAST_WRITE_WINS, false,
+        isStrong, clocks, load.withDeletes(15),
+        new Options(options.queuedRequests(), options.hintAgeMillis(), random.nextBoolean(), options.repair(),
+            options.deployment(), options.heartbeats(), purge));
+  }
+
   /// The cluster's settings.
   ClusterConfig config() {
     ClusterConfig defaults = ClusterConfig.defaults();
@@ -161,6 +178,7 @@ public record Scenario(
             : ClusterConfig.Hints.NONE)
         .withSloppyQuorums(isSloppy)
         .withVersionMode(versionMode)
+        .withPurge(Objects.requireNonNullElse(options.purge(), PurgeConfig.DEFAULT))
         .withHeartbeats(options.heartbeats())
         .withRepair(Objects.requireNonNullElse(options.repair(), RepairConfig.DEFAULT))
         .withThreads(lanes, 1);

@@ -19,6 +19,7 @@ import org.rumbench.cluster.message.PageReader;
 import org.rumbench.cluster.net.Network;
 import org.rumbench.cluster.version.Dot;
 import org.rumbench.cluster.version.VectorClock;
+import org.rumbench.engine.Capability;
 import org.rumbench.runtime.Environment;
 import org.rumbench.runtime.RandomStream;
 import org.rumbench.simulation.SimCluster;
@@ -179,6 +180,10 @@ final class ScenarioClient {
     if (kind == Operation.Kind.PUT && cluster.runtime().nanos() >= nextColdNanos && random.nextBoolean()) {
       nextColdNanos = cluster.runtime().nanos() + pauseFactor * COLD_INTERVAL_NANOS;
       writeCold(slot, next);
+    } else if (scenario.options().purge() != null && kind != Operation.Kind.SCAN && random.nextInt(4) == 0) {
+      // Gets go on for a while after the last write of a key.
+      int age = random.nextInt(kind == Operation.Kind.GET ? 8 * KEYS_AT_A_TIME : KEYS_AT_A_TIME);
+      slot.submit(kind, TtlCheck.KEY_PREFIX + Math.abs(cluster.runtime().nanos() / MOVE_NANOS - age), 0, next);
     } else {
       slot.submit(kind, key, 0, next);
     }
@@ -231,7 +236,12 @@ final class ScenarioClient {
 
     void submit(Operation.Kind kind, String key, int quorum, Runnable next) {
       keyBytes.wrap(key.getBytes(StandardCharsets.US_ASCII));
-      String value = kind == Operation.Kind.PUT ? "c" + id + "-" + ++writes : Operation.ABSENT;
+      boolean mayExpire = key.startsWith(TtlCheck.KEY_PREFIX)
+          && cluster.spec().replica().factory().capabilities().contains(Capability.EXPIRY);
+      long ttlMillis = mayExpire && random.nextInt(4) > 0 ? 64L << random.nextInt(12) : 0;
+      String value = kind == Operation.Kind.PUT
+          ? "c" + id + "-" + ++writes + (ttlMillis == 0 ? "" : TtlCheck.TTL_MARK + ttlMillis)
+          : Operation.ABSENT;
       int count = kind == Operation.Kind.SCAN ? 1 + random.nextInt(Math.min(keys.size(), MOST_SCANNED)) : 0;
       switch (kind) {
         case GET -> request.get(keyBytes, 0, keyBytes.capacity());
@@ -241,7 +251,7 @@ final class ScenarioClient {
           // Siblings pile up, and each write writes all of them.
           int length = scenario.versionMode().hasSiblings() ? 0 : scenario.load().valueBytes();
           valueBytes.wrap(UniqueValue.bytes(value, length));
-          request.put(keyBytes, 0, keyBytes.capacity(), valueBytes, 0, valueBytes.capacity());
+          request.put(keyBytes, 0, keyBytes.capacity(), valueBytes, 0, valueBytes.capacity()).ttlMillis(ttlMillis);
         }
       }
       if (scenario.versionMode().hasSiblings()) {

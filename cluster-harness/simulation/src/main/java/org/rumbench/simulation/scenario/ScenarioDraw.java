@@ -77,7 +77,7 @@ public final class ScenarioDraw {
         random.nextInt(4) == 0 && hasEqualClocks ? SHORT_HINT_AGE_MILLIS : usual.hintAgeMillis(),
         random.nextInt(4) == 0 && !isOverloaded,
         random.nextInt(3) == 0 ? null : repair(random), Deployment.FIXED,
-        random.nextInt(3) == 0 ? Heartbeats.GOSSIP : Heartbeats.ALL_TO_ALL);
+        random.nextInt(3) == 0 ? Heartbeats.GOSSIP : Heartbeats.ALL_TO_ALL, null);
   }
 
   /// Small trees and listings, so that leaves hold several keys and a pull takes several batches.

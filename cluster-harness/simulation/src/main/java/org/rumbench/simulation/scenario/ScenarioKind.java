@@ -2,7 +2,6 @@ package org.rumbench.simulation.scenario;
 
 import java.util.List;
 import java.util.Locale;
-import java.util.stream.Stream;
 import org.rumbench.engine.EngineFactory;
 
 /// The families of scenarios that a seed can be drawn from.
@@ -12,7 +11,9 @@ public enum ScenarioKind {
   /// The same with requests of the level STRONG.
   STRONG,
   /// Nodes also join, leave and are replaced; a third of the seeds use the level STRONG.
-  MEMBERSHIP;
+  MEMBERSHIP,
+  /// The same with TTLs, long absences and purges of tombstones.
+  PURGE;
 
   /// A search of this many seeds meets everything that [#missingFrom] asks for.
   private static final int LONG_SEARCH_SEEDS = 100;
@@ -29,13 +30,18 @@ public enum ScenarioKind {
       case ANY -> drawn;
       case STRONG -> drawn.strong();
       case MEMBERSHIP -> MembershipDraw.scenario(drawn);
+      case PURGE -> MembershipDraw.scenario(drawn).purging();
     };
   }
 
   /// What a search of so many drawn seeds must have met to prove anything, but did not.
   public List<String> missingFrom(Coverage coverage, long seeds) {
-    return Stream.of(Coverage.Event.FINISHED_CHANGES, Coverage.Event.ABORTED_CHANGES)
-        .filter(event -> this == MEMBERSHIP && seeds >= LONG_SEARCH_SEEDS && coverage.count(event) == 0)
+    List<Coverage.Event> required = switch (this) {
+      case ANY, STRONG -> List.of();
+      case MEMBERSHIP -> List.of(Coverage.Event.FINISHED_CHANGES, Coverage.Event.ABORTED_CHANGES);
+      case PURGE -> List.of(Coverage.Event.FINISHED_CHANGES, Coverage.Event.PURGES);
+    };
+    return required.stream().filter(event -> seeds >= LONG_SEARCH_SEEDS && coverage.count(event) == 0)
         .map(Coverage.Event::text).toList();
   }
 }

@@ -131,6 +131,10 @@ final class ScenarioNodes {
     return cluster.layout().activeIds().stream().map(cluster::node).filter(Objects::nonNull).toList();
   }
 
+  WatchedEngine engine(int id) {
+    return Objects.requireNonNull(engines.get(id));
+  }
+
   /// What each owner stores of each key.
   Map<String, List<Copy>> copies(Collection<String> keys) {
     Ring ring = cluster.layout().ring();
@@ -138,7 +142,7 @@ final class ScenarioNodes {
     for (String key : keys) {
       long hash = KeyHash.of(new UnsafeBuffer(key.getBytes(StandardCharsets.US_ASCII)), 0, key.length());
       copies.put(key, Arrays.stream(ring.preferences(ring.partitionOf(hash)))
-          .mapToObj(id -> Objects.requireNonNull(engines.get(id)).copy(id, key)).toList());
+          .mapToObj(id -> engine(id).copy(id, key, cluster.layout().fence())).toList());
     }
     return copies;
   }
@@ -159,6 +163,8 @@ final class ScenarioNodes {
     NodeMetrics metrics = node.metrics();
     coverage.add(Event.INCOMPLETE_TRANSFERS, metrics.transfer().incompleteRounds());
     coverage.add(Event.TRANSFERRED_RECORDS, metrics.transfer().recordsSent());
+    coverage.add(Event.CLEANUPS, metrics.purge().cleanups());
+    coverage.add(Event.FENCED_WRITES, metrics.purge().tooOldWrites() + metrics.purge().droppedWrites());
     coverage.add(Event.TIMEOUTS, metrics.coordinator().timedOut());
     coverage.add(Event.EXTRA_READS, metrics.coordinator().extraReads());
     coverage.add(Event.READ_REPAIRS, metrics.coordinator().repairWrites());

@@ -75,6 +75,7 @@ public final class ScenarioRun {
   private final ScenarioClients clients;
   private final ScenarioFaults target;
   private final Operator operator;
+  private final Purger purger;
   private final Verdicts verdicts;
   private final List<Violation> violations = new ArrayList<>();
 
@@ -88,6 +89,7 @@ public final class ScenarioRun {
     this.clients = new ScenarioClients(scenario, cluster, siblings);
     this.operator = new Operator(nodes, coverage);
     this.target = new ScenarioFaults(scenario, nodes, clients, operator);
+    this.purger = new Purger(nodes);
     this.verdicts = new Verdicts(scenario, faults, coverage);
   }
 
@@ -118,6 +120,9 @@ public final class ScenarioRun {
         verdicts.onRepaired("read repair", nodes.copies(keys));
       }
       if (scenario.options().deployment().isElastic() && skew.futureKeys().isEmpty()) {
+        if (scenario.options().purge() != null) {
+          violations.addAll(purger.purgeAtRest(keys));
+        }
         joinAtRest();
       }
       restartEverybody(isFsynced || scenario.durability() == Durability.SYNCED);
@@ -127,7 +132,8 @@ public final class ScenarioRun {
       violations.add(new Violation("whole", "the run broke: " + oneLine(broken), List.of()));
     }
     List<Operation> operations = clients.operations();
-    violations.addAll(verdicts.judge(new History(operations), nodes.executions(), siblings, skew));
+    violations.addAll(
+        verdicts.judge(new History(operations), nodes.executions(), siblings, skew, cluster.layout().fence()));
     violations.addAll(nodes.violations());
     faults.faults().forEach(fault -> coverage.add(fault.kind()));
     coverage.add(Coverage.Event.RETRIES, clients.retries());
@@ -160,12 +166,16 @@ public final class ScenarioRun {
     long faultsNanos = faults.endMillis() * 1_000_000;
     nodes.onEpoch(() -> clients.running().stream().limit(1).forEach(ScenarioClient::probe));
     new FaultPlayer(target).begin(faults);
+    if (scenario.options().purge() != null) {
+      purger.requestFor(faultsNanos + CALM_NANOS);
+    }
     SuspicionWatch suspicions = new SuspicionWatch(cluster, faults);
     clients.running().forEach(ScenarioClient::begin);
     cluster.runtime().schedule(
         faultsNanos + RECOVERY_NANOS, "slow down", () -> clients.running().forEach(ScenarioClient::slowDown));
     violations.addAll(suspicions.runFor(faultsNanos + CALM_NANOS));
     clients.running().forEach(ScenarioClient::stop);
+    coverage.add(Coverage.Event.PURGES, cluster.layout().fence().purges());
     awaitIdle();
     awaitChanges();
     awaitEverybody();
@@ -188,10 +198,11 @@ public final class ScenarioRun {
 
   /// A transfer waits until the new owner accepts every version, so it may take as long as a clock was ahead.
   private void awaitChanges() {
-    if (!operator.isSettled()) {
+    if (!operator.isSettled() || !purger.isSettled()) {
       cluster.runtime().runFor(faults.aheadMillis() * 1_000_000);
     }
     await("a membership change has not ended", operator::isSettled);
+    await("a purge has not ended", purger::isSettled);
     coverage.add(Coverage.Event.FINISHED_CHANGES, cluster.layout().finished());
     coverage.add(Coverage.Event.ABORTED_CHANGES, cluster.layout().aborted());
   }

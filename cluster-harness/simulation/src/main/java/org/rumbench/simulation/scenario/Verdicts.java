@@ -24,6 +24,7 @@ import org.rumbench.analysis.history.Span;
 import org.rumbench.analysis.history.VersionCheck;
 import org.rumbench.analysis.history.Violation;
 import org.rumbench.cluster.ReadRepair;
+import org.rumbench.cluster.version.Fence;
 import org.rumbench.simulation.scenario.Coverage.Event;
 
 /// What a scenario lets its clients expect, and the checks of that. Whatever is exempt from a check is counted.
@@ -78,7 +79,7 @@ final class Verdicts {
   }
 
   List<Violation> judge(
-      History history, List<ExpiryCheck.Execution> executions, SiblingCheck siblings, ClockSkew skew) {
+      History history, List<ExpiryCheck.Execution> executions, SiblingCheck siblings, ClockSkew skew, Fence fence) {
     Set<String> future = skew.futureKeys();
     coverage.add(Event.FUTURE_KEYS, future.size());
     count(history);
@@ -92,10 +93,12 @@ final class Verdicts {
       violations.addAll(siblings.violations(scenario.isSloppy() ? handedBackNanos : 0));
       coverage.add(Event.RETURNED_RETRIES, siblings.excusedReturns());
     } else {
-      checkReads(history, skew.promises(startNanos), future);
+      violations.addAll(TtlCheck.check(history.filter(each -> TtlCheck.covers(each) && !isSloppyRead(each)),
+          scenario.replicas(), read -> skew.nodeMillis(read, startNanos)));
+      checkReads(history.filter(each -> !TtlCheck.covers(each)), skew.promises(startNanos), future);
       checkExecutions(history, executions);
     }
-    checkCopies(history, skew, future);
+    checkCopies(history, skew, future, fence);
     checkLiveness(history, future);
     return violations;
   }
@@ -127,13 +130,14 @@ final class Verdicts {
     }
     if (scenario.lanes() > 0 && !scenario.keepsHints() && !scenario.isLossy() && !faults.holdsMessagesBack()) {
       boolean isRepairing = scenario.readRepair() != ReadRepair.NONE || scenario.isStrong()
-          || scenario.options().repair() != null || coverage.count(Event.TRANSFERRED_RECORDS) > 0;
+          || scenario.options().repair() != null || coverage.count(Event.TRANSFERRED_RECORDS) > 0
+          || scenario.options().purge() != null;
       violations.addAll(ExpiryCheck.check(history, executions, "timed out", EXPIRY_ALLOWANCE_NANOS, isRepairing));
     }
   }
 
   /// With siblings, a record's version identifies a write only if the key has no other.
-  private void checkCopies(History history, ClockSkew skew, Set<String> future) {
+  private void checkCopies(History history, ClockSkew skew, Set<String> future, Fence fence) {
     Set<String> written = new HashSet<>();
     Set<String> rewritten = new HashSet<>();
     for (Operation operation : history.operations()) {
@@ -146,9 +150,10 @@ final class Verdicts {
     boolean hasSiblings = scenario.versionMode().hasSiblings();
     // A lost fallback node takes its hints along, and nobody knows to copy them.
     long lostCopies = scenario.isSloppy() ? faults.faults().stream().filter(each -> each.kind().isLoss()).count() : 0;
+    History unpurged = withoutPurged(history, fence);
     for (Map<String, List<Copy>> copies : List.of(handedBack, restarted)) {
       violations.addAll(
-          ConvergenceCheck.durability(history, hasSiblings ? without(copies, rewritten) : copies, lostCopies));
+          ConvergenceCheck.durability(unpurged, hasSiblings ? without(copies, rewritten) : copies, lostCopies));
     }
     if (scenario.keepsHints() && !hasSiblings) {
       Set<String> excused = keysWithoutHints(history, skew);
@@ -156,6 +161,16 @@ final class Verdicts {
       violations.addAll(ConvergenceCheck.check(without(without(handedBack, excused), future), "hinted handoff"));
     }
     repaired.forEach((by, copies) -> violations.addAll(ConvergenceCheck.check(without(copies, future), by)));
+  }
+
+  /// Leaves out the writes up to each key's last purged delete or expired put, of which nothing need remain.
+  private static History withoutPurged(History history, Fence fence) {
+    Map<String, Long> purged = history.operations().stream()
+        .filter(each -> each.isWrite() && each.fate() != Operation.Fate.FAILED
+            && each.version() <= fence.purgedVersion() && TtlCheck.absentFromMillis(each) <= fence.expiredMillis())
+        .collect(Collectors.toMap(
+            Operation::key, each -> each.version() == 0 ? fence.purgedVersion() : each.version(), Math::max));
+    return history.filter(each -> each.version() > purged.getOrDefault(each.key(), -1L));
   }
 
   private static Map<String, List<Copy>> without(Map<String, List<Copy>> copies, Set<String> keys) {
@@ -214,6 +229,7 @@ final class Verdicts {
     coverage.add(Event.ACKNOWLEDGED_WRITES, count(history, each -> each.isDone() && each.isWrite()));
     coverage.add(Event.STRONG_OPERATIONS, scenario.isStrong() ? history.operations().size() : 0);
     coverage.add(Event.LOCAL_OPERATIONS, scenario.options().deployment().readsLocally() ? history.operations().size() : 0);
+    coverage.add(Event.TTL_PUTS, count(history, each -> each.isWrite() && each.value().contains(TtlCheck.TTL_MARK)));
     coverage.add(Event.READS, count(history, isRead));
     coverage.add(Event.WEAK_READS, count(history,
         isRead.and(each -> isSloppyRead(each) || each.quorum() + scenario.writeQuorum() <= scenario.replicas())));

@@ -8,6 +8,7 @@ import org.rumbench.analysis.history.Copy;
 import org.rumbench.analysis.history.Operation;
 import org.rumbench.cluster.ring.KeyHash;
 import org.rumbench.cluster.version.DottedVersions;
+import org.rumbench.cluster.version.Fence;
 import org.rumbench.cluster.version.StoredValue;
 import org.rumbench.cluster.version.VersionMode;
 import org.rumbench.cluster.version.VersionsCodec;
@@ -38,21 +39,30 @@ record WatchedEngine(StorageEngine engine, Environment environment, EngineFaults
     void onWritten(String key, long version, long nanos);
   }
 
-  /// What the engine holds for a key.
-  Copy copy(int node, String key) {
+  /// What the engine holds for a key; a record that `fence` has purged counts as none.
+  Copy copy(int node, String key, Fence fence) {
     UnsafeBuffer name = new UnsafeBuffer(key.getBytes(StandardCharsets.US_ASCII));
     UnsafeBuffer value = new UnsafeBuffer(new byte[USUAL_VALUE_BYTES]);
     ReadResult result = new ReadResult(value);
-    engine.get(name, 0, name.capacity(), IoPurpose.HARNESS, 0, result);
+    engine.get(name, 0, name.capacity(), IoPurpose.HARNESS, fence.expiredMillis(), result);
     if (result.outcome() == ReadOutcome.VALUE && !result.isCopied()) {
       value.wrap(new byte[result.valueLength()]);
-      engine.get(name, 0, name.capacity(), IoPurpose.HARNESS, 0, result);
+      engine.get(name, 0, name.capacity(), IoPurpose.HARNESS, fence.expiredMillis(), result);
     }
     return switch (result.outcome()) {
       case ABSENT -> new Copy(node, key, 0, Operation.ABSENT);
-      case TOMBSTONE -> new Copy(node, key, result.version(), Operation.ABSENT);
+      case TOMBSTONE ->
+          new Copy(node, key, fence.isPurged(true, result.version(), 0) ? 0 : result.version(), Operation.ABSENT);
       case VALUE -> new Copy(node, key, result.version(), text(result));
     };
+  }
+
+  /// Whether the engine stores any record of a key, purged or not.
+  boolean stores(String key, Fence fence) {
+    UnsafeBuffer name = new UnsafeBuffer(key.getBytes(StandardCharsets.US_ASCII));
+    ReadResult result = new ReadResult(new UnsafeBuffer(new byte[0]));
+    engine.get(name, 0, name.capacity(), IoPurpose.HARNESS, fence.expiredMillis(), result);
+    return result.outcome() != ReadOutcome.ABSENT;
   }
 
   /// The value, or with siblings their clock and names, and a hash of all that the replica knows.

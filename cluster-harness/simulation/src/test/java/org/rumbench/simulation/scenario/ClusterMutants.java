@@ -171,7 +171,7 @@ final class ClusterMutants {
             run -> run.isLossy() && run.readRepair() == ReadRepair.NONE && run.load().keys() <= 8),
         new Planted(
             SourceMutant.of("strong-write-learns-nothing", "a strong write has the version that its client's clock gives it")
-                .with(CLUSTER + "client/ClusterClient.java", "versions.next(operation.key, answer.version)", "time.next()"),
+                .with(CLUSTER + "client/ClusterClient.java", "nextVersion(operation, answer.version)", "time.next()"),
             1, StrongJudge.class, run -> !run.hasEqualClocks() && run.load().keys() <= 8),
         new Planted(
             SourceMutant.of("lost-write-still-counts", "a strong read counts a replica that shows what its disk has lost")
@@ -222,6 +222,29 @@ final class ClusterMutants {
                 .with(CLUSTER + "antientropy/Round.java", "steps.add(() -> call(receiverId, RepairMessage.of(Kind.SYNC",
                     "if (!id.isTransfer()) steps.add(() -> call(receiverId, RepairMessage.of(Kind.SYNC"),
             18, MembershipJudge.class,
-            run -> run.durability() == Durability.BUFFERED && run.options().repair() != null && run.readQuorum() == 1));
+            run -> run.durability() == Durability.BUFFERED && run.options().repair() != null && run.readQuorum() == 1),
+        new Planted(
+            SourceMutant.of("purge-without-a-repair", "tombstones are purged though an owner has missed them")
+                .with(CLUSTER + "purge/Purges.java",
+                    "antiEntropy.repair(report -> onRepaired(closedEpoch, report.failures()));",
+                    "onRepaired(closedEpoch, List.of());"),
+            1, PurgeJudge.class, STALE.and(UNREPAIRED)),
+        new Planted(
+            SourceMutant.of("hint-replayed-after-the-purge", "a purge does not wait for hints, which are seconds late")
+                .with(CLUSTER + "purge/PurgeMember.java", "hints.hasMarked()", "false")
+                .with(CLUSTER + "handoff/Hints.java", "handback.tick();",
+                    "if (environment.clock().nanos() / 1_000_000_000 % 8 == 0) handback.tick();"),
+            1, PurgeJudge.class, OUTAGE.and(run -> run.isSloppy() && run.writeQuorum() == 1)
+                .and(with(3, fault -> fault.kind().isEndOfLife()))),
+        new Planted(
+            SourceMutant.of("no-discard", "a former owner keeps a partition, which may return to it after a purge")
+                .with(CLUSTER + "purge/Cleanup.java", "token -> !owns(ring, ring.partitionOf(token))", "token -> false"),
+            1, PurgeJudge.class, lasting(1, Kind.JOIN)),
+        new Planted(
+            SourceMutant.of("expiry-by-one-fast-clock", "a replica expires records by its own clock")
+                .with(CLUSTER + "replica/ReadTask.java", "long now = replica.expiredMillis();",
+                    "long now = replica.wallMillis();"),
+            1, PurgeJudge.class,
+            with(1, fault -> fault.amount() > 200_000).and(run -> run.readRepair() == ReadRepair.BLOCKING)));
   }
 }

@@ -20,6 +20,7 @@ import org.rumbench.cluster.message.Outcome;
 import org.rumbench.cluster.replica.ReplicaSpec;
 import org.rumbench.cluster.ring.KeyHash;
 import org.rumbench.cluster.ring.Ring;
+import org.rumbench.cluster.version.Fence;
 import org.rumbench.engine.Durability;
 import org.rumbench.engine.EngineFactory;
 import org.rumbench.engine.EngineListener;
@@ -107,7 +108,7 @@ public final class StandInJudge implements LongFunction<List<Violation>> {
     List<Violation> missing = new ArrayList<>();
     for (int id : replicas) {
       WatchedEngine engine = engines[id];
-      Copy copy = engine == null ? null : engine.copy(id, KEY);
+      Copy copy = engine == null ? null : engine.copy(id, KEY, Fence.NONE);
       if (copy == null || !copy.value().equals(VALUE)) {
         missing.add(new Violation("handed back", "node " + id + " holds " + copy, List.of()));
       }
