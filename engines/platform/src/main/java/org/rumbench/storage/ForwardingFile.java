@@ -76,6 +76,11 @@ public abstract class ForwardingFile implements StorageFile {
   }
 
   @Override
+  public void setKeptForPowerCut(boolean isKept) {
+    file.setKeptForPowerCut(isKept);
+  }
+
+  @Override
   public void retain() {
     file.retain();
   }

@@ -53,6 +53,10 @@ public interface StorageFile {
   /// Hint: the bytes read or written so far need not stay in the page cache.
   void adviseDoNotCache();
 
+  /// For fault injection, not for engines: says whether one reference exists only so that a power cut can restore the
+  /// file. A removed file with no other reference does not count as space. Clear it before releasing that reference.
+  default void setKeptForPowerCut(boolean isKept) {}
+
   /// Adds a reference. Refused with [IllegalStateException] when the count is already zero.
   void retain();
 

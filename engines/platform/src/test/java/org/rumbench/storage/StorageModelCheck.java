@@ -358,11 +358,7 @@ final class StorageModelCheck {
     long live = names.values().stream().mapToLong(e -> e.bytes.length).sum();
     assertThat(space.live().logicalBytes()).isEqualTo(live);
     long held = pinned.stream().mapToLong(e -> e.bytes.length).sum();
-    if (keepsRemoved) {
-      assertThat(space.pinned().logicalBytes()).isGreaterThanOrEqualTo(held);
-    } else {
-      assertThat(space.pinned().logicalBytes()).isEqualTo(held);
-    }
+    assertThat(space.pinned().logicalBytes()).isEqualTo(held);
     assertThat(space.files()).isEqualTo(names.size());
     assertThat(space.live().allocatedBytes()).isGreaterThanOrEqualTo(space.live().issuedBytes());
   }

@@ -17,7 +17,7 @@ import org.rumbench.storage.StorageFile;
 /// One directory in one process life of a [CrashStorage].
 ///
 /// A file that is removed or replaced is kept open until the change is durable, because a power cut may bring it back;
-/// until then it counts as pinned.
+/// that reference does not count as space.
 final class CrashLife implements Storage {
   /// A file without a name that may come back, and the reference that keeps its bytes.
   private record Kept(FileHistory history, StorageFile file) {}
@@ -86,6 +86,7 @@ final class CrashLife implements Storage {
 
   private void keep(String name) {
     Kept file = new Kept(names.file(name), storage.open(name, IoPurpose.HARNESS));
+    file.file().setKeptForPowerCut(true);
     synchronized (this) {
       kept.add(file);
     }
@@ -121,7 +122,10 @@ final class CrashLife implements Storage {
       }
       kept.removeAll(gone);
     }
-    gone.forEach(file -> file.file().release());
+    for (Kept file : gone) {
+      file.file().setKeptForPowerCut(false);
+      file.file().release();
+    }
   }
 
   /// Puts the bytes of every file here and below into `into`, under paths that begin with `path`: as they are when

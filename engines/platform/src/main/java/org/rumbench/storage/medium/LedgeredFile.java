@@ -2,6 +2,7 @@ package org.rumbench.storage.medium;
 
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
+import java.util.Objects;
 import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
 import org.jspecify.annotations.Nullable;
@@ -41,6 +42,9 @@ final class LedgeredFile implements StorageFile, SyncQueue.Target {
   private int references;
   private boolean isRemoved;
   private boolean isAbandoned;
+  private boolean isKeptForPowerCut;
+  /// What the ledger counts as removed although the file is still open; null until then.
+  private volatile @Nullable Lengths countedRemoved;
 
   /// A file of an earlier life, closed.
   LedgeredFile(LedgeredStorage storage, String name, Lengths lengths) {
@@ -111,11 +115,30 @@ final class LedgeredFile implements StorageFile, SyncQueue.Target {
       MediumFile medium = bytes;
       if (medium != null) {
         medium.unlinked();
+        countRemovedIfOnlyKept();
         return true;
       }
     }
     ledger.countRemoved(lengths());
     return false;
+  }
+
+  @Override
+  public synchronized void setKeptForPowerCut(boolean isKept) {
+    isKeptForPowerCut = isKept;
+  }
+
+  private void countRemovedIfOnlyKept() {
+    if (isRemoved && isKeptForPowerCut && references == 1 && countedRemoved == null) {
+      Lengths gone = lengths();
+      countedRemoved = gone;
+      ledger.countRemoved(gone);
+    }
+  }
+
+  /// The space that it holds after its removal.
+  Lengths pinnedLengths() {
+    return countedRemoved == null ? lengths() : Lengths.ZERO;
   }
 
   Lengths lengths() {
@@ -346,6 +369,7 @@ final class LedgeredFile implements StorageFile, SyncQueue.Target {
       }
       if (references > 1) {
         references--;
+        countRemovedIfOnlyKept();
         return;
       }
       medium = bytes;
@@ -394,7 +418,7 @@ final class LedgeredFile implements StorageFile, SyncQueue.Target {
       medium.close();
     }
     if (wasRemoved) {
-      ledger.countRemoved(lengths());
+      ledger.countRemoved(lengths().minus(Objects.requireNonNullElse(countedRemoved, Lengths.ZERO)));
       storage.unpinned(this);
     }
   }

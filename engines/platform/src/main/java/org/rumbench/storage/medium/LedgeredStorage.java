@@ -87,7 +87,7 @@ public final class LedgeredStorage implements Storage {
     }
     Lengths held = Lengths.ZERO;
     for (LedgeredFile file : pinned) {
-      held = held.plus(file.lengths());
+      held = held.plus(file.pinnedLengths());
     }
     return new Holdings(live, held, count);
   }
