@@ -39,7 +39,10 @@ final class ChangingCluster {
   private int writes;
 
   ChangingCluster(ClusterConfig config, int nodes, long seed) {
-    EngineFactory factory = Designs.named("leveled");
+    this(config, nodes, seed, Designs.named("leveled"));
+  }
+
+  ChangingCluster(ClusterConfig config, int nodes, long seed, EngineFactory factory) {
     ReplicaSpec replica =
         new ReplicaSpec(factory, SimulatedSmoke.scaledDown(factory), Durability.SYNCED, EngineListener.NONE);
     cluster = new SimCluster(SimCluster.Spec.of(seed, nodes, config, replica));

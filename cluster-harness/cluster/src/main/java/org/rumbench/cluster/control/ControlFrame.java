@@ -36,7 +36,9 @@ public record ControlFrame(Kind kind, byte[] body) {
     /// The id of a stopped node that is lost for good.
     REMOVE,
     /// Aborts the membership change in progress.
-    ABORT
+    ABORT,
+    /// Purges tombstones.
+    PURGE
   }
 
   /// A frame without a body.

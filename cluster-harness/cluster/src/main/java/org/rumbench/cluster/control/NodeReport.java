@@ -20,9 +20,10 @@ import org.rumbench.cluster.topology.LayoutCodec;
 /// @param diskBytes the size of its files
 /// @param hintBytes the hints that it has not delivered
 /// @param progress  what the membership change in progress waits for; empty if there is none
+/// @param fence     one line on the purge fence and who holds it back
 public record NodeReport(
     int nodeId, boolean isServing, Layout layout, ClusterConfig config, SortedMap<String, String> settings,
-    int liveNodes, long diskBytes, long hintBytes, String progress) {
+    int liveNodes, long diskBytes, long hintBytes, String progress, String fence) {
   /// Its bytes on the wire.
   public byte[] encode() {
     return LayoutCodec.bytesOf(out -> {
@@ -46,6 +47,7 @@ public record NodeReport(
       out.writeLong(diskBytes);
       out.writeLong(hintBytes);
       out.writeUTF(progress);
+      out.writeUTF(fence);
     });
   }
 
@@ -69,7 +71,8 @@ public record NodeReport(
         settings.put(in.readUTF(), in.readUTF());
       }
       return new NodeReport(
-          nodeId, isServing, layout, config, settings, in.readInt(), in.readLong(), in.readLong(), in.readUTF());
+          nodeId, isServing, layout, config, settings, in.readInt(), in.readLong(), in.readLong(), in.readUTF(),
+          in.readUTF());
     });
   }
 }

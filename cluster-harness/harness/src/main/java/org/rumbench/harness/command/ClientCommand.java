@@ -42,8 +42,9 @@ import picocli.CommandLine.Spec;
         "  get KEY",
         "  delete KEY",
         "  scan [FROM]      keys and values in key order",
-        "  status           the members and their state",
+        "  status           the members, their state and the purge fence",
         "  repair           one round of anti-entropy over the whole cluster",
+        "  purge            repairs, then lets compaction drop old tombstones",
         "  leave ID         a running node hands over its partitions and exits",
         "  remove ID        declares a stopped node lost, without a replacement",
         "  abort            aborts the membership change in progress",
@@ -126,7 +127,7 @@ final class ClientCommand implements Callable<Integer> {
       case "get", "delete" -> count == 1 && !words.get(1).isEmpty() ? "" : "one key";
       case "scan" -> count <= 1 && limit > 0 ? "" : "at most one key, and a --limit above 0";
       case "leave", "remove" -> count == 1 && words.get(1).matches("[0-9]{1,9}") ? "" : "the id of a node";
-      case "status", "repair", "abort" -> count == 0 ? "" : "no argument";
+      case "status", "repair", "purge", "abort" -> count == 0 ? "" : "no argument";
       default -> throw new UserException("unknown request " + request + " (./rumbench help client)").onOneLine();
     };
     if (ttl != null && !request.equals("put")) {

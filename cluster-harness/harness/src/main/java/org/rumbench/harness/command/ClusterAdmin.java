@@ -91,6 +91,9 @@ final class ClusterAdmin {
       rows.add(row);
     }
     TextTable.render(rows, 4).lines().forEach(out::println);
+    // The member with the lowest id leads the purges.
+    layout.view().members().stream().filter(this::isServing).findFirst().flatMap(this::reportOf)
+        .ifPresent(report -> out.println(report.fence()));
     reports.values().stream().map(NodeReport::progress).filter(line -> !line.isEmpty()).distinct().sorted()
         .forEach(out::println);
   }
@@ -111,7 +114,7 @@ final class ClusterAdmin {
     if (nodeId != Layout.NOBODY) {
       checkCanGo(kind == ControlFrame.Kind.REMOVE, nodeId);
     }
-    if (kind != ControlFrame.Kind.REPAIR
+    if (kind != ControlFrame.Kind.REPAIR && kind != ControlFrame.Kind.PURGE
         && 2 * serving.stream().filter(each -> layout.voters().contains(each.id())).count() <= layout.voters().size()) {
       throw new UserException("a membership change needs a majority of nodes " + layout.voters() + "; start them", 1);
     }

@@ -15,6 +15,7 @@ import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.rumbench.cluster.ClusterConfig;
+import org.rumbench.cluster.PurgeConfig;
 import org.rumbench.cluster.RepairConfig;
 import org.rumbench.cluster.version.VersionMode;
 import org.rumbench.engine.EngineFactory;
@@ -108,7 +109,7 @@ final class ClusterCommand implements Callable<Integer> {
     ClusterConfig config = ClusterConfig.defaults()
         .withQuorums(replicas, readQuorum, writeQuorum).withSloppyQuorums(quorum.equals("sloppy"))
         .withHints(hasNoHints ? ClusterConfig.Hints.NONE : ClusterConfig.defaults().hints())
-        .withRepair(RepairConfig.DEFAULT.withLeaves(LEAVES)).withVersionMode(mode);
+        .withRepair(RepairConfig.DEFAULT.withLeaves(LEAVES)).withPurge(new PurgeConfig(0, 0, true)).withVersionMode(mode);
     session.say(String.format(Locale.ROOT, "%d nodes with engine %s are up; N=%d R=%d W=%d, %s quorum%s, seed %d",
         nodes, design.name(), replicas, readQuorum, writeQuorum, quorum, mode.hasSiblings() ? ", " + versions : "", seed));
     return session.run(new Prompt(new StoryCluster(seed, nodes, config, design))) ? 0 : UserException.BAD_INPUT;

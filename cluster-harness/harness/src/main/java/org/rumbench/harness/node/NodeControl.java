@@ -49,6 +49,9 @@ final class NodeControl implements ControlPort.Service, Surroundings {
     switch (request.kind()) {
       case DESCRIBE -> reply.accept(new ControlFrame(ControlFrame.Kind.DONE, report(node).encode()));
       case REPAIR -> node.antiEntropy().repair(report -> reply.accept(summary(report)));
+      case PURGE -> node.purges().request().onDone(failure -> reply.accept(failure == null
+          ? ControlFrame.of(ControlFrame.Kind.DONE, node.purges().status())
+          : ControlFrame.of(ControlFrame.Kind.REFUSED, String.valueOf(failure.getMessage()))));
       case LEAVE -> change(node, ChangeRequest.leave(request.nodeId()), reply);
       case REMOVE -> change(node, ChangeRequest.remove(request.nodeId()), reply);
       case ABORT -> change(node, ChangeRequest.abort(), reply);
@@ -61,7 +64,8 @@ final class NodeControl implements ControlPort.Service, Surroundings {
     NodeMetrics metrics = node.metrics();
     return new NodeReport(node.id(), node.state() == NodeState.SERVING, layout, config, settings.texts(),
         (int) layout.activeIds().stream().filter(node::isLive).count(),
-        metrics.ledger().space().live().allocatedBytes(), metrics.hints().waitingBytes(), node.changeProgress());
+        metrics.ledger().space().live().allocatedBytes(), metrics.hints().waitingBytes(), node.changeProgress(),
+        node.purges().status());
   }
 
   private static ControlFrame summary(RepairReport report) {

@@ -296,4 +296,14 @@ class ClusterCommandTest {
         "1 record sent", "no roots differ");
     assertThat(cluster("--quorum sloppy --no-hints", "")).isEqualTo(2);
   }
+
+  @Test
+  void statusNamesTheNodeThatHoldsThePurgeBack() throws IOException {
+    String script = "put a 1\nkill 2\ndelete a\npurge\nstatus\nstart 2\npurge\nstatus\nmerkle 0 2\n";
+
+    assertThat(cluster("--nodes 3 --no-hints", script)).as(told).isZero();
+
+    assertThat(told).containsSubsequence("is held back: node 2", "nothing purged yet; held back: node 2 is unreachable",
+        "running nodes: 2", "still needed: 0 of 2", "purge 1 reached", "no roots differ");
+  }
 }

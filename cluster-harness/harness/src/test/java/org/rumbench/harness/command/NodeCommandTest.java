@@ -171,7 +171,9 @@ class NodeCommandTest {
   @CsvSource({"bitcask, last-write-wins", "wisckey, dotted-version-vectors"})
   @Tag("deep")
   void aNodeIsRepairedReplacedAndLeaves(String engine, String mode) {
-    String options = " --engine " + engine + " --set cluster.hintMiB=0 --set version.mode=" + mode;
+    boolean isPurging = mode.equals("last-write-wins");
+    String options = " --engine " + engine + " --set cluster.hintMiB=0 --set version.mode=" + mode
+        + " --set cluster.purgeGraceSeconds=0";
     TestNodes.Started last = nodes.cluster(ports.subList(0, 3), options).getLast();
     client("status --wait 60").expect(0);
     String join = " --join " + ports.getFirst() + " --listen ";
@@ -180,12 +182,14 @@ class NodeCommandTest {
     last.stop();
     client("put k v").expect(0);
     client("get k --level all").expectOneLine(1, "unavailable");
-    assertThat(client("status").expect(1)).containsPattern("\n2 .* down ");
+    assertThat(client("status").expect(1)).containsPattern("\n2 .* down ")
+        .contains(isPurging ? "held back: node 2 is unreachable" : "purge fence: none");
     client("repair").expectOneLine(1, "repair incomplete");
 
     last = nodes.thread("node ~/n2").awaitServing();
     client("status --wait 60").expect(0);
     assertThat(client("repair").expect(0)).startsWith("repair complete: 1 record");
+    assertThat(client("purge").expect(isPurging ? 0 : 1)).contains(isPurging ? "purge 1 reached" : "last-write-wins");
     last.stop();
 
     nodes.thread("node ~/new --listen " + ports.get(2) + " --new " + String.join(",", ports.subList(0, 3)) + options)

@@ -86,6 +86,8 @@ public final class Prompt {
         new Verb("merkle NODE NODE", "show two nodes' Merkle trees and where they differ", words ->
             cluster.merkle(node(words.get(0), true), node(Integer.toString(other(words)), true))),
         new Verb("repair", "run a round of anti-entropy", _ -> cluster.repair()),
+        new Verb("purge", "close the fence, repair, and purge tombstones", _ -> cluster.purge()),
+        new Verb("status", "show the purge fence, who holds it back, and the tombstones", _ -> cluster.status()),
         new Verb("wait SECONDS", "advance the clock", words -> cluster.pass(nanos(words.get(0)))),
         new Verb("help", "this list", _ -> help()),
         new Verb("quit", "exit, as end of input does", _ -> List.of()));

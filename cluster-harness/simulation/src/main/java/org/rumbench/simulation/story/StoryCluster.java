@@ -276,6 +276,20 @@ public final class StoryCluster {
     return lines;
   }
 
+  /// Purges tombstones.
+  List<String> purge() {
+    long beginNanos = nanos();
+    List<String> lines = new ArrayList<>(PurgeNarration.purge(cluster));
+    passUntil(beginNanos + STEP_NANOS);
+    lines.addAll(HandbackTale.tell(conversation.take(), beginNanos));
+    return lines;
+  }
+
+  /// The view, the purge fence and the tombstones.
+  List<String> status() {
+    return PurgeNarration.status(cluster);
+  }
+
   /// Lets time pass.
   public List<String> pass(long nanos) {
     return pass(nanos(), nanos, String.format(Locale.ROOT, "%.1f s pass", nanos / 1e9));

@@ -1,0 +1,108 @@
+package org.rumbench.simulation;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.rumbench.cluster.PurgeConfig;
+import org.rumbench.cluster.node.MembershipChange;
+import org.rumbench.cluster.topology.ChangeRequest;
+import org.rumbench.cluster.version.VersionMode;
+import org.rumbench.engine.EngineFactory;
+import org.rumbench.engine.budget.BudgetedFactory;
+
+/// Moves together with purges: former owners discard partitions, and own them again.
+class CleanupTest {
+  @ParameterizedTest
+  @ValueSource(strings = {"leveled", "bitcask", "wisckey"})
+  void aJoinAfterAPurgeGetsEveryRecordAndPartitionsReturnWithoutDeletedKeys(String design) {
+    checkRoundTrip(Designs.named(design));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"size-tiered", "lazy-leveled", "universal", "unified", "time-window", "two-component"})
+  @Tag("deep")
+  void soDoTheOtherDesignsUnderAMemoryBudget(String design) {
+    checkRoundTrip(new BudgetedFactory(Designs.named(design), 64 << 20));
+  }
+
+  private static void checkRoundTrip(EngineFactory design) {
+    PurgeRig rig = new PurgeRig(PurgeRig.PLAIN, 3, design);
+    rig.deleteHalf();
+    rig.purgeAndCompact();
+
+    rig.store.finish(rig.cluster.join());
+    assertThat(rig.leftovers()).isPositive();
+    rig.awaitCleanup();
+    rig.assertExact();
+
+    rig.deleteHalf();
+    rig.purgeAndCompact();
+    rig.store.finish(rig.cluster.leave(3));
+    rig.store.restartAll();
+    rig.assertExact();
+  }
+
+  @Test
+  void aPurgeForcesTheCleanupThatIsSwitchedOffEvenAfterARestart() {
+    PurgeRig rig = new PurgeRig(PurgeRig.PLAIN.withPurge(new PurgeConfig(0, 0, false)), 3);
+    rig.store.finish(rig.cluster.join());
+    rig.store.restartAll();
+    rig.deleteHalf();
+    rig.awaitCleanup();
+    assertThat(rig.leftovers()).isPositive();
+
+    rig.purgeAndCompact();
+    rig.store.finish(rig.cluster.leave(3));
+
+    rig.assertExact();
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aPartitionReturnsDuringItsCleanup(boolean isPowerCut) {
+    PurgeRig rig = new PurgeRig(PurgeRig.HINTED, 3);
+    rig.store.finish(rig.cluster.join());
+    rig.store.until(() -> rig.store.node(0).cleanup().isRunning());
+    MembershipChange leave = rig.cluster.change(1, ChangeRequest.leave(3));
+    if (isPowerCut) {
+      rig.stop(0);
+      rig.cluster.powerOn(0);
+    }
+    rig.store.finish(leave);
+    rig.store.load(10);
+
+    rig.awaitCleanup();
+    rig.assertExact();
+  }
+
+  @Test
+  void theReceiversOfAnAbortedMoveCleanUp() {
+    PurgeRig rig = new PurgeRig(PurgeRig.HINTED, 5);
+    rig.stop(4);
+    rig.cluster.leave(3);
+    rig.store.runSeconds(1);
+    rig.store.load(40);
+    rig.store.finish(rig.cluster.abort());
+    assertThat(rig.leftovers()).isPositive();
+
+    rig.start(4);
+    rig.awaitCleanup();
+
+    assertThat(rig.leftovers()).isZero();
+    rig.store.assertReadable(2);
+  }
+
+  @Test
+  void siblingsAreCleanedUpButNeverPurged() {
+    PurgeRig rig = new PurgeRig(PurgeRig.PLAIN.withVersionMode(VersionMode.VECTOR_CLOCKS), 3);
+    assertThat(rig.cluster.purge()).startsWith("only last-write-wins");
+
+    rig.store.finish(rig.cluster.join());
+    rig.awaitCleanup();
+
+    rig.assertExact();
+  }
+}
