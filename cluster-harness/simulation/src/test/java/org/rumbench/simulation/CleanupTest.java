@@ -2,13 +2,17 @@ package org.rumbench.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.rumbench.cluster.PurgeConfig;
+import org.rumbench.cluster.message.ReplicaStatus;
+import org.rumbench.cluster.message.ReplicaWrite;
 import org.rumbench.cluster.node.MembershipChange;
 import org.rumbench.cluster.topology.ChangeRequest;
+import org.rumbench.cluster.topology.Layout;
 import org.rumbench.cluster.version.VersionMode;
 import org.rumbench.engine.EngineFactory;
 import org.rumbench.engine.budget.BudgetedFactory;
@@ -104,5 +108,32 @@ class CleanupTest {
     rig.awaitCleanup();
 
     rig.assertExact();
+  }
+
+  /// A coordinator may be ahead of the replica or behind it. The join is epoch 2, and ends with epoch 3.
+  @Test
+  void aFormerOwnerRefusesWritesThatItsCleanupCouldMissOrDestroy() {
+    PurgeRig rig = new PurgeRig(PurgeRig.PLAIN, 3);
+    rig.store.finish(rig.cluster.join());
+    rig.store.runSeconds(1);
+    assertThat(admittedEpochs(rig, false)).isEmpty();
+    assertThat(admittedEpochs(rig, true)).containsExactly(2, 3, 4, 5, 6);
+
+    rig.awaitCleanup();
+    rig.store.runSeconds(1);
+
+    assertThat(admittedEpochs(rig, false)).as("only a move that follows directly").containsExactly(4);
+  }
+
+  private static IntStream admittedEpochs(PurgeRig rig, boolean isOwned) {
+    Layout layout = rig.cluster.layout();
+    ReplicaWrite write = new ReplicaWrite();
+    while (layout.holds(0, layout.ring().partitionOf(write.keyHash)) != isOwned) {
+      write.keyHash += 1L << 56;
+    }
+    return IntStream.rangeClosed(2, 6).filter(epoch -> {
+      write.epoch = epoch;
+      return rig.store.node(0).cleanup().admit(write) == ReplicaStatus.OK;
+    });
   }
 }

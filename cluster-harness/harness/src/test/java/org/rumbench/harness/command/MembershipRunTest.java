@@ -88,6 +88,16 @@ class MembershipRunTest {
         .containsExactly("node-3", "node-4");
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"simulated", "embedded"})
+  @Tag("deep")
+  void formerOwnersCleanUpWhilePurgesRun(String target) throws IOException {
+    Cell cell = run("node-replace", "target=" + target, "cluster.nodes=3", "run.seconds=3", "run.rate=100",
+        "cluster.purgeIntervalSeconds=1", "cluster.purgeGraceSeconds=3", "membership=join at=2");
+    assertThat(metric(cell, "membership.moved")).isPositive();
+    assertThat(metric(cell, "membership.leftover")).isZero();
+  }
+
   @Test
   void movedAndLeftoverBytesAreExact() throws IOException {
     checkBytes("simulated");
