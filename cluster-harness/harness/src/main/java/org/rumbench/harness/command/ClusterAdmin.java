@@ -3,6 +3,7 @@ package org.rumbench.harness.command;
 import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -36,7 +37,8 @@ final class ClusterAdmin {
     NodeReport contact = control.describeAny(contactPoints);
     this.contactId = contact.nodeId();
     this.layout = contact.layout();
-    this.reports = control.describeAll(layout.view().members().stream().map(Member::address).toList());
+    this.reports = new HashMap<>(control.describeAll(layout.view().members().stream().map(Member::address).toList()));
+    reports.values().removeIf(report -> !report.config().name().equals(contact.config().name()));
   }
 
   /// The cluster as soon as it is healthy, or as it is after the timeout.

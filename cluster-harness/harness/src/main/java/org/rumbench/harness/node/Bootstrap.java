@@ -5,7 +5,10 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.TreeMap;
+import java.util.UUID;
+import java.util.stream.Stream;
 import org.rumbench.cluster.client.system.ControlClient;
 import org.rumbench.cluster.control.NodeReport;
 import org.rumbench.cluster.membership.Member;
@@ -22,6 +25,9 @@ import org.rumbench.harness.plan.TopologySettings;
 /// Decides who a node is, from its command line, its directory and the running members, and reserves its address.
 /// It writes nothing.
 final class Bootstrap {
+  /// How long a hung peer can delay a restart.
+  private static final long PEER_TIMEOUT_MILLIS = 3_000;
+
   private final NodeOptions options;
   private final TcpLoop loop;
   private final String tls;
@@ -52,9 +58,14 @@ final class Bootstrap {
     if (isOtherFounder || isOtherJoin) {
       throw new UserException(owner + "; restart it without --new and --join, or give a new directory");
     }
-    control.describeAll(options.seeds()).forEach((address, seed) -> {
-      if (!new NodeSettings(seed.settings()).founders().equals(settings.founders())) {
-        throw new UserException(owner + ", of another cluster than " + address + "; give a new directory");
+    List<NodeAddress> known = Stream.of(options.seeds(), stored.seeds(), settings.founders()).flatMap(List::stream)
+        .filter(address -> !address.equals(listen) && address.port() != 0).distinct().toList();
+    control.describeAll(known, PEER_TIMEOUT_MILLIS).forEach((address, other) -> {
+      // An unrelated cluster may use an address that this one has given up.
+      boolean isMeant = options.seeds().contains(address) || (other.isServing()
+          && other.layout().view().members().stream().anyMatch(each -> each.address().equals(listen)));
+      if (isMeant && !other.config().name().equals(settings.clusterName())) {
+        throw otherCluster(address);
       }
     });
     return new NodeFile(Site.of(member).member(member.id(), loop.reserve(listen)),
@@ -62,8 +73,13 @@ final class Bootstrap {
         settings);
   }
 
-  /// The first start, on an empty directory.
-  NodeFile create() {
+  private UserException otherCluster(NodeAddress address) {
+    return new UserException(options.directory() + " belongs to another cluster than the node at " + address
+        + "; correct the path, or stop that node");
+  }
+
+  /// The first start, on an empty directory. Empty while a founder has to wait for the first, which names the cluster.
+  Optional<NodeFile> create() {
     if (options.founders().isEmpty() && options.seeds().isEmpty()) {
       throw new UserException(options.directory() + " is empty; check the path, or add --new to create a cluster, "
           + "--join to join one, or --join and --replace for a node that lost its data");
@@ -72,10 +88,10 @@ final class Bootstrap {
     if (listen == null) {
       throw new UserException("a new node needs an address; add --listen PORT");
     }
-    return options.seeds().isEmpty() ? found(listen) : join(listen);
+    return options.seeds().isEmpty() ? found(listen) : Optional.of(join(listen));
   }
 
-  private NodeFile found(NodeAddress listen) {
+  private Optional<NodeFile> found(NodeAddress listen) {
     List<NodeAddress> founders = options.founders();
     int id = founders.indexOf(listen);
     if (id < 0 || founders.stream().map(loop.options()::resolve).distinct().count() < founders.size()
@@ -83,13 +99,19 @@ final class Bootstrap {
       throw new UserException("--new must list every node once, with a fixed port, including " + listen);
     }
     NodeSettings settings = NodeSettings.ofNewCluster(given);
+    Collection<NodeReport> others = otherFounders(settings, id);
     // No founder serves before it has met all the others.
-    if (otherFounders(settings, id).stream().anyMatch(NodeReport::isServing)) {
+    if (others.stream().anyMatch(NodeReport::isServing)) {
       throw new UserException(options.directory() + " is unexpectedly empty: node " + id + " has run before; check the "
           + "path, or " + NodeDirectory.REPLACE + id);
     }
+    if (id > 0 && others.isEmpty()) {
+      return Optional.empty();
+    }
+    String name = others.isEmpty() ? UUID.randomUUID().toString() : others.iterator().next().config().name();
     Member member = TopologySettings.siteOf(settings.effective(), id).member(id, loop.reserve(listen));
-    return new NodeFile(member, List.of(), Layout.NOBODY, tls, List.of(), settings);
+    return Optional.of(
+        new NodeFile(member, List.of(), Layout.NOBODY, tls, List.of(), settings.with(Map.of(NodeSettings.NAME, name))));
   }
 
   /// The reports of the other founders that run. Refuses settings that differ from theirs.
@@ -97,8 +119,12 @@ final class Bootstrap {
     List<NodeAddress> others = new ArrayList<>(settings.founders());
     others.remove(id);
     Map<NodeAddress, NodeReport> reports = control.describeAll(others);
-    reports.forEach(
-        (address, report) -> new NodeSettings(report.settings()).checkSameCluster(settings, "the node at " + address));
+    reports.forEach((address, report) -> {
+      new NodeSettings(report.settings()).checkSameCluster(settings, "the node at " + address);
+      if (settings.texts().containsKey(NodeSettings.NAME) && !report.config().name().equals(settings.clusterName())) {
+        throw otherCluster(address);
+      }
+    });
     return reports.values();
   }
 

@@ -59,7 +59,11 @@ public final class StandaloneNode {
       TcpOptions tcp = TcpOptions.of(tls.isEmpty() ? null : MutualTls.load(Path.of(tls)));
       try (TcpLoop loop = TcpLoop.start("cluster-loop", tcp)) {
         Bootstrap bootstrap = new Bootstrap(options, loop, tls);
-        NodeFile file = stored.map(bootstrap::restart).orElseGet(bootstrap::create);
+        NodeFile file = stored.map(bootstrap::restart).or(() -> create(bootstrap)).orElse(null);
+        if (file == null) {
+          log.accept("the node has stopped");
+          return;
+        }
         StoreSetup setup = checkedSetup(file);
         if (stored.isEmpty()) {
           directory.write(file);
@@ -77,6 +81,23 @@ public final class StandaloneNode {
     } catch (StorageException | ClusterException e) {
       throw new UserException(options.directory() + ": " + e.getMessage(), 1);
     }
+  }
+
+  /// Empty if the node is to stop first.
+  private Optional<NodeFile> create(Bootstrap bootstrap) {
+    Optional<NodeFile> file = bootstrap.create();
+    if (file.isEmpty()) {
+      log.accept("waiting for the first founder, at " + options.founders().getFirst());
+    }
+    try {
+      while (file.isEmpty() && !stopped.isDone()) {
+        Thread.sleep(POLL_MILLIS);
+        file = bootstrap.create();
+      }
+    } catch (InterruptedException e) {
+      stop();
+    }
+    return file;
   }
 
   private static StoreSetup checkedSetup(NodeFile file) {

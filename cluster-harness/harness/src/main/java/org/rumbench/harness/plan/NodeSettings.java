@@ -15,12 +15,14 @@ import org.rumbench.harness.UserException;
 /// The settings of a standalone node: those that were given, and the pinned defaults of those that decide where and
 /// how records are stored. Immutable. Every mistake is a [UserException].
 ///
-/// @param texts key to text, including [#ENGINE] and [#FOUNDERS]
+/// @param texts key to text, including [#ENGINE], [#FOUNDERS] and [#NAME]
 public record NodeSettings(SortedMap<String, String> texts) {
   /// The design.
   public static final String ENGINE = "engine";
   /// The addresses with which the cluster was created.
   public static final String FOUNDERS = "founders";
+  /// The cluster's random name, which tells it from others that were created on the same addresses.
+  public static final String NAME = "name";
 
   private static final String REPLICAS = "cluster.replicas";
   /// Equal on all nodes, and fixed for the life of the cluster.
@@ -101,9 +103,9 @@ public record NodeSettings(SortedMap<String, String> texts) {
     return texts.getOrDefault(ENGINE, "");
   }
 
-  /// Derived from the founders, so that a node of another cluster is refused if it takes over a member's address.
+  /// Nodes and clients refuse a connection under any other name.
   public String clusterName() {
-    return "rumbench-" + Integer.toHexString(texts.getOrDefault(FOUNDERS, "").hashCode());
+    return texts.getOrDefault(NAME, "rumbench");
   }
 
   /// The first members, in order of id.
@@ -115,7 +117,7 @@ public record NodeSettings(SortedMap<String, String> texts) {
   /// majorities.
   public Configuration effective() {
     Map<String, String> given = new TreeMap<>(texts);
-    given.keySet().removeIf(key -> key.equals(ENGINE) || key.equals(FOUNDERS));
+    given.keySet().removeAll(Set.of(ENGINE, FOUNDERS, NAME));
     int nodes = founders().size();
     Settings catalogue = catalogue();
     Configuration settings = new Configuration(catalogue.effective(List.of(

@@ -89,6 +89,33 @@ class NodeCommandTest {
   }
 
   @Test
+  @Tag("deep")
+  void aDirectoryOfAnEarlierClusterOnTheSameAddressesIsRefused() throws IOException {
+    nodes.cluster(ports.subList(0, 2), "").forEach(TestNodes.Started::stop);
+    Files.move(directory.resolve("n0"), directory.resolve("old0"));
+    Files.move(directory.resolve("n1"), directory.resolve("old1"));
+    TestNodes.Started second = nodes.cluster(ports.subList(0, 2), "").getLast();
+    client("status --wait 60").expect(0);
+    client("put k v").expect(0);
+    second.stop();
+    nodes.thread("node ~/old1").expectOneLine(2, "belongs to another cluster");
+
+    // At another address it runs, and dials node 0 in vain. The real member can move too.
+    nodes.thread("node ~/old1 --listen " + ports.get(2)).awaitServing();
+    nodes.thread("node ~/n1 --listen " + ports.get(3)).awaitServing();
+    assertThat(client("status --wait 60").expect(0)).contains(":" + ports.get(3));
+    assertThat(client("get k --level all").expect(0)).isEqualTo("v");
+    assertThat(nodes.thread("client status -c " + ports.get(2)).expect(1)).containsPattern("\n0 .* down ");
+  }
+
+  @Test
+  void aFounderCanBeStoppedWhileItWaitsForTheFirst() {
+    nodes.thread("node ~/n1 --listen " + ports.get(1) + " --new " + String.join(",", ports))
+        .awaitOutput("waiting for the first founder").stop();
+    assertThat(directory).isEmptyDirectory();
+  }
+
+  @Test
   void keysAndValuesStayTextAndScansSpanPages() {
     nodes.cluster(ports.subList(0, 1), " --set durability=buffered");
     List<String> keys = IntStream.range(1000, 1201).mapToObj(i -> "k" + i).toList();

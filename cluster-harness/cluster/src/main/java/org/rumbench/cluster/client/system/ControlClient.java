@@ -5,6 +5,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.rumbench.cluster.control.ControlFrame;
@@ -45,11 +46,17 @@ public final class ControlClient {
 
   /// The reports of those of the nodes that answer.
   public Map<NodeAddress, NodeReport> describeAll(List<NodeAddress> addresses) {
+    return describeAll(addresses, Integer.MAX_VALUE);
+  }
+
+  /// The reports of those of the nodes that answer in time.
+  public Map<NodeAddress, NodeReport> describeAll(List<NodeAddress> addresses, long timeoutMillis) {
     Map<NodeAddress, NodeReport> reports = new ConcurrentHashMap<>();
     CompletableFuture.allOf(addresses.stream()
         .map(address -> describe(address).thenAccept(report -> reports.put(address, report)))
-        .toArray(CompletableFuture<?>[]::new)).exceptionally(_ -> null).join();
-    return reports;
+        .toArray(CompletableFuture<?>[]::new))
+        .orTimeout(timeoutMillis, TimeUnit.MILLISECONDS).exceptionally(_ -> null).join();
+    return Map.copyOf(reports);
   }
 
   private CompletableFuture<NodeReport> describe(NodeAddress address) {
