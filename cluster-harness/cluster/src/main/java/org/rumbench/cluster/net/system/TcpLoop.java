@@ -122,9 +122,6 @@ public final class TcpLoop implements Network, AutoCloseable {
                 new ChannelInitializer<Channel>() {
                   @Override
                   protected void initChannel(Channel channel) {
-                    if (tls != null) {
-                      channel.pipeline().addLast(tls.accepting());
-                    }
                     reservation.accept(TcpLoop.this, channel);
                   }
                 });
@@ -156,12 +153,19 @@ public final class TcpLoop implements Network, AutoCloseable {
   private static final class Reservation {
     private @Nullable Channel channel;
     private volatile @Nullable FrameHandler handler;
+    private int connections;
 
     void accept(TcpLoop owner, Channel accepted) {
       FrameHandler listener = handler;
-      if (listener == null) {
+      if (listener == null || connections >= owner.options.maxConnections()) {
         ChannelFuture _ = accepted.close();
         return;
+      }
+      connections++;
+      ChannelFuture _ = accepted.closeFuture().addListener(_ -> connections--);
+      MutualTls tls = owner.options.tls();
+      if (tls != null) {
+        accepted.pipeline().addLast(tls.accepting());
       }
       accepted.pipeline().addLast(new TcpConnection(owner, accepted, listener, null));
     }

@@ -9,13 +9,15 @@ import org.rumbench.cluster.membership.NodeAddress;
 /// @param tls               mutual TLS for every connection; null for plain TCP, which is confined to loopback
 /// @param idleTimeoutMillis a connection is closed after this long without a complete frame or a keepalive; 0 turns
 ///                          both the timeout and keepalives off
-public record TcpOptions(@Nullable MutualTls tls, int idleTimeoutMillis) {
+/// @param maxConnections    accepted at one address at a time; further ones are closed, so that sockets do not use up
+///                          the file descriptors that the engine needs
+public record TcpOptions(@Nullable MutualTls tls, int idleTimeoutMillis, int maxConnections) {
   /// For a cluster and its clients within one JVM.
-  public static final TcpOptions EMBEDDED = new TcpOptions(null, 0);
+  public static final TcpOptions EMBEDDED = new TcpOptions(null, 0, Integer.MAX_VALUE);
 
   /// For nodes and clients in separate processes.
   public static TcpOptions of(@Nullable MutualTls tls) {
-    return new TcpOptions(tls, 10_000);
+    return new TcpOptions(tls, 10_000, 2_048);
   }
 
   /// Resolves an address to listen at or to dial. Throws [IllegalArgumentException] if the host is unknown, or if it

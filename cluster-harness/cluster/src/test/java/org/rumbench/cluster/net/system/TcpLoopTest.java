@@ -100,10 +100,30 @@ class TcpLoopTest {
     }
   }
 
+  @Test
+  void connectionsOverTheLimitAreClosedUntilOneEnds() throws Exception {
+    try (TcpLoop loop = TcpLoop.start("test", new TcpOptions(null, 0, 1))) {
+      NodeAddress address = loop.reserve(new NodeAddress("127.0.0.1", 0));
+      Notes notes = new Notes();
+      loop.call(() -> loop.listen(address, notes));
+      for (int round = 0; round < 2; round++) {
+        try (Socket admitted = new Socket(InetAddress.getLoopbackAddress(), address.port())) {
+          admitted.getOutputStream().write(framed(new byte[9]));
+          assertThat(notes.frames.poll(30, TimeUnit.SECONDS)).isNotNull();
+          try (Socket excess = new Socket(InetAddress.getLoopbackAddress(), address.port())) {
+            excess.setSoTimeout(30_000);
+            assertThat(excess.getInputStream().read()).isEqualTo(-1);
+          }
+        }
+        assertThat(notes.ends.poll(30, TimeUnit.SECONDS)).isNotNull();
+      }
+    }
+  }
+
   /// The idle connection is the oldest, so it would time out first. Its two ends share the loop and stall together.
   @Test
   void silentConnectionsAreClosedWhileAnIdleOneStays() throws Exception {
-    try (TcpLoop loop = TcpLoop.start("test", new TcpOptions(null, 150))) {
+    try (TcpLoop loop = TcpLoop.start("test", new TcpOptions(null, 150, 10))) {
       NodeAddress address = loop.reserve(new NodeAddress("127.0.0.1", 0));
       Notes notes = new Notes() {
         @Override
