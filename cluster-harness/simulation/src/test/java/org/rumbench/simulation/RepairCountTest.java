@@ -25,7 +25,7 @@ final class RepairCountTest {
 
   @Tag("deep")
   @ParameterizedTest
-  @EnumSource(names = {"LAST_WRITE_WINS", "DOTTED_VERSION_VECTORS"})
+  @EnumSource(VersionMode.class)
   void amongAHundredThousandKeysTreesCostUnderFivePercentOfAListing(VersionMode mode) {
     List<Long> sentBytes = check(mode, 100_000, 0, 1, 100, 10_000);
     long listingBytes = 100_000L * RepairRig.key(0).length();

@@ -59,7 +59,13 @@ final class KeyScope {
     return switch (key) {
       case "cluster.eventLoops", "cluster.basePort", "cluster.ownBackgroundThreads" ->
           when(target.equals("simulated"), "target is simulated");
-      case "cluster.hintMinutes" -> when(settings.longOf("cluster.hintMiB") == 0, "cluster.hintMiB is 0");
+      case "cluster.hintMinutes" -> settings.text("cluster.quorum").equals("sloppy")
+          ? "hints never expire with cluster.quorum=sloppy"
+          : when(settings.longOf("cluster.hintMiB") == 0, "cluster.hintMiB is 0");
+      case RepairSettings.RATE, RepairSettings.LEAVES, RepairSettings.LISTING -> when(
+          !RepairSettings.isPeriodic(settings) && !RepairSettings.hasOutages(settings)
+              && !PlannedChanges.mayChange(settings),
+          RepairSettings.INTERVAL + " is 0, and nothing else repairs or transfers records");
       default -> null;
     };
   }

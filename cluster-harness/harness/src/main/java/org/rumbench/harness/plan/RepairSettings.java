@@ -13,9 +13,9 @@ public final class RepairSettings {
   /// The shortest time over which that study measures latency.
   public static final String WINDOW = "repair.windowMillis";
 
-  private static final String RATE = "cluster.repairBytesPerSecond";
-  private static final String LEAVES = "cluster.repairLeaves";
-  private static final String LISTING = "cluster.repairListingBytes";
+  static final String RATE = "cluster.repairBytesPerSecond";
+  static final String LEAVES = "cluster.repairLeaves";
+  static final String LISTING = "cluster.repairListingBytes";
 
   /// All of them.
   public static final List<Setting> ALL = List.of(
@@ -37,6 +37,11 @@ public final class RepairSettings {
   public static RepairConfig config(Configuration settings) {
     return new RepairConfig(TimeUnit.SECONDS.toMillis(settings.longOf(INTERVAL)), settings.longOf(RATE),
         settings.intOf(LEAVES), settings.longOf(LISTING));
+  }
+
+  /// Whether rounds run in the background, on their own or as a step of each purge.
+  public static boolean isPeriodic(Configuration settings) {
+    return settings.longOf(INTERVAL) > 0 || settings.longOf(PurgeSettings.INTERVAL) > 0;
   }
 
   /// Whether the repair study kills a node.

@@ -23,6 +23,7 @@ import org.rumbench.harness.plan.PhasePlan;
 import org.rumbench.harness.plan.PlannedCell;
 import org.rumbench.harness.plan.PlannedChanges;
 import org.rumbench.harness.plan.PlannedFaults;
+import org.rumbench.harness.plan.RepairSettings;
 import org.rumbench.harness.plan.Share;
 import org.rumbench.harness.plan.TopologySettings;
 import org.rumbench.result.Steadiness;
@@ -49,7 +50,7 @@ public final class PlanText {
     add(lines, plan, "phases", PlanText::phases);
     add(lines, plan, "base rate", PlanText::baseRate);
     add(lines, plan, "faults", cell -> PlannedFaults.isDeclared(cell.configuration())
-        ? cell.configuration().text(PlannedFaults.KEY) : "");
+        ? cell.configuration().text(PlannedFaults.KEY) : outages(cell.configuration()));
     add(lines, plan, "membership", cell -> PlannedChanges.isDeclared(cell.configuration())
         ? cell.configuration().text(PlannedChanges.KEY)
         : PlannedChanges.mayChange(cell.configuration()) ? "follows the offered load" : "");
@@ -95,9 +96,20 @@ public final class PlanText {
       }
     }
     String absent = spec.absentShare() == 0 ? "" : ", " + percent(spec.absentShare()) + " of the reads for absent keys";
-    return spec.name() + ": " + String.join(", ", parts) + absent + "; records chosen "
+    String mix = RepairSettings.hasOutages(configuration)
+        ? "reads only, except for the updates that the killed node misses"
+        : spec.name() + ": " + String.join(", ", parts);
+    return mix + absent + "; records chosen "
         + spec.requests().distribution().settingName()
         + (spec.ttlMillis() == 0 ? "" : "; TTL " + spec.ttlMillis() / 1_000 + " s");
+  }
+
+  private static String outages(Configuration configuration) {
+    return RepairSettings.hasOutages(configuration)
+        ? "the last node is killed and misses "
+            + configuration.text(RepairSettings.MISSED_PERCENTS).replaceAll("\\s*,\\s*", ", ")
+            + " % of the keys, each without and with hints"
+        : "";
   }
 
   private static String records(Configuration configuration) {
@@ -154,7 +166,8 @@ public final class PlanText {
             + (arrival.equals("ramp") ? ", peaking at " + configuration.text(name + PhasePlan.PEAK) + " times that" : "");
     long more = arrival.equals("closed") && operations == 0 && !Share.of(configuration).isPart() ? configuration.longOf(name + PhasePlan.EXTRA) : 0;
     long seconds = configuration.longOf(name + ".seconds");
-    return name + " " + pace + ", " + seconds + " s"
+    String until = RepairSettings.hasOutages(configuration) ? "until the last catch-up ends; timeout " : "";
+    return name + " " + pace + ", " + until + seconds + " s"
         + (more == 0 || seconds < Steadiness.LEAST_SECONDS ? "" : ", at most " + (seconds + more) + " until it is steady")
         + (operations == 0 ? "" : String.format(Locale.ROOT, " or %,d operations", operations));
   }

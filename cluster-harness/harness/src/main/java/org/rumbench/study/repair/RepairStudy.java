@@ -21,6 +21,8 @@ import org.rumbench.harness.plan.RepairSettings;
 import org.rumbench.harness.plan.Setting;
 import org.rumbench.harness.plan.Settings;
 import org.rumbench.harness.targets.NodeSample;
+import org.rumbench.result.AcceptedOrigin;
+import org.rumbench.result.AcceptedRow;
 import org.rumbench.result.Cell;
 import org.rumbench.result.Direction;
 import org.rumbench.result.MetricKind;
@@ -43,6 +45,7 @@ public final class RepairStudy implements Study {
   static final MetricSpec READ = bytes("read", "Read");
   static final MetricSpec SENT = bytes("sent", "Sent");
   static final MetricSpec WRITTEN = bytes("written", "Written");
+  static final MetricSpec ACCEPTED = bytes("written-payload", "Keys and values written");
   static final MetricSpec TREES = bytes("sent-trees", "Trees sent");
   static final MetricSpec LISTINGS = bytes("sent-listings", "Listings sent");
   static final MetricSpec RECORD_BYTES = bytes("sent-records", "Record bytes sent");
@@ -72,8 +75,8 @@ public final class RepairStudy implements Study {
 
   @Override
   public List<MetricSpec> metrics() {
-    return List.of(READ, SENT, WRITTEN, DURATION, P99, TREES, LISTINGS, RECORD_BYTES, RECORDS, PASSES, ROUNDS,
-        INCOMPLETE, DIVERGED);
+    return List.of(READ, SENT, WRITTEN, ACCEPTED, DURATION, P99, TREES, LISTINGS, RECORD_BYTES, RECORDS, PASSES,
+        ROUNDS, INCOMPLETE, DIVERGED);
   }
 
   @Override
@@ -93,7 +96,7 @@ public final class RepairStudy implements Study {
     require(!settings.booleanOf("floor") || settings.text("target").equals("simulated"), "floor=false");
     require(!PlannedFaults.isDeclared(settings), "faults=none");
     require(!PlannedChanges.mayChange(settings), "a cluster without membership changes or scaling");
-    require(settings.longOf(RepairSettings.INTERVAL) == 0, RepairSettings.INTERVAL + "=0");
+    require(!RepairSettings.isPeriodic(settings), RepairSettings.INTERVAL + "=0 and " + PurgeSettings.INTERVAL + "=0");
     require(settings.text("cluster.readRepair").equals("off"), "cluster.readRepair=off");
     require(settings.text("cluster.quorum").equals("strict"), "cluster.quorum=strict");
     require(!Settings.hasHomes(settings), "clients that fail over: not cluster.coordinator=home");
@@ -118,7 +121,7 @@ public final class RepairStudy implements Study {
       return Optional.of(new TrialProbe(context));
     }
     boolean isPeriodic =
-        context.settings().longOf(RepairSettings.INTERVAL) > 0 && !context.settings().text("target").equals("engine");
+        RepairSettings.isPeriodic(context.settings()) && !context.settings().text("target").equals("engine");
     return isPeriodic ? Optional.of(new PeriodicProbe()) : Optional.empty();
   }
 
@@ -126,6 +129,8 @@ public final class RepairStudy implements Study {
   static void observeRepairs(ToLongFunction<ToLongFunction<NodeSample>> total, ObjDoubleConsumer<MetricSpec> out) {
     out.accept(READ, total.applyAsLong(node -> node.ledger().row(IoPurpose.REPAIR).requestedBytes()) / MB);
     out.accept(SENT, total.applyAsLong(node -> node.repair().bytesSent()) / MB);
+    out.accept(ACCEPTED,
+        total.applyAsLong(node -> AcceptedRow.of(AcceptedOrigin.ANTI_ENTROPY, node.accepted()).payloadBytes()) / MB);
     out.accept(TREES, total.applyAsLong(node -> node.repair().treeBytesSent()) / MB);
     out.accept(LISTINGS, total.applyAsLong(node -> node.repair().listingBytesSent()) / MB);
     out.accept(RECORD_BYTES, total.applyAsLong(node -> node.repair().recordBytesSent()) / MB);

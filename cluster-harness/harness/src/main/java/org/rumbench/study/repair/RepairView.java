@@ -1,5 +1,6 @@
 package org.rumbench.study.repair;
 
+import static org.rumbench.study.repair.RepairStudy.ACCEPTED;
 import static org.rumbench.study.repair.RepairStudy.DIVERGED;
 import static org.rumbench.study.repair.RepairStudy.DURATION;
 import static org.rumbench.study.repair.RepairStudy.LISTINGS;
@@ -60,7 +61,7 @@ final class RepairView {
       blocks.add(StudyView.MetricTable.of(
           "Cost of catching up" + suffix, columns, rows(trials, READ, SENT, WRITTEN, DURATION, P99, DIVERGED)));
       blocks.add(new StudyView.Details("Traffic, records and passes" + suffix, StudyView.MetricTable.of(
-          "Traffic" + suffix, columns, rows(trials, TREES, LISTINGS, RECORD_BYTES, RECORDS, PASSES))));
+          "Traffic" + suffix, columns, rows(trials, TREES, LISTINGS, RECORD_BYTES, ACCEPTED, RECORDS, PASSES))));
     });
     blocks.add(new StudyView.Note(NOTE));
     String finding = reads(trials.getFirst(), byPoint) + besideHints(trials.getLast().percent(), summaries)

@@ -83,6 +83,8 @@ class KeyEffectsTest {
       settings: {run.rateOf: reference} | run.rateOf
       settings: {run.extraSeconds: 5} | run.extraSeconds
       settings: {rate.base: 5} | rate.base
+      settings: {cluster.quorum: sloppy, cluster.hintMinutes: 5} | cluster.hintMinutes
+      sweep: {cluster.repairLeaves: [64, 4096]} | cluster.repairLeaves
       settings: {data.keep: true} | data.keep
       settings: {engines: bitcask} | designs
       settings: {run.repeats: 2}, repeats: 3 | run.repeats

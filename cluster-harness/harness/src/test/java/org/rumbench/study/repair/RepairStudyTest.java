@@ -23,6 +23,7 @@ import org.rumbench.harness.plan.Engines;
 import org.rumbench.harness.plan.ExperimentFile;
 import org.rumbench.harness.plan.ExperimentPlan;
 import org.rumbench.harness.run.ExperimentRun;
+import org.rumbench.harness.run.PlanText;
 import org.rumbench.result.Cell;
 import org.rumbench.result.Mark;
 import org.rumbench.result.MarkKind;
@@ -65,7 +66,8 @@ class RepairStudyTest {
 
     assertThat(seen).containsAllEntriesOf(Map.of("repair.records@merkle-10", 50.0, "repair.records@hints-10", 50.0,
         "repair.records@merkle-0", 0.0, "repair.passes@merkle-0", 3.0, "repair.diverged-keys", 0.0));
-    for (String key : List.of("read@merkle-10", "sent-records@merkle-10", "written@merkle-10", "sent@hints-10")) {
+    for (String key : List.of("read@merkle-10", "sent-records@merkle-10", "written@merkle-10", "sent@hints-10",
+        "written-payload@merkle-10")) {
       assertThat(seen.get("repair." + key)).as("%s: 50 records of 1 kB", key).isBetween(0.05, 0.06);
     }
     assertThat(terminal.toString(StandardCharsets.UTF_8)).contains("One pass over a replica read 0 MB in bitcask.");
@@ -83,15 +85,24 @@ class RepairStudyTest {
     assertThat(seen.get("repair.rounds")).isBetween(3.0, 5.0);
     assertThat(seen.get("repair.read")).isGreaterThan(2);
     assertThat(seen.get("repair.records")).as("only writes that were in flight").isLessThan(10);
-    assertThat(terminal.toString(StandardCharsets.UTF_8)).contains("Trees sent");
+    assertThat(terminal.toString(StandardCharsets.UTF_8)).contains("Trees sent", "Keys and values written");
   }
 
   @Test
   void planningRejectsWhatWouldFalsifyTheCounts() {
     ExperimentFile file = ExperimentFile.find("repair-cost", EXPERIMENTS);
     Map.of("repair.missedPercents", "1,101", "cluster.readRepair", "async", "cluster.repairSeconds", "5",
-        "workload.distribution", "uniform", "cluster.hintMiB", "0", "cluster.repairLeaves", "9999999")
+        "workload.distribution", "uniform", "cluster.hintMiB", "0", "cluster.repairLeaves", "9999999",
+            "cluster.purgeIntervalSeconds", "5")
         .forEach((key, value) -> assertThatThrownBy(() -> ExperimentPlan.of(file, Map.of(key, value), Engines.all()))
             .isInstanceOf(UserException.class).hasMessageContaining(key));
+  }
+
+  @Test
+  void thePlanDescribesTheLoadThatRuns() {
+    ExperimentPlan plan = ExperimentPlan.of(ExperimentFile.find("repair-cost", EXPERIMENTS), Map.of(), Engines.all());
+
+    assertThat(String.join("\n", PlanText.lines(plan))).doesNotContain("100 % update")
+        .contains("workload: reads only", "until the last catch-up ends", "misses 0, 0.1, 1, 10 % of the keys");
   }
 }
