@@ -69,7 +69,7 @@ public final class ScenarioDraw {
         options(entropy.stream("options"), isOverloaded, hasEqualClocks));
   }
 
-  /// Hints expire early only with equal clocks: a sloppy quorum refuses writes that look older than a hint may be.
+  /// Hints expire early only with equal clocks: their age is measured from a version, which skew distorts.
   private static Scenario.Options options(RandomStream random, boolean isOverloaded, boolean hasEqualClocks) {
     Scenario.Options usual = Scenario.Options.DEFAULT;
     return new Scenario.Options(

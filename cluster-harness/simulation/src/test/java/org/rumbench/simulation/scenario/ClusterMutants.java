@@ -63,7 +63,7 @@ final class ClusterMutants {
                     "this.peers = peers;\n    wall = environment.clock();")
                 .with(CLUSTER + "coordinator/Coordinator.java", "writes.begin(message, sink);",
                     "message.version = wall.wallMillis() << 21 | peers.localId();\n      writes.begin(message, sink);"),
-            1, LWW),
+            2, LWW),
         new Planted(
             SourceMutant.of("sight-not-observed", "a client writes versions below those it has read")
                 .with(CLUSTER + "client/ClusterClient.java", "if (isOk) {\n      versions.observe(operation.key, version);",
@@ -75,7 +75,7 @@ final class ClusterMutants {
                 .with(CLUSTER + "replica/WriteQueue.java",
                     "versions.isBeyond(message.version)",
                     "message.key.length() < 0"),
-            1, with(1, fault -> fault.amount() > 70_000 && !SimCluster.isNode(fault.targets().getFirst()))
+            402, with(1, fault -> fault.amount() > 70_000 && !SimCluster.isNode(fault.targets().getFirst()))
                 .and(with(2, fault -> fault.amount() > 70_000).negate())),
         new Planted(
             SourceMutant.of("repair-with-its-own-version", "read repair writes what it found as if it were new")
@@ -86,11 +86,11 @@ final class ClusterMutants {
             SourceMutant.of("delete-is-absence", "a replica that deleted a key answers that it knows nothing of it")
                 .with(CLUSTER + "replica/ReadTask.java", "case TOMBSTONE -> RecordState.TOMBSTONE;",
                     "case TOMBSTONE -> RecordState.ABSENT;"),
-            1, STALE),
+            25, STALE),
         new Planted(
             SourceMutant.of("expired-write-executed", "a replica executes writes that nobody waits for any more")
                 .with(CLUSTER + "replica/WriteTask.java", "if (isExpired(replica.nanos())) {", "if (keyBytes < 0) {"),
-            1, LWW.and(run -> run.isOverloaded() && !run.keepsHints())),
+            8, LWW.and(run -> run.isOverloaded() && !run.keepsHints())),
         new Planted(
             SourceMutant.of("silent-replica-never-replaced", "a node that stands still is asked for ever")
                 .with(CLUSTER + "detector/FailureDetector.java", "now - heardNanos[nodeId] >= SILENCE_NANOS",
@@ -111,63 +111,63 @@ final class ClusterMutants {
             SourceMutant.of("answer-of-an-earlier-request", "an answer goes to whoever has the slot of its request now")
                 .with(CLUSTER + "flight/FlightTable.java", "request != null && request.id() == id ? request : null",
                     "request"),
-            1, Scenario::isLossy),
+            23, Scenario::isLossy),
         new Planted(
             SourceMutant.of("delete-not-hinted", "a replica that missed a deletion is never told")
                 .with(CLUSTER + "handoff/Hints.java", "HintLog log = log(nodeId);\n    if (",
                     "HintLog log = log(nodeId);\n    if (write.isDelete || "),
-            1, HINTS),
+            24, HINTS),
         new Planted(
             SourceMutant.of("hint-counts-for-a-strict-quorum", "a write is acknowledged for what is only kept")
                 .with(CLUSTER + "coordinator/Writes.java", "if (!request.need.isMet(request.acknowledged)) {",
                     "if (!request.need.isMet(request.acknowledged | request.to.places() & ~request.asked)) {"),
-            1, HINTS),
+            24, HINTS),
         new Planted(
             SourceMutant.of("one-observer-convicts", "a node is down when one observer does not reach it")
                 .with(CLUSTER + "detector/Suspicions.java", "isConfirmed(id) ? Health.DOWN : Health.SUSPECT",
                     "isConfirmed(id) ? Health.DOWN : Health.DOWN"),
-            1, lasting(4_000, Kind.CUT)),
+            68, lasting(4_000, Kind.CUT)),
         new Planted(
             SourceMutant.of("hint-with-a-new-version", "what is handed back counts as written now")
                 .with(CLUSTER + "handoff/Handback.java", "message.origin = WriteOrigin.HINT;",
                     "message.version += 1L << 31;\n    message.origin = WriteOrigin.HINT;"),
-            1, HINTS),
+            24, HINTS),
         new Planted(
             SourceMutant.of("hints-forgotten-at-a-restart", "a node that restarts no longer knows what others missed")
                 .with(CLUSTER + "handoff/Hints.java", "log(HintDescriptor.nodeId(name)).found(name);",
                     "log(HintDescriptor.nodeId(name));"),
-            1, HINTS.and(with(3, fault -> fault.kind().isEndOfLife()))),
+            53, HINTS.and(with(3, fault -> fault.kind().isEndOfLife()))),
         new Planted(
             SourceMutant.of("hint-ended-when-sent", "a hint is gone before the node that returned has written it")
                 .with(CLUSTER + "handoff/Handback.java", "isToRepeat = true;\n        }\n      }",
                     "isToRepeat = true;\n        }\n        first = next;\n      }"),
-            1, HINTS.and(with(3, fault -> fault.kind().isEndOfLife())).and(lasting(1, Kind.SLOW_DISK))),
+            53, HINTS.and(with(3, fault -> fault.kind().isEndOfLife())).and(lasting(1, Kind.SLOW_DISK))),
         new Planted(
             SourceMutant.of("no-hint-before-detection", "what a dead node just did not answer is not kept")
                 .with(CLUSTER + "coordinator/Writes.java", "request.failed |= 1 << target;\n    hint(request, 1 << target);",
                     "request.failed |= 1 << target;")
                 .with(CLUSTER + "coordinator/Writes.java", "hint(request, request.unanswered());", ""),
-            1, HINTS.and(lasting(5_000, Kind.ISOLATE))),
+            355, HINTS.and(lasting(5_000, Kind.ISOLATE))),
         new Planted(
             SourceMutant.of("own-pause-not-excused", "a node that stood still takes the others for silent")
                 .with(CLUSTER + "detector/FailureDetector.java", "lateNanos > HEARTBEAT_NANOS ? lateNanos : 0", "0"),
-            1, lasting(4_000, Kind.PAUSE).and(run -> run.options().heartbeats() == Heartbeats.ALL_TO_ALL)),
+            2, lasting(4_000, Kind.PAUSE).and(run -> run.options().heartbeats() == Heartbeats.ALL_TO_ALL)),
         new Planted(
             SourceMutant.of("replaced-dot-survives", "a merge keeps siblings that the other replica has replaced")
                 .with(CLUSTER + "version/DottedVersions.java", "!clock.hasSeen(dot) || isLeft(dot)", "true"),
-            1, run -> run.versionMode() == VersionMode.DOTTED_VERSION_VECTORS),
+            14, run -> run.versionMode() == VersionMode.DOTTED_VERSION_VECTORS),
         new Planted(
             SourceMutant.of("two-deletions-are-one", "two deletions with the same version count as one")
                 .with(CLUSTER + "client/ClusterClient.java", "? nonces.nextInt() : 0;",
                     "? operation.kind == ClientOperation.Kind.DELETE ? 1 : nonces.nextInt() : 0;"),
-            1, run -> run.isOneTag() && run.load().keys() <= 8 && with(1, fault -> fault.kind() == Kind.WALL_CLOCK
+            759, run -> run.isOneTag() && run.load().keys() <= 8 && with(1, fault -> fault.kind() == Kind.WALL_CLOCK
                 && fault.amount() > 2_000 && fault.amount() < 60_000).test(run)),
         new Planted(
             SourceMutant.of("strong-read-writes-nothing-back", "a strong read answers though only one replica has the record")
                 .with(CLUSTER + "coordinator/Reads.java",
                     "(config.reads().repair() != ReadRepair.BLOCKING && !message.isStrong)",
                     "config.reads().repair() != ReadRepair.BLOCKING"),
-            1, StrongJudge.class,
+            215, StrongJudge.class,
             run -> run.isLossy() && run.readRepair() == ReadRepair.NONE && run.load().keys() <= 8),
         new Planted(
             SourceMutant.of("strong-write-learns-nothing", "a strong write has the version that its client's clock gives it")
@@ -183,26 +183,31 @@ final class ClusterMutants {
                 .with(CLUSTER + "handoff/StandIn.java", "} else if (isSynced) {", "} else if (isSynced && file.name().isEmpty()) {"),
             1, StandInJudge.class, _ -> true),
         new Planted(
+            SourceMutant.of("deaf-coordinator-kept", "a client keeps a coordinator that gets none of its requests")
+                .with(CLUSTER + "client/NodeConnections.java", "++waitingTicks[id] > limitTicks", "limitTicks < 0"),
+            237, with(1, fault -> fault.kind() == Kind.CLOG && !SimCluster.isNode(fault.targets().getFirst()))
+                .and(lasting(7_000, Kind.CLOG))),
+        new Planted(
             SourceMutant.of("tree-ignores-tombstones", "a Merkle tree leaves tombstones out")
                 .with(CLUSTER + "antientropy/MerkleForest.java", "if (!partitions.get(",
                     "if (record.isTombstone() || !partitions.get("),
-            1, ANTI_ENTROPY),
+            25, ANTI_ENTROPY),
         new Planted(
             SourceMutant.of("tree-ignores-versions", "a Merkle tree hashes keys without their versions")
                 .with(CLUSTER + "antientropy/MerkleForest.java", ": record.version();",
                     ": 0;"),
-            1, ANTI_ENTROPY),
+            26, ANTI_ENTROPY),
         new Planted(
             SourceMutant.of("repair-skips-the-last-leaf", "a pull omits the last leaf that differs")
                 .with(CLUSTER + "antientropy/Pull.java", "leafCount = differingLeaves.cardinality();",
                     "differingLeaves.clear(Math.max(0, differingLeaves.length() - 1));"),
-            1, ANTI_ENTROPY),
+            25, ANTI_ENTROPY),
         new Planted(
             SourceMutant.of("copy-from-one-source", "a new owner copies from one old owner only")
                 .with(CLUSTER + "change/MoveProgress.java", "for (int oldOwner : joint.ring().preferences(partition)) {",
                     "for (int oldOwner : java.util.Arrays.stream(joint.ring().preferences(partition))"
                         + ".filter(joint::isActive).limit(1).toArray()) {"),
-            1, MembershipJudge.class,
+            108, MembershipJudge.class,
             UNREPAIRED.and(run -> !run.keepsHints()).and(lasting(1_000, Kind.KILL, Kind.POWER_CUT))),
         new Planted(
             SourceMutant.of("reads-not-fenced", "a former owner answers reads of an old epoch")
@@ -215,27 +220,30 @@ final class ClusterMutants {
             SourceMutant.of("parked-writes-not-awaited", "a transfer begins before writes of the old epoch have ended")
                 .with(CLUSTER + "node/ReplicaGate.java", "return inFlightBeforeFence == 0;",
                     "return true;"),
-            4269, MembershipJudge.class,
+            4567, MembershipJudge.class,
             UNREPAIRED.and(run -> run.readQuorum() == 1 && run.load().inFlight() == 3).and(joinsDuring(Kind.STALL))),
         new Planted(
             SourceMutant.of("no-fsync-before-the-final-view", "a new owner reports its copy complete without an fsync")
                 .with(CLUSTER + "antientropy/Round.java", "steps.add(() -> call(receiverId, RepairMessage.of(Kind.SYNC",
                     "if (!id.isTransfer()) steps.add(() -> call(receiverId, RepairMessage.of(Kind.SYNC"),
-            18, MembershipJudge.class,
+            37, MembershipJudge.class,
             run -> run.durability() == Durability.BUFFERED && run.options().repair() != null && run.readQuorum() == 1),
         new Planted(
             SourceMutant.of("purge-without-a-repair", "tombstones are purged though an owner has missed them")
                 .with(CLUSTER + "purge/Purges.java",
                     "antiEntropy.repair(report -> onRepaired(closedEpoch, report.failures()));",
                     "onRepaired(closedEpoch, List.of());"),
-            1, PurgeJudge.class, STALE.and(UNREPAIRED)),
+            22, PurgeJudge.class, STALE.and(UNREPAIRED)),
         new Planted(
-            SourceMutant.of("hint-replayed-after-the-purge", "a purge does not wait for hints, which are seconds late")
+            SourceMutant.of("hint-replayed-after-the-purge", "a late hint is neither awaited by a purge nor dropped")
+                .with(CLUSTER + "replica/WriteQueue.java", "if (message.version <= fence.purgedVersion() &&",
+                    "message.isBackfill |= message.origin == WriteOrigin.HINT;\n"
+                        + "    if (message.version <= fence.purgedVersion() &&")
                 .with(CLUSTER + "purge/PurgeMember.java", "hints.hasMarked()", "false")
                 .with(CLUSTER + "handoff/Hints.java", "handback.tick();",
-                    "if (environment.clock().nanos() / 1_000_000_000 % 8 == 0) handback.tick();"),
-            1, PurgeJudge.class, OUTAGE.and(run -> run.isSloppy() && run.writeQuorum() == 1)
-                .and(with(3, fault -> fault.kind().isEndOfLife()))),
+                    "if (environment.clock().nanos() / 1_000_000_000 >= 20) handback.tick();"),
+            6, PurgeJudge.class,
+            HINTS.and(run -> run.options().isMiniature() && run.load().valueBytes() >= 320)),
         new Planted(
             SourceMutant.of("no-discard", "a former owner keeps a partition, which may return to it after a purge")
                 .with(CLUSTER + "purge/Cleanup.java", "token -> !owns(ring, ring.partitionOf(token))", "token -> false"),
@@ -244,7 +252,7 @@ final class ClusterMutants {
             SourceMutant.of("expiry-by-one-fast-clock", "a replica expires records by its own clock")
                 .with(CLUSTER + "replica/ReadTask.java", "long now = replica.expiredMillis();",
                     "long now = replica.wallMillis();"),
-            1, PurgeJudge.class,
+            89, PurgeJudge.class,
             with(1, fault -> fault.amount() > 200_000).and(run -> run.readRepair() == ReadRepair.BLOCKING)));
   }
 }
