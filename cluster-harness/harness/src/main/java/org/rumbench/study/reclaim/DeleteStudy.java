@@ -1,0 +1,134 @@
+package org.rumbench.study.reclaim;
+
+import static org.rumbench.study.reclaim.SpaceTimeline.require;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.rumbench.analysis.CellSummary;
+import org.rumbench.analysis.StudyView;
+import org.rumbench.harness.plan.Configuration;
+import org.rumbench.harness.plan.ExperimentPlan;
+import org.rumbench.harness.plan.PhasePlan;
+import org.rumbench.harness.plan.PurgeSettings;
+import org.rumbench.harness.plan.Setting;
+import org.rumbench.result.Cell;
+import org.rumbench.result.Direction;
+import org.rumbench.result.MetricKind;
+import org.rumbench.result.MetricSpec;
+import org.rumbench.result.MetricValue;
+import org.rumbench.result.StoredRun;
+import org.rumbench.study.Probe;
+import org.rumbench.study.Study;
+import org.rumbench.study.StudyContext;
+import org.rumbench.workload.OperationMix;
+
+/// What deleting a share of the data costs, and which step gives the space back. Each stage is a phase of that name.
+public final class DeleteStudy implements Study {
+  static final String NAME = "deletes";
+  static final String SHARE = NAME + ".share";
+  static final String BEFORE = "before";
+  static final String DELETING = "deleting";
+  static final String DELETED = "deleted";
+  static final String PURGED = "purged";
+  static final String COMPACTED = "compacted";
+  static final List<String> STAGES = List.of(BEFORE, DELETING, DELETED, PURGED, COMPACTED);
+  private static final MetricSpec PURGE_READ =
+      megabytes(SpaceTimeline.REPAIR_READ, "Read by the purge's repair", Direction.LOWER);
+  private static final MetricSpec DISK = megabytes(SpaceTimeline.DISK, "Disk", Direction.LOWER);
+  private static final MetricSpec LIVE = megabytes(SpaceTimeline.LIVE, "Live data", Direction.NONE);
+  private static final MetricSpec WRITTEN = megabytes(SpaceTimeline.WRITTEN, "Written so far", Direction.LOWER);
+  private static final MetricSpec SCAN =
+      MetricSpec.of(NAME + "." + SpaceTimeline.SCAN, "Scan p50", "ms", Direction.LOWER, MetricKind.LATENCY);
+  private static final String NOTE = "Stages: deleted follows a flush and the compactions that the design starts by "
+      + "itself; purged, a purge of the tombstones; compacted, a manual full compaction. Bytes are per copy: the sum "
+      + "over all nodes divided by N.";
+
+  private static MetricSpec megabytes(String key, String title, Direction direction) {
+    return MetricSpec.of(NAME + "." + key, title, "MB", direction, MetricKind.COUNT);
+  }
+
+  @Override
+  public String name() {
+    return NAME;
+  }
+
+  @Override
+  public List<MetricSpec> metrics() {
+    return List.of(DISK, LIVE, WRITTEN, SCAN, PURGE_READ);
+  }
+
+  @Override
+  public List<Setting> settings() {
+    return List.of(new Setting(SHARE, Setting.Kind.DECIMAL, "0", List.of(),
+        "fraction of the records that the experiment delete-cost deletes; 0: off"));
+  }
+
+  @Override
+  public void check(Configuration settings, List<PhasePlan> phases) {
+    if (settings.doubleOf(SHARE) == 0) {
+      return;
+    }
+    OperationMix mix = ExperimentPlan.workload(settings).mix();
+    require(settings.doubleOf(SHARE) <= 1, SHARE, "a value from 0 to 1");
+    require(settings.text("target").matches("embedded|simulated"), SHARE, "target=embedded or target=simulated");
+    require(settings.text("version.mode").equals("last-write-wins"), SHARE, "version.mode=last-write-wins");
+    require(phases.stream().map(PhasePlan::name).filter(STAGES::contains).toList().equals(STAGES), SHARE,
+        "the phases " + String.join(", ", STAGES));
+    require(mix.delete() > 0 && mix.isDeleteOldest(), SHARE, "deleteproportion above 0 and deleteorder=oldest");
+    require(settings.doubleOf("workload.overwrites") == 0, SHARE, "workload.overwrites=0");
+    require(settings.longOf(PurgeSettings.INTERVAL) == 0, SHARE, PurgeSettings.INTERVAL + "=0");
+    SpaceTimeline.check(settings, SHARE);
+  }
+
+  @Override
+  public Optional<Probe> open(StudyContext context) {
+    return context.settings().doubleOf(SHARE) > 0 ? Optional.of(new DeleteProbe(context)) : Optional.empty();
+  }
+
+  private static MetricSpec at(MetricSpec metric, String stage) {
+    return metric.labelled(stage).inPhase(stage);
+  }
+
+  private static List<MetricSpec> rows() {
+    return Stream.of(
+            Stream.of(BEFORE, DELETED).map(stage -> at(LIVE, stage)),
+            Stream.of(BEFORE, DELETED, PURGED, COMPACTED).map(stage -> at(DISK, stage)),
+            Stream.of(DELETED, PURGED, COMPACTED).map(stage -> at(WRITTEN, stage)),
+            STAGES.stream().map(stage -> at(SCAN, stage)),
+            Stream.of(PURGE_READ))
+        .flatMap(group -> group).toList();
+  }
+
+  @Override
+  public List<MetricValue> derive(Cell cell, Map<String, Double> observations) {
+    return rows().stream().map(metric ->
+        new MetricValue(metric, observations.getOrDefault(metric.key().substring(NAME.length() + 1), Double.NaN)))
+        .toList();
+  }
+
+  @Override
+  public StudyView present(StoredRun run, List<CellSummary> summaries) {
+    TimelineView view = new TimelineView(NAME, summaries);
+    String shares = summaries.stream().map(each -> 100 * (1 - ratio(each, LIVE, DELETED))).filter(Double::isFinite)
+        .map(percent -> Long.toString(Math.round(percent))).distinct().collect(Collectors.joining(" or "));
+    String finding = view.ranking("Disk space still in use after deleting " + shares + " % of the data and purging",
+            "%.0f %%", each -> 100 * ratio(each, DISK, PURGED))
+        + view.ranking("After a full compaction", "%.0f %%", each -> 100 * ratio(each, DISK, COMPACTED))
+        + view.ranking("Median scan over the tombstones, against before", "%.1f×", each -> ratio(each, SCAN, DELETED));
+    List<StudyView.Block> blocks = new ArrayList<>();
+    view.chart(SpaceTimeline.DISK, "Disk space per copy", "MB").ifPresent(blocks::add);
+    blocks.add(StudyView.MetricTable.of("At the end of each stage", summaries, rows()));
+    blocks.add(new StudyView.Note(NOTE));
+    view.chart(SpaceTimeline.SCAN, "Median scan latency", "ms").ifPresent(blocks::add);
+    view.chart(SpaceTimeline.WRITTEN, "Bytes written per copy, cumulative", "MB").ifPresent(blocks::add);
+    return new StudyView(NAME, "The cost of deletes", finding.strip(), true, blocks);
+  }
+
+  private static double ratio(CellSummary summary, MetricSpec metric, String stage) {
+    return TimelineView.value(summary, at(metric, stage)) / TimelineView.value(summary, at(metric, BEFORE));
+  }
+}
