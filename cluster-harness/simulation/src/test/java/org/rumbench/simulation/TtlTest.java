@@ -4,9 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.rumbench.simulation.ChangingCluster.SECOND;
 import static org.rumbench.simulation.ChangingCluster.get;
 
+import java.lang.reflect.Proxy;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import java.util.stream.IntStream;
 import org.agrona.DirectBuffer;
 import org.junit.jupiter.api.Test;
@@ -22,8 +24,10 @@ import org.rumbench.cluster.message.Outcome;
 import org.rumbench.cluster.message.ReplicaWrite;
 import org.rumbench.cluster.version.HybridTime;
 import org.rumbench.cluster.version.VersionMode;
+import org.rumbench.engine.Capability;
 import org.rumbench.engine.Cursor;
 import org.rumbench.engine.Durability;
+import org.rumbench.engine.EngineFactory;
 import org.rumbench.engine.KeyPredicate;
 import org.rumbench.engine.ReadOutcome;
 import org.rumbench.runtime.JobHandle;
@@ -165,7 +169,16 @@ final class TtlTest {
   @Test
   void siblingsRefuseATtl() {
     ChangingCluster rig = new ChangingCluster(PLAIN.withVersionMode(VersionMode.DOTTED_VERSION_VECTORS), 3, 6);
-    assertRefused(rig, put("a").ttlMillis(1), "last-write-wins");
+    assertRefused(rig, put("a").ttlMillis(TTL_MILLIS), "last-write-wins");
+  }
+
+  @Test
+  void anEngineWithoutExpiryRefusesATtl() {
+    EngineFactory design = Designs.named("leveled");
+    EngineFactory limited = (EngineFactory) Proxy.newProxyInstance(
+        getClass().getClassLoader(), new Class<?>[] {EngineFactory.class}, (_, method, arguments) ->
+            method.getName().equals("capabilities") ? Set.of(Capability.VERSIONED) : method.invoke(design, arguments));
+    assertRefused(new ChangingCluster(PLAIN, 3, 7, limited), put("a").ttlMillis(TTL_MILLIS), "no expiry");
   }
 
   private static void assertRefused(ChangingCluster rig, ClientOperation put, String text) {

@@ -25,7 +25,8 @@ public final class EmptyStore {
     double shrinkage = deletes - mix.shareOf(OperationType.INSERT);
     // A blind update recreates a deleted record; one that reads first does not.
     double recreations = spec.isUpdateReading() ? 0 : mix.shareOf(OperationType.UPDATE);
-    if (shrinkage <= 0 || recreations > MIN_LIVE_FRACTION * deletes) {
+    boolean isBounded = cell.configuration().doubleOf("deletes.share") > 0;
+    if (isBounded || shrinkage <= 0 || recreations > MIN_LIVE_FRACTION * deletes) {
       return "";
     }
     // Deletes that follow the request distribution also hit deleted records. Skew only makes them slower.

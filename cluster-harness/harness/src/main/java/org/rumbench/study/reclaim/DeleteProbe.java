@@ -20,6 +20,7 @@ import org.rumbench.workload.OperationObserver;
 import org.rumbench.workload.OperationOutcome;
 import org.rumbench.workload.OperationType;
 import org.rumbench.workload.PhaseResult;
+import org.rumbench.workload.WorkloadSpec;
 
 /// Takes a cluster through the stages of [DeleteStudy]. Outside the stage `deleting` the clients only read.
 final class DeleteProbe implements Probe, OperationObserver {
@@ -31,8 +32,11 @@ final class DeleteProbe implements Probe, OperationObserver {
   DeleteProbe(StudyContext context) {
     this.context = context;
     this.timeline = new SpaceTimeline(context);
-    this.deletesLeft = (long) Math.ceil(
-        context.settings().doubleOf(DeleteStudy.SHARE) * ExperimentPlan.workload(context.settings()).insertCount());
+    WorkloadSpec workload = ExperimentPlan.workload(context.settings());
+    double share = context.settings().doubleOf(DeleteStudy.SHARE);
+    // Uniformly drawn deletes also hit deleted records.
+    double deletesPerRecord = workload.mix().isDeleteOldest() ? share : -Math.log1p(-share);
+    this.deletesLeft = (long) Math.ceil(deletesPerRecord * workload.insertCount());
     context.driver().observe(this);
   }
 

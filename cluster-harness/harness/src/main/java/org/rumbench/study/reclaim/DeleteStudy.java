@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.rumbench.analysis.CellSummary;
+import org.rumbench.analysis.Metric;
 import org.rumbench.analysis.StudyView;
 import org.rumbench.harness.plan.Configuration;
 import org.rumbench.harness.plan.ExperimentPlan;
@@ -24,7 +25,8 @@ import org.rumbench.result.StoredRun;
 import org.rumbench.study.Probe;
 import org.rumbench.study.Study;
 import org.rumbench.study.StudyContext;
-import org.rumbench.workload.OperationMix;
+import org.rumbench.workload.RequestDistribution;
+import org.rumbench.workload.WorkloadSpec;
 
 /// What deleting a share of the data costs, and which step gives the space back. Each stage is a phase of that name.
 public final class DeleteStudy implements Study {
@@ -45,7 +47,7 @@ public final class DeleteStudy implements Study {
       MetricSpec.of(NAME + "." + SpaceTimeline.SCAN, "Scan p50", "ms", Direction.LOWER, MetricKind.LATENCY);
   private static final String NOTE = "Stages: deleted follows a flush and the compactions that the design starts by "
       + "itself; purged, a purge of the tombstones; compacted, a manual full compaction. Bytes are per copy: the sum "
-      + "over all nodes divided by N.";
+      + "over all nodes divided by N. Disk space includes preallocated log segments.";
 
   private static MetricSpec megabytes(String key, String title, Direction direction) {
     return MetricSpec.of(NAME + "." + key, title, "MB", direction, MetricKind.COUNT);
@@ -72,13 +74,15 @@ public final class DeleteStudy implements Study {
     if (settings.doubleOf(SHARE) == 0) {
       return;
     }
-    OperationMix mix = ExperimentPlan.workload(settings).mix();
-    require(settings.doubleOf(SHARE) <= 1, SHARE, "a value from 0 to 1");
+    WorkloadSpec workload = ExperimentPlan.workload(settings);
+    require(settings.doubleOf(SHARE) < 1, SHARE, "a value below 1");
     require(settings.text("target").matches("embedded|simulated"), SHARE, "target=embedded or target=simulated");
     require(settings.text("version.mode").equals("last-write-wins"), SHARE, "version.mode=last-write-wins");
     require(phases.stream().map(PhasePlan::name).filter(STAGES::contains).toList().equals(STAGES), SHARE,
         "the phases " + String.join(", ", STAGES));
-    require(mix.delete() > 0 && mix.isDeleteOldest(), SHARE, "deleteproportion above 0 and deleteorder=oldest");
+    require(workload.mix().delete() > 0, SHARE, "deleteproportion above 0");
+    require(workload.mix().isDeleteOldest() || workload.requests().distribution() == RequestDistribution.UNIFORM, SHARE,
+        "workload.distribution=uniform, or deleteorder=oldest");
     require(settings.doubleOf("workload.overwrites") == 0, SHARE, "workload.overwrites=0");
     require(settings.longOf(PurgeSettings.INTERVAL) == 0, SHARE, PurgeSettings.INTERVAL + "=0");
     SpaceTimeline.check(settings, SHARE);
@@ -118,14 +122,21 @@ public final class DeleteStudy implements Study {
     String finding = view.ranking("Disk space still in use after deleting " + shares + " % of the data and purging",
             "%.0f %%", each -> 100 * ratio(each, DISK, PURGED))
         + view.ranking("After a full compaction", "%.0f %%", each -> 100 * ratio(each, DISK, COMPACTED))
-        + view.ranking("Median scan over the tombstones, against before", "%.1f×", each -> ratio(each, SCAN, DELETED));
+        + view.ranking("Median scan latency over the tombstones, relative to before", "%.1f×", DeleteStudy::slowdown);
     List<StudyView.Block> blocks = new ArrayList<>();
     view.chart(SpaceTimeline.DISK, "Disk space per copy", "MB").ifPresent(blocks::add);
-    blocks.add(StudyView.MetricTable.of("At the end of each stage", summaries, rows()));
-    blocks.add(new StudyView.Note(NOTE));
     view.chart(SpaceTimeline.SCAN, "Median scan latency", "ms").ifPresent(blocks::add);
     view.chart(SpaceTimeline.WRITTEN, "Bytes written per copy, cumulative", "MB").ifPresent(blocks::add);
+    blocks.add(StudyView.MetricTable.of("At the end of each stage", summaries, rows()));
+    blocks.add(new StudyView.Note(NOTE));
     return new StudyView(NAME, "The cost of deletes", finding.strip(), true, blocks);
+  }
+
+  /// NaN unless both latencies were measured without a warning.
+  private static double slowdown(CellSummary summary) {
+    boolean isSound = !summary.shown().target().equals("simulated")
+        && Stream.of(BEFORE, DELETED).allMatch(stage -> summary.warnings(Metric.stored(at(SCAN, stage))).isEmpty());
+    return isSound ? ratio(summary, SCAN, DELETED) : Double.NaN;
   }
 
   private static double ratio(CellSummary summary, MetricSpec metric, String stage) {

@@ -127,12 +127,14 @@ public final class ExpiryStudy implements Study {
     TimelineView view = new TimelineView(NAME, summaries);
     String finding =
         view.ranking("Disk space per live byte in the last third of the run", "%.1f", each -> value(each, SPACE))
-            + view.ranking("Bytes written per client byte and copy", "%.1f", each -> value(each, WRITES));
+            + view.ranking("Bytes written per client byte and copy", "%.1f", each -> value(each, WRITES))
+            + view.ranking("Still as large as everything that clients wrote", "%,.0f MB",
+                each -> value(each, DISK) >= value(each, INGESTED) ? value(each, DISK) : Double.NaN);
     List<StudyView.Block> blocks = new ArrayList<>();
     view.chart(SpaceTimeline.DISK, "Disk space per copy", "MB").ifPresent(blocks::add);
+    view.chart(SpaceTimeline.WRITTEN, "Bytes written per copy, cumulative", "MB").ifPresent(blocks::add);
     blocks.add(StudyView.MetricTable.of("Space and writes", summaries, metrics()));
     blocks.add(new StudyView.Note(NOTE));
-    view.chart(SpaceTimeline.WRITTEN, "Bytes written per copy, cumulative", "MB").ifPresent(blocks::add);
     return new StudyView(NAME, "The space of expired data", finding.strip(), true, blocks);
   }
 }
