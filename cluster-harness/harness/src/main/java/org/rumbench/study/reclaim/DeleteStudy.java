@@ -121,11 +121,13 @@ public final class DeleteStudy implements Study {
         .map(percent -> Long.toString(Math.round(percent))).distinct().collect(Collectors.joining(" or "));
     String finding = view.ranking("Disk space still in use after deleting " + shares + " % of the data and purging",
             "%.0f %%", each -> 100 * ratio(each, DISK, PURGED))
-        + view.ranking("After a full compaction", "%.0f %%", each -> 100 * ratio(each, DISK, COMPACTED))
+        + view.ranking("Written for that, per copy", "%,.1f MB", each -> TimelineView.value(each, at(WRITTEN, PURGED)))
+        + view.ranking("Space after a full compaction", "%.0f %%", each -> 100 * ratio(each, DISK, COMPACTED))
         + view.ranking("Median scan latency over the tombstones, relative to before", "%.1f×", DeleteStudy::slowdown);
+    String modelled = summaries.getFirst().shown().target().equals("simulated") ? " (modelled)" : "";
     List<StudyView.Block> blocks = new ArrayList<>();
     view.chart(SpaceTimeline.DISK, "Disk space per copy", "MB").ifPresent(blocks::add);
-    view.chart(SpaceTimeline.SCAN, "Median scan latency", "ms").ifPresent(blocks::add);
+    view.chart(SpaceTimeline.SCAN, "Median scan latency" + modelled, "ms").ifPresent(blocks::add);
     view.chart(SpaceTimeline.WRITTEN, "Bytes written per copy, cumulative", "MB").ifPresent(blocks::add);
     blocks.add(StudyView.MetricTable.of("At the end of each stage", summaries, rows()));
     blocks.add(new StudyView.Note(NOTE));
