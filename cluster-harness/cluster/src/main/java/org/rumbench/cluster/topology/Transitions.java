@@ -26,7 +26,8 @@ public final class Transitions {
     int joiningId = request.joiningId();
     int leavingId = request.leavingId();
     require(!layout.view().contains(joiningId) && !layout.isGone(joiningId),
-        "node id " + joiningId + " was already used by another directory; join as node " + layout.idBound());
+        "node id " + joiningId + " was already used by another directory; start on an empty one, to join as node "
+            + layout.idBound());
     require(leavingId == Layout.NOBODY || layout.view().contains(leavingId),
         "node " + leavingId + " is not a member; the members are " + layout.activeIds());
     if (!layout.isChanging()) {

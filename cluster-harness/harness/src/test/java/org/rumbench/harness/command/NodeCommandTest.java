@@ -108,6 +108,23 @@ class NodeCommandTest {
     assertThat(nodes.thread("client status -c " + ports.get(2)).expect(1)).containsPattern("\n0 .* down ");
   }
 
+  /// The join cannot finish while node 2 is down.
+  @Test
+  @Tag("deep")
+  void anInterruptedJoinResumesAtANewAddress() {
+    TestNodes.Started last = nodes.cluster(ports.subList(0, 3), "").getLast();
+    client("status --wait 60").expect(0);
+    client("put k v").expect(0);
+    last.stop();
+    TestNodes.Started joining = nodes.thread("node ~/n3 --listen 0 --join " + ports.getFirst());
+    Waiting.until(() -> client("status").expect(1).contains("node 3 is joining"), "the join to begin");
+    joining.stop();
+    nodes.thread("node ~/n2");
+    nodes.thread("node ~/n3 --listen " + ports.get(3)).awaitServing();
+    assertThat(client("status --wait 60").expect(0)).containsPattern("\n3 .*:" + ports.get(3) + " +up ");
+    assertThat(client("get k --level all").expect(0)).isEqualTo("v");
+  }
+
   @Test
   void aFounderCanBeStoppedWhileItWaitsForTheFirst() {
     nodes.thread("node ~/n1 --listen " + ports.get(1) + " --new " + String.join(",", ports))

@@ -123,7 +123,8 @@ final class TestNodes implements AutoCloseable {
   /// Starts a cluster on threads, in `~/n0` and so on, and returns when all nodes serve.
   List<Started> cluster(List<String> ports, String options) {
     List<Started> nodes = IntStream.range(0, ports.size()).mapToObj(id ->
-        thread("node ~/n" + id + " --listen " + ports.get(id) + " --new " + String.join(",", ports) + options)).toList();
+        thread("node ~/n" + id + " --listen " + ports.get(id) + " --new " + String.join(",", ports)
+            + " --set cluster.timeoutMillis=20000" + options)).toList();
     nodes.forEach(Started::awaitServing);
     return nodes;
   }
