@@ -33,7 +33,7 @@ final class DeviceView {
     }
     List<StudyView.Block> blocks = new ArrayList<>();
     blocks.add(new StudyView.Note("These times are modelled: they repeat exactly, but do not forecast a real device. "
-        + "Write-back can move p99 more than the design does. Assumed: " + String.join(", ", common) + "."));
+        + "The ranking depends on the memory budget and the other assumptions. Assumed: " + String.join(", ", common) + "."));
     List<String> findings = new ArrayList<>();
     byPoint.forEach((point, columns) -> {
       columns.sort(Comparator.comparingInt(each -> designs.indexOf(each.design())));

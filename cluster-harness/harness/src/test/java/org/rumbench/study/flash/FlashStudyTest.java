@@ -94,6 +94,7 @@ class FlashStudyTest {
       "flash.capacityMiB | 9223372036854775807 | must be at most 1048576",
       "flash.capacityMiB | 1048576 | over half of jvm.heapMiB",
       "memory.dataRatio | 11 | each node loads 11.0 MiB",
+      "membership | join at=1 | remove it or the membership changes",
       "device | hdd | a device other than hdd",
       "device | none | such as device=nvme"})
   void thePlanRefusesADriveThatCannotWork(String key, String value, String message) {
