@@ -63,15 +63,17 @@ final class KeySpan {
     return Math.max(span, table.bytes() / (2 * totalBytes) + Double.MIN_NORMAL);
   }
 
-  /// Keys at about the positions 1/shards, 2/shards and so on, ascending, without duplicates.
-  List<KeyBytes> cuts(int shards) {
+  /// Keys at about the positions 1/shards, 2/shards and so on, ascending, without duplicates. Only those near or
+  /// between the positions `from` and `to` are searched: a merge of one hot key is so dense that it has the most shards.
+  List<KeyBytes> cuts(int shards, double from, double to) {
     List<KeyBytes> cuts = new ArrayList<>();
     KeyBytes low = TableSummary.smallestOf(tables);
     KeyBytes high = TableSummary.largestOf(tables);
     if (low.compareTo(high) == 0) {
       return cuts;
     }
-    for (int shard = 1; shard < shards; shard++) {
+    int end = Math.min(shards, (int) (to * shards) + 2);
+    for (int shard = Math.max(1, (int) (from * shards)); shard < end; shard++) {
       KeyBytes cut = keyAt((double) shard / shards, low, high);
       if (cut.compareTo(low) > 0 && (cuts.isEmpty() || cuts.getLast().compareTo(cut) < 0)) {
         cuts.add(cut);

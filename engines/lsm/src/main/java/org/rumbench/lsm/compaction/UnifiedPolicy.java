@@ -187,8 +187,10 @@ public record UnifiedPolicy(
         tables.stream().sorted(Comparator.comparingLong(TableSummary::maxSequence).reversed()).toList();
     KeyBytes first = TableSummary.smallestOf(tables);
     KeyBytes last = TableSummary.largestOf(tables);
-    double width = Math.max(span.position(last) - span.position(first), Double.MIN_NORMAL);
-    List<KeyBytes> cuts = span.cuts(shards(TableSummary.bytesOf(tables) / width));
+    double from = span.position(first);
+    double to = span.position(last);
+    double width = Math.max(to - from, Double.MIN_NORMAL);
+    List<KeyBytes> cuts = span.cuts(shards(TableSummary.bytesOf(tables) / width), from, to);
     return new CompactionDecision(
         reason, CompactionDecision.Kind.MERGE, 0, 0, false, level + 1, newestFirst, List.of(), Long.MAX_VALUE,
         cuts.stream().filter(cut -> cut.compareTo(first) > 0 && cut.compareTo(last) <= 0).toList());

@@ -374,4 +374,11 @@ class PolicyTest {
         .because("a policy is a function of the tree's shape and the time it is given")
         .check(classes);
   }
+
+  @Test
+  void aNarrowMergeSearchesOnlyItsOwnShardBoundaries() {
+    KeySpan span = new KeySpan(List.of(table(1, 0, 100, "a", "z")));
+    assertThat(span.cuts(1 << 16, 0.5, 0.5)).hasSizeLessThanOrEqualTo(2);
+    assertThat(span.cuts(16, 0.25, 0.5)).containsSequence(span.cuts(16, 0, 1).subList(3, 8));
+  }
 }
