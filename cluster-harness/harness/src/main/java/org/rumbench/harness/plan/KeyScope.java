@@ -56,7 +56,10 @@ final class KeyScope {
     if (target.equals("engine")) {
       return when(!key.equals("cluster.backgroundThreads"), "target is engine");
     }
+    boolean purges = settings.longOf(PurgeSettings.INTERVAL) > 0 || settings.doubleOf("deletes.share") > 0;
     return switch (key) {
+      case PurgeSettings.GRACE -> when(!purges, PurgeSettings.INTERVAL + " is 0");
+      case PurgeSettings.CLEANUP -> when(!PlannedChanges.mayChange(settings), "the membership does not change");
       case "cluster.eventLoops", "cluster.basePort", "cluster.ownBackgroundThreads" ->
           when(target.equals("simulated"), "target is simulated");
       case "cluster.hintMinutes" -> settings.text("cluster.quorum").equals("sloppy")
@@ -64,7 +67,7 @@ final class KeyScope {
           : when(settings.longOf("cluster.hintMiB") == 0, "cluster.hintMiB is 0");
       case RepairSettings.RATE, RepairSettings.LEAVES, RepairSettings.LISTING -> when(
           !RepairSettings.isPeriodic(settings) && !RepairSettings.hasOutages(settings)
-              && !PlannedChanges.mayChange(settings),
+              && !PlannedChanges.mayChange(settings) && !purges,
           RepairSettings.INTERVAL + " is 0, and nothing else repairs or transfers records");
       default -> null;
     };

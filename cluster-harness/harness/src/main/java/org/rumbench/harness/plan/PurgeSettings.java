@@ -11,7 +11,7 @@ public final class PurgeSettings {
   public static final String INTERVAL = "cluster.purgeIntervalSeconds";
   /// How far the fence stays behind the slowest clock.
   public static final String GRACE = "cluster.purgeGraceSeconds";
-  private static final String CLEANUP = "cluster.cleanup";
+  static final String CLEANUP = "cluster.cleanup";
 
   /// All of them.
   public static final List<Setting> ALL = List.of(

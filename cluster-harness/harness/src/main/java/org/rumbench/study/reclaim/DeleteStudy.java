@@ -47,7 +47,9 @@ public final class DeleteStudy implements Study {
       MetricSpec.of(NAME + "." + SpaceTimeline.SCAN, "Scan p50", "ms", Direction.LOWER, MetricKind.LATENCY);
   private static final String NOTE = "Stages: deleted follows a flush and the compactions that the design starts by "
       + "itself; purged, a purge of the tombstones; compacted, a manual full compaction. Bytes are per copy: the sum "
-      + "over all nodes divided by N. Disk space includes preallocated log segments.";
+      + "over all nodes divided by N. Disk space includes preallocated log segments. A compaction drops a deleted "
+      + "value without a purge, which frees only the tombstone. Whether the deletes trigger that compaction depends on "
+      + "the store's size and on the design's thresholds, so the ranking can differ at another size or share.";
 
   private static MetricSpec megabytes(String key, String title, Direction direction) {
     return MetricSpec.of(NAME + "." + key, title, "MB", direction, MetricKind.COUNT);
@@ -119,9 +121,10 @@ public final class DeleteStudy implements Study {
     TimelineView view = new TimelineView(NAME, summaries);
     String shares = summaries.stream().map(each -> 100 * (1 - ratio(each, LIVE, DELETED))).filter(Double::isFinite)
         .map(percent -> Long.toString(Math.round(percent))).distinct().collect(Collectors.joining(" or "));
-    String finding = view.ranking("Disk space still in use after deleting " + shares + " % of the data and purging",
-            "%.0f %%", each -> 100 * ratio(each, DISK, PURGED))
-        + view.ranking("Written for that, per copy", "%,.1f MB", each -> TimelineView.value(each, at(WRITTEN, PURGED)))
+    String finding = view.ranking("Disk space still in use after deleting " + shares + " % of the data",
+            "%.0f %%", each -> 100 * ratio(each, DISK, DELETED))
+        + view.ranking("After purging the tombstones", "%.0f %%", each -> 100 * ratio(each, DISK, PURGED))
+        + view.ranking("Written so far, per copy", "%,.1f MB", each -> TimelineView.value(each, at(WRITTEN, PURGED)))
         + view.ranking("Space after a full compaction", "%.0f %%", each -> 100 * ratio(each, DISK, COMPACTED))
         + view.ranking("Median scan latency over the tombstones, relative to before", "%.1f×", DeleteStudy::slowdown);
     String modelled = summaries.getFirst().shown().target().equals("simulated") ? " (modelled)" : "";

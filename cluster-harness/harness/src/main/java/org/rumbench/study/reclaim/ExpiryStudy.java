@@ -43,7 +43,9 @@ public final class ExpiryStudy implements Study {
       MetricSpec.of(NAME + "." + CLIENT_WRITTEN, "Written by clients", "MB", Direction.NONE, MetricKind.COUNT);
   private static final String NOTE = "Bytes are per copy: the sum over all nodes divided by N, logs included. In a "
       + "cluster an expired value can be dropped only after the next purge, and each purge runs a repair. A design "
-      + "whose disk space still grows has no steady state in this run, so its ratio depends on the run's length.";
+      + "whose disk space still grows, or has dropped only once, has no steady state in this run, so its ratio depends "
+      + "on the run's length. These results reflect Rumbench's compaction triggers: production engines often add one "
+      + "for expiry. A design that does not opt in to purging frees nothing in a cluster.";
 
   private static MetricSpec metric(String key, String title, String unit) {
     return MetricSpec.of(NAME + "." + key, title, unit, Direction.LOWER, MetricKind.COUNT);
@@ -127,7 +129,8 @@ public final class ExpiryStudy implements Study {
     TimelineView view = new TimelineView(NAME, summaries);
     String finding =
         view.ranking("Disk space per live byte in the last third of the run", "%.1f", each -> value(each, SPACE))
-            + view.ranking("Bytes written per client byte and copy", "%.1f", each -> value(each, WRITES))
+            + view.ranking("Peak disk space", "%,.0f MB", each -> value(each, PEAK))
+        + view.ranking("Bytes written per client byte and copy", "%.1f", each -> value(each, WRITES))
             + view.ranking("Still as large as everything that clients wrote", "%,.0f MB",
                 each -> value(each, DISK) >= value(each, INGESTED) ? value(each, DISK) : Double.NaN);
     List<StudyView.Block> blocks = new ArrayList<>();

@@ -66,7 +66,7 @@ class ReclaimStudiesTest {
     assertThat(seen.get("disk@compacted")).isBetween(0.5, 0.6);
     assertThat(seen).containsEntry("written@before", 0.0).containsKeys("scan@before", "scan@1");
     assertThat(terminal.toString(StandardCharsets.UTF_8))
-        .contains("Disk space still in use").doesNotContain("nearly empty");
+        .containsIgnoringWhitespaces("Disk space still in use", "After purging").doesNotContain("nearly empty");
   }
 
   @Tag("deep")
@@ -80,6 +80,7 @@ class ReclaimStudiesTest {
     NavigableMap<Double, Double> disk = SpaceTimeline.series(seen, SpaceTimeline.DISK);
     assertThat(Collections.max(disk.values())).as("no growth while 5 MB more arrive: %s", disk)
         .isLessThan(Collections.max(disk.headMap(60.0).values()) + 1);
+    assertThat(terminal.toString(StandardCharsets.UTF_8)).containsIgnoringWhitespaces("Peak disk space: time-window");
   }
 
   @Tag("deep")
@@ -112,8 +113,20 @@ class ReclaimStudiesTest {
         .forEach((key, value) -> assertRejected("delete-cost", key, Map.of(key, value)));
   }
 
+  @Test
+  void thePlanNamesOnlyThePurgeSettingsThatHaveNoEffect() {
+    assertThat(plan("delete-cost", Map.of()).notices()).isEmpty();
+    assertThat(plan("time-series", Map.of()).notices()).isEmpty();
+    assertThat(plan("time-series", Map.of("cluster.purgeIntervalSeconds", "0", "cluster.cleanup", "false")).notices())
+        .contains("cluster.purgeGraceSeconds has no effect: cluster.purgeIntervalSeconds is 0",
+            "cluster.cleanup has no effect: the membership does not change");
+  }
+
+  private static ExperimentPlan plan(String experiment, Map<String, String> settings) {
+    return ExperimentPlan.of(ExperimentFile.find(experiment, EXPERIMENTS), settings, Engines.all());
+  }
+
   private static void assertRejected(String experiment, String text, Map<String, String> settings) {
-    assertThatThrownBy(() -> ExperimentPlan.of(ExperimentFile.find(experiment, EXPERIMENTS), settings, Engines.all()))
-        .isInstanceOf(UserException.class).hasMessageContaining(text);
+    assertThatThrownBy(() -> plan(experiment, settings)).isInstanceOf(UserException.class).hasMessageContaining(text);
   }
 }
