@@ -93,6 +93,9 @@ final class StudySection {
   private static String curves(View view, StudyView.Curves curves) {
     Table data = new Table(curves.title(), List.of("design", curves.xTitle(), curves.yUnit()));
     boolean hasMarkers = curves.lines().stream().allMatch(line -> line.points().size() <= MOST_MARKERS);
+    // Lines of the same design would look alike in its colour.
+    boolean isOneLinePerDesign =
+        curves.lines().stream().map(StudyView.Line::design).distinct().count() == curves.lines().size();
     List<LineChart.Series> series = new ArrayList<>();
     for (StudyView.Line line : curves.lines()) {
       List<LineChart.Point> points = new ArrayList<>();
@@ -103,7 +106,10 @@ final class StudySection {
         }
       });
       if (!points.isEmpty()) {
-        series.add(new LineChart.Series(line.name(), view.style(line.design()), hasMarkers, points));
+        String style = view.style(line.design());
+        series.add(new LineChart.Series(line.name(),
+            isOneLinePerDesign ? style : style.replaceFirst("^s\\d+", "s" + series.size() % COLOURS),
+            hasMarkers, points));
       }
     }
     List<Scale.Tick> ticks =

@@ -31,6 +31,8 @@ final class DetectorTrial {
   private static final long RETRANSMISSION_NANOS = 200_000_000;
   private static final long POLL_NANOS = 5_000_000;
   private static final int PACKET_BYTES = 1_448;
+  /// IPv4, and TCP with timestamps: more than an all-to-all heartbeat itself.
+  private static final int HEADER_BYTES = 52;
 
   /// The counts are of the healthy period. A false suspicion is one observer suspecting one healthy member.
   ///
@@ -139,7 +141,8 @@ final class DetectorTrial {
       UnsafeBuffer frame = new UnsafeBuffer(new byte[status.boundBytes()]);
       int lengthBytes = writer.write(status, frame, 0);
       messages++;
-      bytes += lengthBytes;
+      int framedBytes = Integer.BYTES + lengthBytes;
+      bytes += framedBytes + (long) HEADER_BYTES * Math.ceilDiv(framedBytes, PACKET_BYTES);
       lastArrivalNanos[peer] = Math.max(lastArrivalNanos[peer], runtime.nanos() + delayNanos(lengthBytes));
       runtime.schedule(
           lastArrivalNanos[peer] - runtime.nanos(), "frame", () -> observers.get(peer).receive(id, frame, lengthBytes));

@@ -43,9 +43,10 @@ public final class GossipStudy implements Study {
   private static final int TRIALS = 6;
   private static final int SECONDS = TRIALS * DetectorTrial.HEALTHY_SECONDS;
   private static final String NOTE = "Modelled: the nodes' failure detectors on an idle cluster, " + TRIALS
-      + " trials per size. Traffic is that of the whole cluster, without TCP/IP headers. Detection time is the mean "
-      + "time until every other member reports a hung one as down. A false suspicion is one member suspecting one "
-      + "healthy peer, counted over " + SECONDS + " s. A lost packet is retransmitted after 200 ms, doubling. Gossip "
+      + " trials per size. Traffic is that of the whole cluster, with TCP/IP headers but without ACKs. Detection "
+      + "time is the mean time until every other member reports a hung one as down. A false suspicion is one member "
+      + "suspecting one healthy peer, counted over " + SECONDS + " s; a shorter timeout would trade detection time "
+      + "for more of them. A lost packet is retransmitted after 200 ms, doubling. Gossip "
       + "tests an idle link only when a heartbeat counter stops; under load it also probes links that do not reply, "
       + "so it detects sooner, sends more and can suspect more.";
 
@@ -150,16 +151,21 @@ public final class GossipStudy implements Study {
     blocks.add(StudyView.MetricTable.of("By cluster size", summaries, rows()));
     blocks.add(new StudyView.Note(NOTE));
     String finding = summaries.stream().filter(summary -> !series(summary, MESSAGES).isEmpty())
-        .map(GossipStudy::finding).collect(Collectors.joining(" "));
+        .map(summary -> finding(name(summary, summaries), summary)).collect(Collectors.joining(" "));
     return new StudyView(NAME, "Failure detection (modelled)", finding, true, blocks);
   }
 
-  private static String finding(CellSummary summary) {
+  private static String name(CellSummary summary, List<CellSummary> all) {
+    boolean isOneDesign = all.stream().allMatch(each -> each.design().equals(summary.design()));
+    return isOneDesign && !summary.sweep().isEmpty() ? summary.pointName() : summary.name();
+  }
+
+  private static String finding(String name, CellSummary summary) {
     Function<MetricSpec, String> largest = metric -> Units.number(series(summary, metric).lastEntry().getValue().median());
     return String.format(Locale.ROOT,
-        "%s: %.0f members send %s messages a second (%s KiB/s), detect a hung member in %s s, and raise %s false "
+        "%s: %.0f idle members send %s messages a second (%s KiB/s), detect a hung member in %s s, and raise %s false "
             + "suspicions in %d s.",
-        summary.name(), series(summary, MESSAGES).lastKey(), largest.apply(MESSAGES), largest.apply(TRAFFIC),
+        name, series(summary, MESSAGES).lastKey(), largest.apply(MESSAGES), largest.apply(TRAFFIC),
         largest.apply(DETECTION), largest.apply(FALSE_SUSPICIONS), SECONDS);
   }
 
@@ -176,6 +182,7 @@ public final class GossipStudy implements Study {
     }
     return new StudyView.Curves(
         metric.title(), "members", ticks, metric.unit(), metric.equals(MESSAGES) || metric.equals(TRAFFIC),
-        summaries.stream().map(each -> new StudyView.Line(each.name(), each.design(), series(each, metric))).toList());
+        summaries.stream().map(each -> new StudyView.Line(name(each, summaries), each.design(), series(each, metric)))
+            .toList());
   }
 }
