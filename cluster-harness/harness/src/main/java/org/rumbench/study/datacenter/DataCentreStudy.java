@@ -103,7 +103,6 @@ public final class DataCentreStudy implements Study {
         + ".arrival=poisson and " + phase + ".rate");
     require(!PlannedFaults.isDeclared(settings) && !PlannedChanges.mayChange(settings),
         AT + " cannot be combined with faults or membership changes; remove one");
-    require(!PlannedChanges.mayChange(settings), AT + " cannot be combined with membership changes; remove one");
   }
 
   private static void require(boolean holds, String otherwise) {
@@ -140,8 +139,12 @@ public final class DataCentreStudy implements Study {
     if (summary.measured().isEmpty()) {
       return "not measured.";
     }
+    boolean hasOverwrites = summary.estimate(OVERWRITTEN).filter(value -> value.median() > 0).isPresent();
     return "median write " + text(summary, latency("write", 50, "before")) + " ms, then "
-        + text(summary, AVAILABILITY) + " % available and " + text(summary, LOST) + " acknowledged writes lost"
+        + text(summary, AVAILABILITY) + " % available"
+        + (summary.estimate(FAILOVER).isPresent() ? " (first reply after " + text(summary, FAILOVER) + " s)" : "")
+        + " and " + text(summary, LOST) + " acknowledged writes lost"
+        + (hasOverwrites ? "; overwrites may hide more" : "")
         + (summary.marks().contains(MarkKind.DISTURBED) ? " (disturbed)." : ".");
   }
 
