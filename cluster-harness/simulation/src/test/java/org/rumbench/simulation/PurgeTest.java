@@ -57,7 +57,7 @@ class PurgeTest {
     assertThat(rig.deliver(2, "key1", version, _ -> {})).isEqualTo(ReplicaStatus.TOO_OLD);
 
     rig.assertExact();
-    assertThat(rig.store.node(2).metrics().purge()).isEqualTo(new PurgeMetrics(1, 1, 1, 0));
+    assertThat(rig.store.node(2).metrics().purge()).isEqualTo(new PurgeMetrics(1, 1, 1, 0, 0, false));
     rig.deliver(2, "key1", version, write -> {
       write.origin = WriteOrigin.HINT;
       write.isBackfill = true;

@@ -107,7 +107,7 @@ public final class Node implements FrameHandler {
     Storage directory = storage.sub("node");
     this.membership = new Membership(this, config, view, environment, network, directory, links);
     this.startup = new Startup(this, config, environment, directory, membership);
-    this.cleanup = new Cleanup(id, config.purge(), membership.store, replica);
+    this.cleanup = new Cleanup(id, config.purge(), membership.store, replica, storage);
     this.gate = new ReplicaGate(
         replica, new StandIn(coordinator.hints(), versions, spec.isSynced(), config.versionMode()), this::shareView,
         () -> environment.scheduler().execute(membership::advance), cleanup::admit);
@@ -314,8 +314,8 @@ public final class Node implements FrameHandler {
         new NodeMetrics.Traffic(
             counts.framesSent, counts.bytesSent, counts.framesReceived, counts.bytesReceived, counts.refusedFrames),
         antiEntropy.repairMetrics(), antiEntropy.transferMetrics(),
-        new PurgeMetrics(
-            topology.layout().fence().purges(), replica.tooOldWrites(), replica.droppedWrites(), cleanup.finished()));
+        new PurgeMetrics(topology.layout().fence().purges(), replica.tooOldWrites(), replica.droppedWrites(),
+            cleanup.finished(), cleanup.writtenBytes(), cleanup.isRunning()));
   }
 
   @Override

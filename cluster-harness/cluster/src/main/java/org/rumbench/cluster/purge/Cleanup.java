@@ -12,6 +12,9 @@ import org.rumbench.cluster.replica.Replica;
 import org.rumbench.cluster.ring.Ring;
 import org.rumbench.cluster.topology.Layout;
 import org.rumbench.runtime.Completion;
+import org.rumbench.storage.IoPurpose;
+import org.rumbench.storage.LedgerSnapshot;
+import org.rumbench.storage.Storage;
 import org.rumbench.storage.StorageException;
 
 /// Discards the partitions that a node has given away, or received in a move that was aborted.
@@ -23,25 +26,28 @@ public final class Cleanup {
   private static final int DELAY_TICKS = 8;
   private static final int RETRY_TICKS = 240;
 
-  private record Discard(Layout layout, Completion done) {}
+  private record Discard(Layout layout, long rewrittenBytes, Completion done) {}
 
   private final int nodeId;
   private final PurgeConfig config;
   private final ViewStore store;
   private final Replica replica;
+  private final Storage storage;
   private final List<Runnable> waiting = new ArrayList<>();
   private @Nullable Discard running;
   private boolean isStopped;
   private String failure = "";
   private int pauseTicks = DELAY_TICKS;
   private long finished;
+  private long writtenBytes;
 
   /// The cleanup of a node.
-  public Cleanup(int nodeId, PurgeConfig config, ViewStore store, Replica replica) {
+  public Cleanup(int nodeId, PurgeConfig config, ViewStore store, Replica replica, Storage storage) {
     this.nodeId = nodeId;
     this.config = config;
     this.store = store;
     this.replica = replica;
+    this.storage = storage;
   }
 
   /// Notes in the view file whether the next layout leaves partitions behind. A node can miss all epochs of an aborted
@@ -87,6 +93,7 @@ public final class Cleanup {
     Layout layout = store.file().layout();
     if (running != null) {
       if (running.done.isDone()) {
+        writtenBytes += rewrittenBytes() - running.rewrittenBytes;
         end(running.layout, running.done.failure());
       }
     } else if (isDue() && pauseTicks == 0 && isViewDurable()
@@ -127,10 +134,16 @@ public final class Cleanup {
   private void begin(Layout layout) {
     Ring ring = layout.ring();
     try {
-      running = new Discard(layout, replica.discard(token -> !owns(ring, ring.partitionOf(token))).completion());
+      running = new Discard(
+          layout, rewrittenBytes(), replica.discard(token -> !owns(ring, ring.partitionOf(token))).completion());
     } catch (StorageException | IllegalStateException e) {
       end(layout, e);
     }
+  }
+
+  private long rewrittenBytes() {
+    return storage.ledger().snapshot().rows().stream().filter(row -> row.purpose().kind() == IoPurpose.Kind.REORGANISE)
+        .mapToLong(LedgerSnapshot.Row::issuedBytes).sum();
   }
 
   private void end(Layout cleaned, @Nullable RuntimeException cause) {
@@ -158,6 +171,11 @@ public final class Cleanup {
   /// Cleanups that finished in this life of the node.
   public long finished() {
     return finished;
+  }
+
+  /// See [PurgeMetrics#cleanupBytes].
+  public long writtenBytes() {
+    return writtenBytes;
   }
 
   String failure() {

@@ -6,7 +6,10 @@ package org.rumbench.cluster.purge;
 /// @param tooOldWrites  client writes that the replica refused at the fence
 /// @param droppedWrites hints and repairs that it dropped at the fence
 /// @param cleanups      finished discards of moved partitions
-public record PurgeMetrics(long purges, long tooOldWrites, long droppedWrites, long cleanups) {
+/// @param cleanupBytes  bytes that flushes, compactions and garbage collection wrote while those ran
+/// @param isCleaningUp  whether one is running
+public record PurgeMetrics(
+    long purges, long tooOldWrites, long droppedWrites, long cleanups, long cleanupBytes, boolean isCleaningUp) {
   /// All zero.
-  public static final PurgeMetrics NONE = new PurgeMetrics(0, 0, 0, 0);
+  public static final PurgeMetrics NONE = new PurgeMetrics(0, 0, 0, 0, 0, false);
 }

@@ -4,10 +4,13 @@ import java.util.ArrayDeque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableSet;
 import java.util.Objects;
 import java.util.Queue;
 import java.util.SortedMap;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
@@ -24,6 +27,8 @@ import org.rumbench.study.StudyContext;
 /// because starting a node must not delay the load generator.
 final class ChangeQueue {
   private static final long POLL_NANOS = 100_000_000;
+  /// Longer than a former owner waits before its cleanup.
+  private static final long CLEANUP_WATCH_NANOS = 4_000_000_000L;
   private static final long STALL_SECONDS = 120;
 
   /// An event that has finished.
@@ -40,8 +45,11 @@ final class ChangeQueue {
   private final AtomicInteger unfinished = new AtomicInteger();
   private final List<Finished> finished = new CopyOnWriteArrayList<>();
   private final SortedMap<Long, Long> streamedByNanos = new ConcurrentSkipListMap<>();
+  private final Map<Life, Long> cleanupBytes = new ConcurrentHashMap<>();
+  private final NavigableSet<Long> cleanupNanos = new ConcurrentSkipListSet<>();
   private volatile @Nullable RuntimeException failure;
   private volatile long progressNanos;
+  private volatile boolean isSettled;
   // Used by the tasks only.
   private final Queue<PlannedChange> waiting = new ArrayDeque<>();
   private final Map<Life, Long> receivedBytes = new HashMap<>();
@@ -84,7 +92,9 @@ final class ChangeQueue {
       int running = cluster.view().size() - (change.kind() == PlannedChange.Kind.LOSE_DISK ? 1 : 0);
       finished.add(new Finished(waiting.remove(), started.nodeId(), beginNanos, nanos(), running));
       unfinished.decrementAndGet();
-      if (!waiting.isEmpty()) {
+      if (waiting.isEmpty()) {
+        watchCleanups(nanos());
+      } else {
         start();
       }
     }));
@@ -97,9 +107,42 @@ final class ChangeQueue {
     }
   }
 
+  private void watchCleanups(long sinceNanos) {
+    schedule(POLL_NANOS, () -> {
+      if (!isSettled && waiting.isEmpty()
+          && (countCleanups(cluster.metrics()) || nanos() - sinceNanos < CLEANUP_WATCH_NANOS)) {
+        watchCleanups(sinceNanos);
+      }
+    });
+  }
+
+  /// Returns whether a cleanup is running.
+  private boolean countCleanups(List<NodeMetrics> nodes) {
+    nodes.forEach(node ->
+        cleanupBytes.merge(new Life(node.nodeId(), node.incarnation()), node.purge().cleanupBytes(), Math::max));
+    boolean isRunning = nodes.stream().anyMatch(node -> node.purge().isCleaningUp());
+    if (isRunning) {
+      cleanupNanos.add(nanos());
+    }
+    return isRunning;
+  }
+
+  boolean wasCleaningUp(long fromNanos, long toNanos) {
+    return !cleanupNanos.subSet(fromNanos, toNanos).isEmpty();
+  }
+
+  /// Stops watching the settled cluster, and returns the bytes that its cleanups wrote.
+  long finishCleanups() {
+    isSettled = true;
+    countCleanups(cluster.metrics());
+    return cleanupBytes.values().stream().mapToLong(Long::longValue).sum();
+  }
+
   private void countBytes() {
     long read = 0;
-    for (NodeMetrics node : cluster.metrics()) {
+    List<NodeMetrics> nodes = cluster.metrics();
+    countCleanups(nodes);
+    for (NodeMetrics node : nodes) {
       long total = node.transfer().bytesReceived();
       long added = total - Objects.requireNonNullElse(
           receivedBytes.put(new Life(node.nodeId(), node.incarnation()), total), 0L);

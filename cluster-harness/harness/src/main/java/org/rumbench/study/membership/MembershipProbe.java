@@ -99,6 +99,9 @@ public final class MembershipProbe implements Probe {
   }
 
   private Stream<EventKind> eventsIn(DrivenSecond second) {
+    if (queue.wasCleaningUp(second.startNanos(), second.startNanos() + second.lengthNanos())) {
+      return Stream.of(EventKind.MEMBERSHIP);
+    }
     // An event on the border of a second belongs to the later one, whatever the timers' jitter.
     double end = seconds(second.startNanos() + second.lengthNanos()) - 0.001;
     return events.stream()
@@ -140,6 +143,7 @@ public final class MembershipProbe implements Probe {
 
   @Override
   public void afterSettle(List<NodeSample> nodes) {
+    observations.put(MembershipStudy.CLEANUP.key(), queue.finishCleanups() / MembershipStudy.MIB);
     Replicas replicas = context.target().replicas();
     ReplicaComparison.Result found = replicas.compare();
     leftoverBytes = replicas.leftoverBytes();

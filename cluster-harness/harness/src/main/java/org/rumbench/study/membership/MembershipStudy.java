@@ -44,7 +44,8 @@ public final class MembershipStudy implements Study {
   static final MetricSpec READ = bytes("read", "Read from files for transfers");
   static final MetricSpec NEW_NODE_WRITE =
       metric("new-node-write", "Write amplification of new nodes", "", Direction.LOWER, MetricKind.COUNT);
-  static final MetricSpec LEFTOVER = bytes("leftover", "Left on former owners");
+  static final MetricSpec CLEANUP = bytes("cleanup", "Rewritten during cleanups");
+  static final MetricSpec LEFTOVER = bytes("leftover", "Left on former owners at the end");
   static final MetricSpec READ_STABLE = p99("read-p99-stable", "Read p99 outside changes");
   static final MetricSpec READ_MOVING = p99("read-p99-moving", "Read p99 during changes");
   static final MetricSpec WRITE_STABLE = p99("write-p99-stable", "Update p99 outside changes");
@@ -56,8 +57,8 @@ public final class MembershipStudy implements Study {
   static final MetricSpec DIVERGED_KEYS =
       metric("diverged-keys", "Keys with diverged replicas", "", Direction.ZERO, MetricKind.COUNT).ofWorstRepeat();
   static final MetricSpec COMPARED_KEYS = metric("compared-keys", "Keys compared", "", Direction.NONE, MetricKind.COUNT);
-  static final List<MetricSpec> METRICS = List.of(CHANGES, TIME, STREAMED, MOVED, READ, NEW_NODE_WRITE, LEFTOVER,
-      READ_STABLE, READ_MOVING, WRITE_STABLE, WRITE_MOVING, FAILED, LATE, DIVERGED_KEYS, COMPARED_KEYS);
+  static final List<MetricSpec> METRICS = List.of(CHANGES, TIME, STREAMED, MOVED, READ, NEW_NODE_WRITE, CLEANUP,
+      LEFTOVER, READ_STABLE, READ_MOVING, WRITE_STABLE, WRITE_MOVING, FAILED, LATE, DIVERGED_KEYS, COMPARED_KEYS);
 
   private static MetricSpec metric(String key, String title, String unit, Direction direction, MetricKind kind) {
     return MetricSpec.of(NAME + "." + key, title, unit, direction, kind);

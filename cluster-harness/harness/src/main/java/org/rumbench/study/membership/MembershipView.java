@@ -24,8 +24,9 @@ import org.rumbench.result.TimelineRow;
 /// Sentences and charts about the membership changes of a run; the scaling study uses them too.
 public record MembershipView(StoredRun run, List<CellSummary> summaries) {
   private static final String NOTE = "A change lasts from its request to the final view; each node reads at most "
-      + "cluster.repairBytesPerSecond for it. Write amplification of new "
-      + "nodes includes their client writes. Left on former owners: keys and values of partitions that moved away "
+      + "cluster.repairBytesPerSecond for it. Former owners then clean up in a full compaction, unless "
+      + "cluster.cleanup is false; latency during changes includes it. Write amplification of new nodes includes "
+      + "their client writes and cleanups. Left on former owners: keys and values of partitions that moved away "
       + "from nodes that are still members; cluster space counts them as overhead, engine space does not. Latencies "
       + "are of open loops, by whole seconds; under a ramp, those seconds also differ in load.";
 
@@ -45,12 +46,15 @@ public record MembershipView(StoredRun run, List<CellSummary> summaries) {
         + (worst(MembershipStudy.CHANGES) > 1 ? " per change. In total it" : ",")
         + " streamed " + range(MembershipStudy.STREAMED)
         + " and read " + range(MembershipStudy.READ, true) + " from files"
+        + (worst(MembershipStudy.CLEANUP) > 0
+            ? "; former owners rewrote " + range(MembershipStudy.CLEANUP) + " to clean up" : "")
         + (worst(MembershipStudy.LEFTOVER) > 0 ? "; " + range(MembershipStudy.LEFTOVER) + " stay on former owners" : "")
         + ". ";
     long failed = (long) worst(MembershipStudy.FAILED);
     long diverged = (long) worst(MembershipStudy.DIVERGED_KEYS);
     return cost + (failed == 0 ? "No operation failed" : "Failed operations: up to " + failed)
         + (diverged == 0 ? "; all replicas converged." : "; replicas diverged in up to " + diverged + " keys.")
+        + (summaries.stream().anyMatch(each -> each.shown().isSimulated()) ? " The times are modelled." : "")
         + (worst(MembershipStudy.LATE) > 0 ? " A change outlasted the load; lengthen the phase." : "")
         + (summaries.stream().anyMatch(each -> each.isOverloaded() || each.marks().contains(MarkKind.DISTURBED))
             ? " The machine was busy or the cluster overloaded, which inflates the times." : "")

@@ -77,6 +77,7 @@ class MembershipRunTest {
         "run.rate=100", "membership=lose-disk node=1 at=0.5; replace node=1 at=1; join at=1");
     double copyMiB = space(cell, Layer.CLUSTER).liveBytes() / MIB;
     double leftover = metric(cell, "membership.leftover");
+    assertThat(metric(cell, "membership.cleanup")).isZero();
     assertThat(leftover / copyMiB).isBetween(0.68, 0.82);
     assertThat(metric(cell, "membership.moved")).isCloseTo(copyMiB + leftover, within(1e-9));
     assertThat(metric(cell, "membership.streamed") / (copyMiB + leftover)).isBetween(1.0, 1.3);
@@ -127,8 +128,10 @@ class MembershipRunTest {
     Cell cell = run("scaling", "target=simulated", "run.rate=30", "scaling.nodeRate=75", "workload.overwrites=1");
     assertThat(ChangeLog.of(cell).changes()).map(ChangeLog.Change::running).containsExactly(4, 5, 4, 3);
     assertThat(metric(cell, "membership.leftover")).isZero();
+    // The joins leave 3 x 3/4 and 4 x 3/5 copies on the former owners, which rewrite what they keep.
+    assertThat(metric(cell, "membership.cleanup") * MIB / space(cell, Layer.CLUSTER).liveBytes()).isBetween(4.4, 5.4);
     assertThat(metric(cell, "membership.failed-operations")).isZero();
     assertThat(metric(cell, "scaling.node-seconds")).isBetween(105.0, 125.0);
-    assertThat(directory.resolve("run/report.html")).content(StandardCharsets.UTF_8).contains("peaked at 5");
+    assertThat(directory.resolve("run/report.html")).content(StandardCharsets.UTF_8).contains("peaked at 5", "rewrote");
   }
 }
