@@ -101,7 +101,7 @@ final class Reads {
     request.aim(targets, needed, partition, hash);
     request.fill(message.key, holders);
     request.isVersionOnly = message.isVersionOnly;
-    request.isDurable = (message.isStrong || message.isInSession) && !message.isVersionOnly;
+    request.isDurable = (holders > 0 || message.isInSession) && !message.isVersionOnly;
     request.leastVersion = unlessPurged(message.leastVersion);
     int first = firstTargets(request, live);
     table.begin(request, first == live ? 0 : usual.nanos(), budget * 1_000_000L);

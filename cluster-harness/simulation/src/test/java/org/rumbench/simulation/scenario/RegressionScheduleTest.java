@@ -11,7 +11,7 @@ import org.rumbench.cluster.SlowReplicas;
 import org.rumbench.cluster.version.VersionMode;
 import org.rumbench.engine.Durability;
 
-/// Scenarios that once failed, written out so that they outlive changes to the draw.
+/// Scenarios that once failed. Those that are written out outlive changes to the draw.
 class RegressionScheduleTest {
   private static final Scenario SEED_820118 = new Scenario(
       820118, "size-tiered", 7, 3, 2, 2, ReadRepair.BLOCKING, false, CoordinatorChoice.ROUND_ROBIN, 2,
@@ -49,5 +49,20 @@ class RegressionScheduleTest {
   void oneHostWithAWrongClockAffectsOnlyTheKeysItWrote() {
     Coverage coverage = run("1000 1500 wall-clock node-0 600000", "1000 1500 wall-clock client-0 600000");
     assertThat(coverage.count(Coverage.Event.FUTURE_KEYS)).isBetween(1L, 32L);
+  }
+
+  private static void replay(ScenarioKind family, long seed) {
+    SeedJudge judge = new SeedJudge() {
+      @Override
+      ScenarioKind kind() {
+        return family;
+      }
+    };
+    assertThat(judge.apply(seed)).as("seed %d", seed).isEmpty();
+  }
+
+  @Test
+  void blockingReadRepairDoesNotCountACopyWhoseFsyncFailed() {
+    replay(ScenarioKind.ANY, 39_004_991);
   }
 }
