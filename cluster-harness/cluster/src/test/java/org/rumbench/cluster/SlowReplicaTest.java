@@ -189,4 +189,17 @@ class SlowReplicaTest {
       assertThat(new Load(cluster, i -> "after" + i, isReading).run(16, SECOND).outcomes).containsOnlyKeys(Outcome.OK);
     }
   }
+
+  @Test
+  void stalledReplicaIsNotAwaitedAgainAfterItsWritesExpire() {
+    TestCluster cluster = cluster(SlowReplicas.WAIT, 4_096, 200_000);
+    cluster.engine(1).isStalled = true;
+    new Load(cluster, i -> "key" + i, false).run(128, SECOND);
+    cluster.runtime.runFor(3 * SECOND);
+    new Load(cluster, i -> "absent" + i, true).run(1, SECOND); // Any request expires the parked writes.
+    long waits = cluster.nodes.getFirst().metrics().coordinator().slowReplicaWaits();
+    assertThat(waits).isPositive();
+    new Load(cluster, i -> "key" + i, false).run(128, SECOND / 4);
+    assertThat(cluster.nodes.getFirst().metrics().coordinator().slowReplicaWaits()).isEqualTo(waits);
+  }
 }

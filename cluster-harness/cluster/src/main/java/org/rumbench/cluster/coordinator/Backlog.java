@@ -19,6 +19,8 @@ final class Backlog {
   private final Topology topology;
   private final int sharedWindow;
   private final int[] windows;
+  /// Replicas that got stuck and have completed no write since, even if all their writes have expired.
+  private final boolean[] isStalled = new boolean[Topology.ID_BOUND];
   long lostWrites;
 
   /// A replica is behind at any speed once this coordinator has used up its share of `sharedWindow` unanswered writes.
@@ -49,11 +51,13 @@ final class Backlog {
   /// A replica has answered a write; only a completed write shows that the replica makes progress.
   void answered(int nodeId, boolean isDone) {
     writes.answered(nodeId, isDone);
+    isStalled[nodeId] &= !isDone;
   }
 
   /// The connection to a node is gone, and its answers will not come.
   void lost(int nodeId) {
     lostWrites += writes.lost(nodeId);
+    isStalled[nodeId] = false;
   }
 
   /// Checks how many writes each replica has completed since the last call; called with each heartbeat.
@@ -64,12 +68,13 @@ final class Backlog {
         windows[nodeId] = Math.min(widestWindow(), Math.max(LEAST_WINDOW, 2 * done));
       }
     }
-    writes.tick(_ -> {});
+    writes.tick(nodeId -> isStalled[nodeId] = true);
   }
 
   /// Whether a replica has fallen behind but still makes progress, so that it is worth waiting for.
   boolean isWorthWaitingFor(int nodeId) {
-    return writes.count(nodeId) > windows[nodeId] && !writes.isStuck(nodeId) && peers.isLive(nodeId);
+    return writes.count(nodeId) > windows[nodeId] && !writes.isStuck(nodeId) && !isStalled[nodeId]
+        && peers.isLive(nodeId);
   }
 
   /// Whether a replica has lately completed none of its writes.
