@@ -21,8 +21,9 @@ final class CalmTimes {
 
   private CalmTimes() {}
 
-  /// The calm times of a load that begins at `startNanos` and ends at `endNanos`.
-  static List<Span> of(Scenario scenario, FaultSchedule schedule, long startNanos, long endNanos, long graceNanos) {
+  /// The calm times of a load that begins at `startNanos` and ends at `endNanos`, if `absent` more nodes are impaired.
+  static List<Span> of(
+      Scenario scenario, FaultSchedule schedule, long startNanos, long endNanos, long graceNanos, int absent) {
     TreeSet<Long> changes = new TreeSet<>(Set.of(0L, (endNanos - startNanos) / NANOS_PER_MILLI));
     for (Fault fault : schedule.faults()) {
       changes.add(fault.beginMillis());
@@ -37,7 +38,8 @@ final class CalmTimes {
     for (long change : changes) {
       Long next = changes.higher(change);
       long fromNanos = startNanos + change * NANOS_PER_MILLI + (change < firstFaultMillis ? 0 : graceNanos);
-      if (next != null && startNanos + next * NANOS_PER_MILLI > fromNanos && impaired(schedule, change) <= spare) {
+      if (next != null && startNanos + next * NANOS_PER_MILLI > fromNanos
+          && impaired(schedule, change) <= spare - absent) {
         calm.add(new Span(fromNanos, startNanos + next * NANOS_PER_MILLI));
       }
     }

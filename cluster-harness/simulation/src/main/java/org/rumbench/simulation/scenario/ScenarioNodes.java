@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.rumbench.analysis.history.Copy;
@@ -43,7 +44,7 @@ final class ScenarioNodes {
   private final List<Site> sites = new ArrayList<>();
   private final SortedMap<Integer, String> layouts = new TreeMap<>();
   private final List<Violation> violations = new ArrayList<>();
-  private Runnable onEpoch = () -> {};
+  private Consumer<Layout> onEpoch = _ -> {};
 
   ScenarioNodes(Scenario scenario, EngineFactory design, Coverage coverage) {
     this.scenario = scenario;
@@ -78,7 +79,7 @@ final class ScenarioNodes {
   }
 
   /// Runs `listener` whenever the first node reaches a new epoch.
-  void onEpoch(Runnable listener) {
+  void onEpoch(Consumer<Layout> listener) {
     onEpoch = listener;
   }
 
@@ -95,7 +96,7 @@ final class ScenarioNodes {
     String own = layout.describe() + ", table " + Arrays.deepHashCode(layout.next().table());
     String first = layouts.putIfAbsent(layout.epoch(), own);
     if (first == null) {
-      onEpoch.run();
+      onEpoch.accept(layout);
     } else if (!first.equals(own)) {
       violations.add(new Violation("view", "node " + id + " has " + own + "; another has " + first, List.of()));
     }

@@ -164,7 +164,11 @@ public final class ScenarioRun {
   private void underFaults() {
     long startNanos = cluster.runtime().nanos();
     long faultsNanos = faults.endMillis() * 1_000_000;
-    nodes.onEpoch(() -> clients.running().stream().limit(1).forEach(ScenarioClient::probe));
+    JoinWatch joins = new JoinWatch(nodes);
+    nodes.onEpoch(layout -> {
+      joins.onEpoch(layout);
+      clients.running().stream().limit(1).forEach(ScenarioClient::probe);
+    });
     new FaultPlayer(target).begin(faults);
     if (scenario.options().purge() != null) {
       purger.requestFor(faultsNanos + CALM_NANOS);
@@ -173,7 +177,7 @@ public final class ScenarioRun {
     clients.running().forEach(ScenarioClient::begin);
     cluster.runtime().schedule(
         faultsNanos + RECOVERY_NANOS, "slow down", () -> clients.running().forEach(ScenarioClient::slowDown));
-    violations.addAll(suspicions.runFor(faultsNanos + CALM_NANOS));
+    violations.addAll(suspicions.runFor(faultsNanos + CALM_NANOS, joins::afterEvent));
     clients.running().forEach(ScenarioClient::stop);
     coverage.add(Coverage.Event.PURGES, cluster.layout().fence().purges());
     awaitIdle();
@@ -182,7 +186,8 @@ public final class ScenarioRun {
     // Until then repairs leave the last writes alone, which might still be under way.
     long aheadMillis = Math.min(faults.aheadMillis(), HybridTime.MAX_AHEAD_MILLIS);
     cluster.runtime().runFor((scenario.timeoutMillis() + aheadMillis) * 1_000_000L + MOST_CLOCKS_APART_NANOS);
-    verdicts.onLoadEnded(operator.impairments(faults, startNanos), startNanos, cluster.runtime().nanos());
+    verdicts.onLoadEnded(
+        operator.impairments(faults, startNanos), joins.handshakes(), startNanos, cluster.runtime().nanos());
   }
 
   /// Polls, because a condition costs more than most events do.

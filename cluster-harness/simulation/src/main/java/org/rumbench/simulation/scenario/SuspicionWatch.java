@@ -41,10 +41,11 @@ final class SuspicionWatch {
   }
 
   /// Runs the cluster for so long, then looks no more and returns what was wrong.
-  List<Violation> runFor(long nanos) {
+  List<Violation> runFor(long nanos, Runnable afterEvent) {
     long endNanos = cluster.runtime().nanos() + nanos;
     Fault[] pauses = faults.of(Fault.Kind.PAUSE).toArray(Fault[]::new);
     cluster.runtime().runUntil(() -> {
+      afterEvent.run();
       for (Fault pause : pauses) {
         lookAtAwakened(pause);
       }
@@ -85,22 +86,22 @@ final class SuspicionWatch {
     long millis = (cluster.runtime().nanos() - startNanos) / NANOS_PER_MILLI;
     int reasons = 0;
     for (int id = 0; id < cluster.idBound(); id++) {
-      reasons += id != nodeId && isHidden(nodeId, id, millis) ? 1 : 0;
+      reasons += id != nodeId && isHidden(nodeId, id, observer, millis) ? 1 : 0;
     }
-    if (!isHidden(nodeId, observer, millis) || (health == Health.DOWN && reasons < 2)) {
+    if (!isHidden(nodeId, observer, observer, millis) || (health == Health.DOWN && reasons < 2)) {
       String what = SimCluster.owner(observer) + " takes " + SimCluster.owner(nodeId) + " for " + health;
       violations.putIfAbsent(what, new Violation(
           "suspicion", what + " " + millis + " ms after the load began, when " + reasons + " nodes had reason to", List.of()));
     }
   }
 
-  /// Whether faults keep an observer from hearing a node, or did a moment ago.
-  private boolean isHidden(int nodeId, int observer, long millis) {
+  /// Whether faults keep an observer from hearing a node, or did a moment ago as far as `judge` can know.
+  private boolean isHidden(int nodeId, int observer, int judge, long millis) {
     String hidden = SimCluster.owner(nodeId);
     String from = SimCluster.owner(observer);
     long silentMillis = 0;
     for (Fault fault : faults.faults()) {
-      if (fault.beginMillis() <= millis && (fault.kind().isLoss() || millis < fault.endMillis() + GRACE_MILLIS)) {
+      if (fault.beginMillis() <= millis && (fault.kind().isLoss() || millis < graceEndMillis(fault, observer, judge))) {
         boolean isOfHidden = fault.targets().contains(hidden);
         boolean isOfObserver = fault.targets().contains(from);
         long lastedMillis = Math.min(millis, fault.endMillis()) - fault.beginMillis();
@@ -118,6 +119,20 @@ final class SuspicionWatch {
       }
     }
     return silentMillis >= LEAST_SILENCE_MILLIS;
+  }
+
+  /// A paused node neither notices a fault nor reconnects, so its pauses do not count towards the grace period.
+  private long graceEndMillis(Fault fault, int observer, int judge) {
+    long endMillis = fault.endMillis() + GRACE_MILLIS;
+    long countedMillis = fault.endMillis();
+    for (Fault pause : faults.faults()) {
+      if (pause.kind() == Fault.Kind.PAUSE && pause.beginMillis() < endMillis && pause.endMillis() > countedMillis
+          && List.of(observer, judge).contains(FaultPlayer.idOf(pause.targets().getFirst()))) {
+        endMillis += pause.endMillis() - Math.max(countedMillis, pause.beginMillis());
+        countedMillis = pause.endMillis();
+      }
+    }
+    return endMillis;
   }
 
   private boolean hasRestartedDuring(Fault fault) {

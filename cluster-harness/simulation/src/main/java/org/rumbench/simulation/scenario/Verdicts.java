@@ -24,6 +24,7 @@ import org.rumbench.analysis.history.Span;
 import org.rumbench.analysis.history.VersionCheck;
 import org.rumbench.analysis.history.Violation;
 import org.rumbench.cluster.ReadRepair;
+import org.rumbench.cluster.SlowReplicas;
 import org.rumbench.cluster.version.Fence;
 import org.rumbench.simulation.scenario.Coverage.Event;
 
@@ -43,6 +44,8 @@ final class Verdicts {
   private final List<Violation> violations = new ArrayList<>();
   private final Map<String, Map<String, List<Copy>>> repaired = new LinkedHashMap<>();
   private List<Span> calm = List.of();
+  private List<Span> calmWithSpareNode = List.of();
+  private List<Span> joinHandshakes = List.of();
   private long startNanos;
   private long handedBackNanos = Long.MAX_VALUE;
   private Map<String, List<Copy>> handedBack = Map.of();
@@ -55,11 +58,13 @@ final class Verdicts {
   }
 
   /// The load under faults lasted from `beganNanos` to `endNanos`; what follows is calm.
-  void onLoadEnded(FaultSchedule impairments, long beganNanos, long endNanos) {
+  void onLoadEnded(FaultSchedule impairments, List<Span> handshakes, long beganNanos, long endNanos) {
     startNanos = beganNanos;
-    List<Span> spans = new ArrayList<>(CalmTimes.of(scenario, impairments, beganNanos, endNanos, GRACE_NANOS));
+    List<Span> spans = new ArrayList<>(CalmTimes.of(scenario, impairments, beganNanos, endNanos, GRACE_NANOS, 0));
     spans.add(new Span(endNanos, Long.MAX_VALUE));
     calm = spans;
+    calmWithSpareNode = CalmTimes.of(scenario, impairments, beganNanos, endNanos, GRACE_NANOS, 1);
+    joinHandshakes = handshakes;
   }
 
   /// By `nanos` all hints were handed back, and nothing was read since: the owners hold `copies`.
@@ -215,10 +220,28 @@ final class Verdicts {
     History judged = history.filter(operation -> LivenessCheck.isJudged(operation, calm)
         && !future.contains(operation.key()) && !operation.outcome().equals(ScenarioClient.KILLED)
         && !operation.outcome().equals(ScenarioClient.PROBED)
+        && !isDelayedByStall(operation) && !needsJoiningNode(operation)
         && !(scenario.versionMode().hasSiblings() && operation.outcome().startsWith("too large")));
     violations.addAll(LivenessCheck.check(judged, calm, SLOWEST_NANOS));
     coverage.add(Event.LIVENESS_UNCHECKED, history.operations().size() - judged.operations().size());
     coverage.add(Event.FAILURES_EXCUSED, count(history, each -> !each.isDone()) - count(judged, each -> !each.isDone()));
+  }
+
+  /// A coordinator learns of a stall only from its own writes, however late it sends the first. It must stop waiting
+  /// before they time out.
+  private boolean isDelayedByStall(Operation operation) {
+    long nanos = operation.endNanos() - operation.beginNanos();
+    return scenario.slowReplicas() == SlowReplicas.WAIT && operation.isWrite() && operation.isDone()
+        && nanos > SLOWEST_NANOS && nanos < scenario.timeoutMillis() * NANOS_PER_MILLI
+        && faults.of(Fault.Kind.STALL).stream()
+            .anyMatch(stall -> stall.isOnAt((operation.beginNanos() - startNanos) / NANOS_PER_MILLI));
+  }
+
+  /// Whether it found too few live replicas while a joining node was connecting and quorums had no node to spare.
+  private boolean needsJoiningNode(Operation operation) {
+    return !operation.isDone() && operation.outcome().contains(" live")
+        && !LivenessCheck.isJudged(operation, calmWithSpareNode)
+        && joinHandshakes.stream().anyMatch(span -> span.overlaps(operation.beginNanos(), operation.endNanos()));
   }
 
   private void count(History history) {

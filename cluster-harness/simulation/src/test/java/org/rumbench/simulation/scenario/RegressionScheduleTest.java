@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.rumbench.cluster.CoordinatorChoice;
 import org.rumbench.cluster.ReadRepair;
@@ -64,5 +65,13 @@ class RegressionScheduleTest {
   @Test
   void blockingReadRepairDoesNotCountACopyWhoseFsyncFailed() {
     replay(ScenarioKind.ANY, 39_004_991);
+  }
+
+  @Test
+  @Tag("deep")
+  void checksAllowForLateStallDetectionPausedObserversAndJoinHandshakes() {
+    replay(ScenarioKind.ANY, 39_000_034);
+    replay(ScenarioKind.ANY, 39_001_259);
+    replay(ScenarioKind.PURGE, 43_001_504);
   }
 }
