@@ -6,7 +6,7 @@ import org.rumbench.runtime.Timer;
 /// A task on its way to a loop: it leaves its sender at the end of the sender's task and is due some time later.
 final class SimEvent implements Timer, Comparable<SimEvent>, SimEmission {
   final String label;
-  final Runnable task;
+  Runnable task;
   final SimLoop loop;
   private final @Nullable SimProcess sender;
   private final long delayNanos;
@@ -48,6 +48,7 @@ final class SimEvent implements Timer, Comparable<SimEvent>, SimEmission {
   @Override
   public void cancel() {
     isCancelled = true;
+    task = () -> {}; // The event may stay queued until it is due.
   }
 
   @Override

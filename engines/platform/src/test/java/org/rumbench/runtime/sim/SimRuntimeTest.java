@@ -433,4 +433,13 @@ class SimRuntimeTest {
     runtime.environment("a").scheduler().execute(runtime::runUntilIdle);
     assertThatThrownBy(runtime::runUntilIdle).isInstanceOf(IllegalStateException.class);
   }
+
+  @Test
+  void aCancelledTimerReleasesItsTask() {
+    Runnable task = () -> log.add("ran");
+    SimEvent timer = (SimEvent) new SimRuntime(1).environment("node").scheduler().schedule(1_000, task);
+    assertThat(timer.task).isSameAs(task);
+    timer.cancel();
+    assertThat(timer.task).isNotSameAs(task);
+  }
 }
