@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.agrona.DirectBuffer;
 import org.junit.jupiter.api.Test;
 import org.rumbench.engine.Durability;
@@ -17,6 +18,8 @@ import org.rumbench.engine.WriteStatus;
 import org.rumbench.runtime.Completion;
 import org.rumbench.runtime.JobHandle;
 import org.rumbench.runtime.RandomStream;
+import org.rumbench.storage.fault.FaultPlan;
+import org.rumbench.storage.fault.StorageCall;
 import org.rumbench.testkit.model.Seen;
 import org.rumbench.testkit.script.Edit;
 import org.rumbench.testkit.store.TestStore;
@@ -48,6 +51,36 @@ public interface DiscardContract extends TestedDesign {
         store.drive(store.engine().discard(DiscardContract::isMoved));
         store.powerCut(random);
         assertThat(store.open().entries()).as("seed %d, %d events", seed, events).isEqualTo(kept(before));
+        store.close();
+      }
+    });
+  }
+
+  /// Each fsync fails in turn. A discard that reports success all the same must be durable.
+  @Test
+  default void aFailedFsyncDuringADiscardLosesNothingAndIsNotHidden() {
+    seeds(1).forEach(seed -> {
+      boolean isDone = !optsIn();
+      for (int nth = 1; !isDone; nth++) {
+        TestStore store = newStore(design(), seed).open();
+        RandomStream random = store.environment().entropy().stream("discard");
+        SortedMap<String, Seen> before = new TreeMap<>();
+        churn(store, random, 1, "km", before);
+        store.drive(store.engine().flush());
+        store.drive(store.engine().settle());
+        AtomicInteger left = new AtomicInteger(nth);
+        store.follow((call, _, _) -> (call == StorageCall.SYNC || call == StorageCall.SYNC_NAMES)
+            && left.decrementAndGet() == 0 ? FaultPlan.Fate.DEVICE_ERROR : FaultPlan.Fate.PASS);
+        JobHandle discard = store.engine().discard(DiscardContract::isMoved);
+        assertThat(store.runUntil(discard::isDone)).as("seed %d, fsync %d", seed, nth).isTrue();
+        isDone = left.get() > 0;
+        assertThat(left.get()).as("a discard fsyncs").isLessThan(nth);
+        store.follow(FaultPlan.NONE);
+        store.powerCut(random);
+
+        assertThat(store.open().entries().entrySet()).as("seed %d, fsync %d", seed, nth)
+            .isSubsetOf((discard.completion().failure() == null ? kept(before) : before).entrySet())
+            .containsAll(kept(before).entrySet());
         store.close();
       }
     });
