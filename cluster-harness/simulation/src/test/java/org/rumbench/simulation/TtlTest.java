@@ -167,6 +167,23 @@ final class TtlTest {
   }
 
   @Test
+  void aPutThatAFenceFromTheFutureWouldHideIsNotAcknowledged() {
+    ChangingCluster rig = new ChangingCluster(PLAIN, 3, 8);
+    IntStream.range(0, 3).forEach(id -> rig.cluster.runtime().setWallClock(SimCluster.owner(id), HOUR_MILLIS, 0));
+    assertThat(rig.cluster.purge()).isEmpty();
+    IntStream.range(0, 3).forEach(id -> rig.cluster.runtime().setWallClock(SimCluster.owner(id), 0, 0));
+    rig.put("a", put -> put);
+    rig.put("b", put -> put.ttlMillis(2 * HOUR_MILLIS));
+
+    ClientOperation put = put("a").ttlMillis(TTL_MILLIS);
+    rig.client.submitFromOutside(put, _ -> {});
+    rig.runSeconds(3);
+    rig.assertReadable(3);
+    assertThat(put.outcome()).isEqualTo(Outcome.FAILED);
+    assertThat(put.text()).contains("purge fence");
+  }
+
+  @Test
   void siblingsRefuseATtl() {
     ChangingCluster rig = new ChangingCluster(PLAIN.withVersionMode(VersionMode.DOTTED_VERSION_VECTORS), 3, 6);
     assertRefused(rig, put("a").ttlMillis(TTL_MILLIS), "last-write-wins");

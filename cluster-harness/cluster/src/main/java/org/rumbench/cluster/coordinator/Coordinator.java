@@ -69,7 +69,7 @@ public final class Coordinator {
     LongSupplier expiryClock =
         () -> Math.max(environment.clock().wallMillis(), topology.layout().fence().expiredMillis());
     reads = new Reads(config, topology, choice, peers, table, answering, repairs, readsAndScans, expiryClock);
-    writes = new Writes(config, topology, choice, peers, table, answering, backlog, hints, versions);
+    writes = new Writes(config, topology, choice, peers, table, answering, backlog, hints, versions, environment.clock());
     scans = new Scans(config, topology, peers, table, answering, choice, readsAndScans, expiryClock);
   }
 

@@ -1,5 +1,6 @@
 package org.rumbench.cluster.coordinator;
 
+import java.time.Instant;
 import java.util.ArrayDeque;
 import org.rumbench.cluster.ClusterConfig;
 import org.rumbench.cluster.SlowReplicas;
@@ -14,7 +15,9 @@ import org.rumbench.cluster.message.ReplicaWrite;
 import org.rumbench.cluster.message.WriteOrigin;
 import org.rumbench.cluster.ring.KeyHash;
 import org.rumbench.cluster.topology.Topology;
+import org.rumbench.cluster.version.Expiry;
 import org.rumbench.cluster.version.VersionHorizon;
+import org.rumbench.runtime.Clock;
 
 /// Quorum writes: sends the write to those of the N replicas that are live, and waits for W acknowledgements.
 ///
@@ -44,6 +47,7 @@ final class Writes {
   private final Backlog backlog;
   private final Hints hints;
   private final VersionHorizon versions;
+  private final Clock clock;
   private final Events events;
   private final Admission admission = new Admission();
   private final ArrayDeque<WriteRequest> free = new ArrayDeque<>();
@@ -59,7 +63,8 @@ final class Writes {
 
   Writes(
       ClusterConfig config, Topology topology, TargetChoice choice, Peers peers,
-      FlightTable<ClientRequest> table, Answering answering, Backlog backlog, Hints hints, VersionHorizon versions) {
+      FlightTable<ClientRequest> table, Answering answering, Backlog backlog, Hints hints, VersionHorizon versions,
+      Clock clock) {
     this.config = config;
     this.topology = topology;
     this.choice = choice;
@@ -69,6 +74,7 @@ final class Writes {
     this.backlog = backlog;
     this.hints = hints;
     this.versions = versions;
+    this.clock = clock;
     this.events = new Events(config.versionMode(), peers, table, backlog);
   }
 
@@ -80,6 +86,13 @@ final class Writes {
     if (message.expiryMillis != 0 && (events.isOn() || !peers.supportsExpiry())) {
       String text = events.isOn() ? "a TTL needs version.mode=last-write-wins" : ReplicaWrite.NO_EXPIRY;
       answering.failed(sink, message.requestId, Outcome.UNSUPPORTED, false, 0, 0, text);
+      return;
+    }
+    long fenceMillis = topology.layout().fence().closedMillis();
+    if (Expiry.hasPassed(message.expiryMillis, fenceMillis) && message.expiryMillis > clock.wallMillis()) {
+      answering.failed(sink, message.requestId, Outcome.FAILED, false, 0, 0,
+          "the value would expire early: the purge fence is at " + Instant.ofEpochMilli(fenceMillis)
+              + ", ahead of this node's clock; check the clocks, or use a TTL that ends later");
       return;
     }
     int recordBytes = message.key.length() + message.value.length();
