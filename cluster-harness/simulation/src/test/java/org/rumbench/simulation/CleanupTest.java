@@ -2,17 +2,25 @@ package org.rumbench.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.ArrayList;
+import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.rumbench.cluster.ClusterConfig;
 import org.rumbench.cluster.PurgeConfig;
+import org.rumbench.cluster.client.ClientOperation;
+import org.rumbench.cluster.message.ByteRegion;
 import org.rumbench.cluster.message.ReplicaStatus;
 import org.rumbench.cluster.message.ReplicaWrite;
 import org.rumbench.cluster.node.MembershipChange;
+import org.rumbench.cluster.ring.KeyHash;
+import org.rumbench.cluster.ring.Ring;
 import org.rumbench.cluster.topology.ChangeRequest;
 import org.rumbench.cluster.topology.Layout;
+import org.rumbench.cluster.version.VectorClock;
 import org.rumbench.cluster.version.VersionMode;
 import org.rumbench.engine.EngineFactory;
 import org.rumbench.engine.budget.BudgetedFactory;
@@ -135,5 +143,51 @@ class CleanupTest {
       write.epoch = epoch;
       return rig.store.node(0).cleanup().admit(write) == ReplicaStatus.OK;
     });
+  }
+
+  /// Its quorums would be a stale owner, the new owner before its transfer, and the former owner after its cleanup.
+  @Test
+  void aReadThatOutlastsAMoveDoesNotCountADiscardedPartition() {
+    ClusterConfig.Limits limits = PurgeRig.PLAIN.limits();
+    PurgeRig rig = new PurgeRig(PurgeRig.PLAIN.withLimits(new ClusterConfig.Limits(20_000, limits.maxQueuedRequests(),
+        limits.maxRequestsInFlight(), limits.maxRecordBytes(), limits.slowReplicas())), 3);
+    rig.stop(2);
+    rig.store.expected.clear();
+    rig.store.load(80);
+    rig.start(2);
+    SimNetwork network = rig.cluster.network();
+    rig.cluster.join();
+    rig.store.until(() -> rig.cluster.layout().isChanging());
+    network.clog(SimCluster.owner(1), SimCluster.owner(3));
+    rig.store.runSeconds(3);
+    Ring next = rig.cluster.layout().next();
+    String key = rig.store.expected.keySet().stream().filter(each -> next.rankOf(
+        next.partitionOf(KeyHash.of(new ByteRegion().wrapText(each).buffer(), 0, each.length())), 0) < 0)
+        .findFirst().orElseThrow();
+
+    IntStream.of(0, 1).forEach(id -> network.clog(SimCluster.owner(2), SimCluster.owner(id)));
+    List<String> answers = new ArrayList<>();
+    rig.store.client.submitFromOutside(
+        ChangingCluster.get(key).quorum(2).via(2), read -> answers.add(read.outcome() + " " + read.isFound()));
+    rig.cluster.runtime().runFor(ChangingCluster.SECOND / 2);
+    network.heal(SimCluster.owner(1), SimCluster.owner(3));
+    rig.store.until(() -> rig.store.node(0).cleanup().finished() > 0);
+    assertThat(answers).isEmpty();
+    network.heal(SimCluster.owner(2), SimCluster.owner(0));
+    rig.store.until(() -> !answers.isEmpty());
+    assertThat(answers).containsExactly("OK true");
+  }
+
+  /// Otherwise a context from before the discard would cover the new event.
+  @Test
+  void aDotIsNotReusedAfterItsKeyWasDiscarded() {
+    PurgeRig rig = new PurgeRig(PurgeRig.PLAIN.withVersionMode(VersionMode.DOTTED_VERSION_VECTORS), 3);
+    rig.store.put("a", put -> put.quorum(3).via(0));
+    VectorClock before = rig.store.ask(ChangingCluster.get("a"), ClientOperation::context);
+    IntStream.range(0, 3).forEach(id -> rig.on(id, node -> node.replica().discard(_ -> true)));
+    rig.store.until(() -> IntStream.range(0, 3).noneMatch(id -> rig.store.node(id).replica().isDiscarding()));
+
+    rig.store.put("a", put -> put.quorum(3).via(0));
+    assertThat(rig.store.ask(ChangingCluster.get("a"), ClientOperation::context)).matches(before::conflictsWith);
   }
 }

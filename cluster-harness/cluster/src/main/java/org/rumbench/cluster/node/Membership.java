@@ -99,6 +99,9 @@ final class Membership {
     }
     file.lives.add(life);
     take(file.layout().withAddresses(given.members()));
+    if (file.layout().endedMoves() > 0) {
+      node.gate.fenceReads(file.layout().epoch()); // An earlier life may have cleaned up under this view.
+    }
     Completion stored = new Completion();
     store.save(stored::complete);
     return stored;
@@ -329,6 +332,11 @@ final class Membership {
     node.gate.fenceReads(layout.fence().epoch());
     node.replica().onView(layout.fence());
     topology.set(layout);
+  }
+
+  boolean drainReads(int epoch) {
+    node.gate.fenceReads(epoch);
+    return node.gate.hasPassedBarrier();
   }
 
   private void onRemoved() {

@@ -107,7 +107,7 @@ public final class Node implements FrameHandler {
     Storage directory = storage.sub("node");
     this.membership = new Membership(this, config, view, environment, network, directory, links);
     this.startup = new Startup(this, config, environment, directory, membership);
-    this.cleanup = new Cleanup(id, config.purge(), membership.store, replica, storage);
+    this.cleanup = new Cleanup(id, config.purge(), membership.store, replica, storage, membership::drainReads);
     this.gate = new ReplicaGate(
         replica, new StandIn(coordinator.hints(), versions, spec.isSynced(), config.versionMode()), this::shareView,
         () -> environment.scheduler().execute(membership::advance), cleanup::admit);

@@ -2,6 +2,7 @@ package org.rumbench.cluster.purge;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.rumbench.cluster.PurgeConfig;
@@ -33,6 +34,7 @@ public final class Cleanup {
   private final ViewStore store;
   private final Replica replica;
   private final Storage storage;
+  private final IntPredicate drainReads;
   private final List<Runnable> waiting = new ArrayList<>();
   private @Nullable Discard running;
   private boolean isStopped;
@@ -41,8 +43,10 @@ public final class Cleanup {
   private long finished;
   private long writtenBytes;
 
-  /// The cleanup of a node.
-  public Cleanup(int nodeId, PurgeConfig config, ViewStore store, Replica replica, Storage storage) {
+  /// `drainReads` refuses reads of epochs below the given one from now on, and says whether the admitted ones have ended.
+  public Cleanup(
+      int nodeId, PurgeConfig config, ViewStore store, Replica replica, Storage storage, IntPredicate drainReads) {
+    this.drainReads = drainReads;
     this.nodeId = nodeId;
     this.config = config;
     this.store = store;
@@ -91,12 +95,14 @@ public final class Cleanup {
   public void tick() {
     pauseTicks = Math.max(0, pauseTicks - 1);
     Layout layout = store.file().layout();
+    // A read of the joint view could combine the new owner before its transfer with this node after its discard.
+    boolean areReadsDrained = running == null && isDue() && pauseTicks <= 1 && drainReads.test(layout.epoch());
     if (running != null) {
       if (running.done.isDone()) {
         writtenBytes += rewrittenBytes() - running.rewrittenBytes;
         end(running.layout, running.done.failure());
       }
-    } else if (isDue() && pauseTicks == 0 && isViewDurable()
+    } else if (areReadsDrained && pauseTicks == 0 && isViewDurable()
         && replica.hasPassedBarrier() && !replica.isDiscarding()) {
       begin(layout);
     }
