@@ -69,7 +69,7 @@ class SiblingLossTest {
       }
       // With plain clocks a put replaces nothing of what is there if its client has not seen everything.
       if (mode == VersionMode.DOTTED_VERSION_VECTORS) {
-        assertThat(texts(held(cluster, 0, mode).siblings())).as("seed %d", seed).doesNotContainAnyElementsOf(replaced);
+        assertThat(events(held(cluster, 0, mode).siblings())).as("seed %d", seed).doesNotContainAnyElementsOf(replaced);
       }
     });
   }
@@ -116,7 +116,7 @@ class SiblingLossTest {
         elements.add(element);
         UnsafeBuffer value = TestCluster.buffer(String.join(",", elements));
         added.add(element);
-        seen.add(isBlind ? List.of() : texts(read.siblings()));
+        seen.add(isBlind ? List.of() : events(read.siblings()));
         VectorClock context = isBlind ? VectorClock.NONE : read.context();
         writes.add(cluster.submitTo(id, clients.get(id), operation ->
             operation.put(KEY, 0, KEY.capacity(), value, 0, value.capacity()).after(context)));
@@ -135,8 +135,9 @@ class SiblingLossTest {
     assertThat(cluster.runtime.runUntil(() -> operations.stream().noneMatch(List::isEmpty), 60 * SECOND)).isTrue();
   }
 
-  private static List<String> texts(List<Sibling> siblings) {
-    return siblings.stream().map(Sibling::text).toList();
+  /// Only a retried put has a second dot, under which it may return after it was replaced.
+  private static List<String> events(List<Sibling> siblings) {
+    return siblings.stream().flatMap(each -> each.dots().stream().map(dot -> each.text() + " at " + dot)).toList();
   }
 
   private static Set<String> elements(ClientOperation read) {
