@@ -1,0 +1,68 @@
+package org.rumbench.workload.trace.source;
+
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/// The separator and the column names of a CSV file. Names match regardless of case, spaces and punctuation.
+record CsvHeader(char separator, List<String> names) {
+  static final int MISSING = -1;
+
+  /// Takes the most frequent of comma, semicolon, tab and bar for the separator.
+  static CsvHeader of(String line) {
+    char separator = Stream.of(',', ';', '\t', '|')
+        .max(Comparator.comparingLong(each -> line.chars().filter(c -> c == each).count())).orElseThrow();
+    String[] names = line.split(Pattern.quote(String.valueOf(separator)), -1);
+    return new CsvHeader(separator, Arrays.stream(names).map(CsvHeader::normalized).toList());
+  }
+
+  private static String normalized(String name) {
+    return name.toLowerCase(Locale.ROOT).replaceAll("[^a-z0-9]", "");
+  }
+
+  /// The index of the column with one of these names, or [#MISSING].
+  int optional(String... aliases) {
+    for (String alias : aliases) {
+      int index = names.indexOf(normalized(alias));
+      if (index != names.lastIndexOf(normalized(alias))) {
+        throw new IllegalArgumentException("the header has two columns named " + alias);
+      }
+      if (index != MISSING) {
+        return index;
+      }
+    }
+    return MISSING;
+  }
+
+  int required(String... aliases) {
+    int index = optional(aliases);
+    if (index == MISSING) {
+      throw new IllegalArgumentException("expected a header with a column named " + aliases[0]);
+    }
+    return index;
+  }
+
+  /// Whether a split line is this header, as at the start of each of several concatenated files.
+  boolean matches(Line line) {
+    for (int i = 0; i < line.fields(); i++) {
+      if (!normalized(line.text(i)).equals(i < names.size() ? names.get(i) : "")) {
+        return false;
+      }
+    }
+    return true;
+  }
+
+  /// Checks that a split line has a field for every column, and nothing after them.
+  void requireColumns(Line line) {
+    int fields = line.fields();
+    while (fields > names.size() && line.length(fields - 1) == 0) {
+      fields--;
+    }
+    if (fields != names.size()) {
+      throw new IllegalArgumentException(fields + " columns; expected " + names.size());
+    }
+  }
+}

@@ -1,0 +1,109 @@
+package org.rumbench.workload.trace.source;
+
+import static java.nio.charset.StandardCharsets.UTF_16;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.InputStreamReader;
+import java.io.PushbackInputStream;
+import java.io.Reader;
+import java.util.Arrays;
+import org.jspecify.annotations.Nullable;
+
+/// Splits a stream into lines of bytes. It accepts LF, CRLF and CR, skips blank lines and byte order marks, and
+/// converts UTF-16 to UTF-8.
+final class LineInput {
+  private static final int MAX_LINE_BYTES = 64 << 20;
+  private static final int CHUNK_BYTES = 1 << 15;
+  private static final byte[] BYTE_ORDER_MARK = {(byte) 0xef, (byte) 0xbb, (byte) 0xbf};
+
+  private final PushbackInputStream in;
+  private @Nullable Reader utf16;
+  private byte[] buffer = new byte[2 * CHUNK_BYTES];
+  private int position;
+  private int limit;
+  private boolean followsCarriageReturn;
+  private long number;
+
+  LineInput(InputStream source) {
+    in = new PushbackInputStream(source, 2);
+  }
+
+  /// The number of the line being read, from 1.
+  long number() {
+    return number;
+  }
+
+  /// Points `line` at the next line that is not blank, valid until the next call; returns false at the end.
+  boolean next(Line line) throws IOException {
+    do {
+      if (++number == 1) {
+        detectEncoding();
+      }
+      if (followsCarriageReturn && (position < limit || fill()) && buffer[position] == '\n') {
+        position++;
+      }
+      int length = lineLength();
+      if (position == limit) {
+        return false;
+      }
+      int end = position + length;
+      boolean isMarked = length >= 3 && Arrays.equals(buffer, position, position + 3, BYTE_ORDER_MARK, 0, 3);
+      line.wrap(buffer, position + (isMarked ? 3 : 0), end);
+      followsCarriageReturn = end < limit && buffer[end] == '\r';
+      position = Math.min(limit, end + 1);
+    } while (line.isBlank());
+    return true;
+  }
+
+  private void detectEncoding() throws IOException {
+    byte[] start = in.readNBytes(2);
+    in.unread(start);
+    if (Arrays.equals(start, new byte[] {-1, -2}) || Arrays.equals(start, new byte[] {-2, -1})) {
+      utf16 = new InputStreamReader(in, UTF_16);
+    }
+  }
+
+  private int lineLength() throws IOException {
+    int length = 0;
+    do {
+      for (int i = position + length; i < limit; i++) {
+        if (buffer[i] == '\n' || buffer[i] == '\r') {
+          return i - position;
+        }
+        if (buffer[i] == 0) {
+          throw new IllegalArgumentException("binary data; expected text, plain or compressed with gzip or zstd "
+              + "(convert a RocksDB trace with trace_analyzer -convert_to_human_readable_trace)");
+        }
+      }
+      length = limit - position;
+      if (length > MAX_LINE_BYTES) {
+        throw new IllegalArgumentException("longer than the limit of 64 MiB");
+      }
+    } while (fill());
+    return length;
+  }
+
+  private boolean fill() throws IOException {
+    if (position > 0) {
+      System.arraycopy(buffer, position, buffer, 0, limit - position);
+      limit -= position;
+      position = 0;
+    }
+    if (buffer.length - limit < CHUNK_BYTES) {
+      buffer = Arrays.copyOf(buffer, Math.min(2 * buffer.length, MAX_LINE_BYTES + CHUNK_BYTES));
+    }
+    int read = utf16 == null ? in.read(buffer, limit, CHUNK_BYTES) : transcode(utf16);
+    limit += Math.max(0, read);
+    return read > 0;
+  }
+
+  /// The decoder never splits a surrogate pair between two reads.
+  private int transcode(Reader reader) throws IOException {
+    char[] chars = new char[CHUNK_BYTES / 3];
+    byte[] bytes = new String(chars, 0, Math.max(0, reader.read(chars))).getBytes(UTF_8);
+    System.arraycopy(bytes, 0, buffer, limit, bytes.length);
+    return bytes.length;
+  }
+}

@@ -1,0 +1,266 @@
+package org.rumbench.workload.trace.source;
+
+import java.nio.ByteBuffer;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Objects;
+import org.rumbench.workload.trace.KeyTable;
+import org.rumbench.workload.trace.Trace;
+import org.rumbench.workload.trace.TraceOperation;
+import org.rumbench.workload.trace.TraceWriter;
+
+/// What all formats share: sampling, time, preloading, conditional writes, and a count of every assumption. A reader
+/// sets the time, selects a key, and then names the operations on it.
+final class OperationMapper {
+  /// The largest timestamp or TTL in seconds that a reader passes on.
+  static final long MAX_SECONDS = 99_999_999_999L;
+  private static final long MAX_DISORDER_MICROS = 60_000_000;
+  private static final int MAX_OPERATION_NAMES = 1000;
+  private static final int PREFIX_BYTES = 5;
+
+  private final TraceWriter writer;
+  private final ImportOptions options;
+  private final Map<String, Long> sourceOperations = new HashMap<>();
+  private final Map<String, Long> notes = new HashMap<>();
+  private final Map<String, Integer> tables = new HashMap<>();
+  private final byte[] keyBytes = new byte[TraceWriter.MAX_KEY_BYTES];
+  /// Preloaded keys whose value size is not decided yet.
+  private boolean[] isUnsized = new boolean[0];
+  /// Keys that the source last recorded as missing. A store still has the records that a cache evicted.
+  private boolean[] isEvicted = new boolean[0];
+  private int fallbackValueBytes = 100;
+  private long sourceMicros;
+  private long originMicros;
+  private int key;
+
+  OperationMapper(TraceWriter writer, ImportOptions options) {
+    this.writer = writer;
+    this.options = options;
+  }
+
+  /// Counts operations under the source's name for them.
+  void count(String name, long times) {
+    sourceOperations.merge(name, times, Long::sum);
+    if (sourceOperations.size() > MAX_OPERATION_NAMES) {
+      throw new IllegalArgumentException("more than " + MAX_OPERATION_NAMES + " different commands");
+    }
+  }
+
+  /// Counts one occurrence of something that was mapped, assumed or dropped.
+  void note(String text) {
+    notes.merge(text, 1L, Long::sum);
+  }
+
+  /// Sets the time of the following operations, on the source's clock.
+  void at(long micros) {
+    if (options.ignoresTimes()) {
+      return;
+    }
+    if (micros < sourceMicros - MAX_DISORDER_MICROS) {
+      throw new IllegalArgumentException("the time goes back by " + (sourceMicros - micros) / 1_000_000
+          + " s; sort the lines and files by time, or use --no-times");
+    }
+    if (micros < sourceMicros) {
+      note("mapped: timestamp out of order, raised to the one before it");
+    }
+    sourceMicros = Math.max(sourceMicros, micros);
+    originMicros = isEmpty() ? sourceMicros : originMicros;
+  }
+
+  private long nowMicros() {
+    return sourceMicros - originMicros;
+  }
+
+  boolean isEmpty() {
+    return writer.operations() == 0;
+  }
+
+  /// The namespace of a named table; the first table has 0.
+  int namespace(String table) {
+    return tables.computeIfAbsent(table, _ -> tables.size());
+  }
+
+  /// Selects the key of the following operations; returns false if the sample excludes it.
+  ///
+  /// @param namespace the database, column family or table
+  /// @param keySize   the size of the real key if this one is anonymized; otherwise 0
+  boolean select(int namespace, byte[] bytes, int from, int to, int keySize) {
+    int prefix = namespace == 0 ? 0 : PREFIX_BYTES;
+    int length = Math.max(1, prefix + to - from);
+    if (length > keyBytes.length) {
+      throw new IllegalArgumentException("the key has " + length + " bytes; the limit is " + keyBytes.length);
+    }
+    keyBytes[0] = 0;
+    if (prefix > 0) {
+      ByteBuffer.wrap(keyBytes).put((byte) 0xff).putInt(namespace);
+    }
+    System.arraycopy(bytes, from, keyBytes, prefix, to - from);
+    if (options.sample() < 1 && (KeyTable.hash(keyBytes, length) >>> 11) * 0x1p-53 >= options.sample()) {
+      note("dropped: occurrence of a key outside the sample");
+      return false;
+    }
+    key = writer.key(keyBytes, length, keySize);
+    if (key == isEvicted.length) {
+      isEvicted = Arrays.copyOf(isEvicted, 256 + key + key / 2);
+      isUnsized = Arrays.copyOf(isUnsized, isEvicted.length);
+    }
+    if (writer.isUnused(key)) {
+      if (prefix > 0) {
+        note("mapped: key of another database, column family or table, prefixed with 5 bytes");
+      } else if (from == to) {
+        note("mapped: empty key to one zero byte");
+      } else if (keySize > 0 && keySize != length) {
+        note(keySize > length ? "mapped: key padded to its recorded size"
+            : "mapped: key longer than its recorded size, kept whole");
+      }
+    }
+    return true;
+  }
+
+  /// A get whose outcome the source does not show.
+  void get() {
+    assumeExists();
+    append(TraceOperation.GET, 0, 0);
+  }
+
+  /// A get that returned a value of this size in the source.
+  void hit(int valueBytes) {
+    if (writer.isUnused(key)) {
+      preload(valueBytes);
+    } else if (!isStored()) {
+      note("differs: recorded hit that misses in the replay");
+    }
+    resolveSize(valueBytes, "assumed: key read first exists, with the size of a later hit");
+    isEvicted[key] = false;
+    append(TraceOperation.GET, 0, 0);
+  }
+
+  /// A get that found nothing in the source.
+  void miss() {
+    if (isStored()) {
+      note("differs: recorded miss that hits in the replay");
+    }
+    isEvicted[key] = true;
+    append(TraceOperation.GET, 0, 0);
+  }
+
+  void put(int valueBytes, long ttlMillis) {
+    resolveSize(valueBytes, "assumed: key read first exists, with the size of its first put");
+    if (ttlMillis > TraceWriter.MAX_MILLIS) {
+      note("mapped: TTL shortened to 100 years");
+    }
+    isEvicted[key] = false;
+    append(TraceOperation.PUT, valueBytes, Math.min(ttlMillis, TraceWriter.MAX_MILLIS));
+  }
+
+  /// Whether a write that needs the record to exist, or not to exist, takes place. On a new key it does.
+  boolean allows(boolean mustExist) {
+    return writer.isUnused(key) || exists() == mustExist;
+  }
+
+  /// A conditional write: a put if its condition holds, otherwise a get.
+  void putIf(String name, boolean mustExist, int valueBytes, long ttlMillis) {
+    if (allows(mustExist)) {
+      note("mapped: " + name + " to put (condition holds)");
+      put(valueBytes, ttlMillis);
+    } else {
+      note("mapped: " + name + " to get (condition fails)");
+      get();
+    }
+  }
+
+  /// A read-modify-write that creates a missing record and keeps the TTL. A new key starts without a record.
+  void update(String name, int valueBytes) {
+    note("mapped: " + name + " to get and put");
+    append(TraceOperation.GET, 0, 0);
+    put(valueBytes, remainingTtlMillis());
+  }
+
+  void delete() {
+    append(TraceOperation.DELETE, 0, 0);
+  }
+
+  void scan(int records) {
+    assumeExists();
+    append(TraceOperation.SCAN, records, 0);
+  }
+
+  /// A scan whose length the source does not show.
+  void seek(String name) {
+    note("mapped: " + name + " to a forward scan of " + options.scanLength() + " records (--scan-length)");
+    scan(options.scanLength());
+  }
+
+  void preload(int valueBytes) {
+    writer.preload(key, valueBytes);
+  }
+
+  private void append(TraceOperation operation, int size, long ttlMillis) {
+    writer.append(nowMicros(), operation, key, size, ttlMillis);
+  }
+
+  /// Whether the source has a record of the key, as far as the trace shows.
+  boolean exists() {
+    return isStored() && !isEvicted[key];
+  }
+
+  private boolean isStored() {
+    return writer.valueBytes(key, nowMicros()) != Trace.ABSENT;
+  }
+
+  /// The size of the key's value, or `fallback` if it has none or the size is unknown.
+  int valueBytes(int fallback) {
+    return exists() && !isUnsized[key] ? writer.valueBytes(key, nowMicros()) : fallback;
+  }
+
+  /// The best guess so far for a value size that the source does not show.
+  int typicalValueBytes() {
+    return Objects.requireNonNullElse(options.valueBytes(), writer.meanPutBytes(fallbackValueBytes));
+  }
+
+  /// Sets that guess for a trace without puts.
+  void fallbackValueBytes(int valueBytes) {
+    fallbackValueBytes = valueBytes;
+  }
+
+  long remainingTtlMillis() {
+    return writer.remainingTtlMillis(key, nowMicros());
+  }
+
+  private void assumeExists() {
+    if (writer.isUnused(key)) {
+      preload(0);
+      isUnsized[key] = true;
+      if (options.valueBytes() != null) {
+        resolveTypicalSize();
+      }
+    }
+  }
+
+  private void resolveTypicalSize() {
+    int bytes = typicalValueBytes();
+    resolveSize(bytes, "assumed: key read first exists, with a value of " + bytes + " B (--value-bytes)");
+  }
+
+  private void resolveSize(int valueBytes, String assumption) {
+    if (isUnsized[key]) {
+      isUnsized[key] = false;
+      preload(valueBytes);
+      note(assumption);
+    }
+  }
+
+  void finish(String fileName) {
+    if (isEmpty()) {
+      throw new IllegalArgumentException(fileName + ": no get, put, delete or scan"
+          + (options.sample() < 1 ? " in the sample; raise --sample" : " to import"));
+    }
+    for (key = 0; key < isUnsized.length; key++) {
+      if (isUnsized[key]) {
+        resolveTypicalSize();
+      }
+    }
+    writer.finish(options.sample(), sourceOperations, notes);
+  }
+}

@@ -1,0 +1,62 @@
+package org.rumbench.workload.trace.source;
+
+import java.io.EOFException;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import org.jspecify.annotations.Nullable;
+import org.rumbench.workload.trace.TraceWriter;
+
+/// Converts consecutive files of one format into a trace, in one pass. Bad or unreadable input is an
+/// [IllegalArgumentException] with one line that names the file and the line; the output is then incomplete.
+public final class TraceImport {
+  private final OutputStream out;
+  private final ImportOptions options;
+  private @Nullable OperationMapper mapper;
+  private String firstKind = "";
+
+  /// Starts an import into `out`, which the caller closes.
+  public TraceImport(OutputStream out, ImportOptions options) {
+    this.out = out;
+    this.options = options;
+  }
+
+  /// Appends the operations of an uncompressed file. The last file completes the trace.
+  public void read(String name, InputStream in, boolean isLastFile) {
+    var lines = new LineInput(in);
+    OperationMapper target;
+    try {
+      target = read(lines, isLastFile);
+    } catch (IllegalArgumentException e) {
+      throw new IllegalArgumentException(name + ", line " + lines.number() + ": " + e.getMessage(), e);
+    } catch (IOException e) {
+      throw new IllegalArgumentException(name + ", line " + lines.number() + ": cannot read on: "
+          + (e instanceof EOFException ? "the file is truncated" : e.getMessage()), e);
+    }
+    if (isLastFile) {
+      target.finish(name);
+    }
+  }
+
+  private OperationMapper read(LineInput lines, boolean isLastFile) throws IOException {
+    var line = new Line();
+    if (!lines.next(line)) {
+      throw new IllegalArgumentException("the file is empty");
+    }
+    SourceFormat format = options.format() == null ? SourceFormat.detect(line.head()) : options.format();
+    SourceReader reader = format.reader(line.head(), isLastFile);
+    long tickMicros = options.ignoresTimes() ? 0 : reader.tickMicros();
+    String kind = format + (tickMicros == 0 ? " without timestamps" : "");
+    if (mapper == null) {
+      mapper = new OperationMapper(new TraceWriter(out, format.toString(), tickMicros), options);
+      firstKind = kind;
+    } else if (!kind.equals(firstKind)) {
+      throw new IllegalArgumentException(
+          "this file is " + kind + ", but the first is " + firstKind + "; import them separately");
+    }
+    do {
+      reader.read(line, mapper);
+    } while (lines.next(line));
+    return mapper;
+  }
+}
