@@ -1,5 +1,6 @@
 package org.rumbench.engine;
 
+import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /// The reusable answer of a point read. One owner; the engine fills it.
@@ -63,6 +64,15 @@ public final class ReadResult {
   /// For engines: a value found; `isCopied` says whether it was put into [#buffer].
   public void setValue(long version, long expiryMillis, int valueLength, boolean isCopied) {
     set(ReadOutcome.VALUE, version, expiryMillis, valueLength, isCopied);
+  }
+
+  /// For engines: a value found in `source`; copies it into [#buffer] if it fits.
+  public void copyValue(long version, long expiryMillis, DirectBuffer source, int offset, int length) {
+    boolean fits = length <= buffer.capacity();
+    if (fits) {
+      buffer.putBytes(0, source, offset, length);
+    }
+    setValue(version, expiryMillis, length, fits);
   }
 
   private void set(ReadOutcome outcome, long version, long expiryMillis, int valueLength, boolean isCopied) {

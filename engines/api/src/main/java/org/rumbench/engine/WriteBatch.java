@@ -29,10 +29,12 @@ public final class WriteBatch {
   private long highestVersion = Long.MIN_VALUE;
   private long lowestVersion = Long.MAX_VALUE;
   private boolean isBackfill;
+  private boolean hasRangeDelete;
 
   /// Empties it for reuse.
   public WriteBatch clear() {
     isBackfill = false;
+    hasRangeDelete = false;
     lengthBytes = 0;
     recordCount = 0;
     keyBytes = 0;
@@ -87,6 +89,13 @@ public final class WriteBatch {
     return add(RecordKind.RANGE_TOMBSTONE, from, fromOffset, fromLength, version, 0, to, toOffset, toLength);
   }
 
+  /// Adds a copy of a record of another batch.
+  public WriteBatch add(RecordView record) {
+    return add(
+        record.kind(), record.buffer(), record.keyOffset(), record.keyLength(), record.version(),
+        record.expiryMillis(), record.buffer(), record.valueOffset(), record.valueLength());
+  }
+
   private WriteBatch add(
       RecordKind kind,
       DirectBuffer key,
@@ -127,6 +136,7 @@ public final class WriteBatch {
     target.putBytes(position, value, valueOffset, valueLength);
     lengthBytes = position + valueLength;
     recordCount++;
+    hasRangeDelete |= kind == RecordKind.RANGE_TOMBSTONE;
     keyBytes += keyLength;
     valueBytes += valueLength;
     highestVersion = Math.max(highestVersion, version);
@@ -147,6 +157,11 @@ public final class WriteBatch {
   /// Number of records.
   public int recordCount() {
     return recordCount;
+  }
+
+  /// Whether any record is a range tombstone.
+  public boolean hasRangeDelete() {
+    return hasRangeDelete;
   }
 
   /// Sum of the key lengths.

@@ -28,6 +28,16 @@ public final class Completion {
     return completion;
   }
 
+  /// Has an outcome once this and `other` both have one: this one's failure, or else the outcome of `other`.
+  public Completion and(Completion other) {
+    if (isDone() && failure() == null) {
+      return other;
+    }
+    Completion both = new Completion();
+    onDone(first -> other.onDone(second -> both.settle(first != null ? first : second)));
+    return both;
+  }
+
   /// Marks it done; a second outcome is refused.
   public void complete() {
     settle(null);
@@ -38,7 +48,8 @@ public final class Completion {
     settle(cause);
   }
 
-  private void settle(@Nullable RuntimeException cause) {
+  /// Marks it failed with `cause`, or done if that is null; a second outcome is refused.
+  public void settle(@Nullable RuntimeException cause) {
     List<Listener> toRun;
     synchronized (this) {
       if (isDone) {

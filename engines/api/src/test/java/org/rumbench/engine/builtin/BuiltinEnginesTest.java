@@ -3,7 +3,6 @@ package org.rumbench.engine.builtin;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import java.lang.reflect.Proxy;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -13,7 +12,6 @@ import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
 import org.rumbench.engine.Cursor;
 import org.rumbench.engine.Durability;
-import org.rumbench.engine.EngineContext;
 import org.rumbench.engine.EngineEvent;
 import org.rumbench.engine.EngineFactory;
 import org.rumbench.engine.EngineOptions;
@@ -28,7 +26,6 @@ import org.rumbench.engine.WriteStatus;
 import org.rumbench.runtime.Step;
 import org.rumbench.storage.DeviceException;
 import org.rumbench.storage.IoPurpose;
-import org.rumbench.storage.Storage;
 
 /// The test engines keep what they promise: noop nothing, the heap everything, stall and crash their plans.
 class BuiltinEnginesTest {
@@ -44,18 +41,7 @@ class BuiltinEnginesTest {
             .findFirst()
             .orElseThrow();
     assertThat(factory.isTestEngine()).isTrue();
-    Storage unused =
-        (Storage)
-            Proxy.newProxyInstance(
-                Storage.class.getClassLoader(),
-                new Class<?>[] {Storage.class},
-                (proxy, method, arguments) -> {
-                  throw new AssertionError("a test engine uses no storage");
-                });
-    OpenJob job =
-        factory.open(
-            new EngineContext(
-                scheduler.environment(), unused, EngineOptions.of(factory.options(), options), events::add));
+    OpenJob job = factory.open(scheduler.context(EngineOptions.of(factory.options(), options), events::add));
     assertThatThrownBy(job::engine).isInstanceOf(IllegalStateException.class);
     assertThat(job.step(1)).isEqualTo(Step.DONE);
     return job.engine();

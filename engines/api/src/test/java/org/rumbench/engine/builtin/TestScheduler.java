@@ -1,9 +1,13 @@
 package org.rumbench.engine.builtin;
 
+import java.lang.reflect.Proxy;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CancellationException;
+import org.rumbench.engine.EngineContext;
+import org.rumbench.engine.EngineListener;
+import org.rumbench.engine.EngineOptions;
 import org.rumbench.runtime.Clock;
 import org.rumbench.runtime.Completion;
 import org.rumbench.runtime.Entropy;
@@ -14,20 +18,25 @@ import org.rumbench.runtime.Priority;
 import org.rumbench.runtime.Scheduler;
 import org.rumbench.runtime.Step;
 import org.rumbench.runtime.Timer;
+import org.rumbench.storage.Storage;
 
 /// A loop that the test itself turns, with a clock the test moves: enough for engines without files.
-final class TestScheduler implements Scheduler, Clock {
+public final class TestScheduler implements Scheduler, Clock {
   private record Due(long atNanos, Runnable task) {}
 
   private final ArrayDeque<Runnable> soon = new ArrayDeque<>();
   private final List<Due> later = new ArrayList<>();
   private long nowNanos;
 
-  Environment environment() {
-    return new Environment(this, this, Entropy.of(1));
+  public EngineContext context(EngineOptions options, EngineListener listener) {
+    Storage unused = (Storage) Proxy.newProxyInstance(
+        Storage.class.getClassLoader(), new Class<?>[] {Storage.class}, (proxy, method, arguments) -> {
+          throw new AssertionError("a test engine uses no storage");
+        });
+    return new EngineContext(new Environment(this, this, Entropy.of(1)), unused, options, listener);
   }
 
-  void runFor(long nanos) {
+  public void runFor(long nanos) {
     nowNanos += nanos;
     for (Due due : List.copyOf(later)) {
       if (due.atNanos <= nowNanos) {
