@@ -1,9 +1,7 @@
 package org.rumbench.simulation.scenario;
 
 import java.nio.charset.StandardCharsets;
-import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
-import org.jspecify.annotations.Nullable;
 import org.rumbench.analysis.history.Copy;
 import org.rumbench.analysis.history.Operation;
 import org.rumbench.cluster.ring.KeyHash;
@@ -12,26 +10,20 @@ import org.rumbench.cluster.version.Fence;
 import org.rumbench.cluster.version.StoredValue;
 import org.rumbench.cluster.version.VersionMode;
 import org.rumbench.cluster.version.VersionsCodec;
-import org.rumbench.engine.Cursor;
 import org.rumbench.engine.Durability;
-import org.rumbench.engine.EngineMetrics;
-import org.rumbench.engine.KeyPredicate;
-import org.rumbench.engine.OwnAccount;
 import org.rumbench.engine.ReadOutcome;
 import org.rumbench.engine.ReadResult;
 import org.rumbench.engine.RecordView;
-import org.rumbench.engine.Snapshot;
 import org.rumbench.engine.StorageEngine;
 import org.rumbench.engine.WriteBatch;
 import org.rumbench.engine.WriteCompletion;
 import org.rumbench.engine.WriteStatus;
+import org.rumbench.engine.frame.ForwardingEngine;
 import org.rumbench.runtime.Environment;
-import org.rumbench.runtime.JobHandle;
 import org.rumbench.storage.IoPurpose;
 
 /// A node's engine that reports every record it takes to a listener, and stalls when `faults` say so.
-record WatchedEngine(StorageEngine engine, Environment environment, EngineFaults faults, Listener listener)
-    implements StorageEngine {
+final class WatchedEngine extends ForwardingEngine {
   private static final int USUAL_VALUE_BYTES = 1 << 10;
 
   /// Notified of each record that an engine has taken, with the time at which the engine was given it.
@@ -39,15 +31,30 @@ record WatchedEngine(StorageEngine engine, Environment environment, EngineFaults
     void onWritten(String key, long version, long nanos);
   }
 
+  private final Environment environment;
+  private final EngineFaults faults;
+  private final Listener listener;
+
+  WatchedEngine(StorageEngine engine, Environment environment, EngineFaults faults, Listener listener) {
+    super(engine);
+    this.environment = environment;
+    this.faults = faults;
+    this.listener = listener;
+  }
+
+  StorageEngine engine() {
+    return inner;
+  }
+
   /// What the engine holds for a key; a record that `fence` has purged counts as none.
   Copy copy(int node, String key, Fence fence) {
     UnsafeBuffer name = new UnsafeBuffer(key.getBytes(StandardCharsets.US_ASCII));
     UnsafeBuffer value = new UnsafeBuffer(new byte[USUAL_VALUE_BYTES]);
     ReadResult result = new ReadResult(value);
-    engine.get(name, 0, name.capacity(), IoPurpose.HARNESS, fence.expiredMillis(), result);
+    inner.get(name, 0, name.capacity(), IoPurpose.HARNESS, fence.expiredMillis(), result);
     if (result.outcome() == ReadOutcome.VALUE && !result.isCopied()) {
       value.wrap(new byte[result.valueLength()]);
-      engine.get(name, 0, name.capacity(), IoPurpose.HARNESS, fence.expiredMillis(), result);
+      inner.get(name, 0, name.capacity(), IoPurpose.HARNESS, fence.expiredMillis(), result);
     }
     return switch (result.outcome()) {
       case ABSENT -> new Copy(node, key, 0, Operation.ABSENT);
@@ -61,7 +68,7 @@ record WatchedEngine(StorageEngine engine, Environment environment, EngineFaults
   boolean stores(String key, Fence fence) {
     UnsafeBuffer name = new UnsafeBuffer(key.getBytes(StandardCharsets.US_ASCII));
     ReadResult result = new ReadResult(new UnsafeBuffer(new byte[0]));
-    engine.get(name, 0, name.capacity(), IoPurpose.HARNESS, fence.expiredMillis(), result);
+    inner.get(name, 0, name.capacity(), IoPurpose.HARNESS, fence.expiredMillis(), result);
     return result.outcome() != ReadOutcome.ABSENT;
   }
 
@@ -82,7 +89,7 @@ record WatchedEngine(StorageEngine engine, Environment environment, EngineFaults
       return WriteStatus.STALLED;
     }
     long beganNanos = environment.clock().nanos();
-    WriteStatus status = engine.write(batch, durability, completion);
+    WriteStatus status = inner.write(batch, durability, completion);
     if (status != WriteStatus.STALLED) {
       RecordView record = new RecordView();
       for (int at = 0; at < batch.lengthBytes(); ) {
@@ -100,97 +107,7 @@ record WatchedEngine(StorageEngine engine, Environment environment, EngineFaults
     if (faults.isStalled()) {
       faults.afterStall(() -> environment.scheduler().execute(told));
     } else {
-      engine.onWritable(told);
+      inner.onWritable(told);
     }
-  }
-
-  @Override
-  public @Nullable String stallCause() {
-    return engine.stallCause();
-  }
-
-  @Override
-  public void get(
-      DirectBuffer key, int offset, int length, IoPurpose purpose, long nowMillis, ReadResult result) {
-    engine.get(key, offset, length, purpose, nowMillis, result);
-  }
-
-  @Override
-  public void get(
-      DirectBuffer key, int offset, int length, IoPurpose purpose, long nowMillis, Snapshot snapshot,
-      ReadResult result) {
-    engine.get(key, offset, length, purpose, nowMillis, snapshot, result);
-  }
-
-  @Override
-  public Cursor scan(
-      @Nullable DirectBuffer from, @Nullable DirectBuffer to, IoPurpose purpose, long nowMillis,
-      @Nullable Snapshot snapshot) {
-    return engine.scan(from, to, purpose, nowMillis, snapshot);
-  }
-
-  @Override
-  public Cursor entries(KeyPredicate wanted, IoPurpose purpose) {
-    return engine.entries(wanted, purpose);
-  }
-
-  @Override
-  public Snapshot snapshot() {
-    return engine.snapshot();
-  }
-
-  @Override
-  public void setPurgeVersion(long version) {
-    engine.setPurgeVersion(version);
-  }
-
-  @Override
-  public void setEarliestReadMillis(long millis) {
-    engine.setEarliestReadMillis(millis);
-  }
-
-  @Override
-  public long highestVersion() {
-    return engine.highestVersion();
-  }
-
-  @Override
-  public JobHandle flush() {
-    return engine.flush();
-  }
-
-  @Override
-  public JobHandle compactAll() {
-    return engine.compactAll();
-  }
-
-  @Override
-  public boolean supportsDiscard() {
-    return engine.supportsDiscard();
-  }
-
-  @Override
-  public JobHandle discard(KeyPredicate unwanted) {
-    return engine.discard(unwanted);
-  }
-
-  @Override
-  public JobHandle settle() {
-    return engine.settle();
-  }
-
-  @Override
-  public EngineMetrics metrics() {
-    return engine.metrics();
-  }
-
-  @Override
-  public @Nullable OwnAccount account() {
-    return engine.account();
-  }
-
-  @Override
-  public void close() {
-    engine.close();
   }
 }

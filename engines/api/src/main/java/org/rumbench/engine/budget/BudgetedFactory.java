@@ -14,8 +14,7 @@ import org.rumbench.engine.EngineOptions;
 import org.rumbench.engine.Forecast;
 import org.rumbench.engine.OpenJob;
 import org.rumbench.engine.OptionSpec;
-import org.rumbench.engine.StorageEngine;
-import org.rumbench.runtime.Step;
+import org.rumbench.engine.frame.EngineOpening;
 
 /// A design whose engines each get a memory budget. An engine that needs more keeps running, without a read cache,
 /// and its metrics show a total above the budget. The caller applies [EngineFactory#optionsForBudget].
@@ -49,28 +48,8 @@ public record BudgetedFactory(EngineFactory design, long budgetBytes, @Nullable 
     OpenJob opening = design.open(pageCache != null
         ? context
         : new EngineContext(context.environment(), storage, context.options(), context.listener()));
-    return new OpenJob() {
-      private @Nullable StorageEngine engine;
-
-      @Override
-      public String name() {
-        return opening.name();
-      }
-
-      @Override
-      public Step step(long sliceBytes) {
-        return opening.step(sliceBytes);
-      }
-
-      @Override
-      public synchronized StorageEngine engine() {
-        if (engine == null) {
-          engine = new BudgetedEngine(
-              opening.engine(), storage, pageCache != null ? pageCache : storage.cache()::resize, budgetBytes);
-        }
-        return engine;
-      }
-    };
+    LongUnaryOperator resize = pageCache != null ? pageCache : storage.cache()::resize;
+    return new EngineOpening(opening, () -> new BudgetedEngine(opening.engine(), storage, resize, budgetBytes));
   }
 
   @Override

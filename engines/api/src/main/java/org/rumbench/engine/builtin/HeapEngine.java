@@ -164,11 +164,7 @@ public class HeapEngine implements StorageEngine {
     } else if (entry.isTombstone) {
       result.setTombstone(entry.version);
     } else {
-      boolean fits = entry.value.capacity() <= result.buffer().capacity();
-      if (fits) {
-        result.buffer().putBytes(0, entry.value, 0, entry.value.capacity());
-      }
-      result.setValue(entry.version, entry.expiryMillis, entry.value.capacity(), fits);
+      result.copyValue(entry.version, entry.expiryMillis, entry.value, 0, entry.value.capacity());
     }
   }
 

@@ -7,6 +7,7 @@ import org.rumbench.engine.EngineContext;
 import org.rumbench.engine.EngineFactory;
 import org.rumbench.engine.OpenJob;
 import org.rumbench.engine.OptionSpec;
+import org.rumbench.engine.frame.EngineOpening;
 
 /// The test engine `noop`: keeps nothing and answers every read with a filler value.
 public final class NoopFactory implements EngineFactory {
@@ -38,6 +39,6 @@ public final class NoopFactory implements EngineFactory {
 
   @Override
   public OpenJob open(EngineContext context) {
-    return new InstantOpen(name(), () -> new NoopEngine(context));
+    return new EngineOpening(new NothingToDo("open " + name()), () -> new NoopEngine(context));
   }
 }

@@ -7,6 +7,7 @@ import org.rumbench.engine.EngineContext;
 import org.rumbench.engine.EngineFactory;
 import org.rumbench.engine.OpenJob;
 import org.rumbench.engine.OptionSpec;
+import org.rumbench.engine.frame.EngineOpening;
 
 /// The test engine `stall`: a heap map that stalls writes again and again.
 public final class StallFactory implements EngineFactory {
@@ -39,6 +40,6 @@ public final class StallFactory implements EngineFactory {
 
   @Override
   public OpenJob open(EngineContext context) {
-    return new InstantOpen(name(), () -> new StallEngine(context));
+    return new EngineOpening(new NothingToDo("open " + name()), () -> new StallEngine(context));
   }
 }
