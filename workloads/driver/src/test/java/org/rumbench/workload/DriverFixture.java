@@ -36,7 +36,7 @@ class DriverFixture {
   }
 
   static LatencyHistogram latency(PhaseResult result, LatencySeries series, LatencyPart kind) {
-    return Objects.requireNonNull(result.latency(series, kind), () -> "no " + HistogramLogs.tag(series, kind));
+    return Objects.requireNonNull(result.latency(series, kind), () -> "no " + series + " " + kind);
   }
 
   /// What `verify` will check of a stored run.

@@ -3,18 +3,13 @@ package org.rumbench.workload.system;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
-import org.HdrHistogram.EncodableHistogram;
-import org.HdrHistogram.Histogram;
-import org.HdrHistogram.HistogramLogReader;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.rumbench.runtime.Entropy;
@@ -22,11 +17,7 @@ import org.rumbench.workload.Arrivals;
 import org.rumbench.workload.DrivenPhase;
 import org.rumbench.workload.Driver;
 import org.rumbench.workload.DriverSettings;
-import org.rumbench.workload.HistogramLogs;
 import org.rumbench.workload.KeyValueTarget;
-import org.rumbench.workload.LatencyHistogram;
-import org.rumbench.workload.LatencyPart;
-import org.rumbench.workload.LatencySeries;
 import org.rumbench.workload.LiveBytes;
 import org.rumbench.workload.OperationOutcome;
 import org.rumbench.workload.OperationType;
@@ -98,30 +89,5 @@ class PreciseLoopTest {
                     },
                     DrivenPhase.Max.forOperations("max", 1, 1)))
         .hasMessage("broken");
-  }
-
-  /// What a standard reader finds in the file is what was recorded.
-  @Test
-  void writesHistogramsThatAStandardReaderReads() throws IOException {
-    KeyValueTarget target = (operation, completion) -> completion.onCompleted(operation, OperationOutcome.OK);
-    PhaseResult result = run(target, new DrivenPhase.Load("load", 4));
-
-    List<Path> files = HistogramFiles.write(folder, "load", result, 1_700_000_000_000L);
-
-    assertThat(files).hasSize(3);
-    for (LatencyPart kind : LatencyPart.values()) {
-      Path file = folder.resolve(HistogramFiles.fileName("load", LatencySeries.INSERT, kind));
-      assertThat(files).contains(file);
-      LatencyHistogram recorded = Objects.requireNonNull(result.latency(LatencySeries.INSERT, kind));
-      try (HistogramLogReader reader = new HistogramLogReader(file.toFile())) {
-        EncodableHistogram next = reader.nextIntervalHistogram();
-        assertThat(next).isInstanceOf(Histogram.class);
-        Histogram read = (Histogram) next;
-        assertThat(read.getTag()).isEqualTo(HistogramLogs.tag(LatencySeries.INSERT, kind));
-        assertThat(read.getTotalCount()).isEqualTo(1_000);
-        assertThat(read.getValueAtPercentile(99.9)).isEqualTo(recorded.percentileNanos(99.9));
-        assertThat(reader.nextIntervalHistogram()).isNull();
-      }
-    }
   }
 }
