@@ -10,6 +10,7 @@ import org.rumbench.engine.OptionSpec;
 import org.rumbench.engine.ReadResult;
 import org.rumbench.engine.StorageEngine;
 import org.rumbench.engine.WriteBatch;
+import org.rumbench.engine.frame.EngineFrame;
 import org.rumbench.runtime.Job;
 import org.rumbench.runtime.Step;
 import org.rumbench.storage.IoPurpose;
@@ -22,9 +23,9 @@ public final class Bitcask {
   private final BitcaskStore store;
   private final BitcaskEngine engine;
 
-  Bitcask(BitcaskStore store) {
+  Bitcask(BitcaskStore store, Maintenance maintenance) {
     this.store = store;
-    this.engine = new BitcaskEngine(store);
+    this.engine = new BitcaskEngine(store, maintenance);
   }
 
   /// Opens a store inside the storage of another design. For one use.
@@ -87,14 +88,14 @@ public final class Bitcask {
     return engine;
   }
 
-  /// Throws [IllegalStateException] when closed, and the original failure when one has made the store refuse writes.
+  /// As [EngineFrame#checkWritable].
   public void checkWritable() {
-    store.checkWritable();
+    store.frame.checkWritable();
   }
 
   /// Whether the store accepts writes, that is, no failure has made it refuse them.
   public boolean isWritable() {
-    return !store.isClosed() && store.failure() == null;
+    return store.frame.isWritable();
   }
 
   /// As the engine's `get`; when a value is found, `found` identifies the record it comes from.

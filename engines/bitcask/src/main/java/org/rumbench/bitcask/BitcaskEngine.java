@@ -2,6 +2,7 @@ package org.rumbench.bitcask;
 
 import java.util.List;
 import java.util.Objects;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.agrona.DirectBuffer;
 import org.jspecify.annotations.Nullable;
@@ -12,14 +13,13 @@ import org.rumbench.engine.Durability;
 import org.rumbench.engine.EngineMetrics;
 import org.rumbench.engine.KeyPredicate;
 import org.rumbench.engine.ReadResult;
-import org.rumbench.engine.RecordKind;
 import org.rumbench.engine.RecordView;
-import org.rumbench.engine.Snapshot;
 import org.rumbench.engine.Spares;
-import org.rumbench.engine.StorageEngine;
 import org.rumbench.engine.WriteBatch;
 import org.rumbench.engine.WriteCompletion;
 import org.rumbench.engine.WriteStatus;
+import org.rumbench.engine.frame.FramedEngine;
+import org.rumbench.engine.frame.WaitingJob;
 import org.rumbench.runtime.Completion;
 import org.rumbench.runtime.Invariant;
 import org.rumbench.runtime.JobHandle;
@@ -32,31 +32,34 @@ import org.rumbench.storage.StorageException;
 /// A write appends its batch as one unit and then makes the key directory point to its records, all at once. A read
 /// looks into the key directory and makes one read of a file; a deleted key needs none. Cost: O(1) each, no allocation
 /// once buffers have grown. There is no order, so no scans, no range deletes and no snapshots.
-final class BitcaskEngine implements StorageEngine {
+final class BitcaskEngine extends FramedEngine {
   private static final int PAYMENT_BYTES = 512 * 1024;
   private static final int BYTES_BETWEEN_PLANS = 512 * 1024;
   private static final int LOOKUP_ATTEMPTS = 10_000;
 
   private final BitcaskStore store;
+  private final Maintenance maintenance;
   private final Spares<ReadLane> lanes = new Spares<>(ReadLane::new);
   private final RecordView view = new RecordView();
   private final KeyLocation written = new KeyLocation();
   private final Checksum checksum = new Checksum();
-  private final WriteBatch accepted = new WriteBatch();
+  private final Predicate<RecordView> acceptsBackfill = record -> !isSuperseded(record);
   private long bytesSincePlan;
   private long unpaidBytes;
 
-  BitcaskEngine(BitcaskStore store) {
+  BitcaskEngine(BitcaskStore store, Maintenance maintenance) {
+    super(store.frame);
     this.store = store;
+    this.maintenance = maintenance;
   }
 
   // ---- writing
 
   @Override
   public WriteStatus write(WriteBatch batch, Durability durability, WriteCompletion completion) {
-    store.checkWritable();
-    if (store.stalls.isStalled()) {
-      store.maintenance.ensureRunning();
+    frame.checkWritable();
+    if (frame.stalls().isStalled()) {
+      maintenance.ensureRunning();
       return WriteStatus.STALLED;
     }
     checkSupported(batch);
@@ -71,21 +74,17 @@ final class BitcaskEngine implements StorageEngine {
       store.releaseAppend();
     }
     planNowAndThen(batch.lengthBytes());
-    if (durability != Durability.SYNCED) {
-      return WriteStatus.DONE;
-    }
-    store.groupSync.await(completion);
-    return WriteStatus.PENDING;
+    return store.groupCommit.commit(durability, completion);
   }
 
   /// Writes a batch, BUFFERED, however much background work is owed.
   void writeUnstalled(WriteBatch batch) {
-    store.checkWritable();
+    frame.checkWritable();
     checkSupported(batch);
     store.accounts.checkKeyMemory(batch);
     while (!store.claimAppend()) {
-      // A roll in progress ends within a few storage calls; after closing it never would.
-      store.checkWritable();
+      // A roll in progress ends within a few storage calls.
+      frame.checkWritable();
     }
     try {
       append(batch);
@@ -95,14 +94,9 @@ final class BitcaskEngine implements StorageEngine {
     planNowAndThen(batch.lengthBytes());
   }
 
-  private void checkSupported(WriteBatch batch) {
-    int limit = batch.lengthBytes();
-    for (int at = 0; at < limit; ) {
-      at = view.wrap(batch.buffer(), at, limit);
-      Invariant.check(at > 0, "a batch holds whole records");
-      if (view.kind() == RecordKind.RANGE_TOMBSTONE) {
-        throw new UnsupportedOperationException("bitcask has no order, so it deletes no ranges");
-      }
+  private static void checkSupported(WriteBatch batch) {
+    if (batch.hasRangeDelete()) {
+      throw new UnsupportedOperationException("bitcask has no order, so it deletes no ranges");
     }
   }
 
@@ -116,7 +110,7 @@ final class BitcaskEngine implements StorageEngine {
     unpaidBytes += bytes;
     if (unpaidBytes >= Math.min(PAYMENT_BYTES, store.options.segmentBytes() / 4)) {
       unpaidBytes = 0;
-      store.maintenance.payOneSlice();
+      maintenance.payOneSlice();
     }
   }
 
@@ -125,18 +119,18 @@ final class BitcaskEngine implements StorageEngine {
     if (bytesSincePlan >= Math.min(BYTES_BETWEEN_PLANS, store.options.segmentBytes())) {
       bytesSincePlan = 0;
       store.stalls.refresh();
-      store.maintenance.ensureRunning();
+      maintenance.ensureRunning();
     }
   }
 
   private void append(WriteBatch batch) {
-    WriteBatch logged = batch.lowestVersion() > store.purgeVersion ? batch : withoutPurged(batch);
+    WriteBatch logged = store.versions.admit(batch, acceptsBackfill);
     if (logged.recordCount() == 0) {
       return;
     }
     boolean isFull = Objects.requireNonNull(store.active().hints).isFull();
     if (isFull || store.writer().positionBytes() >= store.options.segmentBytes()) {
-      store.roll();
+      maintenance.addSeal(store.roll());
     }
     RecordLogWriter writer = store.writer();
     long sequence = store.nextSequence;
@@ -146,7 +140,7 @@ final class BitcaskEngine implements StorageEngine {
     try {
       unit = writer.append(sequence, logged.buffer(), 0, logged.lengthBytes());
     } catch (StorageException e) {
-      store.poison(e);
+      frame.fail(e);
       throw e;
     }
     try {
@@ -154,7 +148,7 @@ final class BitcaskEngine implements StorageEngine {
     } catch (RuntimeException | Error e) {
       // The log has a batch that the key directory does not have: only recovery can find out which part of it was taken
       // in.
-      store.poison(new IllegalStateException("a batch is in the log and not in the key directory", e));
+      frame.fail(new IllegalStateException("a batch is in the log and not in the key directory", e));
       throw e;
     }
   }
@@ -185,32 +179,8 @@ final class BitcaskEngine implements StorageEngine {
         store.directory.endChange();
       }
       store.nextSequence = sequence;
-      if (batch.highestVersion() > store.highestVersion) {
-        store.highestVersion = batch.highestVersion();
-      }
+      store.versions.note(batch.highestVersion());
     }
-  }
-
-  /// The batch without the records at or below the purge version; those are counted as refused.
-  private WriteBatch withoutPurged(WriteBatch batch) {
-    accepted.clear();
-    int limit = batch.lengthBytes();
-    DirectBuffer buffer = batch.buffer();
-    for (int at = 0; at < limit; ) {
-      at = view.wrap(buffer, at, limit);
-      if (view.version() <= store.purgeVersion && (!batch.isBackfill() || isSuperseded(view))) {
-        synchronized (store.lock) {
-          store.refusedWrites++;
-        }
-      } else if (view.kind() == RecordKind.TOMBSTONE) {
-        accepted.delete(buffer, view.keyOffset(), view.keyLength(), view.version());
-      } else {
-        accepted.put(
-            buffer, view.keyOffset(), view.keyLength(), view.version(), view.expiryMillis(), buffer,
-            view.valueOffset(), view.valueLength());
-      }
-    }
-    return accepted;
   }
 
   /// A backfilled record that loses is left out: a running merge may already have dropped the tombstone that hides it.
@@ -227,7 +197,7 @@ final class BitcaskEngine implements StorageEngine {
 
   @Override
   public @Nullable String stallCause() {
-    store.checkOpen();
+    frame.checkOpen();
     return store.stalls.cause();
   }
 
@@ -243,7 +213,7 @@ final class BitcaskEngine implements StorageEngine {
   void get(
       DirectBuffer key, int offset, int length, IoPurpose purpose, long nowMillis, ReadResult result,
       @Nullable KeyState found) {
-    store.checkOpen();
+    frame.checkOpen();
     if (purpose == IoPurpose.USER_READ) {
       store.pointReads.increment();
     }
@@ -297,7 +267,7 @@ final class BitcaskEngine implements StorageEngine {
         answer(lane, nowMillis, result);
         return;
       }
-      store.checkOpen();
+      frame.checkOpen();
     }
     Invariant.check(false, "an entry points to a segment of the table");
   }
@@ -309,88 +279,35 @@ final class BitcaskEngine implements StorageEngine {
       result.setTombstone(record.version());
       return;
     }
-    int valueLength = record.valueLength();
-    boolean fits = valueLength <= result.buffer().capacity();
-    if (fits) {
-      result.buffer().putBytes(0, record.buffer(), record.valueOffset(), valueLength);
-    }
-    result.setValue(record.version(), expiryMillis, valueLength, fits);
-  }
-
-  @Override
-  public void get(
-      DirectBuffer key, int offset, int length, IoPurpose purpose, long nowMillis, Snapshot snapshot,
-      ReadResult result) {
-    throw new UnsupportedOperationException("bitcask keeps no snapshots");
-  }
-
-  @Override
-  public Cursor scan(
-      @Nullable DirectBuffer from, @Nullable DirectBuffer to, IoPurpose purpose, long nowMillis,
-      @Nullable Snapshot snapshot) {
-    throw new UnsupportedOperationException("bitcask has no order to scan in");
-  }
-
-  @Override
-  public Snapshot snapshot() {
-    throw new UnsupportedOperationException("bitcask keeps no snapshots");
+    result.copyValue(record.version(), expiryMillis, record.buffer(), record.valueOffset(), record.valueLength());
   }
 
   @Override
   public Cursor entries(KeyPredicate wanted, IoPurpose purpose) {
-    store.checkOpen();
+    frame.checkOpen();
     return new EntriesCursor(store, wanted, purpose);
-  }
-
-  // ---- versions
-
-  @Override
-  public void setPurgeVersion(long version) {
-    store.checkOpen();
-    synchronized (store.lock) {
-      store.purgeVersion = Math.max(store.purgeVersion, version);
-    }
-  }
-
-  @Override
-  public void setEarliestReadMillis(long millis) {
-    store.checkOpen();
-    synchronized (store.lock) {
-      store.earliestReadMillis = Math.max(store.earliestReadMillis, millis);
-    }
-  }
-
-  @Override
-  public long highestVersion() {
-    store.checkOpen();
-    return store.highestVersion;
   }
 
   // ---- background work
 
   @Override
   public JobHandle flush() {
-    store.checkOpen();
-    return submit(new WaitJob("bitcask flush", this::rollAndSeal));
-  }
-
-  private @Nullable Completion rollAndSeal() {
-    return rolled(store.maintenance::lastSeal);
+    return submit("bitcask flush", () -> rolled(maintenance::lastSeal));
   }
 
   /// Rolls the active segment unless it is empty, and returns what `next` waits for; null when a writer is using the
-  /// segment. All of this happens under the append claim, so that closing comes either before or after it.
+  /// segment.
   private @Nullable Completion rolled(Supplier<Completion> next) {
-    store.checkWritable();
+    frame.checkWritable();
     if (!store.claimAppend()) {
       return null;
     }
     try {
       if (store.active().recordCount > 0) {
-        store.roll();
+        maintenance.addSeal(store.roll());
       }
       Completion awaited = next.get();
-      store.checkWritable();
+      frame.checkWritable();
       return awaited;
     } finally {
       store.releaseAppend();
@@ -409,32 +326,31 @@ final class BitcaskEngine implements StorageEngine {
 
   @Override
   public JobHandle discard(KeyPredicate unwanted) {
-    store.checkOpen();
-    return submit(new WaitJob("bitcask merge all", () -> rolled(() -> store.maintenance.requestFullMerge(unwanted))));
+    return submit("bitcask merge all", () -> rolled(() -> maintenance.requestFullMerge(unwanted)));
   }
 
   @Override
   public JobHandle settle() {
-    store.checkOpen();
-    return submit(new WaitJob("bitcask settle", this::runWhatIsOwed));
+    return submit("bitcask settle", this::runWhatIsOwed);
   }
 
   private Completion runWhatIsOwed() {
-    store.checkWritable();
-    return store.maintenance.ensureRunning();
+    frame.checkWritable();
+    return maintenance.ensureRunning();
   }
 
-  private JobHandle submit(WaitJob job) {
-    return store.environment.scheduler().submit(job, Priority.FLUSH);
+  private JobHandle submit(String name, Supplier<@Nullable Completion> start) {
+    frame.checkOpen();
+    return frame.jobs().submit(WaitingJob.of(name, start), Priority.FLUSH);
   }
 
   // ---- figures and the end
 
   @Override
   public EngineMetrics metrics() {
-    store.checkOpen();
+    frame.checkOpen();
     store.stalls.refresh();
-    EngineMetrics.Stalls stalls = store.stalls.metrics();
+    EngineMetrics.Stalls stalls = frame.stalls().metrics();
     synchronized (store.lock) {
       int sealed = 0;
       int open = 0;
@@ -453,31 +369,22 @@ final class BitcaskEngine implements StorageEngine {
       return new EngineMetrics(
           new EngineMetrics.Memory(store.hintBuffers.memoryBytes(), 0, 0, 0, store.directory.room().memoryBytes()),
           new EngineMetrics.Reads(store.pointReads.sum(), read, 0, 0, read, 0),
-          new EngineMetrics.Work(
-              store.maintenance.flushes(), 0, store.maintenance.merges(), 0, store.maintenance.running()),
+          new EngineMetrics.Work(store.flushes, 0, store.merges.sum(), 0, maintenance.running()),
           List.of(
               new EngineMetrics.Level("active", open, openBytes),
               new EngineMetrics.Level("sealed", sealed, sealedBytes)),
           store.stalls.owedBytes(),
           stalls,
-          store.refusedWrites,
+          store.versions.refusedWrites(),
           store.directory.entryCount() - store.directory.tombstoneCount());
     }
   }
 
   @Override
   public void close() {
-    if (!store.calls.refuse()) {
-      return;
-    }
-    store.markClosed();
-    // First, because calls may wait for a slice; again, because they may have left something to end.
-    store.maintenance.close();
-    store.calls.drain();
-    store.claimAppendForGood();
-    store.maintenance.close();
-    store.groupSync.close();
-    store.stalls.wake();
-    store.close();
+    frame.close(() -> {
+      maintenance.close();
+      store.close();
+    });
   }
 }

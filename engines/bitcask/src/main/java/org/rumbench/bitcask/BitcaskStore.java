@@ -1,5 +1,6 @@
 package org.rumbench.bitcask;
 
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -9,10 +10,12 @@ import java.util.concurrent.atomic.LongAdder;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.jspecify.annotations.Nullable;
 import org.rumbench.coding.RecordLogWriter;
-import org.rumbench.engine.CallsInFlight;
 import org.rumbench.engine.EngineContext;
 import org.rumbench.engine.EngineEvent;
 import org.rumbench.engine.EngineListener;
+import org.rumbench.engine.frame.EngineFrame;
+import org.rumbench.engine.frame.GroupCommit;
+import org.rumbench.engine.frame.Versions;
 import org.rumbench.runtime.Completion;
 import org.rumbench.runtime.Environment;
 import org.rumbench.storage.IoPurpose;
@@ -34,18 +37,19 @@ final class BitcaskStore {
   final Object lock = new Object();
   final KeyDirectory directory = new KeyDirectory(lock);
   final SegmentAccounting accounts;
-  final GroupSync groupSync = new GroupSync(this);
-  final Maintenance maintenance = new Maintenance(this);
+  final EngineFrame frame;
+  final Versions versions;
+  final GroupCommit groupCommit;
   final Stalls stalls;
-  final CallsInFlight calls = new CallsInFlight("the engine is closed");
   final LongAdder pointReads = new LongAdder();
   final LongAdder recordsRead = new LongAdder();
 
   final HintBuffers hintBuffers = new HintBuffers();
   private final AtomicBoolean isAppendClaimed = new AtomicBoolean();
   private volatile Segment[] segments = new Segment[0];
-  private volatile @Nullable RuntimeException failure;
-  private volatile boolean isClosed;
+  /// What must be durable before any later write is acknowledged. Guarded by the lock.
+  private final ArrayDeque<Completion> barriers = new ArrayDeque<>();
+  private boolean isClosed;
   private int openFiles;
   private boolean isStorageClosed;
 
@@ -53,14 +57,10 @@ final class BitcaskStore {
   int nextSegmentId = 1;
   /// Guarded by the lock.
   long nextSequence = 1;
-  /// Written under the lock.
-  volatile long highestVersion = Long.MIN_VALUE;
-  /// Written under the lock.
-  volatile long purgeVersion = Long.MIN_VALUE;
-  /// No read judges expiry against an earlier time than this. Written under the lock.
-  volatile long earliestReadMillis = Long.MIN_VALUE;
-  /// Guarded by the lock.
-  long refusedWrites;
+  /// Segments sealed. Guarded by the lock.
+  long flushes;
+  /// Merges ended.
+  final LongAdder merges = new LongAdder();
 
   private @Nullable Segment active;
   private @Nullable RecordLogWriter writer;
@@ -76,6 +76,9 @@ final class BitcaskStore {
     storage = context.storage();
     options = BitcaskOptions.of(context.options());
     listener = context.listener();
+    frame = new EngineFrame(context);
+    versions = frame.versions();
+    groupCommit = frame.newGroupCommitWithBarriers(this::syncActive);
     stalls = new Stalls(this);
   }
 
@@ -84,47 +87,6 @@ final class BitcaskStore {
   }
 
   // ---- life
-
-  boolean isClosed() {
-    return isClosed;
-  }
-
-  void checkOpen() {
-    if (isClosed) {
-      throw new IllegalStateException("the engine is closed");
-    }
-  }
-
-  void checkWritable() {
-    checkOpen();
-    RuntimeException cause = failure;
-    if (cause != null) {
-      throw cause;
-    }
-  }
-
-  @Nullable RuntimeException failure() {
-    return failure;
-  }
-
-  /// Refuses writes from now on: the state after a failed sync or append is unknown until the store is reopened.
-  void poison(RuntimeException cause) {
-    synchronized (lock) {
-      if (failure != null) {
-        return;
-      }
-      failure = cause;
-    }
-    listener.onEvent(new EngineEvent.Failed(now(), String.valueOf(cause.getMessage())));
-    stalls.onFailure();
-  }
-
-  /// Refuses calls from now on; background slices end.
-  void markClosed() {
-    synchronized (lock) {
-      isClosed = true;
-    }
-  }
 
   /// Releases everything; files that are still being read are closed with their last reader, and then the directory is
   /// released, too.
@@ -233,13 +195,6 @@ final class BitcaskStore {
     return isAppendClaimed.compareAndSet(false, true);
   }
 
-  /// Takes the append claim permanently, because the store closes: nothing is appended or rolled after this.
-  void claimAppendForGood() {
-    while (!claimAppend()) {
-      // A roll in progress ends within a few storage calls.
-    }
-  }
-
   void releaseAppend() {
     isAppendClaimed.set(false);
     stalls.onAppendReleased();
@@ -271,13 +226,13 @@ final class BitcaskStore {
       addSegment(fresh);
       active = fresh;
       writer = log;
-      groupSync.addBarrier(names);
+      barriers.add(names);
     }
   }
 
-  /// Closes the active segment, starts the sync of its bytes and a new segment, and makes maintenance seal the old one.
+  /// Closes the active segment, starts the sync of its bytes and a new segment, and returns the old one to be sealed.
   /// Call while holding the append claim.
-  void roll() {
+  Segment roll() {
     Segment old = active();
     long sequence;
     synchronized (lock) {
@@ -288,16 +243,38 @@ final class BitcaskStore {
       old.closedLengthBytes = old.file.lengthBytes();
       old.file.seal();
       synchronized (lock) {
-        groupSync.addBarrier(old.synced);
+        barriers.add(old.synced);
       }
       old.file.sync(old.synced);
       listener.onEvent(new EngineEvent.FlushBegan(now(), old.closedLengthBytes));
       startActive();
     } catch (StorageException e) {
-      poison(e);
+      frame.fail(e);
       throw e;
     }
-    maintenance.addSeal(old);
+    return old;
+  }
+
+  /// Syncs the active segment, but only after the barriers: the fsync of earlier segments and of its own name. So if
+  /// bytes of a segment are known to be durable, so are the segments before it. Recovery relies on this.
+  private @Nullable Completion syncActive(Completion synced) {
+    Segment segment;
+    synchronized (lock) {
+      barriers.removeIf(barrier -> barrier.isDone() && barrier.failure() == null);
+      if (!barriers.isEmpty()) {
+        return barriers.peek();
+      }
+      segment = active();
+    }
+    if (!segment.tryPin()) {
+      return Completion.done(); // Rolled and merged away meanwhile, or the store was closed.
+    }
+    try {
+      segment.file.sync(synced);
+      return null;
+    } finally {
+      segment.unpin();
+    }
   }
 
   // ---- what is owed
@@ -328,7 +305,7 @@ final class BitcaskStore {
     for (Segment segment : segments) {
       if (segment.isSealed || (isWithUnsealed && segment.closedLengthBytes > 0)) {
         sealed.add(
-            new MergePolicy.Candidate(segment.id, segment.totalBytes, segment.droppableBytes(purgeVersion)));
+            new MergePolicy.Candidate(segment.id, segment.totalBytes, segment.droppableBytes(versions.purgeVersion())));
       }
     }
     return MergePolicy.plan(sealed, options);
@@ -357,7 +334,7 @@ final class BitcaskStore {
       added.forEach(
           segment -> listed.add(new Manifest.Entry(segment.id, segment.isMerged, false, segment.closedLengthBytes)));
       listed.addAll(open);
-      return Manifest.encode(nextUnlistedId(added, removed), nextSequence, highestVersion, listed);
+      return Manifest.encode(nextUnlistedId(added, removed), nextSequence, versions.highest(), listed);
     }
   }
 

@@ -78,7 +78,7 @@ final class EntriesCursor implements Cursor, KeyDirectory.Capture {
     if (isClosed) {
       throw new IllegalStateException("the cursor is closed");
     }
-    store.checkOpen();
+    store.frame.checkOpen();
     isValueRead = false;
     while (true) {
       entry = entryEnd;
@@ -103,7 +103,7 @@ final class EntriesCursor implements Cursor, KeyDirectory.Capture {
       if (nextBucket == bucketCount) {
         return false;
       }
-      store.checkOpen();
+      store.frame.checkOpen();
       UnsafeBuffer kept = saved.remove(nextBucket);
       if (kept != null) {
         bucket.wrap(kept);

@@ -22,15 +22,12 @@ final class Maintenance {
   private final ArrayDeque<Segment> toSeal = new ArrayDeque<>();
   private final ArrayDeque<Segment> toHint = new ArrayDeque<>();
   private boolean isRunning;
-  private int slicesRunning;
   private Completion idle = Completion.done();
   private @Nullable Completion fullMerge;
   /// What the requested full merge discards.
   private KeyPredicate unwanted = KeyPredicate.NONE;
   private volatile @Nullable JobHandle handle;
   private volatile boolean isReadyForSlice;
-  private long flushes;
-  private long merges;
 
   private @Nullable SealTask sealing;
   private @Nullable HintTask hinting;
@@ -89,7 +86,7 @@ final class Maintenance {
   /// Starts the work that is due; the returned completion is done when there is none left.
   Completion ensureRunning() {
     synchronized (store.lock) {
-      if (store.isClosed() || store.failure() != null) {
+      if (!store.frame.isWritable()) {
         return Completion.done();
       }
       if (isRunning) {
@@ -102,7 +99,7 @@ final class Maintenance {
       idle = new Completion();
       isReadyForSlice = false;
     }
-    handle = store.environment.scheduler().submit(new Slices(), Priority.BACKGROUND);
+    handle = store.frame.jobs().submit(new Slices(), Priority.BACKGROUND);
     return idle;
   }
 
@@ -129,12 +126,6 @@ final class Maintenance {
 
     @Override
     public Step step(long budgetBytes) {
-      synchronized (store.lock) {
-        if (store.isClosed()) {
-          return Step.DONE;
-        }
-        slicesRunning++;
-      }
       isReadyForSlice = false;
       try {
         Step step = run(budgetBytes);
@@ -146,21 +137,13 @@ final class Maintenance {
       } catch (Error failure) {
         fail(new IllegalStateException("background work failed", failure));
         throw failure;
-      } finally {
-        synchronized (store.lock) {
-          slicesRunning--;
-        }
       }
     }
   }
 
   private Step run(long budgetBytes) {
-    RuntimeException cause = store.failure();
-    if (cause != null) {
-      // After a failed sync another one may succeed although bytes are lost: nothing may be listed as durable from now
-      // on.
-      throw cause;
-    }
+    // After a failed fsync another may succeed although bytes are lost: nothing more may be listed as durable.
+    store.frame.checkHealthy();
     MergeTask merge = merging;
     SealTask seal = sealing;
     if (seal == null && (merge == null || merge.isBeforeManifest())) {
@@ -277,7 +260,7 @@ final class Maintenance {
   }
 
   private void fail(RuntimeException failure) {
-    store.poison(failure);
+    store.frame.fail(failure);
     endAll(failure);
   }
 
@@ -322,43 +305,9 @@ final class Maintenance {
     waiting.forEach(completion -> completion.fail(failure));
   }
 
-  /// Ends the job after the current slice; `close` of the store follows. The store is marked closed already.
+  /// Abandons the unfinished tasks, after the frame has ended the job.
   void close() {
-    JobHandle running = handle;
-    if (running != null && !running.isDone()) {
-      running.cancel();
-      while (isInSlice()) {
-        store.environment.scheduler().runOrJoin(running);
-      }
-    }
     endAll(new IllegalStateException("the engine was closed"));
-  }
-
-  private boolean isInSlice() {
-    synchronized (store.lock) {
-      return slicesRunning > 0;
-    }
-  }
-
-  /// Counts a sealed segment. Under the lock.
-  void countFlush() {
-    flushes++;
-  }
-
-  void countMerge() {
-    synchronized (store.lock) {
-      merges++;
-    }
-  }
-
-  /// Under the lock.
-  long flushes() {
-    return flushes;
-  }
-
-  /// Under the lock.
-  long merges() {
-    return merges;
   }
 
   /// Under the lock.

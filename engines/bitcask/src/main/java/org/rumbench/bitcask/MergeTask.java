@@ -131,7 +131,7 @@ final class MergeTask implements Task {
 
   private void look() {
     synchronized (store.lock) {
-      purgeVersion = store.purgeVersion;
+      purgeVersion = store.versions.purgeVersion();
       lowestOutside = Long.MAX_VALUE;
       for (Segment segment : store.segments()) {
         if (!inputs.contains(segment)) {
@@ -214,7 +214,7 @@ final class MergeTask implements Task {
       }
       return;
     }
-    boolean isExpired = record.expiryMillis() != 0 && record.expiryMillis() <= store.earliestReadMillis;
+    boolean isExpired = record.expiryMillis() != 0 && record.expiryMillis() <= store.versions.earliestReadMillis();
     if (unwanted.test(key, record.keyOffset(), record.keyLength())) {
       purged.add(key, record.keyOffset(), record.keyLength(), from);
     } else if ((from.isTombstone() || isExpired) && from.version <= purgeVersion) {
@@ -311,20 +311,10 @@ final class MergeTask implements Task {
 
   /// Starts to make the records durable that replaced the dropped ones; recovery compares only with durable records.
   private Completion syncReplacements() {
-    Completion durable = replacements;
-    if (durable == null) {
-      Completion started = new Completion();
-      replacements = started;
-      store.groupSync.await(failure -> {
-        if (failure == null) {
-          started.complete();
-        } else {
-          started.fail(failure);
-        }
-      });
-      return started;
+    if (replacements == null) {
+      replacements = store.groupCommit.sync();
     }
-    return durable;
+    return replacements;
   }
 
   private Step writeHints(long budgetBytes) {
@@ -436,7 +426,7 @@ final class MergeTask implements Task {
       input.unpin();
     }
     if (!isRecovery) {
-      store.maintenance.countMerge();
+      store.merges.increment();
       store.listener.onEvent(new EngineEvent.MergeEnded(store.now(), inputBytes, outputBytes));
     }
     return Step.DONE;

@@ -66,7 +66,7 @@ final class Recovery implements OpenJob {
 
   @Override
   public StorageEngine engine() {
-    return new GuardedEngine(bitcask().engine(), store.calls);
+    return new GuardedEngine(bitcask().engine(), store.frame.calls());
   }
 
   /// The open store; [IllegalStateException] before the job is done.
@@ -116,7 +116,7 @@ final class Recovery implements OpenJob {
     if (task != null) {
       task.abandon();
     }
-    store.close();
+    store.frame.close(store::close);
     throw cause;
   }
 
@@ -132,7 +132,7 @@ final class Recovery implements OpenJob {
     if (manifest != null) {
       firstUnlistedId = manifest.firstUnlistedId();
       store.nextSequence = manifest.nextSequence();
-      store.highestVersion = manifest.highestVersion();
+      store.versions.note(manifest.highestVersion());
       for (Manifest.Entry entry : manifest.segments()) {
         if (entry.isOpen()) {
           durableBytes.put(entry.id(), entry.lengthBytes());
@@ -308,8 +308,9 @@ final class Recovery implements OpenJob {
     }
     store.startActive();
     store.stalls.refresh();
-    bitcask = new Bitcask(store);
-    store.maintenance.addHints(toLoad);
+    Maintenance maintenance = new Maintenance(store);
+    bitcask = new Bitcask(store, maintenance);
+    maintenance.addHints(toLoad);
     phase = Phase.DONE;
     return Step.DONE;
   }

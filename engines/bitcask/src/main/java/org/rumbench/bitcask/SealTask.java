@@ -58,7 +58,7 @@ final class SealTask implements Task {
       segment.hasHint = true;
       segment.hints = null;
       store.hintBuffers.giveBack(hints);
-      store.maintenance.countFlush();
+      store.flushes++;
     }
     store.listener.onEvent(new EngineEvent.FlushEnded(store.now(), segment.closedLengthBytes));
     segment.sealed.complete();

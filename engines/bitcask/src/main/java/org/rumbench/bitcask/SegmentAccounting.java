@@ -67,7 +67,7 @@ final class SegmentAccounting {
     checkKeyMemory(key, keyOffset, keyLength);
     apply(key, keyOffset, keyLength, record, segment);
     store.nextSequence = Math.max(store.nextSequence, record.sequence + 1);
-    store.highestVersion = Math.max(store.highestVersion, record.version);
+    store.versions.note(record.version);
   }
 
   private static void gain(Segment segment, KeyLocation record, int others) {
@@ -209,7 +209,7 @@ final class SegmentAccounting {
     synchronized (store.lock) {
       for (int at = 0; at < batch.lengthBytes(); ) {
         at = demanding.wrap(batch.buffer(), at, batch.lengthBytes());
-        if ((demanding.version() > store.purgeVersion || batch.isBackfill())
+        if ((demanding.version() > store.versions.purgeVersion() || batch.isBackfill())
             && isNew(demanding.buffer(), demanding.keyOffset(), demanding.keyLength())
             && demanded.add(
                 new UnsafeBuffer(demanding.buffer(), demanding.keyOffset(), demanding.keyLength()))) {

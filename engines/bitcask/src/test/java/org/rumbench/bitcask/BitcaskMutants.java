@@ -84,7 +84,7 @@ final class BitcaskMutants {
                 "record.version > Long.MIN_VALUE && record.sequence > present.sequence || ("));
     plant("model", 1,
         SourceMutant.of("purge-fence-ignored", "a write at or below the purge version is taken")
-            .with(BITCASK + "BitcaskEngine.java", "batch.lowestVersion() > store.purgeVersion ? batch", "true ? batch"));
+            .with(BITCASK + "BitcaskEngine.java", "store.versions.admit(batch, acceptsBackfill)", "batch"));
   }
 
   private void durability() {
@@ -104,7 +104,7 @@ final class BitcaskMutants {
     plant("model", 48,
         SourceMutant.of("earlier-syncs-not-awaited", "a write is acknowledged before older segments are durable",
                 KnownBug.LOG_HOLE)
-            .with(BITCASK + "GroupSync.java", "barrier = firstBarrier();", "barrier = null;"));
+            .with(BITCASK + "BitcaskStore.java", "if (!barriers.isEmpty()) {", "if (false) {"));
     plant("model", 1,
         SourceMutant.of("manifest-published-before-its-sync", "the manifest is renamed before it is durable",
                 KnownBug.NAMES_UNSYNCED)
@@ -115,7 +115,7 @@ final class BitcaskMutants {
             .with(BITCASK + "BitcaskStore.java", "storage.syncNames(names);", "names.complete();"));
     plant("fault", 1,
         SourceMutant.of("failed-sync-forgotten", "writes go on after a failed sync", KnownBug.FAILED_SYNC_FORGOTTEN)
-            .with(BITCASK + "GroupSync.java", "store.poison(failure);", ""));
+            .with("org/rumbench/engine/frame/GroupCommit.java", "onFailure.accept(cause);", ""));
     plant("model", 1,
         SourceMutant.of("batch-in-two-log-records", "a crash may keep half of a batch")
             .with(BITCASK + "BitcaskEngine.java",

@@ -1,24 +1,28 @@
 package org.rumbench.memory;
 
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.LongAdder;
 import org.agrona.DirectBuffer;
 import org.jspecify.annotations.Nullable;
 import org.rumbench.bitcask.Bitcask;
 import org.rumbench.bitcask.KeyState;
-import org.rumbench.engine.CallsInFlight;
 import org.rumbench.engine.Cursor;
 import org.rumbench.engine.Durability;
+import org.rumbench.engine.EngineContext;
 import org.rumbench.engine.EngineMetrics;
+import org.rumbench.engine.GuardedEngine;
 import org.rumbench.engine.KeyPredicate;
 import org.rumbench.engine.ReadOutcome;
 import org.rumbench.engine.ReadResult;
-import org.rumbench.engine.Snapshot;
 import org.rumbench.engine.Spares;
 import org.rumbench.engine.StorageEngine;
 import org.rumbench.engine.WriteBatch;
 import org.rumbench.engine.WriteCompletion;
 import org.rumbench.engine.WriteStatus;
-import org.rumbench.runtime.Environment;
+import org.rumbench.engine.frame.EngineFrame;
+import org.rumbench.engine.frame.ForwardingEngine;
+import org.rumbench.engine.frame.WaitingJob;
+import org.rumbench.runtime.Job;
 import org.rumbench.runtime.JobHandle;
 import org.rumbench.runtime.Priority;
 import org.rumbench.storage.IoPurpose;
@@ -28,33 +32,31 @@ import org.rumbench.storage.IoPurpose;
 /// Writes go through [ResidentWriter]. A read asks the shard of its key, and on a miss the Bitcask; what it finds there
 /// becomes resident if it is still the key's newest record at that moment and the shard accepts it. Cost of a hit: one
 /// look-up and one copy (or decompression) under the shard's monitor, no allocation.
-final class MemoryEngine implements StorageEngine {
-  private final Environment environment;
+final class MemoryEngine extends ForwardingEngine {
   private final MemoryOptions options;
   private final Bitcask bitcask;
-  private final StorageEngine log;
   private final Residents residents;
   private final ResidentWriter writer;
-  private final CallsInFlight calls = new CallsInFlight("the engine is closed");
+  /// For this engine's own calls and jobs; failures, stalls and group commit are those of the Bitcask.
+  private final EngineFrame frame;
   private final LongAdder pointReads = new LongAdder();
   private final Spares<KeyState> states = new Spares<>(KeyState::new);
   private final @Nullable DictionaryTraining training;
 
   /// A store with nothing resident over an open Bitcask, which it takes over.
-  MemoryEngine(Environment environment, MemoryOptions options, MemoryPlan plan, Bitcask bitcask) {
-    this.environment = environment;
+  MemoryEngine(EngineContext context, MemoryOptions options, MemoryPlan plan, Bitcask bitcask) {
+    super(bitcask.engine());
+    this.frame = new EngineFrame(context);
     this.options = options;
     this.bitcask = bitcask;
-    this.log = bitcask.engine();
     this.residents = new Residents(plan, options);
     this.training =
         options.hasDictionary() ? new DictionaryTraining(plan.dictionaryBytes(), residents::use) : null;
     this.writer = new ResidentWriter(bitcask, residents, plan, !options.isLogged(), this::sample);
   }
 
-  /// Counts the calls in progress, for the wrapper that guards them.
-  CallsInFlight calls() {
-    return calls;
+  StorageEngine guarded() {
+    return new GuardedEngine(this, frame.calls());
   }
 
   // ---- writing
@@ -68,18 +70,8 @@ final class MemoryEngine implements StorageEngine {
   private void sample(DirectBuffer value, int offset, int length) {
     DictionaryTraining trained = training;
     if (trained != null && trained.isGathering() && trained.offer(value, offset, length)) {
-      JobHandle ignored = environment.scheduler().submit(trained, Priority.BACKGROUND);
+      JobHandle ignored = frame.context().environment().scheduler().submit(trained, Priority.BACKGROUND);
     }
-  }
-
-  @Override
-  public void onWritable(Runnable listener) {
-    log.onWritable(listener);
-  }
-
-  @Override
-  public @Nullable String stallCause() {
-    return log.stallCause();
   }
 
   // ---- reading
@@ -126,30 +118,11 @@ final class MemoryEngine implements StorageEngine {
     }
   }
 
-  @Override
-  public void get(
-      DirectBuffer key, int offset, int length, IoPurpose purpose, long nowMillis, Snapshot snapshot,
-      ReadResult result) {
-    throw new UnsupportedOperationException("memory keeps no snapshots");
-  }
-
-  @Override
-  public Cursor scan(
-      @Nullable DirectBuffer from, @Nullable DirectBuffer to, IoPurpose purpose, long nowMillis,
-      @Nullable Snapshot snapshot) {
-    throw new UnsupportedOperationException("memory has no order to scan in");
-  }
-
-  @Override
-  public Snapshot snapshot() {
-    throw new UnsupportedOperationException("memory keeps no snapshots");
-  }
-
   /// The Bitcask's answer, after everything was written out to it.
   @Override
   public Cursor entries(KeyPredicate wanted, IoPurpose purpose) {
     writer.writeOutAll();
-    return log.entries(wanted, purpose);
+    return inner.entries(wanted, purpose);
   }
 
   // ---- versions
@@ -160,13 +133,8 @@ final class MemoryEngine implements StorageEngine {
   }
 
   @Override
-  public void setEarliestReadMillis(long millis) {
-    log.setEarliestReadMillis(millis);
-  }
-
-  @Override
   public long highestVersion() {
-    return Math.max(log.highestVersion(), writer.highestKept());
+    return Math.max(inner.highestVersion(), writer.highestKept());
   }
 
   // ---- background work
@@ -174,26 +142,39 @@ final class MemoryEngine implements StorageEngine {
   /// Writes out what is dirty, then flushes the log.
   @Override
   public JobHandle flush() {
-    return options.isLogged()
-        ? log.flush()
-        : environment.scheduler().submit(new WriteOutJob(writer, residents, log), Priority.FLUSH);
+    return options.isLogged() ? inner.flush() : frame.jobs().submit(writeOutAndFlush(), Priority.FLUSH);
+  }
+
+  /// Writes out one shard per slice.
+  private Job writeOutAndFlush() {
+    AtomicInteger nextShard = new AtomicInteger();
+    return WaitingJob.of("memory flush", () -> {
+      if (nextShard.get() == residents.count()) {
+        return inner.flush().completion();
+      }
+      if (writer.tryWriteOut(residents.shard(nextShard.get()))) {
+        nextShard.incrementAndGet();
+      }
+      return null;
+    });
+  }
+
+  /// Not forwarded: resident values would outlive the discard.
+  @Override
+  public boolean supportsDiscard() {
+    return false;
   }
 
   @Override
-  public JobHandle compactAll() {
-    return log.compactAll();
-  }
-
-  @Override
-  public JobHandle settle() {
-    return log.settle();
+  public JobHandle discard(KeyPredicate unwanted) {
+    throw new UnsupportedOperationException("this design cannot discard keys");
   }
 
   // ---- figures and the end
 
   @Override
   public EngineMetrics metrics() {
-    EngineMetrics below = log.metrics();
+    EngineMetrics below = inner.metrics();
     EngineMetrics.Memory memory = below.memory();
     EngineMetrics.Reads reads = below.reads();
     long hits = residents.hits();
@@ -214,15 +195,13 @@ final class MemoryEngine implements StorageEngine {
   /// Writes out dirty items; with a log there are none.
   @Override
   public void close() {
-    if (!calls.refuse()) {
-      return;
-    }
-    calls.drain();
-    try {
-      writer.close();
-    } finally {
-      log.close();
-      residents.close();
-    }
+    frame.close(() -> {
+      try {
+        writer.close();
+      } finally {
+        inner.close();
+        residents.close();
+      }
+    });
   }
 }

@@ -12,6 +12,7 @@ import org.rumbench.engine.EngineFactory;
 import org.rumbench.engine.EngineOptions;
 import org.rumbench.engine.OpenJob;
 import org.rumbench.engine.OptionSpec;
+import org.rumbench.engine.frame.EngineOpening;
 
 /// The design `memory`: a hash table of values in bounded memory, with an append-only log and cold values on disk.
 public final class MemoryFactory implements EngineFactory {
@@ -57,6 +58,9 @@ public final class MemoryFactory implements EngineFactory {
 
   @Override
   public OpenJob open(EngineContext context) {
-    return new MemoryOpening(context, MemoryOptions.of(context.options()));
+    MemoryOptions options = MemoryOptions.of(context.options());
+    MemoryPlan plan = MemoryPlan.of(options);
+    Bitcask.Opening log = Bitcask.open(context, plan.keyMemory());
+    return new EngineOpening(log, () -> new MemoryEngine(context, options, plan, log.bitcask()).guarded());
   }
 }

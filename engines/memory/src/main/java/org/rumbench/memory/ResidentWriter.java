@@ -52,8 +52,6 @@ final class ResidentWriter {
   private final boolean keepsUnlogged;
   private final ValueObserver observer;
   private final AtomicBoolean isClaimed = new AtomicBoolean();
-  private volatile boolean isClosed;
-
   private final RecordView view = new RecordView();
   private final KeyState state = new KeyState();
   private final KeyMemoryNeed demand = new KeyMemoryNeed();
@@ -293,9 +291,6 @@ final class ResidentWriter {
 
   /// Writes the dirty items of one shard to the log; false when another thread is writing.
   boolean tryWriteOut(ResidentShard shard) {
-    if (isClosed) {
-      throw new IllegalStateException("the engine is closed");
-    }
     if (!isClaimed.compareAndSet(false, true)) {
       return false;
     }
@@ -360,10 +355,9 @@ final class ResidentWriter {
     }
   }
 
-  /// Writes out dirty items and keeps the claim permanently. No call is in progress, but a slice of a flush may be. A
-  /// log that has failed takes nothing more, and every later write has been refused with that failure.
+  /// Writes out dirty items and keeps the claim permanently. No call or flush is in progress.
+  /// A log that has failed takes nothing more, and every later write has been refused with that failure.
   void close() {
-    isClosed = true;
     claim();
     if (residents.hasDirty() && bitcask.isWritable()) {
       writeOutClaimed();
