@@ -274,7 +274,7 @@ final class CollectionJob implements Job {
     file.seal();
     Completion named = new Completion();
     Completion synced = new Completion();
-    Completion durable = Joining.of(named, synced);
+    Completion durable = named.and(synced);
     awaited = durable;
     stage = Stage.COPIES_DURABLE;
     storage.syncNames(named);

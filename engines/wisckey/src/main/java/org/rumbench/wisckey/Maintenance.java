@@ -8,10 +8,12 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.rumbench.engine.EngineContext;
 import org.rumbench.engine.EngineEvent;
-import org.rumbench.engine.EngineMetrics;
+import org.rumbench.engine.frame.JobTracker;
+import org.rumbench.engine.frame.StallAccount;
 import org.rumbench.lsm.LsmTree;
 import org.rumbench.lsm.TreePin;
 import org.rumbench.runtime.Completion;
+import org.rumbench.runtime.Job;
 import org.rumbench.runtime.JobHandle;
 import org.rumbench.runtime.Priority;
 import org.rumbench.runtime.Scheduler;
@@ -33,8 +35,8 @@ final class Maintenance {
   private final ValueLogCommit commit;
   private final SegmentCatalog catalog;
   private final LsmTree tree;
-  private final List<Runnable> waiting = new ArrayList<>();
-  private final List<JobHandle> tracked = new ArrayList<>();
+  private final StallAccount stalls;
+  private final JobTracker jobs;
 
   private @Nullable CollectionJob job;
   /// Of [#job]: completes once its end has been dealt with.
@@ -45,12 +47,8 @@ final class Maintenance {
   private @Nullable Double fullFraction;
   private volatile boolean hasFailed;
   private volatile long debtBytes;
-  private volatile boolean isStalling;
   private long paidForBytes;
   private long collections;
-  private long stallCount;
-  private long stalledSinceNanos;
-  private long stalledNanos;
 
   Maintenance(
       EngineContext context,
@@ -65,6 +63,8 @@ final class Maintenance {
     this.commit = commit;
     this.catalog = catalog;
     this.tree = tree;
+    this.stalls = new StallAccount(context, "collections");
+    this.jobs = new JobTracker(scheduler());
   }
 
   private Scheduler scheduler() {
@@ -126,7 +126,7 @@ final class Maintenance {
     long lowest = next.lowestVersion();
     TreePin guard = tree.guardPurge(lowest);
     context.listener().onEvent(new EngineEvent.CollectionBegan(nowNanos(), next.inputBytes()));
-    JobHandle started = scheduler().submit(next, Priority.BACKGROUND);
+    JobHandle started = submit(next);
     handle = started;
     started.completion().onDone(outcome -> {
       guard.close();
@@ -156,7 +156,7 @@ final class Maintenance {
       if (!(outcome instanceof CancellationException)) {
         hasFailed = true;
         tree.fail(outcome);
-        reopen();
+        stalls.stop();
       }
       over.fail(outcome);
     }
@@ -216,59 +216,20 @@ final class Maintenance {
     }
   }
 
-  /// Why writes must wait for collections; null when they need not. Remembers that they do.
-  @Nullable String stall() {
-    if (debtBytes < options.collectStallBytes() || hasFailed || isStopped) {
-      return null;
+  /// Whether a write must wait for collections; begins a stall if so.
+  boolean stallsWrite() {
+    if (debtBytes < options.collectStallBytes()) {
+      return false;
     }
-    String cause = cause();
-    synchronized (this) {
-      if (isStalling) {
-        return cause;
-      }
-      isStalling = true;
-      stallCount++;
-      stalledSinceNanos = nowNanos();
-    }
-    context.listener().onEvent(new EngineEvent.StallBegan(nowNanos(), cause));
-    return cause;
-  }
-
-  private String cause() {
-    return debtBytes + " bytes of value-log segments wait for GC";
-  }
-
-  /// As [#stall], without remembering.
-  @Nullable String stallCause() {
-    return isStalling ? cause() : null;
-  }
-
-  /// Keeps `listener` until writes are possible as far as collections go; false when they are already.
-  boolean await(Runnable listener) {
-    synchronized (this) {
-      if (!isStalling) {
-        return false;
-      }
-      waiting.add(listener);
-      return true;
-    }
+    stalls.begin(debtBytes + " bytes of value-log segments wait for GC");
+    reopen();
+    return stalls.isStalled();
   }
 
   private void reopen() {
-    List<Runnable> listeners;
-    long lasted;
-    synchronized (this) {
-      if (!isStalling || (debtBytes >= options.collectStallBytes() && !hasFailed && !isStopped)) {
-        return;
-      }
-      isStalling = false;
-      lasted = nowNanos() - stalledSinceNanos;
-      stalledNanos += lasted;
-      listeners = List.copyOf(waiting);
-      waiting.clear();
+    if (debtBytes < options.collectStallBytes()) {
+      stalls.end();
     }
-    context.listener().onEvent(new EngineEvent.StallEnded(nowNanos(), lasted));
-    listeners.forEach(scheduler()::execute);
   }
 
   /// Bytes of segments that the trigger asks to collect.
@@ -286,39 +247,22 @@ final class Maintenance {
     return job == null ? 0 : 1;
   }
 
-  /// How often and how long writes waited for collections.
-  synchronized EngineMetrics.Stalls stalls() {
-    long present = isStalling ? nowNanos() - stalledSinceNanos : 0;
-    return EngineMetrics.Stalls.of(
-        List.of(new EngineMetrics.StallCause("collections", stallCount, stalledNanos + present)));
+  /// The stalls for collections, which can overlap those of the tree.
+  StallAccount stalls() {
+    return stalls;
   }
 
-  /// Remembers a job of the owner's to be ended by [#stop].
-  JobHandle track(JobHandle owned) {
-    synchronized (this) {
-      tracked.removeIf(JobHandle::isDone);
-      tracked.add(owned);
-    }
-    return owned;
+  /// Submits a job that [#stop] ends.
+  JobHandle submit(Job work) {
+    return jobs.submit(work, Priority.BACKGROUND);
   }
 
   /// No further collection starts, and the one that runs ends after its slice.
   void stop() {
-    List<JobHandle> handles;
     synchronized (this) {
       isStopped = true;
-      handles = new ArrayList<>(tracked);
     }
-    JobHandle running = handle;
-    if (running != null) {
-      handles.add(running);
-    }
-    handles.forEach(JobHandle::cancel);
-    for (JobHandle each : handles) {
-      while (!each.isDone()) {
-        scheduler().runOrJoin(each);
-      }
-    }
-    reopen();
+    jobs.stop();
+    stalls.stop();
   }
 }

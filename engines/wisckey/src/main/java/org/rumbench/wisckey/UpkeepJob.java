@@ -1,31 +1,28 @@
 package org.rumbench.wisckey;
 
-import org.jspecify.annotations.Nullable;
+import org.rumbench.engine.frame.WaitingJob;
 import org.rumbench.lsm.LsmTree;
 import org.rumbench.runtime.Completion;
-import org.rumbench.runtime.Job;
 import org.rumbench.runtime.JobHandle;
 import org.rumbench.runtime.Step;
 
 /// Waits until the tree and the collector have no work left, after reorganising everything if requested. Does no work
 /// itself: merging finds out which values are dead, and collecting gives the tree new pointers to merge, so it checks
 /// both until neither has anything to do.
-final class UpkeepJob implements Job {
+final class UpkeepJob extends WaitingJob {
   private enum Stage {
     REORGANISE,
     SETTLE,
     COLLECT
   }
 
-  private final String name;
   private final LsmTree tree;
   private final Maintenance collector;
   private final boolean isFull;
   private Stage stage;
-  private @Nullable Completion awaited;
 
   UpkeepJob(String name, LsmTree tree, Maintenance collector, boolean isFull) {
-    this.name = name;
+    super(name);
     this.tree = tree;
     this.collector = collector;
     this.isFull = isFull;
@@ -40,18 +37,12 @@ final class UpkeepJob implements Job {
   }
 
   @Override
-  public String name() {
-    return name;
+  protected void onFailure(RuntimeException failure) {
+    end();
   }
 
   @Override
-  public Step step(long budgetBytes) {
-    Completion before = awaited;
-    RuntimeException failure = before == null ? null : before.failure();
-    if (failure != null) {
-      end();
-      throw failure;
-    }
+  protected Step advance() {
     return switch (stage) {
       case REORGANISE -> {
         JobHandle compaction = tree.compactAll();
@@ -82,10 +73,5 @@ final class UpkeepJob implements Job {
     if (isFull) {
       collector.endFull();
     }
-  }
-
-  private Step await(Completion next) {
-    awaited = next;
-    return Step.awaits(next);
   }
 }

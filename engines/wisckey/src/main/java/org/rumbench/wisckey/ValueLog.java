@@ -102,7 +102,7 @@ final class ValueLog {
     full.seal(full.file().lengthBytes());
     full.file().seal();
     Completion synced = new Completion();
-    Completion durable = Joining.of(earlierDurable, synced);
+    Completion durable = earlierDurable.and(synced);
     durable.onDone(failure -> {
       if (firstFailure(failure) == null) {
         full.markDurable();
@@ -122,7 +122,7 @@ final class ValueLog {
     Completion named = new Completion();
     storage.syncNames(named);
     ValueLogSegment segment = new ValueLogSegment(id, false, file);
-    Completion anchored = Joining.of(earlierDurable, named);
+    Completion anchored = earlierDurable.and(named);
     anchored.onDone(failure -> {
       if (failure == null) {
         segment.markAnchored();
@@ -141,12 +141,12 @@ final class ValueLog {
     ValueLogSegment open = head();
     ValueLogSegment.Count count = open.count();
     Completion earlier = earlierDurable;
-    Joining.of(earlier, synced).onDone(failure -> {
+    earlier.and(synced).onDone(failure -> {
       RuntimeException first = firstFailure(failure);
       if (first == null) {
         open.markDurable(count);
       }
-      Joining.settle(completion, first);
+      completion.settle(first);
     });
     open.file().sync(synced);
   }

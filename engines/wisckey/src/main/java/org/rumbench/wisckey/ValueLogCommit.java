@@ -68,7 +68,7 @@ final class ValueLogCommit implements CommitLog {
       if (!segment.isAttached()) {
         Completion synced = new Completion();
         Completion before = all;
-        all = Joining.of(before, synced);
+        all = before.and(synced);
         segment.file().sync(synced);
       }
     }

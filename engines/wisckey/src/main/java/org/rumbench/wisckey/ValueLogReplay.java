@@ -274,11 +274,11 @@ final class ValueLogReplay implements CommitLog.Replay {
       if (known == null || !known.isSealed()) {
         Completion synced = new Completion();
         Completion before = all;
-        all = Joining.of(before, synced);
+        all = before.and(synced);
         entry.getValue().sync(synced);
       }
     }
-    all.onDone(failure -> Joining.settle(completion, failure));
+    all.onDone(completion::settle);
   }
 
   /// The store's segments, each with one reference; other segment files are added to `leftovers`, still open. They are

@@ -164,7 +164,7 @@ final class ValueRelocator {
     }
     for (RelocationOutput output : used) {
       Completion before = durable;
-      durable = Joining.of(before, output.sync());
+      durable = before.and(output.sync());
     }
     return durable;
   }

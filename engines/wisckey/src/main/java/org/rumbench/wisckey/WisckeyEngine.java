@@ -9,7 +9,6 @@ import org.agrona.concurrent.UnsafeBuffer;
 import org.jspecify.annotations.Nullable;
 import org.rumbench.engine.Cursor;
 import org.rumbench.engine.Durability;
-import org.rumbench.engine.EngineContext;
 import org.rumbench.engine.EngineMetrics;
 import org.rumbench.engine.KeyPredicate;
 import org.rumbench.engine.ReadResult;
@@ -22,9 +21,7 @@ import org.rumbench.engine.WriteCompletion;
 import org.rumbench.engine.WriteStatus;
 import org.rumbench.lsm.LsmCursor;
 import org.rumbench.lsm.LsmTree;
-import org.rumbench.runtime.Job;
 import org.rumbench.runtime.JobHandle;
-import org.rumbench.runtime.Priority;
 import org.rumbench.storage.IoPurpose;
 
 /// One open store: a tree of keys and pointers, and a log with the values.
@@ -35,7 +32,6 @@ import org.rumbench.storage.IoPurpose;
 /// Source: Lu et al., FAST 2016. Differs from the paper: one unit per batch rather than one record; short values stay
 /// in the tree; pointers carry a checksum; for collection see [CollectionJob].
 final class WisckeyEngine implements StorageEngine {
-  private final EngineContext context;
   private final LsmTree tree;
   private final ValueLog log;
   private final Maintenance collector;
@@ -44,8 +40,7 @@ final class WisckeyEngine implements StorageEngine {
   private final LongAdder clientReads = new LongAdder();
   private final int scanPrefetch;
 
-  WisckeyEngine(EngineContext context, WisckeyOptions options, LsmTree tree, ValueLog log, Maintenance collector) {
-    this.context = context;
+  WisckeyEngine(WisckeyOptions options, LsmTree tree, ValueLog log, Maintenance collector) {
     this.scanPrefetch = options.scanPrefetch();
     this.tree = tree;
     this.log = log;
@@ -65,7 +60,7 @@ final class WisckeyEngine implements StorageEngine {
   @Override
   public WriteStatus write(WriteBatch batch, Durability durability, WriteCompletion completion) {
     collector.pay(batch.lengthBytes());
-    if (collector.stall() != null) {
+    if (collector.stallsWrite()) {
       return WriteStatus.STALLED;
     }
     return tree.write(batch, durability, completion);
@@ -73,14 +68,16 @@ final class WisckeyEngine implements StorageEngine {
 
   @Override
   public void onWritable(Runnable listener) {
-    if (!collector.await(listener)) {
+    if (collector.stalls().isStalled()) {
+      collector.stalls().onWritable(listener);
+    } else {
       tree.onWritable(listener);
     }
   }
 
   @Override
   public @Nullable String stallCause() {
-    String cause = collector.stallCause();
+    String cause = collector.stalls().reason();
     return cause != null ? cause : tree.stallCause();
   }
 
@@ -163,13 +160,8 @@ final class WisckeyEngine implements StorageEngine {
     long version = result.version();
     UnsafeBuffer target = reader.bufferFor(result.buffer());
     RecordView record = reader.read(segment, target, key, offset, length, version, purpose);
-    int valueLength = record.valueLength();
-    boolean fits = valueLength <= result.buffer().capacity();
-    if (fits) {
-      // The ranges may overlap; the copy goes through as if they did not.
-      result.buffer().putBytes(0, target, record.valueOffset(), valueLength);
-    }
-    result.setValue(version, result.expiryMillis(), valueLength, fits);
+    // The ranges may overlap; the copy goes through as if they did not.
+    result.copyValue(version, result.expiryMillis(), target, record.valueOffset(), record.valueLength());
     return true;
   }
 
@@ -251,7 +243,7 @@ final class WisckeyEngine implements StorageEngine {
 
   @Override
   public JobHandle compactAll() {
-    return submit(new UpkeepJob("compaction of everything", tree, collector, true));
+    return collector.submit(new UpkeepJob("compaction of everything", tree, collector, true));
   }
 
   @Override
@@ -261,16 +253,12 @@ final class WisckeyEngine implements StorageEngine {
 
   @Override
   public JobHandle discard(KeyPredicate unwanted) {
-    return submit(new DiscardJob(tree, collector, unwanted));
+    return collector.submit(new DiscardJob(tree, collector, unwanted));
   }
 
   @Override
   public JobHandle settle() {
-    return submit(new UpkeepJob("settle", tree, collector, false));
-  }
-
-  private JobHandle submit(Job job) {
-    return collector.track(context.environment().scheduler().submit(job, Priority.BACKGROUND));
+    return collector.submit(new UpkeepJob("settle", tree, collector, false));
   }
 
   @Override
@@ -278,7 +266,7 @@ final class WisckeyEngine implements StorageEngine {
     EngineMetrics own = tree.metrics();
     EngineMetrics.Reads reads = own.reads();
     EngineMetrics.Work work = own.work();
-    EngineMetrics.Stalls stalls = collector.stalls();
+    EngineMetrics.Stalls stalls = collector.stalls().metrics();
     long valueReads = clientReads.sum();
     return new EngineMetrics(
         own.memory(),

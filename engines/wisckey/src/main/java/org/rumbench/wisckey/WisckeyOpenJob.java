@@ -103,7 +103,7 @@ final class WisckeyOpenJob implements OpenJob {
     if (step instanceof Step.Done) {
       LsmTree tree = treeJob.tree();
       Maintenance collecting = new Maintenance(context, options, present(log), present(commit), catalog, tree);
-      engine = new GuardedEngine(new WisckeyEngine(context, options, tree, present(log), collecting), tree.calls());
+      engine = new GuardedEngine(new WisckeyEngine(options, tree, present(log), collecting), tree.calls());
       collector = collecting;
       collecting.consider();
     }
