@@ -6,16 +6,17 @@ import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.rumbench.engine.Cursor;
 import org.rumbench.engine.ReadOutcome;
+import org.rumbench.engine.frame.EngineFrame;
 
 /// A walk over what a scan found when it was called, so nothing that happens later shows. One owner.
 final class MapCursor implements Cursor {
-  private final MapEngine engine;
+  private final EngineFrame frame;
   private final List<Map.Entry<UnsafeBuffer, MapRecord>> found;
   private int position = -1;
   private boolean isClosed;
 
-  MapCursor(MapEngine engine, List<Map.Entry<UnsafeBuffer, MapRecord>> found) {
-    this.engine = engine;
+  MapCursor(EngineFrame frame, List<Map.Entry<UnsafeBuffer, MapRecord>> found) {
+    this.frame = frame;
     this.found = found;
   }
 
@@ -24,7 +25,7 @@ final class MapCursor implements Cursor {
     if (isClosed) {
       throw new IllegalStateException("the cursor is closed");
     }
-    engine.checkOpen();
+    frame.checkOpen();
     position = Math.min(position + 1, found.size());
     return position < found.size();
   }

@@ -9,6 +9,8 @@ import org.rumbench.engine.EngineContext;
 import org.rumbench.engine.EngineFactory;
 import org.rumbench.engine.OpenJob;
 import org.rumbench.engine.OptionSpec;
+import org.rumbench.engine.frame.EngineFrame;
+import org.rumbench.engine.frame.EngineOpening;
 
 /// The design `map`: a sorted map in memory and a log.
 public final class MapFactory implements EngineFactory {
@@ -42,6 +44,8 @@ public final class MapFactory implements EngineFactory {
 
   @Override
   public OpenJob open(EngineContext context) {
-    return new MapOpening(new MapEngine(context));
+    EngineFrame frame = new EngineFrame(context);
+    MapEngine engine = new MapEngine(frame);
+    return new EngineOpening(new MapOpening(engine, frame), engine::guarded);
   }
 }

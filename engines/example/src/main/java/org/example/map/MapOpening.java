@@ -1,24 +1,23 @@
 package org.example.map;
 
-import org.rumbench.engine.OpenJob;
-import org.rumbench.engine.StorageEngine;
+import org.rumbench.engine.frame.EngineFrame;
+import org.rumbench.runtime.Job;
 import org.rumbench.runtime.Step;
 import org.rumbench.storage.NewStore;
 import org.rumbench.storage.Storage;
 
 /// Opens a map: reads the newest log and writes the map into a new one, so that everything it relies on is durable and
 /// nothing from an earlier life is appended to.
-final class MapOpening implements OpenJob {
+final class MapOpening implements Job {
   private final MapEngine engine;
   private final Storage storage;
   private final MapRewrite rewrite;
   private boolean isRead;
-  private boolean isOpen;
 
-  MapOpening(MapEngine engine) {
+  MapOpening(MapEngine engine, EngineFrame frame) {
     this.engine = engine;
-    this.storage = engine.storage();
-    this.rewrite = new MapRewrite(engine, storage);
+    this.storage = frame.context().storage();
+    this.rewrite = new MapRewrite(engine, frame);
   }
 
   @Override
@@ -35,9 +34,7 @@ final class MapOpening implements OpenJob {
         isRead = true;
         return Step.MORE;
       }
-      Step step = rewrite.step(budgetBytes);
-      isOpen = step.equals(Step.DONE);
-      return step;
+      return rewrite.step(budgetBytes);
     } catch (RuntimeException failure) {
       storage.close();
       throw failure;
@@ -54,13 +51,5 @@ final class MapOpening implements OpenJob {
     for (String name : storage.list()) {
       engine.startAfter(MapLog.numberOf(name));
     }
-  }
-
-  @Override
-  public StorageEngine engine() {
-    if (!isOpen) {
-      throw new IllegalStateException("the map is not open yet");
-    }
-    return engine;
   }
 }

@@ -5,6 +5,7 @@ import java.util.Objects;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.jspecify.annotations.Nullable;
 import org.rumbench.engine.WriteBatch;
+import org.rumbench.engine.frame.EngineFrame;
 import org.rumbench.runtime.Completion;
 import org.rumbench.runtime.Job;
 import org.rumbench.runtime.Step;
@@ -28,6 +29,7 @@ final class MapRewrite implements Job {
   }
 
   private final MapEngine engine;
+  private final EngineFrame frame;
   private final Storage storage;
   private final Completion ended = new Completion();
   private final WriteBatch unit = new WriteBatch();
@@ -35,11 +37,12 @@ final class MapRewrite implements Job {
   private @Nullable MapLog log;
   private @Nullable StorageFile current;
   private @Nullable UnsafeBuffer last;
-  private @Nullable Completion awaited;
+  private Completion awaited = Completion.done();
 
-  MapRewrite(MapEngine engine, Storage storage) {
+  MapRewrite(MapEngine engine, EngineFrame frame) {
     this.engine = engine;
-    this.storage = storage;
+    this.frame = frame;
+    this.storage = frame.context().storage();
   }
 
   /// Done when the rewriting is over, well or not.
@@ -55,11 +58,7 @@ final class MapRewrite implements Job {
   @Override
   public Step step(long budgetBytes) {
     try {
-      Completion before = awaited;
-      RuntimeException failure = before == null ? null : before.failure();
-      if (failure != null) {
-        throw failure;
-      }
+      awaited.throwIfFailed();
       return switch (phase) {
         case BEGIN -> begin();
         case COPY -> copy(opened(), budgetBytes);
@@ -69,7 +68,7 @@ final class MapRewrite implements Job {
         case INSTALL -> install(opened());
       };
     } catch (RuntimeException failure) {
-      engine.fail(failure);
+      frame.fail(failure);
       if (!ended.isDone()) {
         ended.complete();
       }
