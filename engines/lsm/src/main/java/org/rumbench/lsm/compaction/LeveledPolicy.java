@@ -268,13 +268,19 @@ public record LeveledPolicy(
     List<TableSummary> inputs = new ArrayList<>(tables);
     inputs.addAll(below);
     List<TableSummary> grandparents = below(shape, outputLevel + 1, inputs);
-    boolean isMove =
-        inputs.size() == 1
-            && TableSummary.bytesOf(grandparents) <= GRANDPARENT_FACTOR * tableBytes
-            && tables.getFirst().tombstones() == 0;
+    boolean isMove = below.isEmpty() && isTrivialMove(tables, grandparents);
     return new CompactionDecision(
         reason, isMove ? Kind.MOVE : Kind.MERGE, level, outputLevel, true, outputLevel, inputs, grandparents,
         tableBytes, List.of());
+  }
+
+  /// Whether the tables can change level without being rewritten: they are disjoint, have no tombstones to purge, and
+  /// none overlaps so much of the next level that its later compaction would be large.
+  private boolean isTrivialMove(List<TableSummary> tables, List<TableSummary> grandparents) {
+    return tables.stream().allMatch(table -> table.tombstones() == 0
+        && tables.stream().filter(table::overlaps).count() == 1
+        && TableSummary.bytesOf(TableSummary.overlapping(grandparents, table.smallest(), table.largest()))
+            <= GRANDPARENT_FACTOR * tableBytes);
   }
 
   @Override

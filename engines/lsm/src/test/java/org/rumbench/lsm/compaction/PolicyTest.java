@@ -139,6 +139,22 @@ class PolicyTest {
   }
 
   @Test
+  void leveledMovesLevelZeroOnlyIfItsTablesOverlapNothing() {
+    LeveledPolicy policy = new LeveledPolicy(2, 1_000, 10, 100, false);
+    TableSummary older = table(2, 0, 60, "a", "c");
+    TableSummary newer = table(3, 0, 60, "g", "k");
+    assertThat(policy.pick(shape(older, newer)).orElseThrow().kind()).isEqualTo(Kind.MOVE);
+    assertThat(numbers(policy.pick(shape(older, newer)))).containsExactly(2L, 3L);
+    for (TreeShape merged : List.of(
+        shape(older, table(3, 0, 60, "c", "k")),
+        shape(older, Shapes.withTombstones(newer, 1)),
+        shape(older, newer, table(1, 1, 60, "k", "m")),
+        shape(older, newer, table(1, 2, 1_001, "k", "m")))) {
+      assertThat(policy.pick(merged).orElseThrow().kind()).isEqualTo(Kind.MERGE);
+    }
+  }
+
+  @Test
   void leveledNeverTouchesWhatARunningCompactionReads() {
     TreeShape shape =
         shape(table(1, 1, 60, "a", "c"), table(2, 1, 60, "d", "f"), busy(table(3, 2, 90, "a", "z")));
