@@ -1,8 +1,10 @@
 package org.rumbench.lsm.memtable;
 
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Function;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
+import org.jspecify.annotations.Nullable;
 import org.rumbench.coding.KeyOrder;
 import org.rumbench.engine.RecordDescriptor;
 import org.rumbench.engine.RecordKind;
@@ -19,19 +21,22 @@ import org.rumbench.runtime.RandomStream;
 ///
 /// One writer at a time, or several in [#add] where [#takesConcurrentAdds] says so; concurrently any number of readers
 /// without locks. Readers see records by sequence: the owner publishes the last visible one. Reference-counted; the
-/// arena is recycled at zero.
+/// arena is recycled at zero. It is taken only for the first write, so a store that is only read holds none.
 public final class Memtable {
   /// The longest arena there can be.
   public static final long MAX_ARENA_BYTES = Integer.MAX_VALUE - 1024;
 
   private final ArenaPool pool;
-  private final RecordArena arena;
-  private final RecordIndex index;
+  private final int arenaBytes;
+  private volatile Contents contents;
   private final AtomicInteger references = new AtomicInteger(1);
 
   private volatile long minVersion = Long.MAX_VALUE;
   private volatile long maxVersion = Long.MIN_VALUE;
   private volatile RangeTombstones rangeTombstones = RangeTombstones.NONE;
+
+  /// The records. Before the first write they are an empty placeholder, and `pending` creates the real index.
+  private record Contents(RecordArena arena, RecordIndex index, @Nullable Function<RecordArena, RecordIndex> pending) {}
 
   /// An empty skip list with an arena of at least `atLeastBytes`.
   public Memtable(ArenaPool pool, long atLeastBytes, RandomStream random) {
@@ -41,15 +46,39 @@ public final class Memtable {
   /// An empty memtable with an arena of at least `atLeastBytes`, computed with [#freshBytes].
   public Memtable(MemtableKind kind, ArenaPool pool, long atLeastBytes, RandomStream random) {
     this.pool = pool;
-    this.arena = new RecordArena(pool.take(Math.toIntExact(atLeastBytes)));
-    this.index = kind.create(arena, random.nextLong());
+    this.arenaBytes = pool.sizeFor(Math.toIntExact(atLeastBytes));
+    long seed = random.nextLong();
+    RecordArena empty = new RecordArena(new UnsafeBuffer(new byte[(int) kind.freshBytes(0, 0)]));
+    this.contents = new Contents(empty, kind.create(empty, seed), arena -> kind.create(arena, seed));
   }
 
   /// A memtable over a given index, for tests of small nodes.
   Memtable(ArenaPool pool, RecordArena arena, RecordIndex index) {
     this.pool = pool;
-    this.arena = arena;
-    this.index = index;
+    this.arenaBytes = arena.memory().capacity();
+    this.contents = new Contents(arena, index, null);
+  }
+
+  private Contents forWrite() {
+    Contents present = contents;
+    return present.pending == null ? present : allocate();
+  }
+
+  private synchronized Contents allocate() {
+    Function<RecordArena, RecordIndex> pending = contents.pending;
+    if (pending != null) {
+      RecordArena arena = new RecordArena(pool.take(arenaBytes));
+      contents = new Contents(arena, pending.apply(arena), null);
+    }
+    return contents;
+  }
+
+  private Contents forRead() {
+    Contents present = contents;
+    if (present.pending != null) {
+      pool.onIdleRead();
+    }
+    return present;
   }
 
   /// Upper bound of the arena that an empty memtable needs for `recordCount` encoded records of `lengthBytes` in all.
@@ -78,17 +107,20 @@ public final class Memtable {
 
   /// Whether `recordCount` more encoded records of `lengthBytes` in total fit, whatever they contain.
   public boolean hasRoom(long lengthBytes, int recordCount) {
-    return arena.usedBytes() + index.roomFor(lengthBytes, recordCount) <= arena.memory().capacity();
+    Contents present = contents;
+    return present.arena.usedBytes() + present.index.roomFor(lengthBytes, recordCount) <= arenaBytes;
   }
 
   /// Whether [#add] may be called from several threads at once.
   public boolean takesConcurrentAdds() {
-    return index.takesConcurrentAdds();
+    return contents.index.takesConcurrentAdds();
   }
 
   /// The writer announces versions before it reads the purge fence, so that a thread that has moved the fence sees
   /// them. One thread at a time.
   public void announce(long lowestVersion, long highestVersion) {
+    // If memory runs out, the write must fail before it is in the WAL.
+    forWrite();
     if (lowestVersion < minVersion) {
       minVersion = lowestVersion;
     }
@@ -99,6 +131,9 @@ public final class Memtable {
 
   /// Adds a record. The caller has checked [#hasRoom] and announced its version.
   public void add(RecordView record, UnsafeBuffer source, long sequence) {
+    Contents present = forWrite();
+    RecordArena arena = present.arena;
+    RecordIndex index = present.index;
     if (record.kind() == RecordKind.RANGE_TOMBSTONE) {
       arena.charge(record.keyLength() + record.valueLength());
       addRange(
@@ -127,6 +162,9 @@ public final class Memtable {
   /// Offers the newest record of the key with a sequence of at most `maxSequence` to `candidate`. Returns whether this
   /// memtable has one.
   public boolean lookup(DirectBuffer key, int keyOffset, int keyLength, long maxSequence, Candidate candidate) {
+    Contents present = forRead();
+    RecordArena arena = present.arena;
+    RecordIndex index = present.index;
     long prefix = KeyOrder.prefixOf(key, keyOffset, keyLength);
     int record = index.ceiling(key, keyOffset, keyLength, prefix, Long.MAX_VALUE, Long.MAX_VALUE);
     while (record != RecordArena.NOTHING && arena.compareKey(record, prefix, key, keyOffset, keyLength) == 0) {
@@ -139,9 +177,9 @@ public final class Memtable {
     return false;
   }
 
-  /// A sorted walk over everything; the caller holds a reference while it walks.
+  /// A sorted walk over at least everything added so far; the caller holds a reference while it walks.
   public RecordSource walk() {
-    return index.walk();
+    return forRead().index.walk();
   }
 
   /// Lowest version announced, range tombstones included.
@@ -156,7 +194,7 @@ public final class Memtable {
 
   /// Records without range tombstones.
   public int recordCount() {
-    return arena.recordCount();
+    return contents.arena.recordCount();
   }
 
   /// Whether nothing was ever added.
@@ -166,12 +204,12 @@ public final class Memtable {
 
   /// Key and value bytes.
   public long dataBytes() {
-    return arena.dataBytes();
+    return contents.arena.dataBytes();
   }
 
   /// Bytes of the arena.
   public int arenaBytes() {
-    return arena.memory().capacity();
+    return arenaBytes;
   }
 
   /// The range tombstones added.
@@ -186,8 +224,8 @@ public final class Memtable {
 
   /// Releases a reference; at zero the arena is recycled.
   public void release() {
-    if (references.decrementAndGet() == 0) {
-      pool.giveBack(arena.memory());
+    if (references.decrementAndGet() == 0 && contents.pending == null) {
+      pool.giveBack(contents.arena.memory());
     }
   }
 }

@@ -293,6 +293,26 @@ class MemtableTest {
   }
 
   @Test
+  void aStoreThatIsOnlyReadHoldsNoArena() {
+    for (MemtableKind kind : MemtableKind.values()) {
+      ArenaPool pool = new ArenaPool(64 << 10, 2);
+      RandomStream random = new RandomStream(SEED);
+      Pair flushed = new Pair(new Memtable(kind, pool, 0, random));
+      flushed.put(key(random), 1, 0, new byte[0]);
+      Pair active = new Pair(new Memtable(kind, pool, 0, random));
+      flushed.memtable.release();
+      assertThat(pool.allocatedBytes()).isEqualTo(64 << 10);
+      for (int i = 0; i < ArenaPool.IDLE_READS; i++) {
+        assertThat(active.memtable.lookup(new UnsafeBuffer(new byte[1]), 0, 1, 1, new Candidate())).isFalse();
+      }
+      assertThat(pool.allocatedBytes()).isZero();
+      active.put(key(random), 1, 0, new byte[0]);
+      active.check(random);
+      assertThat(pool.allocatedBytes()).isEqualTo(64 << 10);
+    }
+  }
+
+  @Test
   void anUnknownKindIsRefusedWithThoseKnown() {
     assertThatThrownBy(() -> MemtableKind.of("hash"))
         .isInstanceOf(IllegalArgumentException.class)
