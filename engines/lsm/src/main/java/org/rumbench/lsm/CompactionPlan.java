@@ -155,6 +155,9 @@ final class CompactionPlan implements MergePlan {
   @Override
   public void end(boolean isInstalled) {
     walks.forEach(TableWalk::close);
+    if (isInstalled && decision.kind() != Kind.MOVE) {
+      inputs.forEach(Table::evictBlocks);
+    }
     TableSet tables = pinned;
     if (tables != null) {
       pinned = null;

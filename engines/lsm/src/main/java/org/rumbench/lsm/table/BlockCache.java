@@ -15,7 +15,8 @@ import org.rumbench.lsm.record.Candidate;
 ///
 /// Replacement is CLOCK (Corbató, 1968): a hit sets a bit; the hand clears bits and takes the first block that has none
 /// and is not pinned. Buffers of evicted blocks are recycled, so a full cache allocates nothing as long as blocks are
-/// of similar length. Blocks of removed files age out, since file numbers are never reused.
+/// of similar length. A compaction evicts the blocks of its inputs; any that remain age out, since file numbers are
+/// never reused. As in RocksDB, a block is charged for its bookkeeping as well as its buffer.
 ///
 /// The limit is strict: cached blocks, blocks being read in, and copies that a reader still holds never exceed the
 /// capacity together. A read that cannot be served within it (every other block of the shard is pinned, or the block is
@@ -26,7 +27,9 @@ import org.rumbench.lsm.record.Candidate;
 /// pinned blocks is freed with their last pin.
 public final class BlockCache implements AutoCloseable {
   private static final int SHARDS = 8;
-  private static final int ROUNDING_BYTES = 1024;
+  private static final int ROUNDING_BYTES = 128;
+  /// Estimated bookkeeping per block: the entry, its slots in the map, the ring and the allocator, and malloc's header.
+  static final int ENTRY_BYTES = 128;
   private static final int FILE_SHIFT = 40;
 
   private final Shard[] shards = new Shard[SHARDS];
@@ -57,6 +60,7 @@ public final class BlockCache implements AutoCloseable {
     private final Shard shard;
     private final boolean isOverflow;
     private long key;
+    private int ringIndex;
     private int lengthBytes;
     private volatile int pins;
     private volatile boolean isReferenced;
@@ -77,6 +81,10 @@ public final class BlockCache implements AutoCloseable {
     /// Sets the length of its payload; called before it is published.
     void setLengthBytes(int length) {
       lengthBytes = length;
+    }
+
+    private int chargeBytes() {
+      return capacity() + ENTRY_BYTES;
     }
 
     private void pin() {
@@ -113,10 +121,17 @@ public final class BlockCache implements AutoCloseable {
   /// The claimed entry could not be filled.
   public void discard(Entry entry) {
     entry.isLoose = true;
+    entry.pins = 0;
     entry.shard.free(entry);
   }
 
-  /// Bytes of all buffers: [#pooledBytes] and [#overflowBytes].
+  /// Frees a block that will not be read again, unless it is pinned.
+  void evict(long file, long offset) {
+    long key = keyOf(file, offset);
+    shardOf(key).evict(key);
+  }
+
+  /// Bytes of all entries: [#pooledBytes] and [#overflowBytes].
   public long usedBytes() {
     return pooledBytes() + overflowBytes();
   }
@@ -194,10 +209,11 @@ public final class BlockCache implements AutoCloseable {
 
     synchronized Entry claim(long key, int lengthBytes) {
       int needed = (lengthBytes + ROUNDING_BYTES - 1) / ROUNDING_BYTES * ROUNDING_BYTES;
+      int charge = needed + ENTRY_BYTES;
       Entry entry = null;
       if (needed <= capacityBytes / 4) {
-        while (entry == null && pooledBytes + needed > capacityBytes) {
-          Entry victim = evict();
+        while (entry == null && pooledBytes + charge > capacityBytes) {
+          Entry victim = takeVictim();
           if (victim == null) {
             break;
           }
@@ -205,20 +221,20 @@ public final class BlockCache implements AutoCloseable {
           if (capacity >= needed && capacity <= 2 * needed) {
             entry = victim;
           } else {
-            pooledBytes -= capacity;
+            pooledBytes -= victim.chargeBytes();
             memory.free(victim);
           }
         }
-        if (entry == null && pooledBytes + needed <= capacityBytes) {
+        if (entry == null && pooledBytes + charge <= capacityBytes) {
           entry = new Entry(this, false);
           memory.allocate(entry, needed);
-          pooledBytes += needed;
+          pooledBytes += charge;
         }
       }
       if (entry == null) {
         entry = new Entry(this, true);
         memory.allocate(entry, needed);
-        overflowBytes.addAndGet(needed);
+        overflowBytes.addAndGet(charge);
         overflowReads++;
       }
       entry.key = key;
@@ -228,8 +244,7 @@ public final class BlockCache implements AutoCloseable {
     }
 
     /// Takes the next block without a reference bit out of the cache; null when all are pinned.
-    @SuppressWarnings("ReferenceEquality") // Whether it is the same entry, not whether its bytes are.
-    private @Nullable Entry evict() {
+    private @Nullable Entry takeVictim() {
       for (int steps = 2 * ring.size(); steps > 0; steps--) {
         if (hand >= ring.size()) {
           hand = 0;
@@ -241,15 +256,30 @@ public final class BlockCache implements AutoCloseable {
           entry.isReferenced = false;
           hand++;
         } else {
-          Entry last = ring.removeLast();
-          if (last != entry) {
-            ring.set(hand, last);
-          }
-          entries.remove(entry.key);
+          remove(entry);
+          // The newest block has taken its place, and must not be the next victim.
+          hand++;
           return entry;
         }
       }
       return null;
+    }
+
+    private void remove(Entry entry) {
+      Entry last = ring.getLast();
+      last.ringIndex = entry.ringIndex;
+      ring.set(entry.ringIndex, last);
+      ring.removeLast();
+      entries.remove(entry.key);
+    }
+
+    synchronized void evict(long key) {
+      Entry entry = entries.get(key);
+      if (entry != null && entry.pins == 0) {
+        remove(entry);
+        pooledBytes -= entry.chargeBytes();
+        memory.free(entry);
+      }
     }
 
     synchronized void publish(Entry entry) {
@@ -259,19 +289,20 @@ public final class BlockCache implements AutoCloseable {
         return;
       }
       entries.put(entry.key, entry);
+      entry.ringIndex = ring.size();
       ring.add(entry);
     }
 
-    /// Frees an entry that is not in the map, once.
+    /// Frees an entry that is not in the map, once. It may have been recycled and pinned since the caller unpinned it.
     synchronized void free(Entry entry) {
-      if (!entry.isLoose) {
+      if (!entry.isLoose || entry.pins > 0) {
         return;
       }
       entry.isLoose = false;
       if (entry.isOverflow) {
-        overflowBytes.addAndGet(-entry.capacity());
+        overflowBytes.addAndGet(-entry.chargeBytes());
       } else {
-        pooledBytes -= entry.capacity();
+        pooledBytes -= entry.chargeBytes();
       }
       memory.free(entry);
     }

@@ -16,6 +16,7 @@ final class BlockReader {
   private final long number;
   private final BlockCache cache;
   private final BlockCodecs codecs;
+  private volatile boolean hasCached;
 
   /// A reader of table `number`.
   BlockReader(StorageFile file, long number, BlockCache cache, BlockCodecs codecs) {
@@ -40,7 +41,15 @@ final class BlockReader {
     }
     entry = read(offset, length, purpose, scratch);
     cache.publish(entry);
+    hasCached = true;
     return entry;
+  }
+
+  /// Takes a block out of the cache.
+  void evict(long offset) {
+    if (hasCached) {
+      cache.evict(number, offset);
+    }
   }
 
   /// Reads a block from the file, checks it, and puts it into the cache.

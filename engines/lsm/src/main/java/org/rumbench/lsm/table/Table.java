@@ -201,6 +201,14 @@ public final class Table {
     return new TableWalk(this, new BlockFeed(reader, index.places(), purpose, readAheadBytes));
   }
 
+  /// Frees its data blocks in the cache, once a compaction has replaced it. It stays readable.
+  public void evictBlocks() {
+    BlockPlaces places = index.places();
+    for (int block = 0; block < places.count(); block++) {
+      reader.evict(places.offset(block));
+    }
+  }
+
   /// Its metadata.
   public TableMetadata metadata() {
     return metadata;

@@ -15,7 +15,7 @@ import org.rumbench.testkit.Interleavings;
 final class BlockCacheLincheckTest {
   private static final int BLOCKS = 6;
   private static final int BLOCK_BYTES = 1000;
-  private static final long CAPACITY_BYTES = 8 * 4 * 1024;
+  private static final long CAPACITY_BYTES = 8 * 4 * (1024 + BlockCache.ENTRY_BYTES);
   private static final int[] OFFSETS = offsetsOfOneShard();
 
   /// Offsets in file 0 that the cache keeps in the same shard: the top three bits of a multiplicative hash.

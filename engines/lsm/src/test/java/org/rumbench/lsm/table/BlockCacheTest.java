@@ -8,6 +8,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.IntStream;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -58,14 +59,36 @@ class BlockCacheTest {
   }
 
   @Test
+  void aFullCacheAdmitsANewWorkingSet() {
+    BlockCache cache = new BlockCache(512 * 1024);
+    for (int i = 0; i < 1_100; i++) {
+      read(cache, i * 5_000L, 1_000).unpin();
+    }
+    assertThat(IntStream.range(1_000, 1_100).filter(i -> cache.acquire(1, i * 5_000L) != null).count())
+        .isGreaterThan(90);
+  }
+
+  @Test
+  void evictionFreesEveryBlockThatIsNotPinned() {
+    try (BlockCache cache = new BlockCache(OUTSIDE_BYTES)) {
+      BlockCache.Entry pinned = read(cache, 5_000, 4_000);
+      IntStream.range(0, 1_000).forEach(i -> read(cache, i * 5_000L, 4_000).unpin());
+      IntStream.range(0, 1_000).forEach(i -> cache.evict(1, i * 5_000L));
+      assertThat(cache.usedBytes()).isEqualTo(4 * 1024 + BlockCache.ENTRY_BYTES);
+      assertThat(pinned.getLong(0)).isEqualTo(5_000);
+      pinned.unpin();
+    }
+  }
+
+  @Test
   void countsWhatGoesBeyondAndForgetsItWithItsPin() {
     BlockCache none = new BlockCache(0);
     BlockCache.Entry first = read(none, 0, 1_000);
     BlockCache.Entry second = read(none, 5_000, 3_000);
-    assertThat(none.usedBytes()).isEqualTo(4 * 1024);
-    assertThat(none.overflowBytes()).isEqualTo(4 * 1024);
+    assertThat(none.usedBytes()).isEqualTo(4 * 1024 + 2 * BlockCache.ENTRY_BYTES);
+    assertThat(none.overflowBytes()).isEqualTo(none.usedBytes());
     first.unpin();
-    assertThat(none.usedBytes()).isEqualTo(3 * 1024);
+    assertThat(none.usedBytes()).isEqualTo(3 * 1024 + BlockCache.ENTRY_BYTES);
     none.discard(second);
     second.unpin();
     assertThat(none.usedBytes()).isZero();
@@ -80,9 +103,9 @@ class BlockCacheTest {
     cache.publish(first);
     cache.publish(second);
     first.unpin();
-    assertThat(cache.usedBytes()).isEqualTo(2 * 1024);
+    assertThat(cache.usedBytes()).isEqualTo(2 * (1024 + BlockCache.ENTRY_BYTES));
     second.unpin();
-    assertThat(cache.usedBytes()).isEqualTo(1024);
+    assertThat(cache.usedBytes()).isEqualTo(1024 + BlockCache.ENTRY_BYTES);
   }
 
   @Test
@@ -91,7 +114,7 @@ class BlockCacheTest {
     BlockCache.Entry pinned = read(cache, 0, 4_000);
     read(cache, 5_000, 4_000).unpin();
     cache.close();
-    assertThat(cache.usedBytes()).isEqualTo(4 * 1024);
+    assertThat(cache.usedBytes()).isEqualTo(4 * 1024 + BlockCache.ENTRY_BYTES);
     assertThat(pinned.getLong(0)).isZero();
     BlockCache.Entry late = read(cache, 10_000, 4_000);
     assertThat(late.getLong(0)).isEqualTo(10_000);
