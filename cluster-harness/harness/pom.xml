@@ -59,6 +59,10 @@
       <artifactId>snakeyaml-engine</artifactId>
     </dependency>
     <dependency>
+      <groupId>com.github.luben</groupId>
+      <artifactId>zstd-jni</artifactId>
+    </dependency>
+    <dependency>
       <groupId>org.rumbench</groupId>
       <artifactId>rumbench-lsm</artifactId>
       <scope>runtime</scope>

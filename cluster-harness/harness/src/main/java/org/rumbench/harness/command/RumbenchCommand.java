@@ -32,6 +32,7 @@ import picocli.CommandLine.Command;
       ResultsCommand.class,
       CompareCommand.class,
       LeftoversCommand.class,
+      TraceCommand.class,
       ExperimentsCommand.class,
       EnginesCommand.class,
       SettingsCommand.class, MetricsCommand.class,
@@ -68,7 +69,9 @@ public final class RumbenchCommand implements Runnable {
     line.setExecutionExceptionHandler((failure, command, parsed) -> fail(failure, command.getErr()));
     line.setParameterExceptionHandler((failure, given) -> {
       CommandLine command = failure.getCommandLine();
-      String help = command.getParent() == null ? "help" : "help " + command.getCommandName();
+      CommandLine parent = command.getParent();
+      String help = parent == null ? "help" : parent.getParent() == null ? "help " + command.getCommandName()
+          : parent.getCommandName() + " " + command.getCommandName() + " --help";
       command.getErr().println("rumbench: " + said(failure) + " (./rumbench " + help + ")");
       return UserException.BAD_INPUT;
     });

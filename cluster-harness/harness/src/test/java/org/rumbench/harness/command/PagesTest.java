@@ -37,7 +37,7 @@ class PagesTest {
   private static final Pattern FILE = Pattern.compile("```[a-z]*\n(?:# (\\S+\\.(?:properties|args))\n|(?=question:))(.*?)```", Pattern.DOTALL);
   private static final Pattern INLINE = Pattern.compile("`(\\./rumbench [^`]+)`");
   private static final Set<String> READ_ONLY =
-      Set.of("node", "client", "calibrate", "cluster", "flame", "micro", "staleness", "ycsb", "merge");
+      Set.of("node", "client", "calibrate", "cluster", "flame", "micro", "staleness", "ycsb", "merge", "trace");
   private static final Path STORE = HOME.resolve("engines/lsm/src/test/resources/golden/leveled/v3.zip");
 
   @TempDir

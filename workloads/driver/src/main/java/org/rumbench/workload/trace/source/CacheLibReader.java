@@ -60,7 +60,7 @@ final class CacheLibReader implements SourceReader {
     int keyBytes = (int) optional(line, keySize, "key_size", TraceWriter.MAX_KEY_BYTES);
     long times = count == MISSING ? 1 : line.number(count, "op_count", MAX_OP_COUNT);
     long ttlMillis = optional(line, ttl, "ttl", MAX_SECONDS) * 1000;
-    boolean isHit = optional(line, hits, "cache_hits", Integer.MAX_VALUE) > 0 || valueBytes > 0;
+    long hitCount = optional(line, hits, "cache_hits", Integer.MAX_VALUE);
     if (line.length(key) == 0) {
       throw new IllegalArgumentException("the key is empty");
     }
@@ -70,7 +70,7 @@ final class CacheLibReader implements SourceReader {
       mapper.note("dropped: row with op_count 0");
     } else if (mapper.select(0, line.bytes, line.from(key), line.to(key), keyBytes)) {
       for (long i = 0; i < times; i++) {
-        map(mapper, name, isHit, valueBytes, ttlMillis);
+        map(mapper, name, hitCount > 0 ? i < hitCount : valueBytes > 0, valueBytes, ttlMillis);
       }
     }
   }
