@@ -43,7 +43,7 @@ final class BitcaskEngine extends FramedEngine {
   private final RecordView view = new RecordView();
   private final KeyLocation written = new KeyLocation();
   private final Checksum checksum = new Checksum();
-  private final Predicate<RecordView> acceptsBackfill = record -> !isSuperseded(record);
+  private final Predicate<RecordView> acceptsBackfill = Predicate.not(this::isSuperseded);
   private long bytesSincePlan;
   private long unpaidBytes;
 

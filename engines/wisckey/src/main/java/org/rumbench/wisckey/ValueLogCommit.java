@@ -67,8 +67,7 @@ final class ValueLogCommit implements CommitLog {
     for (ValueLogSegment segment : recovered) {
       if (!segment.isAttached()) {
         Completion synced = new Completion();
-        Completion before = all;
-        all = before.and(synced);
+        all = all.and(synced);
         segment.file().sync(synced);
       }
     }

@@ -273,8 +273,7 @@ final class ValueLogReplay implements CommitLog.Replay {
       SegmentAttachment known = catalog.find(entry.getKey());
       if (known == null || !known.isSealed()) {
         Completion synced = new Completion();
-        Completion before = all;
-        all = before.and(synced);
+        all = all.and(synced);
         entry.getValue().sync(synced);
       }
     }

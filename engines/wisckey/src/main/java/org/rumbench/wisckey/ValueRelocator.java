@@ -163,8 +163,7 @@ final class ValueRelocator {
       storage.syncNames(durable);
     }
     for (RelocationOutput output : used) {
-      Completion before = durable;
-      durable = before.and(output.sync());
+      durable = durable.and(output.sync());
     }
     return durable;
   }

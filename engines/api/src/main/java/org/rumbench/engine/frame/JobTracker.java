@@ -34,16 +34,20 @@ public final class JobTracker {
 
   /// Cancels all jobs and waits for their running slices. Must not be called while holding a lock.
   public void stop() {
-    List<JobHandle> all;
-    synchronized (this) {
-      isStopped = true;
-      all = List.copyOf(jobs);
-    }
-    all.forEach(JobHandle::cancel);
-    for (JobHandle job : all) {
-      while (!job.isDone() && !scheduler.runOrJoin(job)) {
-        // The current slice ends, then the job is cancelled.
+    // A last slice may submit another job.
+    for (List<JobHandle> left = stopAndList(); !left.isEmpty(); left = stopAndList()) {
+      left.forEach(JobHandle::cancel);
+      for (JobHandle job : left) {
+        while (!job.isDone() && !scheduler.runOrJoin(job)) {
+          // The current slice ends, then the job is cancelled.
+        }
       }
     }
+  }
+
+  private synchronized List<JobHandle> stopAndList() {
+    isStopped = true;
+    jobs.removeIf(JobHandle::isDone);
+    return List.copyOf(jobs);
   }
 }

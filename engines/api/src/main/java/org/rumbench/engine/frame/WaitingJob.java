@@ -11,6 +11,7 @@ public abstract class WaitingJob implements Job {
   private final String name;
   private final @Nullable EngineFrame frame;
   private Completion awaited = Completion.done();
+  private long budgetBytes;
 
   /// A job that does not watch the store's lifecycle.
   protected WaitingJob(String name) {
@@ -47,6 +48,7 @@ public abstract class WaitingJob implements Job {
 
   @Override
   public final Step step(long budgetBytes) {
+    this.budgetBytes = budgetBytes;
     try {
       if (frame != null) {
         frame.checkOpen();
@@ -65,6 +67,11 @@ public abstract class WaitingJob implements Job {
 
   /// One step; everything awaited before has succeeded.
   protected abstract Step advance();
+
+  /// The budget of the current step, for a job that also does work of its own.
+  protected final long budgetBytes() {
+    return budgetBytes;
+  }
 
   /// Cleans up after a step that failed. Not called when the job is cancelled.
   protected void onFailure(RuntimeException failure) {}

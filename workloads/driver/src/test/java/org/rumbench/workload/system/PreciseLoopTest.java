@@ -3,7 +3,6 @@ package org.rumbench.workload.system;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -11,7 +10,6 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.rumbench.runtime.Entropy;
 import org.rumbench.workload.Arrivals;
 import org.rumbench.workload.DrivenPhase;
@@ -25,8 +23,6 @@ import org.rumbench.workload.PhaseListener;
 import org.rumbench.workload.PhaseResult;
 
 class PreciseLoopTest {
-  @TempDir Path folder = Path.of("");
-
   private final PreciseLoop loop = new PreciseLoop();
   private final List<PhaseResult> results = new ArrayList<>();
 
