@@ -50,7 +50,12 @@ final class TimeSection {
           cell.phase(Phase.WARM_UP).isPresent() ? LEGEND : LEGEND.subList(0, LEGEND.size() - 1), chart::draw,
           view.isLarge() ? null : table(rows, cell)));
     }
-    return html.append("</div>\n").toString();
+    html.append("</div>\n");
+    for (CellSummary summary : view.summaries()) {
+      Cell cell = summary.shown();
+      html.append(CompactionTable.html(view.name(summary) + ", repeat " + cell.repeat(), cell.events()));
+    }
+    return html.toString();
   }
 
   private static List<TimelineRow> rows(View view, Cell cell) {

@@ -15,20 +15,49 @@ public sealed interface EngineEvent {
   record CompactionBegan(long atNanos, int fromLevel, int toLevel, long inputBytes) implements EngineEvent {}
 
   /// It ended, durable and installed.
-  record CompactionEnded(long atNanos, int fromLevel, int toLevel, long inputBytes, long outputBytes)
-      implements EngineEvent {}
+  ///
+  /// @param action what was done with the inputs
+  /// @param reason why the policy chose it, for people; empty if unknown
+  record CompactionEnded(
+      long atNanos, int fromLevel, int toLevel, long inputBytes, long outputBytes, Action action, String reason)
+      implements EngineEvent {
+    /// A merge without a known reason.
+    public CompactionEnded(long atNanos, int fromLevel, int toLevel, long inputBytes, long outputBytes) {
+      this(atNanos, fromLevel, toLevel, inputBytes, outputBytes, Action.MERGE, "");
+    }
+  }
+
+  /// What a compaction did with its inputs.
+  enum Action {
+    /// Read and rewrote them.
+    MERGE,
+    /// Moved them to another level or run without reading them.
+    MOVE,
+    /// Deleted them without reading them.
+    DROP
+  }
 
   /// A hash-log merge began.
   record MergeBegan(long atNanos, long inputBytes) implements EngineEvent {}
 
-  /// It ended.
-  record MergeEnded(long atNanos, long inputBytes, long outputBytes) implements EngineEvent {}
+  /// It ended. `reason` says why it ran, for people; empty if unknown.
+  record MergeEnded(long atNanos, long inputBytes, long outputBytes, String reason) implements EngineEvent {
+    /// Without a known reason.
+    public MergeEnded(long atNanos, long inputBytes, long outputBytes) {
+      this(atNanos, inputBytes, outputBytes, "");
+    }
+  }
 
   /// A value-log collection began.
   record CollectionBegan(long atNanos, long inputBytes) implements EngineEvent {}
 
-  /// It ended.
-  record CollectionEnded(long atNanos, long inputBytes, long rewrittenBytes) implements EngineEvent {}
+  /// It ended. `reason` says why it ran, for people; empty if unknown.
+  record CollectionEnded(long atNanos, long inputBytes, long rewrittenBytes, String reason) implements EngineEvent {
+    /// Without a known reason.
+    public CollectionEnded(long atNanos, long inputBytes, long rewrittenBytes) {
+      this(atNanos, inputBytes, rewrittenBytes, "");
+    }
+  }
 
   /// A component of a tree changed its state; a memtable and a table of one number are two components.
   ///

@@ -1,7 +1,9 @@
 package org.rumbench.engine;
 
+import java.util.function.Consumer;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
+import org.jspecify.annotations.Nullable;
 
 /// The reusable answer of a point read. One owner; the engine fills it.
 ///
@@ -15,6 +17,7 @@ public final class ReadResult {
   private long expiryMillis;
   private int valueLength;
   private boolean isCopied;
+  private @Nullable Consumer<String> path;
 
   /// A result whose values go to the start of `buffer`, which the caller owns.
   public ReadResult(UnsafeBuffer buffer) {
@@ -24,6 +27,17 @@ public final class ReadResult {
   /// Where values are copied to, from index 0.
   public UnsafeBuffer buffer() {
     return buffer;
+  }
+
+  /// Asks engines to describe each step of a read to `steps`, in a line for people; null turns that off. An engine
+  /// may ignore it.
+  public void tracePath(@Nullable Consumer<String> steps) {
+    path = steps;
+  }
+
+  /// For engines: where to describe the steps of this read; usually null.
+  public @Nullable Consumer<String> path() {
+    return path;
   }
 
   /// What was found.

@@ -1,5 +1,6 @@
 package org.rumbench.engine;
 
+import java.util.List;
 import org.agrona.DirectBuffer;
 import org.jspecify.annotations.Nullable;
 import org.rumbench.runtime.JobHandle;
@@ -106,6 +107,12 @@ public interface StorageEngine extends AutoCloseable {
 
   /// Current figures. Cheap enough to call once a second.
   EngineMetrics metrics();
+
+  /// A line for people on each data file, such as an SSTable or a segment; empty if the design lists none. A wrapper
+  /// forwards this method.
+  default List<String> describeFiles() {
+    return List.of();
+  }
 
   /// What an external engine reports about the files it keeps itself; null where [org.rumbench.storage.Storage#ledger]
   /// counts everything.

@@ -149,7 +149,8 @@ final class CompactionPlan implements MergePlan {
     inputs.forEach(input -> tree.tableIs(left, input.metadata()));
     tree.emit(
         new EngineEvent.CompactionEnded(
-            tree.nowNanos(), decision.fromLevel(), decision.outputLevel(), decision.inputBytes(), outputBytes));
+            tree.nowNanos(), decision.fromLevel(), decision.outputLevel(), decision.inputBytes(), outputBytes,
+            EngineEvent.Action.valueOf(decision.kind().name()), decision.reason()));
   }
 
   @Override

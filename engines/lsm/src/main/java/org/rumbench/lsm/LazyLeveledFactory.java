@@ -23,7 +23,7 @@ public final class LazyLeveledFactory extends LsmFactory {
   }
 
   @Override
-  LazyLeveledPolicy policy(EngineOptions given) {
+  protected LazyLeveledPolicy policy(EngineOptions given) {
     return new LazyLeveledPolicy(given.intOf("sizeRatio"), given.longOf("memtableBytes"), given.longOf("tableBytes"));
   }
 }

@@ -28,7 +28,7 @@ public final class LeveledFactory extends LsmFactory {
   }
 
   @Override
-  LeveledPolicy policy(EngineOptions given) {
+  protected LeveledPolicy policy(EngineOptions given) {
     return policyOf(given);
   }
 

@@ -18,11 +18,13 @@ import org.rumbench.engine.Forecast;
 import org.rumbench.engine.OpenJob;
 import org.rumbench.engine.OptionSpec;
 import org.rumbench.engine.budget.BudgetOptions;
+import org.rumbench.lsm.compaction.CheckedPolicy;
 import org.rumbench.lsm.compaction.CompactionPolicy;
 
-/// A design over the LSM tree: a compaction policy with its options. All else is the same for each of them.
-abstract sealed class LsmFactory implements EngineFactory
-    permits LeveledFactory, SizeTieredFactory, UniversalFactory, LazyLeveledFactory, UnifiedFactory, TimeWindowFactory {
+/// A design over the LSM tree: a compaction policy with its options. The tree, its shared options and the forecast
+/// come from here. A plugin extends this class, has a public constructor without arguments, and names itself in
+/// `META-INF/services/org.rumbench.engine.EngineFactory`.
+public abstract class LsmFactory implements EngineFactory {
   private static final Set<Capability> CAPABILITIES =
       Collections.unmodifiableSet(EnumSet.allOf(Capability.class));
   private static final Map<String, String> MINIATURE =
@@ -34,12 +36,22 @@ abstract sealed class LsmFactory implements EngineFactory
   private final List<OptionSpec> options;
   private final Map<String, String> miniature;
 
-  /// `own` are the policy's options, `miniature` what of these a miniature store sets.
+  /// A design whose writes slow down at 24 runs in level 0 and stall at 40.
+  ///
+  /// @param name      what users write, in lower case
+  /// @param summary   one line for `rumbench engines`
+  /// @param own       the policy's options; one with the name of a shared option replaces it, to change its default
+  /// @param miniature option values that make the policy compact a store of a few hundred records, for tests
+  protected LsmFactory(String name, String summary, List<OptionSpec> own, Map<String, String> miniature) {
+    this(name, summary, LsmOptions.specs(24, 40), own, miniature);
+  }
+
   LsmFactory(
       String name, String summary, List<OptionSpec> shared, List<OptionSpec> own, Map<String, String> miniature) {
     this.name = name;
     this.summary = summary;
     List<OptionSpec> all = new ArrayList<>(shared);
+    all.removeIf(option -> own.stream().anyMatch(other -> other.name().equals(option.name())));
     all.addAll(own);
     this.options = List.copyOf(all);
     SortedMap<String, String> settings = new TreeMap<>(MINIATURE);
@@ -47,8 +59,12 @@ abstract sealed class LsmFactory implements EngineFactory
     this.miniature = Collections.unmodifiableSortedMap(settings);
   }
 
-  /// The policy as the options say.
-  abstract CompactionPolicy policy(EngineOptions given);
+  /// The policy for one store or forecast. Throws [IllegalArgumentException] for an option out of range.
+  protected abstract CompactionPolicy policy(EngineOptions given);
+
+  private CompactionPolicy checkedPolicy(EngineOptions given) {
+    return new CheckedPolicy(name, policy(given));
+  }
 
   @Override
   public String name() {
@@ -77,7 +93,7 @@ abstract sealed class LsmFactory implements EngineFactory
 
   @Override
   public Optional<Forecast> forecast(EngineOptions options, DataProfile data) {
-    return new TreeForecast(LsmOptions.of(options), data).of(policy(options));
+    return new TreeForecast(LsmOptions.of(options), data).of(checkedPolicy(options));
   }
 
   @Override
@@ -97,6 +113,6 @@ abstract sealed class LsmFactory implements EngineFactory
   public OpenJob open(EngineContext context) {
     return new LsmEngine.Opening(
         LsmTree.open(
-            context, LsmOptions.of(context.options()), policy(context.options()), LsmPorts.standard()));
+            context, LsmOptions.of(context.options()), checkedPolicy(context.options()), LsmPorts.standard()));
   }
 }

@@ -10,6 +10,7 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.rumbench.engine.KeyPredicate;
 import org.rumbench.lsm.compaction.CompactionDecision;
+import org.rumbench.lsm.compaction.PolicyException;
 import org.rumbench.lsm.compaction.TableSummary;
 import org.rumbench.lsm.compaction.TreeShape;
 import org.rumbench.lsm.table.Table;
@@ -47,8 +48,16 @@ final class Maintenance {
         job -> track(scheduler.submit(job, Priority.BACKGROUND)), tree::fail);
   }
 
-  /// Starts everything that is due and may run.
+  /// Starts everything that is due and may run. A rejected decision fails the tree.
   void schedule() {
+    try {
+      startDue();
+    } catch (PolicyException rejected) {
+      tree.fail(rejected);
+    }
+  }
+
+  private void startDue() {
     while (true) {
       MergeJob job;
       synchronized (this) {
@@ -258,7 +267,13 @@ final class Maintenance {
   }
 
   private TreeShape shapeOf(TableSet tables) {
-    return tables.shape(busy::contains, tree.purgeableVersion(), tree.earliestReadMillis());
+    List<CompactionDecision> started = new ArrayList<>();
+    for (MergeJob job : running) {
+      if (job.plan() instanceof CompactionPlan compaction) {
+        started.add(compaction.decision());
+      }
+    }
+    return tables.shape(busy::contains, tree.purgeableVersion(), tree.earliestReadMillis()).withRunning(started);
   }
 
   TreeShape shape() {

@@ -1,5 +1,6 @@
 package org.rumbench.lsm;
 
+import java.util.function.Consumer;
 import org.agrona.DirectBuffer;
 import org.jspecify.annotations.Nullable;
 import org.rumbench.coding.KeyOrder;
@@ -38,7 +39,8 @@ final class PointReader {
       long bound = snapshot == null ? tree.visibleSequence() : tree.snapshots().sequenceOf(snapshot);
       scratch.countAs(purpose == IoPurpose.USER_READ);
       scratch.counters().pointReads++;
-      find(state, key, offset, length, bound, purpose, scratch);
+      Consumer<String> steps = result.path();
+      find(state, key, offset, length, bound, purpose, scratch, steps == null ? null : new ReadPath(steps, scratch));
       long hiddenBelow = hiddenBelow(state, key, offset, length, bound);
       return answer(scratch.candidate(), hiddenBelow, nowMillis, result);
     } finally {
@@ -57,7 +59,7 @@ final class PointReader {
       int offset = record.keyOffset();
       int length = record.keyLength();
       scratch.countAs(false);
-      find(state, key, offset, length, bound, purpose, scratch);
+      find(state, key, offset, length, bound, purpose, scratch, null);
       Candidate found = scratch.candidate();
       return found.isFound()
           && found.isPointer()
@@ -72,15 +74,22 @@ final class PointReader {
   }
 
   private static void find(
-      TreeState state, DirectBuffer key, int offset, int length, long bound, IoPurpose purpose, ReadScratch scratch) {
+      TreeState state, DirectBuffer key, int offset, int length, long bound, IoPurpose purpose, ReadScratch scratch,
+      @Nullable ReadPath path) {
     Candidate candidate = scratch.candidate();
     ReadCounters counters = scratch.counters();
     counters.sourcesConsulted++;
     state.active().memtable().lookup(key, offset, length, bound, candidate);
+    if (path != null) {
+      path.passed("memtable");
+    }
     for (MemtableSlot slot : state.immutables()) {
       if (!candidate.isAbove(slot.memtable().maxVersion())) {
         counters.sourcesConsulted++;
         slot.memtable().lookup(key, offset, length, bound, candidate);
+      }
+      if (path != null) {
+        path.passed("immutable memtable");
       }
     }
     TableSet tables = state.tables();
@@ -91,6 +100,9 @@ final class PointReader {
         counters.runsOutOfRange++;
       } else if (!candidate.isAbove(table.metadata().maxVersion())) {
         table.lookup(key, offset, length, hash, bound, purpose, scratch);
+      }
+      if (path != null) {
+        path.passed("L" + run.level() + (table == null ? "" : " table " + table.metadata().number()));
       }
     }
   }

@@ -42,7 +42,7 @@ public final class SizeTieredFactory extends LsmFactory {
   }
 
   @Override
-  SizeTieredPolicy policy(EngineOptions given) {
+  protected SizeTieredPolicy policy(EngineOptions given) {
     return new SizeTieredPolicy(
         bucketsOf(given),
         given.doubleOf("tombstoneThreshold"),

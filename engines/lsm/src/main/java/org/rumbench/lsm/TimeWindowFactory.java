@@ -26,7 +26,7 @@ public final class TimeWindowFactory extends LsmFactory {
   }
 
   @Override
-  TimeWindowPolicy policy(EngineOptions given) {
+  protected TimeWindowPolicy policy(EngineOptions given) {
     return new TimeWindowPolicy(given.longOf("windowMillis"), SizeTieredFactory.bucketsOf(given));
   }
 }

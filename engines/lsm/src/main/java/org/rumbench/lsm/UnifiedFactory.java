@@ -27,7 +27,7 @@ public final class UnifiedFactory extends LsmFactory {
   }
 
   @Override
-  UnifiedPolicy policy(EngineOptions given) {
+  protected UnifiedPolicy policy(EngineOptions given) {
     return new UnifiedPolicy(
         UnifiedPolicy.scalingOf(given.text("scalingParameters")),
         given.longOf("memtableBytes"),

@@ -38,7 +38,7 @@ public final class UniversalFactory extends LsmFactory {
   }
 
   @Override
-  UniversalPolicy policy(EngineOptions given) {
+  protected UniversalPolicy policy(EngineOptions given) {
     return new UniversalPolicy(
         given.intOf("runTrigger"),
         given.intOf("maxRuns"),

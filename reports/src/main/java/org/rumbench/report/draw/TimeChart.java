@@ -7,6 +7,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.StringJoiner;
 import java.util.function.ToDoubleFunction;
+import org.rumbench.result.Compaction;
 import org.rumbench.result.Event;
 import org.rumbench.result.EventKind;
 import org.rumbench.result.LatencySummary;
@@ -169,10 +170,21 @@ public record TimeChart(
         path.append('M').append(Text.coordinate(left)).append(' ').append(Text.coordinate(y)).append('h')
             .append(Text.coordinate(Math.max(1.5, x.at(event.endSeconds()) - left)));
         tips.add(String.format(Locale.ROOT, "%s, %.2f s to %.2f s%s", event.node(), event.beginSeconds(),
-            event.endSeconds(), event.writtenBytes() == 0 ? "" : ", " + Text.bytes(event.writtenBytes())));
+            event.endSeconds(), detail(event)));
       }
     }
     svg.marks("event " + kind.name().toLowerCase(Locale.ROOT), path.toString(), name(kind), tips.toString());
+  }
+
+  private static String detail(Event event) {
+    Compaction compaction = event.compaction();
+    if (compaction == null) {
+      return event.writtenBytes() == 0 ? "" : ", " + Text.bytes(event.writtenBytes());
+    }
+    // A bar would end the tooltip.
+    return (", " + compaction.title() + ", " + Text.bytes(compaction.inputBytes()) + " in, "
+        + Text.bytes(event.writtenBytes()) + " written" + (compaction.reason().isEmpty() ? "" : ": ")
+        + compaction.reason()).replace('|', '¦');
   }
 
   /// Name of an event kind for people.

@@ -1,5 +1,7 @@
 package org.rumbench.result;
 
+import org.jspecify.annotations.Nullable;
+
 /// Piece of background work, pause or stall with its place in time.
 ///
 /// @param kind kind.
@@ -9,6 +11,7 @@ package org.rumbench.result;
 /// @param endSeconds end, in seconds since the begin of the cell.
 /// @param readBytes bytes read by the work.
 /// @param writtenBytes bytes written by the work.
+/// @param compaction levels and reason; absent for other kinds of work and in older runs.
 public record Event(
     EventKind kind,
     String phase,
@@ -16,5 +19,13 @@ public record Event(
     double beginSeconds,
     double endSeconds,
     long readBytes,
-    long writtenBytes) {
+    long writtenBytes,
+    @Nullable Compaction compaction) {
+
+  /// An event without levels and reason.
+  public Event(
+      EventKind kind, String phase, String node, double beginSeconds, double endSeconds, long readBytes,
+      long writtenBytes) {
+    this(kind, phase, node, beginSeconds, endSeconds, readBytes, writtenBytes, null);
+  }
 }

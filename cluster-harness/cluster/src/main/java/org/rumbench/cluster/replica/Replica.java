@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.LongPredicate;
+import org.agrona.concurrent.UnsafeBuffer;
 import org.jspecify.annotations.Nullable;
 import org.rumbench.cluster.ClusterConfig;
 import org.rumbench.cluster.detector.FailureDetector;
@@ -28,6 +29,7 @@ import org.rumbench.engine.Durability;
 import org.rumbench.engine.EngineContext;
 import org.rumbench.engine.KeyPredicate;
 import org.rumbench.engine.OpenJob;
+import org.rumbench.engine.ReadResult;
 import org.rumbench.engine.StorageEngine;
 import org.rumbench.runtime.Completion;
 import org.rumbench.runtime.Environment;
@@ -370,6 +372,16 @@ public final class Replica {
   /// A job that is done when no background work is owed; the replica must be open and receive no writes.
   public JobHandle settle() {
     return engine().settle();
+  }
+
+  /// Reads a key from its engine, outside the lanes, for inspection; the replica must be open.
+  public void inspect(UnsafeBuffer key, ReadResult result) {
+    engine().get(key, 0, key.capacity(), IoPurpose.HARNESS, expiredMillis(), result);
+  }
+
+  /// As [StorageEngine#describeFiles]; the replica must be open.
+  public List<String> describeFiles() {
+    return engine().describeFiles();
   }
 
   /// A cursor over its records, independent of all requests; the replica must be open.

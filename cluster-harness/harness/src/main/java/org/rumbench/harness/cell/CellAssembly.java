@@ -359,7 +359,8 @@ final class CellAssembly {
       double begin = Math.max(0, (piece.beginNanos() - startNanos) / 1e9);
       double end = Math.max(begin, (piece.endNanos() - startNanos) / 1e9);
       events.add(
-          new Event(piece.kind(), phaseAt(begin), piece.node(), begin, end, piece.readBytes(), piece.writtenBytes()));
+          new Event(piece.kind(), phaseAt(begin), piece.node(), begin, end, piece.readBytes(), piece.writtenBytes(),
+              piece.compaction()));
     }
     for (Sampler.GcPause pause : pauses) {
       events.add(new Event(EventKind.GC_PAUSE, pause.phase(), pause.node(), pause.beginSeconds(),

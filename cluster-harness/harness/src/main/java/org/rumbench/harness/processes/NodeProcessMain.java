@@ -128,7 +128,7 @@ public final class NodeProcessMain {
     long jvmStartNanos = System.nanoTime() - GcPauses.uptimeMillis() * 1_000_000;
     for (GcPauses.Pause pause : gcPauses.take()) {
       pieces.add(new EventLog.Piece(EventKind.GC_PAUSE, sample.node(), jvmStartNanos + pause.beginMillis() * 1_000_000,
-          jvmStartNanos + pause.endMillis() * 1_000_000, 0, 0));
+          jvmStartNanos + pause.endMillis() * 1_000_000, 0, 0, null));
     }
     CompilationMXBean compiler = ManagementFactory.getCompilationMXBean();
     return new Pipe.Counters(sample, NodeSample.lastFailure(metrics), pieces, failures,

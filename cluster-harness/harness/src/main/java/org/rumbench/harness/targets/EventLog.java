@@ -4,10 +4,13 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 import org.rumbench.engine.EngineEvent;
 import org.rumbench.engine.EngineListener;
+import org.rumbench.result.Compaction;
 import org.rumbench.result.EventKind;
 
 /// Combines the begin and end events of engines into pieces of work. Any thread.
@@ -16,7 +19,11 @@ import org.rumbench.result.EventKind;
 /// swapped, but not their number and sum.
 public final class EventLog {
   /// A piece of work; times are in nanoseconds on the engines' clock.
-  public record Piece(EventKind kind, String node, long beginNanos, long endNanos, long readBytes, long writtenBytes) {}
+  public record Piece(
+      EventKind kind, String node, long beginNanos, long endNanos, long readBytes, long writtenBytes,
+      @Nullable Compaction compaction) {}
+
+  private static final String MERGE = "merge";
 
   private final List<Piece> pieces = new ArrayList<>();
   private final Map<String, Deque<Long>> begun = new TreeMap<>();
@@ -36,18 +43,23 @@ public final class EventLog {
     switch (event) {
       case EngineEvent.FlushBegan began -> begin(EventKind.FLUSH, node, began.atNanos());
       case EngineEvent.FlushEnded ended ->
-          end(EventKind.FLUSH, node, ended.atNanos(), 0, ended.outputBytes());
-      case EngineEvent.CompactionBegan began -> begin(EventKind.COMPACTION, node, began.atNanos());
+          end(EventKind.FLUSH, node, ended.atNanos(), ended.outputBytes(), null);
+      case EngineEvent.CompactionBegan began ->
+          begun(EventKind.COMPACTION, began.fromLevel(), node).addLast(began.atNanos());
       case EngineEvent.CompactionEnded ended ->
-          end(EventKind.COMPACTION, node, ended.atNanos(), ended.inputBytes(), ended.outputBytes());
+          end(EventKind.COMPACTION, node, ended.atNanos(), ended.outputBytes(),
+              new Compaction(ended.action().name().toLowerCase(Locale.ROOT), ended.fromLevel(), ended.toLevel(),
+                  ended.inputBytes(), ended.reason()));
       case EngineEvent.MergeBegan began -> begin(EventKind.MERGE, node, began.atNanos());
       case EngineEvent.MergeEnded ended ->
-          end(EventKind.MERGE, node, ended.atNanos(), ended.inputBytes(), ended.outputBytes());
+          end(EventKind.MERGE, node, ended.atNanos(), ended.outputBytes(),
+              new Compaction(MERGE, null, null, ended.inputBytes(), ended.reason()));
       case EngineEvent.CollectionBegan began -> begin(EventKind.COLLECTION, node, began.atNanos());
       case EngineEvent.CollectionEnded ended ->
-          end(EventKind.COLLECTION, node, ended.atNanos(), ended.inputBytes(), ended.rewrittenBytes());
+          end(EventKind.COLLECTION, node, ended.atNanos(), ended.rewrittenBytes(),
+              new Compaction(MERGE, null, null, ended.inputBytes(), ended.reason()));
       case EngineEvent.StallBegan began -> begin(EventKind.STALL, node, began.atNanos());
-      case EngineEvent.StallEnded ended -> end(EventKind.STALL, node, ended.atNanos(), 0, 0);
+      case EngineEvent.StallEnded ended -> end(EventKind.STALL, node, ended.atNanos(), 0, null);
       case EngineEvent.ComponentChanged _ -> {
         // Flushes and compactions are reported as such.
       }
@@ -56,13 +68,18 @@ public final class EventLog {
   }
 
   private void begin(EventKind kind, String node, long atNanos) {
-    begun.computeIfAbsent(kind + " " + node, key -> new ArrayDeque<>()).addLast(atNanos);
+    begun(kind, null, node).addLast(atNanos);
   }
 
-  private void end(EventKind kind, String node, long atNanos, long readBytes, long writtenBytes) {
-    Deque<Long> open = begun.get(kind + " " + node);
-    Long beginNanos = open == null ? null : open.pollFirst();
-    pieces.add(new Piece(kind, node, beginNanos == null ? atNanos : beginNanos, atNanos, readBytes, writtenBytes));
+  private Deque<Long> begun(EventKind kind, @Nullable Integer fromLevel, String node) {
+    return begun.computeIfAbsent(kind + " " + fromLevel + " " + node, key -> new ArrayDeque<>());
+  }
+
+  private void end(EventKind kind, String node, long atNanos, long writtenBytes, @Nullable Compaction compaction) {
+    Long beginNanos = begun(kind, compaction == null ? null : compaction.fromLevel(), node).pollFirst();
+    long readBytes = compaction != null && compaction.action().equals(MERGE) ? compaction.inputBytes() : 0;
+    pieces.add(
+        new Piece(kind, node, beginNanos == null ? atNanos : beginNanos, atNanos, readBytes, writtenBytes, compaction));
   }
 
   /// Moves out what has ended or failed so far, for the log of another process.

@@ -49,6 +49,11 @@ final class Plain {
     return listed(names);
   }
 
+  /// `32,768 B`.
+  static String bytes(long bytes) {
+    return String.format(Locale.ROOT, "%,d B", bytes);
+  }
+
   /// `0.25 ms`.
   static String millis(long nanos) {
     return String.format(Locale.ROOT, "%.2f ms", nanos / 1e6);

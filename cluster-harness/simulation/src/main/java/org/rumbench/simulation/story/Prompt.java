@@ -7,6 +7,7 @@ import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.rumbench.cluster.replica.Replica;
 import org.rumbench.cluster.version.Expiry;
 
 /// Takes lines such as `put a 1` and answers with what they did to a [StoryCluster]. Whatever a line holds, it is
@@ -63,7 +64,8 @@ public final class Prompt {
     this.verbs = List.of(
         new Verb("put KEY VALUE", "write a value; quote text with spaces; append ttl SECONDS to expire it", true,
             (words, way) -> cluster.put(key(words.get(0)), words.get(1), way)),
-        new Verb("get KEY", "read it", true, (words, way) -> cluster.get(key(words.get(0)), way)),
+        new Verb("get KEY", "read it; append from NODE to see the path through that node's engine", true,
+            (words, way) -> cluster.get(key(words.get(0)), way)),
         new Verb("delete KEY", "delete it", true, (words, way) -> cluster.delete(key(words.get(0)), way)),
         new Verb("ring KEY", "show a key's token and replicas", words -> cluster.place(key(words.get(0)))),
         new Verb("kill NODE", "crash a node as kill -9 does; its disk is kept", words ->
@@ -88,6 +90,13 @@ public final class Prompt {
         new Verb("repair", "run a round of anti-entropy", _ -> cluster.repair()),
         new Verb("purge", "close the fence, repair, and purge tombstones", _ -> cluster.purge()),
         new Verb("status", "show the purge fence, who holds it back, and the tombstones", _ -> cluster.status()),
+        new Verb("fill COUNT", "write or overwrite key1 to keyCOUNT", words -> cluster.fill(count(words.get(0)))),
+        new Verb("flush NODE", "flush a node's memtable or seal its segment; show the compactions that follow", words ->
+            cluster.run(node(words.get(0), true), Replica::flush)),
+        new Verb("compact NODE", "run a full compaction", words ->
+            cluster.run(node(words.get(0), true), Replica::compactAll)),
+        new Verb("tree NODE", "show a node's levels or segments, and the reasons for its compactions", words ->
+            cluster.engine(node(words.get(0), true)).tree()),
         new Verb("wait SECONDS", "advance the clock", words -> cluster.pass(nanos(words.get(0)))),
         new Verb("help", "this list", _ -> help()),
         new Verb("quit", "exit, as end of input does", _ -> List.of()));
@@ -112,6 +121,9 @@ public final class Prompt {
       }
       Verb verb = verb(words.getFirst());
       List<String> typed = words.subList(1, words.size());
+      if (verb.name().equals("get") && typed.size() > 1 && typed.get(1).equals("from")) {
+        return new Answer(Fate.DONE, path(typed));
+      }
       boolean hasWay = verb.hasWay && typed.size() > verb.arguments() && WAYS.contains(typed.get(verb.arguments()));
       List<String> arguments = hasWay ? typed.subList(0, verb.arguments()) : typed;
       if (arguments.size() != verb.arguments()) {
@@ -129,6 +141,23 @@ public final class Prompt {
     } catch (Mistake mistake) {
       return new Answer(Fate.MISTAKE, List.of(String.valueOf(mistake.getMessage())));
     }
+  }
+
+  private List<String> path(List<String> words) {
+    if (words.size() != 3) {
+      throw new Mistake("usage: get KEY from NODE");
+    }
+    String key = key(words.getFirst());
+    int id = node(words.getLast(), true);
+    return cluster.engine(id).path(key, cluster.owners(key).contains(id));
+  }
+
+  private static int count(String word) {
+    int count = NUMBER.matcher(word).matches() ? Integer.parseInt(word) : 0;
+    if (count < 1 || count > Fill.MAX_KEYS) {
+      throw new Mistake(Words.shown(word) + " is not a number of keys from 1 to " + Fill.MAX_KEYS);
+    }
+    return count;
   }
 
   private Way way(List<String> words) {

@@ -7,6 +7,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.random.RandomGenerator;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -16,6 +17,7 @@ import org.rumbench.cluster.client.ClusterClient;
 import org.rumbench.cluster.message.ByteRegion;
 import org.rumbench.cluster.node.Node;
 import org.rumbench.cluster.node.NodeState;
+import org.rumbench.cluster.replica.Replica;
 import org.rumbench.cluster.replica.ReplicaSpec;
 import org.rumbench.cluster.ring.KeyHash;
 import org.rumbench.cluster.ring.Ring;
@@ -24,7 +26,9 @@ import org.rumbench.cluster.version.VectorClock;
 import org.rumbench.engine.Durability;
 import org.rumbench.engine.EngineFactory;
 import org.rumbench.engine.EngineListener;
+import org.rumbench.runtime.Entropy;
 import org.rumbench.runtime.Environment;
+import org.rumbench.runtime.JobHandle;
 import org.rumbench.simulation.SimCluster;
 import org.rumbench.simulation.SimulatedSmoke;
 
@@ -50,6 +54,8 @@ public final class StoryCluster {
   private final long startMillis;
   /// What gets have shown, by key and text: two keys, or two lives of a node, can have clocks that look the same.
   private final Map<Shown, VectorClock> contexts = new HashMap<>();
+  private final Map<Integer, EngineHistory> histories = new HashMap<>();
+  private final RandomGenerator fillOrder;
   private @Nullable ClusterClient client;
 
   private record Shown(String key, String text) {}
@@ -58,7 +64,11 @@ public final class StoryCluster {
   public StoryCluster(long seed, int nodes, ClusterConfig config, EngineFactory design) {
     ReplicaSpec replica = new ReplicaSpec(
         design, SimulatedSmoke.scaledDown(design), Durability.BUFFERED, EngineListener.NONE);
-    cluster = new SimCluster(SimCluster.Spec.of(seed, nodes, config, replica));
+    cluster = new SimCluster(SimCluster.Spec.of(seed, nodes, config, replica), id -> {
+      history(id).onRestart();
+      return history(id);
+    });
+    fillOrder = Entropy.of(seed).stream("fill");
     conversation = new Conversation(cluster.runtime()::nanos);
     membership = new MembershipSteps(cluster, id -> node(id).listen(conversation.at(id)));
     environment = cluster.runtime().environment(CLIENT);
@@ -70,6 +80,10 @@ public final class StoryCluster {
     passUntil((nanos() / STEP_NANOS + 1) * STEP_NANOS);
     startNanos = nanos();
     startMillis = environment.clock().wallMillis();
+  }
+
+  private EngineHistory history(int id) {
+    return histories.computeIfAbsent(id, _ -> new EngineHistory());
   }
 
   private void powerOn(int id) {
@@ -102,6 +116,21 @@ public final class StoryCluster {
     passUntil(nanos() + STEP_NANOS);
     lines.addAll(HandbackTale.tell(conversation.take(), beginNanos));
     return lines;
+  }
+
+  /// The storage engine of a running node.
+  EngineView engine(int id) {
+    return new EngineView(cluster.runtime(), id, node(id).replica(), history(id));
+  }
+
+  /// Runs a job of a node's engine, and a step after it.
+  List<String> run(int id, Function<Replica, JobHandle> job) {
+    return change(_ -> engine(id).run(job));
+  }
+
+  /// Writes many keys, and lets a step pass.
+  List<String> fill(int count) {
+    return change(_ -> List.of(Fill.run(count, fillOrder, this::complete)));
   }
 
   /// How membership changes ended in the background since the last call.
@@ -171,19 +200,14 @@ public final class StoryCluster {
   private List<String> ask(String key, ClientOperation operation) {
     Opinions before = Opinions.of(cluster);
     long beginNanos = nanos();
-    Request.End[] end = new Request.End[1];
-    environment.scheduler().execute(
-        () -> client().submit(operation, ended -> end[0] = Request.End.of(ended, nanos())));
-    if (!cluster.runtime().runUntil(() -> end[0] != null, LIMIT_NANOS)) {
-      throw new IllegalStateException("a request has not ended after " + LIMIT_NANOS + " ns of virtual time");
-    }
+    Request.End end = complete(operation);
     if (operation.kind() == ClientOperation.Kind.GET) {
-      VectorClock context = end[0].siblings().context();
+      VectorClock context = end.siblings().context();
       contexts.put(new Shown(key, context.toString()), context);
     }
     passUntil(beginNanos + STEP_NANOS);
     List<Conversation.Step> said = conversation.take();
-    Request request = new Request(operation.kind(), key, owners(key), before, beginNanos, end[0]);
+    Request request = new Request(operation.kind(), key, owners(key), before, beginNanos, end);
     List<String> lines = new RequestTale(request, said, this::time, cluster.spec().config()).tell();
     long version = said.stream().map(Conversation.Step::exchange)
         .filter(each -> each.purpose == Exchange.Purpose.WRITE && each.nanos >= beginNanos)
@@ -192,6 +216,16 @@ public final class StoryCluster {
         .forEach(hint -> lines.add("node " + hint.keeper + " keeps a hint for node " + hint.absent));
     lines.addAll(HandbackTale.tell(said, beginNanos));
     return lines;
+  }
+
+  private Request.End complete(ClientOperation operation) {
+    Request.End[] end = new Request.End[1];
+    environment.scheduler().execute(
+        () -> client().submit(operation, ended -> end[0] = Request.End.of(ended, nanos())));
+    if (!cluster.runtime().runUntil(() -> end[0] != null, LIMIT_NANOS)) {
+      throw new IllegalStateException("a request has not ended after " + LIMIT_NANOS + " ns of virtual time");
+    }
+    return end[0];
   }
 
   private ClusterClient client() {

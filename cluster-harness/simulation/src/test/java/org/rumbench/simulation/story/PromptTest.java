@@ -18,7 +18,7 @@ import org.rumbench.runtime.Seeds;
 class PromptTest {
   private static final List<String> VERBS = List.of(
       "put", "GET", "delete", "ring", "kill", "start", "cut", "mend", "members", "hints", "wait", "help",
-      "merkle", "repair", "join", "leave", "replace", "lose-disk", "abort");
+      "merkle", "repair", "join", "leave", "replace", "lose-disk", "abort", "fill", "flush", "compact", "tree", "get a from");
   private static final List<String> WORDS = List.of(
       "put", "a", "b", "0", "1", "2", "0", "1", "2", "3", "-1", "0.5", "99999999999", "\"", "'", "\"a b\"", "''", "#",
       "\u001b[2J", "\u202e", "\ud800", "\u0000", "ü", "x".repeat(20_000));

@@ -1,6 +1,8 @@
 package org.rumbench.lsm.compaction;
 
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import org.rumbench.lsm.record.KeyBytes;
 
 /// What should be merged.
@@ -34,7 +36,7 @@ public record CompactionDecision(
   public enum Kind {
     /// They are read and merged.
     MERGE,
-    /// The inputs, tables of one run, are only moved, without being read.
+    /// The inputs, of which no two overlap, are only moved, without being read.
     MOVE,
     /// They are dropped without being read: all their records are deletions or expired values that no longer hide
     /// anything.
@@ -43,6 +45,7 @@ public record CompactionDecision(
 
   /// Copies the lists.
   public CompactionDecision {
+    Objects.requireNonNull(reason, "a decision without a reason");
     inputs = List.copyOf(inputs);
     grandparents = List.copyOf(grandparents);
     cuts = List.copyOf(cuts);
@@ -52,13 +55,24 @@ public record CompactionDecision(
   }
 
   /// A merge into one new run of level 0, as tiered policies do it.
-  static CompactionDecision ofRuns(String reason, int tier, List<TableSummary> inputs, long outputTableBytes) {
+  public static CompactionDecision ofRuns(String reason, int tier, List<TableSummary> inputs, long outputTableBytes) {
     return new CompactionDecision(
         reason, Kind.MERGE, 0, 0, false, tier, inputs, List.of(), outputTableBytes, List.of());
   }
 
+  /// A merge of `tables` into the one run of `level`, together with the tables of that run in their key range.
+  public static CompactionDecision intoLevel(
+      String reason, TreeShape shape, List<TableSummary> tables, int level, long outputTableBytes) {
+    List<TableSummary> inputs = new ArrayList<>(tables);
+    TableSummary.overlapping(shape.level(level), TableSummary.smallestOf(tables), TableSummary.largestOf(tables))
+        .stream().filter(table -> table.run() == LEVEL_RUN && !tables.contains(table)).forEach(inputs::add);
+    return new CompactionDecision(
+        reason, Kind.MERGE, tables.getFirst().level(), level, true, level, inputs, List.of(), outputTableBytes,
+        List.of());
+  }
+
   /// A drop of tables, wherever they are.
-  static CompactionDecision ofDrop(String reason, List<TableSummary> inputs) {
+  public static CompactionDecision ofDrop(String reason, List<TableSummary> inputs) {
     int level = inputs.getFirst().level();
     return new CompactionDecision(
         reason, Kind.DROP, level, level, false, level, inputs, List.of(), Long.MAX_VALUE, List.of());

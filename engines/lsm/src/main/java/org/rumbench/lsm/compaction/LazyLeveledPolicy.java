@@ -107,14 +107,4 @@ public record LazyLeveledPolicy(int sizeRatio, long baseRunBytes, long tableByte
         new CompactionDecision(
             "manual full compaction", Kind.MERGE, 0, last, true, last, all, List.of(), tableBytes, List.of()));
   }
-
-  @Override
-  public long debtBytes(TreeShape shape) {
-    return pick(shape.asIdle()).map(CompactionDecision::inputBytes).orElse(0L);
-  }
-
-  @Override
-  public List<TierSummary> tiers(TreeShape shape) {
-    return TierSummary.ofLevels(shape);
-  }
 }

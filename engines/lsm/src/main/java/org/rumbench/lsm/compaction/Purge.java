@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Optional;
 
 /// Finds what is no longer needed in tables, using only what is known without reading them.
-final class Purge {
+public final class Purge {
   private Purge() {}
 
   /// Whether all deletions in the tables can be dropped at once: no reader or replica needs them, and no other table
@@ -32,7 +32,7 @@ final class Purge {
   /// The idle tables whose values have all expired and whose records hide nothing outside of these tables, so that they
   /// can be dropped without being read. The largest such set is found by repeatedly removing the tables that still hide
   /// something.
-  static List<TableSummary> expired(TreeShape shape) {
+  public static List<TableSummary> expired(TreeShape shape) {
     List<TableSummary> candidates =
         shape.tables().stream()
             .filter(table -> !table.isBusy() && table.lastExpiryMillis() <= shape.earliestReadMillis())

@@ -54,22 +54,22 @@ public record TableSummary(
   }
 
   /// Bytes of all.
-  static long bytesOf(List<TableSummary> tables) {
+  public static long bytesOf(List<TableSummary> tables) {
     return tables.stream().mapToLong(TableSummary::bytes).sum();
   }
 
   /// Those that meet the range, both ends inclusive, in the given order.
-  static List<TableSummary> overlapping(List<TableSummary> tables, KeyBytes from, KeyBytes to) {
+  public static List<TableSummary> overlapping(List<TableSummary> tables, KeyBytes from, KeyBytes to) {
     return tables.stream().filter(table -> table.overlaps(from, to)).toList();
   }
 
   /// The first key of all.
-  static KeyBytes smallestOf(List<TableSummary> tables) {
+  public static KeyBytes smallestOf(List<TableSummary> tables) {
     return tables.stream().map(TableSummary::smallest).min(Comparator.naturalOrder()).orElseThrow();
   }
 
   /// The last key of all.
-  static KeyBytes largestOf(List<TableSummary> tables) {
+  public static KeyBytes largestOf(List<TableSummary> tables) {
     return tables.stream().map(TableSummary::largest).max(Comparator.naturalOrder()).orElseThrow();
   }
 }

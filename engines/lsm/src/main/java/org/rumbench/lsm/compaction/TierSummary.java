@@ -9,12 +9,13 @@ import java.util.List;
 /// @param tables tables in it
 /// @param bytes  their bytes
 public record TierSummary(String name, int tables, long bytes) {
-  static TierSummary of(String name, List<TableSummary> tables) {
+  /// The sums over some tables.
+  public static TierSummary of(String name, List<TableSummary> tables) {
     return new TierSummary(name, tables.size(), TableSummary.bytesOf(tables));
   }
 
   /// One for each level from 0 to the deepest.
-  static List<TierSummary> ofLevels(TreeShape shape) {
+  public static List<TierSummary> ofLevels(TreeShape shape) {
     List<TierSummary> tiers = new ArrayList<>();
     for (int level = 0; level <= shape.deepestLevel(); level++) {
       tiers.add(of("L" + level, shape.level(level)));
@@ -23,7 +24,7 @@ public record TierSummary(String name, int tables, long bytes) {
   }
 
   /// One for each run, newest first.
-  static List<TierSummary> ofRuns(TreeShape shape) {
+  public static List<TierSummary> ofRuns(TreeShape shape) {
     List<TierSummary> tiers = new ArrayList<>();
     for (RunSummary run : shape.runs()) {
       tiers.add(of("run " + tiers.size(), run.tables()));

@@ -8,10 +8,29 @@ import java.util.List;
 /// @param purgeableVersion   deletions and expired values up to this version are needed by no reader and no replica,
 ///                           but may still hide older records of other tables; [Long#MIN_VALUE] for none
 /// @param earliestReadMillis no read judges expiry against a time before this
-public record TreeShape(List<RunSummary> runs, long purgeableVersion, long earliestReadMillis) {
-  /// Copies the list.
+/// @param running            the compactions whose outputs are still to come
+public record TreeShape(
+    List<RunSummary> runs, long purgeableVersion, long earliestReadMillis, List<CompactionDecision> running) {
+  /// Copies the lists.
   public TreeShape {
     runs = List.copyOf(runs);
+    running = List.copyOf(running);
+  }
+
+  /// A tree without running compactions.
+  public TreeShape(List<RunSummary> runs, long purgeableVersion, long earliestReadMillis) {
+    this(runs, purgeableVersion, earliestReadMillis, List.of());
+  }
+
+  /// This tree with those of the `started` compactions that are not installed in it. A job ends only some time after
+  /// it has installed its outputs, and the next compaction may already read them.
+  public TreeShape withRunning(List<CompactionDecision> started) {
+    return new TreeShape(runs, purgeableVersion, earliestReadMillis,
+        started.stream().filter(decision -> holds(decision.inputs().getFirst())).toList());
+  }
+
+  private boolean holds(TableSummary input) {
+    return level(input.level()).stream().anyMatch(table -> table.number() == input.number());
   }
 
   /// The runs of a level, newest first.

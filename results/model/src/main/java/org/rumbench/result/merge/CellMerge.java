@@ -171,7 +171,8 @@ final class CellMerge {
               ? 0 : parts.getFirst().phase(event.phase()).beginSeconds() - part.phase(event.phase()).beginSeconds();
           double begin = Math.max(0, event.beginSeconds() + shift);
           events.add(new Event(event.kind(), event.phase(), event.node(), begin,
-              begin + (event.endSeconds() - event.beginSeconds()), event.readBytes(), event.writtenBytes()));
+              begin + (event.endSeconds() - event.beginSeconds()), event.readBytes(), event.writtenBytes(),
+              event.compaction()));
         }
       }
     }
