@@ -13,7 +13,11 @@ description: >
   so that a single pause does not determine p99.9. Both sides include about 1 us of driver overhead per operation.
   RocksDB is called through its Java binding: an empty native call takes about 10 ns and a get on an empty database 0.3
   to 0.5 us, against 1 to 3 us with 100,000 records (measured by BindingCostTest in engines/reference). Throughput
-  ratios therefore compare the engines as used from Java, not their algorithms alone.
+  ratios therefore compare the engines as used from Java, not their algorithms alone. Point ordered inserts keys in
+  order; point mixed has a block cache of four times the data. Memory is what each side has allocated after the final
+  flush: memtables, indexes, filters, and cached blocks with their bookkeeping. The block size is a maximum here and a
+  target in RocksDB, so a block holds three records of 1,000 B against four. Universal space follows a sawtooth, and its
+  settled value depends on where in the cycle the writes end; read it together with the peak.
 designs: [leveled, rocksdb-leveled, universal, rocksdb-universal]
 against: {leveled: rocksdb-leveled, universal: rocksdb-universal}
 repeats: 6
@@ -101,6 +105,17 @@ points:
     designs: [leveled, rocksdb-leveled]
     phases: [warm, max, run]
     settings: {workload.spec: a, jvm.gc: z}
+  ordered:
+    designs: [leveled, rocksdb-leveled]
+    phases: [max]
+    settings:
+      workload: {records: 40000, keyBytes: 0}
+      workload.ycsb: {insertorder: ordered, zeropadding: 12, readproportion: 0, updateproportion: 0, insertproportion: 1}
+      max: {seconds: 900, operations: 1000000}
+  mixed:
+    designs: [leveled, rocksdb-leveled]
+    phases: [max]
+    settings: {workload.spec: a, workload.records: 400000, workload.overwrites: 3}
 goals:
   - {name: "cached point read, 100 B", point: read-100, figure: max-throughput, atLeast: 1.5}
   - {name: "cached point read, 1,000 B", point: read-1000, figure: max-throughput, atLeast: 1.5}
@@ -112,6 +127,13 @@ goals:
   - {name: write amplification, point: overwrite, figure: engine-write, atMost: 1.0}
   - {name: settled space, point: overwrite, designs: [leveled], figure: engine-space, of: value, atMost: 1.15}
   - {name: settled space, point: overwrite, designs: [universal], figure: engine-space, of: value, atMost: 2.0}
-  - {name: peak space, point: overwrite, designs: [leveled], figure: engine-space-peak, atMost: 1.0}
+  - {name: peak space, point: overwrite, figure: engine-space-peak, atMost: 1.0}
   - {name: "read p99.9, open loop", point: open, figure: read-p999, atMost: 1.0}
   - {name: "update p99.9, open loop", point: open, figure: write-p999, atMost: 1.0}
+  - {name: "write amplification, keys in order", point: ordered, figure: engine-write, atMost: 1.05}
+  - {name: slowest write, point: overwrite, designs: [leveled], figure: write-max, phase: overwrite, atMost: 1.0}
+  - {name: "file reads per get, half updates", point: mixed, figure: file-reads, atMost: 1.0}
+  - {name: settled space against RocksDB, point: overwrite, designs: [universal], figure: engine-space, atMost: 1.05}
+  - {name: "memory, 100 B values, cached", point: read-100, figure: engine-memory, atMost: 1.1}
+  - {name: "sustained overwrites", point: overwrite, figure: max-throughput, phase: overwrite, atLeast: 1.0}
+  - {name: "half updates", point: open, figure: max-throughput, atLeast: 1.0}
