@@ -15,6 +15,7 @@ import org.rumbench.lsm.merge.OutputCuts;
 import org.rumbench.lsm.merge.Retention;
 import org.rumbench.lsm.record.KeyBytes;
 import org.rumbench.lsm.record.RangeTombstones;
+import org.rumbench.lsm.state.TreeState;
 import org.rumbench.lsm.table.Table;
 import org.rumbench.lsm.table.TableMetadata;
 import org.rumbench.lsm.table.TableWalk;
@@ -24,7 +25,7 @@ import org.rumbench.storage.IoPurpose;
 final class CompactionPlan implements MergePlan {
   private static final int READ_AHEAD_BYTES = 256 * 1024;
 
-  private final LsmTree tree;
+  private final LsmParts tree;
   private final CompactionDecision decision;
   private final List<Table> inputs;
   private final KeyPredicate unwanted;
@@ -33,7 +34,7 @@ final class CompactionPlan implements MergePlan {
   private long outputBytes;
 
   /// `inputs` are the decision's tables in its order, marked busy by the caller.
-  CompactionPlan(LsmTree tree, CompactionDecision decision, List<Table> inputs, KeyPredicate unwanted) {
+  CompactionPlan(LsmParts tree, CompactionDecision decision, List<Table> inputs, KeyPredicate unwanted) {
     this.unwanted = unwanted;
     this.tree = tree;
     this.decision = decision;
@@ -79,13 +80,13 @@ final class CompactionPlan implements MergePlan {
       return null;
     }
     // The fence first, then the state: a write below the fence has been applied to a memtable seen here.
-    long purgeVersion = tree.purgeVersion();
+    long purgeVersion = tree.frame().versions().purgeVersion();
     long guarded = tree.guards().minVersion();
     TableSet tables;
     TreeOutside outside;
-    try (TreeState state = tree.states().acquire()) {
+    try (TreeState<TableSet> state = tree.states().acquire()) {
       // Only the tables stay pinned, so that memtables are freed when they are flushed.
-      tables = state.tables();
+      tables = state.disk();
       tables.retain();
       pinned = tables;
       outside = new TreeOutside(state, Set.copyOf(inputs), guarded);
@@ -104,7 +105,8 @@ final class CompactionPlan implements MergePlan {
     // there.
     Retention retention =
         new Retention(
-            tree.snapshots().sequences(), purgeVersion, tree.earliestReadMillis(), tables.rangeTombstones(), outside);
+            tree.snapshots().sequences(), purgeVersion, tree.frame().versions().earliestReadMillis(),
+            tables.rangeTombstones(), outside);
     return new MergeRun(
         new MergeWalk(walks), retention.without(unwanted), ownRanges, anchor,
         new OutputCuts(decision.outputTableBytes(), decision.grandparents(), decision.cuts()), newestMillis(), outputs, new ObserverWatcher(observer));
@@ -138,11 +140,9 @@ final class CompactionPlan implements MergePlan {
 
   @Override
   public void install(List<Table> outputs) {
-    if (decision.kind() == Kind.MOVE) {
-      tree.states().moved(inputs, decision.outputLevel(), outputRun(inputs));
-    } else {
-      tree.states().merged(inputs, decision.outputLevel(), outputRun(outputs), outputs);
-    }
+    List<Table> added = decision.kind() == Kind.MOVE ? inputs : outputs;
+    tree.states().install(tables -> tables.with(inputs, decision.outputLevel(), outputRun(added), added), null, null);
+    outputs.forEach(Table::release);
     outputs.forEach(output -> tree.tableIs(EngineEvent.ComponentState.FLUSHED, output.metadata()));
     EngineEvent.ComponentState left =
         decision.kind() == Kind.MOVE ? EngineEvent.ComponentState.FLUSHED : EngineEvent.ComponentState.OBSOLETE;

@@ -8,17 +8,18 @@ import org.rumbench.lsm.merge.MergeRun;
 import org.rumbench.lsm.merge.OutputCuts;
 import org.rumbench.lsm.merge.OutsideSources;
 import org.rumbench.lsm.merge.Retention;
+import org.rumbench.lsm.state.MemtableSlot;
 import org.rumbench.lsm.table.Table;
 import org.rumbench.lsm.table.TableMetadata;
 import org.rumbench.storage.IoPurpose;
 
 /// The oldest immutable memtable becomes a table of level 0.
 final class FlushPlan implements MergePlan {
-  private final LsmTree tree;
+  private final LsmParts tree;
   private final MemtableSlot slot;
   private long outputBytes;
 
-  FlushPlan(LsmTree tree, MemtableSlot slot) {
+  FlushPlan(LsmParts tree, MemtableSlot slot) {
     this.tree = tree;
     this.slot = slot;
     slot.memtable().retain();
@@ -90,7 +91,9 @@ final class FlushPlan implements MergePlan {
 
   @Override
   public void install(List<Table> outputs) {
-    tree.states().flushed(slot, outputs);
+    long run = outputs.isEmpty() ? 0 : outputs.getFirst().metadata().number();
+    tree.states().install(tables -> tables.with(List.of(), 0, run, outputs), slot, null);
+    outputs.forEach(Table::release);
     tree.commitLog().release(slot.nextPosition());
     outputs.forEach(output -> tree.tableIs(EngineEvent.ComponentState.FLUSHED, output.metadata()));
     tree.memtableIs(EngineEvent.ComponentState.OBSOLETE, slot);

@@ -111,8 +111,7 @@ public abstract class LsmFactory implements EngineFactory {
 
   @Override
   public OpenJob open(EngineContext context) {
-    return new LsmEngine.Opening(
-        LsmTree.open(
-            context, LsmOptions.of(context.options()), checkedPolicy(context.options()), LsmPorts.standard()));
+    return new LsmOpenJob(
+        context, LsmOptions.of(context.options()), checkedPolicy(context.options()), LsmPorts.standard());
   }
 }

@@ -8,6 +8,7 @@ import org.rumbench.coding.BlockLogDescriptor;
 import org.rumbench.engine.EngineOptions;
 import org.rumbench.engine.OptionSpec;
 import org.rumbench.engine.OptionSpec.Kind;
+import org.rumbench.lsm.core.TreeOptions;
 import org.rumbench.lsm.memtable.MemtableKind;
 import org.rumbench.lsm.table.Compression;
 import org.rumbench.lsm.table.FilterAllocation;
@@ -48,7 +49,7 @@ public record LsmOptions(
     int stopTables,
     long deleteBytesPerSecond,
     double deleteBacklogShare,
-    long debtStopBytes) {
+    long debtStopBytes) implements TreeOptions {
   private static final double MAX_BACKLOG_SHARE = 1_000_000;
 
   /// Checks the ranges.

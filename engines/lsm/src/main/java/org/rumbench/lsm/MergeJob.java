@@ -1,8 +1,11 @@
 package org.rumbench.lsm;
 
+import static java.util.Objects.requireNonNull;
+
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import org.rumbench.lsm.core.TreeMerge;
 import org.rumbench.lsm.manifest.VersionEdit;
 import org.rumbench.lsm.merge.MergeOutput;
 import org.rumbench.lsm.merge.MergeRun;
@@ -11,40 +14,35 @@ import org.rumbench.lsm.table.TableMetadata;
 import org.rumbench.lsm.table.TableOptions;
 import org.rumbench.lsm.table.TableWriter;
 import org.rumbench.runtime.Completion;
-import org.rumbench.runtime.Job;
-import org.rumbench.runtime.JobHandle;
+import org.rumbench.runtime.Priority;
 import org.rumbench.runtime.Step;
 import org.rumbench.storage.CorruptionException;
 
 /// A flush or compaction as a job of slices: merge; sync outputs and names; wait for the manifest's turn; append and
 /// sync the edit; install. Its whole state is its fields.
-final class MergeJob implements Job {
+final class MergeJob extends TreeMerge {
   private enum Phase {
     BEGIN,
     MERGE,
     SYNC,
     TURN,
-    MANIFEST,
-    ENDED
+    MANIFEST
   }
 
-  private final LsmTree tree;
+  private final LsmParts tree;
   private final MergePlan plan;
   private final ValueSeparation.Observer observer;
-  private final Completion ended = new Completion();
   private final List<Table> opened = new ArrayList<>();
   private final TableOptions outputOptions;
   private Phase phase = Phase.BEGIN;
   private @Nullable MergeRun run;
-  private @Nullable Completion awaited;
   private boolean hasTurn;
-  private volatile boolean isAwaiting;
-  private volatile @Nullable JobHandle handle;
 
-  MergeJob(LsmTree tree, MergePlan plan) {
+  MergeJob(LsmParts tree, MergePlan plan, Priority priority) {
+    super(plan.name(), tree.frame(), priority);
     this.tree = tree;
     this.plan = plan;
-    this.outputOptions = FilterBudget.optionsFor(tree.options(), plan, tree.states().peek().tables());
+    this.outputOptions = FilterBudget.optionsFor(tree.options(), plan, tree.states().peek().disk());
     this.observer = tree.ports().separation().beginMerge(plan.outputLevel());
   }
 
@@ -52,49 +50,13 @@ final class MergeJob implements Job {
     return plan;
   }
 
-  /// Done when it is installed or has failed for good; follow-up work is scheduled by then.
-  Completion ended() {
-    return ended;
-  }
-
-  void setHandle(JobHandle given) {
-    handle = given;
-  }
-
-  @Nullable JobHandle handle() {
-    return handle;
-  }
-
-  /// Whether a slice could run now: it is not waiting for a sync or for its turn.
-  boolean isRunnable() {
-    return !isAwaiting;
+  @Override
+  protected boolean delaysWrites() {
+    return plan.outputLevel() <= 1;
   }
 
   @Override
-  public String name() {
-    return plan.name();
-  }
-
-  @Override
-  public Step step(long budgetBytes) {
-    isAwaiting = false;
-    try {
-      tree.checkHealthy();
-      Step next = advance(budgetBytes);
-      isAwaiting = next instanceof Step.Awaits;
-      return next;
-    } catch (RuntimeException | Error failure) {
-      giveUp(failure);
-      throw failure;
-    }
-  }
-
-  private Step advance(long budgetBytes) {
-    Completion before = awaited;
-    if (before != null) {
-      awaited = null;
-      before.throwIfFailed();
-    }
+  protected Step slice(long budgetBytes) {
     return switch (phase) {
       case BEGIN -> {
         run = plan.begin(this::nextOutput, observer);
@@ -105,7 +67,6 @@ final class MergeJob implements Job {
       case SYNC -> openOutputs();
       case TURN -> takeTurn();
       case MANIFEST -> install();
-      case ENDED -> Step.DONE;
     };
   }
 
@@ -114,16 +75,8 @@ final class MergeJob implements Job {
         tree.storage(), tree.numbers().take(), plan.purpose(), outputOptions, tree.codecs());
   }
 
-  private MergeRun run() {
-    MergeRun present = run;
-    if (present == null) {
-      throw new IllegalStateException("the merge has not begun");
-    }
-    return present;
-  }
-
   private Step merge(long budgetBytes) {
-    MergeRun present = run();
+    MergeRun present = requireNonNull(run);
     if (present.step(budgetBytes)) {
       return Step.MORE;
     }
@@ -147,23 +100,11 @@ final class MergeJob implements Job {
     if (values != null) {
       owed.add(values);
     }
-    return owed.isEmpty() ? Step.MORE : await(joined(owed));
-  }
-
-  private static Completion joined(List<Completion> parts) {
-    Completion whole = new Completion();
-    AllOf all = new AllOf(whole, parts.size());
-    parts.forEach(all::add);
-    return whole;
-  }
-
-  private Step await(Completion completion) {
-    awaited = completion;
-    return Step.awaits(completion);
+    return owed.isEmpty() ? Step.MORE : await(allOf(owed));
   }
 
   private Step openOutputs() {
-    for (MergeOutput output : run().outputs()) {
+    for (MergeOutput output : requireNonNull(run).outputs()) {
       opened.add(tree.openTable(output.file(), output.metadata(), plan.purpose()));
     }
     phase = Phase.TURN;
@@ -183,11 +124,8 @@ final class MergeJob implements Job {
     if (attached != null) {
       edit.attach(attached);
     }
-    Completion synced = new Completion();
-    tree.manifest().append(edit);
-    tree.manifest().sync(synced);
     phase = Phase.MANIFEST;
-    return await(synced);
+    return await(tree.commit(edit));
   }
 
   private Step install() {
@@ -195,31 +133,20 @@ final class MergeJob implements Job {
     // They are the tree's from here on, even if something fails after they were put in.
     opened.clear();
     plan.install(outputs);
-    phase = Phase.ENDED;
-    hasTurn = false;
-    observer.installed();
-    plan.end(true);
-    tree.turn().end();
-    tree.background().onEnded(this, true);
-    ended.complete();
     return Step.DONE;
   }
 
-  private void giveUp(Throwable failure) {
-    if (phase == Phase.ENDED) {
-      return;
+  @Override
+  protected void end(boolean isInstalled) {
+    if (isInstalled) {
+      observer.installed();
+    } else {
+      observer.abandoned();
     }
-    phase = Phase.ENDED;
-    RuntimeException cause =
-        failure instanceof RuntimeException exception ? exception : new IllegalStateException(failure);
-    tree.fail(cause);
-    observer.abandoned();
-    plan.end(false);
+    plan.end(isInstalled);
     opened.forEach(Table::release);
     if (hasTurn) {
       tree.turn().end();
     }
-    tree.background().onEnded(this, false);
-    ended.fail(cause);
   }
 }

@@ -2,6 +2,7 @@ package org.rumbench.lsm;
 
 import java.util.SortedMap;
 import java.util.TreeMap;
+import org.rumbench.lsm.state.TreePin;
 
 /// Records kept outside the tree that a deletion may still have to hide, such as those of a value-log segment under
 /// collection. Any thread.

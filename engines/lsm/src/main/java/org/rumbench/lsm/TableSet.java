@@ -8,19 +8,28 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Predicate;
+import org.agrona.DirectBuffer;
+import org.jspecify.annotations.Nullable;
 import org.rumbench.lsm.compaction.RunSummary;
 import org.rumbench.lsm.compaction.TableSummary;
 import org.rumbench.lsm.compaction.TreeShape;
+import org.rumbench.lsm.merge.RunWalk;
 import org.rumbench.lsm.record.RangeTombstones;
+import org.rumbench.lsm.record.RecordSource;
+import org.rumbench.lsm.state.DiskComponent;
+import org.rumbench.lsm.table.KeyHash;
+import org.rumbench.lsm.table.ReadPath;
+import org.rumbench.lsm.table.ReadScratch;
 import org.rumbench.lsm.table.Table;
 import org.rumbench.lsm.table.TableMetadata;
 import org.rumbench.runtime.Invariant;
+import org.rumbench.storage.IoPurpose;
 
 /// The tables of one version of the tree, by run; immutable, reference-counted, holding its tables.
 ///
 /// S1: runs are ordered by level, those of one level newest first. S2: the tables of a run are in key order and no two
 /// of them share a key.
-final class TableSet {
+final class TableSet implements DiskComponent {
   private static final Comparator<TableRun> BY_LEVEL_NEWEST_FIRST =
       Comparator.comparingInt(TableRun::level)
           .thenComparing(Comparator.comparingLong(TableRun::maxSequence).reversed())
@@ -113,8 +122,40 @@ final class TableSet {
     return levelZeroRuns;
   }
 
-  /// Bytes of all tables.
-  long fileBytes() {
+  @Override
+  public void lookup(
+      DirectBuffer key, int offset, int length, long bound, IoPurpose purpose, ReadScratch scratch,
+      @Nullable ReadPath path) {
+    long hash = KeyHash.of(key, offset, length);
+    for (TableRun run : runs) {
+      Table table = run.covering(key, offset, length);
+      if (table == null) {
+        scratch.counters().runsOutOfRange++;
+      } else if (!scratch.candidate().isAbove(table.metadata().maxVersion())) {
+        table.lookup(key, offset, length, hash, bound, purpose, scratch);
+      }
+      if (path != null) {
+        path.passed("L" + run.level() + (table == null ? "" : " table " + table.metadata().number()));
+      }
+    }
+  }
+
+  @Override
+  public long hiddenBelow(DirectBuffer key, int offset, int length, long bound) {
+    return rangeTombstones.versionOver(key, offset, length, bound);
+  }
+
+  @Override
+  public List<RecordSource> walks(IoPurpose purpose, int readAheadBytes) {
+    List<RecordSource> walks = new ArrayList<>(runs.length);
+    for (TableRun run : runs) {
+      walks.add(new RunWalk(List.of(run.tables()), purpose, readAheadBytes));
+    }
+    return walks;
+  }
+
+  @Override
+  public long fileBytes() {
     return fileBytes;
   }
 
@@ -140,11 +181,13 @@ final class TableSet {
         metadata.largest(), isBusy);
   }
 
-  void retain() {
+  @Override
+  public void retain() {
     references.incrementAndGet();
   }
 
-  void release() {
+  @Override
+  public void release() {
     if (references.decrementAndGet() == 0) {
       for (TableRun run : runs) {
         for (Table table : run.tables()) {

@@ -1,6 +1,5 @@
 package org.rumbench.lsm;
 
-import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.rumbench.engine.EngineOptions;

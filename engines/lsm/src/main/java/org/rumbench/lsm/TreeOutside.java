@@ -4,6 +4,7 @@ import java.util.Set;
 import org.agrona.DirectBuffer;
 import org.rumbench.lsm.merge.OutsideSources;
 import org.rumbench.lsm.record.RangeTombstone;
+import org.rumbench.lsm.state.TreeState;
 import org.rumbench.lsm.table.Table;
 
 /// The memtables, tables and guarded records outside a merge, as they were when it began.
@@ -13,14 +14,10 @@ final class TreeOutside implements OutsideSources {
   private final long minElsewhere;
 
   /// The caller holds the tables of `state` while this is used; `guardedMin` is the lowest version kept outside the tree.
-  TreeOutside(TreeState state, Set<Table> inputs, long guardedMin) {
-    this.tables = state.tables();
+  TreeOutside(TreeState<TableSet> state, Set<Table> inputs, long guardedMin) {
+    this.tables = state.disk();
     this.inputs = inputs;
-    long min = Math.min(guardedMin, state.active().memtable().minVersion());
-    for (MemtableSlot slot : state.immutables()) {
-      min = Math.min(min, slot.memtable().minVersion());
-    }
-    this.minElsewhere = min;
+    this.minElsewhere = Math.min(guardedMin, state.minMemoryVersion(null));
   }
 
   @Override

@@ -66,7 +66,7 @@ class AttachmentOrderTest {
     LeveledFactory factory = new LeveledFactory();
     EngineOptions options = EngineOptions.of(factory.options(), factory.miniature());
     LsmOpenJob job =
-        LsmTree.open(
+        new LsmOpenJob(
             new EngineContext(environment, disk.open(environment), options, EngineListener.NONE),
             LsmOptions.of(options),
             LeveledFactory.policyOf(options),

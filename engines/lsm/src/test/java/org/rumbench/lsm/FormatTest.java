@@ -14,6 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.rumbench.coding.BlockLogDescriptor;
 import org.rumbench.coding.BlockLogWriter;
 import org.rumbench.engine.WriteBatch;
+import org.rumbench.lsm.log.RecordCommitLog;
 import org.rumbench.runtime.sim.SimRuntime;
 import org.rumbench.storage.IoPurpose;
 import org.rumbench.storage.Storage;

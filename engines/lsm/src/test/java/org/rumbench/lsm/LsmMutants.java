@@ -81,7 +81,7 @@ final class LsmMutants {
     leveled("model", 10,
         SourceMutant.of("purge-forgets-memtables", "a tombstone goes although its value is in a memtable",
                 KnownBug.DELETED_REAPPEARS)
-            .with(LSM + "TreeOutside.java", "this.minElsewhere = min;", "this.minElsewhere = guardedMin;"));
+            .with(LSM + "TreeOutside.java", "state.minMemoryVersion(null)", "Long.MAX_VALUE"));
     leveled("model", 1,
         SourceMutant.of("purge-before-the-promise", "a tombstone goes before its version may be purged",
                 KnownBug.DELETE_MARKER_DROPPED_EARLY)
@@ -90,11 +90,11 @@ final class LsmMutants {
         SourceMutant.of("tiered-purge-looks-nowhere", "a merge of some runs drops tombstones of values in others",
                 KnownBug.TIERED_TOMBSTONE)
             .with(LSM + "CompactionPlan.java", "Set.copyOf(inputs)", 
-                "java.util.Arrays.stream(state.tables().runs()).flatMap(run -> java.util.Arrays.stream(run.tables()))"
+                "java.util.Arrays.stream(state.disk().runs()).flatMap(run -> java.util.Arrays.stream(run.tables()))"
                     + ".collect(java.util.stream.Collectors.toSet())"));
     leveled("model", 1,
         SourceMutant.of("purge-fence-ignored", "a write at or below the purge version is taken")
-            .with(LSM + "WritePath.java", "if (batch.lowestVersion() > tree.purgeVersion()) {", "if (tree != null) {"));
+            .with(LSM + "core/WritePath.java", "tree.frame().versions().admit(batch, record -> true)", "batch"));
     leveled("model", 5,
         SourceMutant.of("ranges-without-records-lost", "a table of range deletions alone is not written",
                 KnownBug.RANGE_TRUNCATED)
@@ -131,16 +131,16 @@ final class LsmMutants {
     leveled("model", 9,
         SourceMutant.of("twin-snapshot-forgotten", "the end of a snapshot ends another of the same moment",
                 KnownBug.SNAPSHOT_IGNORED)
-            .with(LSM + "Snapshots.java", "count == 1 ? null : count - 1", "null"));
+            .with(LSM + "state/Snapshots.java", "count == 1 ? null : count - 1", "null"));
     leveled("model", 6,
         SourceMutant.of("cursor-without-a-pin", "memtables and tables go while a cursor reads them",
                 KnownBug.PURGED_UNDER_SNAPSHOT)
-            .with(LSM + "LsmCursor.java", "    this.walks = walks;\n",
-                "    this.walks = walks;\nstate.close();\n")
-            .with(LSM + "LsmCursor.java", "    state.close();\n", ""));
+            .with(LSM + "core/LsmCursor.java", "    this.state = state;\n",
+                "    this.state = state;\nstate.close();\n")
+            .with(LSM + "core/LsmCursor.java", "    state.close();\n", ""));
     leveled("model", 1,
         SourceMutant.of("scan-shows-its-upper-bound", "the end of a range is taken as inclusive")
-            .with(LSM + "merge/WinnerCursor.java", "end.capacity()) >= 0) {", "end.capacity()) > 0) {"));
+            .with(LSM + "core/LsmCursor.java", "end.capacity()) >= 0) {", "end.capacity()) > 0) {"));
   }
 
   private void compactions() {
@@ -189,7 +189,7 @@ final class LsmMutants {
     leveled("model", 3,
         SourceMutant.of("pointer-published-before-its-sync", "the pointer to the manifest is renamed before it is durable",
                 KnownBug.NAMES_UNSYNCED)
-            .with(LSM + "ManifestChange.java", "written.sync(parts.part());", "parts.part().complete();"));
+            .with(LSM + "manifest/ManifestChange.java", "written.sync(done);", "done.complete();"));
     sizeTiered("model", 3,
         SourceMutant.of("manifest-not-synced", "an edit is not durable when it is installed", KnownBug.SYNC_MISSED)
             .with(LSM + "manifest/Manifest.java", "file.sync(completion);", "completion.complete();"));
@@ -202,15 +202,15 @@ final class LsmMutants {
                 """));
     leveled("model", 37,
         SourceMutant.of("older-logs-not-synced", "a sync covers the newest log only", KnownBug.LOG_HOLE, KnownBug.SYNC_MISSED)
-            .with(LSM + "RecordCommitLog.java", "if (!log.isDurable()) {",
+            .with(LSM + "log/RecordCommitLog.java", "if (!log.isDurable()) {",
                 "if (!log.isDurable() && log == logs.getLast()) {"));
     leveled("fault", 2,
         SourceMutant.of("log-names-not-synced", "a synced write is in a file whose name is not durable",
                 KnownBug.NAMES_UNSYNCED)
-            .with(LSM + "RecordCommitLog.java", "owesNames |= !log.isNameDurable;", ""));
+            .with(LSM + "log/RecordCommitLog.java", "owesNames |= !log.isNameDurable;", ""));
     leveled("model", 6,
         SourceMutant.of("batch-in-two-log-records", "a crash may keep half of a batch")
-            .with(LSM + "RecordCommitLog.java", "present.append(firstSequence, records, 0, lengthBytes);", """
+            .with(LSM + "log/RecordCommitLog.java", "present.append(firstSequence, records, 0, lengthBytes);", """
                 int half = new org.rumbench.engine.RecordView().wrap(records, 0, lengthBytes);
                 present.append(firstSequence, records, 0, half);
                 if (half < lengthBytes) {
@@ -225,17 +225,19 @@ final class LsmMutants {
                       inputs.forEach(input -> tree.storage().remove(input.file().name()));
                     }
                     for (Table moved :""")
-            .with(LSM + "ObsoleteFiles.java", "storage.remove(file.name());", ""));
+            .with(LSM + "core/ObsoleteFiles.java", "storage.remove(file.name());", ""));
   }
 
   private void recovery() {
     leveled("crash", 1,
         SourceMutant.of("hole-in-the-log-not-seen", "recovery goes on behind records that are missing", KnownBug.LOG_HOLE)
-            .with(LSM + "WritePath.java", "if (firstSequence > lastSequence + 1) {", "if (firstSequence < 0) {"));
+            .with(LSM + "core/TreeOpening.java", "if (firstSequence > lastSequence + 1) {",
+                "if (firstSequence < 0) {"));
     leveled("fault", 1,
         SourceMutant.of("logs-given-up-while-replayed", "recovery's first edit says that the logs are not needed",
                 KnownBug.LOG_HOLE)
-            .with(LSM + "LsmOpenJob.java", ".replayFrom(recovered.replayPosition(), recovered.flushedSequence());",
+            .with(LSM + "core/TreeOpening.java",
+                ".replayFrom(recovered.replayPosition(), recovered.flushedSequence());",
                 ".replayFrom(numbers.peek(), recovered.flushedSequence());"));
     leveled("model", 4,
         SourceMutant.of("log-checksum-not-checked", "torn log records are believed", KnownBug.RECORDS_UNCHECKED)
@@ -265,7 +267,7 @@ final class LsmMutants {
     leveled("fault", 11,
         SourceMutant.of("read-error-ends-the-log", "a read error in recovery is taken for the end of the log",
                 KnownBug.READ_ERROR_IS_END)
-            .with(LSM + "RecordCommitLog.java",
+            .with(LSM + "log/RecordCommitLog.java",
                 "reader = RecordLogReader.open(file, MAGIC, number, FORMAT_VERSION, IoPurpose.RECOVERY);", """
                 try {
                   reader = RecordLogReader.open(file, MAGIC, number, FORMAT_VERSION, IoPurpose.RECOVERY);
@@ -318,17 +320,17 @@ final class LsmMutants {
     leveled("fault", 1,
         SourceMutant.of("full-disk-under-the-manifest", "an edit that found no room is installed all the same",
                 KnownBug.FULL_MANIFEST)
-            .with(LSM + "MergeJob.java", "tree.manifest().append(edit);", """
+            .with(LSM + "MergeJob.java", "return await(tree.commit(edit));", """
                 try {
-                  tree.manifest().append(edit);
+                  return await(tree.commit(edit));
                 } catch (org.rumbench.storage.StorageFullException e) {
-                  // Not noticed.
+                  return Step.MORE;
                 }
                 """));
     leveled("fault", 2,
         SourceMutant.of("failed-log-sync-forgotten", "writes go on after a failed sync of the log",
                 KnownBug.FAILED_SYNC_FORGOTTEN)
-            .with(LSM + "GroupSync.java", "onFailure.accept(failure);", ""));
+            .with("org/rumbench/engine/frame/GroupCommit.java", "onFailure.accept(cause);", ""));
   }
 
   private void tablesAndVersions() {

@@ -20,12 +20,12 @@ final class LsmMutantsTest implements MutantsContract {
 
   @Override
   public List<Path> sourceRoots() {
-    return List.of(Path.of("src/main/java"), Path.of("../platform/src/main/java"));
+    return List.of(Path.of("src/main/java"), Path.of("../api/src/main/java"), Path.of("../platform/src/main/java"));
   }
 
   @Override
   public List<String> packages() {
-    return List.of("org.rumbench.lsm", "org.rumbench.coding");
+    return List.of("org.rumbench.lsm", "org.rumbench.engine.frame", "org.rumbench.coding");
   }
 
   @Override

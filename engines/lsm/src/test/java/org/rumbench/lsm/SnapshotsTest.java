@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.Test;
 import org.rumbench.engine.Snapshot;
+import org.rumbench.lsm.state.Snapshots;
 
 class SnapshotsTest {
   /// The sequence was read before it was entered among the live ones: a merge that looked between the two dropped what the

@@ -17,6 +17,9 @@ import org.rumbench.lsm.record.Candidate;
 import org.rumbench.lsm.record.KeyBytes;
 import org.rumbench.lsm.record.RangeTombstones;
 import org.rumbench.lsm.record.RecordSource;
+import org.rumbench.lsm.state.MemtableSlot;
+import org.rumbench.lsm.state.TreeState;
+import org.rumbench.lsm.state.TreeStates;
 import org.rumbench.lsm.table.BlockCache;
 import org.rumbench.lsm.table.BlockCodecs;
 import org.rumbench.lsm.table.Table;
@@ -89,7 +92,7 @@ final class TreeStatesLincheckTest {
     private final ArenaPool arenas = new ArenaPool(4096, 8);
     private final List<Table> tables = new ArrayList<>();
     private final AtomicIntegerArray letGo = new AtomicIntegerArray(MOST_TABLES);
-    final TreeStates states;
+    final TreeStates<TableSet> states;
     private int memtables = 1;
 
     /// One memtable, one table.
@@ -97,7 +100,7 @@ final class TreeStatesLincheckTest {
       Table first = newTable();
       TableSet set = TableSet.empty().with(List.of(), 1, 0, List.of(first));
       first.release();
-      states = new TreeStates(newSlot(arenas, 1), set);
+      states = new TreeStates<>(newSlot(arenas, 1), set);
     }
 
     private Table newTable() {
@@ -129,20 +132,22 @@ final class TreeStatesLincheckTest {
     public void flush() {
       MemtableSlot[] immutables = states.peek().immutables();
       if (immutables.length > 0) {
-        states.flushed(immutables[immutables.length - 1], List.of());
+        states.install(set -> set.with(List.of(), 0, 0, List.of()), immutables[immutables.length - 1], null);
       }
     }
 
     /// The table has been merged into another.
     @Operation(nonParallelGroup = "installer")
     public void merge() {
-      states.merged(List.of(states.peek().tables().runs()[0].tables()[0]), 1, 0, List.of(newTable()));
+      Table output = newTable();
+      states.install(set -> set.with(List.of(set.runs()[0].tables()[0]), 1, 0, List.of(output)), null, null);
+      output.release();
     }
 
     /// What a reader finds: the active memtable, those waiting, and the table.
     @Operation
     public String look() {
-      TreeState state = states.acquire();
+      TreeState<TableSet> state = states.acquire();
       try {
         return describe(state);
       } finally {
@@ -150,12 +155,12 @@ final class TreeStatesLincheckTest {
       }
     }
 
-    String describe(TreeState state) {
+    String describe(TreeState<TableSet> state) {
       StringBuilder text = new StringBuilder("memtables ").append(numberIn(state.active()));
       for (MemtableSlot slot : state.immutables()) {
         text.append(' ').append(numberIn(slot));
       }
-      int table = numberOf(state.tables().runs()[0].tables()[0]);
+      int table = numberOf(state.disk().runs()[0].tables()[0]);
       if (letGo.get(table) != 0) {
         throw new AssertionError("table " + table + " was let go");
       }

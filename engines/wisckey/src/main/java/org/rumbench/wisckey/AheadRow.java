@@ -4,7 +4,7 @@ import org.agrona.BitUtil;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.rumbench.engine.ReadOutcome;
-import org.rumbench.lsm.LsmCursor;
+import org.rumbench.lsm.core.LsmCursor;
 
 /// A copy of a row that a cursor of the tree has passed: the key, then the value or the pointer to it. One owner;
 /// reusable, allocates nothing once its buffer has grown to the usual row size.

@@ -9,7 +9,7 @@ import org.rumbench.engine.EngineContext;
 import org.rumbench.engine.ReadResult;
 import org.rumbench.engine.RecordView;
 import org.rumbench.lsm.LsmTree;
-import org.rumbench.lsm.MovedPointers;
+import org.rumbench.lsm.core.MovedPointers;
 import org.rumbench.runtime.Clock;
 import org.rumbench.runtime.Completion;
 import org.rumbench.runtime.Invariant;
@@ -189,7 +189,7 @@ final class CollectionJob implements Job {
   private boolean isLive(VictimScan walk) {
     RecordView record = walk.record();
     boolean isPointer =
-        tree.get(
+        tree.read(
             record.buffer(), record.keyOffset(), record.keyLength(), IoPurpose.COLLECTION_LOOKUP, Long.MIN_VALUE, null,
             found);
     return isPointer

@@ -11,7 +11,7 @@ import org.rumbench.engine.EngineEvent;
 import org.rumbench.engine.frame.JobTracker;
 import org.rumbench.engine.frame.StallAccount;
 import org.rumbench.lsm.LsmTree;
-import org.rumbench.lsm.TreePin;
+import org.rumbench.lsm.state.TreePin;
 import org.rumbench.runtime.Completion;
 import org.rumbench.runtime.Job;
 import org.rumbench.runtime.JobHandle;
@@ -155,7 +155,7 @@ final class Maintenance {
     } else {
       if (!(outcome instanceof CancellationException)) {
         hasFailed = true;
-        tree.fail(outcome);
+        tree.frame().fail(outcome);
         stalls.stop();
       }
       over.fail(outcome);

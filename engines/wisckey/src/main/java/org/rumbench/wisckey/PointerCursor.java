@@ -1,6 +1,6 @@
 package org.rumbench.wisckey;
 
-import org.rumbench.lsm.LsmCursor;
+import org.rumbench.lsm.core.LsmCursor;
 import org.rumbench.storage.IoPurpose;
 
 /// The plain cursor: one row after the other, each value read when it is asked for. One owner.

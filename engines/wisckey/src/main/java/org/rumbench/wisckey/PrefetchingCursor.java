@@ -1,7 +1,7 @@
 package org.rumbench.wisckey;
 
 import org.jspecify.annotations.Nullable;
-import org.rumbench.lsm.LsmCursor;
+import org.rumbench.lsm.core.LsmCursor;
 import org.rumbench.storage.IoPurpose;
 import org.rumbench.storage.StorageException;
 

@@ -5,7 +5,7 @@ import org.jspecify.annotations.Nullable;
 import org.rumbench.engine.Cursor;
 import org.rumbench.engine.ReadOutcome;
 import org.rumbench.engine.RecordView;
-import org.rumbench.lsm.LsmCursor;
+import org.rumbench.lsm.core.LsmCursor;
 import org.rumbench.storage.IoPurpose;
 
 /// A cursor of the tree that follows a pointer when its value is asked for; keys alone read no value log. Pins the

@@ -7,7 +7,7 @@ import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.jspecify.annotations.Nullable;
 import org.rumbench.coding.RecordLogWriter;
-import org.rumbench.lsm.FileNumbers;
+import org.rumbench.lsm.manifest.FileNumbers;
 import org.rumbench.runtime.Completion;
 import org.rumbench.runtime.Invariant;
 import org.rumbench.storage.IoPurpose;

@@ -1,7 +1,7 @@
 package org.rumbench.wisckey;
 
 import org.rumbench.coding.RecordLogDescriptor;
-import org.rumbench.lsm.FileNumbers;
+import org.rumbench.lsm.manifest.FileNumbers;
 
 /// The layout of the value log: segment files, each a record log ([RecordLogDescriptor]) whose log id is the segment's.
 ///

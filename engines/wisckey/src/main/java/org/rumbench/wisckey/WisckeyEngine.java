@@ -19,8 +19,8 @@ import org.rumbench.engine.StorageEngine;
 import org.rumbench.engine.WriteBatch;
 import org.rumbench.engine.WriteCompletion;
 import org.rumbench.engine.WriteStatus;
-import org.rumbench.lsm.LsmCursor;
 import org.rumbench.lsm.LsmTree;
+import org.rumbench.lsm.core.LsmCursor;
 import org.rumbench.runtime.JobHandle;
 import org.rumbench.storage.IoPurpose;
 
@@ -118,7 +118,7 @@ final class WisckeyEngine implements StorageEngine {
       DirectBuffer key, int offset, int length, IoPurpose purpose, long nowMillis,
       @Nullable PinnedSnapshot snapshot, SegmentSet present, ReadResult result) {
     boolean isPointer =
-        tree.get(key, offset, length, purpose, nowMillis, snapshot == null ? null : snapshot.tree(), result);
+        tree.read(key, offset, length, purpose, nowMillis, snapshot == null ? null : snapshot.tree(), result);
     if (!isPointer) {
       return true;
     }
@@ -132,7 +132,7 @@ final class WisckeyEngine implements StorageEngine {
         // The caller's buffer is too short even for a pointer, but the result must still give the value's length.
         pointer = reader.pointerResult();
         Snapshot seen = snapshot == null ? null : snapshot.tree();
-        if (!tree.get(key, offset, length, purpose, nowMillis, seen, pointer)) {
+        if (!tree.read(key, offset, length, purpose, nowMillis, seen, pointer)) {
           return false; // written over in between: ask again
         }
       }

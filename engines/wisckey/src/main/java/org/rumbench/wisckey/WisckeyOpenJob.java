@@ -9,14 +9,14 @@ import org.rumbench.engine.EngineOptions;
 import org.rumbench.engine.GuardedEngine;
 import org.rumbench.engine.OpenJob;
 import org.rumbench.engine.StorageEngine;
-import org.rumbench.lsm.CommitLog;
-import org.rumbench.lsm.FileNumbers;
 import org.rumbench.lsm.LeveledFactory;
 import org.rumbench.lsm.LsmOpenJob;
 import org.rumbench.lsm.LsmOptions;
 import org.rumbench.lsm.LsmPorts;
 import org.rumbench.lsm.LsmTree;
 import org.rumbench.lsm.ValueSeparation;
+import org.rumbench.lsm.log.CommitLog;
+import org.rumbench.lsm.manifest.FileNumbers;
 import org.rumbench.runtime.Step;
 
 /// Opens a store: the tree, with the value log in the place of its commit log. The tree asks for the log when it needs
@@ -38,7 +38,7 @@ final class WisckeyOpenJob implements OpenJob {
     EngineContext treeContext = new EngineContext(
         given.environment(), given.storage(), treeOptions(given.options(), options), given.listener());
     treeJob =
-        LsmTree.open(
+        new LsmOpenJob(
             treeContext,
             LsmOptions.of(treeContext.options()),
             LeveledFactory.policyOf(treeContext.options()),
@@ -103,7 +103,7 @@ final class WisckeyOpenJob implements OpenJob {
     if (step instanceof Step.Done) {
       LsmTree tree = treeJob.tree();
       Maintenance collecting = new Maintenance(context, options, present(log), present(commit), catalog, tree);
-      engine = new GuardedEngine(new WisckeyEngine(options, tree, present(log), collecting), tree.calls());
+      engine = new GuardedEngine(new WisckeyEngine(options, tree, present(log), collecting), tree.frame().calls());
       collector = collecting;
       collecting.consider();
     }

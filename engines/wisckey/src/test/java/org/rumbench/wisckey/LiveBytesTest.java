@@ -13,7 +13,7 @@ import org.rumbench.coding.RecordLogReader;
 import org.rumbench.engine.Durability;
 import org.rumbench.engine.Snapshot;
 import org.rumbench.engine.WriteBatch;
-import org.rumbench.lsm.LsmCursor;
+import org.rumbench.lsm.core.LsmCursor;
 import org.rumbench.runtime.RandomStream;
 import org.rumbench.runtime.Seeds;
 import org.rumbench.storage.IoPurpose;

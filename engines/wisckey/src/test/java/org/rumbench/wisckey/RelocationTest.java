@@ -16,7 +16,7 @@ import org.rumbench.engine.Durability;
 import org.rumbench.engine.EngineEvent;
 import org.rumbench.engine.Snapshot;
 import org.rumbench.engine.WriteBatch;
-import org.rumbench.lsm.LsmCursor;
+import org.rumbench.lsm.core.LsmCursor;
 import org.rumbench.runtime.Completion;
 import org.rumbench.runtime.JobHandle;
 import org.rumbench.runtime.RandomStream;

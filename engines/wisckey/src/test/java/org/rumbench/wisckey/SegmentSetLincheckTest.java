@@ -6,7 +6,7 @@ import java.util.List;
 import org.jetbrains.lincheck.datastructures.Operation;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.rumbench.lsm.FileNumbers;
+import org.rumbench.lsm.manifest.FileNumbers;
 import org.rumbench.runtime.sim.SimRuntime;
 import org.rumbench.storage.Storage;
 import org.rumbench.storage.sim.MemoryMedium;

@@ -7,7 +7,7 @@ import org.jetbrains.lincheck.datastructures.Operation;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.rumbench.engine.Snapshot;
-import org.rumbench.lsm.FileNumbers;
+import org.rumbench.lsm.manifest.FileNumbers;
 import org.rumbench.runtime.sim.SimRuntime;
 import org.rumbench.storage.Storage;
 import org.rumbench.storage.sim.MemoryMedium;

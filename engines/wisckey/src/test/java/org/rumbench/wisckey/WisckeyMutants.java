@@ -42,8 +42,8 @@ final class WisckeyMutants {
     plant("model", 6,
         SourceMutant.of("collection-resurrects", "values of keys that were deleted and forgotten are written back",
                 KnownBug.COLLECTION_RESURRECTS)
-            .with(LSM + "PointerMoves.java",
-                "if (tree.reader().isWinner(state, checkedSequence, view, source, end, oldLength, IoPurpose.COLLECTION_LOOKUP)) {",
+            .with(LSM + "core/PointerMoves.java",
+                "if (reader.isWinner(state, checkedSequence, view, source, end, oldLength, IoPurpose.COLLECTION_LOOKUP)) {",
                 "if (state != null) {")
             .with(WISCKEY + "CollectionJob.java", "return isPointer\n        && found.version()",
                 "return found.outcome() == org.rumbench.engine.ReadOutcome.ABSENT || isPointer && found.version()"));

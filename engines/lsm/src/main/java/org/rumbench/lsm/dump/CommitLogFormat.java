@@ -4,8 +4,8 @@ import org.agrona.DirectBuffer;
 import org.rumbench.dump.DumpSink;
 import org.rumbench.dump.FileFormat;
 import org.rumbench.dump.RecordLogDump;
-import org.rumbench.lsm.FileNumbers;
-import org.rumbench.lsm.RecordCommitLog;
+import org.rumbench.lsm.log.RecordCommitLog;
+import org.rumbench.lsm.manifest.FileNumbers;
 import org.rumbench.storage.ByteSource;
 
 /// The commit log of one memtable: `000007.log`.

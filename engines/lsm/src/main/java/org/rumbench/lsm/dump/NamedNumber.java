@@ -1,7 +1,7 @@
 package org.rumbench.lsm.dump;
 
 import org.rumbench.dump.RecordLogDump;
-import org.rumbench.lsm.FileNumbers;
+import org.rumbench.lsm.manifest.FileNumbers;
 import org.rumbench.storage.ByteSource;
 
 /// The file number in a name.

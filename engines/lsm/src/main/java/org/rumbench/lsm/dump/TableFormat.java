@@ -4,7 +4,7 @@ import java.nio.ByteOrder;
 import org.agrona.DirectBuffer;
 import org.rumbench.dump.DumpSink;
 import org.rumbench.dump.FileFormat;
-import org.rumbench.lsm.FileNumbers;
+import org.rumbench.lsm.manifest.FileNumbers;
 import org.rumbench.lsm.table.BlockCodecs;
 import org.rumbench.lsm.table.TableDescriptor;
 import org.rumbench.lsm.table.TableDump;

@@ -14,4 +14,7 @@ public interface RecordSource extends RecordCursor {
 
   /// The current key's [org.rumbench.coding.KeyOrder#prefixOf].
   long keyPrefix();
+
+  /// Releases buffers and cached blocks, if the walk holds any.
+  default void close() {}
 }

@@ -10,14 +10,19 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.agrona.DirectBuffer;
 import org.jspecify.annotations.Nullable;
 import org.rumbench.lsm.record.KeyBytes;
+import org.rumbench.lsm.record.RecordSource;
+import org.rumbench.lsm.state.DiskComponent;
+import org.rumbench.lsm.table.ReadPath;
+import org.rumbench.lsm.table.ReadScratch;
 import org.rumbench.runtime.Invariant;
+import org.rumbench.storage.IoPurpose;
 
 /// One version of C1: the root of the B-tree, whose children are the subtrees in key order. Immutable,
 /// reference-counted, holding its subtrees.
 ///
 /// D1: no two subtrees share a key, range deletions included. A subtree is responsible for the keys from its first one
 /// up to the first one of the next subtree; the first subtree also for all keys before it.
-final class DiskTree {
+final class DiskTree implements DiskComponent {
   private static final Comparator<Subtree> BY_KEY = Comparator.comparing(subtree -> subtree.metadata().smallest());
 
   private final Subtree[] subtrees;
@@ -79,9 +84,28 @@ final class DiskTree {
     return Math.max(0, low - 1);
   }
 
-  /// The highest version among the range deletions over the key that arrived at or before `maxSequence`;
-  /// [Long#MIN_VALUE] when there is none.
-  long hiddenBelow(DirectBuffer key, int offset, int length, long maxSequence) {
+  @Override
+  public void lookup(
+      DirectBuffer key, int offset, int length, long bound, IoPurpose purpose, ReadScratch scratch,
+      @Nullable ReadPath path) {
+    if (subtrees.length > 0) {
+      Subtree subtree = subtrees[responsibleFor(key, offset, length)];
+      if (!scratch.candidate().isAbove(subtree.metadata().maxVersion())) {
+        subtree.lookup(key, offset, length, bound, purpose, scratch);
+      }
+      if (path != null) {
+        path.passed("C1 subtree " + subtree.metadata().number());
+      }
+    }
+  }
+
+  @Override
+  public List<RecordSource> walks(IoPurpose purpose, int readAheadBytes) {
+    return List.of(new DiskWalk(subtrees, purpose, readAheadBytes));
+  }
+
+  @Override
+  public long hiddenBelow(DirectBuffer key, int offset, int length, long maxSequence) {
     return hasRanges
         ? subtrees[responsibleFor(key, offset, length)].metadata().ranges()
             .versionOver(key, offset, length, maxSequence)
@@ -93,8 +117,8 @@ final class DiskTree {
     return index < subtrees.length ? subtrees[index].metadata().smallest() : null;
   }
 
-  /// Bytes of all files.
-  long bytes() {
+  @Override
+  public long fileBytes() {
     long sum = 0;
     for (Subtree subtree : subtrees) {
       sum += subtree.metadata().fileBytes();
@@ -102,11 +126,13 @@ final class DiskTree {
     return sum;
   }
 
-  void retain() {
+  @Override
+  public void retain() {
     references.incrementAndGet();
   }
 
-  void release() {
+  @Override
+  public void release() {
     if (references.decrementAndGet() == 0) {
       for (Subtree subtree : subtrees) {
         subtree.release();

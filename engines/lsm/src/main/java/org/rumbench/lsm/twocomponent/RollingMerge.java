@@ -1,5 +1,7 @@
 package org.rumbench.lsm.twocomponent;
 
+import static java.util.Objects.requireNonNull;
+
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -7,34 +9,38 @@ import org.agrona.DirectBuffer;
 import org.jspecify.annotations.Nullable;
 import org.rumbench.engine.EngineEvent;
 import org.rumbench.engine.KeyPredicate;
-import org.rumbench.lsm.AllOf;
+import org.rumbench.lsm.core.TreeMerge;
+import org.rumbench.lsm.core.TreeParts;
 import org.rumbench.lsm.manifest.VersionEdit;
 import org.rumbench.lsm.merge.MergeWalk;
 import org.rumbench.lsm.merge.OutsideSources;
+import org.rumbench.lsm.merge.RangeWalk;
 import org.rumbench.lsm.merge.Retention;
 import org.rumbench.lsm.record.KeyBytes;
 import org.rumbench.lsm.record.RangeTombstone;
 import org.rumbench.lsm.record.RangeTombstones;
 import org.rumbench.lsm.record.RecordSource;
+import org.rumbench.lsm.state.MemtableSlot;
+import org.rumbench.lsm.state.TreeState;
 import org.rumbench.runtime.Completion;
-import org.rumbench.runtime.Job;
-import org.rumbench.runtime.JobHandle;
+import org.rumbench.runtime.Priority;
 import org.rumbench.runtime.Step;
 import org.rumbench.storage.CorruptionException;
 import org.rumbench.storage.IoPurpose;
+import org.rumbench.storage.StorageFile;
 
 /// The rolling merge of one sealed memory tree into C1, as a job of slices. A cursor moves over the keys; at each stop
 /// the memory subtree there is merged with its disk subtree, and the result is synced, recorded in the manifest in
 /// place of both, and published. Without a memory tree it rewrites every subtree, to drop what may be purged.
 ///
 /// T1: the memory tree takes no further writes. T2: until the edit is durable, both subtrees stay as they are. T3: one
-/// edit, and one change of [Components], replaces them. T4: what is merged was durable in the log before, because a
+/// edit, and one change of [TreeState], replaces them. T4: what is merged was durable in the log before, because a
 /// power cut between two subtrees must not keep a later write and lose an earlier one; during recovery, which reads
 /// logs that may never have been synced, all subtrees of the memory tree are therefore published in one step instead.
 ///
 /// Source: O'Neil, Cheng, Gawlick, O'Neil, *The Log-Structured Merge-Tree*, Acta Informatica 1996; Petrov, *Database
 /// Internals*, 2019, chapter 7.
-final class RollingMerge implements Job {
+final class RollingMerge extends TreeMerge {
   private static final int READ_AHEAD_BYTES = 256 * 1024;
   private static final IoPurpose PURPOSE = IoPurpose.compactionInto(1);
 
@@ -45,21 +51,17 @@ final class RollingMerge implements Job {
     MERGE,
     OPEN,
     EDIT,
-    INSTALL,
-    ENDED
+    INSTALL
   }
 
-  private final TwoComponentEngine tree;
-  private final @Nullable MemoryTree memory;
+  private final TreeParts<DiskTree> tree;
+  private final TwoComponentOptions options;
+  private final @Nullable MemtableSlot memory;
   private final boolean isOneStep;
   private final KeyPredicate unwanted;
-  private final Completion ended = new Completion();
   private final List<Subtree> inputs = new ArrayList<>();
   private final List<Subtree> outputs = new ArrayList<>();
   private Phase phase = Phase.BEGIN;
-  private @Nullable Completion awaited;
-  private volatile boolean isAwaiting;
-  private volatile @Nullable JobHandle handle;
   private long outputBytes;
 
   // The current stop of the cursor.
@@ -70,69 +72,34 @@ final class RollingMerge implements Job {
   private @Nullable RangeWalk measuring;
   private long memoryBytes;
   private long memoryRecords;
-  private @Nullable Components pinned;
+  private @Nullable TreeState<DiskTree> pinned;
   private @Nullable RangeWalk memoryWalk;
   private @Nullable DiskWalk diskWalk;
   private @Nullable SubtreeMerge merge;
 
   /// The merge of `memory`, the oldest sealed tree; null to rewrite every subtree.
-  RollingMerge(TwoComponentEngine tree, @Nullable MemoryTree memory, KeyPredicate unwanted) {
+  RollingMerge(
+      TreeParts<DiskTree> tree, TwoComponentOptions options, @Nullable MemtableSlot memory, KeyPredicate unwanted) {
+    super(
+        memory == null ? "rewriting of the disk tree" : "rolling merge of a memory tree", tree.frame(),
+        memory == null ? Priority.BACKGROUND : Priority.FLUSH);
+    this.options = options;
     this.unwanted = unwanted;
     this.tree = tree;
     this.memory = memory;
-    this.isOneStep = !tree.isOpen();
+    this.isOneStep = !tree.isRecovered();
     if (memory != null) {
       memory.memtable().retain();
     }
   }
 
-  /// Done when all of it is published or it has failed permanently; follow-up work is scheduled by then.
-  Completion ended() {
-    return ended;
-  }
-
-  boolean isSweep() {
-    return memory == null;
-  }
-
-  void setHandle(JobHandle given) {
-    handle = given;
-  }
-
-  @Nullable JobHandle handle() {
-    return handle;
-  }
-
-  /// Whether a slice could run now, that is, it is not waiting for a sync.
-  boolean isRunnable() {
-    return !isAwaiting;
+  @Override
+  protected boolean delaysWrites() {
+    return true;
   }
 
   @Override
-  public String name() {
-    return memory == null ? "rewriting of the disk tree" : "rolling merge of a memory tree";
-  }
-
-  @Override
-  public Step step(long budgetBytes) {
-    isAwaiting = false;
-    try {
-      tree.checkHealthy();
-      Completion before = awaited;
-      if (before != null) {
-        awaited = null;
-        before.throwIfFailed();
-      }
-      Step next = advance(budgetBytes);
-      isAwaiting = next instanceof Step.Awaits;
-      return next;
-    } catch (RuntimeException | Error failure) {
-      giveUp(failure);
-      throw failure;
-    }
-  }
-
-  private Step advance(long budgetBytes) {
+  protected Step slice(long budgetBytes) {
     return switch (phase) {
       case BEGIN -> begin();
       case CHOOSE -> choose();
@@ -141,7 +108,6 @@ final class RollingMerge implements Job {
       case OPEN -> open();
       case EDIT -> edit();
       case INSTALL -> install();
-      case ENDED -> Step.DONE;
     };
   }
 
@@ -151,36 +117,21 @@ final class RollingMerge implements Job {
   }
 
   private Step await(Completion completion, Phase next) {
-    awaited = completion;
     phase = next;
-    return Step.awaits(completion);
-  }
-
-  private static <T> T present(@Nullable T value) {
-    if (value == null) {
-      throw new IllegalStateException("the merge is out of order");
-    }
-    return value;
+    return await(completion);
   }
 
   private Step begin() {
-    MemoryTree present = memory;
+    MemtableSlot present = memory;
     if (present == null) {
       return go(Phase.CHOOSE);
     }
-    tree.memoryIs(EngineEvent.ComponentState.FLUSHING, present);
+    tree.memtableIs(EngineEvent.ComponentState.FLUSHING, present);
     tree.emit(new EngineEvent.FlushBegan(tree.nowNanos(), present.memtable().dataBytes()));
     if (isOneStep) {
       return go(Phase.CHOOSE);
     }
-    Completion logged = new Completion();
-    tree.groupSync().await(failure -> {
-      if (failure == null) {
-        logged.complete();
-      } else {
-        logged.fail(failure);
-      }
-    });
+    Completion logged = tree.groupCommit().sync();
     return await(logged, Phase.CHOOSE);
   }
 
@@ -197,25 +148,25 @@ final class RollingMerge implements Job {
     int end = first;
     long bytes = 0;
     while (end < all.length
-        && (end == first || bytes + all[end].metadata().leafBytes() <= tree.options().subtreeBytes() / 4 * 3)) {
+        && (end == first || bytes + all[end].metadata().leafBytes() <= options.subtreeBytes() / 4 * 3)) {
       bytes += all[end++].metadata().leafBytes();
     }
     replaced = Arrays.copyOfRange(all, Math.min(first, all.length), end);
     to = disk.firstKeyOf(end);
     memoryBytes = 0;
     memoryRecords = 0;
-    MemoryTree present = memory;
+    MemtableSlot present = memory;
     isLast = present == null ? to == null : !hasMoreFrom(present, to);
     measuring = present == null ? null : new RangeWalk(present.memtable().walk(), from, to);
     return go(Phase.MEASURE);
   }
 
-  private static boolean hasMoreFrom(MemoryTree present, @Nullable KeyBytes key) {
+  private static boolean hasMoreFrom(MemtableSlot present, @Nullable KeyBytes key) {
     return key != null && firstFrom(present, key) != null;
   }
 
   /// The first key at or after `start` (null: any) for which memory has a record or a range deletion; null for none.
-  private static @Nullable KeyBytes firstFrom(MemoryTree present, @Nullable KeyBytes start) {
+  private static @Nullable KeyBytes firstFrom(MemtableSlot present, @Nullable KeyBytes start) {
     KeyBytes covered = present.memtable().rangeTombstones().firstCovered(start);
     RecordSource walk = present.memtable().walk();
     boolean hasRecord = start == null ? walk.next() : walk.seek(start.asBuffer(), 0, start.length());
@@ -230,7 +181,7 @@ final class RollingMerge implements Job {
   /// Index of the subtree to begin with; -1 when there is nothing left to merge.
   private int firstToMerge(DiskTree disk) {
     KeyBytes start = from;
-    MemoryTree present = memory;
+    MemtableSlot present = memory;
     if (present == null) {
       boolean isAtEnd = isLast || disk.subtrees().length == 0;
       return isAtEnd ? -1 : start == null ? 0 : disk.responsibleFor(start.asBuffer(), 0, start.length());
@@ -263,16 +214,16 @@ final class RollingMerge implements Job {
 
   private void beginMerge() {
     // First the fence, then the state: a write below the fence has been applied to a memory tree seen here.
-    long purgeVersion = tree.purgeVersion();
-    Components state = tree.states().acquire();
+    long purgeVersion = tree.frame().versions().purgeVersion();
+    TreeState<DiskTree> state = tree.states().acquire();
     pinned = state;
     RangeTombstones ranges = rangesOfStop();
     Retention retention =
         new Retention(
-            tree.snapshots().sequences(), purgeVersion, tree.earliestReadMillis(), ranges,
+            tree.snapshots().sequences(), purgeVersion, tree.frame().versions().earliestReadMillis(), ranges,
             new Elsewhere(state.minMemoryVersion(memory)));
     List<RecordSource> sources = new ArrayList<>();
-    MemoryTree present = memory;
+    MemtableSlot present = memory;
     if (present != null) {
       RangeWalk walk = new RangeWalk(present.memtable().walk(), from, to);
       memoryWalk = walk;
@@ -284,10 +235,10 @@ final class RollingMerge implements Job {
     long diskBytes = 0;
     for (Subtree subtree : replaced) {
       diskBytes += subtree.metadata().leafBytes();
-      tree.subtreeIs(EngineEvent.ComponentState.COMPACTING, subtree.metadata());
+      tree.fileIs(EngineEvent.ComponentState.COMPACTING, subtree.metadata().number());
       subtree.file().adviseSequential();
     }
-    long wanted = tree.options().subtreeBytes();
+    long wanted = options.subtreeBytes();
     long total = diskBytes + memoryBytes;
     int count = Math.toIntExact(Math.max(1, (total + wanted / 2) / wanted));
     merge =
@@ -300,7 +251,7 @@ final class RollingMerge implements Job {
   /// The range deletions of memory over the keys of this stop, and those of its disk subtrees. All of them are as
   /// durable as what they hide.
   private RangeTombstones rangesOfStop() {
-    MemoryTree present = memory;
+    MemtableSlot present = memory;
     RangeTombstones ranges =
         present == null ? RangeTombstones.NONE : present.memtable().rangeTombstones().within(from, to);
     for (Subtree subtree : replaced) {
@@ -310,7 +261,7 @@ final class RollingMerge implements Job {
   }
 
   private SubtreeWriter nextOutput() {
-    return new SubtreeWriter(tree.storage(), tree.numbers().take(), tree.options().pageBytes(), PURPOSE);
+    return new SubtreeWriter(tree.storage(), tree.numbers().take(), options.pageBytes(), PURPOSE);
   }
 
   /// The lowest version in memory outside the merge, for any key: the rest of C1 has none of its keys.
@@ -329,7 +280,7 @@ final class RollingMerge implements Job {
   }
 
   private Step merge(long budgetBytes) {
-    SubtreeMerge present = present(merge);
+    SubtreeMerge present = requireNonNull(merge);
     if (present.step(budgetBytes)) {
       return Step.MORE;
     }
@@ -337,10 +288,9 @@ final class RollingMerge implements Job {
     if (present.outputs().isEmpty()) {
       return go(Phase.OPEN);
     }
-    Completion durable = new Completion();
-    AllOf all = new AllOf(durable, present.outputs().size() + 1);
-    present.outputs().forEach(output -> all.add(output.synced()));
-    tree.storage().syncNames(all.part());
+    Completion names = new Completion();
+    tree.storage().syncNames(names);
+    Completion durable = allOf(present.outputs().stream().map(SubtreeMerge.Output::synced).toList()).and(names);
     return await(durable, Phase.OPEN);
   }
 
@@ -349,7 +299,7 @@ final class RollingMerge implements Job {
     RangeWalk walk = memoryWalk;
     long inMemory = walk == null ? 0 : walk.passed();
     long written = present.outputs().stream().mapToLong(output -> output.metadata().records()).sum();
-    if (present(diskWalk).passed() != onDisk
+    if (requireNonNull(diskWalk).passed() != onDisk
         || inMemory != memoryRecords
         || present.recordsIn() != onDisk + inMemory
         || written != present.recordsIn() - present.recordsDropped()) {
@@ -367,8 +317,8 @@ final class RollingMerge implements Job {
       inputs.add(subtree);
     }
     long written = 0;
-    for (SubtreeMerge.Output output : present(merge).outputs()) {
-      outputs.add(tree.openSubtree(output.file(), output.metadata(), PURPOSE));
+    for (SubtreeMerge.Output output : requireNonNull(merge).outputs()) {
+      outputs.add(openSubtree(tree, output.file(), output.metadata()));
       written += output.metadata().fileBytes();
     }
     outputBytes += written;
@@ -381,13 +331,18 @@ final class RollingMerge implements Job {
     return go(Phase.EDIT);
   }
 
+  /// Static, so that the subtree's callback does not keep this job reachable.
+  private static Subtree openSubtree(TreeParts<?> tree, StorageFile file, SubtreeMetadata metadata) {
+    return Subtree.open(file, metadata, tree.cache(), PURPOSE, _ -> tree.onUnreferenced(file));
+  }
+
   private void endStop() {
     DiskWalk walk = diskWalk;
     if (walk != null) {
       diskWalk = null;
       walk.close();
     }
-    Components state = pinned;
+    TreeState<DiskTree> state = pinned;
     if (state != null) {
       pinned = null;
       state.close();
@@ -402,7 +357,7 @@ final class RollingMerge implements Job {
     inputs.forEach(subtree -> root.remove(subtree.metadata().number()));
     outputs.forEach(subtree -> root.add(subtree.metadata()));
     VersionEdit edit = tree.newEdit();
-    MemoryTree present = memory;
+    MemtableSlot present = memory;
     KeyBytes end = to;
     if (present != null && isLast) {
       edit.replayFrom(present.nextPosition(), present.lastSequence());
@@ -410,55 +365,41 @@ final class RollingMerge implements Job {
       root.mergedBelow(present.lastSequence(), end);
     }
     edit.attach(root.toArray());
-    Completion synced = new Completion();
-    tree.manifest().append(edit);
-    tree.manifest().sync(synced);
-    return await(synced, Phase.INSTALL);
+    return await(tree.commit(edit), Phase.INSTALL);
   }
 
   private Step install() {
     List<Subtree> published = List.copyOf(outputs);
     // They belong to the tree from now on, even if something fails after they were put in.
     outputs.clear();
-    tree.states().publish(inputs, published, memory, isLast, to);
-    published.forEach(output -> tree.subtreeIs(EngineEvent.ComponentState.FLUSHED, output.metadata()));
-    inputs.forEach(input -> tree.subtreeIs(EngineEvent.ComponentState.OBSOLETE, input.metadata()));
+    tree.states().install(disk -> disk.with(inputs, published), memory, isLast ? null : requireNonNull(to));
+    published.forEach(Subtree::release);
+    published.forEach(output -> tree.fileIs(EngineEvent.ComponentState.FLUSHED, output.metadata().number()));
+    inputs.forEach(input -> tree.fileIs(EngineEvent.ComponentState.OBSOLETE, input.metadata().number()));
     inputs.clear();
     from = to;
     if (!isLast) {
       return go(Phase.CHOOSE);
     }
-    MemoryTree present = memory;
+    MemtableSlot present = memory;
     if (present != null) {
       tree.commitLog().release(present.nextPosition());
     }
-    phase = Phase.ENDED;
-    if (present != null) {
-      present.memtable().release();
-      tree.memoryIs(EngineEvent.ComponentState.OBSOLETE, present);
-      tree.emit(new EngineEvent.FlushEnded(tree.nowNanos(), outputBytes));
-      present.merged().complete();
-    }
-    tree.background().onEnded(this, true);
-    ended.complete();
     return Step.DONE;
   }
 
-  private void giveUp(Throwable failure) {
-    if (phase == Phase.ENDED) {
-      return;
-    }
-    phase = Phase.ENDED;
-    RuntimeException cause =
-        failure instanceof RuntimeException exception ? exception : new IllegalStateException(failure);
-    tree.fail(cause);
+  @Override
+  protected void end(boolean isInstalled) {
     endStop();
     outputs.forEach(Subtree::release);
-    MemoryTree present = memory;
-    if (present != null) {
-      present.memtable().release();
+    if (memory == null) {
+      return;
     }
-    tree.background().onEnded(this, false);
-    ended.fail(cause);
+    memory.memtable().release();
+    if (isInstalled) {
+      tree.memtableIs(EngineEvent.ComponentState.OBSOLETE, memory);
+      tree.emit(new EngineEvent.FlushEnded(tree.nowNanos(), outputBytes));
+      memory.flushed().complete();
+    }
   }
 }

@@ -9,7 +9,7 @@ import org.rumbench.dump.FileFormat;
 import org.rumbench.dump.KeyText;
 import org.rumbench.engine.RecordDescriptor;
 import org.rumbench.engine.RecordKind;
-import org.rumbench.lsm.FileNumbers;
+import org.rumbench.lsm.manifest.FileNumbers;
 import org.rumbench.storage.ByteSource;
 
 /// A disk subtree as text: `000007.subtree`, node by node.

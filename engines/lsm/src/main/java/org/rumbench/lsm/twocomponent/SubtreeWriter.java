@@ -3,7 +3,7 @@ package org.rumbench.lsm.twocomponent;
 import java.util.ArrayList;
 import java.util.List;
 import org.rumbench.coding.Checksum;
-import org.rumbench.lsm.FileNumbers;
+import org.rumbench.lsm.manifest.FileNumbers;
 import org.rumbench.lsm.record.KeyBytes;
 import org.rumbench.lsm.record.RangeTombstone;
 import org.rumbench.lsm.record.RangeTombstones;

@@ -7,6 +7,7 @@ import org.rumbench.coding.BlockLogDescriptor;
 import org.rumbench.engine.EngineOptions;
 import org.rumbench.engine.OptionSpec;
 import org.rumbench.engine.OptionSpec.Kind;
+import org.rumbench.lsm.core.TreeOptions;
 import org.rumbench.lsm.memtable.MemtableKind;
 
 /// The options of the two-component tree.
@@ -27,7 +28,7 @@ record TwoComponentOptions(
     long subtreeBytes,
     long blockCacheBytes,
     long logReserveBytes,
-    int logBlockBytes) {
+    int logBlockBytes) implements TreeOptions {
 
   /// Checks the ranges.
   TwoComponentOptions {

@@ -44,21 +44,21 @@ public final class TwoComponentMutants {
     plant("model", 1,
         SourceMutant.of("writes-go-to-the-tree-being-merged",
                 "from the start of a flush writes go on into its memory tree")
-            .with(TWO + "MemoryWrites.java",
-                "    if (state.active().memtable().hasRoom(lengthBytes, recordCount)) {", """
-                    for (MemoryTree sealed : state.sealed()) {
+            .with(LSM + "core/WritePath.java",
+                "    if (state.active().memtable().hasRoom(length, count)) {", """
+                    for (MemtableSlot sealed : state.immutables()) {
                       if (sealed.memtable().hasRoom(lengthBytes, recordCount)) {
                         return sealed;
                       }
                     }
-                    if (state.active().memtable().hasRoom(lengthBytes, recordCount)) {
+                    if (state.active().memtable().hasRoom(length, count)) {
                 """));
     plant("model", 1,
         SourceMutant.of("memory-subtree-gone-before-its-merge",
                 "a memory subtree is not read from the start of its merge on")
             .with(TWO + "RollingMerge.java", "    tree.emit(new EngineEvent.CompactionBegan(", """
                     if (present != null && to != null) {
-                      tree.states().publish(List.of(), List.of(), present, false, to);
+                      tree.states().install(disk -> disk.with(List.of(), List.of()), present, to);
                     }
                     tree.emit(new EngineEvent.CompactionBegan("""));
     plant("fault", 1,
@@ -67,13 +67,13 @@ public final class TwoComponentMutants {
                 KnownBug.UNLINK_BEFORE_REWRITE)
             .with(TWO + "RollingMerge.java", "      inputs.add(subtree);\n",
                 "      inputs.add(subtree);\n      tree.storage().remove(subtree.file().name());\n")
-            .with(LSM + "ObsoleteFiles.java", "storage.remove(file.name());", ""));
+            .with(LSM + "core/ObsoleteFiles.java", "storage.remove(file.name());", ""));
     plant("fault", 2,
         SourceMutant.of("discarded-before-it-is-published",
                 "a memory subtree goes one step before its merged subtree comes")
             .with(TWO + "RollingMerge.java", "    edit.attach(root.toArray());", """
                     if (present != null && !isLast && end != null) {
-                      tree.states().publish(List.of(), List.of(), present, false, end);
+                      tree.states().install(disk -> disk.with(List.of(), List.of()), present, end);
                     }
                     edit.attach(root.toArray());"""));
     plantMiniature("crash", 6,
@@ -84,11 +84,11 @@ public final class TwoComponentMutants {
         SourceMutant.of("memory-subtree-one-key-too-long",
                 "a merge takes the first key of the next subtree along",
                 KnownBug.OVERLAP_INSTALLED)
-            .with(TWO + "RangeWalk.java", "whole.keyLength()) > 0;", "whole.keyLength()) >= 0;"));
+            .with(LSM + "merge/RangeWalk.java", "whole.keyLength()) > 0;", "whole.keyLength()) >= 0;"));
     plant("model", 2,
         SourceMutant.of("memory-subtree-one-key-too-late",
                 "a cursor over a half merged tree begins behind its first key")
-            .with(TWO + "Components.java", "first.compareTo(key, offset, length) <= 0;",
+            .with(LSM + "state/TreeState.java", "first.compareTo(key, offset, length) <= 0;",
                 "first.compareTo(key, offset, length) < 0;"));
   }
 
@@ -121,12 +121,12 @@ public final class TwoComponentMutants {
         SourceMutant.of("subtree-names-not-synced",
                 "the manifest names a subtree whose name is not durable",
                 KnownBug.NAMES_UNSYNCED)
-            .with(TWO + "RollingMerge.java", "tree.storage().syncNames(all.part());", "all.part().complete();"));
+            .with(TWO + "RollingMerge.java", "tree.storage().syncNames(names);", "names.complete();"));
     plant("crash", 16,
         SourceMutant.of("recovery-merges-in-many-steps",
                 "what a torn log still held is published piece by piece",
                 KnownBug.LOG_HOLE)
-            .with(TWO + "RollingMerge.java", "this.isOneStep = !tree.isOpen();", "this.isOneStep = false;"));
+            .with(TWO + "RollingMerge.java", "this.isOneStep = !tree.isRecovered();", "this.isOneStep = false;"));
   }
 
   private void deletions() {

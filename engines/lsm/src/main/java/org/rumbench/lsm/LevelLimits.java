@@ -1,0 +1,44 @@
+package org.rumbench.lsm;
+
+import org.jspecify.annotations.Nullable;
+import org.rumbench.lsm.core.WriteGate;
+import org.rumbench.lsm.state.TreeState;
+
+/// The limits on level 0 and on the compaction backlog.
+///
+/// Level 0 stalls writes only while the policy owes a compaction: where none is due, as with tables of no similar size
+/// under size-tiered compaction, nothing would end the stall. The backlog does only while a compaction runs, for the
+/// same reason.
+///
+/// @param tree       the tree that is judged
+/// @param background its compactions
+record LevelLimits(LsmParts tree, Maintenance background) implements WriteGate.Limits {
+  @Override
+  public WriteGate.@Nullable Stall stall() {
+    LsmOptions options = tree.options();
+    TableSet tables = tree.states().peek().disk();
+    boolean isZeroFull = tables.levelZeroCount() >= options.stopTables();
+    if (!isZeroFull && !background.isCompacting()) {
+      return null;
+    }
+    long debtBytes = tree.policy().debtBytes(tables.shape(table -> false, Long.MIN_VALUE, Long.MIN_VALUE));
+    if (isZeroFull && debtBytes > 0) {
+      return new WriteGate.Stall(LsmParts.LEVEL_ZERO_STALL, tables.levelZeroCount() + " tables in level 0");
+    }
+    return debtBytes >= options.debtStopBytes() && background.isCompacting()
+        ? new WriteGate.Stall(LsmParts.DEBT_STALL, "compaction backlog over " + options.debtStopBytes() + " bytes")
+        : null;
+  }
+
+  @Override
+  public double pressure() {
+    LsmOptions options = tree.options();
+    TreeState<TableSet> state = tree.states().peek();
+    int slack = options.maxImmutableMemtables() - state.immutables().length;
+    double byMemtables = slack <= 0 && options.maxImmutableMemtables() > 1 ? 1 : 0;
+    int tables = state.disk().levelZeroCount() - options.slowdownTables() + 1;
+    int span = options.stopTables() - options.slowdownTables() + 1;
+    double byTables = tables <= 0 ? 0 : Math.min(1, (double) tables / span);
+    return Math.max(byMemtables, byTables);
+  }
+}

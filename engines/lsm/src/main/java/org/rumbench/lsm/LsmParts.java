@@ -1,0 +1,83 @@
+package org.rumbench.lsm;
+
+import org.rumbench.engine.EngineEvent;
+import org.rumbench.lsm.compaction.CompactionPolicy;
+import org.rumbench.lsm.core.RecoveredParts;
+import org.rumbench.lsm.core.TreeParts;
+import org.rumbench.lsm.core.WriteGate;
+import org.rumbench.lsm.table.BlockCodecs;
+import org.rumbench.lsm.table.Table;
+import org.rumbench.lsm.table.TableMetadata;
+import org.rumbench.storage.IoPurpose;
+import org.rumbench.storage.StorageFile;
+
+/// The parts of a tree of SSTables that its flushes and compactions share. Any thread.
+final class LsmParts extends TreeParts<TableSet> {
+  /// Indexes of the stall causes.
+  static final int LEVEL_ZERO_STALL = 1;
+  static final int DEBT_STALL = 2;
+
+  private final LsmOptions options;
+  private final CompactionPolicy policy;
+  private final LsmPorts ports;
+  private final BlockCodecs codecs;
+  private final PurgeGuards guards = new PurgeGuards();
+  private final Turn turn = new Turn();
+
+  LsmParts(
+      RecoveredParts recovered, LsmOptions options, TableSet tables, CompactionPolicy policy, LsmPorts ports,
+      BlockCodecs codecs) {
+    super(recovered, options, tables, WriteGate.MEMTABLES, "level 0", "debt");
+    this.options = options;
+    this.policy = policy;
+    this.ports = ports;
+    this.codecs = codecs;
+  }
+
+  @Override
+  public LsmOptions options() {
+    return options;
+  }
+
+  CompactionPolicy policy() {
+    return policy;
+  }
+
+  LsmPorts ports() {
+    return ports;
+  }
+
+  BlockCodecs codecs() {
+    return codecs;
+  }
+
+  PurgeGuards guards() {
+    return guards;
+  }
+
+  /// The right to append to the manifest and install.
+  Turn turn() {
+    return turn;
+  }
+
+  Table openTable(StorageFile file, TableMetadata metadata, IoPurpose purpose) {
+    return Table.open(file, metadata, cache(), codecs, purpose, _ -> onUnreferenced(file));
+  }
+
+  void tableIs(EngineEvent.ComponentState state, TableMetadata table) {
+    fileIs(state, table.number());
+  }
+
+  /// Deletions and expired values up to this version are needed by no reader, no replica and no memtable.
+  long purgeableVersion() {
+    long purgeable = Math.min(frame().versions().purgeVersion(), guards.minVersion() - 1);
+    purgeable = Math.min(purgeable, states().peek().minMemoryVersion(null) - 1);
+    return snapshots().sequences().length > 0 ? Long.MIN_VALUE : purgeable;
+  }
+
+  @Override
+  protected void release() {
+    codecs.close();
+    super.release();
+  }
+}

@@ -1,0 +1,131 @@
+package org.rumbench.lsm.core;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import org.rumbench.engine.EngineMetrics;
+import org.rumbench.lsm.compaction.PolicyException;
+import org.rumbench.runtime.Completion;
+import org.rumbench.runtime.JobHandle;
+
+/// Starts the merges that a tree picks, and tracks those that run. Any thread; its monitor is a leaf lock, which also
+/// guards the subclass.
+///
+/// @param <M> the tree's merges
+public abstract class MergeScheduler<M extends TreeMerge> {
+  /// When writes help with background work, they do it in slices of this many bytes.
+  private static final long OWED_SLICE_BYTES = 256 * 1024;
+
+  private final TreeParts<?> tree;
+  private final List<M> running = new ArrayList<>();
+  private Runnable onMergeEnded = () -> {};
+  private long flushCount;
+  private long compactionCount;
+  private double owedBytes;
+
+  /// Starts nothing until [#schedule] is called.
+  protected MergeScheduler(TreeParts<?> tree) {
+    this.tree = tree;
+  }
+
+  /// The next merge that is due and may run now; null for none.
+  protected abstract @Nullable M nextLocked();
+
+  /// A merge has been installed or has failed.
+  protected void endedLocked(M merge) {}
+
+  /// The running merges, oldest first.
+  protected final Iterable<M> runningLocked() {
+    return running;
+  }
+
+  /// Starts everything that is due and may run. A rejected decision fails the store.
+  public final void schedule() {
+    try {
+      while (start(this::nextLocked) != null) {
+        // One merge may leave room for another.
+      }
+    } catch (PolicyException rejected) {
+      tree.frame().fail(rejected);
+    }
+  }
+
+  /// Starts the merge that `pick` returns under the lock, and returns its [TreeMerge#ended]; null if there is none, or
+  /// if the store is closed or has failed.
+  protected final @Nullable Completion start(Supplier<@Nullable M> pick) {
+    M merge;
+    synchronized (this) {
+      merge = tree.frame().isWritable() ? pick.get() : null;
+      if (merge == null) {
+        return null;
+      }
+      running.add(merge);
+    }
+    merge.outcome.onDone(failure -> onEnded(merge, failure));
+    merge.submit();
+    return merge.ended();
+  }
+
+  private void onEnded(M merge, @Nullable RuntimeException failure) {
+    synchronized (this) {
+      running.remove(merge);
+      endedLocked(merge);
+      flushCount += failure == null && merge.isFlush() ? 1 : 0;
+      compactionCount += failure == null && !merge.isFlush() ? 1 : 0;
+    }
+    try {
+      schedule();
+      onMergeEnded.run();
+    } finally {
+      merge.ended().settle(failure);
+    }
+  }
+
+  /// The end of one of the running merges; null when none runs.
+  public final synchronized @Nullable Completion mergeRunning() {
+    return running.isEmpty() ? null : running.getFirst().ended();
+  }
+
+  /// The same for all jobs, including the removal of files.
+  public final synchronized @Nullable Completion anyRunning() {
+    return running.isEmpty() ? tree.obsolete.running() : mergeRunning();
+  }
+
+  /// The end of the merge that the oldest immutable memtable is waiting for; null when none runs.
+  protected synchronized @Nullable Completion flushRunning() {
+    return running.stream().filter(TreeMerge::isFlush).map(TreeMerge::ended).findFirst().orElse(null);
+  }
+
+  /// The merges that were installed, and those that run.
+  public final synchronized EngineMetrics.Work work() {
+    return new EngineMetrics.Work(flushCount, compactionCount, 0, 0, running.size());
+  }
+
+  /// Sets the one listener, before the first merge starts.
+  final void onMergeEnded(Runnable listener) {
+    onMergeEnded = listener;
+  }
+
+  /// A write of `bytes` does its part of the background work: at most one slice of a merge that delays writes. Never
+  /// called with the writer's claim or a lock.
+  final void pay(long bytes, double pressure) {
+    if (pressure <= 0 || tree.frame().isClosed()) {
+      return;
+    }
+    JobHandle owed = null;
+    synchronized (this) {
+      owedBytes += bytes * (1 + 7 * pressure);
+      if (owedBytes < OWED_SLICE_BYTES) {
+        return;
+      }
+      owedBytes = 0;
+      for (int i = 0; owed == null && i < running.size(); i++) {
+        owed = running.get(i).assistable();
+      }
+    }
+    if (owed != null) {
+      tree.environment().scheduler().assist(owed);
+    }
+  }
+}

@@ -1,0 +1,89 @@
+package org.rumbench.lsm.core;
+
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import org.rumbench.engine.frame.EngineFrame;
+import org.rumbench.engine.frame.WaitingJob;
+import org.rumbench.runtime.Completion;
+import org.rumbench.runtime.JobHandle;
+import org.rumbench.runtime.Priority;
+import org.rumbench.runtime.Step;
+
+/// A flush or compaction as a job of slices, started by a [MergeScheduler]. Its failure fails the store.
+public abstract class TreeMerge extends WaitingJob {
+  /// For the scheduler, which starts follow-up work and then completes [#ended].
+  final Completion outcome = new Completion();
+  private final Priority priority;
+  private final Completion ended = new Completion();
+  private final EngineFrame frame;
+  private volatile boolean isAwaiting;
+  private volatile @Nullable JobHandle handle;
+  private boolean isInstalled;
+
+  /// A merge is a flush if its priority is [Priority#FLUSH].
+  protected TreeMerge(String name, EngineFrame frame, Priority priority) {
+    // Without the frame: closing cancels a merge, and must not fail it.
+    super(name);
+    this.frame = frame;
+    this.priority = priority;
+  }
+
+  /// Done when it is installed or has failed; follow-up work is scheduled by then.
+  public final Completion ended() {
+    return ended;
+  }
+
+  /// Whether it empties a memtable.
+  public final boolean isFlush() {
+    return priority == Priority.FLUSH;
+  }
+
+  /// One slice; [Step#DONE] when the result is installed.
+  protected abstract Step slice(long budgetBytes);
+
+  /// Releases what the merge holds. Called once, after its last slice or a failure.
+  protected abstract void end(boolean isInstalled);
+
+  /// Whether writers under pressure should run its slices.
+  protected abstract boolean delaysWrites();
+
+  @Override
+  protected final Step advance() {
+    isAwaiting = false;
+    frame.checkHealthy();
+    Step next = slice(budgetBytes());
+    isAwaiting = next instanceof Step.Awaits;
+    if (next instanceof Step.Done) {
+      isInstalled = true;
+      end(true);
+      outcome.complete();
+    }
+    return next;
+  }
+
+  @Override
+  protected final void onFailure(RuntimeException cause) {
+    frame.fail(cause);
+    if (!isInstalled) {
+      end(false);
+    }
+    if (!outcome.isDone()) {
+      outcome.fail(cause);
+    }
+  }
+
+  /// Done when all `parts` are. Joined by halves: a chain over thousands of outputs would overflow the stack.
+  protected static Completion allOf(List<Completion> parts) {
+    int half = parts.size() / 2;
+    return half == 0 ? parts.getFirst() : allOf(parts.subList(0, half)).and(allOf(parts.subList(half, parts.size())));
+  }
+
+  final void submit() {
+    handle = frame.jobs().submit(this, priority);
+  }
+
+  /// Its handle if a writer can help now; null while it awaits an fsync or its turn.
+  final @Nullable JobHandle assistable() {
+    return !isAwaiting && delaysWrites() ? handle : null;
+  }
+}
