@@ -6,6 +6,7 @@ import org.rumbench.engine.EngineOptions;
 import org.rumbench.engine.OptionSpec;
 import org.rumbench.engine.OptionSpec.Kind;
 import org.rumbench.lsm.compaction.LazyLeveledPolicy;
+import org.rumbench.lsm.tree.LsmOptions;
 
 /// The design `lazy-leveled`: an LSM tree that is tiered but for its last level, after Dostoevsky.
 public final class LazyLeveledFactory extends LsmFactory {

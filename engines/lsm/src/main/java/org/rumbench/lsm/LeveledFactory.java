@@ -6,6 +6,7 @@ import org.rumbench.engine.EngineOptions;
 import org.rumbench.engine.OptionSpec;
 import org.rumbench.engine.OptionSpec.Kind;
 import org.rumbench.lsm.compaction.LeveledPolicy;
+import org.rumbench.lsm.tree.LsmOptions;
 
 /// The design `leveled`: an LSM tree with leveled compaction, after LevelDB and RocksDB.
 public final class LeveledFactory extends LsmFactory {

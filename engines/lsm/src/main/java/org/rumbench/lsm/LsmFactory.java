@@ -20,6 +20,9 @@ import org.rumbench.engine.OptionSpec;
 import org.rumbench.engine.budget.BudgetOptions;
 import org.rumbench.lsm.compaction.CheckedPolicy;
 import org.rumbench.lsm.compaction.CompactionPolicy;
+import org.rumbench.lsm.tree.LsmOpenJob;
+import org.rumbench.lsm.tree.LsmOptions;
+import org.rumbench.lsm.tree.LsmPorts;
 
 /// A design over the LSM tree: a compaction policy with its options. The tree, its shared options and the forecast
 /// come from here. A plugin extends this class, has a public constructor without arguments, and names itself in

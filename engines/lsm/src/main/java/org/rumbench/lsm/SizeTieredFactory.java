@@ -8,6 +8,7 @@ import org.rumbench.engine.OptionSpec;
 import org.rumbench.engine.OptionSpec.Kind;
 import org.rumbench.lsm.compaction.SizeBuckets;
 import org.rumbench.lsm.compaction.SizeTieredPolicy;
+import org.rumbench.lsm.tree.LsmOptions;
 
 /// The design `size-tiered`: an LSM tree with size-tiered compaction, after Cassandra.
 public final class SizeTieredFactory extends LsmFactory {

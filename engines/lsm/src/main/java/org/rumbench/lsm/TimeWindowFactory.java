@@ -6,6 +6,7 @@ import org.rumbench.engine.EngineOptions;
 import org.rumbench.engine.OptionSpec;
 import org.rumbench.engine.OptionSpec.Kind;
 import org.rumbench.lsm.compaction.TimeWindowPolicy;
+import org.rumbench.lsm.tree.LsmOptions;
 
 /// The design `time-window`: an LSM tree with time-window compaction, after Cassandra.
 public final class TimeWindowFactory extends LsmFactory {

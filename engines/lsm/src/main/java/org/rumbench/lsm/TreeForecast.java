@@ -8,6 +8,7 @@ import org.rumbench.lsm.cost.PolicyCost;
 import org.rumbench.lsm.cost.PolicySimulation;
 import org.rumbench.lsm.cost.TreeLoad;
 import org.rumbench.lsm.table.FilterKind;
+import org.rumbench.lsm.tree.LsmOptions;
 
 /// What a tree with these options should cost: the sizes of its records in memtable, log, table and manifest, given to
 /// a simulation of the policy. Keys count as if nothing of them were shared within a block.

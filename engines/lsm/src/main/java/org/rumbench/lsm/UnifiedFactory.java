@@ -6,6 +6,7 @@ import org.rumbench.engine.EngineOptions;
 import org.rumbench.engine.OptionSpec;
 import org.rumbench.engine.OptionSpec.Kind;
 import org.rumbench.lsm.compaction.UnifiedPolicy;
+import org.rumbench.lsm.tree.LsmOptions;
 
 /// The design `unified`: an LSM tree with unified compaction, after Cassandra.
 public final class UnifiedFactory extends LsmFactory {

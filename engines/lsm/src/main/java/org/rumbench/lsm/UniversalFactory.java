@@ -6,6 +6,7 @@ import org.rumbench.engine.EngineOptions;
 import org.rumbench.engine.OptionSpec;
 import org.rumbench.engine.OptionSpec.Kind;
 import org.rumbench.lsm.compaction.UniversalPolicy;
+import org.rumbench.lsm.tree.LsmOptions;
 
 /// The design `universal`: an LSM tree with universal compaction, after RocksDB.
 public final class UniversalFactory extends LsmFactory {

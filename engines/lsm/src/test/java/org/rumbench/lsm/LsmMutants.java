@@ -63,7 +63,7 @@ final class LsmMutants {
     staticLevels("2", "model", 6,
         SourceMutant.of("purge-looks-at-two-levels", "a tombstone goes although its value is in a deeper level",
                 KnownBug.MIDDLE_LEVEL_PASSED)
-            .with(LSM + "TreeOutside.java", """
+            .with(LSM + "tree/TreeOutside.java", """
                   public long minVersionOf(DirectBuffer key, int offset, int length) {
                     long min = minElsewhere;
                     for (TableRun run : tables.runs()) {
@@ -81,7 +81,7 @@ final class LsmMutants {
     leveled("model", 10,
         SourceMutant.of("purge-forgets-memtables", "a tombstone goes although its value is in a memtable",
                 KnownBug.DELETED_REAPPEARS)
-            .with(LSM + "TreeOutside.java", "state.minMemoryVersion(null)", "Long.MAX_VALUE"));
+            .with(LSM + "tree/TreeOutside.java", "state.minMemoryVersion(null)", "Long.MAX_VALUE"));
     leveled("model", 1,
         SourceMutant.of("purge-before-the-promise", "a tombstone goes before its version may be purged",
                 KnownBug.DELETE_MARKER_DROPPED_EARLY)
@@ -89,7 +89,7 @@ final class LsmMutants {
     sizeTiered("model", 6,
         SourceMutant.of("tiered-purge-looks-nowhere", "a merge of some runs drops tombstones of values in others",
                 KnownBug.TIERED_TOMBSTONE)
-            .with(LSM + "CompactionPlan.java", "Set.copyOf(inputs)", 
+            .with(LSM + "tree/CompactionPlan.java", "Set.copyOf(inputs)", 
                 "java.util.Arrays.stream(state.disk().runs()).flatMap(run -> java.util.Arrays.stream(run.tables()))"
                     + ".collect(java.util.stream.Collectors.toSet())"));
     leveled("model", 1,
@@ -124,10 +124,10 @@ final class LsmMutants {
     leveled("model", 1,
         SourceMutant.of("snapshots-ignored-by-compaction", "a compaction drops what a snapshot shows",
                 KnownBug.SNAPSHOT_IGNORED)
-            .with(LSM + "CompactionPlan.java", "tree.snapshots().sequences(), purgeVersion", "new long[0], purgeVersion"));
+            .with(LSM + "tree/CompactionPlan.java", "tree.snapshots().sequences(), purgeVersion", "new long[0], purgeVersion"));
     leveled("model", 1,
         SourceMutant.of("snapshots-ignored-by-flush", "a flush drops what a snapshot shows", KnownBug.SNAPSHOT_RACES_FLUSH)
-            .with(LSM + "FlushPlan.java", "tree.snapshots().sequences(), Long.MIN_VALUE", "new long[0], Long.MIN_VALUE"));
+            .with(LSM + "tree/FlushPlan.java", "tree.snapshots().sequences(), Long.MIN_VALUE", "new long[0], Long.MIN_VALUE"));
     leveled("model", 9,
         SourceMutant.of("twin-snapshot-forgotten", "the end of a snapshot ends another of the same moment",
                 KnownBug.SNAPSHOT_IGNORED)
@@ -147,13 +147,13 @@ final class LsmMutants {
     leveled("model", 11,
         SourceMutant.of("key-split-over-tables", "a table ends between two versions of a key", KnownBug.KEY_SPLIT)
             .with(LSM + "merge/MergeRun.java", "      hasKey = true;\n", "      hasKey = true;\n    }\n    {\n")
-            .with(LSM + "TableSet.java", "    set.checkDisjoint();\n", ""));
+            .with(LSM + "tree/TableSet.java", "    set.checkDisjoint();\n", ""));
     leveled("model", 2,
         SourceMutant.of("compactions-share-inputs", "a table under compaction is picked again", KnownBug.INPUTS_SHARED,
                 KnownBug.OVERLAP_INSTALLED)
-            .with(LSM + "Maintenance.java", "tree.policy().pick(shapeOf(tables)",
+            .with(LSM + "tree/Maintenance.java", "tree.policy().pick(shapeOf(tables)",
                 "tree.policy().pick(shapeOf(tables).asIdle()")
-            .with(LSM + "Maintenance.java", "if (table == null || !busy.add(table)) {", "if (table == null) {"));
+            .with(LSM + "tree/Maintenance.java", "if (table == null || !busy.add(table)) {", "if (table == null) {"));
     staticLevels("4", "metamorphic", 37,
         SourceMutant.of("level-zero-picked-while-busy", "a second compaction of level 0 begins beside the first",
                 KnownBug.OVERLAP_INSTALLED)
@@ -185,7 +185,7 @@ final class LsmMutants {
     sizeTiered("model", 3,
         SourceMutant.of("table-names-not-synced", "the manifest names a table whose name is not durable",
                 KnownBug.NAMES_UNSYNCED)
-            .with(LSM + "MergeJob.java", "tree.storage().syncNames(names);", "names.complete();"));
+            .with(LSM + "tree/MergeJob.java", "tree.storage().syncNames(names);", "names.complete();"));
     leveled("model", 3,
         SourceMutant.of("pointer-published-before-its-sync", "the pointer to the manifest is renamed before it is durable",
                 KnownBug.NAMES_UNSYNCED)
@@ -196,7 +196,7 @@ final class LsmMutants {
     leveled("fault", 1,
         SourceMutant.of("log-released-before-its-flush", "a log goes before the edit that replaces it is durable",
                 KnownBug.LOG_HOLE)
-            .with(LSM + "FlushPlan.java", "edit.replayFrom(slot.nextPosition(), slot.lastSequence());", """
+            .with(LSM + "tree/FlushPlan.java", "edit.replayFrom(slot.nextPosition(), slot.lastSequence());", """
                 edit.replayFrom(slot.nextPosition(), slot.lastSequence());
                 tree.commitLog().release(slot.nextPosition());
                 """));
@@ -220,7 +220,7 @@ final class LsmMutants {
     leveled("fault", 1,
         SourceMutant.of("inputs-removed-before-the-edit", "a compaction's inputs go before the manifest says so",
                 KnownBug.UNLINK_BEFORE_REWRITE)
-            .with(LSM + "CompactionPlan.java", "    for (Table moved :", """
+            .with(LSM + "tree/CompactionPlan.java", "    for (Table moved :", """
                     if (decision.kind() == Kind.MERGE) {
                       inputs.forEach(input -> tree.storage().remove(input.file().name()));
                     }
@@ -305,7 +305,7 @@ final class LsmMutants {
                 }
                 key.clear();
                 """)
-            .with(LSM + "MergeJob.java", "if (present.recordsIn() != plan.expectedRecords() || ", "if ("));
+            .with(LSM + "tree/MergeJob.java", "if (present.recordsIn() != plan.expectedRecords() || ", "if ("));
     leveled("fault", 1,
         SourceMutant.of("read-error-is-a-miss", "a point read passes over a table it cannot read",
                 KnownBug.READ_ERROR_IS_MISS)
@@ -320,7 +320,7 @@ final class LsmMutants {
     leveled("fault", 1,
         SourceMutant.of("full-disk-under-the-manifest", "an edit that found no room is installed all the same",
                 KnownBug.FULL_MANIFEST)
-            .with(LSM + "MergeJob.java", "return await(tree.commit(edit));", """
+            .with(LSM + "tree/MergeJob.java", "return await(tree.commit(edit));", """
                 try {
                   return await(tree.commit(edit));
                 } catch (org.rumbench.storage.StorageFullException e) {

@@ -2,7 +2,7 @@ package org.rumbench.wisckey;
 
 import org.jspecify.annotations.Nullable;
 import org.rumbench.engine.KeyPredicate;
-import org.rumbench.lsm.LsmTree;
+import org.rumbench.lsm.tree.LsmTree;
 import org.rumbench.runtime.Completion;
 import org.rumbench.runtime.Job;
 import org.rumbench.runtime.Step;

@@ -3,8 +3,8 @@ package org.rumbench.wisckey;
 import java.util.TreeMap;
 import org.agrona.MutableDirectBuffer;
 import org.jspecify.annotations.Nullable;
-import org.rumbench.lsm.ValueSeparation;
 import org.rumbench.lsm.record.RecordCursor;
+import org.rumbench.lsm.tree.ValueSeparation;
 import org.rumbench.runtime.Completion;
 
 /// Watches one flush or compaction: counts the bytes in each segment that lose their last pointer, has the log durable

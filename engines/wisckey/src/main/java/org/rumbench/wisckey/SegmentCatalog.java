@@ -10,7 +10,7 @@ import java.util.TreeMap;
 import org.agrona.DirectBuffer;
 import org.agrona.ExpandableArrayBuffer;
 import org.jspecify.annotations.Nullable;
-import org.rumbench.lsm.ManifestAttachment;
+import org.rumbench.lsm.tree.ManifestAttachment;
 import org.rumbench.storage.CorruptionException;
 
 /// What the tree's manifest says of the value log's segments. Any thread.

@@ -1,7 +1,7 @@
 package org.rumbench.wisckey;
 
 import org.rumbench.engine.frame.WaitingJob;
-import org.rumbench.lsm.LsmTree;
+import org.rumbench.lsm.tree.LsmTree;
 import org.rumbench.runtime.Completion;
 import org.rumbench.runtime.JobHandle;
 import org.rumbench.runtime.Step;

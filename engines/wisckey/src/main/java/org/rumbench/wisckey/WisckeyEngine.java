@@ -19,8 +19,8 @@ import org.rumbench.engine.StorageEngine;
 import org.rumbench.engine.WriteBatch;
 import org.rumbench.engine.WriteCompletion;
 import org.rumbench.engine.WriteStatus;
-import org.rumbench.lsm.LsmTree;
 import org.rumbench.lsm.core.LsmCursor;
+import org.rumbench.lsm.tree.LsmTree;
 import org.rumbench.runtime.JobHandle;
 import org.rumbench.storage.IoPurpose;
 

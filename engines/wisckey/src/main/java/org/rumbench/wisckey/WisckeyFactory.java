@@ -13,7 +13,7 @@ import org.rumbench.engine.OpenJob;
 import org.rumbench.engine.OptionSpec;
 import org.rumbench.engine.budget.BudgetOptions;
 import org.rumbench.lsm.LeveledFactory;
-import org.rumbench.lsm.LsmOptions;
+import org.rumbench.lsm.tree.LsmOptions;
 
 /// The design `wisckey`: keys and pointers in a leveled tree, values in a log that is the commit log as well.
 public final class WisckeyFactory implements EngineFactory {

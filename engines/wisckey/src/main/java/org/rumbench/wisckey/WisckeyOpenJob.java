@@ -10,13 +10,13 @@ import org.rumbench.engine.GuardedEngine;
 import org.rumbench.engine.OpenJob;
 import org.rumbench.engine.StorageEngine;
 import org.rumbench.lsm.LeveledFactory;
-import org.rumbench.lsm.LsmOpenJob;
-import org.rumbench.lsm.LsmOptions;
-import org.rumbench.lsm.LsmPorts;
-import org.rumbench.lsm.LsmTree;
-import org.rumbench.lsm.ValueSeparation;
 import org.rumbench.lsm.log.CommitLog;
 import org.rumbench.lsm.manifest.FileNumbers;
+import org.rumbench.lsm.tree.LsmOpenJob;
+import org.rumbench.lsm.tree.LsmOptions;
+import org.rumbench.lsm.tree.LsmPorts;
+import org.rumbench.lsm.tree.LsmTree;
+import org.rumbench.lsm.tree.ValueSeparation;
 import org.rumbench.runtime.Step;
 
 /// Opens a store: the tree, with the value log in the place of its commit log. The tree asks for the log when it needs

@@ -2,7 +2,7 @@ package org.rumbench.testkit.mutant;
 
 /// A change of one place of a source file.
 ///
-/// @param file        path below a source root, such as `org/rumbench/lsm/LsmTree.java`
+/// @param file        path below a source root, such as `org/rumbench/lsm/tree/LsmTree.java`
 /// @param text        what is there, exactly once
 /// @param replacement what takes its place
 public record Patch(String file, String text, String replacement) {

@@ -1,4 +1,4 @@
-package org.rumbench.lsm;
+package org.rumbench.lsm.tree;
 
 import org.jspecify.annotations.Nullable;
 import org.rumbench.lsm.core.WriteGate;

@@ -1,4 +1,4 @@
-package org.rumbench.lsm;
+package org.rumbench.lsm.tree;
 
 import org.agrona.DirectBuffer;
 

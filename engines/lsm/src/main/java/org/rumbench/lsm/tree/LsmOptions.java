@@ -1,4 +1,4 @@
-package org.rumbench.lsm;
+package org.rumbench.lsm.tree;
 
 import static org.rumbench.engine.OptionCheck.atLeast;
 import static org.rumbench.engine.OptionCheck.within;

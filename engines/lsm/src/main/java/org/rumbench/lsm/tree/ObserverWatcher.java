@@ -1,4 +1,4 @@
-package org.rumbench.lsm;
+package org.rumbench.lsm.tree;
 
 import org.agrona.ExpandableArrayBuffer;
 import org.rumbench.lsm.merge.MergeRun;

@@ -1,4 +1,4 @@
-package org.rumbench.lsm;
+package org.rumbench.lsm.tree;
 
 import org.rumbench.lsm.log.CommitLog;
 import org.rumbench.lsm.log.RecordCommitLog;
