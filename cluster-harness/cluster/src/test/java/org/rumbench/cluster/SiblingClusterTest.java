@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
@@ -463,6 +462,29 @@ class SiblingClusterTest {
           .accept(operation)).outcome()).isEqualTo(Outcome.OK);
     }
     assertThat(new Person(cluster, 0).get()).endsWith(" [value 9]");
+  }
+
+  /// Bob's node has never heard of Ann's put, but it is slow and asks a replica that has.
+  @Test
+  void onlyABlindPutReplacesWhatItsCoordinatorHasNotSeen() {
+    for (boolean isBlind : List.of(true, false)) {
+      TestCluster cluster = TestCluster.start(config(VersionMode.DOTTED_VERSION_VECTORS).withQuorums(3, 1, 1), 3);
+      Person ann = new Person(cluster, 0);
+      Person bob = new Person(cluster, 2);
+      cluster.network.lose("node-0", "node-2");
+      cluster.network.lose("node-1", "node-2");
+      ann.put("Ann");
+      cluster.runtime.runFor(SECOND / 100);
+      cluster.engine(2).isStalled = true;
+      bob.ended = cluster.submitTo(2, bob.client,
+          TestCluster.put("name", "Bob", 0).andThen(isBlind ? ClientOperation::overwriting : _ -> {}));
+      cluster.runtime.runFor(SECOND / 4);
+      cluster.engine(2).unstall();
+      bob.end();
+      cluster.heal();
+      cluster.runtime.runFor(3 * SECOND);
+      assertThat(ann.get()).endsWith(isBlind ? " [Bob]" : " [Ann, Bob]");
+    }
   }
 
   /// One of two siblings is on one replica alone. The newest is the value, and keys whose newest is a deletion are left

@@ -146,7 +146,10 @@ class SplitCellTest {
   @ValueSource(strings = {"write-all", "majority", "newest-wins", "siblings"})
   @Tag("deep")
   void noPromiseIsBrokenOverSockets(String point) throws IOException {
-    Cell cell = cell(point, "bitcask", Map.of("target", "embedded"));
+    // Like the experiment's, this partition outlasts the connections, so no delayed blind put crosses it afterwards.
+    Cell cell = cell(point, "bitcask", point.equals("siblings")
+        ? Map.of("target", "embedded", "faults", "cut node=2 to=nodes at=1 for=8", "run.seconds", "9")
+        : Map.of("target", "embedded"));
     Split split = Objects.requireNonNull(Objects.requireNonNull(cell.faults()).split());
     Conflicts conflicts = Objects.requireNonNull(split.conflicts());
     assertThat(split.sides()).allSatisfy(side -> assertThat(side.asked(true)).isPositive());
