@@ -25,6 +25,13 @@
   </files>
   <fileSets>
     <fileSet>
+      <directory>../../results/published</directory>
+      <outputDirectory>results/published</outputDirectory>
+      <includes>
+        <include>*.zip</include>
+      </includes>
+    </fileSet>
+    <fileSet>
       <directory>../../workloads</directory>
       <outputDirectory>workloads</outputDirectory>
       <includes>

@@ -2,6 +2,7 @@ package org.rumbench.harness.command;
 
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -9,11 +10,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.SequencedMap;
 import java.util.concurrent.Callable;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.rumbench.harness.UserException;
+import org.rumbench.harness.machine.Home;
 import org.rumbench.harness.run.Reports;
 import org.rumbench.report.IndexPage;
 import org.rumbench.report.ReportPage;
+import org.rumbench.result.RunArchive;
 import org.rumbench.result.RunRecord;
 import org.rumbench.result.RunStore;
 import org.rumbench.result.StoredRun;
@@ -24,7 +28,8 @@ import picocli.CommandLine.Parameters;
 
 /// `report`: pages from stored records, and nothing else.
 @Command(name = "report",
-    description = "Regenerate a run's report. With several runs, or none for all stored runs, write an index page.",
+    description = "Regenerate a run's report. With several runs, or none for all stored and published runs, "
+        + "write an index page.",
     mixinStandardHelpOptions = true)
 final class ReportCommand implements Callable<Integer> {
   @Parameters(arity = "0..*", paramLabel = "RUN", description = "Run directories or their names.")
@@ -43,7 +48,8 @@ final class ReportCommand implements Callable<Integer> {
     List<StoredRun> stored = new ArrayList<>();
     List<Path> directories =
         runs.isEmpty()
-            ? new RunStore(ResultsCommand.store()).list()
+            ? Stream.concat(RunArchive.list(Home.present().published()).stream().map(ResultsCommand::unpacked),
+                new RunStore(ResultsCommand.store()).list().stream()).toList()
             : runs.stream().map(ResultsCommand::directory).toList();
     for (Path directory : directories) {
       try {
@@ -94,12 +100,16 @@ final class ReportCommand implements Callable<Integer> {
     return 0;
   }
 
-  /// The index links each run relative to the place of the page.
-  private static String index(Path target, List<StoredRun> stored) {
+  /// The index links each run relative to the place of the page. Missing reports, as of archives, are written first.
+  private static String index(Path target, List<StoredRun> stored) throws IOException {
     SequencedMap<String, RunRecord> byDirectory = new LinkedHashMap<>();
     Path place = target.toAbsolutePath().normalize().resolveSibling("");
     for (StoredRun run : stored) {
       Path directory = run.directory().toAbsolutePath().normalize();
+      Path report = directory.resolve(RunStore.REPORT_FILE);
+      if (Files.notExists(report, LinkOption.NOFOLLOW_LINKS) && Files.isWritable(directory)) {
+        Files.writeString(report, ReportPage.render(run, Studies.views(run)));
+      }
       byDirectory.put(place.relativize(directory).toString(), run.record());
     }
     return IndexPage.render(byDirectory);

@@ -3,11 +3,14 @@ package org.rumbench.harness.command;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Locale;
+import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import org.rumbench.harness.UserException;
 import org.rumbench.harness.machine.Home;
 import org.rumbench.harness.run.RunText;
+import org.rumbench.result.RunArchive;
 import org.rumbench.result.RunRecord;
 import org.rumbench.result.RunStore;
 import org.rumbench.result.StoredRun;
@@ -21,7 +24,8 @@ import tools.jackson.databind.json.JsonMapper;
 
 /// `results`: what is stored, and single figures of it.
 @Command(name = "results", description = "List stored runs, or show one run or one value of it.",
-    mixinStandardHelpOptions = true, subcommands = {ResultsCommand.ListRuns.class, ResultsCommand.Show.class})
+    mixinStandardHelpOptions = true,
+    subcommands = {ResultsCommand.ListRuns.class, ResultsCommand.Show.class, ResultsCommand.Pack.class})
 final class ResultsCommand implements Runnable {
   @CommandLine.Spec
   @SuppressWarnings("NullAway.Init") // picocli sets it before run
@@ -32,7 +36,7 @@ final class ResultsCommand implements Runnable {
     spec.commandLine().usage(spec.commandLine().getOut());
   }
 
-  /// A run directory given by path, or by its name in the default store.
+  /// A run directory given by path, by its name in the default store, as an archive, or as `published/NAME`.
   static Path directory(String run) {
     Path path = Path.of(run);
     if (Files.isDirectory(path)) {
@@ -42,7 +46,20 @@ final class ResultsCommand implements Runnable {
     if (Files.isDirectory(stored)) {
       return stored;
     }
+    for (Path archive : List.of(path, Home.present().published().resolveSibling(run + RunArchive.SUFFIX))) {
+      if (RunArchive.isArchive(archive)) {
+        return unpacked(archive);
+      }
+    }
     throw new UserException("no run " + run + "; give the path of a run directory or a name of ./rumbench results list");
+  }
+
+  static Path unpacked(Path archive) {
+    try {
+      return RunArchive.unpack(archive, store().resolve(".unpacked"));
+    } catch (IOException e) {
+      throw new UserException(String.valueOf(e.getMessage()));
+    }
   }
 
   static Path store() {
@@ -75,6 +92,32 @@ final class ResultsCommand implements Runnable {
 
     private static void onDamaged(String why) {
       System.err.println("rumbench: left out " + why);
+    }
+  }
+
+  /// `results pack`.
+  @Command(name = "pack", description = "Verify a run and compress it into one file, which commands accept as a RUN.",
+      mixinStandardHelpOptions = true)
+  static final class Pack implements Callable<Integer> {
+    @Parameters(index = "0", paramLabel = "RUN", description = "A run directory or its name.")
+    private String run = "";
+
+    @Parameters(index = "1", paramLabel = "FILE.zip", description = "The archive to write or replace.")
+    private Path archive = Path.of("");
+
+    @Override
+    public Integer call() throws IOException {
+      Path directory = directory(run);
+      if (!archive.toString().endsWith(RunArchive.SUFFIX) || Files.isDirectory(archive)) {
+        throw new UserException("cannot write " + archive + ": name a file that ends in " + RunArchive.SUFFIX);
+      }
+      int status = VerifyCommand.verify(directory, run);
+      if (status == 0) {
+        Files.createDirectories(archive.toAbsolutePath().resolveSibling(""));
+        RunArchive.pack(directory.toRealPath(), archive);
+        System.out.println("archive " + archive);
+      }
+      return status;
     }
   }
 

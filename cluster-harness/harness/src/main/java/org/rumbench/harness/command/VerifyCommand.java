@@ -18,12 +18,17 @@ import picocli.CommandLine.Parameters;
     description = "Check a stored run: schema, ledger sums, timeline sums, histogram counts and percentiles, digests.",
     mixinStandardHelpOptions = true)
 final class VerifyCommand implements Callable<Integer> {
-  @Parameters(index = "0", paramLabel = "RUN", description = "A run directory.")
+  @Parameters(index = "0", paramLabel = "RUN", description = "A run directory, its name or an archive.")
   @SuppressWarnings("NullAway.Init") // required
   private Path run;
 
   @Override
   public Integer call() throws IOException {
+    return verify(ResultsCommand.directory(run.toString()), run.toString());
+  }
+
+  /// Prints the verdict on a run directory under `name`, and returns the exit code.
+  static int verify(Path run, String name) throws IOException {
     if (!Files.isRegularFile(run.resolve(RunStore.RECORD_FILE))) {
       throw new UserException(run + " is not a run directory: it has no " + RunStore.RECORD_FILE);
     }
@@ -32,11 +37,11 @@ final class VerifyCommand implements Callable<Integer> {
       violations = Studies.verify(RunStore.load(run).record());
     }
     if (violations.isEmpty()) {
-      System.out.println("sound: " + run);
+      System.out.println("sound: " + name);
       return 0;
     }
     violations.forEach(violation -> System.out.println(violation));
-    System.out.println(violations.size() + " broken relations in " + run);
+    System.out.println(violations.size() + " broken relations in " + name);
     return 1;
   }
 }

@@ -39,6 +39,11 @@ public record Home(Path directory) {
     return directory.resolve("workloads").resolve("experiments");
   }
 
+  /// The archives of the published runs.
+  public Path published() {
+    return directory.resolve("results").resolve("published");
+  }
+
   /// Where jars with further engines go. Need not exist.
   public Path plugins() {
     return directory.resolve("plugins");

@@ -127,6 +127,7 @@ class PagesTest {
     words.replaceAll(word -> switch (word) {
       case "RUN", "BASE", "CANDIDATE" -> run;
       case "DIR" -> directory.resolve("figures").toString();
+      case "FILE.zip" -> directory.resolve("run.zip").toString();
       case "NAME", "FILE.yaml" -> "quickstart";
       default -> word.replaceFirst("^(\\d+)\\.\\.\\d+$", "$1")
           .replace("photos.properties", directory.resolve("photos.properties").toString());

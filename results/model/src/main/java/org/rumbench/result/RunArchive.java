@@ -1,0 +1,126 @@
+package org.rumbench.result;
+
+import java.io.BufferedOutputStream;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.channels.Channels;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
+import java.security.DigestInputStream;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Locale;
+import java.util.stream.Stream;
+import java.util.zip.CRC32;
+import java.util.zip.CheckedInputStream;
+import java.util.zip.Deflater;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipException;
+import java.util.zip.ZipFile;
+import java.util.zip.ZipOutputStream;
+
+/// A run directory as one ZIP file. It omits the report, which can be regenerated.
+public final class RunArchive {
+  /// Ends the name of an archive.
+  public static final String SUFFIX = ".zip";
+
+  private static final long MAX_UNPACKED_BYTES = 4L << 30;
+
+  private RunArchive() {}
+
+  /// The archives in a directory, by name; none if it does not exist.
+  public static List<Path> list(Path directory) throws IOException {
+    if (!Files.isDirectory(directory)) {
+      return List.of();
+    }
+    try (Stream<Path> files = Files.list(directory)) {
+      return files.filter(RunArchive::isArchive).sorted().toList();
+    }
+  }
+
+  /// Whether the path is a file with the suffix of an archive.
+  public static boolean isArchive(Path path) {
+    return path.toString().toLowerCase(Locale.ROOT).endsWith(SUFFIX) && Files.isRegularFile(path);
+  }
+
+  /// Writes an archive, or replaces it atomically.
+  public static void pack(Path run, Path archive) throws IOException {
+    List<Path> files;
+    try (Stream<Path> all = Files.walk(run)) {
+      files = all.filter(file -> Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS) && !isArchive(file)
+          && !file.endsWith(RunStore.REPORT_FILE)).sorted().toList();
+    }
+    Path draft = archive.resolveSibling("." + archive.getFileName() + ".draft");
+    try {
+      try (ZipOutputStream zip = new ZipOutputStream(new BufferedOutputStream(Files.newOutputStream(draft)))) {
+        zip.setLevel(Deflater.BEST_COMPRESSION);
+        for (Path file : files) {
+          zip.putNextEntry(new ZipEntry(run.relativize(file).toString()));
+          Files.copy(file, zip);
+        }
+      }
+      Files.move(draft, archive, StandardCopyOption.ATOMIC_MOVE);
+    } finally {
+      Files.deleteIfExists(draft);
+    }
+  }
+
+  /// Returns the run directory of an archive, unpacked below `cache` under its digest unless it is there already.
+  public static Path unpack(Path archive, Path cache) throws IOException {
+    Path run = Files.createDirectories(cache).resolve(digest(archive));
+    if (Files.isDirectory(run)) {
+      return run;
+    }
+    Path draft = Files.createTempDirectory(cache, ".draft-").toRealPath();
+    try (ZipFile zip = new ZipFile(archive.toFile())) {
+      if (zip.getEntry(RunStore.RECORD_FILE) == null) {
+        throw new ZipException("it has no " + RunStore.RECORD_FILE + " at its top level");
+      }
+      if (zip.stream().mapToDouble(ZipEntry::getSize).sum() > MAX_UNPACKED_BYTES) {
+        throw new ZipException("it unpacks to more than 4 GiB");
+      }
+      for (ZipEntry entry : zip.stream().filter(each -> !each.isDirectory()).toList()) {
+        extract(zip, entry, draft);
+      }
+      return Files.move(draft, run, StandardCopyOption.ATOMIC_MOVE);
+    } catch (IOException | IllegalArgumentException e) {
+      Directories.delete(draft);
+      if (Files.isDirectory(run)) {
+        return run; // Another process has unpacked it concurrently.
+      }
+      throw new IOException("cannot unpack the run " + archive + ": " + e.getMessage(), e);
+    }
+  }
+
+  /// [ZipFile] checks neither the declared size nor the checksum.
+  private static void extract(ZipFile zip, ZipEntry entry, Path directory) throws IOException {
+    Path file = directory.resolve(entry.getName()).normalize();
+    if (!file.startsWith(directory)) {
+      throw new ZipException(entry.getName() + " lies outside the run directory");
+    }
+    Files.createDirectories(file.resolveSibling(""));
+    try (CheckedInputStream in = new CheckedInputStream(zip.getInputStream(entry), new CRC32());
+        FileChannel out = FileChannel.open(file, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE)) {
+      out.transferFrom(Channels.newChannel(in), 0, entry.getSize());
+      if (in.getChecksum().getValue() != entry.getCrc()) {
+        throw new ZipException(entry.getName() + " is corrupt");
+      }
+    }
+  }
+
+  private static String digest(Path archive) throws IOException {
+    try (DigestInputStream in =
+        new DigestInputStream(Files.newInputStream(archive), MessageDigest.getInstance("SHA-256"))) {
+      in.transferTo(OutputStream.nullOutputStream());
+      return HexFormat.of().formatHex(in.getMessageDigest().digest(), 0, 16);
+    } catch (NoSuchAlgorithmException e) {
+      throw new AssertionError(e);
+    }
+  }
+}

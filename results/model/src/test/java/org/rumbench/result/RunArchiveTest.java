@@ -1,0 +1,64 @@
+package org.rumbench.result;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.List;
+import java.util.stream.Stream;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipOutputStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class RunArchiveTest {
+  @TempDir
+  private Path directory;
+
+  private Path packed() throws IOException {
+    Path run = RunFixture.write(new RunStore(directory),
+        new RunFixture.Plan("run", 7, List.of("leveled"), "", List.of(), 1, 3, 60, "", "")).directory();
+    Files.writeString(run.resolve(RunStore.REPORT_FILE), "report");
+    Path archive = directory.resolve("run.zip");
+    RunArchive.pack(run, archive);
+    return archive;
+  }
+
+  @Test
+  void roundTripKeepsAllButTheReport() throws IOException {
+    Path archive = packed();
+    Path run = RunArchive.unpack(archive, directory.resolve("cache"));
+    assertThat(RunChecks.verify(run)).isEmpty();
+    assertThat(run.resolve(RunStore.RECORD_FILE)).hasSameBinaryContentAs(directory.resolve("run/run.json"));
+    assertThat(run.resolve(RunStore.REPORT_FILE)).doesNotExist();
+    assertThat(RunArchive.unpack(archive, directory.resolve("cache"))).isEqualTo(run);
+  }
+
+  @Test
+  void aChangedArchiveIsNotServedFromTheCache() throws IOException {
+    Path archive = packed();
+    Path run = RunArchive.unpack(archive, directory.resolve("cache"));
+    byte[] bytes = Files.readAllBytes(archive);
+    Arrays.fill(bytes, 200, 400, (byte) 0);
+    Files.write(archive, bytes);
+    assertThatThrownBy(() -> RunArchive.unpack(archive, directory.resolve("cache"))).hasMessageContaining("run.zip");
+    try (Stream<Path> cached = Files.list(directory.resolve("cache"))) {
+      assertThat(cached).containsExactly(run);
+    }
+  }
+
+  @Test
+  void anEntryOutsideTheRunIsRefused() throws IOException {
+    Path archive = directory.resolve("bad.zip");
+    try (ZipOutputStream zip = new ZipOutputStream(Files.newOutputStream(archive))) {
+      zip.putNextEntry(new ZipEntry(RunStore.RECORD_FILE));
+      zip.putNextEntry(new ZipEntry("../outside"));
+    }
+    assertThatThrownBy(() -> RunArchive.unpack(archive, directory.resolve("cache")))
+        .hasMessageContaining("../outside lies outside");
+    assertThat(directory.resolve("cache")).isEmptyDirectory();
+  }
+}
