@@ -1,0 +1,25 @@
+name: ycsb-suite
+question: What does each design cost under each of the YCSB workloads A to F?
+description: >
+  Three replicas, with one offered rate per workload for all designs. Bitcask has no ordered scans, so it skips E.
+  B, D and E write too little to reach a steady state of compaction, and C writes nothing. The data fit in memory.
+designs: [leveled, size-tiered, bitcask, wisckey]
+settings:
+  target: embedded
+  workload.records: 50000
+  cluster: {nodes: 3, replicas: 3, readQuorum: 2, writeQuorum: 2}
+  durability: buffered
+  floor: false
+  max.settle: true
+phases:
+  - max
+  - {name: run, seconds: 15, commonShare: 0.125}
+points:
+  a: {settings: {workload.spec: a}}
+  b: {settings: {workload.spec: b}}
+  c: {settings: {workload.spec: c}}
+  d: {settings: {workload.spec: d}}
+  # A scan returns 50 records on average, so its warm-up has fewer operations.
+  e: {settings: {workload.spec: e, workload.overwrites: 0.3}}
+  f: {settings: {workload.spec: f}}
+figures: [max-throughput, engine-write, read-bytes, engine-space, read-p99, write-p99]
