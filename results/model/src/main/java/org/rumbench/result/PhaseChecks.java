@@ -165,8 +165,8 @@ final class PhaseChecks {
     if (!cell.hasFaultIn(phase)) {
       return isOverloaded(phase);
     }
-    // The target of a ramp is its mean, which says nothing about the seconds before the fault.
-    if (before.isEmpty() || target == null || phase.arrival().equals("ramp")) {
+    // The target of a ramp or a trace is its mean, which says nothing about the seconds before the fault.
+    if (before.isEmpty() || target == null || phase.arrival().matches("ramp|recorded")) {
       return false;
     }
     long seconds = before.get().endSecond() - before.get().beginSecond();

@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 /// @param operationStreamHash hash over the first 100,000 operations of the seed; different ones mean different workloads.
 /// @param records records loaded.
 /// @param keyBytes bytes of a key.
-/// @param valueBytes mean value bytes of a put; deletes are not counted.
+/// @param valueBytes mean value bytes of a put; deletes are not counted. For a trace, of a live record at the end.
 /// @param userKeyBytesAccepted key bytes of all acknowledged or indeterminate client writes, loading included.
 /// @param userValueBytesAccepted value bytes of the same writes.
 /// @param seed seed of the cell's random choices: each repeat has its own, all designs share it; absent in older runs,

@@ -1,6 +1,7 @@
 package org.rumbench.workload;
 
 import org.rumbench.runtime.RandomStream;
+import org.rumbench.workload.trace.TraceCursor;
 
 /// When operations are meant to start in an open loop, whatever the store does.
 public sealed interface Arrivals {
@@ -129,6 +130,31 @@ public sealed interface Arrivals {
     @Override
     public Schedule schedule(RandomStream random) {
       return burstSchedule(random, ratePerSecond, burstOperations);
+    }
+  }
+
+  /// The times of a trace; see [Driver#recordedArrivals].
+  ///
+  /// @param first         a cursor at the first operation, which is never moved
+  /// @param speed         the multiple of the recorded speed
+  /// @param ratePerSecond the mean of the whole trace at that speed
+  record Recorded(TraceCursor first, double speed, double ratePerSecond) implements Arrivals {
+    @Override
+    public Arrivals shareOf(int shards) {
+      if (shards > 1) {
+        throw new IllegalArgumentException("several drivers cannot share a trace");
+      }
+      return this;
+    }
+
+    @Override
+    public Schedule schedule(RandomStream random) {
+      TraceCursor cursor = first.copy();
+      return () -> {
+        long nanos = (long) ((cursor.timeNanos() - first.timeNanos()) / speed);
+        cursor.next();
+        return nanos;
+      };
     }
   }
 

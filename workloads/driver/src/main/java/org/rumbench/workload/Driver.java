@@ -9,8 +9,8 @@ import org.rumbench.runtime.Entropy;
 /// Runs the phases of a workload against a target, one after the other, on one loop.
 ///
 /// Everything happens in tasks of the [DriverLoop]: no thread, no lock, no blocking; so the same class drives a real store
-/// from a precise thread and a simulated one in virtual time. Operations come from one seeded stream that phases
-/// continue. One operation is written down ahead of its time, so that its cost is not part of anybody's latency.
+/// from a precise thread and a simulated one in virtual time. Operations come from one seeded stream or trace that
+/// phases continue. One operation is written down ahead of its time, so that its cost is not part of anybody's latency.
 ///
 /// An answer may come inside [KeyValueTarget#submit]; the driver then goes on in a loop, not by recursion, and lets
 /// other tasks of its loop in after every 256 starts.
@@ -26,7 +26,9 @@ public final class Driver {
   private final DriverLoop loop;
   private final DriverSettings settings;
   private final LiveBytes liveBytes;
-  private final OperationStream stream;
+  private final OperationSource stream;
+  /// Only a trace has an order per key.
+  private final @Nullable KeyOrder keyOrder;
   private final RecordCheck check;
   private final StaleReads staleReads;
   private final List<Operation> free = new ArrayList<>();
@@ -55,20 +57,43 @@ public final class Driver {
     this.loop = loop;
     this.settings = settings;
     this.liveBytes = liveBytes;
-    this.stream = new OperationStream(spec, entropy, settings.shard(), settings.shards());
+    this.stream = OperationSource.of(spec, entropy, settings);
+    this.keyOrder = spec.replay() == null ? null : new KeyOrder();
     this.check = stream.newCheck();
-    this.staleReads = stream.newStaleReads();
+    this.staleReads = new StaleReads(stream.codec, stream.versions, spec.records(), settings.shards() == 1);
   }
 
   /// The fingerprint of the first so many operations of a seed, for provenance: equal wherever it is computed.
   public static StreamHash streamHash(WorkloadSpec spec, Entropy entropy, long operations) {
-    return OperationStream.hashOfFirst(spec, entropy, operations);
+    OperationSource source = OperationSource.of(spec, entropy, DriverSettings.defaults());
+    Operation operation = source.newOperation(0, UNCHECKED);
+    for (long i = 0; i < operations; i++) {
+      source.next(operation);
+      source.onIssued(operation);
+    }
+    return source.takeHash();
+  }
+
+  /// The recorded times of the trace, for the phase that starts next. On the loop, between two phases.
+  public Arrivals recordedArrivals() {
+    if (!(stream instanceof TraceStream trace)) {
+      throw new IllegalStateException("only a trace has recorded times");
+    }
+    writeAhead();
+    return trace.arrivals();
+  }
+
+  private OperationStream generator() {
+    if (stream instanceof OperationStream generator) {
+      return generator;
+    }
+    throw new IllegalStateException("this needs a generated workload, not a trace");
   }
 
   /// Has the operations of phases to come counted by the side of a split network on which they are: client `alone` of
   /// so many `clients` is cut off from the others. Call it between two phases.
   public SplitCount countSplit(int clients, int alone) {
-    SplitCount counting = stream.newSplitCount(clients, alone);
+    SplitCount counting = new SplitCount(stream, clients, alone);
     split = counting;
     return counting;
   }
@@ -86,7 +111,7 @@ public final class Driver {
   /// Makes the coming phases issue only scans, or gets if the workload has no scans, with its key distribution; or
   /// restores the workload's mix. On the loop, between two phases or from [OperationObserver#onStarted].
   public void setReadOnly(boolean isReadOnly) {
-    stream.setReadOnly(isReadOnly, ahead != null);
+    generator().setReadOnly(isReadOnly, ahead != null);
     if (ahead != null) {
       stream.next(ahead);
     }
@@ -117,7 +142,7 @@ public final class Driver {
     Operation operation = takeFree();
     for (long number = 0; number < spec.insertCount(); number++) {
       if (number % settings.shards() != settings.shard()) {
-        stream.insert(operation, number);
+        generator().insert(operation, number);
         int bytes = operation.keyLength + operation.valueLength;
         liveBytes.onWriteBegun(operation.keyNumber, bytes);
         liveBytes.onWriteEnded(operation.keyNumber, bytes, OperationOutcome.Effect.APPLIED);
@@ -130,13 +155,13 @@ public final class Driver {
   /// it issued, as they were issued, and of those that would have come next. The shares of all drivers add up to the
   /// hash of the whole. On the loop, after the last phase.
   public StreamHash shareHash() {
-    while (stream.isCovered(writeAhead())) {
+    while (generator().isCovered(writeAhead())) {
       Operation next = writeAhead();
       stream.onIssued(next);
       ahead = null;
       free.add(next);
     }
-    return stream.covered();
+    return generator().covered();
   }
 
   private void begin(DrivenPhase phase, PhaseListener listener, Completion ended) {
@@ -149,9 +174,11 @@ public final class Driver {
       if (!(phase instanceof DrivenPhase.Load)) {
         writeAhead();
       }
+      Entropy own = entropy.child("workload");
+      DrivenPhase limited = stream instanceof TraceStream trace ? trace.beginPhase(phase, own) : phase;
       long now = loop.nanos();
-      Pacer pacer = Pacer.of(phase, now, stream.loadCount(), settings, entropy.child("workload"));
-      current = new PhaseRun(phase, pacer, now, settings, listener, ended);
+      Pacer pacer = Pacer.of(limited, now, stream.loadCount(), settings, own);
+      current = new PhaseRun(limited, pacer, now, settings, listener, ended);
       pump();
     } catch (RuntimeException e) {
       fail(ended, e);
@@ -207,10 +234,15 @@ public final class Driver {
     for (int starts = 0; starts < STARTS_PER_TURN && current == run; starts++) {
       long now = loop.nanos();
       run.endRows(now);
-      if (!run.mayStart(now)) {
+      Operation released = keyOrder == null ? null : keyOrder.pollReleased();
+      if (released != null) {
+        released.startedNanos = now;
+        dispatch(released);
+      } else if (run.mayStart(now)) {
+        startNext(run, now);
+      } else {
         return false;
       }
-      startNext(run, now);
     }
     return true;
   }
@@ -230,8 +262,23 @@ public final class Driver {
     operation.startedNanos = loop.nanos();
     // A closed loop means now, and now is after the operation has been written down.
     operation.intendedNanos = run.phase() instanceof DrivenPhase.Run ? intended : operation.startedNanos;
-    run.onStarted(operation);
+    boolean isHeld = keyOrder != null && !keyOrder.admit(operation);
+    run.onStarted(operation, isHeld);
     stream.onIssued(operation);
+    if (!isHeld) {
+      dispatch(operation);
+    }
+    if (!(run.phase() instanceof DrivenPhase.Load)) {
+      writeAhead();
+    }
+  }
+
+  private void dispatch(Operation operation) {
+    operation.ttlMillis = stream.ttlMillis(operation);
+    if (keyOrder != null && operation.request == Request.GET) {
+      // A trace's buffers grow on demand. With one too small, a bare engine would read twice and count both.
+      operation.ensureValueCapacity(liveBytes.maxBytes(operation.keyNumber));
+    }
     staleReads.onStarted(operation);
     if (split != null) {
       split.onStarted(operation);
@@ -240,9 +287,6 @@ public final class Driver {
       observers.get(i).onStarted(operation);
     }
     submit(operation);
-    if (!(run.phase() instanceof DrivenPhase.Load)) {
-      writeAhead();
-    }
   }
 
   private Operation writeAhead() {
@@ -258,7 +302,6 @@ public final class Driver {
       return free.removeLast();
     }
     Operation added = stream.newOperation(all.size(), settings.isVerifying() ? check : UNCHECKED);
-    added.ttlMillis = spec.ttlMillis();
     all.add(added);
     return added;
   }
@@ -266,7 +309,7 @@ public final class Driver {
   private void submit(Operation operation) {
     operation.begin(loop.nanos());
     operation.earliestExpiryNanos =
-        spec.ttlMillis() == 0 ? Long.MAX_VALUE : liveBytes.earliestExpiryNanos(operation.keyNumber);
+        spec.hasTtls() ? liveBytes.earliestExpiryNanos(operation.keyNumber) : Long.MAX_VALUE;
     switch (operation.request) {
       case GET -> {
         operation.isSurelyLive = isSurelyLive(operation);
@@ -286,7 +329,8 @@ public final class Driver {
   }
 
   private boolean isSurelyLive(Operation operation) {
-    return !operation.isAbsent && spec.mix().delete() == 0 && liveBytes.isSurelyLive(operation.keyNumber);
+    boolean canDeleteOvertake = keyOrder == null && spec.mix().delete() > 0;
+    return !operation.isAbsent && !canDeleteOvertake && liveBytes.isSurelyLive(operation.keyNumber);
   }
 
   /// Whether a workload with deletes has left the record in place. Deletes of other drivers are unknown.
@@ -296,7 +340,7 @@ public final class Driver {
 
   private void beginWrite(Operation operation, int bytes) {
     operation.writeBytes = bytes;
-    boolean isOnlyOne = liveBytes.onWriteBegun(operation.keyNumber, bytes);
+    boolean isOnlyOne = liveBytes.onWriteBegun(operation.keyNumber, bytes, operation.ttlMillis);
     staleReads.onWriteBegun(operation, isOnlyOne);
     if (split != null && !isOnlyOne) {
       split.onOverlap(operation);
@@ -320,6 +364,9 @@ public final class Driver {
       OperationOutcome last = goOn(run, operation, outcome);
       if (last != null) {
         run.onEnded(operation, last);
+        if (keyOrder != null) {
+          keyOrder.onEnded(operation);
+        }
         countSide(operation, last);
         for (int i = 0; i < observers.size(); i++) {
           observers.get(i).onEnded(operation, last);
@@ -385,7 +432,7 @@ public final class Driver {
       return outcome;
     }
     run.recorder().onPart(LatencySeries.getOf(operation.type), partNanos(operation));
-    if (!isRight || !stream.sink().turnIntoPut(operation, settings.isVerifying())) {
+    if (!isRight || !generator().sink().turnIntoPut(operation, settings.isVerifying())) {
       return OperationOutcome.FAILED;
     }
     submit(operation);
@@ -441,12 +488,18 @@ public final class Driver {
 
   /// Gives up what has had no answer in time; a late one is ignored, and its slot is not used again.
   private void abandonUnfinished(PhaseRun run) {
+    if (keyOrder != null) {
+      keyOrder.clear();
+    }
     for (Operation operation : all) {
       if (!operation.isInFlight) {
         continue;
       }
       operation.isInFlight = false;
       operation.isAbandoned = true;
+      if (operation.attempts == 0) {
+        continue; // It was still waiting for its key.
+      }
       countSide(operation, OperationOutcome.TIMED_OUT);
       if (operation.request == Request.PUT || operation.request == Request.DELETE) {
         liveBytes.onWriteEnded(operation.keyNumber, operation.writeBytes, OperationOutcome.Effect.UNKNOWN);

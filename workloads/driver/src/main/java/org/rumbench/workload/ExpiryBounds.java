@@ -9,13 +9,11 @@ final class ExpiryBounds {
   /// Stores count in whole milliseconds, and a burst of versions can run into the next one.
   private static final long RESOLUTION_NANOS = 2_000_000;
 
-  private final long ttlNanos;
   private final LongSupplier clock;
   private long[] earliest;
   private long[] latest;
 
-  ExpiryBounds(int capacity, long ttlMillis, LongSupplier clock) {
-    this.ttlNanos = ttlMillis * 1_000_000;
+  ExpiryBounds(int capacity, LongSupplier clock) {
     this.clock = clock;
     this.earliest = new long[capacity];
     this.latest = new long[capacity];
@@ -31,13 +29,19 @@ final class ExpiryBounds {
   }
 
   /// A write that started no earlier than `startNanos` has replaced the record.
-  void onApplied(int record, long startNanos) {
-    earliest[record] = startNanos + ttlNanos - RESOLUTION_NANOS;
+  void onApplied(int record, long startNanos, long ttlMillis) {
+    earliest[record] = expiryNanos(startNanos - RESOLUTION_NANOS, ttlMillis);
   }
 
-  /// A write that has just ended may have taken effect.
-  void onPossiblyApplied(int record) {
-    latest[record] = nowNanos() + ttlNanos + RESOLUTION_NANOS;
+  /// A write that has just ended has taken effect or, unless `isCertain`, may have. A TTL of 0 never ends.
+  void onPossiblyApplied(int record, long startNanos, long ttlMillis, boolean isCertain) {
+    long nanos = expiryNanos(nowNanos() + RESOLUTION_NANOS, ttlMillis);
+    earliest[record] = Math.min(earliest[record], expiryNanos(startNanos - RESOLUTION_NANOS, ttlMillis));
+    latest[record] = isCertain ? nanos : Math.max(latest[record], nanos);
+  }
+
+  private static long expiryNanos(long fromNanos, long ttlMillis) {
+    return ttlMillis == 0 ? Long.MAX_VALUE : fromNanos + ttlMillis * 1_000_000;
   }
 
   long earliestNanos(int record) {

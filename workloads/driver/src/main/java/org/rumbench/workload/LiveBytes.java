@@ -28,6 +28,7 @@ public final class LiveBytes {
   private static final class Writes {
     private int count;
     private long startNanos;
+    private long ttlMillis;
     private int baseLow;
     private int baseHigh;
     private boolean isAnyApplied;
@@ -47,26 +48,32 @@ public final class LiveBytes {
 
   /// An empty store, with room for `expectedRecords` before the first growth.
   public LiveBytes(long expectedRecords) {
-    this(expectedRecords, 0, () -> 0);
+    this(expectedRecords, false, () -> 0);
   }
 
-  /// The same for a workload whose puts expire after `ttlMillis`, unless that is 0. `nanos` is the driver's clock.
-  public LiveBytes(long expectedRecords, long ttlMillis, LongSupplier nanos) {
+  /// The same for a workload whose puts may have TTLs. `nanos` is the driver's clock.
+  public LiveBytes(long expectedRecords, boolean hasTtls, LongSupplier nanos) {
     int capacity = Math.clamp(expectedRecords, 16, Integer.MAX_VALUE - 64);
     low = new int[capacity];
     high = new int[capacity];
-    expiries = ttlMillis == 0 ? null : new ExpiryBounds(capacity, ttlMillis, nanos);
+    expiries = hasTtls ? new ExpiryBounds(capacity, nanos) : null;
   }
 
   /// A write is about to be submitted that leaves the record with `bytes` of key and value, 0 for a delete. Returns whether
   /// no other write of the record is under way.
-  public synchronized boolean onWriteBegun(long record, int bytes) {
+  public boolean onWriteBegun(long record, int bytes) {
+    return onWriteBegun(record, bytes, 0);
+  }
+
+  /// The same with a TTL, 0 for none. Concurrent writes of a record must have the same.
+  synchronized boolean onWriteBegun(long record, int bytes, long ttlMillis) {
     int index = indexOf(record);
     Writes writes = underWay.get(record);
     if (writes == null) {
       writes = take();
       if (expiries != null) {
         writes.startNanos = expiries.nowNanos();
+        writes.ttlMillis = ttlMillis;
         expire(expiries, index, writes.startNanos);
       }
       writes.begin(low[index], high[index]);
@@ -88,7 +95,8 @@ public final class LiveBytes {
       writes.outcomeLow = Math.min(writes.outcomeLow, bytes);
       writes.outcomeHigh = Math.max(writes.outcomeHigh, bytes);
       if (expiries != null) {
-        expiries.onPossiblyApplied(indexOf(record));
+        expiries.onPossiblyApplied(
+            indexOf(record), writes.startNanos, writes.ttlMillis, effect == OperationOutcome.Effect.APPLIED);
       }
     }
     writes.count--;
@@ -97,7 +105,7 @@ public final class LiveBytes {
     }
     if (writes.isAnyApplied) {
       if (expiries != null) {
-        expiries.onApplied(indexOf(record), writes.startNanos);
+        expiries.onApplied(indexOf(record), writes.startNanos, writes.ttlMillis);
       }
       set(indexOf(record), writes.outcomeLow, writes.outcomeHigh);
     } else {
@@ -149,6 +157,11 @@ public final class LiveBytes {
   /// The earliest time at which a live record can expire.
   synchronized long earliestExpiryNanos(long record) {
     return expiries == null || record >= low.length ? Long.MAX_VALUE : expiries.earliestNanos((int) record);
+  }
+
+  /// The most key and value bytes that the store may hold for a record.
+  synchronized int maxBytes(long record) {
+    return record < high.length ? high[(int) record] : 0;
   }
 
   /// Whether the store certainly holds the record until [#earliestExpiryNanos], however the writes in flight end.

@@ -28,6 +28,9 @@ public final class Operation {
   int valueLength;
   int scanLimit;
   boolean isAbsent;
+  /// The time and the TTL in a trace, unscaled.
+  long recordedNanos;
+  long recordedTtlMillis;
 
   // What the driver noted.
   long intendedNanos;
@@ -115,7 +118,7 @@ public final class Operation {
   /// Makes room for a value of `bytes`; what the value held is lost if it must grow.
   public void ensureValueCapacity(int bytes) {
     if (bytes > value.capacity()) {
-      value.wrap(new byte[bytes]);
+      value.wrap(new byte[Math.max(bytes, value.capacity() / 2 * 3)]);
     }
   }
 

@@ -1,5 +1,6 @@
 package org.rumbench.workload;
 
+import org.agrona.concurrent.UnsafeBuffer;
 import org.rumbench.runtime.Entropy;
 import org.rumbench.workload.generator.LoadSequence;
 import org.rumbench.workload.generator.StreamCursor;
@@ -8,19 +9,14 @@ import org.rumbench.workload.generator.StreamCursor;
 ///
 /// Operation `i` depends on the workload, the seed and `i` alone. Several drivers share a stream by taking every n-th
 /// operation each; what came between is only counted, one draw an operation. One owner.
-final class OperationStream {
-  private final WorkloadSpec spec;
+final class OperationStream extends OperationSource {
   private final StreamCursor cursor;
   private final SeededCoreWorkload workload;
   private final OperationSink sink;
   private final KeyNames keys;
-  private final RecordCodec codec;
-  private final FieldContent content;
-  private final FieldVersions versions;
   private final int shard;
   private final int shards;
   private final Object noThreadState = new Object();
-  private StreamHash hash = new StreamHash();
   private final StreamHash covered = new StreamHash();
   private final long coveredOperations;
   private long issued;
@@ -31,55 +27,40 @@ final class OperationStream {
 
   /// Driver `shard` of `shards`, from 0; `entropy` is the run's own root and the same for all of them.
   OperationStream(WorkloadSpec spec, Entropy entropy, int shard, int shards) {
+    super(spec, entropy, new RecordCodec(spec.shape()));
     if (shards < 1 || shard < 0 || shard >= shards) {
       throw new IllegalArgumentException("driver " + shard + " of " + shards);
     }
-    this.spec = spec;
     this.shard = shard;
     this.shards = shards;
     this.coveredOperations = shards > 1 ? StreamHash.coveredOperations(spec) : 0;
-    Entropy own = entropy.child("workload");
-    this.cursor = new StreamCursor(own.stream("operations").nextLong());
+    this.cursor = new StreamCursor(entropy.child("workload").stream("operations").nextLong());
     this.workload = new SeededCoreWorkload(spec, cursor);
-    this.content = new FieldContent(own.stream("values").nextLong(), spec.shape().compressibility());
     this.keys = new KeyNames(spec.isOrdered(), spec.zeroPadding(), spec.keyBytes());
-    this.codec = new RecordCodec(spec.shape());
-    this.versions = new FieldVersions(own.stream("versions").nextLong());
     this.sink =
         new OperationSink(
             spec, content, keys, cursor, workload.fieldLengthDraws(), versions,
             newOperation(0, new RecordCheck(codec, content)));
   }
 
-  /// The hash of the first so many operations of a run, load phase apart.
-  static StreamHash hashOfFirst(WorkloadSpec spec, Entropy entropy, long operations) {
-    OperationStream stream = new OperationStream(spec, entropy, 0, 1);
-    Operation operation = stream.newOperation(0, new RecordCheck(stream.codec, stream.content));
-    for (long i = 0; i < operations; i++) {
-      stream.next(operation);
-      stream.onIssued(operation);
-    }
-    return stream.hash;
-  }
-
-  /// An operation with buffers that hold any record of this workload.
+  @Override
   Operation newOperation(int slot, RowVisitor rows) {
     return new Operation(slot, keys.maxKeyBytes(), codec.maxRecordBytes(), rows);
   }
 
-  /// A check of what reads return.
-  RecordCheck newCheck() {
-    return new RecordCheck(codec, content);
+  @Override
+  int maxKeyBytes() {
+    return keys.maxKeyBytes();
   }
 
-  /// What finds stale reads of this driver.
-  StaleReads newStaleReads() {
-    return new StaleReads(codec, versions, spec.records(), shards == 1);
+  @Override
+  int putKey(UnsafeBuffer target, long record) {
+    return keys.put(target, record);
   }
 
-  /// What counts the answers on both sides of a network that cuts client `alone` off from the others.
-  SplitCount newSplitCount(int clients, int alone) {
-    return new SplitCount(codec, content, versions, keys, spec.records(), clients, alone);
+  @Override
+  long ttlMillis(Operation put) {
+    return spec.ttlMillis();
   }
 
   KeyNames keys() {
@@ -90,12 +71,12 @@ final class OperationStream {
     return sink;
   }
 
-  /// Inserts of the load phase that fall to this driver.
+  @Override
   long loadCount() {
     return (spec.insertCount() - shard + shards - 1) / shards;
   }
 
-  /// Writes down this driver's load insert number `i`, from 0.
+  @Override
   void load(Operation operation, long i) {
     insert(operation, i * shards + shard);
   }
@@ -107,7 +88,7 @@ final class OperationStream {
     workload.doInsert(sink, noThreadState);
   }
 
-  /// Writes down this driver's next operation.
+  @Override
   void next(Operation operation) {
     long index = issued * shards + shard;
     countUpTo(index);
@@ -151,9 +132,9 @@ final class OperationStream {
     }
   }
 
-  /// Takes an operation into the hash: what is written down ahead may belong to the next phase.
+  @Override
   void onIssued(Operation operation) {
-    hash.add(operation);
+    super.onIssued(operation);
     if (isCovered(operation)) {
       covered.add(operation);
     }
@@ -167,12 +148,5 @@ final class OperationStream {
   /// The hash of those of them that were issued.
   StreamHash covered() {
     return covered.copy();
-  }
-
-  /// The hash of what was issued since the last call.
-  StreamHash takeHash() {
-    StreamHash taken = hash;
-    hash = new StreamHash();
-    return taken;
   }
 }

@@ -30,17 +30,15 @@ sealed interface Pacer {
     return switch (phase) {
       case DrivenPhase.Load _ -> new Closed(NEVER, loadCount);
       case DrivenPhase.Max max -> new Closed(plus(startNanos, max.nanos()), share(max.operations(), settings));
-      case DrivenPhase.Run run -> {
-        Arrivals arrivals = run.arrivals().shareOf(settings.shards());
-        String stream = "arrivals " + run.name() + " " + settings.shard();
-        yield new Open(
-            arrivals.schedule(entropy.stream(stream)),
-            arrivals.schedule(entropy.stream(stream)),
-            startNanos,
-            plus(startNanos, run.nanos()),
-            share(run.operations(), settings));
-      }
+      case DrivenPhase.Run run -> new Open(schedule(run, settings, entropy), schedule(run, settings, entropy),
+          startNanos, plus(startNanos, run.nanos()), share(run.operations(), settings));
     };
+  }
+
+  /// The intended times of an open loop, the same on every call.
+  static Arrivals.Schedule schedule(DrivenPhase.Run run, DriverSettings settings, Entropy entropy) {
+    return run.arrivals().shareOf(settings.shards())
+        .schedule(entropy.stream("arrivals " + run.name() + " " + settings.shard()));
   }
 
   private static long plus(long startNanos, long nanos) {

@@ -69,12 +69,13 @@ final class PhaseRun {
         && pacer.nextIntendedNanos(nowNanos) <= nowNanos;
   }
 
-  void onStarted(Operation operation) {
+  /// `isHeld` if the operation has to wait for an earlier one of its key.
+  void onStarted(Operation operation, boolean isHeld) {
     operation.isInFlight = true;
     inFlight++;
     started++;
     pacer.onStarted();
-    if (operation.intendedNanos <= lastFullNanos) {
+    if (isHeld || operation.intendedNanos <= lastFullNanos) {
       waited++;
     }
   }

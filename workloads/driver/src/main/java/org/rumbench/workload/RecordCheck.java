@@ -77,8 +77,8 @@ final class RecordCheck implements RowVisitor {
     long keyHash = content.keyHash(key, keyOffset, keyLength);
     int position = valueOffset + codec.headerBytes();
     for (int field = 0; field < codec.fieldCount(); field++) {
-      int length = codec.lengthOf(value, valueOffset, field);
-      if (!content.isIntact(value, position, length, keyHash, field)) {
+      int length = codec.lengthOf(value, valueOffset, valueLength, field);
+      if (!content.isIntact(value, position, length, keyHash, codec.tagOf(field, length))) {
         return false;
       }
       position += length;

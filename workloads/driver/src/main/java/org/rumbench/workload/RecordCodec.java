@@ -14,6 +14,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 final class RecordCodec {
   private static final int COUNT_BYTES = 2;
   private static final int LENGTH_BYTES = 4;
+  private static final int ANY_LENGTH = -1;
 
   private final int fieldCount;
   private final int fieldBytes;
@@ -21,10 +22,24 @@ final class RecordCodec {
   private final UnsafeBuffer scratch;
 
   RecordCodec(RecordShape shape) {
-    this.fieldCount = shape.fieldCount();
-    this.fieldBytes = shape.fieldBytes();
-    this.isConstant = shape.isConstant();
+    this(shape.fieldCount(), shape.fieldBytes(), shape.isConstant());
+  }
+
+  private RecordCodec(int fieldCount, int fieldBytes, boolean isConstant) {
+    this.fieldCount = fieldCount;
+    this.fieldBytes = fieldBytes;
+    this.isConstant = isConstant;
     this.scratch = new UnsafeBuffer(new byte[isConstant ? 0 : maxRecordBytes()]);
+  }
+
+  /// For the values of a trace: one field of any length and no header, so that sizes are exact.
+  static RecordCodec unframed() {
+    return new RecordCodec(1, ANY_LENGTH, true);
+  }
+
+  /// The number that goes into a field's tag. Without a header it is the length, so that truncation is detected.
+  int tagOf(int field, int length) {
+    return fieldBytes == ANY_LENGTH ? length : field;
   }
 
   int fieldCount() {
@@ -59,7 +74,7 @@ final class RecordCodec {
   /// Whether these bytes are a record: every length non-negative, all of them together the length of the value.
   boolean isWellFormed(DirectBuffer value, int offset, int length) {
     if (isConstant) {
-      return length == fieldCount * fieldBytes;
+      return fieldBytes == ANY_LENGTH || length == fieldCount * fieldBytes;
     }
     if (length < headerBytes()
         || (value.getShort(offset, ByteOrder.LITTLE_ENDIAN) & 0xffff) != fieldCount) {
@@ -77,7 +92,11 @@ final class RecordCodec {
   }
 
   /// Length of a field of a well-formed record.
-  int lengthOf(DirectBuffer value, int offset, int field) {
+  int lengthOf(DirectBuffer value, int offset, int length, int field) {
+    return fieldBytes == ANY_LENGTH ? length : lengthOf(value, offset, field);
+  }
+
+  private int lengthOf(DirectBuffer value, int offset, int field) {
     return isConstant
         ? fieldBytes
         : value.getInt(offset + COUNT_BYTES + LENGTH_BYTES * field, ByteOrder.LITTLE_ENDIAN);

@@ -51,7 +51,7 @@ public final class SplitCount {
   private final RecordCodec codec;
   private final FieldContent content;
   private final FieldVersions versions;
-  private final KeyNames keys;
+  private final OperationSource source;
   private final int clients;
   private final int alone;
   private final long[][][] outcomes =
@@ -71,16 +71,14 @@ public final class SplitCount {
   private boolean isNamed;
   private volatile boolean isSplit;
 
-  SplitCount(
-      RecordCodec codec, FieldContent content, FieldVersions versions, KeyNames keys, long records, int clients,
-      int alone) {
-    this.codec = codec;
-    this.content = content;
-    this.versions = versions;
-    this.keys = keys;
+  SplitCount(OperationSource source, int clients, int alone) {
+    this.codec = source.codec;
+    this.content = source.content;
+    this.versions = source.versions;
+    this.source = source;
     this.clients = clients;
     this.alone = alone;
-    this.writes = new LastWrites(SIDES, records);
+    this.writes = new LastWrites(SIDES, source.spec.records());
   }
 
   /// The network is split from now on. Call it once nothing gets through any more.
@@ -196,10 +194,10 @@ public final class SplitCount {
   /// Notes the keys of all records that were written.
   private void nameRecords() {
     left = new byte[writes.records()];
-    UnsafeBuffer name = new UnsafeBuffer(new byte[keys.maxKeyBytes()]);
+    UnsafeBuffer name = new UnsafeBuffer(new byte[source.maxKeyBytes()]);
     for (int record = 0; record < left.length; record++) {
       if (writerSides(record) != 0) {
-        recordsByKey.put(content.keyHash(name, 0, keys.put(name, record)), record);
+        recordsByKey.put(content.keyHash(name, 0, source.putKey(name, record)), record);
       }
     }
   }
@@ -212,7 +210,7 @@ public final class SplitCount {
     int sides = 0;
     int position = offset + codec.headerBytes();
     for (int field = 0; field < codec.fieldCount(); field++) {
-      int fieldBytes = codec.lengthOf(value, offset, field);
+      int fieldBytes = codec.lengthOf(value, offset, length, field);
       if (fieldBytes < FieldContent.HEADER_BYTES) {
         return -1;
       }

@@ -164,7 +164,7 @@ final class StaleReads {
 
   /// A read has returned an intact value.
   void onValue(Operation operation) {
-    Verdict verdict = isAlone ? judge(operation.value(), operation.before) : Verdict.UNKNOWN;
+    Verdict verdict = isAlone ? judge(operation.value(), operation.valueLength, operation.before) : Verdict.UNKNOWN;
     if (verdict != Verdict.UNKNOWN) {
       count(operation.before, verdict == Verdict.STALE);
     }
@@ -201,13 +201,13 @@ final class StaleReads {
     }
   }
 
-  private Verdict judge(DirectBuffer value, Before before) {
+  private Verdict judge(DirectBuffer value, int valueLength, Before before) {
     long last = before.newest >> 1;
     long writer = NONE;
     boolean hasLast = false;
     int position = codec.headerBytes();
     for (int field = 0; field < codec.fieldCount(); field++) {
-      int length = codec.lengthOf(value, 0, field);
+      int length = codec.lengthOf(value, 0, valueLength, field);
       if (length < FieldContent.HEADER_BYTES) {
         return Verdict.UNKNOWN;
       }

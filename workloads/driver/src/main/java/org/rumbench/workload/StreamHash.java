@@ -21,7 +21,8 @@ public final class StreamHash {
 
   /// How many operations of a workload the hash covers that records keep.
   public static long coveredOperations(WorkloadSpec spec) {
-    return Math.clamp(MOST_BYTES / spec.shape().greatestBytes(), 1, MOST_OPERATIONS);
+    long most = spec.replay() == null ? MOST_OPERATIONS : Math.min(MOST_OPERATIONS, spec.operationCount());
+    return Math.clamp(MOST_BYTES / spec.shape().greatestBytes(), 1, most);
   }
 
   /// Takes in one operation as the stream filled it.

@@ -2,6 +2,7 @@ package org.rumbench.workload;
 
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /// A workload, read and checked: what YCSB's properties and our `workload.*` settings say. Immutable.
 ///
@@ -25,6 +26,7 @@ import java.util.Map;
 /// @param absentShare    share of the reads, 0..1, that ask for a key that no record has
 /// @param ignored        properties of the file that have no effect here though their author may expect one, sorted
 /// @param ttlMillis      TTL of every put, those of the load included; 0 for none
+/// @param replay         the trace that supplies the operations, if any; the other components then only summarize it
 public record WorkloadSpec(
     String name,
     String source,
@@ -45,7 +47,8 @@ public record WorkloadSpec(
     int keyBytes,
     double absentShare,
     List<String> ignored,
-    long ttlMillis) {
+    long ttlMillis,
+    @Nullable TraceReplay replay) {
   /// Most records a workload may have: record numbers index arrays of the oracle.
   public static final long MAX_RECORDS = 1L << 30;
 
@@ -88,7 +91,7 @@ public record WorkloadSpec(
     if (records < 1 || records > MAX_RECORDS) {
       throw new IllegalArgumentException("recordcount " + records + " outside 1.." + MAX_RECORDS);
     }
-    if (insertStart < 0 || insertCount < 1 || insertStart + insertCount > records) {
+    if (insertStart < 0 || insertCount < (replay == null ? 1 : 0) || insertStart + insertCount > records) {
       throw new IllegalArgumentException(
           "insertstart " + insertStart + " and insertcount " + insertCount + " do not fit in recordcount " + records);
     }
@@ -114,7 +117,18 @@ public record WorkloadSpec(
     }
   }
 
-  /// A workload without a TTL.
+  /// A generated workload.
+  public WorkloadSpec(
+      String name, String source, long records, long insertStart, long insertCount, long operationCount,
+      OperationMix mix, Requests requests, RecordShape shape, int minScanLength, int maxScanLength,
+      boolean isScanZipfian, boolean isOrdered, int zeroPadding, int insertRetries, UpdateMode updateMode, int keyBytes,
+      double absentShare, List<String> ignored, long ttlMillis) {
+    this(name, source, records, insertStart, insertCount, operationCount, mix, requests, shape, minScanLength,
+        maxScanLength, isScanZipfian, isOrdered, zeroPadding, insertRetries, updateMode, keyBytes, absentShare, ignored,
+        ttlMillis, null);
+  }
+
+  /// A generated workload without a TTL.
   public WorkloadSpec(
       String name, String source, long records, long insertStart, long insertCount, long operationCount,
       OperationMix mix, Requests requests, RecordShape shape, int minScanLength, int maxScanLength,
@@ -150,14 +164,24 @@ public record WorkloadSpec(
     return updateMode == UpdateMode.READ_MODIFY_WRITE && !shape.isWritingAllFields();
   }
 
-  /// Key and value bytes of the largest record.
-  public long greatestRecordBytes() {
-    return (long) greatestKeyBytes() + new RecordCodec(shape).maxRecordBytes();
+  /// Whether some put has a TTL.
+  public boolean hasTtls() {
+    return replay == null ? ttlMillis > 0 : replay.hasTtls();
   }
 
-  /// Key and value bytes of the records that are loaded, where each has its full length.
+  /// Key and value bytes of the largest record.
+  public long greatestRecordBytes() {
+    return replay != null
+        ? replay.trace().summary().maxRecordBytes()
+        : (long) greatestKeyBytes() + new RecordCodec(shape).maxRecordBytes();
+  }
+
+  /// Key and value bytes of the records that are loaded, where each has its full length. For a trace, the live bytes
+  /// before or after it, whichever are more.
   public long loadedBytes() {
-    return insertCount * (greatestKeyBytes() + shape.greatestBytes());
+    return replay != null
+        ? Math.max(replay.trace().summary().preloaded().total(), replay.trace().summary().live().total())
+        : insertCount * (greatestKeyBytes() + shape.greatestBytes());
   }
 
   private int greatestKeyBytes() {

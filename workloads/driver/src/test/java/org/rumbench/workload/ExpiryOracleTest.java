@@ -19,18 +19,19 @@ class ExpiryOracleTest extends DriverFixture {
   void theIntervalContainsTheLiveRecordsAndIsTight() {
     Seeds.of(20).forEach(seed -> {
       RandomGenerator random = Entropy.of(seed).stream("writes");
-      LiveBytes oracle = new LiveBytes(1, 1_000, () -> nowNanos);
+      LiveBytes oracle = new LiveBytes(1, true, () -> nowNanos);
       Map<Integer, Long> expiries = new HashMap<>();
       int exact = 0;
       for (int step = 0; step < 500; step++) {
         int record = random.nextInt(RECORDS);
         int bytes = random.nextInt(5) == 0 ? 0 : 10;
         OperationOutcome.Effect effect = OperationOutcome.Effect.values()[random.nextInt(step < 250 ? 3 : 2)];
-        oracle.onWriteBegun(record, bytes);
+        long ttlMillis = random.nextInt(step < 250 ? 1 : 0, 4) * 300L;
+        oracle.onWriteBegun(record, bytes, ttlMillis);
         nowNanos += random.nextLong(3 * MILLI);
         if (effect == OperationOutcome.Effect.APPLIED
             || (effect == OperationOutcome.Effect.UNKNOWN && random.nextBoolean())) {
-          expiries.put(record, bytes == 0 ? nowNanos : nowNanos + SECOND);
+          expiries.put(record, bytes == 0 ? nowNanos : ttlMillis == 0 ? Long.MAX_VALUE : nowNanos + ttlMillis * MILLI);
         }
         assertContains(oracle.extent(), expiries, seed);
         nowNanos += random.nextLong(3 * MILLI);
@@ -52,7 +53,7 @@ class ExpiryOracleTest extends DriverFixture {
   void aRecordIsMissingOnlyUntilItsTtlHasPassed() {
     WorkloadSpec spec = spec("c", "workload.ycsb.ttlseconds", "2");
     Driver driver = new Driver(spec, Entropy.of(1), target, loop, DriverSettings.defaults(),
-        new LiveBytes(spec.records(), spec.ttlMillis(), loop::nanos));
+        new LiveBytes(spec.records(), spec.hasTtls(), loop::nanos));
     loop.run(driver, new DrivenPhase.Load("load", 64));
     target.records.clear();
     PhaseResult result = loop.run(driver, DrivenPhase.Run.forNanos("run", 8, new Arrivals.Uniform(100), 5 * SECOND));

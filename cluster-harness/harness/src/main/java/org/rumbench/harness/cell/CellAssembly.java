@@ -50,6 +50,7 @@ import org.rumbench.workload.Driver;
 import org.rumbench.workload.LiveBytes;
 import org.rumbench.workload.PhaseResult;
 import org.rumbench.workload.StreamHash;
+import org.rumbench.workload.TraceReplay;
 import org.rumbench.workload.WorkloadSpec;
 
 /// Collects the figures of a cell phase by phase and assembles its record at the end. One owner.
@@ -110,7 +111,7 @@ final class CellAssembly {
     this.streamHash = Driver.streamHash(spec, entropy, StreamHash.coveredOperations(spec)).hex();
     this.isCluster = !settings.text("target").equals("engine");
     this.isOutside = Targets.isOutside(settings);
-    this.records = new PhaseRecords(Path.of(order.output()), order.id());
+    this.records = new PhaseRecords(Path.of(order.output()), order.id(), spec.replay() != null);
     this.studies = studies;
     this.windows = new LedgerWindows(isCluster);
     this.copies = isCluster ? settings.intOf("cluster.replicas") : 1;
@@ -318,7 +319,7 @@ final class CellAssembly {
       all.add(sharedLoad.mark());
     }
     if (!points.isEmpty()) {
-      EnoughWrites.mark(results).ifPresent(all::add);
+      EnoughWrites.mark(results, spec).ifPresent(all::add);
     }
     Cell cell = studies.record(cell(counted, ledger, amplifications, space, memory, events, all), timeline);
     hasFailed |= cell.hasMark(MarkKind.FAILED);
@@ -329,19 +330,29 @@ final class CellAssembly {
   private Cell cell(
       List<Phase> counted, List<LedgerSection> ledger, List<Amplification> amplifications, @Nullable SpaceUse space,
       @Nullable MemoryUse memory, List<Event> events, List<Mark> allMarks) {
-    int keyLength = keyBytes == 0 ? 0 : Math.toIntExact(Math.round(keyBytes / (double) Math.max(1, writes())));
-    Workload workload =
-        new Workload(settings.text("workload.spec"), settings.text("workload.update"),
-            streamHash, spec.records(), keyLength,
-            puts() == 0 ? 0 : Math.toIntExact(Math.round(valueBytes / (double) puts())), keyBytes, valueBytes,
-            settings.longOf("workload.seed"));
     return new Cell(Cell.idOf(order.design(), order.sweep(), order.repeat()), order.design(), order.sweep(),
         order.repeat(), settings.text("target"), settings.enumOf("durability"), isOutside ? Cell.OWN_STORAGE : settings.text("storage"),
-        settings.text("target").equals("simulated"), List.copyOf(allMarks), workload, counted, ledger,
+        settings.text("target").equals("simulated"), List.copyOf(allMarks), workload(), counted, ledger,
         amplifications, null, space, memory, drain, shapes, events,
         points.isEmpty() ? null : Overheads.stalls(loaded, points.getLast().samples),
         isCluster && !isOutside && !results.isEmpty() ? MissedWrites.of(copies, latest, results, resentWrites) : null,
         null, sharedLoad == null ? null : List.of(sharedLoad.record(counted)), "");
+  }
+
+  private Workload workload() {
+    int keyLength = Math.toIntExact(Math.round(keyBytes / (double) Math.max(1, writes())));
+    long valueLength = Math.round(valueBytes / (double) Math.max(1, puts()));
+    TraceReplay replay = spec.replay();
+    if (replay != null && !points.isEmpty() && points.getLast().live.highRecords() > 0) {
+      // Memory per key divides by these sizes, and a trace's hot records may be far from the typical size.
+      LiveBytes.Extent live = points.getLast().live;
+      long recordBytes = Math.round(live.highBytes() / (double) live.highRecords());
+      keyLength = (int) Math.min(recordBytes, Math.round(replay.trace().summary().keys().mean()));
+      valueLength = recordBytes - keyLength;
+    }
+    return new Workload(settings.text("workload.spec"), settings.text("workload.update"), streamHash,
+        replay == null ? spec.records() : spec.insertCount(), keyLength, Math.toIntExact(valueLength), keyBytes,
+        valueBytes, settings.longOf("workload.seed"));
   }
 
   private long writes() {

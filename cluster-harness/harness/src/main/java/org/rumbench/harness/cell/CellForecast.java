@@ -12,6 +12,7 @@ import org.rumbench.harness.plan.Engines;
 import org.rumbench.harness.plan.ExperimentPlan;
 import org.rumbench.harness.plan.PlannedCell;
 import org.rumbench.harness.plan.Settings;
+import org.rumbench.harness.plan.TraceSettings;
 import org.rumbench.result.Amplification;
 import org.rumbench.result.Cell;
 import org.rumbench.result.ForecastFigure;
@@ -30,7 +31,7 @@ final class CellForecast {
   static CellResult beside(CellResult result, CellRequest order) {
     Cell cell = result.cell();
     boolean isForecast = order.role() == PlannedCell.Role.MEASURE && cell.target().equals("engine")
-        && ExperimentPlan.workload(order.settings()).ttlMillis() == 0
+        && !TraceSettings.isOn(order.settings()) && ExperimentPlan.workload(order.settings()).ttlMillis() == 0
         && cell.phases().stream().filter(phase -> !phase.name().equals(Phase.LOAD))
             .flatMap(phase -> phase.operations().stream())
             .allMatch(each -> OVERWRITING.contains(each.operation()));

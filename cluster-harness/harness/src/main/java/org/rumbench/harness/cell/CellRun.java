@@ -75,7 +75,7 @@ final class CellRun {
     try (CellStage stage = CellStage.open(order, entropy, () -> isStopped)) {
       MeasuredTarget target = stage.target();
       CellTime time = stage.time();
-      LiveBytes liveBytes = new LiveBytes(spec.records(), spec.ttlMillis(), time.loop()::nanos);
+      LiveBytes liveBytes = new LiveBytes(spec.records(), spec.hasTtls(), time.loop()::nanos);
       Driver running = new Driver(spec, entropy, target.port(), time.loop(), driverSettings(), liveBytes);
       stopping = () -> time.fromOutside(running::stop);
       long startNanos = time.loop().nanos();
@@ -140,7 +140,8 @@ final class CellRun {
       }
       String name = plan.name();
       String arrival = settings.text(name + ".arrival");
-      double rate = arrival.equals("closed") ? -1 : rate(plan, closedRate, baseRate);
+      double rate = plan.isRecorded(settings) ? running.recordedArrivals().ratePerSecond()
+          : arrival.equals("closed") ? -1 : rate(plan, closedRate, baseRate);
       if (rate > 0 && probes.all().stream().anyMatch(probe -> probe.skipsRate(rate))) {
         continue;
       }
@@ -153,7 +154,7 @@ final class CellRun {
       long beginMillis = time.stampMillis();
       Histogram opening = reopening(target, name);
       probes.all().forEach(probe -> probe.beforePhase(name));
-      PhaseResult result = drive(time, running, phase(name, arrival, rate),
+      PhaseResult result = drive(time, running, phase(running, name, arrival, rate),
           arrival.equals("closed") ? secondsBeforeEnd(name) : 0,
           () -> probes.all().forEach(probe -> probe.onPhaseStart(name)));
       for (Probe probe : probes.all()) {
@@ -280,7 +281,7 @@ final class CellRun {
     assembly.result(sampler, stage.target().events(), true).write(Path.of(order.output()), order.id());
   }
 
-  private DrivenPhase phase(String name, String arrival, double rate) {
+  private DrivenPhase phase(Driver running, String name, String arrival, double rate) {
     int inFlight = settings.intOf(name + ".inFlight");
     long seconds = settings.longOf(name + ".seconds")
         + (arrival.equals("closed") && secondsBeforeEnd(name) > 0 ? settings.longOf(name + PhasePlan.EXTRA) : 0);
@@ -289,6 +290,7 @@ final class CellRun {
     long operations = bound == 0 ? Long.MAX_VALUE : bound;
     return switch (arrival) {
       case "closed" -> new DrivenPhase.Max(name, inFlight, nanos, operations);
+      case PhasePlan.RECORDED -> new DrivenPhase.Run(name, inFlight, running.recordedArrivals(), nanos, operations);
       case "uniform" -> new DrivenPhase.Run(name, inFlight, new Arrivals.Uniform(rate), nanos, operations);
       case "ramp" -> new DrivenPhase.Run(
           name, inFlight, new Arrivals.Ramp(rate, settings.doubleOf(name + PhasePlan.PEAK), nanos), nanos, operations);

@@ -25,7 +25,7 @@ public final class EmptyStore {
     double shrinkage = deletes - mix.shareOf(OperationType.INSERT);
     // A blind update recreates a deleted record; one that reads first does not.
     double recreations = spec.isUpdateReading() ? 0 : mix.shareOf(OperationType.UPDATE);
-    boolean isBounded = cell.configuration().doubleOf("deletes.share") > 0;
+    boolean isBounded = spec.replay() != null || cell.configuration().doubleOf("deletes.share") > 0;
     if (isBounded || shrinkage <= 0 || recreations > MIN_LIVE_FRACTION * deletes) {
       return "";
     }
@@ -47,12 +47,12 @@ public final class EmptyStore {
 
   /// The warning for a measured phase that ended with `live` records.
   static Optional<Mark> mark(Phase phase, WorkloadSpec spec, LiveBytes.Extent live) {
-    if (!phase.isMeasured() || (spec.mix().delete() == 0 && spec.ttlMillis() == 0)
+    if (!phase.isMeasured() || (spec.mix().delete() == 0 && !spec.hasTtls())
         || live.highRecords() >= MIN_LIVE_FRACTION * spec.insertCount()) {
       return Optional.empty();
     }
     return Optional.of(new Mark(MarkKind.EMPTY_STORE, String.format(Locale.ROOT,
-        "phase %s: %s left %,d of %,d records", phase.name(), spec.ttlMillis() == 0 ? "deletes" : "expiry",
+        "phase %s: %s left %,d of %,d records", phase.name(), spec.hasTtls() ? "expiry" : "deletes",
         live.highRecords(), spec.insertCount())));
   }
 }

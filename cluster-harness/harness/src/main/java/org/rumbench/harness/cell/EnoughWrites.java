@@ -8,6 +8,7 @@ import org.rumbench.result.MarkKind;
 import org.rumbench.result.Phase;
 import org.rumbench.workload.DrivenPhase;
 import org.rumbench.workload.PhaseResult;
+import org.rumbench.workload.WorkloadSpec;
 
 /// Judges whether what was written after loading is enough for an amplification, and the same for every design.
 final class EnoughWrites {
@@ -19,18 +20,19 @@ final class EnoughWrites {
 
   /// The mark on what was written after loading, where it is due: by the warm-up, or by all phases where there was
   /// none.
-  static Optional<Mark> mark(List<PhaseResult> results) {
+  static Optional<Mark> mark(List<PhaseResult> results, WorkloadSpec spec) {
     List<PhaseResult> after = results.subList(1, results.size());
     List<PhaseResult> warmUp = after.stream().filter(each -> each.phase().name().equals(Phase.WARM_UP)).toList();
     boolean isWarmedUp = !warmUp.isEmpty();
     long written = bytes(isWarmedUp ? warmUp : after);
-    double times = written / (double) Math.max(1, bytes(results.subList(0, 1)));
+    boolean isTrace = spec.replay() != null;
+    double times = written / (double) Math.max(1, isTrace ? spec.loadedBytes() : bytes(results.subList(0, 1)));
     if (times < ENOUGH_TIMES) {
       String what = String.format(Locale.ROOT, "amplification: %s wrote %.1f times the data, fewer than %d; ",
           isWarmedUp ? "the warm-up" : "the phases", times, ENOUGH_TIMES);
       return Optional.of(new Mark(MarkKind.NOT_STEADY, what + (isWarmedUp
           ? "compare amplifications under a workload that writes more"
-          : "let a phase write more, the same for every design")));
+          : isTrace ? "replay a longer trace" : "let a phase write more, the same for every design")));
     }
     List<PhaseResult> timed = after.stream().filter(each -> !hasDoneItsOperations(each)).toList();
     return isWarmedUp || bytes(timed) <= MOST_TIMED_SHARE * written

@@ -16,6 +16,7 @@ import org.rumbench.result.OperationCount;
 import org.rumbench.result.Phase;
 import org.rumbench.result.Staleness;
 import org.rumbench.result.StalenessStep;
+import org.rumbench.result.Steadiness;
 import org.rumbench.study.OperationCounts;
 import org.rumbench.workload.LatencyHistogram;
 import org.rumbench.workload.LatencyPart;
@@ -27,10 +28,12 @@ import org.rumbench.workload.PhaseResult;
 final class PhaseRecords {
   private final Path output;
   private final String cellId;
+  private final boolean isTrace;
 
-  PhaseRecords(Path output, String cellId) {
+  PhaseRecords(Path output, String cellId, boolean isTrace) {
     this.output = output;
     this.cellId = cellId;
+    this.isTrace = isTrace;
   }
 
   /// The record of one phase. `beginSeconds` counts from the start of the cell, `targetRate` is negative for a closed
@@ -65,10 +68,14 @@ final class PhaseRecords {
     if (reads != null) {
       updateReads = reads.count();
     }
+    // The last seconds would cover another part of a trace for each design, so the mean of the whole phase counts.
+    // A replay that is too short keeps its warning.
+    boolean hasSteadyRate = arrival.equals("closed") && !name.equals(Phase.LOAD) && !name.equals(Phase.WARM_UP)
+        && (!isTrace || seconds < Steadiness.LEAST_SECONDS);
     return new Phase(name, arrival, beginSeconds, seconds, targetRate < 0 ? null : Double.valueOf(offeredRate(totals)),
         ok / seconds, counts.stream().mapToLong(OperationCount::offered).sum(), counts, latencies,
         Background.of(events, name), updateReads,
-        arrival.equals("closed") && !name.equals(Phase.LOAD) && !name.equals(Phase.WARM_UP) ? SteadyRates.of(result, beginSeconds) : null,
+        hasSteadyRate ? SteadyRates.of(result, beginSeconds) : null,
         targetRate < 0 ? null : Long.valueOf(totals.answeredInWindow()), probes.process(),
         staleness(result.staleness()));
   }

@@ -50,7 +50,7 @@ public final class TimeForecast {
   /// Without storage everything takes about half the time, except the open loops.
   private static double floorSeconds(PlannedCell floor) {
     return (seconds(floor)
-        + floor.phases().stream().skip(1).mapToDouble(phase -> mostSeconds(floor.configuration(), phase.name())).sum())
+        + floor.phases().stream().skip(1).mapToDouble(phase -> phases(floor).getOrDefault(phase.name(), 0.0)).sum())
         / 2;
   }
 
@@ -71,7 +71,7 @@ public final class TimeForecast {
     WorkloadSpec spec = ExperimentPlan.workload(settings);
     boolean isEngine = settings.text("target").equals("engine");
     boolean isSimulated = settings.text("target").equals("simulated");
-    double recordBytes = spec.greatestRecordBytes();
+    double recordBytes = spec.replay() == null ? spec.greatestRecordBytes() : spec.shape().greatestBytes();
     boolean isOutside = Targets.isOutside(settings);
     double rate = Math.min(
         isOutside ? OUTSIDE_RATE : isEngine ? ENGINE_RATE : isSimulated ? SIMULATED_RATE : CLUSTER_RATE,
@@ -84,6 +84,11 @@ public final class TimeForecast {
       long bound = settings.longOf(phase.name() + ".operations");
       double most = mostSeconds(settings, phase.name());
       double offered = settings.doubleOf(phase.name() + ".rate");
+      if (spec.replay() != null && !isSimulated && !phase.isClosed(settings)) {
+        phases.put(phase.name(),
+            phase.isRecorded(settings) ? most : Math.min(most, bound / (offered > 0 ? offered : rate)));
+        continue;
+      }
       if (isSimulated && !phase.isClosed(settings) && offered > 0) {
         most *= offered / rate; // Virtual seconds cost nothing; operations do.
       }

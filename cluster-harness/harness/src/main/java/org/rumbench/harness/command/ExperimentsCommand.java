@@ -43,7 +43,7 @@ final class ExperimentsCommand implements Runnable {
     out.println();
     out.println("Durations are estimates for two cores. Start one with ./rumbench run NAME.");
     if (rows.stream().anyMatch(row -> row.duration().equals(UNAVAILABLE))) {
-      out.println(UNAVAILABLE + ": invalid, or needs an optional component; ./rumbench run NAME --plan says why.");
+      out.println(UNAVAILABLE + ": invalid, or needs a trace or optional component; ./rumbench run NAME --plan says why.");
     }
   }
 

@@ -33,7 +33,7 @@ public final class CommonRate {
 
   /// Whether a phase is an open loop with a common rate, even if an explicit rate overrides its fraction.
   public static boolean applies(Configuration settings, PhasePlan phase) {
-    return !phase.isClosed(settings) && settings.doubleOf(phase.name() + SHARE) > 0;
+    return !phase.isClosed(settings) && !phase.isRecorded(settings) && settings.doubleOf(phase.name() + SHARE) > 0;
   }
 
   /// Whether a phase's rate depends on a base rate that is yet to be chosen.

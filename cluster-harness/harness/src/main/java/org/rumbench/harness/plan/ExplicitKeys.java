@@ -24,6 +24,9 @@ public final class ExplicitKeys {
     if (plan.base().texts().containsKey(ExperimentPlan.READ)) {
       keys.addAll(List.of(ExperimentPlan.READ, "workload.records"));
     }
+    if (TraceSettings.isOn(plan.base())) {
+      keys.add(TraceSettings.DIGEST);
+    }
     // The fields of a phase in the file become the defaults of its settings.
     for (PhasePlan phase : plan.phases()) {
       List<Setting> builtIn = PhasePlan.named(phase.name()).settings();

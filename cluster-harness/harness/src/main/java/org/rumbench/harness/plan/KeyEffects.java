@@ -87,7 +87,7 @@ final class KeyEffects {
   /// Whether a proportion that reads as a fraction runs as another one. A value above 1 is evidently a weight.
   private static boolean isRescaled(Assignment value, PlannedPoint point) {
     OperationMix mix = point.workload().mix();
-    return WorkloadSettings.operationOf(value.key())
+    return point.workload().replay() == null && WorkloadSettings.operationOf(value.key())
         .filter(type -> mix.of(type) <= 1 && Math.abs(mix.of(type) - mix.shareOf(type)) > 0.005).isPresent();
   }
 
@@ -104,6 +104,13 @@ final class KeyEffects {
 
   private static @Nullable String replaced(Assignment value, PlannedPoint point) {
     String key = value.key();
+    if (TraceSettings.replaces(point.configuration(), key)) {
+      if (value.layer() == Layer.SWEEP) {
+        throw new UserException(
+            value.origin() + ": the sweep of " + key + " would have no effect on a trace; remove one of them");
+      }
+      return "a trace is replayed";
+    }
     String setting = settingOf(value);
     String actual = point.configuration().text(key.equals(WorkloadSettings.RECORD_COUNT) ? setting : key);
     boolean isShadowed =
@@ -134,7 +141,8 @@ final class KeyEffects {
     return value.layer().compareTo(Layer.POINT) < 0
         && point.assignments().stream().filter(each -> each.layer() == Layer.COMMAND_LINE).anyMatch(given ->
             settingOf(given).equals(setting) || (isProportion(given) && isProportion(value))
-                || (given.key().equals(WorkloadSettings.SPEC) && isOfWorkloadFile));
+                || (given.key().equals(TraceSettings.KEY) && TraceSettings.replaces(point.configuration(), value.key()))
+            || (given.key().equals(WorkloadSettings.SPEC) && isOfWorkloadFile));
   }
 
   /// The key, or our name for it if it is a YCSB synonym.

@@ -81,6 +81,9 @@ final class KeyScope {
       case "workload.update" -> when(
           value.layer() != Layer.SETTINGS && (workload.mix().update() == 0 || workload.shape().isWritingAllFields()),
           "the workload has no single-field updates");
+      case TraceSettings.SPEED ->
+          when(point.phases().stream().noneMatch(phase -> phase.isRecorded(settings)), "no phase has arrival=recorded");
+      case TraceSettings.TTL -> when(workload.replay() == null, TraceSettings.KEY + " is not set");
       case "workload.absentShare" -> when(workload.mix().read() == 0 && isOn(value), "the workload has no reads");
       case "workload.overwrites" ->
           when(settings.longOf(firstBound) > 0 && isOn(value), firstBound + " turns the warm-up off");
@@ -144,6 +147,9 @@ final class KeyScope {
     String name = phase.name();
     if (phase.isClosed(settings)) {
       return "phase " + name + " is a closed loop; set " + name + ".arrival=poisson to offer a rate";
+    }
+    if (phase.isRecorded(settings)) {
+      return "phase " + name + " follows the trace; set " + TraceSettings.SPEED + ", or " + name + ".arrival=poisson";
     }
     if (settings.doubleOf(name + ".rate") > 0) {
       return when(!field.equals("rate"), name + ".rate is set");

@@ -17,8 +17,11 @@ import org.rumbench.harness.plan.Setting.Kind;
 /// @param commonShare default fraction of the base rate, see [CommonRate]; 0: `rateShare` applies
 public record PhasePlan(
     String name, String arrival, long seconds, long inFlight, double rate, double rateShare, double commonShare) {
+  /// The arrival process that follows the timestamps of a trace.
+  public static final String RECORDED = "recorded";
+
   /// Arrival processes.
-  public static final List<String> ARRIVALS = List.of("closed", "poisson", "uniform", "burst", "ramp");
+  public static final List<String> ARRIVALS = List.of("closed", "poisson", "uniform", "burst", "ramp", RECORDED);
 
   /// The rate of an open phase comes from the design's own closed phase.
   public static final String OWN = "own";
@@ -75,9 +78,14 @@ public record PhasePlan(
     return configuration.text(name + ".arrival").equals("closed");
   }
 
+  /// Whether a configuration makes it follow the timestamps of a trace.
+  public boolean isRecorded(Configuration configuration) {
+    return configuration.text(name + ".arrival").equals(RECORDED);
+  }
+
   /// Whether a configuration has it run at a rate that another design's closed phase gives.
   public boolean isAtRateOfReference(Configuration configuration) {
-    return !isClosed(configuration) && configuration.doubleOf(name + ".rate") == 0
+    return !isClosed(configuration) && !isRecorded(configuration) && configuration.doubleOf(name + ".rate") == 0
         && !CommonRate.applies(configuration, this) && configuration.text(name + ".rateOf").equals(REFERENCE);
   }
 

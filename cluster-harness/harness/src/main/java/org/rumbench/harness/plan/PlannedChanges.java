@@ -97,8 +97,8 @@ public final class PlannedChanges {
       require(phases.contains(phase), "there is no phase " + phase + "; known: " + String.join(", ", phases));
       require(change.atSeconds() < settings.longOf(phase + ".seconds"),
           "phase " + phase + " ends after " + settings.text(phase + ".seconds") + " s; choose an earlier time");
-      require(settings.longOf(phase + ".operations") == 0,
-          "phase " + phase + " ends after a number of operations; set " + phase + ".operations=0");
+      require(TracePhases.isTimed(settings, phase),
+          "phase " + phase + " ends after a number of operations; set " + TracePhases.timedSetting(settings, phase));
       return new PlannedChange(change.kind(), change.node(), change.atSeconds(), phase);
     } catch (IllegalArgumentException e) {
       throw refused(text, e);

@@ -106,9 +106,9 @@ public record PlannedFaults(List<PlannedFault> faults) {
     if (fault.endSeconds() > seconds) {
       throw refused(text, "phase " + phase + " ends after " + seconds + " s; the fault must end before that");
     }
-    if (configuration.longOf(phase + ".operations") > 0) {
+    if (!TracePhases.isTimed(configuration, phase)) {
       throw refused(text, "phase " + phase + " ends after a number of operations, so a fault cannot be timed; set "
-          + phase + ".operations=0");
+          + TracePhases.timedSetting(configuration, phase));
     }
     String durability = configuration.text("durability");
     if (fault.kind() == PlannedFault.Kind.POWER && !durability.equals("synced")) {

@@ -33,6 +33,7 @@ final class Planner {
   private final Settings settings;
   private final Precedence precedence;
   private final PointChecks checks;
+  private final TraceSettings traces;
   private final List<Assignment> inFile;
   private final List<Assignment> given;
 
@@ -42,6 +43,7 @@ final class Planner {
     this.settings = Settings.of(factories, experiment.phases());
     this.precedence = new Precedence(experiment, settings);
     this.checks = new PointChecks(factories, experiment.against());
+    this.traces = new TraceSettings(experiment.path());
     this.inFile = validated(experiment.assignments());
     this.given = validated(new TreeMap<>(arguments).entrySet().stream()
         .map(each -> new Assignment(
@@ -51,7 +53,7 @@ final class Planner {
 
   ExperimentPlan plan() {
     List<Assignment> common = assignments(List.of());
-    Configuration base = located(common, () -> precedence.resolve(common))
+    Configuration base = located(common, () -> traces.effective(precedence.resolve(common), common, experiment.phases()))
         .with(experiment.aliasTexts()).with(experiment.pointTexts(Assignment.texts(given).keySet()));
     List<String> designs = designs(base);
     int repeats = located(common, () -> repeats(base));
@@ -173,7 +175,7 @@ final class Planner {
     List<Assignment> assignments = assignments(varied);
     KeyEffects.checkOverrides(assignments);
     return located(assignments, () -> {
-      Configuration configuration = precedence.resolve(assignments);
+      Configuration configuration = traces.effective(precedence.resolve(assignments), assignments, phases);
       PlannedPoint point = new PlannedPoint(
           label, designs, phases, assignments, configuration, WorkloadSettings.workload(configuration));
       checks.check(point);

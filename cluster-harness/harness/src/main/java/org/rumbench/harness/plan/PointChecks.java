@@ -43,6 +43,7 @@ final class PointChecks {
     String target = settings.text(Settings.TARGET);
     checkLimit(settings, "cluster.nodes", MAX_NODES.getOrDefault(target, Integer.MAX_VALUE), " for target " + target);
     TopologySettings.check(settings);
+    TraceSettings.check(settings, point.phases());
     if (!target.equals("engine")) {
       checkCluster(settings, point.workload());
     }
@@ -108,7 +109,7 @@ final class PointChecks {
       if (phase.isClosed(settings)) {
         hasThroughput = true;
       } else if (settings.doubleOf(name + ".rate") == 0 && !CommonRate.applies(settings, phase)
-          && (!hasThroughput || settings.doubleOf(name + ".rateShare") == 0)) {
+          && !phase.isRecorded(settings) && (!hasThroughput || settings.doubleOf(name + ".rateShare") == 0)) {
         throw new UserException("phase " + name + " is an open loop without a rate; set " + name + ".rate, or "
             + (hasThroughput ? name + ".rateShare above 0" : "put a closed loop such as max before it"));
       }

@@ -142,6 +142,7 @@ public final class Settings {
   public static Settings of(List<EngineFactory> designs, List<PhasePlan> phases) {
     Settings settings = new Settings(designs);
     FIXED.forEach(settings::add);
+    TraceSettings.SETTINGS.forEach(settings::add);
     MemoryBudget.SETTINGS.forEach(settings::add);
     DeviceSettings.SETTINGS.forEach(settings::add);
     settings.add(NodeDirectories.SETTING);

@@ -113,6 +113,9 @@ final class WorkloadSettings {
   }
 
   static WorkloadSpec workload(Configuration settings) {
+    if (TraceSettings.isOn(settings)) {
+      return checked(() -> TraceSettings.replay(settings).workload(settings.doubleOf("workload.valueCompressibility")));
+    }
     String spec = settings.text(SPEC);
     return checked(() -> settings.texts().containsKey(ExperimentPlan.READ)
         ? WorkloadFiles.load(spec, new WorkloadFiles.Content(Map.of(), ""), parserSettings(settings))

@@ -26,6 +26,7 @@ import org.rumbench.harness.plan.PlannedFaults;
 import org.rumbench.harness.plan.RepairSettings;
 import org.rumbench.harness.plan.Share;
 import org.rumbench.harness.plan.TopologySettings;
+import org.rumbench.harness.plan.TraceSettings;
 import org.rumbench.result.Steadiness;
 import org.rumbench.workload.OperationType;
 import org.rumbench.workload.RecordShape;
@@ -43,8 +44,14 @@ public final class PlanText {
         + (plan.experiment().question().isEmpty() ? "" : ". " + plan.experiment().question()));
     lines.add("designs: " + String.join(", ", plan.designs()));
     add(lines, plan, "workload", cell -> workload(cell.configuration()));
+    add(lines, plan, "trace", TraceText::identity);
+    add(lines, plan, "import", TraceText::importNotes);
+    add(lines, plan, "assumptions", TraceText::assumptions);
+    add(lines, plan, "TTLs", TraceText::ttls);
     add(lines, plan, "updates", PlanText::updates);
-    add(lines, plan, "records", cell -> records(cell.configuration()));
+    add(lines, plan, "records",
+        cell -> TraceSettings.isOn(cell.configuration()) ? TraceText.records(cell) : records(cell.configuration()));
+    add(lines, plan, "largest record", TraceText::largestRecord);
     add(lines, plan, "target", cell -> target(cell.configuration()));
     add(lines, plan, "warm-up", PlanText::warmUp);
     add(lines, plan, "phases", PlanText::phases);
@@ -99,7 +106,7 @@ public final class PlanText {
     String mix = RepairSettings.hasOutages(configuration)
         ? "reads only, except for the updates that the killed node misses"
         : spec.name() + ": " + String.join(", ", parts);
-    return mix + absent + "; records chosen "
+    return spec.replay() != null ? mix : mix + absent + "; records chosen "
         + spec.requests().distribution().settingName()
         + (spec.ttlMillis() == 0 ? "" : "; TTL " + spec.ttlMillis() / 1_000 + " s");
   }
@@ -166,6 +173,9 @@ public final class PlanText {
             + (arrival.equals("ramp") ? ", peaking at " + configuration.text(name + PhasePlan.PEAK) + " times that" : "");
     long more = arrival.equals("closed") && operations == 0 && !Share.of(configuration).isPart() ? configuration.longOf(name + PhasePlan.EXTRA) : 0;
     long seconds = configuration.longOf(name + ".seconds");
+    if (seconds == TraceSettings.UNLIMITED_SECONDS && operations > 0) {
+      return name + " " + pace + ", " + counted(operations, "operation");
+    }
     String until = RepairSettings.hasOutages(configuration) ? "until the last catch-up ends; timeout " : "";
     return name + " " + pace + ", " + until + seconds + " s"
         + (more == 0 || seconds < Steadiness.LEAST_SECONDS ? "" : ", at most " + (seconds + more) + " until it is steady")
@@ -173,6 +183,9 @@ public final class PlanText {
   }
 
   private static String rate(Configuration configuration, PhasePlan phase) {
+    if (phase.isRecorded(configuration)) {
+      return configuration.text(TraceSettings.SPEED) + "× speed";
+    }
     if (CommonRate.isPending(configuration, phase)) {
       return percent(configuration.doubleOf(phase.name() + CommonRate.SHARE)) + " of the base rate";
     }
@@ -210,7 +223,7 @@ public final class PlanText {
         notices.add("the workload file was " + read);
       }
       WorkloadSpec spec = ExperimentPlan.workload(cell.configuration());
-      if (spec.insertCount() < spec.records()) {
+      if (spec.replay() == null && spec.insertCount() < spec.records()) {
         notices.add("reads include records that are not loaded, and return not found");
       }
       notices.add(spec.notice(cell.phases().getLast().name()));
@@ -232,7 +245,7 @@ public final class PlanText {
     return text.replaceFirst("\\.?0+$", "") + " %";
   }
 
-  private static String bytes(long bytes) {
+  static String bytes(long bytes) {
     return bytes < 10_000_000
         ? String.format(Locale.ROOT, "%,d kB", Math.ceilDiv(bytes, 1_000))
         : String.format(Locale.ROOT, "%,d MB", Math.ceilDiv(bytes, 1_000_000));

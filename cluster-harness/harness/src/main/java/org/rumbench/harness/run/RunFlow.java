@@ -30,6 +30,7 @@ import org.rumbench.harness.plan.PlannedCell;
 import org.rumbench.harness.plan.PlannedChanges;
 import org.rumbench.harness.plan.PlannedFaults;
 import org.rumbench.harness.plan.Share;
+import org.rumbench.harness.plan.TraceSettings;
 import org.rumbench.harness.targets.StoreSetup;
 import org.rumbench.result.Cell;
 import org.rumbench.result.Mark;
@@ -259,8 +260,9 @@ final class RunFlow {
     if (spec.mix().shareOf(OperationType.SCAN) > 0 && !factory.capabilities().contains(Capability.ORDERED_SCAN)) {
       return Optional.of(cell.design() + " has no ordered scan, which workload " + spec.name() + " needs");
     }
-    if (spec.ttlMillis() > 0 && !factory.capabilities().contains(Capability.EXPIRY)) {
-      return Optional.of(cell.design() + " has no expiry, which ttlseconds needs");
+    if (spec.hasTtls() && !factory.capabilities().contains(Capability.EXPIRY)) {
+      return Optional.of(cell.design() + " has no expiry, which "
+          + (spec.replay() == null ? "ttlseconds needs" : "the trace needs unless " + TraceSettings.TTL + "=false"));
     }
     if (factory.isOutside()
         && (PlannedFaults.needsInjection(cell.configuration()) || PlannedChanges.mayChange(cell.configuration()))) {

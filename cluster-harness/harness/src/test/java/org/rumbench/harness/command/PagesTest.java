@@ -24,6 +24,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.rumbench.harness.plan.TestTraces;
 import org.rumbench.result.RunFixture;
 import org.rumbench.result.RunStore;
 import picocli.CommandLine;
@@ -116,6 +117,10 @@ class PagesTest {
     // External engines and targets are no dependency of this module.
     if (line.contains("rocksdb") || line.contains("cassandra") || line.contains("yours") || READ_ONLY.contains(verb)) {
       return List.of(verb, "--help");
+    }
+    if (line.contains("workload.trace=")) {
+      Path trace = TestTraces.write(directory.resolve("page.trace"), 1, 0);
+      words.replaceAll(word -> word.startsWith("workload.trace=") ? "workload.trace=" + trace : word);
     }
     switch (verb) {
       case "run" -> words.addAll(words.contains("--plan") ? List.of() : List.of("--plan"));

@@ -168,8 +168,8 @@ class ExperimentPlanTest {
     }
     assertThat(files).hasSizeGreaterThan(10);
     for (Path file : files) {
-      // External engines and targets are no dependency of this module.
-      if (!Files.readString(file).matches("(?s).*(rocksdb-|cassandra:).*")) {
+      // External engines and targets are no dependency of this module. TraceSettingsTest plans the replay.
+      if (!Files.readString(file).matches("(?s).*(rocksdb-|cassandra:|arrival: recorded).*")) {
         ExperimentPlan plan =
             ExperimentPlan.of(ExperimentFile.find(file.toString(), directory), Map.of(), List.copyOf(Engines.all()));
         assertThat(plan.cells()).as("%s", file).isNotEmpty();

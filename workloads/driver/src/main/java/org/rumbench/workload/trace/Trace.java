@@ -95,6 +95,11 @@ public final class Trace {
     return new TraceCursor(operations, summary.tickMicros());
   }
 
+  /// The timestamp of an operation, before it is spread over its tick.
+  public long recordedMicros(long position) {
+    return TraceCursor.recordedMicros(operations, position);
+  }
+
   /// The number of distinct keys.
   public int keyCount() {
     return (int) summary.keys().count();

@@ -31,6 +31,17 @@ public final class TraceCursor {
     this.tickMicros = tickMicros;
   }
 
+  /// An independent cursor at the same operation.
+  public TraceCursor copy() {
+    var copy = new TraceCursor(operations, tickMicros);
+    copy.position = position;
+    copy.timeNanos = timeNanos;
+    copy.tickEndPosition = tickEndPosition;
+    copy.tickFractionLeft = tickFractionLeft;
+    copy.randomState = randomState;
+    return copy;
+  }
+
   /// Moves to the next operation; returns false, and stays, if there is none.
   public boolean next() {
     if (position + 1 == count) {
@@ -69,6 +80,10 @@ public final class TraceCursor {
   }
 
   private long recordedMicros(long index) {
+    return recordedMicros(operations, index);
+  }
+
+  static long recordedMicros(MemorySegment operations, long index) {
     return operations.get(LONG, index * OPERATION_BYTES) >>> CODE_BITS;
   }
 

@@ -1,0 +1,151 @@
+package org.rumbench.harness.plan;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
+import org.rumbench.harness.UserException;
+import org.rumbench.workload.TraceReplay;
+import org.rumbench.workload.system.TraceFiles;
+import org.rumbench.workload.trace.Trace;
+
+/// The settings of a trace replay, and those that follow from the trace.
+public final class TraceSettings {
+  /// The path of the trace.
+  public static final String KEY = "workload.trace";
+  /// Derived: the SHA-256 of the trace.
+  public static final String DIGEST = "workload.traceDigest";
+  /// The multiple of the recorded speed.
+  public static final String SPEED = "workload.traceSpeed";
+  /// Whether TTLs are replayed.
+  public static final String TTL = "workload.traceTtl";
+  /// The `seconds` of a phase that only its operations limit.
+  public static final long UNLIMITED_SECONDS = Integer.MAX_VALUE;
+
+  /// Derived: the path of a trace that was found beside the experiment file.
+  static final String FILE = "workload.traceFile";
+
+  static final List<Setting> SETTINGS = List.of(
+      new Setting(KEY, Setting.Kind.TEXT, "-", List.of(),
+          "an imported trace to replay instead of workload.spec; '-': none"),
+      new Setting(SPEED, Setting.Kind.DECIMAL, "1", List.of(),
+          "multiple of the trace's speed in phases with arrival=recorded; divides gaps and TTLs"),
+      new Setting(TTL, Setting.Kind.BOOLEAN, "true", List.of(), "replay the trace's TTLs; false: nothing expires"));
+
+  private static final String MAX_RECORD = "cluster.maxRecordBytes";
+  private static final int CLUSTER_RECORD_LIMIT_BYTES = 1 << 20;
+  private static final Set<String> GENERATOR_KEYS = Set.of(WorkloadSettings.SPEC, WorkloadSettings.RECORDS,
+      WorkloadSettings.DISTRIBUTION, "workload.update", "workload.keyBytes", "workload.absentShare",
+      "workload.overwrites", "memory.dataRatio");
+
+  /// Opening reads the whole file, and a run needs the summary even after the file has gone.
+  private static final Map<String, Trace> BY_DIGEST = new ConcurrentHashMap<>();
+
+  private final Path experiment;
+  private final Map<String, Trace> byPath = new HashMap<>();
+
+  TraceSettings(Path experiment) {
+    this.experiment = experiment;
+  }
+
+  /// Whether the settings of a planned cell replay a trace.
+  public static boolean isOn(Configuration settings) {
+    return settings.texts().containsKey(DIGEST);
+  }
+
+  /// Whether a key describes the generated workload that a trace has replaced.
+  static boolean replaces(Configuration settings, String key) {
+    return isOn(settings) && (GENERATOR_KEYS.contains(key) || key.startsWith(Settings.YCSB_PREFIX));
+  }
+
+  /// The replay of a planned cell. Refuses a file that has changed since planning.
+  public static TraceReplay replay(Configuration settings) {
+    Trace trace = BY_DIGEST.computeIfAbsent(settings.text(DIGEST), digest -> {
+      Trace opened = open(settings.texts().getOrDefault(FILE, settings.text(KEY)));
+      if (!opened.digest().equals(digest)) {
+        throw new UserException(KEY + " has changed since the run started; restore it, or start a new run");
+      }
+      return opened;
+    });
+    return new TraceReplay(trace, settings.doubleOf(SPEED), settings.booleanOf(TTL));
+  }
+
+  private static Trace open(String path) {
+    try {
+      return TraceFiles.open(Path.of(path));
+    } catch (IllegalArgumentException e) {
+      throw new UserException(KEY + ": " + e.getMessage());
+    }
+  }
+
+  /// Adds what follows from the trace, if there is one.
+  Configuration effective(Configuration settings, List<Assignment> assignments, List<PhasePlan> phases) {
+    String path = settings.text(KEY);
+    if (path.equals("-")) {
+      return settings;
+    }
+    if (settings.doubleOf(SPEED) == 0) {
+      throw new UserException(
+          SPEED + " must be above 0; for a closed loop set " + phases.getLast().name() + ".arrival=closed");
+    }
+    Map<String, String> derived = new TreeMap<>();
+    if (!Files.exists(Path.of(path)) && Files.exists(experiment.resolveSibling(path))) {
+      derived.put(FILE, experiment.resolveSibling(path).toString());
+    }
+    Trace trace = byPath.computeIfAbsent(derived.getOrDefault(FILE, path), TraceSettings::open);
+    BY_DIGEST.put(trace.digest(), trace);
+    derived.putAll(Map.of(DIGEST, trace.digest(), WorkloadSettings.SPEC, TraceReplay.NAME,
+        WorkloadSettings.RECORDS, Long.toString(trace.summary().preloaded().count()),
+        "workload.update", "whole-record", "workload.overwrites", "0"));
+    int neededBytes = trace.summary().maxRecordBytes();
+    if (neededBytes > settings.longOf(MAX_RECORD) && neededBytes <= CLUSTER_RECORD_LIMIT_BYTES
+        && !Assignment.texts(assignments).containsKey(MAX_RECORD)) {
+      derived.put(MAX_RECORD, Integer.toString(neededBytes));
+    }
+    return TracePhases.effective(settings.with(derived), assignments, phases);
+  }
+
+  /// Refuses what a replay cannot do, and recorded arrivals without a trace.
+  static void check(Configuration settings, List<PhasePlan> phases) {
+    TracePhases.check(settings, phases);
+    if (!isOn(settings)) {
+      return;
+    }
+    refuse(Share.of(settings).isPart(), Share.KEY);
+    refuse(RepairSettings.hasOutages(settings), RepairSettings.MISSED_PERCENTS);
+    refuse(!settings.text("memory.readOnlyPhase").equals("-"), "memory.readOnlyPhase");
+    for (String key : List.of("deletes.share", "datacenter.lossAtSeconds", PlannedChanges.SCALING)) {
+      refuse(settings.doubleOf(key) > 0, key);
+    }
+    if (!settings.text(Settings.TARGET).equals("engine")) {
+      checkCluster(settings, replay(settings));
+    }
+  }
+
+  private static void refuse(boolean isSet, String key) {
+    if (isSet) {
+      throw new UserException(key + " needs a generated workload; turn it off, or leave out " + KEY);
+    }
+  }
+
+  private static void checkCluster(Configuration settings, TraceReplay replay) {
+    int bytes = replay.trace().summary().maxRecordBytes();
+    if (bytes > settings.longOf(MAX_RECORD)) {
+      throw new UserException(String.format(Locale.ROOT, "the trace needs %s=%d, but %s", MAX_RECORD, bytes,
+          bytes > CLUSTER_RECORD_LIMIT_BYTES && !Settings.isExternal(settings)
+              ? "a cluster accepts at most 1 MiB; set target=engine"
+              : "it is " + settings.text(MAX_RECORD) + "; raise it"));
+    }
+    boolean isExternal = Settings.isExternal(settings);
+    if (replay.hasTtls() && (isExternal || !settings.text("version.mode").equals("last-write-wins"))) {
+      String key = isExternal ? Settings.TARGET : "version.mode";
+      throw new UserException(
+          key + "=" + settings.text(key) + " does not support the trace's TTLs; set " + TTL + "=false to ignore them");
+    }
+  }
+}
