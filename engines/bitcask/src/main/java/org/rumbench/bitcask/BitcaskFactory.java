@@ -4,6 +4,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import org.rumbench.bitcask.policy.BitcaskForecast;
+import org.rumbench.bitcask.policy.BitcaskOptions;
 import org.rumbench.engine.Capability;
 import org.rumbench.engine.DataProfile;
 import org.rumbench.engine.EngineContext;

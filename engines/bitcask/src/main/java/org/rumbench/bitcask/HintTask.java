@@ -1,6 +1,11 @@
 package org.rumbench.bitcask;
 
 import org.jspecify.annotations.Nullable;
+import org.rumbench.bitcask.file.HintBuffer;
+import org.rumbench.bitcask.file.HintDescriptor;
+import org.rumbench.bitcask.file.HintWriter;
+import org.rumbench.bitcask.file.Segment;
+import org.rumbench.bitcask.file.SegmentScanner;
 import org.rumbench.engine.RecordView;
 import org.rumbench.runtime.Completion;
 import org.rumbench.runtime.Step;
@@ -27,7 +32,7 @@ final class HintTask implements Task {
     HintWriter writing = writer;
     if (writing == null) {
       if (read(budgetBytes)) {
-        writer = new HintWriter(store, segment, hints);
+        writer = new HintWriter(store.storage, segment, hints);
         if (segment.hasHint) {
           store.storage.remove(HintDescriptor.fileName(segment.id));
           segment.hasHint = false;

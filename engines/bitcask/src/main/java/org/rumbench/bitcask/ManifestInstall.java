@@ -3,6 +3,8 @@ package org.rumbench.bitcask;
 import java.util.List;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.jspecify.annotations.Nullable;
+import org.rumbench.bitcask.file.ManifestDescriptor;
+import org.rumbench.bitcask.file.Segment;
 import org.rumbench.coding.RecordLogWriter;
 import org.rumbench.runtime.Completion;
 import org.rumbench.runtime.Step;

@@ -4,6 +4,12 @@ import java.util.ArrayList;
 import java.util.List;
 import org.agrona.DirectBuffer;
 import org.jspecify.annotations.Nullable;
+import org.rumbench.bitcask.directory.KeyDirectory;
+import org.rumbench.bitcask.directory.KeyLocation;
+import org.rumbench.bitcask.file.HintBuffer;
+import org.rumbench.bitcask.file.HintWriter;
+import org.rumbench.bitcask.file.Segment;
+import org.rumbench.bitcask.file.SegmentDescriptor;
 import org.rumbench.coding.RecordLogWriter;
 import org.rumbench.runtime.Completion;
 import org.rumbench.storage.IoPurpose;
@@ -74,7 +80,7 @@ final class MergeOutputs {
             segment,
             RecordLogWriter.gathering(segment.file, SegmentDescriptor.MAGIC, segment.id, GATHER_BYTES),
             hints,
-            new HintWriter(store, segment, hints));
+            new HintWriter(store.storage, segment, hints));
     outputs.add(output);
     return output;
   }

@@ -3,6 +3,9 @@ package org.rumbench.bitcask;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
+import org.rumbench.bitcask.file.HintBuffer;
+import org.rumbench.bitcask.file.HintWriter;
+import org.rumbench.bitcask.file.Segment;
 import org.rumbench.engine.EngineEvent;
 import org.rumbench.runtime.Completion;
 import org.rumbench.runtime.Step;
@@ -27,7 +30,7 @@ final class SealTask implements Task {
     segment.synced.throwIfFailed();
     HintWriter writer = hintWriter;
     if (writer == null) {
-      writer = new HintWriter(store, segment, Objects.requireNonNull(segment.hints));
+      writer = new HintWriter(store.storage, segment, Objects.requireNonNull(segment.hints));
       hintWriter = writer;
     }
     if (!writer.write(budgetBytes)) {

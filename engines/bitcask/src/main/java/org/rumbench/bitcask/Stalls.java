@@ -4,6 +4,7 @@ import java.util.Objects;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import org.jspecify.annotations.Nullable;
+import org.rumbench.bitcask.policy.MergePolicy;
 import org.rumbench.engine.frame.StallAccount;
 
 /// Decides when writes have to wait: when merging is too many dead bytes behind, when too many segments wait to be

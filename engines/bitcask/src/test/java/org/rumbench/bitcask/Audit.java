@@ -5,6 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.Map;
 import java.util.TreeMap;
 import org.agrona.concurrent.UnsafeBuffer;
+import org.rumbench.bitcask.directory.KeyDirectory;
+import org.rumbench.bitcask.directory.KeyEntryDescriptor;
+import org.rumbench.bitcask.directory.KeyLocation;
+import org.rumbench.bitcask.file.Segment;
+import org.rumbench.bitcask.file.SegmentScanner;
 import org.rumbench.engine.RecordView;
 import org.rumbench.storage.IoPurpose;
 

@@ -55,14 +55,14 @@ final class BitcaskMutants {
                   forgetOther(found);
                 }
                 store.nextSequence""")
-            .with(BITCASK + "KeyDirectory.java", "Invariant.check(count > 0, \"a record that goes was counted\");",
+            .with(BITCASK + "directory/KeyDirectory.java", "Invariant.check(count > 0, \"a record that goes was counted\");",
                 "if (count == 0) {\nreturn 1;\n}"));
     plant("model", 1,
         SourceMutant.of("merge-keeps-tombstones", "a tombstone stays when it hides nothing and may go",
                 KnownBug.DELETE_MARKER_DROPPED_EARLY)
             .with(BITCASK + "MergeTask.java",
                 "(from.isTombstone() || isExpired) && from.version <= purgeVersion", "from.version < Long.MIN_VALUE")
-            .with(BITCASK + "Segment.java", "(highestIdleVersion <= purgeVersion ? idleBytes : 0)", "0"));
+            .with(BITCASK + "file/Segment.java", "(highestIdleVersion <= purgeVersion ? idleBytes : 0)", "0"));
     plant("model", 2,
         SourceMutant.of("merge-forgets-what-came-meanwhile", "a merge moves keys that were written or deleted since",
                 KnownBug.DELETE_RACES_MERGE)
@@ -168,7 +168,7 @@ final class BitcaskMutants {
   private void reads() {
     plant("damage", 2,
         SourceMutant.of("record-checksum-not-checked", "damaged records are believed", KnownBug.RECORDS_UNCHECKED)
-            .with(BITCASK + "ReadLane.java", "if (found != location.checksum) {", "if (length < 0) {"));
+            .with(BITCASK + "file/ReadLane.java", "if (found != location.checksum) {", "if (length < 0) {"));
     plant("model", 1,
         SourceMutant.of("cursor-without-a-pin", "a segment goes while a cursor needs it", KnownBug.PURGED_UNDER_SNAPSHOT)
             .with(BITCASK + "EntriesCursor.java", "segment != null && segment.tryPin()", "segment != null")
@@ -176,9 +176,9 @@ final class BitcaskMutants {
     plant("model", 1,
         SourceMutant.of("cursor-not-fixed", "a cursor shows what was written after it was opened",
                 KnownBug.SNAPSHOT_IGNORED)
-            .with(BITCASK + "KeyDirectory.java", "saveForCaptures(buckets.of(hash));", ""));
+            .with(BITCASK + "directory/KeyDirectory.java", "saveForCaptures(buckets.of(hash));", ""));
     plant("model", 2,
         SourceMutant.of("directory-grows-under-a-cursor", "keys move between buckets while a cursor walks them")
-            .with(BITCASK + "KeyDirectory.java", "&& captures.isEmpty(); i++", "; i++"));
+            .with(BITCASK + "directory/KeyDirectory.java", "&& captures.isEmpty(); i++", "; i++"));
   }
 }

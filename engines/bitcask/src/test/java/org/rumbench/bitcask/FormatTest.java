@@ -10,6 +10,9 @@ import java.util.HexFormat;
 import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
+import org.rumbench.bitcask.file.HintDescriptor;
+import org.rumbench.bitcask.file.ManifestDescriptor;
+import org.rumbench.bitcask.file.SegmentDescriptor;
 import org.rumbench.dump.Dumps;
 import org.rumbench.runtime.sim.SimOptions;
 

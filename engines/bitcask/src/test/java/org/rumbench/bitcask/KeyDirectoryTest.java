@@ -16,6 +16,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.rumbench.bitcask.directory.KeyDirectory;
+import org.rumbench.bitcask.directory.KeyEntryDescriptor;
+import org.rumbench.bitcask.directory.KeyLocation;
 import org.rumbench.runtime.Seeds;
 
 /// The key directory against a map of the library, and its memory.

@@ -10,6 +10,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.rumbench.bitcask.policy.MergePace;
 import org.rumbench.engine.EngineEvent;
 import org.rumbench.runtime.JobHandle;
 import org.rumbench.runtime.sim.SimOptions;

@@ -5,6 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.rumbench.bitcask.file.Segment;
+import org.rumbench.bitcask.file.SegmentDescriptor;
+import org.rumbench.bitcask.file.SegmentScanner;
 import org.rumbench.runtime.sim.SimOptions;
 import org.rumbench.storage.IoPurpose;
 

@@ -10,6 +10,8 @@ import java.util.SortedMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.rumbench.bitcask.file.HintDescriptor;
+import org.rumbench.bitcask.file.SegmentDescriptor;
 import org.rumbench.engine.Durability;
 import org.rumbench.runtime.RandomStream;
 import org.rumbench.runtime.Seeds;

@@ -5,7 +5,7 @@ import java.util.concurrent.atomic.LongAdder;
 import org.agrona.DirectBuffer;
 import org.jspecify.annotations.Nullable;
 import org.rumbench.bitcask.Bitcask;
-import org.rumbench.bitcask.KeyState;
+import org.rumbench.bitcask.directory.KeyState;
 import org.rumbench.engine.Cursor;
 import org.rumbench.engine.Durability;
 import org.rumbench.engine.EngineContext;

@@ -2,7 +2,7 @@ package org.rumbench.memory;
 
 import static org.rumbench.engine.OptionCheck.atLeast;
 
-import org.rumbench.bitcask.KeyMemoryLimit;
+import org.rumbench.bitcask.directory.KeyMemoryLimit;
 
 /// How the memory of a store is shared out. Immutable.
 ///

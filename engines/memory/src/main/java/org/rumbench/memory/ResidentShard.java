@@ -4,7 +4,7 @@ import org.agrona.DirectBuffer;
 import org.agrona.ExpandableArrayBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.jspecify.annotations.Nullable;
-import org.rumbench.bitcask.KeyMemoryNeed;
+import org.rumbench.bitcask.directory.KeyMemoryNeed;
 import org.rumbench.engine.ReadResult;
 import org.rumbench.engine.RecordKind;
 import org.rumbench.engine.RecordView;

@@ -1,7 +1,7 @@
 package org.rumbench.memory;
 
 import org.jspecify.annotations.Nullable;
-import org.rumbench.bitcask.KeyMemoryNeed;
+import org.rumbench.bitcask.directory.KeyMemoryNeed;
 
 /// All resident values of a store, in shards that divide the memory left by the key directory. Any thread; each call
 /// holds the monitor of one shard at a time.
