@@ -175,6 +175,11 @@ final class MapEngine extends FramedEngine {
 
   // ---- rewriting
 
+  /// Whether the first log has been installed.
+  synchronized boolean isOpen() {
+    return log != null;
+  }
+
   /// There is a log of this number.
   void startAfter(long number) {
     lastLog = Math.max(lastLog, number);

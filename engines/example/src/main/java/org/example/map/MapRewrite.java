@@ -68,7 +68,9 @@ final class MapRewrite implements Job {
         case INSTALL -> install(opened());
       };
     } catch (RuntimeException failure) {
-      frame.fail(failure);
+      if (engine.isOpen()) { // Otherwise the opening fails, and there is no engine to report on.
+        frame.fail(failure);
+      }
       if (!ended.isDone()) {
         ended.complete();
       }
