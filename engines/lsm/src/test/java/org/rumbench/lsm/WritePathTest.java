@@ -118,6 +118,29 @@ class WritePathTest {
   }
 
   @Test
+  void writesAreThrottledBeforeTheLastMemtableIsFull() {
+    TestStore store = store(4, Map.of("maxImmutableMemtables", "2", "memtableBytes", "1m"));
+    int count = 0;
+    for (; count < 1_000 && store.engine().metrics().stalls().count() == 0; count++) {
+      store.write(List.of(new Edit.Put("k" + count, count + 1, 8_192, 0)), Durability.BUFFERED, failure -> {});
+    }
+    assertThat(count).as("a memtable holds about 126").isBetween(250, 270);
+    assertThat(store.engine().metrics().stalls().totalNanos()).isLessThan(5 * MILLISECOND);
+    assertThat(store.entries()).hasSize(count);
+  }
+
+  @Test
+  void aCompactionEvictsItsInputsFromTheBlockCache() {
+    TestStore store = store(4, Map.of("blockCacheBytes", "512k"));
+    put(store, 1);
+    store.drive(store.engine().flush());
+    assertThat(store.get("k00001", 0, null).version()).isEqualTo(2);
+    assertThat(store.engine().metrics().memory().cacheBytes()).isPositive();
+    store.drive(store.engine().compactAll());
+    assertThat(store.engine().metrics().memory().cacheBytes()).isZero();
+  }
+
+  @Test
   void stallsAreCountedByCause() {
     TestStore byMemtables = store(4, Map.of("maxImmutableMemtables", "1"));
     Map<String, Long> counts = stallsOf(byMemtables);

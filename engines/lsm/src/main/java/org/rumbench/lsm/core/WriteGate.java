@@ -1,6 +1,7 @@
 package org.rumbench.lsm.core;
 
 import org.jspecify.annotations.Nullable;
+import org.rumbench.engine.frame.StallAccount;
 import org.rumbench.lsm.state.MemtableSlot;
 import org.rumbench.lsm.state.TreeState;
 
@@ -11,6 +12,11 @@ import org.rumbench.lsm.state.TreeState;
 public final class WriteGate {
   /// The stall cause that every tree has, with index 0.
   public static final String MEMTABLES = "memtables";
+
+  private static final long THROTTLE_NANOS = 4_000_000;
+  /// Between two throttling stalls, writes may use one part in this many of the memtable's free space.
+  private static final int THROTTLE_PARTS = 32;
+  private static final int MIN_THROTTLE_BYTES = 16 * 1024;
 
   /// Why writes must wait.
   ///
@@ -32,6 +38,8 @@ public final class WriteGate {
 
   private final TreeParts<?> tree;
   private final Limits limits;
+  /// Written since the last throttling stall; guarded by the writer's claim.
+  private long admittedBytes;
 
   WriteGate(TreeParts<?> tree, Limits limits) {
     this.tree = tree;
@@ -48,6 +56,31 @@ public final class WriteGate {
     // A merge may have ended between the check and the start of the stall.
     reconsider();
     return false;
+  }
+
+  /// Whether a write that fits into the active memtable must wait. Once flushes have queued up to their limit, short
+  /// stalls ration the remaining space, so that no single write waits for a whole flush.
+  boolean throttles(TreeState<?> state, int lengthBytes) {
+    if (state.immutables().length < 2 || !isFull(state)) {
+      admittedBytes = 0;
+      return false;
+    }
+    int allowedBytes = state.active().memtable().freeBytes() / THROTTLE_PARTS;
+    if (allowedBytes < MIN_THROTTLE_BYTES) {
+      return false;
+    }
+    StallAccount stalls = tree.frame().stalls();
+    if (stalls.isStalled()) {
+      return true;
+    }
+    if (admittedBytes < allowedBytes) {
+      admittedBytes += lengthBytes;
+      return false;
+    }
+    admittedBytes = 0;
+    stalls.begin(0, "writes are throttled until a memtable is flushed");
+    tree.environment().scheduler().schedule(THROTTLE_NANOS, stalls::end);
+    return true;
   }
 
   /// Ends the stall if nothing causes one any more.

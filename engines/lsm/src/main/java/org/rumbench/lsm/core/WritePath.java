@@ -121,7 +121,7 @@ final class WritePath {
     long length = (long) lengthBytes + unappliedBytes;
     int count = recordCount + unappliedCount;
     if (state.active().memtable().hasRoom(length, count)) {
-      return state.active();
+      return gate.throttles(state, lengthBytes) ? null : state.active();
     }
     return gate.admits() ? rotate(lengthBytes, recordCount) : null;
   }

@@ -212,6 +212,11 @@ public final class Memtable {
     return arenaBytes;
   }
 
+  /// Bytes of the arena that are still unused.
+  public int freeBytes() {
+    return arenaBytes - contents.arena.usedBytes();
+  }
+
   /// The range tombstones added.
   public RangeTombstones rangeTombstones() {
     return rangeTombstones;

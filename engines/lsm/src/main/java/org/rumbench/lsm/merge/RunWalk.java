@@ -1,5 +1,6 @@
 package org.rumbench.lsm.merge;
 
+import java.util.ArrayList;
 import java.util.List;
 import org.agrona.DirectBuffer;
 import org.jspecify.annotations.Nullable;
@@ -22,6 +23,20 @@ public final class RunWalk implements RecordSource, AutoCloseable {
     this.tables = tables;
     this.purpose = purpose;
     this.readAheadBytes = readAheadBytes;
+  }
+
+  /// One walk for each stretch of `tables` that is a sorted run, so that a merge holds one read-ahead buffer per run.
+  public static List<RunWalk> overRuns(List<Table> tables, IoPurpose purpose, int readAheadBytes) {
+    List<RunWalk> walks = new ArrayList<>();
+    int first = 0;
+    for (int end = 1; end <= tables.size(); end++) {
+      if (end == tables.size()
+          || tables.get(end - 1).metadata().largest().compareTo(tables.get(end).metadata().smallest()) >= 0) {
+        walks.add(new RunWalk(tables.subList(first, end), purpose, readAheadBytes));
+        first = end;
+      }
+    }
+    return walks;
   }
 
   @Override

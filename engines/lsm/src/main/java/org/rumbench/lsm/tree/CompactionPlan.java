@@ -13,12 +13,12 @@ import org.rumbench.lsm.merge.MergeRun;
 import org.rumbench.lsm.merge.MergeWalk;
 import org.rumbench.lsm.merge.OutputCuts;
 import org.rumbench.lsm.merge.Retention;
+import org.rumbench.lsm.merge.RunWalk;
 import org.rumbench.lsm.record.KeyBytes;
 import org.rumbench.lsm.record.RangeTombstones;
 import org.rumbench.lsm.state.TreeState;
 import org.rumbench.lsm.table.Table;
 import org.rumbench.lsm.table.TableMetadata;
-import org.rumbench.lsm.table.TableWalk;
 import org.rumbench.storage.IoPurpose;
 
 /// Some tables are merged into others, as a policy decided.
@@ -29,7 +29,7 @@ final class CompactionPlan implements MergePlan {
   private final CompactionDecision decision;
   private final List<Table> inputs;
   private final KeyPredicate unwanted;
-  private final List<TableWalk> walks = new ArrayList<>();
+  private final List<RunWalk> walks = new ArrayList<>();
   private @Nullable TableSet pinned;
   private long outputBytes;
 
@@ -93,8 +93,8 @@ final class CompactionPlan implements MergePlan {
     }
     RangeTombstones ownRanges = RangeTombstones.NONE;
     KeyBytes anchor = inputs.getFirst().metadata().smallest();
+    walks.addAll(RunWalk.overRuns(inputs, purpose(), READ_AHEAD_BYTES));
     for (Table input : inputs) {
-      walks.add(input.walk(purpose(), READ_AHEAD_BYTES));
       ownRanges = ownRanges.with(input.rangeTombstones());
       if (input.metadata().smallest().compareTo(anchor) < 0) {
         anchor = input.metadata().smallest();
@@ -155,7 +155,7 @@ final class CompactionPlan implements MergePlan {
 
   @Override
   public void end(boolean isInstalled) {
-    walks.forEach(TableWalk::close);
+    walks.forEach(RunWalk::close);
     if (isInstalled && decision.kind() != Kind.MOVE) {
       inputs.forEach(Table::evictBlocks);
     }

@@ -34,11 +34,8 @@ record LevelLimits(LsmParts tree, Maintenance background) implements WriteGate.L
   public double pressure() {
     LsmOptions options = tree.options();
     TreeState<TableSet> state = tree.states().peek();
-    int slack = options.maxImmutableMemtables() - state.immutables().length;
-    double byMemtables = slack <= 0 && options.maxImmutableMemtables() > 1 ? 1 : 0;
     int tables = state.disk().levelZeroCount() - options.slowdownTables() + 1;
     int span = options.stopTables() - options.slowdownTables() + 1;
-    double byTables = tables <= 0 ? 0 : Math.min(1, (double) tables / span);
-    return Math.max(byMemtables, byTables);
+    return tables <= 0 ? 0 : Math.min(1, (double) tables / span);
   }
 }

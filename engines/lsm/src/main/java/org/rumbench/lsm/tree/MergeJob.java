@@ -34,7 +34,7 @@ final class MergeJob extends TreeMerge {
   private final ValueSeparation.Observer observer;
   private final List<Table> opened = new ArrayList<>();
   private final TableOptions outputOptions;
-  private Phase phase = Phase.BEGIN;
+  private volatile Phase phase = Phase.BEGIN;
   private @Nullable MergeRun run;
   private boolean hasTurn;
 
@@ -52,7 +52,9 @@ final class MergeJob extends TreeMerge {
 
   @Override
   protected boolean delaysWrites() {
-    return plan.outputLevel() <= 1;
+    // With dynamic levels, level 0 is compacted into any level. The phases after the merge are not bounded by a slice.
+    boolean isFromLevelZero = plan instanceof CompactionPlan compaction && compaction.decision().fromLevel() == 0;
+    return (phase == Phase.BEGIN || phase == Phase.MERGE) && (isFromLevelZero || plan.outputLevel() <= 1);
   }
 
   @Override
