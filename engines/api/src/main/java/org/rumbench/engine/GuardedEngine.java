@@ -1,5 +1,6 @@
 package org.rumbench.engine;
 
+import java.util.List;
 import org.agrona.DirectBuffer;
 import org.jspecify.annotations.Nullable;
 import org.rumbench.runtime.JobHandle;
@@ -165,6 +166,16 @@ public record GuardedEngine(StorageEngine inner, CallsInFlight calls) implements
     calls.enter();
     try {
       return inner.settle();
+    } finally {
+      calls.leave();
+    }
+  }
+
+  @Override
+  public List<String> describeFiles() {
+    calls.enter();
+    try {
+      return inner.describeFiles();
     } finally {
       calls.leave();
     }

@@ -40,6 +40,13 @@ public final class ReadResult {
     return path;
   }
 
+  /// For engines: describes a step if this read is traced. Check [#path] before building a string.
+  public void trace(String step) {
+    if (path != null) {
+      path.accept(step);
+    }
+  }
+
   /// What was found.
   public ReadOutcome outcome() {
     return outcome;

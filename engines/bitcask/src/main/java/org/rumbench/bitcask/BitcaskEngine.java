@@ -1,6 +1,8 @@
 package org.rumbench.bitcask;
 
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Objects;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -253,10 +255,12 @@ final class BitcaskEngine extends FramedEngine {
     int hash = KeyDirectory.hash(key, offset, length);
     for (int attempt = 0; attempt < LOOKUP_ATTEMPTS; attempt++) {
       if (!store.directory.find(hash, key, offset, length, lane.location)) {
+        result.trace("key directory: not found");
         result.setAbsent();
         return;
       }
       if (lane.location.isTombstone()) {
+        result.trace("key directory: found a tombstone");
         result.setTombstone(lane.location.version);
         return;
       }
@@ -271,6 +275,10 @@ final class BitcaskEngine extends FramedEngine {
         }
         if (purpose == IoPurpose.USER_READ) {
           store.recordsRead.increment();
+        }
+        if (result.path() != null) {
+          result.trace("key directory: found the record's location");
+          result.trace("segment " + segment.id + ": read the record at offset " + lane.location.recordOffset);
         }
         answer(lane, nowMillis, result);
         return;
@@ -353,6 +361,19 @@ final class BitcaskEngine extends FramedEngine {
   }
 
   // ---- figures and the end
+
+  @Override
+  public List<String> describeFiles() {
+    frame.checkOpen();
+    List<String> lines = new ArrayList<>();
+    synchronized (store.lock) {
+      for (Segment segment : store.segments()) {
+        lines.add(String.format(Locale.ROOT, "segment %d, %s: %,d B of records, %,d B dead", segment.id,
+            segment.isSealed ? "sealed" : "active", segment.totalBytes, segment.totalBytes - segment.liveBytes));
+      }
+    }
+    return lines;
+  }
 
   @Override
   public EngineMetrics metrics() {

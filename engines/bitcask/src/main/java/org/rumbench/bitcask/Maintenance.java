@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.rumbench.bitcask.file.Segment;
+import org.rumbench.bitcask.policy.MergePolicy;
 import org.rumbench.engine.KeyPredicate;
 import org.rumbench.runtime.Completion;
 import org.rumbench.runtime.Job;
@@ -220,17 +221,18 @@ final class Maintenance {
         if (!toSeal.isEmpty()) {
           return null; // Rolled since this slice began; the merge must include it.
         }
-        MergeTask merge = new MergeTask(store, sealedSegments(), false).without(unwanted);
+        MergeTask merge = new MergeTask(store, sealedSegments(), false, "manual full merge").without(unwanted);
         fullMerge = null;
         fullMergeRunning = full;
         unwanted = KeyPredicate.NONE;
         return merge;
       }
-      List<Integer> ids = store.planMerge().inputs();
+      MergePolicy.Plan plan = store.planMerge();
+      List<Integer> ids = plan.inputs();
       if (!ids.isEmpty()) {
         List<Segment> inputs = sealedSegments();
         inputs.removeIf(segment -> !ids.contains(segment.id));
-        return new MergeTask(store, inputs, false);
+        return new MergeTask(store, inputs, false, plan.reason(store.options));
       }
       return null;
     }

@@ -54,6 +54,7 @@ final class MergeTask implements Task {
   private final BitcaskStore store;
   private final List<Segment> inputs;
   private final boolean isRecovery;
+  private final String reason;
   private final MergeOutputs outputs;
   private final HintBuffer putOff;
   private final HintBuffer purged;
@@ -77,7 +78,8 @@ final class MergeTask implements Task {
 
   /// `isRecovery`: the inputs are segments that no manifest lists; the merge then counts as recovery and is not
   /// reported.
-  MergeTask(BitcaskStore store, List<Segment> inputs, boolean isRecovery) {
+  MergeTask(BitcaskStore store, List<Segment> inputs, boolean isRecovery, String reason) {
+    this.reason = reason;
     this.store = store;
     this.inputs = inputs;
     this.isRecovery = isRecovery;
@@ -435,7 +437,7 @@ final class MergeTask implements Task {
     }
     if (!isRecovery) {
       store.merges.increment();
-      store.listener.onEvent(new EngineEvent.MergeEnded(store.now(), inputBytes, outputBytes));
+      store.listener.onEvent(new EngineEvent.MergeEnded(store.now(), inputBytes, outputBytes, reason));
     }
     return Step.DONE;
   }

@@ -220,7 +220,7 @@ final class Recovery implements OpenJob {
     for (long done = 0; done < budgetBytes; ) {
       if (scanIndex == unlisted.size()) {
         phase = Phase.COPY;
-        copying = new MergeTask(store, unlisted, true);
+        copying = new MergeTask(store, unlisted, true, "recovery");
         return Step.MORE;
       }
       done += scan(unlisted.get(scanIndex));

@@ -86,9 +86,11 @@ final class MemoryEngine extends ForwardingEngine {
     ResidentShard shard = residents.of(hash);
     synchronized (shard) {
       if (shard.get(hash, key, offset, length, nowMillis, isUserRead, result)) {
+        result.trace("in-memory table: found");
         return;
       }
     }
+    result.trace("in-memory table: not resident");
     KeyState read = states.take();
     KeyState now = states.take();
     try {

@@ -67,6 +67,7 @@ final class CollectionJob implements Job {
   private final SegmentCatalog catalog;
   private final LsmTree tree;
   private final List<ValueLogSegment> victims;
+  private final String reason;
   private final long inputBytes;
 
   private volatile Stage stage = Stage.SCAN;
@@ -97,7 +98,9 @@ final class CollectionJob implements Job {
   private long movedBytes;
 
   CollectionJob(
-      EngineContext context, ValueLog log, SegmentCatalog catalog, LsmTree tree, List<ValueLogSegment> victims) {
+      EngineContext context, ValueLog log, SegmentCatalog catalog, LsmTree tree, List<ValueLogSegment> victims,
+      String reason) {
+    this.reason = reason;
     this.storage = context.storage();
     this.clock = context.environment().clock();
     this.log = log;
@@ -120,6 +123,11 @@ final class CollectionJob implements Job {
   /// Bytes of records in the segments being collected.
   long inputBytes() {
     return inputBytes;
+  }
+
+  /// Why they were picked, for people.
+  String reason() {
+    return reason;
   }
 
   /// The lowest version in them: no deletion above it may be purged meanwhile.

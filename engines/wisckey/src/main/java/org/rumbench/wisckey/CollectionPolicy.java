@@ -3,6 +3,7 @@ package org.rumbench.wisckey;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Locale;
 
 /// Chooses what garbage collection takes next: a pure function of the segments' sizes.
 ///
@@ -64,6 +65,13 @@ record CollectionPolicy(double deadFraction, double deadShare, long outputBytes,
       moved += candidate.liveBytes();
     }
     return picked;
+  }
+
+  /// Why segments were picked, the deadest of which is `first`; for people.
+  String reason(Candidate first) {
+    boolean isDueAlone = first.deadFraction() >= deadFraction;
+    return String.format(Locale.ROOT, "segment %d is %.0f %% dead (%s %.0f %%)", first.id(), 100 * first.deadFraction(),
+        isDueAlone ? "trigger" : "the whole log is above", 100 * (isDueAlone ? deadFraction : deadShare));
   }
 
   /// Dead bytes beyond the share of all segments that may be dead; 0 when it is not exceeded.

@@ -119,7 +119,8 @@ final class Maintenance {
         victims.add(victim);
       }
     }
-    return victims.isEmpty() ? null : new CollectionJob(context, log, catalog, tree, victims);
+    return victims.isEmpty() ? null : new CollectionJob(context, log, catalog, tree, victims,
+        fullFraction == null ? policy().reason(victims.getFirst().candidate()) : "manual full compaction");
   }
 
   private void start(CollectionJob next) {
@@ -149,7 +150,7 @@ final class Maintenance {
     }
     if (outcome == null) {
       context.listener().onEvent(
-          new EngineEvent.CollectionEnded(nowNanos(), done.inputBytes(), done.rewrittenBytes()));
+          new EngineEvent.CollectionEnded(nowNanos(), done.inputBytes(), done.rewrittenBytes(), done.reason()));
       consider();
       over.complete();
     } else {

@@ -160,6 +160,9 @@ final class WisckeyEngine implements StorageEngine {
     long version = result.version();
     UnsafeBuffer target = reader.bufferFor(result.buffer());
     RecordView record = reader.read(segment, target, key, offset, length, version, purpose);
+    if (result.path() != null) {
+      result.trace("value-log segment " + pointer.segment() + ": read the value at offset " + pointer.offset());
+    }
     // The ranges may overlap; the copy goes through as if they did not.
     result.copyValue(version, result.expiryMillis(), target, record.valueOffset(), record.valueLength());
     return true;

@@ -1,5 +1,6 @@
 package org.rumbench.engine.frame;
 
+import java.util.List;
 import org.agrona.DirectBuffer;
 import org.jspecify.annotations.Nullable;
 import org.rumbench.engine.Cursor;
@@ -109,6 +110,11 @@ public abstract class ForwardingEngine implements StorageEngine {
   @Override
   public JobHandle settle() {
     return inner.settle();
+  }
+
+  @Override
+  public List<String> describeFiles() {
+    return inner.describeFiles();
   }
 
   @Override

@@ -3,6 +3,7 @@ package org.rumbench.bitcask.policy;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Locale;
 
 /// Decides which segments to merge: a pure function of their counters.
 ///
@@ -32,7 +33,15 @@ public final class MergePolicy {
   /// @param lateBytes of these, bytes beyond `mergeDeadFraction` of their segments: those that have died since merges
   ///                  were due. Segments that were written together and are overwritten evenly become due all at once,
   ///                  so a large `owedBytes` alone does not mean that merging is late
-  public record Plan(List<Integer> inputs, long owedBytes, long lateBytes) {}
+  public record Plan(List<Integer> inputs, long owedBytes, long lateBytes) {
+    /// Why a merge is due, for people.
+    public String reason(BitcaskOptions options) {
+      return owedBytes == 0
+          ? "small or empty segments have accumulated; merging " + inputs.size()
+          : String.format(Locale.ROOT, "%,d B of garbage in segments that are at least %.0f %% dead; merging %d",
+              owedBytes, 100 * options.mergeDeadFraction(), inputs.size());
+    }
+  }
 
   private MergePolicy() {}
 
