@@ -2,6 +2,7 @@ package org.rumbench.wisckey;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.stream.Stream;
 import org.agrona.DirectBuffer;
@@ -262,6 +263,17 @@ final class WisckeyEngine implements StorageEngine {
   @Override
   public JobHandle settle() {
     return collector.submit(new UpkeepJob("settle", tree, collector, false));
+  }
+
+  @Override
+  public List<String> describeFiles() {
+    List<String> lines = new ArrayList<>(tree.describeFiles());
+    for (ValueLogSegment segment : log.current().segments()) {
+      CollectionPolicy.Candidate sizes = segment.candidate();
+      lines.add(String.format(Locale.ROOT, "value-log segment %d: %,d B of records, %,d B known to be dead",
+          sizes.id(), sizes.payloadBytes(), sizes.deadBytes()));
+    }
+    return lines;
   }
 
   @Override

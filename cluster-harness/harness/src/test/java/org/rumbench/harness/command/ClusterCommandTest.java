@@ -306,4 +306,30 @@ class ClusterCommandTest {
     assertThat(told).containsSubsequence("is held back: node 2", "nothing purged yet; held back: node 2 is unreachable",
         "running nodes: 2", "still needed: 0 of 2", "purge 1 reached", "no roots differ");
   }
+
+  @ParameterizedTest
+  @CsvSource(delimiter = '|', textBlock = """
+      leveled       | L6 table \\d+       | level 0 has 4 runs (trigger 4)
+      bitcask       | segment \\d+        | % dead; merging
+      wisckey       | value-log segment \\d+ | manual full compaction
+      two-component | C1 subtree \\d+     | rolling merge
+      """)
+  void aReadEndsInAFileOfTheTreeAndCompactionsHaveReasons(String engine, String file, String reason) throws IOException {
+    assertThat(cluster("--nodes 3 --engine " + engine,
+        "fill 100\nfill 100\nfill 100\ndelete key2\nflush 1\ntree 1\ncompact 0\ntree 0\nget key1 from 0\nget key2 from 0"))
+        .as(told).isZero();
+    assertThat(told).contains(reason);
+    assertThat(answer("get key1 from 0")).last().isEqualTo("node 0 has a record of 1,001 B for key1");
+    assertThat(answer("get key2 from 0")).anyMatch(line -> line.endsWith("found a tombstone"));
+    String source = answer("get key1 from 0").reversed().get(1).split(":", 2)[0];
+    assertThat(source.strip()).matches(file);
+    assertThat(answer("tree 0")).anyMatch(line -> line.matches(source + "[:,].*"));
+  }
+
+  @Test
+  void fillStopsAtTheFirstFailureAndRefusesABadCount() throws IOException {
+    assertThat(cluster("--nodes 3", "kill 1\nkill 2\nfill 5\nfill 10001\ntree 1\nget a from")).isEqualTo(2);
+    assertThat(told).contains("stopped after 0 keys", "10001 is not a number of keys", "node 1 is not running",
+        "usage: get KEY from NODE");
+  }
 }

@@ -154,7 +154,9 @@ public record LeveledPolicy(
         Comparator.comparingDouble((Integer level) -> scores.get(level)).thenComparingInt(level -> level).reversed());
     for (int level : due) {
       Optional<CompactionDecision> decision =
-          level == 0 ? pickLevelZero(shape) : pickTable(shape, level, shape.level(level), "is over its target");
+          pickDown(shape, level, shape.level(level), level == 0
+              ? "has " + shape.runs(0).size() + " runs (trigger " + levelZeroTrigger + ")"
+              : "is over its target (score " + Math.round(100 * scores.get(level)) / 100.0 + ")");
       if (decision.isPresent()) {
         return decision;
       }
@@ -162,7 +164,7 @@ public record LeveledPolicy(
     return pickDeletions(shape);
   }
 
-  private Optional<CompactionDecision> pickLevelZero(TreeShape shape) {
+  private Optional<CompactionDecision> pickLevelZero(TreeShape shape, String reason) {
     List<TableSummary> tables = shape.level(0);
     if (tables.stream().anyMatch(TableSummary::isBusy)) {
       return Optional.empty();
@@ -172,7 +174,7 @@ public record LeveledPolicy(
     if (below.stream().anyMatch(TableSummary::isBusy)) {
       return Optional.empty();
     }
-    return Optional.of(decision(shape, "level 0 has " + tables.size() + " tables", 0, base, tables, below));
+    return Optional.of(decision(shape, "level 0 " + reason, 0, base, tables, below));
   }
 
   /// Of the given tables of a level, the one that overlaps the fewest bytes below per byte of its own, with deletions
@@ -200,7 +202,8 @@ public record LeveledPolicy(
       return Optional.empty();
     }
     return Optional.of(
-        decision(shape, "level " + level + " " + reason, level, level + 1, List.of(best), bestBelow));
+        decision(shape, "level " + level + " " + reason + "; table " + best.number() + " overlaps the least below",
+            level, level + 1, List.of(best), bestBelow));
   }
 
   private Optional<CompactionDecision> pickDeletions(TreeShape shape) {
@@ -229,7 +232,7 @@ public record LeveledPolicy(
 
   private Optional<CompactionDecision> pickDown(
       TreeShape shape, int level, List<TableSummary> candidates, String reason) {
-    return level == 0 ? pickLevelZero(shape) : pickTable(shape, level, candidates, reason);
+    return level == 0 ? pickLevelZero(shape, reason) : pickTable(shape, level, candidates, reason);
   }
 
   /// Removes deletions that are no longer needed from the deepest level. Records that they may still hide are in levels

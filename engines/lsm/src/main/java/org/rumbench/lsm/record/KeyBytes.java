@@ -5,6 +5,7 @@ import java.util.Arrays;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.rumbench.coding.KeyOrder;
+import org.rumbench.dump.KeyText;
 
 /// An immutable key, ordered as unsigned bytes: the bounds of tables and ranges.
 public final class KeyBytes implements Comparable<KeyBytes> {
@@ -76,5 +77,10 @@ public final class KeyBytes implements Comparable<KeyBytes> {
   @Override
   public String toString() {
     return new String(bytes, StandardCharsets.UTF_8);
+  }
+
+  /// The key as dumps show it.
+  public String text() {
+    return KeyText.of(asBuffer(), 0, length());
   }
 }

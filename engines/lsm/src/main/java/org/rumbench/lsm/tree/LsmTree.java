@@ -1,6 +1,7 @@
 package org.rumbench.lsm.tree;
 
 import java.util.List;
+import java.util.Locale;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.rumbench.engine.EngineMetrics;
@@ -58,6 +59,15 @@ public final class LsmTree extends TreeEngine {
   @Override
   protected Job fullCompaction(@Nullable MemtableSlot slot, @Nullable KeyPredicate unwanted) {
     return TreeJobs.compactionOfAll(frame, background, fullTurn, slot, unwanted);
+  }
+
+  @Override
+  public List<String> describeFiles() {
+    return background.shape().tables().stream()
+        .map(table -> String.format(Locale.ROOT, "L%d table %d: %s to %s, %,d records%s, %,d B", table.level(),
+            table.number(), table.smallest().text(), table.largest().text(), table.records(),
+            table.tombstones() == 0 ? "" : " (tombstones: " + table.tombstones() + ")", table.bytes()))
+        .toList();
   }
 
   @Override

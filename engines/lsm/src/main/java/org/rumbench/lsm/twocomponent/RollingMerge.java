@@ -323,7 +323,8 @@ final class RollingMerge extends TreeMerge {
     }
     outputBytes += written;
     endStop();
-    tree.emit(new EngineEvent.CompactionEnded(tree.nowNanos(), 0, 1, inputBytes, written));
+    tree.emit(new EngineEvent.CompactionEnded(tree.nowNanos(), 0, 1, inputBytes, written, EngineEvent.Action.MERGE,
+        memory == null ? "manual full compaction" : "a step of the rolling merge of C0 into C1"));
     if (isOneStep && !isLast) {
       from = to;
       return go(Phase.CHOOSE);

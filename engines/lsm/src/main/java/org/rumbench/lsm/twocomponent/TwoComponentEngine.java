@@ -1,6 +1,8 @@
 package org.rumbench.lsm.twocomponent;
 
 import java.util.List;
+import java.util.Locale;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.rumbench.engine.EngineMetrics;
 import org.rumbench.engine.KeyPredicate;
@@ -39,6 +41,16 @@ final class TwoComponentEngine extends TreeEngine {
         return isSwept ? Step.DONE : awaitOr(background.anyRunning(), Step.MORE);
       }
     };
+  }
+
+  @Override
+  public List<String> describeFiles() {
+    try (TreeState<DiskTree> state = tree.states().acquire()) {
+      return Stream.of(state.disk().subtrees()).map(Subtree::metadata)
+          .map(subtree -> String.format(Locale.ROOT, "C1 subtree %d: %s to %s, %,d records, %,d B", subtree.number(),
+              subtree.smallest().text(), subtree.largest().text(), subtree.records(), subtree.fileBytes()))
+          .toList();
+    }
   }
 
   @Override
