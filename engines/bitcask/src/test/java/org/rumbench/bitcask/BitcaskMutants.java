@@ -55,7 +55,8 @@ final class BitcaskMutants {
                   forgetOther(found);
                 }
                 store.nextSequence""")
-            .with(BITCASK + "directory/KeyDirectory.java", "Invariant.check(count > 0, \"a record that goes was counted\");",
+            .with(BITCASK + "directory/KeyDirectory.java",
+                "Invariant.check(count > 0, \"a record that goes was counted\");",
                 "if (count == 0) {\nreturn 1;\n}"));
     plant("model", 1,
         SourceMutant.of("merge-keeps-tombstones", "a tombstone stays when it hides nothing and may go",
@@ -126,12 +127,7 @@ final class BitcaskMutants {
                   for (int at = 0; at < logged.lengthBytes(); ) {
                     WriteBatch to = at == 0 ? one : others;
                     at = view.wrap(logged.buffer(), at, logged.lengthBytes());
-                    if (view.kind() == RecordKind.TOMBSTONE) {
-                      to.delete(logged.buffer(), view.keyOffset(), view.keyLength(), view.version());
-                    } else {
-                      to.put(logged.buffer(), view.keyOffset(), view.keyLength(), view.version(), view.expiryMillis(),
-                          logged.buffer(), view.valueOffset(), view.valueLength());
-                    }
+                    to.add(view);
                   }
                   unit = writer.append(sequence, one.buffer(), 0, one.lengthBytes());
                   point(one, (int) unit + writer.lastHeaderLength(), sequence);
