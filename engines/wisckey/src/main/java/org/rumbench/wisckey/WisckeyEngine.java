@@ -16,10 +16,10 @@ import org.rumbench.engine.ReadResult;
 import org.rumbench.engine.RecordView;
 import org.rumbench.engine.Snapshot;
 import org.rumbench.engine.Spares;
-import org.rumbench.engine.StorageEngine;
 import org.rumbench.engine.WriteBatch;
 import org.rumbench.engine.WriteCompletion;
 import org.rumbench.engine.WriteStatus;
+import org.rumbench.engine.frame.ForwardingEngine;
 import org.rumbench.lsm.core.LsmCursor;
 import org.rumbench.lsm.tree.LsmTree;
 import org.rumbench.runtime.JobHandle;
@@ -32,7 +32,7 @@ import org.rumbench.storage.IoPurpose;
 ///
 /// Source: Lu et al., FAST 2016. Differs from the paper: one unit per batch rather than one record; short values stay
 /// in the tree; pointers carry a checksum; for collection see [CollectionJob].
-final class WisckeyEngine implements StorageEngine {
+final class WisckeyEngine extends ForwardingEngine {
   private final LsmTree tree;
   private final ValueLog log;
   private final Maintenance collector;
@@ -42,6 +42,7 @@ final class WisckeyEngine implements StorageEngine {
   private final int scanPrefetch;
 
   WisckeyEngine(WisckeyOptions options, LsmTree tree, ValueLog log, Maintenance collector) {
+    super(tree);
     this.scanPrefetch = options.scanPrefetch();
     this.tree = tree;
     this.log = log;
@@ -226,33 +227,8 @@ final class WisckeyEngine implements StorageEngine {
   }
 
   @Override
-  public void setPurgeVersion(long version) {
-    tree.setPurgeVersion(version);
-  }
-
-  @Override
-  public void setEarliestReadMillis(long millis) {
-    tree.setEarliestReadMillis(millis);
-  }
-
-  @Override
-  public long highestVersion() {
-    return tree.highestVersion();
-  }
-
-  @Override
-  public JobHandle flush() {
-    return tree.flush();
-  }
-
-  @Override
   public JobHandle compactAll() {
     return collector.submit(new UpkeepJob("compaction of everything", tree, collector, true));
-  }
-
-  @Override
-  public boolean supportsDiscard() {
-    return true;
   }
 
   @Override
