@@ -127,6 +127,13 @@ public record SetupDifference(String name, @Nullable String base, @Nullable Stri
     }
   }
 
+  /// How the machines and JVMs of two runs differ.
+  public static List<SetupDifference> ofMachines(Provenance base, Provenance candidate) {
+    List<SetupDifference> all = new ArrayList<>();
+    addMachines(all, base, candidate);
+    return all;
+  }
+
   private static void addMachines(List<SetupDifference> all, Provenance base, Provenance candidate) {
     add(all, "host", base.host(), candidate.host());
     add(all, "CPU", base.cpu(), candidate.cpu());

@@ -43,4 +43,13 @@ public final class AbandonedRun {
   public PendingRun take() throws IOException {
     return new PendingRun(target, draft, DraftLock.takeOver(draft), saved().orElse(null));
   }
+
+  /// Deletes the directory, once another one holds its results. The record goes first, so that a crash leaves none
+  /// without its histograms.
+  public void discard() throws IOException {
+    try (DraftLock _ = DraftLock.takeOver(draft)) {
+      Files.deleteIfExists(draft.resolve(RunStore.RECORD_FILE));
+      Directories.delete(draft);
+    }
+  }
 }

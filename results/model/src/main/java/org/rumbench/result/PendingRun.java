@@ -1,6 +1,7 @@
 package org.rumbench.result;
 
 import java.io.IOException;
+import java.nio.channels.FileChannel;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
@@ -8,6 +9,8 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.HdrHistogram.Histogram;
 import org.jspecify.annotations.Nullable;
 
@@ -109,6 +112,44 @@ public final class PendingRun implements AutoCloseable {
     lock.close();
     Files.deleteIfExists(place.resolve(DraftLock.FILE));
     return new StoredRun(place, saved().record(), content.timeline());
+  }
+
+  /// Publishes this run in place of the one that it continues, whose record has the given digest. Entries that only
+  /// the old directory has move over, unless `isObsolete` accepts their name. If the place holds another record by
+  /// now, this is [#publishSaved].
+  ///
+  /// A crash between the two renames leaves this directory complete, as an abandoned one.
+  public StoredRun publishInPlaceOf(String digest, Predicate<String> isObsolete) throws IOException {
+    if (!Files.exists(target.resolve(RunStore.RECORD_FILE)) || !RunStore.load(target).record().digest().equals(digest)) {
+      return publishSaved();
+    }
+    sync();
+    Path old = draft.resolveSibling(draft.getFileName() + ".replaced");
+    Files.move(target, old, StandardCopyOption.ATOMIC_MOVE);
+    StoredRun stored = publishSaved();
+    Files.setPosixFilePermissions(stored.directory(), Files.getPosixFilePermissions(old));
+    try (Stream<Path> entries = Files.list(old)) {
+      for (Path entry : entries.toList()) {
+        Path place = stored.directory().resolve(entry.getFileName());
+        if (!exists(place) && !isObsolete.test(entry.getFileName().toString())) {
+          Files.move(entry, place);
+        }
+      }
+    }
+    Directories.delete(old);
+    return stored;
+  }
+
+  /// Fsyncs the directory and its files, which must precede deleting the only other copy.
+  public void sync() throws IOException {
+    try (Stream<Path> entries = Files.walk(draft)) {
+      // Closing a channel to the lock file would release the lock.
+      for (Path entry : entries.filter(each -> !each.endsWith(DraftLock.FILE)).toList().reversed()) {
+        try (FileChannel channel = FileChannel.open(entry)) {
+          channel.force(true);
+        }
+      }
+    }
   }
 
   /// False if something is already there.

@@ -12,7 +12,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 
-/// A directory of run directories; append-only: a published run is never opened for writing again.
+/// A directory of run directories; the results of a published run are never opened for writing again.
 ///
 /// Each run directory appears whole or not at all: it is written next to its final place and renamed.
 public final class RunStore {
@@ -58,9 +58,31 @@ public final class RunStore {
     if (Files.exists(target)) {
       throw new FileAlreadyExistsException(target.toString(), null, "run directory exists");
     }
+    return createSuccessor(name);
+  }
+
+  /// Begins a directory that continues the run of that name, published or not: see [PendingRun#publishInPlaceOf].
+  public PendingRun createSuccessor(String name) throws IOException {
     Files.createDirectories(root);
     Path draft = Files.createTempDirectory(root, "." + name + "-");
-    return new PendingRun(target, draft, DraftLock.create(draft), null);
+    return new PendingRun(root.resolve(name), draft, DraftLock.create(draft), null);
+  }
+
+  /// Whether a live process is writing a run of that name.
+  public boolean isRunning(String name) throws IOException {
+    if (!Files.isDirectory(root)) {
+      return false;
+    }
+    try (Stream<Path> entries = Files.list(root)) {
+      for (Path draft : entries.toList()) {
+        Matcher match = DRAFT_NAME.matcher(draft.getFileName().toString());
+        if (match.matches() && match.group(1).equals(name) && Files.exists(draft.resolve(DraftLock.FILE))
+            && !DraftLock.isAbandoned(draft)) {
+          return true;
+        }
+      }
+    }
+    return false;
   }
 
   /// Runs that were killed before they were published; never one that a live process works on.

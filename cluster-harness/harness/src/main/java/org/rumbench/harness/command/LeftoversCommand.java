@@ -41,7 +41,7 @@ final class LeftoversCommand implements Callable<Integer> {
     if (found == 0) {
       terminal.println("no run was killed");
     } else if (!isRemoving) {
-      terminal.println("--remove saves the results and deletes the rest");
+      terminal.println("./rumbench run --resume RUN finishes a run; --remove saves the results and deletes the rest");
     }
     return 0;
   }

@@ -25,6 +25,7 @@ import picocli.CommandLine.Command;
     },
     subcommands = {
       RunCommand.class,
+      RerunCommand.class,
       DriveCommand.class,
       MergeCommand.class,
       ReportCommand.class,

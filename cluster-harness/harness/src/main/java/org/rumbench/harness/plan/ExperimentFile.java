@@ -35,6 +35,7 @@ import org.rumbench.result.Goal;
 /// @param figures     metrics that the report draws first, by name; empty: the usual order
 /// @param notice      what was assumed to read the file, in one line; empty when nothing was
 /// @param lines       line numbers of the top-level fields, the goals and the baselines
+/// @param document    the YAML that it was read from
 public record ExperimentFile(
     Path path,
     String name,
@@ -50,7 +51,8 @@ public record ExperimentFile(
     List<Goal> goals,
     List<String> figures,
     String notice,
-    Map<String, Integer> lines) {
+    Map<String, Integer> lines,
+    YamlValue document) {
 
   /// Stands in an alias for the text it is given.
   static final String PLACE = "{}";

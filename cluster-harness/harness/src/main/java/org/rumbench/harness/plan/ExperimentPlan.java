@@ -2,9 +2,11 @@ package org.rumbench.harness.plan;
 
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 import org.rumbench.engine.EngineFactory;
 import org.rumbench.harness.UserException;
 import org.rumbench.workload.WorkloadSpec;
+import org.rumbench.workload.system.WorkloadFiles;
 
 /// An experiment with everything decided: its effective settings, and its cells in the order in which they run.
 ///
@@ -28,8 +30,15 @@ public record ExperimentPlan(
 
   /// Makes the plan, or throws a [UserException]. `given` holds the `--set` arguments.
   public static ExperimentPlan of(ExperimentFile experiment, Map<String, String> given, List<EngineFactory> factories) {
+    return of(experiment, given, factories, spec -> WorkloadSettings.read(experiment.path(), spec));
+  }
+
+  /// The same, with `reader` as the source of each `workload.spec`.
+  static ExperimentPlan of(
+      ExperimentFile experiment, Map<String, String> given, List<EngineFactory> factories,
+      Function<String, WorkloadFiles.Content> reader) {
     try {
-      return new Planner(experiment, given, factories).plan();
+      return new Planner(experiment, given, factories, reader).plan();
     } catch (UserException e) {
       throw e.onOneLine();
     }

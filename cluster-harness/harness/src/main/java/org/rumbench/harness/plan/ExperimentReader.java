@@ -40,7 +40,11 @@ final class ExperimentReader {
     } catch (IOException e) {
       throw new UserException(path + ": cannot be read: " + e.getMessage());
     }
-    YamlValue root = YamlDocument.parse(path, file.text());
+    return read(YamlDocument.parse(path, file.text()), file.notice(), onSettings);
+  }
+
+  static ExperimentFile read(YamlValue root, String notice, Consumer<Map<String, String>> onSettings) {
+    Path path = root.file();
     if (!root.isMap()) {
       throw root.error("an experiment is a map with the fields " + String.join(", ", FIELDS));
     }
@@ -68,7 +72,7 @@ final class ExperimentReader {
         sweep(root.get("sweep")), aliases(root.get("aliases")), points(root.get("points"), designs, phases), against,
         GoalReader.read(root.get("goals"), metrics),
         root.get("figures").list().stream().map(each -> GoalReader.metric(each, metrics).key()).toList(),
-        file.notice(), lines(root));
+        notice, lines(root), root);
   }
 
   private static Map<String, Integer> lines(YamlValue root) {
@@ -85,7 +89,7 @@ final class ExperimentReader {
   }
 
   /// Keys may be nested or dotted: `cluster: {nodes: 3}` is `cluster.nodes: 3`.
-  private static SortedMap<String, YamlValue> leaves(YamlValue node) {
+  static SortedMap<String, YamlValue> leaves(YamlValue node) {
     SortedMap<String, YamlValue> leaves = new TreeMap<>();
     addLeaves("", node, leaves);
     return leaves;

@@ -89,6 +89,11 @@ public record PhasePlan(
         && !CommonRate.applies(configuration, this) && configuration.text(name + ".rateOf").equals(REFERENCE);
   }
 
+  /// The offered rate that `rateShare` gives for a closed loop's throughput.
+  public double rateAtShareOf(Configuration configuration, double operationsPerSecond) {
+    return Math.max(1, Math.rint(configuration.doubleOf(name + ".rateShare") * operationsPerSecond));
+  }
+
   /// The settings of this phase.
   public List<Setting> settings() {
     return List.of(

@@ -3,6 +3,7 @@ package org.rumbench.harness.plan;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
+import org.rumbench.result.Cell;
 
 /// One design at one sweep point, one repeat: runs in a JVM of its own.
 ///
@@ -18,6 +19,11 @@ public record PlannedCell(
   /// Copies the list.
   public PlannedCell {
     phases = List.copyOf(phases);
+  }
+
+  /// Its id in the record.
+  public String id() {
+    return Cell.idOf(design, sweep, repeat);
   }
 
   /// It with other values for some keys.

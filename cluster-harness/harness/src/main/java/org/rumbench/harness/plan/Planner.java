@@ -12,6 +12,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -20,6 +21,7 @@ import org.rumbench.harness.UserException;
 import org.rumbench.harness.machine.Redaction;
 import org.rumbench.harness.plan.Assignment.Layer;
 import org.rumbench.result.Goal;
+import org.rumbench.workload.system.WorkloadFiles;
 
 /// Expands an experiment into points and cells. It counts them first, so that an oversized one is refused at once.
 final class Planner {
@@ -37,11 +39,13 @@ final class Planner {
   private final List<Assignment> inFile;
   private final List<Assignment> given;
 
-  Planner(ExperimentFile experiment, Map<String, String> arguments, List<EngineFactory> factories) {
+  Planner(
+      ExperimentFile experiment, Map<String, String> arguments, List<EngineFactory> factories,
+      Function<String, WorkloadFiles.Content> reader) {
     this.experiment = experiment;
     this.factories = factories;
     this.settings = Settings.of(factories, experiment.phases());
-    this.precedence = new Precedence(experiment, settings);
+    this.precedence = new Precedence(experiment, settings, new WorkloadSettings(reader));
     this.checks = new PointChecks(factories, experiment.against());
     this.traces = new TraceSettings(experiment.path());
     this.inFile = validated(experiment.assignments());

@@ -27,10 +27,10 @@ final class Precedence {
   private final WorkloadSettings workloads;
   private final Set<String> sweptKeys = new TreeSet<>();
 
-  Precedence(ExperimentFile experiment, Settings settings) {
+  Precedence(ExperimentFile experiment, Settings settings, WorkloadSettings workloads) {
     this.experiment = experiment;
     this.settings = settings;
-    this.workloads = new WorkloadSettings(experiment.path());
+    this.workloads = workloads;
     experiment.sweep().keySet().forEach(key -> sweptKeys.addAll(experiment.expanded(Map.of(key, "")).keySet()));
   }
 

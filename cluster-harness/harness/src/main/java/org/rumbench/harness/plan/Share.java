@@ -15,7 +15,7 @@ public record Share(int driver, int drivers) {
   public static final String WAIT = "drivers.waitSeconds";
 
   /// The text of a driver that does everything.
-  static final String ALL = "1/1";
+  public static final String ALL = "1/1";
 
   private static final int MOST_DRIVERS = 1_000;
 

@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.rumbench.harness.UserException;
 import org.rumbench.workload.OperationMix;
@@ -31,18 +32,18 @@ final class WorkloadSettings {
   private static final String INSERT_START = Settings.YCSB_PREFIX + "insertstart";
   private static final String INSERT_COUNT = Settings.YCSB_PREFIX + "insertcount";
 
-  private final Path experiment;
+  private final Function<String, WorkloadFiles.Content> reader;
   private final Map<String, WorkloadFiles.Content> files = new HashMap<>();
 
-  WorkloadSettings(Path experiment) {
-    this.experiment = experiment;
+  WorkloadSettings(Function<String, WorkloadFiles.Content> reader) {
+    this.reader = reader;
   }
 
   /// The settings that the workload file contributes. `below` are the keys set with lower precedence than the file,
   /// `above` those with higher.
   Map<String, String> fromFile(Configuration settings, Set<String> below, Set<String> above) {
     String spec = settings.text(SPEC);
-    WorkloadFiles.Content file = files.computeIfAbsent(spec, name -> checked(() -> WorkloadFiles.read(locate(name))));
+    WorkloadFiles.Content file = files.computeIfAbsent(spec, name -> checked(() -> reader.apply(name)));
     Map<String, String> content = new TreeMap<>();
     file.properties().forEach((name, text) -> content.put(Settings.YCSB_PREFIX + name, text));
     boolean hasCount = content.remove(RECORD_COUNT) != null;
@@ -69,11 +70,10 @@ final class WorkloadSettings {
   }
 
   /// Looks for a relative path in the working directory, then beside the experiment.
-  private String locate(String spec) {
+  static WorkloadFiles.Content read(Path experiment, String spec) {
     Path beside = experiment.resolveSibling(spec);
-    return WorkloadFiles.isBuiltIn(spec) || Files.isRegularFile(Path.of(spec)) || !Files.exists(beside)
-        ? spec
-        : beside.toString();
+    boolean isBeside = !WorkloadFiles.isBuiltIn(spec) && !Files.isRegularFile(Path.of(spec)) && Files.exists(beside);
+    return WorkloadFiles.read(isBeside ? beside.toString() : spec);
   }
 
   /// Adds what YCSB's names for the record count and the distribution mean for ours, unless those are set too.

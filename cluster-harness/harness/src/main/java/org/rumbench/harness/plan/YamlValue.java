@@ -1,8 +1,10 @@
 package org.rumbench.harness.plan;
 
 import java.nio.file.Path;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 import org.rumbench.harness.UserException;
 
@@ -75,6 +77,35 @@ record YamlValue(
             value.where() + ": unknown field " + value.field + "; known: " + String.join(", ", known));
       }
     });
+  }
+
+  /// The tree as maps, lists and strings.
+  @Nullable Object plain() {
+    if (entries == null) {
+      return items == null ? scalar : items.stream().map(YamlValue::plain).toList();
+    }
+    Map<String, @Nullable Object> map = new LinkedHashMap<>();
+    entries.forEach((key, value) -> map.put(key, value.plain()));
+    return map;
+  }
+
+  YamlValue withText(String text) {
+    return new YamlValue(file, line, field, text, null, null);
+  }
+
+  YamlValue withItems(List<YamlValue> others) {
+    return new YamlValue(file, line, field, null, others, null);
+  }
+
+  YamlValue withEntries(Map<String, YamlValue> others) {
+    return new YamlValue(file, line, field, null, null, others);
+  }
+
+  /// The map with `change` applied to each entry.
+  YamlValue mapEntries(BiFunction<String, YamlValue, YamlValue> change) {
+    Map<String, YamlValue> changed = new LinkedHashMap<>(map());
+    changed.replaceAll(change);
+    return withEntries(changed);
   }
 
   String where() {

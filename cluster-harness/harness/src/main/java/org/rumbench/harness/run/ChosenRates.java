@@ -10,11 +10,13 @@ import java.util.Optional;
 import java.util.SortedMap;
 import org.rumbench.harness.plan.CommonRate;
 import org.rumbench.harness.plan.Configuration;
+import org.rumbench.harness.plan.ExperimentPlan;
 import org.rumbench.harness.plan.PhasePlan;
 import org.rumbench.harness.plan.PlannedCell;
 import org.rumbench.harness.plan.Share;
 import org.rumbench.result.Cell;
 import org.rumbench.result.Phase;
+import org.rumbench.result.RunRecord;
 
 /// Carries the base rate that the first cell of a sweep point chose to the later cells and to the record. One owner.
 final class ChosenRates {
@@ -24,11 +26,16 @@ final class ChosenRates {
   private final Map<SortedMap<String, String>, String> baseByPoint = new HashMap<>();
   private final Map<String, String> settings = new HashMap<>();
   private final List<String> lines = new ArrayList<>();
+  private final RecordedRates recorded;
 
-  /// The cell with the base rate of its point, if that is chosen already.
+  ChosenRates(RecordedRates recorded) {
+    this.recorded = recorded;
+  }
+
+  /// The cell with its recorded rates, and with the base rate of its point if that is chosen already.
   PlannedCell apply(PlannedCell cell) {
     String base = baseByPoint.get(cell.sweep());
-    return base == null ? cell : cell.with(Map.of(CommonRate.BASE, base));
+    return recorded.apply(base == null ? cell : cell.with(Map.of(CommonRate.BASE, base)));
   }
 
   /// Takes note of a finished cell, and returns what to tell the user about its rates.
@@ -52,10 +59,10 @@ final class ChosenRates {
     if (share.isPart()) {
       return Optional.empty();
     }
+    if (planned.sweep().isEmpty() && base != planned.configuration().doubleOf(CommonRate.BASE)) {
+      settings.put(CommonRate.BASE, text);
+    }
     if (isFirst) {
-      if (planned.sweep().isEmpty()) {
-        settings.put(CommonRate.BASE, text);
-      }
       // With several points, --set would give them all this one's rate.
       String hint = planned.sweep().isEmpty() ? "repeat it with --set" : "this point has";
       return note(String.format(Locale.ROOT, "offered rate: %,.0f op/s%s for all designs, chosen from %s; %s %s=%s",
@@ -66,6 +73,18 @@ final class ChosenRates {
         : note(String.format(Locale.ROOT,
             "notice: %,.0f op/s is %.0f %% of the throughput of %s, so queueing inflates its tail; lower %s.rate",
             rate, 100 * rate / Math.max(1, throughput), cell.id(), common.getFirst().name()));
+  }
+
+  /// Takes note of the cells of a stored run, in the order in which they ran, and so makes the same choices.
+  void replay(ExperimentPlan plan, RunRecord run) {
+    Map<String, PlannedCell> planned = new HashMap<>();
+    plan.cells().forEach(cell -> planned.put(cell.id(), cell));
+    for (String id : run.provenance().cellOrder()) {
+      PlannedCell cell = planned.get(id);
+      if (cell != null) {
+        onMeasured(cell, run.cell(id));
+      }
+    }
   }
 
   private Optional<String> note(String line) {

@@ -5,28 +5,26 @@ import java.io.PrintStream;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.ZoneId;
 import java.time.ZonedDateTime;
 import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.TreeMap;
+import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import org.HdrHistogram.Histogram;
 import org.jspecify.annotations.Nullable;
+import org.rumbench.analysis.RunComparison;
 import org.rumbench.harness.machine.HiccupMeter;
 import org.rumbench.harness.machine.Home;
 import org.rumbench.harness.machine.Machine;
 import org.rumbench.harness.machine.OutsideOptions;
 import org.rumbench.harness.machine.SyncProbe;
-import org.rumbench.harness.plan.Engines;
-import org.rumbench.harness.plan.ExperimentFile;
 import org.rumbench.harness.plan.ExperimentPlan;
-import org.rumbench.harness.plan.ExplicitKeys;
 import org.rumbench.harness.plan.PlannedCell;
-import org.rumbench.harness.plan.Plugins;
+import org.rumbench.harness.plan.RunInputs;
+import org.rumbench.result.Floor;
 import org.rumbench.result.LatencyKind;
 import org.rumbench.result.LatencySummary;
 import org.rumbench.result.MarkKind;
@@ -52,6 +50,7 @@ public final class ExperimentRun {
   private final String commandLine;
   private final PrintStream terminal;
   private final RunProgress progress = new RunProgress(System::nanoTime);
+  private @Nullable StoredRun result;
   private volatile boolean isInterrupted;
   private volatile @Nullable RunFlow flow;
 
@@ -64,80 +63,140 @@ public final class ExperimentRun {
 
   /// What an experiment would do, printed; runs nothing.
   public void printPlan(String nameOrPath, Map<String, String> given) {
-    PlanText.lines(plan(nameOrPath, given)).forEach(terminal::println);
+    printPlan(RunStart.of(home, nameOrPath, given, commandLine));
   }
 
-  private ExperimentPlan plan(String nameOrPath, Map<String, String> given) {
-    ExperimentFile file = ExperimentFile.find(nameOrPath, home.experiments(), settings -> {
-      String plugins = given.getOrDefault(Plugins.PATH, settings.getOrDefault(Plugins.PATH, "-"));
-      if (!plugins.equals("-")) {
-        Plugins.add(plugins);
-      }
-    });
-    ExperimentPlan plan = ExperimentPlan.of(file, new TreeMap<>(given), Engines.all());
-    RunDirectories.checkSpace(plan);
-    return plan;
+  private void printPlan(RunStart start) {
+    RunDirectories.checkSpace(start.plan());
+    printLines(start);
+  }
+
+  /// What [#resume] would do.
+  public void printResumePlan(String run, @Nullable String experiment, Map<String, String> given) throws IOException {
+    printLines(RunStart.resume(home, run, experiment, given));
+  }
+
+  /// What [#rerun] would do.
+  public void printRerunPlan(Path run, @Nullable String experiment, Map<String, String> given) {
+    printPlan(RunStart.rerun(home, RunOrigin.load(run), experiment, given, commandLine));
+  }
+
+  private void printLines(RunStart start) {
+    PlanText.lines(start.plan()).forEach(terminal::println);
+    start.notices().forEach(terminal::println);
   }
 
   /// Runs it and returns the exit status; bad input is a [org.rumbench.harness.UserException] before anything ran.
   public int run(String nameOrPath, Map<String, String> given, @Nullable Path out)
       throws IOException, InterruptedException {
-    ZonedDateTime start = ZonedDateTime.now(ZoneId.systemDefault());
-    ExperimentPlan plan = plan(nameOrPath, given);
+    return execute(RunStart.of(home, nameOrPath, given, commandLine), out);
+  }
+
+  /// Measures the cells that a stored or killed run lacks. `experiment` is the user's copy of its experiment file.
+  public int resume(String run, @Nullable String experiment, Map<String, String> given)
+      throws IOException, InterruptedException {
+    RunStart start = RunStart.resume(home, run, experiment, given);
+    Checkpoint checkpoint = Objects.requireNonNull(start.checkpoint());
+    if (checkpoint.isComplete(start.plan())) {
+      terminal.println(checkpoint.target() + " is complete; add repeats with --set run.repeats="
+          + (start.plan().base().intOf("run.repeats") + 1));
+      return statusOf(checkpoint.run().record());
+    }
+    checkpoint.deleteData();
+    return execute(start, checkpoint.target());
+  }
+
+  /// Repeats a stored run as a new one, and compares the two. A regression gives [#FAILED].
+  public int rerun(Path run, @Nullable String experiment, Map<String, String> given, @Nullable Path out)
+      throws IOException, InterruptedException {
+    StoredRun earlier = RunOrigin.load(run);
+    RunStart start = RunStart.rerun(home, earlier, experiment, given, commandLine);
+    int status = execute(start, out);
+    if (status == INTERRUPTED) {
+      return status;
+    }
+    RunRecord base = Studies.complete(earlier).record();
+    RunRecord candidate = Studies.complete(Objects.requireNonNull(result)).record();
+    RunComparison comparison = RunComparison.of(base, candidate);
+    terminal.println();
+    start.compareSetup(candidate.provenance()).forEach(terminal::println);
+    terminal.print(ComparisonTable.render(base, candidate, comparison));
+    return comparison.isWorse() ? FAILED : status;
+  }
+
+  private int execute(RunStart start, @Nullable Path out) throws IOException, InterruptedException {
+    ExperimentPlan plan = start.plan();
+    Checkpoint checkpoint = start.checkpoint();
+    RunDirectories.checkSpace(plan);
     OutsideOptions.checkCollector();
     plan.cells().stream().map(PlannedCell::configuration).distinct().forEach(Ports::check);
-    String stamp = DateTimeFormatter.ofPattern("yyyyMMdd-HHmmss", Locale.ROOT).format(start);
-    Path target = out != null
-        ? out
-        : home.runs().resolve(RunStore.nameOf(plan.experiment().name()) + "-" + stamp);
-    if (out == null && home.isCheckout() && home.isReadOnly()) {
-      terminal.println(home.directory() + " cannot be written, so this run is stored in " + target);
-    }
-    try (RunDirectories directories = RunDirectories.open(target, plan)) {
-      PlanText.lines(plan).forEach(terminal::println);
-      Leftovers.mention(target, terminal);
+    Path target = out != null ? out : defaultTarget(start);
+    try (RunDirectories directories = RunDirectories.open(target, plan, checkpoint != null)) {
+      RecordAssembly assembly = new RecordAssembly(start.planned(), target.getFileName().toString(),
+          Machine.look(home, directories.data()), start.startTime(), start.commandLine(), start.notices());
+      List<String> setup = start.compareSetup(assembly.provenance(Map.of(), List.of()));
+      printLines(start);
+      setup.forEach(terminal::println);
+      if (checkpoint == null) {
+        Leftovers.mention(target, terminal);
+      }
       terminal.println();
       progress.onPlan(plan.cells());
-      progress.onWork("probing the machine");
-      RecordAssembly assembly = new RecordAssembly(plan, target.getFileName().toString(),
-          Machine.look(home, directories.data()), start.format(DateTimeFormatter.ISO_OFFSET_DATE_TIME), commandLine,
-          ExplicitKeys.of(plan, given), probe(directories));
-      RunFlow running = new RunFlow(plan, directories, terminal, progress,
-          measured -> directories.pending().save(assembly.record(measured), measured.timeline()));
-      flow = running;
-      if (isInterrupted) {
-        running.interrupt();
+      PendingRun pending = directories.pending();
+      pending.write(RunInputs.FILE, start.inputs());
+      Floor floor = checkpoint == null ? probe(directories) : checkpoint.run().record().floor();
+      RunFlow.Saving saving = measured -> pending.save(assembly.record(measured, floor), measured.timeline());
+      RunFlow running = new RunFlow(plan, start.rates(), directories, terminal, progress, saving);
+      if (checkpoint != null) {
+        checkpoint.copyTo(pending);
+        running.continueFrom(checkpoint);
       }
-      return measured(directories, assembly, running);
+      saving.save(running);
+      if (checkpoint != null) {
+        checkpoint.onSaved(pending);
+      }
+      return measure(pending, saving, running, checkpoint);
     }
   }
 
+  private Path defaultTarget(RunStart start) {
+    String stamp =
+        DateTimeFormatter.ofPattern("yyyyMMdd-HHmmss", Locale.ROOT).format(ZonedDateTime.parse(start.startTime()));
+    Path target = home.runs().resolve(RunStore.nameOf(start.plan().experiment().name()) + "-" + stamp);
+    if (home.isCheckout() && home.isReadOnly()) {
+      terminal.println(home.directory() + " cannot be written, so this run is stored in " + target);
+    }
+    return target;
+  }
+
   /// Runs the cells and publishes what they measured, all of it or, when something else fails, what was safe by then.
-  private int measured(RunDirectories directories, RecordAssembly assembly, RunFlow running)
+  private int measure(PendingRun pending, RunFlow.Saving saving, RunFlow running, @Nullable Checkpoint checkpoint)
       throws IOException, InterruptedException {
-    PendingRun pending = directories.pending();
+    flow = running;
+    if (isInterrupted) {
+      running.interrupt();
+    }
     try {
-      pending.save(assembly.record(running), running.timeline());
       running.run();
-      pending.save(assembly.record(running), running.timeline());
+      saving.save(running);
     } catch (IOException | RuntimeException | Error e) {
       if (pending.saved().record().cells().isEmpty()) {
         throw e;
       }
-      StoredRun stored = published(pending);
-      tell(stored, running);
+      tell(published(pending, checkpoint), running);
       terminal.println("FAILED before the end: " + reason(e) + "; the results hold what was measured until then");
       return FAILED;
     }
-    StoredRun stored = published(pending);
+    StoredRun stored = published(pending, checkpoint);
     tell(stored, running);
-    return status(stored.record(), running);
+    return running.isInterrupted() ? INTERRUPTED : running.failures().isEmpty() ? statusOf(stored.record()) : FAILED;
   }
 
-  private StoredRun published(PendingRun pending) throws IOException {
+  private StoredRun published(PendingRun pending, @Nullable Checkpoint checkpoint) throws IOException {
     progress.onWork("writing the report");
     Reports.write(pending, terminal);
-    StoredRun stored = pending.publishSaved();
+    StoredRun stored = checkpoint == null ? pending.publishSaved() : checkpoint.publish(pending);
+    result = stored;
     progress.onWork("");
     return stored;
   }
@@ -148,7 +207,8 @@ public final class ExperimentRun {
         : String.valueOf(e.getMessage() == null ? e : e.getMessage());
   }
 
-  private List<LatencySummary> probe(RunDirectories directories) throws IOException, InterruptedException {
+  private Floor probe(RunDirectories directories) throws IOException, InterruptedException {
+    progress.onWork("probing the machine");
     List<LatencySummary> probes = new ArrayList<>();
     try (HiccupMeter meter = new HiccupMeter()) {
       Histogram syncs = SyncProbe.run(directories.data());
@@ -156,7 +216,7 @@ public final class ExperimentRun {
       TimeUnit.SECONDS.sleep(1);
       probes.add(directories.pending().write("floor", "probe", "HICCUP", LatencyKind.PROBE, List.of(meter.take())));
     }
-    return probes;
+    return Floor.of(null, null, probes, List.of());
   }
 
   private void tell(StoredRun stored, RunFlow running) {
@@ -165,6 +225,9 @@ public final class ExperimentRun {
     running.failures().forEach(line -> terminal.println("FAILED " + line));
     if (running.isInterrupted()) {
       terminal.println("interrupted: the results hold what was measured until then, marked PARTIAL");
+      if (stored.record().cells().stream().allMatch(cell -> cell.drivers() == null)) {
+        terminal.println("finish it with ./rumbench run --resume " + stored.directory());
+      }
     }
     terminal.println();
     terminal.println("results " + stored.directory());
@@ -173,13 +236,7 @@ public final class ExperimentRun {
     }
   }
 
-  private static int status(RunRecord record, RunFlow running) {
-    if (running.isInterrupted()) {
-      return INTERRUPTED;
-    }
-    if (!running.failures().isEmpty()) {
-      return FAILED;
-    }
+  private static int statusOf(RunRecord record) {
     return record.cells().stream().filter(cell -> cell.hasMark(MarkKind.OVERLOADED))
         .allMatch(cell -> Studies.all().stream().anyMatch(study -> study.expectsOverload(cell))) ? FINE : OVERLOADED;
   }

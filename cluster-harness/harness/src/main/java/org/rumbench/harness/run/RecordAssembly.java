@@ -3,6 +3,7 @@ package org.rumbench.harness.run;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -12,7 +13,9 @@ import org.rumbench.harness.machine.Machine;
 import org.rumbench.harness.machine.OutsideOptions;
 import org.rumbench.harness.machine.Redaction;
 import org.rumbench.harness.plan.ExperimentPlan;
+import org.rumbench.harness.plan.ExplicitKeys;
 import org.rumbench.harness.plan.PlannedCell;
+import org.rumbench.harness.plan.PlannedRun;
 import org.rumbench.harness.plan.Plugins;
 import org.rumbench.result.CacheState;
 import org.rumbench.result.Cell;
@@ -32,30 +35,29 @@ final class RecordAssembly {
   private final String startTime;
   private final String commandLine;
   private final List<String> explicitKeys;
-  private final List<LatencySummary> probes;
+  private final List<String> notices;
 
-  /// `probes` are the machine's own latencies, whose logs are in the run directory already.
+  /// `notices` are recorded after the plan.
   RecordAssembly(
-      ExperimentPlan plan, String id, Machine machine, String startTime, String commandLine,
-      List<String> explicitKeys, List<LatencySummary> probes) {
-    this.plan = plan;
+      PlannedRun run, String id, Machine machine, String startTime, String commandLine, List<String> notices) {
+    this.plan = run.plan();
     this.id = id;
     this.machine = machine;
     this.startTime = startTime;
+    this.explicitKeys = ExplicitKeys.of(plan, run.given());
     String redacted = commandLine;
     for (String key : explicitKeys) {
       redacted = plan.experiment().isSecret(key) ? Redaction.commandLine(redacted, key) : redacted;
     }
     this.commandLine = redacted;
-    this.explicitKeys = explicitKeys;
-    this.probes = List.copyOf(probes);
+    this.notices = List.copyOf(notices);
   }
 
-  /// The sealed record of what a flow has measured so far.
-  RunRecord record(RunFlow flow) {
+  /// The provenance after the given cells, with the settings that they chose.
+  Provenance provenance(Map<String, String> chosen, List<String> cellOrder) {
     TreeMap<String, String> configuration = new TreeMap<>(plan.base().texts());
     configuration.put("engines", String.join(",", plan.designs()));
-    configuration.putAll(flow.chosenRates().settings());
+    configuration.putAll(chosen);
     List<String> plugins = Plugins.used();
     if (!plugins.isEmpty()) {
       configuration.put(Plugins.FILES, String.join(", ", plugins));
@@ -63,20 +65,25 @@ final class RecordAssembly {
     plan.experiment().sweep().keySet().forEach(key -> configuration.put(key,
         plan.cells().stream().map(cell -> cell.sweep().get(key)).distinct().collect(Collectors.joining(" | "))));
     configuration.replaceAll(Redaction::setting);
+    return new Provenance(machine.commit(), machine.isDirty(), plan.base().longOf("workload.seed"), machine.host(),
+        machine.cpu(), machine.cores(), machine.memoryBytes(), machine.kernel(), machine.filesystem(),
+        machine.javaVersion(), flags(), configuration, startTime, commandLine,
+        CacheState.valueOf(plan.base().enumOf("cache")), cellOrder, explicitKeys, "");
+  }
+
+  /// The sealed record of what a flow has measured so far. `initial` is the floor before the flow began: the machine's
+  /// own latencies, or that of a resumed run. Its logs are in the run directory already.
+  RunRecord record(RunFlow flow, Floor initial) {
     boolean hasPoints = !plan.experiment().points().isEmpty();
-    Provenance provenance =
-        new Provenance(machine.commit(), machine.isDirty(), plan.base().longOf("workload.seed"), machine.host(),
-            machine.cpu(), machine.cores(), machine.memoryBytes(), machine.kernel(), machine.filesystem(),
-            machine.javaVersion(), flags(), configuration, startTime, commandLine,
-            CacheState.valueOf(plan.base().enumOf("cache")), List.copyOf(flow.cells().keySet()), explicitKeys, "");
+    Provenance provenance = provenance(flow.chosenRates().settings(), List.copyOf(flow.cells().keySet()));
     Experiment experiment =
         new Experiment(plan.experiment().name(), plan.experiment().question(), plan.experiment().description(),
             plan.designs(), hasPoints ? List.of(Goal.POINT) : List.copyOf(plan.experiment().sweep().keySet()),
             plan.base().intOf("run.repeats"), plan.experiment().against().isEmpty() ? null : plan.experiment().against(),
             plan.experiment().goals().isEmpty() ? null : plan.experiment().goals(),
             plan.experiment().figures().isEmpty() ? null : plan.experiment().figures(),
-            Stream.concat(PlanText.lines(plan).stream(), flow.chosenRates().lines().stream()).toList(), "");
-    return RunRecord.sealed(id, provenance, experiment, floor(flow), cellsAsRead(flow));
+            Stream.of(PlanText.lines(plan), flow.chosenRates().lines(), notices).flatMap(List::stream).toList(), "");
+    return RunRecord.sealed(id, provenance, experiment, floor(flow, initial), cellsAsRead(flow));
   }
 
   /// Those of the settings, and what every JVM here is given from outside.
@@ -96,12 +103,12 @@ final class RecordAssembly {
         .toList();
   }
 
-  private Floor floor(RunFlow flow) {
-    List<LatencySummary> latencies = new ArrayList<>(probes);
+  private static Floor floor(RunFlow flow, Floor initial) {
+    List<LatencySummary> latencies = new ArrayList<>(initial.latencies());
     Cell noop = flow.floorCell();
     Phase closed = noop == null ? null : noop.closedLoop().orElse(null);
     if (noop == null || closed == null) {
-      return Floor.of(null, null, latencies, List.of());
+      return initial;
     }
     latencies.addAll(closed.latencies());
     return Floor.of(closed.sustainedOperationsPerSecond(), flow.bareExchangesPerSecond(), latencies, List.of())

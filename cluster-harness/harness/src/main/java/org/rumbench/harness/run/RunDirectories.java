@@ -44,19 +44,21 @@ final class RunDirectories implements AutoCloseable {
     this.made = made;
   }
 
-  /// Creates both directories, or refuses with one line and leaves nothing there.
-  static RunDirectories open(Path target, ExperimentPlan plan) {
+  /// Creates both directories, or refuses with one line and leaves nothing there. Only the target of a resumed run may
+  /// exist.
+  static RunDirectories open(Path target, ExperimentPlan plan, boolean isResumed) {
     Path parent = target.toAbsolutePath().getParent();
     if (parent == null) {
       throw new UserException("--out " + target + ": the root of the file system cannot be a run directory");
     }
-    if (Files.exists(target, LinkOption.NOFOLLOW_LINKS)) {
+    if (!isResumed && Files.exists(target, LinkOption.NOFOLLOW_LINKS)) {
       throw new UserException(target + " exists; a run directory is never overwritten, give another --out");
     }
     List<Path> made = new ArrayList<>(missing(parent));
     PendingRun pending = null;
     try {
-      pending = new RunStore(parent).create(target.getFileName().toString());
+      String name = target.getFileName().toString();
+      pending = isResumed ? new RunStore(parent).createSuccessor(name) : new RunStore(parent).create(name);
       checkOutput(parent);
       RunDirectories directories = withData(pending, plan, made);
       if (directories.isDataOurs) {

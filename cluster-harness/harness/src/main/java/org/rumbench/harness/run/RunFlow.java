@@ -54,8 +54,9 @@ final class RunFlow {
   private final SequencedMap<String, Cell> cells = new LinkedHashMap<>();
   private final List<TimelineRow> timeline = new ArrayList<>();
   private final List<String> failures = new ArrayList<>();
-  private final ChosenRates chosenRates = new ChosenRates();
+  private final ChosenRates chosenRates;
   private @Nullable Cell floorCell;
+  private boolean hasEarlierFloor;
   private boolean isGivenUp;
   private volatile boolean isInterrupted;
   private volatile @Nullable CellProcess running;
@@ -67,7 +68,9 @@ final class RunFlow {
   }
 
   RunFlow(
-      ExperimentPlan plan, RunDirectories directories, PrintStream terminal, RunProgress progress, Saving saving) {
+      ExperimentPlan plan, RecordedRates rates, RunDirectories directories, PrintStream terminal, RunProgress progress,
+      Saving saving) {
+    this.chosenRates = new ChosenRates(rates);
     this.saving = saving;
     this.plan = plan;
     this.directories = directories;
@@ -75,20 +78,28 @@ final class RunFlow {
     this.progress = progress;
   }
 
-  /// Runs everything.
+  /// Starts from what an earlier attempt finished.
+  void continueFrom(Checkpoint checkpoint) {
+    checkpoint.finished().forEach(cell -> cells.put(cell.id(), cell));
+    checkpoint.run().timeline().stream().filter(row -> cells.containsKey(row.cell())).forEach(timeline::add);
+    chosenRates.replay(plan, checkpoint.run().record());
+    hasEarlierFloor = checkpoint.hasFloor();
+  }
+
+  /// Runs everything that is not finished.
   void run() throws IOException, InterruptedException {
-    PlannedCell floor = FloorCell.of(plan).orElse(null);
+    PlannedCell floor = hasEarlierFloor ? null : FloorCell.of(plan).orElse(null);
     // A floor with open loops runs last, when their rates are known.
     if (floor != null && floor.phases().size() > 1) {
       progress.onPlan(Stream.concat(plan.cells().stream(), Stream.of(floor)).toList());
       runCells();
       if (!isInterrupted) {
-        runFloor(floor);
+        runFloor(floor, plan.cells().size() + 1);
       }
       return;
     }
     if (floor != null) {
-      runFloor(floor);
+      runFloor(floor, 0);
     }
     runCells();
   }
@@ -100,7 +111,10 @@ final class RunFlow {
       if (isInterrupted) {
         return;
       }
-      String id = Cell.idOf(cell.design(), cell.sweep(), cell.repeat());
+      String id = cell.id();
+      if (cells.containsKey(id)) {
+        continue;
+      }
       terminal.printf("[%d/%d] %s%n", number, plan.cells().size(), id);
       Optional<String> missing = missingCapability(cell);
       if (missing.isPresent()) {
@@ -138,15 +152,14 @@ final class RunFlow {
         terminal.println("      FAILED: " + reason);
         return new CellResult(unmeasured(cell, new Mark(MarkKind.FAILED, reason)), List.of());
       }
-      double share = cell.configuration().doubleOf(phase.name() + ".rateShare");
       rates.put(phase.name() + ".rate",
-          Double.toString(Math.max(1, Math.rint(share * closed.get().sustainedOperationsPerSecond()))));
+          Double.toString(phase.rateAtShareOf(cell.configuration(), closed.get().sustainedOperationsPerSecond())));
     }
     return runCell(cell.with(rates), id);
   }
 
   /// Measures the harness's own overhead: the closed loop, and those open loops that a design has completed.
-  private void runFloor(PlannedCell planned) throws IOException, InterruptedException {
+  private void runFloor(PlannedCell planned, int number) throws IOException, InterruptedException {
     terminal.println("[floor] the same cluster without storage, and a bare network exchange"
         + (planned.sweep().isEmpty() ? "" : ", with the settings of the first point"));
     List<Cell> designs =
@@ -157,7 +170,7 @@ final class RunFlow {
         .toList();
     PlannedCell floor = chosenRates.apply(
         new PlannedCell(planned.design(), planned.sweep(), 1, planned.configuration(), phases, planned.role()));
-    progress.onCell(cells.isEmpty() ? 0 : plan.cells().size() + 1, floor);
+    progress.onCell(number, floor);
     Cell measured = runCell(floor, "floor-" + Cell.idOf(floor.design(), floor.sweep(), 1)).cell();
     floorCell = measured.isComplete() ? measured : null;
   }
@@ -273,7 +286,7 @@ final class RunFlow {
 
   private Cell unmeasured(PlannedCell cell, Mark mark) {
     Configuration configuration = cell.configuration();
-    return new Cell(Cell.idOf(cell.design(), cell.sweep(), cell.repeat()), cell.design(), cell.sweep(), cell.repeat(),
+    return new Cell(cell.id(), cell.design(), cell.sweep(), cell.repeat(),
         configuration.text("target"), configuration.enumOf("durability"), configuration.text("storage"),
         configuration.text("target").equals("simulated"), List.of(mark),
         new Workload(configuration.text("workload.spec"), configuration.text("workload.update"), "",

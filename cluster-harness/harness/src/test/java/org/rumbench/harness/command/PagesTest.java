@@ -122,6 +122,9 @@ class PagesTest {
       Path trace = TestTraces.write(directory.resolve("page.trace"), 1, 0);
       words.replaceAll(word -> word.startsWith("workload.trace=") ? "workload.trace=" + trace : word);
     }
+    if (verb.equals("rerun") || words.contains("--resume")) {
+      return List.of(verb, "--help"); // They need a real run, which ResumeTest has.
+    }
     switch (verb) {
       case "run" -> words.addAll(words.contains("--plan") ? List.of() : List.of("--plan"));
       case "crash" -> words.addAll(List.of("--operations", "5"));

@@ -79,7 +79,7 @@ class CommonRateTest {
     Cell measured = RunStore.load(GoldenRun.unpack("versioning-cost", directory)).record().cells().getFirst();
     double throughput = measured.closedLoop().orElseThrow().sustainedOperationsPerSecond();
     List<PlannedCell> cells = quickstart(Map.of("run.repeats", "2", "run.commonShare", "1")).cells();
-    ChosenRates rates = new ChosenRates();
+    ChosenRates rates = new ChosenRates(RecordedRates.NONE);
 
     assertThat(rates.onMeasured(cells.get(0), measured.withMarks(List.of(new Mark(MarkKind.FAILED, ""))))).isEmpty();
     assertThat(rates.onMeasured(cells.get(1), measured).orElseThrow()).contains("--set rate.base=");
@@ -95,7 +95,7 @@ class CommonRateTest {
     Cell measured = RunStore.load(GoldenRun.unpack("versioning-cost", directory)).record().cells().getFirst();
 
     assertThat(CommonRate.basePhase(cell.configuration(), cell.phases()).orElseThrow().name()).isEqualTo("max");
-    assertThat(new ChosenRates().onMeasured(cell, measured).orElseThrow())
+    assertThat(new ChosenRates(RecordedRates.NONE).onMeasured(cell, measured).orElseThrow())
         .contains("this point has rate.base=").doesNotContain("--set");
   }
 

@@ -1,0 +1,113 @@
+package org.rumbench.harness.command;
+
+import java.io.IOException;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+import org.rumbench.harness.UserException;
+import org.rumbench.harness.machine.Home;
+import org.rumbench.harness.machine.Redaction;
+import org.rumbench.harness.run.ExperimentRun;
+import picocli.CommandLine.Option;
+
+/// The options, the progress line and the handling of Ctrl-C of the commands that run an experiment.
+abstract class MeasuringCommand implements Callable<Integer> {
+  private static final long STOP_SECONDS = 40;
+
+  @Option(names = "--set", paramLabel = "KEY=VALUE",
+      description = "Overrides one setting; may be repeated. `./rumbench settings` lists all.")
+  private List<String> set = new ArrayList<>();
+
+  @Option(names = "--out", paramLabel = "DIR", description = "Run directory to create; default: under results/runs.")
+  private @Nullable Path out;
+
+  @Option(names = "--profile",
+      description = "Record a CPU flame graph per cell and link it from the report. Profiling slows the run down, so "
+          + "these cells get a warning and are never compared.")
+  private boolean isProfiled;
+
+  @Option(names = "--plan", description = "Print the plan without running it.")
+  private boolean isPlan;
+
+  @Override
+  public Integer call() throws IOException, InterruptedException {
+    Map<String, String> given = new LinkedHashMap<>();
+    for (String each : set) {
+      int equals = each.indexOf('=');
+      if (equals < 1) {
+        throw new UserException("--set " + each + ": write it as key=value");
+      }
+      given.put(each.substring(0, equals).strip(), each.substring(equals + 1).strip());
+    }
+    given.putAll(implied());
+    if (isProfiled) {
+      given.put("jvm.recording", "true");
+    }
+    PrintStream terminal = new PrintStream(System.out, true, StandardCharsets.UTF_8);
+    if (isPlan) {
+      printPlan(new ExperimentRun(Home.present(), line(), terminal), given);
+      return 0;
+    }
+    CountDownLatch ended = new CountDownLatch(1);
+    LiveLine live = new LiveLine(terminal, Terminal.columns());
+    ExperimentRun run = new ExperimentRun(Home.present(), line(), live.above());
+    Runtime.getRuntime().addShutdownHook(Thread.ofPlatform().unstarted(() -> {
+      stop(run, ended);
+      live.end();
+    }));
+    live.renewEachSecond(run::present);
+    try {
+      return measure(run, given, out);
+    } finally {
+      live.end();
+      ended.countDown();
+    }
+  }
+
+  /// The command as one types it, to have the same again.
+  String line() {
+    StringBuilder line = new StringBuilder("./rumbench ").append(invocation());
+    set.forEach(each -> line.append(" --set ").append(typed(Redaction.assignment(each))));
+    return line.append(isProfiled ? " --profile" : "").toString();
+  }
+
+  /// One word for a shell: in quotes if it has blanks or characters that mean something there.
+  static String typed(String word) {
+    return word.matches("[\\w@%+=:,./-]+") ? word : "'" + word.replace("'", "'\\''") + "'";
+  }
+
+  /// The verb and its arguments, without the options of this class.
+  abstract String invocation();
+
+  abstract void printPlan(ExperimentRun run, Map<String, String> given) throws IOException;
+
+  /// Returns the exit status.
+  abstract int measure(ExperimentRun run, Map<String, String> given, @Nullable Path out)
+      throws IOException, InterruptedException;
+
+  /// Settings that the verb itself gives.
+  Map<String, String> implied() {
+    return Map.of();
+  }
+
+  /// On Ctrl-C: ends the cell, waits until the partial run is published; the JVM then exits with 130 by itself.
+  private static void stop(ExperimentRun run, CountDownLatch ended) {
+    if (ended.getCount() == 0) {
+      return;
+    }
+    run.interrupt();
+    try {
+      ended.await(STOP_SECONDS, TimeUnit.SECONDS);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+  }
+}

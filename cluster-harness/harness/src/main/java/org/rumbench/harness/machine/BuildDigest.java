@@ -1,0 +1,61 @@
+package org.rumbench.harness.machine;
+
+import java.io.File;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.HexFormat;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
+import java.util.zip.CRC32;
+import java.util.zip.ZipFile;
+
+/// Identifies the running build by its classes and resources, which a commit cannot do for a modified checkout.
+/// Building the same source again gives the same digest.
+public final class BuildDigest {
+  private static final String PACKAGE = "org/rumbench/";
+  private static final Map<String, String> BY_CLASS_PATH = new ConcurrentHashMap<>();
+
+  private BuildDigest() {}
+
+  /// SHA-256 over the names and CRCs of Rumbench's files on the class path.
+  public static String current() {
+    return BY_CLASS_PATH.computeIfAbsent(System.getProperty("java.class.path", ""), BuildDigest::of);
+  }
+
+  static String of(String classPath) {
+    SortedMap<String, Long> checksums = new TreeMap<>();
+    try {
+      for (String entry : classPath.split(File.pathSeparator, -1)) {
+        add(Path.of(entry), checksums);
+      }
+      return HexFormat.of().formatHex(
+          MessageDigest.getInstance("SHA-256").digest(checksums.toString().getBytes(StandardCharsets.UTF_8)));
+    } catch (IOException | NoSuchAlgorithmException e) {
+      throw new IllegalStateException("cannot read the class path", e);
+    }
+  }
+
+  private static void add(Path entry, Map<String, Long> checksums) throws IOException {
+    if (Files.isDirectory(entry.resolve(PACKAGE))) {
+      try (Stream<Path> files = Files.walk(entry.resolve(PACKAGE))) {
+        for (Path file : files.filter(Files::isRegularFile).toList()) {
+          CRC32 crc = new CRC32();
+          crc.update(Files.readAllBytes(file));
+          checksums.putIfAbsent(entry.relativize(file).toString(), crc.getValue());
+        }
+      }
+    } else if (entry.toString().endsWith(".jar") && Files.isRegularFile(entry)) {
+      try (ZipFile jar = new ZipFile(entry.toFile())) {
+        jar.stream().filter(file -> file.getName().startsWith(PACKAGE) && !file.isDirectory())
+            .forEach(file -> checksums.putIfAbsent(file.getName(), file.getCrc()));
+      }
+    }
+  }
+}

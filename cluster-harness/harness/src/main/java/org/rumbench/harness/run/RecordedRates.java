@@ -1,0 +1,79 @@
+package org.rumbench.harness.run;
+
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import org.rumbench.harness.plan.CommonRate;
+import org.rumbench.harness.plan.Configuration;
+import org.rumbench.harness.plan.ExperimentPlan;
+import org.rumbench.harness.plan.PhasePlan;
+import org.rumbench.harness.plan.PlannedCell;
+import org.rumbench.result.Cell;
+import org.rumbench.result.Phase;
+import org.rumbench.result.RunRecord;
+
+/// The offered rates that an earlier run derived from its throughput, for a rerun to offer again. They are derived once
+/// more from its cells, because a phase records the rate that its random arrivals came to and not the setting.
+///
+/// @param texts operations per second, by `rate.base` and sweep point, or by `PHASE.rate` and cell
+record RecordedRates(Map<String, String> texts) {
+  static final RecordedRates NONE = new RecordedRates(Map.of());
+
+  /// Whether setting a key asks for other rates than the recorded ones.
+  static boolean isOverriddenBy(String key) {
+    return key.equals(CommonRate.BASE) || key.matches("[^.]+\\.(rate|rateShare|rateOf|commonShare)");
+  }
+
+  /// These rates, which `run` itself reused, and those that it chose. `plan` is the plan of that run.
+  RecordedRates withChoicesOf(ExperimentPlan plan, RunRecord run) {
+    ChosenRates chosen = new ChosenRates(this);
+    chosen.replay(plan, run);
+    Map<String, Cell> complete = new HashMap<>();
+    run.cells().stream().filter(Cell::isComplete).forEach(cell -> complete.put(cell.id(), cell));
+    Map<String, String> all = new TreeMap<>(texts);
+    for (PlannedCell cell : plan.cells()) {
+      Configuration settings = chosen.apply(cell).configuration();
+      if (settings.doubleOf(CommonRate.BASE) != cell.configuration().doubleOf(CommonRate.BASE)) {
+        all.put(baseKey(cell), settings.text(CommonRate.BASE));
+      }
+      Optional<Cell> baseline = Optional.ofNullable(plan.experiment().against().get(cell.design()))
+          .map(design -> complete.get(Cell.idOf(design, cell.sweep(), cell.repeat())));
+      Optional<Phase> closed = Optional.empty();
+      for (PhasePlan phase : cell.phases()) {
+        if (phase.isClosed(settings)) {
+          closed = Optional.ofNullable(complete.get(cell.id())).flatMap(own -> own.phase(phase.name()));
+        } else if (takesShare(settings, phase)) {
+          Optional<Phase> basis =
+              phase.isAtRateOfReference(settings) && baseline.isPresent() ? baseline.get().closedLoop() : closed;
+          basis.ifPresent(each -> all.put(rateKey(cell, phase),
+              Double.toString(phase.rateAtShareOf(settings, each.sustainedOperationsPerSecond()))));
+        }
+      }
+    }
+    return new RecordedRates(all);
+  }
+
+  private static boolean takesShare(Configuration settings, PhasePlan phase) {
+    return !CommonRate.applies(settings, phase) && settings.doubleOf(phase.name() + ".rate") == 0
+        && !settings.text(phase.name() + ".arrival").equals("recorded");
+  }
+
+  /// The cell with the rates that are recorded for it.
+  PlannedCell apply(PlannedCell cell) {
+    Map<String, String> rates = new HashMap<>();
+    rates.computeIfAbsent(CommonRate.BASE, _ -> texts.get(baseKey(cell)));
+    for (PhasePlan phase : cell.phases()) {
+      rates.computeIfAbsent(phase.name() + ".rate", _ -> texts.get(rateKey(cell, phase)));
+    }
+    return rates.isEmpty() ? cell : cell.with(rates);
+  }
+
+  private static String baseKey(PlannedCell cell) {
+    return Cell.idOf(CommonRate.BASE, cell.sweep(), 1).replaceFirst("_r1$", "");
+  }
+
+  private static String rateKey(PlannedCell cell, PhasePlan phase) {
+    return phase.name() + ".rate_" + cell.id();
+  }
+}

@@ -1,0 +1,108 @@
+package org.rumbench.harness.run;
+
+import java.io.IOException;
+import java.time.ZoneId;
+import java.time.ZonedDateTime;
+import java.time.format.DateTimeFormatter;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import org.rumbench.harness.UserException;
+import org.rumbench.harness.machine.BuildDigest;
+import org.rumbench.harness.machine.Home;
+import org.rumbench.harness.plan.ExperimentPlan;
+import org.rumbench.harness.plan.PlannedRun;
+import org.rumbench.harness.plan.RunInputs;
+import org.rumbench.result.Provenance;
+import org.rumbench.result.StoredRun;
+
+/// What a run starts from: an experiment, a run to resume, or a run to repeat. Making one writes nothing.
+///
+/// @param planned     its plan
+/// @param startTime   when it first began
+/// @param commandLine the command to record
+/// @param rates       the offered rates that it takes from an earlier run
+/// @param notices     lines to print and record after the plan
+/// @param origin      the run that it resumes or repeats
+/// @param checkpoint  the state that it resumes
+record RunStart(
+    PlannedRun planned, String startTime, String commandLine, RecordedRates rates, List<String> notices,
+    @Nullable RunOrigin origin, @Nullable Checkpoint checkpoint) {
+  static final String RERUN = "notice: rerun of ";
+  private static final String REPEATS = "run.repeats";
+
+  static RunStart of(Home home, String experiment, Map<String, String> given, String commandLine) {
+    return new RunStart(PlannedRun.of(experiment, home.experiments(), given), now(), commandLine, RecordedRates.NONE,
+        List.of(), null, null);
+  }
+
+  static RunStart resume(Home home, String run, @Nullable String experiment, Map<String, String> given)
+      throws IOException {
+    Checkpoint checkpoint = Checkpoint.find(run, home.runs());
+    RunOrigin origin = RunOrigin.of(checkpoint.run());
+    PlannedRun planned = origin.plan(home, experiment, given);
+    given.forEach((key, text) -> {
+      if (!RunOrigin.FREE_KEYS.contains(key) && !origin.inputs().allows(planned, key, text)) {
+        throw new UserException("--set " + key + ": a resumed run keeps its settings; leave it out, or use rerun");
+      }
+    });
+    if (experiment != null && !origin.inputs().hasFilesOf(planned)) {
+      throw new UserException(experiment + ", its workload or its trace differs from the run's " + RunInputs.FILE
+          + "; undo the change, or resume without naming it");
+    }
+    checkpoint.checkCoveredBy(planned.plan());
+    Provenance first = origin.record().provenance();
+    int repeats = planned.plan().base().intOf(REPEATS);
+    String added = repeats == origin.record().experiment().repeats() ? "" : " --set " + REPEATS + "=" + repeats;
+    return new RunStart(planned, first.startTime(), first.commandLine() + added,
+        new RecordedRates(origin.inputs().rates()), checkpoint.notices(planned.plan(), now().replaceFirst("\\.\\d+", "")),
+        origin, checkpoint);
+  }
+
+  static RunStart rerun(
+      Home home, StoredRun run, @Nullable String experiment, Map<String, String> given, String commandLine) {
+    RunOrigin origin = RunOrigin.of(run);
+    PlannedRun planned = origin.plan(home, experiment, given);
+    RecordedRates rates = given.keySet().stream().anyMatch(RecordedRates::isOverriddenBy)
+        ? RecordedRates.NONE
+        : new RecordedRates(origin.inputs().rates()).withChoicesOf(planned.plan(), run.record());
+    String notice = RERUN + run.record().id()
+        + (rates.texts().isEmpty() ? "" : "; offered rates follow from that run's throughput, not from this one's");
+    if (experiment != null && !origin.inputs().hasFilesOf(planned)) {
+      notice += "; the experiment file, a workload or a trace differs";
+    }
+    return new RunStart(planned, now(), commandLine, rates, List.of(notice), origin, null);
+  }
+
+  private static String now() {
+    return ZonedDateTime.now(ZoneId.systemDefault()).format(DateTimeFormatter.ISO_OFFSET_DATE_TIME);
+  }
+
+  ExperimentPlan plan() {
+    return planned.plan();
+  }
+
+  /// The content of [RunInputs#FILE].
+  String inputs() {
+    return origin != null && checkpoint != null
+        ? origin.inputs().textWith(REPEATS, plan().base().text(REPEATS))
+        : RunInputs.text(planned, BuildDigest.current(), rates.texts());
+  }
+
+  /// Lines on how this run differs from the one that it repeats. A resumed run that differs is refused.
+  List<String> compareSetup(Provenance now) {
+    if (origin == null) {
+      return List.of();
+    }
+    List<String> differences = origin.differences(now);
+    if (checkpoint != null && !differences.isEmpty()) {
+      throw new UserException("cannot resume " + checkpoint.target() + " with another setup (recorded / now): "
+          + String.join("; ", differences) + "; restore it"
+          + (differences.stream().anyMatch(each -> each.startsWith("file system")) ? " (--set data.dir=DIR)" : "")
+          + origin.pluginHint() + ", or start a new run").onOneLine();
+    }
+    return differences.isEmpty()
+        ? List.of("setup: the recorded build, machine, plugins and settings")
+        : differences.stream().map(each -> "differs (recorded / now): " + each).toList();
+  }
+}

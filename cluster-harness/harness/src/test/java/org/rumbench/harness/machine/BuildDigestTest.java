@@ -1,0 +1,31 @@
+package org.rumbench.harness.machine;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.jar.JarOutputStream;
+import java.util.zip.ZipEntry;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/// The digest follows the content of the classes, not their packaging.
+class BuildDigestTest {
+  @Test
+  void onlyAChangedClassChangesIt(@TempDir Path directory) throws IOException {
+    Path file = Files.write(Files.createDirectories(directory.resolve("org/rumbench")).resolve("A.class"), new byte[] {1});
+    Path jar = directory.resolve("a.jar");
+    try (JarOutputStream out = new JarOutputStream(Files.newOutputStream(jar))) {
+      for (String name : List.of("org/rumbench/A.class", "META-INF/build-time")) {
+        out.putNextEntry(new ZipEntry(name));
+        out.write(1);
+      }
+    }
+    assertThat(BuildDigest.of(directory.toString())).isEqualTo(BuildDigest.of(jar.toString()));
+
+    Files.write(file, new byte[] {2});
+    assertThat(BuildDigest.of(directory.toString())).isNotEqualTo(BuildDigest.of(jar.toString()));
+  }
+}
