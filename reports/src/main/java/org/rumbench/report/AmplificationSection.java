@@ -113,13 +113,15 @@ final class AmplificationSection {
     if (bars.isEmpty()) {
       return;
     }
-    List<Figures.Key> legend =
-        used.stream().map(cause -> new Figures.Key("bar " + cause.style(), cause.title())).toList();
+    List<Figures.Key> legend = WarningLegend.append(
+        used.stream().map(cause -> new Figures.Key("bar " + cause.style(), cause.title())).toList(),
+        view.summaries().stream().map(WarningLegend::shownRepeat).toList(),
+        List.of(point.equals(Phase.LOAD) ? Metric.ENGINE_WRITE_LOAD : Metric.ENGINE_WRITE));
     String name = layer.name().toLowerCase(Locale.ROOT) + ", " + (point.equals(Phase.WARM_UP) ? "equal work" : point);
     BarChart chart = new BarChart("Write amplification by purpose, " + name, "bytes written per client byte accepted", bars);
     choice.add(name, view.figures().wide("Write amplification by purpose: " + name
         + ". Blue: first durable copy; warm colours: background rewrites; grey: the rest. The table has compaction by level. First "
-        + "complete repeat of each cell.", legend, chart::draw, table));
+        + "complete repeat of each cell.", legend, chart, table));
   }
 
   private static List<PurposeRatio> ordered(List<PurposeRatio> purposes) {

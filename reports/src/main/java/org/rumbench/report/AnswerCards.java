@@ -34,7 +34,7 @@ import org.rumbench.result.Phase;
 /// @param cards  one per figure
 /// @param legend names of the lines; empty where every bar has its own
 /// @param table  the same in figures
-record AnswerCards(List<AnswerPicture.Card> cards, List<Figures.Key> legend, Table table) {
+record AnswerCards(SequencedMap<Metric, AnswerPicture.Card> cards, List<Figures.Key> legend, Table table) {
   private static final int MOST_CURVES = 8;
   private static final int MOST_LINES = 16;
 
@@ -53,14 +53,14 @@ record AnswerCards(List<AnswerPicture.Card> cards, List<Figures.Key> legend, Tab
   }
 
   boolean hasFloor() {
-    return cards.stream().anyMatch(card -> card instanceof BarCard each
+    return cards.values().stream().anyMatch(card -> card instanceof BarCard each
         && each.bars().stream().anyMatch(bar -> bar.style().startsWith(View.FLOOR)));
   }
 
   /// A bar per design, under the name of its point if there are several.
   private static AnswerCards bars(View view, Leaders leaders) {
     Table table = new Table("Median of the repeats", List.of("design", "metric", "median", "warnings"));
-    List<AnswerPicture.Card> cards = new ArrayList<>();
+    SequencedMap<Metric, AnswerPicture.Card> cards = new LinkedHashMap<>();
     double nameWidth = view.designs().stream().mapToDouble(design -> 1.08 * Text.width(design))
         .reduce(BarCard.DESIGN, Math::max);
     for (Metric metric : Headlines.of(view.run())) {
@@ -82,7 +82,7 @@ record AnswerCards(List<AnswerPicture.Card> cards, List<Figures.Key> legend, Tab
         floor(view, designs, metric, table).ifPresent(bars::add);
       }
       if (!bars.isEmpty()) {
-        cards.add(new BarCard(Headlines.title(metric), unit(view, metric), nameWidth, bars));
+        cards.put(metric, new BarCard(Headlines.title(metric), unit(view, metric), nameWidth, bars));
       }
     }
     return new AnswerCards(cards, List.of(), table);
@@ -107,7 +107,7 @@ record AnswerCards(List<AnswerPicture.Card> cards, List<Figures.Key> legend, Tab
     List<String> names = pointNames(view);
     Table table = new Table("Median of the repeats, and the ratio of these medians",
         List.of("design", "metric", names.getFirst(), names.getLast(), "ratio"));
-    List<AnswerPicture.Card> cards = new ArrayList<>();
+    SequencedMap<Metric, AnswerPicture.Card> cards = new LinkedHashMap<>();
     for (Metric metric : Headlines.of(view.run())) {
       List<PairCard.Pair> pairs = new ArrayList<>();
       for (String design : view.designs()) {
@@ -124,7 +124,7 @@ record AnswerCards(List<AnswerPicture.Card> cards, List<Figures.Key> legend, Tab
         }
       }
       if (!pairs.isEmpty()) {
-        cards.add(new PairCard(Headlines.title(metric), unit(view, metric), pairs));
+        cards.put(metric, new PairCard(Headlines.title(metric), unit(view, metric), pairs));
       }
     }
     List<Figures.Key> legend = List.of(new Figures.Key("bar " + PairCard.BEFORE, names.getFirst()),
@@ -174,14 +174,14 @@ record AnswerCards(List<AnswerPicture.Card> cards, List<Figures.Key> legend, Tab
 
   private static AnswerCards curves(View view) {
     String key = view.run().experiment().sweepKeys().getFirst();
-    List<AnswerPicture.Card> cards = new ArrayList<>();
+    SequencedMap<Metric, AnswerPicture.Card> cards = new LinkedHashMap<>();
     SequencedMap<String, Figures.Key> legend = new LinkedHashMap<>();
     Table table = new Table("Median of the repeats", List.of("design", "metric", Text.plain(key), "median"));
     for (Metric metric : Headlines.of(view.run())) {
       Optional<SweepCurve> curve = SweepCurve.of(view, key, metric);
       if (curve.isPresent() && cards.size() < MOST_CURVES && curve.get().series().size() <= MOST_LINES) {
         boolean isInDoubt = view.summaries().stream().anyMatch(summary -> !summary.doubts(metric).isEmpty());
-        cards.add(new CurveCard(Headlines.title(metric) + (isInDoubt ? "*" : ""), unit(view, metric),
+        cards.put(metric, new CurveCard(Headlines.title(metric) + (isInDoubt ? "*" : ""), unit(view, metric),
             curve.get().small()));
         curve.get().legend().forEach(each -> legend.putIfAbsent(each.name(), each));
         curve.get().series().forEach(series -> series.points().forEach(point -> table.row(series.name(),

@@ -7,6 +7,7 @@ import java.util.stream.Stream;
 import org.rumbench.analysis.GoalRow;
 import org.rumbench.analysis.RunFinding;
 import org.rumbench.report.draw.AnswerPicture;
+import org.rumbench.report.draw.Chart;
 import org.rumbench.report.draw.Legend;
 import org.rumbench.report.draw.Page;
 import org.rumbench.report.draw.Svg;
@@ -17,7 +18,8 @@ import org.rumbench.report.draw.Text;
 final class AnswerSection {
   /// Name of the drawing of the whole screen.
   static final String SCREEN = "first screen";
-  private static final double WIDTH = 1100;
+  private static final double WIDTH = 1148;
+  private static final double CARD_WIDTH = 560;
   private static final double MARGIN = 24;
 
   private record Line(String style, String text, double height) {}
@@ -40,12 +42,15 @@ final class AnswerSection {
     if (cards.cards().isEmpty()) {
       return top + bottom + "</section>\n";
     }
-    AnswerPicture picture = new AnswerPicture("Headline metrics of each design", cards.cards());
-    Svg screen = screen(view, heading, lead, Stream.concat(Stream.of(conditions), notes.stream()).toList(),
-        Legend.above(picture.draw(WIDTH), cards.legend()));
-    view.figures().keep(SCREEN, screen);
+    AnswerPicture picture = new AnswerPicture("Headline metrics of each design", List.copyOf(cards.cards().values()));
+    Chart screen = width -> screen(view, heading, lead, Stream.concat(Stream.of(conditions), notes.stream()).toList(),
+        Legend.above(picture.draw(width - 2 * MARGIN), cards.legend()));
+    view.figures().keep(SCREEN, WIDTH, List.of(), screen);
+    cards.cards().forEach((metric, card) -> view.figures().keep("card " + metric.key(), CARD_WIDTH,
+        WarningLegend.append(cards.legend(), view.summaries(), List.of(metric)),
+        new AnswerPicture(card.title(), List.of(card))::draw));
     return top + view.figures().plain(cards.legend(), picture::draw, cards.table()) + bottom
-        + "<template id=\"screen\">" + screen.file() + "</template>\n</section>\n";
+        + "<template id=\"screen\">" + screen.draw(WIDTH).file() + "</template>\n</section>\n";
   }
 
   private static List<String> notes(RunFinding finding, AnswerCards cards) {
@@ -64,15 +69,16 @@ final class AnswerSection {
 
   private static Svg screen(View view, List<String> heading, String lead, List<String> notes, Svg picture) {
     List<Line> lines = new ArrayList<>();
-    add(lines, "axis", "Rumbench · " + view.run().id() + " · " + Text.moment(view.run().provenance().startTime()), 1, 24);
-    add(lines, "question", view.run().experiment().question(), 1.8, 27);
-    heading.forEach(each -> add(lines, "axis", each, 1, 18));
+    double width = picture.width();
+    add(lines, "axis", "Rumbench · " + view.run().id() + " · " + Text.moment(view.run().provenance().startTime()), width, 24);
+    add(lines, "question", view.run().experiment().question(), width / 1.8, 27);
+    heading.forEach(each -> add(lines, "axis", each, width, 18));
     List<GoalRow> goals = GoalRow.of(view.run());
-    add(lines, "answer", goals.isEmpty() ? "" : GoalRow.tally(goals), 1.35, 24);
-    add(lines, "answer", lead, 1.35, 24);
-    notes.forEach(each -> add(lines, "axis", each, 1, 18));
+    add(lines, "answer", goals.isEmpty() ? "" : GoalRow.tally(goals), width / 1.35, 24);
+    add(lines, "answer", lead, width / 1.35, 24);
+    notes.forEach(each -> add(lines, "axis", each, width, 18));
     double height = MARGIN + lines.stream().mapToDouble(Line::height).sum() + 12;
-    Svg screen = new Svg(WIDTH + 2 * MARGIN, height + picture.height() + MARGIN, "Rumbench: " + view.run().experiment().question());
+    Svg screen = new Svg(width + 2 * MARGIN, height + picture.height() + MARGIN, "Rumbench: " + view.run().experiment().question());
     screen.rectangle("paper", 0, 0, screen.width(), screen.height(), "");
     double y = MARGIN;
     for (Line line : lines) {
@@ -82,10 +88,10 @@ final class AnswerSection {
     return screen.with(MARGIN, height, picture);
   }
 
-  /// Adds a text in as many lines as it takes, with letters so much larger than the usual ones.
-  private static void add(List<Line> lines, String style, String text, double size, double height) {
+  /// Adds a text in as many lines as it takes; `room` is the width divided by the relative font size.
+  private static void add(List<Line> lines, String style, String text, double room, double height) {
     if (!text.isEmpty()) {
-      Text.lines(text, WIDTH / size).forEach(line -> lines.add(new Line(style, line, height)));
+      Text.lines(text, room).forEach(line -> lines.add(new Line(style, line, height)));
     }
   }
 }

@@ -77,7 +77,7 @@ final class LatencySection {
         + (point.isEmpty() ? "" : ", " + View.name(point));
     LineChart chart = new LineChart("Percentile curves of " + what, new LineChart.Axis("percentile, %", nines(series), false,
         LineChart.Points.EXACT, "percentile"), "ms (logarithmic)", true, series);
-    choice.add(what, view.figures().wide("Percentiles of " + what, legend, chart::draw, table));
+    choice.add(what, view.figures().wide("Percentiles of " + what, legend, chart, table));
   }
 
   private static String at(double rate) {

@@ -5,12 +5,14 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.rumbench.report.draw.BarCard;
 import org.rumbench.report.draw.Figures;
 import org.rumbench.report.draw.Page;
+import org.rumbench.report.draw.Palette;
 import org.rumbench.report.draw.Table;
 import org.rumbench.report.draw.Text;
 import org.rumbench.result.Provenance;
@@ -23,8 +25,6 @@ public final class MicroPage {
   private static final String DESIGN = "design";
   private static final String REFERENCE = "rocksdb-leveled";
   private static final double NAME = 260;
-  private static final int COLOURS = 12;
-
   private MicroPage() {}
 
   /// Renders a run; `stored` are the runs with which its scores may be compared, by their start.
@@ -70,9 +70,13 @@ public final class MicroPage {
       header.add(3, "× " + REFERENCE);
     }
     Table table = new Table(name, header);
+    List<String> designs =
+        run.results().stream().map(result -> result.parameters().get(DESIGN)).filter(Objects::nonNull).toList();
     for (MicroResult result : results) {
       Double error = result.error();
-      bars.add(new BarCard.Bar(label(result, results), "s" + bars.size() % COLOURS, result.score(), Text.number(result.score()),
+      String design = result.parameters().get(DESIGN);
+      String style = design == null ? Palette.spare(bars.size()) : Palette.of(design, designs);
+      bars.add(new BarCard.Bar(label(result, results), style, result.score(), Text.number(result.score()),
           error == null ? null : Double.valueOf(Math.max(0, result.score() - error)),
           error == null ? null : Double.valueOf(result.score() + error), false));
       List<String> row = new ArrayList<>(List.of(Text.number(result.score()), error == null ? "–" : Text.number(error),

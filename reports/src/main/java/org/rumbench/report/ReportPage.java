@@ -17,6 +17,7 @@ import org.jspecify.annotations.Nullable;
 import org.rumbench.analysis.CellSummary;
 import org.rumbench.analysis.MedianInterval;
 import org.rumbench.analysis.StudyView;
+import org.rumbench.report.draw.ColumnWidth;
 import org.rumbench.report.draw.Page;
 import org.rumbench.report.draw.Svg;
 import org.rumbench.report.draw.Text;
@@ -71,9 +72,15 @@ public final class ReportPage {
 
   /// Draws every figure of a stored run as an SVG file of its own, by file name in the order of the page.
   public static SequencedMap<String, String> figures(StoredRun run, List<StudyView> studies) throws IOException {
+    return figures(run, studies, null);
+  }
+
+  /// As [#figures(StoredRun, List)], laid out for a printed column if one is given.
+  public static SequencedMap<String, String> figures(
+      StoredRun run, List<StudyView> studies, @Nullable ColumnWidth column) throws IOException {
     View view = View.of(run.record(), run.timeline(), histograms(run));
     String ignored = render(view, studies);
-    return view.figures().files();
+    return view.figures().files(column);
   }
 
   private static String render(View view, List<StudyView> studies) {

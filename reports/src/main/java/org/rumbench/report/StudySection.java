@@ -1,6 +1,7 @@
 package org.rumbench.report;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -14,6 +15,7 @@ import org.rumbench.report.draw.BarChart;
 import org.rumbench.report.draw.Figures;
 import org.rumbench.report.draw.LineChart;
 import org.rumbench.report.draw.Page;
+import org.rumbench.report.draw.Palette;
 import org.rumbench.report.draw.Scale;
 import org.rumbench.report.draw.Svg;
 import org.rumbench.report.draw.Table;
@@ -31,26 +33,37 @@ final class StudySection {
 
   static String html(View view, StudyView study) {
     StringBuilder html = new StringBuilder(study.finding().isEmpty() ? "" : Page.paragraph("answer", study.finding()));
+    // A study's charts name no metric: they carry the warnings of its tables, or else those of throughput and latency.
+    List<Metric> tabulated = study.blocks().stream().flatMap(StudySection::metrics).toList();
+    List<Metric> metrics = tabulated.isEmpty() ? WarningLegend.timedMetrics(view) : tabulated;
     boolean isInPair = false;
     for (StudyView.Block block : study.blocks()) {
       if (isInPair != (block instanceof StudyView.Curves)) {
         isInPair = !isInPair;
         html.append(isInPair ? "<div class=\"pair\">\n" : "</div>\n");
       }
-      html.append(block(view, block));
+      html.append(block(view, block, metrics));
     }
     return Page.section("study-" + Text.escape(study.name()), study.title(), html + (isInPair ? "</div>\n" : ""));
   }
 
-  private static String block(View view, StudyView.Block block) {
+  private static Stream<Metric> metrics(StudyView.Block block) {
+    return switch (block) {
+      case StudyView.MetricTable table -> table.rows().stream();
+      case StudyView.Details details -> metrics(details.content());
+      default -> Stream.empty();
+    };
+  }
+
+  private static String block(View view, StudyView.Block block, List<Metric> metrics) {
     return switch (block) {
       case StudyView.Note note -> Page.paragraph("note", note.text());
       case StudyView.Details details -> "<details class=\"list\"><summary>" + Text.escape(details.title())
-          + "</summary>\n" + block(view, details.content()) + "</details>\n";
+          + "</summary>\n" + block(view, details.content(), metrics) + "</details>\n";
       case StudyView.MetricTable table -> table.columns().stream().gather(Gatherers.windowFixed(MOST_COLUMNS))
           .map(columns -> table(table, columns)).collect(Collectors.joining());
-      case StudyView.Curves curves -> curves(view, curves);
-      case StudyView.Stacks stacks -> stacks(view, stacks);
+      case StudyView.Curves curves -> curves(view, curves, metrics);
+      case StudyView.Stacks stacks -> stacks(view, stacks, metrics);
     };
   }
 
@@ -90,12 +103,10 @@ final class StudySection {
         value == Math.rint(value) ? whole : plain.text(), plain.detail(), isBad ? "bad" : plain.style());
   }
 
-  private static String curves(View view, StudyView.Curves curves) {
+  private static String curves(View view, StudyView.Curves curves, List<Metric> metrics) {
     Table data = new Table(curves.title(), List.of("design", curves.xTitle(), curves.yUnit()));
     boolean hasMarkers = curves.lines().stream().allMatch(line -> line.points().size() <= MOST_MARKERS);
-    // Lines of the same design would look alike in its colour.
-    boolean isOneLinePerDesign =
-        curves.lines().stream().map(StudyView.Line::design).distinct().count() == curves.lines().size();
+    List<String> designs = curves.lines().stream().map(StudyView.Line::design).toList();
     List<LineChart.Series> series = new ArrayList<>();
     for (StudyView.Line line : curves.lines()) {
       List<LineChart.Point> points = new ArrayList<>();
@@ -106,10 +117,8 @@ final class StudySection {
         }
       });
       if (!points.isEmpty()) {
-        String style = view.style(line.design());
-        series.add(new LineChart.Series(line.name(),
-            isOneLinePerDesign ? style : style.replaceFirst("^s\\d+", "s" + series.size() % COLOURS),
-            hasMarkers, points));
+        String style = style(view, designs, curves.lines().indexOf(line));
+        series.add(new LineChart.Series(line.name(), style, hasMarkers, points));
       }
     }
     List<Scale.Tick> ticks =
@@ -118,10 +127,21 @@ final class StudySection {
         new LineChart.Axis(curves.xTitle(), ticks, false, LineChart.Points.EXACT, "value"),
         curves.yUnit() + (curves.isLogY() ? " (logarithmic)" : ""), curves.isLogY(), series);
     List<Figures.Key> legend = series.stream().map(each -> new Figures.Key(each.style(), each.name())).toList();
-    return series.isEmpty() ? "" : view.figures().half(curves.title(), "", legend, chart::draw, data);
+    return series.isEmpty() ? "" : view.figures().half(curves.title(), "",
+        WarningLegend.append(legend, view.summaries(), metrics), chart, data);
   }
 
-  private static String stacks(View view, StudyView.Stacks stacks) {
+  /// The style of a line, given the design of each line.
+  private static String style(View view, List<String> designs, int line) {
+    String design = designs.get(line);
+    if (designs.stream().distinct().count() == designs.size()) {
+      return view.style(design);
+    }
+    return Palette.variant(view.style(design), Collections.frequency(designs.subList(0, line), design),
+        designs.stream().distinct().filter(view.designs()::contains).count() == 1);
+  }
+
+  private static String stacks(View view, StudyView.Stacks stacks, List<Metric> metrics) {
     List<String> parts = stacks.bars().stream().flatMap(bar -> bar.parts().keySet().stream()).distinct().toList();
     Function<String, String> style = part -> "solid s" + parts.indexOf(part) % COLOURS;
     Table data =
@@ -136,6 +156,7 @@ final class StudySection {
     List<Figures.Key> legend = parts.stream().map(part -> new Figures.Key("bar " + style.apply(part), part)).toList();
     return parts.isEmpty()
         ? ""
-        : view.figures().wide(stacks.title(), legend, new BarChart(stacks.title(), stacks.unit(), bars)::draw, data);
+        : view.figures().wide(stacks.title(), WarningLegend.append(legend, view.summaries(), metrics),
+            new BarChart(stacks.title(), stacks.unit(), bars), data);
   }
 }

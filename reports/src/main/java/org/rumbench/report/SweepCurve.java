@@ -12,6 +12,7 @@ import org.rumbench.analysis.Estimate;
 import org.rumbench.analysis.Metric;
 import org.rumbench.report.draw.Figures;
 import org.rumbench.report.draw.LineChart;
+import org.rumbench.report.draw.Palette;
 import org.rumbench.report.draw.Scale;
 import org.rumbench.report.draw.Table;
 import org.rumbench.report.draw.Text;
@@ -39,8 +40,9 @@ record SweepCurve(Metric metric, LineChart.Axis axis, List<LineChart.Series> ser
     List<Figures.Key> legend = new ArrayList<>();
     Table table = new Table(metric.spec().heading(), List.of("design", Text.plain(key), "median", "interval",
         "basis"));
+    List<SortedMap<String, String>> variants = others(view, key);
     for (String design : view.designs()) {
-      for (SortedMap<String, String> others : others(view, key)) {
+      for (SortedMap<String, String> others : variants) {
         String name = design + (others.isEmpty() ? "" : " (" + View.name(others) + ")");
         List<LineChart.Point> points = new ArrayList<>();
         List<LineChart.Point> forecasts = new ArrayList<>();
@@ -63,8 +65,11 @@ record SweepCurve(Metric metric, LineChart.Axis axis, List<LineChart.Series> ser
             table.row(name, List.of(value, Text.number(found.median()), SummarySection.interval(found), found.kind()));
           }
         }
-        add(series, legend, name, view.style(design), true, points);
-        add(series, legend, name + FORECAST, view.style(design) + FORECAST, false, forecasts);
+        String style = variants.size() == 1
+            ? view.style(design)
+            : Palette.variant(view.style(design), variants.indexOf(others), view.designs().size() == 1);
+        add(series, legend, name, style, true, points);
+        add(series, legend, name + FORECAST, style + FORECAST, false, forecasts);
       }
     }
     LineChart.Points points = positions.areNumbers ? LineChart.Points.SPREAD : LineChart.Points.APART;

@@ -1,6 +1,7 @@
 package org.rumbench.report;
 
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Set;
 import org.rumbench.analysis.Metric;
 import org.rumbench.analysis.MetricCatalogue;
@@ -20,7 +21,7 @@ final class SweepSection {
         SweepCurve.of(view, key, metric).ifPresent(curve -> choice.add(metric.title(), view.figures().wide(
             metric.spec().heading() + ", over " + Text.plain(key) + "; whiskers: interval or range of the "
                 + "repeats; latencies of overloaded phases are omitted",
-            curve.legend(), curve.chart()::draw, curve.table())));
+            WarningLegend.append(curve.legend(), view.summaries(), List.of(metric)), curve.chart(), curve.table())));
       }
       html.append(choice.html());
     }

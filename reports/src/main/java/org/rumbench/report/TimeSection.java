@@ -45,10 +45,11 @@ final class TimeSection {
       TimeChart chart = new TimeChart("Throughput, latency and events over time of " + view.name(summary), rows,
           cell.events(), whole(cell, rows),
           cell.phases().stream().collect(Collectors.toMap(Phase::name, Phase::beginSeconds)), axes);
+      List<Figures.Key> legend = WarningLegend.append(
+          cell.phase(Phase.WARM_UP).isPresent() ? LEGEND : LEGEND.subList(0, LEGEND.size() - 1),
+          List.of(WarningLegend.shownRepeat(summary)), WarningLegend.timedMetrics(view));
       html.append(view.figures().half(view.name(summary) + ", repeat " + cell.repeat(),
-          Svg.design(view.style(summary.design())),
-          cell.phase(Phase.WARM_UP).isPresent() ? LEGEND : LEGEND.subList(0, LEGEND.size() - 1), chart::draw,
-          view.isLarge() ? null : table(rows, cell)));
+          Svg.design(view.style(summary.design())), legend, chart::draw, view.isLarge() ? null : table(rows, cell)));
     }
     html.append("</div>\n");
     for (CellSummary summary : view.summaries()) {

@@ -12,6 +12,7 @@ import org.rumbench.analysis.CellSummary;
 import org.rumbench.analysis.Metric;
 import org.rumbench.analysis.MetricCatalogue;
 import org.rumbench.report.draw.Figures;
+import org.rumbench.report.draw.Palette;
 import org.rumbench.result.Cell;
 import org.rumbench.result.LatencyKind;
 import org.rumbench.result.Phase;
@@ -30,7 +31,6 @@ record View(
     Figures figures) {
   /// Name and style of the floor in charts.
   static final String FLOOR = "floor";
-  private static final int COLOURS = 12;
   private static final int MANY = 24;
 
   static View of(RunRecord run, List<TimelineRow> timeline, Map<String, Histogram> histograms) {
@@ -42,7 +42,7 @@ record View(
   /// readers select it. Anything else, such as the floor, is grey.
   String style(String design) {
     int index = designs().indexOf(design);
-    return index < 0 ? FLOOR : "s" + index % COLOURS + " d" + index;
+    return index < 0 ? FLOOR : Palette.of(design, designs()) + " d" + index;
   }
 
   /// Figures that the experiment asks for.

@@ -235,7 +235,7 @@ final class ReportPageTest {
 
   @Test
   void greysOverloadedLatenciesAndShowsWhatIsNotApplicable() {
-    assertThat(quickstart).contains("class=\"grey\"").contains("s1 d1 overloaded").contains("tiered, overloaded");
+    assertThat(quickstart).contains("class=\"grey\"").contains(" d1 overloaded").contains("tiered, overloaded");
     assertThat(sweep).contains("n/a").contains("the design has no ordered scan");
   }
 

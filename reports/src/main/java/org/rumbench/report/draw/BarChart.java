@@ -7,7 +7,7 @@ import java.util.List;
 /// @param label meaning of the whole drawing
 /// @param unit unit of the axis
 /// @param bars bars from top to bottom
-public record BarChart(String label, String unit, List<Bar> bars) {
+public record BarChart(String label, String unit, List<Bar> bars) implements Chart {
   private static final double ROW = 46;
   private static final double BAR = 22;
   private static final double TOP = 6;
@@ -24,22 +24,41 @@ public record BarChart(String label, String unit, List<Bar> bars) {
   /// A part of a bar.
   public record Part(String name, String style, double value) {}
 
-  /// Draws the chart at a width.
+  @Override
   public Svg draw(double width) {
-    double height = TOP + ROW * bars.size() + BOTTOM;
+    return draw(width, 1);
+  }
+
+  /// Paper has no tooltips, so long names wrap.
+  @Override
+  public Svg drawForPrint(double width) {
+    return draw(width, bars.stream().mapToInt(bar -> nameLines(bar, width).size()).max().orElse(1));
+  }
+
+  private static List<String> nameLines(Bar bar, double width) {
+    return Text.lines(bar.name, (width - 8) / 1.08);
+  }
+
+  private Svg draw(double width, int linesPerName) {
+    double extra = (linesPerName - 1) * Svg.LINE;
+    double height = TOP + (ROW + extra) * bars.size() + BOTTOM;
     double largest = bars.stream().mapToDouble(Bar::total).max().orElse(1);
     Scale x = Scale.linear(largest, 8, width - RIGHT);
     Svg svg = new Svg(width, height, label);
     x.ticks().forEach(tick -> svg.line("grid", x.at(tick.value()), TOP, x.at(tick.value()), height - BOTTOM));
     svg.shared(x, () -> {
       for (int i = 0; i < bars.size(); i++) {
-        parts(svg, bars.get(i), x, TOP + i * ROW + 18);
+        parts(svg, bars.get(i), x, TOP + i * (ROW + extra) + extra + 18);
       }
     });
     double y = TOP;
     for (Bar bar : bars) {
-      svg.label("name " + bar.style, 8, y + 13, "start", Text.fitted(bar.name, width))
-          .label("value " + bar.style, x.at(bar.total()) + 6, y + 18 + BAR / 2 + 5, "start", Text.number(bar.total()));
+      y += extra;
+      List<String> lines = linesPerName == 1 ? List.of(bar.name) : nameLines(bar, width).reversed();
+      for (int i = 0; i < lines.size(); i++) {
+        svg.label("name " + bar.style, 8, y + 13 - i * Svg.LINE, "start", Text.fitted(lines.get(i), width));
+      }
+      svg.label("value " + bar.style, x.at(bar.total()) + 6, y + 18 + BAR / 2 + 5, "start", Text.number(bar.total()));
       y += ROW;
     }
     return svg.horizontalAxis(x, x.ticks(), height - BOTTOM, unit);

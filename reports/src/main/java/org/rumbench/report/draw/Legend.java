@@ -4,8 +4,10 @@ import java.util.List;
 
 /// Names of the lines or colours of a drawing, in rows above it.
 public final class Legend {
+  /// The style of an entry that is text without a sample.
+  public static final String WARNING = "warning";
   private static final double ROW = 19;
-  private static final double SAMPLE = 26;
+  private static final double SAMPLE = 36;
   private static final double GAP = 18;
 
   private Legend() {}
@@ -19,15 +21,26 @@ public final class Legend {
     int row = 0;
     Svg legend = new Svg(drawing.width(), 0, "");
     for (Figures.Key key : keys) {
-      String name = Text.fitted(key.name(), drawing.width() - SAMPLE - 6);
-      double width = SAMPLE + 6 + Text.width(name);
+      boolean isWarning = key.style().equals(WARNING);
+      double indent = isWarning ? 0 : SAMPLE + 6;
+      List<String> lines = Text.lines(key.name(), drawing.width() - indent);
+      double width = isWarning || lines.size() > 1 ? drawing.width() : indent + Text.width(key.name());
       if (x > 0 && x + width > drawing.width()) {
         x = 0;
         row++;
       }
       double y = row * ROW + 9;
-      legend.line("key " + key.style(), x, y, x + SAMPLE, y)
-          .label("keyname " + Svg.design(key.style()), x + SAMPLE + 6, y + 4, "start", name);
+      if (!isWarning) {
+        legend.line("key " + key.style(), x, y, x + SAMPLE, y);
+      }
+      if (Marker.isOfDesign(key.style())) {
+        legend.markers(key.style(), List.of(new double[] {x + SAMPLE / 2, y}));
+      }
+      for (int i = 0; i < lines.size(); i++) {
+        legend.label("keyname " + (isWarning ? WARNING : Svg.design(key.style())), x + indent, y + 4 + i * ROW, "start",
+            Text.fitted(lines.get(i), drawing.width() - indent));
+      }
+      row += lines.size() - 1;
       x += width + GAP;
     }
     double height = (row + 1) * ROW + 6;

@@ -2,6 +2,7 @@ package org.rumbench.report.draw;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /// Lines over a common pair of axes, with intervals where points have them.
@@ -11,7 +12,9 @@ import org.jspecify.annotations.Nullable;
 /// @param yTitle name and unit of the vertical axis
 /// @param isLogY whether the vertical axis is logarithmic
 /// @param series lines
-public record LineChart(String label, Axis x, String yTitle, boolean isLogY, List<Series> series) {
+public record LineChart(String label, Axis x, String yTitle, boolean isLogY, List<Series> series)
+    implements Chart {
+  private static final int SPARSE_MARKERS = 3;
   private static final double HEIGHT = 340;
   private static final double LEFT = 52;
   private static final double TOP = 30;
@@ -64,9 +67,14 @@ public record LineChart(String label, Axis x, String yTitle, boolean isLogY, Lis
     }
   }
 
-  /// Draws the chart at a width.
+  @Override
   public Svg draw(double width) {
     return draw(width, HEIGHT);
+  }
+
+  @Override
+  public Svg drawForPrint(double width) {
+    return draw(width, Math.min(HEIGHT, 100 + 0.4 * width));
   }
 
   /// Draws the chart in a box.
@@ -84,6 +92,7 @@ public record LineChart(String label, Axis x, String yTitle, boolean isLogY, Lis
     svg.plot(across, up, x.reading);
     if (series.stream().noneMatch(Series::hasMarkers)) {
       svg.shared(across, () -> series.forEach(each -> draw(svg, each, across, up, 0, new ArrayList<>())));
+      drawSparseMarkers(svg, across, up);
       return svg.endPlot();
     }
     int marked = (int) series.stream().filter(Series::hasMarkers).count();
@@ -95,6 +104,19 @@ public record LineChart(String label, Axis x, String yTitle, boolean isLogY, Lis
       draw(svg, each, across, up, shift, labels);
     }
     return svg.endPlot();
+  }
+
+  /// Marks a few points of each dense line, staggered so that lines that coincide all show.
+  private void drawSparseMarkers(Svg svg, Scale across, Scale up) {
+    for (int line = 0; line < series.size(); line++) {
+      Series each = series.get(line);
+      double stagger = (line + 0.5) / series.size();
+      if (Marker.isOfDesign(each.style) && !each.points.isEmpty()) {
+        svg.markers(each.style, IntStream.range(0, SPARSE_MARKERS)
+            .mapToObj(i -> each.points.get((int) ((i + stagger) * each.points.size() / SPARSE_MARKERS)))
+            .map(point -> new double[] {across.at(point.x), up.at(point.y)}).toList());
+      }
+    }
   }
 
   /// Draws a line; `labels` are the places taken by labels of points, where no other may be.
@@ -109,9 +131,11 @@ public record LineChart(String label, Axis x, String yTitle, boolean isLogY, Lis
     }
     if (x.points != Points.APART) {
       svg.path("line " + each.style, path, each.name);
+    } else if (each.hasMarkers) {
+      svg.dots(each.style, path, each.name);
     }
     if (each.hasMarkers) {
-      svg.dots(each.style, path, x.points == Points.APART ? each.name : "");
+      svg.markers(each.style, path);
       for (int i = 0; i < path.size(); i++) {
         Point point = each.points.get(i);
         double left = path.get(i)[0] + 7;

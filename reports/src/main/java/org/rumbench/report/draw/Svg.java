@@ -96,7 +96,19 @@ public final class Svg {
     return tipped(tip, "rect");
   }
 
-  /// Draws a dot at each point, which stays round however the drawing is stretched.
+  /// Draws the [Marker] of a style at each point.
+  Svg markers(String style, List<double[]> points) {
+    Marker marker = Marker.of(style);
+    text.append("<path class=\"marker ").append(style).append(marker.isHollow() ? " hollow" : "").append("\" d=\"");
+    for (double[] point : points) {
+      text.append('M').append(Text.coordinate(point[0])).append(' ').append(Text.coordinate(point[1]))
+          .append(marker.outline());
+    }
+    text.append("\"/>\n");
+    return this;
+  }
+
+  /// Adds invisible points, from which the page's script reads the values of a series without a line.
   Svg dots(String style, List<double[]> points, String tip) {
     text.append("<path class=\"dots ").append(style).append("\" d=\"");
     for (double[] point : points) {
@@ -261,6 +273,14 @@ public final class Svg {
   public String file() {
     return element(" xmlns=\"http://www.w3.org/2000/svg\"", "<title>" + Text.escape(label) + "</title><style>\n" + ChartStyle.ALONE + "</style>\n",
         text);
+  }
+
+  /// The drawing as a file on white, with its size in millimetres.
+  String fileForPrint() {
+    String file = new Svg(width, height, label).rectangle("paper", 0, 0, width, height, "").with(0, 0, this).file();
+    return file.replaceFirst("width=\"[^\"]*\" height=\"[^\"]*\"",
+        "width=\"" + Text.fineCoordinate(width * ColumnWidth.MILLIMETRES_PER_PIXEL) + "mm\" height=\""
+            + Text.fineCoordinate(height * ColumnWidth.MILLIMETRES_PER_PIXEL) + "mm\"");
   }
 
   private String element(String name, String style, CharSequence content) {

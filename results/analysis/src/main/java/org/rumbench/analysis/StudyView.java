@@ -64,7 +64,7 @@ public record StudyView(String name, String title, String finding, boolean isLea
       String title, String xTitle, SortedMap<Double, String> xTicks, String yUnit, boolean isLogY, List<Line> lines)
       implements Block {}
 
-  /// One line, y by x. It has the colour of its design, unless a design has several lines in the chart.
+  /// One line, y by x. It has the colour of its design, unless the chart has several lines of a single design.
   public record Line(String name, String design, SortedMap<Double, Estimate> points) {}
 
   /// Stacked bars; parts of the same name have the same colour.

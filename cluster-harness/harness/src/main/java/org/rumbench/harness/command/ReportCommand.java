@@ -17,6 +17,7 @@ import org.rumbench.harness.machine.Home;
 import org.rumbench.harness.run.Reports;
 import org.rumbench.report.IndexPage;
 import org.rumbench.report.ReportPage;
+import org.rumbench.report.draw.ColumnWidth;
 import org.rumbench.result.RunArchive;
 import org.rumbench.result.RunRecord;
 import org.rumbench.result.RunStore;
@@ -43,8 +44,13 @@ final class ReportCommand implements Callable<Integer> {
       description = "Export one run's charts as SVG files to this directory instead.")
   private @Nullable Path figures;
 
+  @Option(names = "--width", paramLabel = "LENGTH",
+      description = "With --figures: lay the charts out for a column such as 85mm or 3.33in, with 8 pt text.")
+  private @Nullable String width;
+
   @Override
   public Integer call() throws IOException {
+    ColumnWidth column = width == null ? null : column(width);
     List<StoredRun> stored = new ArrayList<>();
     List<Path> directories =
         runs.isEmpty()
@@ -66,7 +72,7 @@ final class ReportCommand implements Callable<Integer> {
       if (!isSingle || output != null) {
         throw new UserException("--figures takes one run, and no --output");
       }
-      return draw(stored.getFirst(), figures);
+      return draw(stored.getFirst(), figures, column);
     }
     Path target =
         output != null
@@ -90,8 +96,19 @@ final class ReportCommand implements Callable<Integer> {
     return 0;
   }
 
-  private static int draw(StoredRun run, Path directory) throws IOException {
-    Map<String, String> drawings = ReportPage.figures(run, Studies.views(run));
+  private ColumnWidth column(String length) {
+    if (figures == null) {
+      throw new UserException("--width applies to exported charts; add --figures DIR");
+    }
+    try {
+      return ColumnWidth.parse(length);
+    } catch (IllegalArgumentException e) {
+      throw new UserException("--width " + length + ": " + e.getMessage()).onOneLine();
+    }
+  }
+
+  private static int draw(StoredRun run, Path directory, @Nullable ColumnWidth column) throws IOException {
+    Map<String, String> drawings = ReportPage.figures(run, Studies.views(run), column);
     Files.createDirectories(directory);
     for (Map.Entry<String, String> drawing : drawings.entrySet()) {
       Files.writeString(directory.resolve(drawing.getKey()), drawing.getValue());

@@ -50,7 +50,7 @@ class GossipRunTest {
     assertThat(metric(run, "gossip", "detection-time")).isGreaterThan(metric(run, "all-to-all", "detection-time"));
     assertThat(run.resolve("report.html")).content(StandardCharsets.UTF_8)
         .contains("all-to-all: 20 idle members send 1,520 messages")
-        .as("two colours for the lines of one design").contains("s0 d0", "s1 d0");
+        .as("two colours for the lines of one design").contains("s20 d0", "s19 d0");
   }
 
   @Test

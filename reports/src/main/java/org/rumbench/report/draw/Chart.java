@@ -1,0 +1,13 @@
+package org.rumbench.report.draw;
+
+/// A drawing that can be laid out at any width.
+@FunctionalInterface
+public interface Chart {
+  /// Draws it for the page, where its wide and narrow versions share their lines and so their height.
+  Svg draw(double width);
+
+  /// Draws it for a column of a paper.
+  default Svg drawForPrint(double width) {
+    return draw(width);
+  }
+}
