@@ -148,11 +148,19 @@ final class Line {
   /// A whole number from 0 to `max`; `name` is for the error message.
   long number(int field, String name, long max) {
     long value = digits(from(field), to(field));
+    if (value < 0) {
+      value = wholeDecimal(text(field));
+    }
     if (value < 0 || value > max) {
       throw new IllegalArgumentException(
           name + " is " + quoted(field) + "; expected a whole number from 0 to " + max);
     }
     return value;
+  }
+
+  /// Data frames write 17 as `17.0`. Returns -1 for anything else, such as the ambiguous `17.000`.
+  private static long wholeDecimal(String text) {
+    return text.matches("\\d{1,18}\\.0") ? Long.parseLong(text, 0, text.length() - 2, 10) : -1;
   }
 
   /// The value of 1 to 18 decimal digits, or -1 for anything else.

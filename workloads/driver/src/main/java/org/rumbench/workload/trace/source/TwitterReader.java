@@ -37,7 +37,8 @@ final class TwitterReader implements SourceReader {
 
   static boolean recognizes(String firstLine) {
     CsvHeader first = CsvHeader.of(firstLine);
-    return isHeader(first) || (first.names().size() >= COLUMNS.size() && first.names().getFirst().matches("\\d+"));
+    return isHeader(first) || (first.names().size() >= COLUMNS.size()
+        && (first.names().getFirst().matches("\\d+") || first.names().stream().anyMatch(OPERATIONS::contains)));
   }
 
   private static boolean isHeader(CsvHeader first) {

@@ -39,7 +39,7 @@ class TraceImportTest {
 
   @Test
   void readsTwitterColumnsByAHeader() {
-    assertThat(imported("TTL;Operation;Key;Value Size;Key Size;Timestamp\n9;set;a;20;1;5").digest())
+    assertThat(imported("TTL;Operation;Key;Value Size;Key Size;Timestamp\n9.0;set;a;20;1;5").digest())
         .isEqualTo(imported("5,a,1,20,1,set,9").digest());
   }
 
@@ -128,6 +128,7 @@ class TraceImportTest {
       key,op,size~a,SET,67108865                | line 2: size is
       key,op,size                               | file1: no get, put, delete or scan
       0,a,1,5,1,get,00,b,1,5,1,get,0            | line 1: 13 columns; expected 7
+      n/a,a,1,5,1,get,0                         | line 1: the timestamp (seconds) is
       99,a,1,5,1,get,0~0,a,1,5,1,get,0          | line 2: the time goes back by 99 s
       OK~1.0 [0 lua] "SET" "a" "secret          | line 2: no closing quote
       DELETE t a~INSERT t a [ field0=secret     | line 2: expected INSERT table key [ fields ]
