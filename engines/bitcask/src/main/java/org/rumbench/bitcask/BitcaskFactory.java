@@ -15,9 +15,12 @@ import org.rumbench.engine.Forecast;
 import org.rumbench.engine.OpenJob;
 import org.rumbench.engine.OptionSpec;
 import org.rumbench.engine.budget.BudgetOptions;
+import org.rumbench.engine.cost.CostModel;
+import org.rumbench.engine.cost.Costs;
+import org.rumbench.engine.cost.Traffic;
 
 /// The design `bitcask`: one append-only log, all keys in memory, one read of a file per look-up, no order.
-public final class BitcaskFactory implements EngineFactory {
+public final class BitcaskFactory implements EngineFactory, CostModel {
   @Override
   public String name() {
     return "bitcask";
@@ -63,5 +66,10 @@ public final class BitcaskFactory implements EngineFactory {
   @Override
   public OpenJob open(EngineContext context) {
     return new Recovery(new BitcaskStore(context));
+  }
+
+  @Override
+  public Costs costs(EngineOptions options, Traffic traffic) {
+    return new BitcaskForecast(BitcaskOptions.of(options), traffic.data()).costs(traffic);
   }
 }

@@ -5,11 +5,15 @@ import java.util.Map;
 import org.rumbench.engine.EngineOptions;
 import org.rumbench.engine.OptionSpec;
 import org.rumbench.engine.OptionSpec.Kind;
+import org.rumbench.engine.cost.CostModel;
+import org.rumbench.engine.cost.Costs;
+import org.rumbench.engine.cost.Traffic;
 import org.rumbench.lsm.compaction.LeveledPolicy;
+import org.rumbench.lsm.cost.LeveledModel;
 import org.rumbench.lsm.tree.LsmOptions;
 
 /// The design `leveled`: an LSM tree with leveled compaction, after LevelDB and RocksDB.
-public final class LeveledFactory extends LsmFactory {
+public final class LeveledFactory extends LsmFactory implements CostModel {
   /// For the service loader.
   public LeveledFactory() {
     super(
@@ -41,5 +45,11 @@ public final class LeveledFactory extends LsmFactory {
         given.doubleOf("levelMultiplier"),
         given.longOf("tableBytes"),
         given.booleanOf("dynamicLevels"));
+  }
+
+  @Override
+  public Costs costs(EngineOptions options, Traffic traffic) {
+    return new TreeCosts(LsmOptions.of(options), traffic, traffic.data().valueBytes(),
+        load -> LeveledModel.of(policyOf(options), load, traffic)).costs();
   }
 }

@@ -6,12 +6,16 @@ import java.util.stream.Stream;
 import org.rumbench.engine.EngineOptions;
 import org.rumbench.engine.OptionSpec;
 import org.rumbench.engine.OptionSpec.Kind;
+import org.rumbench.engine.cost.CostModel;
+import org.rumbench.engine.cost.Costs;
+import org.rumbench.engine.cost.Traffic;
 import org.rumbench.lsm.compaction.SizeBuckets;
 import org.rumbench.lsm.compaction.SizeTieredPolicy;
+import org.rumbench.lsm.cost.TieredModel;
 import org.rumbench.lsm.tree.LsmOptions;
 
 /// The design `size-tiered`: an LSM tree with size-tiered compaction, after Cassandra.
-public final class SizeTieredFactory extends LsmFactory {
+public final class SizeTieredFactory extends LsmFactory implements CostModel {
   /// The options of size buckets.
   static final List<OptionSpec> BUCKETS =
       List.of(
@@ -59,5 +63,11 @@ public final class SizeTieredFactory extends LsmFactory {
         given.doubleOf("bucketLow"),
         given.doubleOf("bucketHigh"),
         given.longOf("minTableBytes"));
+  }
+
+  @Override
+  public Costs costs(EngineOptions options, Traffic traffic) {
+    return new TreeCosts(LsmOptions.of(options), traffic, traffic.data().valueBytes(),
+        load -> TieredModel.of(policy(options), options.intOf("minThreshold"), load, traffic)).costs();
   }
 }

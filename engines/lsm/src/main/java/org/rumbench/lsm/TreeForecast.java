@@ -73,14 +73,20 @@ final class TreeForecast {
 
   /// The sizes that the simulation reckons with.
   TreeLoad load() {
-    double entry = data.recordBytes() + ENTRY_BYTES + varintBytes(data.valueBytes()) + RESTART_BYTES;
-    double blocks = Math.max(1, Math.floor((options.tables().blockBytes() - BLOCK_BOUND_BYTES) / entry));
-    double share = (BLOCK_BYTES + data.keyBytes()) / blocks + filterBits() / Byte.SIZE;
+    double share = (BLOCK_BYTES + data.keyBytes()) / blockEntries() + filterBits() / Byte.SIZE;
     double table = TABLE_BYTES + 2.0 * data.keyBytes();
-    return new TreeLoad(data.records(), entry + share, table, memtableEntries(), falsePositives());
+    return new TreeLoad(data.records(), entryBytes() + share, table, memtableEntries(), falsePositives());
   }
 
-  private double logBytes() {
+  double blockEntries() {
+    return Math.max(1, Math.floor((options.tables().blockBytes() - BLOCK_BOUND_BYTES) / entryBytes()));
+  }
+
+  private double entryBytes() {
+    return data.recordBytes() + ENTRY_BYTES + varintBytes(data.valueBytes()) + RESTART_BYTES;
+  }
+
+  double logBytes() {
     return LOG_UNIT_BYTES + LOG_RECORD_BYTES + varintBytes(data.valueBytes()) + data.recordBytes();
   }
 
@@ -106,7 +112,7 @@ final class TreeForecast {
     return bits == 0 ? 1 : Math.pow(-Math.expm1(-PROBES / bits), PROBES);
   }
 
-  private double filterBits() {
+  double filterBits() {
     return options.tables().filter() == FilterKind.NONE ? 0 : options.tables().bloomBitsPerKey();
   }
 }

@@ -12,11 +12,14 @@ import org.rumbench.engine.EngineOptions;
 import org.rumbench.engine.OpenJob;
 import org.rumbench.engine.OptionSpec;
 import org.rumbench.engine.budget.BudgetOptions;
+import org.rumbench.engine.cost.CostModel;
+import org.rumbench.engine.cost.Costs;
+import org.rumbench.engine.cost.Traffic;
 import org.rumbench.lsm.LeveledFactory;
 import org.rumbench.lsm.tree.LsmOptions;
 
 /// The design `wisckey`: keys and pointers in a leveled tree, values in a log that is the commit log as well.
-public final class WisckeyFactory implements EngineFactory {
+public final class WisckeyFactory implements EngineFactory, CostModel {
   private static final Set<Capability> CAPABILITIES =
       Collections.unmodifiableSet(EnumSet.allOf(Capability.class));
 
@@ -75,5 +78,11 @@ public final class WisckeyFactory implements EngineFactory {
   @Override
   public OpenJob open(EngineContext context) {
     return new WisckeyOpenJob(context, WisckeyOptions.of(context.options()));
+  }
+
+  @Override
+  public Costs costs(EngineOptions options, Traffic traffic) {
+    WisckeyOptions own = WisckeyOptions.of(options);
+    return WisckeyCosts.of(own, WisckeyOpenJob.treeOptions(options, own), traffic);
   }
 }

@@ -42,6 +42,8 @@ public final class KeyDirectory implements BlockAllocator.Owner {
 
   /// Keys in a bucket, on average.
   static final int KEYS_PER_BUCKET = 8;
+  /// The most memory that references to entries can address.
+  public static final long MAX_BYTES = (long) BlockAllocator.MAXIMUM_SLABS * BlockAllocator.SLAB_BYTES;
   private static final int INITIAL_BUCKETS = 8;
   private static final int OPTIMISTIC_ATTEMPTS = 16;
   private static final VarHandle STAMP;

@@ -1,12 +1,17 @@
 package org.rumbench.bitcask.policy;
 
 import java.util.Optional;
+import org.rumbench.bitcask.directory.KeyDirectory;
 import org.rumbench.bitcask.file.HintDescriptor;
 import org.rumbench.bitcask.file.ManifestDescriptor;
 import org.rumbench.coding.RecordLogDescriptor;
 import org.rumbench.engine.DataProfile;
 import org.rumbench.engine.Forecast;
 import org.rumbench.engine.RecordDescriptor;
+import org.rumbench.engine.cost.CacheModel;
+import org.rumbench.engine.cost.Costs;
+import org.rumbench.engine.cost.LogModel;
+import org.rumbench.engine.cost.Traffic;
 
 /// What a store with these options should cost: the sizes of its records in segments, hint files and manifests are
 /// given to a simulation of the merge policy. After many overwrites the result converges to [CleaningCost].
@@ -19,6 +24,9 @@ public final class BitcaskForecast {
   private static final int UNIT_BYTES = 4 + 1 + 3;
   private static final int END_BYTES = UNIT_BYTES + 6;
   private static final double SOURCES_PER_READ = 1;
+  private static final int DIRECTORY_ENTRY_BYTES = 40;
+  /// Of the active segment, the one being sealed, and a merge's output; each may have twice its content's size.
+  private static final int HINT_BUFFERS = 6;
 
   private final BitcaskOptions options;
   private final DataProfile data;
@@ -59,6 +67,24 @@ public final class BitcaskForecast {
         (cost.settled() * perRecord + besides) / data.liveBytes(),
         (cost.average() * perRecord + besides) / data.liveBytes(),
         (cost.peak() * perRecord + besides) / data.liveBytes());
+  }
+
+  /// The costs at any size and skew.
+  public Costs costs(Traffic traffic) {
+    double fileBytes = recordBytes() + unitBytes();
+    double segmentRecords = Math.ceil(options.segmentBytes() / fileBytes);
+    LogModel.Result log = LogModel.of(traffic, LogModel.Rules.threshold(segmentRecords, options.mergeDeadFraction()));
+    double directoryBytes = (double) data.records() * (DIRECTORY_ENTRY_BYTES + data.keyBytes());
+    double memoryBytes = directoryBytes
+        + HINT_BUFFERS * Math.min(segmentRecords, log.peakRecords()) * (HintDescriptor.KEY_OFFSET + data.keyBytes());
+    double mergeOutputBytes = Math.min(log.collected() * traffic.writes() * storedBytes(),
+        (1 - options.mergeDeadFraction()) * Math.min(options.mergeMaximumInputBytes(), data.liveBytes()));
+    double maxDirectoryBytes = (double) BlockAllocator.MAXIMUM_SLABS * BlockAllocator.SLAB_BYTES;
+    return new Costs((1 + log.collected()) * storedBytes(),
+        CacheModel.fileReadsPerGet(traffic, log.zones(traffic, fileBytes), memoryBytes, 0),
+        log.meanRecords() * storedBytes() + options.segmentBytes() / 2.0,
+        log.peakRecords() * storedBytes() + options.segmentBytes() + mergeOutputBytes, directoryBytes, memoryBytes,
+        directoryBytes > KeyDirectory.MAX_BYTES ? "its key directory cannot address more than 64 GiB" : "");
   }
 
   /// Size of a record as the segment counters have it.

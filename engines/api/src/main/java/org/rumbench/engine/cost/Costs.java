@@ -1,0 +1,14 @@
+package org.rumbench.engine.cost;
+
+/// What a [CostModel] expects over the operations of a [Traffic].
+///
+/// @param bytesPerWrite   bytes written to files per write, logs included
+/// @param fileReadsPerGet reads that miss the read cache
+/// @param meanDiskBytes   size of all files, averaged over the operations
+/// @param peakDiskBytes   their largest size, with the inputs and outputs of a compaction
+/// @param indexBytes      memory of indexes, filters and the key directory at the end
+/// @param peakMemoryBytes their largest size plus full write buffers; without the read cache
+/// @param obstacle        the limit of the implementation that this size exceeds; empty for none
+public record Costs(
+    double bytesPerWrite, double fileReadsPerGet, double meanDiskBytes, double peakDiskBytes, double indexBytes,
+    double peakMemoryBytes, String obstacle) {}

@@ -1,0 +1,92 @@
+package org.rumbench.lsm.cost;
+
+import java.util.ArrayList;
+import java.util.List;
+import org.rumbench.engine.cost.Popularity;
+import org.rumbench.engine.cost.Traffic;
+import org.rumbench.lsm.compaction.LeveledPolicy;
+
+/// Leveled compaction with dynamic targets in steady state, in closed form.
+///
+/// Compactions sweep over the key range of a level, so a range holds the distinct keys written since the last sweep.
+/// The level's target size therefore determines the time of a sweep, and each sweep rewrites the next level once.
+///
+/// Source: Lim, Andersen and Kaminsky, *Towards Accurate and Fast Evaluation of Multi-Stage Log-Structured Designs*,
+/// FAST 2016.
+public final class LeveledModel {
+  private static final int SAMPLES = 16;
+  private static final int BISECTIONS = 40;
+  private static final double NEVER_WRITES = 1e30;
+
+  private LeveledModel() {}
+
+  /// The tree that the policy maintains.
+  public static TreeModel of(LeveledPolicy policy, TreeLoad load, Traffic traffic) {
+    if (!policy.isDynamic()) {
+      throw new IllegalArgumentException("the cost model needs dynamicLevels=true");
+    }
+    Popularity keys = traffic.popularity();
+    double memtable = (double) load.bufferEntries();
+    double flushed = keys.distinct(memtable);
+    double waitingRuns = policy.levelZeroTrigger() - 1;
+    double sweep = policy.levelZeroTrigger() * memtable;
+    double written = flushed / memtable;
+    List<TreeModel.Level> upper = new ArrayList<>();
+    upper.add(new TreeModel.Level(waitingRuns / 2 * memtable, waitingRuns / 2 * flushed, sweep / 3));
+    double largestOutput = (double) load.keys();
+    for (double target : targets(policy, load, policy.levelZeroTrigger() * flushed)) {
+      boolean isBase = upper.size() == 1;
+      // The runs that wait in level 0 count against the target of the base level.
+      double next = isBase
+          ? sweep + sweepWrites(keys, target - waitingRuns * flushed)
+          : Math.max(sweep, sweepWrites(keys, target));
+      double output = meanDistinct(keys, sweep, next);
+      written += output / sweep;
+      upper.add(new TreeModel.Level(next / 2, Math.min(target, meanDistinct(keys, 0, next)), sweep / 2));
+      if (isBase) {
+        // The table that a sweep takes is twice as dense as its level, so it overlaps half as many tables below.
+        largestOutput = Math.max(output, policy.levelMultiplier() / 2 * policy.tableBytes() / load.entryBytes());
+      }
+      sweep = next;
+    }
+    double entries = load.keys() + upper.stream().mapToDouble(TreeModel.Level::entries).sum();
+    return new TreeModel(written + load.keys() / sweep, upper, sweep, waitingRuns / 2 + upper.size(), entries, entries,
+        entries + (waitingRuns / 2 + 1) * flushed + largestOutput);
+  }
+
+  /// The sizes of the levels between level 0 and the last, as [LeveledPolicy#targets] sets them.
+  private static List<Double> targets(LeveledPolicy policy, TreeLoad load, double levelZeroEntries) {
+    double base = policy.baseLevelBytes() / load.entryBytes();
+    double largestBase = Math.max(1.5 * base, Math.sqrt(policy.levelMultiplier()) * levelZeroEntries);
+    List<Double> targets = new ArrayList<>();
+    double size = (double) load.keys();
+    while (size > largestBase && targets.size() < LeveledPolicy.MAX_LEVELS - 2) {
+      size /= policy.levelMultiplier();
+      targets.addFirst(size);
+    }
+    double shrink = Math.min(1, largestBase / size);
+    return targets.stream().map(target -> Math.max(base / 1.5, target * shrink)).toList();
+  }
+
+  private static double sweepWrites(Popularity keys, double entries) {
+    double low = 1;
+    double high = NEVER_WRITES;
+    for (int i = 0; i < BISECTIONS; i++) {
+      double middle = Math.sqrt(low * high);
+      if (meanDistinct(keys, 0, middle) < entries) {
+        low = middle;
+      } else {
+        high = middle;
+      }
+    }
+    return low;
+  }
+
+  private static double meanDistinct(Popularity keys, double fromWrites, double toWrites) {
+    double sum = 0;
+    for (int i = 0; i < SAMPLES; i++) {
+      sum += keys.distinct(fromWrites + (toWrites - fromWrites) * (i + 0.5) / SAMPLES);
+    }
+    return sum / SAMPLES;
+  }
+}
