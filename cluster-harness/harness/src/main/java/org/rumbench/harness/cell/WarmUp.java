@@ -29,11 +29,15 @@ public final class WarmUp {
     if (!phases.isEmpty() && settings.longOf(phases.getFirst().name() + ".operations") > 0) {
       return 0;
     }
-    OperationMix mix = spec.mix();
+    return operations(settings.doubleOf("workload.overwrites"), spec.mix(), spec.records());
+  }
+
+  /// Operations of a warm-up that is to write `overwrites` times the records.
+  public static long operations(double overwrites, OperationMix mix, long records) {
     double writeShare = mix.shareOf(OperationType.UPDATE) + mix.shareOf(OperationType.INSERT)
         + mix.shareOf(OperationType.READ_MODIFY_WRITE);
-    double perRecord = settings.doubleOf("workload.overwrites") / (writeShare < LEAST_WRITE_SHARE ? 0.5 : writeShare);
-    return (long) Math.ceil(ALLOWANCE * perRecord * spec.records());
+    double perRecord = overwrites / (writeShare < LEAST_WRITE_SHARE ? 0.5 : writeShare);
+    return (long) Math.ceil(ALLOWANCE * perRecord * records);
   }
 
   /// The operations between one wait for background work and the next.

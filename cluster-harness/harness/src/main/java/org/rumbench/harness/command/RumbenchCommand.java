@@ -26,6 +26,7 @@ import picocli.CommandLine.Command;
     subcommands = {
       RunCommand.class,
       RerunCommand.class,
+      AdviseCommand.class,
       DriveCommand.class,
       MergeCommand.class,
       ReportCommand.class,

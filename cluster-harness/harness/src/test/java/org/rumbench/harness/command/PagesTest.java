@@ -126,7 +126,7 @@ class PagesTest {
       return List.of(verb, "--help"); // They need a real run, which ResumeTest has.
     }
     switch (verb) {
-      case "run" -> words.addAll(words.contains("--plan") ? List.of() : List.of("--plan"));
+      case "run", "advise" -> words.addAll(words.contains("--plan") ? List.of() : List.of("--plan"));
       case "crash" -> words.addAll(List.of("--operations", "5"));
       case "sim" -> words.addAll(words.contains("--engines") ? List.of() : List.of("--engines", "leveled"));
       case "dump" -> words.set(1, aManifest().toString());

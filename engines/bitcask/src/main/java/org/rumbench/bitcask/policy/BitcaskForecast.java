@@ -79,7 +79,6 @@ public final class BitcaskForecast {
         + HINT_BUFFERS * Math.min(segmentRecords, log.peakRecords()) * (HintDescriptor.KEY_OFFSET + data.keyBytes());
     double mergeOutputBytes = Math.min(log.collected() * traffic.writes() * storedBytes(),
         (1 - options.mergeDeadFraction()) * Math.min(options.mergeMaximumInputBytes(), data.liveBytes()));
-    double maxDirectoryBytes = (double) BlockAllocator.MAXIMUM_SLABS * BlockAllocator.SLAB_BYTES;
     return new Costs((1 + log.collected()) * storedBytes(),
         CacheModel.fileReadsPerGet(traffic, log.zones(traffic, fileBytes), memoryBytes, 0),
         log.meanRecords() * storedBytes() + options.segmentBytes() / 2.0,

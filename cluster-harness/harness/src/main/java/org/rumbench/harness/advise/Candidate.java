@@ -1,0 +1,61 @@
+package org.rumbench.harness.advise;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import org.rumbench.analysis.Units;
+import org.rumbench.engine.Capability;
+import org.rumbench.engine.EngineFactory;
+import org.rumbench.engine.cost.CacheModel;
+import org.rumbench.engine.cost.Costs;
+import org.rumbench.workload.OperationType;
+
+/// One design at the real size.
+///
+/// @param forecast    its amplifications and memory per key
+/// @param memoryBytes the most memory that it needs without a read cache
+/// @param diskBytes   the most disk space that it needs
+/// @param obstacles   why it is ruled out; empty if it fits
+record Candidate(
+    String design, Map<Quantity, Double> forecast, double memoryBytes, double diskBytes, List<String> obstacles) {
+  static Candidate of(EngineFactory design, Scale real, Costs costs, Map<Quantity, Double> forecast) {
+    Question question = real.question();
+    double diskBytes = forecast.getOrDefault(Quantity.PEAK_SPACE, 0.0) * real.dataBytes();
+    List<String> obstacles = new ArrayList<>();
+    if (real.workload().share(OperationType.SCAN) > 0 && !design.capabilities().contains(Capability.ORDERED_SCAN)) {
+      obstacles.add("the workload has scans, and it has no ordered scan");
+    }
+    if (real.workload().spec().ttlMillis() > 0 && !design.capabilities().contains(Capability.EXPIRY)) {
+      obstacles.add("the workload has TTLs, and it has no expiry");
+    }
+    if (costs.peakMemoryBytes() > question.memoryBytes()) {
+      obstacles.add(String.format(Locale.ROOT,
+          "its in-memory index takes %s B for each of %,d keys, so with buffers it needs up to %s of memory, above "
+              + "the limit of %s", Units.number(costs.indexBytes() / real.records()), real.records(),
+          AdviceText.memory(costs.peakMemoryBytes()), AdviceText.memory(question.memoryBytes())));
+    } else if (!costs.obstacle().isEmpty()) {
+      obstacles.add(costs.obstacle());
+    }
+    if (diskBytes > question.diskBytes()) {
+      obstacles.add("it needs up to " + AdviceText.disk(diskBytes) + " of disk, above the limit of "
+          + AdviceText.disk(question.diskBytes()));
+    }
+    return new Candidate(design.name(), forecast, costs.peakMemoryBytes(), diskBytes, obstacles);
+  }
+
+  boolean fits() {
+    return obstacles.isEmpty();
+  }
+
+  /// 0 for a quantity that the workload does not have.
+  double value(Quantity quantity) {
+    return forecast.getOrDefault(quantity, 0.0);
+  }
+
+  /// Pages that gets read, plus bytes that writes cause to be written, in KiB per operation.
+  double ioKibibytes(double getShare, double writeShare, int recordBytes) {
+    int pageBytes = Math.max(CacheModel.PAGE_BYTES, recordBytes);
+    return (getShare * value(Quantity.READ) * pageBytes + writeShare * value(Quantity.WRITE) * recordBytes) / 1024;
+  }
+}

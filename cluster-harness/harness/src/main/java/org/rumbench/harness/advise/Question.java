@@ -1,0 +1,60 @@
+package org.rumbench.harness.advise;
+
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+import org.rumbench.engine.cost.CostModel;
+import org.rumbench.harness.UserException;
+import org.rumbench.harness.plan.Engines;
+import org.rumbench.harness.plan.ExperimentPlan;
+import org.rumbench.harness.plan.MemoryBudget;
+
+/// What the user asks about one node.
+///
+/// @param dataBytes live key and value bytes
+/// @param diskBytes infinite if there is no limit
+/// @param given     the settings that the user gave or implied
+/// @param plan      these settings as the planner resolves them, with the engine options for the real memory
+/// @param notes     assumptions to print with the answer
+public record Question(
+    double dataBytes, double diskBytes, Map<String, String> given, ExperimentPlan plan, List<String> notes) {
+  private static final Pattern RESERVED = Pattern.compile(
+      "target|memory\\..*|max\\.operations|workload\\.(records|trace.*|ycsb\\.(recordcount|insertstart|insertcount))");
+  private static final int MAX_OVERWRITES = 20;
+
+  /// Checks the settings as `run` would.
+  public static Question of(
+      double dataBytes, double memoryBytes, double diskBytes, Map<String, String> given, List<String> notes)
+      throws IOException {
+    for (String key : given.keySet()) {
+      if (RESERVED.matcher(key).matches()) {
+        throw new UserException("--set " + key + ": advise chooses this setting; use --data, --memory or --trace");
+      }
+    }
+    Map<String, String> settings = new TreeMap<>(given);
+    settings.put(MemoryBudget.KEY, Long.toString((long) memoryBytes >> 20));
+    settings.put("workload.records", Long.toString(Scale.MIN_RECORDS));
+    ExperimentPlan plan = Experiments.resolve(settings);
+    double overwrites = plan.base().doubleOf("workload.overwrites");
+    if (overwrites <= 0 || overwrites > MAX_OVERWRITES) {
+      throw new UserException("--set workload.overwrites: must be above 0 and at most " + MAX_OVERWRITES);
+    }
+    for (String design : plan.designs()) {
+      if (!(Engines.named(design) instanceof CostModel)) {
+        throw new UserException(
+            "--set engines: " + design + " has no cost model; choose from " + String.join(", ", Experiments.DESIGNS));
+      }
+    }
+    return new Question(dataBytes, diskBytes, given, plan, notes);
+  }
+
+  double memoryBytes() {
+    return (double) MemoryBudget.bytes(plan.base());
+  }
+
+  WorkloadProfile workload() {
+    return new WorkloadProfile(ExperimentPlan.workload(plan.base()), plan.base().doubleOf("workload.overwrites"));
+  }
+}

@@ -1,0 +1,76 @@
+package org.rumbench.harness.advise;
+
+import java.util.EnumMap;
+import java.util.Map;
+import java.util.TreeMap;
+import org.rumbench.engine.EngineFactory;
+import org.rumbench.engine.EngineOptions;
+import org.rumbench.engine.cost.CostModel;
+import org.rumbench.engine.cost.Costs;
+import org.rumbench.engine.cost.Traffic;
+import org.rumbench.harness.UserException;
+
+/// The node of a question at its real size or a smaller one. Memory, memtables, SSTables and segments shrink with the
+/// data, which keeps the number of levels and the cached fraction.
+record Scale(Question question, WorkloadProfile workload, double dataBytes) {
+  static final long MIN_RECORDS = 100;
+  /// Sizes stop shrinking at those for this budget: with smaller files, a run would measure file creation and fsync.
+  private static final long MIN_BUDGET_BYTES = 4 << 20;
+
+  long records() {
+    return Math.max(MIN_RECORDS, Math.round(dataBytes / workload.recordBytes()));
+  }
+
+  long memoryBytes() {
+    return Math.round(shrunk(question.memoryBytes(), MIN_BUDGET_BYTES) / (1 << 20)) << 20;
+  }
+
+  /// The options that depend on the size.
+  Map<String, String> sizes(EngineFactory design) {
+    Map<String, String> smallest = design.optionsForBudget(MIN_BUDGET_BYTES);
+    EngineOptions floor = EngineOptions.of(design.options(), smallest);
+    EngineOptions real = options(design, Map.of());
+    Map<String, String> sizes = new TreeMap<>();
+    smallest.keySet().stream().filter(name -> name.endsWith("Bytes")).forEach(
+        name -> sizes.put(name, Long.toString(Math.round(shrunk((double) real.longOf(name), floor.longOf(name))))));
+    return sizes;
+  }
+
+  private double shrunk(double real, long floor) {
+    return Math.min(real, Math.max((double) floor, real * dataBytes / question.dataBytes()));
+  }
+
+  private EngineOptions options(EngineFactory design, Map<String, String> overrides) {
+    Map<String, String> texts = new TreeMap<>(question.plan().base().under("engine." + design.name() + "."));
+    texts.putAll(overrides);
+    return EngineOptions.of(design.options(), texts);
+  }
+
+  Traffic traffic() {
+    return workload.traffic(records(), (double) memoryBytes());
+  }
+
+  Costs costs(EngineFactory design) {
+    try {
+      return ((CostModel) design).costs(options(design, sizes(design)), traffic());
+    } catch (IllegalArgumentException e) {
+      throw new UserException("engine." + design.name() + ": " + e.getMessage());
+    }
+  }
+
+  /// What the cost model says, without the quantities that the workload does not have.
+  Map<Quantity, Double> forecast(Costs costs) {
+    double liveBytes = (double) records() * workload.recordBytes();
+    Map<Quantity, Double> values = new EnumMap<>(Quantity.class);
+    if (workload.writeShare() > 0) {
+      values.put(Quantity.WRITE, costs.bytesPerWrite() / workload.recordBytes());
+    }
+    if (workload.getShare() > 0) {
+      values.put(Quantity.READ, costs.fileReadsPerGet());
+    }
+    values.put(Quantity.SPACE, costs.meanDiskBytes() / liveBytes);
+    values.put(Quantity.PEAK_SPACE, costs.peakDiskBytes() / liveBytes);
+    values.put(Quantity.MEMORY, costs.indexBytes() / records());
+    return values;
+  }
+}

@@ -1,0 +1,82 @@
+package org.rumbench.harness.advise;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.ToDoubleFunction;
+import java.util.stream.Collectors;
+import org.rumbench.workload.OperationType;
+
+/// The answer in words. Forecasts that differ by less than their expected error do not rank designs.
+final class Verdict {
+  private static final double TOLERANCE = 1.2;
+  /// Keeps ratios of nearly zero, such as the file reads of cached data, from ranking designs.
+  private static final double NEGLIGIBLE = 0.02;
+
+  private Verdict() {}
+
+  static List<String> lines(List<Candidate> all, Scale real) {
+    WorkloadProfile workload = real.workload();
+    List<Candidate> fitting = all.stream().filter(Candidate::fits).toList();
+    List<String> lines = new ArrayList<>();
+    if (fitting.isEmpty()) {
+      lines.add("Advice: none fits. Raise the limits, or spread the data over more nodes.");
+    } else if (fitting.size() == 1) {
+      lines.add("Advice: " + names(fitting) + ", the only design that fits.");
+    } else if (workload.share(OperationType.SCAN) > workload.getShare() / 100) {
+      lines.add("Advice: " + names(fitting) + " fit. The I/O of scans is not forecast, so they are not ranked; "
+          + "compare their throughput on the scale model.");
+    } else {
+      List<Candidate> best =
+          lowest(fitting, each -> each.ioKibibytes(workload.getShare(), workload.writeShare(), workload.recordBytes()));
+      lines.add(best.size() == 1
+          ? "Advice: " + names(best) + ", which has the least I/O per operation of the designs that fit (forecast)."
+          : "Advice: no difference between " + names(best) + ": their I/O per operation is within 20 % of the lowest "
+              + "(forecast). Choose by the resource that is scarcest.");
+      if (workload.getShare() > 0 && workload.writeShare() > 0) {
+        lines.add("Least I/O by share of gets, at these amplifications: " + byMix(fitting, workload) + ".");
+      }
+    }
+    for (Quantity quantity : Quantity.values()) {
+      if (fitting.size() > 1 && fitting.getFirst().forecast().containsKey(quantity)) {
+        List<Candidate> best = lowest(fitting, each -> each.value(quantity));
+        lines.add("Lowest " + quantity.title() + ": " + (best.equals(fitting) ? "no difference" : names(best)) + ".");
+      }
+    }
+    for (Candidate each : all) {
+      if (!each.fits()) {
+        lines.add(each.design() + " is ruled out: " + String.join("; ", each.obstacles()) + ".");
+      }
+      double use = Math.max(
+          each.diskBytes() / real.question().diskBytes(), each.memoryBytes() / real.question().memoryBytes());
+      if (use > 1 / TOLERANCE && use < TOLERANCE) {
+        lines.add(each.design() + " is within 20 % of a limit, so forecast error could change whether it fits.");
+      }
+    }
+    return lines;
+  }
+
+  private static String byMix(List<Candidate> fitting, WorkloadProfile workload) {
+    List<String> ranges = new ArrayList<>();
+    List<Candidate> previous = List.of();
+    for (int percent = 0; percent <= 100; percent += 10) {
+      double gets = percent / 100.0;
+      List<Candidate> best = lowest(fitting, each -> each.ioKibibytes(gets, 1 - gets, workload.recordBytes()));
+      if (!best.equals(previous)) {
+        ranges.add("from " + percent + " % " + names(best));
+        previous = best;
+      }
+    }
+    return String.join("; ", ranges);
+  }
+
+  private static List<Candidate> lowest(List<Candidate> candidates, ToDoubleFunction<Candidate> cost) {
+    double least = candidates.stream().mapToDouble(cost).min().orElseThrow();
+    return candidates.stream()
+        .filter(each -> cost.applyAsDouble(each) <= Math.max(least * TOLERANCE, NEGLIGIBLE)).toList();
+  }
+
+  private static String names(List<Candidate> candidates) {
+    return candidates.stream().map(Candidate::design).collect(Collectors.joining(", "))
+        .replaceFirst(", ([^,]*)$", " and $1");
+  }
+}

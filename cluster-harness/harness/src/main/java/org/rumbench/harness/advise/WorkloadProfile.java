@@ -1,0 +1,110 @@
+package org.rumbench.harness.advise;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.IntToDoubleFunction;
+import java.util.stream.IntStream;
+import org.rumbench.engine.DataProfile;
+import org.rumbench.engine.cost.Popularity;
+import org.rumbench.engine.cost.Traffic;
+import org.rumbench.harness.cell.WarmUp;
+import org.rumbench.workload.OperationType;
+import org.rumbench.workload.RecordShape;
+import org.rumbench.workload.WorkloadSpec;
+
+/// A workload in the terms of the cost models. The work is that of a run's warm-up, over which amplification is
+/// measured.
+record WorkloadProfile(WorkloadSpec spec, double overwrites) {
+  private static final double ZIPF_EXPONENT = 0.99;
+  private static final double YCSB_RANKS = 1e10;
+
+  Traffic traffic(long records, double memoryBytes) {
+    long operations = WarmUp.operations(overwrites, spec.mix(), loadedRecords(records));
+    return new Traffic(new DataProfile(records, keyBytes(), valueBytes(), Math.round(operations * writeShare())),
+        popularity((double) records), operations * getShare(),
+        getShare() == 0 ? 0 : spec.absentShare() * share(OperationType.READ) / getShare(), memoryBytes);
+  }
+
+  /// The records to load so that the inserts of the warm-up bring them to `records`.
+  long loadedRecords(long records) {
+    double inserted = WarmUp.operations(overwrites, spec.mix(), records)
+        * Math.max(0, share(OperationType.INSERT) - share(OperationType.DELETE));
+    return Math.round(records / (1 + inserted / records));
+  }
+
+  private Popularity popularity(double keys) {
+    WorkloadSpec.Requests requests = spec.requests();
+    return switch (requests.distribution()) {
+      case UNIFORM, SEQUENTIAL -> Popularity.uniform(keys);
+      case YCSB_COMPAT -> Popularity.zipfian(keys, YCSB_RANKS, ZIPF_EXPONENT);
+      case ZIPFIAN_EXACT, LATEST -> Popularity.zipfian(keys, keys, ZIPF_EXPONENT);
+      case HOTSPOT -> Popularity.hotspot(keys, requests.hotData(), requests.hotOperations());
+      case EXPONENTIAL ->
+          Popularity.hotspot(keys, requests.exponentialFraction(), requests.exponentialPercentile() / 100);
+    };
+  }
+
+  double share(OperationType type) {
+    return spec.mix().shareOf(type);
+  }
+
+  /// Gets per operation, including those of updates that read first.
+  double getShare() {
+    return share(OperationType.READ) + share(OperationType.READ_MODIFY_WRITE)
+        + (spec.isUpdateReading() ? share(OperationType.UPDATE) : 0);
+  }
+
+  double writeShare() {
+    return share(OperationType.UPDATE) + share(OperationType.INSERT) + share(OperationType.READ_MODIFY_WRITE);
+  }
+
+  boolean hasFixedKeys() {
+    return share(OperationType.INSERT) + share(OperationType.DELETE) == 0 && spec.ttlMillis() == 0;
+  }
+
+  int recordBytes() {
+    return keyBytes() + valueBytes();
+  }
+
+  int keyBytes() {
+    return (int) (spec.loadedBytes() / spec.insertCount() - spec.shape().greatestBytes());
+  }
+
+  /// The mean size, with the header that fields of varying length have.
+  int valueBytes() {
+    RecordShape shape = spec.shape();
+    double fieldBytes = switch (shape.lengths()) {
+      case CONSTANT -> shape.fieldBytes();
+      case UNIFORM -> (shape.minFieldBytes() + shape.fieldBytes()) / 2.0;
+      case ZIPFIAN -> shape.minFieldBytes()
+          + meanIndex(shape.fieldBytes() - shape.minFieldBytes() + 1, i -> Math.pow(i + 1, -ZIPF_EXPONENT));
+      case HISTOGRAM -> shape.histogramBlockBytes()
+          * (1 + meanIndex(shape.histogramWeights().size(), i -> shape.histogramWeights().get(i).doubleValue()));
+    };
+    long headerBytes = spec.greatestRecordBytes() - keyBytes() - shape.greatestBytes();
+    return (int) Math.round(headerBytes + shape.fieldCount() * fieldBytes);
+  }
+
+  private static double meanIndex(int count, IntToDoubleFunction weight) {
+    return IntStream.range(0, count).mapToDouble(i -> i * weight.applyAsDouble(i)).sum()
+        / IntStream.range(0, count).mapToDouble(weight).sum();
+  }
+
+  /// Where this workload differs from what the cost models assume.
+  List<String> caveats() {
+    List<String> caveats = new ArrayList<>();
+    if (!hasFixedKeys()) {
+      caveats.add("The cost models keep the data size constant: an insert counts as an overwrite, and deletes and "
+          + "TTLs are left out. The scale model corrects write and read amplification for that, but not space.");
+    }
+    boolean hasLocality = switch (spec.requests().distribution()) {
+      case SEQUENTIAL, LATEST, EXPONENTIAL -> true;
+      case UNIFORM, YCSB_COMPAT, ZIPFIAN_EXACT, HOTSPOT -> spec.isOrdered();
+    };
+    if (hasLocality) {
+      caveats.add("The cost models assume random key order and fixed popularity; only the scale model sees this "
+          + "workload's locality.");
+    }
+    return caveats;
+  }
+}

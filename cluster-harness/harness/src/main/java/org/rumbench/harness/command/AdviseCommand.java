@@ -1,0 +1,214 @@
+package org.rumbench.harness.command;
+
+import java.io.IOException;
+import java.math.BigDecimal;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.ZoneId;
+import java.time.ZonedDateTime;
+import java.time.format.DateTimeFormatter;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import org.rumbench.analysis.Units;
+import org.rumbench.harness.UserException;
+import org.rumbench.harness.advise.Advice;
+import org.rumbench.harness.advise.Expectations;
+import org.rumbench.harness.advise.Question;
+import org.rumbench.harness.advise.TraceFit;
+import org.rumbench.harness.machine.Home;
+import org.rumbench.harness.run.ExperimentRun;
+import org.rumbench.result.RunStore;
+import org.rumbench.result.StoredRun;
+import org.rumbench.workload.system.TraceFiles;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+/// `advise`: which design suits a workload at a given size.
+@Command(name = "advise", mixinStandardHelpOptions = true, sortOptions = false,
+    description = "Recommend a design for a workload and data size, from forecasts and a measured scale model.")
+final class AdviseCommand implements Callable<Integer> {
+  private static final String YCSB = "workload.ycsb.";
+  private static final String MAX_DATA = "1000000TB";
+
+  @CommandLine.Spec
+  @SuppressWarnings("NullAway.Init") // picocli sets it
+  private CommandLine.Model.CommandSpec spec;
+
+  @Option(names = "--data", paramLabel = "SIZE",
+      description = "Live keys and values per node, replicas included, such as 500GB. Required.")
+  private @Nullable String data;
+
+  @Option(names = "--memory", paramLabel = "SIZE",
+      description = "Memory of a node's engine, cache included, such as 64GiB. Required.")
+  private @Nullable String memory;
+
+  @Option(names = "--disk", paramLabel = "SIZE", description = "Disk space per node; default: no limit.")
+  private @Nullable String disk;
+
+  @Option(names = "--workload", paramLabel = "SPEC",
+      description = "A name in workloads/specs or the path of a YCSB workload file; default: a.")
+  private @Nullable String workload;
+
+  @Option(names = "--trace", paramLabel = "FILE", description = "An imported trace, to which the workload is fitted.")
+  private @Nullable Path trace;
+
+  @Option(names = "--reads", paramLabel = "SHARE", description = "Fraction of reads, such as 0.8, or a percentage.")
+  private @Nullable String reads;
+
+  @Option(names = "--value-bytes", paramLabel = "N", description = "Size of a value; updates replace it blindly.")
+  private @Nullable Integer valueBytes;
+
+  @Option(names = "--set", paramLabel = "KEY=VALUE",
+      description = "Overrides one setting, as for run. Engine sizes are those of the real node.")
+  private Map<String, String> set = new LinkedHashMap<>();
+
+  @Option(names = "--model-data", paramLabel = "SIZE",
+      description = "Data of the scale model; default: the least of 100MB, 300,000 records and a tenth of --data.")
+  private @Nullable String modelData;
+
+  @Option(names = "--check-data", paramLabel = "SIZE",
+      description = "Data of the check experiment; default: ten times the scale model, at most --data.")
+  private @Nullable String checkData;
+
+  @Option(names = "--out", paramLabel = "DIR", description = "Directory to create; default: under results/runs.")
+  private @Nullable Path out;
+
+  @Option(names = "--plan", description = "Print the forecasts of the cost models; measure and write nothing.")
+  private boolean isPlan;
+
+  @Option(names = "--check", arity = "2", paramLabel = "ADVICE RUN", hideParamSyntax = true,
+      description = "Print the errors of the forecasts in directory ADVICE against RUN, a run of its check.yaml.")
+  private List<String> check = new ArrayList<>();
+
+  @Override
+  public Integer call() throws IOException {
+    if (!check.isEmpty()) {
+      return compare();
+    }
+    Advice advice = new Advice(question(), modelData == null ? 0 : size("--model-data", modelData, "1kB", MAX_DATA),
+        checkData == null ? 0 : size("--check-data", checkData, "1kB", MAX_DATA));
+    if (isPlan || !advice.hasCandidates()) {
+      print(advice.planText());
+      return 0;
+    }
+    Path directory = createDirectory();
+    print(advice.planText() + "\n");
+    Path experiment = advice.writeModel(directory);
+    Path run = directory.resolve(Advice.MODEL_RUN);
+    int status = RumbenchCommand.execute("run", experiment.toString(), "--out", run.toString());
+    if (status == UserException.BAD_INPUT) {
+      Files.delete(experiment);
+      Files.delete(directory);
+    }
+    // An overloaded open loop is a result: its latencies are omitted, and no forecast uses them.
+    if (status != ExperimentRun.FINE && status != ExperimentRun.OVERLOADED) {
+      return status;
+    }
+    String path = RunCommand.typed(directory.toString());
+    print("\n" + advice.conclude(directory)
+        + "  ./rumbench run " + path + "/" + Advice.CHECK_FILE + " --out " + path + "/check\n"
+        + "  ./rumbench advise --check " + path + " " + path + "/check\n");
+    return 0;
+  }
+
+  private int compare() throws IOException {
+    if (spec.commandLine().getParseResult().matchedOptions().size() > 1) {
+      throw new UserException("--check takes no other option: the advice directory holds the question");
+    }
+    Expectations expectations = Expectations.read(Path.of(check.getFirst()));
+    StoredRun run;
+    try {
+      run = RunStore.load(ResultsCommand.directory(check.getLast()));
+    } catch (IOException e) {
+      throw new UserException(String.valueOf(e.getMessage()));
+    }
+    print(expectations.compare(run));
+    return expectations.isCoveredBy(run) ? 0 : ExperimentRun.FAILED;
+  }
+
+  private Question question() throws IOException {
+    if (data == null || memory == null) {
+      throw new UserException("advise needs the size of a node, such as --data 500GB --memory 64GiB");
+    }
+    Map<String, String> given = new TreeMap<>();
+    List<String> notes = List.of();
+    if (trace != null) {
+      if (workload != null || reads != null) {
+        throw new UserException("--trace determines the workload; leave out --workload and --reads");
+      }
+      TraceFit fit = fit(trace);
+      given.putAll(fit.settings());
+      notes = fit.notes();
+    }
+    if (workload != null) {
+      given.put("workload.spec", workload);
+    }
+    if (reads != null) {
+      given.put(YCSB + "readproportion", share(reads));
+    }
+    if (valueBytes != null) {
+      given.putAll(Map.of(YCSB + "fieldcount", "1", YCSB + "fieldlength", valueBytes.toString(),
+          YCSB + "fieldlengthdistribution", "constant", "workload.update", "whole-record"));
+    }
+    set.forEach((key, text) -> given.put(key.strip(), text.strip()));
+    return Question.of(size("--data", data, "1MB", MAX_DATA), size("--memory", memory, "1MiB", "1TiB"),
+        disk == null ? Double.POSITIVE_INFINITY : size("--disk", disk, "1MB", MAX_DATA), given, notes);
+  }
+
+  private static TraceFit fit(Path file) {
+    try {
+      return TraceFit.of(TraceFiles.open(file));
+    } catch (IllegalArgumentException e) {
+      throw new UserException(String.valueOf(e.getMessage()));
+    }
+  }
+
+  private static String share(String text) {
+    if (text.matches("[0-9]*\\.?[0-9]+ ?%?")) {
+      BigDecimal share = new BigDecimal(text.replace("%", "").strip()).movePointLeft(text.endsWith("%") ? 2 : 0);
+      if (share.compareTo(BigDecimal.ONE) <= 0) {
+        return share.toPlainString();
+      }
+    }
+    throw new UserException("--reads " + text + ": write a fraction such as 0.8, or a percentage such as 80%");
+  }
+
+  private static double size(String option, String text, String min, String max) {
+    double bytes;
+    try {
+      bytes = Units.parse(text, "B");
+    } catch (IllegalArgumentException e) {
+      throw new UserException(option + ": " + e.getMessage());
+    }
+    if (bytes < Units.parse(min, "B") || bytes > Units.parse(max, "B")) {
+      throw new UserException(option + " is " + text + ", but must be between " + min + " and " + max);
+    }
+    return bytes;
+  }
+
+  private Path createDirectory() {
+    String stamp =
+        DateTimeFormatter.ofPattern("yyyyMMdd-HHmmss", Locale.ROOT).format(ZonedDateTime.now(ZoneId.systemDefault()));
+    Path directory = out != null ? out : Home.present().runs().resolve("advise-" + stamp);
+    if (Files.exists(directory)) {
+      throw new UserException(directory + " exists; advice is never overwritten, so give another --out");
+    }
+    try {
+      Files.createDirectories(directory);
+    } catch (IOException e) {
+      throw new UserException(directory + " cannot be created: " + e.getMessage() + "; give another --out");
+    }
+    return directory;
+  }
+
+  private void print(String text) {
+    spec.commandLine().getOut().append(text).flush();
+  }
+}
