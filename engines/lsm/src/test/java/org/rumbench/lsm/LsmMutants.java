@@ -124,10 +124,12 @@ final class LsmMutants {
     leveled("model", 1,
         SourceMutant.of("snapshots-ignored-by-compaction", "a compaction drops what a snapshot shows",
                 KnownBug.SNAPSHOT_IGNORED)
-            .with(LSM + "tree/CompactionPlan.java", "tree.snapshots().sequences(), purgeVersion", "new long[0], purgeVersion"));
+            .with(LSM + "tree/CompactionPlan.java", "tree.snapshots().sequences(), purgeVersion",
+                "new long[0], purgeVersion"));
     leveled("model", 1,
         SourceMutant.of("snapshots-ignored-by-flush", "a flush drops what a snapshot shows", KnownBug.SNAPSHOT_RACES_FLUSH)
-            .with(LSM + "tree/FlushPlan.java", "tree.snapshots().sequences(), Long.MIN_VALUE", "new long[0], Long.MIN_VALUE"));
+            .with(LSM + "tree/FlushPlan.java", "tree.snapshots().sequences(), Long.MIN_VALUE",
+                "new long[0], Long.MIN_VALUE"));
     leveled("model", 9,
         SourceMutant.of("twin-snapshot-forgotten", "the end of a snapshot ends another of the same moment",
                 KnownBug.SNAPSHOT_IGNORED)

@@ -17,12 +17,14 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.rumbench.engine.Durability;
+import org.rumbench.engine.EngineFactory;
 import org.rumbench.engine.ReadResult;
 import org.rumbench.engine.StorageEngine;
 import org.rumbench.engine.WriteBatch;
 import org.rumbench.engine.WriteCompletion;
 import org.rumbench.engine.WriteStatus;
 import org.rumbench.lsm.memtable.MemtableKind;
+import org.rumbench.lsm.twocomponent.TwoComponentFactory;
 import org.rumbench.runtime.Seeds;
 import org.rumbench.storage.IoPurpose;
 import org.rumbench.testkit.Design;
@@ -158,13 +160,18 @@ class WritersTest {
   /// Puts and gets of what is in memory allocate nothing once the code is compiled.
   @Test
   void aPutAllocatesNothing() throws InterruptedException {
+    putsAllocateNothing(new LeveledFactory(), MemtableKind.values());
+    putsAllocateNothing(new TwoComponentFactory(), MemtableKind.BTREE);
+  }
+
+  private void putsAllocateNothing(EngineFactory factory, MemtableKind... kinds) throws InterruptedException {
     ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
-    for (MemtableKind kind : MemtableKind.values()) {
+    for (MemtableKind kind : kinds) {
       Design design =
           new Design(
-              new LeveledFactory(),
+              factory,
               new TreeMap<>(Map.of("memtable", kind.text(), "memtableBytes", "64m", "logReserveBytes", "64m")));
-      try (RealStore store = RealStore.open(design, Backend.CHANNEL, directory.resolve(kind.text() + "-heap"))) {
+      try (RealStore store = RealStore.open(design, Backend.CHANNEL, directory.resolve(kind.text() + factory.name()))) {
         Writer writer = new Writer(store.engine());
         long least = Long.MAX_VALUE;
         for (int round = 0; round < 100 && least > 0; round++) {

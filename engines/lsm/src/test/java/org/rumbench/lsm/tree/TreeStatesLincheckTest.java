@@ -40,7 +40,8 @@ import org.rumbench.testkit.Interleavings;
 final class TreeStatesLincheckTest {
   private static final int MOST_TABLES = 64;
   /// What is immutable, and what it is made of, need not be taken apart.
-  private static final String[] STEPS = {"org.rumbench.lsm.tree.TableSet", "org.rumbench.storage", "org.rumbench.lsm.table.Bl"};
+  private static final String[] STEPS =
+      {"org.rumbench.lsm.tree.TableSet", "org.rumbench.storage", "org.rumbench.lsm.table.Bl"};
   private static final UnsafeBuffer KEY = new UnsafeBuffer(new byte[] {'k'});
   private static final Environment ENVIRONMENT = new SimRuntime(1).environment("states");
   private static final BlockCache CACHE = new BlockCache(0);
