@@ -28,6 +28,9 @@ public final class FloorCell {
     }
     PlannedCell first = plan.cells().getFirst();
     Configuration settings = first.configuration();
+    if (ExperimentPlan.workload(settings).mix().scan() > 0) {
+      return Optional.empty(); // The engine that stores nothing has no ordered scan, so the cell would fail.
+    }
     return plan.phases().stream().filter(phase -> phase.isClosed(plan.base())).findFirst().map(closed -> {
       List<PhasePlan> phases = new ArrayList<>(List.of(closed));
       first.phases().stream().filter(phase -> CommonRate.applies(settings, phase)).forEach(phases::add);

@@ -12,6 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.rumbench.harness.cell.FloorCell;
 import org.rumbench.harness.machine.Home;
 import org.rumbench.harness.run.ExperimentRun;
 import org.rumbench.harness.run.PlanText;
@@ -63,6 +64,12 @@ class TraceSettingsTest {
     ExperimentPlan plan = plans.of(replay + "sweep: {workload.trace: [timed, untimed]}", "engines=leveled");
     assertThat(Plans.values(plan, "run.arrival")).containsExactly("recorded", "closed");
     assertThat(Plans.values(plan, TraceSettings.DIGEST)).doesNotHaveDuplicates();
+  }
+
+  @Test
+  void onlyAWorkloadWithoutScansHasAFloor() throws IOException {
+    assertThat(FloorCell.of(plans.of(Plans.leveled("name: x"), TRACE))).isPresent();
+    assertThat(FloorCell.of(plans.of(Plans.leveled("name: x"), "workload.spec=e"))).isEmpty();
   }
 
   @Test
