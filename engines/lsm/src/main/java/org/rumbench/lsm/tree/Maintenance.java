@@ -108,7 +108,12 @@ final class Maintenance extends MergeScheduler<MergeJob> {
         started.add(compaction.decision());
       }
     }
-    return tables.shape(busy::contains, tree.purgeableVersion(), tree.frame().versions().earliestReadMillis())
+    long purgeable = tree.purgeableVersion();
+    if (tree.states().peek().disk() != tables) {
+      // Records flushed meanwhile were seen in neither the memtables nor `tables`. That flush will schedule again.
+      purgeable = Long.MIN_VALUE;
+    }
+    return tables.shape(busy::contains, purgeable, tree.frame().versions().earliestReadMillis())
         .withRunning(started);
   }
 
