@@ -2,6 +2,7 @@ package org.rumbench.lsm;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import java.util.List;
 import java.util.Map;
@@ -85,6 +86,61 @@ class PluginPolicyTest {
     EngineOptions options = EngineOptions.of(factory.options(), Map.of());
     assertThatThrownBy(() -> factory.forecast(options, new DataProfile(10_000, 16, 1_000, 0)))
         .hasMessageStartingWith("compaction policy mine breaks rule");
+  }
+
+  @Test
+  void aDecisionWithoutAKindDropsNothing() {
+    TestStore store = open(shape -> shape.runs().isEmpty() || shape.isAnyBusy() ? Optional.empty()
+        : Optional.of(withoutKind(shape)));
+    write(store, 1);
+    Throwable failure = catchThrowable(() -> {
+      store.drive(store.engine().flush());
+      store.drive(store.engine().settle());
+    });
+    assertThat(store.entries()).hasSize(KEYS);
+    assertThat(failure).hasMessageContaining("a decision without a kind");
+    store.close();
+  }
+
+  @SuppressWarnings("NullAway") // Plugins are compiled without it.
+  private static CompactionDecision withoutKind(TreeShape shape) {
+    return new CompactionDecision("why", null, 0, 0, false, 0, shape.tables(), List.of(), 100, List.of());
+  }
+
+  @Test
+  void aBacklogWithoutACompactionStallsNoWrite() {
+    TestStore store = open(new CompactionPolicy() {
+      @Override
+      public Optional<CompactionDecision> pick(TreeShape shape) {
+        return Optional.empty();
+      }
+
+      @Override
+      public long debtBytes(TreeShape shape) {
+        return shape.bytes(0);
+      }
+    }, new OptionSpec("l0SlowdownTrigger", OptionSpec.Kind.LONG, "2", "mine"),
+        new OptionSpec("l0StopTrigger", OptionSpec.Kind.LONG, "2", "mine"));
+    for (int version = 1; store.engine().metrics().work().flushes() < 8; version++) {
+      write(store, version);
+    }
+    assertThat(store.engine().describeFiles()).hasSizeGreaterThanOrEqualTo(8);
+    store.close();
+  }
+
+  @Test
+  void aHugeOutputSizeGivesOneTable() {
+    TestStore store = open(shape -> shape.level(0).isEmpty() || shape.isAnyBusy() ? Optional.empty()
+        : Optional.of(CompactionDecision.intoLevel("why", shape, shape.level(0), 1, Long.MAX_VALUE - 1)));
+    write(store, 1);
+    store.drive(store.engine().flush());
+    store.drive(store.engine().settle());
+    assertThat(store.engine().describeFiles()).hasSize(1);
+    store.close();
+  }
+
+  private static TestStore open(CompactionPolicy policy, OptionSpec... own) {
+    return new TestStore(Design.miniature(factory(policy, own)), new SimRuntime(1)).open();
   }
 
   private static void write(TestStore store, long version) {

@@ -16,6 +16,8 @@ public final class CheckedPolicy implements CompactionPolicy {
   private final String name;
   private final CompactionPolicy policy;
   private volatile @Nullable PolicyException deferred;
+  /// Whether the last [#pick] found nothing in a tree without running compactions.
+  private volatile boolean isIdle;
   private long newestSequence = Long.MIN_VALUE;
   private int mostTables;
   private long decisions;
@@ -33,6 +35,7 @@ public final class CheckedPolicy implements CompactionPolicy {
       throw earlier;
     }
     Optional<CompactionDecision> decision = call("pick", () -> policy.pick(shape));
+    isIdle = decision.isEmpty() && !shape.isAnyBusy();
     if (decision.isPresent()) {
       DecisionCheck check = new DecisionCheck(name, shape, decision.get());
       check.run();
@@ -40,7 +43,7 @@ public final class CheckedPolicy implements CompactionPolicy {
         throw check.broken(CompactionRule.TERMINATION,
             decisions + " compactions in a row without new data; a compaction must clear its own trigger");
       }
-    } else if (!shape.isAnyBusy()) {
+    } else if (isIdle) {
       decisions = 0;
     }
     return decision;
@@ -76,7 +79,11 @@ public final class CheckedPolicy implements CompactionPolicy {
 
   @Override
   public long debtBytes(TreeShape shape) {
-    return callOrDefer("debtBytes", () -> policy.debtBytes(shape), 0L);
+    long debtBytes = callOrDefer("debtBytes", () -> policy.debtBytes(shape), 0L);
+    // A backlog that no compaction reduces would stall writes forever.
+    return debtBytes > 0 && isIdle && callOrDefer("pick", () -> policy.pick(shape.asIdle()).isEmpty(), true)
+        ? 0
+        : debtBytes;
   }
 
   @Override

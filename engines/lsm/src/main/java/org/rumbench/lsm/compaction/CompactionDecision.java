@@ -46,6 +46,7 @@ public record CompactionDecision(
   /// Copies the lists.
   public CompactionDecision {
     Objects.requireNonNull(reason, "a decision without a reason");
+    Objects.requireNonNull(kind, "a decision without a kind");
     inputs = List.copyOf(inputs);
     grandparents = List.copyOf(grandparents);
     cuts = List.copyOf(cuts);

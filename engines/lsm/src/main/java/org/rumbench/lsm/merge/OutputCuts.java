@@ -50,7 +50,7 @@ public final class OutputCuts {
     if (isAtCut) {
       return true;
     }
-    if (outputTableBytes == Long.MAX_VALUE) {
+    if (outputTableBytes > Long.MAX_VALUE / GRANDPARENT_FACTOR) {
       return false;
     }
     boolean hasMoreBelow = nextGrandparent < grandparents.size();
