@@ -45,7 +45,8 @@ public final class Advice {
     double minBytes = (double) Scale.MIN_RECORDS * workload.recordBytes();
     double defaultBytes = Math.max(minBytes, Math.min(dataBytes / CHECK_RATIO,
         Math.min(MAX_DEFAULT_MODEL_BYTES, DEFAULT_MODEL_RECORDS * workload.recordBytes())));
-    real = new Scale(question, workload, dataBytes);
+    real = new Scale(
+        question, question.given().containsKey("workload.overwrites") ? workload : workload.longRun(), dataBytes);
     model = new Scale(question, workload, modelBytes > 0 ? modelBytes : defaultBytes);
     check = new Scale(
         question, workload, checkBytes > 0 ? checkBytes : Math.min(dataBytes, CHECK_RATIO * model.dataBytes()));
@@ -66,7 +67,7 @@ public final class Advice {
 
   /// The answer of the cost models alone.
   public String planText() {
-    return AdviceText.question(real) + AdviceText.forecasts(real, uncorrected, Set.of())
+    return AdviceText.question(real) + AdviceText.forecasts(real, uncorrected, Set.of(), "")
         + (hasCandidates() ? "\nThe scale model has " + AdviceText.size(model) + ".\n" : "");
   }
 
@@ -99,9 +100,15 @@ public final class Advice {
     Path file = Files.writeString(directory.resolve(CHECK_FILE), Experiments.text("advise-check", check, fitting));
     Expectations.of(model, check, Experiments.plan(file, Map.of()).base(), expected).write(directory);
     String text = AdviceText.question(real) + AdviceText.measurements(model, run)
-        + AdviceText.forecasts(real, candidates, corrected);
+        + AdviceText.forecasts(real, candidates, corrected,
+            (correctsOnlyReads() ? "; only reads are" : "") + " corrected by the scale model");
     Files.writeString(directory.resolve("advice.txt"), text);
     return text + "\nTo check the forecasts with " + AdviceText.size(check) + ":\n";
+  }
+
+  /// The warm-up of a read-heavy workload writes too little to say anything about compaction in the long run.
+  private boolean correctsOnlyReads() {
+    return real.workload().isLongRun() && model.writesPerRecord() < 0.5;
   }
 
   private Candidate candidate(EngineFactory design, Map<Quantity, Double> measured) {
@@ -117,7 +124,7 @@ public final class Advice {
     Map<Quantity, Double> corrected = new EnumMap<>(forecast);
     model.forecast(model.costs(design)).forEach((quantity, expected) -> {
       double ratio = (measured.getOrDefault(quantity, expected) + DAMPING) / (expected + DAMPING);
-      double factor = switch (quantity) {
+      double factor = correctsOnlyReads() && quantity != Quantity.READ ? 1 : switch (quantity) {
         case WRITE, READ -> ratio;
         case SPACE -> real.workload().hasFixedKeys() ? ratio : 1;
         // Sampling can miss the brief peaks of a small store.

@@ -43,14 +43,14 @@ final class AdviceText {
         node      %s; %s
         records   %,d, with keys of %,d B and values of %,d B
         workload  %s; %s%s
-        work      a load, then writes of %.2f times the data (workload.overwrites)
+        work      a load, then writes of %.2f times the data (%s)
         """, size(real), Double.isFinite(diskBytes) ? disk(diskBytes) + " of disk" : "no disk limit", real.records(),
         workload.keyBytes(), workload.valueBytes(), mix, skew,
         workload.spec().isUpdateReading() && workload.share(OperationType.UPDATE) > 0 ? "; updates read first" : "",
-        real.traffic().data().overwrites() / (double) real.records());
+        real.writesPerRecord(), workload.isLongRun() ? "the long run" : "workload.overwrites");
   }
 
-  static String forecasts(Scale real, List<Candidate> candidates, Set<String> corrected) {
+  static String forecasts(Scale real, List<Candidate> candidates, Set<String> corrected, String correction) {
     WorkloadProfile workload = real.workload();
     List<List<String>> rows = new ArrayList<>();
     rows.add(row("design", Quantity::title, "memory", "disk", "I/O, KiB/op", ""));
@@ -65,7 +65,7 @@ final class AdviceText {
     Stream.of(real.question().notes(), workload.caveats(), real.question().plan().notices()).flatMap(List::stream)
         .forEach(note -> lines.add("Note: " + note));
     return "\nFORECAST for " + size(real) + ", from cost models"
-        + (corrected.isEmpty() ? " alone\n" : " corrected by the scale model\n") + TextTable.render(rows, 1) + "\n"
+        + (corrected.isEmpty() ? " alone\n" : correction + "\n") + TextTable.render(rows, 1) + "\n"
         + lines.stream().map(AdviceText::wrapped).collect(Collectors.joining());
   }
 
@@ -81,8 +81,8 @@ final class AdviceText {
       row.add(summary.marks().stream().map(MarkKind::name).collect(Collectors.joining(" ")));
       times.add(row);
     }
-    return "\nMEASURED on a scale model with " + size(model) + "\n" + TextTable.render(counts, 1) + "\n"
-        + TextTable.render(times, 1)
+    return "\nMEASURED on a scale model with " + size(model) + ", over writes of " + number(model.writesPerRecord())
+        + " times the data\n" + TextTable.render(counts, 1) + "\n" + TextTable.render(times, 1)
         + wrapped("These times hold for the scale model on this machine. Throughput and tail latency at the real size "
             + "are unknown." + (model.question().plan().base().text("storage").startsWith("direct")
                 ? ""

@@ -22,7 +22,6 @@ public record Question(
     double dataBytes, double diskBytes, Map<String, String> given, ExperimentPlan plan, List<String> notes) {
   private static final Pattern RESERVED = Pattern.compile(
       "target|memory\\..*|max\\.operations|workload\\.(records|trace.*|ycsb\\.(recordcount|insertstart|insertcount))");
-  private static final int MAX_OVERWRITES = 20;
 
   /// Checks the settings as `run` would.
   public static Question of(
@@ -38,8 +37,9 @@ public record Question(
     settings.put("workload.records", Long.toString(Scale.MIN_RECORDS));
     ExperimentPlan plan = Experiments.resolve(settings);
     double overwrites = plan.base().doubleOf("workload.overwrites");
-    if (overwrites <= 0 || overwrites > MAX_OVERWRITES) {
-      throw new UserException("--set workload.overwrites: must be above 0 and at most " + MAX_OVERWRITES);
+    if (overwrites <= 0 || overwrites > WorkloadProfile.MAX_OVERWRITES) {
+      throw new UserException(
+          "--set workload.overwrites: must be above 0 and at most " + WorkloadProfile.MAX_OVERWRITES);
     }
     for (String design : plan.designs()) {
       if (!(Engines.named(design) instanceof CostModel)) {
@@ -55,6 +55,7 @@ public record Question(
   }
 
   WorkloadProfile workload() {
-    return new WorkloadProfile(ExperimentPlan.workload(plan.base()), plan.base().doubleOf("workload.overwrites"));
+    return new WorkloadProfile(
+        ExperimentPlan.workload(plan.base()), plan.base().doubleOf("workload.overwrites"), false);
   }
 }

@@ -46,6 +46,11 @@ record Scale(Question question, WorkloadProfile workload, double dataBytes) {
     return EngineOptions.of(design.options(), texts);
   }
 
+  /// The writes after the load, as a multiple of the data.
+  double writesPerRecord() {
+    return traffic().data().overwrites() / (double) records();
+  }
+
   Traffic traffic() {
     return workload.traffic(records(), (double) memoryBytes());
   }

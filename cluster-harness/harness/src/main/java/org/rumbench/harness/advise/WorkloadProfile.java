@@ -13,16 +13,29 @@ import org.rumbench.workload.RecordShape;
 import org.rumbench.workload.WorkloadSpec;
 
 /// A workload in the terms of the cost models. The work is that of a run's warm-up, over which amplification is
-/// measured.
-record WorkloadProfile(WorkloadSpec spec, double overwrites) {
+/// measured, or with `isLongRun` that of a node's life.
+record WorkloadProfile(WorkloadSpec spec, double overwrites, boolean isLongRun) {
+  /// The overwrites per record of the long run, and the most that the cost models resolve.
+  static final int MAX_OVERWRITES = 20;
+
   private static final double ZIPF_EXPONENT = 0.99;
   private static final double YCSB_RANKS = 1e10;
 
   Traffic traffic(long records, double memoryBytes) {
-    long operations = WarmUp.operations(overwrites, spec.mix(), loadedRecords(records));
+    double operations = (double) WarmUp.operations(overwrites, spec.mix(), loadedRecords(records));
+    if (isLongRun) {
+      // Inserts leave no garbage, so they do not age the store.
+      double writes = (double) records * MAX_OVERWRITES * overwriteShare() / writeShare();
+      operations = Math.max(operations, writes / writeShare());
+    }
     return new Traffic(new DataProfile(records, keyBytes(), valueBytes(), Math.round(operations * writeShare())),
         popularity((double) records), operations * getShare(),
         getShare() == 0 ? 0 : spec.absentShare() * share(OperationType.READ) / getShare(), memoryBytes);
+  }
+
+  /// A warm-up can end before the largest compaction, which decides whether a design fits.
+  WorkloadProfile longRun() {
+    return new WorkloadProfile(spec, overwrites, overwriteShare() > 0);
   }
 
   /// The records to load so that the inserts of the warm-up bring them to `records`.
@@ -55,7 +68,11 @@ record WorkloadProfile(WorkloadSpec spec, double overwrites) {
   }
 
   double writeShare() {
-    return share(OperationType.UPDATE) + share(OperationType.INSERT) + share(OperationType.READ_MODIFY_WRITE);
+    return overwriteShare() + share(OperationType.INSERT);
+  }
+
+  private double overwriteShare() {
+    return share(OperationType.UPDATE) + share(OperationType.READ_MODIFY_WRITE);
   }
 
   boolean hasFixedKeys() {
@@ -93,6 +110,10 @@ record WorkloadProfile(WorkloadSpec spec, double overwrites) {
   /// Where this workload differs from what the cost models assume.
   List<String> caveats() {
     List<String> caveats = new ArrayList<>();
+    if (!isLongRun && overwriteShare() > 0) {
+      caveats.add("The forecasts end after this work; later a design can need much more disk space and memory. For "
+          + "the long run, leave out workload.overwrites.");
+    }
     if (!hasFixedKeys()) {
       caveats.add("The cost models keep the data size constant: an insert counts as an overwrite, and deletes and "
           + "TTLs are left out. The scale model corrects write and read amplification for that, but not space.");

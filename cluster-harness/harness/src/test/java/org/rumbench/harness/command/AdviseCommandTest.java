@@ -35,6 +35,15 @@ class AdviseCommandTest {
   }
 
   @Test
+  void needsRoomForTheLargestCompactionHoweverRareWritesAre() {
+    String question = QUESTION + "64GiB --disk 1300GB --set engines=size-tiered";
+    assertThat(output(0, question)).contains("the long run", "size-tiered is ruled out");
+    assertThat(output(0, question.replace("80%", "99%"))).contains("size-tiered is ruled out");
+    assertThat(output(0, question + " --set workload.overwrites=3"))
+        .contains("Advice: size-tiered", "The forecasts end after this work");
+  }
+
+  @Test
   void ranksOnlyClearDifferences() {
     String trees = "advise --plan --value-bytes 1000 --data 1TB --memory 64GiB --set engines=leveled,size-tiered";
 
