@@ -47,7 +47,16 @@ public record Question(
             "--set engines: " + design + " has no cost model; choose from " + String.join(", ", Experiments.DESIGNS));
       }
     }
-    return new Question(dataBytes, diskBytes, given, plan, notes);
+    Question question = new Question(dataBytes, diskBytes, given, plan, notes);
+    WorkloadProfile workload = question.workload();
+    int digits = Long.toString((long) (dataBytes / workload.recordBytes())).length();
+    if (workload.spec().isOrdered() && workload.spec().keyBytes() == 0 && workload.spec().zeroPadding() < digits) {
+      // Ordered keys grow with the number of records. Padding gives every scale the keys of the real size.
+      Map<String, String> padded = new TreeMap<>(given);
+      padded.put("workload.ycsb.zeropadding", Integer.toString(digits));
+      return of(dataBytes, memoryBytes, diskBytes, padded, notes);
+    }
+    return question;
   }
 
   double memoryBytes() {

@@ -54,9 +54,14 @@ public record TraceFit(Map<String, String> settings, List<String> notes) {
     return new TraceFit(settings, List.of(String.format(Locale.ROOT,
         "The workload is fitted to the trace's %,d operations; its %,d keys are taken as a sample of the data. Its "
             + "%,d inserts and %,d deletes count as overwrites. Its %,d TTLs, the order of operations and the spread "
-            + "of sizes (largest record: %,d B) are left out. To see their effect, replay it with workload.trace.",
+            + "of sizes (largest record: %,d B) are left out. To see their effect, replay it with workload.trace.%s",
         summary.operations(), trace.keyCount(), summary.inserts(), summary.deletes(), summary.ttlPuts(),
-        summary.maxRecordBytes())));
+        summary.maxRecordBytes(), keyNote(Math.round(summary.keys().mean()), keyBytes))));
+  }
+
+  private static String keyNote(long recordedBytes, int fittedBytes) {
+    return recordedBytes == fittedBytes ? "" : " Its keys of " + recordedBytes + " B count as " + fittedBytes
+        + " B, which " + (recordedBytes > fittedBytes ? "understates" : "overstates") + " memory.";
   }
 
   /// The hotspot distribution of maximum likelihood. Keys are ranked on a random half of the operations and counted
@@ -75,7 +80,8 @@ public record TraceFit(Map<String, String> settings, List<String> notes) {
     double total = 0;
     double keys = 0;
     for (long count : counts) {
-      if (count != 0) {
+      // A key without operations is a cold preloaded one, unless it may occur in the unread rest of the trace.
+      if (count != 0 || trace.summary().operations() <= MAX_OPERATIONS) {
         ranks.computeIfAbsent((int) (count >>> Integer.SIZE), _ -> new LongSummaryStatistics()).accept((int) count);
         total += (int) count;
         keys++;

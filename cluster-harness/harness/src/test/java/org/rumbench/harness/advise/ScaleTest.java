@@ -58,6 +58,12 @@ class ScaleTest {
   }
 
   @Test
+  void orderedKeysHaveTheLengthOfTheRealSize() throws IOException {
+    assertThat(scale(5e12, 1e8, Map.of("workload.ycsb.insertorder", "ordered")).workload().keyBytes())
+        .isEqualTo("user4930000000".length());
+  }
+
+  @Test
   void uniformGetsHitTheCachedFractionOfTheData() throws IOException {
     Scale scale =
         scale(5e9, 5e9, Map.of("workload.spec", "c", "workload.distribution", "uniform"));

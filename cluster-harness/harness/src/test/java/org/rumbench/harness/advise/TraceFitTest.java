@@ -39,6 +39,22 @@ class TraceFitTest {
     assertThat(fitted.recordBytes()).isEqualTo(308);
   }
 
+  @Test
+  void countsUntouchedRecordsAsColdAndSaysWhenItShortensKeys() {
+    ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+    TraceWriter writer = new TraceWriter(bytes, "test", 0);
+    for (int i = 0; i < KEYS; i++) {
+      writer.preload(writer.key(ByteBuffer.allocate(400).putInt(i).array(), 400), 300);
+      writer.append(0, TraceOperation.GET, i % (KEYS / 100), 0, 0);
+    }
+    writer.finish(1, Map.of(), Map.of());
+
+    TraceFit fit = TraceFit.of(Trace.of(MemorySegment.ofArray(bytes.toByteArray())));
+
+    assertThat(fit.settings()).containsEntry("workload.ycsb.hotspotdatafraction", "0.01");
+    assertThat(fit.notes().getFirst()).contains("keys of 400 B count as 204 B, which understates memory");
+  }
+
   private static WorkloadProfile fit(int operations, double hotShare, int keyBytes) throws IOException {
     SplittableRandom random = new SplittableRandom(7);
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
