@@ -29,6 +29,8 @@ final class OperationMapper {
   private boolean[] isUnsized = new boolean[0];
   /// Keys that the source last recorded as missing. A store still has the records that a cache evicted.
   private boolean[] isEvicted = new boolean[0];
+  /// Keys whose record exists only by assumption.
+  private boolean[] isAssumed = new boolean[0];
   private int fallbackValueBytes = 100;
   private long sourceMicros;
   private long originMicros;
@@ -104,6 +106,7 @@ final class OperationMapper {
     if (key == isEvicted.length) {
       isEvicted = Arrays.copyOf(isEvicted, 256 + key + key / 2);
       isUnsized = Arrays.copyOf(isUnsized, isEvicted.length);
+      isAssumed = Arrays.copyOf(isAssumed, isEvicted.length);
     }
     if (writer.isUnused(key)) {
       if (prefix > 0) {
@@ -151,12 +154,13 @@ final class OperationMapper {
       note("mapped: TTL shortened to 100 years");
     }
     isEvicted[key] = false;
+    isAssumed[key] = false;
     append(TraceOperation.PUT, valueBytes, Math.min(ttlMillis, TraceWriter.MAX_MILLIS));
   }
 
-  /// Whether a write that needs the record to exist, or not to exist, takes place. On a new key it does.
+  /// Whether a write that needs the record to exist, or not to exist, takes place. If that is unknown, it does.
   boolean allows(boolean mustExist) {
-    return writer.isUnused(key) || exists() == mustExist;
+    return writer.isUnused(key) || isAssumed[key] || exists() == mustExist;
   }
 
   /// A conditional write: a put if its condition holds, otherwise a get.
@@ -178,6 +182,7 @@ final class OperationMapper {
   }
 
   void delete() {
+    isAssumed[key] = false;
     append(TraceOperation.DELETE, 0, 0);
   }
 
@@ -232,6 +237,7 @@ final class OperationMapper {
     if (writer.isUnused(key)) {
       preload(0);
       isUnsized[key] = true;
+      isAssumed[key] = true;
       if (options.valueBytes() != null) {
         resolveTypicalSize();
       }

@@ -96,6 +96,8 @@ class TraceImportTest {
   @CsvSource(delimiter = '|', textBlock = """
       MSET a x b yy; MGET b a; UNLINK a b            | PUT a 1, PUT b 2, GET b, GET a, DELETE a, DELETE b
       SETNX a x; SET a yy NX; SET a zzz XX PX 5      | PUT a 1, GET a, PUT a 3 ttl 5
+      GET a; SET a x NX PX 5; SETNX a yy             | GET a, PUT a 1 ttl 5, GET a
+      GET a; DEL a; SET a x XX                       | GET a, DELETE a, GET a
       SETEX a 5 x; SET a yy KEEPTTL GET; SET a z     | PUT a 1 ttl 5000, GET a, PUT a 2 ttl 5000, PUT a 1
       SET a x EXAT 103; SET a x PXAT 1; EXPIRE a 5   | PUT a 1 ttl 3000, DELETE a, GET a
       INCR a; EXPIRE a 2; PEXPIRE a 1 GT; PERSIST a  | GET a, PUT a 8, GET a, PUT a 8 ttl 2000, GET a, GET a, PUT a 8
