@@ -1,6 +1,11 @@
 name: engines-vs-rocksdb
 question: How do the leveled and universal LSM trees compare with RocksDB's under equal options?
-description: The built-in experiment of this name, with fewer records, shorter phases and two repeats.
+description: >
+  The built-in experiment of this name, with fewer records, shorter phases and two repeats. RocksDB is called through
+  its Java binding, whose cost is included. The open loop lasts 10 s, so a single pause can determine p99.9. The slowest
+  write is that of one closed-loop writer; throttling lowers it by spreading a stall over many writes. Universal space
+  follows a sawtooth: which side settles lower depends on the record count, so read it together with the peak. Memory
+  is measured after a flush, when RocksDB has freed its memtables; under writes, compare peak memory.
 designs: [leveled, rocksdb-leveled, universal, rocksdb-universal]
 against: {leveled: rocksdb-leveled, universal: rocksdb-universal}
 repeats: 2

@@ -17,7 +17,8 @@ description: >
   order; point mixed has a block cache of four times the data. Memory is what each side has allocated after the final
   flush: memtables, indexes, filters, and cached blocks with their bookkeeping. The block size is a maximum here and a
   target in RocksDB, so a block holds three records of 1,000 B against four. Universal space follows a sawtooth, and its
-  settled value depends on where in the cycle the writes end; read it together with the peak.
+  settled value depends on where in the cycle the writes end; read it together with the peak. The slowest write is that
+  of one closed-loop writer; throttling lowers it by spreading a stall over many writes.
 designs: [leveled, rocksdb-leveled, universal, rocksdb-universal]
 against: {leveled: rocksdb-leveled, universal: rocksdb-universal}
 repeats: 6
