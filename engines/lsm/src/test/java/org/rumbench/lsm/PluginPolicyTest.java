@@ -139,6 +139,24 @@ class PluginPolicyTest {
     store.close();
   }
 
+  @Test
+  void aTieredFullCompactionTakesTheLevelsThatAnotherPolicyLeft() {
+    TreeShape[] left = new TreeShape[1];
+    TestStore store = open(shape -> {
+      left[0] = shape;
+      return shape.level(0).isEmpty() || shape.isAnyBusy() ? Optional.empty()
+          : Optional.of(CompactionDecision.intoLevel("why", shape, shape.level(0), 1, Long.MAX_VALUE));
+    });
+    write(store, 1);
+    store.drive(store.engine().flush());
+    store.drive(store.engine().settle());
+    store.close();
+    for (LsmFactory tiered : List.of(new SizeTieredFactory(), new TimeWindowFactory())) {
+      CompactionPolicy policy = tiered.policy(EngineOptions.of(tiered.options(), Map.of()));
+      assertThat(policy.full(left[0], true).orElseThrow().inputs()).isEqualTo(left[0].level(1));
+    }
+  }
+
   private static TestStore open(CompactionPolicy policy, OptionSpec... own) {
     return new TestStore(Design.miniature(factory(policy, own)), new SimRuntime(1)).open();
   }

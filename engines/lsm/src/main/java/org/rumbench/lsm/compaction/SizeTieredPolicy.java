@@ -79,7 +79,7 @@ public record SizeTieredPolicy(SizeBuckets buckets, double tombstoneThreshold, b
 
   @Override
   public Optional<CompactionDecision> full(TreeShape shape, boolean isForced) {
-    List<TableSummary> all = shape.level(0);
+    List<TableSummary> all = shape.tables();
     if (all.isEmpty() || (!isForced && all.size() == 1 && all.getFirst().tombstones() == 0)) {
       return Optional.empty();
     }

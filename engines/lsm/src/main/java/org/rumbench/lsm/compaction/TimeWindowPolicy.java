@@ -73,7 +73,7 @@ public record TimeWindowPolicy(long windowMillis, SizeBuckets buckets) implement
 
   @Override
   public Optional<CompactionDecision> full(TreeShape shape, boolean isForced) {
-    List<TableSummary> all = shape.level(0);
+    List<TableSummary> all = shape.tables();
     if (all.isEmpty() || (!isForced && all.size() == 1 && all.getFirst().tombstones() == 0)) {
       return Optional.empty();
     }
