@@ -31,9 +31,11 @@ public record LazyLeveledPolicy(int sizeRatio, long baseRunBytes, long tableByte
     OptionCheck.atLeast("tableBytes", tableBytes, 1);
   }
 
-  /// The level that is one sorted run.
+  /// The level that is one sorted run. If all its records were purged, it is the empty one below the tiered levels.
   static int lastLevel(TreeShape shape) {
-    return Math.max(1, shape.deepestLevel());
+    int deepest = shape.deepestLevel();
+    boolean isTiered = shape.runs(deepest).stream().anyMatch(run -> run.number() != CompactionDecision.LEVEL_RUN);
+    return deepest == 0 || isTiered ? deepest + 1 : deepest;
   }
 
   /// Bytes that the last level may have where it is.

@@ -10,6 +10,7 @@ import static org.rumbench.lsm.compaction.Shapes.table;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.rumbench.lsm.compaction.CompactionDecision.Kind;
 
@@ -77,6 +78,17 @@ class CheckedPolicyTest {
     rejects(shape(List.of(expiring), 6, 50), drop, "SAFE_DROP: deleted records");
     rejects(shape(List.of(expiring, MIDDLE), 7, 50), drop, "SAFE_DROP: deleted records");
     assertThat(pick(shape(List.of(expiring), 7, 50), drop)).isPresent();
+  }
+
+  @Test
+  void lazyLevelingSurvivesThePurgeOfItsWholeLastLevel() {
+    List<RunSummary> tiered = Stream.of(WIDE, LEFT).map(table -> new RunSummary(1, table.number(), List.of(
+        new TableSummary(table.number(), 1, table.number(), 10, 1, 0, 0, 1, 1, table.number(), 0, Long.MAX_VALUE,
+            table.smallest(), table.largest(), false)))).toList();
+    CompactionDecision decision =
+        new CheckedPolicy("lazy", new LazyLeveledPolicy(2, 4, 100)).pick(new TreeShape(tiered, 0, 0)).orElseThrow();
+    assertThat(decision.kind()).isEqualTo(Kind.MERGE);
+    assertThat(decision.outputLevel()).isEqualTo(2);
   }
 
   @Test
