@@ -24,7 +24,10 @@ final class Experiments {
       "max.settle", "true", "run.seconds", "4", "run.commonShare", "0.2");
   /// The driver's bookkeeping.
   private static final int HEAP_BYTES_PER_RECORD = 48;
+  /// The read cache's pages are off-heap, but its index is not.
+  private static final double HEAP_PER_CACHED_BYTE = 0.05;
   private static final int BASE_HEAP_MIB = 768;
+  private static final int BASE_DIRECT_MIB = 1024;
 
   private Experiments() {}
 
@@ -44,10 +47,12 @@ final class Experiments {
 
   static String text(String name, Scale scale, List<EngineFactory> designs) {
     Configuration resolved = scale.question().plan().base();
-    double heapBytes = (double) scale.records() * HEAP_BYTES_PER_RECORD
-        + 2 * designs.stream().mapToDouble(design -> scale.costs(design).peakMemoryBytes()).max().orElse(0);
+    double engineBytes = designs.stream().mapToDouble(design -> scale.costs(design).peakMemoryBytes()).max().orElse(0);
+    double heapBytes = (double) scale.records() * HEAP_BYTES_PER_RECORD + 2 * engineBytes
+        + HEAP_PER_CACHED_BYTE * Math.min((double) scale.memoryBytes(), 2 * scale.dataBytes());
     Map<String, String> settings = new TreeMap<>(DEFAULTS);
     settings.put("jvm.heapMiB", Long.toString(BASE_HEAP_MIB + ((long) heapBytes >> 20)));
+    settings.put("jvm.directMiB", Long.toString(BASE_DIRECT_MIB + ((long) (2 * engineBytes) >> 20)));
     settings.putAll(scale.question().given());
     settings.keySet().removeIf(key -> key.equals("engines") || Redaction.isSecret(key));
     // Proportions are exact with --set, but weights in a file.

@@ -39,7 +39,10 @@ public final class CellProcess {
   public static List<String> jvmFlags(Configuration configuration) {
     List<String> flags = new ArrayList<>(REQUIRED_FLAGS);
     String heap = configuration.text("jvm.heapMiB") + "m";
-    flags.addAll(List.of("-Xms" + heap, "-Xmx" + heap, "-XX:MaxDirectMemorySize=1g", "-XX:+AlwaysPreTouch"));
+    long directMib = configuration.longOf("jvm.directMiB");
+    // Flags are compared as text, and stored runs have "1g".
+    String direct = directMib == 1024 ? "1g" : directMib + "m";
+    flags.addAll(List.of("-Xms" + heap, "-Xmx" + heap, "-XX:MaxDirectMemorySize=" + direct, "-XX:+AlwaysPreTouch"));
     flags.add(switch (configuration.text("jvm.gc")) {
       case "serial" -> "-XX:+UseSerialGC";
       case "parallel" -> "-XX:+UseParallelGC";

@@ -15,7 +15,7 @@ final class PointChecks {
 
   private static final List<String> INT_KEYS = List.of("load.inFlight", "cluster.virtualNodes", "cluster.eventLoops",
       "cluster.storageThreads", "cluster.backgroundThreads", "cluster.maxRecordBytes", "cluster.replicas",
-      "cluster.timeoutMillis", "jvm.heapMiB");
+      "cluster.timeoutMillis", "jvm.heapMiB", "jvm.directMiB");
 
   private final List<EngineFactory> factories;
   private final Map<String, String> baselines;

@@ -103,6 +103,7 @@ public final class Settings {
           choice("cache", "warm", List.of("warm", "cold"),
               "page cache at the start of the first measured phase: as loading left it, or dropped"),
           positive("jvm.heapMiB", "1024", "heap of each measured JVM"),
+          positive("jvm.directMiB", "1024", "limit of its direct buffers, which hold Bitcask's key directory"),
           choice("jvm.gc", "g1", List.of("g1", "serial", "parallel", "z"), "garbage collector of each measured JVM"),
           positive("jvm.pauseMillis", "200",
               "G1's pause-time goal (MaxGCPauseMillis); a shorter one trades CPU time for tail latency"),

@@ -233,6 +233,9 @@ final class RunFlow {
             + (lastLines.stream().anyMatch(line -> line.contains("OutOfMemoryError: Java heap space"))
                 ? "; raise jvm.heapMiB = " + cell.configuration().text("jvm.heapMiB")
                 : "");
+    if ((reason + lastLines).contains("direct buffer memory")) {
+      reason += "; raise jvm.directMiB = " + cell.configuration().text("jvm.directMiB");
+    }
     failures.add(id + ": " + reason);
     terminal.println("      FAILED: " + reason);
     lastLines.forEach(line -> terminal.println("      | " + line));

@@ -17,6 +17,7 @@ import org.rumbench.engine.EngineFactory;
 import org.rumbench.engine.EngineOptions;
 import org.rumbench.engine.Forecast;
 import org.rumbench.engine.cost.Costs;
+import org.rumbench.harness.cell.CellProcess;
 import org.rumbench.harness.plan.Configuration;
 import org.rumbench.harness.plan.Engines;
 import org.rumbench.harness.plan.ExperimentPlan;
@@ -39,6 +40,20 @@ class ScaleTest {
     assertThat(settings.longOf("workload.records")).isEqualTo(Math.round(1e9 / (23 + 42 + 505)));
     assertThat(settings.longOf(MemoryBudget.KEY)).isEqualTo(64);
     assertThat(settings.longOf("engine.leveled.memtableBytes")).isEqualTo(2 << 20);
+  }
+
+  @Test
+  void experimentHasDirectMemoryForTheKeyDirectory(@TempDir Path directory) throws IOException {
+    Scale check = scale(1e11, 1e11, Map.of());
+    Path file = Files.writeString(
+        directory.resolve("check.yaml"), Experiments.text("check", check, List.of(Engines.named("bitcask"))));
+
+    Configuration settings = Experiments.plan(file, Map.of()).base();
+
+    long directMib = settings.longOf("jvm.directMiB");
+    assertThat(directMib << 20).isGreaterThan(63 * check.records());
+    assertThat(CellProcess.jvmFlags(settings)).contains("-XX:MaxDirectMemorySize=" + directMib + "m");
+    assertThat(CellProcess.jvmFlags(check.question().plan().base())).contains("-XX:MaxDirectMemorySize=1g");
   }
 
   @ParameterizedTest
