@@ -2,7 +2,8 @@ name: ycsb-suite
 question: What does each design cost under each of the YCSB workloads A to F?
 description: >
   Three replicas, with one offered rate per workload for all designs. Bitcask has no ordered scans, so it skips E.
-  B, D and E write too little to reach a steady state of compaction, and C writes nothing. The data fit in memory.
+  C writes nothing. B, D and E write too little to reach a steady state, so the ten flushes that the warm-up forces
+  inflate their write amplification, most of all for E. The data fit in memory.
 designs: [leveled, size-tiered, bitcask, wisckey]
 settings:
   target: embedded
