@@ -27,6 +27,7 @@ import org.rumbench.result.Directories;
 import org.rumbench.result.MarkKind;
 import org.rumbench.result.PendingRun;
 import org.rumbench.result.Relation;
+import org.rumbench.result.RunArchive;
 import org.rumbench.result.RunChecks;
 import org.rumbench.result.RunRecord;
 import org.rumbench.result.RunStore;
@@ -44,6 +45,9 @@ record Checkpoint(Path target, StoredRun run, @Nullable RunRecord published, Lis
 
   /// Finds a run by its path, or by its name in `runs`.
   static Checkpoint find(String nameOrPath, Path runs) throws IOException {
+    if (RunArchive.isArchive(Path.of(nameOrPath))) {
+      throw new UserException(nameOrPath + " is an archive; unzip it into a directory, and resume that");
+    }
     for (Path named : List.of(Path.of(nameOrPath), runs.resolve(nameOrPath))) {
       Path target = Files.exists(named) ? named.toRealPath() : named.toAbsolutePath().normalize();
       Path parent = target.getParent();
