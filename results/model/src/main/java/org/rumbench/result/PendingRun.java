@@ -8,7 +8,9 @@ import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.HdrHistogram.Histogram;
@@ -25,7 +27,9 @@ public final class PendingRun implements AutoCloseable {
   private final Path target;
   private final Path draft;
   private final DraftLock lock;
+  private final Set<Path> syncedLogs = new HashSet<>();
   private @Nullable StoredRun saved;
+  private boolean isDurable;
   private boolean isPublished;
 
   PendingRun(Path target, Path draft, DraftLock lock, @Nullable StoredRun saved) {
@@ -76,6 +80,9 @@ public final class PendingRun implements AutoCloseable {
     Path timelineDraft = draft.resolve("." + RunStore.TIMELINE_FILE + DRAFT_SUFFIX);
     Files.writeString(recordDraft, RunJson.write(record));
     Files.writeString(timelineDraft, Timeline.write(timeline));
+    if (isDurable) {
+      sync();
+    }
     // In this order, so that the timeline never lacks a cell of the record.
     Files.move(timelineDraft, draft.resolve(RunStore.TIMELINE_FILE), StandardCopyOption.ATOMIC_MOVE);
     Files.move(recordDraft, draft.resolve(RunStore.RECORD_FILE), StandardCopyOption.ATOMIC_MOVE);
@@ -140,11 +147,16 @@ public final class PendingRun implements AutoCloseable {
     return stored;
   }
 
-  /// Fsyncs the directory and its files, which must precede deleting the only other copy.
+  /// Fsyncs the directory and its files, which must precede deleting the only other copy. From then on [#save]
+  /// fsyncs too, so that a power loss cannot replace a durable record with an incomplete one.
   public void sync() throws IOException {
+    isDurable = true;
     try (Stream<Path> entries = Files.walk(draft)) {
       // Closing a channel to the lock file would release the lock.
       for (Path entry : entries.filter(each -> !each.endsWith(DraftLock.FILE)).toList().reversed()) {
+        if (entry.toString().endsWith(".hlog") && !syncedLogs.add(entry)) {
+          continue; // A saved cell's logs never change.
+        }
         try (FileChannel channel = FileChannel.open(entry)) {
           channel.force(true);
         }
