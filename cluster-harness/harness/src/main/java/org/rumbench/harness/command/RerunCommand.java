@@ -24,7 +24,9 @@ final class RerunCommand extends MeasuringCommand {
 
   @Override
   String invocation() {
-    Path name = ResultsCommand.directory(earlier).toAbsolutePath().normalize().getFileName();
+    // The record gets no machine path. A relative name stays whole, as `published/NAME` must.
+    Path named = Path.of(earlier).normalize();
+    Path name = named.isAbsolute() || named.toString().isEmpty() ? named.toAbsolutePath().getFileName() : named;
     return "rerun " + typed(String.valueOf(name)) + (experiment == null ? "" : " " + typed(experiment));
   }
 
