@@ -76,13 +76,15 @@ final class ChosenRates {
   }
 
   /// Takes note of the cells of a stored run, in the order in which they ran, and so makes the same choices.
+  /// They are matched by point, because the plan may omit the design or repeat that chose.
   void replay(ExperimentPlan plan, RunRecord run) {
-    Map<String, PlannedCell> planned = new HashMap<>();
-    plan.cells().forEach(cell -> planned.put(cell.id(), cell));
+    Map<SortedMap<String, String>, PlannedCell> planned = new HashMap<>();
+    plan.cells().forEach(cell -> planned.putIfAbsent(cell.sweep(), cell));
     for (String id : run.provenance().cellOrder()) {
-      PlannedCell cell = planned.get(id);
+      Cell measured = run.cell(id);
+      PlannedCell cell = planned.get(measured.sweep());
       if (cell != null) {
-        onMeasured(cell, run.cell(id));
+        onMeasured(cell, measured);
       }
     }
   }

@@ -102,6 +102,7 @@ public final class Leftovers {
   private static StoredRun withUnfinished(StoredRun saved) throws IOException {
     RunRecord record = saved.record();
     List<Cell> cells = new ArrayList<>(record.cells());
+    List<String> order = new ArrayList<>(record.provenance().cellOrder());
     List<TimelineRow> rows = new ArrayList<>(saved.timeline());
     rows.removeIf(row -> cells.stream().noneMatch(cell -> cell.id().equals(row.cell())));
     for (String id : unfinished(saved.directory())) {
@@ -112,10 +113,10 @@ public final class Leftovers {
           marks.add(new Mark(MarkKind.PARTIAL, "the run was killed"));
         }
         cells.add(result.cell().withMarks(marks));
+        order.add(result.cell().id());
         rows.addAll(result.timeline());
       }
     }
-    List<String> order = cells.stream().map(Cell::id).toList();
     return new StoredRun(saved.directory(),
         RunRecord.sealed(record.id(), record.provenance().withCellOrder(order), record.experiment(), record.floor(), cells),
         rows);

@@ -18,6 +18,7 @@ import org.rumbench.harness.plan.CommonRate;
 import org.rumbench.harness.plan.PlannedRun;
 import org.rumbench.harness.plan.Plugins;
 import org.rumbench.harness.plan.RunInputs;
+import org.rumbench.harness.plan.Settings;
 import org.rumbench.harness.plan.Share;
 import org.rumbench.result.Cell;
 import org.rumbench.result.Provenance;
@@ -84,6 +85,8 @@ record RunOrigin(RunRecord record, RunInputs inputs) {
     // A default that only one build knows is part of that build.
     keys.retainAll(now.configuration().keySet());
     Stream.of(then, now).forEach(each -> keys.addAll(Objects.requireNonNullElse(each.explicitKeys(), List.of())));
+    Stream.of(then, now).flatMap(each -> each.configuration().keySet().stream())
+        .filter(key -> key.startsWith(Settings.YCSB_PREFIX)).forEach(keys::add);
     keys.add(Plugins.FILES);
     keys.removeAll(FREE_KEYS);
     if (now.configuration().getOrDefault(CommonRate.BASE, "0").matches("[0.]+")) {

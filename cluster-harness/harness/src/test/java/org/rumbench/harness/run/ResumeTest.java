@@ -32,6 +32,7 @@ import org.rumbench.result.Cell;
 import org.rumbench.result.Directories;
 import org.rumbench.result.Mark;
 import org.rumbench.result.MarkKind;
+import org.rumbench.result.PendingRun;
 import org.rumbench.result.RunChecks;
 import org.rumbench.result.RunJson;
 import org.rumbench.result.RunRecord;
@@ -185,6 +186,49 @@ class ResumeTest {
     }
     assertEqualsWhole(run);
     assertThat(names(directory)).containsExactly("copy", "files");
+  }
+
+  @Test
+  void aRerunWithoutTheDesignThatChoseKeepsTheBaseRate() throws Exception {
+    assertThat(RunStart.rerun(new Home(directory), whole(), null, Map.of("engines", "wisckey"), "").rates().texts())
+        .containsEntry(CommonRate.BASE, whole().record().provenance().configuration().get(CommonRate.BASE));
+  }
+
+  @Test
+  void leftoversKeepTheOrderThatChoseTheRates() throws Exception {
+    RunRecord record = whole().record();
+    List<String> order = record.provenance().cellOrder().reversed();
+    try (PendingRun killed = new RunStore(directory).create("killed")) {
+      for (String name : names(whole().directory())) {
+        Files.copy(shared.resolve("whole").resolve(name), killed.path().resolve(name));
+      }
+      killed.save(RunRecord.sealed("killed", record.provenance().withCellOrder(order), record.experiment(),
+          record.floor(), record.cells()), whole().timeline());
+    }
+    new Leftovers(new PrintStream(output, true, StandardCharsets.UTF_8)).tidy(directory, true);
+    assertThat(RunStore.load(directory.resolve("killed")).record().provenance().cellOrder()).isEqualTo(order);
+  }
+
+  @Test
+  void aPropertyAddedToTheWorkloadIsADifference() throws Exception {
+    Path workload = Path.of(writeExperiment(directory)).resolveSibling("mine.properties");
+    Files.writeString(workload, Files.readString(workload) + "\nfieldlength=7");
+    refused(copyOfWhole(), Map.of("run.repeats", "2", "workload.spec", workload.toString()), "ycsb.fieldlength");
+  }
+
+  @Test
+  void aCrashBetweenTheTwoRenamesLosesNoCell() throws Exception {
+    Path run = copyOfWhole();
+    StoredRun old = RunStore.load(run);
+    try (PendingRun successor = new RunStore(directory).createSuccessor("copy")) {
+      for (String name : names(run)) {
+        successor.copy(old, name);
+      }
+      successor.save(old.record(), old.timeline());
+      Files.move(run, Path.of(successor.path() + ".replaced"));
+    }
+    command().resume(run.toString(), null, Map.of());
+    assertEqualsWhole(run);
   }
 
   private static void edit(Path run, Function<RunRecord, String> change) throws IOException {
