@@ -47,6 +47,13 @@ final class MemtableLincheckTest {
     Interleavings.finds(PublishedEarly.class, Model.class);
   }
 
+  /// Model checking misses the planted race if the arena is only allocated inside a scenario.
+  private static Memtable allocated(int arenaBytes, long seed) {
+    Memtable memtable = new Memtable(new ArenaPool(arenaBytes, 1), 0, new RandomStream(seed));
+    memtable.announce(Long.MAX_VALUE, Long.MIN_VALUE);
+    return memtable;
+  }
+
   /// A memtable with the sequence that its owner publishes.
   public static class Shared {
     private final Memtable memtable;
@@ -56,7 +63,7 @@ final class MemtableLincheckTest {
 
     /// Over a skip list.
     public Shared() {
-      this(new Memtable(new ArenaPool(4096, 1), 0, new RandomStream(7)));
+      this(allocated(4096, 7));
     }
 
     Shared(Memtable memtable) {
@@ -155,7 +162,7 @@ final class MemtableLincheckTest {
 
   /// A skip list that several writers fill: what was added is found, whatever is added meanwhile.
   public static final class Writers {
-    private final Memtable memtable = new Memtable(new ArenaPool(8192, 1), 0, new RandomStream(3));
+    private final Memtable memtable = allocated(8192, 3);
     private final AtomicLong sequences = new AtomicLong();
 
     /// Writes one record.
