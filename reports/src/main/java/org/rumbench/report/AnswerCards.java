@@ -200,6 +200,7 @@ record AnswerCards(SequencedMap<Metric, AnswerPicture.Card> cards, List<Figures.
       case "engine-write", "table-write" -> "disk bytes per byte written" + perReplica(view);
       case "stale-reads" -> "% of reads";
       case "file-reads" -> "file reads per get";
+      case "read-bytes" -> "file bytes per byte returned";
       case "read-before-write" -> "file bytes per write" + perReplica(view);
       case "engine-space" -> "disk bytes per live byte" + perReplica(view);
       case "memory-fixed" -> "MiB per node: memtables, caches";

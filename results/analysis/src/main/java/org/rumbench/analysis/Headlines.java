@@ -40,6 +40,7 @@ public final class Headlines {
       case "table-write" -> "Write amp. without WAL";
       case "table-read" -> "SSTables per read";
       case "file-reads" -> "Read amplification";
+      case "read-bytes" -> "Read amplification in bytes";
       case "read-sources" -> "Sources per read";
       case "read-before-write" -> "Read before write";
       case "engine-space" -> "Space amplification";
