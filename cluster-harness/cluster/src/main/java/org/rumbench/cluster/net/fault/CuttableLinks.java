@@ -98,7 +98,10 @@ public final class CuttableLinks {
       String other = listeners.getOrDefault(address, "");
       CuttableConnection connection = connection(handler, other);
       connection.attach(attachment);
-      if (connection.isCut()) {
+      if (other.isEmpty()) {
+        // A reserved port would accept the dial, and no cut or latency would apply to a link without a known end.
+        environment.scheduler().execute(() -> connection.end("nobody listens at " + address));
+      } else if (connection.isCut()) {
         environment.scheduler().schedule(DIAL_TIMEOUT_NANOS, () -> connection.end("no answer from " + address));
       } else {
         connection.over(network.connect(address, new Dialled(connection), connection));
