@@ -70,14 +70,22 @@ final class NodeCommand implements Callable<Integer> {
   @Option(names = "--tls", paramLabel = "DIR", description = "Requires mutual TLS, with ca.pem, cert.pem and key.pem.")
   private @Nullable Path tls;
 
+  private final CompletableFuture<Void> stopped = new CompletableFuture<>();
+
+  /// What SIGTERM does. Any thread, also before [#call].
+  void stop() {
+    stopped.complete(null);
+  }
+
   @Override
   public Integer call() {
     StandaloneNode node = new StandaloneNode(options(), spec.commandLine().getOut()::println);
+    CompletableFuture<Void> _ = stopped.thenRun(node::stop);
     CompletableFuture<Integer> exitStatus = new CompletableFuture<>();
     // Without halt, the JVM would report the signal even after a clean shutdown.
     Thread hook = Thread.ofPlatform().unstarted(() -> {
       if (!exitStatus.isDone()) {
-        node.stop();
+        stop();
         Runtime.getRuntime().halt(exitStatus.join());
       }
     });

@@ -67,7 +67,7 @@ public final class RumbenchCommand implements Runnable {
     return execute(new CommandLine(new RumbenchCommand()).setOut(told).setErr(told), arguments);
   }
 
-  private static int execute(CommandLine line, String... arguments) {
+  static int execute(CommandLine line, String... arguments) {
     line.setExecutionExceptionHandler((failure, command, parsed) -> fail(failure, command.getErr()));
     line.setParameterExceptionHandler((failure, given) -> {
       CommandLine command = failure.getCommandLine();

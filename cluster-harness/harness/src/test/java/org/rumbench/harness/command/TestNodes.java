@@ -23,13 +23,14 @@ import org.rumbench.cluster.net.system.Waiting;
 import org.rumbench.harness.Main;
 import org.rumbench.harness.machine.OutsideOptions;
 import org.rumbench.runtime.system.JvmFlags;
+import picocli.CommandLine;
 
 /// Runs `rumbench node` and `rumbench client` for tests: on threads of this JVM, or as processes.
 final class TestNodes implements AutoCloseable {
   private final List<Started> started = new ArrayList<>();
   private final Path directory;
 
-  /// A command that may still run. `terminate` is SIGTERM and `kill` is SIGKILL; both interrupt a thread.
+  /// A command that may still run. `terminate` is SIGTERM and `kill` is SIGKILL, or an interrupt for a thread.
   record Started(StringWriter output, CompletableFuture<Integer> exit, Runnable terminate, Runnable kill) {
     Started awaitOutput(String text) {
       Waiting.until(() -> exit.isDone() || output.toString().contains(text), "'" + text + "'");
@@ -83,9 +84,13 @@ final class TestNodes implements AutoCloseable {
         .map(word -> word.startsWith("~") ? directory + word.substring(1) : word).toArray(String[]::new);
     StringWriter output = new StringWriter();
     CompletableFuture<Integer> exit = new CompletableFuture<>();
+    PrintWriter writer = new PrintWriter(output, true);
+    CommandLine command = new CommandLine(new RumbenchCommand()).setOut(writer).setErr(writer);
+    NodeCommand node = command.getSubcommands().get("node").getCommand();
     Thread thread = Thread.ofPlatform().daemon().uncaughtExceptionHandler((_, e) -> exit.completeExceptionally(e))
-        .start(() -> exit.complete(RumbenchCommand.execute(new PrintWriter(output, true), words)));
-    started.add(new Started(output, exit, thread::interrupt, thread::interrupt));
+        .start(() -> exit.complete(RumbenchCommand.execute(command, words)));
+    // An interrupt is no clean stop: it closes the file that the node is writing.
+    started.add(new Started(output, exit, node::stop, thread::interrupt));
     return started.getLast();
   }
 
