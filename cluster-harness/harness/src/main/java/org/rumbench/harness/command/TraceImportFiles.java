@@ -20,7 +20,7 @@ import java.nio.file.StandardOpenOption;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.UUID;
-import java.util.zip.GZIPInputStream;
+import org.apache.commons.compress.compressors.gzip.GzipCompressorInputStream;
 import org.jspecify.annotations.Nullable;
 import org.rumbench.harness.UserException;
 import org.rumbench.workload.trace.Trace;
@@ -109,7 +109,8 @@ final class TraceImportFiles {
     }
     String magic = HexFormat.of().formatHex(head);
     if (magic.startsWith("1f8b")) {
-      return new GZIPInputStream(in, 1 << 16);
+      // The JDK's reader takes a corrupt header of a later member for the end of the file.
+      return GzipCompressorInputStream.builder().setInputStream(in).setDecompressConcatenated(true).get();
     }
     // A zstd file starts with a data frame or a skippable frame.
     return magic.matches("(28b52ffd|5.2a4d18).*") ? new ZstdInputStream(in).setLongMax(ZSTD_WINDOW_BITS) : in;

@@ -53,6 +53,32 @@ class TraceCommandTest {
   }
 
   @Test
+  void readsEveryGzipMemberOrRefusesTheFile() throws IOException {
+    var members = new ByteArrayOutputStream();
+    for (int i = 0; i < 2; i++) {
+      try (OutputStream out = new GZIPOutputStream(members)) {
+        out.write(MONITOR.getBytes(UTF_8));
+      }
+    }
+    byte[] gzip = members.toByteArray();
+    assertThat(convert(0, gzip)).isEqualTo(convert(0, MONITOR.repeat(2).getBytes(UTF_8)));
+    assertThat(convert(2, Arrays.copyOf(gzip, gzip.length / 2 + 4))).contains("truncated").hasLineCount(1);
+    gzip[gzip.length / 2]++;
+    assertThat(convert(2, gzip)).contains(file("in")).hasLineCount(1);
+  }
+
+  @Test
+  void aGuessedSizeIsNamedAndDoesNotFeedTheNextGuess() throws IOException {
+    String printed = convert(0, """
+        1.000000 [0 127.0.0.1:5] "EXPIRE" "a" "60"
+        2.000000 [0 127.0.0.1:5] "SET" "b" "four"
+        3.000000 [0 127.0.0.1:5] "GET" "c"
+        """.getBytes(UTF_8));
+    assertThat(printed.replaceAll(" +", " ")).contains("1 assumed: key read first exists, with a value of 4 B",
+        "1 assumed: a TTL change rewrites a value of unknown size").doesNotContain("its first put");
+  }
+
+  @Test
   void aBadLineLeavesNoPartialOutput() throws IOException {
     byte[] bad = (MONITOR.repeat(2000) + "oops").getBytes(UTF_8);
     assertThat(convert(2, bad)).hasLineCount(1).contains(file("in") + ", line 8001: ");

@@ -160,11 +160,6 @@ public final class TraceWriter {
     return Math.max(0, Math.ceilDiv(expiryMicros[key] - timeMicros, 1000));
   }
 
-  /// The mean value size of the puts so far, or `fallback` if there is none.
-  public int meanPutBytes(int fallback) {
-    return puts.count() == 0 ? fallback : (int) Math.round((double) puts.total() / puts.count());
-  }
-
   /// The number of operations so far.
   public long operations() {
     return operations;

@@ -3,6 +3,7 @@ package org.rumbench.workload.trace.source;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.HashMap;
+import java.util.IntSummaryStatistics;
 import java.util.Map;
 import java.util.Objects;
 import org.rumbench.workload.trace.KeyTable;
@@ -24,6 +25,7 @@ final class OperationMapper {
   private final Map<String, Long> sourceOperations = new HashMap<>();
   private final Map<String, Long> notes = new HashMap<>();
   private final Map<String, Integer> tables = new HashMap<>();
+  private final IntSummaryStatistics recordedPuts = new IntSummaryStatistics();
   private final byte[] keyBytes = new byte[TraceWriter.MAX_KEY_BYTES];
   /// Preloaded keys whose value size is not decided yet.
   private boolean[] isUnsized = new boolean[0];
@@ -150,6 +152,19 @@ final class OperationMapper {
 
   void put(int valueBytes, long ttlMillis) {
     resolveSize(valueBytes, "assumed: key read first exists, with the size of its first put");
+    recordedPuts.accept(valueBytes);
+    store(valueBytes, ttlMillis);
+  }
+
+  /// A put of the present value with another TTL. Its size may be a guess, so it stays out of later guesses.
+  void rewrite(long ttlMillis) {
+    int valueBytes = valueBytes(typicalValueBytes());
+    resolveSize(valueBytes, "assumed: a TTL change rewrites a value of unknown size, guessed from earlier puts "
+        + "(--value-bytes)");
+    store(valueBytes, ttlMillis);
+  }
+
+  private void store(int valueBytes, long ttlMillis) {
     if (ttlMillis > TraceWriter.MAX_MILLIS) {
       note("mapped: TTL shortened to 100 years");
     }
@@ -220,8 +235,9 @@ final class OperationMapper {
   }
 
   /// The best guess so far for a value size that the source does not show.
-  int typicalValueBytes() {
-    return Objects.requireNonNullElse(options.valueBytes(), writer.meanPutBytes(fallbackValueBytes));
+  private int typicalValueBytes() {
+    return Objects.requireNonNullElse(options.valueBytes(),
+        recordedPuts.getCount() == 0 ? fallbackValueBytes : (int) Math.round(recordedPuts.getAverage()));
   }
 
   /// Sets that guess for a trace without puts.

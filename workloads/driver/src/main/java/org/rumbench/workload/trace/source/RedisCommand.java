@@ -216,7 +216,7 @@ final class RedisCommand {
       mapper.delete();
     } else {
       get("get and put");
-      mapper.put(mapper.valueBytes(mapper.typicalValueBytes()), ttl);
+      mapper.rewrite(ttl);
     }
   }
 
