@@ -86,7 +86,9 @@ public final class RunFinding {
   /// The conditions under which the metrics hold.
   public List<String> conditions() {
     return Stream.of(Footprint.describe(run),
-        Footprint.hasFewKeys(run) ? "With so few keys, fixed allocations inflate the memory per key." : "",
+        Footprint.hasFewKeys(run)
+            ? "With so few keys, fixed allocations inflate the memory per key, and preallocated files the space."
+            : "",
         run.cells().stream().anyMatch(Cell::isSimulated)
             ? "Throughput and latency come from the simulator's timing model, not from a measurement."
             : "").filter(text -> !text.isEmpty()).toList();

@@ -31,8 +31,8 @@ record Candidate(
     }
     if (costs.peakMemoryBytes() > question.memoryBytes()) {
       obstacles.add(String.format(Locale.ROOT,
-          "its in-memory index takes %s B for each of %,d keys, so with buffers it needs up to %s of memory, above "
-              + "the limit of %s", Units.number(costs.indexBytes() / real.records()), real.records(),
+          "its in-memory index takes %s B for each of %,d keys; at its peak and with buffers it needs %s of memory, "
+              + "above the limit of %s", Units.number(costs.indexBytes() / real.records()), real.records(),
           AdviceText.memory(costs.peakMemoryBytes()), AdviceText.memory(question.memoryBytes())));
     } else if (!costs.obstacle().isEmpty()) {
       obstacles.add(costs.obstacle());

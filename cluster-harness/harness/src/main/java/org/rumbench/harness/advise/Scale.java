@@ -11,7 +11,7 @@ import org.rumbench.engine.cost.Traffic;
 import org.rumbench.harness.UserException;
 
 /// The node of a question at its real size or a smaller one. Memory, memtables, SSTables and segments shrink with the
-/// data, which keeps the number of levels and the cached fraction.
+/// data, down to a floor, which keeps the number of levels and the cached fraction.
 record Scale(Question question, WorkloadProfile workload, double dataBytes) {
   static final long MIN_RECORDS = 100;
   /// Sizes stop shrinking at those for this budget: with smaller files, a run would measure file creation and fsync.

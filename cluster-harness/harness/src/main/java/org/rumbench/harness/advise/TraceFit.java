@@ -32,8 +32,9 @@ public record TraceFit(Map<String, String> settings, List<String> notes) {
   public static TraceFit of(Trace trace) {
     TraceSummary summary = trace.summary();
     double operations = (double) summary.operations();
-    double recordBytes =
-        summary.live().count() > 0 ? summary.live().mean() : summary.keys().mean() + summary.puts().mean();
+    double writtenBytes = summary.keys().mean() + summary.puts().mean();
+    // The few records that a queue or a short TTL leaves are not typical.
+    double recordBytes = summary.live().count() > summary.inserts() / 2 ? summary.live().mean() : writtenBytes;
     int keyBytes = Math.clamp(Math.round(summary.keys().mean()), WorkloadSpec.MIN_KEY_BYTES, MAX_KEY_BYTES);
     Map<String, String> settings = new TreeMap<>(skew(trace));
     settings.put("workload.update", "whole-record");
@@ -56,7 +57,14 @@ public record TraceFit(Map<String, String> settings, List<String> notes) {
             + "%,d inserts and %,d deletes count as overwrites. Its %,d TTLs, the order of operations and the spread "
             + "of sizes (largest record: %,d B) are left out. To see their effect, replay it with workload.trace.%s",
         summary.operations(), trace.keyCount(), summary.inserts(), summary.deletes(), summary.ttlPuts(),
-        summary.maxRecordBytes(), keyNote(Math.round(summary.keys().mean()), keyBytes))));
+        summary.maxRecordBytes(), keyNote(Math.round(summary.keys().mean()), keyBytes)
+            + (summary.puts().count() > 0 ? sizeNote(writtenBytes, recordBytes) : ""))));
+  }
+
+  private static String sizeNote(double writtenBytes, double fittedBytes) {
+    return Math.max(writtenBytes / fittedBytes, fittedBytes / writtenBytes) < 2 ? "" : String.format(Locale.ROOT,
+        " Its writes of %,.0f B count as %,.0f B, the mean stored record, so the I/O per operation is unreliable.",
+        writtenBytes, fittedBytes);
   }
 
   private static String keyNote(long recordedBytes, int fittedBytes) {

@@ -30,8 +30,8 @@ final class Verdict {
           lowest(fitting, each -> each.ioKibibytes(workload.getShare(), workload.writeShare(), workload.recordBytes()));
       lines.add(best.size() == 1
           ? "Advice: " + names(best) + ", which has the least I/O per operation of the designs that fit (forecast)."
-          : "Advice: no difference between " + names(best) + ": their I/O per operation is within 20 % of the lowest "
-              + "(forecast). Choose by the resource that is scarcest.");
+          : "Advice: no difference between " + names(best) + ": their I/O per operation is negligible or within 20 % "
+              + "of the lowest (forecast). Choose by the resource that is scarcest.");
       if (workload.getShare() > 0 && workload.writeShare() > 0) {
         lines.add("Least I/O by share of gets, at these amplifications: " + byMix(fitting, workload) + ".");
       }

@@ -113,6 +113,9 @@ record WorkloadProfile(WorkloadSpec spec, double overwrites, boolean isLongRun) 
     if (!isLongRun && overwriteShare() > 0) {
       caveats.add("The forecasts end after this work; later a design can need much more disk space and memory. For "
           + "the long run, leave out workload.overwrites.");
+    } else if (!isLongRun && writeShare() > 0) {
+      caveats.add("The forecasts end after these inserts, which may miss the largest compaction. While it runs, "
+          + "size-tiered needs about twice its data on disk.");
     }
     if (!hasFixedKeys()) {
       caveats.add("The cost models keep the data size constant: an insert counts as an overwrite, and deletes and "

@@ -55,6 +55,30 @@ class TraceFitTest {
     assertThat(fit.notes().getFirst()).contains("keys of 400 B count as 204 B, which understates memory");
   }
 
+  @Test
+  void sizesAQueueByItsPutsAndWarnsOfAtypicalWrites() {
+    assertThat(queueBeside(1).settings()).containsEntry("workload.ycsb.fieldlength", "4000");
+    assertThat(queueBeside(1).notes().getFirst()).doesNotContain("unreliable");
+    assertThat(queueBeside(KEYS).notes().getFirst()).contains("writes of 4,020 B count as 28 B");
+  }
+
+  /// Large values that are deleted at once, beside small records that stay.
+  private static TraceFit queueBeside(int smallRecords) {
+    ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+    TraceWriter writer = new TraceWriter(bytes, "test", 0);
+    for (int i = 0; i < 100 + smallRecords; i++) {
+      int key = writer.key(ByteBuffer.allocate(20).putInt(i).array(), 20);
+      if (i < 100) {
+        writer.append(0, TraceOperation.PUT, key, 4_000, 0);
+        writer.append(0, TraceOperation.DELETE, key, 0, 0);
+      } else {
+        writer.preload(key, 8);
+      }
+    }
+    writer.finish(1, Map.of(), Map.of());
+    return TraceFit.of(Trace.of(MemorySegment.ofArray(bytes.toByteArray())));
+  }
+
   private static WorkloadProfile fit(int operations, double hotShare, int keyBytes) throws IOException {
     SplittableRandom random = new SplittableRandom(7);
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
