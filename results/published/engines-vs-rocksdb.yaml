@@ -5,7 +5,8 @@ description: >
   its Java binding, whose cost is included. The open loop lasts 10 s, so a single pause can determine p99.9. The slowest
   write is that of one closed-loop writer; throttling lowers it by spreading a stall over many writes. Universal space
   follows a sawtooth: which side settles lower depends on the record count, so read it together with the peak. Memory
-  is measured after a flush, when RocksDB has freed its memtables; under writes, compare peak memory.
+  is measured after a flush, when RocksDB has freed its memtables; under writes, compare peak memory. Each side runs one
+  compaction at a time. At the slowdown trigger RocksDB delays the writer, whereas Rumbench's writer helps compact.
 designs: [leveled, rocksdb-leveled, universal, rocksdb-universal]
 against: {leveled: rocksdb-leveled, universal: rocksdb-universal}
 repeats: 2
@@ -24,13 +25,14 @@ settings:
   warm: {inFlight: 1, seconds: 30, operations: 600000}
   max: {inFlight: 1, seconds: 2, extraSeconds: 0}
   run: {inFlight: 1024, seconds: 10, rateShare: 0.5, rateOf: reference}
-  overwrite: {inFlight: 1, seconds: 900, operations: 600000}
+  overwrite: {inFlight: 1, seconds: 900, operations: 1200000}
   engine:
-    leveled: {memtableBytes: 16m, blockCacheBytes: 1536m, l0SlowdownTrigger: 20, l0StopTrigger: 36}
+    leveled: {memtableBytes: 16m, blockCacheBytes: 1536m, l0SlowdownTrigger: 20, l0StopTrigger: 36, compactionJobs: 1}
     rocksdb-leveled: {memtableBytes: 16m, blockCacheBytes: 1536m, l0SlowdownTrigger: 20, l0StopTrigger: 36}
     universal:
       memtableBytes: 16m
       blockCacheBytes: 1536m
+      compactionJobs: 1
       runTrigger: 24
       maxRuns: 24
       minMergeWidth: 16
@@ -88,7 +90,7 @@ points:
       max.inFlight: 16
   overwrite:
     phases: [overwrite]
-    settings: {workload.ycsb: {readproportion: 0, updateproportion: 1}}
+    settings: {workload.records: 400000, workload.ycsb: {readproportion: 0, updateproportion: 1}}
   open:
     designs: [leveled, rocksdb-leveled]
     phases: [warm, max, run]
@@ -104,8 +106,8 @@ points:
     designs: [leveled, rocksdb-leveled]
     phases: [max]
     settings:
-      workload: {spec: a, records: 100000, overwrites: 3}
-      engine: {leveled: {blockCacheBytes: 384m}, rocksdb-leveled: {blockCacheBytes: 384m}}
+      workload: {spec: a, overwrites: 3}
+      engine: {leveled: {blockCacheBytes: 768m}, rocksdb-leveled: {blockCacheBytes: 768m}}
 goals:
   - {name: "cached point read, 100 B", point: read-100, figure: max-throughput, atLeast: 1.5}
   - {name: "cached point read, 1,000 B", point: read-1000, figure: max-throughput, atLeast: 1.5}

@@ -18,7 +18,8 @@ description: >
   flush: memtables, indexes, filters, and cached blocks with their bookkeeping. The block size is a maximum here and a
   target in RocksDB, so a block holds three records of 1,000 B against four. Universal space follows a sawtooth, and its
   settled value depends on where in the cycle the writes end; read it together with the peak. The slowest write is that
-  of one closed-loop writer; throttling lowers it by spreading a stall over many writes.
+  of one closed-loop writer; throttling lowers it by spreading a stall over many writes. Each side runs one compaction
+  at a time. At the slowdown trigger RocksDB delays the writer, whereas Rumbench's writer helps with the compaction.
 designs: [leveled, rocksdb-leveled, universal, rocksdb-universal]
 against: {leveled: rocksdb-leveled, universal: rocksdb-universal}
 repeats: 6
@@ -39,11 +40,12 @@ settings:
   run: {inFlight: 1024, seconds: 60, rateShare: 0.5, rateOf: reference}
   overwrite: {inFlight: 1, seconds: 900, operations: 3000000}
   engine:
-    leveled: {memtableBytes: 16m, blockCacheBytes: 1536m, l0SlowdownTrigger: 20, l0StopTrigger: 36}
+    leveled: {memtableBytes: 16m, blockCacheBytes: 1536m, l0SlowdownTrigger: 20, l0StopTrigger: 36, compactionJobs: 1}
     rocksdb-leveled: {memtableBytes: 16m, blockCacheBytes: 1536m, l0SlowdownTrigger: 20, l0StopTrigger: 36}
     universal:
       memtableBytes: 16m
       blockCacheBytes: 1536m
+      compactionJobs: 1
       runTrigger: 24
       maxRuns: 24
       minMergeWidth: 16
