@@ -64,9 +64,14 @@ public final class HybridTime {
     this.steadyOffsetMillis = clock.wallMillis() - steadyAtMillis;
   }
 
-  /// Whether a version is too far ahead for all later ones to follow it. A recent forward step of the wall clock does
-  /// not count: if it is undone, replicas would refuse every write of a client that had followed.
+  /// Whether a version is too far ahead for all later ones to follow it: a replica with a slower clock might refuse them.
   public boolean isAhead(long version) {
+    return isTooFarAhead(version, steadyMillis() - MOST_APART_MILLIS);
+  }
+
+  /// The wall time without a recent forward step. If that is undone, replicas would refuse every write of a client that
+  /// had followed a version because of it.
+  private long steadyMillis() {
     long monotonicMillis = clock.nanos() / 1_000_000;
     long offsetMillis = clock.wallMillis() - monotonicMillis;
     if (Math.abs(offsetMillis - steadyOffsetMillis) < LEAST_STEP_MILLIS
@@ -74,7 +79,7 @@ public final class HybridTime {
       steadyOffsetMillis = offsetMillis;
       steadyAtMillis = monotonicMillis;
     }
-    return isTooFarAhead(version, monotonicMillis + Math.min(offsetMillis, steadyOffsetMillis));
+    return monotonicMillis + Math.min(offsetMillis, steadyOffsetMillis);
   }
 
   /// Returns a new version, higher than every one made or seen here.
@@ -132,10 +137,12 @@ public final class HybridTime {
     last = Math.max(last, held);
   }
 
-  /// Takes note of the newest version that a node knows; ignored if it is too far ahead of this client's clock.
+  /// Takes note of the newest version that a node knows; ignored if it is too far ahead of this client's clock. One
+  /// that is nearly so is followed only as far as every healthy replica accepts.
   public void follow(long version) {
-    if (!isAhead(version)) {
-      observe(version);
+    long wallMillis = steadyMillis();
+    if (!isTooFarAhead(version, wallMillis)) {
+      observe(Math.min(version, lastOf(wallMillis + MAX_AHEAD_MILLIS - MOST_APART_MILLIS)));
     }
   }
 

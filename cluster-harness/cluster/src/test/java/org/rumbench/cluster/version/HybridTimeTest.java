@@ -115,6 +115,15 @@ class HybridTimeTest {
   }
 
   @Test
+  void aVersionNearTheLimitIsFollowedOnlyAsFarAsASlowerReplicaAccepts() {
+    HybridTime time = new HybridTime(clock, 1);
+    long near = time.next() + (59_900L << (HybridTime.TAG_BITS + HybridTime.COUNTER_BITS));
+    time.follow(near);
+    assertThat(time.nextAfter(near)).isGreaterThan(near);
+    assertThat(HybridTime.millisOf(time.next()) - wallMillis).isBetween(57_000L, 57_001L);
+  }
+
+  @Test
   void versionsFollowAnotherThatReplicasAccept() {
     HybridTime time = new HybridTime(clock, 1);
     long ahead = time.next() + (50_000L << (HybridTime.TAG_BITS + HybridTime.COUNTER_BITS));
