@@ -69,6 +69,13 @@ class RegressionScheduleTest {
 
   @Test
   @Tag("deep")
+  void aSlowDiskRecoversAndAFutureKeyBlocksNoOtherWhenItsTimeNears() {
+    replay(ScenarioKind.ANY, 49_104_447);
+    replay(ScenarioKind.STRONG, 49_200_795);
+  }
+
+  @Test
+  @Tag("deep")
   void checksAllowForLateStallDetectionPausedObserversAndJoinHandshakes() {
     replay(ScenarioKind.ANY, 39_000_034);
     replay(ScenarioKind.ANY, 39_001_259);

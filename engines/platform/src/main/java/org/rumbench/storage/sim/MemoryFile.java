@@ -43,7 +43,7 @@ final class MemoryFile implements MediumFile {
 
   @Override
   public long read(long offsetBytes, MutableDirectBuffer target, int targetOffset, int lengthBytes) {
-    medium.onRead(path, offsetBytes, lengthBytes, ahead.readyNanos(offsetBytes, lengthBytes), clock);
+    medium.onRead(path, offsetBytes, lengthBytes, ahead.readyNanos(offsetBytes, lengthBytes, clock), clock);
     bytes.read(offsetBytes, target, targetOffset, lengthBytes);
     return lengthBytes;
   }
@@ -112,7 +112,7 @@ final class MemoryFile implements MediumFile {
     }
     long lastsNanos = medium.readNanos(lengthBytes);
     if (lastsNanos > 0) {
-      ahead.begin(offsetBytes, lengthBytes, clock.nanos() + lastsNanos);
+      ahead.begin(offsetBytes, lengthBytes, clock.nanos(), lastsNanos);
     }
   }
 

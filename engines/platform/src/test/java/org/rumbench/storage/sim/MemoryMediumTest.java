@@ -70,6 +70,15 @@ class MemoryMediumTest {
     assertThat(runtime.nanos() - start).isEqualTo(202_000);
   }
 
+  /// A slow disk multiplies each charge, so waiting for the other task's lead took minutes.
+  @Test
+  void aReadDoesNotWaitForAHintFromItsFuture() {
+    SimRuntime runtime = new SimRuntime(1);
+    ReadAhead ahead = new ReadAhead();
+    ahead.begin(0, 1000, runtime.nanos() + 9_000_000, 2_000);
+    assertThat(ahead.readyNanos(0, 1000, runtime.environment("engine").clock())).isEqualTo(runtime.nanos() + 2_000);
+  }
+
   @Test
   void withASpreadSyncsOfDifferentFilesOvertakeEachOtherAsTheSeedSays() {
     SimulatedDisk disk = new SimulatedDisk(0, 0, 1_000, 50_000, 0, Long.MAX_VALUE);
