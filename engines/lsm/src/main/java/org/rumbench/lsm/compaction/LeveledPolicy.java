@@ -184,10 +184,11 @@ public record LeveledPolicy(
     TableSummary best = null;
     List<TableSummary> bestBelow = List.of();
     double bestRatio = 0;
-    List<TableSummary> next = shape.level(level + 1);
+    List<RunSummary> next = shape.runs(level + 1);
     DeletionWeight weight = DeletionWeight.in(shape);
     for (TableSummary table : candidates) {
-      List<TableSummary> below = TableSummary.overlapping(next, table.smallest(), table.largest());
+      List<TableSummary> below = new ArrayList<>();
+      next.forEach(run -> below.addAll(run.overlapping(table.smallest(), table.largest())));
       if (table.isBusy() || below.stream().anyMatch(TableSummary::isBusy)) {
         continue;
       }

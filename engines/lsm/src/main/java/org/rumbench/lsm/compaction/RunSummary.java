@@ -33,6 +33,24 @@ public record RunSummary(int level, long number, List<TableSummary> tables) {
     return tables.stream().anyMatch(TableSummary::isBusy);
   }
 
+  /// Its tables that meet the range, both ends inclusive; found by binary search.
+  List<TableSummary> overlapping(KeyBytes from, KeyBytes to) {
+    int first = 0;
+    int end = tables.size();
+    while (first < end) {
+      int middle = (first + end) >>> 1;
+      if (tables.get(middle).largest().compareTo(from) < 0) {
+        first = middle + 1;
+      } else {
+        end = middle;
+      }
+    }
+    while (end < tables.size() && tables.get(end).overlaps(from, to)) {
+      end++;
+    }
+    return tables.subList(first, end);
+  }
+
   RunSummary asIdle() {
     return new RunSummary(level, number, tables.stream().map(TableSummary::asIdle).toList());
   }

@@ -45,6 +45,19 @@ class PolicyTest {
   }
 
   @Test
+  void aRunFindsTheSameOverlapsAsALinearSearch() {
+    List<TableSummary> tables = List.of(table(1, 1, 10, "b", "c"), table(2, 1, 10, "e", "e"), table(3, 1, 10, "f", "h"));
+    List<KeyBytes> keys = "abcdefghi".chars().mapToObj(Character::toString).map(KeyBytes::of).toList();
+    for (int first = 0; first < keys.size(); first++) {
+      KeyBytes from = keys.get(first);
+      for (KeyBytes to : keys.subList(first, keys.size())) {
+        assertThat(new RunSummary(1, 1, tables).overlapping(from, to))
+            .isEqualTo(TableSummary.overlapping(tables, from, to));
+      }
+    }
+  }
+
+  @Test
   void bucketsAreThoseOfCassandra() {
     // The lists of Cassandra's SizeTieredCompactionStrategyTest.testGetBuckets: each is one bucket per group.
     assertThat(bucketSizes(4_000, 8, 5, 4)).hasSize(2);
