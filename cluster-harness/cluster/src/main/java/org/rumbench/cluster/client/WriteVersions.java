@@ -36,7 +36,7 @@ final class WriteVersions {
       return time.next();
     }
     long version = time.nextAfter(seen);
-    if (time.isAhead(seen)) {
+    if (time.isAhead(seen) || !time.hasPassed(version)) {
       observe(key, version); // The write may take effect even if it fails.
     }
     return version;

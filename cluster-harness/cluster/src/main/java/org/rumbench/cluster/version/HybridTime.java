@@ -49,9 +49,6 @@ public final class HybridTime {
   private long refused;
   /// The same for the newest version that some replicas refused and another may have taken.
   private long left;
-  /// The same for the newest version made after one that was too far ahead, and for that one.
-  private long beyond;
-  private long beyondFrom;
   /// The wall clock minus the monotonic clock before any recent step, and when that was last measured.
   private long steadyOffsetMillis;
   private long steadyAtMillis;
@@ -87,9 +84,6 @@ public final class HybridTime {
     long now = now();
     forgetRefused(now);
     last = Math.max(last + 1, now);
-    if (last > beyondFrom && last <= beyond) {
-      last = beyond + 1; // Those in between are taken.
-    }
     return last << TAG_BITS | tag;
   }
 
@@ -112,22 +106,19 @@ public final class HybridTime {
   /// Returns a new version for a key that some replica holds with `version`; higher than that one.
   ///
   /// If that one is too far ahead of this client's clock, versions made later do not follow: replicas may refuse this
-  /// one, and would refuse them too.
+  /// one, and would refuse them too. The caller then passes the result with its next write of that key.
   public long nextAfter(long version) {
     forgetRefused(now());
     long seen = version >> TAG_BITS;
     if (!isAhead(version)) {
       observe(version);
     }
-    if (seen <= last || seen < now()) {
-      return next();
-    }
-    if (seen > beyond) {
-      beyond = seen;
-      beyondFrom = seen;
-    }
-    beyond++;
-    return beyond << TAG_BITS | tag;
+    return seen <= last || seen < now() ? next() : (seen + 1) << TAG_BITS | tag;
+  }
+
+  /// Whether [#next] is sure to exceed a version.
+  public boolean hasPassed(long version) {
+    return version >> TAG_BITS <= last;
   }
 
   /// Takes note of a version that a replica holds or may hold: one that was read, or one of a write that was not
@@ -149,7 +140,7 @@ public final class HybridTime {
   /// Takes note that replicas refused a version made here because it was too far ahead; `isLeft` if another replica may
   /// have taken it. Says nothing of this client's clock if the version was made by [#nextAfter] alone.
   public void refused(long version, boolean isLeft) {
-    if (version >> TAG_BITS > last) {
+    if (!hasPassed(version)) {
       return;
     }
     refused = Math.max(refused, version >> TAG_BITS);
