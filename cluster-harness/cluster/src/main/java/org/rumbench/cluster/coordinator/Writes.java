@@ -323,7 +323,11 @@ final class Writes {
     for (int target = 0; target < request.to.nodes.length; target++) {
       if ((missed & 1 << target) != 0) {
         int absent = request.to.standsInFor(target);
-        hints.keep(absent < 0 ? request.to.nodes[target] : absent, order);
+        int owner = absent < 0 ? request.to.nodes[target] : absent;
+        // The successor of a lost node is a target itself, unless the write is from an earlier epoch.
+        if (!topology.layout().isGone(owner) || request.to.epoch != topology.epoch()) {
+          hints.keep(owner, order);
+        }
       }
     }
   }
@@ -399,6 +403,10 @@ final class Writes {
     int awaited = request.unanswered() & request.to.scope(request.quorum);
     if (request.need.isMet(request.hopeful())
         || (request.failure == ReplicaStatus.CLOCK_AHEAD && awaited != 0)) {
+      return;
+    }
+    if (request.to.epoch != topology.epoch()) {
+      restart(request); // The missing replica may have left.
       return;
     }
     boolean isIndeterminate = request.isLeft || open != 0;

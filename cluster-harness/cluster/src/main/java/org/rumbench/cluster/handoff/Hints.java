@@ -101,8 +101,7 @@ public final class Hints {
 
   /// Keeps a write for a replica that missed it.
   public void keep(int nodeId, ReplicaWrite write) {
-    if (!topology.layout().isGone(nodeId)
-        && (!isStoring || isClosed(write.version) || append(nodeId, write) == null)) {
+    if (!isStoring || isClosed(write.version) || append(nodeId, write) == null) {
       dropped++; // The write has its quorum without this.
     }
   }

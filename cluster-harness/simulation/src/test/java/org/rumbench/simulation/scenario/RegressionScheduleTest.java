@@ -76,6 +76,13 @@ class RegressionScheduleTest {
 
   @Test
   @Tag("deep")
+  void writesOfAnEarlierEpochReachASuccessorAndOutliveALeavingReplica() {
+    replay(ScenarioKind.MEMBERSHIP, 49_301_999);
+    replay(ScenarioKind.MEMBERSHIP, 49_302_045);
+  }
+
+  @Test
+  @Tag("deep")
   void checksAllowForLateStallDetectionPausedObserversAndJoinHandshakes() {
     replay(ScenarioKind.ANY, 39_000_034);
     replay(ScenarioKind.ANY, 39_001_259);
