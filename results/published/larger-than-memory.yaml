@@ -1,0 +1,21 @@
+name: larger-than-memory
+question: What does each design cost when its data are eight times its memory?
+description: >
+  Every node has the same memory budget, and reads bypass the page cache. After the warm-up come uniform gets alone, then
+  half gets and half updates. The record count and the engines' sizes follow from memory.budgetMiB, which is small so that
+  the run is short. Expected: all designs fit with 1 KB values, and Bitcask's key directory does not with 200-byte values.
+designs: [leveled, size-tiered, bitcask, wisckey]
+settings:
+  storage: direct-reads
+  memory: {budgetMiB: 4, dataRatio: 8, readOnlyPhase: read}
+  floor: false
+  workload: {spec: a, keyBytes: 16, update: whole-record, distribution: uniform}
+  workload.ycsb.fieldcount: 1
+  cluster: {storageThreads: 4, ownBackgroundThreads: true}
+  read: {arrival: closed, inFlight: 64, seconds: 3, extraSeconds: 0}
+  max: {seconds: 5, extraSeconds: 0}
+  run: {seconds: 12, commonShare: 0.2}
+phases: [read, max, run]
+points:
+  cluster-1000: {settings: {target: embedded, workload.ycsb.fieldlength: 1000}}
+  cluster-200: {settings: {target: embedded, workload.ycsb.fieldlength: 200, workload.overwrites: 1}}
