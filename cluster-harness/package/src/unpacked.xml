@@ -48,7 +48,7 @@
         <include>CONTRIBUTING.md</include>
         <include>CITATION.cff</include>
         <include>LICENSE</include>
-        <include>docs/*</include>
+        <include>docs/**</include>
         <include>engines/**/*.md</include>
         <include>cluster-harness/**/*.md</include>
         <include>workloads/**/*.md</include>

@@ -108,6 +108,7 @@ class PagesTest {
   private List<String> arguments(String line) throws IOException {
     List<String> words = new ArrayList<>(Arrays.asList(line.replaceFirst("\\s+[#&].*", "").split("\\s+", -1)));
     words.removeFirst();
+    words.replaceAll(word -> word.replace("results/published/", HOME.toAbsolutePath() + "/results/published/"));
     words.replaceAll(word -> word.startsWith("@") ? "@" + directory.resolve(word.substring(1)) : word);
     String verb = words.getFirst();
     if (words.size() == 1 && !Set.of("engines", "experiments", "settings", "leftovers", "report").contains(verb)) {

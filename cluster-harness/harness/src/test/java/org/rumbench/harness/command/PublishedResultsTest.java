@@ -1,0 +1,138 @@
+package org.rumbench.harness.command;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.rumbench.harness.machine.Home;
+import org.rumbench.report.ReportPage;
+import org.rumbench.report.draw.ColumnWidth;
+import org.rumbench.result.Cell;
+import org.rumbench.result.Mark;
+import org.rumbench.result.MarkKind;
+import org.rumbench.result.RunArchive;
+import org.rumbench.result.RunStore;
+import org.rumbench.result.StoredRun;
+import org.rumbench.study.Studies;
+
+/// The runs in `results/published`, and the pages that quote them. `-Drewrite` regenerates their numbers and charts.
+@Tag("deep")
+class PublishedResultsTest {
+  private static final Path CHECKOUT = Path.of("../..");
+  private static final Path DOCS = CHECKOUT.resolve("docs");
+  private static final Pattern CHART = Pattern.compile("\\(charts/(([^.]+)\\.(.+?\\.svg))\\)");
+  private static final Pattern ABSOLUTE_PATH = Pattern.compile("(?<![\\w.<)}*/-])/(?!dev/)[a-z]\\w+/[\\w.-]+");
+  private static final Map<String, StoredRun> RUNS = new TreeMap<>();
+
+  @TempDir
+  private static Path directory;
+  private static Home home;
+
+  @BeforeAll
+  static void unpack() throws IOException {
+    home = new Home(directory);
+    Files.createFile(directory.resolve("pom.xml"));
+    Files.createDirectories(home.published());
+    for (Path archive : RunArchive.list(new Home(CHECKOUT).published())) {
+      Files.copy(archive, home.published().resolve(archive.getFileName()));
+      RUNS.put(archive.getFileName().toString().replace(RunArchive.SUFFIX, ""),
+          Studies.complete(RunStore.load(RunArchive.unpack(archive, home.runs().resolve(".unpacked")))));
+    }
+  }
+
+  private static void succeeds(String... arguments) {
+    String before = System.getProperty("rumbench.home", ".");
+    StringWriter output = new StringWriter();
+    System.setProperty("rumbench.home", directory.toString());
+    try {
+      assertThat(RumbenchCommand.execute(new PrintWriter(output, true), arguments)).as("%s", output).isZero();
+    } finally {
+      System.setProperty("rumbench.home", before);
+    }
+  }
+
+  @Test
+  void everyRunIsVerifiedCompleteAndFromACleanCommit() throws IOException {
+    assertThat(RUNS).containsOnlyKeys("ycsb-suite", "larger-than-memory", "latency-over-load", "devices",
+        "log-stacking", "repair-cost", "engines-vs-rocksdb", "cassandra");
+    assertThat(RunArchive.list(home.published()).stream().mapToLong(each -> each.toFile().length()).sum())
+        .isLessThanOrEqualTo(15_000_000);
+    RUNS.forEach((name, run) -> {
+      succeeds("verify", "published/" + name);
+      assertThat(run.record().provenance().isDirty()).as(name).isFalse();
+      assertThat(run.record().cells()).as(name).flatExtracting(Cell::marks).extracting(Mark::kind)
+          .doesNotContain(MarkKind.FAILED, MarkKind.PARTIAL);
+    });
+  }
+
+  @Test
+  void noRunHasAPathOfItsMachine() throws IOException {
+    for (StoredRun run : RUNS.values()) {
+      try (Stream<Path> files = Files.list(run.directory())) {
+        // Histograms are Base64, which has slashes.
+        for (Path file : files.filter(each -> !each.toString().matches(".*\\.(hlog|html)")).toList()) {
+          assertThat(ABSOLUTE_PATH.matcher(Files.readString(file, ISO_8859_1)).results().map(MatchResult::group))
+              .as("%s of %s", file.getFileName(), run.record().id()).isEmpty();
+        }
+      }
+    }
+  }
+
+  @Test
+  void theIndexLinksAReportOfEveryRun() throws IOException {
+    succeeds("report");
+    String index = Files.readString(home.runs().resolve("index.html"));
+    for (StoredRun run : RUNS.values()) {
+      Path report = run.directory().resolve(RunStore.REPORT_FILE);
+      assertThat(index).contains(home.runs().relativize(report).toString());
+      assertThat(report).isNotEmptyFile();
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"docs/results.md", "README.md"})
+  void numbersComeFromTheRuns(String name) throws IOException {
+    Path page = CHECKOUT.resolve(name);
+    String text = Files.readString(page);
+    assertThat(text).contains("<!-- run ");
+    assertGenerated(page, new ResultsPage(RUNS).filled(text));
+    String findings = text.substring(text.indexOf("<!-- run ")).replaceFirst("(?s)\n## Manual\n.*", "");
+    assertThat(ResultsPage.withoutDirectives(findings).replaceAll("`[^`]*`|[≤≥] [\\d.]+", ""))
+        .as("a decimal without a source").doesNotContainPattern("(?<![\\w.])\\d+\\.\\d+(?![.\\d]*\\.\\d)");
+  }
+
+  @Test
+  void everyRunHasAChartThatComesFromIt() throws IOException {
+    List<MatchResult> charts = CHART.matcher(Files.readString(DOCS.resolve("results.md"))).results().toList();
+    assertThat(charts.stream().map(chart -> chart.group(2))).hasSameElementsAs(RUNS.keySet());
+    for (MatchResult chart : charts) {
+      StoredRun run = RUNS.get(chart.group(2));
+      Map<String, String> figures = ReportPage.figures(run, Studies.views(run), ColumnWidth.parse("180mm"));
+      assertThat(figures.keySet()).contains(chart.group(3));
+      assertGenerated(DOCS.resolve("charts").resolve(chart.group(1)), figures.get(chart.group(3)));
+    }
+  }
+
+  private static void assertGenerated(Path file, String text) throws IOException {
+    if (System.getProperty("rewrite") != null) {
+      Files.writeString(file, text);
+    }
+    assertThat(file).as("run PublishedResultsTest with -Drewrite").usingCharset("UTF-8").hasContent(text);
+  }
+}

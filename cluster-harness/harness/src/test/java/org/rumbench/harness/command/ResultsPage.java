@@ -1,0 +1,125 @@
+package org.rumbench.harness.command;
+
+import static java.util.Objects.requireNonNull;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.math.BigDecimal;
+import java.math.MathContext;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.MatchResult;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.rumbench.analysis.CellSummary;
+import org.rumbench.analysis.Estimate;
+import org.rumbench.analysis.GoalRow;
+import org.rumbench.analysis.Metric;
+import org.rumbench.analysis.MetricCatalogue;
+import org.rumbench.result.Provenance;
+import org.rumbench.result.RunRecord;
+import org.rumbench.result.StoredRun;
+
+/// Fills a Markdown page with the numbers of stored runs. Comments in the page say where each comes from:
+///
+/// - `<!-- run NAME -->` selects the run for what follows.
+/// - `NUMBER<!-- POINT METRIC DESIGN -->` is a median. With `/ POINT METRIC DESIGN` it is the ratio of two.
+/// - `| label<!-- row POINT METRIC --> |` continues with one cell per design, in the order of the run.
+/// - `| label<!-- goal DESIGN NAME --> |` continues with both sides of a goal, their ratio and the verdict.
+///   Times are in ms.
+/// - `Measured<!-- setup -->` (or `Simulated`) continues with the commit, the machine and the repeats.
+///
+/// POINT is `-` in a run without points.
+final class ResultsPage {
+  private static final Pattern DIRECTIVE = Pattern.compile("<!-- run (\\S+) -->|<!-- (row|goal|setup) ?(.*?) -->.*"
+      + "|\\d[\\d,.]*<!-- (.*?) -->");
+
+  private final Map<String, StoredRun> runs;
+  private RunRecord run;
+
+  ResultsPage(Map<String, StoredRun> runs) {
+    this.runs = runs;
+  }
+
+  String filled(String page) {
+    return DIRECTIVE.matcher(page).replaceAll(found -> Matcher.quoteReplacement(fill(found)));
+  }
+
+  /// The page without the numbers that [#filled] writes.
+  static String withoutDirectives(String page) {
+    return DIRECTIVE.matcher(page).replaceAll("");
+  }
+
+  private String fill(MatchResult found) {
+    if (found.group(1) != null) {
+      run = requireNonNull(runs.get(found.group(1)), found.group()).record();
+      return found.group();
+    }
+    if (found.group(4) != null) {
+      String[] terms = found.group(4).split(" / ", 2);
+      return (terms.length == 1 ? rounded(median(terms[0]), 3) : rounded(median(terms[0]) / median(terms[1]), 2))
+          + "<!-- " + found.group(4) + " -->";
+    }
+    String[] words = found.group(3).split(" ", 2);
+    return found.group().substring(0, found.group().indexOf("-->")) + "--> " + switch (found.group(2)) {
+      case "row" -> row(words[0], metric(words[1]));
+      case "goal" -> goal(words[0], words[1]);
+      default -> setup();
+    };
+  }
+
+  private double median(String term) {
+    String[] words = term.split(" ", 3);
+    return summary(words[0], words[2]).flatMap(each -> each.estimate(metric(words[1])))
+        .orElseThrow(() -> new AssertionError(run.id() + " has no value for " + term)).median();
+  }
+
+  private String row(String point, Metric metric) {
+    List<String> cells = run.experiment().designs().stream().map(design -> summary(point, design)
+        .flatMap(each -> each.estimate(metric)
+            .map(value -> withRange(value) + (each.doubts(metric).isEmpty() ? "" : "†")))
+        .orElse("n/a")).toList();
+    assertThat(cells).as("%s at %s in %s", metric, point, run.id()).anyMatch(cell -> !cell.equals("n/a"));
+    return "| " + String.join(" | ", cells) + " |";
+  }
+
+  private String goal(String design, String name) {
+    GoalRow row = GoalRow.of(run).stream().filter(each -> each.design().equals(design) && each.name().equals(name))
+        .findFirst().orElseThrow(() -> new AssertionError(run.id() + " has no goal '" + name + "' for " + design));
+    double scale = MetricCatalogue.ofGoal(row.goal()).unit().equals("ns") ? 1e-6 : 1;
+    return "| %s | %s | %s | %s |".formatted(
+        rounded(row.own().median() * scale, 3), rounded(row.other().median() * scale, 3),
+        withRange(row.ratio()) + (row.warnings(run).isEmpty() ? "" : "†"), row.words());
+  }
+
+  private String setup() {
+    Provenance source = run.provenance();
+    int repeats = CellSummary.of(run).stream().mapToInt(each -> each.cells().size()).max().orElseThrow();
+    return String.format(Locale.ROOT, "at %.8s on %d cores (%s), %.0f GiB and JDK %s; %s.", source.commit(),
+        source.cores(), source.cpu(), source.memoryBytes() / (double) (1 << 30),
+        source.javaVersion().replaceFirst("\\+.*", ""), repeats == 1 ? "one repeat" : repeats + " repeats");
+  }
+
+  private Optional<CellSummary> summary(String point, String design) {
+    return CellSummary.of(run).stream().filter(each -> each.design().equals(design)
+        && point.equals(each.sweep().isEmpty() ? "-" : String.join(",", each.sweep().values())))
+        .findFirst();
+  }
+
+  private Metric metric(String key) {
+    return MetricCatalogue.find(MetricCatalogue.of(run), key)
+        .orElseThrow(() -> new AssertionError(run.id() + " has no metric " + key));
+  }
+
+  private static String withRange(Estimate value) {
+    return rounded(value.median(), 3) + (value.hasEnds() && !rounded(value.low(), 3).equals(rounded(value.high(), 3))
+        ? " (" + rounded(value.low(), 3) + " to " + rounded(value.high(), 3) + ")" : "");
+  }
+
+  private static String rounded(double value, int digits) {
+    BigDecimal near = BigDecimal.valueOf(value).round(new MathContext(digits));
+    int decimals = value == 0 ? 0 : Math.max(0, digits - near.precision() + near.scale());
+    return String.format(Locale.ROOT, "%,." + decimals + "f", near);
+  }
+}
