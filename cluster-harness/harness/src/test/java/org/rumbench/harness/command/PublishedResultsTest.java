@@ -1,6 +1,7 @@
 package org.rumbench.harness.command;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -122,10 +123,10 @@ class PublishedResultsTest {
     List<MatchResult> charts = CHART.matcher(Files.readString(DOCS.resolve("results.md"))).results().toList();
     assertThat(charts.stream().map(chart -> chart.group(2))).hasSameElementsAs(RUNS.keySet());
     for (MatchResult chart : charts) {
-      StoredRun run = RUNS.get(chart.group(2));
+      StoredRun run = requireNonNull(RUNS.get(chart.group(2)));
       Map<String, String> figures = ReportPage.figures(run, Studies.views(run), ColumnWidth.parse("180mm"));
       assertThat(figures.keySet()).contains(chart.group(3));
-      assertGenerated(DOCS.resolve("charts").resolve(chart.group(1)), figures.get(chart.group(3)));
+      assertGenerated(DOCS.resolve("charts").resolve(chart.group(1)), requireNonNull(figures.get(chart.group(3))));
     }
   }
 

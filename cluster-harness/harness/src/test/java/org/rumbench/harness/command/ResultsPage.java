@@ -1,6 +1,7 @@
 package org.rumbench.harness.command;
 
 import static java.util.Objects.requireNonNull;
+import static java.util.Objects.requireNonNullElse;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.math.BigDecimal;
@@ -40,6 +41,7 @@ final class ResultsPage {
 
   ResultsPage(Map<String, StoredRun> runs) {
     this.runs = runs;
+    this.run = runs.values().iterator().next().record();
   }
 
   String filled(String page) {
@@ -89,8 +91,9 @@ final class ResultsPage {
         .findFirst().orElseThrow(() -> new AssertionError(run.id() + " has no goal '" + name + "' for " + design));
     double scale = MetricCatalogue.ofGoal(row.goal()).unit().equals("ns") ? 1e-6 : 1;
     return "| %s | %s | %s | %s |".formatted(
-        rounded(row.own().median() * scale, 3), rounded(row.other().median() * scale, 3),
-        withRange(row.ratio()) + (row.warnings(run).isEmpty() ? "" : "†"), row.words());
+        rounded(requireNonNull(row.own()).median() * scale, 3),
+        rounded(requireNonNull(row.other()).median() * scale, 3),
+        withRange(requireNonNull(row.ratio())) + (row.warnings(run).isEmpty() ? "" : "†"), row.words());
   }
 
   private String setup() {
@@ -113,8 +116,9 @@ final class ResultsPage {
   }
 
   private static String withRange(Estimate value) {
-    return rounded(value.median(), 3) + (value.hasEnds() && !rounded(value.low(), 3).equals(rounded(value.high(), 3))
-        ? " (" + rounded(value.low(), 3) + " to " + rounded(value.high(), 3) + ")" : "");
+    String low = rounded(requireNonNullElse(value.low(), value.median()), 3);
+    String high = rounded(requireNonNullElse(value.high(), value.median()), 3);
+    return rounded(value.median(), 3) + (low.equals(high) ? "" : " (" + low + " to " + high + ")");
   }
 
   private static String rounded(double value, int digits) {

@@ -13,6 +13,7 @@ import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
@@ -86,7 +87,7 @@ final class TestNodes implements AutoCloseable {
     CompletableFuture<Integer> exit = new CompletableFuture<>();
     PrintWriter writer = new PrintWriter(output, true);
     CommandLine command = new CommandLine(new RumbenchCommand()).setOut(writer).setErr(writer);
-    NodeCommand node = command.getSubcommands().get("node").getCommand();
+    NodeCommand node = Objects.requireNonNull(command.getSubcommands().get("node")).getCommand();
     Thread thread = Thread.ofPlatform().daemon().uncaughtExceptionHandler((_, e) -> exit.completeExceptionally(e))
         .start(() -> exit.complete(RumbenchCommand.execute(command, words)));
     // An interrupt is no clean stop: it closes the file that the node is writing.
