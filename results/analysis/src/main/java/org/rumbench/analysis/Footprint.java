@@ -82,8 +82,10 @@ public final class Footprint {
         .or(() -> range(cells, Footprint::loadedMebibytes).map(size -> size + " MiB loaded")).orElseThrow();
     String memory = range(cells, cell -> CellValues.memory(cell, each -> Ratio.of(each.liveBytes(), each.totalBytes())))
         .map(times -> ", " + times + " times the engine's memory").orElse(", engine memory unknown");
-    return "Data: " + data + memory + "; this host has " + Units.number(run.provenance().memoryBytes() / MIB / 1024)
-        + " GiB. " + deviceReads(cells);
+    String host = cells.stream().allMatch(Cell::isSimulated)
+        ? "the disks are simulated."
+        : "this host has " + Units.number(run.provenance().memoryBytes() / MIB / 1024) + " GiB. " + deviceReads(cells);
+    return "Data: " + data + memory + "; " + host;
   }
 
   private static OptionalDouble loadedMebibytes(Cell cell) {
@@ -92,9 +94,6 @@ public final class Footprint {
   }
 
   private static String deviceReads(List<Cell> cells) {
-    if (cells.stream().allMatch(Cell::isSimulated)) {
-      return "No real device was read: the disks are simulated.";
-    }
     String end = cells.stream().allMatch(Footprint::hasOnlyStrayReads) ? ", so memory served nearly every read." : ".";
     return range(cells, Metric.DEVICE_READ::of)
         .map(size -> "Device reads in the measured phases: "

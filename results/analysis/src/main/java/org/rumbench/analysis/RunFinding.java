@@ -90,7 +90,7 @@ public final class RunFinding {
             ? "With so few keys, fixed allocations inflate the memory per key, and preallocated files the space."
             : "",
         run.cells().stream().anyMatch(Cell::isSimulated)
-            ? "Throughput and latency come from the simulator's timing model, not from a measurement."
+            ? "Throughput and latency come from a timing model."
             : "").filter(text -> !text.isEmpty()).toList();
   }
 

@@ -53,8 +53,8 @@ class RunFindingTest {
     RunRecord run = RunStore.load(GoldenRun.unpack("node-loss", root)).record();
     Cell cell = run.cells().getFirst();
     assertThat(Metric.MEMORY_PER_KEY.of(cell).orElseThrow()).isCloseTo(1_556_480 / 6_000.0, within(0.1));
-    assertThat(Footprint.describe(run)).startsWith("Data: 1.17 MiB per node, 3.94 times the engine's memory")
-        .endsWith("the disks are simulated.");
+    assertThat(Footprint.describe(run)).as("the host's memory does not matter to a simulation")
+        .isEqualTo("Data: 1.17 MiB per node, 3.94 times the engine's memory; the disks are simulated.");
   }
 
   @Test
