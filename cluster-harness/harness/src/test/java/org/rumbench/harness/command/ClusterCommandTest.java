@@ -327,6 +327,13 @@ class ClusterCommandTest {
   }
 
   @Test
+  void aReadNamesTheRunsThatDoNotCoverItsKey() throws IOException {
+    assertThat(cluster("--nodes 3 --engine universal", "put a 1\nflush 0\nput b 2\nflush 0\nget c from 0"))
+        .as(told).isZero();
+    assertThat(told).containsSubsequence("L0 run 0: no table's key range", "L0 run 1: no table's key range");
+  }
+
+  @Test
   void fillStopsAtTheFirstFailureAndRefusesABadCount() throws IOException {
     assertThat(cluster("--nodes 3", "kill 1\nkill 2\nfill 5\nfill 10001\ntree 1\nget a from")).isEqualTo(2);
     assertThat(told).contains("stopped after 0 keys", "10001 is not a number of keys", "node 1 is not running",

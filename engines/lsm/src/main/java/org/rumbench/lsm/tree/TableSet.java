@@ -127,7 +127,8 @@ final class TableSet implements DiskComponent {
       DirectBuffer key, int offset, int length, long bound, IoPurpose purpose, ReadScratch scratch,
       @Nullable ReadPath path) {
     long hash = KeyHash.of(key, offset, length);
-    for (TableRun run : runs) {
+    for (int i = 0; i < runs.length; i++) {
+      TableRun run = runs[i];
       Table table = run.covering(key, offset, length);
       if (table == null) {
         scratch.counters().runsOutOfRange++;
@@ -135,7 +136,8 @@ final class TableSet implements DiskComponent {
         table.lookup(key, offset, length, hash, bound, purpose, scratch);
       }
       if (path != null) {
-        path.passed("L" + run.level() + (table == null ? "" : " table " + table.metadata().number()));
+        path.passed("L" + run.level()
+            + (table != null ? " table " + table.metadata().number() : run.level() == 0 ? " run " + i : ""));
       }
     }
   }
