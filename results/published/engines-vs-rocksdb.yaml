@@ -3,10 +3,12 @@ question: How do the leveled and universal LSM trees compare with RocksDB's unde
 description: >
   The built-in experiment of this name, with fewer records, shorter phases and two repeats. RocksDB is called through
   its Java binding, whose cost is included. The open loop lasts 10 s, so a single pause can determine p99.9. The slowest
-  write is that of one closed-loop writer; throttling lowers it by spreading a stall over many writes. Universal space
-  follows a sawtooth: which side settles lower depends on the record count, so read it together with the peak. Memory
-  is measured after a flush, when RocksDB has freed its memtables; under writes, compare peak memory. Each side runs one
-  compaction at a time. At the slowdown trigger RocksDB delays the writer, whereas Rumbench's writer helps compact.
+  write is that of one closed-loop writer, so the faster side runs under more load; it includes pauses of the host.
+  Universal space follows a sawtooth: which side settles lower depends on the record count, so read it together with the
+  peak. Memory is measured after a flush, when RocksDB has freed its memtables; under writes, compare peak memory. Both
+  sides fill a block to at least 90 % (blockMinFill), as RocksDB does by default: four records of 1,000 B. Each side
+  runs one compaction at a time. At the slowdown trigger RocksDB delays the writer, whereas Rumbench's writer helps
+  compact.
 designs: [leveled, rocksdb-leveled, universal, rocksdb-universal]
 against: {leveled: rocksdb-leveled, universal: rocksdb-universal}
 repeats: 2
@@ -27,11 +29,18 @@ settings:
   run: {inFlight: 1024, seconds: 10, rateShare: 0.5, rateOf: reference}
   overwrite: {inFlight: 1, seconds: 900, operations: 1200000}
   engine:
-    leveled: {memtableBytes: 16m, blockCacheBytes: 1536m, l0SlowdownTrigger: 20, l0StopTrigger: 36, compactionJobs: 1}
+    leveled:
+      memtableBytes: 16m
+      blockCacheBytes: 1536m
+      blockMinFill: 0.9
+      compactionJobs: 1
+      l0SlowdownTrigger: 20
+      l0StopTrigger: 36
     rocksdb-leveled: {memtableBytes: 16m, blockCacheBytes: 1536m, l0SlowdownTrigger: 20, l0StopTrigger: 36}
     universal:
       memtableBytes: 16m
       blockCacheBytes: 1536m
+      blockMinFill: 0.9
       compactionJobs: 1
       runTrigger: 24
       maxRuns: 24

@@ -15,11 +15,12 @@ description: >
   to 0.5 us, against 1 to 3 us with 100,000 records (measured by BindingCostTest in engines/reference). Throughput
   ratios therefore compare the engines as used from Java, not their algorithms alone. Point ordered inserts keys in
   order; point mixed has a block cache of four times the data. Memory is what each side has allocated after the final
-  flush: memtables, indexes, filters, and cached blocks with their bookkeeping. The block size is a maximum here and a
-  target in RocksDB, so a block holds three records of 1,000 B against four. Universal space follows a sawtooth, and its
+  flush: memtables, indexes, filters, and cached blocks with their bookkeeping. Both sides fill a block to at least 90 %
+  (blockMinFill), as RocksDB does by default: four records of 1,000 B. Universal space follows a sawtooth, and its
   settled value depends on where in the cycle the writes end; read it together with the peak. The slowest write is that
-  of one closed-loop writer; throttling lowers it by spreading a stall over many writes. Each side runs one compaction
-  at a time. At the slowdown trigger RocksDB delays the writer, whereas Rumbench's writer helps with the compaction.
+  of one closed-loop writer, so the faster side runs under more load; it includes pauses of the host. Each side runs one
+  compaction at a time. At the slowdown trigger RocksDB delays the writer, whereas Rumbench's writer helps with the
+  compaction.
 designs: [leveled, rocksdb-leveled, universal, rocksdb-universal]
 against: {leveled: rocksdb-leveled, universal: rocksdb-universal}
 repeats: 6
@@ -40,11 +41,18 @@ settings:
   run: {inFlight: 1024, seconds: 60, rateShare: 0.5, rateOf: reference}
   overwrite: {inFlight: 1, seconds: 900, operations: 3000000}
   engine:
-    leveled: {memtableBytes: 16m, blockCacheBytes: 1536m, l0SlowdownTrigger: 20, l0StopTrigger: 36, compactionJobs: 1}
+    leveled:
+      memtableBytes: 16m
+      blockCacheBytes: 1536m
+      blockMinFill: 0.9
+      compactionJobs: 1
+      l0SlowdownTrigger: 20
+      l0StopTrigger: 36
     rocksdb-leveled: {memtableBytes: 16m, blockCacheBytes: 1536m, l0SlowdownTrigger: 20, l0StopTrigger: 36}
     universal:
       memtableBytes: 16m
       blockCacheBytes: 1536m
+      blockMinFill: 0.9
       compactionJobs: 1
       runTrigger: 24
       maxRuns: 24

@@ -79,7 +79,9 @@ final class TreeForecast {
   }
 
   double blockEntries() {
-    return Math.max(1, Math.floor((options.tables().blockBytes() - BLOCK_BOUND_BYTES) / entryBytes()));
+    int blockBytes = options.tables().blockBytes();
+    double fitting = Math.max(1, Math.floor((blockBytes - BLOCK_BOUND_BYTES) / entryBytes()));
+    return Math.max(fitting, Math.ceil(options.tables().blockMinFill() * blockBytes / entryBytes()));
   }
 
   private double entryBytes() {

@@ -7,7 +7,8 @@ import java.util.Locale;
 
 /// How new tables are written. Tables written under any options are read under any.
 ///
-/// @param blockBytes          longest data block before compression, unless one record is longer
+/// @param blockBytes          a data block ends before the record that would make it longer, before compression
+/// @param blockMinFill        fraction of `blockBytes` below which a block takes the next record whatever its length
 /// @param compression         of data blocks
 /// @param filter              kind of filter
 /// @param bloomBitsPerKey     filter bits per key
@@ -17,6 +18,7 @@ import java.util.Locale;
 /// @param dataBlockHashRatio  keys per bucket of the hash index inside data blocks; 0 for none
 public record TableOptions(
     int blockBytes,
+    double blockMinFill,
     Compression compression,
     FilterKind filter,
     double bloomBitsPerKey,
@@ -29,6 +31,7 @@ public record TableOptions(
   /// Checks the ranges.
   public TableOptions {
     within("blockBytes", blockBytes, 64, 1 << 30);
+    within("blockMinFill", blockMinFill, 0, 1);
     within("bloomBitsPerKey", bloomBitsPerKey, 0, 64);
     within("bloomHashes", bloomHashes, 0, MOST_HASHES);
     within("indexPartitionBytes", indexPartitionBytes, 64, 1 << 30);
@@ -41,31 +44,35 @@ public record TableOptions(
   /// Options with a sorted index, a blocked filter and no compression.
   public static TableOptions of(int blockBytes, double bloomBitsPerKey) {
     return new TableOptions(
-        blockBytes, Compression.NONE, FilterKind.BLOCKED, bloomBitsPerKey, 0, IndexKind.BLOCK, 4096, 0);
+        blockBytes, 0, Compression.NONE, FilterKind.BLOCKED, bloomBitsPerKey, 0, IndexKind.BLOCK, 4096, 0);
   }
 
   /// The same with other filter bits per key.
   public TableOptions withBloomBitsPerKey(double bits) {
     return new TableOptions(
-        blockBytes, compression, filter, bits, bloomHashes, index, indexPartitionBytes, dataBlockHashRatio);
+        blockBytes, blockMinFill, compression, filter, bits, bloomHashes, index, indexPartitionBytes,
+        dataBlockHashRatio);
   }
 
   /// The same with another compression.
   public TableOptions with(Compression other) {
     return new TableOptions(
-        blockBytes, other, filter, bloomBitsPerKey, bloomHashes, index, indexPartitionBytes, dataBlockHashRatio);
+        blockBytes, blockMinFill, other, filter, bloomBitsPerKey, bloomHashes, index, indexPartitionBytes,
+        dataBlockHashRatio);
   }
 
   /// The same with another filter and number of probes.
   public TableOptions with(FilterKind other, int hashes) {
     return new TableOptions(
-        blockBytes, compression, other, bloomBitsPerKey, hashes, index, indexPartitionBytes, dataBlockHashRatio);
+        blockBytes, blockMinFill, compression, other, bloomBitsPerKey, hashes, index, indexPartitionBytes,
+        dataBlockHashRatio);
   }
 
   /// The same with another index.
   public TableOptions with(IndexKind other, int partitionBytes, double blockHashRatio) {
     return new TableOptions(
-        blockBytes, compression, filter, bloomBitsPerKey, bloomHashes, other, partitionBytes, blockHashRatio);
+        blockBytes, blockMinFill, compression, filter, bloomBitsPerKey, bloomHashes, other, partitionBytes,
+        blockHashRatio);
   }
 
   /// The constant of an enum that an option names: lower case, with dashes.

@@ -55,7 +55,8 @@ public final class TableWriter {
     boolean isNewKey = totals.records() == 0
         || largest.length() != record.keyLength()
         || !sameAsLargest(record);
-    if (!block.isEmpty() && block.lengthWith(record, valueLength) > options.blockBytes()) {
+    if (!block.isEmpty() && block.lengthWith(record, valueLength) > options.blockBytes()
+        && block.finishedLengthBound() >= options.blockMinFill() * options.blockBytes()) {
       endBlock();
     }
     if (isNewKey) {

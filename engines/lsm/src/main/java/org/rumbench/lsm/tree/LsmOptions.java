@@ -99,6 +99,7 @@ public record LsmOptions(
   private static TableOptions tablesOf(EngineOptions options) {
     return new TableOptions(
         options.intOf("blockBytes"),
+        options.doubleOf("blockMinFill"),
         Compression.named(options.text("compression")),
         FilterKind.named(options.text("filter")),
         options.doubleOf("bloomBitsPerKey"),
@@ -121,7 +122,11 @@ public record LsmOptions(
         new OptionSpec("maxImmutableMemtables", Kind.LONG, "3",
             "immutable memtables that may await a flush before writes stall"),
         new OptionSpec("blockBytes", Kind.LONG, "4096",
-            "maximum data block size; larger: smaller index, more bytes per point read"),
+            "maximum data block size, unless one record or blockMinFill needs more; larger: smaller index, more bytes "
+                + "per point read"),
+        new OptionSpec("blockMinFill", Kind.DOUBLE, "0",
+            "fraction of blockBytes, 0 to 1, below which a block takes the next record even if it does not fit; "
+                + "RocksDB uses 0.9; higher: fewer block cache misses, more bytes per miss"),
         new OptionSpec("compression", Kind.TEXT, "none",
             "data block compression: none, lz4 or zstd; fewer bytes written and stored, more CPU time per read"),
         new OptionSpec("filter", Kind.TEXT, "blocked",

@@ -5,11 +5,15 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.util.ArrayList;
 import java.util.BitSet;
+import java.util.IntSummaryStatistics;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.agrona.MutableDirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.rumbench.engine.RecordView;
 import org.rumbench.engine.WriteBatch;
 import org.rumbench.lsm.memtable.ArenaPool;
@@ -108,6 +112,27 @@ class TableBlocksTest {
     return List.of(
         plain, plain.with(IndexKind.TWO_LEVEL, 256, 0), plain.with(IndexKind.HASH, 4096, 0.75),
         plain.with(IndexKind.TWO_LEVEL, 256, 0.75).with(Compression.LZ4), plain.with(Compression.ZSTD));
+  }
+
+  @ParameterizedTest
+  @ValueSource(doubles = {0, 0.9, 1})
+  void aBlockExceedsItsSizeOnlyToReachTheMinimumFill(double minFill) {
+    int longestValue = 1_500;
+    TableOptions options =
+        new TableOptions(PAGE_BYTES, minFill, Compression.NONE, FilterKind.BLOCKED, 10, 0, IndexKind.BLOCK, 4096, 0);
+    List<TableMetadata> metadata = new ArrayList<>();
+    Table table = open(file(filled(2_000, longestValue), 1, options, metadata), metadata.getFirst());
+    BlockPlaces places = table.index().places();
+    IntSummaryStatistics lengths = IntStream.range(0, places.count() - 1).map(places::length).summaryStatistics();
+    if (minFill == 0) {
+      assertThat(lengths.getMin()).isLessThan(PAGE_BYTES * 3 / 4);
+      assertThat(lengths.getMax()).isLessThanOrEqualTo(PAGE_BYTES);
+    } else {
+      int minBytes = (int) (minFill * PAGE_BYTES);
+      assertThat(lengths.getMin()).isGreaterThanOrEqualTo(minBytes);
+      assertThat(lengths.getMax()).isBetween(PAGE_BYTES + 1, minBytes + longestValue + 64);
+    }
+    assertThat(IntStream.range(0, 2_000)).allMatch(number -> isFound(table, number));
   }
 
   @Test
