@@ -182,8 +182,9 @@ class TraceReplayTest extends DriverFixture {
     assertThat(driver.liveExtent()).isEqualTo(new LiveBytes.Extent(31, 31, 1, 1));
   }
 
-  @Test
-  void allocatesNothingPerOperation() {
+  @ParameterizedTest
+  @ValueSource(strings = {"closed", "uniform", "recorded"})
+  void allocatesNothingPerOperation(String pace) {
     for (int i = 0; i < 60_000; i++) {
       boolean isPut = i % 3 == 0;
       writer.append(i, isPut ? PUT : GET, key("k" + i / 4 % 500), isPut ? i % 2_000 : 0, isPut ? 5 : 0);
@@ -209,7 +210,10 @@ class TraceReplayTest extends DriverFixture {
         loop.execute(respond);
       }
     };
-    loop.run(loaded(store, 1), CLOSED);
+    Driver driver = loaded(store, 1);
+    loop.run(driver, pace.equals("closed") ? CLOSED : DrivenPhase.Run.forNanos(
+        "run", 16, pace.equals("uniform") ? new Arrivals.Uniform(1_000_000) : driver.recordedArrivals(), SECOND));
+    assertThat(allocated[2]).isPositive();
     assertThat(allocated[2] - allocated[1]).as("bytes for 25,000 operations").isBetween(0L, 25_000L);
   }
 }

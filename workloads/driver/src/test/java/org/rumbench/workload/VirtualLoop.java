@@ -6,8 +6,14 @@ import org.rumbench.runtime.Completion;
 
 /// A driver's loop in virtual time: tasks at once, alarms in order of time, the clock moved by hand or by the next alarm.
 final class VirtualLoop implements DriverLoop {
-  private record Alarm(long atNanos, long order, Runnable task) {}
+  /// Reused, so that allocation tests see only the driver.
+  private static final class Alarm {
+    private long atNanos;
+    private long order;
+    private Runnable task = () -> { };
+  }
 
+  private final ArrayDeque<Alarm> freeAlarms = new ArrayDeque<>();
   private final ArrayDeque<Runnable> tasks = new ArrayDeque<>();
   private final PriorityQueue<Alarm> alarms =
       new PriorityQueue<>(
@@ -27,7 +33,11 @@ final class VirtualLoop implements DriverLoop {
 
   @Override
   public void wakeAt(long atNanos, Runnable task) {
-    alarms.add(new Alarm(Math.max(atNanos, nowNanos), order++, task));
+    Alarm alarm = freeAlarms.isEmpty() ? new Alarm() : freeAlarms.removeLast();
+    alarm.atNanos = Math.max(atNanos, nowNanos);
+    alarm.order = order++;
+    alarm.task = task;
+    alarms.add(alarm);
   }
 
   void after(long nanos, Runnable task) {
@@ -45,6 +55,7 @@ final class VirtualLoop implements DriverLoop {
         }
         nowNanos = alarm.atNanos;
         task = alarm.task;
+        freeAlarms.add(alarm);
       }
       task.run();
     }
