@@ -6,90 +6,19 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
-import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.rumbench.cluster.client.ClientOperation;
-import org.rumbench.cluster.client.ClusterClient;
 import org.rumbench.cluster.message.Outcome;
 import org.rumbench.cluster.version.DottedVersions;
 import org.rumbench.cluster.version.Sibling;
-import org.rumbench.cluster.version.VectorClock;
 import org.rumbench.cluster.version.VersionMode;
-import org.rumbench.cluster.version.VersionsCodec;
-import org.rumbench.engine.ReadResult;
-import org.rumbench.storage.IoPurpose;
 
 /// Clocks and siblings through live coordinators, in virtual time.
-class SiblingClusterTest {
-  private static final long SECOND = 1_000_000_000L;
-
-  /// A client of one node, which remembers what it has seen of the one key that it uses.
-  private static final class Person {
-    private final TestCluster cluster;
-    private final int node;
-    private final ClusterClient client;
-    private final UnsafeBuffer key = TestCluster.buffer("name");
-    private VectorClock seen = VectorClock.NONE;
-    private List<ClientOperation> ended = List.of();
-
-    Person(TestCluster cluster, int node) {
-      this.cluster = cluster;
-      this.node = node;
-      this.client = cluster.clientOf(node);
-    }
-
-    void beginGet() {
-      ended = cluster.submitTo(node, client, operation -> operation.get(key, 0, key.capacity()));
-    }
-
-    void beginPut(String value) {
-      UnsafeBuffer bytes = TestCluster.buffer(value);
-      ended = cluster.submitTo(node, client, operation ->
-          operation.put(key, 0, key.capacity(), bytes, 0, bytes.capacity()).after(seen));
-    }
-
-    ClientOperation end() {
-      assertThat(cluster.runtime.runUntil(() -> !ended.isEmpty(), 60 * SECOND)).isTrue();
-      ClientOperation operation = ended.getFirst();
-      assertThat(operation.outcome()).as(operation.text()).isEqualTo(Outcome.OK);
-      return operation;
-    }
-
-    void put(String value) {
-      beginPut(value);
-      end();
-    }
-
-    /// Reads, and returns the clock and the siblings in the order of their text.
-    String get() {
-      beginGet();
-      ClientOperation operation = end();
-      seen = operation.context();
-      return seen + " " + new TreeSet<>(operation.siblings().stream().map(Sibling::text).toList());
-    }
-  }
-
-  private static ClusterConfig config(VersionMode mode) {
-    return ClusterConfig.defaults().withVersionMode(mode);
-  }
-
-  private static List<Person> persons(TestCluster cluster) {
-    return List.of(new Person(cluster, 0), new Person(cluster, 1), new Person(cluster, 2));
-  }
-
-  /// What a node's engine holds of the key.
-  private static DottedVersions held(TestCluster cluster, int id, VersionMode mode) {
-    ReadResult result = new ReadResult(new UnsafeBuffer(new byte[100_000]));
-    UnsafeBuffer key = TestCluster.buffer("name");
-    cluster.engine(id).get(key, 0, key.capacity(), IoPurpose.HARNESS, 0, result);
-    return Objects.requireNonNull(VersionsCodec.decode(mode, result.buffer(), 0, result.valueLength()));
-  }
-
+class SiblingClusterTest extends SiblingFixture {
   /// ([s0,1],[s1,1]) precedes ([s0,1],[s1,2]), which replaces it. That one and ([s0,2],[s1,1]) conflict.
   @ParameterizedTest
   @EnumSource(names = "LAST_WRITE_WINS", mode = EnumSource.Mode.EXCLUDE)
@@ -272,125 +201,6 @@ class SiblingClusterTest {
     assertThat(ann.get()).isEqualTo("([0,1],[1,1]) [Ann, Bob]");
     cluster.runtime.runFor(SECOND);
     assertThat(held(cluster, 2, mode)).hasToString("([0,1],[1,1])[Ann, Bob]");
-  }
-
-  @Test
-  void anotherReplicaMakesTheEventIfTheFirstFails() {
-    VersionMode mode = VersionMode.DOTTED_VERSION_VECTORS;
-    TestCluster cluster = TestCluster.start(config(mode), 3);
-    Person ann = new Person(cluster, 0);
-    cluster.engine(0).isFailing = true;
-    ann.put("Ann");
-    DottedVersions made = held(cluster, 1, mode);
-    assertThat(made.siblings()).hasSize(1);
-    assertThat(made.clock().entries()).hasSize(1).allMatch(entry -> entry.actor().node() != 0);
-    cluster.engine(0).isFailing = false;
-    cluster.runtime.runFor(3 * SECOND);
-    assertThat(held(cluster, 0, mode)).isEqualTo(made);
-  }
-
-  /// The engine of the first replica takes no writes for a while; then it takes this one too.
-  @Test
-  void anotherReplicaMakesTheEventIfTheFirstHangs() {
-    TestCluster cluster = TestCluster.start(config(VersionMode.DOTTED_VERSION_VECTORS), 3);
-    Person ann = new Person(cluster, 0);
-    cluster.engine(0).isStalled = true;
-    ann.put("Ann");
-    cluster.engine(0).unstall();
-    cluster.runtime.runFor(3 * SECOND);
-    assertThat(ann.get()).endsWith(" [Ann]");
-    ann.beginGet();
-    assertThat(ann.end().siblings()).singleElement()
-        .satisfies(sibling -> assertThat(sibling.dots()).hasSize(2));
-  }
-
-  /// Coordinators do not wait for replicas that fall behind.
-  private static ClusterConfig impatient() {
-    ClusterConfig config = config(VersionMode.DOTTED_VERSION_VECTORS);
-    ClusterConfig.Limits limits = config.limits();
-    return config.withLimits(new ClusterConfig.Limits(
-        limits.requestTimeoutMillis(), limits.maxQueuedRequests(), limits.maxRequestsInFlight(),
-        limits.maxRecordBytes(), SlowReplicas.REFUSE));
-  }
-
-  /// How long some puts take, one after the other, the slowest first.
-  private static List<Long> putMillis(TestCluster cluster, Person person, int puts) {
-    List<Long> millis = new ArrayList<>();
-    for (int i = 0; i < puts; i++) {
-      long beginNanos = cluster.runtime.nanos();
-      person.put("value " + i);
-      millis.add((cluster.runtime.nanos() - beginNanos) / 1_000_000);
-      person.get();
-    }
-    return millis.stream().sorted(Comparator.reverseOrder()).toList();
-  }
-
-  @Test
-  void aReplicaThatHangsHoldsUpTheFirstPutAlone() {
-    TestCluster cluster = TestCluster.start(impatient(), 3);
-    cluster.engine(0).isStalled = true;
-    List<Long> millis = putMillis(cluster, new Person(cluster, 0), 500);
-    assertThat(millis.getFirst()).isLessThan(150);
-    assertThat(millis.get(1)).isLessThan(5);
-  }
-
-  @Test
-  void aSlowReplicaHoldsUpFewPuts() {
-    TestCluster cluster = TestCluster.create(impatient(), 3, 1);
-    cluster.lanes = (id, node) -> new LoopLanes(cluster.runtime.environment("node-" + id + "/lane").scheduler(), node);
-    cluster.startAll();
-    Person ann = new Person(cluster, 0);
-    cluster.runtime.runFor(SECOND);
-    cluster.engine(0).cost = () -> cluster.runtime.charge(SECOND / 5);
-    List<Long> millis = putMillis(cluster, ann, 200);
-    assertThat(millis.getFirst()).isLessThan(250);
-    assertThat(millis.get(10)).isLessThan(5);
-  }
-
-  @Test
-  void twoReplicasOfFiveThatHangFailNoPut() {
-    TestCluster cluster = TestCluster.start(impatient().withQuorums(5, 3, 3), 5);
-    cluster.engine(0).isStalled = true;
-    cluster.engine(1).isStalled = true;
-    List<Long> millis = putMillis(cluster, new Person(cluster, 0), 20);
-    assertThat(millis.getFirst()).isLessThan(250);
-  }
-
-  /// The engine of the first replica takes no writes for a while, so another one makes the event too. Who has seen the
-  /// put from one of them replaces it on all.
-  @ParameterizedTest
-  @EnumSource(names = "LAST_WRITE_WINS", mode = EnumSource.Mode.EXCLUDE)
-  void aPutThatBecameTwoEventsDoesNotReturn(VersionMode mode) {
-    TestCluster cluster = TestCluster.start(config(mode).withReads(ReadRepair.NONE, false), 3);
-    Person ann = new Person(cluster, 0);
-    Person bob = new Person(cluster, 1);
-    cluster.engine(0).isStalled = true;
-    ann.put("Ann");
-    assertThat(bob.get()).endsWith(" [Ann]");
-    cluster.engine(0).unstall();
-    cluster.runtime.runFor(3 * SECOND);
-    bob.put("Bob");
-    cluster.runtime.runFor(3 * SECOND);
-    assertThat(held(cluster, 0, mode).siblings()).singleElement().returns("Bob", Sibling::text);
-    assertThat(held(cluster, 0, mode)).isEqualTo(held(cluster, 1, mode));
-    assertThat(held(cluster, 2, mode)).isEqualTo(held(cluster, 1, mode));
-  }
-
-  /// The client hears nothing of two nodes, so it sends its put to another one, and each makes an event of it.
-  @Test
-  void aPutThroughSeveralCoordinatorsLeavesOneSibling() {
-    TestCluster cluster = TestCluster.start(config(VersionMode.DOTTED_VERSION_VECTORS), 3);
-    Person ann = new Person(cluster, 0);
-    cluster.network.lose("node-0", "client");
-    cluster.network.lose("node-1", "client");
-    for (int i = 0; i < 3; i++) {
-      cluster.put("name", "put " + i);
-    }
-    assertThat(cluster.client().metrics().resentWrites()).isPositive();
-    cluster.heal();
-    cluster.runtime.runFor(3 * SECOND);
-    ann.beginGet();
-    assertThat(ann.end().siblings()).hasSize(3);
   }
 
   /// Replicas that do not reach each other take values until there is no room for more. Together these still fit into a
