@@ -13,7 +13,8 @@ import org.rumbench.cluster.version.HybridTime;
 /// A version too far ahead of the client's clock is remembered for its key alone. Following it would make replicas
 /// reject the client's writes to every key. Owned by the client's loop.
 final class WriteVersions {
-  /// With more keys ahead, the client's own clock is probably slow, and it follows their versions after all.
+  /// Limit of the map. If over half of a full map is still ahead, the client's own clock is probably slow, and it
+  /// follows those versions after all.
   private static final int MAX_KEYS_AHEAD = 65_536;
 
   private final HybridTime time;
@@ -68,7 +69,21 @@ final class WriteVersions {
     aheadByKeyHash.put(hash, Math.max(version, aheadByKeyHash.get(hash)));
     highestAhead = Math.max(highestAhead, version);
     if (aheadByKeyHash.size() > MAX_KEYS_AHEAD) {
-      followAll();
+      followThoseNoLongerAhead();
+      if (aheadByKeyHash.size() > MAX_KEYS_AHEAD / 2) {
+        followAll();
+      }
+    }
+  }
+
+  private void followThoseNoLongerAhead() {
+    Long2LongHashMap.ValueIterator versions = aheadByKeyHash.values().iterator();
+    while (versions.hasNext()) {
+      long version = versions.nextValue();
+      if (!time.isAhead(version)) {
+        time.observe(version);
+        versions.remove();
+      }
     }
   }
 

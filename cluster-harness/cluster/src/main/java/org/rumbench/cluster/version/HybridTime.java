@@ -5,8 +5,8 @@ import org.rumbench.runtime.Clock;
 /// A client's source of last-write-wins versions: hybrid logical time.
 ///
 /// A version is a positive 64-bit number, compared as signed: 42 bits of wall-clock milliseconds (to the year 2109), 11
-/// bits of counter, 10 bits of tag. Each new version is higher than every version that the client has made or seen,
-/// whatever its clock says, and follows the wall clock while that runs forward. The counter starts at the elapsed
+/// bits of counter, 10 bits of tag. Each version from [#next] is higher than all that it has returned or observed,
+/// whatever the clock says, and follows the wall clock while that runs forward. The counter starts at the elapsed
 /// fraction of the millisecond, so equal clocks order the writes of different clients to the microsecond. More than
 /// 2048 versions in one millisecond continue into the next.
 ///

@@ -46,6 +46,32 @@ class WriteVersionsTest {
     assertThat(versions.next(key(1), versionAhead(58_000))).isBetween(versionAhead(58_000), versionAhead(58_001));
   }
 
+  /// Only the 2,000 keys of the last two seconds are ahead at any time.
+  @Test
+  void keysThatAreNoLongerAheadDoNotCountTowardsTheLimit() {
+    WriteVersions versions = new WriteVersions(new HybridTime(clock, 1));
+    long far = versionAhead(600_000);
+    versions.observe(key(-1), far);
+    for (int number = 0; number < 140_000; number++) {
+      elapsedMillis++;
+      versions.observe(key(number), versionAhead(59_000));
+    }
+    assertThat(versions.next(key(-2), 0)).isLessThan(versionAhead(57_001));
+    assertThat(versions.next(key(0), 0)).isGreaterThan(versionAhead(59_000 - 139_999));
+    assertThat(versions.next(key(100_000), 0)).isGreaterThan(versionAhead(59_000 - 39_999));
+    assertThat(versions.next(key(139_999), 0)).isGreaterThan(versionAhead(59_000));
+    assertThat(versions.next(key(-1), 0)).isGreaterThan(far);
+  }
+
+  @Test
+  void aClientThatFindsTooManyKeysAheadFollowsThem() {
+    WriteVersions versions = new WriteVersions(new HybridTime(clock, 1));
+    for (int number = 0; number <= 65_536; number++) {
+      versions.observe(key(number), versionAhead(600_000));
+    }
+    assertThat(versions.next(key(-1), 0)).isGreaterThan(versionAhead(600_000));
+  }
+
   /// Time also passes inside a call, and so takes a version across the threshold.
   @Test
   void eachWriteOfAKeyExceedsAllThatWasReadOrWritten() {
