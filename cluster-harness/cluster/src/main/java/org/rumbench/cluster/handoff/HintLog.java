@@ -188,10 +188,8 @@ final class HintLog {
       }
       fullBytes += file.lengthBytes();
       Completion synced = new Completion();
-      synced.onDone(_ -> {
-        file.seal();
-        file.release();
-      });
+      // The last release seals the file. Unlike a seal, it is allowed after the storage has closed.
+      synced.onDone(_ -> file.release());
       file.sync(synced);
     }
   }
