@@ -30,4 +30,11 @@ public final class UserException extends RuntimeException {
   public int exitStatus() {
     return exitStatus;
   }
+
+  /// Refuses the user's input with `message` unless `holds`.
+  public static void require(boolean holds, String message) {
+    if (!holds) {
+      throw new UserException(message);
+    }
+  }
 }

@@ -11,6 +11,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 import org.rumbench.analysis.CellSummary;
 import org.rumbench.analysis.Metric;
@@ -19,6 +20,8 @@ import org.rumbench.harness.UserException;
 import org.rumbench.harness.machine.Home;
 import org.rumbench.harness.plan.Plugins;
 import org.rumbench.result.Cell;
+import org.rumbench.result.MarkKind;
+import org.rumbench.result.MetricKind;
 import org.rumbench.result.MetricSpec;
 import org.rumbench.result.MetricValue;
 import org.rumbench.result.Relation;
@@ -29,11 +32,18 @@ import org.rumbench.result.Violation;
 
 /// Finds the installed studies and applies them to run records.
 public final class Studies {
+  /// Each plugin jar adds a class loader. Planning asks for the studies several times per point.
+  private static final Map<ClassLoader, List<Study>> BY_LOADER = new ConcurrentHashMap<>();
+
   private Studies() {}
 
   /// All studies by name. Throws [UserException] if one cannot be loaded or breaks the naming rules.
   public static List<Study> all() {
     Plugins.addFolder(Home.present().plugins());
+    return BY_LOADER.computeIfAbsent(Thread.currentThread().getContextClassLoader(), _ -> load());
+  }
+
+  private static List<Study> load() {
     SortedMap<String, Study> byName = new TreeMap<>();
     try {
       for (Study study : ServiceLoader.load(Study.class)) {
@@ -153,7 +163,17 @@ public final class Studies {
     if (!remaining.isEmpty()) {
       blocks.add(new StudyView.MetricTable("Metrics", summaries, remaining));
     }
-    return new StudyView(view.name(), view.title(), view.finding(), view.isLead(), blocks);
+    String finding = view.finding().isEmpty() ? "" : view.finding() + caveats(summaries, metrics);
+    return new StudyView(view.name(), view.title(), finding, view.isLead(), blocks);
+  }
+
+  private static String caveats(List<CellSummary> summaries, List<Metric> metrics) {
+    boolean hasTimes = metrics.stream().anyMatch(metric -> metric.spec().kind() != MetricKind.COUNT);
+    return (hasTimes && summaries.stream().anyMatch(each -> each.shown().isSimulated()) ? " Times are modelled." : "")
+        + (hasTimes && summaries.stream().anyMatch(each -> each.marks().contains(MarkKind.DISTURBED))
+            ? " Other load disturbed some cells, which inflates their times." : "")
+        + (summaries.stream().flatMap(each -> each.cells().stream()).allMatch(Cell::isComplete)
+            ? "" : " Some cells are incomplete.");
   }
 
   private static List<Metric> shown(StudyView.Block block) {

@@ -6,8 +6,10 @@ import java.util.Optional;
 import org.rumbench.analysis.CellSummary;
 import org.rumbench.analysis.StudyView;
 import org.rumbench.harness.plan.Configuration;
+import org.rumbench.harness.plan.Key;
 import org.rumbench.harness.plan.PhasePlan;
 import org.rumbench.harness.plan.Setting;
+import org.rumbench.harness.plan.StudyPlan;
 import org.rumbench.result.Cell;
 import org.rumbench.result.MetricSpec;
 import org.rumbench.result.MetricValue;
@@ -25,9 +27,19 @@ public interface Study {
   /// Every metric that it can derive, without labels. Each key starts with [#name] and a dot.
   List<MetricSpec> metrics();
 
-  /// The settings that it adds.
+  /// The settings that it adds, with their bounds and scope.
+  default List<Key<?>> keys() {
+    return settings().stream().<Key<?>>map(Key::of).toList();
+  }
+
+  /// Plain settings, for a study that declares no [#keys].
   default List<Setting> settings() {
     return List.of();
+  }
+
+  /// What it asks of a cell. Called before [#check], so it must not refuse anything.
+  default Optional<StudyPlan> plan(Configuration settings) {
+    return Optional.empty();
   }
 
   /// Throws [org.rumbench.harness.UserException] during planning if such a cell cannot run.
@@ -48,7 +60,15 @@ public interface Study {
   /// A pure function, which `verify` calls again. It is called for every cell, including incomplete ones and those
   /// of older runs, with empty `observations` where there was no probe. It must not read the cell's marks, forecasts
   /// or studies, which may be added later.
-  List<MetricValue> derive(Cell cell, Map<String, Double> observations);
+  default List<MetricValue> derive(Cell cell, Map<String, Double> observations) {
+    return observed(metrics(), observations);
+  }
+
+  /// The metrics that were observed under their own keys, which is what [#derive] gives by default.
+  static List<MetricValue> observed(List<MetricSpec> metrics, Map<String, Double> observations) {
+    return metrics.stream().filter(metric -> observations.containsKey(metric.key()))
+        .map(metric -> new MetricValue(metric, observations.getOrDefault(metric.key(), Double.NaN))).toList();
+  }
 
   /// Raise it whenever [#derive] changes its values, so that `verify` keeps accepting stored runs.
   default int version() {

@@ -1,22 +1,29 @@
 package org.rumbench.study;
 
 import java.util.List;
+import java.util.stream.Stream;
 import org.rumbench.harness.plan.Configuration;
+import org.rumbench.harness.plan.Key;
 import org.rumbench.harness.plan.PhasePlan;
 import org.rumbench.harness.plan.PlanExtension;
-import org.rumbench.harness.plan.Setting;
+import org.rumbench.harness.plan.StudyPlan;
 import org.rumbench.result.MetricSpec;
 
 /// Makes the installed studies known to the planner.
 public final class StudyPlanning implements PlanExtension {
   @Override
-  public List<Setting> settings() {
-    return Studies.all().stream().flatMap(study -> study.settings().stream()).toList();
+  public List<Key<?>> keys() {
+    return Studies.all().stream().flatMap(study -> study.keys().stream()).toList();
   }
 
   @Override
   public List<MetricSpec> metrics() {
     return Studies.all().stream().flatMap(study -> study.metrics().stream()).toList();
+  }
+
+  @Override
+  public Stream<StudyPlan> plans(Configuration settings) {
+    return Studies.all().stream().flatMap(study -> study.plan(settings).stream());
   }
 
   @Override

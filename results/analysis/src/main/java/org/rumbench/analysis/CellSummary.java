@@ -77,6 +77,11 @@ public record CellSummary(String design, SortedMap<String, String> sweep, List<C
     return estimate(Metric.stored(metric));
   }
 
+  /// Returns the median of a study's metric; NaN if it was not measured.
+  public double median(MetricSpec metric) {
+    return estimate(metric).map(Estimate::median).orElse(Double.NaN);
+  }
+
   /// Returns the estimate of a metric in one phase, for those that a phase has.
   public Optional<Estimate> estimate(Metric metric, String phase) {
     return estimate(metric.in(phase));

@@ -20,7 +20,7 @@ import org.rumbench.engine.Durability;
 import org.rumbench.engine.EngineListener;
 import org.rumbench.harness.plan.Configuration;
 import org.rumbench.harness.plan.Levels;
-import org.rumbench.harness.targets.ClusterTarget;
+import org.rumbench.harness.plan.StoreSettings;
 import org.rumbench.harness.targets.StoreSetup;
 import org.rumbench.runtime.Entropy;
 import org.rumbench.runtime.system.SystemRuntime;
@@ -41,7 +41,7 @@ final class ClusterStore implements Store {
   ClusterStore(ClusterClient client, Configuration settings, Runnable onClose) {
     this.client = client;
     this.onClose = onClose;
-    this.quorums = ClusterTarget.config(settings).quorums();
+    this.quorums = StoreSettings.cluster(settings).quorums();
     this.level = Levels.ofRequests(settings);
     this.session = settings.booleanOf("cluster.session") ? new Session() : null;
   }

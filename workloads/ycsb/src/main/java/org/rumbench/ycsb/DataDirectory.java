@@ -66,10 +66,10 @@ final class DataDirectory {
   private static SequencedMap<String, String> layout(StoreSetup setup) {
     Configuration settings = setup.settings();
     SequencedMap<String, String> layout = new LinkedHashMap<>();
-    layout.put(StoreProperties.TARGET, setup.isBare() ? "engine" : "cluster");
+    layout.put(StoreProperties.TARGET, setup.settings().target().isBare() ? "engine" : "cluster");
     layout.put(StoreProperties.ENGINE, setup.factory().name());
     layout.put("storage", settings.text("storage"));
-    if (!setup.isBare()) {
+    if (!setup.settings().target().isBare()) {
       for (String key : List.of("cluster.nodes", "cluster.replicas", "cluster.virtualNodes", MODE)) {
         layout.put(key, settings.text(key));
       }

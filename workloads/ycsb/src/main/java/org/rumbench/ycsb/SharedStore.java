@@ -27,7 +27,7 @@ final class SharedStore {
   private static Store openHere(Properties properties) {
     StoreSetup setup = StoreProperties.setup(properties);
     Path directory = DataDirectory.of(setup, ClientArguments.isLoading(properties));
-    return setup.isBare() ? EngineStore.open(setup, directory)
+    return setup.settings().target().isBare() ? EngineStore.open(setup, directory)
         : ClusterStore.open(setup, NodeDirectories.of(setup, directory, ClientArguments.isLoading(properties)));
   }
 

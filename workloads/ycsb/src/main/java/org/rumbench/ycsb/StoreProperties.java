@@ -11,9 +11,10 @@ import java.util.TreeSet;
 import org.rumbench.harness.UserException;
 import org.rumbench.harness.plan.Configuration;
 import org.rumbench.harness.plan.Engines;
+import org.rumbench.harness.plan.Key;
 import org.rumbench.harness.plan.Levels;
-import org.rumbench.harness.plan.Setting;
 import org.rumbench.harness.plan.Settings;
+import org.rumbench.harness.plan.StoreSettings;
 import org.rumbench.harness.targets.StoreSetup;
 import org.rumbench.workload.Likely;
 
@@ -27,9 +28,6 @@ final class StoreProperties {
 
   private static final String USUAL_DESIGN = "leveled";
   private static final String CLUSTER = "embedded";
-  /// Settings of a store; the others describe a run of `./rumbench`.
-  private static final Set<String> GROUPS = Set.of("cluster", "engine", "version");
-  private static final Set<String> SINGLE = Set.of(TARGET, "durability", "storage", DIRECTORY, "data.limitMiB");
 
   private StoreProperties() {}
 
@@ -46,13 +44,24 @@ final class StoreProperties {
     // So many operations the client has in flight.
     given.put("load.inFlight", properties.getProperty("threadcount", "1"));
     Configuration settings = new Configuration(catalogue.effective(List.of(given)));
-    StoreSetup setup = StoreSetup.of(design, Levels.effective(settings, given.keySet()));
+    try {
+      settings = Levels.effective(settings, given.keySet());
+      StoreSettings.checkNodeLimit(settings);
+      StoreSettings.check(settings);
+    } catch (UserException e) {
+      throw new UserException(PREFIX + e.getMessage());
+    }
+    StoreSetup setup = StoreSetup.of(design, settings);
     setup.obstacle().ifPresent(obstacle -> {
       throw new UserException(PREFIX + ENGINE + ": " + obstacle);
     });
-    if (!setup.isBare()) {
-      checkCluster(setup);
-    }
+    catalogue.having(Key.Trait.YCSB).forEach((name, key) -> {
+      boolean isOfOtherDesign = name.startsWith(Settings.ENGINE_PREFIX) && !name.startsWith("engine." + design + ".");
+      String reason = isOfOtherDesign ? "the design is not run" : key.whyUnused(setup.settings());
+      if (given.containsKey(name) && reason != null) {
+        System.err.println("rumbench: notice: " + PREFIX + name + " has no effect: " + reason);
+      }
+    });
     return setup;
   }
 
@@ -62,7 +71,7 @@ final class StoreProperties {
       throw new UserException("the YCSB binding sets no TTL; use ./rumbench run, or add -p ttlseconds=0");
     }
     Set<String> known = new TreeSet<>(Set.of(ENGINE, ContactPoints.KEY, ContactPoints.TLS));
-    catalogue.all().stream().map(Setting::key).filter(StoreProperties::isOfStore).forEach(known::add);
+    known.addAll(catalogue.having(Key.Trait.YCSB).keySet());
     Map<String, String> given = new TreeMap<>();
     for (String name : properties.stringPropertyNames()) {
       if (name.startsWith(PREFIX)) {
@@ -74,10 +83,6 @@ final class StoreProperties {
     return given;
   }
 
-  private static boolean isOfStore(String key) {
-    return SINGLE.contains(key) || GROUPS.contains(key.substring(0, Math.max(0, key.indexOf('.'))));
-  }
-
   private static void checkKnown(String name, String key, Set<String> known) {
     if (!known.contains(key)) {
       String hint = Likely.of(key, known, Math.max(2, key.length() / 4))
@@ -85,20 +90,6 @@ final class StoreProperties {
           .orElse("there are engine, target, durability, storage, data.dir, and cluster.* and engine.* as in "
               + "./rumbench settings");
       throw new UserException(name + " is no property of a store; " + hint);
-    }
-  }
-
-  /// Before anything is written, so that the next try finds the directory as it was.
-  private static void checkCluster(StoreSetup setup) {
-    try {
-      int replicas = setup.cluster().quorums().replicas();
-      int nodes = setup.settings().intOf("cluster.nodes");
-      if (replicas > nodes) {
-        throw new UserException(PREFIX + "cluster.replicas is " + replicas + ", above rumbench.cluster.nodes, which is "
-            + nodes + "; lower it or raise that");
-      }
-    } catch (IllegalArgumentException e) {
-      throw new UserException(PREFIX + e.getMessage());
     }
   }
 

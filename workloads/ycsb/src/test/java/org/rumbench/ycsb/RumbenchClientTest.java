@@ -264,8 +264,8 @@ class RumbenchClientTest {
 
   @ParameterizedTest
   @CsvSource(delimiter = '|', textBlock = """
-      rumbench.cluster.readQuorum   | 4 | rumbench.cluster.readQuorum is 4, outside 1 to 3
-      rumbench.cluster.nodes        | 2 | rumbench.cluster.replicas is 3, above rumbench.cluster.nodes, which is 2
+      rumbench.cluster.readQuorum   | 4 | rumbench.cluster.readQuorum is 4, above cluster.replicas (N) = 3
+      rumbench.cluster.nodes        | 2 | rumbench.cluster.replicas is 3, above cluster.nodes = 2
       """)
   void aClusterThatCannotBeIsRefusedBeforeAnythingIsWritten(String name, String text, String told) {
     assertThatThrownBy(() -> client("rumbench.target", "cluster", name, text)).isInstanceOf(DBException.class)

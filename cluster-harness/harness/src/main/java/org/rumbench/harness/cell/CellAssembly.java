@@ -16,7 +16,6 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.rumbench.engine.OwnAccount;
-import org.rumbench.harness.outside.Targets;
 import org.rumbench.harness.plan.Configuration;
 import org.rumbench.harness.plan.Engines;
 import org.rumbench.harness.plan.Levels;
@@ -112,8 +111,8 @@ final class CellAssembly {
     this.nanos = nanos;
     this.startNanos = startNanos;
     this.streamHash = Driver.streamHash(spec, entropy, StreamHash.coveredOperations(spec)).hex();
-    this.isCluster = !settings.text("target").equals("engine");
-    this.isOutside = Targets.isOutside(settings);
+    this.isCluster = !settings.target().isBare();
+    this.isOutside = settings.target().isExternal();
     this.records = new PhaseRecords(Path.of(order.output()), order.id(), spec.replay() != null);
     this.studies = studies;
     this.windows = new LedgerWindows(isCluster);
@@ -353,7 +352,7 @@ final class CellAssembly {
       @Nullable MemoryUse memory, List<Event> events, List<Mark> allMarks) {
     return new Cell(Cell.idOf(order.design(), order.sweep(), order.repeat()), order.design(), order.sweep(),
         order.repeat(), settings.text("target"), settings.enumOf("durability"), isOutside ? Cell.OWN_STORAGE : settings.text("storage"),
-        settings.text("target").equals("simulated"), List.copyOf(allMarks), workload(), counted, ledger,
+        settings.target().hasVirtualTime(), List.copyOf(allMarks), workload(), counted, ledger,
         amplifications, null, space, memory, drain, shapes, events,
         points.isEmpty() ? null : Overheads.stalls(loaded, points.getLast().samples),
         isCluster && !isOutside && !results.isEmpty() ? MissedWrites.of(copies, latest, results, resentWrites) : null,

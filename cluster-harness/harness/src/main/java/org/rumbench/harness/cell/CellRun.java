@@ -89,7 +89,7 @@ final class CellRun {
       }
       try (Sampler sampler = new Sampler(target, time, startNanos)) {
         if (settings.text("durability").equals("synced") && settings.text("storage").matches("channel|direct|mapped")
-            && !settings.text("target").equals("simulated") && Targets.isStoredHere(settings)
+            && !settings.target().hasVirtualTime() && Targets.isStoredHere(settings)
             && IntStream.range(0, target.sample().size()).anyMatch(
                 node -> Machine.isInMemory(NodeDirectories.parentOf(settings, Path.of(order.data()), node)))) {
           assembly.mark(MarkKind.NOT_DURABLE, "the data are on an in-memory file system, where fsync is free; set data.dir");
@@ -291,7 +291,7 @@ final class CellRun {
 
   /// A simulation has no JIT compiler to warm, and drivers that share a load must split it alike.
   private WarmUpPacer pacer(MeasuredTarget target) {
-    boolean isPaced = !settings.text("target").equals("simulated") && !share.isPart()
+    boolean isPaced = !settings.target().hasVirtualTime() && !share.isPart()
         && order.phases().stream().anyMatch(phase -> !phase.isClosed(settings));
     return new WarmUpPacer(isPaced ? settings.doubleOf("jvm.warmUpSeconds") : 0,
         WarmUp.operations(settings, order.phases(), ExperimentPlan.workload(settings)),

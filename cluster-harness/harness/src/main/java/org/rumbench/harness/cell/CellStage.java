@@ -10,7 +10,6 @@ import org.rumbench.harness.outside.TargetFactory;
 import org.rumbench.harness.outside.Targets;
 import org.rumbench.harness.plan.Configuration;
 import org.rumbench.harness.plan.NodeDirectories;
-import org.rumbench.harness.plan.Settings;
 import org.rumbench.harness.processes.ProcessTarget;
 import org.rumbench.harness.targets.CellTime;
 import org.rumbench.harness.targets.ClusterTarget;
@@ -47,7 +46,7 @@ final class CellStage implements AutoCloseable {
     }
     StoreSetup setup = StoreSetup.of(order.design(), settings);
     boolean isTraced = Studies.all().stream().anyMatch(study -> study.needsTracing(settings));
-    if (settings.text("target").equals("simulated")) {
+    if (settings.target().hasVirtualTime()) {
       SimulatedTarget simulated =
           SimulatedTarget.open(settings, order.phases(), setup.factory(), setup.options(), setup.durability(), isTraced);
       return new CellStage(order, simulated.time(), simulated);
@@ -78,10 +77,10 @@ final class CellStage implements AutoCloseable {
 
   private static MeasuredTarget measured(
       CellRequest order, Entropy entropy, StoreSetup setup, WallTime time, boolean isTraced) {
-    if (Settings.hasNodeProcesses(order.settings())) {
+    if (order.settings().target().hasNodeProcesses()) {
       return new ProcessTarget(setup, Path.of(order.data()), CellProcess.jvmFlags(order.settings()), time);
     }
-    if (!setup.isBare()) {
+    if (!order.settings().target().isBare()) {
       return ClusterTarget.open(
           order.settings(), order.phases(), Path.of(order.data()), setup.factory(), setup.options(),
           setup.durability(), time.loop(), time.runtime(), entropy, isTraced);

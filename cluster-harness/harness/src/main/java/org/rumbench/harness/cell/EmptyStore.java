@@ -3,6 +3,8 @@ package org.rumbench.harness.cell;
 import java.util.Locale;
 import java.util.Optional;
 import org.rumbench.harness.plan.PlannedCell;
+import org.rumbench.harness.plan.StudyPlan;
+import org.rumbench.harness.plan.StudyPlan.Need;
 import org.rumbench.result.Mark;
 import org.rumbench.result.MarkKind;
 import org.rumbench.result.Phase;
@@ -25,7 +27,7 @@ public final class EmptyStore {
     double shrinkage = deletes - mix.shareOf(OperationType.INSERT);
     // A blind update recreates a deleted record; one that reads first does not.
     double recreations = spec.isUpdateReading() ? 0 : mix.shareOf(OperationType.UPDATE);
-    boolean isBounded = spec.replay() != null || cell.configuration().doubleOf("deletes.share") > 0;
+    boolean isBounded = spec.replay() != null || StudyPlan.needing(Need.PURGE, cell.configuration()).isPresent();
     if (isBounded || shrinkage <= 0 || recreations > MIN_LIVE_FRACTION * deletes) {
       return "";
     }

@@ -13,7 +13,8 @@ import org.rumbench.harness.plan.PhasePlan;
 import org.rumbench.harness.plan.PlannedCell;
 import org.rumbench.harness.plan.PlannedChanges;
 import org.rumbench.harness.plan.PlannedFaults;
-import org.rumbench.harness.plan.Settings;
+import org.rumbench.harness.plan.StudyPlan;
+import org.rumbench.harness.plan.StudyPlan.Need;
 import org.rumbench.workload.RecordShape;
 
 /// Plans the floor: the cluster of the first sweep point on the engine that stores nothing.
@@ -26,7 +27,7 @@ public final class FloorCell {
 
   /// A short closed loop, then the phases with a common rate, all without faults. Empty if the plan has no floor.
   public static Optional<PlannedCell> of(ExperimentPlan plan) {
-    if (!plan.base().booleanOf("floor") || !Settings.isRealCluster(plan.base()) || plan.cells().isEmpty()) {
+    if (!plan.base().booleanOf("floor") || !plan.base().target().isRealCluster() || plan.cells().isEmpty()) {
       return Optional.empty();
     }
     PlannedCell first = plan.cells().getFirst();
@@ -41,7 +42,10 @@ public final class FloorCell {
       long valueBytes = (long) shape.fieldCount() * shape.fieldBytes() + StoredValue.HEADER_BYTES;
       Map<String, String> changed = new TreeMap<>(Map.of(
           "engine.noop.valueBytes", Long.toString(valueBytes), PlannedFaults.KEY, "none",
-          PlannedChanges.KEY, "none", PlannedChanges.SCALING, "0"));
+          PlannedChanges.KEY, "none"));
+      StudyPlan.all(settings)
+          .filter(study -> study.needs().contains(Need.FAULT_INJECTION) || study.needs().contains(Need.MEMBERSHIP_CHANGES))
+          .forEach(study -> changed.put(study.key().name(), study.key().defaultText()));
       phases.forEach(phase -> changed.put(phase.name() + ".seconds", Long.toString(Math.min(
           phase.equals(closed) ? MAX_CLOSED_SECONDS : MAX_OPEN_SECONDS, settings.longOf(phase.name() + ".seconds")))));
       return new PlannedCell("noop", first.sweep(), 1, settings, phases, PlannedCell.Role.FLOOR).with(changed);

@@ -2,12 +2,12 @@ package org.rumbench.harness.cell;
 
 import java.util.LinkedHashMap;
 import java.util.SequencedMap;
-import org.rumbench.harness.outside.Targets;
 import org.rumbench.harness.plan.Configuration;
 import org.rumbench.harness.plan.ExperimentPlan;
 import org.rumbench.harness.plan.PhasePlan;
 import org.rumbench.harness.plan.PlannedCell;
-import org.rumbench.harness.plan.RepairSettings;
+import org.rumbench.harness.plan.StudyPlan;
+import org.rumbench.harness.plan.TargetKind;
 import org.rumbench.result.LedgerSection;
 import org.rumbench.result.Phase;
 import org.rumbench.workload.WorkloadSpec;
@@ -69,27 +69,26 @@ public final class TimeForecast {
   public static SequencedMap<String, Double> phases(PlannedCell cell) {
     Configuration settings = cell.configuration();
     WorkloadSpec spec = ExperimentPlan.workload(settings);
-    boolean isEngine = settings.text("target").equals("engine");
-    boolean isSimulated = settings.text("target").equals("simulated");
+    TargetKind target = settings.target();
     double recordBytes = spec.replay() == null ? spec.greatestRecordBytes() : spec.shape().greatestBytes();
-    boolean isOutside = Targets.isOutside(settings);
     double rate = Math.min(
-        isOutside ? OUTSIDE_RATE : isEngine ? ENGINE_RATE : isSimulated ? SIMULATED_RATE : CLUSTER_RATE,
-        (isEngine ? ENGINE_BYTES : CLUSTER_BYTES) / recordBytes);
+        target.isExternal() ? OUTSIDE_RATE : target.isBare() ? ENGINE_RATE
+            : target.hasVirtualTime() ? SIMULATED_RATE : CLUSTER_RATE,
+        (target.isBare() ? ENGINE_BYTES : CLUSTER_BYTES) / recordBytes);
     SequencedMap<String, Double> phases = new LinkedHashMap<>();
-    phases.put(START, isOutside ? OUTSIDE_START_SECONDS * settings.longOf("cluster.nodes") : START_SECONDS);
+    phases.put(START, target.isExternal() ? OUTSIDE_START_SECONDS * settings.longOf("cluster.nodes") : START_SECONDS);
     phases.put(Phase.LOAD, spec.insertCount() / rate);
     phases.put(Phase.WARM_UP, WarmUp.operations(settings, cell.phases(), spec) / rate);
     for (PhasePlan phase : cell.phases()) {
       long bound = settings.longOf(phase.name() + ".operations");
       double most = mostSeconds(settings, phase.name());
       double offered = settings.doubleOf(phase.name() + ".rate");
-      if (spec.replay() != null && !isSimulated && !phase.isClosed(settings)) {
+      if (spec.replay() != null && !target.hasVirtualTime() && !phase.isClosed(settings)) {
         phases.put(phase.name(),
             phase.isRecorded(settings) ? most : Math.min(most, bound / (offered > 0 ? offered : rate)));
         continue;
       }
-      if (isSimulated && !phase.isClosed(settings) && offered > 0) {
+      if (target.hasVirtualTime() && !phase.isClosed(settings) && offered > 0) {
         most *= offered / rate; // Virtual seconds cost nothing; operations do.
       }
       phases.put(phase.name(), bound == 0 ? most : Math.min(most, bound / rate));
@@ -101,13 +100,9 @@ public final class TimeForecast {
   /// Seconds after which a measured phase ends, when it has not done its operations before; a closed loop that goes on
   /// until it is steady counts with half of what it may.
   static double mostSeconds(Configuration settings, String phase) {
-    if (RepairSettings.hasOutages(settings)) {
-      // A warm-up and two outages for each percentage, each with about a second beside its window.
-      int outages = 1 + 2 * settings.text(RepairSettings.MISSED_PERCENTS).split(",", -1).length;
-      return outages * (1 + settings.longOf(RepairSettings.WINDOW) / 1e3);
-    }
     boolean mayGoOn =
         settings.text(phase + ".arrival").equals("closed") && settings.longOf(phase + ".operations") == 0;
-    return settings.longOf(phase + ".seconds") + (mayGoOn ? settings.longOf(phase + PhasePlan.EXTRA) / 2.0 : 0);
+    return StudyPlan.ownPhase(settings).map(StudyPlan.OwnPhase::seconds)
+        .orElse(settings.longOf(phase + ".seconds") + (mayGoOn ? settings.longOf(phase + PhasePlan.EXTRA) / 2.0 : 0));
   }
 }

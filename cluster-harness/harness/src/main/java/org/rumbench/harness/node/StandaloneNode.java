@@ -105,7 +105,6 @@ public final class StandaloneNode {
     setup.obstacle().ifPresent(obstacle -> {
       throw new UserException(obstacle);
     });
-    setup.factory().checkOptions(setup.options());
     ClusterConfig config = setup.cluster();
     if (isFounding(file)) {
       Layout.initial(config, knownMembers(file, setup));

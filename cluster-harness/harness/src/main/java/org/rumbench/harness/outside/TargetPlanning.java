@@ -5,17 +5,18 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.rumbench.harness.plan.Configuration;
+import org.rumbench.harness.plan.Key;
 import org.rumbench.harness.plan.PlanExtension;
-import org.rumbench.harness.plan.Setting;
 
 /// Makes the installed targets known to the planner.
 public final class TargetPlanning implements PlanExtension {
   @Override
-  public List<Setting> settings() {
-    Setting target = new Setting(Targets.KEY, Setting.Kind.CHOICE, "embedded", Targets.names(),
+  public List<Key<?>> keys() {
+    Key<String> target = Key.choice(Targets.KEY, "embedded", Targets.names(),
         "system under test: one bare engine, a cluster in one JVM over loopback TCP, one JVM per node, a simulated "
-            + "cluster, or a cluster of Apache Cassandra");
-    return Stream.concat(Stream.of(target), Targets.found().stream().flatMap(each -> each.settings().stream())).toList();
+            + "cluster, or a cluster of Apache Cassandra").with(Key.Trait.YCSB);
+    return Stream.<Key<?>>concat(
+        Stream.of(target), Targets.found().stream().flatMap(each -> each.settings().stream()).map(Key::of)).toList();
   }
 
   @Override

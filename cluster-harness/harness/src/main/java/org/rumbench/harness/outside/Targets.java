@@ -9,13 +9,12 @@ import java.util.stream.Stream;
 import org.rumbench.harness.UserException;
 import org.rumbench.harness.plan.Configuration;
 import org.rumbench.harness.plan.Settings;
+import org.rumbench.harness.plan.TargetKind;
 
 /// The values of the setting `target`: our own, and those that modules add.
 public final class Targets {
   /// The setting.
   public static final String KEY = Settings.TARGET;
-
-  private static final List<String> OWN = Settings.OWN_TARGETS;
 
   /// Comes with Rumbench, in a module that may be absent.
   private static final String CASSANDRA = "cassandra";
@@ -36,14 +35,14 @@ public final class Targets {
 
   /// Every value that the setting may have, those of absent modules included.
   public static List<String> names() {
-    return Stream.of(OWN.stream(), Stream.of(CASSANDRA), found().stream().map(TargetFactory::name))
+    return Stream.of(TargetKind.OWN.stream(), Stream.of(CASSANDRA), found().stream().map(TargetFactory::name))
         .flatMap(names -> names).distinct().toList();
   }
 
   /// The factory of a configuration's target; empty for our own targets. [UserException] if its module is absent.
   public static Optional<TargetFactory> of(Configuration settings) {
     String name = settings.text(KEY);
-    if (OWN.contains(name)) {
+    if (TargetKind.OWN.contains(name)) {
       return Optional.empty();
     }
     return Optional.of(found().stream().filter(each -> each.name().equals(name)).findFirst()
@@ -53,7 +52,7 @@ public final class Targets {
   /// What a setting needs that only the target of an absent module has; empty for all others.
   public static Optional<String> needed(String setting) {
     String name = setting.replaceFirst("\\..*", "");
-    return !OWN.contains(name) && names().contains(name) && found().stream().noneMatch(each -> each.name().equals(name))
+    return !TargetKind.OWN.contains(name) && names().contains(name) && found().stream().noneMatch(each -> each.name().equals(name))
         ? Optional.of(absent(name))
         : Optional.empty();
   }
@@ -70,6 +69,6 @@ public final class Targets {
 
   /// Whether the target is a store with servers of its own.
   public static boolean isOutside(Configuration settings) {
-    return Settings.isExternal(settings);
+    return settings.target().isExternal();
   }
 }

@@ -20,7 +20,7 @@ public final class AutoMemory {
   private static final int STORAGE_THREADS = 4;
   private static final double MIB = 1 << 20;
 
-  static final Setting SETTING = new Setting(KEY, Setting.Kind.DECIMAL, "0", List.of(),
+  static final Key<Double> SETTING = Key.decimal(KEY, "0",
       "live data of each node over its memory; chooses " + MemoryBudget.KEY + ", direct reads and storage threads, "
           + "unless they are set or cannot apply; 0: off");
 
@@ -29,7 +29,7 @@ public final class AutoMemory {
   /// Adds what it chooses. Keys that the experiment or the user set (`explicit`) keep their values.
   static Configuration effective(Configuration settings, Set<String> explicit, boolean hasExternalEngine) {
     double ratio = settings.doubleOf(KEY);
-    if (ratio == 0 || hasExternalEngine || Settings.isExternal(settings) || !settings.text(TraceSettings.KEY).equals("-")) {
+    if (ratio == 0 || hasExternalEngine || settings.target().isExternal() || !settings.text(TraceSettings.KEY).equals("-")) {
       return settings;
     }
     Map<String, String> chosen = new TreeMap<>();
@@ -39,11 +39,11 @@ public final class AutoMemory {
       chosen.put(MemoryBudget.KEY,
           Long.toString(Math.clamp(Math.round(nodeBytes(settings) / MIB / ratio), minMib, maxMib(settings))));
     }
-    if (Settings.isRealCluster(settings)) {
+    if (settings.target().isRealCluster()) {
       // A read that waits for the device must not hold up the node's event loop.
       chosen.put("cluster.storageThreads", Integer.toString(STORAGE_THREADS));
     }
-    if (!settings.text(Settings.TARGET).equals("simulated") && !explicit.contains(STORAGE)
+    if (!settings.target().hasVirtualTime() && !explicit.contains(STORAGE)
         && DirectReads.arePossible(settings)) {
       chosen.put(STORAGE, DirectReads.STORAGE);
     }
@@ -57,7 +57,7 @@ public final class AutoMemory {
 
   /// The engines of one JVM may take half of it.
   private static long maxMib(Configuration settings) {
-    long engines = settings.text(Settings.TARGET).matches("engine|processes") ? 1 : settings.longOf("cluster.nodes");
+    long engines = settings.target().controlsNodes() ? settings.longOf("cluster.nodes") : 1;
     return Math.max(MIN_MIB, Math.min(settings.longOf("jvm.heapMiB"), settings.longOf("jvm.directMiB")) / 2 / engines);
   }
 
@@ -76,7 +76,7 @@ public final class AutoMemory {
       notices.add("the data are only " + Units.number(nodeBytes(settings) / budgetBytes)
           + " times the memory budget, so caches serve many reads");
     }
-    if (settings.text(STORAGE).matches("channel|mapped") && !Settings.isExternal(settings)) {
+    if (settings.text(STORAGE).matches("channel|mapped") && !settings.target().isExternal()) {
       notices.add("reads go through the page cache, so latency and throughput leave out the disk"
           + (DirectReads.arePossible(settings) ? "" : "; direct reads need Linux, and data.dir on a disk"));
     }

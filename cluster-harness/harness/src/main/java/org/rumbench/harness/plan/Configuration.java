@@ -24,6 +24,11 @@ public record Configuration(SortedMap<String, String> texts) {
     return text;
   }
 
+  /// The kind of the system under test.
+  public TargetKind target() {
+    return TargetKind.of(text(Settings.TARGET));
+  }
+
   /// A whole number.
   public long longOf(String key) {
     return Long.parseLong(text(key));

@@ -1,8 +1,13 @@
 package org.rumbench.harness.plan;
 
+import static org.rumbench.harness.plan.Key.bool;
+import static org.rumbench.harness.plan.Key.choice;
+import static org.rumbench.harness.plan.Key.count;
+import static org.rumbench.harness.plan.Key.decimal;
+import static org.rumbench.harness.plan.Key.text;
+
 import java.math.BigDecimal;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
@@ -10,7 +15,6 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.rumbench.harness.UserException;
-import org.rumbench.harness.plan.Setting.Kind;
 import org.rumbench.storage.sim.DeviceModel;
 import org.rumbench.storage.sim.HostModel;
 
@@ -25,45 +29,49 @@ public final class DeviceSettings {
       Map.of("nvme", DeviceModel.NVME, "sata", DeviceModel.SATA, "hdd", DeviceModel.HDD, "cloud", DeviceModel.CLOUD);
   private static final long MAX_RATE = 1L << 40;
 
-  /// A numeric setting with its bounds, which keep a simulation within its limit of virtual time.
-  private record Bounded(String key, Kind kind, String value, long min, long max, String description) {}
+  private static final Key<String> PRESET_KEY = choice(KEY, NONE, List.of(NONE, "nvme", "sata", "hdd", "cloud"),
+      "modelled device and page cache of each simulated node; implies " + MemoryBudget.KEY
+          + "=16 and cluster.storageThreads=17 unless they are set");
 
-  private static final List<Bounded> NUMBERS = List.of(
-      new Bounded("device.readBytesPerSecond", Kind.COUNT, "0", 100_000, MAX_RATE, "read bandwidth" + PRESET),
-      new Bounded("device.writeBytesPerSecond", Kind.COUNT, "0", 100_000, MAX_RATE, "write bandwidth" + PRESET),
-      new Bounded("device.readIops", Kind.COUNT, "0", 10, MAX_RATE, "random 4 KiB reads per second" + PRESET),
-      new Bounded("device.writeIops", Kind.COUNT, "0", 10, MAX_RATE, "random 4 KiB writes per second" + PRESET),
-      new Bounded("device.latencyMicros", Kind.DECIMAL, "0", 0, 1_000_000,
-          "time added to each read that does not occupy the device" + PRESET),
-      new Bounded("device.writeLatencyMicros", Kind.DECIMAL, "0", 0, 1_000_000,
-          "the same for each write; unless set, device.latencyMicros if that is set, otherwise the preset's"),
-      new Bounded("device.syncMicros", Kind.DECIMAL, "0", 0, 1_000_000, "time of an fsync after write-back" + PRESET),
-      new Bounded("device.writeBackBytes", Kind.COUNT, "262144", 4096, 1 << 30,
-          "dirty bytes of a file at which its write-back starts"),
-      new Bounded("device.writeBackDepth", Kind.COUNT, "2", 1, 4096,
-          "write-back requests, of up to 256 KiB each, in flight per file"),
-      new Bounded("device.dirtyShare", Kind.DECIMAL, "0.5", 0, 1,
-          "fraction of the page cache that may be dirty before writers wait"),
-      new Bounded("cpu.cores", Kind.COUNT, "4", 1, 1024, "cores of a simulated node that has a device"),
-      new Bounded("cpu.nanosPerByte", Kind.DECIMAL, "1", 0, 1000,
-          "CPU time per byte that background work reads or writes on a device"),
-      new Bounded("cpu.taskMicros", Kind.DECIMAL, "10", 0, 1000, "CPU time of every simulated task"),
-      new Bounded("link.latencyMicros", Kind.DECIMAL, "50", 0, 100_000, "minimum one-way delay of a simulated link"),
-      new Bounded("link.jitterMicros", Kind.DECIMAL, "50", 0, 100_000, "mean of the exponential delay added to it"),
-      new Bounded("link.slowShare", Kind.DECIMAL, "0.002", 0, 1,
-          "fraction of message batches that are delayed further, as by a retransmission; with a device 0 unless set"),
-      new Bounded("link.slowMillis", Kind.DECIMAL, "3", 0, 1000, "mean of that further delay"));
+  /// The bounds keep a simulation within its limit of virtual time.
+  private static final List<Key<?>> OF_DEVICE = List.of(
+      choice("device.order", "arrival", List.of("arrival", "reads-first"),
+          "order of the device's queue; reads-first: reads for clients pass all other requests"),
+      bool("device.directReads", false,
+          "model storage=direct-reads: reads bypass the page cache, and the budget's read cache replaces it"),
+      count("device.readBytesPerSecond", 0, "read bandwidth" + PRESET).within(100_000, MAX_RATE),
+      count("device.writeBytesPerSecond", 0, "write bandwidth" + PRESET).within(100_000, MAX_RATE),
+      count("device.readIops", 0, "random 4 KiB reads per second" + PRESET).within(10, MAX_RATE),
+      count("device.writeIops", 0, "random 4 KiB writes per second" + PRESET).within(10, MAX_RATE),
+      decimal("device.latencyMicros", "0",
+          "time added to each read that does not occupy the device" + PRESET).within(0, 1_000_000),
+      decimal("device.writeLatencyMicros", "0",
+          "the same for each write; unless set, device.latencyMicros if that is set, otherwise the preset's")
+          .within(0, 1_000_000),
+      decimal("device.syncMicros", "0", "time of an fsync after write-back" + PRESET).within(0, 1_000_000),
+      count("device.writeBackBytes", 262144,
+          "dirty bytes of a file at which its write-back starts").within(4096, 1 << 30),
+      count("device.writeBackDepth", 2,
+          "write-back requests, of up to 256 KiB each, in flight per file").within(1, 4096),
+      decimal("device.dirtyShare", "0.5",
+          "fraction of the page cache that may be dirty before writers wait").within(0, 1),
+      count("cpu.cores", 4, "cores of a simulated node that has a device").within(1, 1024),
+      decimal("cpu.nanosPerByte", "1",
+          "CPU time per byte that background work reads or writes on a device").within(0, 1000));
 
-  static final List<Setting> SETTINGS = Stream.concat(
-      Stream.of(
-          new Setting(KEY, Kind.CHOICE, NONE, List.of(NONE, "nvme", "sata", "hdd", "cloud"),
-              "modelled device and page cache of each simulated node; implies " + MemoryBudget.KEY
-                  + "=16 and cluster.storageThreads=17 unless they are set"),
-          new Setting("device.order", Kind.CHOICE, "arrival", List.of("arrival", "reads-first"),
-              "order of the device's queue; reads-first: reads for clients pass all other requests"),
-          new Setting("device.directReads", Kind.BOOLEAN, "false", List.of(),
-              "model storage=direct-reads: reads bypass the page cache, and the budget's read cache replaces it")),
-      NUMBERS.stream().map(each -> new Setting(each.key, each.kind, each.value, List.of(), each.description))).toList();
+  private static final List<Key<?>> OF_SIMULATION = List.of(
+      decimal("cpu.taskMicros", "10", "CPU time of every simulated task").within(0, 1000),
+      decimal("link.latencyMicros", "50", "minimum one-way delay of a simulated link").within(0, 100_000),
+      decimal("link.jitterMicros", "50", "mean of the exponential delay added to it").within(0, 100_000),
+      decimal("link.slowShare", "0.002",
+          "fraction of message batches that are delayed further, as by a retransmission; with a device 0 unless set")
+          .within(0, 1),
+      decimal("link.slowMillis", "3", "mean of that further delay").within(0, 1000)
+          .onlyIf(settings -> settings.doubleOf("link.slowShare") > 0, "link.slowShare is 0"));
+
+  static final List<Key<?>> SETTINGS = Stream.<Key<?>>concat(Stream.of(PRESET_KEY),
+      Stream.concat(OF_DEVICE.stream().<Key<?>>map(key -> key.onlyIf(PRESET_KEY)), OF_SIMULATION.stream())
+          .map(key -> key.onlyOn(TargetKind::hasVirtualTime))).toList();
 
   private DeviceSettings() {}
 
@@ -103,24 +111,12 @@ public final class DeviceSettings {
     return Objects.requireNonNull(PRESETS.get(settings.text(KEY)));
   }
 
-  /// Adds what the preset implies for keys that are not `explicit`, so that the run records it, and checks the bounds.
+  /// Adds what the preset implies for keys that are not `explicit`, so that the run records it.
   static Configuration effective(Configuration given, Set<String> explicit) {
-    Configuration settings = isOn(given) ? withPreset(given, explicit) : given;
-    for (Bounded each : NUMBERS) {
-      double value = settings.doubleOf(each.key);
-      if (whyUnused(each.key, settings) == null && (value < each.min || value > each.max)) {
-        throw new UserException(String.format(Locale.ROOT, "%s is %s, but must be from %,d to %,d", each.key,
-            settings.text(each.key), each.min, each.max));
-      }
+    if (!isOn(given)) {
+      return given;
     }
-    return settings;
-  }
-
-  private static Configuration withPreset(Configuration given, Set<String> explicit) {
-    if (!given.text(Settings.TARGET).equals("simulated")) {
-      throw new UserException(KEY + " is " + given.text(KEY) + ", but only simulated nodes have a modelled device; "
-          + "set target=simulated, or device=none");
-    }
+    given.target().require(TargetKind::hasVirtualTime, KEY + "=" + given.text(KEY));
     if (explicit.contains(MemoryBudget.KEY) && given.longOf(MemoryBudget.KEY) == 0) {
       throw new UserException(MemoryBudget.KEY + " is 0, but a device's page cache needs a budget; set it above 0");
     }
@@ -135,16 +131,5 @@ public final class DeviceSettings {
         .forEach((key, value) -> implied.put(key, value.toString()));
     implied.keySet().removeAll(explicit);
     return given.with(implied);
-  }
-
-  /// Why no cell reads a key of the groups `device`, `cpu` and `link`; null if it is read.
-  static @Nullable String whyUnused(String key, Configuration settings) {
-    if (!settings.text(Settings.TARGET).equals("simulated")) {
-      return "target is " + settings.text(Settings.TARGET);
-    }
-    if (key.equals("link.slowMillis") && settings.doubleOf("link.slowShare") == 0) {
-      return "link.slowShare is 0";
-    }
-    return isOn(settings) || key.startsWith("link.") || key.equals("cpu.taskMicros") ? null : "device is none";
   }
 }

@@ -19,16 +19,6 @@ import org.rumbench.workload.OperationMix;
 /// A value is ineffective if another one replaces it, or if no cell reads it ([KeyScope]). That is a notice, unless
 /// cells would be labelled with one value and run with another: then the plan is refused.
 final class KeyEffects {
-  /// Keys that are read once per run, each with the advice for someone who varies it.
-  private static final Map<String, String> PER_RUN = Map.of(
-      "engines", "list the engines under designs",
-      Settings.POINTS, "move it to settings",
-      "data.dir", "vary " + NodeDirectories.KEY + " instead",
-      "run.repeats", "use repeats",
-      "data.keep", "move it to settings",
-      "floor", "move it to settings",
-      Plugins.PATH, "move it to settings");
-
   private KeyEffects() {}
 
   /// Refuses a `--set` that would make the points of an experiment equal.
@@ -62,7 +52,7 @@ final class KeyEffects {
       }
       KeyScope scope = new KeyScope(experiment, catalogue, point);
       for (Assignment each : point.assignments()) {
-        String reason = perRun(each, base);
+        String reason = perRun(each, catalogue, base);
         reason = reason != null ? reason : replaced(each, point);
         reason = reason != null ? reason : scope.whyUnused(each);
         if (reason == null || isOverriddenOnPurpose(each, point)) {
@@ -93,8 +83,8 @@ final class KeyEffects {
         .filter(type -> mix.of(type) <= 1 && Math.abs(mix.of(type) - mix.shareOf(type)) > 0.005).isPresent();
   }
 
-  private static @Nullable String perRun(Assignment value, Configuration base) {
-    String advice = PER_RUN.get(value.key());
+  private static @Nullable String perRun(Assignment value, Settings catalogue, Configuration base) {
+    String advice = catalogue.key(value.key()).map(key -> key.perRunAdvice).orElse(null);
     if (advice == null || !value.isVaried() || base.text(value.key()).equals(value.text())) {
       return null;
     }

@@ -83,7 +83,7 @@ public final class Levels {
     boolean isReplaced = (set.contains(READ) || set.contains(WRITE)) && !given.contains(KEY) && !varied.contains(KEY);
     Configuration settings = isReplaced ? merged.with(Map.of(KEY, NUMBERS)) : merged;
     String level = settings.text(KEY);
-    if (settings.text("target").equals("engine")) {
+    if (settings.target().isBare()) {
       needNothingOfACluster(settings);
       return settings;
     }

@@ -31,7 +31,7 @@ final class LocalSettings {
     // Any text setting of a plugin's target may be an address.
     Settings catalogue = Settings.of(List.of(), List.of());
     for (String target : catalogue.targets()) {
-      if (!Settings.OWN_TARGETS.contains(target) && !target.equals("cassandra")) {
+      if (!TargetKind.OWN.contains(target) && !target.equals("cassandra")) {
         catalogue.all().stream().filter(each -> each.kind() == Setting.Kind.TEXT).map(Setting::key)
             .filter(key -> key.startsWith(target + ".")).forEach(keys::add);
       }

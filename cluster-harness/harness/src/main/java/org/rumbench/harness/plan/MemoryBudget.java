@@ -15,13 +15,12 @@ public final class MemoryBudget {
 
   private static final String RATIO = "memory.dataRatio";
   private static final String RECORDS = "workload.records";
-  private static final long MAX_MIB = 1 << 20;
 
-  static final List<Setting> SETTINGS = List.of(
-      new Setting(KEY, Setting.Kind.COUNT, "0", List.of(),
+  static final List<Key<?>> SETTINGS = List.of(
+      Key.count(KEY, 0,
           "memory of each node's engine: memtables, indexes, key directory, and a read cache from what is left; scales "
-              + "the engine's size options unless they are set; 0: no budget"),
-      new Setting(RATIO, Setting.Kind.DECIMAL, "0", List.of(),
+              + "the engine's size options unless they are set; 0: no budget").atMost(1 << 20).with(Key.Trait.NODE),
+      Key.decimal(RATIO, "0",
           "live data of each node as a multiple of " + KEY + "; decides " + RECORDS + " unless that is set; 0: off"));
 
   private MemoryBudget() {}
@@ -41,12 +40,7 @@ public final class MemoryBudget {
       }
       return settings;
     }
-    if (settings.longOf(KEY) > MAX_MIB) {
-      throw new UserException(KEY + " is " + settings.text(KEY) + ", but must be at most " + MAX_MIB + " (1 TiB)");
-    }
-    if (Settings.isExternal(settings)) {
-      throw new UserException(KEY + " does not apply to target " + settings.text(Settings.TARGET) + "; leave it out");
-    }
+    settings.target().require(kind -> !kind.isExternal(), KEY);
     Map<String, String> derived = new TreeMap<>();
     for (EngineFactory design : designs) {
       design.optionsForBudget(bytes(settings))
@@ -66,8 +60,6 @@ public final class MemoryBudget {
   }
 
   static double nodesPerCopy(Configuration settings) {
-    return settings.text(Settings.TARGET).equals("engine")
-        ? 1
-        : settings.doubleOf("cluster.nodes") / settings.doubleOf("cluster.replicas");
+    return settings.target().isBare() ? 1 : settings.doubleOf("cluster.nodes") / settings.doubleOf("cluster.replicas");
   }
 }

@@ -10,9 +10,10 @@ public final class NodeDirectories {
   /// Key of the nodes' own directories.
   public static final String KEY = "data.nodeDirs";
 
-  static final Setting SETTING = new Setting(KEY, Setting.Kind.TEXT, "-", List.of(),
+  static final Key<String> SETTING = Key.text(KEY, "-",
       "empty or new directories for the nodes' files, such as one per disk, separated by commas; the nodes take them "
-          + "in turn, and a bare engine takes the first; '-': all use data.dir");
+          + "in turn, and a bare engine takes the first; '-': all use data.dir")
+      .onlyIf(StoreKeys::hasFiles, "storage is memory").with(Key.Trait.SWITCH);
 
   private NodeDirectories() {}
 
@@ -22,9 +23,7 @@ public final class NodeDirectories {
     if (text.equals("-")) {
       return List.of();
     }
-    if (Settings.isExternal(settings)) {
-      throw new UserException(KEY + " does not apply to target " + settings.text(Settings.TARGET) + "; leave it out");
-    }
+    settings.target().require(kind -> !kind.isExternal(), KEY);
     List<String> names = Arrays.stream(text.split(",", -1)).map(String::strip).toList();
     if (names.contains("")) {
       throw new UserException(KEY + " is '" + text + "', which has an empty entry; remove the extra comma");

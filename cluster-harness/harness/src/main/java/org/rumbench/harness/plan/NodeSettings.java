@@ -1,5 +1,6 @@
 package org.rumbench.harness.plan;
 
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -7,7 +8,6 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.regex.Pattern;
 import org.rumbench.cluster.ConsistencyLevel;
 import org.rumbench.cluster.membership.NodeAddress;
 import org.rumbench.harness.UserException;
@@ -25,16 +25,6 @@ public record NodeSettings(SortedMap<String, String> texts) {
   public static final String NAME = "name";
 
   private static final String REPLICAS = "cluster.replicas";
-  /// Equal on all nodes, and fixed for the life of the cluster.
-  private static final List<String> OF_CLUSTER = List.of(FOUNDERS, REPLICAS, "cluster.virtualNodes", "cluster.quorum",
-      "cluster.maxRecordBytes", "version.mode", "topology.datacenters", "topology.racks", "topology.weights",
-      "topology.replicas", "cluster.heartbeats");
-  /// Fixed for the life of a directory.
-  private static final List<String> OF_DIRECTORY = List.of(ENGINE, "storage");
-  private static final Pattern ACCEPTED = Pattern.compile(
-      "(cluster|engine|topology|version)\\..*|durability|storage|data\\.limitMiB|memory\\.budgetMiB");
-  private static final Set<String> OF_RUNS = Set.of("cluster.nodes", "cluster.eventLoops", "cluster.basePort",
-      "cluster.ownBackgroundThreads", "cluster.session", Levels.KEY, TopologySettings.LATENCY);
 
   /// Copies the map.
   public NodeSettings {
@@ -47,8 +37,7 @@ public record NodeSettings(SortedMap<String, String> texts) {
     SortedMap<String, String> checked = new TreeMap<>();
     given.forEach((key, text) -> {
       String value = catalogue.checked(key, text, "--set " + key);
-      if (!ACCEPTED.matcher(key).matches() || OF_RUNS.contains(key)
-          || (key + "=" + value).equals("cluster.coordinator=home")) {
+      if (!catalogue.having(Key.Trait.NODE).containsKey(key) || (key + "=" + value).equals("cluster.coordinator=home")) {
         throw new UserException("--set " + key + " applies to runs or clients, not to a node; leave it out");
       }
       if (Set.of("storage=memory", "durability=none").contains(key + "=" + value)) {
@@ -67,7 +56,7 @@ public record NodeSettings(SortedMap<String, String> texts) {
   public static NodeSettings ofNewCluster(Map<String, String> given) {
     NodeSettings settings = new NodeSettings(new TreeMap<>(Map.of(ENGINE, "leveled", "durability", "synced"))).with(given);
     Map<String, String> pinned = new TreeMap<>(settings.effective().texts());
-    pinned.keySet().removeIf(key -> !OF_CLUSTER.contains(key) && !OF_DIRECTORY.contains(key));
+    pinned.keySet().retainAll(fixedKeys(true));
     return settings.with(pinned);
   }
 
@@ -80,13 +69,19 @@ public record NodeSettings(SortedMap<String, String> texts) {
 
   /// Refuses settings that do not fit into the cluster of `owner`, which has these.
   public void checkSameCluster(NodeSettings other, String owner) {
-    checkEqual(OF_CLUSTER, other, owner);
+    checkEqual(fixedKeys(false), other, owner);
   }
 
   /// Refuses settings that would misread `directory`, which has these.
   public void checkSameDirectory(NodeSettings other, String directory) {
-    checkEqual(OF_CLUSTER, other, directory);
-    checkEqual(OF_DIRECTORY, other, directory);
+    checkEqual(fixedKeys(true), other, directory);
+  }
+
+  private static List<String> fixedKeys(boolean isSameDirectory) {
+    List<String> keys = new ArrayList<>(isSameDirectory ? List.of(FOUNDERS, ENGINE) : List.of(FOUNDERS));
+    keys.addAll(catalogue().having(Key.Trait.FIXED_PER_CLUSTER).keySet());
+    keys.addAll(isSameDirectory ? catalogue().having(Key.Trait.FIXED_PER_DIRECTORY).keySet() : Set.of());
+    return keys;
   }
 
   private void checkEqual(List<String> keys, NodeSettings other, String owner) {
@@ -122,10 +117,7 @@ public record NodeSettings(SortedMap<String, String> texts) {
     Settings catalogue = catalogue();
     Configuration settings = new Configuration(catalogue.effective(List.of(
         Map.of("cluster.nodes", Integer.toString(nodes), REPLICAS, Integer.toString(Math.min(3, nodes))), given)));
-    PointChecks.checkIntegers(settings, List.of());
     settings = TopologySettings.effective(settings, given.keySet());
-    TopologySettings.check(settings);
-    PurgeSettings.check(settings);
     if (settings.intOf(REPLICAS) > nodes) {
       throw new UserException(REPLICAS + " is " + settings.text(REPLICAS) + ", but --new lists only " + nodes
           + "; lower it or add nodes");
@@ -134,6 +126,7 @@ public record NodeSettings(SortedMap<String, String> texts) {
     for (String key : List.of("cluster.readQuorum", "cluster.writeQuorum")) {
       settings = settings.with(Map.of(key, given.getOrDefault(key, majority)));
     }
+    StoreSettings.check(settings);
     return MemoryBudget.effective(settings, given.keySet(), catalogue.designs());
   }
 }

@@ -3,7 +3,6 @@ package org.rumbench.harness.plan;
 import java.util.List;
 import java.util.Set;
 import org.rumbench.harness.UserException;
-import org.rumbench.harness.plan.Setting.Kind;
 
 /// One measured phase of an experiment; its figures are settings `<name>.seconds` and so on, so that `--set` and sweeps
 /// reach them.
@@ -95,34 +94,41 @@ public record PhasePlan(
   }
 
   /// The settings of this phase.
-  public List<Setting> settings() {
+  public List<Key<?>> keys() {
     return List.of(
-        new Setting(name + ".arrival", Kind.CHOICE, arrival, ARRIVALS, "arrival process of phase " + name),
-        new Setting(name + ".seconds", Kind.POSITIVE, Long.toString(seconds), List.of(),
-            "duration of phase " + name),
-        new Setting(name + EXTRA, Kind.COUNT, "24", List.of(),
-            "extra time that a closed loop may take to reach steady throughput; 0: none"),
-        new Setting(name + ".operations", Kind.COUNT, "0", List.of(),
+        Key.choice(name + ".arrival", arrival, ARRIVALS, "arrival process of phase " + name),
+        Key.positive(name + ".seconds", seconds,
+            "duration of phase " + name).atMost(Integer.MAX_VALUE),
+        Key.count(name + EXTRA, 24,
+            "extra time that a closed loop may take to reach steady throughput; 0: none").atMost(Integer.MAX_VALUE),
+        Key.count(name + ".operations", 0,
             "operations after which phase " + name + " ends early; 0: no limit"),
-        new Setting(name + REOPEN, Kind.BOOLEAN, "false", List.of(),
+        Key.bool(name + REOPEN, false,
             "close the engine without a flush before phase " + name + " and reopen it, cold if cache=cold; the time "
                 + "is the metric open-time"),
-        new Setting(name + ".inFlight", Kind.POSITIVE, Long.toString(inFlight), List.of(),
-            "operations in flight (closed loop), or their bound (open loop), in phase " + name),
-        new Setting(name + ".rate", Kind.DECIMAL, plain(rate), List.of(),
+        Key.positive(name + ".inFlight", inFlight,
+            "operations in flight (closed loop), or their bound (open loop), in phase " + name).atMost(Integer.MAX_VALUE),
+        Key.decimal(name + ".rate", plain(rate),
             "offered rate of an open loop, in op/s; 0: use commonShare or rateShare"),
-        new Setting(name + CommonRate.SHARE, Kind.DECIMAL, plain(commonShare), List.of(),
+        Key.decimal(name + CommonRate.SHARE, plain(commonShare),
             "offered rate as a fraction of rate.base, equal for all designs and the floor; 0: use rateShare"),
-        new Setting(name + SETTLE, Kind.BOOLEAN, "false", List.of(),
+        Key.bool(name + SETTLE, false,
             "after phase " + name + ", wait for the compaction backlog, so that the next phase does not inherit it"),
-        new Setting(name + ".burst", Kind.POSITIVE, "64", List.of(),
-            "operations that arrive together when the arrival process is burst"),
-        new Setting(name + PEAK, Kind.DECIMAL, "4", List.of(),
-            "with arrival=ramp, the offered rate rises to this multiple in mid-phase and falls back; 1 to 1000"),
-        new Setting(name + ".rateShare", Kind.DECIMAL, plain(rateShare), List.of(),
+        Key.positive(name + ".burst", 64,
+            "operations that arrive together when the arrival process is burst").atMost(Integer.MAX_VALUE)
+            .onlyIf(settings -> settings.text(name + ".arrival").equals("burst"), name + ".arrival is not burst"),
+        Key.decimal(name + PEAK, "4",
+            "with arrival=ramp, the offered rate rises to this multiple in mid-phase and falls back; 1 to 1000")
+            .onlyIf(settings -> settings.text(name + ".arrival").equals("ramp"), name + ".arrival is not ramp"),
+        Key.decimal(name + ".rateShare", plain(rateShare),
             "offered rate as a fraction of the preceding closed loop's throughput; with --set it turns commonShare off"),
-        new Setting(name + ".rateOf", Kind.CHOICE, OWN, List.of(OWN, REFERENCE),
+        Key.choice(name + ".rateOf", OWN, List.of(OWN, REFERENCE),
             "whose throughput rateShare refers to: the design's own, or its baseline's"));
+  }
+
+  /// The same as plain settings.
+  public List<Setting> settings() {
+    return keys().stream().map(key -> key.setting).toList();
   }
 
   private static String plain(double value) {

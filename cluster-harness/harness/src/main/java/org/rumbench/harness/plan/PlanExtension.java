@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.ServiceLoader;
+import java.util.stream.Stream;
 import org.rumbench.analysis.Metric;
 import org.rumbench.analysis.MetricCatalogue;
 import org.rumbench.result.MetricSpec;
@@ -12,22 +13,26 @@ import org.rumbench.result.MetricSpec;
 /// them only through this service, which keeps the packages free of cycles. Plugins do not implement it.
 public interface PlanExtension {
   /// Every extension.
-  static List<PlanExtension> all() {
-    return ServiceLoader.load(PlanExtension.class).stream().map(ServiceLoader.Provider::get).toList();
-  }
+  List<PlanExtension> ALL = ServiceLoader.load(PlanExtension.class, PlanExtension.class.getClassLoader()).stream()
+      .map(ServiceLoader.Provider::get).toList();
 
   /// Every metric that an experiment with these phases may name.
   static List<Metric> catalogue(List<PhasePlan> phases) {
     return MetricCatalogue.of(phases.stream().map(PhasePlan::name).toList(),
-        all().stream().flatMap(extension -> extension.metrics().stream()).map(Metric::stored).toList());
+        ALL.stream().flatMap(extension -> extension.metrics().stream()).map(Metric::stored).toList());
   }
 
   /// The settings that it adds.
-  List<Setting> settings();
+  List<Key<?>> keys();
 
   /// The metrics that it adds, which goals may name.
   default List<MetricSpec> metrics() {
     return List.of();
+  }
+
+  /// What its studies would ask of a cell.
+  default Stream<StudyPlan> plans(Configuration settings) {
+    return Stream.empty();
   }
 
   /// The missing module that an unknown setting belongs to, if any.

@@ -11,14 +11,13 @@ import org.rumbench.cluster.membership.Site;
 import org.rumbench.cluster.ring.Placement;
 import org.rumbench.cluster.ring.Replication;
 import org.rumbench.harness.UserException;
+import org.rumbench.harness.plan.StudyPlan.Need;
 
 /// Reads the membership events of a cell, and rehearses them on a partition table so that the plan refuses what the
 /// cluster would refuse.
 public final class PlannedChanges {
   /// Key of the events, separated by `;`.
   public static final String KEY = "membership";
-  /// Key that turns automatic scaling on, the other source of changes.
-  public static final String SCALING = "scaling.nodeRate";
 
   private final Configuration settings;
   private final Replication replication;
@@ -31,11 +30,8 @@ public final class PlannedChanges {
   /// A rehearsal that starts with the initial nodes; refuses settings under which members cannot change.
   public PlannedChanges(Configuration settings) {
     this.settings = settings;
-    String key = isDeclared(settings) ? KEY : SCALING;
-    if (!settings.text(Settings.TARGET).matches("embedded|simulated")) {
-      throw new UserException(key + " is set, but target " + settings.text(Settings.TARGET)
-          + " cannot change its nodes; set target=embedded or target=simulated");
-    }
+    String key = StudyPlan.needing(Need.MEMBERSHIP_CHANGES, settings).map(Key::name).orElse(KEY);
+    settings.target().require(TargetKind::controlsNodes, key);
     if (Settings.hasHomes(settings)) {
       throw new UserException(key + " is set, but clients are tied to the initial nodes; change cluster.coordinator");
     }
@@ -51,9 +47,9 @@ public final class PlannedChanges {
     return !settings.texts().getOrDefault(KEY, PlannedFaults.NONE).equalsIgnoreCase(PlannedFaults.NONE);
   }
 
-  /// Whether members may change, by listed events or by automatic scaling.
+  /// Whether members may change, by listed events or by a study.
   public static boolean mayChange(Configuration settings) {
-    return isDeclared(settings) || (settings.texts().containsKey(SCALING) && settings.doubleOf(SCALING) > 0);
+    return isDeclared(settings) || StudyPlan.needing(Need.MEMBERSHIP_CHANGES, settings).isPresent();
   }
 
   /// The listed events in their order, each with its phase.
@@ -120,7 +116,7 @@ public final class PlannedChanges {
       require(members.size() > 2, "the other members would be no majority; use at least 3 nodes");
     }
     if (kind.addsNode()) {
-      int limit = PointChecks.MAX_NODES.getOrDefault(settings.text(Settings.TARGET), 0);
+      int limit = settings.target().maxNodes;
       require(isRemoval || members.size() < limit, "this target runs at most " + limit + " nodes");
       members.add(newMember(change.site(settings, view)));
     }

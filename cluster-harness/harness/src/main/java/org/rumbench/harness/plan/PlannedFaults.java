@@ -5,6 +5,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import org.rumbench.harness.UserException;
+import org.rumbench.harness.plan.StudyPlan.Need;
 
 /// The faults that a cell declares, in order of their begin; the setting [#KEY] has them as text, separated by `;`.
 ///
@@ -25,9 +26,9 @@ public record PlannedFaults(List<PlannedFault> faults) {
     return !configuration.text(KEY).strip().equalsIgnoreCase(NONE);
   }
 
-  /// Whether faults are declared, or the repair study causes its own.
+  /// Whether faults are declared, or a study causes its own.
   public static boolean needsInjection(Configuration configuration) {
-    return isDeclared(configuration) || RepairSettings.hasOutages(configuration);
+    return isDeclared(configuration) || StudyPlan.needing(Need.FAULT_INJECTION, configuration).isPresent();
   }
 
   /// The faults of a configuration whose cells run `phases`; what cannot be is refused with one line.
@@ -85,11 +86,8 @@ public record PlannedFaults(List<PlannedFault> faults) {
 
   private static void check(PlannedFault fault, Configuration configuration, List<PhasePlan> phases) {
     String text = fault.toString();
-    String target = configuration.text("target");
-    if (target.equals("engine")) {
-      throw refused(text, "a bare engine has no nodes; set target=embedded or target=simulated");
-    }
-    if (Settings.hasNodeProcesses(configuration)
+    configuration.target().require(kind -> !kind.isBare(), KEY + ": " + text);
+    if (configuration.target().hasNodeProcesses()
         && fault.kind() != PlannedFault.Kind.KILL && fault.kind() != PlannedFault.Kind.PAUSE) {
       throw refused(text, "target=processes supports only kill and pause; set target=embedded or target=simulated");
     }
@@ -117,7 +115,7 @@ public record PlannedFaults(List<PlannedFault> faults) {
     if (fault.kind() == PlannedFault.Kind.KILL && durability.equals("none")) {
       throw refused(text, "unlogged writes are lost with the process; set durability=buffered or synced");
     }
-    if (fault.kind().isEndOfLife() && Settings.isRealCluster(configuration)
+    if (fault.kind().isEndOfLife() && configuration.target().isRealCluster()
         && configuration.text("storage").equals("memory")) {
       throw refused(text, "files in memory are lost with the process; set storage=channel");
     }

@@ -27,7 +27,6 @@ import org.rumbench.workload.system.WorkloadFiles;
 /// Expands an experiment into points and cells. It counts them first, so that an oversized one is refused at once.
 final class Planner {
   private static final int MAX_CELLS = 10_000;
-  private static final int MAX_REPEATS = 1_000;
   private static final int LARGE_SWEEP_POINTS = 100;
   private static final String SEED = "workload.seed";
 
@@ -65,7 +64,7 @@ final class Planner {
         .with(experiment.aliasTexts()).with(experiment.pointTexts(Assignment.texts(given).keySet()))
         .with(absentDesigns.isEmpty() ? Map.of() : Map.of(CheckRow.ABSENT_DESIGNS, String.join(",", absentDesigns)));
     List<String> designs = designs(base);
-    int repeats = located(common, () -> repeats(base));
+    int repeats = base.intOf("run.repeats");
     checkCellCount(designs, repeats);
     List<ExperimentPoint> chosen = chosenPoints(base);
     List<PlannedPoint> swept = experiment.points().isEmpty() ? sweptPoints(designs) : List.of();
@@ -140,14 +139,6 @@ final class Planner {
 
   static List<String> names(String commaSeparated) {
     return commaSeparated.isBlank() ? List.of() : Arrays.stream(commaSeparated.split(",", -1)).map(String::strip).toList();
-  }
-
-  private static int repeats(Configuration base) {
-    if (base.longOf("run.repeats") > MAX_REPEATS) {
-      throw new UserException(String.format(Locale.ROOT, "run.repeats is %,d, above the limit of %,d; lower it",
-          base.longOf("run.repeats"), MAX_REPEATS));
-    }
-    return base.intOf("run.repeats");
   }
 
   private void checkCellCount(List<String> designs, int repeats) {

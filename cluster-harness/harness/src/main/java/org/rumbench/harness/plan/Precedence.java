@@ -40,7 +40,6 @@ final class Precedence {
     Map<String, String> given = layers(assignments, Layer.COMMAND_LINE, Layer.COMMAND_LINE);
     Map<String, String> explicit = layers(assignments, Layer.SETTINGS, Layer.COMMAND_LINE);
     Configuration merged = new Configuration(settings.effective(List.of(explicit)));
-    PointChecks.checkIntegers(merged, experiment.phases());
     Map<String, String> derived = given.containsKey(WorkloadSettings.SPEC)
         ? workloads.fromFile(merged, fixed.keySet(), overrides.keySet())
         : workloads.fromFile(merged, Set.of(), explicit.keySet());
@@ -54,16 +53,17 @@ final class Precedence {
     merged = TopologySettings.effective(merged, explicit.keySet());
     merged = Levels.effective(merged, written, required.keySet(), varied);
     merged = DeviceSettings.effective(merged, explicit.keySet());
+    settings.checkRanges(merged);
     merged = AutoMemory.effective(merged, explicit.keySet(), hasExternalEngine(merged));
     merged = MemoryBudget.effective(merged, explicit.keySet(), settings.designs());
-    if (!Settings.isExternal(merged)) {
+    if (!merged.target().isExternal()) {
       return forOwnTarget(merged, required);
     }
     if (varied.contains(Settings.TARGET)) {
       // These are meant for the points with our own nodes.
       explicit.keySet().removeIf(key -> key.startsWith(Settings.ENGINE_PREFIX));
     }
-    for (PlanExtension extension : PlanExtension.all()) {
+    for (PlanExtension extension : PlanExtension.ALL) {
       merged = extension.effective(merged, explicit);
     }
     return merged;
@@ -86,13 +86,13 @@ final class Precedence {
   }
 
   private static Configuration forOwnTarget(Configuration merged, Map<String, String> required) {
-    if (merged.text(Settings.TARGET).equals("simulated")) {
+    if (merged.target().hasVirtualTime()) {
       return forced(merged, Map.of("storage", MEMORY), required, "a simulated cluster stores in memory only");
     }
     // A fault on one node must not delay the others.
-    return PlannedFaults.needsInjection(merged) || PlannedChanges.mayChange(merged) || Settings.hasNodeProcesses(merged)
+    return PlannedFaults.needsInjection(merged) || PlannedChanges.mayChange(merged) || merged.target().hasNodeProcesses()
         ? forced(merged, Map.of("cluster.eventLoops", "0", "cluster.ownBackgroundThreads", "true"), required,
-            (Settings.hasNodeProcesses(merged) ? "as a process" : "with membership changes or with faults")
+            (merged.target().hasNodeProcesses() ? "as a process" : "with membership changes or with faults")
                 + " each node needs separate threads")
         : merged;
   }

@@ -52,7 +52,7 @@ public record Share(int driver, int drivers) {
     if (!of(settings).isPart()) {
       return;
     }
-    if (!Settings.isExternal(settings)) {
+    if (!settings.target().isExternal()) {
       throw new UserException("the load of target=" + settings.text(Settings.TARGET) + " cannot be shared: its nodes live in the "
           + "process of the driver; set target=cassandra and cassandra.contactPoints");
     }

@@ -69,7 +69,7 @@ final class TracePhases {
   }
 
   static void check(Configuration settings, List<PhasePlan> phases) {
-    long maxSeconds = settings.text(Settings.TARGET).equals("simulated") ? DAY_SECONDS - 60 : 30 * DAY_SECONDS;
+    long maxSeconds = settings.target().hasVirtualTime() ? DAY_SECONDS - 60 : 30 * DAY_SECONDS;
     for (PhasePlan phase : phases) {
       String name = phase.name();
       if (phase.isRecorded(settings) && !TraceSettings.isOn(settings)) {

@@ -10,6 +10,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import org.rumbench.harness.UserException;
+import org.rumbench.harness.plan.StudyPlan.Need;
 import org.rumbench.workload.TraceReplay;
 import org.rumbench.workload.system.TraceFiles;
 import org.rumbench.workload.trace.Trace;
@@ -30,12 +31,13 @@ public final class TraceSettings {
   /// Derived: the path of a trace that was found beside the experiment file.
   static final String FILE = "workload.traceFile";
 
-  static final List<Setting> SETTINGS = List.of(
-      new Setting(KEY, Setting.Kind.TEXT, "-", List.of(),
+  static final List<Key<?>> SETTINGS = List.of(
+      Key.text(KEY, "-",
           "an imported trace to replay instead of workload.spec; '-': none"),
-      new Setting(SPEED, Setting.Kind.DECIMAL, "1", List.of(),
+      Key.decimal(SPEED, "1",
           "multiple of the trace's speed in phases with arrival=recorded; divides gaps and TTLs"),
-      new Setting(TTL, Setting.Kind.BOOLEAN, "true", List.of(), "replay the trace's TTLs; false: nothing expires"));
+      Key.bool(TTL, true, "replay the trace's TTLs; false: nothing expires")
+          .onlyIf(TraceSettings::isOn, KEY + " is not set"));
 
   private static final String MAX_RECORD = "cluster.maxRecordBytes";
   private static final int CLUSTER_RECORD_LIMIT_BYTES = 1 << 20;
@@ -117,12 +119,8 @@ public final class TraceSettings {
       return;
     }
     refuse(Share.of(settings).isPart(), Share.KEY);
-    refuse(RepairSettings.hasOutages(settings), RepairSettings.MISSED_PERCENTS);
-    refuse(!settings.text("memory.readOnlyPhase").equals("-"), "memory.readOnlyPhase");
-    for (String key : List.of("deletes.share", "datacenter.lossAtSeconds", PlannedChanges.SCALING)) {
-      refuse(settings.doubleOf(key) > 0, key);
-    }
-    if (!settings.text(Settings.TARGET).equals("engine")) {
+    StudyPlan.needing(Need.GENERATED_WORKLOAD, settings).ifPresent(key -> refuse(true, key.name()));
+    if (!settings.target().isBare()) {
       checkCluster(settings, replay(settings));
     }
   }
@@ -137,11 +135,11 @@ public final class TraceSettings {
     int bytes = replay.trace().summary().maxRecordBytes();
     if (bytes > settings.longOf(MAX_RECORD)) {
       throw new UserException(String.format(Locale.ROOT, "the trace needs %s=%d, but %s", MAX_RECORD, bytes,
-          bytes > CLUSTER_RECORD_LIMIT_BYTES && !Settings.isExternal(settings)
+          bytes > CLUSTER_RECORD_LIMIT_BYTES && !settings.target().isExternal()
               ? "a cluster accepts at most 1 MiB; set target=engine"
               : "it is " + settings.text(MAX_RECORD) + "; raise it"));
     }
-    boolean isExternal = Settings.isExternal(settings);
+    boolean isExternal = settings.target().isExternal();
     if (replay.hasTtls() && (isExternal || !settings.text("version.mode").equals("last-write-wins"))) {
       String key = isExternal ? Settings.TARGET : "version.mode";
       throw new UserException(

@@ -26,8 +26,9 @@ import org.rumbench.harness.plan.PhasePlan;
 import org.rumbench.harness.plan.PlannedCell;
 import org.rumbench.harness.plan.PlannedChanges;
 import org.rumbench.harness.plan.PlannedFaults;
-import org.rumbench.harness.plan.RepairSettings;
 import org.rumbench.harness.plan.Share;
+import org.rumbench.harness.plan.StudyPlan;
+import org.rumbench.harness.plan.TargetKind;
 import org.rumbench.harness.plan.TopologySettings;
 import org.rumbench.harness.plan.TraceSettings;
 import org.rumbench.result.Steadiness;
@@ -61,11 +62,13 @@ public final class PlanText {
     add(lines, plan, "warm-up", PlanText::warmUp);
     add(lines, plan, "phases", PlanText::phases);
     add(lines, plan, "base rate", PlanText::baseRate);
-    add(lines, plan, "faults", cell -> PlannedFaults.isDeclared(cell.configuration())
-        ? cell.configuration().text(PlannedFaults.KEY) : outages(cell.configuration()));
-    add(lines, plan, "membership", cell -> PlannedChanges.isDeclared(cell.configuration())
-        ? cell.configuration().text(PlannedChanges.KEY)
-        : PlannedChanges.mayChange(cell.configuration()) ? "follows the offered load" : "");
+    for (String key : List.of(PlannedFaults.KEY, PlannedChanges.KEY)) {
+      add(lines, plan, key, cell -> cell.configuration().text(key).replaceFirst("(?i)^none$", ""));
+    }
+    plan.cells().stream().flatMap(cell -> StudyPlan.all(cell.configuration()))
+        .flatMap(study -> study.lines().keySet().stream()).distinct().sorted()
+        .forEach(name -> add(lines, plan, name, cell -> StudyPlan.all(cell.configuration())
+            .map(study -> study.lines().getOrDefault(name, "")).collect(Collectors.joining())));
     long points = plan.cells().stream().map(PlannedCell::sweep).distinct().count();
     lines.add(String.format(Locale.ROOT, "cells: %d, one after another: %s, %s, %s", plan.cells().size(),
         counted(plan.designs().size(), "design"), counted(points, "point"),
@@ -108,20 +111,11 @@ public final class PlanText {
       }
     }
     String absent = spec.absentShare() == 0 ? "" : ", " + percent(spec.absentShare()) + " of the reads for absent keys";
-    String mix = RepairSettings.hasOutages(configuration)
-        ? "reads only, except for the updates that the killed node misses"
-        : spec.name() + ": " + String.join(", ", parts);
+    String mix = StudyPlan.ownPhase(configuration).map(StudyPlan.OwnPhase::operations)
+        .orElse(spec.name() + ": " + String.join(", ", parts));
     return spec.replay() != null ? mix : mix + absent + "; records chosen "
         + spec.requests().distribution().settingName()
         + (spec.ttlMillis() == 0 ? "" : "; TTL " + spec.ttlMillis() / 1_000 + " s");
-  }
-
-  private static String outages(Configuration configuration) {
-    return RepairSettings.hasOutages(configuration)
-        ? "the last node is killed and misses "
-            + configuration.text(RepairSettings.MISSED_PERCENTS).replaceAll("\\s*,\\s*", ", ")
-            + " % of the keys, each without and with hints"
-        : "";
   }
 
   private static String records(Configuration configuration) {
@@ -137,14 +131,10 @@ public final class PlanText {
     String durability = ", " + configuration.text("durability") + " writes, " + (DeviceSettings.isOn(configuration)
         ? "modelled device " + configuration.text(DeviceSettings.KEY)
         : "storage " + configuration.text("storage"));
-    return switch (configuration.text("target")) {
-      case "engine" -> "a bare engine" + durability;
-      case "simulated" -> "a simulated cluster, " + cluster(configuration) + durability;
-      case "processes" -> "a cluster with one JVM per node, " + cluster(configuration) + durability;
-      case "embedded" -> "a cluster, " + cluster(configuration) + durability;
-      default -> configuration.text("target") + ", " + cluster(configuration) + ", " + configuration.text("durability")
-          + " writes";
-    };
+    TargetKind kind = configuration.target();
+    return kind.isExternal()
+        ? configuration.text("target") + ", " + cluster(configuration) + ", " + configuration.text("durability") + " writes"
+        : kind.title + (kind.isBare() ? "" : ", " + cluster(configuration)) + durability;
   }
 
   private static String cluster(Configuration configuration) {
@@ -181,7 +171,7 @@ public final class PlanText {
     if (seconds == TraceSettings.UNLIMITED_SECONDS && operations > 0) {
       return name + " " + pace + ", " + counted(operations, "operation");
     }
-    String until = RepairSettings.hasOutages(configuration) ? "until the last catch-up ends; timeout " : "";
+    String until = StudyPlan.ownPhase(configuration).map(own -> "until " + own.until() + "; timeout ").orElse("");
     return name + " " + pace + ", " + until + seconds + " s"
         + (more == 0 || seconds < Steadiness.LEAST_SECONDS ? "" : ", at most " + (seconds + more) + " until it is steady")
         + (operations == 0 ? "" : String.format(Locale.ROOT, " or %,d operations", operations));

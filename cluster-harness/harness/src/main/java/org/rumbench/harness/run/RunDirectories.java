@@ -206,8 +206,8 @@ final class RunDirectories implements AutoCloseable {
   /// One of `count` data directories needs room for its share of the records. A design may need several times as much
   /// during compaction, which shows only when it runs.
   private static void checkSpace(String key, Path named, int count, Configuration configuration) {
-    long copies = configuration.text("target").equals("engine") ? 1 : configuration.longOf("cluster.replicas");
-    long nodes = configuration.text("target").equals("engine") ? 1 : configuration.longOf("cluster.nodes");
+    long copies = configuration.target().isBare() ? 1 : configuration.longOf("cluster.replicas");
+    long nodes = configuration.target().isBare() ? 1 : configuration.longOf("cluster.nodes");
     double stored = 1 - configuration.doubleOf("workload.valueCompressibility");
     double needed = ExperimentPlan.workload(configuration).loadedBytes() * stored * copies / Math.min(count, nodes);
     long limit = configuration.longOf("data.limitMiB") << 20;

@@ -291,7 +291,7 @@ final class RunFlow {
     Configuration configuration = cell.configuration();
     return new Cell(cell.id(), cell.design(), cell.sweep(), cell.repeat(),
         configuration.text("target"), configuration.enumOf("durability"), configuration.text("storage"),
-        configuration.text("target").equals("simulated"), List.of(mark),
+        configuration.target().hasVirtualTime(), List.of(mark),
         new Workload(configuration.text("workload.spec"), configuration.text("workload.update"), "",
             configuration.longOf("workload.records"), 0, 0, 0, 0, configuration.longOf("workload.seed")),
         List.of(), List.of(), List.of(), null, null, null, null, List.of(), List.of(), null, null, null, "");

@@ -6,8 +6,7 @@ import java.util.stream.Collectors;
 import org.rumbench.analysis.Units;
 import org.rumbench.harness.plan.Configuration;
 import org.rumbench.harness.plan.PlannedCell;
-import org.rumbench.harness.plan.PurgeSettings;
-import org.rumbench.harness.plan.Settings;
+import org.rumbench.harness.plan.StoreKeys;
 import org.rumbench.harness.plan.TraceSettings;
 import org.rumbench.workload.trace.TraceSummary;
 
@@ -31,7 +30,7 @@ final class TraceText {
   static String largestRecord(PlannedCell cell) {
     return of(cell, summary -> String.format(Locale.ROOT, "needs cluster.maxRecordBytes=%d (%s)",
         summary.maxRecordBytes(),
-        isBare(cell) ? "no cluster in this run" : "this run: " + cell.configuration().text("cluster.maxRecordBytes")));
+        cell.configuration().target().isBare() ? "no cluster in this run" : "this run: " + cell.configuration().text("cluster.maxRecordBytes")));
   }
 
   static String importNotes(PlannedCell cell) {
@@ -65,12 +64,8 @@ final class TraceText {
     }
     return "scaled to the pace of the replay"
         + (cell.phases().stream().anyMatch(phase -> phase.isClosed(settings)) ? ", which a closed loop estimates" : "")
-        + (isBare(cell) || settings.longOf(PurgeSettings.INTERVAL) > 0
-            ? "" : "; expired values stay on disk unless " + PurgeSettings.INTERVAL + " is set");
-  }
-
-  private static boolean isBare(PlannedCell cell) {
-    return cell.configuration().text(Settings.TARGET).equals("engine");
+        + (cell.configuration().target().isBare() || StoreKeys.PURGE_INTERVAL.in(settings) > 0
+            ? "" : "; expired values stay on disk unless " + StoreKeys.PURGE_INTERVAL + " is set");
   }
 
   private static String of(PlannedCell cell, Function<TraceSummary, String> text) {

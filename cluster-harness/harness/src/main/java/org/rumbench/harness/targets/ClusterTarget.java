@@ -3,7 +3,6 @@ package org.rumbench.harness.targets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -11,9 +10,6 @@ import java.util.stream.IntStream;
 import org.HdrHistogram.Histogram;
 import org.jspecify.annotations.Nullable;
 import org.rumbench.cluster.ClusterConfig;
-import org.rumbench.cluster.CoordinatorChoice;
-import org.rumbench.cluster.ReadRepair;
-import org.rumbench.cluster.SlowReplicas;
 import org.rumbench.cluster.membership.Site;
 import org.rumbench.cluster.net.system.BareExchange;
 import org.rumbench.cluster.net.system.TcpLoop;
@@ -23,7 +19,6 @@ import org.rumbench.cluster.node.system.NodeSpec;
 import org.rumbench.cluster.node.system.Surroundings;
 import org.rumbench.cluster.replica.ReplicaSpec;
 import org.rumbench.cluster.trace.Tracer;
-import org.rumbench.cluster.version.VersionMode;
 import org.rumbench.engine.Durability;
 import org.rumbench.engine.EngineFactory;
 import org.rumbench.engine.EngineListener;
@@ -34,9 +29,7 @@ import org.rumbench.harness.plan.PhasePlan;
 import org.rumbench.harness.plan.PlannedChanges;
 import org.rumbench.harness.plan.PlannedFault;
 import org.rumbench.harness.plan.PlannedFaults;
-import org.rumbench.harness.plan.PurgeSettings;
-import org.rumbench.harness.plan.RepairSettings;
-import org.rumbench.harness.plan.Settings;
+import org.rumbench.harness.plan.StoreSettings;
 import org.rumbench.harness.plan.TopologySettings;
 import org.rumbench.runtime.Entropy;
 import org.rumbench.runtime.Environment;
@@ -48,8 +41,6 @@ import org.rumbench.workload.system.PreciseLoop;
 
 /// A cluster in this JVM as a target: nodes over loopback TCP, one client for the driver.
 public final class ClusterTarget implements MeasuredTarget {
-  private static final int MOST_LOOPS = 256;
-  private static final int MOST_QUEUED = 1 << 20;
   private static final int BARE_MILLIS = 1_000;
 
   private final EmbeddedCluster cluster;
@@ -82,7 +73,7 @@ public final class ClusterTarget implements MeasuredTarget {
       Configuration settings, List<PhasePlan> phases, Path data, EngineFactory factory, EngineOptions options,
       Durability durability, PreciseLoop loop, SystemRuntime runtime, Entropy entropy,
       boolean isTraced) {
-    ClusterConfig config = config(settings);
+    ClusterConfig config = StoreSettings.cluster(settings);
     EventLog events = new EventLog();
     ReplicaLatencies latencies = new ReplicaLatencies();
     List<Storage> storages = new ArrayList<>();
@@ -124,45 +115,6 @@ public final class ClusterTarget implements MeasuredTarget {
   private static boolean hasPowerCuts(Configuration settings, List<PhasePlan> phases) {
     return PlannedFaults.of(settings, phases).faults().stream()
         .anyMatch(fault -> fault.kind() == PlannedFault.Kind.POWER);
-  }
-
-  /// The cluster that the settings describe.
-  public static ClusterConfig config(Configuration settings) {
-    ClusterConfig defaults = ClusterConfig.defaults();
-    // What clients have in flight fits a replica's queue, whichever nodes it waits for.
-    int mostInFlight = settings.texts().keySet().stream()
-        .filter(key -> key.endsWith(".inFlight")).mapToInt(settings::intOf).max().orElse(0);
-    int queue = Math.min(MOST_QUEUED, Math.max(defaults.limits().maxQueuedRequests(), 2 * mostInFlight));
-    ReadRepair repair = switch (settings.text("cluster.readRepair")) {
-      case "blocking" -> ReadRepair.BLOCKING;
-      case "off" -> ReadRepair.NONE;
-      default -> ReadRepair.ASYNCHRONOUS;
-    };
-    Map<String, Integer> perDataCentre = TopologySettings.replication(settings).perDataCentre();
-    return (perDataCentre.isEmpty() ? defaults : defaults.withReplicasPerDataCentre(perDataCentre))
-        .withQuorums(settings.intOf("cluster.replicas"), settings.intOf("cluster.readQuorum"),
-            settings.intOf("cluster.writeQuorum"))
-        .withSloppyQuorums(settings.text("cluster.quorum").equals("sloppy"))
-        .withVirtualNodes(settings.intOf("cluster.virtualNodes"))
-        .withVersionMode(VersionMode.parse(settings.text("version.mode")))
-        .withReads(repair, defaults.reads().asksAll())
-        .withCoordinatorChoice(settings.text("cluster.coordinator").equals("any")
-            ? CoordinatorChoice.ROUND_ROBIN
-            : CoordinatorChoice.REPLICA)
-        .withLimits(
-            new ClusterConfig.Limits(settings.intOf("cluster.timeoutMillis"), queue,
-                defaults.limits().maxRequestsInFlight(), settings.intOf("cluster.maxRecordBytes"),
-                settings.text("cluster.slowReplicas").equals("refuse") ? SlowReplicas.REFUSE : SlowReplicas.WAIT))
-        .withHeartbeats(Settings.heartbeats(settings))
-        .withRepair(RepairSettings.config(settings)).withPurge(PurgeSettings.config(settings))
-        .withHints(new ClusterConfig.Hints(
-            settings.longOf("cluster.hintMiB") << 20, settings.longOf("cluster.hintMinutes") * 60_000))
-        .withThreads(settings.intOf("cluster.storageThreads"),
-            settings.intOf("cluster.eventLoops") == 0
-                ? Math.min(MOST_LOOPS, PlannedChanges.mayChange(settings) ? MOST_LOOPS : settings.intOf("cluster.nodes"))
-                : settings.intOf("cluster.eventLoops"))
-        .withOwnBackgroundThreads(
-            settings.booleanOf("cluster.ownBackgroundThreads") ? settings.intOf("cluster.backgroundThreads") : 0);
   }
 
   /// Requests per second when all messages that a request causes, to and from the replicas too, are exchanged over the

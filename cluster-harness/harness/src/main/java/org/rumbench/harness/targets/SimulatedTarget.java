@@ -24,6 +24,7 @@ import org.rumbench.harness.plan.Configuration;
 import org.rumbench.harness.plan.DeviceSettings;
 import org.rumbench.harness.plan.PhasePlan;
 import org.rumbench.harness.plan.PlannedChanges;
+import org.rumbench.harness.plan.StoreSettings;
 import org.rumbench.runtime.Environment;
 import org.rumbench.runtime.JobHandle;
 import org.rumbench.runtime.sim.SimOptions;
@@ -73,7 +74,7 @@ public final class SimulatedTarget implements MeasuredTarget {
     ReplicaLatencies latencies = new ReplicaLatencies();
     SimCluster.Spec spec =
         SimCluster.Spec.of(
-            settings.longOf("workload.seed"), settings.intOf("cluster.nodes"), ClusterTarget.config(settings),
+            settings.longOf("workload.seed"), settings.intOf("cluster.nodes"), StoreSettings.cluster(settings),
             new ReplicaSpec(factory, options, durability, event -> {}, latencies.newListener()));
     SimOptions costs =
         new SimOptions(

@@ -16,7 +16,7 @@ import org.rumbench.harness.UserException;
 import org.rumbench.harness.plan.Configuration;
 import org.rumbench.harness.plan.Engines;
 import org.rumbench.harness.plan.MemoryBudget;
-import org.rumbench.harness.plan.Settings;
+import org.rumbench.harness.plan.StoreSettings;
 import org.rumbench.runtime.Environment;
 import org.rumbench.storage.Storage;
 import org.rumbench.storage.sim.MemoryMedium;
@@ -41,24 +41,13 @@ public record StoreSetup(Configuration settings, EngineFactory factory, EngineOp
     if (MemoryBudget.bytes(settings) > 0 && !factory.isOutside()) {
       factory = new BudgetedFactory(factory, MemoryBudget.bytes(settings));
     }
-    String prefix = Settings.ENGINE_PREFIX + design + ".";
-    try {
-      return new StoreSetup(
-          settings, factory, EngineOptions.of(factory.options(), settings.under(prefix)),
-          Durability.valueOf(settings.enumOf("durability")));
-    } catch (IllegalArgumentException e) {
-      throw new UserException(Settings.ENGINE_PREFIX + design + ": " + e.getMessage());
-    }
-  }
-
-  /// Whether it is one bare engine; else it is a cluster.
-  public boolean isBare() {
-    return settings.text("target").equals("engine");
+    return new StoreSetup(
+        settings, factory, StoreSettings.options(factory, settings), Durability.valueOf(settings.enumOf("durability")));
   }
 
   /// Why the design cannot serve with these settings, in a line that names it; empty if it can.
   public Optional<String> obstacle() {
-    if (!isBare() && !factory.capabilities().contains(Capability.VERSIONED)) {
+    if (!settings.target().isBare() && !factory.capabilities().contains(Capability.VERSIONED)) {
       return Optional.of(factory.name() + " does not reconcile versions, which a cluster needs");
     }
     if (factory.isOutside() && settings.longOf("data.limitMiB") > 0) {
@@ -77,7 +66,7 @@ public record StoreSetup(Configuration settings, EngineFactory factory, EngineOp
   /// The cluster around the design. Throws [IllegalArgumentException], with the key, the value and its bounds, if there
   /// can be none.
   public ClusterConfig cluster() {
-    return ClusterTarget.config(settings);
+    return StoreSettings.cluster(settings);
   }
 
   /// A node of this design on a directory.

@@ -59,7 +59,7 @@ final class DataCentreProbe implements Probe, OperationObserver {
     this.faults = context.target().faults();
     this.phase = context.cell().phases().getLast().name();
     this.outage = new OutageProbe(context);
-    this.lost = TopologySettings.dataCentre(context.settings().longOf(DataCentreStudy.WHICH));
+    this.lost = TopologySettings.dataCentre(DataCentreStudy.WHICH.in(context.settings()));
     for (int id = 0; id < context.settings().intOf("cluster.nodes"); id++) {
       if (TopologySettings.siteOf(context.settings(), id).dataCentre().equals(lost)) {
         lostNodes.add(SimCluster.owner(id));
@@ -87,8 +87,8 @@ final class DataCentreProbe implements Probe, OperationObserver {
     if (!name.equals(phase)) {
       return;
     }
-    long atNanos = Math.round(context.settings().doubleOf(DataCentreStudy.AT) * 1e9);
-    long earlierNanos = Math.round(context.settings().doubleOf(DataCentreStudy.PARTITION) * 1e9);
+    long atNanos = Math.round(DataCentreStudy.AT.in(context.settings()) * 1e9);
+    long earlierNanos = Math.round(DataCentreStudy.PARTITION.in(context.settings()) * 1e9);
     faults.schedule(atNanos - earlierNanos, "data centre partitioned", () -> {
       partitionNanos = context.time().loop().nanos();
       forEachLink(SimCluster::isNode, faults::cut);

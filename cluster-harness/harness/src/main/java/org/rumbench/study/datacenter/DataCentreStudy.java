@@ -1,27 +1,26 @@
 package org.rumbench.study.datacenter;
 
+import static org.rumbench.harness.UserException.require;
+
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import org.rumbench.analysis.CellSummary;
 import org.rumbench.analysis.StudyView;
 import org.rumbench.analysis.Units;
-import org.rumbench.harness.UserException;
 import org.rumbench.harness.plan.Configuration;
+import org.rumbench.harness.plan.Key;
 import org.rumbench.harness.plan.PhasePlan;
 import org.rumbench.harness.plan.PlannedCell;
 import org.rumbench.harness.plan.PlannedChanges;
 import org.rumbench.harness.plan.PlannedFaults;
-import org.rumbench.harness.plan.Setting;
+import org.rumbench.harness.plan.StudyPlan;
+import org.rumbench.harness.plan.StudyPlan.Need;
 import org.rumbench.harness.plan.TopologySettings;
-import org.rumbench.result.Cell;
 import org.rumbench.result.Direction;
-import org.rumbench.result.MarkKind;
 import org.rumbench.result.MetricKind;
 import org.rumbench.result.MetricSpec;
-import org.rumbench.result.MetricValue;
 import org.rumbench.result.StoredRun;
 import org.rumbench.study.Probe;
 import org.rumbench.study.Study;
@@ -36,9 +35,13 @@ public final class DataCentreStudy implements Study {
       + "newer version at the end. Only then is the data centre reconnected, so that the replicas can converge. "
       + "Link latency is modelled on both targets.";
 
-  static final String AT = NAME + ".lossAtSeconds";
-  static final String WHICH = NAME + ".lost";
-  static final String PARTITION = NAME + ".partitionSeconds";
+  static final Key<Double> AT = Key.decimal(NAME + ".lossAtSeconds", "0",
+      "time in the last phase at which a data centre is lost for the rest of it; 0: never");
+  static final Key<Long> WHICH =
+      Key.positive(NAME + ".lost", 1, "the data centre that is lost; 1 is the client's").onlyIf(AT);
+  static final Key<Double> PARTITION = Key.decimal(NAME + ".partitionSeconds", "0",
+      "how long before its loss it is partitioned from the other data centres, but not from the client")
+      .onlyIf(AT).with(Key.Trait.SWITCH);
   static final List<Integer> PERCENTILES = List.of(50, 99);
 
   static final MetricSpec AVAILABILITY = metric("availability", "Availability after the loss", "%", Direction.HIGHER);
@@ -77,26 +80,26 @@ public final class DataCentreStudy implements Study {
   }
 
   @Override
-  public List<Setting> settings() {
-    return List.of(
-        new Setting(AT, Setting.Kind.DECIMAL, "0", List.of(),
-            "time in the last phase at which a data centre is lost for the rest of it; 0: never"),
-        new Setting(WHICH, Setting.Kind.POSITIVE, "1", List.of(), "the data centre that is lost; 1 is the client's"),
-        new Setting(PARTITION, Setting.Kind.DECIMAL, "0", List.of(),
-            "how long before its loss it is partitioned from the other data centres, but not from the client"));
+  public List<Key<?>> keys() {
+    return List.of(AT, WHICH, PARTITION);
+  }
+
+  @Override
+  public Optional<StudyPlan> plan(Configuration settings) {
+    return StudyPlan.of(AT, Need.GENERATED_WORKLOAD);
   }
 
   @Override
   public void check(Configuration settings, List<PhasePlan> phases) {
-    double atSeconds = settings.doubleOf(AT);
+    double atSeconds = AT.in(settings);
     if (atSeconds == 0) {
       return;
     }
     String phase = phases.getLast().name();
     String centres = TopologySettings.DATA_CENTRES;
     require(TopologySettings.hasDataCentres(settings), AT + " needs a survivor; set " + centres + " to 2 or more");
-    require(settings.longOf(WHICH) <= settings.longOf(centres), WHICH + " is above " + centres + "; lower it");
-    require(settings.doubleOf(PARTITION) <= atSeconds, PARTITION + " is above " + AT + "; lower it");
+    require(WHICH.in(settings) <= settings.longOf(centres), WHICH + " is above " + centres + "; lower it");
+    require(PARTITION.in(settings) <= atSeconds, PARTITION + " is above " + AT + "; lower it");
     require(atSeconds < settings.doubleOf(phase + ".seconds") && settings.longOf(phase + ".operations") == 0,
         AT + " must fall within phase " + phase + "; set it below " + phase + ".seconds, without an operation limit");
     require(!phases.getLast().isClosed(settings), AT + " needs an open loop to measure availability; set " + phase
@@ -105,23 +108,11 @@ public final class DataCentreStudy implements Study {
         AT + " cannot be combined with faults or membership changes; remove one");
   }
 
-  private static void require(boolean holds, String otherwise) {
-    if (!holds) {
-      throw new UserException(otherwise);
-    }
-  }
-
   @Override
   public Optional<Probe> open(StudyContext context) {
-    return context.settings().doubleOf(AT) == 0 || context.cell().role() == PlannedCell.Role.FLOOR
+    return AT.in(context.settings()) == 0 || context.cell().role() == PlannedCell.Role.FLOOR
         ? Optional.empty()
         : Optional.of(new DataCentreProbe(context));
-  }
-
-  @Override
-  public List<MetricValue> derive(Cell cell, Map<String, Double> observations) {
-    return metrics().stream().filter(metric -> observations.containsKey(metric.key()))
-        .map(metric -> new MetricValue(metric, observations.getOrDefault(metric.key(), Double.NaN))).toList();
   }
 
   @Override
@@ -129,8 +120,7 @@ public final class DataCentreStudy implements Study {
     boolean isOneDesign = summaries.stream().map(CellSummary::design).distinct().count() == 1;
     String finding = summaries.stream()
         .map(each -> (isOneDesign && !each.sweep().isEmpty() ? each.pointName() : each.name()) + ": " + finding(each))
-        .collect(Collectors.joining(" "))
-        + (summaries.stream().anyMatch(each -> each.shown().isSimulated()) ? " These times are modelled." : "");
+        .collect(Collectors.joining(" "));
     return new StudyView(NAME, "Loss of a data centre", finding, true,
         List.of(StudyView.MetricTable.of("Before and after the loss", summaries, metrics()), new StudyView.Note(NOTE)));
   }
@@ -144,8 +134,7 @@ public final class DataCentreStudy implements Study {
         + text(summary, AVAILABILITY) + " % available"
         + (summary.estimate(FAILOVER).isPresent() ? " (first reply after " + text(summary, FAILOVER) + " s)" : "")
         + " and " + text(summary, LOST) + " acknowledged writes lost"
-        + (hasOverwrites ? "; overwrites may hide more" : "")
-        + (summary.marks().contains(MarkKind.DISTURBED) ? " (disturbed)." : ".");
+        + (hasOverwrites ? "; overwrites may hide more" : "") + ".";
   }
 
   private static String text(CellSummary summary, MetricSpec metric) {

@@ -6,41 +6,35 @@ import java.util.stream.Stream;
 import org.rumbench.harness.UserException;
 import org.rumbench.harness.plan.Configuration;
 import org.rumbench.harness.plan.ExperimentPlan;
+import org.rumbench.harness.plan.Key;
 import org.rumbench.harness.plan.PlannedChanges;
-import org.rumbench.harness.plan.Setting;
 import org.rumbench.storage.flash.FlashGeometry;
 import org.rumbench.storage.flash.FlashVolume;
 import org.rumbench.storage.flash.PageAllocator;
 
 /// The `flash.*` settings: a geometry, and the variants of the file system that are modelled on it.
 final class FlashSettings {
-  static final String CAPACITY = "flash.capacityMiB";
-  static final String BLOCK = "flash.eraseBlockKiB";
-  static final String SPARE = "flash.overProvisioningPercent";
-  static final String ALLOCATOR = "flash.allocator";
-  static final String TRIM = "flash.trim";
-  static final String STREAMS = "flash.streams";
   static final double MIB = 1 << 20;
 
   private static final String BOTH = "both";
   private static final int PAGE_KIB = FlashGeometry.PAGE_BYTES >> 10;
-  private static final int MAX_CAPACITY_MIB = 1 << 20;
-  private static final int MAX_SPARE_PERCENT = 400;
   private static final int HEAP_BYTES_PER_PAGE = 12;
   private static final int HEAP_BYTES_PER_BLOCK = 28;
 
-  static final List<Setting> SETTINGS = List.of(
-      new Setting(CAPACITY, Setting.Kind.COUNT, "0", List.of(),
-          "usable capacity of a modelled flash drive under each node; needs target=simulated and a device; 0: none"),
-      new Setting(BLOCK, Setting.Kind.POSITIVE, "1024", List.of(), "size of an erase block, a multiple of 4"),
-      new Setting(SPARE, Setting.Kind.DECIMAL, "7", List.of(),
-          "spare flash as a percentage of the capacity, rounded to whole erase blocks"),
-      new Setting(ALLOCATOR, Setting.Kind.CHOICE, BOTH, List.of("first-fit", "next-fit", BOTH),
-          "the file system allocates the lowest free address, or the next one after its last allocation"),
-      new Setting(TRIM, Setting.Kind.CHOICE, BOTH, List.of("false", "true", BOTH),
-          "whether the file system sends TRIM for freed pages"),
-      new Setting(STREAMS, Setting.Kind.CHOICE, BOTH, List.of("false", "true", BOTH),
-          "whether logs, flushes, compactions and GC write to separate erase blocks"));
+  static final Key<Long> CAPACITY = Key.count("flash.capacityMiB", 0,
+      "usable capacity of a modelled flash drive under each node; needs target=simulated and a device; 0: none")
+      .atMost(1 << 20);
+  static final Key<Long> BLOCK =
+      Key.positive("flash.eraseBlockKiB", 1024, "size of an erase block, a multiple of 4").onlyIf(CAPACITY);
+  static final Key<Double> SPARE = Key.decimal("flash.overProvisioningPercent", "7",
+      "spare flash as a percentage of the capacity, rounded to whole erase blocks").within(0, 400).onlyIf(CAPACITY);
+  static final Key<String> ALLOCATOR = Key.choice("flash.allocator", BOTH, List.of("first-fit", "next-fit", BOTH),
+      "the file system allocates the lowest free address, or the next one after its last allocation").onlyIf(CAPACITY);
+  static final Key<String> TRIM = Key.choice("flash.trim", BOTH, List.of("false", "true", BOTH),
+      "whether the file system sends TRIM for freed pages").onlyIf(CAPACITY);
+  static final Key<String> STREAMS = Key.choice("flash.streams", BOTH, List.of("false", "true", BOTH),
+      "whether logs, flushes, compactions and GC write to separate erase blocks").onlyIf(CAPACITY);
+  static final List<Key<?>> KEYS = List.of(CAPACITY, BLOCK, SPARE, ALLOCATOR, TRIM, STREAMS);
 
   /// Every variant, in the order of the report.
   static final List<FlashVolume.Options> VARIANTS = Stream.of(PageAllocator.Policy.values())
@@ -50,10 +44,6 @@ final class FlashSettings {
 
   private FlashSettings() {}
 
-  static boolean isOn(Configuration settings) {
-    return settings.longOf(CAPACITY) > 0;
-  }
-
   static List<FlashVolume.Options> variants(Configuration settings) {
     return VARIANTS.stream()
         .filter(each -> allows(settings, ALLOCATOR, allocator(each))
@@ -62,8 +52,8 @@ final class FlashSettings {
         .toList();
   }
 
-  private static boolean allows(Configuration settings, String key, String value) {
-    return List.of(BOTH, value).contains(settings.text(key));
+  private static boolean allows(Configuration settings, Key<String> key, String value) {
+    return List.of(BOTH, value).contains(key.in(settings));
   }
 
   static String allocator(FlashVolume.Options variant) {
@@ -83,23 +73,17 @@ final class FlashSettings {
   }
 
   static FlashGeometry geometry(Configuration settings) {
-    long capacityMiB = settings.longOf(CAPACITY);
-    long blockKiB = settings.longOf(BLOCK);
-    if (capacityMiB > MAX_CAPACITY_MIB) {
-      throw new UserException(CAPACITY + " is " + capacityMiB + ", but must be at most " + MAX_CAPACITY_MIB);
-    }
-    if (settings.doubleOf(SPARE) > MAX_SPARE_PERCENT) {
-      throw new UserException(SPARE + " is " + settings.text(SPARE) + ", but must be at most " + MAX_SPARE_PERCENT);
-    }
+    long capacityMiB = CAPACITY.in(settings);
+    long blockKiB = BLOCK.in(settings);
     if (blockKiB % PAGE_KIB != 0 || (capacityMiB << 10) % blockKiB != 0) {
       throw new UserException(BLOCK + " is " + blockKiB + ", but must be a multiple of the 4 KiB page and divide "
           + CAPACITY + " (" + capacityMiB + " MiB)");
     }
     int blocks = (int) ((capacityMiB << 10) / blockKiB);
-    int spareBlocks = (int) Math.round(blocks * settings.doubleOf(SPARE) / 100);
+    int spareBlocks = (int) Math.round(blocks * SPARE.in(settings) / 100);
     int streams = variants(settings).stream().mapToInt(FlashVolume.Options::streams).max().orElseThrow();
     if (spareBlocks < FlashGeometry.minSpareBlocks(streams)) {
-      throw new UserException(SPARE + "=" + settings.text(SPARE) + " leaves " + spareBlocks
+      throw new UserException(SPARE + "=" + settings.text(SPARE.name()) + " leaves " + spareBlocks
           + " spare erase blocks, but GC needs " + FlashGeometry.minSpareBlocks(streams)
           + (streams > 1 ? " with write streams" : "") + "; raise it or " + CAPACITY + ", or lower " + BLOCK);
     }
@@ -107,7 +91,7 @@ final class FlashSettings {
   }
 
   static void check(Configuration settings) {
-    if (!settings.text("target").equals("simulated") || List.of("none", "hdd").contains(settings.text("device"))) {
+    if (!settings.target().hasVirtualTime() || List.of("none", "hdd").contains(settings.text("device"))) {
       throw new UserException(CAPACITY + " needs target=simulated and a device other than hdd, such as device=nvme; "
           + "set those, or " + CAPACITY + "=0");
     }
@@ -118,17 +102,17 @@ final class FlashSettings {
     double nodes = settings.doubleOf("cluster.nodes");
     double dataMiB =
         ExperimentPlan.workload(settings).loadedBytes() / MIB * settings.doubleOf("cluster.replicas") / nodes;
-    if (dataMiB > settings.doubleOf(CAPACITY)) {
+    if (dataMiB > CAPACITY.in(settings)) {
       throw new UserException(String.format(Locale.ROOT,
           "%s is %s, but each node loads %.1f MiB; raise it to about four times that, or load fewer records",
-          CAPACITY, settings.text(CAPACITY), dataMiB));
+          CAPACITY, CAPACITY.in(settings), dataMiB));
     }
     double mapsMiB = nodes * variants(settings).size() * geometry.physicalBlocks()
         * ((double) geometry.blockPages() * HEAP_BYTES_PER_PAGE + HEAP_BYTES_PER_BLOCK) / MIB;
     if (mapsMiB > settings.doubleOf("jvm.heapMiB") / 2) {
       throw new UserException(String.format(Locale.ROOT,
           "%s=%s needs %,.0f MiB of page maps, over half of jvm.heapMiB; lower it or raise that",
-          CAPACITY, settings.text(CAPACITY), mapsMiB));
+          CAPACITY, CAPACITY.in(settings), mapsMiB));
     }
   }
 }

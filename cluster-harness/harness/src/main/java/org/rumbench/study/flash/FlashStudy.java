@@ -9,8 +9,8 @@ import java.util.function.ToLongFunction;
 import org.rumbench.analysis.CellSummary;
 import org.rumbench.analysis.StudyView;
 import org.rumbench.harness.plan.Configuration;
+import org.rumbench.harness.plan.Key;
 import org.rumbench.harness.plan.PhasePlan;
-import org.rumbench.harness.plan.Setting;
 import org.rumbench.result.Cell;
 import org.rumbench.result.Direction;
 import org.rumbench.result.Layer;
@@ -64,20 +64,20 @@ public final class FlashStudy implements Study {
   }
 
   @Override
-  public List<Setting> settings() {
-    return FlashSettings.SETTINGS;
+  public List<Key<?>> keys() {
+    return FlashSettings.KEYS;
   }
 
   @Override
   public void check(Configuration settings, List<PhasePlan> phases) {
-    if (FlashSettings.isOn(settings)) {
+    if (FlashSettings.CAPACITY.isOn(settings)) {
       FlashSettings.check(settings);
     }
   }
 
   @Override
   public Optional<Probe> open(StudyContext context) {
-    return FlashSettings.isOn(context.settings())
+    return FlashSettings.CAPACITY.isOn(context.settings())
         ? Optional.of(new FlashProbe(context.settings(), context.target()::pageCaches))
         : Optional.empty();
   }

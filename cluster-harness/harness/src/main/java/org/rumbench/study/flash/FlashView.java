@@ -11,7 +11,6 @@ import java.util.SequencedMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.rumbench.analysis.CellSummary;
-import org.rumbench.analysis.Estimate;
 import org.rumbench.analysis.StudyView;
 import org.rumbench.result.MetricSpec;
 import org.rumbench.storage.flash.FlashGeometry;
@@ -54,7 +53,7 @@ final class FlashView {
     });
     blocks.add(new StudyView.Note(NOTE));
     if (!findings.isEmpty()
-        && summaries.stream().anyMatch(each -> value(each, FlashStudy.WARM_UP) < FlashProbe.STEADY_DRIVE_WRITES)) {
+        && summaries.stream().anyMatch(each -> each.median(FlashStudy.WARM_UP) < FlashProbe.STEADY_DRIVE_WRITES)) {
       findings.add("The warm-up was too short to bring every drive to a steady state.");
     }
     return new StudyView(
@@ -67,7 +66,7 @@ final class FlashView {
 
   private static List<FlashVolume.Options> variants(CellSummary summary) {
     return FlashSettings.VARIANTS.stream()
-        .filter(variant -> value(summary, FlashStudy.of(FlashStudy.TOTAL, variant)) > 0).toList();
+        .filter(variant -> summary.median(FlashStudy.of(FlashStudy.TOTAL, variant)) > 0).toList();
   }
 
   /// The range of the device factor over designs and allocators, for each combination of TRIM and streams.
@@ -76,7 +75,7 @@ final class FlashView {
     for (CellSummary summary : summaries) {
       variants(summary).forEach(variant -> byFeatures
           .computeIfAbsent(FlashSettings.features(variant), _ -> new ArrayList<>())
-          .add(value(summary, FlashStudy.of(FlashStudy.DEVICE, variant))));
+          .add(summary.median(FlashStudy.of(FlashStudy.DEVICE, variant))));
     }
     return byFeatures.entrySet().stream().map(each -> range(each.getValue(), "%.2f") + " with " + each.getKey())
         .collect(Collectors.joining("; ", "The modelled drive multiplies writes by ", "."));
@@ -87,7 +86,7 @@ final class FlashView {
     String sentence = "";
     for (CellSummary summary : summaries) {
       for (FlashVolume.Options variant : variants(summary)) {
-        double factor = value(summary, FlashStudy.of(FlashStudy.DEVICE, variant));
+        double factor = summary.median(FlashStudy.of(FlashStudy.DEVICE, variant));
         if (factor > highest) {
           highest = factor;
           sentence = " It adds most to " + summary.design() + ", under " + FlashSettings.allocator(variant)
@@ -101,7 +100,7 @@ final class FlashView {
   private static String totals(List<CellSummary> summaries) {
     return summaries.stream()
         .map(each -> each.design() + " " + range(variants(each).stream()
-            .map(variant -> value(each, FlashStudy.of(FlashStudy.TOTAL, variant))).toList(), "%.1f"))
+            .map(variant -> each.median(FlashStudy.of(FlashStudy.TOTAL, variant))).toList(), "%.1f"))
         .collect(Collectors.joining(", ", "Flash bytes per client byte, over all nodes: ", "."));
   }
 
@@ -129,16 +128,12 @@ final class FlashView {
     MetricSpec total = FlashStudy.of(FlashStudy.TOTAL, variant);
     List<StudyView.Bar> bars = new ArrayList<>();
     for (CellSummary summary : summaries) {
-      double host = value(summary, total) / value(summary, FlashStudy.of(FlashStudy.DEVICE, variant));
+      double host = summary.median(total) / summary.median(FlashStudy.of(FlashStudy.DEVICE, variant));
       SequencedMap<String, Double> parts = new LinkedHashMap<>();
       parts.put("Written by the nodes", host);
-      parts.put("Relocated by the drive", value(summary, total) - host);
+      parts.put("Relocated by the drive", summary.median(total) - host);
       bars.add(new StudyView.Bar(summary.design(), summary.design(), parts));
     }
     return new StudyView.Stacks(total.title() + suffix, "bytes per client byte", bars);
-  }
-
-  private static double value(CellSummary summary, MetricSpec metric) {
-    return summary.estimate(metric).map(Estimate::median).orElse(Double.NaN);
   }
 }

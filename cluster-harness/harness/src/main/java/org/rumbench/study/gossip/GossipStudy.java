@@ -16,10 +16,9 @@ import org.rumbench.analysis.Estimate;
 import org.rumbench.analysis.StudyView;
 import org.rumbench.analysis.Units;
 import org.rumbench.cluster.Heartbeats;
-import org.rumbench.harness.UserException;
 import org.rumbench.harness.plan.Configuration;
+import org.rumbench.harness.plan.Key;
 import org.rumbench.harness.plan.PhasePlan;
-import org.rumbench.harness.plan.Setting;
 import org.rumbench.harness.plan.Settings;
 import org.rumbench.harness.targets.NodeSample;
 import org.rumbench.result.Cell;
@@ -36,10 +35,13 @@ import org.rumbench.study.StudyContext;
 /// Messages, detection time and false suspicions of the cell's `cluster.heartbeats`, by the number of members.
 public final class GossipStudy implements Study {
   private static final String NAME = "gossip";
-  private static final String MAX_MEMBERS = "gossip.maxMembers";
-  private static final String LOSS_PERCENT = "gossip.lossPercent";
   private static final List<Integer> SIZES = List.of(5, 10, 20, 50, 100, 200);
-  private static final int MAX_LOSS_PERCENT = 10;
+  private static final Key<String> MAX_MEMBERS = Key.choice("gossip.maxMembers", "0",
+      Stream.concat(Stream.of(0), SIZES.stream()).map(String::valueOf).toList(),
+      "Models failure detection from 5 members up to this many; 0 turns the study off");
+  private static final Key<Double> LOSS_PERCENT =
+      Key.decimal("gossip.lossPercent", "1", "Packet loss in that model, from 0 to 10 percent").atMost(10)
+          .onlyIf(MAX_MEMBERS);
   private static final int TRIALS = 6;
   private static final int SECONDS = TRIALS * DetectorTrial.HEALTHY_SECONDS;
   private static final String NOTE = "Modelled: the nodes' failure detectors on an idle cluster, " + TRIALS
@@ -74,29 +76,18 @@ public final class GossipStudy implements Study {
   }
 
   @Override
-  public List<Setting> settings() {
-    return List.of(
-        new Setting(MAX_MEMBERS, Setting.Kind.CHOICE, "0",
-            Stream.concat(Stream.of(0), SIZES.stream()).map(String::valueOf).toList(),
-            "Models failure detection from 5 members up to this many; 0 turns the study off"),
-        new Setting(LOSS_PERCENT, Setting.Kind.DECIMAL, "1", List.of(),
-            "Packet loss in that model, from 0 to " + MAX_LOSS_PERCENT + " percent"));
+  public List<Key<?>> keys() {
+    return List.of(MAX_MEMBERS, LOSS_PERCENT);
   }
 
   @Override
   public void check(Configuration settings, List<PhasePlan> phases) {
-    if (settings.doubleOf(LOSS_PERCENT) > MAX_LOSS_PERCENT) {
-      throw new UserException(
-          LOSS_PERCENT + " is " + settings.text(LOSS_PERCENT) + ", but must be at most " + MAX_LOSS_PERCENT);
-    }
-    if (settings.longOf(MAX_MEMBERS) > 0 && !settings.text("target").equals("simulated")) {
-      throw new UserException(MAX_MEMBERS + " runs a model; set target=simulated");
-    }
+    settings.target().require(kind -> !MAX_MEMBERS.isOn(settings) || kind.hasVirtualTime(), MAX_MEMBERS.name());
   }
 
   @Override
   public Optional<Probe> open(StudyContext context) {
-    if (context.settings().longOf(MAX_MEMBERS) == 0) {
+    if (!MAX_MEMBERS.isOn(context.settings())) {
       return Optional.empty();
     }
     Map<String, Double> observations = new TreeMap<>();
@@ -104,7 +95,7 @@ public final class GossipStudy implements Study {
       @Override
       public void afterSettle(List<NodeSample> nodes) {
         for (int members : SIZES) {
-          if (members <= context.settings().longOf(MAX_MEMBERS) && !context.isStopped().getAsBoolean()) {
+          if (members <= context.settings().longOf(MAX_MEMBERS.name()) && !context.isStopped().getAsBoolean()) {
             observations.putAll(model(context.settings(), members));
           }
         }
@@ -121,7 +112,7 @@ public final class GossipStudy implements Study {
     Heartbeats mode = Settings.heartbeats(settings);
     List<DetectorTrial.Result> trials = Entropy.of(settings.longOf("workload.seed"))
         .stream(members + " members").longs(TRIALS)
-        .mapToObj(seed -> new DetectorTrial(mode, members, settings.doubleOf(LOSS_PERCENT) / 100, seed).run()).toList();
+        .mapToObj(seed -> new DetectorTrial(mode, members, LOSS_PERCENT.in(settings) / 100, seed).run()).toList();
     return Map.of(
         at(MESSAGES, members).key(), sum(trials, DetectorTrial.Result::messages) / SECONDS,
         at(TRAFFIC, members).key(), sum(trials, DetectorTrial.Result::bytes) / 1024 / SECONDS,
@@ -139,9 +130,7 @@ public final class GossipStudy implements Study {
 
   @Override
   public List<MetricValue> derive(Cell cell, Map<String, Double> observations) {
-    return rows().stream()
-        .flatMap(row -> Stream.ofNullable(observations.get(row.key())).map(value -> new MetricValue(row, value)))
-        .toList();
+    return Study.observed(rows(), observations);
   }
 
   @Override

@@ -9,8 +9,8 @@ import org.rumbench.analysis.Units;
 import org.rumbench.harness.UserException;
 import org.rumbench.harness.plan.CommonRate;
 import org.rumbench.harness.plan.Configuration;
+import org.rumbench.harness.plan.Key;
 import org.rumbench.harness.plan.PhasePlan;
-import org.rumbench.harness.plan.Setting;
 import org.rumbench.harness.plan.Share;
 import org.rumbench.result.Cell;
 import org.rumbench.result.Direction;
@@ -30,9 +30,10 @@ public final class LadderStudy implements Study {
   static final MetricSpec SUSTAINED_RATE = MetricSpec.of(
       "ladder.sustained-rate", "Max sustained rate", "op/s", Direction.HIGHER, MetricKind.TIMED);
 
-  private static final String TARGET = "ladder.target";
-  private static final String PERCENTILE = "ladder.percentile";
-  private static final String OFF = "-";
+  private static final Key<String> TARGET = Key.text("ladder.target", "-",
+      "latency target such as 20ms; makes the open-loop phases a ladder that ends at overload; '-': no ladder");
+  private static final Key<String> PERCENTILE = Key.choice("ladder.percentile", "p99", List.of("p50", "p99", "p99.9"),
+      "percentile that must meet ladder.target, for every operation type").onlyIf(TARGET);
 
   @Override
   public String name() {
@@ -45,29 +46,19 @@ public final class LadderStudy implements Study {
   }
 
   @Override
-  public List<Setting> settings() {
-    return List.of(
-        new Setting(TARGET, Setting.Kind.TEXT, OFF, List.of(),
-            "latency target such as 20ms; makes the open-loop phases a ladder that ends at overload; '-': no ladder"),
-        new Setting(PERCENTILE, Setting.Kind.CHOICE, "p99", List.of("p50", "p99", "p99.9"),
-            "percentile that must meet ladder.target, for every operation type"));
+  public List<Key<?>> keys() {
+    return List.of(TARGET, PERCENTILE);
   }
 
   @Override
   public void check(Configuration settings, List<PhasePlan> phases) {
-    if (settings.text(TARGET).equals(OFF)) {
+    if (!TARGET.isOn(settings)) {
       return;
     }
-    if (targetNanos(settings) <= 0) {
-      throw new UserException(TARGET + " is '" + settings.text(TARGET) + "', but must be " + Units.expected("ns"));
-    }
-    if (Share.of(settings).isPart()) {
-      throw new UserException(TARGET + " is set, but several drivers cannot share a ladder; sweep run.rate instead");
-    }
+    TARGET.require(targetNanos(settings) > 0, settings, "must be " + Units.expected("ns"));
+    TARGET.require(!Share.of(settings).isPart(), settings, "several drivers cannot share a ladder; sweep run.rate instead");
     List<PhasePlan> steps = phases.stream().filter(phase -> !phase.isClosed(settings)).toList();
-    if (steps.isEmpty()) {
-      throw new UserException(TARGET + " is set, but the experiment has no open-loop phase; add one for each step");
-    }
+    TARGET.require(!steps.isEmpty(), settings, "the experiment has no open-loop phase; add one for each step");
     for (PhasePlan step : steps) {
       if (!CommonRate.applies(settings, step) && settings.doubleOf(step.name() + ".rate") == 0) {
         throw new UserException("phase " + step.name() + " of the ladder would offer each design another rate; set "
@@ -78,7 +69,7 @@ public final class LadderStudy implements Study {
 
   /// 0 unless the target is a number with a unit of time.
   private static double targetNanos(Configuration settings) {
-    String text = settings.text(TARGET);
+    String text = TARGET.in(settings);
     try {
       return Character.isLetter(text.charAt(text.length() - 1)) ? Units.parse(text, "ns") : 0;
     } catch (IllegalArgumentException e) {
@@ -89,10 +80,10 @@ public final class LadderStudy implements Study {
   @Override
   public Optional<Probe> open(StudyContext context) {
     Configuration settings = context.settings();
-    return settings.text(TARGET).equals(OFF)
+    return !TARGET.isOn(settings)
         ? Optional.empty()
         : Optional.of(new LadderProbe(
-            context, Double.parseDouble(settings.text(PERCENTILE).substring(1)), targetNanos(settings)));
+            context, Double.parseDouble(PERCENTILE.in(settings).substring(1)), targetNanos(settings)));
   }
 
   @Override

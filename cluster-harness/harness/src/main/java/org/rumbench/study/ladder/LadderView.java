@@ -79,8 +79,6 @@ final class LadderView {
         + caveat(summaries, "Never overloaded, so the limit may be higher", each -> !each.isOverloaded())
         + (summaries.stream().flatMap(LadderView::ladders).anyMatch(Ladder::hasShortSteps)
             ? " These rates may be too low: steps should last 100 times the target." : "")
-        + caveat(summaries, "Disturbed", each -> each.marks().contains(MarkKind.DISTURBED))
-        + (summaries.stream().anyMatch(each -> each.shown().isSimulated()) ? " These times are modelled." : "")
         + (summaries.stream().anyMatch(each -> each.measured().size() == 1) ? " One repeat is indicative only." : "");
   }
 

@@ -10,7 +10,6 @@ import org.rumbench.harness.plan.Configuration;
 import org.rumbench.harness.plan.PhasePlan;
 import org.rumbench.harness.plan.PlannedChange;
 import org.rumbench.harness.plan.PlannedChanges;
-import org.rumbench.harness.plan.Setting;
 import org.rumbench.result.AcceptedOrigin;
 import org.rumbench.result.AcceptedRow;
 import org.rumbench.result.Amplification;
@@ -80,13 +79,6 @@ public final class MembershipStudy implements Study {
   @Override
   public List<MetricSpec> metrics() {
     return METRICS;
-  }
-
-  @Override
-  public List<Setting> settings() {
-    return List.of(new Setting(PlannedChanges.KEY, Setting.Kind.TEXT, "none", List.of(),
-        "membership events, separated by ';', such as 'join at=5; leave node=1 at=20', in seconds of the last phase "
-            + "or of phase=NAME; kinds: join (like=NODE), leave, replace, lose-disk"));
   }
 
   @Override

@@ -15,7 +15,6 @@ import org.rumbench.analysis.Metric;
 import org.rumbench.analysis.StudyView;
 import org.rumbench.analysis.Units;
 import org.rumbench.result.Cell;
-import org.rumbench.result.MarkKind;
 import org.rumbench.result.MetricSpec;
 import org.rumbench.result.Phase;
 import org.rumbench.result.StoredRun;
@@ -54,11 +53,9 @@ public record MembershipView(StoredRun run, List<CellSummary> summaries) {
     long diverged = (long) worst(MembershipStudy.DIVERGED_KEYS);
     return cost + (failed == 0 ? "No operation failed" : "Failed operations: up to " + failed)
         + (diverged == 0 ? "; all replicas converged." : "; replicas diverged in up to " + diverged + " keys.")
-        + (summaries.stream().anyMatch(each -> each.shown().isSimulated()) ? " The times are modelled." : "")
         + (worst(MembershipStudy.LATE) > 0 ? " A change outlasted the load; lengthen the phase." : "")
-        + (summaries.stream().anyMatch(each -> each.isOverloaded() || each.marks().contains(MarkKind.DISTURBED))
-            ? " The run was disturbed or the cluster overloaded, which inflates the times." : "")
-        + (run.record().cells().stream().allMatch(Cell::isComplete) ? "" : " Some cells are incomplete.");
+        + (summaries.stream().anyMatch(CellSummary::isOverloaded)
+            ? " The cluster was overloaded, which inflates the times." : "");
   }
 
   /// The lowest and highest value of a metric over the designs, with its unit.

@@ -42,13 +42,13 @@ final class MemoryProbe implements Probe {
   MemoryProbe(StudyContext context) {
     this.context = context;
     this.budgetBytes = MemoryBudget.bytes(context.settings());
-    this.nodes = context.settings().text("target").equals("engine") ? 1 : context.settings().intOf("cluster.nodes");
+    this.nodes = context.settings().target().isBare() ? 1 : context.settings().intOf("cluster.nodes");
     observe(BUDGET, budgetBytes);
     observe(NODES, nodes);
   }
 
   private boolean isReadOnly(String phase) {
-    return phase.equals(context.settings().text(MemoryStudy.READ_ONLY_PHASE));
+    return phase.equals(MemoryStudy.READ_ONLY_PHASE.in(context.settings()));
   }
 
   @Override

@@ -9,10 +9,12 @@ import org.rumbench.analysis.StudyView;
 import org.rumbench.harness.UserException;
 import org.rumbench.harness.plan.AutoMemory;
 import org.rumbench.harness.plan.Configuration;
+import org.rumbench.harness.plan.Key;
 import org.rumbench.harness.plan.MemoryBudget;
 import org.rumbench.harness.plan.PhasePlan;
 import org.rumbench.harness.plan.PlannedFaults;
-import org.rumbench.harness.plan.Setting;
+import org.rumbench.harness.plan.StudyPlan;
+import org.rumbench.harness.plan.StudyPlan.Need;
 import org.rumbench.result.Amplification;
 import org.rumbench.result.Cell;
 import org.rumbench.result.Direction;
@@ -30,7 +32,9 @@ import org.rumbench.study.StudyContext;
 /// Memory use and device reads of cells that have a [MemoryBudget].
 public final class MemoryStudy implements Study {
   static final String NAME = "memory";
-  static final String READ_ONLY_PHASE = "memory.readOnlyPhase";
+  static final Key<String> READ_ONLY_PHASE = Key.text("memory.readOnlyPhase", "-",
+      "name of the first phase, if it is to issue only gets and report their device reads; needs " + MemoryBudget.KEY
+          + "; '-': none");
   static final double MIB = 1 << 20;
 
   static final MetricSpec BUDGET = count("budget", "Budget per node", "MiB", Direction.NONE);
@@ -65,25 +69,24 @@ public final class MemoryStudy implements Study {
   }
 
   @Override
-  public List<Setting> settings() {
-    return List.of(new Setting(READ_ONLY_PHASE, Setting.Kind.TEXT, "-", List.of(),
-        "name of the first phase, if it is to issue only gets and report their device reads; needs " + MemoryBudget.KEY
-            + "; '-': none"));
+  public List<Key<?>> keys() {
+    return List.of(READ_ONLY_PHASE);
+  }
+
+  @Override
+  public Optional<StudyPlan> plan(Configuration settings) {
+    return StudyPlan.of(READ_ONLY_PHASE, Need.GENERATED_WORKLOAD);
   }
 
   @Override
   public void check(Configuration settings, List<PhasePlan> phases) {
-    String phase = settings.text(READ_ONLY_PHASE);
+    String phase = READ_ONLY_PHASE.in(settings);
     if (phase.equals("-")) {
       return;
     }
-    if (MemoryBudget.bytes(settings) == 0) {
-      throw new UserException(READ_ONLY_PHASE + " needs a budget; set it to '-', or " + MemoryBudget.KEY + " above 0");
-    }
-    if (phases.isEmpty() || !phases.getFirst().name().equals(phase)) {
-      throw new UserException(
-          READ_ONLY_PHASE + " is '" + phase + "', but must name the first phase, which starts on a settled store");
-    }
+    READ_ONLY_PHASE.needs(MemoryBudget.bytes(settings) > 0, "a budget; set it to '-', or " + MemoryBudget.KEY + " above 0");
+    READ_ONLY_PHASE.require(!phases.isEmpty() && phases.getFirst().name().equals(phase), settings,
+        "must name the first phase, which starts on a settled store");
     if (!PlannedFaults.of(settings, phases).of(phase).isEmpty()) {
       throw new UserException("faults: phase " + phase + " measures a settled store; move the fault to a later phase");
     }

@@ -9,7 +9,6 @@ import java.util.SequencedMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.rumbench.analysis.CellSummary;
-import org.rumbench.analysis.Estimate;
 import org.rumbench.analysis.StudyView;
 import org.rumbench.result.MetricSpec;
 
@@ -48,14 +47,14 @@ final class MemoryView {
 
   private static StudyView.Bar bar(CellSummary summary) {
     SequencedMap<String, Double> parts = new LinkedHashMap<>();
-    PARTS.forEach(part -> parts.put(part.title(), value(summary, part)));
+    PARTS.forEach(part -> parts.put(part.title(), summary.median(part)));
     return new StudyView.Bar(summary.name(), summary.design(), parts);
   }
 
   private static String fit(List<CellSummary> summaries) {
-    List<String> over = summaries.stream().filter(each -> value(each, MemoryStudy.EXCESS) > 0)
+    List<String> over = summaries.stream().filter(each -> each.median(MemoryStudy.EXCESS) > 0)
         .map(each -> String.format(Locale.ROOT, "%s was over budget with a peak of %.2f MiB", each.name(),
-            value(each, MemoryStudy.BUDGET) + value(each, MemoryStudy.EXCESS)))
+            each.median(MemoryStudy.BUDGET) + each.median(MemoryStudy.EXCESS)))
         .toList();
     String verdict = over.isEmpty()
         ? "every measured design fit"
@@ -70,7 +69,7 @@ final class MemoryView {
     if (known.isEmpty()) {
       return "";
     }
-    String cached = known.stream().filter(each -> value(each, MemoryStudy.DEVICE_RECORDS) < MIN_DEVICE_RECORDS)
+    String cached = known.stream().filter(each -> each.median(MemoryStudy.DEVICE_RECORDS) < MIN_DEVICE_RECORDS)
         .map(CellSummary::name).collect(Collectors.joining(", "));
     return " In the read-only phase a get read " + range(known, MemoryStudy.DEVICE_BYTES, "%,.0f")
         + " bytes from the device."
@@ -78,12 +77,8 @@ final class MemoryView {
   }
 
   private static String range(List<CellSummary> summaries, MetricSpec metric, String format) {
-    double[] values = summaries.stream().mapToDouble(each -> value(each, metric)).sorted().toArray();
+    double[] values = summaries.stream().mapToDouble(each -> each.median(metric)).sorted().toArray();
     return Stream.of(values[0], values[values.length - 1]).map(each -> String.format(Locale.ROOT, format, each))
         .distinct().collect(Collectors.joining(" to "));
-  }
-
-  private static double value(CellSummary summary, MetricSpec metric) {
-    return summary.estimate(metric).map(Estimate::median).orElse(Double.NaN);
   }
 }

@@ -11,7 +11,6 @@ import java.util.Map;
 import java.util.function.ToLongFunction;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.rumbench.harness.plan.Settings;
 import org.rumbench.harness.processes.ProcessTarget;
 import org.rumbench.harness.targets.NodeSample;
 import org.rumbench.harness.targets.OutsideStore;
@@ -112,7 +111,7 @@ final class ParityProbe implements Probe {
       return processes.jitMillis();
     }
     CompilationMXBean compiler = ManagementFactory.getCompilationMXBean();
-    return compiler == null || context.settings().text(Settings.TARGET).equals("simulated")
+    return compiler == null || context.settings().target().hasVirtualTime()
         ? new long[0]
         : new long[] {compiler.getTotalCompilationTime()};
   }

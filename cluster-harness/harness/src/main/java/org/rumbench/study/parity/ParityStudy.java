@@ -9,7 +9,7 @@ import java.util.Optional;
 import org.rumbench.analysis.CellSummary;
 import org.rumbench.analysis.Metric;
 import org.rumbench.analysis.StudyView;
-import org.rumbench.harness.plan.Setting;
+import org.rumbench.harness.plan.Key;
 import org.rumbench.harness.plan.Settings;
 import org.rumbench.harness.plan.Share;
 import org.rumbench.harness.targets.OutsideStore;
@@ -60,8 +60,8 @@ public final class ParityStudy implements Study {
   }
 
   @Override
-  public List<Setting> settings() {
-    return List.of(new Setting(NAME, Setting.Kind.BOOLEAN, "false", List.of(),
+  public List<Key<?>> keys() {
+    return List.of(Key.bool(NAME, false,
         "report flush counts, write amplification without the log, mean disk space and JIT activity, to compare "
             + "with an external store; not with several drivers"));
   }

@@ -12,7 +12,6 @@ import org.rumbench.harness.UserException;
 import org.rumbench.harness.machine.Machine;
 import org.rumbench.harness.plan.Configuration;
 import org.rumbench.harness.plan.PhasePlan;
-import org.rumbench.harness.plan.Settings;
 import org.rumbench.harness.processes.NodeUsage;
 import org.rumbench.harness.processes.ProcessTarget;
 import org.rumbench.result.Cell;
@@ -55,7 +54,7 @@ public final class ProcessStudy implements Study {
 
   @Override
   public void check(Configuration settings, List<PhasePlan> phases) {
-    if (!Settings.hasNodeProcesses(settings)) {
+    if (!settings.target().hasNodeProcesses()) {
       return;
     }
     if (settings.booleanOf("jvm.recording")) {
@@ -126,8 +125,7 @@ public final class ProcessStudy implements Study {
 
   @Override
   public List<MetricValue> derive(Cell cell, Map<String, Double> observations) {
-    return perNode(cpu -> observations.containsKey(cpu.key())).stream()
-        .map(metric -> new MetricValue(metric, observations.getOrDefault(metric.key(), Double.NaN))).toList();
+    return Study.observed(perNode(cpu -> observations.containsKey(cpu.key())), observations);
   }
 
   private List<MetricSpec> perNode(Predicate<MetricSpec> isMeasured) {

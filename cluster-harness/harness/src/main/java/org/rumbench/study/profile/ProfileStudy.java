@@ -2,13 +2,10 @@ package org.rumbench.study.profile;
 
 import java.io.IOException;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import org.rumbench.harness.cell.CellProcess;
 import org.rumbench.harness.cell.Profiler;
-import org.rumbench.result.Cell;
 import org.rumbench.result.MetricSpec;
-import org.rumbench.result.MetricValue;
 import org.rumbench.study.Probe;
 import org.rumbench.study.Study;
 import org.rumbench.study.StudyContext;
@@ -43,10 +40,5 @@ public final class ProfileStudy implements Study {
         profiler.stopAndAppend(CellProcess.recording(context.output(), context.cellId()));
       }
     });
-  }
-
-  @Override
-  public List<MetricValue> derive(Cell cell, Map<String, Double> observations) {
-    return List.of();
   }
 }

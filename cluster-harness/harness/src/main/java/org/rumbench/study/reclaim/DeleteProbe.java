@@ -8,7 +8,7 @@ import java.util.function.Function;
 import java.util.stream.IntStream;
 import org.rumbench.cluster.node.Node;
 import org.rumbench.harness.plan.ExperimentPlan;
-import org.rumbench.harness.plan.PurgeSettings;
+import org.rumbench.harness.plan.StoreKeys;
 import org.rumbench.runtime.Completion;
 import org.rumbench.study.Probe;
 import org.rumbench.study.StudyContext;
@@ -33,7 +33,7 @@ final class DeleteProbe implements Probe, OperationObserver {
     this.context = context;
     this.timeline = new SpaceTimeline(context);
     WorkloadSpec workload = ExperimentPlan.workload(context.settings());
-    double share = context.settings().doubleOf(DeleteStudy.SHARE);
+    double share = DeleteStudy.SHARE.in(context.settings());
     // Uniformly drawn deletes also hit deleted records.
     double deletesPerRecord = workload.mix().isDeleteOldest() ? share : -Math.log1p(-share);
     this.deletesLeft = (long) Math.ceil(deletesPerRecord * workload.insertCount());
@@ -55,7 +55,7 @@ final class DeleteProbe implements Probe, OperationObserver {
   }
 
   private void purge() {
-    long graceEndNanos = lastDeleteNanos + TimeUnit.SECONDS.toNanos(context.settings().longOf(PurgeSettings.GRACE) + 1);
+    long graceEndNanos = lastDeleteNanos + TimeUnit.SECONDS.toNanos(StoreKeys.PURGE_GRACE.in(context.settings()) + 1);
     context.time().runUntil(() -> context.time().loop().nanos() > graceEndNanos || context.isStopped().getAsBoolean());
     double readBefore = timeline.repairRead();
     await(0, node -> node.purges().request());

@@ -1,7 +1,5 @@
 package org.rumbench.study.reclaim;
 
-import static org.rumbench.study.reclaim.SpaceTimeline.require;
-
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -13,9 +11,11 @@ import org.rumbench.analysis.Metric;
 import org.rumbench.analysis.StudyView;
 import org.rumbench.harness.plan.Configuration;
 import org.rumbench.harness.plan.ExperimentPlan;
+import org.rumbench.harness.plan.Key;
 import org.rumbench.harness.plan.PhasePlan;
-import org.rumbench.harness.plan.PurgeSettings;
-import org.rumbench.harness.plan.Setting;
+import org.rumbench.harness.plan.StoreKeys;
+import org.rumbench.harness.plan.StudyPlan;
+import org.rumbench.harness.plan.StudyPlan.Need;
 import org.rumbench.result.Cell;
 import org.rumbench.result.Direction;
 import org.rumbench.result.MetricKind;
@@ -31,7 +31,8 @@ import org.rumbench.workload.WorkloadSpec;
 /// What deleting a share of the data costs, and which step gives the space back. Each stage is a phase of that name.
 public final class DeleteStudy implements Study {
   static final String NAME = "deletes";
-  static final String SHARE = NAME + ".share";
+  static final Key<Double> SHARE =
+      Key.decimal(NAME + ".share", "0", "fraction of the records that the experiment delete-cost deletes; 0: off");
   static final String BEFORE = "before";
   static final String DELETING = "deleting";
   static final String DELETED = "deleted";
@@ -66,33 +67,36 @@ public final class DeleteStudy implements Study {
   }
 
   @Override
-  public List<Setting> settings() {
-    return List.of(new Setting(SHARE, Setting.Kind.DECIMAL, "0", List.of(),
-        "fraction of the records that the experiment delete-cost deletes; 0: off"));
+  public List<Key<?>> keys() {
+    return List.of(SHARE);
+  }
+
+  @Override
+  public Optional<StudyPlan> plan(Configuration settings) {
+    return StudyPlan.of(SHARE, Need.GENERATED_WORKLOAD, Need.PURGE);
   }
 
   @Override
   public void check(Configuration settings, List<PhasePlan> phases) {
-    if (settings.doubleOf(SHARE) == 0) {
+    if (SHARE.in(settings) == 0) {
       return;
     }
     WorkloadSpec workload = ExperimentPlan.workload(settings);
-    require(settings.doubleOf(SHARE) < 1, SHARE, "a value below 1");
-    require(settings.text("target").matches("embedded|simulated"), SHARE, "target=embedded or target=simulated");
-    require(settings.text("version.mode").equals("last-write-wins"), SHARE, "version.mode=last-write-wins");
-    require(phases.stream().map(PhasePlan::name).filter(STAGES::contains).toList().equals(STAGES), SHARE,
+    SHARE.needs(SHARE.in(settings) < 1, "a value below 1");
+    SHARE.needs(settings.text("version.mode").equals("last-write-wins"), "version.mode=last-write-wins");
+    SHARE.needs(phases.stream().map(PhasePlan::name).filter(STAGES::contains).toList().equals(STAGES),
         "the phases " + String.join(", ", STAGES));
-    require(workload.mix().delete() > 0, SHARE, "deleteproportion above 0");
-    require(workload.mix().isDeleteOldest() || workload.requests().distribution() == RequestDistribution.UNIFORM, SHARE,
+    SHARE.needs(workload.mix().delete() > 0, "deleteproportion above 0");
+    SHARE.needs(workload.mix().isDeleteOldest() || workload.requests().distribution() == RequestDistribution.UNIFORM,
         "workload.distribution=uniform, or deleteorder=oldest");
-    require(settings.doubleOf("workload.overwrites") == 0, SHARE, "workload.overwrites=0");
-    require(settings.longOf(PurgeSettings.INTERVAL) == 0, SHARE, PurgeSettings.INTERVAL + "=0");
+    SHARE.needs(settings.doubleOf("workload.overwrites") == 0, "workload.overwrites=0");
+    SHARE.needs(StoreKeys.PURGE_INTERVAL.in(settings) == 0, StoreKeys.PURGE_INTERVAL + "=0");
     SpaceTimeline.check(settings, SHARE);
   }
 
   @Override
   public Optional<Probe> open(StudyContext context) {
-    return context.settings().doubleOf(SHARE) > 0 ? Optional.of(new DeleteProbe(context)) : Optional.empty();
+    return SHARE.in(context.settings()) > 0 ? Optional.of(new DeleteProbe(context)) : Optional.empty();
   }
 
   private static MetricSpec at(MetricSpec metric, String stage) {
@@ -124,7 +128,7 @@ public final class DeleteStudy implements Study {
     String finding = view.ranking("Disk space still in use after deleting " + shares + " % of the data",
             "%.0f %%", each -> 100 * ratio(each, DISK, DELETED))
         + view.ranking("After purging the tombstones", "%.0f %%", each -> 100 * ratio(each, DISK, PURGED))
-        + view.ranking("Written so far, per copy", "%,.1f MB", each -> TimelineView.value(each, at(WRITTEN, PURGED)))
+        + view.ranking("Written so far, per copy", "%,.1f MB", each -> each.median(at(WRITTEN, PURGED)))
         + view.ranking("Space after a full compaction", "%.0f %%", each -> 100 * ratio(each, DISK, COMPACTED))
         + view.ranking("Median scan latency over the tombstones, relative to before", "%.1f×", DeleteStudy::slowdown);
     String modelled = summaries.getFirst().shown().target().equals("simulated") ? " (modelled)" : "";
@@ -145,6 +149,6 @@ public final class DeleteStudy implements Study {
   }
 
   private static double ratio(CellSummary summary, MetricSpec metric, String stage) {
-    return TimelineView.value(summary, at(metric, stage)) / TimelineView.value(summary, at(metric, BEFORE));
+    return summary.median(at(metric, stage)) / summary.median(at(metric, BEFORE));
   }
 }

@@ -1,7 +1,5 @@
 package org.rumbench.study.reclaim;
 
-import static org.rumbench.study.reclaim.SpaceTimeline.require;
-import static org.rumbench.study.reclaim.TimelineView.value;
 
 import java.util.ArrayList;
 import java.util.Collections;
@@ -12,9 +10,8 @@ import java.util.Optional;
 import org.rumbench.analysis.CellSummary;
 import org.rumbench.analysis.StudyView;
 import org.rumbench.harness.plan.Configuration;
+import org.rumbench.harness.plan.Key;
 import org.rumbench.harness.plan.PhasePlan;
-import org.rumbench.harness.plan.Setting;
-import org.rumbench.harness.plan.Settings;
 import org.rumbench.result.Cell;
 import org.rumbench.result.Direction;
 import org.rumbench.result.MetricKind;
@@ -29,7 +26,8 @@ import org.rumbench.workload.PhaseResult;
 /// How much space expired data keeps, and what each design writes to give it back.
 public final class ExpiryStudy implements Study {
   static final String NAME = "expiry";
-  static final String TIMELINE = NAME + ".timeline";
+  static final Key<Boolean> TIMELINE = Key.bool(NAME + ".timeline", false,
+      "sample disk space and live data every second, as the experiment time-series does");
   private static final String END = "end";
   private static final String CLIENT_WRITTEN = "client-written";
   private static final MetricSpec SPACE = metric("space", "Disk per live byte, mean of the last third", "");
@@ -62,22 +60,21 @@ public final class ExpiryStudy implements Study {
   }
 
   @Override
-  public List<Setting> settings() {
-    return List.of(new Setting(TIMELINE, Setting.Kind.BOOLEAN, "false", List.of(),
-        "sample disk space and live data every second, as the experiment time-series does"));
+  public List<Key<?>> keys() {
+    return List.of(TIMELINE);
   }
 
   @Override
   public void check(Configuration settings, List<PhasePlan> phases) {
-    if (settings.booleanOf(TIMELINE)) {
-      require(!Settings.isExternal(settings), TIMELINE, "one of Rumbench's own targets");
+    if (TIMELINE.in(settings)) {
+      TIMELINE.needs(!settings.target().isExternal(), "one of Rumbench's own targets");
       SpaceTimeline.check(settings, TIMELINE);
     }
   }
 
   @Override
   public Optional<Probe> open(StudyContext context) {
-    return context.settings().booleanOf(TIMELINE)
+    return TIMELINE.in(context.settings())
         ? Optional.of(new ExpiryProbe(new SpaceTimeline(context)))
         : Optional.empty();
   }
@@ -128,11 +125,11 @@ public final class ExpiryStudy implements Study {
   public StudyView present(StoredRun run, List<CellSummary> summaries) {
     TimelineView view = new TimelineView(NAME, summaries);
     String finding =
-        view.ranking("Disk space per live byte in the last third of the run", "%.1f", each -> value(each, SPACE))
-            + view.ranking("Peak disk space", "%,.0f MB", each -> value(each, PEAK))
-        + view.ranking("Bytes written per client byte and copy", "%.1f", each -> value(each, WRITES))
+        view.ranking("Disk space per live byte in the last third of the run", "%.1f", each -> each.median(SPACE))
+            + view.ranking("Peak disk space", "%,.0f MB", each -> each.median(PEAK))
+        + view.ranking("Bytes written per client byte and copy", "%.1f", each -> each.median(WRITES))
             + view.ranking("Still as large as everything that clients wrote", "%,.0f MB",
-                each -> value(each, DISK) >= value(each, INGESTED) ? value(each, DISK) : Double.NaN);
+                each -> each.median(DISK) >= each.median(INGESTED) ? each.median(DISK) : Double.NaN);
     List<StudyView.Block> blocks = new ArrayList<>();
     view.chart(SpaceTimeline.DISK, "Disk space per copy", "MB").ifPresent(blocks::add);
     view.chart(SpaceTimeline.WRITTEN, "Bytes written per copy, cumulative", "MB").ifPresent(blocks::add);

@@ -10,11 +10,10 @@ import java.util.function.ToLongFunction;
 import org.HdrHistogram.Histogram;
 import org.HdrHistogram.Recorder;
 import org.jspecify.annotations.Nullable;
-import org.rumbench.harness.UserException;
 import org.rumbench.harness.plan.Configuration;
+import org.rumbench.harness.plan.Key;
 import org.rumbench.harness.plan.PlannedChanges;
 import org.rumbench.harness.plan.PlannedFaults;
-import org.rumbench.harness.plan.Settings;
 import org.rumbench.harness.targets.CellTime;
 import org.rumbench.harness.targets.NodeSample;
 import org.rumbench.result.MetricSpec;
@@ -132,15 +131,9 @@ final class SpaceTimeline implements OperationObserver {
   }
 
   /// Rejects a cell whose nodes come and go: their counters would restart, and the number of copies would vary.
-  static void check(Configuration settings, String key) {
-    require(!PlannedFaults.needsInjection(settings) && !PlannedChanges.mayChange(settings), key,
+  static void check(Configuration settings, Key<?> key) {
+    key.needs(!PlannedFaults.needsInjection(settings) && !PlannedChanges.mayChange(settings),
         "a cluster without faults or membership changes");
-    require(!Settings.isRealCluster(settings) || !settings.booleanOf("floor"), key, "floor=false");
-  }
-
-  static void require(boolean holds, String key, String what) {
-    if (!holds) {
-      throw new UserException(key + " needs " + what);
-    }
+    key.needs(!settings.target().isRealCluster() || !settings.booleanOf("floor"), "floor=false");
   }
 }

@@ -13,7 +13,6 @@ import java.util.stream.Collectors;
 import org.rumbench.analysis.CellSummary;
 import org.rumbench.analysis.Estimate;
 import org.rumbench.analysis.StudyView;
-import org.rumbench.result.MetricSpec;
 import org.rumbench.result.StudyResult;
 
 /// Charts of a study's [SpaceTimeline]s, and phrases for its finding.
@@ -60,9 +59,5 @@ record TimelineView(String study, List<CellSummary> summaries) {
 
   private boolean hasDistinctDesigns() {
     return summaries.stream().map(CellSummary::design).distinct().count() == summaries.size();
-  }
-
-  static double value(CellSummary summary, MetricSpec metric) {
-    return summary.estimate(metric).map(Estimate::median).orElse(Double.NaN);
   }
 }

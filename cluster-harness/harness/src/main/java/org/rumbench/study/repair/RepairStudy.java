@@ -3,23 +3,23 @@ package org.rumbench.study.repair;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.ObjDoubleConsumer;
 import java.util.function.ToLongFunction;
-import java.util.stream.Stream;
 import org.rumbench.analysis.CellSummary;
 import org.rumbench.analysis.StudyView;
 import org.rumbench.cluster.antientropy.RepairMetrics;
-import org.rumbench.harness.UserException;
 import org.rumbench.harness.plan.Configuration;
 import org.rumbench.harness.plan.ExperimentPlan;
+import org.rumbench.harness.plan.Key;
 import org.rumbench.harness.plan.PhasePlan;
 import org.rumbench.harness.plan.PlannedChanges;
 import org.rumbench.harness.plan.PlannedFaults;
-import org.rumbench.harness.plan.PurgeSettings;
-import org.rumbench.harness.plan.RepairSettings;
-import org.rumbench.harness.plan.Setting;
 import org.rumbench.harness.plan.Settings;
+import org.rumbench.harness.plan.StoreKeys;
+import org.rumbench.harness.plan.StudyPlan;
+import org.rumbench.harness.plan.StudyPlan.Need;
 import org.rumbench.harness.targets.NodeSample;
 import org.rumbench.result.AcceptedOrigin;
 import org.rumbench.result.AcceptedRow;
@@ -37,10 +37,14 @@ import org.rumbench.workload.OperationType;
 import org.rumbench.workload.RequestDistribution;
 import org.rumbench.workload.WorkloadSpec;
 
-/// The cost of anti-entropy: of the outages of [RepairSettings#MISSED_PERCENTS], or of a cell's periodic rounds.
+/// The cost of anti-entropy: of the outages of [#MISSED_PERCENTS], or of a cell's periodic rounds.
 public final class RepairStudy implements Study {
   static final String NAME = "repair";
   static final double MB = 1e6;
+  static final Key<String> MISSED_PERCENTS = Key.text(NAME + ".missedPercents", "-",
+      "percentages of the keys that the last node misses in turn, separated by ','; '-': no such outages");
+  static final Key<Long> WINDOW = Key.positive(NAME + ".windowMillis", 1_000,
+      "shortest time over which latency is measured once that node is back").onlyIf(MISSED_PERCENTS);
 
   static final MetricSpec READ = bytes("read", "Read");
   static final MetricSpec SENT = bytes("sent", "Sent");
@@ -80,48 +84,52 @@ public final class RepairStudy implements Study {
   }
 
   @Override
-  public List<Setting> settings() {
-    return Stream.concat(RepairSettings.ALL.stream(), PurgeSettings.ALL.stream()).toList();
+  public List<Key<?>> keys() {
+    return List.of(MISSED_PERCENTS, WINDOW);
+  }
+
+  @Override
+  public Optional<StudyPlan> plan(Configuration settings) {
+    String[] percents = MISSED_PERCENTS.in(settings).split("\\s*,\\s*", -1);
+    // A warm-up and two outages for each percentage, each with about a second beside its window.
+    double seconds = (1 + 2 * percents.length) * (1 + WINDOW.in(settings) / 1e3);
+    return Optional.of(new StudyPlan(MISSED_PERCENTS, Set.of(Need.FAULT_INJECTION, Need.REPAIR, Need.GENERATED_WORKLOAD),
+        Map.of("faults", "the last node is killed and misses " + String.join(", ", percents)
+            + " % of the keys, each without and with hints"),
+        new StudyPlan.OwnPhase(
+            "reads only, except for the updates that the killed node misses", "the last catch-up ends", seconds)));
   }
 
   @Override
   public void check(Configuration settings, List<PhasePlan> phases) {
-    PurgeSettings.check(settings);
-    if (!RepairSettings.hasOutages(settings)) {
+    if (!MISSED_PERCENTS.isOn(settings)) {
       return;
     }
     List<Trial> _ = Trial.all(settings);
-    require(settings.text("target").matches("embedded|simulated"), "target=embedded or target=simulated");
-    require(phases.size() == 1 && !phases.getFirst().isClosed(settings), "a single phase, at a fixed rate");
-    require(!settings.booleanOf("floor") || settings.text("target").equals("simulated"), "floor=false");
-    require(!PlannedFaults.isDeclared(settings), "faults=none");
-    require(!PlannedChanges.mayChange(settings), "a cluster without membership changes or scaling");
-    require(!RepairSettings.isPeriodic(settings), RepairSettings.INTERVAL + "=0 and " + PurgeSettings.INTERVAL + "=0");
-    require(settings.text("cluster.readRepair").equals("off"), "cluster.readRepair=off");
-    require(settings.text("cluster.quorum").equals("strict"), "cluster.quorum=strict");
-    require(!Settings.hasHomes(settings), "clients that fail over: not cluster.coordinator=home");
-    require(settings.longOf("cluster.hintMiB") > 0, "cluster.hintMiB above 0");
-    require(Math.max(settings.intOf("cluster.readQuorum"), settings.intOf("cluster.writeQuorum"))
+    MISSED_PERCENTS.needs(phases.size() == 1 && !phases.getFirst().isClosed(settings), "a single phase, at a fixed rate");
+    MISSED_PERCENTS.needs(!settings.booleanOf("floor") || settings.target().hasVirtualTime(), "floor=false");
+    MISSED_PERCENTS.needs(!PlannedFaults.isDeclared(settings), "faults=none");
+    MISSED_PERCENTS.needs(!PlannedChanges.mayChange(settings), "a cluster without membership changes or scaling");
+    MISSED_PERCENTS.needs(!StoreKeys.repairsPeriodically(settings), StoreKeys.REPAIR_INTERVAL + "=0 and " + StoreKeys.PURGE_INTERVAL + "=0");
+    MISSED_PERCENTS.needs(settings.text("cluster.readRepair").equals("off"), "cluster.readRepair=off");
+    MISSED_PERCENTS.needs(settings.text("cluster.quorum").equals("strict"), "cluster.quorum=strict");
+    MISSED_PERCENTS.needs(!Settings.hasHomes(settings), "clients that fail over: not cluster.coordinator=home");
+    MISSED_PERCENTS.needs(settings.longOf("cluster.hintMiB") > 0, "cluster.hintMiB above 0");
+    MISSED_PERCENTS.needs(Math.max(settings.intOf("cluster.readQuorum"), settings.intOf("cluster.writeQuorum"))
         < settings.intOf("cluster.replicas"), "quorums below cluster.replicas");
     WorkloadSpec workload = ExperimentPlan.workload(settings);
-    require(workload.mix().shareOf(OperationType.UPDATE) == 1
+    MISSED_PERCENTS.needs(workload.mix().shareOf(OperationType.UPDATE) == 1
         && workload.requests().distribution() == RequestDistribution.SEQUENTIAL,
         "a workload of updates only with workload.distribution=sequential, so that no key is missed twice");
   }
 
-  private static void require(boolean holds, String what) {
-    if (!holds) {
-      throw new UserException(RepairSettings.MISSED_PERCENTS + " needs " + what);
-    }
-  }
-
   @Override
   public Optional<Probe> open(StudyContext context) {
-    if (RepairSettings.hasOutages(context.settings())) {
+    if (MISSED_PERCENTS.isOn(context.settings())) {
       return Optional.of(new TrialProbe(context));
     }
     boolean isPeriodic =
-        RepairSettings.isPeriodic(context.settings()) && !context.settings().text("target").equals("engine");
+        StoreKeys.repairsPeriodically(context.settings()) && !context.settings().target().isBare();
     return isPeriodic ? Optional.of(new PeriodicProbe()) : Optional.empty();
   }
 
@@ -160,8 +168,7 @@ public final class RepairStudy implements Study {
   @Override
   public List<MetricValue> derive(Cell cell, Map<String, Double> observations) {
     List<Trial> trials = Trial.in(observations.keySet().stream());
-    return metrics().stream().flatMap(metric -> Trial.expand(metric, trials))
-        .map(metric -> new MetricValue(metric, observations.getOrDefault(metric.key(), Double.NaN))).toList();
+    return Study.observed(metrics().stream().flatMap(metric -> Trial.expand(metric, trials)).toList(), observations);
   }
 
   @Override

@@ -26,7 +26,6 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.rumbench.analysis.CellSummary;
-import org.rumbench.analysis.Estimate;
 import org.rumbench.analysis.StudyView;
 import org.rumbench.result.MetricSpec;
 
@@ -65,7 +64,7 @@ final class RepairView {
     });
     blocks.add(new StudyView.Note(NOTE));
     String finding = reads(trials.getFirst(), byPoint) + besideHints(trials.getLast().percent(), summaries)
-        + (summaries.stream().anyMatch(each -> value(each, DIVERGED) > 0) ? " Replicas still differ at the end." : "");
+        + (summaries.stream().anyMatch(each -> each.median(DIVERGED) > 0) ? " Replicas still differ at the end." : "");
     return new StudyView(RepairStudy.NAME, TITLE, finding.strip(), true, blocks);
   }
 
@@ -77,7 +76,7 @@ final class RepairView {
     List<StudyView.Bar> bars = byPoint.values().stream().flatMap(List::stream)
         .filter(each -> each.estimate(trial.of(READ)).isPresent())
         .map(each -> new StudyView.Bar(
-            each.name(), each.design(), new TreeMap<>(Map.of("Read on all nodes", value(each, trial.of(READ))))))
+            each.name(), each.design(), new TreeMap<>(Map.of("Read on all nodes", each.median(trial.of(READ))))))
         .toList();
     String title = "Bytes that one repair reads, with " + trial.percent().toPlainString() + " % of the keys missed";
     return bars.isEmpty() ? List.of() : List.of(new StudyView.Stacks(title, "MB", bars));
@@ -89,8 +88,8 @@ final class RepairView {
     }
     List<String> sentences = new ArrayList<>();
     byPoint.forEach((point, columns) -> {
-      String designs = columns.stream().filter(each -> value(each, trial.of(PASSES)) > 0)
-          .map(each -> megabytes(value(each, trial.of(READ)) / value(each, trial.of(PASSES))) + " MB in "
+      String designs = columns.stream().filter(each -> each.median(trial.of(PASSES)) > 0)
+          .map(each -> megabytes(each.median(trial.of(READ)) / each.median(trial.of(PASSES))) + " MB in "
               + each.design())
           .collect(Collectors.joining(", "));
       if (!designs.isEmpty()) {
@@ -111,16 +110,12 @@ final class RepairView {
   }
 
   private static String range(List<CellSummary> summaries, MetricSpec metric) {
-    DoubleSummaryStatistics values = summaries.stream().mapToDouble(each -> value(each, metric)).summaryStatistics();
+    DoubleSummaryStatistics values = summaries.stream().mapToDouble(each -> each.median(metric)).summaryStatistics();
     return Stream.of(values.getMin(), values.getMax()).map(RepairView::megabytes).distinct()
         .collect(Collectors.joining(" to ", "", " MB"));
   }
 
   private static String megabytes(double value) {
     return new BigDecimal(value, new MathContext(3)).stripTrailingZeros().toPlainString();
-  }
-
-  private static double value(CellSummary summary, MetricSpec metric) {
-    return summary.estimate(metric).map(Estimate::median).orElse(Double.NaN);
   }
 }

@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.rumbench.harness.UserException;
 import org.rumbench.harness.plan.Configuration;
-import org.rumbench.harness.plan.RepairSettings;
 import org.rumbench.result.MetricSpec;
 
 /// One outage of the study, and the way in which the node catches up.
@@ -19,10 +18,10 @@ record Trial(boolean usesHints, BigDecimal percent) {
 
   /// Both ways for each percentage of the settings.
   static List<Trial> all(Configuration settings) {
-    String text = settings.text(RepairSettings.MISSED_PERCENTS);
+    String text = RepairStudy.MISSED_PERCENTS.in(settings);
     List<String> parts = Stream.of(text.split(",", -1)).map(String::strip).toList();
     if (!parts.stream().allMatch(part -> part.matches("100|[0-9]{1,2}(\\.[0-9]{1,6})?"))) {
-      throw new UserException(RepairSettings.MISSED_PERCENTS + " is '" + text
+      throw new UserException(RepairStudy.MISSED_PERCENTS + " is '" + text
           + "', but must be numbers from 0 to 100, separated by ',', such as 0,0.1,1");
     }
     return parts.stream().map(part -> new BigDecimal(part).stripTrailingZeros()).distinct().sorted()

@@ -27,7 +27,6 @@ import org.jspecify.annotations.Nullable;
 import org.rumbench.cluster.node.Node;
 import org.rumbench.harness.UserException;
 import org.rumbench.harness.plan.ExperimentPlan;
-import org.rumbench.harness.plan.RepairSettings;
 import org.rumbench.harness.targets.MeasuredTarget;
 import org.rumbench.harness.targets.NodeSample;
 import org.rumbench.result.AcceptedOrigin;
@@ -103,7 +102,7 @@ final class TrialProbe implements Probe {
       catchUpNanos = nanos() - sinceNanos;
       addEvent(EventKind.CATCH_UP);
     });
-    long windowMillis = context.settings().longOf(RepairSettings.WINDOW);
+    long windowMillis = RepairStudy.WINDOW.in(context.settings());
     script.add(() -> (nanos() - sinceNanos) / 1_000_000 >= windowMillis);
     then(() -> foreground.closeWindow(this::nanos));
     script.add(foreground::isWindowDrained);

@@ -3,17 +3,20 @@ package org.rumbench.study.scaling;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.ToDoubleFunction;
 import org.rumbench.analysis.CellSummary;
 import org.rumbench.analysis.StudyView;
 import org.rumbench.harness.UserException;
 import org.rumbench.harness.plan.Configuration;
+import org.rumbench.harness.plan.Key;
 import org.rumbench.harness.plan.PhasePlan;
 import org.rumbench.harness.plan.PlannedChange;
 import org.rumbench.harness.plan.PlannedChanges;
 import org.rumbench.harness.plan.PlannedFault;
 import org.rumbench.harness.plan.PlannedFaults;
-import org.rumbench.harness.plan.Setting;
+import org.rumbench.harness.plan.StudyPlan;
+import org.rumbench.harness.plan.StudyPlan.Need;
 import org.rumbench.result.Cell;
 import org.rumbench.result.Direction;
 import org.rumbench.result.MetricKind;
@@ -31,6 +34,18 @@ public final class ScalingStudy implements Study {
   private static final String NAME = "scaling";
 
   static final String SECONDS = "seconds";
+  static final Key<Double> NODE_RATE =
+      Key.decimal("scaling.nodeRate", "0", "offered op/s that one node is provisioned for; 0: no automatic scaling");
+  private static final Key<Double> HIGH =
+      Key.decimal("scaling.high", "0.8", "utilization above which a node is added").onlyIf(NODE_RATE);
+  private static final Key<Double> LOW = Key.decimal("scaling.low", "0.7",
+      "a node is removed if the utilization without it would be below this").onlyIf(NODE_RATE);
+  private static final Key<Long> HOLD =
+      Key.positive("scaling.holdSeconds", 2, "how long a threshold must be crossed").onlyIf(NODE_RATE);
+  private static final Key<Long> COOLDOWN =
+      Key.count("scaling.cooldownSeconds", 3, "least time from the end of a change to the next").onlyIf(NODE_RATE);
+  private static final Key<Long> MIN = Key.count("scaling.minNodes", 0, "fewest nodes; 0: cluster.nodes").onlyIf(NODE_RATE);
+  private static final Key<Long> MAX = Key.positive("scaling.maxNodes", 8, "most nodes").onlyIf(NODE_RATE);
   static final MetricSpec PEAK_RATE = metric("peak-rate", "Peak offered load", "op/s", Direction.NONE);
   static final MetricSpec INITIAL_NODES = metric("initial-nodes", "Nodes at the start", "", Direction.NONE);
   static final MetricSpec PEAK_NODES = metric("peak-nodes", "Nodes at the peak", "", Direction.NONE);
@@ -45,10 +60,6 @@ public final class ScalingStudy implements Study {
         direction == Direction.NONE ? MetricKind.COUNT : MetricKind.TIMED);
   }
 
-  private static Setting setting(String key, Setting.Kind kind, String defaultValue, String description) {
-    return new Setting(key, kind, defaultValue, List.of(), description);
-  }
-
   @Override
   public String name() {
     return NAME;
@@ -60,41 +71,36 @@ public final class ScalingStudy implements Study {
   }
 
   @Override
-  public List<Setting> settings() {
-    return List.of(
-        setting(PlannedChanges.SCALING, Setting.Kind.DECIMAL, "0",
-            "offered op/s that one node is provisioned for; 0: no automatic scaling"),
-        setting("scaling.high", Setting.Kind.DECIMAL, "0.8", "utilization above which a node is added"),
-        setting("scaling.low", Setting.Kind.DECIMAL, "0.7",
-            "a node is removed if the utilization without it would be below this"),
-        setting("scaling.holdSeconds", Setting.Kind.POSITIVE, "2", "how long a threshold must be crossed"),
-        setting("scaling.cooldownSeconds", Setting.Kind.COUNT, "3", "least time from the end of a change to the next"),
-        setting("scaling.minNodes", Setting.Kind.COUNT, "0", "fewest nodes; 0: cluster.nodes"),
-        setting("scaling.maxNodes", Setting.Kind.POSITIVE, "8", "most nodes"));
+  public List<Key<?>> keys() {
+    return List.of(NODE_RATE, HIGH, LOW, HOLD, COOLDOWN, MIN, MAX);
   }
 
   private static ScalingPolicy policy(Configuration settings) {
-    return new ScalingPolicy(settings.doubleOf(PlannedChanges.SCALING), settings.doubleOf("scaling.high"),
-        settings.doubleOf("scaling.low"), settings.longOf("scaling.holdSeconds"),
-        settings.longOf("scaling.cooldownSeconds"),
-        settings.intOf(settings.longOf("scaling.minNodes") == 0 ? "cluster.nodes" : "scaling.minNodes"),
-        Math.clamp(settings.longOf("scaling.maxNodes"), 1, Integer.MAX_VALUE));
+    return new ScalingPolicy(NODE_RATE.in(settings), HIGH.in(settings), LOW.in(settings), HOLD.in(settings),
+        COOLDOWN.in(settings), settings.intOf(MIN.isOn(settings) ? MIN.name() : "cluster.nodes"),
+        Math.clamp(MAX.in(settings), 1, Integer.MAX_VALUE));
+  }
+
+  @Override
+  public Optional<StudyPlan> plan(Configuration settings) {
+    return Optional.of(new StudyPlan(NODE_RATE, Set.of(Need.MEMBERSHIP_CHANGES, Need.GENERATED_WORKLOAD),
+        Map.of("membership", "follows the offered load"), null));
   }
 
   @Override
   public void check(Configuration settings, List<PhasePlan> phases) {
-    if (settings.doubleOf(PlannedChanges.SCALING) == 0) {
+    if (NODE_RATE.in(settings) == 0) {
       return;
     }
     int nodes = settings.intOf("cluster.nodes");
-    require(!PlannedChanges.isDeclared(settings), "the policy chooses the members; set membership=none");
-    require(phases.stream().anyMatch(phase -> !phase.isClosed(settings)), "it needs a phase with an offered rate");
-    require(settings.longOf("scaling.minNodes") <= nodes && nodes <= settings.longOf("scaling.maxNodes"),
+    NODE_RATE.require(!PlannedChanges.isDeclared(settings), settings, "the policy chooses the members; set membership=none");
+    NODE_RATE.require(phases.stream().anyMatch(phase -> !phase.isClosed(settings)), settings, "it needs a phase with an offered rate");
+    NODE_RATE.require(MIN.in(settings) <= nodes && nodes <= MAX.in(settings), settings,
         "cluster.nodes is " + nodes + ", but must lie between scaling.minNodes and scaling.maxNodes");
     ScalingPolicy policy = policy(settings);
-    require(policy.low() < policy.high(), "scaling.low must be below scaling.high, or the size would oscillate");
+    NODE_RATE.require(policy.low() < policy.high(), settings, "scaling.low must be below scaling.high, or the size would oscillate");
     for (PlannedFault fault : PlannedFaults.of(settings, phases).faults()) {
-      require(fault.kind() != PlannedFault.Kind.CUT && fault.node() < policy.minNodes(), "the fault " + fault
+      NODE_RATE.require(fault.kind() != PlannedFault.Kind.CUT && fault.node() < policy.minNodes(), settings, "the fault " + fault
           + " depends on nodes that may come or go; use no cut, and only nodes below " + policy.minNodes());
     }
     PlannedChanges rehearsal = new PlannedChanges(settings);
@@ -110,16 +116,10 @@ public final class ScalingStudy implements Study {
     }
   }
 
-  private static void require(boolean holds, String reason) {
-    if (!holds) {
-      throw new UserException(NAME + ": " + reason);
-    }
-  }
-
   @Override
   public Optional<Probe> open(StudyContext context) {
     Configuration settings = context.settings();
-    return context.probes().find(MembershipProbe.class).filter(_ -> settings.doubleOf(PlannedChanges.SCALING) > 0)
+    return context.probes().find(MembershipProbe.class).filter(_ -> NODE_RATE.in(settings) > 0)
         .map(membership -> new ScalingProbe(settings, policy(settings), membership));
   }
 

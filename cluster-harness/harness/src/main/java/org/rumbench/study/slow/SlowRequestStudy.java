@@ -13,8 +13,8 @@ import org.rumbench.analysis.StudyView;
 import org.rumbench.cluster.trace.LatencyCause;
 import org.rumbench.harness.plan.Configuration;
 import org.rumbench.harness.plan.DeviceSettings;
+import org.rumbench.harness.plan.Key;
 import org.rumbench.harness.plan.NodeDirectories;
-import org.rumbench.harness.plan.Setting;
 import org.rumbench.harness.targets.OperationPaths;
 import org.rumbench.result.Cell;
 import org.rumbench.result.Direction;
@@ -40,7 +40,10 @@ public final class SlowRequestStudy implements Study {
   static final MetricSpec UNATTRIBUTED_SHARE = metric("unattributed-share", "Unattributed fraction", "%");
   static final MetricSpec BACKGROUND_SLOW = metric("background-slow", "Slow requests during flush or compaction", "%");
   static final MetricSpec BACKGROUND_ALL = metric("background-all", "All requests during flush or compaction", "%");
-  private static final String SETTING = "slowRequests";
+  private static final Key<String> SETTING = Key.choice("slowRequests", "off", List.of("off", "open-loop", "all"),
+      "phases in which the response time of the slowest 1 % of requests is split by cause")
+      .onlyIf(settings -> !settings.target().hasNodeProcesses(), "requests are not traced across processes")
+      .with(Key.Trait.SWITCH);
 
   /// For the service loader.
   public SlowRequestStudy() {}
@@ -51,9 +54,8 @@ public final class SlowRequestStudy implements Study {
   }
 
   @Override
-  public List<Setting> settings() {
-    return List.of(new Setting(SETTING, Setting.Kind.CHOICE, "off", List.of("off", "open-loop", "all"),
-        "phases in which the response time of the slowest 1 % of requests is split by cause"));
+  public List<Key<?>> keys() {
+    return List.of(SETTING);
   }
 
   @Override
@@ -98,7 +100,7 @@ public final class SlowRequestStudy implements Study {
 
   @Override
   public boolean needsTracing(Configuration settings) {
-    return !settings.text(SETTING).equals("off");
+    return !SETTING.in(settings).equals("off");
   }
 
   @Override
@@ -108,7 +110,7 @@ public final class SlowRequestStudy implements Study {
     if (paths == null || !needsTracing(settings)) {
       return Optional.empty();
     }
-    boolean isAll = settings.text(SETTING).equals("all");
+    boolean isAll = SETTING.in(settings).equals("all");
     SlowRequestProbe probe = new SlowRequestProbe(
         paths, phase -> isAll || !settings.text(phase + ".arrival").equals("closed"),
         new GcWindows(paths.tracer()::nanos, context.time()::totalGcPauseNanos), context.target().account() == null,

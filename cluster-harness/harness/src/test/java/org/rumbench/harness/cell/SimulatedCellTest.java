@@ -25,9 +25,9 @@ import org.rumbench.harness.plan.Engines;
 import org.rumbench.harness.plan.ExperimentFile;
 import org.rumbench.harness.plan.ExperimentPlan;
 import org.rumbench.harness.plan.PlannedCell;
+import org.rumbench.harness.plan.StoreSettings;
 import org.rumbench.harness.run.ExperimentRun;
 import org.rumbench.harness.run.PlanText;
-import org.rumbench.harness.targets.ClusterTarget;
 import org.rumbench.result.Cell;
 import org.rumbench.result.Copies;
 import org.rumbench.result.Layer;
@@ -178,8 +178,8 @@ class SimulatedCellTest {
 
   @Test
   void nodesHaveALoopEachUnlessASettingSaysOtherwise() throws IOException {
-    assertThat(ClusterTarget.config(plan(Map.of()).base()).threads().eventLoops()).isEqualTo(3);
-    assertThat(ClusterTarget.config(plan(Map.of("cluster.eventLoops", "1")).base()).threads().eventLoops()).isEqualTo(1);
+    assertThat(StoreSettings.cluster(plan(Map.of()).base()).threads().eventLoops()).isEqualTo(3);
+    assertThat(StoreSettings.cluster(plan(Map.of("cluster.eventLoops", "1")).base()).threads().eventLoops()).isEqualTo(1);
   }
 
   @Test

@@ -62,7 +62,7 @@ class NodeCommandTest {
         " --new " + port, "add --listen",
         first + "," + port, "every node once",
         first + " --set cluster.replicas=2", "lists only 1",
-        first + " --set cluster.readQuorum=2", "outside 1 to 1",
+        first + " --set cluster.readQuorum=2", "above cluster.replicas (N) = 1",
         first + " --set durability=none", "would lose writes",
         first + " --set workload.records=5", "not to a node",
         first + " --tls ~/none", "ca.pem cannot be read")

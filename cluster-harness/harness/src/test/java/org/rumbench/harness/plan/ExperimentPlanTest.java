@@ -304,7 +304,7 @@ class ExperimentPlanTest {
     refused("faults: [{kind: power, node: 1, at: 1, for: 1}]", Map.of(), "set durability=synced, or use kill");
     refused("settings: {durability: none}", Map.of("faults", "kill node=1 at=1 for=1"), "unlogged writes");
     refused("settings: {storage: memory}", Map.of("faults", "kill node=1 at=1 for=1"), "set storage=channel");
-    refused("settings: {target: engine}", Map.of("faults", "kill node=1 at=1 for=1"), "a bare engine has no nodes");
+    refused("settings: {target: engine}", Map.of("faults", "kill node=1 at=1 for=1"), "needs target=embedded or");
     refused("settings: {}", Map.of("faults", "kill node=1 at=1 for=3; pause node=1 at=2 for=1"),
         "both happen to node 1 at the same time");
     refused("settings: {}", Map.of("faults", "kill node=1 at=soon for=3"), "at is 'soon', but must be seconds");

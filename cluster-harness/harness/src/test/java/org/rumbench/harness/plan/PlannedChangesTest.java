@@ -41,7 +41,7 @@ class PlannedChangesTest {
       membership=join node=3 at=1                                     | join has no field node
       membership=join at=10                                           | ends after 10 s
       membership=join at=1 phase=x                                    | there is no phase x
-      membership=join at=1,target=engine                              | cannot change its nodes
+      membership=join at=1,target=engine                              | needs target=embedded or
       faults=join at=1                                                | belongs under membership
       scaling.nodeRate=9,membership=join at=1                         | set membership=none
       scaling.nodeRate=9,scaling.low=0.8                              | would oscillate

@@ -141,8 +141,7 @@ class FlashStudyTest {
 
   @Test
   void aDiskAddedLaterIsNotSilentlyLeftOut() {
-    TreeMap<String, String> texts = new TreeMap<>(Map.of(FlashSettings.CAPACITY, "128"));
-    FlashSettings.SETTINGS.forEach(setting -> texts.putIfAbsent(setting.key(), setting.defaultValue()));
+    TreeMap<String, String> texts = new TreeMap<>(Map.of(FlashSettings.CAPACITY.name(), "128"));
     List<SimPageCache> caches = new ArrayList<>();
     FlashProbe probe = new FlashProbe(new Configuration(texts), () -> List.copyOf(caches));
     HostModel host = new HostModel(DeviceModel.NVME, false, 1 << 20, false, 1 << 16, 2, 0.2, 1, 1);

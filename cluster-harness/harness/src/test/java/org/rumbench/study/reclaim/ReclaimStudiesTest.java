@@ -109,7 +109,7 @@ class ReclaimStudiesTest {
         Map.of("workload.ycsb.ttlseconds", "5", "version.mode", "dotted-version-vectors"));
     assertRejected("time-series", "ttlseconds", Map.of("workload.ycsb.ttlseconds", "-1"));
     assertRejected("time-series", "did you mean ttlseconds", Map.of("workload.ycsb.ttlsecond", "1"));
-    Map.of(DeleteStudy.SHARE, "1", "workload.overwrites", "1", "workload.distribution", "latest")
+    Map.of(DeleteStudy.SHARE.name(), "1", "workload.overwrites", "1", "workload.distribution", "latest")
         .forEach((key, value) -> assertRejected("delete-cost", key, Map.of(key, value)));
   }
 
