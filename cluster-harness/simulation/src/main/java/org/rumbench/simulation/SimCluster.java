@@ -144,7 +144,8 @@ public final class SimCluster {
     return new SimCluster(replicas, spec, null);
   }
 
-  private SimCluster(IntFunction<ReplicaSpec> replicas, Spec spec, @Nullable HostModel host) {
+  /// The same on modelled machines, unless `host` is null.
+  public SimCluster(IntFunction<ReplicaSpec> replicas, Spec spec, @Nullable HostModel host) {
     this.host = host;
     this.spec = spec;
     this.replicas = replicas;

@@ -44,7 +44,7 @@ final class ChangingCluster {
 
   ChangingCluster(ClusterConfig config, int nodes, long seed, EngineFactory factory) {
     ReplicaSpec replica =
-        new ReplicaSpec(factory, SimulatedSmoke.scaledDown(factory), Durability.SYNCED, EngineListener.NONE);
+        new ReplicaSpec(factory, ScaledOptions.scaledDown(factory), Durability.SYNCED, EngineListener.NONE);
     cluster = new SimCluster(SimCluster.Spec.of(seed, nodes, config, replica));
     int centres = config.quorums().perDataCentre().size();
     if (centres > 0) {

@@ -6,8 +6,9 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.rumbench.engine.EngineFactory;
 import org.rumbench.runtime.Seeds;
-import org.rumbench.simulation.SimulatedSmoke.Result;
-import org.rumbench.simulation.SimulatedSmoke.Scenario;
+import org.rumbench.simulation.scenario.Coverage.Event;
+import org.rumbench.simulation.scenario.ScenarioKind;
+import org.rumbench.simulation.scenario.ScenarioRun.Result;
 
 @Tag("deep")
 class ChaosTest {
@@ -15,12 +16,10 @@ class ChaosTest {
   void everyDesignKeepsWhatItAcknowledgedThroughOverlappingPowerCuts() {
     for (EngineFactory factory : Designs.real()) {
       Seeds.of(2).forEach(seed -> {
-        Result result = SimulatedSmoke.run(
-            factory, SimulatedSmoke.scaledDown(factory), seed, SimWorkload.halfAndHalf(seed, 200, 2_000, 1_000),
-            Scenario.CHAOS, true);
+        Result result = Designs.run(ScenarioKind.CHAOS, factory, seed, 200, 2_000);
         assertThat(result.violations()).as(result.line()).isEmpty();
-        assertThat(result.background().failures()).as(result.line()).isZero();
-        assertThat(result.failedOperations()).as("faults show: %s", result.line()).isPositive();
+        assertThat(result.coverage().count(Event.ENGINE_FAILURES)).as(result.line()).isZero();
+        assertThat(result.notDone()).as("faults show: %s", result.line()).isPositive();
       });
     }
   }

@@ -5,6 +5,9 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.ServiceLoader;
 import org.rumbench.engine.EngineFactory;
+import org.rumbench.simulation.scenario.Scenario;
+import org.rumbench.simulation.scenario.ScenarioKind;
+import org.rumbench.simulation.scenario.ScenarioRun;
 
 /// The designs on the tests' class path, by name, and the run that the tests share.
 final class Designs {
@@ -27,15 +30,19 @@ final class Designs {
     return found;
   }
 
-  /// 300 records of 1,000 bytes and 2,000 operations, scaled-down options.
-  static SimulatedSmoke.Result run(EngineFactory factory, long seed) {
-    return SimulatedSmoke.run(
-        factory, SimulatedSmoke.scaledDown(factory), seed, SimWorkload.halfAndHalf(seed, 300, 2_000, 1_000));
+  /// A fixed scenario with a design.
+  static ScenarioRun.Result run(ScenarioKind kind, EngineFactory factory, long seed, int records, int operations) {
+    Scenario scenario = kind.draw(seed, List.of(factory), records, operations);
+    return ScenarioRun.run(scenario, kind.faults(scenario), factory);
   }
 
-  /// As [#run], with 100 records and 600 operations.
-  static SimulatedSmoke.Result runSmall(EngineFactory factory, long seed) {
-    return SimulatedSmoke.run(
-        factory, SimulatedSmoke.scaledDown(factory), seed, SimWorkload.halfAndHalf(seed, 100, 600, 1_000));
+  /// An outage with 300 records of 1,000 bytes and 2,000 operations.
+  static ScenarioRun.Result run(EngineFactory factory, long seed) {
+    return run(ScenarioKind.OUTAGE, factory, seed, 300, 2_000);
+  }
+
+  /// The same with 100 records and 600 operations.
+  static ScenarioRun.Result runSmall(EngineFactory factory, long seed) {
+    return run(ScenarioKind.OUTAGE, factory, seed, 100, 600);
   }
 }

@@ -45,7 +45,7 @@ class RegisterTest {
   private static List<Violation> violations(long seed, ReadRepair repair) {
     EngineFactory design = Designs.named("bitcask");
     ReplicaSpec replica = new ReplicaSpec(
-        design, SimulatedSmoke.scaledDown(design), Durability.BUFFERED, EngineListener.NONE);
+        design, ScaledOptions.scaledDown(design), Durability.BUFFERED, EngineListener.NONE);
     ClusterConfig config = ClusterConfig.defaults()
         .withReads(repair, false).withCoordinatorChoice(CoordinatorChoice.ROUND_ROBIN);
     SimCluster cluster = new SimCluster(SimCluster.Spec.of(seed, 4, config, replica).withLink(LinkModel.lossy()));
@@ -63,7 +63,7 @@ class RegisterTest {
   private static List<Violation> violationsAfterPowerCuts(long seed) {
     EngineFactory design = Designs.named("leveled");
     ReplicaSpec replica =
-        new ReplicaSpec(design, SimulatedSmoke.scaledDown(design), Durability.SYNCED, EngineListener.NONE);
+        new ReplicaSpec(design, ScaledOptions.scaledDown(design), Durability.SYNCED, EngineListener.NONE);
     SimCluster.Spec spec = SimCluster.Spec.of(seed, 3, ClusterConfig.defaults(), replica)
         .withDisk(new SimulatedDisk(1_000, 2_000, SLOW_SYNC_NANOS, 0, 1_000_000_000, Long.MAX_VALUE));
     SimCluster cluster = new SimCluster(spec);
@@ -97,7 +97,7 @@ class RegisterTest {
   private static List<Operation> slowPuts(ConsistencyLevel level) {
     EngineFactory design = Designs.named("bitcask");
     SimCluster cluster = new SimCluster(SimCluster.Spec.of(1, 3, ClusterConfig.defaults(), new ReplicaSpec(
-        design, SimulatedSmoke.scaledDown(design), Durability.SYNCED, EngineListener.NONE)));
+        design, ScaledOptions.scaledDown(design), Durability.SYNCED, EngineListener.NONE)));
     cluster.powerOnAll();
     cluster.awaitWhole(60 * SECOND);
     for (int from = 0; from < 3; from++) {

@@ -54,7 +54,7 @@ final class RepairRig implements AnswerSink {
   RepairRig(long seed, String design, int nodes, ClusterConfig config, Durability durability) {
     EngineFactory factory = Designs.named(design);
     cluster = new SimCluster(SimCluster.Spec.of(seed, nodes, config.withHints(ClusterConfig.Hints.NONE),
-        new ReplicaSpec(factory, SimulatedSmoke.scaledDown(factory), durability, EngineListener.NONE)));
+        new ReplicaSpec(factory, ScaledOptions.scaledDown(factory), durability, EngineListener.NONE)));
     ring = Ring.of(cluster.view(), config.virtualNodes(), config.quorums().replicas());
     mode = config.versionMode();
     cluster.powerOnAll();

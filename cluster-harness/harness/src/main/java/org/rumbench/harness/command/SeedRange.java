@@ -1,10 +1,9 @@
 package org.rumbench.harness.command;
 
-import java.util.Iterator;
-import java.util.NoSuchElementException;
-import java.util.function.LongFunction;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import org.rumbench.harness.UserException;
 
 /// The seeds of `--seeds A..B`, or of the single seed `A`, both ends included.
@@ -37,26 +36,8 @@ record SeedRange(long first, long last) {
     return distance < 0 || distance == Long.MAX_VALUE ? Long.MAX_VALUE : distance + 1;
   }
 
-  /// What `each` makes of every seed, lowest first, as it is asked for.
-  <T> Iterator<T> map(LongFunction<T> each) {
-    return new Iterator<>() {
-      private long next = first;
-      private boolean isOver;
-
-      @Override
-      public boolean hasNext() {
-        return !isOver;
-      }
-
-      @Override
-      public T next() {
-        if (isOver) {
-          throw new NoSuchElementException("after seed " + last);
-        }
-        // The last seed may be the highest number there is.
-        isOver = next == last;
-        return each.apply(next++);
-      }
-    };
+  /// Lowest first.
+  Stream<Long> seeds() {
+    return LongStream.rangeClosed(first, last).boxed();
   }
 }

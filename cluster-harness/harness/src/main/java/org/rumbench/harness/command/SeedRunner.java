@@ -1,7 +1,6 @@
 package org.rumbench.harness.command;
 
 import java.util.ArrayDeque;
-import java.util.Collections;
 import java.util.Iterator;
 import java.util.Queue;
 import java.util.concurrent.Callable;
@@ -42,26 +41,5 @@ final class SeedRunner {
         workers.shutdownNow();
       }
     }
-  }
-
-  /// The elements of the first of `parts`, then those of the next; each part is asked for only when its turn comes, and
-  /// none may be empty.
-  static <T> Iterator<T> oneAfterTheOther(Iterator<Iterator<T>> parts) {
-    return new Iterator<>() {
-      private Iterator<T> part = Collections.emptyIterator();
-
-      @Override
-      public boolean hasNext() {
-        return part.hasNext() || parts.hasNext();
-      }
-
-      @Override
-      public T next() {
-        if (!part.hasNext()) {
-          part = parts.next();
-        }
-        return part.next();
-      }
-    };
   }
 }

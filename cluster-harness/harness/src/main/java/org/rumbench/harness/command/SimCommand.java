@@ -6,19 +6,21 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Iterator;
 import java.util.List;
-import java.util.Locale;
 import java.util.concurrent.Callable;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.rumbench.engine.EngineFactory;
 import org.rumbench.harness.UserException;
+import org.rumbench.harness.machine.Home;
 import org.rumbench.harness.plan.Engines;
 import org.rumbench.harness.sim.ScenarioCase;
-import org.rumbench.harness.sim.SimRun;
-import org.rumbench.simulation.SimulatedSmoke;
+import org.rumbench.simulation.scenario.FaultSchedule;
+import org.rumbench.simulation.scenario.Scenario;
+import org.rumbench.simulation.scenario.ScenarioFile;
 import org.rumbench.simulation.scenario.ScenarioKind;
 import org.rumbench.simulation.story.OutageStory;
+import org.rumbench.workload.system.UserText;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -33,9 +35,15 @@ final class SimCommand implements Callable<Integer> {
   @SuppressWarnings("NullAway.Init") // picocli sets it before call
   private CommandSpec spec;
 
-  @Option(names = "--seeds", required = true, paramLabel = "A..B", description = "Seeds to run, inclusive.")
-  @SuppressWarnings("NullAway.Init") // required
-  private String seeds;
+  @Option(names = "--seeds", paramLabel = "A..B", description = "Seeds to run, inclusive.")
+  private @Nullable String seeds;
+
+  @Option(names = "--replay", paramLabel = "FILE", description = "Run the scenario that a failing seed stored.")
+  private @Nullable Path replayed;
+
+  @Option(names = "--out", paramLabel = "DIR",
+      description = "Where failing seeds store their scenarios (default: results/runs/scenarios).")
+  private @Nullable Path directory;
 
   @Option(names = "--engines", paramLabel = "A,B", description = "Designs to run; default: all but the test engines.")
   private @Nullable String engines;
@@ -49,18 +57,18 @@ final class SimCommand implements Callable<Integer> {
   private String scenario;
 
   @Option(names = "--faults", paramLabel = "FILE",
-      description = "Fault schedule to use instead of the random one, as printed by --scenario any.")
+      description = "Fault schedule to use instead of the drawn one, as a failing seed prints it.")
   private @Nullable Path faults;
 
   @Option(names = "--twice", description = "Run each seed twice and fail if the runs differ.")
   private boolean isTwice;
 
   @Option(names = "--operations", paramLabel = "N", defaultValue = "2000",
-      description = "Operations after loading (default: ${DEFAULT-VALUE}).")
+      description = "Operations of outage and chaos after loading (default: ${DEFAULT-VALUE}).")
   private int operations;
 
   @Option(names = "--records", paramLabel = "N", defaultValue = "300",
-      description = "Records loaded (default: ${DEFAULT-VALUE}).")
+      description = "Records that outage and chaos load (default: ${DEFAULT-VALUE}).")
   private int records;
 
   @Option(names = "--show",
@@ -70,40 +78,75 @@ final class SimCommand implements Callable<Integer> {
 
   @Override
   public Integer call() {
+    ScenarioSeeds search = new ScenarioSeeds(
+        spec.commandLine().getOut(), directory != null ? directory : Home.present().runs().resolve("scenarios"));
+    if (replayed != null) {
+      return search.run(Stream.of(stored(replayed))) ? 0 : 1;
+    }
+    if (seeds == null) {
+      throw new UserException("give --seeds A..B, or --replay FILE");
+    }
     SeedRange range = SeedRange.parse(seeds);
     if (isShown) {
       return show(range);
     }
-    for (ScenarioKind kind : ScenarioKind.values()) {
-      if (kind.text().equals(scenario)) {
-        return runDrawn(kind, range);
-      }
+    ScenarioKind kind = Stream.of(ScenarioKind.values()).filter(each -> each.text().equals(scenario)).findFirst()
+        .orElseThrow(() -> new UserException(
+            "--scenario " + scenario + ": one of outage, chaos, any, strong, membership, purge"));
+    if (!kind.isFixed()) {
+      refuseBeside("--scenario " + scenario, "--operations", "--records");
     }
-    if (faults != null) {
-      throw new UserException("--faults needs --scenario any, strong, membership or purge");
-    }
-    SimulatedSmoke.Scenario chosen = scenario();
-    atLeastOne("--operations", operations);
-    atLeastOne("--records", records);
+    UserException.require(operations >= 1, "--operations " + operations + ": the minimum is 1");
+    UserException.require(records >= 1, "--records " + records + ": the minimum is 1");
     List<EngineFactory> designs = designs();
-    Iterator<Iterator<Callable<Told>>> byDesign = designs.stream().map(design -> range.<Callable<Told>>map(seed -> {
-      SimRun run = new SimRun(design, seed, chosen, records, operations, isTwice);
-      return () -> new Told(run, run.run());
-    })).iterator();
-    int[] bad = new int[1];
-    SeedRunner.run(SeedRunner.oneAfterTheOther(byDesign), told -> bad[0] += isGood(told) ? 0 : 1);
-    return bad[0] == 0 ? 0 : 1;
+    List<String> lines = faults == null ? List.of() : text("--faults", faults).lines().toList();
+    boolean isGood = true;
+    for (List<EngineFactory> candidates : kind.isFixed() ? designs.stream().map(List::of).toList() : List.of(designs)) {
+      isGood = search.run(range.seeds().map(seed -> {
+        Scenario drawn = kind.draw(seed, candidates, records, operations);
+        EngineFactory design =
+            candidates.stream().filter(each -> each.name().equals(drawn.design())).findFirst().orElseThrow();
+        return new ScenarioCase(drawn, faults == null ? kind.faults(drawn) : schedule(lines, drawn), design, isTwice);
+      }));
+    }
+    if (!kind.isFixed()) {
+      search.printSummary();
+    }
+    return (faults != null || search.checkCoverage(kind)) && isGood ? 0 : 1;
+  }
+
+  private ScenarioCase stored(Path file) {
+    refuseBeside("--replay", "--seeds", "--engines", "--scenario", "--faults", "--operations", "--records", "--show");
+    try {
+      ScenarioFile stored = ScenarioFile.parse(text("--replay", file));
+      EngineFactory design = Engines.named(stored.scenario().design());
+      Engines.checkCanBeSimulated(design);
+      return new ScenarioCase(stored.scenario(), stored.faults(), design, isTwice);
+    } catch (IllegalArgumentException e) {
+      throw new UserException("--replay " + file + " is not a stored scenario: " + e.getMessage());
+    }
+  }
+
+  private FaultSchedule schedule(List<String> lines, Scenario drawn) {
+    try {
+      return FaultSchedule.parse(lines, drawn.owners());
+    } catch (IllegalArgumentException e) {
+      throw new UserException("--faults " + faults + " " + e.getMessage());
+    }
+  }
+
+  private void refuseBeside(String option, String... others) {
+    for (String other : others) {
+      UserException.require(!spec.commandLine().getParseResult().hasMatchedOption(other),
+          option + " cannot be combined with " + other + "; leave one out");
+    }
   }
 
   private int show(SeedRange range) {
     if (range.count() != 1) {
       throw new UserException("--show takes one seed, not " + seeds + ": write --seeds " + range.first());
     }
-    for (String other : List.of("--scenario", "--faults", "--twice", "--operations", "--records")) {
-      if (spec.commandLine().getParseResult().hasMatchedOption(other)) {
-        throw new UserException("--show cannot be combined with " + other);
-      }
-    }
+    refuseBeside("--show", "--out", "--scenario", "--faults", "--twice", "--operations", "--records");
     List<EngineFactory> designs = engines == null ? List.of(Engines.named("leveled")) : designs();
     if (designs.size() != 1) {
       throw new UserException("--show takes one design: name it with --engines");
@@ -114,53 +157,11 @@ final class SimCommand implements Callable<Integer> {
     return 0;
   }
 
-  /// A run and what came of it.
-  private record Told(SimRun run, SimRun.Verdict verdict) {}
-
-  private int runDrawn(ScenarioKind kind, SeedRange range) {
-    List<EngineFactory> designs = designs();
-    Path file = faults;
-    List<String> lines = file == null ? List.of() : lines(file);
-    String name = file == null ? null : file.toString();
-    ScenarioSeeds search = new ScenarioSeeds(spec.commandLine().getOut());
-    long bad = search.run(range, seed -> new ScenarioCase(seed, designs, name, lines, kind, isTwice));
-    boolean isCovered = file != null || search.checkCoverage(kind);
-    return bad == 0 && isCovered ? 0 : 1;
-  }
-
-  private static List<String> lines(Path file) {
+  private static String text(String option, Path file) {
     try {
-      return Files.readAllLines(file);
+      return UserText.of(Files.readAllBytes(file)).text();
     } catch (IOException e) {
-      throw new UserException("--faults " + file + ": cannot be read as text (" + e.getClass().getSimpleName() + ")");
-    }
-  }
-
-  private boolean isGood(Told told) {
-    SimRun.Verdict verdict = told.verdict();
-    PrintWriter out = spec.commandLine().getOut();
-    out.println(verdict.line());
-    if (!verdict.isGood()) {
-      int others = verdict.problems().size() - 1;
-      out.println("  BROKEN " + verdict.problems().getFirst() + (others == 0 ? "" : " (and " + others + " more)"));
-      out.println("  replay " + told.run().replayCommand());
-    }
-    out.flush();
-    return verdict.isGood();
-  }
-
-  private SimulatedSmoke.Scenario scenario() {
-    for (SimulatedSmoke.Scenario each : SimulatedSmoke.Scenario.values()) {
-      if (each.name().toLowerCase(Locale.ROOT).equals(scenario)) {
-        return each;
-      }
-    }
-    throw new UserException("--scenario " + scenario + ": one of outage, chaos, any, strong, membership, purge");
-  }
-
-  private static void atLeastOne(String option, int given) {
-    if (given < 1) {
-      throw new UserException(option + " " + given + ": the minimum is 1");
+      throw new UserException(option + " " + file + ": cannot be read as text (" + e.getClass().getSimpleName() + ")");
     }
   }
 

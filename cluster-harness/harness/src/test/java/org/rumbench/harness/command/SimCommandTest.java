@@ -4,8 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.rumbench.harness.UserException;
@@ -17,6 +19,8 @@ class SimCommandTest {
     "--seeds 1..1 --scenario rain", "--seeds 1..1 --engines nothing", "--seeds 1..1 --records 0",
     "--seeds 1..1 --faults pom.xml", "--seeds 1..1 --scenario any --faults no-such-file",
     "--seeds 1..1 --scenario any --faults pom.xml", "--seeds 1..1 --operations -1", "--seeds 1..1 --operations x", "",
+    "--seeds 3..3 --scenario any --operations 5 --records 0", "--seeds 3 --scenario purge --records 5",
+    "--replay pom.xml", "--replay no-such-file", "--replay pom.xml --seeds 1",
     "--seeds 1..2 --show", "--seeds 1 --show --twice", "--seeds 1 --show --engines bitcask,leveled"
   })
   void badInputIsOneLineAndStatusTwo(String options) {
@@ -48,6 +52,21 @@ class SimCommandTest {
     assertThat(lines).last().asString().startsWith("3 seeds, ");
     assertThat(told.toString()).containsPattern("keys written once +\\d+ +3").contains("% of acknowledged writes");
     assertThat(lines).noneMatch(line -> line.contains("gave another run"));
+  }
+
+  /// The engine `stall` keeps nothing across a restart.
+  @Test
+  void aFailingSeedStoresAFileThatReplaysIt(@TempDir Path directory) {
+    StringWriter told = new StringWriter();
+    StringWriter again = new StringWriter();
+    int status = RumbenchCommand.execute(new PrintWriter(told, true),
+        "sim", "--seeds", "4", "--scenario", "any", "--engines", "stall", "--out", directory.toString());
+    String file = told.toString().replaceFirst("(?s).*  replay ./rumbench sim --replay (\\S+)\\R.*", "$1");
+
+    assertThat(status).as(told.toString()).isOne();
+    assertThat(RumbenchCommand.execute(new PrintWriter(again, true), "sim", "--replay", file, "--out", directory.toString()))
+        .isOne();
+    assertThat(told.toString()).contains("BROKEN").startsWith(again.toString());
   }
 
   /// The story's steps are what the seed draws; that the replicas agree in the end is what they answer.

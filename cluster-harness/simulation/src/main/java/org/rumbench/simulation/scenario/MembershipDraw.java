@@ -68,7 +68,7 @@ final class MembershipDraw {
         false, base.clocks(), base.load().withInFlight(Math.min(3, base.load().inFlight())),
         new Scenario.Options(
             options.queuedRequests(), options.hintAgeMillis(), options.isMiniature(), repair, deployment,
-            options.heartbeats(), null));
+            options.heartbeats(), null, false));
     return isStrong ? drawn.strong() : drawn;
   }
 

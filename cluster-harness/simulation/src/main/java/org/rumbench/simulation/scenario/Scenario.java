@@ -78,13 +78,14 @@ public record Scenario(
   /// @param deployment     racks, data centres and membership
   /// @param heartbeats     how nodes detect failures
   /// @param purge          null unless tombstones are purged and puts have TTLs
+  /// @param hasDevice      whether nodes have a modelled cloud disk and a tiny page cache
   public record Options(
       int queuedRequests, long hintAgeMillis, boolean isMiniature, @Nullable RepairConfig repair,
-      Deployment deployment, Heartbeats heartbeats, @Nullable PurgeConfig purge) {
+      Deployment deployment, Heartbeats heartbeats, @Nullable PurgeConfig purge, boolean hasDevice) {
     /// Those of [ClusterConfig#defaults].
     static final Options DEFAULT = new Options(
         ClusterConfig.defaults().limits().maxQueuedRequests(), ClusterConfig.defaults().hints().mostAgeMillis(), false,
-        null, Deployment.FIXED, Heartbeats.ALL_TO_ALL, null);
+        null, Deployment.FIXED, Heartbeats.ALL_TO_ALL, null, false);
 
     boolean repairsPeriodically() {
       return repair != null && repair.intervalMillis() > 0;
@@ -94,7 +95,8 @@ public record Scenario(
     public String toString() {
       return lower(heartbeats) + ", queues of " + queuedRequests + ", hints expire after " + hintAgeMillis + " ms"
           + (isMiniature ? ", miniature engines" : "") + (repair == null ? "" : ", " + repair)
-          + (deployment.isElastic() ? ", " + deployment : "") + (purge == null ? "" : ", " + purge);
+          + (deployment.isElastic() ? ", " + deployment : "") + (purge == null ? "" : ", " + purge)
+          + (hasDevice ? ", modelled devices" : "");
     }
   }
 
@@ -116,21 +118,22 @@ public record Scenario(
   /// @param scanPercent    share of scans; puts are the rest
   /// @param movesOn        whether clients use a few keys at a time and then move on to others, so that later writes do
   ///                       not hide what became of earlier ones
+  /// @param operations     operations of each client, after every key was loaded; 0: no loading, and as many as fit
   public record Load(
       int clients, int inFlight, int keys, int valueBytes, int pauseMicros, int getPercent, int deletePercent,
-      int scanPercent, boolean movesOn) {
+      int scanPercent, boolean movesOn, int operations) {
     Load withDeletes(int percent) {
       return new Load(
-          clients, inFlight, keys, valueBytes, pauseMicros, getPercent, percent, scanPercent, movesOn);
+          clients, inFlight, keys, valueBytes, pauseMicros, getPercent, percent, scanPercent, movesOn, operations);
     }
 
     Load withInFlight(int count) {
-      return new Load(clients, count, keys, valueBytes, pauseMicros, getPercent, deletePercent, scanPercent, movesOn);
+      return new Load(clients, count, keys, valueBytes, pauseMicros, getPercent, deletePercent, scanPercent, movesOn, operations);
     }
 
     Load withoutScans() {
       return new Load(
-          clients, inFlight, keys, valueBytes, pauseMicros, getPercent, deletePercent, 0, movesOn);
+          clients, inFlight, keys, valueBytes, pauseMicros, getPercent, deletePercent, 0, movesOn, operations);
     }
   }
 
@@ -159,7 +162,7 @@ public record Scenario(
         timeoutMillis, isOverloaded, isLossy, slowReplicas, keepsHints, isSloppy, VersionMode.LAST_WRITE_WINS, false,
         isStrong, clocks, load.withDeletes(15),
         new Options(options.queuedRequests(), options.hintAgeMillis(), random.nextBoolean(), options.repair(),
-            options.deployment(), options.heartbeats(), purge));
+            options.deployment(), options.heartbeats(), purge, options.hasDevice()));
   }
 
   /// The cluster's settings.

@@ -60,6 +60,7 @@ final class ScenarioClient {
   private boolean isStopping;
   private int active;
   private int writes;
+  private long begun;
   private final List<Slot> slots = new ArrayList<>();
   private final List<String> writtenOnce = new ArrayList<>();
   private long nextColdNanos;
@@ -147,28 +148,28 @@ final class ScenarioClient {
     isStopping = true;
   }
 
-  /// Gets each of `wanted` from all its replicas, one after the other.
-  void readAll(Queue<String> wanted) {
+  /// Gets or puts each of `wanted` at all its replicas, one after the other.
+  void visitAll(Operation.Kind kind, Queue<String> wanted) {
     active++;
     Slot slot = new Slot();
-    environment.scheduler().execute(() -> nextOf(slot, wanted));
+    environment.scheduler().execute(() -> nextOf(slot, kind, wanted));
   }
 
-  private void nextOf(Slot slot, Queue<String> wanted) {
+  private void nextOf(Slot slot, Operation.Kind kind, Queue<String> wanted) {
     String key = wanted.poll();
     if (key == null) {
       active--;
       return;
     }
-    slot.submit(Operation.Kind.GET, key, scenario.replicas(), () -> nextOf(slot, wanted));
+    slot.submit(kind, key, scenario.replicas(), () -> nextOf(slot, kind, wanted));
   }
 
   private void nextDrawn(Slot slot) {
-    if (isStopping) {
+    Scenario.Load load = scenario.load();
+    if (load.operations() > 0 ? begun++ >= load.operations() : isStopping) {
       active--;
       return;
     }
-    Scenario.Load load = scenario.load();
     String key = load.movesOn() ? nearbyKey() : popularKey();
     int drawn = random.nextInt(100);
     int deletes = load.getPercent() + load.deletePercent();
@@ -185,7 +186,9 @@ final class ScenarioClient {
       int age = random.nextInt(kind == Operation.Kind.GET ? 8 * KEYS_AT_A_TIME : KEYS_AT_A_TIME);
       slot.submit(kind, TtlCheck.KEY_PREFIX + Math.abs(cluster.runtime().nanos() / MOVE_NANOS - age), 0, next);
     } else {
-      slot.submit(kind, key, 0, next);
+      // A write that all replicas acknowledged must survive on each, so the others cannot hide its loss.
+      boolean isForAll = load.operations() > 0 && kind == Operation.Kind.PUT && random.nextInt(4) == 0;
+      slot.submit(kind, key, isForAll ? scenario.replicas() : 0, next);
     }
   }
 

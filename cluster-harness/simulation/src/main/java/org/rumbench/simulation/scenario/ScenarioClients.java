@@ -57,11 +57,16 @@ final class ScenarioClients {
     return byHost.values();
   }
 
-  /// Begins to read each key from all its replicas.
-  void readAll(Collection<String> keys) {
+  /// Begins to write each shared key to all its replicas.
+  void load() {
+    visitAll(Operation.Kind.PUT, sharedKeys);
+  }
+
+  /// Begins to get or put each key at all its replicas.
+  void visitAll(Operation.Kind kind, Collection<String> keys) {
     Queue<String> wanted = new ArrayDeque<>(keys);
     for (int i = 0; i < FINAL_READS_IN_FLIGHT; i++) {
-      byHost.firstEntry().getValue().readAll(wanted);
+      byHost.firstEntry().getValue().visitAll(kind, wanted);
     }
   }
 

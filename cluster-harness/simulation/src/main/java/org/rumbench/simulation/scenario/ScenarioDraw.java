@@ -77,7 +77,7 @@ public final class ScenarioDraw {
         random.nextInt(4) == 0 && hasEqualClocks ? SHORT_HINT_AGE_MILLIS : usual.hintAgeMillis(),
         random.nextInt(4) == 0 && !isOverloaded,
         random.nextInt(3) == 0 ? null : repair(random), Deployment.FIXED,
-        random.nextInt(3) == 0 ? Heartbeats.GOSSIP : Heartbeats.ALL_TO_ALL, null);
+        random.nextInt(3) == 0 ? Heartbeats.GOSSIP : Heartbeats.ALL_TO_ALL, null, false);
   }
 
   /// Small trees and listings, so that leaves hold several keys and a pull takes several batches.
@@ -118,7 +118,7 @@ public final class ScenarioDraw {
     return new Scenario.Load(
         clients, inFlight, movesOn ? KEYS_TO_MOVE_ON : keys,
         20 << random.nextInt(6), isOverloaded ? 40_000 : 10_000 << random.nextInt(3), 30 + random.nextInt(30),
-        random.nextInt(4) * 5, hasScans && !isOverloaded ? scanPercent : 0, movesOn);
+        random.nextInt(4) * 5, hasScans && !isOverloaded ? scanPercent : 0, movesOn, 0);
   }
 
   /// What goes wrong in `scenario`.

@@ -6,6 +6,10 @@ import org.rumbench.engine.EngineFactory;
 
 /// The families of scenarios that a seed can be drawn from.
 public enum ScenarioKind {
+  /// A fixed cluster, in which one node loses its power and restarts.
+  OUTAGE,
+  /// The same cluster under continual power cuts and clogged links.
+  CHAOS,
   /// Any cluster of fixed members under any faults.
   ANY,
   /// The same with requests of the level STRONG.
@@ -23,10 +27,21 @@ public enum ScenarioKind {
     return name().toLowerCase(Locale.ROOT);
   }
 
+  /// Whether cluster and load are fixed, and the user chooses the design and the size.
+  public boolean isFixed() {
+    return this == OUTAGE || this == CHAOS;
+  }
+
   /// The scenario of a seed, with one of `designs`.
   public Scenario draw(long seed, List<EngineFactory> designs) {
+    return draw(seed, designs, 300, 2_000);
+  }
+
+  /// The same; the sizes are for the kinds that are [#isFixed].
+  public Scenario draw(long seed, List<EngineFactory> designs, int records, int operations) {
     Scenario drawn = ScenarioDraw.scenario(seed, designs);
     return switch (this) {
+      case OUTAGE, CHAOS -> FixedScenarios.scenario(seed, drawn.design(), records, operations);
       case ANY -> drawn;
       case STRONG -> drawn.strong();
       case MEMBERSHIP -> MembershipDraw.scenario(drawn);
@@ -34,10 +49,16 @@ public enum ScenarioKind {
     };
   }
 
+  /// What goes wrong in a scenario of this kind.
+  public FaultSchedule faults(Scenario scenario) {
+    return !isFixed() ? ScenarioDraw.faults(scenario)
+        : new FaultSchedule(this == OUTAGE ? FixedScenarios.outage(scenario) : FixedScenarios.chaos(scenario));
+  }
+
   /// What a search of so many drawn seeds must have met to prove anything, but did not.
   public List<String> missingFrom(Coverage coverage, long seeds) {
     List<Coverage.Event> required = switch (this) {
-      case ANY, STRONG -> List.of();
+      case OUTAGE, CHAOS, ANY, STRONG -> List.of();
       case MEMBERSHIP -> List.of(Coverage.Event.FINISHED_CHANGES, Coverage.Event.ABORTED_CHANGES);
       case PURGE -> List.of(Coverage.Event.FINISHED_CHANGES, Coverage.Event.PURGES);
     };

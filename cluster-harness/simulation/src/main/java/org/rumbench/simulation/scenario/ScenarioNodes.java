@@ -25,13 +25,15 @@ import org.rumbench.cluster.replica.ReplicaSpec;
 import org.rumbench.cluster.ring.KeyHash;
 import org.rumbench.cluster.ring.Ring;
 import org.rumbench.cluster.topology.Layout;
+import org.rumbench.engine.EngineEvent;
 import org.rumbench.engine.EngineFactory;
-import org.rumbench.engine.EngineListener;
 import org.rumbench.engine.EngineOptions;
 import org.rumbench.simulation.LinkModel;
+import org.rumbench.simulation.ScaledOptions;
 import org.rumbench.simulation.SimCluster;
-import org.rumbench.simulation.SimulatedSmoke;
 import org.rumbench.simulation.scenario.Coverage.Event;
+import org.rumbench.storage.sim.DeviceModel;
+import org.rumbench.storage.sim.HostModel;
 
 /// The simulated cluster of a scenario, with what its engines executed and store.
 final class ScenarioNodes {
@@ -51,11 +53,13 @@ final class ScenarioNodes {
     this.coverage = coverage;
     EngineOptions options = scenario.options().isMiniature()
         ? EngineOptions.of(design.options(), design.miniature())
-        : SimulatedSmoke.scaledDown(design);
-    ReplicaSpec replica = new ReplicaSpec(design, options, scenario.durability(), EngineListener.NONE);
+        : ScaledOptions.scaledDown(design);
+    ReplicaSpec replica = new ReplicaSpec(design, options, scenario.durability(), this::count);
     SimCluster.Spec spec = SimCluster.Spec.of(scenario.seed(), scenario.nodes(), scenario.config(), replica);
-    this.cluster = SimCluster.withReplicas(scenario.isLossy() ? spec.withLink(LinkModel.lossy()) : spec,
-        id -> new ReplicaSpec(watched(id, design), options, replica.durability(), replica.listener()));
+    this.cluster = new SimCluster(
+        id -> new ReplicaSpec(watched(id, design), options, replica.durability(), replica.listener()),
+        scenario.isLossy() ? spec.withLink(LinkModel.lossy()) : spec,
+        scenario.options().hasDevice() ? HostModel.of(DeviceModel.CLOUD, 32 << 10) : null);
     Deployment deployment = scenario.options().deployment();
     IntStream.range(0, scenario.nodes()).mapToObj(deployment::siteOf).forEach(sites::add);
     cluster.setSites(sites::get);
@@ -156,6 +160,16 @@ final class ScenarioNodes {
       cluster.powerCut(id);
     } else {
       cluster.kill(id);
+    }
+  }
+
+  private void count(EngineEvent event) {
+    switch (event) {
+      case EngineEvent.FlushEnded _ -> coverage.add(Event.FLUSHES, 1);
+      case EngineEvent.CompactionEnded _, EngineEvent.MergeEnded _, EngineEvent.CollectionEnded _ ->
+          coverage.add(Event.COMPACTIONS, 1);
+      case EngineEvent.Failed _ -> coverage.add(Event.ENGINE_FAILURES, 1);
+      default -> {}
     }
   }
 

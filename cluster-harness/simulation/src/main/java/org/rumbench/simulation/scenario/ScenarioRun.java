@@ -159,6 +159,10 @@ public final class ScenarioRun {
     if (scenario.options().heartbeats() == Heartbeats.GOSSIP) {
       cluster.runtime().runFor(2 * SECOND); // Reports from before the nodes had connected still circulate.
     }
+    if (scenario.load().operations() > 0) {
+      clients.load();
+      awaitIdle();
+    }
   }
 
   private void underFaults() {
@@ -192,10 +196,11 @@ public final class ScenarioRun {
 
   /// Polls, because a condition costs more than most events do.
   private void await(String problem, BooleanSupplier condition) {
+    long limitNanos = LIMIT_NANOS + POLL_NANOS * scenario.load().operations() + POLL_NANOS * scenario.load().keys();
     for (long waitedNanos = 0; !condition.getAsBoolean(); waitedNanos += POLL_NANOS) {
-      if (waitedNanos >= LIMIT_NANOS) {
+      if (waitedNanos >= limitNanos) {
         throw new IllegalStateException(
-            problem + " after " + LIMIT_NANOS / SECOND + " s (" + cluster.layout().describe() + ")");
+            problem + " after " + limitNanos / SECOND + " s (" + cluster.layout().describe() + ")");
       }
       cluster.runtime().runFor(POLL_NANOS);
     }
@@ -259,7 +264,7 @@ public final class ScenarioRun {
   }
 
   private void readEverything(List<String> keys) {
-    clients.readAll(keys);
+    clients.visitAll(Operation.Kind.GET, keys);
     awaitIdle();
     // Repairs after the answer are on their way.
     cluster.runtime().runFor(SECOND / 2);

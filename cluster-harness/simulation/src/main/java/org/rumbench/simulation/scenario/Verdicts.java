@@ -61,7 +61,7 @@ final class Verdicts {
   void onLoadEnded(FaultSchedule impairments, List<Span> handshakes, long beganNanos, long endNanos) {
     startNanos = beganNanos;
     List<Span> spans = new ArrayList<>(CalmTimes.of(scenario, impairments, beganNanos, endNanos, GRACE_NANOS, 0));
-    spans.add(new Span(endNanos, Long.MAX_VALUE));
+    spans.addAll(List.of(new Span(0, beganNanos), new Span(endNanos, Long.MAX_VALUE)));
     calm = spans;
     calmWithSpareNode = CalmTimes.of(scenario, impairments, beganNanos, endNanos, GRACE_NANOS, 1);
     joinHandshakes = handshakes;
@@ -215,11 +215,12 @@ final class Verdicts {
         || handedBack.getOrDefault(write.key(), List.of()).stream().allMatch(copy -> copy.version() <= write.version()));
   }
 
-  /// A put that adds a sibling to a key with too many is refused, which is no fault.
+  /// A put that adds a sibling to a key with too many is refused, which is no fault. One to all replicas can spare none.
   private void checkLiveness(History history, Set<String> future) {
     History judged = history.filter(operation -> LivenessCheck.isJudged(operation, calm)
         && !future.contains(operation.key()) && !operation.outcome().equals(ScenarioClient.KILLED)
         && !operation.outcome().equals(ScenarioClient.PROBED)
+        && !(operation.isWrite() && operation.quorum() > scenario.writeQuorum() && operation.beginNanos() >= startNanos)
         && !isDelayedByStall(operation) && !needsJoiningNode(operation)
         && !(scenario.versionMode().hasSiblings() && operation.outcome().startsWith("too large")));
     violations.addAll(LivenessCheck.check(judged, calm, SLOWEST_NANOS));

@@ -17,8 +17,8 @@ import org.rumbench.engine.EngineListener;
 import org.rumbench.runtime.RandomStream;
 import org.rumbench.runtime.sim.SimOptions;
 import org.rumbench.simulation.LinkModel;
+import org.rumbench.simulation.ScaledOptions;
 import org.rumbench.simulation.SimCluster;
-import org.rumbench.simulation.SimulatedSmoke;
 import org.rumbench.storage.sim.SimulatedDisk;
 
 /// The set-up of the [WarsModel] as a simulated cluster of real nodes, and how many of its reads see a write.
@@ -51,7 +51,7 @@ public final class SimulatedStaleness {
     this.afterNanos = afterNanos;
     this.seen = new int[afterNanos.length];
     ReplicaSpec replica = new ReplicaSpec(
-        design, SimulatedSmoke.scaledDown(design), Durability.BUFFERED, EngineListener.NONE);
+        design, ScaledOptions.scaledDown(design), Durability.BUFFERED, EngineListener.NONE);
     ClusterConfig config = config(setting);
     int nodes = 3 * setting.replicas();
     cluster = new SimCluster(new SimCluster.Spec(

@@ -29,8 +29,8 @@ import org.rumbench.engine.EngineListener;
 import org.rumbench.runtime.Entropy;
 import org.rumbench.runtime.Environment;
 import org.rumbench.runtime.JobHandle;
+import org.rumbench.simulation.ScaledOptions;
 import org.rumbench.simulation.SimCluster;
-import org.rumbench.simulation.SimulatedSmoke;
 
 /// A simulated cluster with one client that does one thing at a time and reports in lines of text what happened.
 ///
@@ -63,7 +63,7 @@ public final class StoryCluster {
   /// A cluster whose nodes all serve.
   public StoryCluster(long seed, int nodes, ClusterConfig config, EngineFactory design) {
     ReplicaSpec replica = new ReplicaSpec(
-        design, SimulatedSmoke.scaledDown(design), Durability.BUFFERED, EngineListener.NONE);
+        design, ScaledOptions.scaledDown(design), Durability.BUFFERED, EngineListener.NONE);
     cluster = new SimCluster(SimCluster.Spec.of(seed, nodes, config, replica), id -> {
       history(id).onRestart();
       return history(id);

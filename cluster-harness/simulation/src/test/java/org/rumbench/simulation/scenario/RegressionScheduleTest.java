@@ -2,90 +2,106 @@ package org.rumbench.simulation.scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
-import java.util.stream.IntStream;
+import java.util.function.Function;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.rumbench.cluster.CoordinatorChoice;
-import org.rumbench.cluster.ReadRepair;
-import org.rumbench.cluster.SlowReplicas;
-import org.rumbench.cluster.version.VersionMode;
-import org.rumbench.engine.Durability;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.rumbench.testkit.mutant.PatchedSources;
+import org.rumbench.testkit.mutant.SourceMutant;
 
-/// Scenarios that once failed. Those that are written out outlive changes to the draw.
+/// Scenarios that once failed, stored whole. Each passes, and fails again with its bug restored.
 class RegressionScheduleTest {
-  private static final Scenario SEED_820118 = new Scenario(
-      820118, "size-tiered", 7, 3, 2, 2, ReadRepair.BLOCKING, false, CoordinatorChoice.ROUND_ROBIN, 2,
-      Durability.BUFFERED, 2_000, false, false, SlowReplicas.WAIT, true, false, VersionMode.LAST_WRITE_WINS, false,
-      false,
-      clocks(8, 109, -5, -118, 15, -28, -6, 135, -2, -145, 6, 30, -16, -53, -3, 192, -16, 11, -6, 33, 12, -79),
-      new Scenario.Load(4, 3, 64, 40, 20_000, 51, 15, 10, false), Scenario.Options.DEFAULT);
+  private static final String CLUSTER = "org/rumbench/cluster/";
+  private static final String CHECKS = "org/rumbench/simulation/scenario/";
+  private static final List<Path> SOURCES = Stream.of(".", "../cluster", "../../engines/platform")
+      .map(module -> Path.of(module, "src/main/java")).toList();
 
-  private static List<Scenario.WallClock> clocks(int... offsetsAndDrifts) {
-    return IntStream.range(0, offsetsAndDrifts.length / 2)
-        .mapToObj(i -> new Scenario.WallClock(offsetsAndDrifts[2 * i], offsetsAndDrifts[2 * i + 1])).toList();
+  /// Each has the name of its file.
+  static List<SourceMutant> bugs() {
+    return List.of(
+        SourceMutant.of("refused-put-returns-as-hint", "a put that was refused for its clock is kept as a hint")
+            .with(CLUSTER + "coordinator/Writes.java",
+                "isIndeterminate && request.failure != ReplicaStatus.CLOCK_AHEAD && !versions.isBeyond(request.version)",
+                "isIndeterminate"),
+        SourceMutant.of("failed-fsync-counts-as-copy", "blocking read repair counts a copy whose fsync failed")
+            .with(CLUSTER + "coordinator/Reads.java", "(holders > 0 || message.isInSession)",
+                "(message.isStrong || message.isInSession)"),
+        SourceMutant.of("prefetch-from-the-future", "a read waits for a prefetch that begins in its future")
+            .with("org/rumbench/storage/sim/ReadAhead.java", "Math.min(fetch.readyNanos, nowNanos + fetch.lastsNanos)",
+                "fetch.readyNanos"),
+        SourceMutant.of("future-key-blocks-others", "a client follows a version further than all replicas accept")
+            .with(CLUSTER + "version/HybridTime.java", "MOST_APART_MILLIS = 3_000", "MOST_APART_MILLIS = 0"),
+        SourceMutant.of("no-hint-for-successor", "a write of an earlier epoch keeps no hint for a lost node")
+            .with(CLUSTER + "coordinator/Writes.java", "isGone(owner) || request.to.epoch != topology.epoch()",
+                "isGone(owner)"),
+        SourceMutant.of("write-fails-with-leaving-replica", "a write is not restarted in the new epoch")
+            .with(CLUSTER + "coordinator/Writes.java",
+                "restart(request); // The missing replica may have left.\n      return;", ""),
+        SourceMutant.of("late-stall-detection", "the liveness check expects a stall to be known before the first write")
+            .with(CHECKS + "Verdicts.java", "&& !isDelayedByStall(operation)", ""),
+        SourceMutant.of("paused-observer", "the suspicion check counts an observer's pause towards its grace period")
+            .with(CHECKS + "SuspicionWatch.java", "millis < graceEndMillis(fault, observer, judge)",
+                "millis < fault.endMillis() + GRACE_MILLIS"),
+        SourceMutant.of("join-handshake", "the liveness check counts on a joining node before it has connected")
+            .with(CHECKS + "Verdicts.java", "&& !needsJoiningNode(operation)", ""));
   }
 
-  private static Coverage run(String... schedule) {
-    ScenarioRun.Result result =
-        new SeedJudge().run(SEED_820118, FaultSchedule.parse(List.of(schedule), SEED_820118.owners()));
-    assertThat(result.violations()).as(result.line()).isEmpty();
-    return result.coverage();
+  private static String stored(String name) throws IOException {
+    return Files.readString(Path.of("src/test/resources/scenarios", name + ".json"));
   }
 
-  /// Seed 820118: the refused put was kept as a hint, came within the accepted minute and hid acknowledged puts.
   @Test
-  void aPutRefusedForItsClockDoesNotReturnAsAHint() {
-    Coverage coverage = run(
-        "879 7162 wall-clock client-3 63304",
-        "3286 3354 clog node-1 client-1",
-        "3841 7102 isolate node-0",
-        "6382 7232 isolate node-0",
-        "7201 12851 isolate node-6");
+  void everyFileHasABugThatStillApplies() throws IOException {
+    try (PatchedSources sources = new PatchedSources(SOURCES, List.of());
+        Stream<Path> files = Files.list(Path.of("src/test/resources/scenarios"))) {
+      assertThat(files.map(file -> file.getFileName().toString()))
+          .containsExactlyInAnyOrderElementsOf(bugs().stream().map(bug -> bug.name() + ".json").toList());
+      bugs().forEach(bug -> assertThat(sources.patched(bug)).isNotEmpty());
+    }
+  }
+
+  @ParameterizedTest
+  @MethodSource("bugs")
+  @Tag("deep")
+  @SuppressWarnings("unchecked")
+  void aStoredScenarioFailsOnlyWithItsBug(SourceMutant bug) throws IOException, ReflectiveOperationException {
+    assertThat(new FileJudge().apply(stored(bug.name()))).isEmpty();
+
+    try (PatchedSources sources = new PatchedSources(SOURCES, List.of("org.rumbench"))) {
+      Object judge = sources.loader(bug).loadClass(FileJudge.class.getName()).getDeclaredConstructor().newInstance();
+      assertThat(((Function<String, List<String>>) judge).apply(stored(bug.name()))).as(bug.name()).isNotEmpty();
+    }
+  }
+
+  @Test
+  void aPutRefusedForItsClockDoesNotReturnAsAHint() throws IOException {
+    ScenarioFile file = ScenarioFile.parse(stored("refused-put-returns-as-hint"));
+
+    Coverage coverage = run(file.scenario(), file.faults());
+
     assertThat(coverage.count(Coverage.Event.CLOCK_REFUSALS)).isPositive();
     assertThat(coverage.count(Coverage.Event.REFUSED_PUTS_READ)).isZero();
   }
 
   @Test
-  void oneHostWithAWrongClockAffectsOnlyTheKeysItWrote() {
-    Coverage coverage = run("1000 1500 wall-clock node-0 600000", "1000 1500 wall-clock client-0 600000");
+  void oneHostWithAWrongClockAffectsOnlyTheKeysItWrote() throws IOException {
+    Scenario scenario = ScenarioFile.parse(stored("refused-put-returns-as-hint")).scenario();
+
+    Coverage coverage = run(scenario, FaultSchedule.parse(
+        List.of("1000 1500 wall-clock node-0 600000", "1000 1500 wall-clock client-0 600000"), scenario.owners()));
+
     assertThat(coverage.count(Coverage.Event.FUTURE_KEYS)).isBetween(1L, 32L);
   }
 
-  private static void replay(ScenarioKind family, long seed) {
-    SeedJudge judge = new SeedJudge() {
-      @Override
-      ScenarioKind kind() {
-        return family;
-      }
-    };
-    assertThat(judge.apply(seed)).as("seed %d", seed).isEmpty();
-  }
-
-  @Test
-  void blockingReadRepairDoesNotCountACopyWhoseFsyncFailed() {
-    replay(ScenarioKind.ANY, 39_004_991);
-  }
-
-  @Test
-  @Tag("deep")
-  void aSlowDiskRecoversAndAFutureKeyBlocksNoOtherWhenItsTimeNears() {
-    replay(ScenarioKind.ANY, 49_104_447);
-    replay(ScenarioKind.STRONG, 49_200_795);
-  }
-
-  @Test
-  @Tag("deep")
-  void writesOfAnEarlierEpochReachASuccessorAndOutliveALeavingReplica() {
-    replay(ScenarioKind.MEMBERSHIP, 49_301_999);
-    replay(ScenarioKind.MEMBERSHIP, 49_302_045);
-  }
-
-  @Test
-  @Tag("deep")
-  void checksAllowForLateStallDetectionPausedObserversAndJoinHandshakes() {
-    replay(ScenarioKind.ANY, 39_000_034);
-    replay(ScenarioKind.ANY, 39_001_259);
-    replay(ScenarioKind.PURGE, 43_001_504);
+  private static Coverage run(Scenario scenario, FaultSchedule faults) {
+    ScenarioRun.Result result = new SeedJudge().run(scenario, faults);
+    assertThat(result.violations()).as(result.line()).isEmpty();
+    return result.coverage();
   }
 }

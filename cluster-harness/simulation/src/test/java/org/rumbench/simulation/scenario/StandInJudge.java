@@ -26,8 +26,8 @@ import org.rumbench.engine.EngineFactory;
 import org.rumbench.engine.EngineListener;
 import org.rumbench.runtime.Entropy;
 import org.rumbench.runtime.Environment;
+import org.rumbench.simulation.ScaledOptions;
 import org.rumbench.simulation.SimCluster;
-import org.rumbench.simulation.SimulatedSmoke;
 
 /// Two of three replicas are off, and two nodes stand in for them. These lose their power at the moment in which the client
 /// learns that its write is done; once everybody is back, the two replicas have to hold it. Found by name, as [SeedJudge] is.
@@ -46,7 +46,7 @@ public final class StandInJudge implements LongFunction<List<Violation>> {
     EngineFactory design = ServiceLoader.load(EngineFactory.class, StandInJudge.class.getClassLoader()).stream()
         .map(ServiceLoader.Provider::get).filter(each -> each.name().equals("bitcask")).findFirst().orElseThrow();
     ReplicaSpec replica =
-        new ReplicaSpec(design, SimulatedSmoke.scaledDown(design), Durability.SYNCED, EngineListener.NONE);
+        new ReplicaSpec(design, ScaledOptions.scaledDown(design), Durability.SYNCED, EngineListener.NONE);
     SimCluster cluster = SimCluster.withReplicas(SimCluster.Spec.of(seed, NODES, config, replica), id -> new ReplicaSpec(
         new WatchedFactory(design, new EngineFaults(Entropy.of(0).stream("no faults")),
             (_, _, _) -> {}, engine -> engines[id] = engine),

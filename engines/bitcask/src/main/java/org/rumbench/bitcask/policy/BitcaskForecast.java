@@ -14,7 +14,7 @@ import org.rumbench.engine.cost.LogModel;
 import org.rumbench.engine.cost.Traffic;
 
 /// What a store with these options should cost: the sizes of its records in segments, hint files and manifests are
-/// given to a simulation of the merge policy. After many overwrites the result converges to [CleaningCost].
+/// given to a simulation of the merge policy. After many overwrites the result converges to the cleaning cost of LFS.
 ///
 /// Assumes that each record is a batch of its own, and that merges keep up.
 public final class BitcaskForecast {

@@ -2,18 +2,21 @@ package org.rumbench.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Supplier;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.rumbench.analysis.history.Violation;
 import org.rumbench.engine.EngineFactory;
 import org.rumbench.runtime.Seeds;
-import org.rumbench.simulation.SimulatedSmoke.Result;
-import org.rumbench.storage.sim.DeviceModel;
-import org.rumbench.storage.sim.HostModel;
+import org.rumbench.simulation.scenario.Coverage.Event;
+import org.rumbench.simulation.scenario.ScenarioKind;
+import org.rumbench.simulation.scenario.ScenarioRun.Result;
 
-class SimulatedSmokeTest {
+class FixedScenariosTest {
   @Test
   void everyDesignKeepsWhatItAcknowledgedAndRepeatsItselfExactly() {
     Map<Long, String> seen = new TreeMap<>();
@@ -21,10 +24,10 @@ class SimulatedSmokeTest {
       Seeds.of(2).forEach(seed -> {
         Result first = Designs.run(factory, seed);
         assertThat(first.violations()).as(first.line()).isEmpty();
-        assertThat(first.background().flushes()).as(first.line()).isPositive();
-        assertThat(first.background().isReorganising()).as(first.line()).isTrue();
-        assertThat(first.background().failures()).as(first.line()).isZero();
-        assertThat(first.failedOperations()).as("the outage shows: %s", first.line()).isPositive();
+        assertThat(first.coverage().count(Event.FLUSHES)).as(first.line()).isPositive();
+        assertThat(first.coverage().count(Event.COMPACTIONS)).as(first.line()).isPositive();
+        assertThat(first.coverage().count(Event.ENGINE_FAILURES)).as(first.line()).isZero();
+        assertThat(first.notDone()).as("the outage shows: %s", first.line()).isPositive();
         assertThat(Designs.run(factory, seed)).isEqualTo(first);
         assertThat(seen.put(first.traceHash(), first.line())).as(first.line()).isNull();
       });
@@ -35,18 +38,28 @@ class SimulatedSmokeTest {
   @Test
   @Tag("deep")
   void faultsOnAModelledDeviceLoseNothingAndOneSeedHasOneHash() {
-    HostModel host = HostModel.of(DeviceModel.CLOUD, 32 << 10);
     for (EngineFactory factory : Designs.real()) {
-      Seeds.of(1).forEach(seed -> {
-        Supplier<Result> run =
-            () -> SimulatedSmoke.runOn(host, factory, seed, SimWorkload.halfAndHalf(seed, 200, 1_500, 1_000));
+      Seeds.of(1).forEach(from -> {
+        long seed = LongStream.iterate(from, each -> each + 1)
+            .filter(each -> ScenarioKind.CHAOS.draw(each, List.of(factory)).options().hasDevice()).findFirst().orElseThrow();
+        Supplier<Result> run = () -> Designs.run(ScenarioKind.CHAOS, factory, seed, 200, 1_500);
         Result first = run.get();
 
         assertThat(first.violations()).as(first.line()).isEmpty();
-        assertThat(first.background().failures()).as(first.line()).isZero();
+        assertThat(first.coverage().count(Event.ENGINE_FAILURES)).as(first.line()).isZero();
         assertThat(run.get()).isEqualTo(first);
       });
     }
+  }
+
+  @Test
+  void everyRecordIsLoadedAndThenHalfOfTheOperationsWrite() {
+    Result result = Designs.run(ScenarioKind.OUTAGE, Designs.named("bitcask"), 7, 50, 2_000);
+    long keys = result.coverage().count(Event.KEYS);
+
+    assertThat(keys).isGreaterThanOrEqualTo(50);
+    assertThat(result.operations()).as("load, mix and two reads of each key").isEqualTo(50 + 2_000 + 2 * keys);
+    assertThat(result.coverage().count(Event.READS) - 2 * keys).isBetween(900L, 1_100L);
   }
 
   @Test
@@ -59,13 +72,8 @@ class SimulatedSmokeTest {
   void anEngineThatKeepsNothingOverAPowerCutIsCaught() {
     EngineFactory heap = Designs.named("stall");
     Seeds.pinned(2).forEach(seed -> {
-      Result result = SimulatedSmoke.run(
-          heap, SimulatedSmoke.scaledDown(heap), seed, SimWorkload.halfAndHalf(seed, 100, 600, 100),
-          SimulatedSmoke.Scenario.OUTAGE, true);
-      assertThat(result.violations())
-          .as(result.line())
-          .anySatisfy(line -> assertThat(line).contains("after the workload", "read nothing"))
-          .allSatisfy(line -> assertThat(line).contains("was acknowledged"));
+      Result result = Designs.runSmall(heap, seed);
+      assertThat(result.violations()).as(result.line()).extracting(Violation::rule).contains("durability", "survival");
     });
   }
 
@@ -75,17 +83,8 @@ class SimulatedSmokeTest {
   void aDesignWhoseDiskLiesAboutSyncsIsCaught() {
     for (EngineFactory factory : Designs.real()) {
       EngineFactory lying = new LyingDisk(factory);
-      long caught = Seeds.pinned(2).filter(seed -> isCaught(lying, seed)).count();
+      long caught = Seeds.pinned(2).filter(seed -> !Designs.run(lying, seed).violations().isEmpty()).count();
       assertThat(caught).as(factory.name()).isPositive();
-    }
-  }
-
-  private static boolean isCaught(EngineFactory lying, long seed) {
-    try {
-      return !Designs.run(lying, seed).isGood();
-    } catch (IllegalStateException damaged) {
-      assertThat(damaged).hasMessageContaining("not whole");
-      return true;
     }
   }
 }
