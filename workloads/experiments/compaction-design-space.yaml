@@ -23,21 +23,18 @@ settings:
   write.arrival: uniform
   write.operations: 244000
   engine:
-    leveled: {memtableBytes: 256k, logReserveBytes: 256k, baseLevelBytes: 1m, tableBytes: 256k}
-    size-tiered:
-      {memtableBytes: 256k, logReserveBytes: 256k, minTableBytes: 128k, l0SlowdownTrigger: 64, l0StopTrigger: 96}
+    "*": {memtableBytes: 256k, logReserveBytes: 256k}
+    leveled: {baseLevelBytes: 1m, tableBytes: 256k}
+    size-tiered: {minTableBytes: 128k, l0SlowdownTrigger: 64, l0StopTrigger: 96}
     universal:
-      memtableBytes: 256k
-      logReserveBytes: 256k
       tableBytes: 1m
       maxRuns: 60
       busyMergeWidth: 2
       maxSpaceShare: 2
       l0SlowdownTrigger: 64
       l0StopTrigger: 96
-    lazy-leveled:
-      {memtableBytes: 256k, logReserveBytes: 256k, tableBytes: 256k, l0SlowdownTrigger: 64, l0StopTrigger: 96}
-    unified: {memtableBytes: 256k, logReserveBytes: 256k, targetTableBytes: 1m, minShardBytes: 256k}
+    lazy-leveled: {tableBytes: 256k, l0SlowdownTrigger: 64, l0StopTrigger: 96}
+    unified: {targetTableBytes: 1m, minShardBytes: 256k}
 phases:
   - {name: write, arrival: uniform}
 aliases:

@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /// One storage-engine design, found by `ServiceLoader`: a jar with a service file adds a design; no other code names
 /// it.
@@ -30,9 +31,11 @@ public interface EngineFactory {
 
   /// Options for an engine that has `budgetBytes` of memory (1 MiB or more), applied over the defaults. They should
   /// size the write buffers and keep the design's own cache of file contents small: what the engine leaves of the
-  /// budget becomes a read cache ([org.rumbench.engine.budget.BudgetedFactory]). Empty: the defaults apply.
+  /// budget becomes a read cache ([org.rumbench.engine.budget.BudgetedFactory]). By default, the options that are
+  /// declared [OptionSpec#scaledWithBudget].
   default Map<String, String> optionsForBudget(long budgetBytes) {
-    return Map.of();
+    return options().stream().filter(option -> option.scaling() == OptionSpec.Scaling.WITH_BUDGET)
+        .collect(Collectors.toMap(OptionSpec::name, option -> option.scaledDefault(budgetBytes)));
   }
 
   /// Whether it is a real design (shown and run by default) or a test engine.

@@ -14,7 +14,6 @@ import org.rumbench.engine.EngineOptions;
 import org.rumbench.engine.Forecast;
 import org.rumbench.engine.OpenJob;
 import org.rumbench.engine.OptionSpec;
-import org.rumbench.engine.budget.BudgetOptions;
 import org.rumbench.engine.cost.CostModel;
 import org.rumbench.engine.cost.Costs;
 import org.rumbench.engine.cost.Traffic;
@@ -49,13 +48,6 @@ public final class BitcaskFactory implements EngineFactory, CostModel {
   @Override
   public Optional<Forecast> forecast(EngineOptions options, DataProfile data) {
     return new BitcaskForecast(BitcaskOptions.of(options), data).forecast();
-  }
-
-  /// The hints of a segment stay in memory until it is sealed. No option shrinks the key directory.
-  @Override
-  public Map<String, String> optionsForBudget(long budgetBytes) {
-    return BudgetOptions.scaled(options(), budgetBytes,
-        "segmentBytes", "smallSegmentBytes", "mergeMinimumDeadBytes", "mergeMaximumInputBytes", "maximumDeadBytes");
   }
 
   @Override

@@ -30,7 +30,7 @@ public final class BoundedRuns extends LsmFactory {
                 "sorted runs allowed in level 0; larger: less write, more read amplification"),
             new OptionSpec("sizeRatio", Kind.LONG, "2",
                 "size of level 1 over that of level 0; larger: less space, more write amplification"),
-            new OptionSpec("tableBytes", Kind.LONG, "2m", "target size of the SSTables of level 1")),
+            new OptionSpec("tableBytes", Kind.LONG, "2m", "target size of the SSTables of level 1").scaledWithBudget()),
         Map.of("maxRuns", "2", "tableBytes", "2k"));
   }
 

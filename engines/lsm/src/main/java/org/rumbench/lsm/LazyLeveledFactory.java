@@ -19,7 +19,8 @@ public final class LazyLeveledFactory extends LsmFactory {
         List.of(
             new OptionSpec("sizeRatio", Kind.LONG, "4",
                 "sorted runs per level, and the size ratio between levels; larger: fewer levels"),
-            new OptionSpec("tableBytes", Kind.LONG, "2m", "target size of the SSTables that a compaction writes")),
+            new OptionSpec("tableBytes", Kind.LONG, "2m", "target size of the SSTables that a compaction writes")
+                .scaledWithBudget()),
         Map.of("tableBytes", "2k"));
   }
 

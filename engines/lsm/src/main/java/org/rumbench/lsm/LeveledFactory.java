@@ -34,10 +34,11 @@ public final class LeveledFactory extends LsmFactory implements CostModel {
                 "count level 0 towards the target of the first level below it; slightly less space, up to 60 % more "
                     + "write amplification"),
             new OptionSpec("baseLevelBytes", Kind.LONG, "8m",
-                "target size of the first level below level 0; smaller: more levels"),
+                "target size of the first level below level 0; smaller: more levels").scaledWithBudget(),
             new OptionSpec("levelMultiplier", Kind.DOUBLE, "10",
                 "size ratio between levels; larger: fewer levels, less space and more write amplification"),
-            new OptionSpec("tableBytes", Kind.LONG, "2m", "target size of the SSTables that a compaction writes"),
+            new OptionSpec("tableBytes", Kind.LONG, "2m", "target size of the SSTables that a compaction writes")
+                .scaledWithBudget(),
             new OptionSpec(ROUND_ROBIN, Kind.BOOLEAN, "false",
                 "compact a level's SSTables in key order and cut outputs by size alone, as Cassandra does, instead of "
                     + "minimising overlap with the next level; more write amplification"),

@@ -101,6 +101,7 @@ public abstract class LsmFactory implements EngineFactory {
 
   @Override
   public Map<String, String> optionsForBudget(long budgetBytes) {
+    // Plugins that are older than OptionSpec.scaling rely on these names.
     return BudgetOptions.scaled(options(), budgetBytes,
         "memtableBytes", "logReserveBytes", "baseLevelBytes", "tableBytes", "minTableBytes", "targetTableBytes",
         "minShardBytes");

@@ -24,7 +24,8 @@ public final class SizeTieredFactory extends LsmFactory implements CostModel {
           new OptionSpec("maxThreshold", Kind.LONG, "32", "maximum SSTables per compaction"),
           new OptionSpec("bucketLow", Kind.DOUBLE, "0.5", "smallest SSTable of a bucket, relative to its average"),
           new OptionSpec("bucketHigh", Kind.DOUBLE, "1.5", "largest SSTable of a bucket, relative to its average"),
-          new OptionSpec("minTableBytes", Kind.LONG, "1m", "SSTables below this size go into one bucket"));
+          new OptionSpec("minTableBytes", Kind.LONG, "1m", "SSTables below this size go into one bucket")
+              .scaledWithBudget());
   private static final List<OptionSpec> OWN =
       List.of(
           new OptionSpec("tombstoneThreshold", Kind.DOUBLE, "0.2",

@@ -20,8 +20,8 @@ public final class UnifiedFactory extends LsmFactory {
             new OptionSpec("scalingParameters", Kind.TEXT, "T4",
                 "per level, separated by commas: Tn (tiered), Ln (leveled) or N, such as T4,L10; the last entry "
                     + "applies to all deeper levels"),
-            new OptionSpec("targetTableBytes", Kind.LONG, "16m", "target SSTable size"),
-            new OptionSpec("minShardBytes", Kind.LONG, "1m", "minimum size of an SSTable shard"),
+            new OptionSpec("targetTableBytes", Kind.LONG, "16m", "target SSTable size").scaledWithBudget(),
+            new OptionSpec("minShardBytes", Kind.LONG, "1m", "minimum size of an SSTable shard").scaledWithBudget(),
             new OptionSpec("baseShards", Kind.LONG, "4", "shards of the key space at low density"),
             new OptionSpec("maxThreshold", Kind.LONG, "32", "maximum overlapping SSTables per compaction")),
         Map.of("targetTableBytes", "4k", "minShardBytes", "1k"));

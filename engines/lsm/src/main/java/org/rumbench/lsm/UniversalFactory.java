@@ -33,7 +33,8 @@ public final class UniversalFactory extends LsmFactory {
             new OptionSpec("maxSpaceShare", Kind.DOUBLE, "2",
                 "size of all newer sorted runs, relative to the oldest, that triggers a full compaction; smaller: less "
                     + "space, more write amplification"),
-            new OptionSpec("tableBytes", Kind.LONG, "16m", "target size of the SSTables that a compaction writes")),
+            new OptionSpec("tableBytes", Kind.LONG, "16m", "target size of the SSTables that a compaction writes")
+                .scaledWithBudget()),
         Map.of(
             "tableBytes", "4k", "minMergeWidth", "4", "busyMergeWidth", "4", "maxRuns", "12", "maxSpaceShare", "2"));
   }

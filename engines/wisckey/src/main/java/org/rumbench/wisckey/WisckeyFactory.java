@@ -64,8 +64,7 @@ public final class WisckeyFactory implements EngineFactory, CostModel {
 
   @Override
   public Map<String, String> optionsForBudget(long budgetBytes) {
-    return BudgetOptions.scaled(options(), budgetBytes,
-        "memtableBytes", "baseLevelBytes", "tableBytes", "segmentBytes", "collectPayBytes", "collectStallBytes");
+    return BudgetOptions.scaled(options(), budgetBytes);
   }
 
   @Override

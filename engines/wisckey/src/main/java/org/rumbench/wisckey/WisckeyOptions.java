@@ -93,7 +93,7 @@ public record WisckeyOptions(
         "minimum size (1 or more) of values stored only in the value log; larger: more compaction I/O, fewer "
             + "value-log reads"));
     specs.add(new OptionSpec("segmentBytes", Kind.LONG, "4m",
-        "value-log segment size, 64 to 1g; larger: fewer files, more dead bytes kept"));
+        "value-log segment size, 64 to 1g; larger: fewer files, more dead bytes kept").scaledWithBudget());
     specs.add(new OptionSpec("collectDeadFraction", Kind.DOUBLE, "0.8",
         "dead fraction (0.01 to 1) of a sealed segment that triggers its GC; larger: less write amplification, "
             + "more space"));
@@ -103,9 +103,9 @@ public record WisckeyOptions(
     specs.add(new OptionSpec("compactDeadFraction", Kind.DOUBLE, "0.05",
         "dead fraction (0.01 to 1) at which a manual full compaction rewrites a segment"));
     specs.add(new OptionSpec("collectPayBytes", Kind.LONG, "64m",
-        "value-log GC backlog at which writers start to help with GC"));
+        "value-log GC backlog at which writers start to help with GC").scaledWithBudget());
     specs.add(new OptionSpec("collectStallBytes", Kind.LONG, "512m",
-        "value-log GC backlog at which writes stall; limits space"));
+        "value-log GC backlog at which writes stall; limits space").scaledWithBudget());
     specs.add(new OptionSpec("relocateInCompaction", Kind.BOOLEAN, "true",
         "let compactions relocate values out of mostly dead segments, which leaves less for value-log GC: fewer tree "
             + "writes at equal space; without it, collectDeadFraction 0.6 gives about the same space"));
@@ -123,7 +123,7 @@ public record WisckeyOptions(
     for (OptionSpec spec : new LeveledFactory().options()) {
       if (!OF_THE_COMMIT_LOG.contains(spec.name())) {
         String text = smaller.getOrDefault(spec.name(), spec.defaultValue());
-        specs.add(new OptionSpec(spec.name(), spec.kind(), text, spec.description()));
+        specs.add(new OptionSpec(spec.name(), spec.kind(), text, spec.description(), spec.scaling()));
       }
     }
     return List.copyOf(specs);

@@ -57,6 +57,8 @@ final class SettingsCommand implements Runnable {
     List<Setting> all = new ArrayList<>(Settings.of(engines, List.of(PhasePlan.max(), PhasePlan.run())).all());
     all.add(new Setting(Settings.YCSB_PREFIX + "<property>", Setting.Kind.TEXT, "", List.of(),
         "any property of YCSB's CoreWorkload"));
+    all.add(new Setting(Settings.SHARED_PREFIX + "<option>", Setting.Kind.TEXT, "", List.of(),
+        "an option of every design that has it"));
     SortedMap<String, List<Setting>> groups = new TreeMap<>(GROUP_ORDER);
     all.forEach(setting -> groups.computeIfAbsent(group(setting.key()), group -> new ArrayList<>()).add(setting));
     return groups;

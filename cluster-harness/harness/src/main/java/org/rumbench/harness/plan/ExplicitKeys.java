@@ -18,6 +18,10 @@ public final class ExplicitKeys {
     file.sweep().keySet().forEach(key -> set.put(key, ""));
     Set<String> keys = new TreeSet<>(set.keySet());
     keys.addAll(file.expanded(set).keySet());
+    plan.designs().forEach(design -> plan.base().texts().keySet().stream()
+        .filter(key -> key.startsWith(Settings.ENGINE_PREFIX + design + ".") && keys.contains(Settings.sharedKeyOf(key)))
+        .forEach(keys::add));
+    keys.removeIf(key -> key.startsWith(Settings.SHARED_PREFIX) && !file.sweep().containsKey(key));
     keys.addAll(file.aliasTexts().keySet());
     keys.addAll(file.pointTexts(Set.of()).keySet());
     plan.base().under(Settings.YCSB_PREFIX).keySet().forEach(name -> keys.add(Settings.YCSB_PREFIX + name));

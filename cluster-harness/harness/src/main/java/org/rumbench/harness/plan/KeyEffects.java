@@ -96,6 +96,9 @@ final class KeyEffects {
 
   private static @Nullable String replaced(Assignment value, PlannedPoint point) {
     String key = value.key();
+    if (key.startsWith(Settings.SHARED_PREFIX)) {
+      return null;
+    }
     if (TraceSettings.replaces(point.configuration(), key)) {
       if (value.layer() == Layer.SWEEP) {
         throw new UserException(
@@ -115,7 +118,7 @@ final class KeyEffects {
     }
     String reason = point.assignments().reversed().stream()
         .filter(other -> !other.equals(value) && other.layer().compareTo(value.layer()) >= 0
-            && settingOf(other).equals(setting))
+            && sets(other, setting))
         .findFirst().map(other -> (value.layer() == Layer.POINT ? "a point's value is " : "") + "overridden by "
             + (other.key().equals(key) ? nameOf(other.layer()) : other.key()))
         .orElse("other settings imply " + setting + "=" + actual);
@@ -132,9 +135,13 @@ final class KeyEffects {
     boolean isOfWorkloadFile = value.key().startsWith(Settings.YCSB_PREFIX) || setting.equals(WorkloadSettings.RECORDS);
     return value.layer().compareTo(Layer.POINT) < 0
         && point.assignments().stream().filter(each -> each.layer() == Layer.COMMAND_LINE).anyMatch(given ->
-            settingOf(given).equals(setting) || (isProportion(given) && isProportion(value))
+            sets(given, setting) || (isProportion(given) && isProportion(value))
                 || (given.key().equals(TraceSettings.KEY) && TraceSettings.replaces(point.configuration(), value.key()))
             || (given.key().equals(WorkloadSettings.SPEC) && isOfWorkloadFile));
+  }
+
+  private static boolean sets(Assignment value, String setting) {
+    return settingOf(value).equals(setting) || value.key().equals(Settings.sharedKeyOf(setting));
   }
 
   /// The key, or our name for it if it is a YCSB synonym.

@@ -31,15 +31,21 @@ final class KeyScope {
     Optional<PhasePlan> phase = experiment.phase(group)
         .filter(each -> each.settings().stream().anyMatch(setting -> setting.key().equals(key)));
     String reason = phase.isPresent() ? ofPhase(phase.get(), key.substring(group.length() + 1), value)
-        : group.equals("engine") ? ofEngine(key.substring(group.length() + 1, key.indexOf('.', group.length() + 1)))
+        : group.equals("engine") ? ofEngine(value)
         : ofWorkload(value, group);
     return reason != null ? reason : catalogue.key(key).map(each -> each.whyUnused(settings)).orElse(null);
   }
 
-  private @Nullable String ofEngine(String design) {
-    return settings.target().isExternal()
-        ? "target is " + target
-        : when(!point.designs().contains(design), "the design is not run");
+  private @Nullable String ofEngine(Assignment value) {
+    String design = value.key().split("\\.", -1)[1];
+    if (settings.target().isExternal()) {
+      return "target is " + target;
+    }
+    return !design.equals("*") ? when(!point.designs().contains(design), "the design is not run") : when(
+        point.designs().stream().map(each -> value.key().replace("*", each)).filter(settings.texts()::containsKey)
+            .allMatch(own -> point.assignments().stream()
+                .anyMatch(other -> other.key().equals(own) && other.layer().compareTo(value.layer()) >= 0)),
+        "each design lacks the option, or has a value of its own");
   }
 
   private @Nullable String ofWorkload(Assignment value, String group) {

@@ -70,9 +70,10 @@ final class Planner {
     List<PlannedPoint> swept = experiment.points().isEmpty() ? sweptPoints(designs) : List.of();
     Comparisons.check(experiment, designs, swept);
     List<PlannedPoint> points = chosen.isEmpty() ? swept : namedPoints(chosen, designs);
-    List<String> notices = Stream.concat(
-        absentDesigns.stream().map(design -> design + " is skipped: its module or plugin is not installed"),
-        KeyEffects.check(experiment, settings, base, points).stream()).toList();
+    List<String> notices = Stream.of(
+        absentDesigns.stream().map(design -> design + " is skipped: its module or plugin is not installed").toList(),
+        KeyEffects.check(experiment, settings, base, points), EqualTerms.notices(experiment, factories, points))
+        .flatMap(List::stream).toList();
     List<PlannedCell> cells = new ArrayList<>();
     int rotation = 0;
     for (int repeat = 1; repeat <= repeats; repeat++) {

@@ -18,6 +18,9 @@ import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.BiFunction;
 import java.util.jar.JarFile;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -84,6 +87,7 @@ public final class Plugins {
       }
     }
     Thread thread = Thread.currentThread();
+    added.forEach(jar -> ShadowedClasses.check(jar, thread.getContextClassLoader()));
     // It is never closed: engines live as long as the program.
     ClassLoader loader = new URLClassLoader(added.stream().map(Plugins::url).toArray(URL[]::new), thread.getContextClassLoader());
     factories.forEach((factory, jar) -> {
@@ -121,11 +125,24 @@ public final class Plugins {
 
   /// The jars that were added, each with its name and digest: what a run has to say of engines whose source nobody knows.
   public static List<String> used() {
+    return describe((url, _) -> Optional.of(pathOf(url).getFileName() + " sha256:" + digest(url)));
+  }
+
+  /// One line for each added jar with a dependency that ours replaces.
+  public static List<String> notices() {
+    return describe((url, earlier) -> ShadowedClasses.check(pathOf(url), earlier));
+  }
+
+  private static Path pathOf(URL url) {
+    return Path.of(URI.create(url.toString()));
+  }
+
+  private static List<String> describe(BiFunction<URL, ClassLoader, Optional<String>> words) {
     List<String> used = new ArrayList<>();
     for (ClassLoader loader = Thread.currentThread().getContextClassLoader(); loader instanceof URLClassLoader plugins;
         loader = loader.getParent()) {
       for (URL url : plugins.getURLs()) {
-        used.add(Path.of(URI.create(url.toString())).getFileName() + " sha256:" + digest(url));
+        words.apply(url, Objects.requireNonNull(loader.getParent())).ifPresent(used::add);
       }
     }
     return used;

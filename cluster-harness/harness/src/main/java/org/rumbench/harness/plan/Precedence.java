@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import org.rumbench.engine.EngineFactory;
 import org.rumbench.harness.UserException;
 import org.rumbench.harness.plan.Assignment.Layer;
 
@@ -54,7 +55,8 @@ final class Precedence {
     merged = Levels.effective(merged, written, required.keySet(), varied);
     merged = DeviceSettings.effective(merged, explicit.keySet());
     settings.checkRanges(merged);
-    merged = AutoMemory.effective(merged, explicit.keySet(), hasExternalEngine(merged));
+    merged = AutoMemory.effective(
+        merged, explicit.keySet(), designs(assignments).stream().anyMatch(EngineFactory::isOutside));
     merged = MemoryBudget.effective(merged, explicit.keySet(), settings.designs());
     if (!merged.target().isExternal()) {
       return forOwnTarget(merged, required);
@@ -69,18 +71,21 @@ final class Precedence {
     return merged;
   }
 
-  private boolean hasExternalEngine(Configuration merged) {
-    List<String> given = Planner.names(merged.text("engines"));
+  /// The designs of the run; all, if neither `engines` nor the experiment names any.
+  private List<EngineFactory> designs(List<Assignment> assignments) {
+    List<String> given = Planner.names(Assignment.texts(assignments).getOrDefault("engines", ""));
     List<String> names = given.isEmpty() ? experiment.designs() : given;
-    return settings.designs().stream().anyMatch(design -> design.isOutside() && names.contains(design.name()));
+    return settings.designs().stream()
+        .filter(design -> names.isEmpty() ? !design.isOutside() : names.contains(design.name())).toList();
   }
 
-  /// Merges a range of layers. Synonyms are resolved per layer, so that precedence holds between them too.
-  private static Map<String, String> layers(List<Assignment> assignments, Layer first, Layer last) {
+  /// Merges a range of layers. Synonyms and shared options are resolved per layer, so that precedence holds for them too.
+  private Map<String, String> layers(List<Assignment> assignments, Layer first, Layer last) {
     Map<String, String> merged = new TreeMap<>();
+    List<String> designs = designs(assignments).stream().map(EngineFactory::name).toList();
     for (Layer layer : EnumSet.range(first, last)) {
-      merged.putAll(WorkloadSettings.withSynonyms(
-          Assignment.texts(assignments.stream().filter(each -> each.layer() == layer).toList())));
+      merged.putAll(settings.withoutShared(WorkloadSettings.withSynonyms(
+          Assignment.texts(assignments.stream().filter(each -> each.layer() == layer).toList())), designs));
     }
     return merged;
   }

@@ -17,8 +17,10 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.rumbench.cluster.Heartbeats;
@@ -36,6 +38,9 @@ public final class Settings {
   public static final String YCSB_PREFIX = "workload.ycsb.";
   /// Prefix of engine options.
   public static final String ENGINE_PREFIX = "engine.";
+
+  /// Prefix of an option of every design that has it.
+  public static final String SHARED_PREFIX = ENGINE_PREFIX + "*.";
 
   /// The setting that chooses the target.
   public static final String TARGET = "target";
@@ -116,6 +121,7 @@ public final class Settings {
   private final NavigableMap<String, Key<?>> byKey = new TreeMap<>();
   private final Map<String, OptionSpec> engineOptions = new TreeMap<>();
 
+  private final Set<String> sharedOptions = new TreeSet<>();
   private final List<EngineFactory> designs;
 
   private Settings(List<EngineFactory> designs) {
@@ -140,6 +146,7 @@ public final class Settings {
       for (OptionSpec option : design.options()) {
         String name = ENGINE_PREFIX + design.name() + "." + option.name();
         settings.engineOptions.put(name, option);
+        settings.sharedOptions.add(SHARED_PREFIX + option.name());
         add.accept(text(name, option.defaultValue(), option.description()).with(NODE, YCSB));
       }
     }
@@ -187,12 +194,13 @@ public final class Settings {
     if (key.startsWith(YCSB_PREFIX) && key.length() > YCSB_PREFIX.length()) {
       return SettingUnits.convert(key, text);
     }
-    Key<?> setting = byKey.get(key);
+    Key<?> setting = sharedOptions.contains(key) ? text(key, "", "") : byKey.get(key);
     if (setting == null) {
       PlanExtension.ALL.stream().flatMap(each -> each.missingModule(key).stream()).findFirst().ifPresent(module -> {
         throw new UserException(origin + ": " + key + " needs " + module);
       });
-      String hint = Likely.of(key, byKey.keySet(), Math.max(3, key.length() / 3))
+      Set<String> keys = key.startsWith(SHARED_PREFIX) ? sharedOptions : byKey.keySet();
+      String hint = Likely.of(key, keys, Math.max(3, key.length() / 3))
           .map(known -> "; did you mean " + known + "?").orElse("");
       throw new UserException(origin + ": unknown key " + key + hint + " (./rumbench settings lists all)");
     }
@@ -225,6 +233,24 @@ public final class Settings {
     } catch (IllegalArgumentException e) {
       return false;
     }
+  }
+
+  /// The key that sets an engine option for every design; any other key itself.
+  static String sharedKeyOf(String key) {
+    return key.startsWith(ENGINE_PREFIX) ? SHARED_PREFIX + key.substring(key.indexOf('.', ENGINE_PREFIX.length()) + 1) : key;
+  }
+
+  /// Replaces each shared option by that option of those `designs` that have it, unless `texts` set it for the design.
+  Map<String, String> withoutShared(Map<String, String> texts, List<String> designNames) {
+    Map<String, String> result = new TreeMap<>(texts);
+    texts.forEach((key, text) -> {
+      if (key.startsWith(SHARED_PREFIX)) {
+        result.remove(key);
+        designNames.stream().map(design -> key.replace("*", design)).filter(engineOptions::containsKey)
+            .forEach(own -> result.putIfAbsent(own, text));
+      }
+    });
+    return result;
   }
 
   /// The names of the targets, which also prefix their own settings.

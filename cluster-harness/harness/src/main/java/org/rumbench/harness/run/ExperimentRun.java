@@ -67,6 +67,7 @@ public final class ExperimentRun {
   }
 
   private void printPlan(RunStart start) {
+    CellObstacles.checkAnyApplies(start.plan());
     RunDirectories.checkSpace(start.plan());
     printLines(start);
   }
@@ -127,6 +128,7 @@ public final class ExperimentRun {
   private int execute(RunStart start, @Nullable Path out) throws IOException, InterruptedException {
     ExperimentPlan plan = start.plan();
     Checkpoint checkpoint = start.checkpoint();
+    CellObstacles.checkAnyApplies(plan);
     RunDirectories.checkSpace(plan);
     OutsideOptions.checkCollector();
     plan.cells().stream().map(PlannedCell::configuration).distinct().forEach(Ports::check);

@@ -1,6 +1,8 @@
 package org.rumbench.harness.run;
 
 import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -19,6 +21,7 @@ import org.rumbench.harness.plan.CommonRate;
 import org.rumbench.harness.plan.Configuration;
 import org.rumbench.harness.plan.DeviceSettings;
 import org.rumbench.harness.plan.DirectReads;
+import org.rumbench.harness.plan.EqualTerms;
 import org.rumbench.harness.plan.ExperimentPlan;
 import org.rumbench.harness.plan.Levels;
 import org.rumbench.harness.plan.MemoryBudget;
@@ -26,6 +29,7 @@ import org.rumbench.harness.plan.PhasePlan;
 import org.rumbench.harness.plan.PlannedCell;
 import org.rumbench.harness.plan.PlannedChanges;
 import org.rumbench.harness.plan.PlannedFaults;
+import org.rumbench.harness.plan.Plugins;
 import org.rumbench.harness.plan.Share;
 import org.rumbench.harness.plan.StudyPlan;
 import org.rumbench.harness.plan.TargetKind;
@@ -59,6 +63,12 @@ public final class PlanText {
     add(lines, plan, "target", cell -> target(cell.configuration()));
     add(lines, plan, "memory", cell -> MemoryBudget.bytes(cell.configuration()) == 0 ? ""
         : cell.configuration().text(MemoryBudget.KEY) + " MiB per node for every design, cache included");
+    Map<Object, List<String>> designs = plan.cells().stream().filter(cell -> cell.repeat() == 1)
+        .sorted(Comparator.comparingInt(cell -> plan.designs().indexOf(cell.design())))
+        .collect(Collectors.groupingBy(PlannedCell::sweep, Collectors.mapping(PlannedCell::design, Collectors.toList())));
+    Map<Object, String> differences = new HashMap<>();
+    add(lines, plan, "unequal options", cell -> cell.configuration().target().isExternal() ? "" : differences.computeIfAbsent(
+        cell.sweep(), point -> EqualTerms.differences(cell.configuration(), designs.getOrDefault(point, List.of()))));
     add(lines, plan, "warm-up", PlanText::warmUp);
     add(lines, plan, "phases", PlanText::phases);
     add(lines, plan, "base rate", PlanText::baseRate);
@@ -74,6 +84,8 @@ public final class PlanText {
         counted(plan.designs().size(), "design"), counted(points, "point"),
         counted(plan.base().longOf("run.repeats"), "repeat")));
     lines.add("time: about " + TimeForecast.of(plan));
+    CellObstacles obstacles = new CellObstacles();
+    add(lines, plan, "notice: not applicable", cell -> obstacles.of(cell).orElse(""));
     notices(plan).forEach(notice -> lines.add("notice: " + notice));
     return lines;
   }
@@ -88,9 +100,10 @@ public final class PlanText {
     for (PlannedCell cell : plan.cells()) {
       points.computeIfAbsent(words.of(cell), text -> new LinkedHashSet<>()).add(point(cell.sweep()));
     }
+    int all = points.values().stream().flatMap(Set::stream).collect(Collectors.toSet()).size();
     points.forEach((text, where) -> {
       if (!text.isEmpty()) {
-        lines.add(name + (points.size() == 1 ? "" : " at " + String.join(", ", where)) + ": " + text);
+        lines.add(name + (where.size() == all ? "" : " at " + String.join(", ", where)) + ": " + text);
       }
     });
   }
@@ -231,6 +244,7 @@ public final class PlanText {
       notices.add(DirectReads.notice());
     }
     OutsideOptions.present().forEach(option -> notices.add("the environment passes an option to the measured JVMs: " + option));
+    notices.addAll(Plugins.notices());
     notices.addAll(ProcessMeter.notices());
     notices.remove("");
     return List.copyOf(notices);

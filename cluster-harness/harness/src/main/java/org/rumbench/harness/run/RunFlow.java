@@ -13,33 +13,22 @@ import java.util.SequencedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.rumbench.engine.Capability;
-import org.rumbench.engine.EngineFactory;
 import org.rumbench.harness.cell.CellProcess;
 import org.rumbench.harness.cell.CellRequest;
 import org.rumbench.harness.cell.CellResult;
 import org.rumbench.harness.cell.FloorCell;
 import org.rumbench.harness.cell.FloorPhases;
-import org.rumbench.harness.outside.TargetFactory;
-import org.rumbench.harness.outside.Targets;
 import org.rumbench.harness.plan.Configuration;
-import org.rumbench.harness.plan.Engines;
 import org.rumbench.harness.plan.ExperimentPlan;
 import org.rumbench.harness.plan.PhasePlan;
 import org.rumbench.harness.plan.PlannedCell;
-import org.rumbench.harness.plan.PlannedChanges;
-import org.rumbench.harness.plan.PlannedFaults;
 import org.rumbench.harness.plan.Share;
-import org.rumbench.harness.plan.TraceSettings;
-import org.rumbench.harness.targets.StoreSetup;
 import org.rumbench.result.Cell;
 import org.rumbench.result.Mark;
 import org.rumbench.result.MarkKind;
 import org.rumbench.result.Phase;
 import org.rumbench.result.TimelineRow;
 import org.rumbench.result.Workload;
-import org.rumbench.workload.OperationType;
-import org.rumbench.workload.WorkloadSpec;
 
 /// Runs the cells of a plan one after another, each in its own process. One owner; [#interrupt] from any thread.
 ///
@@ -54,6 +43,7 @@ final class RunFlow {
   private final SequencedMap<String, Cell> cells = new LinkedHashMap<>();
   private final List<TimelineRow> timeline = new ArrayList<>();
   private final List<String> failures = new ArrayList<>();
+  private final CellObstacles obstacles = new CellObstacles();
   private final ChosenRates chosenRates;
   private @Nullable Cell floorCell;
   private boolean hasEarlierFloor;
@@ -116,7 +106,7 @@ final class RunFlow {
         continue;
       }
       terminal.printf("[%d/%d] %s%n", number, plan.cells().size(), id);
-      Optional<String> missing = missingCapability(cell);
+      Optional<String> missing = obstacles.of(cell);
       if (missing.isPresent()) {
         terminal.printf("      not applicable: %s%n", missing.get());
         cells.put(id, unmeasured(cell, new Mark(MarkKind.NOT_APPLICABLE, missing.get())));
@@ -264,27 +254,6 @@ final class RunFlow {
     if (process != null) {
       process.stop();
     }
-  }
-
-  private Optional<String> missingCapability(PlannedCell cell) {
-    EngineFactory factory = Engines.named(cell.design());
-    WorkloadSpec spec = ExperimentPlan.workload(cell.configuration());
-    Optional<TargetFactory> outside = Targets.of(cell.configuration());
-    if (outside.isPresent()) {
-      return outside.get().obstacle(cell.design(), spec);
-    }
-    if (spec.mix().shareOf(OperationType.SCAN) > 0 && !factory.capabilities().contains(Capability.ORDERED_SCAN)) {
-      return Optional.of(cell.design() + " has no ordered scan, which workload " + spec.name() + " needs");
-    }
-    if (spec.hasTtls() && !factory.capabilities().contains(Capability.EXPIRY)) {
-      return Optional.of(cell.design() + " has no expiry, which "
-          + (spec.replay() == null ? "ttlseconds needs" : "the trace needs unless " + TraceSettings.TTL + "=false"));
-    }
-    if (factory.isOutside()
-        && (PlannedFaults.needsInjection(cell.configuration()) || PlannedChanges.mayChange(cell.configuration()))) {
-      return Optional.of(cell.design() + " does its own file I/O, which bypasses fault injection");
-    }
-    return StoreSetup.of(cell.design(), cell.configuration()).obstacle();
   }
 
   private Cell unmeasured(PlannedCell cell, Mark mark) {

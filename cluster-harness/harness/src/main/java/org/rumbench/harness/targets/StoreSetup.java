@@ -47,18 +47,23 @@ public record StoreSetup(Configuration settings, EngineFactory factory, EngineOp
 
   /// Why the design cannot serve with these settings, in a line that names it; empty if it can.
   public Optional<String> obstacle() {
+    return obstacle(factory, settings);
+  }
+
+  /// The same for any design, with the remedy.
+  public static Optional<String> obstacle(EngineFactory factory, Configuration settings) {
     if (!settings.target().isBare() && !factory.capabilities().contains(Capability.VERSIONED)) {
-      return Optional.of(factory.name() + " does not reconcile versions, which a cluster needs");
+      return Optional.of(factory.name() + " does not reconcile versions, which a cluster needs; set target=engine");
     }
     if (factory.isOutside() && settings.longOf("data.limitMiB") > 0) {
-      return Optional.of(factory.name() + " does its own file I/O, which bypasses data.limitMiB");
+      return Optional.of(factory.name() + " does its own file I/O, which bypasses data.limitMiB; set that to 0");
     }
     if (factory.isOutside() && MemoryBudget.bytes(settings) > 0) {
-      return Optional.of(factory.name() + " does its own I/O and caching, so " + MemoryBudget.KEY + " cannot apply");
+      return Optional.of(
+          factory.name() + " does its own I/O and caching, so " + MemoryBudget.KEY + " cannot apply; set that to 0");
     }
     if (factory.isOutside() && !settings.text("storage").equals("channel")) {
-      return Optional.of(
-          factory.name() + " does its own file I/O, so only storage=channel applies to it");
+      return Optional.of(factory.name() + " does its own file I/O; set storage=channel");
     }
     return Optional.empty();
   }

@@ -1,6 +1,7 @@
 package org.rumbench.harness.command;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -13,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.jar.JarOutputStream;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -22,6 +24,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.rumbench.analysis.Units;
 import org.rumbench.harness.machine.Home;
+import org.rumbench.harness.plan.Key;
 import org.rumbench.harness.plan.Plugins;
 import org.rumbench.harness.run.ExperimentRun;
 import org.rumbench.result.Cell;
@@ -35,6 +38,7 @@ import org.rumbench.result.Split;
 import org.rumbench.study.Studies;
 import org.rumbench.study.Study;
 import org.rumbench.study.example.CopiesStudy;
+import org.rumbench.study.example.RestartStudy;
 
 /// A study's metrics reach every output. The example study is installed by a jar that holds only its service line.
 class StudyOutputsTest {
@@ -129,6 +133,52 @@ class StudyOutputsTest {
     assertThat(report).contains("Copies per record<td>3", "Copies per record</text>");
     assertThat(command(0, "report", run)).contains(RunStore.REPORT_FILE);
     assertThat(Files.readString(run.resolve(RunStore.REPORT_FILE))).isEqualTo(report);
+  }
+
+  @Test
+  void aStudyDeclaresItsBoundsScopeAndNeeds() throws IOException, InterruptedException {
+    Plugins.add(serviceJar(RestartStudy.class).toString());
+    String file = Files.writeString(directory.resolve("restart.yaml"), """
+        designs: [bitcask]
+        settings:
+          {workload: {records: 200, overwrites: 0}, run: {seconds: 3, rate: 100}, jvm.heapMiB: 256, floor: false}
+        phases: [run]
+        """).toString();
+    ByteArrayOutputStream terminal = new ByteArrayOutputStream();
+    ExperimentRun run = new ExperimentRun(new Home(directory), "run", new PrintStream(terminal, true, StandardCharsets.UTF_8));
+
+    assertThatThrownBy(() -> run.printPlan(file, Map.of("restart.downMillis", "1001")))
+        .hasMessageContaining("above the limit of 1,000");
+    assertThatThrownBy(() -> run.printPlan(file, Map.of("restart.downMillis", "5", "target", "engine")))
+        .hasMessage("restart.downMillis needs target=embedded or target=simulated");
+    run.printPlan(file, Map.of("restart.node", "1"));
+    // An embedded cluster can inject faults only if it was planned to.
+    assertThat(run.run(file, Map.of("restart.downMillis", "200", "restart.node", "2"), directory.resolve("run")))
+        .as("%s", terminal).isIn(0, 3);
+
+    assertThat(terminal.toString(StandardCharsets.UTF_8)).containsPattern("Restarts +1\\*?\n")
+        .contains("restart.node has no effect: restart.downMillis is 0", "restart: node 2 is down for 200 ms");
+  }
+
+  @Test
+  void noCodeOutsideAStudyNamesItsKeys() throws IOException {
+    Map<Path, String> texts = new TreeMap<>();
+    for (String module : List.of(".", "../cassandra", "../../reports", "../../results/analysis", "../../results/model",
+        "../../workloads/ycsb")) {
+      try (Stream<Path> files = Files.walk(Path.of(module, "src/main/java"))) {
+        for (Path source : files.filter(Files::isRegularFile).toList()) {
+          texts.put(source, Files.readString(source));
+        }
+      }
+    }
+    for (Study study : Studies.all()) {
+      String own = study.getClass().getPackageName().replace('.', '/');
+      for (Key<?> key : study.keys()) {
+        String name = key.name().contains(".") ? key.name() : '"' + key.name() + '"';
+        assertThat(texts.keySet().stream().filter(source -> !Objects.requireNonNull(source.getParent()).endsWith(own)
+            && texts.getOrDefault(source, "").contains(name))).as("files that name %s", key).isEmpty();
+      }
+    }
   }
 
   @Test

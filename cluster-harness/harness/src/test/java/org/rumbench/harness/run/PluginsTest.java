@@ -4,14 +4,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Objects;
 import java.util.jar.JarOutputStream;
 import java.util.zip.ZipEntry;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.rumbench.engine.EngineFactory;
 import org.rumbench.harness.UserException;
 import org.rumbench.harness.plan.Engines;
@@ -77,11 +81,37 @@ class PluginsTest {
     assertThat(Plugins.used()).singleElement().asString().matches("mine\\.jar sha256:[0-9a-f]{64}");
   }
 
+  @Test
+  void aShadowedDependencyGetsANoticeUnlessItIsTheSameVersion() throws IOException {
+    String name = "org/agrona/DirectBuffer.class";
+    try (InputStream ours = Objects.requireNonNull(loader.getResourceAsStream(name))) {
+      Plugins.add(jar("same.jar", name, ours.readAllBytes()).toString());
+    }
+    assertThat(Plugins.notices()).isEmpty();
+
+    Plugins.add(jar("other.jar", name, new byte[] {1}).toString());
+
+    assertThat(Plugins.notices()).singleElement().asString().startsWith("other.jar has another version of " + name);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"org/rocksdb/Patched.class", "librocksdbjni-test.so"})
+  void aShadowedEngineLibraryIsRefused(String name) throws IOException {
+    Plugins.add(jar("first.jar", name, new byte[] {1}).toString());
+
+    assertThatThrownBy(() -> Plugins.add(jar("patched.jar", name, new byte[] {2}).toString()))
+        .isInstanceOf(UserException.class).hasMessageContaining("patched.jar has another version of " + name);
+  }
+
   private Path jar(String name, String factory) throws IOException {
+    return jar(name, "META-INF/services/" + EngineFactory.class.getName(), factory.getBytes(StandardCharsets.UTF_8));
+  }
+
+  private Path jar(String name, String entry, byte[] content) throws IOException {
     Path jar = directory.resolve(name);
     try (JarOutputStream out = new JarOutputStream(Files.newOutputStream(jar))) {
-      out.putNextEntry(new ZipEntry("META-INF/services/" + EngineFactory.class.getName()));
-      out.write(factory.getBytes(StandardCharsets.UTF_8));
+      out.putNextEntry(new ZipEntry(entry));
+      out.write(content);
       out.closeEntry();
     }
     return jar;

@@ -42,21 +42,24 @@ public record BitcaskOptions(
   public static final List<OptionSpec> SPECS =
       List.of(
           new OptionSpec("segmentBytes", OptionSpec.Kind.LONG, "8m",
-              "size at which the active segment is closed, 4k to 1g; larger: fewer files, coarser merges"),
+              "size at which the active segment is closed, 4k to 1g; larger: fewer files, coarser merges")
+              .scaledWithBudget(),
           new OptionSpec("mergeDeadFraction", OptionSpec.Kind.DOUBLE, "0.4",
               "fraction of dead bytes at which a segment is merged, 0.01 to 1; lower: less space, more write "
                   + "amplification"),
           new OptionSpec("mergeMinimumDeadBytes", OptionSpec.Kind.LONG, "4m",
-              "dead bytes in eligible segments that trigger a merge; higher: fewer and larger merges"),
+              "dead bytes in eligible segments that trigger a merge; higher: fewer and larger merges")
+              .scaledWithBudget(),
           new OptionSpec("mergeMaximumInputBytes", OptionSpec.Kind.LONG, "64m",
-              "maximum input of one merge; limits its temporary space"),
+              "maximum input of one merge; limits its temporary space").scaledWithBudget(),
           new OptionSpec("smallSegmentBytes", OptionSpec.Kind.LONG, "1m",
               "smaller segments join any merge, and eight of them trigger one; capped at half of segmentBytes and a "
-                  + "quarter of mergeMaximumInputBytes; 0: disabled"),
+                  + "quarter of mergeMaximumInputBytes; 0: disabled").scaledWithBudget(),
           new OptionSpec("mergeBytesPerSecond", OptionSpec.Kind.LONG, "0",
               "rate limit for merge reads, 0 for none; lower: smoother latency, more space"),
           new OptionSpec("maximumDeadBytes", OptionSpec.Kind.LONG, "256m",
-              "merge backlog (dead bytes beyond mergeDeadFraction) above which writes stall; limits space"),
+              "merge backlog (dead bytes beyond mergeDeadFraction) above which writes stall; limits space")
+              .scaledWithBudget(),
           new OptionSpec("useHints", OptionSpec.Kind.BOOLEAN, "true",
               "rebuild the key directory from hint files; false: scan all records, for comparison"),
           new OptionSpec(KEY_MEMORY, OptionSpec.Kind.LONG, "0",

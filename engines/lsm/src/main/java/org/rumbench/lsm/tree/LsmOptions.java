@@ -115,7 +115,7 @@ public record LsmOptions(
         new OptionSpec("memtable", Kind.TEXT, MemtableKind.SKIPLIST.text(),
             "memtable data structure: " + String.join(", ", MemtableKind.texts())),
         new OptionSpec("memtableBytes", Kind.LONG, "2m",
-            "memtable size; larger: fewer flushes and less write amplification, more memory"),
+            "memtable size; larger: fewer flushes and less write amplification, more memory").scaledWithBudget(),
         new OptionSpec("flushPeriodMillis", Kind.LONG, "0",
             "maximum age of a record before its memtable is flushed, 0 for no limit; shorter: less WAL to replay, more "
                 + "and smaller SSTables"),
@@ -145,7 +145,8 @@ public record LsmOptions(
             "keys per bucket of a hash index inside each data block, such as 0.75; 0 for none"),
         new OptionSpec("blockCacheBytes", Kind.LONG, "16m", "block cache capacity, a strict limit; 0 for none"),
         new OptionSpec("logReserveBytes", Kind.LONG, "2m",
-            "space preallocated for each WAL file on its first write, so that fsync allocates nothing"),
+            "space preallocated for each WAL file on its first write, so that fsync allocates nothing")
+            .scaledWithBudget(),
         new OptionSpec("logBlockBytes", Kind.LONG, "32k",
             "WAL block size, a power of two from 128 to 64k; smaller: less to scan after corruption, more framing "
                 + "overhead"),
@@ -161,6 +162,6 @@ public record LsmOptions(
                 + "larger: smoother latency, more peak space"),
         new OptionSpec("debtStopBytes", Kind.LONG, "64g",
             "compaction backlog at which writes stall while a compaction runs; lower: less peak space, fewer sorted "
-                + "runs, longer stalls"));
+                + "runs, longer stalls").fixed());
   }
 }

@@ -65,8 +65,7 @@ public final class TwoComponentFactory implements EngineFactory {
 
   @Override
   public Map<String, String> optionsForBudget(long budgetBytes) {
-    return BudgetOptions.scaled(options(), budgetBytes,
-        "memtableBytes", "logReserveBytes", "subtreeBytes");
+    return BudgetOptions.scaled(options(), budgetBytes);
   }
 
   @Override

@@ -64,16 +64,19 @@ record TwoComponentOptions(
         new OptionSpec("memtable", Kind.TEXT, MemtableKind.BTREE.text(),
             "data structure of the memtable (C0): " + String.join(", ", MemtableKind.texts())),
         new OptionSpec("memtableBytes", Kind.LONG, "2m",
-            "memtable (C0) size, at least 4k; larger: fewer merges, less write amplification, more memory"),
+            "memtable (C0) size, at least 4k; larger: fewer merges, less write amplification, more memory")
+            .scaledWithBudget(),
         new OptionSpec("maxImmutableMemtables", Kind.LONG, "1",
             "immutable memtables, including the one being merged, allowed before writes stall; at least 1"),
         new OptionSpec("pageBytes", Kind.LONG, "4096",
             "page size of the disk tree (C1), 128 to 1m; larger: fewer levels, more bytes per point read"),
         new OptionSpec("subtreeBytes", Kind.LONG, "1m",
-            "leaf bytes of one disk subtree, at least a page; larger: fewer manifest edits, more space during a merge"),
+            "leaf bytes of one disk subtree, at least a page; larger: fewer manifest edits, more space during a merge")
+            .scaledWithBudget(),
         new OptionSpec("blockCacheBytes", Kind.LONG, "16m", "capacity of the engine's cache of pages; 0 for none"),
         new OptionSpec("logReserveBytes", Kind.LONG, "2m",
-            "space preallocated for each WAL file on its first write, so that fsync allocates nothing"),
+            "space preallocated for each WAL file on its first write, so that fsync allocates nothing")
+            .scaledWithBudget(),
         new OptionSpec("logBlockBytes", Kind.LONG, "32k",
             "WAL block size, a power of two from 128 to 64k; smaller: less to scan after corruption, more framing "
                 + "overhead"));

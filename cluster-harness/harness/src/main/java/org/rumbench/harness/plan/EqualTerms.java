@@ -1,0 +1,116 @@
+package org.rumbench.harness.plan;
+
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import org.rumbench.engine.EngineFactory;
+import org.rumbench.engine.EngineOptions;
+import org.rumbench.engine.OptionSpec;
+
+/// Finds where the designs of an experiment are not compared on equal terms.
+public final class EqualTerms {
+  /// A smaller size is that of a block or buffer, which no design scales.
+  private static final long LEAST_SCALED_BYTES = 64 << 10;
+
+  private EqualTerms() {}
+
+  /// The options that several of `designs` have, with different values; empty if there are none.
+  public static String differences(Configuration settings, List<String> designs) {
+    Map<String, Map<Object, List<String>>> byOption = new TreeMap<>();
+    for (String design : designs) {
+      EngineOptions options = new EngineOptions(optionsOf(design, settings));
+      options.texts().keySet().forEach(name -> byOption.computeIfAbsent(name, _ -> new LinkedHashMap<>())
+          .computeIfAbsent(valueOf(options, name), _ -> new ArrayList<>()).add(design));
+    }
+    List<String> parts = new ArrayList<>();
+    byOption.forEach((name, groups) -> {
+      if (groups.size() > 1) {
+        parts.add(groups.values().stream()
+            .map(group -> optionsOf(group.getFirst(), settings).get(name) + " (" + String.join(", ", group) + ")")
+            .collect(Collectors.joining(", ", name + " ", "")));
+      }
+    });
+    return String.join("; ", parts);
+  }
+
+  private static SortedMap<String, String> optionsOf(String design, Configuration settings) {
+    return settings.under(Settings.ENGINE_PREFIX + design + ".");
+  }
+
+  /// Equal for `1m` and `1024k`, and for `2` and `2.0`.
+  private static Object valueOf(EngineOptions options, String name) {
+    String text = options.text(name);
+    try {
+      return text.contains(".") ? Double.parseDouble(text) : (double) options.longOf(name);
+    } catch (IllegalArgumentException | ArithmeticException notANumber) {
+      return text;
+    }
+  }
+
+  static List<String> notices(ExperimentFile experiment, List<EngineFactory> factories, List<PlannedPoint> points) {
+    Set<String> notices = new LinkedHashSet<>();
+    for (EngineFactory design : factories) {
+      List<PlannedPoint> own = points.stream()
+          .filter(point -> point.designs().contains(design.name()) && !point.configuration().target().isExternal()).toList();
+      experiment.sweep().keySet().stream().filter(key -> isIdle(experiment, key, design.name(), own)).forEach(key ->
+          notices.add("the sweep of " + key + " changes nothing for " + design.name() + ": it sets none of its options"));
+      own.forEach(point -> addUnset(experiment, design, point, notices));
+    }
+    return List.copyOf(notices);
+  }
+
+  /// Whether a sweep of engine options gives a design the same options at all its values.
+  private static boolean isIdle(ExperimentFile experiment, String key, String design, List<PlannedPoint> points) {
+    if (!experiment.expanded(Map.of(key, "")).keySet().stream().allMatch(set -> set.startsWith(Settings.ENGINE_PREFIX))) {
+      return false;
+    }
+    Set<Object> otherLabels = new HashSet<>();
+    Set<Object> variants = new HashSet<>();
+    for (PlannedPoint point : points) {
+      Map<String, String> others = new TreeMap<>(point.label());
+      others.remove(key);
+      otherLabels.add(others);
+      variants.add(List.of(others, optionsOf(design, point.configuration())));
+    }
+    return variants.size() == otherLabels.size() && variants.size() < points.size();
+  }
+
+  private static void addUnset(ExperimentFile experiment, EngineFactory design, PlannedPoint point, Set<String> notices) {
+    Set<String> set = Assignment.texts(point.assignments()).keySet();
+    long budgetBytes = MemoryBudget.bytes(point.configuration());
+    Set<String> scaled = budgetBytes == 0 ? Set.of() : design.optionsForBudget(budgetBytes).keySet();
+    EngineOptions defaults = EngineOptions.of(design.options(), Map.of());
+    List<String> setForRivals = new ArrayList<>();
+    List<String> unscaled = new ArrayList<>();
+    for (OptionSpec option : design.options()) {
+      Predicate<String> isSetFor = name -> set.contains(Settings.ENGINE_PREFIX + name + "." + option.name());
+      if (isSetFor.test(design.name()) || isSetFor.test("*")) {
+        continue;
+      }
+      if (!experiment.designs().contains(design.name()) && point.designs().stream().anyMatch(isSetFor)) {
+        setForRivals.add(option.name());
+      }
+      if (budgetBytes > 0 && !design.isOutside() && option.scaling() == OptionSpec.Scaling.UNDECLARED
+          && option.kind() == OptionSpec.Kind.LONG && option.name().endsWith("Bytes") && !scaled.contains(option.name())
+          && defaults.longOf(option.name()) >= LEAST_SCALED_BYTES) {
+        unscaled.add(option.name());
+      }
+    }
+    if (!setForRivals.isEmpty()) {
+      notices.add(design.name() + " keeps its default of " + String.join(", ", setForRivals)
+          + ", unlike its rivals; " + Settings.SHARED_PREFIX + "OPTION sets an option for all");
+    }
+    if (!unscaled.isEmpty()) {
+      notices.add(design.name() + " does not scale " + String.join(", ", unscaled) + " with the memory budget, as built-in "
+          + "designs do with their sizes; set them, or declare them scaledWithBudget() or fixed()");
+    }
+  }
+}

@@ -1,0 +1,57 @@
+package org.rumbench.harness.run;
+
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import org.rumbench.engine.Capability;
+import org.rumbench.engine.EngineFactory;
+import org.rumbench.harness.UserException;
+import org.rumbench.harness.outside.TargetFactory;
+import org.rumbench.harness.outside.Targets;
+import org.rumbench.harness.plan.Configuration;
+import org.rumbench.harness.plan.Engines;
+import org.rumbench.harness.plan.ExperimentPlan;
+import org.rumbench.harness.plan.PlannedCell;
+import org.rumbench.harness.plan.PlannedChanges;
+import org.rumbench.harness.plan.PlannedFaults;
+import org.rumbench.harness.plan.TraceSettings;
+import org.rumbench.harness.targets.StoreSetup;
+import org.rumbench.workload.OperationType;
+import org.rumbench.workload.WorkloadSpec;
+
+/// Why a cell is not applicable, and what to do about it.
+final class CellObstacles {
+  private final Map<String, EngineFactory> designs = new HashMap<>();
+
+  /// Refuses a plan of which no cell can be measured.
+  static void checkAnyApplies(ExperimentPlan plan) {
+    CellObstacles obstacles = new CellObstacles();
+    if (plan.cells().stream().allMatch(cell -> obstacles.of(cell).isPresent())) {
+      throw new UserException("nothing can be measured: " + (plan.cells().isEmpty()
+          ? String.join("; ", plan.notices()) : obstacles.of(plan.cells().getFirst()).orElseThrow()));
+    }
+  }
+
+  /// One line that names the design; empty if the cell can be measured.
+  Optional<String> of(PlannedCell cell) {
+    Configuration settings = cell.configuration();
+    EngineFactory factory = designs.computeIfAbsent(cell.design(), Engines::named);
+    WorkloadSpec spec = ExperimentPlan.workload(settings);
+    Optional<TargetFactory> outside = Targets.of(settings);
+    if (outside.isPresent()) {
+      return outside.get().obstacle(cell.design(), spec).map(reason -> reason + "; choose other engines, or another workload");
+    }
+    if (spec.mix().shareOf(OperationType.SCAN) > 0 && !factory.capabilities().contains(Capability.ORDERED_SCAN)) {
+      return Optional.of(cell.design() + " has no ordered scan, which workload " + spec.name()
+          + " needs; leave it out of engines, or choose a workload without scans");
+    }
+    if (spec.hasTtls() && !factory.capabilities().contains(Capability.EXPIRY)) {
+      return Optional.of(cell.design() + " has no expiry; set "
+          + (spec.replay() == null ? "workload.ycsb.ttlseconds=0" : TraceSettings.TTL + "=false"));
+    }
+    if (factory.isOutside() && (PlannedFaults.needsInjection(settings) || PlannedChanges.mayChange(settings))) {
+      return Optional.of(cell.design() + " does its own file I/O, which bypasses fault injection; leave it out of engines");
+    }
+    return StoreSetup.obstacle(factory, settings);
+  }
+}
