@@ -9,8 +9,9 @@ import org.rumbench.compatibility.PublicApi;
 class ClientApiTest {
   @Test
   void clusterClientEmbeddedClusterAndBinding() throws IOException {
-    PublicApi.check("cluster", "ycsb/RumbenchClient|cluster/(\\w+|client/.*|node/system/.*|net/system/TcpLoop"
-        + "|node/Node(Metrics|State)|replica/ReplicaSpec|membership/(ClusterView|Member|NodeAddress)"
+    PublicApi.check("cluster", "ycsb/RumbenchClient|cluster/(\\w+|client/.*|node/system/.*|net/system/(TcpLoop|MutualTls)"
+        + "|node/(NodeMetrics|NodeState|MembershipChange)|replica/ReplicaSpec|antientropy/RepairReport|control/NodeReport"
+        + "|membership/(ClusterView|Member|NodeAddress|Site)"
         + "|message/(Outcome|PageReader)|version/(VersionMode|Sibling|VectorClock))");
   }
 

@@ -6,10 +6,12 @@ import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.rumbench.result.GoldenRun;
+import org.rumbench.result.RunArchive;
 import org.rumbench.result.RunStore;
 
 /// `verify` and `report` accept the runs of earlier releases, and a new report leaves them valid.
@@ -22,6 +24,15 @@ class GoldenRunCommandsTest {
     assertSucceeds("report", run);
     assertThat(run.resolve(RunStore.REPORT_FILE)).content().contains(shown, "<svg");
     assertSucceeds("verify", run);
+  }
+
+  @Test
+  void aPackedRunOpens(@TempDir Path directory) throws IOException {
+    Path run = RunArchive.unpack(Path.of("src/test/resources/golden/packed-v1.zip"), directory);
+
+    assertSucceeds("verify", run);
+    assertSucceeds("report", run);
+    assertThat(run.resolve(RunStore.REPORT_FILE)).content().contains("Anti-entropy");
   }
 
   private static void assertSucceeds(String command, Path run) {
