@@ -163,14 +163,15 @@ public final class Studies {
     if (!remaining.isEmpty()) {
       blocks.add(new StudyView.MetricTable("Metrics", summaries, remaining));
     }
-    String finding = view.finding().isEmpty() ? "" : view.finding() + caveats(summaries, metrics);
+    String finding = view.finding().isEmpty() ? "" : view.finding() + caveats(view.finding(), summaries, metrics);
     return new StudyView(view.name(), view.title(), finding, view.isLead(), blocks);
   }
 
-  private static String caveats(List<CellSummary> summaries, List<Metric> metrics) {
+  private static String caveats(String finding, List<CellSummary> summaries, List<Metric> metrics) {
     boolean hasTimes = metrics.stream().anyMatch(metric -> metric.spec().kind() != MetricKind.COUNT);
     return (hasTimes && summaries.stream().anyMatch(each -> each.shown().isSimulated()) ? " Times are modelled." : "")
-        + (hasTimes && summaries.stream().anyMatch(each -> each.marks().contains(MarkKind.DISTURBED))
+        + (hasTimes && !finding.contains("disturbed")
+            && summaries.stream().anyMatch(each -> each.marks().contains(MarkKind.DISTURBED))
             ? " Other load disturbed some cells, which inflates their times." : "")
         + (summaries.stream().flatMap(each -> each.cells().stream()).allMatch(Cell::isComplete)
             ? "" : " Some cells are incomplete.");

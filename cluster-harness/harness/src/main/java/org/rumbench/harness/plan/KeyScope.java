@@ -42,7 +42,8 @@ final class KeyScope {
       return "target is " + target;
     }
     return !design.equals("*") ? when(!point.designs().contains(design), "the design is not run") : when(
-        point.designs().stream().map(each -> value.key().replace("*", each)).filter(settings.texts()::containsKey)
+        point.designs().stream().map(each -> value.key().replace("*", each))
+            .filter(own -> settings.texts().containsKey(own))
             .allMatch(own -> point.assignments().stream()
                 .anyMatch(other -> other.key().equals(own) && other.layer().compareTo(value.layer()) >= 0)),
         "each design lacks the option, or has a value of its own");

@@ -24,6 +24,8 @@ public record StudyPlan(Key<?> key, Set<Need> needs, Map<String, String> lines, 
     PURGE
   }
 
+  /// A measured phase that a study steers.
+  ///
   /// @param operations what the clients do, in place of the workload's mix
   /// @param until      what ends the phase before its time is up
   /// @param seconds    about how long that takes
