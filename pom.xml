@@ -41,7 +41,7 @@
     <errorprone.version>2.50.0</errorprone.version>
     <jmh.version>1.37</jmh.version>
     <nullaway.version>0.14.3</nullaway.version>
-    <!-- The default test tier; see docs/testing.md. Tags are excluded here and not in the tests, so that engines outside
+    <!-- The default test tier; see docs/internals/testing.md. Tags are excluded here and not in the tests, so that engines outside
          this build run the whole contract. -->
     <excludedTags>deep,optimised</excludedTags>
     <seeds>0.1</seeds>

@@ -1,4 +1,5 @@
 name: consistency-cost
+group: Replication and faults
 question: What does each consistency level cost, and how stale are reads at the weak ones?
 description: >
   The same load runs at six levels. one: R=1, W=1. read-one: R=1, W=N. write-one: R=N, W=1. quorum: majorities. all:

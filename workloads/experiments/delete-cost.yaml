@@ -1,4 +1,5 @@
 name: delete-cost
+group: Compare designs
 question: What does deleting half of the data cost, and when does the space come back?
 description: >
   Three nodes hold 40 MB each. Half of the records, chosen at random, are deleted. The cluster then purges

@@ -1,4 +1,5 @@
 name: devices
+group: Disks and flash
 question: Which design has the lowest read latency on which device?
 description: >
   A simulated cluster whose nodes hold six times their memory, under half gets and half updates. All designs get the

@@ -1,4 +1,5 @@
 name: disk-modelled
+group: Disks and flash
 question: How close does the device model come to disk-measured?
 description: >
   The same engines, data and loads on a modelled device; run it with the settings from calibrate. One node with one

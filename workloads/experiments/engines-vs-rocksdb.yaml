@@ -1,4 +1,5 @@
 name: engines-vs-rocksdb
+group: RocksDB, Cassandra and the papers
 question: How do the leveled and universal LSM trees compare with RocksDB's under equal options?
 description: >
   Each cell is one engine with scattered 16 B keys. Both sides have the same memtable size, Bloom filter bits, block

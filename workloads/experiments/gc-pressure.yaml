@@ -1,4 +1,5 @@
 name: gc-pressure
+group: Tune a design
 question: How much throughput does value-log GC cost at each garbage threshold?
 description: >
   50,000 records of 4 KiB are overwritten uniformly in a closed loop, eight times on average. GC rewrites a segment's

@@ -1,4 +1,5 @@
 name: gossip
+group: Replication and faults
 question: What does gossip save over all-to-all heartbeats, and how much later does it detect a failure?
 description: >
   The nodes' failure detectors run without nodes around them, from 5 to 200 members, over modelled TCP links that lose

@@ -1,4 +1,5 @@
 name: larger-than-memory
+group: Compare designs
 question: What does each design cost when its data are eight times its memory?
 description: >
   Every node has the same memory budget, and reads bypass the page cache. After the warm-up come uniform gets alone,

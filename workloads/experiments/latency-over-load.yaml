@@ -1,4 +1,5 @@
 name: latency-over-load
+group: Compare designs
 question: How does each design's latency grow with load, and up to which rate does it meet a latency target?
 description: >
   All designs and the floor climb the same ladder of offered rates, each until it is saturated.

@@ -1,4 +1,5 @@
 name: node-loss
+group: Replication and faults
 question: What do a node crash and its recovery cost each storage design?
 description: >
   Five nodes with N=3, R=2 and W=2 run at the same offered rate for every design. One node is killed as with kill -9,

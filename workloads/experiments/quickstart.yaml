@@ -1,4 +1,5 @@
 name: quickstart
+group: Start here
 question: What does each storage-engine design cost under the same workload?
 description: >
   One repeat per design, so timings are indicative only; set run.repeats for confidence intervals.

@@ -1,4 +1,5 @@
 name: quorum
+group: Replication and faults
 question: What does a larger write quorum cost in throughput, tail latency and bytes written?
 description: >
   W is swept with three replicas. Every write goes to all three regardless of W.

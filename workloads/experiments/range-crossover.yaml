@@ -1,4 +1,5 @@
 name: range-crossover
+group: Compare designs
 question: At what value size does a value log scan as fast as an LSM tree?
 description: >
   Scans of 100 rows run with a cold page cache, on stores loaded in random order and in key order. There are few enough

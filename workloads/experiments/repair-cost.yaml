@@ -1,4 +1,5 @@
 name: repair-cost
+group: Replication and faults
 question: What does Merkle-tree repair cost each storage design, compared with hinted handoff?
 description: >
   Three nodes hold 20 MB each. One is killed and misses updates to 0, 0.1, 1 and 10 % of the keys, and catches up once

@@ -1,4 +1,5 @@
 name: replay
+group: Start here
 question: What does each design cost under my own traffic?
 description: >
   Replays workload.trace once, at its recorded times or, if it has none, in a closed loop.

@@ -1,4 +1,5 @@
 name: reproduce
+group: RocksDB, Cassandra and the papers
 question: Does Rumbench reproduce published results?
 description: >
   Each point repeats the set-up of a paper, a formula or another tool, scaled down where its note says so. Checks judge

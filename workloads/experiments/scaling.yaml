@@ -1,4 +1,5 @@
 name: scaling
+group: Replication and faults
 question: What does it cost each storage design to grow and shrink with the load?
 description: >
   The offered load rises from 300 to 3,000 op/s and falls back. A policy with thresholds, hysteresis and a cool-down

@@ -1,4 +1,5 @@
 name: unsorted-vs-rocksdb
+group: RocksDB, Cassandra and the papers
 question: How do Bitcask, WiscKey and the in-memory store compare with RocksDB and BlobDB?
 description: >
   Each cell is one engine with scattered 16 B keys, equal options where both sides have them, no compression unless

@@ -1,4 +1,5 @@
 name: ycsb-suite
+group: Start here
 question: What does each design cost under each of the YCSB workloads A to F?
 description: >
   Three replicas, with one offered rate per workload for all designs. Bitcask has no ordered scans, so it skips E.

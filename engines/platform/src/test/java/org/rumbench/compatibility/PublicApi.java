@@ -25,7 +25,7 @@ public final class PublicApi {
     Path file = Path.of("src/test/resources/api", name + ".txt");
     boolean isWriting = Boolean.getBoolean("api.write");
     if (!isWriting || Files.exists(file)) {
-      assertThat(breaks(Files.readString(file))).as("changes that break %s; see docs/compatibility.md", file).isEmpty();
+      assertThat(breaks(Files.readString(file))).as("changes that break %s; see docs/internals/compatibility.md", file).isEmpty();
     }
     if (isWriting) {
       Files.write(file, list(types));

@@ -7,7 +7,7 @@ import java.util.stream.Stream;
 import org.rumbench.analysis.FigureChange.Verdict;
 import org.rumbench.result.RunRecord;
 
-/// How the metrics of each design and sweep point changed between two runs. `docs/comparing.md` has the rules.
+/// How the metrics of each design and sweep point changed between two runs. `docs/internals/statistics.md` has the rules.
 ///
 /// @param differences     what differs besides the build; empty for runs of one experiment
 /// @param changedDefaults settings that differ although neither run set them
@@ -127,6 +127,6 @@ public record RunComparison(
   public static String rules() {
     return "A regression is a significant loss of at least 5 %. A metric passes only if the interval of its ratio "
         + "excludes such a loss. Intervals have 95 % confidence, or span the seeds of simulated runs. They do not cover "
-        + "drift of the machine between the runs, which causes false alarms: see docs/comparing.md.";
+        + "drift of the machine between the runs, which causes false alarms: see docs/internals/statistics.md.";
   }
 }

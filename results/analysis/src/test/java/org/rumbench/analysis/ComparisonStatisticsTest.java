@@ -128,7 +128,7 @@ final class ComparisonStatisticsTest {
       })).append('\n');
       alarms.append('\n');
     }
-    assertThat(String.join("\n", Files.readAllLines(Path.of("../../docs/comparing.md")))).contains(alarms, power);
+    assertThat(String.join("\n", Files.readAllLines(Path.of("../../docs/internals/statistics.md")))).contains(alarms, power);
   }
 
   private static String frequency(BooleanSupplier trial) {

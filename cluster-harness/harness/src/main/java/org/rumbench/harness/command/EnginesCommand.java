@@ -1,22 +1,29 @@
 package org.rumbench.harness.command;
 
-import java.util.Arrays;
+import java.io.PrintWriter;
 import java.util.List;
+import java.util.TreeSet;
 import java.util.concurrent.Callable;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.rumbench.engine.Capability;
 import org.rumbench.engine.EngineFactory;
-import org.rumbench.engine.OptionSpec;
 import org.rumbench.harness.plan.Engines;
 import org.rumbench.harness.plan.Plugins;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
 
 /// `engines`: the designs found, what they can do, and their options.
 @Command(name = "engines", description = "List the designs with their capabilities; with --options, their options.",
     mixinStandardHelpOptions = true)
 final class EnginesCommand implements Callable<Integer> {
-  @Option(names = "--options", description = "Show every option with its default.")
+  @Spec
+  @SuppressWarnings("NullAway.Init") // set by picocli
+  private CommandSpec spec;
+
+  @Option(names = "--options", description = "Show every capability, and every option with its default.")
   private boolean isDetailed;
 
   @Option(names = "--plugins", paramLabel = "PATH",
@@ -31,21 +38,20 @@ final class EnginesCommand implements Callable<Integer> {
     }
     List<EngineFactory> engines = Engines.all();
     int width = engines.stream().mapToInt(engine -> engine.name().length()).max().orElse(0);
-    List<Capability> capabilities = Arrays.asList(Capability.values());
+    PrintWriter out = spec.commandLine().getOut();
+    String row = "%-" + width + "s  %-5s  %-7s  %-3s  %s%n";
+    out.printf(row, "design", "scans", "cluster", "TTL", "summary");
     for (EngineFactory engine : engines) {
-      System.out.printf("%-" + width + "s  %s%s%n", engine.name(), engine.summary(),
-          engine.isTestEngine() ? " (test engine)" : "");
-      for (Capability capability : capabilities) {
-        System.out.printf("%-" + width + "s    %-18s %s%n", "", capability,
-            engine.capabilities().contains(capability) ? "yes" : "not applicable");
-      }
+      Function<Capability, String> has = capability -> engine.capabilities().contains(capability) ? "yes" : "no";
+      out.printf(row, engine.name(), has.apply(Capability.ORDERED_SCAN), has.apply(Capability.VERSIONED),
+          has.apply(Capability.EXPIRY), engine.summary() + (engine.isTestEngine() ? " (test engine)" : ""));
       if (isDetailed) {
-        for (OptionSpec option : engine.options()) {
-          System.out.printf("%-" + width + "s    engine.%s.%s = %s%n%-" + width + "s      %s%n", "", engine.name(),
-              option.name(), option.defaultValue(), "", option.description());
-        }
+        out.println("    capabilities: " + new TreeSet<>(engine.capabilities()));
+        engine.options().forEach(option -> out.printf("    engine.%s.%s = %s%n      %s%n", engine.name(), option.name(),
+            option.defaultValue(), option.description()));
       }
     }
+    out.println(isDetailed ? "" : "\n./rumbench engines --options adds all capabilities and options.");
     return 0;
   }
 }

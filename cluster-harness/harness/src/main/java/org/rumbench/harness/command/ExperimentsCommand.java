@@ -2,6 +2,7 @@ package org.rumbench.harness.command;
 
 import java.io.PrintWriter;
 import java.nio.file.Path;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import org.rumbench.engine.EngineFactory;
@@ -22,12 +23,14 @@ final class ExperimentsCommand implements Runnable {
   /// The duration of an experiment that cannot be planned, for example without an optional module.
   private static final String UNAVAILABLE = "n/a";
 
+  private static final String START = "Start here";
+
   @Spec
   @SuppressWarnings("NullAway.Init") // set by picocli
   private CommandSpec spec;
 
   /// One experiment, with the duration that `run --plan` estimates.
-  record Row(String name, String duration, String question) {}
+  record Row(String group, String name, String duration, String question) {}
 
   @Override
   public void run() {
@@ -36,8 +39,13 @@ final class ExperimentsCommand implements Runnable {
     int nameWidth = rows.stream().mapToInt(row -> row.name().length()).max()
         .orElseThrow(() -> new UserException("no experiments in " + directory + "; restore that directory"));
     PrintWriter out = spec.commandLine().getOut();
+    String group = "";
     for (Row row : rows) {
-      String label = String.format("%-" + nameWidth + "s %7s", row.name(), row.duration());
+      if (!row.group().equals(group)) {
+        out.println((group.isEmpty() ? "" : "\n") + row.group() + ":");
+        group = row.group();
+      }
+      String label = String.format("  %-" + nameWidth + "s %7s", row.name(), row.duration());
       Columns.print(out, label, label.length() + 2, row.question());
     }
     out.println();
@@ -47,20 +55,25 @@ final class ExperimentsCommand implements Runnable {
     }
   }
 
-  /// The experiments in a directory, by name. An invalid file does not hide the others.
+  /// The experiments in a directory, by group and name. An invalid file does not hide the others.
   static List<Row> rows(Path directory) {
     List<EngineFactory> engines = Engines.all();
-    return ExperimentFile.known(directory).stream().map(name -> row(name, directory, engines)).toList();
+    return ExperimentFile.known(directory).stream().map(name -> row(name, directory, engines))
+        .sorted(Comparator.comparing((Row row) -> !row.group().equals(START)).thenComparing(Row::group)
+            .thenComparing(row -> !row.name().equals("tour")))
+        .toList();
   }
 
   private static Row row(String name, Path directory, List<EngineFactory> engines) {
     String question = "";
+    String group = "Other";
     try {
       ExperimentFile file = ExperimentFile.find(name, directory);
       question = file.question();
-      return new Row(name, TimeForecast.of(ExperimentPlan.of(file, Map.of(), engines)), question);
+      group = file.group();
+      return new Row(group, name, TimeForecast.of(ExperimentPlan.of(file, Map.of(), engines)), question);
     } catch (UserException e) {
-      return new Row(name, UNAVAILABLE, question);
+      return new Row(group, name, UNAVAILABLE, question);
     }
   }
 }

@@ -37,6 +37,9 @@ abstract class MeasuringCommand implements Callable<Integer> {
   @Option(names = "--plan", description = "Print the plan without running it.")
   private boolean isPlan;
 
+  @Option(names = "--details", description = "End with all tables and their legends, instead of a summary.")
+  private boolean isDetailed;
+
   @Override
   public Integer call() throws IOException, InterruptedException {
     Map<String, String> given = new LinkedHashMap<>();
@@ -59,6 +62,7 @@ abstract class MeasuringCommand implements Callable<Integer> {
     CountDownLatch ended = new CountDownLatch(1);
     LiveLine live = new LiveLine(terminal, Terminal.columns());
     ExperimentRun run = new ExperimentRun(Home.present(), line(), live.above());
+    run.setBrief(!isDetailed);
     Runtime.getRuntime().addShutdownHook(Thread.ofPlatform().unstarted(() -> {
       stop(run, ended);
       live.end();

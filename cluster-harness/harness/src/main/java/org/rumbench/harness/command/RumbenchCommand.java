@@ -12,7 +12,6 @@ import picocli.CommandLine.Command;
     mixinStandardHelpOptions = true,
     version = "rumbench 0.1.0",
     synopsisSubcommandLabel = "COMMAND",
-    commandListHeading = "%nCommands:%n",
     exitCodeListHeading = "%nExit codes:%n",
     exitCodeList = {
       "0:success",
@@ -57,14 +56,20 @@ public final class RumbenchCommand implements Runnable {
   @SuppressWarnings("NullAway.Init") // picocli sets it before run
   private CommandLine.Model.CommandSpec spec;
 
+  static CommandLine commandLine() {
+    CommandLine root = new CommandLine(new RumbenchCommand());
+    CommandHelp.addTo(root);
+    return root;
+  }
+
   /// Runs one verb and returns the exit status.
   public static int execute(String... arguments) {
-    return execute(new CommandLine(new RumbenchCommand()), arguments);
+    return execute(commandLine(), arguments);
   }
 
   /// As [#execute(String...)], with all output going to one writer.
   static int execute(PrintWriter told, String... arguments) {
-    return execute(new CommandLine(new RumbenchCommand()).setOut(told).setErr(told), arguments);
+    return execute(commandLine().setOut(told).setErr(told), arguments);
   }
 
   static int execute(CommandLine line, String... arguments) {

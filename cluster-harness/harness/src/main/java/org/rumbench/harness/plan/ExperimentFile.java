@@ -98,6 +98,16 @@ public record ExperimentFile(
     return Assignment.texts(assignments.stream().filter(each -> each.layer() != Assignment.Layer.PHASE).toList());
   }
 
+  /// Its heading in the list of experiments.
+  public String group() {
+    return document.get("group").textOr("Other");
+  }
+
+  /// What it leaves out and what to run next; may be empty.
+  public String next() {
+    return document.get("next").text();
+  }
+
   /// The designs that are skipped if they are not installed.
   List<String> optionalDesigns() {
     return document.get("optional").texts();

@@ -22,7 +22,8 @@ import org.rumbench.workload.system.UserText;
 
 /// Reads an [ExperimentFile] from YAML. Every error is one line with file, line and field.
 final class ExperimentReader {
-  private static final List<String> FIELDS = List.of("name", "question", "description", "designs", "optional",
+  private static final List<String> FIELDS = List.of("name", "question", "description", "group", "next",
+      "designs", "optional",
       "settings", "phases", "sweep", "points", "aliases", "repeats", "against", "goals", "figures", "faults", "membership");
   private static final List<String> PHASE_FIELDS =
       List.of("name", "arrival", "seconds", "inFlight", "rate", "rateShare", "commonShare");

@@ -20,7 +20,7 @@ import org.snakeyaml.engine.v2.api.DumpSettings;
 import org.snakeyaml.engine.v2.common.FlowStyle;
 
 /// The file `inputs.yaml` of a run directory: what is needed to plan the run again. It holds no paths, hosts or secrets
-/// ([LocalSettings]). `docs/repeating.md` describes the format. Immutable.
+/// ([LocalSettings]). `docs/internals/runs.md` describes the format. Immutable.
 public final class RunInputs {
   /// Its name in a run directory.
   public static final String FILE = "inputs.yaml";

@@ -50,6 +50,8 @@ public final class ExperimentRun {
   private final String commandLine;
   private final PrintStream terminal;
   private final RunProgress progress = new RunProgress(System::nanoTime);
+  private boolean isBrief;
+  private String next = "";
   private @Nullable StoredRun result;
   private volatile boolean isInterrupted;
   private volatile @Nullable RunFlow flow;
@@ -59,6 +61,11 @@ public final class ExperimentRun {
     this.home = home;
     this.commandLine = commandLine;
     this.terminal = terminal;
+  }
+
+  /// Whether the summary at the end is to fit a screen.
+  public void setBrief(boolean isOn) {
+    isBrief = isOn;
   }
 
   /// What an experiment would do, printed; runs nothing.
@@ -129,6 +136,7 @@ public final class ExperimentRun {
     ExperimentPlan plan = start.plan();
     Checkpoint checkpoint = start.checkpoint();
     CellObstacles.checkAnyApplies(plan);
+    next = plan.experiment().next();
     RunDirectories.checkSpace(plan);
     OutsideOptions.checkCollector();
     plan.cells().stream().map(PlannedCell::configuration).distinct().forEach(Ports::check);
@@ -223,7 +231,7 @@ public final class ExperimentRun {
 
   private void tell(StoredRun stored, RunFlow running) {
     terminal.println();
-    terminal.print(RunText.render(stored));
+    terminal.print(RunText.render(stored, isBrief));
     running.failures().forEach(line -> terminal.println("FAILED " + line));
     if (running.isInterrupted()) {
       terminal.println("interrupted: the results hold what was measured until then, marked PARTIAL");
@@ -232,7 +240,11 @@ public final class ExperimentRun {
       }
     }
     terminal.println();
+    terminal.print(RunText.wrap(next));
     terminal.println("results " + stored.directory());
+    if (isBrief) {
+      terminal.println("details ./rumbench results show " + stored.directory());
+    }
     if (Files.exists(stored.directory().resolve(RunStore.REPORT_FILE))) {
       terminal.println("report  " + stored.directory().resolve(RunStore.REPORT_FILE));
     }

@@ -84,6 +84,9 @@ public final class PlanText {
         counted(plan.designs().size(), "design"), counted(points, "point"),
         counted(plan.base().longOf("run.repeats"), "repeat")));
     lines.add("time: about " + TimeForecast.of(plan));
+    if (!plan.experiment().next().isEmpty()) {
+      lines.add("notice: " + plan.experiment().next().replace('\n', ' '));
+    }
     CellObstacles obstacles = new CellObstacles();
     add(lines, plan, "notice: not applicable", cell -> obstacles.of(cell).orElse(""));
     notices(plan).forEach(notice -> lines.add("notice: " + notice));

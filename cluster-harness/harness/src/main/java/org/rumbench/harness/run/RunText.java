@@ -26,14 +26,19 @@ public final class RunText {
   /// The goals, the studies that answer the experiment's question, the finding, the summary and the other studies.
   /// Checks come last, where they stay on the screen.
   public static String render(StoredRun stored) {
+    return render(stored, false);
+  }
+
+  /// If `isBrief`, what fits a screen: of the studies, only the finding and the first table of the leading ones.
+  static String render(StoredRun stored, boolean isBrief) {
     StoredRun run = Studies.complete(stored);
     RunFinding finding = new RunFinding(run.record());
     List<StudyView> studies = Studies.views(run);
     List<String> parts = new ArrayList<>(List.of(GoalTable.render(run.record())));
-    studies.stream().filter(StudyView::isLead).forEach(study -> parts.add(study(study)));
+    studies.stream().filter(StudyView::isLead).forEach(study -> parts.add(study(study, isBrief)));
     parts.add(wrap(finding.lead()) + wrap(String.join(" ", finding.conditions())) + wrap(finding.shortPhases()));
-    parts.add(SummaryTable.render(run.record()));
-    studies.stream().filter(study -> !study.isLead()).forEach(study -> parts.add(study(study)));
+    parts.add(SummaryTable.render(run.record(), isBrief));
+    studies.stream().filter(study -> !study.isLead() && !isBrief).forEach(study -> parts.add(study(study, false)));
     parts.add(CheckTable.render(run.record()));
     parts.removeIf(String::isEmpty);
     return String.join("\n", parts);
@@ -57,9 +62,10 @@ public final class RunText {
     return TextTable.render(rows, 4);
   }
 
-  private static String study(StudyView study) {
+  private static String study(StudyView study, boolean isBrief) {
     StringBuilder text = new StringBuilder(study.title()).append('\n').append(wrap(study.finding()));
-    for (StudyView.Block block : study.blocks()) {
+    List<StudyView.Block> firstTable = study.blocks().stream().filter(StudyView.MetricTable.class::isInstance).limit(1).toList();
+    for (StudyView.Block block : isBrief ? firstTable : study.blocks()) {
       text.append(switch (block) {
         case StudyView.MetricTable table -> table(table, table::heading);
         case StudyView.Note note -> wrap(note.text());

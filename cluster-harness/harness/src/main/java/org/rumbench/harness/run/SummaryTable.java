@@ -9,6 +9,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.OptionalDouble;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.rumbench.analysis.CellSummary;
@@ -65,17 +66,25 @@ public final class SummaryTable {
   private static final String FLOOR = "floor";
 
   private final RunRecord run;
+  private final boolean isBrief;
   private final List<List<String>> rows = new ArrayList<>();
   private final Map<MarkKind, Set<String>> cellsByWarning = new EnumMap<>(MarkKind.class);
   private final Set<String> notes = new LinkedHashSet<>();
 
-  private SummaryTable(RunRecord run) {
+  private SummaryTable(RunRecord run, boolean isBrief) {
     this.run = run;
+    this.isBrief = isBrief;
   }
 
   /// The tables, each followed by its legend and the warnings that affect it.
   public static String render(RunRecord run) {
-    SummaryTable cost = new SummaryTable(run);
+    return render(run, false);
+  }
+
+  /// If `isBrief`, without the replicas' latency and the legends.
+  static String render(RunRecord run, boolean isBrief) {
+    Supplier<SummaryTable> blank = () -> new SummaryTable(run, isBrief);
+    SummaryTable cost = blank.get();
     cost.notes.add(run.cells().stream().anyMatch(cell -> cell.amplification(Layer.ENGINE, Phase.WARM_UP).isPresent())
         ? "over the warm-up, equal work for every design"
         : "over all phases after loading");
@@ -86,8 +95,8 @@ public final class SummaryTable {
         .filter(metric -> Stream.of(SPEED, AT_REPLICA, costs).flatMap(List::stream).map(Column::metric)
             .noneMatch(metric::equals))
         .map(metric -> new Column(metric.key(), metric, metric.spec().heading())).toList();
-    return Stream.of(new SummaryTable(run).cells(SPEED), new SummaryTable(run).cells(AT_REPLICA),
-            new SummaryTable(run).phases(), cost.cells(costs), new SummaryTable(run).cells(others))
+    return Stream.of(blank.get().cells(SPEED), isBrief ? "" : blank.get().cells(AT_REPLICA), blank.get().phases(),
+            cost.cells(costs), blank.get().cells(others))
         .filter(table -> !table.isEmpty()).collect(Collectors.joining("\n"));
   }
 
@@ -176,7 +185,7 @@ public final class SummaryTable {
     StringBuilder text = new StringBuilder(TextTable.render(rows, nameColumns));
     cellsByWarning.forEach((kind, cells) -> text.append(RunText.wrap(
         (Warnings.isDoubt(kind) && kind != MarkKind.OVERLOADED ? "* " : "") + kind + ": " + String.join(", ", cells))));
-    return text + RunText.wrap(String.join("; ", notes));
+    return text + (isBrief ? "" : RunText.wrap(String.join("; ", notes)));
   }
 
   /// A response time with its unit.

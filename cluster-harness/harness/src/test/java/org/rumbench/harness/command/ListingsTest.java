@@ -57,10 +57,37 @@ class ListingsTest {
         settings: {target: engine, floor: false, run.seconds: 3600}
         """);
     assertThat(execute(0, "experiments")).contains("--plan says why").startsWith("""
-        absent     n/a  Installed?
-        broken     n/a
-        long       2 h  How long?
+        Other:
+          absent     n/a  Installed?
+          broken     n/a
+          long       2 h  How long?
         """);
+  }
+
+  @Test
+  void helpBeginsWithWhereToStartAndEveryCommandHasAnExampleThatParses() {
+    List<String> examples = CommandHelp.GROUPS.stream().flatMap(group -> group.examples().stream()).toList();
+
+    assertThat(execute(0, "help")).containsSubsequence("Start here:", "./rumbench run tour", "Read and compare results:");
+    assertThat(examples.stream().map(CommandHelp::nameOf))
+        .containsExactlyInAnyOrderElementsOf(RumbenchCommand.commandLine().getSubcommands().keySet());
+    for (String example : examples) {
+      RumbenchCommand.commandLine().parseArgs(example.replaceFirst(" >.*", "").split(" ", -1));
+      assertThat(execute(0, CommandHelp.nameOf(example), "--help").replaceAll("\\s", ""))
+          .contains(("Example: ./rumbench " + example).replace(" ", ""));
+    }
+  }
+
+  @Test
+  void enginesAreOneTable() {
+    assertThat(execute(0, "engines").lines()).hasSizeLessThan(Engines.all().size() + 4)
+        .anyMatch(line -> line.matches("bitcask +no +yes +yes .*")).anyMatch(line -> line.matches("leveled +yes +yes .*"));
+    assertThat(execute(0, "engines", "--options")).contains("RANGE_DELETE", "engine.leveled.memtableBytes = 2m");
+  }
+
+  @Test
+  void completionKnowsCommandsAndOptions() {
+    assertThat(execute(0, "completion")).contains("complete -F _complete_rumbench", "advise", "--plan");
   }
 
   private String execute(int expectedStatus, String... arguments) {

@@ -27,7 +27,6 @@ import org.junit.jupiter.api.io.TempDir;
 import org.rumbench.harness.plan.TestTraces;
 import org.rumbench.result.RunFixture;
 import org.rumbench.result.RunStore;
-import picocli.CommandLine;
 
 /// Goal: what the pages tell people to type works, and their links lead somewhere. Method: each command of each page in
 /// this process, those for many seeds with one. Experiments are planned and not run; of what takes minutes, asks for
@@ -75,25 +74,27 @@ class PagesTest {
   }
 
   @Test
-  void theReadmeListsEveryPageOfTheManual() throws IOException {
-    List<String> links = pages().stream().filter(page -> page.startsWith(HOME.resolve("docs")))
-        .map(page -> "](docs/" + page.getFileName() + ")").toList();
-    assertThat(links).isNotEmpty();
-    assertThat(Files.readString(HOME.resolve("README.md"))).contains(links);
+  void anIndexListsEveryPageOfTheManual() throws IOException {
+    Path docs = HOME.resolve("docs");
+    assertThat(pages().stream().filter(page -> page.startsWith(docs) && !page.endsWith("README.md"))).isNotEmpty()
+        .allSatisfy(page -> assertThat(docs.equals(page.getParent()) ? HOME.resolve("README.md") : page.resolveSibling("README.md"))
+            .content().containsPattern("]\\((docs/)?" + page.getFileName() + "\\)"));
   }
 
   @Test
   void everyCommandWorks() throws IOException {
     Set<List<String>> commands = new HashSet<>();
     for (Path page : pages()) {
-      String text = Files.readString(page);
-      Matcher files = FILE.matcher(text);
+      Matcher files = FILE.matcher(Files.readString(page));
       while (files.find()) {
         Path file = Files.writeString(directory.resolve(files.group(1) == null ? "page.yaml" : files.group(1)), files.group(2));
         if (files.group(1) == null) {
           works(page, List.of("run", file.toString(), "--plan"));
         }
       }
+    }
+    for (Path page : pages()) {
+      String text = Files.readString(page);
       Stream<String> inText = INLINE.matcher(text).results().map(found -> found.group(1).replace('\n', ' '));
       for (String line : Stream.concat(text.lines().filter(each -> each.startsWith("./rumbench ")), inText).toList()) {
         List<String> command = arguments(line);
@@ -114,7 +115,7 @@ class PagesTest {
     if (words.size() == 1 && !Set.of("engines", "experiments", "settings", "leftovers", "report").contains(verb)) {
       return List.of("help", verb); // The text only mentions the command.
     }
-    new CommandLine(new RumbenchCommand()).parseArgs(words.toArray(String[]::new));
+    RumbenchCommand.commandLine().parseArgs(words.toArray(String[]::new));
     // External engines and targets are no dependency of this module.
     if (line.contains("rocksdb") || line.contains("cassandra") || line.contains("yours") || READ_ONLY.contains(verb)) {
       return List.of(verb, "--help");

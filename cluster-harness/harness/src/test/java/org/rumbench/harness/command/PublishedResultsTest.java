@@ -123,7 +123,7 @@ class PublishedResultsTest {
     String text = Files.readString(page);
     assertThat(text).contains("<!-- run ");
     assertGenerated(page, new ResultsPage(RUNS).filled(text));
-    String findings = text.substring(text.indexOf("<!-- run ")).replaceFirst("(?s)\n## Manual\n.*", "");
+    String findings = text.substring(text.indexOf("<!-- run ")).replaceFirst("(?s)\n## Go further\n.*", "");
     assertThat(ResultsPage.withoutDirectives(findings).replaceAll("`[^`]*`|[≤≥] [\\d.]+", ""))
         .as("a decimal without a source").doesNotContainPattern("(?<![\\w.])\\d+\\.\\d+(?![.\\d]*\\.\\d)");
   }

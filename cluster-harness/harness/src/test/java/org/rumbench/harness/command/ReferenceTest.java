@@ -34,13 +34,13 @@ class ReferenceTest {
 
   @Test
   void matchesTheCode() throws IOException {
-    CommandLine root = new CommandLine(new RumbenchCommand());
+    CommandLine root = RumbenchCommand.commandLine();
     paragraph("## Commands");
     root.getSubcommands().values().forEach(this::command);
     paragraph("## Exit codes");
     table("Code", "Meaning");
     root.getCommandSpec().usageMessage().exitCodeList().forEach((code, meaning) -> row(code, escaped(meaning)));
-    paragraph("`ycsb` has [separate rules](ycsb.md#behaviour).");
+    paragraph("`ycsb` has [separate rules](workloads.md#the-stock-ycsb-client).");
     experiments();
     settings();
     engineOptions();
@@ -65,14 +65,18 @@ class ReferenceTest {
       arguments.forEach((name, each) ->
           row(code(name) + (each.required() ? " (required)" : ""), help(each.description())));
     }
-    paragraph(help(spec.usageMessage().footer()));
+    for (String part : String.join("\n", spec.usageMessage().footer()).split("\n\n", -1)) {
+      // An indented list would run together in a paragraph.
+      paragraph(part.contains("\n  ") ? "```text\n" + part.strip() + "\n```"
+          : help(new String[] {part}).replaceFirst("^Example: (.*)", "Example: <code>$1</code>"));
+    }
     command.getSubcommands().values().forEach(this::command);
   }
 
   private void experiments() {
     paragraph("## Experiments");
-    paragraph("Durations are estimates for two cores. Those marked n/a need an optional module; with it installed,\n"
-        + "`./rumbench experiments` estimates them too.");
+    paragraph("Durations are estimates for two cores. Those marked n/a need a trace or an optional module;\n"
+        + "`./rumbench run NAME --plan` says which.");
     table("Name", "Duration", "Question");
     ExperimentsCommand.rows(Path.of("../../workloads/experiments"))
         .forEach(each -> row(code(each.name()), each.duration(), escaped(each.question())));

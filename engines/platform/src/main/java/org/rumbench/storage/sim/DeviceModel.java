@@ -1,6 +1,6 @@
 package org.rumbench.storage.sim;
 
-/// The costs of a modelled block device. Each preset follows the ratings of one product; `docs/devices.md` has the
+/// The costs of a modelled block device. Each preset follows the ratings of one product; `docs/internals/devices.md` has the
 /// sources. Its latencies are the time of a lone 4 KiB request less 1/IOPS, and its fsync time is an assumption.
 ///
 /// @param cost                how IOPS and bandwidth combine into the time for which a request occupies the device

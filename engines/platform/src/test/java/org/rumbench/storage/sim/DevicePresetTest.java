@@ -9,7 +9,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.rumbench.runtime.sim.SimRuntime;
 import org.rumbench.storage.IoPurpose;
 
-/// Measures each preset on the simulated device against the ratings that `docs/devices.md` cites.
+/// Measures each preset on the simulated device against the ratings that `docs/internals/devices.md` cites.
 class DevicePresetTest {
   private static final int REQUESTS = 10_000;
   private static final double HALF_TURN_MICROS = 4_160;

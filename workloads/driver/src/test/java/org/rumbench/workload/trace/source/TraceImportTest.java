@@ -14,7 +14,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.rumbench.workload.trace.Trace;
 
-/// The mapping rules of docs/traces.md, and the refusals.
+/// The mapping rules of docs/internals/traces.md, and the refusals.
 class TraceImportTest {
   @Test
   void resolvesTwittersConditionalWritesAndPreloadsOnlyHits() {

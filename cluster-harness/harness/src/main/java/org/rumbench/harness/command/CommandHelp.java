@@ -1,0 +1,74 @@
+package org.rumbench.harness.command;
+
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
+import picocli.AutoComplete;
+import picocli.CommandLine;
+import picocli.CommandLine.Model.UsageMessageSpec;
+
+/// Groups the commands by task, and gives each an example.
+final class CommandHelp {
+  /// An example starts with its command's name.
+  record Group(String title, List<String> examples) {}
+
+  static final List<Group> GROUPS = List.of(
+      new Group("Start here", List.of("run tour", "cluster --nodes 3 --engine leveled",
+          "advise --value-bytes 200 --reads 80% --data 500GB --memory 64GiB --plan")),
+      new Group("See what there is", List.of("experiments", "engines --options", "settings engine.leveled cache", "metrics")),
+      new Group("Read and compare results", List.of("results show RUN", "report RUN --figures DIR", "compare BASE CANDIDATE",
+          "rerun published/quickstart", "verify RUN", "leftovers --remove")),
+      new Group("Bring your traffic, disk or cluster", List.of("trace import monitor.txt -o app.trace", "calibrate /mnt/ssd",
+          "ycsb -load -P workloads/specs/a.properties -p rumbench.data.dir=DIR",
+          "drive quickstart --shard 1/2 --set target=cassandra --set cassandra.contactPoints=HOST", "merge part-1 part-2")),
+      new Group("Run and study a cluster", List.of("node nodes/0 --listen 7000 --new 7000", "client -c 7000 put portugal Lisbon",
+          "ring 5", "staleness --fit disk --write-quorum 1")),
+      new Group("Test and profile an engine", List.of("crash --engine leveled --seeds 1..200", "sim --scenario any --seeds 1..100",
+          "dump DIR/000001.manifest", "micro Ledger --quick", "flame FILE.jfr")),
+      new Group("Help", List.of("help run", "completion > ~/.rumbench-completion")));
+
+  private static final int INDENT = 15;
+
+  private CommandHelp() {}
+
+  static void addTo(CommandLine root) {
+    root.addSubcommand("completion", new AutoComplete.GenerateCompletion());
+    UsageMessageSpec completion = usageOf(root, "completion");
+    completion.description("Print a completion script for bash and zsh; source it in your shell's start-up file.");
+    completion.footer(new String[0]);
+    usageOf(root, "help").header(new String[0]).description("Explain a command, with an example.");
+    root.getCommandSpec().usageMessage().width(120).commandListHeading("")
+        .sectionMap().put(UsageMessageSpec.SECTION_KEY_COMMAND_LIST, _ -> commands(root));
+    GROUPS.stream().flatMap(group -> group.examples.stream()).forEach(example -> {
+      UsageMessageSpec usage = usageOf(root, example);
+      usage.footer(Stream.concat(Stream.of(usage.footer()), Stream.of("", "Example: ./rumbench " + example.replace("%", "%%")))
+          .toArray(String[]::new));
+    });
+  }
+
+  private static UsageMessageSpec usageOf(CommandLine root, String example) {
+    return Objects.requireNonNull(root.getSubcommands().get(nameOf(example))).getCommandSpec().usageMessage();
+  }
+
+  static String nameOf(String example) {
+    return example.split(" ", 2)[0];
+  }
+
+  private static String commands(CommandLine root) {
+    StringWriter text = new StringWriter();
+    PrintWriter out = new PrintWriter(text);
+    for (Group group : GROUPS) {
+      out.printf("%n%s:%n", group.title);
+      for (String example : group.examples) {
+        Columns.print(out, "  " + nameOf(example), INDENT,
+            usageOf(root, example).description()[0].replaceFirst("(?<=\\.) .*", "").replace("%%", "%"));
+        if (group.equals(GROUPS.getFirst())) {
+          Columns.print(out, "", INDENT, "./rumbench " + example);
+        }
+      }
+    }
+    return text.toString();
+  }
+}

@@ -1,0 +1,33 @@
+package org.rumbench.harness.run;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.rumbench.harness.machine.Home;
+
+class TourTest {
+  @Test
+  void theTourEndsWithThreeAmplificationsAndWhatToRunNextOnOneScreen(@TempDir Path directory)
+      throws IOException, InterruptedException {
+    ByteArrayOutputStream terminal = new ByteArrayOutputStream();
+    ExperimentRun run = new ExperimentRun(new Home(directory), "run", new PrintStream(terminal, true, StandardCharsets.UTF_8));
+    run.setBrief(true);
+
+    int status = run.run("../../workloads/experiments/tour.yaml",
+        Map.of("workload.records", "2000", "engines", "leveled,wisckey"), directory.resolve("run"));
+
+    String text = terminal.toString(StandardCharsets.UTF_8);
+    assertThat(status).as(text).isZero();
+    assertThat(text.substring(text.indexOf("\n\n", text.indexOf("[2/2]"))))
+        .contains("write amp", "read amp", "space amp", "leaves out the cluster", "./rumbench run quickstart", "results show")
+        .satisfies(summary -> assertThat(summary.lines()).hasSizeLessThan(25));
+    assertThat(directory.resolve("run/report.html")).content().contains("leaves out the cluster");
+  }
+}
