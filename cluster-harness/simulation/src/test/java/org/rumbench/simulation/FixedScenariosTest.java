@@ -73,7 +73,8 @@ class FixedScenariosTest {
     EngineFactory heap = Designs.named("stall");
     Seeds.pinned(2).forEach(seed -> {
       Result result = Designs.runSmall(heap, seed);
-      assertThat(result.violations()).as(result.line()).extracting(Violation::rule).contains("durability", "survival");
+      assertThat(result.violations()).as(result.line()).extracting(Violation::rule).contains("durability", "survival")
+          .doesNotContain("whole");
     });
   }
 
@@ -83,7 +84,8 @@ class FixedScenariosTest {
   void aDesignWhoseDiskLiesAboutSyncsIsCaught() {
     for (EngineFactory factory : Designs.real()) {
       EngineFactory lying = new LyingDisk(factory);
-      long caught = Seeds.pinned(2).filter(seed -> !Designs.run(lying, seed).violations().isEmpty()).count();
+      long caught = Seeds.pinned(2).filter(seed -> Designs.run(lying, seed).violations().stream()
+          .anyMatch(broken -> !broken.rule().equals("whole") || broken.text().contains("not whole"))).count();
       assertThat(caught).as(factory.name()).isPositive();
     }
   }

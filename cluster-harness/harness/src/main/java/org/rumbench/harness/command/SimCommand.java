@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.rumbench.engine.Capability;
 import org.rumbench.engine.EngineFactory;
 import org.rumbench.harness.UserException;
 import org.rumbench.harness.machine.Home;
@@ -121,6 +122,9 @@ final class SimCommand implements Callable<Integer> {
       ScenarioFile stored = ScenarioFile.parse(text("--replay", file));
       EngineFactory design = Engines.named(stored.scenario().design());
       Engines.checkCanBeSimulated(design);
+      if (stored.scenario().load().scanPercent() > 0 && !design.capabilities().contains(Capability.ORDERED_SCAN)) {
+        throw new IllegalArgumentException(design.name() + " has no ordered scan; set scanPercent to 0");
+      }
       return new ScenarioCase(stored.scenario(), stored.faults(), design, isTwice);
     } catch (IllegalArgumentException e) {
       throw new UserException("--replay " + file + " is not a stored scenario: " + e.getMessage());

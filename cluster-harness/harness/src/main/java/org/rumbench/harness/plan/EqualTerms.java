@@ -14,6 +14,7 @@ import java.util.stream.Collectors;
 import org.rumbench.engine.EngineFactory;
 import org.rumbench.engine.EngineOptions;
 import org.rumbench.engine.OptionSpec;
+import org.rumbench.harness.plan.Engines;
 
 /// Finds where the designs of an experiment are not compared on equal terms.
 public final class EqualTerms {
@@ -25,6 +26,9 @@ public final class EqualTerms {
   /// The options that several of `designs` have, with different values; empty if there are none.
   public static String differences(Configuration settings, List<String> designs) {
     Map<String, Map<Object, List<String>>> byOption = new TreeMap<>();
+    Map<String, Set<OptionSpec.Kind>> kinds = new TreeMap<>();
+    Engines.all().stream().filter(design -> designs.contains(design.name())).flatMap(design -> design.options().stream())
+        .forEach(option -> kinds.computeIfAbsent(option.name(), _ -> new HashSet<>()).add(option.kind()));
     for (String design : designs) {
       EngineOptions options = new EngineOptions(optionsOf(design, settings));
       options.texts().keySet().forEach(name -> byOption.computeIfAbsent(name, _ -> new LinkedHashMap<>())
@@ -32,7 +36,8 @@ public final class EqualTerms {
     }
     List<String> parts = new ArrayList<>();
     byOption.forEach((name, groups) -> {
-      if (groups.size() > 1) {
+      // Options of different kinds only share a name.
+      if (groups.size() > 1 && kinds.getOrDefault(name, Set.of()).size() <= 1) {
         parts.add(groups.values().stream()
             .map(group -> optionsOf(group.getFirst(), settings).get(name) + " (" + String.join(", ", group) + ")")
             .collect(Collectors.joining(", ", name + " ", "")));
@@ -62,9 +67,20 @@ public final class EqualTerms {
           .filter(point -> point.designs().contains(design.name()) && !point.configuration().target().isExternal()).toList();
       experiment.sweep().keySet().stream().filter(key -> isIdle(experiment, key, design.name(), own)).forEach(key ->
           notices.add("the sweep of " + key + " changes nothing for " + design.name() + ": it sets none of its options"));
+      if (experiment.sweep().isEmpty() && own.size() > 1
+          && own.stream().map(point -> seenBy(design.name(), point)).distinct().count() == 1) {
+        notices.add("the points change nothing for " + design.name() + ": they set none of its options");
+      }
       own.forEach(point -> addUnset(experiment, design, point, notices));
     }
     return List.copyOf(notices);
+  }
+
+  /// A point's settings without the options of other designs.
+  private static Object seenBy(String design, PlannedPoint point) {
+    Map<String, String> others = new TreeMap<>(point.configuration().texts());
+    others.keySet().removeIf(key -> key.startsWith(Settings.ENGINE_PREFIX));
+    return List.of(others, point.phases(), optionsOf(design, point.configuration()));
   }
 
   /// Whether a sweep of engine options gives a design the same options at all its values.

@@ -6,6 +6,7 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
@@ -97,7 +98,7 @@ final class KeyEffects {
   private static @Nullable String replaced(Assignment value, PlannedPoint point) {
     String key = value.key();
     if (key.startsWith(Settings.SHARED_PREFIX)) {
-      return null;
+      return replacedForAnyDesign(value, point);
     }
     if (TraceSettings.replaces(point.configuration(), key)) {
       if (value.layer() == Layer.SWEEP) {
@@ -120,13 +121,23 @@ final class KeyEffects {
         .filter(other -> !other.equals(value) && other.layer().compareTo(value.layer()) >= 0
             && sets(other, setting))
         .findFirst().map(other -> (value.layer() == Layer.POINT ? "a point's value is " : "") + "overridden by "
-            + (other.key().equals(key) ? nameOf(other.layer()) : other.key()))
+            + (other.key().equals(key) || other.key().equals(Settings.sharedKeyOf(key))
+                ? nameOf(other.layer()) : other.key()))
         .orElse("other settings imply " + setting + "=" + actual);
     if (value.layer() == Layer.SWEEP) {
       throw new UserException(
           value.origin() + ": the sweep of " + key + " would have no effect: " + reason + "; remove one of them");
     }
     return reason;
+  }
+
+  /// A shared option that labels cells must hold for each design that has it. A design's own value beside it is meant.
+  private static @Nullable String replacedForAnyDesign(Assignment value, PlannedPoint point) {
+    return !value.isVaried() ? null : point.designs().stream().map(design -> value.key().replace("*", design))
+        .filter(own -> point.configuration().texts().containsKey(own) && point.assignments().stream()
+            .anyMatch(other -> other.layer().compareTo(value.layer()) > 0 && sets(other, own)))
+        .map(own -> replaced(new Assignment(own, value.text(), value.layer(), value.origin()), point))
+        .filter(Objects::nonNull).findFirst().orElse(null);
   }
 
   /// Overriding a fixed value of the file is the purpose of `--set`, and needs no notice.

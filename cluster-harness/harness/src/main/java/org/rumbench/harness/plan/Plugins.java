@@ -18,7 +18,6 @@ import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.jar.JarFile;
@@ -87,9 +86,9 @@ public final class Plugins {
       }
     }
     Thread thread = Thread.currentThread();
-    added.forEach(jar -> ShadowedClasses.check(jar, thread.getContextClassLoader()));
     // It is never closed: engines live as long as the program.
     ClassLoader loader = new URLClassLoader(added.stream().map(Plugins::url).toArray(URL[]::new), thread.getContextClassLoader());
+    added.forEach(jar -> ShadowedClasses.check(jar, loader));
     factories.forEach((factory, jar) -> {
       if (added.contains(jar)) {
         checkLoads(factory, jar, loader);
@@ -130,7 +129,7 @@ public final class Plugins {
 
   /// One line for each added jar with a dependency that ours replaces.
   public static List<String> notices() {
-    return describe((url, earlier) -> ShadowedClasses.check(pathOf(url), earlier));
+    return describe((url, loader) -> ShadowedClasses.check(pathOf(url), loader));
   }
 
   private static Path pathOf(URL url) {
@@ -142,7 +141,7 @@ public final class Plugins {
     for (ClassLoader loader = Thread.currentThread().getContextClassLoader(); loader instanceof URLClassLoader plugins;
         loader = loader.getParent()) {
       for (URL url : plugins.getURLs()) {
-        words.apply(url, Objects.requireNonNull(loader.getParent())).ifPresent(used::add);
+        words.apply(url, loader).ifPresent(used::add);
       }
     }
     return used;

@@ -11,6 +11,7 @@ import static org.rumbench.harness.plan.Key.decimal;
 import static org.rumbench.harness.plan.Key.positive;
 import static org.rumbench.harness.plan.Key.text;
 
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -49,6 +50,10 @@ public final class Settings {
   static final String POINTS = "points";
 
   static final String HOME = "home";
+
+  /// The kinds of options by how many texts they accept.
+  private static final List<OptionSpec.Kind> LENIENCE =
+      List.of(OptionSpec.Kind.BOOLEAN, OptionSpec.Kind.LONG, OptionSpec.Kind.DOUBLE, OptionSpec.Kind.TEXT);
 
   private static final String MOVE = "move it to settings";
   private static final List<Key<?>> FIXED = List.of(
@@ -194,7 +199,12 @@ public final class Settings {
     if (key.startsWith(YCSB_PREFIX) && key.length() > YCSB_PREFIX.length()) {
       return SettingUnits.convert(key, text);
     }
-    Key<?> setting = sharedOptions.contains(key) ? text(key, "", "") : byKey.get(key);
+    if (sharedOptions.contains(key)) {
+      OptionSpec option = engineOptions.entrySet().stream().filter(own -> sharedKeyOf(own.getKey()).equals(key))
+          .map(Map.Entry::getValue).max(Comparator.comparing(own -> LENIENCE.indexOf(own.kind()))).orElseThrow();
+      return checkedOption(option, text(key, "", "").setting, text.strip(), origin);
+    }
+    Key<?> setting = byKey.get(key);
     if (setting == null) {
       PlanExtension.ALL.stream().flatMap(each -> each.missingModule(key).stream()).findFirst().ifPresent(module -> {
         throw new UserException(origin + ": " + key + " needs " + module);
@@ -246,8 +256,11 @@ public final class Settings {
     texts.forEach((key, text) -> {
       if (key.startsWith(SHARED_PREFIX)) {
         result.remove(key);
-        designNames.stream().map(design -> key.replace("*", design)).filter(engineOptions::containsKey)
-            .forEach(own -> result.putIfAbsent(own, text));
+        List<String> owns =
+            designNames.stream().map(design -> key.replace("*", design)).filter(engineOptions::containsKey).toList();
+        UserException.require(owns.stream().map(engineOptions::get).map(OptionSpec::kind).distinct().count() <= 1,
+            key + " would set options of different kinds that only share a name; set each of " + String.join(", ", owns));
+        owns.forEach(own -> result.putIfAbsent(own, text));
       }
     });
     return result;

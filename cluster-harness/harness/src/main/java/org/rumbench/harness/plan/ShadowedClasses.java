@@ -18,15 +18,15 @@ final class ShadowedClasses {
 
   private ShadowedClasses() {}
 
-  /// The notice for a jar, if any. Refuses a shadowed engine library.
-  static Optional<String> check(Path jar, ClassLoader earlier) {
+  /// The notice for a jar of `loader`, if any. Refuses a shadowed engine library.
+  static Optional<String> check(Path jar, ClassLoader loader) {
     Optional<String> notice = Optional.empty();
     try (JarFile opened = new JarFile(jar.toFile())) {
       for (JarEntry entry : Collections.list(opened.entries())) {
         String name = entry.getName();
         boolean isEngine = ENGINE_LIBRARY.matcher(name).matches();
         boolean isClass = name.endsWith(".class") && !name.startsWith("META-INF/") && !name.equals("module-info.class");
-        if (!entry.isDirectory() && (isEngine || (isClass && notice.isEmpty())) && isShadowed(entry, earlier)) {
+        if (!entry.isDirectory() && (isEngine || (isClass && notice.isEmpty())) && isShadowed(entry, loader)) {
           String finding = jar.getFileName() + " has another version of " + name + " than the one that is loaded";
           UserException.require(!isEngine, "plugins: " + finding + ", so the wrong engine would be measured; remove "
               + "it from the plugin, or replace Rumbench's jar of that library");
@@ -39,8 +39,8 @@ final class ShadowedClasses {
     return notice;
   }
 
-  private static boolean isShadowed(JarEntry entry, ClassLoader earlier) throws IOException {
-    try (InputStream ours = earlier.getResourceAsStream(entry.getName())) {
+  private static boolean isShadowed(JarEntry entry, ClassLoader loader) throws IOException {
+    try (InputStream ours = loader.getResourceAsStream(entry.getName())) {
       CRC32 checksum = new CRC32();
       checksum.update(ours == null ? new byte[0] : ours.readAllBytes());
       return ours != null && checksum.getValue() != entry.getCrc();

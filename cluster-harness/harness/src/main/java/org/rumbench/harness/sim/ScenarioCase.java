@@ -37,7 +37,8 @@ public record ScenarioCase(Scenario scenario, FaultSchedule schedule, EngineFact
     if (!isSame) {
       lines.add("  BROKEN the same seed gave another run");
     }
-    boolean isExcused = design.isTestEngine() && scenario.load().operations() > 0 && !result.violations().isEmpty();
+    boolean isExcused = design.isTestEngine() && scenario.load().operations() > 0 && !result.violations().isEmpty()
+        && result.violations().stream().noneMatch(each -> each.rule().equals("whole"));
     if (isExcused) {
       lines.add("  ignored, because a test engine stores nothing");
     } else {

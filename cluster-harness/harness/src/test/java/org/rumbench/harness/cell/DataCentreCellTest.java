@@ -70,8 +70,8 @@ class DataCentreCellTest {
       "cluster.replicas | 3 | adds up to 6", "topology.replicas | 1,2,3 | one for each", "topology.replicas | 0 | at least 1",
       "topology.replicas | 9 | at most 16", "topology.replicas | - | set topology.replicas",
       "topology.datacenters | 99999999999 | at most 16", "topology.weights | 1,,NaN | must be numbers",
-      "topology.latencyMillis | 1s | at most 200", "cluster.timeoutMillis | 80 | round trip",
-      "target | processes | set target=embedded", "datacenter.lost | 3 | above topology.datacenters",
+      "topology.latencyMillis | 1s | above the limit of 200", "cluster.timeoutMillis | 80 | round trip",
+      "target | processes | needs target=embedded", "datacenter.lost | 3 | above topology.datacenters",
       "datacenter.lossAtSeconds | 4 | within phase run", "faults | kill node=1 at=1 for=1 | cannot be combined"})
   void impossibleSettingsAreRefusedInThePlan(String key, String value, String message) {
     assertThatThrownBy(() -> plan(Map.of(key, value))).isInstanceOf(UserException.class).hasMessageContaining(message);

@@ -55,7 +55,7 @@ class GossipRunTest {
 
   @Test
   void thePlanRefusesWhatTheModelCannotDo() {
-    assertThat(run(2, "gossip.lossPercent=11")).contains("must be at most 10");
+    assertThat(run(2, "gossip.lossPercent=11")).contains("above the limit of 10");
     assertThat(run(2, "target=embedded")).contains("set target=simulated");
   }
 }

@@ -1,8 +1,10 @@
 package org.rumbench.harness.plan;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -51,6 +53,30 @@ class EqualTermsTest {
         "tiering keeps its default of l0SlowdownTrigger, l0StopTrigger, unlike its rivals; engine.*.OPTION sets an "
             + "option for all");
     assertThat(plan.notices()).noneMatch(line -> line.contains("changes nothing for size-tiered"));
+  }
+
+  @Test
+  void aSharedOptionThatLabelsCellsCannotBeOverriddenInSilence() throws IOException {
+    String head = "name: x\nquestion: q\ndesigns: [leveled, bitcask]\nphases: [max]\n";
+    String sweep = Files.writeString(directory.resolve("s.yaml"), head + "sweep: {engine.*.memtableBytes: [64k, 256k]}")
+        .toString();
+    String points = Files.writeString(directory.resolve("p.yaml"), head + "points:\n"
+        + "  a: {settings: {engine.*.memtableBytes: 64k}}\n  b: {settings: {engine.*.memtableBytes: 8m}}").toString();
+
+    assertThatThrownBy(() -> plan(sweep, LEVEL, Map.of("engine.leveled.memtableBytes", "2m")))
+        .hasMessageContaining("would have no effect");
+    assertThat(plan(points, LEVEL, Map.of("engine.*.memtableBytes", "1m")).notices())
+        .contains("engine.*.memtableBytes has no effect: a point's value is overridden by --set");
+    assertThat(plan(points, LEVEL, Map.of()).notices())
+        .containsExactly("the points change nothing for bitcask: they set none of its options");
+  }
+
+  @Test
+  void aSharedOptionIsCheckedAsTypedAndNeverSetsNamesakes() {
+    assertThatThrownBy(() -> plan("tour", LEVEL, Map.of("engine.*.memtableBytes", "abc")))
+        .hasMessageStartingWith("--set engine.*.memtableBytes");
+    assertThatThrownBy(() -> plan("tour", LEVEL, Map.of("engines", "universal,lazy-leveled", "engine.*.sizeRatio", "4")))
+        .hasMessageContaining("only share a name");
   }
 
   @Test

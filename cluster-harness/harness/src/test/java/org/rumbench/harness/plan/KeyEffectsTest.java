@@ -217,7 +217,7 @@ class KeyEffectsTest {
         continue;
       }
       ExperimentPlan plan = plans.of(yaml, arguments);
-      String notices = String.join("\n", plan.notices());
+      String notices = plan.notices().stream().filter(line -> !line.contains(" nothing for ")).collect(Collectors.joining("\n"));
       for (Key key : Stream.of(fixed, given, List.of(varied)).flatMap(List::stream).toList()) {
         String context = "seed " + seed + ", " + key.name() + "\n" + yaml + "\n" + notices;
         Set<String> unread = new TreeSet<>(key.equals(varied) ? List.of("12", "13") : List.of());

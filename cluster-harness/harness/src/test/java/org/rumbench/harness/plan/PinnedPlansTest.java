@@ -45,7 +45,7 @@ class PinnedPlansTest {
         lines.add("hash of all cells: "
             + plan.cells().stream().map(cell -> cell.id() + changed(plan, cell.configuration())).toList().hashCode());
       } catch (UserException e) {
-        lines.add("refused: " + e.getMessage());
+        lines.add("refused: " + String.valueOf(e.getMessage()).replaceFirst("; known: .*", ""));
       }
     }
     compare("experiments.txt", lines);

@@ -94,6 +94,16 @@ class PluginsTest {
     assertThat(Plugins.notices()).singleElement().asString().startsWith("other.jar has another version of " + name);
   }
 
+  @Test
+  void aJarOfAFolderCanShadowTheNext() throws IOException {
+    jar("a.jar", "org/acme/Db.class", new byte[] {1});
+    jar("b.jar", "org/acme/Db.class", new byte[] {2});
+
+    Plugins.addFolder(directory);
+
+    assertThat(Plugins.notices()).singleElement().asString().startsWith("b.jar has another version of org/acme/Db.class");
+  }
+
   @ParameterizedTest
   @ValueSource(strings = {"org/rocksdb/Patched.class", "librocksdbjni-test.so"})
   void aShadowedEngineLibraryIsRefused(String name) throws IOException {

@@ -33,7 +33,7 @@ class ScenarioCaseTest {
       if (factory.isTestEngine()) {
         continue;
       }
-      for (long seed : Seeds.of(2).toArray()) {
+      for (long seed : Seeds.pinned(2).toArray()) {
         ScenarioCase.Verdict verdict = run(ScenarioKind.OUTAGE, factory, seed, true);
 
         assertThat(verdict.isGood()).as("%s", verdict.lines()).isTrue();

@@ -88,10 +88,10 @@ class FlashStudyTest {
   @ParameterizedTest
   @CsvSource(delimiter = '|', value = {
       "flash.overProvisioningPercent | 5 | leaves 8 spare erase blocks, but GC needs 9 with write streams",
-      "flash.overProvisioningPercent | 1e12 | must be at most 400",
+      "flash.overProvisioningPercent | 1e12 | must be from 0 to 400",
       "flash.eraseBlockKiB | 10 | multiple of the 4 KiB page",
       "flash.eraseBlockKiB | 20480 | divide flash.capacityMiB",
-      "flash.capacityMiB | 9223372036854775807 | must be at most 1048576",
+      "flash.capacityMiB | 9223372036854775807 | above the limit of 1,048,576",
       "flash.capacityMiB | 1048576 | over half of jvm.heapMiB",
       "memory.dataRatio | 11 | each node loads 11.0 MiB",
       "membership | join at=1 | remove it or the membership changes",

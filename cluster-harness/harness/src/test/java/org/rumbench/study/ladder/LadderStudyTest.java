@@ -89,7 +89,7 @@ class LadderStudyTest {
     assertThat(ExperimentPlan.of(file, Map.of("ladder.target", "500 US"), Engines.all()).cells()).hasSize(4);
     for (String target : List.of("20", "0ms", "-1ms", "2GiB", "fast")) {
       assertThatThrownBy(() -> ExperimentPlan.of(file, Map.of("ladder.target", target), Engines.all()))
-          .hasMessageContaining("ladder.target is '" + target + "', but must be a duration");
+          .hasMessageContaining("ladder.target is " + target + ", but must be a duration");
     }
     assertThatThrownBy(() -> ExperimentPlan.of(file, Map.of("step2.rateShare", "0.5"), Engines.all()))
         .hasMessageContaining("step2.commonShare");

@@ -21,9 +21,12 @@ public record Deployment(
   /// Fixed members in one rack.
   static final Deployment FIXED = new Deployment(false, 8, 1, false, List.of(), 0, false);
 
-  /// Copies the list.
+  /// Copies and checks the list.
   public Deployment {
     replicasPerCentre = List.copyOf(replicasPerCentre);
+    if (replicasPerCentre.stream().anyMatch(count -> count < 1)) {
+      throw new IllegalArgumentException("each data centre needs a replica");
+    }
   }
 
   /// The site of a founding node or a client: they alternate between the data centres.
