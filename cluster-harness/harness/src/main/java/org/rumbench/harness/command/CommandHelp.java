@@ -34,7 +34,7 @@ final class CommandHelp {
   private CommandHelp() {}
 
   static void addTo(CommandLine root) {
-    root.addSubcommand("completion", new AutoComplete.GenerateCompletion());
+    root.addSubcommand("completion", new CommandLine(new AutoComplete.GenerateCompletion()).setCommandName("completion"));
     UsageMessageSpec completion = usageOf(root, "completion");
     completion.description("Print a completion script for bash and zsh; source it in your shell's start-up file.");
     completion.footer(new String[0]);
@@ -43,7 +43,7 @@ final class CommandHelp {
         .sectionMap().put(UsageMessageSpec.SECTION_KEY_COMMAND_LIST, _ -> commands(root));
     GROUPS.stream().flatMap(group -> group.examples.stream()).forEach(example -> {
       UsageMessageSpec usage = usageOf(root, example);
-      usage.footer(Stream.concat(Stream.of(usage.footer()), Stream.of("", "Example: ./rumbench " + example.replace("%", "%%")))
+      usage.width(120).footer(Stream.concat(Stream.of(usage.footer()), Stream.of("", "Example: ./rumbench " + example.replace("%", "%%")))
           .toArray(String[]::new));
     });
   }

@@ -56,7 +56,7 @@ final class SettingsCommand implements Runnable {
   static SortedMap<String, List<Setting>> groups(List<EngineFactory> engines) {
     List<Setting> all = new ArrayList<>(Settings.of(engines, List.of(PhasePlan.max(), PhasePlan.run())).all());
     all.add(new Setting(Settings.YCSB_PREFIX + "<property>", Setting.Kind.TEXT, "", List.of(),
-        "any property of YCSB's CoreWorkload"));
+        "any property of YCSB's CoreWorkload; the value size is fieldcount times fieldlength"));
     all.add(new Setting(Settings.SHARED_PREFIX + "<option>", Setting.Kind.TEXT, "", List.of(),
         "an option of every design that has it"));
     SortedMap<String, List<Setting>> groups = new TreeMap<>(GROUP_ORDER);
