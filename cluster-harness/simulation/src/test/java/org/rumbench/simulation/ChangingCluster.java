@@ -24,6 +24,7 @@ import org.rumbench.cluster.replica.ReplicaSpec;
 import org.rumbench.engine.Durability;
 import org.rumbench.engine.EngineFactory;
 import org.rumbench.engine.EngineListener;
+import org.rumbench.engine.EngineOptions;
 import org.rumbench.runtime.Environment;
 
 /// A simulated cluster with synced writes, and a client that remembers what was acknowledged.
@@ -43,8 +44,11 @@ final class ChangingCluster {
   }
 
   ChangingCluster(ClusterConfig config, int nodes, long seed, EngineFactory factory) {
-    ReplicaSpec replica =
-        new ReplicaSpec(factory, ScaledOptions.scaledDown(factory), Durability.SYNCED, EngineListener.NONE);
+    this(config, nodes, seed, factory, ScaledOptions.scaledDown(factory));
+  }
+
+  ChangingCluster(ClusterConfig config, int nodes, long seed, EngineFactory factory, EngineOptions options) {
+    ReplicaSpec replica = new ReplicaSpec(factory, options, Durability.SYNCED, EngineListener.NONE);
     cluster = new SimCluster(SimCluster.Spec.of(seed, nodes, config, replica));
     int centres = config.quorums().perDataCentre().size();
     if (centres > 0) {

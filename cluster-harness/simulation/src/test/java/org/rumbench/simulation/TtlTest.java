@@ -7,6 +7,7 @@ import static org.rumbench.simulation.ChangingCluster.get;
 import java.lang.reflect.Proxy;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.stream.IntStream;
@@ -31,6 +32,7 @@ import org.rumbench.engine.EngineFactory;
 import org.rumbench.engine.KeyPredicate;
 import org.rumbench.engine.ReadOutcome;
 import org.rumbench.runtime.JobHandle;
+import org.rumbench.testkit.Design;
 
 /// Values with a TTL on each path that a record takes through a cluster.
 final class TtlTest {
@@ -132,6 +134,31 @@ final class TtlTest {
     }
     rig.cluster.runtime().setWallClock(SimCluster.owner(fastId), 0, 0);
     assertThat(isFound(rig, get("a").via(fastId))).isTrue();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"leveled", "size-tiered", "bitcask", "wisckey"})
+  void expiryTriggersFollowThePurgeFenceAndNotAFastClock(String name) {
+    Design design = Design.miniature(Designs.named(name)).with(Map.of("dropExpired", "true"))
+        .with(name.equals("bitcask") ? Map.of() : Map.of("periodicCompactionMillis", "1000"));
+    ChangingCluster rig = new ChangingCluster(PLAIN, 3, 9, design.factory(), design.engineOptions());
+    int keys = 300;
+    IntStream.range(0, keys).forEach(key -> rig.ask(
+        put("a key that is also a long value " + key).ttlMillis(TTL_MILLIS).quorum(3), ClientOperation::version));
+    rig.cluster.runtime().setWallClock(SimCluster.owner(1), HOUR_MILLIS, 0);
+    for (int purge = 0; purge < 2; purge++) {
+      rig.runSeconds(3);
+      assertThat(rig.cluster.purge()).isEmpty();
+    }
+    rig.runSeconds(40);
+    IntStream.range(0, 3).forEach(id -> assertThat(expiries(rig, id)).as("expired, but not behind the fence")
+        .hasSize(keys).doesNotContain(-1L));
+
+    assertThat(rig.cluster.purge()).isEmpty();
+    rig.runSeconds(3);
+
+    IntStream.range(0, 3).forEach(id ->
+        assertThat(expiries(rig, id)).as("all but the write buffer, without a write").hasSizeLessThan(keys / 4));
   }
 
   @Test

@@ -38,6 +38,13 @@ public interface EngineFactory {
         .collect(Collectors.toMap(OptionSpec::name, option -> option.scaledDefault(budgetBytes)));
   }
 
+  /// A few sets of options that trade space for writes, from the least space to the most; the empty set stands for the
+  /// options as they are. The experiment `frontier` measures each, and `advise` tries the tighter ones. They should
+  /// hold for any data size and memory budget, and leave the use of memory alone.
+  default List<Map<String, String>> spaceLadder() {
+    return List.of(Map.of());
+  }
+
   /// Whether it is a real design (shown and run by default) or a test engine.
   default boolean isTestEngine() {
     return false;

@@ -57,10 +57,11 @@ public final class Bitcask {
     }
   }
 
-  /// The options that a design built on a Bitcask passes on: all except the bound on the keys' memory, which that
-  /// design sets itself.
+  /// The options that a design built on a Bitcask passes on: all except the bound on the keys' memory and the
+  /// handling of expiry, which are that design's own.
   public static List<OptionSpec> options() {
-    return BitcaskOptions.SPECS.stream().filter(spec -> !spec.name().equals(BitcaskOptions.KEY_MEMORY)).toList();
+    return BitcaskOptions.SPECS.stream()
+        .filter(spec -> !spec.name().equals(BitcaskOptions.KEY_MEMORY) && !spec.name().equals("dropExpired")).toList();
   }
 
   /// A job that opens the store in `context.storage()`, creating it when the directory is empty. `context.options()`

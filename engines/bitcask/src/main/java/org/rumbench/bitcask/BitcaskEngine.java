@@ -180,6 +180,7 @@ final class BitcaskEngine extends FramedEngine {
           written.lengthAndFlags = (end - at) | SegmentScanner.flags(view);
           written.checksum = checksum.reset().update(buffer, at, end - at).value();
           written.version = view.version();
+          written.expiryMillis = view.expiryMillis();
           written.sequence = sequence++;
           store.accounts.apply(buffer, view.keyOffset(), view.keyLength(), written, segment);
           hints.add(buffer, view.keyOffset(), view.keyLength(), written);
@@ -305,6 +306,14 @@ final class BitcaskEngine extends FramedEngine {
   }
 
   // ---- background work
+
+  @Override
+  public void setEarliestReadMillis(long millis) {
+    super.setEarliestReadMillis(millis);
+    if (store.options.dropsExpired()) {
+      maintenance.ensureRunning();
+    }
+  }
 
   @Override
   public JobHandle flush() {

@@ -41,6 +41,13 @@ public final class BitcaskFactory implements EngineFactory, CostModel {
   }
 
   @Override
+  public List<Map<String, String>> spaceLadder() {
+    return List.of(
+        Map.of("mergeDeadFraction", "0.1"), Map.of("mergeDeadFraction", "0.2"), Map.of("mergeDeadFraction", "0.3"), Map.of(),
+        Map.of("mergeDeadFraction", "0.55"), Map.of("mergeDeadFraction", "0.7"));
+  }
+
+  @Override
   public Map<String, String> miniature() {
     return Map.of("segmentBytes", "4k", "mergeMinimumDeadBytes", "1k", "smallSegmentBytes", "512");
   }

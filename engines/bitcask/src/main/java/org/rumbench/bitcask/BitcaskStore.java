@@ -312,8 +312,10 @@ final class BitcaskStore {
     List<MergePolicy.Candidate> sealed = new ArrayList<>();
     for (Segment segment : segments) {
       if (segment.isSealed || (isWithUnsealed && segment.closedLengthBytes > 0)) {
-        sealed.add(
-            new MergePolicy.Candidate(segment.id, segment.totalBytes, segment.droppableBytes(versions.purgeVersion())));
+        // A value may be both overwritten and expired, so the two do not add up.
+        long deadBytes = Math.max(segment.droppableBytes(versions.purgeVersion()),
+            options.dropsExpired() ? segment.expiredBytes(versions.earliestReadMillis()) : 0);
+        sealed.add(new MergePolicy.Candidate(segment.id, segment.totalBytes, deadBytes));
       }
     }
     return MergePolicy.plan(sealed, options);

@@ -58,6 +58,7 @@ final class MergeOutputs {
     written.recordOffset = (int) unit + output.writer.lastHeaderLength();
     written.checksum = checksum;
     written.version = from.version;
+    written.expiryMillis = from.expiryMillis;
     written.sequence = from.sequence;
     output.segment.add(written, KeyDirectory.hash(key, keyOffset, keyLength));
     output.hints.add(key, keyOffset, keyLength, written);

@@ -135,7 +135,10 @@ final class SegmentLoad implements Job {
     if (!isOurs) {
       return -1;
     }
-    hasFingerprint = reader.payloadLength() == HintDescriptor.SUMMARY_LENGTH;
+    location.expiryMillis = reader.payloadLength() == HintDescriptor.EXPIRING_SUMMARY_LENGTH
+        ? payload.getLong(at + HintDescriptor.SUMMARY_LAST_EXPIRY_OFFSET, ByteOrder.LITTLE_ENDIAN)
+        : Long.MAX_VALUE;
+    hasFingerprint = reader.payloadLength() >= HintDescriptor.SUMMARY_LENGTH;
     if (hasFingerprint) {
       fingerprint = payload.getLong(at + HintDescriptor.SUMMARY_FINGERPRINT_OFFSET, ByteOrder.LITTLE_ENDIAN);
       fingerprintOffset = reader.payloadOffset() + HintDescriptor.SUMMARY_FINGERPRINT_OFFSET;

@@ -20,6 +20,6 @@ final class BitcaskContractTest extends EngineContract {
         Map.of("mergeDeadFraction", "0.05", "mergeMinimumDeadBytes", "1", "mergeMaximumInputBytes", "1", "smallSegmentBytes", "0"),
         Map.of("mergeDeadFraction", "1", "smallSegmentBytes", "0"),
         Map.of("mergeMaximumInputBytes", "16k", "smallSegmentBytes", "4k"),
-        Map.of("mergeBytesPerSecond", "10m", "maximumDeadBytes", "2k"));
+        Map.of("mergeBytesPerSecond", "10m", "maximumDeadBytes", "2k", "dropExpired", "true"));
   }
 }

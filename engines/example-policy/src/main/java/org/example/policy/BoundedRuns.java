@@ -35,6 +35,11 @@ public final class BoundedRuns extends LsmFactory {
   }
 
   @Override
+  public List<Map<String, String>> spaceLadder() {
+    return List.of(Map.of("sizeRatio", "10"), Map.of("sizeRatio", "4"), Map.of(), Map.of("sizeRatio", "1", "maxRuns", "8"));
+  }
+
+  @Override
   protected CompactionPolicy policy(EngineOptions given) {
     return new Policy(given.intOf("maxRuns"), given.intOf("sizeRatio"), given.longOf("tableBytes"));
   }

@@ -25,6 +25,11 @@ public final class LazyLeveledFactory extends LsmFactory {
   }
 
   @Override
+  public List<Map<String, String>> spaceLadder() {
+    return List.of(Map.of("sizeRatio", "2"), Map.of(), Map.of("sizeRatio", "8"));
+  }
+
+  @Override
   protected LazyLeveledPolicy policy(EngineOptions given) {
     return new LazyLeveledPolicy(given.intOf("sizeRatio"), given.longOf("memtableBytes"), given.longOf("tableBytes"));
   }

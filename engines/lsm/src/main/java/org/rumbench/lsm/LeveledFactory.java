@@ -9,13 +9,16 @@ import org.rumbench.engine.cost.CostModel;
 import org.rumbench.engine.cost.Costs;
 import org.rumbench.engine.cost.Traffic;
 import org.rumbench.lsm.compaction.LeveledPolicy;
+import org.rumbench.lsm.compaction.TablePick;
 import org.rumbench.lsm.cost.LeveledModel;
+import org.rumbench.lsm.table.TableOptions;
 import org.rumbench.lsm.tree.LsmOptions;
 
 /// The design `leveled`: an LSM tree with leveled compaction, after LevelDB and RocksDB.
 public final class LeveledFactory extends LsmFactory implements CostModel {
   private static final String LEVEL_ZERO_BYTES = "l0CompactionBytes";
   private static final String COUNTS_LEVEL_ZERO = "l0CountsTowardsBase";
+  private static final String TABLE_PICK = "tablePick";
   private static final String ROUND_ROBIN = "roundRobin";
 
   /// For the service loader.
@@ -39,12 +42,22 @@ public final class LeveledFactory extends LsmFactory implements CostModel {
                 "size ratio between levels; larger: fewer levels, less space and more write amplification"),
             new OptionSpec("tableBytes", Kind.LONG, "2m", "target size of the SSTables that a compaction writes")
                 .scaledWithBudget(),
-            new OptionSpec(ROUND_ROBIN, Kind.BOOLEAN, "false",
-                "compact a level's SSTables in key order and cut outputs by size alone, as Cassandra does, instead of "
-                    + "minimising overlap with the next level; more write amplification"),
+            new OptionSpec(TABLE_PICK, Kind.TEXT, "least-overlap",
+                "which SSTable of a level is compacted next: least-overlap (with the next level), oldest, "
+                    + "most-tombstones or round-robin (in key order, with outputs cut by size alone, as in Cassandra)"),
+            new OptionSpec(ROUND_ROBIN, Kind.BOOLEAN, "false", "the same as tablePick=round-robin"),
             new OptionSpec("dynamicLevels", Kind.BOOLEAN, "true",
                 "derive level targets from the size of the last level, which limits space amplification")),
         Map.of("baseLevelBytes", "8k", "tableBytes", "2k", "levelMultiplier", "4"));
+  }
+
+  @Override
+  public List<Map<String, String>> spaceLadder() {
+    return List.of(
+        Map.of("l0CompactionTrigger", "1", "levelMultiplier", "20"), Map.of("l0CompactionTrigger", "2"), Map.of(),
+        Map.of("l0CompactionTrigger", "8", LEVEL_ZERO_BYTES, "1024g", "l0SlowdownTrigger", "16", "l0StopTrigger", "24"),
+        Map.of("l0CompactionTrigger", "20", LEVEL_ZERO_BYTES, "1024g", "l0SlowdownTrigger", "40", "l0StopTrigger", "60",
+            "levelMultiplier", "4"));
   }
 
   @Override
@@ -52,8 +65,8 @@ public final class LeveledFactory extends LsmFactory implements CostModel {
     return policyOf(given);
   }
 
-  /// The leveled policy as the options say. A plugin need not declare `l0CompactionBytes`, `l0CountsTowardsBase` and
-  /// `roundRobin`.
+  /// The leveled policy as the options say. A plugin need not declare `l0CompactionBytes`, `l0CountsTowardsBase`,
+  /// `tablePick` and `roundRobin`.
   public static LeveledPolicy policyOf(EngineOptions given) {
     long levelZeroBytes = given.texts().containsKey(LEVEL_ZERO_BYTES) ? given.longOf(LEVEL_ZERO_BYTES) : 0;
     return new LeveledPolicy(
@@ -64,7 +77,20 @@ public final class LeveledFactory extends LsmFactory implements CostModel {
         given.booleanOf("dynamicLevels"),
         levelZeroBytes == 0 ? given.longOf("baseLevelBytes") : levelZeroBytes,
         isOn(given, COUNTS_LEVEL_ZERO),
-        isOn(given, ROUND_ROBIN));
+        tablePickOf(given));
+  }
+
+  private static TablePick tablePickOf(EngineOptions given) {
+    TablePick pick = given.texts().containsKey(TABLE_PICK)
+        ? TableOptions.named(TABLE_PICK, TablePick.class, given.text(TABLE_PICK))
+        : TablePick.LEAST_OVERLAP;
+    if (!isOn(given, ROUND_ROBIN)) {
+      return pick;
+    }
+    if (pick != TablePick.LEAST_OVERLAP && pick != TablePick.ROUND_ROBIN) {
+      throw new IllegalArgumentException("roundRobin=true contradicts tablePick=" + given.text(TABLE_PICK) + "; set one");
+    }
+    return TablePick.ROUND_ROBIN;
   }
 
   private static boolean isOn(EngineOptions given, String name) {

@@ -48,6 +48,13 @@ public final class SizeTieredFactory extends LsmFactory implements CostModel {
   }
 
   @Override
+  public List<Map<String, String>> spaceLadder() {
+    return List.of(
+        Map.of("maxDeadShare", "0.1"), Map.of("maxDeadShare", "0.25"), Map.of("maxDeadShare", "0.5"), Map.of(),
+        Map.of("maxDeadShare", "2", "minThreshold", "8"));
+  }
+
+  @Override
   protected SizeTieredPolicy policy(EngineOptions given) {
     return new SizeTieredPolicy(
         bucketsOf(given),

@@ -15,7 +15,7 @@ public final class TimeWindowFactory extends LsmFactory {
     super(
         "time-window",
         "LSM tree, time-window compaction (Cassandra): one SSTable per window, dropped whole on expiry",
-        LsmOptions.specs(24, 40),
+        LsmOptions.specs(24, 40).stream().filter(option -> !LsmOptions.OF_AGEING.contains(option.name())).toList(),
         Stream.concat(
                 SizeTieredFactory.BUCKETS.stream(),
                 Stream.of(

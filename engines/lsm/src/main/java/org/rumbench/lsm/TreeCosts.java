@@ -27,15 +27,23 @@ public final class TreeCosts {
 
   /// A tree whose entries have values of `valueBytes`: the user's values, or pointers to them.
   public TreeCosts(LsmOptions options, Traffic traffic, int valueBytes, Function<TreeLoad, TreeModel> compaction) {
-    if (options.tables().compression() != Compression.NONE || options.tables().index() != IndexKind.BLOCK) {
-      throw new IllegalArgumentException("the cost model needs compression=none and index=block");
+    if (options.tables().index() != IndexKind.BLOCK) {
+      throw new IllegalArgumentException("the cost model needs index=block");
+    }
+    if (!options.hasModelledTables() || options.periodicCompactionMillis() > 0) {
+      throw new IllegalArgumentException(
+          "the cost model needs alignBlocks=false, bloomBitsPerLevel=none and periodicCompactionMillis=0");
     }
     DataProfile data = traffic.data();
     this.options = options;
     this.traffic = traffic;
     this.sizes =
         new TreeForecast(options, new DataProfile(data.records(), data.keyBytes(), valueBytes, data.overwrites()));
-    this.load = sizes.load();
+    TreeLoad plain = sizes.load();
+    // Pointers do not compress, and neither do memtables and the WAL.
+    boolean isCompressed = options.tables().compression() != Compression.NONE && valueBytes == data.valueBytes();
+    this.load = new TreeLoad(plain.keys(), plain.entryBytes() - (isCompressed ? valueBytes * traffic.compressibility() : 0),
+        plain.tableBytes(), plain.bufferEntries(), plain.falsePositives());
     this.model = compaction.apply(load);
   }
 

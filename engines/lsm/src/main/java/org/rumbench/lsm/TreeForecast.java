@@ -35,10 +35,10 @@ final class TreeForecast {
     this.data = data;
   }
 
-  /// The forecast for a policy; empty when there are too many flushes.
+  /// The forecast for a policy; empty when there are too many flushes, or for options that it does not model.
   Optional<Forecast> of(CompactionPolicy policy) {
     TreeLoad load = load();
-    if ((data.records() + data.overwrites()) / load.bufferEntries() > MAX_FLUSHES) {
+    if (!options.hasModelledTables() || (data.records() + data.overwrites()) / load.bufferEntries() > MAX_FLUSHES) {
       return Optional.empty();
     }
     PolicySimulation simulation = new PolicySimulation(policy, load);

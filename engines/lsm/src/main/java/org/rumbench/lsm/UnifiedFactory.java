@@ -28,6 +28,12 @@ public final class UnifiedFactory extends LsmFactory {
   }
 
   @Override
+  public List<Map<String, String>> spaceLadder() {
+    return List.of(
+        Map.of("scalingParameters", "L10"), Map.of("scalingParameters", "L4"), Map.of(), Map.of("scalingParameters", "T8"));
+  }
+
+  @Override
   protected UnifiedPolicy policy(EngineOptions given) {
     return new UnifiedPolicy(
         UnifiedPolicy.scalingOf(given.text("scalingParameters")),

@@ -40,6 +40,12 @@ public final class UniversalFactory extends LsmFactory {
   }
 
   @Override
+  public List<Map<String, String>> spaceLadder() {
+    return List.of(
+        Map.of("maxSpaceShare", "0.25"), Map.of("maxSpaceShare", "0.5"), Map.of(), Map.of("runTrigger", "8"));
+  }
+
+  @Override
   protected UniversalPolicy policy(EngineOptions given) {
     return new UniversalPolicy(
         given.intOf("runTrigger"),

@@ -31,6 +31,9 @@ final class LeveledContractTest extends EngineContract {
             "compactionJobs", "4"),
         Map.of("baseLevelBytes", "2k", "tableBytes", "512", "l0CompactionBytes", "5k", "l0CountsTowardsBase", "true",
             "roundRobin", "true", "dynamicLevels", "false"),
+        Map.of("alignBlocks", "true", "blockBytes", "4k", "bloomBitsPerLevel", "14:10:0", "tablePick", "oldest"),
+        Map.of("compactionBytesPerSecond", "200k", "tablePick", "most-tombstones", "dropExpired", "true",
+            "periodicCompactionMillis", "100"),
         Map.of("tableBytes", "1m", "baseLevelBytes", "1m", "compactionJobs", "1"));
   }
 

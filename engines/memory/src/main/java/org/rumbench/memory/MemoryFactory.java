@@ -51,6 +51,11 @@ public final class MemoryFactory implements EngineFactory {
   }
 
   @Override
+  public List<Map<String, String>> spaceLadder() {
+    return new BitcaskFactory().spaceLadder();
+  }
+
+  @Override
   public void checkOptions(EngineOptions options) {
     var _ = MemoryPlan.of(MemoryOptions.of(options));
     Bitcask.checkOptions(options);

@@ -1,6 +1,7 @@
 package org.rumbench.wisckey;
 
 import java.util.List;
+import java.util.function.BooleanSupplier;
 import org.agrona.ExpandableArrayBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.jspecify.annotations.Nullable;
@@ -9,6 +10,7 @@ import org.rumbench.engine.EngineContext;
 import org.rumbench.engine.ReadResult;
 import org.rumbench.engine.RecordView;
 import org.rumbench.lsm.core.MovedPointers;
+import org.rumbench.lsm.tree.CompactionRateLimit;
 import org.rumbench.lsm.tree.LsmTree;
 import org.rumbench.runtime.Clock;
 import org.rumbench.runtime.Completion;
@@ -68,6 +70,8 @@ final class CollectionJob implements Job {
   private final LsmTree tree;
   private final List<ValueLogSegment> victims;
   private final String reason;
+  /// Whether writers depend on it, which lifts the rate limit.
+  private final BooleanSupplier isUrgent;
   private final long inputBytes;
 
   private volatile Stage stage = Stage.SCAN;
@@ -94,12 +98,14 @@ final class CollectionJob implements Job {
   private final RecordView moved = new RecordView();
   private final ValuePointer source = new ValuePointer();
   private final ValuePointer target = new ValuePointer();
+  private long scannedBytes;
   private long rewrittenBytes;
   private long movedBytes;
 
   CollectionJob(
       EngineContext context, ValueLog log, SegmentCatalog catalog, LsmTree tree, List<ValueLogSegment> victims,
-      String reason) {
+      String reason, BooleanSupplier isUrgent) {
+    this.isUrgent = isUrgent;
     this.reason = reason;
     this.storage = context.storage();
     this.clock = context.environment().clock();
@@ -153,7 +159,7 @@ final class CollectionJob implements Job {
   public Step step(long budgetBytes) {
     isWaiting = false;
     Step step = switch (stage) {
-      case SCAN -> scan(budgetBytes);
+      case SCAN -> scanWithinLimit(budgetBytes);
       case COPIES_DURABLE -> publishCopies();
       case MOVE -> move(budgetBytes);
       case MOVES_DURABLE -> record();
@@ -161,6 +167,18 @@ final class CollectionJob implements Job {
       case RECORDED -> Step.DONE;
     };
     isWaiting = !(step instanceof Step.More);
+    return step;
+  }
+
+  private Step scanWithinLimit(long budgetBytes) {
+    CompactionRateLimit limit = tree.rateLimit();
+    long sliceBytes = limit.sliceBytes(budgetBytes, isUrgent.getAsBoolean());
+    if (sliceBytes == 0) {
+      return limit.pause();
+    }
+    long scannedBefore = scannedBytes;
+    Step step = scan(sliceBytes);
+    limit.charge(scannedBytes - scannedBefore);
     return step;
   }
 
@@ -184,6 +202,7 @@ final class CollectionJob implements Job {
         scan = null;
         continue;
       }
+      scannedBytes += walk.recordLength();
       touched += Math.max(walk.recordLength(), LOOKUP_BYTES);
       if (isLive(walk)) {
         copy(walk);

@@ -120,14 +120,15 @@ final class Maintenance {
       }
     }
     return victims.isEmpty() ? null : new CollectionJob(context, log, catalog, tree, victims,
-        fullFraction == null ? policy().reason(victims.getFirst().candidate()) : "manual full compaction");
+        fullFraction == null ? policy().reason(victims.getFirst().candidate()) : "manual full compaction",
+        () -> debtBytes >= options.collectPayBytes());
   }
 
   private void start(CollectionJob next) {
     long lowest = next.lowestVersion();
     TreePin guard = tree.guardPurge(lowest);
     context.listener().onEvent(new EngineEvent.CollectionBegan(nowNanos(), next.inputBytes()));
-    JobHandle started = submit(next);
+    JobHandle started = jobs.submit(next, Priority.BACKGROUND);
     handle = started;
     started.completion().onDone(outcome -> {
       guard.close();
@@ -254,9 +255,9 @@ final class Maintenance {
     return stalls;
   }
 
-  /// Submits a job that [#stop] ends.
+  /// Submits a job for which the owner waits, and that [#stop] ends.
   JobHandle submit(Job work) {
-    return jobs.submit(work, Priority.BACKGROUND);
+    return tree.rateLimit().liftedDuring(jobs.submit(work, Priority.BACKGROUND));
   }
 
   /// No further collection starts, and the one that runs ends after its slice.

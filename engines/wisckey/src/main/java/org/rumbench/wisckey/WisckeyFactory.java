@@ -63,6 +63,16 @@ public final class WisckeyFactory implements EngineFactory, CostModel {
   }
 
   @Override
+  public List<Map<String, String>> spaceLadder() {
+    return List.of(
+        Map.of("collectDeadShare", "0.05", "relocateDeadFraction", "0.1"),
+        Map.of("collectDeadShare", "0.1", "relocateDeadFraction", "0.17"),
+        Map.of("collectDeadShare", "0.17", "relocateDeadFraction", "0.25"), Map.of(),
+        Map.of("collectDeadShare", "0.4", "relocateDeadFraction", "0.55"),
+        Map.of("collectDeadShare", "0.55", "relocateDeadFraction", "0.7"));
+  }
+
+  @Override
   public Map<String, String> optionsForBudget(long budgetBytes) {
     return BudgetOptions.scaled(options(), budgetBytes);
   }
@@ -77,6 +87,13 @@ public final class WisckeyFactory implements EngineFactory, CostModel {
   @Override
   public OpenJob open(EngineContext context) {
     return new WisckeyOpenJob(context, WisckeyOptions.of(context.options()));
+  }
+
+  @Override
+  public List<String> remarks(EngineOptions options, Traffic traffic) {
+    int thresholdBytes = WisckeyOptions.of(options).separationThresholdBytes();
+    return traffic.data().valueBytes() >= thresholdBytes ? List.of() : List.of("separates no value, because they are "
+        + "shorter than separationThresholdBytes (" + thresholdBytes + "): it is a leveled tree with small memtables here.");
   }
 
   @Override

@@ -17,6 +17,7 @@ final class WisckeyContractTest extends WisckeyContract {
         Map.of(),
         Map.of("separationThresholdBytes", "1", "scanPrefetch", "0"),
         Map.of("separationThresholdBytes", "1m"),
+        Map.of("compactionBytesPerSecond", "200k", "dropExpired", "true", "periodicCompactionMillis", "100"),
         Map.of(
             "segmentBytes", "64", "collectDeadFraction", "0.01", "collectDeadShare", "0.01", "compactDeadFraction", "0.01",
             "scanPrefetch", "2"),

@@ -83,6 +83,11 @@ public record BudgetedFactory(EngineFactory design, long budgetBytes, @Nullable 
   }
 
   @Override
+  public List<Map<String, String>> spaceLadder() {
+    return design.spaceLadder();
+  }
+
+  @Override
   public boolean isTestEngine() {
     return design.isTestEngine();
   }

@@ -1,5 +1,6 @@
 package org.rumbench.engine.cost;
 
+import java.util.List;
 import org.rumbench.engine.EngineOptions;
 
 /// Implemented by the factory of a design that `advise` can judge. Unlike
@@ -8,4 +9,9 @@ public interface CostModel {
   /// The expected costs, if background work keeps up. Pure; takes well under a second. Throws
   /// [IllegalArgumentException] for an option that the model does not cover.
   Costs costs(EngineOptions options, Traffic traffic);
+
+  /// What a reader of these costs should know: sentences that follow the design's name.
+  default List<String> remarks(EngineOptions options, Traffic traffic) {
+    return List.of();
+  }
 }

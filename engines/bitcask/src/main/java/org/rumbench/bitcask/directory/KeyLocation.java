@@ -8,6 +8,8 @@ public final class KeyLocation {
   public int checksum;
   public long version;
   public long sequence;
+  /// With [#hasExpiry], a time by which it has expired; only for counting a record, since the directory has none.
+  public long expiryMillis;
 
   public int recordLength() {
     return lengthAndFlags & KeyEntryDescriptor.LENGTH_MASK;

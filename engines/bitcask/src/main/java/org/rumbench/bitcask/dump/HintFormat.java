@@ -70,7 +70,7 @@ public final class HintFormat implements FileFormat {
     }
 
     private static String fingerprint(RecordLogReader unit) {
-      return unit.payloadLength() == HintDescriptor.SUMMARY_LENGTH
+      return unit.payloadLength() >= HintDescriptor.SUMMARY_LENGTH
           ? "fingerprint " + Long.toHexString(
               unit.payloadBuffer().getLong(
                   unit.payloadIndex() + HintDescriptor.SUMMARY_FINGERPRINT_OFFSET, ByteOrder.LITTLE_ENDIAN))

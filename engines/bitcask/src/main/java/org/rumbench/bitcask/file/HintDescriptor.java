@@ -6,12 +6,12 @@ import org.rumbench.bitcask.directory.KeyEntryDescriptor;
 /// whose other units hold one entry for each record of the segment, in order, several to a unit.
 ///
 /// ```
-///  summary, 28 bytes
-///   0             8         16        20
-///  +-------------+---------+---------+-------------+
-///  | length of   | entries | segment | fingerprint |
-///  | the segment |         | id      |             |
-///  +-------------+---------+---------+-------------+
+///  summary, 28 bytes, or 36 if a value expires
+///   0             8         16        20            28
+///  +-------------+---------+---------+-------------+-------------+
+///  | length of   | entries | segment | fingerprint | last expiry |
+///  | the segment |         | id      |             |             |
+///  +-------------+---------+---------+-------------+-------------+
 ///
 ///  entry, 30 bytes and the key
 ///   0         4          8       12       14        22          30
@@ -38,6 +38,9 @@ public final class HintDescriptor {
   public static final int SUMMARY_SEGMENT_ID_OFFSET = 16;
   public static final int SUMMARY_FINGERPRINT_OFFSET = 20;
   public static final int SUMMARY_LENGTH = 28;
+  public static final int SUMMARY_LAST_EXPIRY_OFFSET = 28;
+  /// Length of a summary with the last expiry.
+  public static final int EXPIRING_SUMMARY_LENGTH = 36;
   /// Length of a summary without a fingerprint.
   public static final int FIRST_SUMMARY_LENGTH = 20;
 
@@ -57,7 +60,7 @@ public final class HintDescriptor {
 
   /// Whether the first unit of a hint file can have that length.
   public static boolean isSummaryLength(int length) {
-    return length == SUMMARY_LENGTH || length == FIRST_SUMMARY_LENGTH;
+    return length == SUMMARY_LENGTH || length == FIRST_SUMMARY_LENGTH || length == EXPIRING_SUMMARY_LENGTH;
   }
 
   public static String fileName(int id) {

@@ -55,13 +55,14 @@ public final class HintWriter {
     StorageFile created = storage.create(HintDescriptor.fileName(segment.id), IoPurpose.INDEX);
     file = created;
     RecordLogWriter writer = new RecordLogWriter(created, HintDescriptor.MAGIC, segment.id);
-    UnsafeBuffer summary = new UnsafeBuffer(new byte[HintDescriptor.SUMMARY_LENGTH]);
+    UnsafeBuffer summary = new UnsafeBuffer(new byte[HintDescriptor.EXPIRING_SUMMARY_LENGTH]);
     summary.putLong(
         HintDescriptor.SUMMARY_SEGMENT_LENGTH_OFFSET, segment.closedLengthBytes, ByteOrder.LITTLE_ENDIAN);
     summary.putLong(HintDescriptor.SUMMARY_ENTRY_COUNT_OFFSET, hints.entryCount(), ByteOrder.LITTLE_ENDIAN);
     summary.putInt(HintDescriptor.SUMMARY_SEGMENT_ID_OFFSET, segment.id, ByteOrder.LITTLE_ENDIAN);
     summary.putLong(HintDescriptor.SUMMARY_FINGERPRINT_OFFSET, segment.fingerprint(), ByteOrder.LITTLE_ENDIAN);
-    writer.append(0, summary, 0, HintDescriptor.SUMMARY_LENGTH);
+    summary.putLong(HintDescriptor.SUMMARY_LAST_EXPIRY_OFFSET, segment.lastExpiryMillis(), ByteOrder.LITTLE_ENDIAN);
+    writer.append(0, summary, 0, segment.lastExpiryMillis() == 0 ? HintDescriptor.SUMMARY_LENGTH : summary.capacity());
     log = writer;
     return writer;
   }

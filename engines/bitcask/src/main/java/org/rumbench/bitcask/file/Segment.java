@@ -29,6 +29,8 @@ public final class Segment {
   public long idleBytes;
   private long highestIdleVersion = Long.MIN_VALUE;
   private long fingerprint;
+  private long expiringBytes;
+  private long lastExpiryMillis;
   /// Length once closed.
   public long closedLengthBytes;
   public boolean isSealed;
@@ -52,6 +54,10 @@ public final class Segment {
   public void add(KeyLocation record, int keyHash) {
     totalBytes += record.recordLength();
     recordCount++;
+    if (record.hasExpiry()) {
+      expiringBytes += record.recordLength();
+      lastExpiryMillis = Math.max(lastExpiryMillis, record.expiryMillis);
+    }
     minimumVersion = Math.min(minimumVersion, record.version);
     fingerprint += fingerprint(record, keyHash);
   }
@@ -60,6 +66,8 @@ public final class Segment {
   public void resetTotals() {
     totalBytes = 0;
     recordCount = 0;
+    expiringBytes = 0;
+    lastExpiryMillis = 0;
     minimumVersion = Long.MAX_VALUE;
     fingerprint = 0;
   }
@@ -74,6 +82,16 @@ public final class Segment {
   /// below the purge version.
   public long droppableBytes(long purgeVersion) {
     return totalBytes - liveBytes + (highestIdleVersion <= purgeVersion ? idleBytes : 0);
+  }
+
+  /// When the last of its values that expire does so; 0 if none does.
+  public long lastExpiryMillis() {
+    return lastExpiryMillis;
+  }
+
+  /// The bytes of its values that expire, once all of them have.
+  public long expiredBytes(long nowMillis) {
+    return lastExpiryMillis <= nowMillis ? expiringBytes : 0;
   }
 
   /// A sum over its records, in any order, of what [#fingerprint(KeyLocation, int)] makes of each.

@@ -52,6 +52,7 @@ public final class SegmentScanner {
     location.lengthAndFlags = length | flags(view);
     location.checksum = checksum.reset().update(payload, nextIndex, length).value();
     location.version = view.version();
+    location.expiryMillis = view.expiryMillis();
     location.sequence = nextSequence++;
     nextIndex = end;
     recordsRead++;

@@ -22,6 +22,7 @@ import org.rumbench.engine.OptionSpec;
 ///                            writes help
 /// @param useHints            whether opening loads sealed segments from their hint files
 /// @param maximumKeyDirectoryBytes memory of the key directory above which writes of new keys are refused; 0 for none
+/// @param dropsExpired        whether a segment's values count as dead once the last of them has expired
 public record BitcaskOptions(
     long segmentBytes,
     double mergeDeadFraction,
@@ -31,7 +32,8 @@ public record BitcaskOptions(
     long mergeBytesPerSecond,
     long maximumDeadBytes,
     boolean useHints,
-    long maximumKeyDirectoryBytes) {
+    long maximumKeyDirectoryBytes,
+    boolean dropsExpired) {
 
   /// The option that bounds the memory of keys.
   public static final String KEY_MEMORY = "maximumKeyDirectoryBytes";
@@ -60,6 +62,9 @@ public record BitcaskOptions(
           new OptionSpec("maximumDeadBytes", OptionSpec.Kind.LONG, "256m",
               "merge backlog (dead bytes beyond mergeDeadFraction) above which writes stall; limits space")
               .scaledWithBudget(),
+          new OptionSpec("dropExpired", OptionSpec.Kind.BOOLEAN, "false",
+              "count a segment's expiring values as dead once the purge fence has passed the last expiry, so that a "
+                  + "merge frees them"),
           new OptionSpec("useHints", OptionSpec.Kind.BOOLEAN, "true",
               "rebuild the key directory from hint files; false: scan all records, for comparison"),
           new OptionSpec(KEY_MEMORY, OptionSpec.Kind.LONG, "0",
@@ -90,7 +95,8 @@ public record BitcaskOptions(
         options.longOf("mergeBytesPerSecond"),
         options.longOf("maximumDeadBytes"),
         options.booleanOf("useHints"),
-        options.longOf(KEY_MEMORY));
+        options.longOf(KEY_MEMORY),
+        options.booleanOf("dropExpired"));
   }
 
   /// The bound of the key directory's memory.

@@ -39,7 +39,7 @@ import org.rumbench.lsm.compaction.CompactionDecision.Kind;
 /// @param levelZeroBytes   bytes in level 0 that make a merge due, however few its runs
 /// @param countsLevelZero  whether level 0 counts against the first level's target while it is not due. That saves the
 ///                         space of level 0, but each flush then drains a thin slice of the first level
-/// @param isRoundRobin     whether tables are chosen in key order and outputs are cut by length alone, as in Cassandra
+/// @param tablePick        which table of a level is compacted next
 public record LeveledPolicy(
     int levelZeroTrigger,
     long baseLevelBytes,
@@ -48,7 +48,7 @@ public record LeveledPolicy(
     boolean isDynamic,
     long levelZeroBytes,
     boolean countsLevelZero,
-    boolean isRoundRobin)
+    TablePick tablePick)
     implements CompactionPolicy {
   /// Maximum number of levels.
   public static final int MAX_LEVELS = 7;
@@ -68,6 +68,19 @@ public record LeveledPolicy(
   public LeveledPolicy(
       int levelZeroTrigger, long baseLevelBytes, double levelMultiplier, long tableBytes, boolean isDynamic) {
     this(levelZeroTrigger, baseLevelBytes, levelMultiplier, tableBytes, isDynamic, baseLevelBytes, false, false);
+  }
+
+  /// A policy that picks tables round-robin or by the least overlap.
+  public LeveledPolicy(
+      int levelZeroTrigger, long baseLevelBytes, double levelMultiplier, long tableBytes, boolean isDynamic,
+      long levelZeroBytes, boolean countsLevelZero, boolean isRoundRobin) {
+    this(levelZeroTrigger, baseLevelBytes, levelMultiplier, tableBytes, isDynamic, levelZeroBytes, countsLevelZero,
+        isRoundRobin ? TablePick.ROUND_ROBIN : TablePick.LEAST_OVERLAP);
+  }
+
+  /// Whether tables are picked in key order.
+  public boolean isRoundRobin() {
+    return tablePick == TablePick.ROUND_ROBIN;
   }
 
   /// The byte targets of a tree's levels.
@@ -197,8 +210,8 @@ public record LeveledPolicy(
     return Optional.of(decision(shape, "level 0 " + reason, 0, base, tables, below));
   }
 
-  /// Of the given tables of a level, the one that overlaps the fewest bytes below per byte of its own, with deletions
-  /// weighed; or the next in round-robin order.
+  /// Of the given tables of a level, the one that [#tablePick] prefers. Overlap is per byte of its own, with deletions
+  /// weighed.
   private Optional<CompactionDecision> pickTable(
       TreeShape shape, int level, List<TableSummary> candidates, String reason) {
     TableSummary best = null;
@@ -206,14 +219,14 @@ public record LeveledPolicy(
     double bestRatio = 0;
     List<RunSummary> next = shape.runs(level + 1);
     DeletionWeight weight = DeletionWeight.in(shape);
-    for (TableSummary table : isRoundRobin ? inRoundRobinOrder(candidates, shape.level(level + 1)) : candidates) {
+    for (TableSummary table : isRoundRobin() ? inRoundRobinOrder(candidates, shape.level(level + 1)) : candidates) {
       List<TableSummary> below = new ArrayList<>();
       next.forEach(run -> below.addAll(run.overlapping(table.smallest(), table.largest())));
       if (table.isBusy() || below.stream().anyMatch(TableSummary::isBusy)) {
         continue;
       }
       double ratio = TableSummary.bytesOf(below) / Math.max(1, table.bytes() + weight.bytesOf(table));
-      if (best == null || (!isRoundRobin && ratio < bestRatio)) {
+      if (best == null || tablePick.prefers(table, best, ratio < bestRatio)) {
         best = table;
         bestBelow = below;
         bestRatio = ratio;
@@ -223,8 +236,7 @@ public record LeveledPolicy(
       return Optional.empty();
     }
     return Optional.of(
-        decision(shape, "level " + level + " " + reason + "; table " + best.number()
-            + (isRoundRobin ? " is next in key order" : " overlaps the least below"),
+        decision(shape, "level " + level + " " + reason + "; table " + best.number() + " " + tablePick.reason(),
             level, level + 1, List.of(best), bestBelow));
   }
 
@@ -305,7 +317,7 @@ public record LeveledPolicy(
     boolean isMove = below.isEmpty() && isTrivialMove(tables, grandparents);
     return new CompactionDecision(
         reason, isMove ? Kind.MOVE : Kind.MERGE, level, outputLevel, true, outputLevel, inputs,
-        isRoundRobin ? List.of() : grandparents, tableBytes, List.of());
+        isRoundRobin() ? List.of() : grandparents, tableBytes, List.of());
   }
 
   /// Whether the tables can change level without being rewritten: they are disjoint, have no tombstones to purge, and

@@ -29,6 +29,14 @@ public final class Purge {
         .max(Comparator.comparingInt(TableSummary::level));
   }
 
+  /// The drop of all [#expired] tables; empty if there are none.
+  static Optional<CompactionDecision> dropOfExpired(TreeShape shape) {
+    List<TableSummary> expired = expired(shape);
+    return expired.isEmpty()
+        ? Optional.empty()
+        : Optional.of(CompactionDecision.ofDrop(expired.size() + " tables whose values have expired", expired));
+  }
+
   /// The idle tables whose values have all expired and whose records hide nothing outside of these tables, so that they
   /// can be dropped without being read. The largest such set is found by repeatedly removing the tables that still hide
   /// something.

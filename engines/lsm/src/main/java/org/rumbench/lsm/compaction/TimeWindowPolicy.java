@@ -25,13 +25,8 @@ public record TimeWindowPolicy(long windowMillis, SizeBuckets buckets) implement
 
   @Override
   public Optional<CompactionDecision> pick(TreeShape shape) {
-    List<TableSummary> expired = Purge.expired(shape);
-    if (!expired.isEmpty()) {
-      return Optional.of(CompactionDecision.ofDrop(expired.size() + " tables whose values have expired", expired));
-    }
-    return due(idle(shape)).stream()
-        .findFirst()
-        .map(tables -> merge(tables, "tables of one window"));
+    return Purge.dropOfExpired(shape)
+        .or(() -> due(idle(shape)).stream().findFirst().map(tables -> merge(tables, "tables of one window")));
   }
 
   private static List<TableSummary> idle(TreeShape shape) {

@@ -139,7 +139,7 @@ public abstract class TreeEngine extends FramedEngine {
 
   @Override
   public final JobHandle compactAll() {
-    return frame.jobs().submit(fullCompaction(writePath.switchForFlush(), null), Priority.BACKGROUND);
+    return awaited(frame.jobs().submit(fullCompaction(writePath.switchForFlush(), null), Priority.BACKGROUND));
   }
 
   @Override
@@ -150,12 +150,12 @@ public abstract class TreeEngine extends FramedEngine {
   /// No pointer may be relocated until the job is done.
   @Override
   public final JobHandle discard(KeyPredicate unwanted) {
-    return frame.jobs().submit(fullCompaction(writePath.switchForFlush(), unwanted), Priority.BACKGROUND);
+    return awaited(frame.jobs().submit(fullCompaction(writePath.switchForFlush(), unwanted), Priority.BACKGROUND));
   }
 
   @Override
   public final JobHandle settle() {
-    return frame.jobs().submit(new WaitingJob("settle", frame) {
+    return awaited(frame.jobs().submit(new WaitingJob("settle", frame) {
       @Override
       protected Step advance() {
         merges.schedule();
@@ -163,7 +163,12 @@ public abstract class TreeEngine extends FramedEngine {
         frame.checkHealthy();
         return awaitOr(running, Step.DONE);
       }
-    }, Priority.BACKGROUND);
+    }, Priority.BACKGROUND));
+  }
+
+  /// Told of each job for which the owner waits while compactions run; returns it.
+  protected JobHandle awaited(JobHandle job) {
+    return job;
   }
 
   /// The tree's metrics, given those that depend on its disk component.

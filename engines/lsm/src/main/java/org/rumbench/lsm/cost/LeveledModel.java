@@ -5,6 +5,7 @@ import java.util.List;
 import org.rumbench.engine.cost.Popularity;
 import org.rumbench.engine.cost.Traffic;
 import org.rumbench.lsm.compaction.LeveledPolicy;
+import org.rumbench.lsm.compaction.TablePick;
 
 /// Leveled compaction with dynamic targets in steady state, in closed form.
 ///
@@ -22,9 +23,9 @@ public final class LeveledModel {
 
   /// The tree that the policy maintains.
   public static TreeModel of(LeveledPolicy policy, TreeLoad load, Traffic traffic) {
-    if (!policy.isDynamic() || policy.isRoundRobin()) {
+    if (!policy.isDynamic() || policy.tablePick() != TablePick.LEAST_OVERLAP) {
       throw new IllegalArgumentException(
-          "the cost model needs " + (policy.isDynamic() ? "roundRobin=false" : "dynamicLevels=true"));
+          "the cost model needs " + (policy.isDynamic() ? "tablePick=least-overlap and roundRobin=false" : "dynamicLevels=true"));
     }
     Popularity keys = traffic.popularity();
     double memtable = (double) load.bufferEntries();

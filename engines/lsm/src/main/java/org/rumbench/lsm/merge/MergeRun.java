@@ -52,6 +52,7 @@ public final class MergeRun {
   private @Nullable TableWriter writer;
   private boolean hasKey;
   private boolean isDone;
+  private long passedBytes;
   private long recordsIn;
   private long recordsDropped;
   private long recordsOut;
@@ -87,10 +88,10 @@ public final class MergeRun {
 
   /// Merges until about `budgetBytes` have been processed, at least one record; false once everything is written.
   public boolean step(long budgetBytes) {
-    long passed = 0;
-    while (passed < budgetBytes && !isDone) {
+    long passedBefore = passedBytes;
+    while (passedBytes - passedBefore < budgetBytes && !isDone) {
       if (source.next()) {
-        passed += pass();
+        passedBytes += pass();
       } else {
         finishLast();
         isDone = true;
@@ -142,7 +143,11 @@ public final class MergeRun {
     int valueOffset = source.valueOffset();
     int valueLength = source.valueLength();
     long touchedBytes = 0;
-    if (!source.isTombstone()) {
+    if (retention.keepsOnlyTombstone(source)) {
+      watcher.dropped(source);
+      value = null;
+      valueLength = 0;
+    } else if (!source.isTombstone()) {
       int length = watcher.rewrite(source, rewritten);
       if (length >= 0) {
         value = rewritten;
@@ -189,6 +194,11 @@ public final class MergeRun {
   /// The output being written; null when there is none.
   public @Nullable TableWriter openOutput() {
     return writer;
+  }
+
+  /// Bytes of the records read, and of values that were moved for them.
+  public long passedBytes() {
+    return passedBytes;
   }
 
   /// Records read.

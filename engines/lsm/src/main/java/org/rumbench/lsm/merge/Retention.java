@@ -23,6 +23,7 @@ public final class Retention {
   private long lowestBetterSequence = Long.MAX_VALUE;
   private boolean hasBetter;
   private KeyPredicate unwanted = KeyPredicate.NONE;
+  private boolean freesExpired;
 
   /// Rules for one merge.
   ///
@@ -44,6 +45,17 @@ public final class Retention {
   public Retention without(KeyPredicate keys) {
     unwanted = keys;
     return this;
+  }
+
+  /// Whether [#keepsOnlyTombstone] applies.
+  public Retention freeingExpired(boolean isOn) {
+    freesExpired = isOn;
+    return this;
+  }
+
+  /// Whether a value that is kept has expired behind the fence, and stays only to hide older records elsewhere.
+  public boolean keepsOnlyTombstone(RecordCursor record) {
+    return freesExpired && !record.isTombstone() && isDeletion(record) && record.version() <= purgeVersion;
   }
 
   /// Whether the record is kept; `isNewKey` says that its key differs from the previous one.

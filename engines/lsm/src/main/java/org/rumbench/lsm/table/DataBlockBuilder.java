@@ -3,6 +3,8 @@ package org.rumbench.lsm.table;
 import java.util.Arrays;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
+import org.jspecify.annotations.Nullable;
+import org.rumbench.engine.RecordKind;
 import org.rumbench.lsm.record.RecordCursor;
 
 /// Encodes one data block: entries with keys compressed against the one before, and restarts. Reusable; one owner.
@@ -17,9 +19,10 @@ final class DataBlockBuilder {
   private int[] keyRestarts = new int[64];
   private int keyCount;
 
-  /// Blocks with a hash index of `hashRatio` keys per bucket; 0 for none.
-  DataBlockBuilder(double hashRatio) {
-    this.hashRatio = hashRatio;
+  /// Blocks with a hash index of `hashRatio` keys per bucket; 0 for none. Padding is made of further buckets, so
+  /// blocks that are to be padded always have one.
+  DataBlockBuilder(double hashRatio, boolean isPadded) {
+    this.hashRatio = isPadded && hashRatio == 0 ? Double.POSITIVE_INFINITY : hashRatio;
   }
 
   boolean isEmpty() {
@@ -41,9 +44,9 @@ final class DataBlockBuilder {
   }
 
   /// Adds a record with the given value, which may be another than its own; `hash` is its key's, `isNewKey` false when
-  /// the record before has the same key.
+  /// the record before has the same key. Without a value, it is added as a tombstone.
   void add(
-      RecordCursor record, DirectBuffer value, int valueOffset, int valueLength, boolean isNewKey, long hash) {
+      RecordCursor record, @Nullable DirectBuffer value, int valueOffset, int valueLength, boolean isNewKey, long hash) {
     int shared = 0;
     if (entries % TableDescriptor.RESTART_INTERVAL == 0) {
       if (restartCount == restarts.length) {
@@ -61,14 +64,16 @@ final class DataBlockBuilder {
     bytes.putVarint(shared);
     bytes.putVarint(suffixLength);
     bytes.putVarint(valueLength);
-    bytes.putByte(record.kindAndFlags());
+    bytes.putByte(value == null ? RecordKind.TOMBSTONE.code() : record.kindAndFlags());
     bytes.putLong(record.version());
     bytes.putVarint(record.sequence());
-    if (record.expiryMillis() != 0) {
+    if (value != null && record.expiryMillis() != 0) {
       bytes.putLong(record.expiryMillis());
     }
     bytes.putBytes(record.keyBuffer(), record.keyOffset() + shared, suffixLength);
-    bytes.putBytes(value, valueOffset, valueLength);
+    if (value != null) {
+      bytes.putBytes(value, valueOffset, valueLength);
+    }
     lastKey.clear();
     lastKey.putBytes(record.keyBuffer(), record.keyOffset(), record.keyLength());
     entries++;
@@ -105,20 +110,19 @@ final class DataBlockBuilder {
   }
 
   /// Ends the payload with the restarts; the bytes stay until [#clear].
-  GrowingBuffer finish() {
+  GrowingBuffer finish(int paddingBytes) {
     for (int i = 0; i < restartCount; i++) {
       bytes.putInt(restarts[i]);
     }
     boolean hasBuckets = hashRatio > 0 && restartCount <= TableDescriptor.MOST_BUCKET_RESTARTS;
     if (hasBuckets) {
-      putBuckets();
+      putBuckets(bucketsFor(keyCount) + paddingBytes);
     }
     bytes.putInt(hasBuckets ? restartCount | TableDescriptor.FLAG_BUCKETS : restartCount);
     return bytes;
   }
 
-  private void putBuckets() {
-    int buckets = bucketsFor(keyCount);
+  private void putBuckets(int buckets) {
     int at = bytes.length();
     bytes.ensure(buckets);
     bytes.skip(buckets);

@@ -2,6 +2,7 @@ package org.rumbench.lsm.table;
 
 import java.util.Arrays;
 import org.agrona.DirectBuffer;
+import org.jspecify.annotations.Nullable;
 import org.rumbench.coding.Checksum;
 import org.rumbench.lsm.record.KeyBytes;
 import org.rumbench.lsm.record.RangeTombstone;
@@ -37,7 +38,7 @@ public final class TableWriter {
     this.number = number;
     this.options = options;
     this.codecs = codecs;
-    this.block = new DataBlockBuilder(options.dataBlockHashRatio());
+    this.block = new DataBlockBuilder(options.dataBlockHashRatio(), options.isAligned());
     this.index = new IndexBuilder(options);
     this.file = storage.create(nameOf(number), purpose);
     pending.putInt(TableDescriptor.MAGIC);
@@ -50,12 +51,12 @@ public final class TableWriter {
     return "0".repeat(Math.max(0, 6 - digits.length())) + digits + "." + TableDescriptor.EXTENSION;
   }
 
-  /// Adds the next record with the given value in place of its own.
-  public void add(RecordCursor record, DirectBuffer value, int valueOffset, int valueLength) {
+  /// Adds the next record with the given value in place of its own; with none, a tombstone of its version.
+  public void add(RecordCursor record, @Nullable DirectBuffer value, int valueOffset, int valueLength) {
     boolean isNewKey = totals.records() == 0
         || largest.length() != record.keyLength()
         || !sameAsLargest(record);
-    if (!block.isEmpty() && block.lengthWith(record, valueLength) > options.blockBytes()
+    if (!block.isEmpty() && block.lengthWith(record, valueLength) > roomBytes()
         && block.finishedLengthBound() >= options.blockMinFill() * options.blockBytes()) {
       endBlock();
     }
@@ -64,8 +65,18 @@ public final class TableWriter {
     }
     block.add(record, value, valueOffset, valueLength, isNewKey, lastHash);
     totals.add(
-        record.keyBuffer(), record.keyOffset(), record.keyLength(), record.isTombstone(), valueLength, record.version(),
-        record.sequence(), record.expiryMillis());
+        record.keyBuffer(), record.keyOffset(), record.keyLength(), value == null || record.isTombstone(), valueLength,
+        record.version(), record.sequence(), record.expiryMillis());
+  }
+
+  /// The longest payload of the current block.
+  private int roomBytes() {
+    return options.blockBytes() - (options.isAligned() ? pageBytesTaken() : 0);
+  }
+
+  /// What the current block's page holds besides its payload: its trailer, and in the first page the header.
+  private int pageBytesTaken() {
+    return (int) ((fileOffset + pending.length()) % TableOptions.PAGE_BYTES) + TableDescriptor.TRAILER_LENGTH;
   }
 
   private boolean sameAsLargest(RecordCursor record) {
@@ -96,7 +107,10 @@ public final class TableWriter {
   }
 
   private void endBlock() {
-    GrowingBuffer plain = block.finish();
+    int paddingBytes = options.isAligned()
+        ? Math.floorMod(-pageBytesTaken() - block.finishedLengthBound(), TableOptions.PAGE_BYTES)
+        : 0;
+    GrowingBuffer plain = block.finish(paddingBytes);
     totals.addBlock(plain.length());
     Compression kind = options.compression();
     boolean isCompressed = kind != Compression.NONE && codecs.compress(kind, plain, compressed);

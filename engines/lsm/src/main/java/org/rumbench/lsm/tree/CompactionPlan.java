@@ -66,6 +66,11 @@ final class CompactionPlan implements MergePlan {
   }
 
   @Override
+  public int tier() {
+    return decision.tier();
+  }
+
+  @Override
   public IoPurpose purpose() {
     return IoPurpose.compactionInto(decision.tier());
   }
@@ -76,7 +81,8 @@ final class CompactionPlan implements MergePlan {
         new EngineEvent.CompactionBegan(
             tree.nowNanos(), decision.fromLevel(), decision.outputLevel(), decision.inputBytes()));
     inputs.forEach(input -> tree.tableIs(EngineEvent.ComponentState.COMPACTING, input.metadata()));
-    if (decision.kind() != Kind.MERGE) {
+    // A value log learns which of its bytes are dead only from the pointers, so its tree reads what it drops.
+    if (decision.kind() == Kind.MOVE || (decision.kind() == Kind.DROP && observer == ValueSeparation.Observer.NONE)) {
       return null;
     }
     // The fence first, then the state: a write below the fence has been applied to a memtable seen here.
@@ -106,10 +112,11 @@ final class CompactionPlan implements MergePlan {
     Retention retention =
         new Retention(
             tree.snapshots().sequences(), purgeVersion, tree.frame().versions().earliestReadMillis(),
-            tables.rangeTombstones(), outside);
+            tables.rangeTombstones(), outside).freeingExpired(tree.options().periodicCompactionMillis() > 0);
     return new MergeRun(
-        new MergeWalk(walks), retention.without(unwanted), ownRanges, anchor,
-        new OutputCuts(decision.outputTableBytes(), decision.grandparents(), decision.cuts()), newestMillis(), outputs, new ObserverWatcher(observer));
+        new MergeWalk(walks), retention.without(decision.kind() == Kind.DROP ? KeyPredicate.ALL : unwanted), ownRanges,
+        anchor, new OutputCuts(decision.outputTableBytes(), decision.grandparents(), decision.cuts()), newestMillis(),
+        outputs, new ObserverWatcher(observer));
   }
 
   @Override
@@ -119,7 +126,11 @@ final class CompactionPlan implements MergePlan {
 
   @Override
   public long newestMillis() {
-    return inputs.stream().mapToLong(table -> table.metadata().newestMillis()).max().orElse(0);
+    long newestMillis = inputs.stream().mapToLong(table -> table.metadata().newestMillis()).max().orElse(0);
+    // Periodic compaction counts a table's age from its last rewrite.
+    return tree.options().periodicCompactionMillis() == 0
+        ? newestMillis
+        : Math.max(newestMillis, tree.frame().versions().earliestReadMillis());
   }
 
   @Override

@@ -18,6 +18,10 @@ final class FilterBudget {
   /// How the outputs of `plan` are written, over a tree with these tables.
   static TableOptions optionsFor(LsmOptions options, MergePlan plan, TableSet tables) {
     TableOptions given = options.tables();
+    List<Double> perLevel = options.bloomBitsPerLevel();
+    if (!perLevel.isEmpty()) {
+      return given.withBloomBitsPerKey(perLevel.get(Math.min(plan.tier(), perLevel.size() - 1)));
+    }
     if (options.filterAllocation() == FilterAllocation.UNIFORM) {
       return given;
     }

@@ -3,7 +3,9 @@ package org.rumbench.lsm.tree;
 import static org.rumbench.engine.OptionCheck.atLeast;
 import static org.rumbench.engine.OptionCheck.within;
 
+import java.util.Arrays;
 import java.util.List;
+import java.util.Set;
 import org.rumbench.coding.BlockLogDescriptor;
 import org.rumbench.engine.EngineOptions;
 import org.rumbench.engine.OptionSpec;
@@ -34,6 +36,10 @@ import org.rumbench.lsm.table.TableOptions;
 /// @param deleteBacklogShare    bytes of replaced tables that may wait for their removal, as a share of the tree's; the
 ///                              rate holds only up to here
 /// @param debtStopBytes         owed bytes at which writes stall while a merge runs
+/// @param bloomBitsPerLevel     filter bits per key by level or tier, the last for all deeper ones; empty if not set
+/// @param compactionBytesPerSecond rate at which compactions read; 0 for no limit
+/// @param dropsExpired          whether tables are dropped once all their values have expired
+/// @param periodicCompactionMillis age at which a table is rewritten; 0 for never
 public record LsmOptions(
     MemtableKind memtable,
     int memtableBytes,
@@ -49,11 +55,25 @@ public record LsmOptions(
     int stopTables,
     long deleteBytesPerSecond,
     double deleteBacklogShare,
-    long debtStopBytes) implements TreeOptions {
+    long debtStopBytes,
+    List<Double> bloomBitsPerLevel,
+    long compactionBytesPerSecond,
+    boolean dropsExpired,
+    long periodicCompactionMillis) implements TreeOptions {
+  /// The options that a policy with its own notion of age does not offer.
+  public static final Set<String> OF_AGEING = Set.of("dropExpired", "periodicCompactionMillis");
+
   private static final double MAX_BACKLOG_SHARE = 1_000_000;
 
   /// Checks the ranges.
   public LsmOptions {
+    bloomBitsPerLevel = List.copyOf(bloomBitsPerLevel);
+    bloomBitsPerLevel.forEach(bits -> within("bloomBitsPerLevel", bits, 0, 64));
+    if (!bloomBitsPerLevel.isEmpty() && filterAllocation != FilterAllocation.UNIFORM) {
+      throw new IllegalArgumentException("bloomBitsPerLevel and filterAllocation=monkey both divide the bits; set one");
+    }
+    atLeast("compactionBytesPerSecond", compactionBytesPerSecond, 0);
+    atLeast("periodicCompactionMillis", periodicCompactionMillis, 0);
     atLeast("memtableBytes", memtableBytes, 4 * 1024);
     atLeast("flushPeriodMillis", flushPeriodMillis, 0);
     atLeast("debtStopBytes", debtStopBytes, 1);
@@ -78,6 +98,7 @@ public record LsmOptions(
 
   /// Reads them from an engine's options.
   public static LsmOptions of(EngineOptions options) {
+    boolean isAgeing = options.texts().keySet().containsAll(OF_AGEING);
     return new LsmOptions(
         MemtableKind.of(options.text("memtable")),
         options.intOf("memtableBytes"),
@@ -93,7 +114,27 @@ public record LsmOptions(
         options.intOf("l0StopTrigger"),
         options.longOf("deleteBytesPerSecond"),
         options.doubleOf("deleteBacklogShare"),
-        options.longOf("debtStopBytes"));
+        options.longOf("debtStopBytes"),
+        bitsPerLevel(options.text("bloomBitsPerLevel")),
+        options.longOf("compactionBytesPerSecond"),
+        isAgeing && options.booleanOf("dropExpired"),
+        isAgeing ? options.longOf("periodicCompactionMillis") : 0);
+  }
+
+  private static List<Double> bitsPerLevel(String text) {
+    if (text.equals("none")) {
+      return List.of();
+    }
+    try {
+      return Arrays.stream(text.split(":", -1)).map(Double::valueOf).toList();
+    } catch (NumberFormatException _) {
+      throw new IllegalArgumentException("bloomBitsPerLevel is '" + text + "', not none or numbers such as 14:10:0");
+    }
+  }
+
+  /// Whether forecasts and cost models know the sizes of its blocks and filters.
+  public boolean hasModelledTables() {
+    return !tables.isAligned() && bloomBitsPerLevel.isEmpty();
   }
 
   private static TableOptions tablesOf(EngineOptions options) {
@@ -106,7 +147,8 @@ public record LsmOptions(
         options.intOf("bloomHashes"),
         IndexKind.named(options.text("index")),
         options.intOf("indexPartitionBytes"),
-        options.doubleOf("dataBlockHashRatio"));
+        options.doubleOf("dataBlockHashRatio"),
+        options.booleanOf("alignBlocks"));
   }
 
   /// The specifications of these options; the two triggers differ by policy.
@@ -127,12 +169,18 @@ public record LsmOptions(
         new OptionSpec("blockMinFill", Kind.DOUBLE, "0",
             "fraction of blockBytes, 0 to 1, below which a block takes the next record even if it does not fit; "
                 + "RocksDB uses 0.9; higher: fewer block cache misses, more bytes per miss"),
+        new OptionSpec("alignBlocks", Kind.BOOLEAN, "false",
+            "pad data blocks to 4 KiB pages, as RocksDB's block_align does; fewer bytes per point read, more written "
+                + "and stored"),
         new OptionSpec("compression", Kind.TEXT, "none",
             "data block compression: none, lz4 or zstd; fewer bytes written and stored, more CPU time per read"),
         new OptionSpec("filter", Kind.TEXT, "blocked",
             "Bloom filter type: blocked (one cache line per key), classic (fewer false positives, slower) or none"),
         new OptionSpec("bloomBitsPerKey", Kind.DOUBLE, "10",
             "Bloom filter bits per key, 0 to 64; 10 gives about 1 % false positives"),
+        new OptionSpec("bloomBitsPerLevel", Kind.TEXT, "none",
+            "replaces bloomBitsPerKey: bits per key for level (or tier) 0, 1 and so on, such as 14:10:0; the last "
+                + "holds for all deeper ones"),
         new OptionSpec("bloomHashes", Kind.LONG, "0", "Bloom filter probes per key, up to 24; 0: derived from the "
             + "bits per key"),
         new OptionSpec("filterAllocation", Kind.TEXT, "uniform",
@@ -151,6 +199,14 @@ public record LsmOptions(
             "WAL block size, a power of two from 128 to 64k; smaller: less to scan after corruption, more framing "
                 + "overhead"),
         new OptionSpec("compactionJobs", Kind.LONG, "2", "maximum concurrent compactions"),
+        new OptionSpec("compactionBytesPerSecond", Kind.LONG, "0",
+            "rate limit for the reads of all compactions and value-log GC together, 0 for none; lifted while writes "
+                + "are slowed down; lower: smoother latency, a larger backlog"),
+        new OptionSpec("dropExpired", Kind.BOOLEAN, "false",
+            "drop an SSTable whole once the purge fence has passed the expiry of all its values"),
+        new OptionSpec("periodicCompactionMillis", Kind.LONG, "0",
+            "rewrite an SSTable once the purge fence is this far past its last compaction, 0 for never; frees expired "
+                + "values among live ones; shorter: less space, more write amplification"),
         new OptionSpec("l0SlowdownTrigger", Kind.LONG, Integer.toString(slowdownTables),
             "number of level-0 runs at which writers start to help with compaction"),
         new OptionSpec("l0StopTrigger", Kind.LONG, Integer.toString(stopTables),

@@ -1,6 +1,7 @@
 package org.rumbench.lsm.tree;
 
 import org.rumbench.engine.EngineEvent;
+import org.rumbench.lsm.compaction.AgeingPolicy;
 import org.rumbench.lsm.compaction.CompactionPolicy;
 import org.rumbench.lsm.core.RecoveredParts;
 import org.rumbench.lsm.core.TreeParts;
@@ -23,15 +24,20 @@ final class LsmParts extends TreeParts<TableSet> {
   private final BlockCodecs codecs;
   private final PurgeGuards guards = new PurgeGuards();
   private final Turn turn = new Turn();
+  private final CompactionRateLimit rateLimit;
 
   LsmParts(
       RecoveredParts recovered, LsmOptions options, TableSet tables, CompactionPolicy policy, LsmPorts ports,
       BlockCodecs codecs) {
     super(recovered, options, tables, WriteGate.MEMTABLES, "level 0", "debt");
     this.options = options;
-    this.policy = policy;
+    this.policy = options.dropsExpired() || options.periodicCompactionMillis() > 0
+        ? new AgeingPolicy(policy, options.dropsExpired(), options.periodicCompactionMillis())
+        : policy;
     this.ports = ports;
     this.codecs = codecs;
+    this.rateLimit =
+        new CompactionRateLimit(options.compactionBytesPerSecond(), frame().context().environment().clock());
   }
 
   @Override
@@ -53,6 +59,15 @@ final class LsmParts extends TreeParts<TableSet> {
 
   PurgeGuards guards() {
     return guards;
+  }
+
+  CompactionRateLimit rateLimit() {
+    return rateLimit;
+  }
+
+  /// Whether writers are slowed down or stalled.
+  boolean areWritersWaiting() {
+    return states().peek().disk().levelZeroCount() >= options.slowdownTables() || frame().stalls().isStalled();
   }
 
   /// The right to append to the manifest and install.

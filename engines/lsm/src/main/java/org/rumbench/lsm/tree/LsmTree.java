@@ -38,6 +38,23 @@ public final class LsmTree extends TreeEngine {
     return frame;
   }
 
+  /// The rate limit of its compactions, which a design built on it shares.
+  public CompactionRateLimit rateLimit() {
+    return tree.rateLimit();
+  }
+
+  @Override
+  protected JobHandle awaited(JobHandle job) {
+    return rateLimit().liftedDuring(job);
+  }
+
+  /// Also starts what has become due, because a tree without writes has no other occasion.
+  @Override
+  public void setEarliestReadMillis(long millis) {
+    super.setEarliestReadMillis(millis);
+    background.schedule();
+  }
+
   /// While the pin is held, merges that begin from now on purge no deletion of `minVersion` or above: for records
   /// outside the tree that a deletion still has to hide.
   public TreePin guardPurge(long minVersion) {

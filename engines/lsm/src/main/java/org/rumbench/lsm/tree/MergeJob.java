@@ -43,7 +43,7 @@ final class MergeJob extends TreeMerge {
     this.tree = tree;
     this.plan = plan;
     this.outputOptions = FilterBudget.optionsFor(tree.options(), plan, tree.states().peek().disk());
-    this.observer = tree.ports().separation().beginMerge(plan.outputLevel());
+    this.observer = tree.ports().separation().beginMerge(isFlush() ? 0 : Math.max(1, plan.outputLevel()));
   }
 
   MergePlan plan() {
@@ -79,7 +79,17 @@ final class MergeJob extends TreeMerge {
 
   private Step merge(long budgetBytes) {
     MergeRun present = requireNonNull(run);
-    if (present.step(budgetBytes)) {
+    CompactionRateLimit limit = tree.rateLimit();
+    long sliceBytes = isFlush() ? budgetBytes : limit.sliceBytes(budgetBytes, tree.areWritersWaiting());
+    if (sliceBytes == 0) {
+      return limit.pause();
+    }
+    long passedBefore = present.passedBytes();
+    boolean hasMore = present.step(sliceBytes);
+    if (!isFlush()) {
+      limit.charge(present.passedBytes() - passedBefore);
+    }
+    if (hasMore) {
       return Step.MORE;
     }
     long written = present.outputs().stream().mapToLong(output -> output.metadata().records()).sum();

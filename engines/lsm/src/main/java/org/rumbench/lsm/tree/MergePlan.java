@@ -15,6 +15,11 @@ sealed interface MergePlan permits FlushPlan, CompactionPlan {
   /// Where the outputs go.
   int outputLevel();
 
+  /// The level of the outputs, or their tier under a tiered policy.
+  default int tier() {
+    return 0;
+  }
+
   /// What is read and replaced; none for a flush.
   List<Table> inputs();
 

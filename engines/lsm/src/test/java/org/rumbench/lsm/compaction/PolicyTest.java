@@ -158,6 +158,22 @@ class PolicyTest {
   }
 
   @Test
+  void theTablePickDecidesAmongTheTablesOfALevel() {
+    TableSummary old = table(1, 1, 60, "a", "c");
+    TableSummary deleted = table(3, 1, 60, "g", "i");
+    TreeShape shape = shape(
+        new TableSummary(1, 1, old.run(), 60, 60, 0, 0, -5, 1, 1, 0, Long.MAX_VALUE, old.smallest(), old.largest(), false),
+        table(2, 1, 60, "d", "f"),
+        new TableSummary(
+            3, 1, old.run(), 60, 60, 1, 0, 3, 3, 3, 0, Long.MAX_VALUE, deleted.smallest(), deleted.largest(), false),
+        table(4, 2, 90, "a", "b"), table(5, 2, 10, "d", "d"), table(6, 2, 90, "g", "h"));
+
+    assertThat(List.of(TablePick.OLDEST, TablePick.LEAST_OVERLAP, TablePick.MOST_TOMBSTONES))
+        .map(pick -> numbers(new LeveledPolicy(4, 100, 10, 50, false, 100, false, pick).pick(shape)).getFirst())
+        .containsExactly(1L, 2L, 3L);
+  }
+
+  @Test
   void leveledMovesATableThatOverlapsNothing() {
     Optional<CompactionDecision> decision =
         STATIC.pick(shape(table(1, 1, 60, "a", "c"), table(2, 1, 60, "d", "f")));

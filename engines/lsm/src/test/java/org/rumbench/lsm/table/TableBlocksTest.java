@@ -13,6 +13,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.rumbench.engine.RecordView;
 import org.rumbench.engine.WriteBatch;
@@ -115,11 +116,28 @@ class TableBlocksTest {
   }
 
   @ParameterizedTest
+  @CsvSource({"20, 0", "1500, 0", "1500, 0.75", "9000, 0"})
+  void anAlignedBlockEndsWithAPageAndSpansOneUnlessItsRecordIsLonger(int longestValue, double hashRatio) {
+    TableOptions options = new TableOptions(
+        PAGE_BYTES, 0, Compression.NONE, FilterKind.BLOCKED, 10, 0, IndexKind.BLOCK, 4096, hashRatio, true);
+    List<TableMetadata> metadata = new ArrayList<>();
+    BlockPlaces places =
+        open(file(filled(2_000, longestValue), 1, options, metadata), metadata.getFirst()).index().places();
+
+    assertThat(places.count()).isGreaterThan(10);
+    for (int block = 0; block < places.count(); block++) {
+      assertThat(places.offset(block + 1) % PAGE_BYTES).isZero();
+      assertThat(places.length(block)).isLessThan(Math.ceilDiv(longestValue + 100, PAGE_BYTES) * PAGE_BYTES);
+    }
+  }
+
+  @ParameterizedTest
   @ValueSource(doubles = {0, 0.9, 1})
   void aBlockExceedsItsSizeOnlyToReachTheMinimumFill(double minFill) {
     int longestValue = 1_500;
     TableOptions options =
-        new TableOptions(PAGE_BYTES, minFill, Compression.NONE, FilterKind.BLOCKED, 10, 0, IndexKind.BLOCK, 4096, 0);
+        new TableOptions(PAGE_BYTES, minFill, Compression.NONE, FilterKind.BLOCKED, 10, 0, IndexKind.BLOCK, 4096, 0,
+            false);
     List<TableMetadata> metadata = new ArrayList<>();
     Table table = open(file(filled(2_000, longestValue), 1, options, metadata), metadata.getFirst());
     BlockPlaces places = table.index().places();

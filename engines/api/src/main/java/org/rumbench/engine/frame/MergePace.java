@@ -1,4 +1,4 @@
-package org.rumbench.bitcask.policy;
+package org.rumbench.engine.frame;
 
 /// Spreads what a merge reads over time, so that it keeps to a rate. One owner.
 ///
