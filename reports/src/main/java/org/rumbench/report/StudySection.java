@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Gatherers;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.rumbench.analysis.CellSummary;
 import org.rumbench.analysis.Estimate;
@@ -37,7 +38,7 @@ final class StudySection {
     List<Metric> metrics = tabulated.isEmpty() ? WarningLegend.timedMetrics(view) : tabulated;
     boolean isInPair = false;
     for (StudyView.Block block : study.blocks()) {
-      if (isInPair != (block instanceof StudyView.Curves)) {
+      if (isInPair != (block instanceof StudyView.Curves || block instanceof StudyView.Frontier)) {
         isInPair = !isInPair;
         html.append(isInPair ? "<div class=\"pair\">\n" : "</div>\n");
       }
@@ -62,6 +63,13 @@ final class StudySection {
       case StudyView.MetricTable table -> table.columns().stream().gather(Gatherers.windowFixed(MOST_COLUMNS))
           .map(columns -> table(table, columns)).collect(Collectors.joining());
       case StudyView.Curves curves -> curves(view, curves, metrics);
+      case StudyView.Frontier frontier -> FrontierFigure.html(view, frontier);
+      case StudyView.TextRows rows -> {
+        Table table = new Table(rows.caption(), rows.headings());
+        rows.rows().forEach(row -> table.rowOf(Table.Value.of(row.getFirst()), IntStream.range(1, row.size())
+            .mapToObj(i -> new Table.Value(row.get(i), "", i == row.size() - 1 ? "prose" : "")).toList()));
+        yield table.html();
+      }
       case StudyView.Stacks stacks -> stacks(view, stacks, metrics);
     };
   }
@@ -104,8 +112,8 @@ final class StudySection {
 
   private static String curves(View view, StudyView.Curves curves, List<Metric> metrics) {
     Table data = new Table(curves.title(), List.of("design", curves.xTitle(), curves.yUnit()));
-    boolean hasMarkers = curves.lines().stream().allMatch(line -> line.points().size() <= MOST_MARKERS);
-    List<String> designs = curves.lines().stream().map(StudyView.Line::design).toList();
+    boolean hasMarkers = curves.lines().stream().allMatch(line -> line.isForecast() || line.points().size() <= MOST_MARKERS);
+    List<String> designs = curves.lines().stream().filter(line -> !line.isForecast()).map(StudyView.Line::design).toList();
     List<LineChart.Series> series = new ArrayList<>();
     for (StudyView.Line line : curves.lines()) {
       List<LineChart.Point> points = new ArrayList<>();
@@ -116,8 +124,9 @@ final class StudySection {
         }
       });
       if (!points.isEmpty()) {
-        String style = style(view, designs, curves.lines().indexOf(line));
-        series.add(new LineChart.Series(line.name(), style, hasMarkers, points));
+        String style =
+            line.isForecast() ? view.style(line.design()) + " forecast" : style(view, designs, curves.lines().indexOf(line));
+        series.add(new LineChart.Series(line.name(), style, hasMarkers && !line.isForecast(), points));
       }
     }
     List<Scale.Tick> ticks =
@@ -125,7 +134,9 @@ final class StudySection {
     LineChart chart = new LineChart(curves.title(),
         new LineChart.Axis(curves.xTitle(), ticks, false, LineChart.Points.EXACT, "value"),
         curves.yUnit() + (curves.isLogY() ? " (logarithmic)" : ""), curves.isLogY(), series);
-    List<Figures.Key> legend = series.stream().map(each -> new Figures.Key(each.style(), each.name())).toList();
+    List<Figures.Key> legend = series.stream().map(each -> each.style().endsWith(" forecast")
+        ? new Figures.Key("ends forecast", "forecast")
+        : new Figures.Key(each.style(), each.name())).distinct().toList();
     return series.isEmpty() ? "" : view.figures().half(curves.title(), "",
         WarningLegend.append(legend, view.summaries(), metrics), chart, data);
   }

@@ -14,6 +14,9 @@ import org.jspecify.annotations.Nullable;
 /// @param series lines
 public record LineChart(String label, Axis x, String yTitle, boolean isLogY, List<Series> series)
     implements Chart {
+  /// The label of a point that is drawn as a ring around it.
+  public static final String RING = "○";
+
   private static final int SPARSE_MARKERS = 3;
   private static final double HEIGHT = 340;
   private static final double LEFT = 52;
@@ -142,7 +145,9 @@ public record LineChart(String label, Axis x, String yTitle, boolean isLogY, Lis
         double base = path.get(i)[1] - 6;
         boolean isFree = labels.stream().noneMatch(other -> Math.abs(other[1] - base) < LETTER
             && left < other[0] + Text.width(point.label) + LETTER && other[0] < left + Text.width(point.label) + LETTER);
-        if (!point.label.isEmpty() && isFree) {
+        if (point.label.equals(RING)) {
+          svg.circle(each.style + " ring", path.get(i)[0], path.get(i)[1], 8, each.name + ", default");
+        } else if (!point.label.isEmpty() && isFree) {
           labels.add(new double[] {left, base});
           svg.label("tick " + Svg.design(each.style), left, base, "start", point.label);
         }

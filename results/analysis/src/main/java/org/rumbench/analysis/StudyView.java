@@ -3,6 +3,7 @@ package org.rumbench.analysis;
 import java.util.List;
 import java.util.SequencedMap;
 import java.util.SortedMap;
+import java.util.TreeMap;
 import org.rumbench.result.Aggregation;
 import org.rumbench.result.MetricSpec;
 
@@ -62,10 +63,41 @@ public record StudyView(String name, String title, String finding, boolean isLea
   /// A line chart. `xTicks` label the horizontal axis and include both its ends.
   public record Curves(
       String title, String xTitle, SortedMap<Double, String> xTicks, String yUnit, boolean isLogY, List<Line> lines)
-      implements Block {}
+      implements Block {
+    /// About six ticks from 0 to at least `seconds`.
+    public static SortedMap<Double, String> secondTicks(long seconds) {
+      long step = Math.max(1, Math.ceilDiv(seconds, 6));
+      SortedMap<Double, String> ticks = new TreeMap<>();
+      for (long second = 0; second < seconds + step; second += step) {
+        ticks.put((double) second, Long.toString(second));
+      }
+      return ticks;
+    }
+  }
 
   /// One line, y by x. It has the colour of its design, unless the chart has several lines of a single design.
-  public record Line(String name, String design, SortedMap<Double, Estimate> points) {}
+  /// Forecasts are dotted, and follow the measured lines.
+  public record Line(String name, String design, SortedMap<Double, Estimate> points, boolean isForecast) {
+    /// A measured line.
+    public Line(String name, String design, SortedMap<Double, Estimate> points) {
+      this(name, design, points, false);
+    }
+  }
+
+  /// One cost over another. Each design's points are joined unless another of them is as good in both.
+  public record Frontier(String title, String xTitle, String yTitle, List<Dot> dots) implements Block {}
+
+  /// A point of a [Frontier]: one setting of a design.
+  public record Dot(String design, String setting, double x, double y, boolean isDefault) {
+    /// Whether another of its design's `dots` is better in one cost and no worse in the other.
+    public boolean isDominated(List<Dot> dots) {
+      return dots.stream().anyMatch(other ->
+          other.design.equals(design) && other.x <= x && other.y <= y && (other.x < x || other.y < y));
+    }
+  }
+
+  /// A table of texts; the first column names the rows, and the last may be long.
+  public record TextRows(String caption, List<String> headings, List<List<String>> rows) implements Block {}
 
   /// Stacked bars; parts of the same name have the same colour.
   public record Stacks(String title, String unit, List<Bar> bars) implements Block {}

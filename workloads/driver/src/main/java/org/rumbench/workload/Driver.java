@@ -2,6 +2,7 @@ package org.rumbench.workload;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.rumbench.runtime.Completion;
 import org.rumbench.runtime.Entropy;
@@ -111,7 +112,18 @@ public final class Driver {
   /// Makes the coming phases issue only scans, or gets if the workload has no scans, with its key distribution; or
   /// restores the workload's mix. On the loop, between two phases or from [OperationObserver#onStarted].
   public void setReadOnly(boolean isReadOnly) {
-    generator().setReadOnly(isReadOnly, ahead != null);
+    changeStream(operations -> operations.setReadOnly(isReadOnly));
+  }
+
+  /// Makes the coming phases draw their operations from `mix`, with inserts and deletes only if the workload has them.
+  /// Call it between two phases.
+  public void setMix(OperationMix mix) {
+    changeStream(operations -> operations.setMix(mix));
+  }
+
+  private void changeStream(Consumer<OperationStream> change) {
+    generator().beginChange(ahead != null);
+    change.accept(generator());
     if (ahead != null) {
       stream.next(ahead);
     }

@@ -43,6 +43,13 @@ public record OperationMix(
     return of(type) / (read + update + insert + scan + readModifyWrite + delete);
   }
 
+  /// The operations that hold about this many writes. With less than a hundredth of writes, as many as for a hundredth;
+  /// without any, `writes` itself.
+  public long operationsToWrite(double writes) {
+    double share = (update + insert + readModifyWrite) / (read + update + insert + scan + readModifyWrite + delete);
+    return (long) Math.ceil(writes / (share == 0 ? 1 : Math.max(0.01, share)));
+  }
+
   /// This mix with some shares replaced. If the given shares add up to at most one, they stand, and the other types
   /// share the rest in their old proportions. If there are no other types, or the given shares add up to more than one,
   /// all are weights, as in YCSB.

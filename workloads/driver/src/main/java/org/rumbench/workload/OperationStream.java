@@ -104,9 +104,8 @@ final class OperationStream extends OperationSource {
     issued++;
   }
 
-  /// Replaces the coming operations by reads, or ends that. If the latest one was not issued (`redrawsLatest`), [#next]
-  /// draws it again.
-  void setReadOnly(boolean readOnly, boolean redrawsLatest) {
+  /// Precedes a change of the mix. If the latest operation was not issued (`redrawsLatest`), [#next] draws it again.
+  void beginChange(boolean redrawsLatest) {
     if (shards > 1) {
       throw new IllegalStateException("drivers that share a workload cannot change its mix");
     }
@@ -114,7 +113,15 @@ final class OperationStream extends OperationSource {
       issued--;
     }
     countUpTo(issued);
+  }
+
+  /// Replaces the coming operations by reads, or ends that.
+  void setReadOnly(boolean readOnly) {
     isReadOnly = readOnly;
+  }
+
+  void setMix(OperationMix mix) {
+    workload.setMix(mix);
   }
 
   private void countUpTo(long index) {

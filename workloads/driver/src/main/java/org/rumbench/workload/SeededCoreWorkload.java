@@ -34,7 +34,7 @@ final class SeededCoreWorkload extends CoreWorkload {
 
   private final WorkloadSpec spec;
   private final StreamCursor cursor;
-  private final SeededChooser chooser;
+  private SeededChooser chooser;
   private final SeededNumber keys;
   private final SeededNumber fields;
   private final SeededNumber scanLengths;
@@ -47,7 +47,7 @@ final class SeededCoreWorkload extends CoreWorkload {
     super();
     this.spec = spec;
     this.cursor = cursor;
-    this.chooser = chooser();
+    this.chooser = chooser(spec.mix());
     this.keys = keys();
     this.fields = new SeededUniform(cursor, 0, spec.shape().fieldCount() - 1L);
     this.scanLengths = lengths(spec.minScanLength(), spec.maxScanLength(), spec.isScanZipfian());
@@ -105,10 +105,15 @@ final class SeededCoreWorkload extends CoreWorkload {
     };
   }
 
-  private SeededChooser chooser() {
+  void setMix(OperationMix mix) {
+    chooser = chooser(mix);
+    operationchooser = chooser;
+  }
+
+  private SeededChooser chooser(OperationMix mix) {
     SeededChooser result = new SeededChooser(cursor);
     for (OperationType type : OperationType.values()) {
-      double share = spec.mix().of(type);
+      double share = mix.of(type);
       if (share > 0) {
         result.addValue(share, type == OperationType.READ_MODIFY_WRITE ? "READMODIFYWRITE" : type.name());
       }

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.within;
 import java.lang.management.ManagementFactory;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import org.HdrHistogram.Histogram;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -82,6 +83,25 @@ class DriverTest extends DriverFixture {
         .isCloseTo(200_000L, within(400L));
     assertThat(latency(result, LatencySeries.UPDATE_GET, LatencyPart.SERVICE).percentileNanos(50))
         .isCloseTo(100_000L, within(200L));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"a", "d"})
+  void eachPhaseDrawsFromItsOwnMixOnTheSameRecords(String name) {
+    Driver driver = driver(spec(name));
+    loop.run(driver, new DrivenPhase.Load("load", 8));
+    for (int round = 0; round < 5; round++) {
+      driver.setMix(new OperationMix(1, 0, 0, 0, 3, 0, false));
+      PhaseResult own = loop.run(driver, DrivenPhase.Max.forOperations("own", 1, 400));
+      driver.setMix(spec(name).mix());
+      PhaseResult usual = loop.run(driver, DrivenPhase.Max.forOperations("max", 1, 400));
+
+      long modified = own.count(OperationType.READ_MODIFY_WRITE, OperationOutcome.OK);
+      assertThat(modified).isBetween(260L, 340L);
+      assertThat(own.count(OperationType.READ, OperationOutcome.OK)).isEqualTo(400 - modified);
+      assertThat(Stream.of(OperationType.READ, OperationType.UPDATE, OperationType.INSERT)
+          .mapToLong(type -> usual.count(type, OperationOutcome.OK)).sum()).isEqualTo(400);
+    }
   }
 
   /// Workload d inserts and reads the latest records: a replaced insert must not count as done.

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 import org.rumbench.engine.EngineFactory;
 import org.rumbench.engine.cost.Costs;
 import org.rumbench.harness.UserException;
@@ -31,12 +32,15 @@ public final class Advice {
   /// Added to both sides of a correction, so that two values near zero do not yield a large factor.
   private static final double DAMPING = 0.05;
 
+  /// In a smaller scale model a memtable holds a few records, and a file little more.
+  private static final long MIN_CORRECTING_RECORDS = 1_000;
+
   private final Scale real;
   private final Scale model;
   private final Scale check;
   private final List<EngineFactory> designs;
   private final List<Candidate> uncorrected;
-  private final List<EngineFactory> fitting;
+  private final List<Candidate> fitting;
 
   /// Makes the forecasts. A size of 0 for the scale model or the check chooses the default.
   public Advice(Question question, double modelBytes, double checkBytes) {
@@ -62,13 +66,18 @@ public final class Advice {
     }
     designs = question.plan().designs().stream().map(Engines::named).toList();
     uncorrected = designs.stream().map(design -> candidate(design, Map.of())).toList();
-    fitting = uncorrected.stream().filter(Candidate::fits).map(each -> Engines.named(each.design())).toList();
+    fitting = uncorrected.stream().filter(Candidate::fits).toList();
   }
 
   /// The answer of the cost models alone.
   public String planText() {
     return AdviceText.question(real) + AdviceText.forecasts(real, uncorrected, Set.of(), "")
-        + (hasCandidates() ? "\nThe scale model has " + AdviceText.size(model) + ".\n" : "");
+        + (hasCandidates() ? "\nThe scale model has " + AdviceText.size(model) + ".\n" + sizeNote() : "");
+  }
+
+  private String sizeNote() {
+    return !isModelTooSmall() ? "" : "Note: the scale model has too few records to correct a forecast; for that, add "
+        + "--model-data " + (long) Math.ceil(MIN_CORRECTING_RECORDS * model.workload().recordBytes() / 1e6) + "MB.\n";
   }
 
   /// Whether any design is left to measure.
@@ -92,7 +101,7 @@ public final class Advice {
       candidates.add(candidate(design, measured));
       if (!measured.isEmpty()) {
         corrected.add(design.name());
-        Map<Quantity, Double> plain = check.forecast(check.costs(design));
+        Map<Quantity, Double> plain = check.forecast(check.costs(design, measuredStep(design)));
         corrected(design, plain, measured).forEach((quantity, value) ->
             expected.add(new Expectations.Row(design.name(), quantity, value, plain.getOrDefault(quantity, value))));
       }
@@ -100,8 +109,9 @@ public final class Advice {
     Path file = Files.writeString(directory.resolve(CHECK_FILE), Experiments.text("advise-check", check, fitting));
     Expectations.of(model, check, Experiments.plan(file, Map.of()).base(), expected).write(directory);
     String text = AdviceText.question(real) + AdviceText.measurements(model, run)
-        + AdviceText.forecasts(real, candidates, corrected,
-            (correctsOnlyReads() ? "; only reads are" : "") + " corrected by the scale model");
+        + AdviceText.forecasts(real, candidates, isModelTooSmall() ? Set.of() : corrected,
+            (correctsOnlyReads() ? "; only reads are" : "") + " corrected by the scale model")
+        + sizeNote();
     Files.writeString(directory.resolve("advice.txt"), text);
     return text + "\nTo check the forecasts with " + AdviceText.size(check) + ":\n";
   }
@@ -111,18 +121,38 @@ public final class Advice {
     return real.workload().isLongRun() && model.writesPerRecord() < 0.5;
   }
 
+  private boolean isModelTooSmall() {
+    return model.records() < MIN_CORRECTING_RECORDS;
+  }
+
+  /// The design with its own options if they fit the disk, or else with the loosest tighter step that does. If none
+  /// does, with the one that needs the least.
   private Candidate candidate(EngineFactory design, Map<Quantity, Double> measured) {
-    Costs costs = real.costs(design);
-    return Candidate.of(design, real, costs, corrected(design, real.forecast(costs), measured));
+    List<Candidate> tried = new ArrayList<>();
+    for (Map<String, String> step : Stream.concat(
+        Stream.of(Map.<String, String>of()), real.question().tighterSteps(design).stream()).toList()) {
+      Costs costs = real.costs(design, step);
+      tried.add(Candidate.of(design, step, real, costs, corrected(design, real.forecast(costs), measured)));
+      if (tried.getLast().diskBytes() <= real.question().diskBytes() || !tried.getLast().isCapable()) {
+        return tried.getLast();
+      }
+    }
+    // Another step is worth naming only if it saves something.
+    return tried.stream().reduce((least, next) -> next.diskBytes() < 0.99 * least.diskBytes() ? next : least).orElseThrow();
+  }
+
+  /// The step with which the design runs in the scale model and in the check.
+  private Map<String, String> measuredStep(EngineFactory design) {
+    return uncorrected.get(designs.indexOf(design)).step();
   }
 
   private Map<Quantity, Double> corrected(
       EngineFactory design, Map<Quantity, Double> forecast, Map<Quantity, Double> measured) {
-    if (measured.isEmpty()) {
+    if (measured.isEmpty() || isModelTooSmall()) {
       return forecast;
     }
     Map<Quantity, Double> corrected = new EnumMap<>(forecast);
-    model.forecast(model.costs(design)).forEach((quantity, expected) -> {
+    model.forecast(model.costs(design, measuredStep(design))).forEach((quantity, expected) -> {
       double ratio = (measured.getOrDefault(quantity, expected) + DAMPING) / (expected + DAMPING);
       double factor = correctsOnlyReads() && quantity != Quantity.READ ? 1 : switch (quantity) {
         case WRITE, READ -> ratio;
@@ -134,6 +164,9 @@ public final class Advice {
       };
       corrected.computeIfPresent(quantity, (_, value) -> value * factor);
     });
+    // The log alone holds every write once.
+    corrected.computeIfPresent(Quantity.WRITE, (_, value) -> Math.max(1, value));
+    corrected.merge(Quantity.SPACE, real.leastSpace(design), Math::max);
     corrected.merge(Quantity.PEAK_SPACE, corrected.getOrDefault(Quantity.SPACE, 0.0), Math::max);
     return corrected;
   }

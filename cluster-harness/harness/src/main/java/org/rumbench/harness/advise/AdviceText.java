@@ -21,6 +21,7 @@ import org.rumbench.workload.WorkloadSpec;
 
 /// The advice as text. Each table says whether it is forecast or measured, and at which size.
 final class AdviceText {
+  private static final double DAY_SECONDS = 86_400;
   private static final List<Metric> TIMED =
       List.of(Metric.MAX_THROUGHPUT, Metric.READ_P99, Metric.WRITE_P99, Metric.RUN_THROUGHPUT);
 
@@ -66,7 +67,28 @@ final class AdviceText {
         .forEach(note -> lines.add("Note: " + note));
     return "\nFORECAST for " + size(real) + ", from cost models"
         + (corrected.isEmpty() ? " alone\n" : correction + "\n") + TextTable.render(rows, 1) + "\n"
+        + deviceLoad(real, candidates)
         + lines.stream().map(AdviceText::wrapped).collect(Collectors.joining());
+  }
+
+  /// What the request rate asks of the drive; empty without a rate.
+  private static String deviceLoad(Scale real, List<Candidate> candidates) {
+    double rate = real.question().operationsPerSecond();
+    if (rate == 0) {
+      return "";
+    }
+    WorkloadProfile workload = real.workload();
+    boolean hasDisk = Double.isFinite(real.question().diskBytes());
+    List<List<String>> rows = new ArrayList<>(List.of(List.of("design", "read IOPS", "written, MB/s", "drive writes per day")));
+    for (Candidate each : candidates) {
+      double bytesPerSecond = rate * workload.writeShare() * workload.recordBytes() * each.value(Quantity.WRITE);
+      rows.add(List.of(each.design(), Units.number(rate * workload.getShare() * each.value(Quantity.READ)),
+          Units.number(bytesPerSecond / 1e6),
+          Units.number(bytesPerSecond * DAY_SECONDS / (hasDisk ? real.question().diskBytes() : each.diskBytes()))));
+    }
+    return wrapped("At " + Units.number(rate) + " op/s, on a drive of " + (hasDisk ? "--disk" : "the size that the design needs")
+        + ". IOPS are those of gets, without scans and compaction; the drive adds its own write amplification.")
+        + TextTable.render(rows, 1) + "\n";
   }
 
   static String measurements(Scale model, StoredRun run) {

@@ -9,6 +9,7 @@ import org.rumbench.engine.Capability;
 import org.rumbench.engine.EngineFactory;
 import org.rumbench.engine.cost.CacheModel;
 import org.rumbench.engine.cost.Costs;
+import org.rumbench.harness.plan.SpaceLadders;
 import org.rumbench.workload.OperationType;
 
 /// One design at the real size.
@@ -17,9 +18,13 @@ import org.rumbench.workload.OperationType;
 /// @param memoryBytes the most memory that it needs without a read cache
 /// @param diskBytes   the most disk space that it needs
 /// @param obstacles   why it is ruled out; empty if it fits
+/// @param isCapable   whether any limits would let it run the workload
+/// @param step        the options of its space ladder that it has; empty for none
 record Candidate(
-    String design, Map<Quantity, Double> forecast, double memoryBytes, double diskBytes, List<String> obstacles) {
-  static Candidate of(EngineFactory design, Scale real, Costs costs, Map<Quantity, Double> forecast) {
+    String design, Map<Quantity, Double> forecast, double memoryBytes, double diskBytes, List<String> obstacles,
+    boolean isCapable, Map<String, String> step) {
+  static Candidate of(
+      EngineFactory design, Map<String, String> step, Scale real, Costs costs, Map<Quantity, Double> forecast) {
     Question question = real.question();
     double diskBytes = forecast.getOrDefault(Quantity.PEAK_SPACE, 0.0) * real.dataBytes();
     List<String> obstacles = new ArrayList<>();
@@ -29,6 +34,7 @@ record Candidate(
     if (real.workload().spec().ttlMillis() > 0 && !design.capabilities().contains(Capability.EXPIRY)) {
       obstacles.add("the workload has TTLs, and it has no expiry");
     }
+    boolean isCapable = obstacles.isEmpty() && (costs.obstacle().isEmpty() || costs.peakMemoryBytes() > question.memoryBytes());
     if (costs.peakMemoryBytes() > question.memoryBytes()) {
       obstacles.add(String.format(Locale.ROOT,
           "its in-memory index takes %s B for each of %,d keys; at its peak and with buffers it needs %s of memory, "
@@ -38,10 +44,11 @@ record Candidate(
       obstacles.add(costs.obstacle());
     }
     if (diskBytes > question.diskBytes()) {
-      obstacles.add("it needs up to " + AdviceText.disk(diskBytes) + " of disk, above the limit of "
+      obstacles.add((step.isEmpty() ? "" : "even with " + SpaceLadders.arguments(design.name(), step) + " ")
+          + "it needs up to " + AdviceText.disk(diskBytes) + " of disk, above the limit of "
           + AdviceText.disk(question.diskBytes()));
     }
-    return new Candidate(design.name(), forecast, costs.peakMemoryBytes(), diskBytes, obstacles);
+    return new Candidate(design.name(), forecast, costs.peakMemoryBytes(), diskBytes, obstacles, isCapable, step);
   }
 
   boolean fits() {

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
-import org.rumbench.engine.EngineFactory;
+import java.util.stream.Stream;
 import org.rumbench.harness.machine.Redaction;
 import org.rumbench.harness.plan.Configuration;
 import org.rumbench.harness.plan.Engines;
@@ -45,9 +45,10 @@ final class Experiments {
     return ExperimentPlan.of(ExperimentFile.find(file.toString(), file), settings, Engines.all());
   }
 
-  static String text(String name, Scale scale, List<EngineFactory> designs) {
+  static String text(String name, Scale scale, List<Candidate> designs) {
     Configuration resolved = scale.question().plan().base();
-    double engineBytes = designs.stream().mapToDouble(design -> scale.costs(design).peakMemoryBytes()).max().orElse(0);
+    double engineBytes = designs.stream()
+        .mapToDouble(each -> scale.costs(Engines.named(each.design()), each.step()).peakMemoryBytes()).max().orElse(0);
     double heapBytes = (double) scale.records() * HEAP_BYTES_PER_RECORD + 2 * engineBytes
         + HEAP_PER_CACHED_BYTE * Math.min((double) scale.memoryBytes(), 2 * scale.dataBytes());
     Map<String, String> settings = new TreeMap<>(DEFAULTS);
@@ -65,10 +66,10 @@ final class Experiments {
         (_, spec) -> WorkloadFiles.isBuiltIn(spec) ? spec : Path.of(spec).toAbsolutePath().toString());
     settings.put("workload.records", Long.toString(scale.workload().loadedRecords(scale.records())));
     settings.put(MemoryBudget.KEY, Long.toString(scale.memoryBytes() >> 20));
-    designs.forEach(design ->
-        scale.sizes(design).forEach((option, text) -> settings.put("engine." + design.name() + "." + option, text)));
+    designs.forEach(each -> Stream.of(scale.sizes(Engines.named(each.design())), each.step()).forEach(options ->
+        options.forEach((option, text) -> settings.put("engine." + each.design() + "." + option, text))));
     return text(name, "What does each design cost with " + AdviceText.size(scale) + "?",
-        designs.stream().map(EngineFactory::name).toList(), settings);
+        designs.stream().map(Candidate::design).toList(), settings);
   }
 
   private static String text(String name, String question, List<String> designs, Map<String, String> settings) {

@@ -31,6 +31,17 @@ enum Quantity {
     return title;
   }
 
+  /// The core metric that is closest to it.
+  Metric metric() {
+    return switch (this) {
+      case WRITE -> Metric.ENGINE_WRITE;
+      case READ -> Metric.FILE_READS;
+      case SPACE -> Metric.ENGINE_SPACE_MEAN;
+      case PEAK_SPACE -> Metric.ENGINE_SPACE_PEAK;
+      case MEMORY -> Metric.MEMORY_PER_KEY;
+    };
+  }
+
   /// The medians over a design's complete cells.
   static Map<Quantity, Double> measured(StoredRun run, String design) {
     Map<Quantity, Double> medians = new EnumMap<>(Quantity.class);
@@ -46,11 +57,9 @@ enum Quantity {
 
   private OptionalDouble of(StoredRun run, Cell cell) {
     return switch (this) {
-      case WRITE -> Metric.ENGINE_WRITE.of(cell);
-      case READ -> Metric.FILE_READS.of(cell);
+      case WRITE, READ, MEMORY -> metric().of(cell);
       case SPACE -> space(run, cell, row -> Stream.ofNullable(row.spaceMeanBytes())).average();
       case PEAK_SPACE -> space(run, cell, row -> Stream.ofNullable(row.spaceAllocatedBytes())).max();
-      case MEMORY -> Metric.MEMORY_PER_KEY.of(cell);
     };
   }
 

@@ -5,21 +5,26 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
+import org.rumbench.engine.EngineFactory;
 import org.rumbench.engine.cost.CostModel;
 import org.rumbench.harness.UserException;
 import org.rumbench.harness.plan.Engines;
 import org.rumbench.harness.plan.ExperimentPlan;
 import org.rumbench.harness.plan.MemoryBudget;
+import org.rumbench.harness.plan.Settings;
+import org.rumbench.harness.plan.SpaceLadders;
 
 /// What the user asks about one node.
 ///
 /// @param dataBytes live key and value bytes
 /// @param diskBytes infinite if there is no limit
+/// @param operationsPerSecond requests that the node serves; 0 if unknown
 /// @param given     the settings that the user gave or implied
 /// @param plan      these settings as the planner resolves them, with the engine options for the real memory
 /// @param notes     assumptions to print with the answer
 public record Question(
-    double dataBytes, double diskBytes, Map<String, String> given, ExperimentPlan plan, List<String> notes) {
+    double dataBytes, double diskBytes, double operationsPerSecond, Map<String, String> given, ExperimentPlan plan,
+    List<String> notes) {
   private static final Pattern RESERVED = Pattern.compile(
       "target|memory\\..*|max\\.operations|workload\\.(records|trace.*|ycsb\\.(recordcount|insertstart|insertcount))");
 
@@ -47,7 +52,7 @@ public record Question(
             "--set engines: " + design + " has no cost model; choose from " + String.join(", ", Experiments.DESIGNS));
       }
     }
-    Question question = new Question(dataBytes, diskBytes, given, plan, notes);
+    Question question = new Question(dataBytes, diskBytes, 0, given, plan, notes);
     WorkloadProfile workload = question.workload();
     int digits = Long.toString((long) (dataBytes / workload.recordBytes())).length();
     if (workload.spec().isOrdered() && workload.spec().keyBytes() == 0 && workload.spec().zeroPadding() < digits) {
@@ -57,6 +62,19 @@ public record Question(
       return of(dataBytes, memoryBytes, diskBytes, padded, notes);
     }
     return question;
+  }
+
+  /// The same for a node that serves this request rate.
+  public Question at(double rate) {
+    return new Question(dataBytes, diskBytes, rate, given, plan, notes);
+  }
+
+  /// The options of a design's tighter steps, the loosest first, without those that would replace a given one.
+  List<Map<String, String>> tighterSteps(EngineFactory design) {
+    return SpaceLadders.of(design).headMap(0L, false).descendingMap().values().stream()
+        .filter(step -> step.keySet().stream().noneMatch(option -> given.containsKey(Settings.SHARED_PREFIX + option)
+            || given.containsKey(Settings.ENGINE_PREFIX + design.name() + "." + option)))
+        .toList();
   }
 
   double memoryBytes() {

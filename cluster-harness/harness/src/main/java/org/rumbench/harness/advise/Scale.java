@@ -1,6 +1,6 @@
 package org.rumbench.harness.advise;
 
-import java.util.EnumMap;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import org.rumbench.engine.EngineFactory;
@@ -55,27 +55,31 @@ record Scale(Question question, WorkloadProfile workload, double dataBytes) {
     return workload.traffic(records(), (double) memoryBytes());
   }
 
-  Costs costs(EngineFactory design) {
+  /// `step` are options of the design's space ladder.
+  Costs costs(EngineFactory design, Map<String, String> step) {
+    Map<String, String> overrides = new TreeMap<>(sizes(design));
+    overrides.putAll(step);
     try {
-      return ((CostModel) design).costs(options(design, sizes(design)), traffic());
+      return ((CostModel) design).costs(options(design, overrides), traffic());
     } catch (IllegalArgumentException e) {
       throw new UserException("engine." + design.name() + ": " + e.getMessage());
     }
   }
 
-  /// What the cost model says, without the quantities that the workload does not have.
   Map<Quantity, Double> forecast(Costs costs) {
-    double liveBytes = (double) records() * workload.recordBytes();
-    Map<Quantity, Double> values = new EnumMap<>(Quantity.class);
-    if (workload.writeShare() > 0) {
-      values.put(Quantity.WRITE, costs.bytesPerWrite() / workload.recordBytes());
-    }
-    if (workload.getShare() > 0) {
-      values.put(Quantity.READ, costs.fileReadsPerGet());
-    }
-    values.put(Quantity.SPACE, costs.meanDiskBytes() / liveBytes);
-    values.put(Quantity.PEAK_SPACE, costs.peakDiskBytes() / liveBytes);
-    values.put(Quantity.MEMORY, costs.indexBytes() / records());
-    return values;
+    return workload.quantities(costs, records());
+  }
+
+  List<String> remarks(EngineFactory design) {
+    return ((CostModel) design).remarks(options(design, Map.of()), traffic());
+  }
+
+  /// The least space amplification that is possible: below 1 only as far as the design compresses.
+  double leastSpace(EngineFactory design) {
+    Traffic traffic = traffic();
+    Traffic plain = new Traffic(traffic.data(), traffic.popularity(), traffic.gets(), traffic.absentShare(), traffic.memoryBytes());
+    boolean compresses = traffic.compressibility() > 0 && costs(design, Map.of()).meanDiskBytes()
+        < 0.99 * ((CostModel) design).costs(options(design, sizes(design)), plain).meanDiskBytes();
+    return compresses ? 1 - traffic.compressibility() : 1;
   }
 }

@@ -1,9 +1,15 @@
 package org.rumbench.harness.advise;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Locale;
+import java.util.function.DoubleFunction;
+import java.util.function.IntFunction;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.Collectors;
+import org.rumbench.harness.plan.Engines;
+import org.rumbench.harness.plan.SpaceLadders;
 import org.rumbench.workload.OperationType;
 
 /// The answer in words. Forecasts that differ by less than their expected error do not rank designs.
@@ -22,6 +28,7 @@ final class Verdict {
       lines.add("Advice: none fits. Raise the limits, or spread the data over more nodes.");
     } else if (fitting.size() == 1) {
       lines.add("Advice: " + names(fitting) + ", the only design that fits.");
+      lines.add(price(fitting.getFirst(), fitting));
     } else if (workload.share(OperationType.SCAN) > workload.getShare() / 100) {
       lines.add("Advice: " + names(fitting) + " fit. The I/O of scans is not forecast, so they are not ranked; "
           + "compare their throughput on the scale model.");
@@ -32,38 +39,57 @@ final class Verdict {
           ? "Advice: " + names(best) + ", which has the least I/O per operation of the designs that fit (forecast)."
           : "Advice: no difference between " + names(best) + ": their I/O per operation is negligible or within 20 % "
               + "of the lowest (forecast). Choose by the resource that is scarcest.");
+      best.stream().map(each -> price(each, fitting)).forEach(lines::add);
       if (workload.getShare() > 0 && workload.writeShare() > 0) {
-        lines.add("Least I/O by share of gets, at these amplifications: " + byMix(fitting, workload) + ".");
+        lines.add("Least I/O at these amplifications: " + byMix(fitting, workload) + ".");
       }
     }
     for (Quantity quantity : Quantity.values()) {
       if (fitting.size() > 1 && fitting.getFirst().forecast().containsKey(quantity)) {
         List<Candidate> best = lowest(fitting, each -> each.value(quantity));
-        lines.add("Lowest " + quantity.title() + ": " + (best.equals(fitting) ? "no difference" : names(best)) + ".");
+        lines.add("Lowest " + quantity.title() + (fitting.size() < all.size() ? " of those that fit: " : ": ")
+            + (best.equals(fitting) ? "no difference" : names(best)) + ".");
       }
     }
     for (Candidate each : all) {
       if (!each.fits()) {
         lines.add(each.design() + " is ruled out: " + String.join("; ", each.obstacles()) + ".");
+      } else if (!each.step().isEmpty()) {
+        lines.add(each.design() + " fits the disk only with " + SpaceLadders.arguments(each.design(), each.step())
+            + "; its row has these options.");
       }
+      real.remarks(Engines.named(each.design())).forEach(remark -> lines.add(each.design() + " " + remark));
       double use = Math.max(
           each.diskBytes() / real.question().diskBytes(), each.memoryBytes() / real.question().memoryBytes());
-      if (use > 1 / TOLERANCE && use < TOLERANCE) {
+      if (each.isCapable() && use > 1 / TOLERANCE && use < TOLERANCE) {
         lines.add(each.design() + " is within 20 % of a limit, so forecast error could change whether it fits.");
       }
     }
     return lines;
   }
 
+  private static String price(Candidate chosen, List<Candidate> fitting) {
+    return "The price of " + chosen.design() + ": " + need(chosen, fitting, Candidate::diskBytes, AdviceText::disk, "disk")
+        + " and " + need(chosen, fitting, Candidate::memoryBytes, AdviceText::memory, "memory") + ", at its peak.";
+  }
+
+  private static String need(
+      Candidate chosen, List<Candidate> fitting, ToDoubleFunction<Candidate> bytes, DoubleFunction<String> text, String of) {
+    Candidate least = fitting.stream().min(Comparator.comparingDouble(bytes)).orElseThrow();
+    double ratio = bytes.applyAsDouble(chosen) / bytes.applyAsDouble(least);
+    return text.apply(bytes.applyAsDouble(chosen)) + " of " + of + (ratio < TOLERANCE ? "" : String.format(Locale.ROOT,
+        " (%.1f times the %s of %s)", ratio, text.apply(bytes.applyAsDouble(least)), least.design()));
+  }
+
   private static String byMix(List<Candidate> fitting, WorkloadProfile workload) {
     List<String> ranges = new ArrayList<>();
-    List<Candidate> previous = List.of();
+    IntFunction<List<Candidate>> best = percent ->
+        lowest(fitting, each -> each.ioKibibytes(percent / 100.0, 1 - percent / 100.0, workload.recordBytes()));
+    int from = 0;
     for (int percent = 0; percent <= 100; percent += 10) {
-      double gets = percent / 100.0;
-      List<Candidate> best = lowest(fitting, each -> each.ioKibibytes(gets, 1 - gets, workload.recordBytes()));
-      if (!best.equals(previous)) {
-        ranges.add("from " + percent + " % " + names(best));
-        previous = best;
+      if (percent == 100 || !best.apply(percent + 10).equals(best.apply(percent))) {
+        ranges.add(names(best.apply(percent)) + " with " + (from == percent ? "" : from + " to ") + percent + " % gets");
+        from = percent + 10;
       }
     }
     return String.join("; ", ranges);

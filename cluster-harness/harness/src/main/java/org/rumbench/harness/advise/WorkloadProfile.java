@@ -1,10 +1,13 @@
 package org.rumbench.harness.advise;
 
 import java.util.ArrayList;
+import java.util.EnumMap;
 import java.util.List;
+import java.util.Map;
 import java.util.function.IntToDoubleFunction;
 import java.util.stream.IntStream;
 import org.rumbench.engine.DataProfile;
+import org.rumbench.engine.cost.Costs;
 import org.rumbench.engine.cost.Popularity;
 import org.rumbench.engine.cost.Traffic;
 import org.rumbench.harness.cell.WarmUp;
@@ -30,7 +33,24 @@ record WorkloadProfile(WorkloadSpec spec, double overwrites, boolean isLongRun) 
     }
     return new Traffic(new DataProfile(records, keyBytes(), valueBytes(), Math.round(operations * writeShare())),
         popularity((double) records), operations * getShare(),
-        getShare() == 0 ? 0 : spec.absentShare() * share(OperationType.READ) / getShare(), memoryBytes);
+        getShare() == 0 ? 0 : spec.absentShare() * share(OperationType.READ) / getShare(), memoryBytes,
+        spec.shape().compressibility());
+  }
+
+  /// What the cost model says, without the quantities that the workload does not have.
+  Map<Quantity, Double> quantities(Costs costs, long records) {
+    double liveBytes = (double) records * recordBytes();
+    Map<Quantity, Double> values = new EnumMap<>(Quantity.class);
+    if (writeShare() > 0) {
+      values.put(Quantity.WRITE, costs.bytesPerWrite() / recordBytes());
+    }
+    if (getShare() > 0) {
+      values.put(Quantity.READ, costs.fileReadsPerGet());
+    }
+    values.put(Quantity.SPACE, costs.meanDiskBytes() / liveBytes);
+    values.put(Quantity.PEAK_SPACE, costs.peakDiskBytes() / liveBytes);
+    values.put(Quantity.MEMORY, costs.indexBytes() / records);
+    return values;
   }
 
   /// A warm-up can end before the largest compaction, which decides whether a design fits.

@@ -18,6 +18,7 @@ import org.rumbench.harness.plan.Configuration;
 import org.rumbench.harness.plan.ExperimentPlan;
 import org.rumbench.harness.plan.NodeDirectories;
 import org.rumbench.harness.plan.PhasePlan;
+import org.rumbench.harness.plan.PhaseWork;
 import org.rumbench.harness.plan.PlannedCell;
 import org.rumbench.harness.plan.Share;
 import org.rumbench.harness.targets.CellTime;
@@ -145,6 +146,9 @@ final class CellRun {
           : arrival.equals("closed") ? -1 : rate(plan, closedRate, baseRate);
       if (rate > 0 && probes.all().stream().anyMatch(probe -> probe.skipsRate(rate))) {
         continue;
+      }
+      if (order.phases().stream().anyMatch(each -> PhaseWork.ownMix(settings, each).isPresent())) {
+        running.setMix(PhaseWork.ownMix(settings, plan).orElse(ExperimentPlan.workload(settings).mix()));
       }
       long operations = settings.longOf(name + ".operations");
       present.begin(name, operations == 0 ? PresentPhase.UNBOUNDED : operations,

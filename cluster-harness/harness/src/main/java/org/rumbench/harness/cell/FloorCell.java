@@ -10,6 +10,7 @@ import org.rumbench.harness.plan.CommonRate;
 import org.rumbench.harness.plan.Configuration;
 import org.rumbench.harness.plan.ExperimentPlan;
 import org.rumbench.harness.plan.PhasePlan;
+import org.rumbench.harness.plan.PhaseWork;
 import org.rumbench.harness.plan.PlannedCell;
 import org.rumbench.harness.plan.PlannedChanges;
 import org.rumbench.harness.plan.PlannedFaults;
@@ -32,7 +33,7 @@ public final class FloorCell {
     }
     PlannedCell first = plan.cells().getFirst();
     Configuration settings = first.configuration();
-    if (ExperimentPlan.workload(settings).mix().scan() > 0) {
+    if (PhaseWork.hasScans(settings, first.phases())) {
       return Optional.empty(); // The engine that stores nothing has no ordered scan, so the cell would fail.
     }
     return plan.phases().stream().filter(phase -> phase.isClosed(plan.base())).findFirst().map(closed -> {

@@ -14,6 +14,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.rumbench.analysis.Units;
 import org.rumbench.harness.UserException;
@@ -64,6 +65,14 @@ final class AdviseCommand implements Callable<Integer> {
 
   @Option(names = "--value-bytes", paramLabel = "N", description = "Size of a value; updates replace it blindly.")
   private @Nullable Integer valueBytes;
+
+  @Option(names = "--rate", paramLabel = "N",
+      description = "Requests per second that a node's engine serves, for IOPS and drive writes per day.")
+  private @Nullable Double rate;
+
+  @Option(names = "--compression", paramLabel = "RATIO",
+      description = "How well values compress, 1 to 20, such as 2; designs that can then use zstd.")
+  private @Nullable Double compression;
 
   @Option(names = "--set", paramLabel = "KEY=VALUE",
       description = "Overrides one setting, as for run. Engine sizes are those of the real node.")
@@ -157,9 +166,18 @@ final class AdviseCommand implements Callable<Integer> {
       given.putAll(Map.of(YCSB + "fieldcount", "1", YCSB + "fieldlength", valueBytes.toString(),
           YCSB + "fieldlengthdistribution", "constant", "workload.update", "whole-record"));
     }
+    if (compression != null) {
+      UserException.require(compression >= 1 && compression <= 20, "--compression " + compression + ": write a ratio from 1 to 20");
+      given.put("workload.valueCompressibility", String.format(Locale.ROOT, "%.4f", 1 - 1 / compression));
+      given.put("engine.*.compression", "zstd");
+      notes = Stream.concat(notes.stream(), Stream.of("Only SSTables are compressed, not the WAL, Bitcask's segments or "
+          + "WiscKey's value log. CPU time is not forecast.")).toList();
+    }
+    UserException.require(rate == null || (rate > 0 && rate <= 1e9), "--rate " + rate + ": write requests per second, above 0");
     set.forEach((key, text) -> given.put(key.strip(), text.strip()));
     return Question.of(size("--data", data, "1MB", MAX_DATA), size("--memory", memory, "1MiB", "1TiB"),
-        disk == null ? Double.POSITIVE_INFINITY : size("--disk", disk, "1MB", MAX_DATA), given, notes);
+        disk == null ? Double.POSITIVE_INFINITY : size("--disk", disk, "1MB", MAX_DATA), given, notes)
+        .at(rate == null ? 0 : rate);
   }
 
   private static TraceFit fit(Path file) {

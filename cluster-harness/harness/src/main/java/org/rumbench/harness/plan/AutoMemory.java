@@ -34,7 +34,8 @@ public final class AutoMemory {
     }
     Map<String, String> chosen = new TreeMap<>();
     double keys = ExperimentPlan.workload(settings).insertCount() / MemoryBudget.nodesPerCopy(settings);
-    long minMib = Math.max(MIN_MIB, (long) Math.ceil(keys * BYTES_PER_KEY / MIB));
+    long minMib = Math.max(
+        Math.max(MIN_MIB, settings.longOf(MemoryBudget.SIZES)), (long) Math.ceil(keys * BYTES_PER_KEY / MIB));
     if (minMib <= maxMib(settings)) {
       chosen.put(MemoryBudget.KEY,
           Long.toString(Math.clamp(Math.round(nodeBytes(settings) / MIB / ratio), minMib, maxMib(settings))));

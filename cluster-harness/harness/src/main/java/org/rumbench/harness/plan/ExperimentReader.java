@@ -26,7 +26,7 @@ final class ExperimentReader {
       "designs", "optional",
       "settings", "phases", "sweep", "points", "aliases", "repeats", "against", "goals", "figures", "faults", "membership");
   private static final List<String> PHASE_FIELDS =
-      List.of("name", "arrival", "seconds", "inFlight", "rate", "rateShare", "commonShare");
+      List.of("name", "arrival", "seconds", "inFlight", "rate", "rateShare", "commonShare", "mix", "overwrites");
   private static final List<String> POINT_FIELDS = List.of("designs", "phases", "settings");
   private static final Pattern GROUP =
       Pattern.compile("(?!(target|engines|points|storage|durability|cache|floor)$)[a-z0-9-]+|engine\\.[^.]+|workload\\.ycsb");
@@ -224,7 +224,9 @@ final class ExperimentReader {
       String text = setting.defaultValue();
       if (!value.settingText().isEmpty()) {
         text = setting.checked(value.text(), value.where());
-        assignments.add(new Assignment(setting.key(), text, Layer.PHASE, value.where()));
+        // The other fields become the defaults of the phase's settings.
+        Layer layer = field.equals("mix") || field.equals("overwrites") ? Layer.SETTINGS : Layer.PHASE;
+        assignments.add(new Assignment(setting.key(), text, layer, value.where()));
       }
       texts.put(field, text);
     }

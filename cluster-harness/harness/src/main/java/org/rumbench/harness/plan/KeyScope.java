@@ -55,11 +55,13 @@ final class KeyScope {
     return switch (value.key()) {
       // A fixed update mode is there for whichever workload the experiment is run with.
       case "workload.update" -> when(
-          value.layer() != Layer.SETTINGS && (workload.mix().update() == 0 || workload.shape().isWritingAllFields()),
+          value.layer() != Layer.SETTINGS && (PhaseWork.mixes(settings, point.phases()).allMatch(mix -> mix.update() == 0)
+              || workload.shape().isWritingAllFields()),
           "the workload has no single-field updates");
       case TraceSettings.SPEED ->
           when(point.phases().stream().noneMatch(phase -> phase.isRecorded(settings)), "no phase has arrival=recorded");
-      case "workload.absentShare" -> when(workload.mix().read() == 0 && !Key.isOff(value.text()), "the workload has no reads");
+      case "workload.absentShare" -> when(!Key.isOff(value.text())
+          && PhaseWork.mixes(settings, point.phases()).allMatch(mix -> mix.read() == 0), "the workload has no reads");
       case "workload.overwrites" ->
           when(settings.longOf(firstBound) > 0 && !Key.isOff(value.text()), firstBound + " turns the warm-up off");
       case "memory.dataRatio" -> when(!Key.isOff(value.text())

@@ -13,6 +13,8 @@ public final class MemoryBudget {
   /// Key of the budget.
   public static final String KEY = "memory.budgetMiB";
 
+  static final String SIZES = "memory.sizesMiB";
+
   private static final String RATIO = "memory.dataRatio";
   private static final String RECORDS = "workload.records";
 
@@ -20,6 +22,9 @@ public final class MemoryBudget {
       Key.count(KEY, 0,
           "memory of each node's engine: memtables, indexes, key directory, and a read cache from what is left; scales "
               + "the engine's size options unless they are set; 0: no budget").atMost(1 << 20).with(Key.Trait.NODE),
+      Key.count(SIZES, 0,
+          "keep the engine's size options at those for this budget, so that a larger one only adds read cache; 0: they "
+              + "follow " + KEY).atMost(1 << 20).onlyIf(settings -> bytes(settings) > 0, "there is no memory budget"),
       Key.decimal(RATIO, "0",
           "live data of each node as a multiple of " + KEY + "; decides " + RECORDS + " unless that is set; 0: off"));
 
@@ -43,7 +48,7 @@ public final class MemoryBudget {
     settings.target().require(kind -> !kind.isExternal(), KEY);
     Map<String, String> derived = new TreeMap<>();
     for (EngineFactory design : designs) {
-      design.optionsForBudget(bytes(settings))
+      design.optionsForBudget(settings.longOf(SIZES) > 0 ? settings.longOf(SIZES) << 20 : bytes(settings))
           .forEach((name, text) -> derived.put(Settings.ENGINE_PREFIX + design.name() + "." + name, text));
     }
     derived.keySet().removeAll(explicit);

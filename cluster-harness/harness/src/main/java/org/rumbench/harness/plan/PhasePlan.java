@@ -103,6 +103,10 @@ public record PhasePlan(
             "extra time that a closed loop may take to reach steady throughput; 0: none").atMost(Integer.MAX_VALUE),
         Key.count(name + ".operations", 0,
             "operations after which phase " + name + " ends early; 0: no limit"),
+        Key.decimal(name + PhaseWork.OVERWRITES, "0",
+            "sets " + name + ".operations to those that write this multiple of the records; 0: no limit"),
+        Key.text(name + PhaseWork.MIX, PhaseWork.OF_WORKLOAD,
+            "operation mix of phase " + name + " as weights, such as 'read=95 update=5'; 'workload': that of the workload"),
         Key.bool(name + REOPEN, false,
             "close the engine without a flush before phase " + name + " and reopen it, cold if cache=cold; the time "
                 + "is the metric open-time"),

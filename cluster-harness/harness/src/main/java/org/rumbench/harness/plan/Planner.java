@@ -81,7 +81,13 @@ final class Planner {
         cells.addAll(cells(point, repeat, rotation++));
       }
     }
-    return new ExperimentPlan(experiment, base, designs, experiment.phases(), List.copyOf(cells), notices);
+    boolean hasSteps = experiment.sweep().containsKey(SpaceLadders.KEY) || base.longOf(SpaceLadders.KEY) != 0;
+    Configuration recorded = base.with(hasSteps ? SpaceLadders.recorded(factories(designs)) : Map.of());
+    return new ExperimentPlan(experiment, recorded, designs, experiment.phases(), List.copyOf(cells), notices);
+  }
+
+  private List<EngineFactory> factories(List<String> designs) {
+    return designs.stream().flatMap(name -> factories.stream().filter(each -> each.name().equals(name)).limit(1)).toList();
   }
 
   /// Expands aliases and normalizes the values. Within a layer, a key that is set directly wins over an alias.
@@ -182,7 +188,7 @@ final class Planner {
           .forEach(each -> label.put(each.key(), Redaction.MASK + "-" + (values.indexOf(each) + 1))));
       points.put(index, point(label, designs, experiment.phases(), swept));
     }
-    return List.copyOf(points.values());
+    return points.values().stream().filter(point -> !point.designs().isEmpty()).toList();
   }
 
   private List<PlannedPoint> namedPoints(List<ExperimentPoint> chosen, List<String> designs) {
@@ -203,8 +209,11 @@ final class Planner {
     KeyEffects.checkOverrides(assignments);
     return located(assignments, () -> {
       Configuration configuration = traces.effective(precedence.resolve(assignments), assignments, phases);
+      List<String> having = factories(designs).stream()
+          .filter(design -> SpaceLadders.hasStep(design, configuration, label.containsKey(SpaceLadders.KEY)))
+          .map(EngineFactory::name).toList();
       PlannedPoint point = new PlannedPoint(
-          label, designs, phases, assignments, configuration, WorkloadSettings.workload(configuration));
+          label, having, phases, assignments, configuration, WorkloadSettings.workload(configuration));
       checks.check(point);
       return point;
     });

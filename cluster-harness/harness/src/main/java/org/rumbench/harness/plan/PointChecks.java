@@ -33,6 +33,7 @@ final class PointChecks {
     PlannedFaults.of(settings, point.phases());
     CommonRate.check(settings, point.phases());
     checkPhases(point);
+    PhaseWork.check(settings, point.phases());
     Stream.of(Need.FAULT_INJECTION, Need.MEMBERSHIP_CHANGES, Need.REPAIR, Need.PURGE)
         .flatMap(need -> StudyPlan.needing(need, settings).stream())
         .forEach(key -> settings.target().require(TargetKind::controlsNodes, key.name()));

@@ -58,6 +58,8 @@ final class Precedence {
     merged = AutoMemory.effective(
         merged, explicit.keySet(), designs(assignments).stream().anyMatch(EngineFactory::isOutside));
     merged = MemoryBudget.effective(merged, explicit.keySet(), settings.designs());
+    merged = SpaceLadders.effective(merged, designs(assignments));
+    merged = PhaseWork.effective(merged, Assignment.texts(assignments).keySet(), experiment.phases());
     if (!merged.target().isExternal()) {
       return forOwnTarget(merged, required);
     }

@@ -11,12 +11,12 @@ import org.rumbench.harness.outside.Targets;
 import org.rumbench.harness.plan.Configuration;
 import org.rumbench.harness.plan.Engines;
 import org.rumbench.harness.plan.ExperimentPlan;
+import org.rumbench.harness.plan.PhaseWork;
 import org.rumbench.harness.plan.PlannedCell;
 import org.rumbench.harness.plan.PlannedChanges;
 import org.rumbench.harness.plan.PlannedFaults;
 import org.rumbench.harness.plan.TraceSettings;
 import org.rumbench.harness.targets.StoreSetup;
-import org.rumbench.workload.OperationType;
 import org.rumbench.workload.WorkloadSpec;
 
 /// Why a cell is not applicable, and what to do about it.
@@ -41,16 +41,16 @@ final class CellObstacles {
     if (outside.isPresent()) {
       return outside.get().obstacle(cell.design(), spec).map(reason -> reason + "; choose other engines, or another workload");
     }
-    if (spec.mix().shareOf(OperationType.SCAN) > 0 && !factory.capabilities().contains(Capability.ORDERED_SCAN)) {
+    if (PhaseWork.hasScans(settings, cell.phases()) && !factory.capabilities().contains(Capability.ORDERED_SCAN)) {
       return Optional.of(cell.design() + " has no ordered scan, which workload " + spec.name()
-          + " needs; leave it out of engines, or choose a workload without scans");
+          + " needs; choose another design, or a workload without scans");
     }
     if (spec.hasTtls() && !factory.capabilities().contains(Capability.EXPIRY)) {
       return Optional.of(cell.design() + " has no expiry; set "
           + (spec.replay() == null ? "workload.ycsb.ttlseconds=0" : TraceSettings.TTL + "=false"));
     }
     if (factory.isOutside() && (PlannedFaults.needsInjection(settings) || PlannedChanges.mayChange(settings))) {
-      return Optional.of(cell.design() + " does its own file I/O, which bypasses fault injection; leave it out of engines");
+      return Optional.of(cell.design() + " does its own file I/O, which bypasses fault injection; choose another design");
     }
     return StoreSetup.obstacle(factory, settings);
   }

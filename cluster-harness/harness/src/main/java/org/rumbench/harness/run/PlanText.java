@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.rumbench.harness.cell.EmptyStore;
 import org.rumbench.harness.cell.TimeForecast;
 import org.rumbench.harness.cell.WarmUp;
@@ -26,6 +27,7 @@ import org.rumbench.harness.plan.ExperimentPlan;
 import org.rumbench.harness.plan.Levels;
 import org.rumbench.harness.plan.MemoryBudget;
 import org.rumbench.harness.plan.PhasePlan;
+import org.rumbench.harness.plan.PhaseWork;
 import org.rumbench.harness.plan.PlannedCell;
 import org.rumbench.harness.plan.PlannedChanges;
 import org.rumbench.harness.plan.PlannedFaults;
@@ -36,6 +38,7 @@ import org.rumbench.harness.plan.TargetKind;
 import org.rumbench.harness.plan.TopologySettings;
 import org.rumbench.harness.plan.TraceSettings;
 import org.rumbench.result.Steadiness;
+import org.rumbench.workload.OperationMix;
 import org.rumbench.workload.OperationType;
 import org.rumbench.workload.RecordShape;
 import org.rumbench.workload.WorkloadSpec;
@@ -117,18 +120,16 @@ public final class PlanText {
         .collect(Collectors.joining(" "));
   }
 
+  private static String mix(OperationMix mix) {
+    return Stream.of(OperationType.values()).filter(type -> mix.of(type) > 0)
+        .map(type -> percent(mix.shareOf(type)) + " " + PhaseWork.nameOf(type)).collect(Collectors.joining(", "));
+  }
+
   private static String workload(Configuration configuration) {
     WorkloadSpec spec = ExperimentPlan.workload(configuration);
-    List<String> parts = new ArrayList<>();
-    for (OperationType type : OperationType.values()) {
-      double share = spec.mix().shareOf(type);
-      if (share > 0) {
-        parts.add(percent(share) + " " + type.name().toLowerCase(Locale.ROOT).replace('_', '-'));
-      }
-    }
     String absent = spec.absentShare() == 0 ? "" : ", " + percent(spec.absentShare()) + " of the reads for absent keys";
     String mix = StudyPlan.ownPhase(configuration).map(StudyPlan.OwnPhase::operations)
-        .orElse(spec.name() + ": " + String.join(", ", parts));
+        .orElse(spec.name() + ": " + mix(spec.mix()));
     return spec.replay() != null ? mix : mix + absent + "; records chosen "
         + spec.requests().distribution().settingName()
         + (spec.ttlMillis() == 0 ? "" : "; TTL " + spec.ttlMillis() / 1_000 + " s");
@@ -171,7 +172,9 @@ public final class PlanText {
   }
 
   private static String phases(PlannedCell cell) {
-    return cell.phases().stream().map(phase -> phase(cell.configuration(), phase)).collect(Collectors.joining("; "));
+    return cell.phases().stream().map(phase -> phase(cell.configuration(), phase)
+        + PhaseWork.ownMix(cell.configuration(), phase).map(own -> " (" + mix(own) + ")").orElse(""))
+        .collect(Collectors.joining("; "));
   }
 
   private static String phase(Configuration configuration, PhasePlan phase) {

@@ -64,12 +64,15 @@ public final class RunText {
 
   private static String study(StudyView study, boolean isBrief) {
     StringBuilder text = new StringBuilder(study.title()).append('\n').append(wrap(study.finding()));
-    List<StudyView.Block> firstTable = study.blocks().stream().filter(StudyView.MetricTable.class::isInstance).limit(1).toList();
+    List<StudyView.Block> firstTable = study.blocks().stream()
+        .filter(block -> block instanceof StudyView.MetricTable || block instanceof StudyView.TextRows).limit(1).toList();
     for (StudyView.Block block : isBrief ? firstTable : study.blocks()) {
       text.append(switch (block) {
         case StudyView.MetricTable table -> table(table, table::heading);
         case StudyView.Note note -> wrap(note.text());
-        case StudyView.Details _, StudyView.Curves _, StudyView.Stacks _ -> "";
+        case StudyView.TextRows rows -> wrap(rows.caption())
+            + TextTable.render(Stream.concat(Stream.of(rows.headings()), rows.rows().stream()).toList(), rows.headings().size());
+        case StudyView.Details _, StudyView.Curves _, StudyView.Stacks _, StudyView.Frontier _ -> "";
       });
     }
     return text.toString();

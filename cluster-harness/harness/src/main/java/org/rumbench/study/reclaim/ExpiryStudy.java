@@ -3,10 +3,12 @@ package org.rumbench.study.reclaim;
 
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import org.rumbench.analysis.CellSummary;
 import org.rumbench.analysis.StudyView;
 import org.rumbench.harness.plan.Configuration;
@@ -42,8 +44,8 @@ public final class ExpiryStudy implements Study {
   private static final String NOTE = "Bytes are per copy: the sum over all nodes divided by N, logs included. In a "
       + "cluster an expired value can be dropped only after the next purge, and each purge runs a repair. A design "
       + "whose disk space still grows, or has dropped only once, has no steady state in this run, so its ratio depends "
-      + "on the run's length. These results reflect Rumbench's compaction triggers: production engines often add one "
-      + "for expiry. A design that does not opt in to purging frees nothing in a cluster.";
+      + "on the run's length. The options dropExpired and periodicCompactionMillis add triggers for expired data. "
+      + "A design that does not opt in to purging frees nothing in a cluster.";
 
   private static MetricSpec metric(String key, String title, String unit) {
     return MetricSpec.of(NAME + "." + key, title, unit, Direction.LOWER, MetricKind.COUNT);
@@ -123,18 +125,26 @@ public final class ExpiryStudy implements Study {
 
   @Override
   public StudyView present(StoredRun run, List<CellSummary> summaries) {
-    TimelineView view = new TimelineView(NAME, summaries);
-    String finding =
-        view.ranking("Disk space per live byte in the last third of the run", "%.1f", each -> each.median(SPACE))
-            + view.ranking("Peak disk space", "%,.0f MB", each -> each.median(PEAK))
-        + view.ranking("Bytes written per client byte and copy", "%.1f", each -> each.median(WRITES))
-            + view.ranking("Still as large as everything that clients wrote", "%,.0f MB",
-                each -> each.median(DISK) >= each.median(INGESTED) ? each.median(DISK) : Double.NaN);
+    Map<String, List<CellSummary>> byPoint =
+        summaries.stream().collect(Collectors.groupingBy(CellSummary::pointName, LinkedHashMap::new, Collectors.toList()));
+    StringBuilder finding = new StringBuilder();
     List<StudyView.Block> blocks = new ArrayList<>();
-    view.chart(SpaceTimeline.DISK, "Disk space per copy", "MB").ifPresent(blocks::add);
-    view.chart(SpaceTimeline.WRITTEN, "Bytes written per copy, cumulative", "MB").ifPresent(blocks::add);
+    byPoint.forEach((point, own) -> {
+      TimelineView view = new TimelineView(NAME, own);
+      String at = point.isEmpty() ? "" : " (" + point + ")";
+      // The first point is the main comparison; the table has the others.
+      if (finding.isEmpty()) {
+        finding.append(view.ranking("Disk space per live byte in the last third of the run" + at, "%.1f", each -> each.median(SPACE)))
+            .append(view.ranking("Peak disk space", "%,.0f MB", each -> each.median(PEAK)))
+            .append(view.ranking("Bytes written per client byte and copy", "%.1f", each -> each.median(WRITES)));
+      }
+      finding.append(view.ranking("Still as large as everything that clients wrote" + at, "%,.0f MB",
+          each -> each.median(DISK) >= each.median(INGESTED) ? each.median(DISK) : Double.NaN));
+      view.chart(SpaceTimeline.DISK, "Disk space per copy" + at, "MB").ifPresent(blocks::add);
+      view.chart(SpaceTimeline.WRITTEN, "Bytes written per copy, cumulative" + at, "MB").ifPresent(blocks::add);
+    });
     blocks.add(StudyView.MetricTable.of("Space and writes", summaries, metrics()));
     blocks.add(new StudyView.Note(NOTE));
-    return new StudyView(NAME, "The space of expired data", finding.strip(), true, blocks);
+    return new StudyView(NAME, "The space of expired data", finding.toString().strip(), true, blocks);
   }
 }

@@ -26,14 +26,10 @@ record TimelineView(String study, List<CellSummary> summaries) {
     }
     lines.removeIf(line -> line.points().isEmpty());
     long end = Math.round(lines.stream().mapToDouble(line -> line.points().lastKey()).max().orElse(0));
-    long step = Math.max(1, Math.ceilDiv(end, 6));
-    SortedMap<Double, String> ticks = new TreeMap<>();
-    for (long second = 0; second < end + step; second += step) {
-      ticks.put((double) second, Long.toString(second));
-    }
     return end == 0
         ? Optional.empty()
-        : Optional.of(new StudyView.Curves(title, "seconds under load", ticks, unit, false, lines));
+        : Optional.of(
+            new StudyView.Curves(title, "seconds under load", StudyView.Curves.secondTicks(end), unit, false, lines));
   }
 
   private SortedMap<Double, Estimate> points(CellSummary summary, String series) {

@@ -1,6 +1,7 @@
 package org.rumbench.harness.command;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.withinPercentage;
 
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -29,6 +30,8 @@ class AdviseCommandTest {
   void rulesDesignsOutByDiskAndCapability() {
     assertThat(output(0, QUESTION + "64GiB --disk 650GB"))
         .contains("Advice: leveled, the only design that fits", "leveled is within 20 % of a limit");
+    assertThat(output(0, "advise --plan --workload e --data 2TB --memory 128GiB --disk 4TB"))
+        .doesNotContain("bitcask is within");
     assertThat(output(0, QUESTION + "64GiB --disk 500GB")).contains("Advice: none fits");
     assertThat(output(0, "advise --plan --workload e --data 1GB --memory 1GiB"))
         .contains("bitcask is ruled out: the workload has scans", "not ranked");
@@ -36,13 +39,66 @@ class AdviseCommandTest {
 
   @Test
   void needsRoomForTheLargestCompactionHoweverRareWritesAre() {
-    String question = QUESTION + "64GiB --disk 1300GB --set engines=size-tiered";
+    String question = QUESTION + "64GiB --disk 1300GB --set engines=size-tiered --set engine.size-tiered.maxDeadShare=1";
     assertThat(output(0, question)).contains("the long run", "size-tiered is ruled out");
     assertThat(output(0, question.replace("80%", "99%"))).contains("size-tiered is ruled out");
     assertThat(output(0, question + " --set workload.overwrites=3"))
         .contains("Advice: size-tiered", "The forecasts end after this work");
     assertThat(output(0, "advise --plan --workload d --data 600GB --memory 64GiB"))
         .contains("The forecasts end after these inserts");
+  }
+
+  @Test
+  void triesTighterSettingsBeforeItRulesADesignOut() {
+    String question = "advise --plan --value-bytes 4000 --reads 10% --data 500GB --memory 64GiB --set engines=bitcask";
+
+    assertThat(output(0, question + " --disk 700GB"))
+        .contains("Advice: bitcask", "bitcask fits the disk only with --set engine.bitcask.mergeDeadFraction=0.");
+    assertThat(output(0, question + " --disk 700GB --set engine.bitcask.mergeDeadFraction=0.5")).contains("none fits");
+    assertThat(output(0, question + " --disk 501GB")).contains("even with --set engine.bitcask.mergeDeadFraction=0.1 it");
+  }
+
+  @Test
+  void namesThePriceAndWhatTheRateAsksOfTheDrive() {
+    String text = output(0, QUESTION + "64GiB --rate 10000 --disk 2TB");
+    double writeAmplification = column(text, "leveled", 0);
+    String load = text.substring(text.indexOf("read IOPS"));
+
+    assertThat(text).containsPattern("The price of size-tiered: [0-9,]+ GB of disk \\(2.[0-9] times the [0-9]+ GB of leveled");
+    assertThat(column(load, "leveled", 0)).isCloseTo(8_000 * column(text, "leveled", 1), withinPercentage(2));
+    assertThat(column(load, "leveled", 2)).isCloseTo(2_000 * 223 * writeAmplification * 86_400 / 2e12, withinPercentage(2));
+  }
+
+  @Test
+  void compressionShrinksOnlySstables() {
+    String question = "advise --plan --value-bytes 1000 --data 500GB --memory 64GiB";
+    String plain = output(0, question);
+    String compressed = output(0, question + " --compression 4");
+
+    assertThat(column(compressed, "leveled", 2) / column(plain, "leveled", 2)).isBetween(0.25, 0.33);
+    assertThat(List.of("bitcask", "wisckey")).allMatch(design -> column(compressed, design, 2) == column(plain, design, 2));
+  }
+
+  @Test
+  void saysWhenWisckeySeparatesNoValue() {
+    assertThat(output(0, QUESTION.replace("200", "100") + "64GiB")).contains("wisckey separates no value");
+  }
+
+  @Test
+  @Tag("deep")
+  void aScaleModelOfAFewRecordsCorrectsNothing(@TempDir Path directory) {
+    String text = output(0, "advise --data 2TB --memory 32GiB --value-bytes 1000000 --reads 90% --set engines=wisckey "
+        + "--set max.seconds=1 --set run.seconds=1 --set run.rate=10 --out " + directory.resolve("advice"));
+    String last = text.substring(text.lastIndexOf("FORECAST"));
+
+    assertThat(last).contains("from cost models alone", "too few records");
+    assertThat(column(last, "wisckey", 2)).isGreaterThanOrEqualTo(1);
+  }
+
+  /// A number in the first row of that design.
+  private static double column(String text, String design, int index) {
+    String row = text.lines().filter(line -> line.matches(design + " +[0-9].*")).findFirst().orElseThrow();
+    return Double.parseDouble(row.split(" +", -1)[1 + index].replace(",", ""));
   }
 
   @Test
@@ -74,7 +130,8 @@ class AdviseCommandTest {
         "1GiB --set workload.records=5", "use --data",
         "1GiB --set workload.overwrites=0", "must be above 0",
         "1GiB --set engines=universal", "universal has no cost model",
-        "1GiB --set engine.leveled.compression=lz4", "needs compression=none",
+        "1GiB --set engine.leveled.tablePick=oldest", "needs tablePick=least-overlap",
+        "1GiB --compression 0.5", "a ratio from 1 to 20",
         "1GiB --check a b", "takes no other option")
         .forEach((arguments, message) -> assertThat(output(2, QUESTION + arguments)).contains(message).hasLineCount(1));
   }

@@ -35,7 +35,7 @@ class CellObstaclesTest {
 
     assertThat(terminal.toString(StandardCharsets.UTF_8).lines().filter(line -> line.contains("not applicable")))
         .containsExactly("notice: not applicable at workload.spec=e: bitcask has no ordered scan, which workload e needs; "
-            + "leave it out of engines, or choose a workload without scans");
+            + "choose another design, or a workload without scans");
   }
 
   @Test

@@ -73,7 +73,7 @@ class ReclaimStudiesTest {
   @Test
   void timeWindowDropsExpiredTables() throws IOException, InterruptedException {
     Map<String, Double> seen = observed(run(EXPERIMENTS.resolve("time-series.yaml"), Map.of("engines", "time-window",
-        "run.rate", "25", "engine.time-window.memtableBytes", "256k")), ExpiryStudy.NAME);
+        "points", "ordered", "run.rate", "25", "engine.time-window.memtableBytes", "256k")), ExpiryStudy.NAME);
 
     assertThat(seen.get("client-written")).isBetween(10.0, 12.0);
     assertThat(seen.get("live@end")).as("20 s of 22.5 inserts of 4 kB").isBetween(1.5, 2.1);

@@ -1,0 +1,39 @@
+package org.rumbench.harness.advise;
+
+import java.util.HashMap;
+import java.util.Map;
+import org.rumbench.analysis.Metric;
+import org.rumbench.engine.EngineFactory;
+import org.rumbench.engine.EngineOptions;
+import org.rumbench.engine.cost.CostModel;
+import org.rumbench.engine.cost.Costs;
+import org.rumbench.harness.plan.Configuration;
+import org.rumbench.harness.plan.ExperimentPlan;
+import org.rumbench.harness.plan.MemoryBudget;
+import org.rumbench.harness.plan.Settings;
+import org.rumbench.workload.WorkloadSpec;
+
+/// The cost models for a cell's workload, options and ratio of memory to data, at any size.
+public final class SizeForecast {
+  private SizeForecast() {}
+
+  /// The forecast of each metric of the warm-up; empty if no cost model covers the design with these options.
+  public static Map<Metric, Double> of(EngineFactory design, Configuration settings, double dataBytes) {
+    WorkloadSpec spec = ExperimentPlan.workload(settings);
+    WorkloadProfile workload = new WorkloadProfile(spec, settings.doubleOf("workload.overwrites"), false);
+    if (!(design instanceof CostModel model) || MemoryBudget.bytes(settings) == 0 || !workload.hasFixedKeys()) {
+      return Map.of();
+    }
+    long records = Math.round(dataBytes / workload.recordBytes());
+    Costs costs;
+    try {
+      costs = model.costs(EngineOptions.of(design.options(), settings.under(Settings.ENGINE_PREFIX + design.name() + ".")),
+          workload.traffic(records, MemoryBudget.bytes(settings) * dataBytes / spec.loadedBytes()));
+    } catch (IllegalArgumentException notCovered) {
+      return Map.of();
+    }
+    Map<Metric, Double> values = new HashMap<>();
+    workload.quantities(costs, records).forEach((quantity, value) -> values.put(quantity.metric(), value));
+    return values;
+  }
+}

@@ -1,0 +1,101 @@
+package org.rumbench.harness.plan;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.rumbench.harness.UserException;
+import org.rumbench.workload.OperationMix;
+import org.rumbench.workload.OperationType;
+import org.rumbench.workload.WorkloadSpec;
+
+/// What a phase does if it has an operation mix of its own, or is limited by overwrites.
+public final class PhaseWork {
+  static final String MIX = ".mix";
+  static final String OVERWRITES = ".overwrites";
+  static final String OF_WORKLOAD = "workload";
+
+  private static final Pattern SHARE = Pattern.compile("([a-z-]+)\\s*[=:]\\s*([0-9]{1,9}(?:\\.[0-9]*)?|\\.[0-9]+)");
+
+  private PhaseWork() {}
+
+  /// The phase's own mix; empty if it has the workload's.
+  public static Optional<OperationMix> ownMix(Configuration settings, PhasePlan phase) {
+    String key = phase.name() + MIX;
+    String text = settings.texts().getOrDefault(key, OF_WORKLOAD).strip().toLowerCase(Locale.ROOT);
+    return text.equals(OF_WORKLOAD) ? Optional.empty() : Optional.of(parse(key, text, ExperimentPlan.workload(settings).mix()));
+  }
+
+  /// The workload's mix, and those of the phases.
+  static Stream<OperationMix> mixes(Configuration settings, List<PhasePlan> phases) {
+    return Stream.concat(Stream.of(ExperimentPlan.workload(settings).mix()),
+        phases.stream().flatMap(phase -> ownMix(settings, phase).stream()));
+  }
+
+  /// Whether the workload or any phase has scans.
+  public static boolean hasScans(Configuration settings, List<PhasePlan> phases) {
+    return mixes(settings, phases).anyMatch(mix -> mix.scan() > 0);
+  }
+
+  static OperationMix parse(String key, String text, OperationMix workload) {
+    Map<String, Double> given = new HashMap<>();
+    List<String> names = Stream.of(OperationType.values()).map(PhaseWork::nameOf).toList();
+    for (String part : text.split("\\s*[,;]\\s*|(?<=[0-9.])\\s+", -1)) {
+      Matcher share = SHARE.matcher(part);
+      UserException.require(share.matches() && names.contains(share.group(1))
+              && given.put(share.group(1), Double.valueOf(share.group(2))) == null,
+          key + ": '" + part + "' is invalid or repeated; write weights such as 'read=95 update=5', of "
+              + String.join(", ", names));
+    }
+    UserException.require(given.values().stream().anyMatch(weight -> weight > 0), key + ": every weight is 0; raise one");
+    double[] weights = names.stream().mapToDouble(name -> given.getOrDefault(name, 0.0)).toArray();
+    OperationMix mix =
+        new OperationMix(weights[0], weights[1], weights[2], weights[3], weights[4], weights[5], workload.isDeleteOldest());
+    for (OperationType type : List.of(OperationType.INSERT, OperationType.DELETE)) {
+      // The key distribution and the checks of answers are set up for the workload's own kinds.
+      UserException.require(mix.of(type) == 0 || workload.of(type) > 0, key + " has " + nameOf(type) + "s, which change "
+          + "the set of records; set " + Settings.YCSB_PREFIX + nameOf(type) + "proportion above 0 too");
+    }
+    return mix;
+  }
+
+  /// As a mix is written.
+  public static String nameOf(OperationType type) {
+    return type.name().toLowerCase(Locale.ROOT).replace('_', '-');
+  }
+
+  /// Turns overwrites into operations, unless those are set, and lifts a default duration. A trace has its own length.
+  static Configuration effective(Configuration settings, Set<String> explicit, List<PhasePlan> phases) {
+    Map<String, String> derived = new TreeMap<>();
+    for (PhasePlan phase : phases) {
+      double overwrites = settings.doubleOf(phase.name() + OVERWRITES);
+      String key = phase.name() + ".operations";
+      if (overwrites > 0 && settings.longOf(key) == 0 && settings.text(TraceSettings.KEY).equals("-")) {
+        WorkloadSpec spec = ExperimentPlan.workload(settings);
+        OperationMix mix = ownMix(settings, phase).orElse(spec.mix());
+        derived.put(key, Long.toString(mix.operationsToWrite(overwrites * spec.records())));
+        if (!explicit.contains(phase.name() + ".seconds") && !settings.text(phase.name() + ".arrival").equals("ramp")) {
+          derived.put(phase.name() + ".seconds", Long.toString(TraceSettings.UNLIMITED_SECONDS));
+        }
+      }
+    }
+    return settings.with(derived);
+  }
+
+  /// Refuses a mix where the operations are not the driver's to choose.
+  static void check(Configuration settings, List<PhasePlan> phases) {
+    for (PhasePlan phase : phases) {
+      UserException.require(ownMix(settings, phase).isEmpty() || !(TraceSettings.isOn(settings)
+              || Share.of(settings).isPart() || StudyPlan.ownPhase(settings).isPresent()),
+          phase.name() + MIX + " needs a generated workload, one driver, and no study that steers the phase; leave it out");
+    }
+    settings.target().require(kind -> !kind.isExternal() || !hasScans(settings, phases)
+        || ExperimentPlan.workload(settings).mix().scan() > 0, "a phase with scans");
+  }
+}

@@ -1,0 +1,84 @@
+package org.rumbench.study.frontier;
+
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.rumbench.analysis.CellSummary;
+import org.rumbench.analysis.StudyView;
+import org.rumbench.harness.UserException;
+import org.rumbench.harness.plan.Configuration;
+import org.rumbench.harness.plan.Key;
+import org.rumbench.harness.plan.PhasePlan;
+import org.rumbench.harness.plan.PlannedChanges;
+import org.rumbench.harness.plan.PlannedFaults;
+import org.rumbench.harness.plan.Share;
+import org.rumbench.harness.plan.SpaceLadders;
+import org.rumbench.result.Direction;
+import org.rumbench.result.MetricKind;
+import org.rumbench.result.MetricSpec;
+import org.rumbench.result.StoredRun;
+import org.rumbench.study.Probe;
+import org.rumbench.study.Study;
+import org.rumbench.study.StudyContext;
+
+/// Write amplification against space, in the last phase. The phases before it age the store, because a freshly loaded
+/// one has no garbage, which flatters the loose settings in both.
+public final class FrontierStudy implements Study {
+  static final String NAME = "frontier";
+  static final MetricSpec WRITE = metric("write", "Write amplification, aged store");
+  static final MetricSpec SPACE = metric("space", "Mean space amplification, aged store");
+
+  private static final Key<Boolean> ON = Key.bool(NAME, false,
+      "report writes against space in the last phase, over the steps of " + SpaceLadders.KEY);
+  private static final Key<String> BOUNDS = Key.text(NAME + ".spaceBounds", "1.25,1.5,2",
+      "bounds on mean space amplification, separated by commas, within which the least write amplification is named")
+      .onlyIf(ON::in, NAME + " is off");
+
+  private static MetricSpec metric(String key, String title) {
+    return MetricSpec.of(NAME + "." + key, title, "×", Direction.LOWER, MetricKind.COUNT);
+  }
+
+  @Override
+  public String name() {
+    return NAME;
+  }
+
+  @Override
+  public List<MetricSpec> metrics() {
+    return List.of(WRITE, SPACE);
+  }
+
+  @Override
+  public List<Key<?>> keys() {
+    return List.of(ON, BOUNDS);
+  }
+
+  @Override
+  public void check(Configuration settings, List<PhasePlan> phases) {
+    if (ON.in(settings)) {
+      ON.needs(!settings.target().isExternal() && !Share.of(settings).isPart(), "one driver and one of Rumbench's own targets");
+      ON.needs(!PlannedFaults.needsInjection(settings) && !PlannedChanges.mayChange(settings),
+          "a cluster without faults or membership changes");
+      var _ = bounds(BOUNDS.in(settings));
+    }
+  }
+
+  private static List<Double> bounds(String text) {
+    UserException.require(text.matches("\\s*[0-9]+(\\.[0-9]+)?\\s*(,\\s*[0-9]+(\\.[0-9]+)?\\s*){0,7}"),
+        BOUNDS.name() + " is '" + text + "'; write up to eight ratios, such as 1.25,1.5");
+    return Arrays.stream(text.split(",", -1)).map(Double::valueOf).distinct().sorted().toList();
+  }
+
+  @Override
+  public Optional<Probe> open(StudyContext context) {
+    return ON.in(context.settings()) ? Optional.of(new FrontierProbe(context)) : Optional.empty();
+  }
+
+  @Override
+  public StudyView present(StoredRun run, List<CellSummary> summaries) {
+    Map<String, String> settings = run.record().provenance().configuration();
+    return new FrontierView(settings, run.record().experiment().designs(), summaries)
+        .view(bounds(settings.getOrDefault(BOUNDS.name(), BOUNDS.defaultText())));
+  }
+}

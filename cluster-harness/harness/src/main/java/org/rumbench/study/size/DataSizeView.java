@@ -1,0 +1,134 @@
+package org.rumbench.study.size;
+
+import java.math.BigDecimal;
+import java.math.MathContext;
+import java.util.ArrayList;
+import java.util.DoubleSummaryStatistics;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.rumbench.analysis.CellSummary;
+import org.rumbench.analysis.Estimate;
+import org.rumbench.analysis.Headlines;
+import org.rumbench.analysis.Metric;
+import org.rumbench.analysis.StudyView;
+import org.rumbench.result.MetricSpec;
+
+/// A chart for each metric over the size, and the sizes between which two designs change places.
+///
+/// @param summaries from the smallest size to the largest
+record DataSizeView(List<CellSummary> summaries) {
+  /// One design leads another only by this factor, and by [#NEGLIGIBLE].
+  private static final double LEAD = 1.05;
+  private static final double FORECAST_LEAD = 1.2;
+  private static final double NEGLIGIBLE = 0.02;
+  private static final List<Metric> METRICS =
+      List.of(Metric.ENGINE_WRITE, Metric.FILE_READS, Metric.ENGINE_SPACE_MEAN, Metric.MEMORY_PER_KEY);
+
+  StudyView view() {
+    List<StudyView.Block> blocks = new ArrayList<>();
+    List<String> sentences = new ArrayList<>();
+    List<List<String>> rows = new ArrayList<>();
+    for (Metric metric : METRICS) {
+      List<StudyView.Line> measured = designs().stream().map(design -> measured(design, metric)).toList();
+      List<StudyView.Line> forecast = designs().stream().map(design -> forecast(design, metric)).toList();
+      List<StudyView.Line> lines = Stream.concat(measured.stream(), forecast.stream()).toList();
+      blocks.add(new StudyView.Curves(Headlines.title(metric), "loaded data", ticks(lines), metric.unit(), false, lines));
+      List<String> changes = changes(measured, LEAD);
+      sentences.add(Headlines.title(metric) + ": "
+          + (changes.isEmpty() ? "no two designs change places" : String.join("; ", changes)) + ".");
+      changes.forEach(change -> rows.add(List.of(Headlines.title(metric), "measured", change)));
+      changes(forecast, FORECAST_LEAD).forEach(change -> rows.add(List.of(Headlines.title(metric), "forecast", change)));
+    }
+    if (!rows.isEmpty()) {
+      blocks.add(new StudyView.TextRows("Where the order changes", List.of("metric", "source", "change"), rows));
+    }
+    blocks.add(new StudyView.Details("Every size", new StudyView.MetricTable("Measured", summaries,
+        Stream.concat(Stream.of(Metric.stored(DataSizeStudy.DATA)), METRICS.stream()).toList())));
+    blocks.add(new StudyView.Note("Dotted lines are forecasts of the cost models alone, for the same work per record and "
+        + "the same options, with the largest measured ratio of memory to data. A real node of 1 TB has larger write "
+        + "buffers, and so a shallower tree; ./rumbench advise sizes them. A lead counts from 5 %, or 20 % in a forecast."));
+    return new StudyView(DataSizeStudy.NAME, "Over the data size", "Measured from " + label(position(summaries.getFirst()))
+        + " to " + label(position(summaries.getLast())) + ". " + String.join(" ", sentences), true, blocks);
+  }
+
+  private List<String> designs() {
+    return summaries.stream().map(CellSummary::design).distinct().toList();
+  }
+
+  private Stream<CellSummary> of(String design) {
+    return summaries.stream().filter(each -> each.design().equals(design));
+  }
+
+  private static double position(CellSummary summary) {
+    return Math.log10(Math.rint(summary.median(DataSizeStudy.DATA) * 1e6));
+  }
+
+  private StudyView.Line measured(String design, Metric metric) {
+    SortedMap<Double, Estimate> points = new TreeMap<>();
+    of(design).forEach(each -> each.estimate(metric).ifPresent(estimate -> points.put(position(each), estimate)));
+    return new StudyView.Line(design, design, points);
+  }
+
+  /// Each cell forecasts its own size and larger ones, which those of the next cell replace.
+  private StudyView.Line forecast(String design, Metric metric) {
+    SortedMap<Double, Estimate> points = new TreeMap<>();
+    String prefix = metric.key() + MetricSpec.LABEL;
+    of(design).forEach(each -> {
+      points.tailMap(position(each)).clear();
+      Stream.ofNullable(each.shown().studyResults().get(DataSizeStudy.NAME))
+          .flatMap(result -> result.observations().entrySet().stream()).filter(entry -> entry.getKey().startsWith(prefix))
+          .forEach(entry -> points.put(Math.log10(Double.parseDouble(entry.getKey().substring(prefix.length()))),
+              new Estimate(entry.getValue(), null, null, 1)));
+    });
+    return new StudyView.Line(design + ", forecast", design, points, true);
+  }
+
+  /// For each pair of designs, the sizes between which the lead passes from one to the other.
+  static List<String> changes(List<StudyView.Line> lines, double lead) {
+    List<String> changes = new ArrayList<>();
+    for (int i = 0; i < lines.size(); i++) {
+      for (StudyView.Line other : lines.subList(i + 1, lines.size())) {
+        addChanges(lines.get(i), other, lead, changes);
+      }
+    }
+    return changes;
+  }
+
+  private static void addChanges(StudyView.Line one, StudyView.Line other, double lead, List<String> changes) {
+    String leader = "";
+    double ledAt = 0;
+    for (Map.Entry<Double, Estimate> point : one.points().entrySet()) {
+      double a = point.getValue().median();
+      double b = other.points().getOrDefault(point.getKey(), point.getValue()).median();
+      if (Math.max(a, b) > lead * Math.min(a, b) && Math.abs(a - b) > NEGLIGIBLE) {
+        String lower = (a < b ? one : other).design();
+        if (!leader.isEmpty() && !leader.equals(lower)) {
+          changes.add(lower + " falls below " + leader + " between " + label(ledAt) + " and " + label(point.getKey()));
+        }
+        leader = lower;
+        ledAt = point.getKey();
+      }
+    }
+  }
+
+  private static SortedMap<Double, String> ticks(List<StudyView.Line> lines) {
+    DoubleSummaryStatistics range =
+        lines.stream().flatMap(line -> line.points().keySet().stream()).mapToDouble(x -> x).summaryStatistics();
+    SortedMap<Double, String> ticks = new TreeMap<>();
+    if (range.getCount() > 0) {
+      IntStream.rangeClosed((int) range.getMin(), Math.max((int) range.getMin() + 1, (int) Math.ceil(range.getMax())))
+          .forEach(exponent -> ticks.put((double) exponent, label(exponent)));
+    }
+    return ticks;
+  }
+
+  private static String label(double exponent) {
+    int unit = Math.clamp((int) (exponent / 3), 1, 4);
+    return new BigDecimal(Math.pow(10, exponent - 3 * unit), new MathContext(2)).stripTrailingZeros().toPlainString()
+        + " " + "kMGT".charAt(unit - 1) + "B";
+  }
+}

@@ -1,0 +1,32 @@
+package org.rumbench.study.backlog;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.rumbench.analysis.CellSummary;
+import org.rumbench.analysis.Metric;
+import org.rumbench.analysis.RunFinding;
+import org.rumbench.result.MarkKind;
+import org.rumbench.study.BuiltInRun;
+
+class BacklogStudyTest {
+  @Test
+  @Tag("deep")
+  void aLimitBelowTheNeedShowsItsBacklogAndItsTailIsNotQuoted(@TempDir Path directory) throws IOException, InterruptedException {
+    BuiltInRun run = BuiltInRun.of(directory, "compaction-rate", "engines=leveled", "memory.budgetMiB=2", "memory.dataRatio=4",
+        "workload.overwrites=0.1", "run.seconds=15");
+    List<CellSummary> points = CellSummary.of(run.stored().record());
+
+    assertThat(points.getFirst().doubts(Metric.READ_P99)).isEmpty();
+    assertThat(points.getLast().doubts(Metric.READ_P99)).contains(MarkKind.NOT_STEADY);
+    assertThat(points.getLast().median(BacklogStudy.END)).isGreaterThan(points.getLast().median(BacklogStudy.START) + 2);
+    assertThat(run.view().finding()).containsPattern("never cleared and went from 0 to [0-9.]+ MiB \\(limit=1m\\)")
+        .contains("ms (limit=0)").doesNotContain("ms (limit=1m)");
+    assertThat(new RunFinding(run.stored().record()).lead()).doesNotContainPattern("limit=1m\\)(?! \\(not steady)");
+  }
+}

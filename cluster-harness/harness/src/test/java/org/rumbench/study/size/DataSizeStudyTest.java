@@ -1,0 +1,51 @@
+package org.rumbench.study.size;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.withinPercentage;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.rumbench.analysis.Estimate;
+import org.rumbench.analysis.StudyView;
+import org.rumbench.study.BuiltInRun;
+
+class DataSizeStudyTest {
+  private static StudyView.Line line(String design, double... values) {
+    SortedMap<Double, Estimate> points = new TreeMap<>();
+    IntStream.range(0, values.length).forEach(i -> points.put(7.0 + i, new Estimate(values[i], null, null, 1)));
+    return new StudyView.Line(design, design, points);
+  }
+
+  @Test
+  void theOrderChangesOnlyBetweenClearLeads() {
+    assertThat(DataSizeView.changes(List.of(line("a", 2, 3, 4), line("b", 3, 3.1, 3), line("c", 9, 9, 4.1)), 1.05))
+        .containsExactly("b falls below a between 10 MB and 1 GB");
+    assertThat(DataSizeView.changes(List.of(line("a", 0.001, 1), line("b", 0.002, 0.5)), 1.05)).isEmpty();
+  }
+
+  @Test
+  @Tag("deep")
+  void theForecastStandsBesideEachSizeAndContinuesToOneTerabyte(@TempDir Path directory)
+      throws IOException, InterruptedException {
+    Files.writeString(directory.resolve("small.yaml"), Files.readString(Path.of("../../workloads/experiments/data-size.yaml"))
+        .replaceFirst("\\[10000, .*]", "[10000, 30000]"));
+    BuiltInRun run = BuiltInRun.of(directory, "small.yaml", "engines=size-tiered,universal");
+    List<StudyView.Line> lines = run.blocks(StudyView.Curves.class).getFirst().lines();
+    StudyView.Line measured = lines.getFirst();
+    StudyView.Line forecast = lines.get(2);
+
+    assertThat(measured.points()).hasSize(2).allSatisfy((size, value) -> assertThat(forecast.points())
+        .hasEntrySatisfying(size, expected -> assertThat(expected.median()).isCloseTo(value.median(), withinPercentage(30))));
+    assertThat(forecast.points().lastKey()).isEqualTo(12.0);
+    assertThat(lines.getLast().points()).as("universal has no cost model").isEmpty();
+    assertThat(run.view().finding()).startsWith("Measured from 10 MB to 31 MB.");
+  }
+}

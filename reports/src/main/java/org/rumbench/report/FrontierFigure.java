@@ -1,0 +1,52 @@
+package org.rumbench.report;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import org.rumbench.analysis.StudyView;
+import org.rumbench.report.draw.Figures;
+import org.rumbench.report.draw.LineChart;
+import org.rumbench.report.draw.Scale;
+import org.rumbench.report.draw.Table;
+import org.rumbench.report.draw.Text;
+
+/// Draws a [StudyView.Frontier]: a line through each design's best points, the others faded, and a ring at its default.
+final class FrontierFigure {
+  private FrontierFigure() {}
+
+  static String html(View view, StudyView.Frontier frontier) {
+    List<StudyView.Dot> dots = frontier.dots().stream().sorted(Comparator.comparingDouble(StudyView.Dot::x)).toList();
+    Table data = new Table(frontier.title(), List.of("design", "setting", frontier.xTitle(), frontier.yTitle(), "dominated"));
+    List<LineChart.Series> series = new ArrayList<>();
+    List<Figures.Key> legend = new ArrayList<>();
+    for (String design : view.designs()) {
+      List<StudyView.Dot> own = dots.stream().filter(dot -> dot.design().equals(design)).toList();
+      own.forEach(dot -> data.row(design,
+          List.of(dot.setting(), Text.number(dot.x()), Text.number(dot.y()), dot.isDominated(own) ? "yes" : "")));
+      if (!own.isEmpty()) {
+        String style = view.style(design);
+        legend.add(new Figures.Key(style, design));
+        series.add(new LineChart.Series(design, style, true,
+            own.stream().filter(dot -> !dot.isDominated(own)).map(FrontierFigure::point).toList()));
+        own.stream().filter(dot -> dot.isDominated(own))
+            .forEach(dot -> series.add(new LineChart.Series(design, style + " dominated", true, List.of(point(dot)))));
+      }
+    }
+    return dots.isEmpty() ? "" : view.figures().half(frontier.title() + "; rings mark defaults", "", legend,
+        new LineChart(frontier.title(),
+            new LineChart.Axis(frontier.xTitle(), ticks(dots), false, LineChart.Points.EXACT, "value"),
+            frontier.yTitle(), false, series),
+        data);
+  }
+
+  private static LineChart.Point point(StudyView.Dot dot) {
+    return new LineChart.Point(dot.x(), dot.y(), null, null, dot.isDefault() ? LineChart.RING : "");
+  }
+
+  /// The axis starts at 1 where all values are above it, as space amplification is.
+  private static List<Scale.Tick> ticks(List<StudyView.Dot> byX) {
+    double low = byX.getFirst().x() >= 1 ? 1 : 0;
+    return Scale.linear(byX.getLast().x() - low, 0, 1).ticks().stream()
+        .map(tick -> low == 0 ? tick : new Scale.Tick(low + tick.value(), Text.number(low + tick.value()))).toList();
+  }
+}
