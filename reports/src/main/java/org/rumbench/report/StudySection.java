@@ -132,7 +132,7 @@ final class StudySection {
     List<Scale.Tick> ticks =
         curves.xTicks().entrySet().stream().map(tick -> new Scale.Tick(tick.getKey(), tick.getValue())).toList();
     LineChart chart = new LineChart(curves.title(),
-        new LineChart.Axis(curves.xTitle(), ticks, false, LineChart.Points.EXACT, "value"),
+        new LineChart.Axis(curves.xTitle(), ticks, curves.isLogX(), LineChart.Points.EXACT, "value"),
         curves.yUnit() + (curves.isLogY() ? " (logarithmic)" : ""), curves.isLogY(), series);
     List<Figures.Key> legend = series.stream().map(each -> each.style().endsWith(" forecast")
         ? new Figures.Key("ends forecast", "forecast")

@@ -69,6 +69,9 @@ public final class BitcaskFactory implements EngineFactory, CostModel {
 
   @Override
   public Costs costs(EngineOptions options, Traffic traffic) {
+    if (BitcaskOptions.of(options).mergeBytesPerSecond() > 0) {
+      throw new IllegalArgumentException("the cost model needs mergeBytesPerSecond=0");
+    }
     return new BitcaskForecast(BitcaskOptions.of(options), traffic.data()).costs(traffic);
   }
 }

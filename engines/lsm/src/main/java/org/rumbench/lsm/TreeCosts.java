@@ -30,9 +30,9 @@ public final class TreeCosts {
     if (options.tables().index() != IndexKind.BLOCK) {
       throw new IllegalArgumentException("the cost model needs index=block");
     }
-    if (!options.hasModelledTables() || options.periodicCompactionMillis() > 0) {
+    if (!options.hasModelledTables() || options.periodicCompactionMillis() > 0 || options.compactionBytesPerSecond() > 0) {
       throw new IllegalArgumentException(
-          "the cost model needs alignBlocks=false, bloomBitsPerLevel=none and periodicCompactionMillis=0");
+          "the cost model needs alignBlocks=false, bloomBitsPerLevel=none, periodicCompactionMillis=0 and no rate limit");
     }
     DataProfile data = traffic.data();
     this.options = options;

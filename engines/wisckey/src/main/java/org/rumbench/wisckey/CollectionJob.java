@@ -1,7 +1,6 @@
 package org.rumbench.wisckey;
 
 import java.util.List;
-import java.util.function.BooleanSupplier;
 import org.agrona.ExpandableArrayBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.jspecify.annotations.Nullable;
@@ -10,7 +9,6 @@ import org.rumbench.engine.EngineContext;
 import org.rumbench.engine.ReadResult;
 import org.rumbench.engine.RecordView;
 import org.rumbench.lsm.core.MovedPointers;
-import org.rumbench.lsm.tree.CompactionRateLimit;
 import org.rumbench.lsm.tree.LsmTree;
 import org.rumbench.runtime.Clock;
 import org.rumbench.runtime.Completion;
@@ -70,8 +68,6 @@ final class CollectionJob implements Job {
   private final LsmTree tree;
   private final List<ValueLogSegment> victims;
   private final String reason;
-  /// Whether writers depend on it, which lifts the rate limit.
-  private final BooleanSupplier isUrgent;
   private final long inputBytes;
 
   private volatile Stage stage = Stage.SCAN;
@@ -104,8 +100,7 @@ final class CollectionJob implements Job {
 
   CollectionJob(
       EngineContext context, ValueLog log, SegmentCatalog catalog, LsmTree tree, List<ValueLogSegment> victims,
-      String reason, BooleanSupplier isUrgent) {
-    this.isUrgent = isUrgent;
+      String reason) {
     this.reason = reason;
     this.storage = context.storage();
     this.clock = context.environment().clock();
@@ -159,7 +154,7 @@ final class CollectionJob implements Job {
   public Step step(long budgetBytes) {
     isWaiting = false;
     Step step = switch (stage) {
-      case SCAN -> scanWithinLimit(budgetBytes);
+      case SCAN -> tree.rateLimit().run(budgetBytes, this::scan, () -> scannedBytes);
       case COPIES_DURABLE -> publishCopies();
       case MOVE -> move(budgetBytes);
       case MOVES_DURABLE -> record();
@@ -167,18 +162,6 @@ final class CollectionJob implements Job {
       case RECORDED -> Step.DONE;
     };
     isWaiting = !(step instanceof Step.More);
-    return step;
-  }
-
-  private Step scanWithinLimit(long budgetBytes) {
-    CompactionRateLimit limit = tree.rateLimit();
-    long sliceBytes = limit.sliceBytes(budgetBytes, isUrgent.getAsBoolean());
-    if (sliceBytes == 0) {
-      return limit.pause();
-    }
-    long scannedBefore = scannedBytes;
-    Step step = scan(sliceBytes);
-    limit.charge(scannedBytes - scannedBefore);
     return step;
   }
 

@@ -65,6 +65,7 @@ final class Maintenance {
     this.tree = tree;
     this.stalls = new StallAccount(context, "collections");
     this.jobs = new JobTracker(scheduler());
+    tree.rateLimit().liftWhile(() -> debtBytes > 0 && debtBytes >= options.collectPayBytes());
   }
 
   private Scheduler scheduler() {
@@ -120,8 +121,7 @@ final class Maintenance {
       }
     }
     return victims.isEmpty() ? null : new CollectionJob(context, log, catalog, tree, victims,
-        fullFraction == null ? policy().reason(victims.getFirst().candidate()) : "manual full compaction",
-        () -> debtBytes >= options.collectPayBytes());
+        fullFraction == null ? policy().reason(victims.getFirst().candidate()) : "manual full compaction");
   }
 
   private void start(CollectionJob next) {

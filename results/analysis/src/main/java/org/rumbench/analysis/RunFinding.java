@@ -144,6 +144,9 @@ public final class RunFinding {
   }
 
   private String measured() {
+    if (run.experiment().sweepKeys().contains("space.step")) {
+      return ""; // Equal steps of two designs are not equal space.
+    }
     List<Metric> counts = Stream.concat(STATED_FIRST.stream().filter(metrics::contains), metrics.stream())
         .distinct().filter(metric -> !metric.isTimed())
         // An external engine's peak omits preallocated space, which ours includes.
@@ -182,7 +185,10 @@ public final class RunFinding {
   }
 
   private Optional<String> range(Metric metric) {
-    List<CellSummary> sorted = summaries.stream().filter(summary -> summary.values(metric).length > 0)
+    List<CellSummary> present = summaries.stream().filter(summary -> summary.values(metric).length > 0).toList();
+    // A timing under a warning would often be the best, because work was deferred or left out.
+    List<CellSummary> sound = present.stream().filter(each -> !metric.isTimed() || each.doubts(metric).isEmpty()).toList();
+    List<CellSummary> sorted = (sound.size() > 1 ? sound : present).stream()
         .sorted(Comparator.comparingDouble(summary -> value(summary, metric))).toList();
     if (sorted.isEmpty()) {
       return Optional.empty();

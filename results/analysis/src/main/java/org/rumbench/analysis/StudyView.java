@@ -62,8 +62,13 @@ public record StudyView(String name, String title, String finding, boolean isLea
 
   /// A line chart. `xTicks` label the horizontal axis and include both its ends.
   public record Curves(
-      String title, String xTitle, SortedMap<Double, String> xTicks, String yUnit, boolean isLogY, List<Line> lines)
-      implements Block {
+      String title, String xTitle, SortedMap<Double, String> xTicks, String yUnit, boolean isLogY, List<Line> lines,
+      boolean isLogX) implements Block {
+    /// A chart with a linear horizontal axis.
+    public Curves(String title, String xTitle, SortedMap<Double, String> xTicks, String yUnit, boolean isLogY, List<Line> lines) {
+      this(title, xTitle, xTicks, yUnit, isLogY, lines, false);
+    }
+
     /// About six ticks from 0 to at least `seconds`.
     public static SortedMap<Double, String> secondTicks(long seconds) {
       long step = Math.max(1, Math.ceilDiv(seconds, 6));

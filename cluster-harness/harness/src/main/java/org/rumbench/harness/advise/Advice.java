@@ -132,7 +132,11 @@ public final class Advice {
     for (Map<String, String> step : Stream.concat(
         Stream.of(Map.<String, String>of()), real.question().tighterSteps(design).stream()).toList()) {
       Costs costs = real.costs(design, step);
-      tried.add(Candidate.of(design, step, real, costs, corrected(design, real.forecast(costs), measured)));
+      Candidate next = Candidate.of(design, step, real, costs, corrected(design, real.forecast(costs), measured));
+      if (!tried.isEmpty() && next.value(Quantity.WRITE) < tried.getFirst().value(Quantity.WRITE)) {
+        continue; // A tighter step that writes less has only moved the largest compaction past the end of the work.
+      }
+      tried.add(next);
       if (tried.getLast().diskBytes() <= real.question().diskBytes() || !tried.getLast().isCapable()) {
         return tried.getLast();
       }

@@ -78,15 +78,18 @@ final class AdviceText {
       return "";
     }
     WorkloadProfile workload = real.workload();
-    boolean hasDisk = Double.isFinite(real.question().diskBytes());
+    double driveBytes = Double.isFinite(real.question().diskBytes())
+        ? real.question().diskBytes()
+        : candidates.stream().mapToDouble(Candidate::diskBytes).max().orElseThrow();
     List<List<String>> rows = new ArrayList<>(List.of(List.of("design", "read IOPS", "written, MB/s", "drive writes per day")));
     for (Candidate each : candidates) {
       double bytesPerSecond = rate * workload.writeShare() * workload.recordBytes() * each.value(Quantity.WRITE);
-      rows.add(List.of(each.design(), Units.number(rate * workload.getShare() * each.value(Quantity.READ)),
+      rows.add(List.of(each.design(),
+          workload.getShare() == 0 ? "-" : Units.number(rate * workload.getShare() * each.value(Quantity.READ)),
           Units.number(bytesPerSecond / 1e6),
-          Units.number(bytesPerSecond * DAY_SECONDS / (hasDisk ? real.question().diskBytes() : each.diskBytes()))));
+          Units.number(bytesPerSecond * DAY_SECONDS / driveBytes)));
     }
-    return wrapped("At " + Units.number(rate) + " op/s, on a drive of " + (hasDisk ? "--disk" : "the size that the design needs")
+    return wrapped("At " + Units.number(rate) + " op/s, on a drive of " + disk(driveBytes)
         + ". IOPS are those of gets, without scans and compaction; the drive adds its own write amplification.")
         + TextTable.render(rows, 1) + "\n";
   }

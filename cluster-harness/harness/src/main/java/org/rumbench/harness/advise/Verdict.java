@@ -32,6 +32,7 @@ final class Verdict {
     } else if (workload.share(OperationType.SCAN) > workload.getShare() / 100) {
       lines.add("Advice: " + names(fitting) + " fit. The I/O of scans is not forecast, so they are not ranked; "
           + "compare their throughput on the scale model.");
+      fitting.forEach(each -> lines.add(price(each, fitting)));
     } else {
       List<Candidate> best =
           lowest(fitting, each -> each.ioKibibytes(workload.getShare(), workload.writeShare(), workload.recordBytes()));

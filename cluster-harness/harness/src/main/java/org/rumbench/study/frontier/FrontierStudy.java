@@ -8,8 +8,10 @@ import org.rumbench.analysis.CellSummary;
 import org.rumbench.analysis.StudyView;
 import org.rumbench.harness.UserException;
 import org.rumbench.harness.plan.Configuration;
+import org.rumbench.harness.plan.ExperimentPlan;
 import org.rumbench.harness.plan.Key;
 import org.rumbench.harness.plan.PhasePlan;
+import org.rumbench.harness.plan.PhaseWork;
 import org.rumbench.harness.plan.PlannedChanges;
 import org.rumbench.harness.plan.PlannedFaults;
 import org.rumbench.harness.plan.Share;
@@ -21,6 +23,7 @@ import org.rumbench.result.StoredRun;
 import org.rumbench.study.Probe;
 import org.rumbench.study.Study;
 import org.rumbench.study.StudyContext;
+import org.rumbench.workload.OperationMix;
 
 /// Write amplification against space, in the last phase. The phases before it age the store, because a freshly loaded
 /// one has no garbage, which flatters the loose settings in both.
@@ -60,6 +63,8 @@ public final class FrontierStudy implements Study {
       ON.needs(!settings.target().isExternal() && !Share.of(settings).isPart(), "one driver and one of Rumbench's own targets");
       ON.needs(!PlannedFaults.needsInjection(settings) && !PlannedChanges.mayChange(settings),
           "a cluster without faults or membership changes");
+      OperationMix mix = PhaseWork.ownMix(settings, phases.getLast()).orElse(ExperimentPlan.workload(settings).mix());
+      ON.needs(mix.update() + mix.insert() + mix.readModifyWrite() > 0, "a workload with writes");
       var _ = bounds(BOUNDS.in(settings));
     }
   }

@@ -38,19 +38,27 @@ record FrontierView(Map<String, String> settings, List<String> designs, List<Cel
     blocks.add(new StudyView.Details("Every setting", new StudyView.MetricTable("Every setting", summaries,
         List.of(WRITE, SPACE, Metric.ENGINE_SPACE_PEAK, Metric.FILE_READS, Metric.FILTERS_PROBED, Metric.MEMORY_PEAK_PER_NODE))));
     blocks.add(new StudyView.Note("Writes and mean space cover the last phase, logs included; the other values cover all "
-        + "phases, and the peak includes preallocated space. A design may do better between its steps, or with other "
+        + "phases, and the peak includes preallocated space. Arguments come on top of the run's own, which the rings also have. "
+        + "A design may do better between its steps, or with other "
         + "options. Set " + FrontierStudy.NAME + ".spaceBounds for other bounds. *: a warning affects the value."));
-    String leftOut = summaries.stream().filter(each -> !isOnEqualTerms(each)).map(CellSummary::name)
+    String leftOut = summaries.stream().flatMap(each -> obstacle(each).stream().map(why -> each.name() + " " + why))
         .collect(Collectors.joining(", "));
     return new StudyView(FrontierStudy.NAME, "Writes at equal space",
         bounds.stream().map(this::sentence).collect(Collectors.joining(" "))
-            + (leftOut.isEmpty() ? "" : " Left out as overloaded, over the memory budget or without writes: " + leftOut + "."),
-        true, blocks);
+            + (leftOut.isEmpty() ? "" : " Left out: " + leftOut + "."), true, blocks);
   }
 
   /// A backlog lowers write amplification, and so does more memory.
+  private static Optional<String> obstacle(CellSummary summary) {
+    boolean isBehind = summary.isOverloaded() || summary.cells().stream().flatMap(cell -> cell.marks().stream())
+        .anyMatch(mark -> mark.kind() == MarkKind.NOT_STEADY && mark.reason().contains("backlog"));
+    return isBehind ? Optional.of("fell behind")
+        : summary.marks().contains(MarkKind.OVER_BUDGET) ? Optional.of("exceeded the memory budget")
+        : value(summary, WRITE) > 0 ? Optional.empty() : Optional.of("was not measured");
+  }
+
   private static boolean isOnEqualTerms(CellSummary summary) {
-    return !summary.isOverloaded() && !summary.marks().contains(MarkKind.OVER_BUDGET) && value(summary, WRITE) > 0;
+    return obstacle(summary).isEmpty();
   }
 
   private StudyView.Block chart(String over, String xTitle, Metric x) {
@@ -71,7 +79,8 @@ record FrontierView(Map<String, String> settings, List<String> designs, List<Cel
     return best(design, bound)
         .map(each -> List.of(plain(bound), design, text(each, WRITE), text(each, SPACE), text(each, Metric.ENGINE_SPACE_PEAK),
             arguments(each)))
-        .orElse(List.of(plain(bound), design, "–", "–", "–", NO_FIT));
+        .orElse(List.of(plain(bound), design, "–", "–", "–",
+            summaries.stream().anyMatch(each -> each.design().equals(design) && isOnEqualTerms(each)) ? NO_FIT : "not measured"));
   }
 
   private String sentence(double bound) {
@@ -79,7 +88,7 @@ record FrontierView(Map<String, String> settings, List<String> designs, List<Cel
         .sorted(Comparator.comparingDouble(each -> value(each, WRITE))).toList();
     String start = "Within " + plain(bound) + " times the live data, ";
     if (fitting.isEmpty()) {
-      return start + NO_FIT + ".";
+      return start + "no measured setting fits.";
     }
     List<CellSummary> least =
         fitting.stream().filter(each -> value(each, WRITE) <= TIE * value(fitting.getFirst(), WRITE)).toList();
@@ -102,7 +111,7 @@ record FrontierView(Map<String, String> settings, List<String> designs, List<Cel
             summary.sweep().entrySet().stream().filter(each -> !each.getKey().equals(SpaceLadders.KEY))
                 .map(each -> each.getKey().equals("point") ? "point " + each.getValue() : "--set " + each))
         .collect(Collectors.joining(" ")).strip();
-    return text.isEmpty() ? "default" : text;
+    return text.isEmpty() ? "none" : text;
   }
 
   private static double value(CellSummary summary, Metric metric) {

@@ -36,12 +36,14 @@ record DataSizeView(List<CellSummary> summaries) {
       List<StudyView.Line> measured = designs().stream().map(design -> measured(design, metric)).toList();
       List<StudyView.Line> forecast = designs().stream().map(design -> forecast(design, metric)).toList();
       List<StudyView.Line> lines = Stream.concat(measured.stream(), forecast.stream()).toList();
-      blocks.add(new StudyView.Curves(Headlines.title(metric), "loaded data", ticks(lines), metric.unit(), false, lines));
+      blocks.add(
+          new StudyView.Curves(Headlines.title(metric), "loaded data, MB", ticks(lines), metric.unit(), false, lines, true));
       List<String> changes = changes(measured, LEAD);
       sentences.add(Headlines.title(metric) + ": "
           + (changes.isEmpty() ? "no two designs change places" : String.join("; ", changes)) + ".");
       changes.forEach(change -> rows.add(List.of(Headlines.title(metric), "measured", change)));
-      changes(forecast, FORECAST_LEAD).forEach(change -> rows.add(List.of(Headlines.title(metric), "forecast", change)));
+      changes(forecast.stream().map(this::beyondMeasured).toList(), FORECAST_LEAD)
+          .forEach(change -> rows.add(List.of(Headlines.title(metric), "forecast", change)));
     }
     if (!rows.isEmpty()) {
       blocks.add(new StudyView.TextRows("Where the order changes", List.of("metric", "source", "change"), rows));
@@ -50,7 +52,8 @@ record DataSizeView(List<CellSummary> summaries) {
         Stream.concat(Stream.of(Metric.stored(DataSizeStudy.DATA)), METRICS.stream()).toList())));
     blocks.add(new StudyView.Note("Dotted lines are forecasts of the cost models alone, for the same work per record and "
         + "the same options, with the largest measured ratio of memory to data. A real node of 1 TB has larger write "
-        + "buffers, and so a shallower tree; ./rumbench advise sizes them. A lead counts from 5 %, or 20 % in a forecast."));
+        + "buffers, and so a shallower tree; ./rumbench advise sizes them. A lead counts from 5 %, or 20 % in a forecast. "
+        + "Where the least memory exceeds its ratio to the data, reads are mostly cached."));
     return new StudyView(DataSizeStudy.NAME, "Over the data size", "Measured from " + label(position(summaries.getFirst()))
         + " to " + label(position(summaries.getLast())) + ". " + String.join(" ", sentences), true, blocks);
   }
@@ -64,7 +67,7 @@ record DataSizeView(List<CellSummary> summaries) {
   }
 
   private static double position(CellSummary summary) {
-    return Math.log10(Math.rint(summary.median(DataSizeStudy.DATA) * 1e6));
+    return summary.median(DataSizeStudy.DATA);
   }
 
   private StudyView.Line measured(String design, Metric metric) {
@@ -81,10 +84,14 @@ record DataSizeView(List<CellSummary> summaries) {
       points.tailMap(position(each)).clear();
       Stream.ofNullable(each.shown().studyResults().get(DataSizeStudy.NAME))
           .flatMap(result -> result.observations().entrySet().stream()).filter(entry -> entry.getKey().startsWith(prefix))
-          .forEach(entry -> points.put(Math.log10(Double.parseDouble(entry.getKey().substring(prefix.length()))),
+          .forEach(entry -> points.put(Double.parseDouble(entry.getKey().substring(prefix.length())) / 1e6,
               new Estimate(entry.getValue(), null, null, 1)));
     });
     return new StudyView.Line(design + ", forecast", design, points, true);
+  }
+
+  private StudyView.Line beyondMeasured(StudyView.Line line) {
+    return new StudyView.Line(line.name(), line.design(), line.points().tailMap(position(summaries.getLast())));
   }
 
   /// For each pair of designs, the sizes between which the lead passes from one to the other.
@@ -117,18 +124,18 @@ record DataSizeView(List<CellSummary> summaries) {
 
   private static SortedMap<Double, String> ticks(List<StudyView.Line> lines) {
     DoubleSummaryStatistics range =
-        lines.stream().flatMap(line -> line.points().keySet().stream()).mapToDouble(x -> x).summaryStatistics();
+        lines.stream().flatMap(line -> line.points().keySet().stream()).mapToDouble(Math::log10).summaryStatistics();
     SortedMap<Double, String> ticks = new TreeMap<>();
     if (range.getCount() > 0) {
-      IntStream.rangeClosed((int) range.getMin(), Math.max((int) range.getMin() + 1, (int) Math.ceil(range.getMax())))
-          .forEach(exponent -> ticks.put((double) exponent, label(exponent)));
+      IntStream.rangeClosed((int) Math.floor(range.getMin()), (int) Math.ceil(Math.max(range.getMin() + 1, range.getMax())))
+          .mapToDouble(exponent -> Math.pow(10, exponent)).forEach(megabytes -> ticks.put(megabytes, label(megabytes)));
     }
     return ticks;
   }
 
-  private static String label(double exponent) {
-    int unit = Math.clamp((int) (exponent / 3), 1, 4);
-    return new BigDecimal(Math.pow(10, exponent - 3 * unit), new MathContext(2)).stripTrailingZeros().toPlainString()
+  private static String label(double megabytes) {
+    int unit = Math.clamp((int) (Math.log10(megabytes * 1e6) / 3), 1, 4);
+    return new BigDecimal(megabytes * 1e6 / Math.pow(1e3, unit), new MathContext(2)).stripTrailingZeros().toPlainString()
         + " " + "kMGT".charAt(unit - 1) + "B";
   }
 }

@@ -44,6 +44,7 @@ class AdviseCommandTest {
     assertThat(output(0, question.replace("80%", "99%"))).contains("size-tiered is ruled out");
     assertThat(output(0, question + " --set workload.overwrites=3"))
         .contains("Advice: size-tiered", "The forecasts end after this work");
+    assertThat(output(0, "advise --plan --workload e --data 500GB --memory 64GiB --disk 900GB")).contains("size-tiered is ruled out");
     assertThat(output(0, "advise --plan --workload d --data 600GB --memory 64GiB"))
         .contains("The forecasts end after these inserts");
   }

@@ -27,6 +27,6 @@ class BacklogStudyTest {
     assertThat(points.getLast().median(BacklogStudy.END)).isGreaterThan(points.getLast().median(BacklogStudy.START) + 2);
     assertThat(run.view().finding()).containsPattern("never cleared and went from 0 to [0-9.]+ MiB \\(limit=1m\\)")
         .contains("ms (limit=0)").doesNotContain("ms (limit=1m)");
-    assertThat(new RunFinding(run.stored().record()).lead()).doesNotContainPattern("limit=1m\\)(?! \\(not steady)");
+    assertThat(new RunFinding(run.stored().record()).lead()).doesNotContain("limit=1m");
   }
 }

@@ -41,7 +41,7 @@ class FrontierStudyTest {
       assertThat(dot.x()).as("%s", dot).isCloseTo(1.09 * -Math.log(1 - dead) / dead, withinPercentage(10));
     });
     assertThat(rows.getFirst()).contains("1.01", "no setting fits");
-    assertThat(rows.getLast()).contains("1.5", "default");
+    assertThat(rows.getLast()).contains("1.5", "none");
     assertThat(run.terminal()).contains("no setting fits");
     assertThat(run.stored().directory().resolve("report.html")).content().contains("rings mark defaults", "mergeDeadFraction=0.1");
     assertThat(BuiltInRun.of(directory, "frontier", settings).blocks(StudyView.Frontier.class))

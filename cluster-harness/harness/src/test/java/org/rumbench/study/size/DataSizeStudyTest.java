@@ -20,7 +20,7 @@ import org.rumbench.study.BuiltInRun;
 class DataSizeStudyTest {
   private static StudyView.Line line(String design, double... values) {
     SortedMap<Double, Estimate> points = new TreeMap<>();
-    IntStream.range(0, values.length).forEach(i -> points.put(7.0 + i, new Estimate(values[i], null, null, 1)));
+    IntStream.range(0, values.length).forEach(i -> points.put(Math.pow(10, 1 + i), new Estimate(values[i], null, null, 1)));
     return new StudyView.Line(design, design, points);
   }
 
@@ -44,7 +44,7 @@ class DataSizeStudyTest {
 
     assertThat(measured.points()).hasSize(2).allSatisfy((size, value) -> assertThat(forecast.points())
         .hasEntrySatisfying(size, expected -> assertThat(expected.median()).isCloseTo(value.median(), withinPercentage(30))));
-    assertThat(forecast.points().lastKey()).isEqualTo(12.0);
+    assertThat(forecast.points().lastKey()).isEqualTo(1e6);
     assertThat(lines.getLast().points()).as("universal has no cost model").isEmpty();
     assertThat(run.view().finding()).startsWith("Measured from 10 MB to 31 MB.");
   }

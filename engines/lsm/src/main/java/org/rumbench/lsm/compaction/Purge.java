@@ -3,6 +3,9 @@ package org.rumbench.lsm.compaction;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// Finds what is no longer needed in tables, using only what is known without reading them.
 public final class Purge {
@@ -11,13 +14,21 @@ public final class Purge {
   /// Whether all deletions in the tables can be dropped at once: no reader or replica needs them, and no other table
   /// that overlaps them has anything as old.
   static boolean isAllPurgeable(TreeShape shape, List<TableSummary> tables) {
-    return tables.stream()
-        .allMatch(table -> table.maxVersion() <= shape.purgeableVersion() && hidesNothing(shape, tables, table));
+    List<RunSummary> others = without(shape, tables);
+    return tables.stream().allMatch(table -> table.maxVersion() <= shape.purgeableVersion() && hidesNothing(others, table));
   }
 
-  private static boolean hidesNothing(TreeShape shape, List<TableSummary> apart, TableSummary table) {
-    return table.rangeTombstones() == 0 && shape.tables().stream()
-        .filter(other -> !apart.contains(other) && other.overlaps(table))
+  private static List<RunSummary> without(TreeShape shape, List<TableSummary> apart) {
+    Set<Long> numbers = apart.stream().map(TableSummary::number).collect(Collectors.toSet());
+    return shape.runs().stream().flatMap(run -> {
+      List<TableSummary> kept = run.tables().stream().filter(table -> !numbers.contains(table.number())).toList();
+      return kept.isEmpty() ? Stream.empty() : Stream.of(new RunSummary(run.level(), run.number(), kept));
+    }).toList();
+  }
+
+  private static boolean hidesNothing(List<RunSummary> others, TableSummary table) {
+    return table.rangeTombstones() == 0 && others.stream()
+        .flatMap(run -> run.overlapping(table.smallest(), table.largest()).stream())
         .allMatch(other -> other.minVersion() > table.maxVersion());
   }
 
@@ -46,14 +57,14 @@ public final class Purge {
             .filter(table -> !table.isBusy() && table.lastExpiryMillis() <= shape.earliestReadMillis())
             .filter(table -> table.maxVersion() <= shape.purgeableVersion())
             .toList();
-    while (true) {
-      List<TableSummary> present = candidates;
-      List<TableSummary> kept =
-          present.stream().filter(table -> hidesNothing(shape, present, table)).toList();
-      if (kept.size() == present.size()) {
-        return kept;
+    while (!candidates.isEmpty()) {
+      List<RunSummary> others = without(shape, candidates);
+      List<TableSummary> kept = candidates.stream().filter(table -> hidesNothing(others, table)).toList();
+      if (kept.size() == candidates.size()) {
+        break;
       }
       candidates = kept;
     }
+    return candidates;
   }
 }

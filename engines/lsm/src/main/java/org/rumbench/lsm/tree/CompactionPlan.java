@@ -82,7 +82,7 @@ final class CompactionPlan implements MergePlan {
             tree.nowNanos(), decision.fromLevel(), decision.outputLevel(), decision.inputBytes()));
     inputs.forEach(input -> tree.tableIs(EngineEvent.ComponentState.COMPACTING, input.metadata()));
     // A value log learns which of its bytes are dead only from the pointers, so its tree reads what it drops.
-    if (decision.kind() == Kind.MOVE || (decision.kind() == Kind.DROP && observer == ValueSeparation.Observer.NONE)) {
+    if (decision.kind() == Kind.MOVE || (decision.kind() == Kind.DROP && observer.equals(ValueSeparation.Observer.NONE))) {
       return null;
     }
     // The fence first, then the state: a write below the fence has been applied to a memtable seen here.

@@ -1,6 +1,11 @@
 package org.rumbench.lsm.tree;
 
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BooleanSupplier;
+import java.util.function.LongFunction;
+import java.util.function.LongSupplier;
 import org.rumbench.engine.frame.MergePace;
 import org.rumbench.runtime.Clock;
 import org.rumbench.runtime.JobHandle;
@@ -8,8 +13,8 @@ import org.rumbench.runtime.Step;
 
 /// The rate limit that all compactions of one store share, and its value-log GC. Flushes never ask. Any thread.
 ///
-/// The limit is lifted while the owner waits for a job, such as settling. A job lifts it for itself while writers
-/// depend on it, because a writer cannot help a job that waits.
+/// The limit is lifted while the owner waits for a job, such as settling, and while writers are slowed down or
+/// stalled, because a writer cannot help a job that waits.
 public final class CompactionRateLimit {
   /// A waiting job asks again after this long, in case the limit was lifted.
   private static final long MAX_WAIT_NANOS = 20_000_000;
@@ -17,7 +22,8 @@ public final class CompactionRateLimit {
   private final long bytesPerSecond;
   private final Clock clock;
   private final AtomicInteger waitingOwners = new AtomicInteger();
-  private MergePace pace;
+  private final List<BooleanSupplier> urgencies = new CopyOnWriteArrayList<>();
+  private final MergePace pace;
   private long dueNanos;
 
   CompactionRateLimit(long bytesPerSecond, Clock clock) {
@@ -27,6 +33,11 @@ public final class CompactionRateLimit {
     this.pace = new MergePace(bytesPerSecond, dueNanos);
   }
 
+  /// Lifts the limit whenever `areWritersWaiting`, which is asked from any thread.
+  public void liftWhile(BooleanSupplier areWritersWaiting) {
+    urgencies.add(areWritersWaiting);
+  }
+
   /// Lifts the limit until `job` has ended, and returns the job.
   public JobHandle liftedDuring(JobHandle job) {
     waitingOwners.incrementAndGet();
@@ -34,29 +45,22 @@ public final class CompactionRateLimit {
     return job;
   }
 
-  /// The bytes that a job may read in its next slice, which it then reports to [#charge]; 0 if it must [#pause].
-  public long sliceBytes(long budgetBytes, boolean isUrgent) {
-    if (bytesPerSecond == 0) {
-      return budgetBytes;
+  /// Runs a job's `slice` with the bytes that it may read, or has the job wait. `readBytes` is the job's running total.
+  /// What is read while the limit is lifted is not made up for afterwards.
+  public Step run(long budgetBytes, LongFunction<Step> slice, LongSupplier readBytes) {
+    if (bytesPerSecond == 0 || waitingOwners.get() > 0 || urgencies.stream().anyMatch(BooleanSupplier::getAsBoolean)) {
+      return slice.apply(budgetBytes);
     }
     synchronized (this) {
-      long nowNanos = clock.nanos();
-      if (isUrgent || waitingOwners.get() > 0) {
-        // What is read while the limit is lifted is not made up for afterwards.
-        pace = new MergePace(bytesPerSecond, nowNanos);
-        return budgetBytes;
+      if (dueNanos > clock.nanos()) {
+        return Step.notBefore(Math.min(dueNanos, clock.nanos() + MAX_WAIT_NANOS));
       }
-      return dueNanos > nowNanos ? 0 : pace.sliceBytes(budgetBytes);
     }
-  }
-
-  /// A slice has read that many bytes.
-  public synchronized void charge(long bytes) {
-    dueNanos = pace.after(bytes, clock.nanos());
-  }
-
-  /// The step of a job that may not read now.
-  public synchronized Step pause() {
-    return Step.notBefore(Math.min(dueNanos, clock.nanos() + MAX_WAIT_NANOS));
+    long beforeBytes = readBytes.getAsLong();
+    Step next = slice.apply(pace.sliceBytes(budgetBytes));
+    synchronized (this) {
+      dueNanos = pace.after(readBytes.getAsLong() - beforeBytes, clock.nanos());
+    }
+    return next;
   }
 }

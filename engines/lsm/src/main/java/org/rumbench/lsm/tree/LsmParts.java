@@ -38,6 +38,8 @@ final class LsmParts extends TreeParts<TableSet> {
     this.codecs = codecs;
     this.rateLimit =
         new CompactionRateLimit(options.compactionBytesPerSecond(), frame().context().environment().clock());
+    rateLimit.liftWhile(
+        () -> states().peek().disk().levelZeroCount() >= options.slowdownTables() || frame().stalls().isStalled());
   }
 
   @Override
@@ -63,11 +65,6 @@ final class LsmParts extends TreeParts<TableSet> {
 
   CompactionRateLimit rateLimit() {
     return rateLimit;
-  }
-
-  /// Whether writers are slowed down or stalled.
-  boolean areWritersWaiting() {
-    return states().peek().disk().levelZeroCount() >= options.slowdownTables() || frame().stalls().isStalled();
   }
 
   /// The right to append to the manifest and install.

@@ -65,7 +65,8 @@ final class MergeJob extends TreeMerge {
         phase = run == null ? Phase.TURN : Phase.MERGE;
         yield Step.MORE;
       }
-      case MERGE -> merge(budgetBytes);
+      case MERGE ->
+          isFlush() ? merge(budgetBytes) : tree.rateLimit().run(budgetBytes, this::merge, requireNonNull(run)::passedBytes);
       case SYNC -> openOutputs();
       case TURN -> takeTurn();
       case MANIFEST -> install();
@@ -79,17 +80,7 @@ final class MergeJob extends TreeMerge {
 
   private Step merge(long budgetBytes) {
     MergeRun present = requireNonNull(run);
-    CompactionRateLimit limit = tree.rateLimit();
-    long sliceBytes = isFlush() ? budgetBytes : limit.sliceBytes(budgetBytes, tree.areWritersWaiting());
-    if (sliceBytes == 0) {
-      return limit.pause();
-    }
-    long passedBefore = present.passedBytes();
-    boolean hasMore = present.step(sliceBytes);
-    if (!isFlush()) {
-      limit.charge(present.passedBytes() - passedBefore);
-    }
-    if (hasMore) {
+    if (present.step(budgetBytes)) {
       return Step.MORE;
     }
     long written = present.outputs().stream().mapToLong(output -> output.metadata().records()).sum();
