@@ -122,6 +122,18 @@
         </dependency>
         <dependency>
           <groupId>org.rumbench</groupId>
+          <artifactId>rumbench-harness</artifactId>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>org.rumbench</groupId>
+          <artifactId>rumbench-harness</artifactId>
+          <version>${project.version}</version>
+          <type>test-jar</type>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>org.rumbench</groupId>
           <artifactId>rumbench-platform</artifactId>
           <type>test-jar</type>
           <scope>test</scope>

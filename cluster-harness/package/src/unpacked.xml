@@ -44,6 +44,7 @@
       <directory>../..</directory>
       <outputDirectory>doc</outputDirectory>
       <includes>
+        <include>engines/example-native/*</include>
         <include>README.md</include>
         <include>CONTRIBUTING.md</include>
         <include>CITATION.cff</include>

@@ -219,6 +219,9 @@ final class AmplificationSection {
     Table table = new Table("Data, device reads in the measured phases, and the memory of all engines by part, "
         + "settled. Index, filter and key directory grow with the number of keys", header);
     for (CellSummary summary : view.summaries()) {
+      if (first(summary).lacksMemory()) {
+        continue;
+      }
       first(summary).amplification(Layer.ENGINE, Amplification.SETTLED).map(Amplification::memory).ifPresent(memory -> {
         MemoryUse use = first(summary).memory();
         List<String> values = new ArrayList<>(List.of(

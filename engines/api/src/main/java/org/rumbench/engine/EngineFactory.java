@@ -57,6 +57,16 @@ public interface EngineFactory {
     return false;
   }
 
+  /// The design as a replica of a cluster runs it: an external engine adds [Capability#VERSIONED] here.
+  default EngineFactory forReplica() {
+    return this;
+  }
+
+  /// The options that have no effect beside the others, for which the plan gives a notice.
+  default Set<String> unusedOptions(EngineOptions options) {
+    return Set.of();
+  }
+
   /// What the design should cost with these options, computed from its own model. Pure, and as slow as the model: do
   /// not call it on a thread that serves requests. Empty when the design has no model, or none for this much data.
   default Optional<Forecast> forecast(EngineOptions options, DataProfile data) {

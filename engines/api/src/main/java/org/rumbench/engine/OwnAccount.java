@@ -1,5 +1,8 @@
 package org.rumbench.engine;
 
+import java.util.Collections;
+import java.util.Map;
+import java.util.TreeMap;
 import org.rumbench.storage.LedgerSnapshot;
 
 /// What an external engine ([EngineFactory#isOutside]) says of the files it keeps. These figures are self-reported;
@@ -10,4 +13,44 @@ import org.rumbench.storage.LedgerSnapshot;
 /// @param settings its effective settings in its own words, such as RocksDB's OPTIONS file; empty when it has none.
 ///                 Reports list each line `# departure NAME VALUE DEFAULT`, with tabs between these four parts, as an
 ///                 option that differs from the engine's own default.
-public record OwnAccount(LedgerSnapshot ledger, String counters, String settings) {}
+/// @param adapter  what it took to make the engine a replica, by the names below; empty for a bare engine
+public record OwnAccount(LedgerSnapshot ledger, String counters, String settings, Map<String, Long> adapter) {
+  /// Records offered to the engine.
+  public static final String WRITES = "writes";
+  /// Of these, those whose stored version had to be read first.
+  public static final String LOOKUPS = "lookups";
+  /// Bytes of records that were read to find purgeable and unwanted ones.
+  public static final String SWEPT_BYTES = "sweptBytes";
+  /// Records that those sweeps removed.
+  public static final String REMOVED = "removed";
+  /// Memory of the adapter.
+  public static final String MEMORY_BYTES = "memoryBytes";
+  /// Time that opening spent reading all records for their highest version.
+  public static final String RECOVERY_SCAN_NANOS = "recoveryScanNanos";
+
+  /// Copies the map.
+  public OwnAccount {
+    adapter = Collections.unmodifiableSortedMap(new TreeMap<>(adapter));
+  }
+
+  /// The account of a bare engine.
+  public OwnAccount(LedgerSnapshot ledger, String counters, String settings) {
+    this(ledger, counters, settings, Map.of());
+  }
+
+  /// The ledger of a node whose other files are in `node`.
+  public LedgerSnapshot addedTo(LedgerSnapshot node) {
+    LedgerSnapshot.Space a = node.space();
+    LedgerSnapshot.Space b = ledger.space();
+    return new LedgerSnapshot(node.after(ledger).rows(), new LedgerSnapshot.Space(
+        a.live().plus(b.live()), a.pinned().plus(b.pinned()), a.appended().plus(b.appended()),
+        a.removed().plus(b.removed()), a.truncated().plus(b.truncated()), a.files() + b.files()));
+  }
+
+  /// The account of two nodes of one design.
+  public OwnAccount plus(OwnAccount other) {
+    Map<String, Long> sums = new TreeMap<>(adapter);
+    other.adapter.forEach((name, count) -> sums.merge(name, count, Long::sum));
+    return new OwnAccount(other.addedTo(ledger), counters, settings, sums);
+  }
+}

@@ -2,6 +2,7 @@ package org.rumbench.reference;
 
 import java.util.ArrayList;
 import java.util.List;
+import org.rumbench.reference.system.ProcessIo;
 import org.rumbench.storage.IoPurpose;
 import org.rumbench.storage.LedgerSnapshot;
 
@@ -32,6 +33,14 @@ public final class LedgerRows {
         purpose.ordinal(),
         new LedgerSnapshot.Row(
             purpose, row.appendCalls(), row.appendedBytes(), row.issuedBytes(), calls, bytes, bytes, row.syncs()));
+  }
+
+  /// The ledger of an engine whose bytes only the kernel counts.
+  public static LedgerSnapshot ofKernel(ProcessIo io, LedgerSnapshot.Space space) {
+    LedgerRows rows = new LedgerRows();
+    rows.wrote(IoPurpose.PAGES, io.writeCalls(), io.writtenBytes(), 0);
+    rows.read(IoPurpose.PAGES, io.readCalls(), io.readBytes());
+    return rows.snapshot(space);
   }
 
   /// The ledger.

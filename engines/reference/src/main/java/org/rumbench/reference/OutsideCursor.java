@@ -36,6 +36,7 @@ final class OutsideCursor implements Cursor {
   public boolean next() {
     engine.calls().enter();
     try {
+      engine.enterIo();
       if (isClosed) {
         throw new IllegalStateException("the cursor is closed");
       }
@@ -53,6 +54,7 @@ final class OutsideCursor implements Cursor {
       isAtEnd = true;
       return false;
     } finally {
+      engine.leaveIo();
       engine.calls().leave();
     }
   }
@@ -64,7 +66,7 @@ final class OutsideCursor implements Cursor {
     expiryMillis = StoredValue.expiryMillis(stored);
     outcome = ReadOutcome.VALUE;
     valueLength = lane.valueLength() - valueOffset;
-    if (StoredValue.isExpired(expiryMillis, nowMillis)) {
+    if (StoredValue.isDeleted(stored, nowMillis)) {
       outcome = ReadOutcome.TOMBSTONE;
       expiryMillis = 0;
       valueLength = 0;

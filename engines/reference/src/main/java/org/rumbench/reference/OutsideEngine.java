@@ -6,10 +6,16 @@ import static org.rumbench.reference.StoredValueDescriptor.MARK_LENGTH;
 import static org.rumbench.reference.StoredValueDescriptor.VERSION_OFFSET;
 
 import java.nio.ByteOrder;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.function.Predicate;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.jspecify.annotations.Nullable;
@@ -31,6 +37,7 @@ import org.rumbench.engine.WriteBatch;
 import org.rumbench.engine.WriteCompletion;
 import org.rumbench.engine.WriteStatus;
 import org.rumbench.reference.system.ExitHook;
+import org.rumbench.reference.system.ThreadIo;
 import org.rumbench.reference.system.Workers;
 import org.rumbench.runtime.Invariant;
 import org.rumbench.runtime.JobHandle;
@@ -39,7 +46,9 @@ import org.rumbench.storage.IoPurpose;
 
 /// The engine interface over an [OutsideStore]: versions and expiry go into the value, a deletion is the engine's own.
 ///
-/// There is no [Capability#VERSIONED]: of a key the last to arrive wins, as the engine has it. Ordering by version
+/// A replica has [Capability#VERSIONED], by a [VersionGuard], stored tombstones and a [ReplicaSweep].
+///
+/// A bare engine has none: of a key the last to arrive wins, as the engine has it. Ordering by version
 /// would cost a read before each write, which the comparison of writes must not be burdened with. NONE is written as
 /// BUFFERED is, for a later write must never outlive an earlier one.
 ///
@@ -47,6 +56,9 @@ import org.rumbench.storage.IoPurpose;
 /// other. The first write of a life takes the mark's CLEAN away; batches with deletions, which leave no version, renew
 /// the mark; no other write pays for it.
 final class OutsideEngine implements StorageEngine {
+  private static final String THREAD_COUNTERS = "the kernel's count of the read and write calls (rchar, wchar) made "
+      + "inside calls of the engine, without sockets, other nodes and memory-mapped I/O; space is the lengths of its files";
+
   private final EngineContext context;
   private final OutsideStore store;
   private final Set<Capability> capabilities;
@@ -62,14 +74,36 @@ final class OutsideEngine implements StorageEngine {
   private final LongAdder refusedWrites = new LongAdder();
   private final AtomicLong purgeVersion = new AtomicLong(Long.MIN_VALUE);
   private final AtomicLong sequence = new AtomicLong();
+  private final AtomicLong earliestReadMillis = new AtomicLong(Long.MIN_VALUE);
+  /// Null on a bare engine.
+  private final @Nullable VersionGuard guard;
+  /// Null unless it is a replica that counts nothing itself.
+  private final @Nullable ThreadIo threadIo;
+  private final ReplicaSweep sweep;
+  private final long recoveryScanNanos;
+  /// Orders the owner's writes and the removals of a sweep.
+  private final Object writeLock = new Object();
+  /// Whether a sweep could find something.
+  private final AtomicBoolean mayHaveMortals;
+  private final AtomicInteger requestedSweeps = new AtomicInteger();
+  private volatile boolean isClosing;
   private volatile long highestVersion;
   private volatile @Nullable RuntimeException failure;
   private boolean isMarkedClean;
+  private boolean hasWrittenMortal;
 
   /// `highestVersion` is what the store holds; `isMarkedClean` whether its mark says so.
   OutsideEngine(
       EngineContext context, OutsideStore store, Set<Capability> capabilities, String name, long highestVersion,
-      boolean isMarkedClean) {
+      boolean isMarkedClean, long recoveryScanNanos) {
+    this.guard = capabilities.contains(Capability.VERSIONED) ? new VersionGuard(store, highestVersion) : null;
+    this.threadIo = guard != null && store.isCountedByKernel() ? new ThreadIo() : null;
+    this.sweep = new ReplicaSweep(this, store);
+    this.recoveryScanNanos = recoveryScanNanos;
+    this.mayHaveMortals = new AtomicBoolean(highestVersion != Long.MIN_VALUE);
+    // Fails now where the kernel has no such count.
+    enterIo();
+    leaveIo();
     this.context = context;
     this.store = store;
     this.capabilities = capabilities;
@@ -83,9 +117,23 @@ final class OutsideEngine implements StorageEngine {
   private void counted(Runnable call) {
     calls.enter();
     try {
+      enterIo();
       call.run();
     } finally {
+      leaveIo();
       calls.leave();
+    }
+  }
+
+  void enterIo() {
+    if (threadIo != null) {
+      threadIo.enter();
+    }
+  }
+
+  void leaveIo() {
+    if (threadIo != null) {
+      threadIo.leave();
     }
   }
 
@@ -114,16 +162,18 @@ final class OutsideEngine implements StorageEngine {
   /// Returns whether it is as durable as asked.
   private boolean apply(WriteBatch batch, boolean isSynced) {
     checkPossible(batch);
+    enterIo();
     try {
-      if (batch.recordCount() == 1 && !isMarkedClean && applyAlone(batch)) {
-        boolean isDurable = store.put(lanes.get(), isSynced);
-        written(batch.highestVersion());
-        return isDurable;
+      synchronized (writeLock) {
+        return batch.recordCount() == 1 && !isMarkedClean && isSinglePut(batch)
+            ? applyAlone(isSynced)
+            : applyAll(batch, isSynced);
       }
-      return applyAll(batch, isSynced);
     } catch (org.rumbench.storage.StorageException cause) {
       fail(cause);
       throw cause;
+    } finally {
+      leaveIo();
     }
   }
 
@@ -146,22 +196,35 @@ final class OutsideEngine implements StorageEngine {
     return end;
   }
 
-  /// Prepares the put of a batch's only record; false when it is something else.
-  private boolean applyAlone(WriteBatch batch) {
+  /// Whether the store takes a batch's only record as a put.
+  private boolean isSinglePut(WriteBatch batch) {
     int ignored = next(batch, 0);
-    if (record.kind() != RecordKind.VALUE || record.version() <= purgeVersion.get()) {
+    return (guard != null || record.kind() == RecordKind.VALUE) && record.version() > purgeVersion.get();
+  }
+
+  /// A record that loses is as durable as its winner, which a sync then covers.
+  private boolean applyAlone(boolean isSynced) {
+    if (guard != null && !guard.admits(record)) {
       return false;
     }
+    boolean isDurable = store.put(encoded(), isSynced);
+    written(record.version());
+    return isDurable;
+  }
+
+  private Lane encoded() {
     Lane lane = lanes.get();
     lane.setKey(record.buffer(), record.keyOffset(), record.keyLength());
     StoredValue.encode(record, lane);
-    return true;
+    hasWrittenMortal |= StoredValue.isMortal(lane.value());
+    return lane;
   }
 
   private boolean applyAll(WriteBatch batch, boolean isSynced) {
-    long floor = purgeVersion.get();
+    long floor = guard != null && batch.isBackfill() ? Long.MIN_VALUE : purgeVersion.get();
     long highest = Long.MIN_VALUE;
     int applied = 0;
+    int refused = 0;
     boolean hasDeletion = false;
     boolean isCommitting = false;
     store.begin(isSynced);
@@ -169,10 +232,14 @@ final class OutsideEngine implements StorageEngine {
       for (int position = 0; position < batch.lengthBytes(); ) {
         position = next(batch, position);
         if (record.version() <= floor) {
+          refused++;
+          continue;
+        }
+        if (guard != null && !guard.admitsInBatch(record)) {
           continue;
         }
         applied++;
-        hasDeletion |= record.kind() != RecordKind.VALUE;
+        hasDeletion |= guard == null && record.kind() != RecordKind.VALUE;
         highest = Math.max(highest, record.version());
         add();
       }
@@ -181,11 +248,14 @@ final class OutsideEngine implements StorageEngine {
       }
       isCommitting = applied > 0;
     } finally {
+      if (guard != null) {
+        guard.endBatch();
+      }
       if (!isCommitting) {
         store.rollback();
       }
     }
-    refusedWrites.add(batch.recordCount() - applied);
+    refusedWrites.add(refused);
     if (applied == 0) {
       return false;
     }
@@ -196,14 +266,12 @@ final class OutsideEngine implements StorageEngine {
   }
 
   private void add() {
-    Lane lane = lanes.get();
-    lane.setKey(record.buffer(), record.keyOffset(), record.keyLength());
-    switch (record.kind()) {
-      case VALUE -> {
-        StoredValue.encode(record, lane);
-        store.addPut(lane);
+    switch (guard == null ? record.kind() : RecordKind.VALUE) {
+      case VALUE -> store.addPut(encoded());
+      case TOMBSTONE -> {
+        lanes.get().setKey(record.buffer(), record.keyOffset(), record.keyLength());
+        store.addDelete(lanes.get());
       }
-      case TOMBSTONE -> store.addDelete(lane);
       case RANGE_TOMBSTONE ->
           store.addDeleteRange(
               bytes(record.buffer(), record.keyOffset(), record.keyLength()),
@@ -224,6 +292,51 @@ final class OutsideEngine implements StorageEngine {
       highestVersion = highest;
     }
     sequence.lazySet(sequence.get() + 1);
+    // Only now, so that a sweep which clears the flag sees the record.
+    if (hasWrittenMortal) {
+      hasWrittenMortal = false;
+      mayHaveMortals.set(true);
+    }
+  }
+
+  /// Deletes those of the keys whose stored record `isNeedless`, and returns their number.
+  int remove(List<byte[]> keys, Predicate<Lane> isNeedless) {
+    synchronized (writeLock) {
+      Lane lane = lanes.get();
+      List<UnsafeBuffer> needless = keys.stream().map(UnsafeBuffer::new).filter(key -> {
+        lane.setKey(key, 0, key.capacity());
+        return store.getBeforeWrite(lane) != OutsideStore.ABSENT && isNeedless.test(lane);
+      }).toList();
+      if (needless.isEmpty()) {
+        return 0;
+      }
+      store.begin(false);
+      try {
+        for (UnsafeBuffer key : needless) {
+          lane.setKey(key, 0, key.capacity());
+          store.addDelete(lane);
+        }
+        addMark(highestVersion, false);
+      } catch (RuntimeException failed) {
+        store.rollback();
+        throw failed;
+      }
+      var _ = store.commit(false);
+      isMarkedClean = false;
+      return needless.size();
+    }
+  }
+
+  /// Whether a stored record is a tombstone or an expired value behind the purge fence.
+  boolean isPurgeable(DirectBuffer stored) {
+    return StoredValue.version(stored) <= purgeVersion.get() && StoredValue.isDeleted(stored, earliestReadMillis.get());
+  }
+
+  /// Ends long work once the engine is being closed.
+  void checkRunning() {
+    if (isClosing) {
+      throw new IllegalStateException("the engine is closed");
+    }
   }
 
   @Override
@@ -274,7 +387,13 @@ final class OutsideEngine implements StorageEngine {
     }
     Lane lane = lanes.get();
     lane.setKey(key, offset, length);
-    int storedLength = store.get(lane, view);
+    int storedLength;
+    enterIo();
+    try {
+      storedLength = store.get(lane, view);
+    } finally {
+      leaveIo();
+    }
     if (storedLength == OutsideStore.ABSENT) {
       result.setAbsent();
       return;
@@ -283,7 +402,7 @@ final class OutsideEngine implements StorageEngine {
     int valueOffset = StoredValue.valueOffset(stored, storedLength);
     long version = StoredValue.version(stored);
     long expiryMillis = StoredValue.expiryMillis(stored);
-    if (StoredValue.isExpired(expiryMillis, nowMillis)) {
+    if (StoredValue.isDeleted(stored, nowMillis)) {
       result.setTombstone(version);
       return;
     }
@@ -360,12 +479,38 @@ final class OutsideEngine implements StorageEngine {
 
   @Override
   public void setPurgeVersion(long version) {
-    purgeVersion.accumulateAndGet(version, Math::max);
+    if (purgeVersion.getAndAccumulate(version, Math::max) < version) {
+      requestSweep();
+    }
   }
 
-  /// Expired values stay until they are overwritten.
+  /// Requests that arrive during a sweep share the next one.
+  private void requestSweep() {
+    if (guard != null && requestedSweeps.getAndIncrement() == 0) {
+      workers.run(() -> counted(() -> {
+        for (int served = requestedSweeps.get(); served > 0; served = requestedSweeps.addAndGet(-served)) {
+          sweep(KeyPredicate.NONE);
+        }
+      })).onDone(cause -> Optional.ofNullable(cause).ifPresent(this::fail));
+    }
+  }
+
+  private void sweep(KeyPredicate unwanted) {
+    synchronized (sweep) {
+      boolean isNeeded = mayHaveMortals.getAndSet(false) || !unwanted.equals(KeyPredicate.NONE);
+      if (guard != null && isNeeded && sweep.run(unwanted)) {
+        mayHaveMortals.set(true);
+      }
+    }
+  }
+
+  /// On a bare engine, expired values stay until they are overwritten.
   @Override
-  public void setEarliestReadMillis(long millis) {}
+  public void setEarliestReadMillis(long millis) {
+    if (earliestReadMillis.getAndAccumulate(millis, Math::max) < millis) {
+      requestSweep();
+    }
+  }
 
   @Override
   public long highestVersion() {
@@ -379,7 +524,24 @@ final class OutsideEngine implements StorageEngine {
 
   @Override
   public JobHandle compactAll() {
-    return submit("compact all", store::compactAll);
+    return submit("compact all", () -> {
+      sweep(KeyPredicate.NONE);
+      store.compactAll();
+    });
+  }
+
+  @Override
+  public boolean supportsDiscard() {
+    return guard != null;
+  }
+
+  @Override
+  public JobHandle discard(KeyPredicate unwanted) {
+    return guard == null ? StorageEngine.super.discard(unwanted) : submit("discard", () -> {
+      sweep(unwanted);
+      store.sync();
+      store.compactAll();
+    });
   }
 
   private JobHandle submit(String name, Runnable work) {
@@ -400,7 +562,11 @@ final class OutsideEngine implements StorageEngine {
   private boolean isSettled() {
     calls.enter();
     try {
-      return store.isSettled();
+      RuntimeException failed = failure;
+      if (failed != null && requestedSweeps.get() > 0) {
+        throw failed;
+      }
+      return requestedSweeps.get() == 0 && store.isSettled();
     } finally {
       calls.leave();
     }
@@ -408,12 +574,26 @@ final class OutsideEngine implements StorageEngine {
 
   @Override
   public EngineMetrics metrics() {
-    return store.metrics(pointReads.sum(), refusedWrites.sum());
+    EngineMetrics own = store.metrics(pointReads.sum(), refusedWrites.sum());
+    EngineMetrics.Memory memory = own.memory();
+    return guard == null || memory.totalBytes() == 0 ? own : new EngineMetrics(
+        new EngineMetrics.Memory(memory.memtableBytes() + VersionGuard.MEMORY_BYTES, memory.indexBytes(),
+            memory.filterBytes(), memory.cacheBytes(), memory.keyDirectoryBytes()),
+        own.reads(), own.work(), own.shape(), own.debtBytes(), own.stalls(), own.refusedWrites(), own.liveKeysEstimate());
   }
 
   @Override
   public OwnAccount account() {
-    return store.account(pointReads.sum());
+    OwnAccount own = store.account(pointReads.sum());
+    if (guard == null) {
+      return own;
+    }
+    Map<String, Long> adapter = Map.of(OwnAccount.WRITES, guard.writes.sum(), OwnAccount.LOOKUPS, guard.lookups.sum(),
+        OwnAccount.SWEPT_BYTES, sweep.sweptBytes.sum(), OwnAccount.REMOVED, sweep.removed.sum(),
+        OwnAccount.MEMORY_BYTES, VersionGuard.MEMORY_BYTES, OwnAccount.RECOVERY_SCAN_NANOS, recoveryScanNanos);
+    return threadIo == null
+        ? new OwnAccount(own.ledger(), own.counters(), own.settings(), adapter)
+        : new OwnAccount(LedgerRows.ofKernel(threadIo.total(), own.ledger().space()), THREAD_COUNTERS, own.settings(), adapter);
   }
 
   private void markClean() {
@@ -433,6 +613,7 @@ final class OutsideEngine implements StorageEngine {
     if (!calls.refuse()) {
       return;
     }
+    isClosing = true;
     try {
       store.cancel();
       calls.drain();

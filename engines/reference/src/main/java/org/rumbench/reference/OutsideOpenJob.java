@@ -41,6 +41,7 @@ public final class OutsideOpenJob implements OpenJob {
   private OutsideStore.@Nullable Walk walk;
   private long highestVersion = Long.MIN_VALUE;
   private boolean isClean;
+  private long scanStartNanos;
   private volatile @Nullable StorageEngine engine;
 
   /// The opening of `design`; `opener` opens the engine in a directory of its own. Refused with
@@ -55,6 +56,16 @@ public final class OutsideOpenJob implements OpenJob {
       throw new IllegalArgumentException(
           design + " does its own file I/O and needs a directory of a file system; this storage has none");
     }
+  }
+
+  /// The same opening for an engine with other capabilities.
+  OutsideOpenJob with(Set<Capability> others) {
+    return new OutsideOpenJob(context, design, others, opener);
+  }
+
+  /// A replica's tombstones mean nothing to a bare engine, and a bare engine has forgotten its deletions.
+  private String identity() {
+    return capabilities.contains(Capability.VERSIONED) ? design + " as a replica" : design;
   }
 
   @Override
@@ -99,11 +110,11 @@ public final class OutsideOpenJob implements OpenJob {
   private void lock() {
     Storage storage = context.storage();
     storage.lock();
-    if (!Identity.check(storage, design)) {
+    if (!Identity.check(storage, identity())) {
       phase = Phase.OPEN;
       return;
     }
-    StorageFile file = Identity.draft(storage, design);
+    StorageFile file = Identity.draft(storage, identity());
     draft = file;
     Completion synced = new Completion();
     awaited = synced;
@@ -140,6 +151,7 @@ public final class OutsideOpenJob implements OpenJob {
       isClean = (lane.value().getByte(FLAGS_OFFSET) & FLAG_CLEAN) != 0;
       highestVersion = StoredValue.version(lane.value());
     }
+    scanStartNanos = context.environment().clock().nanos();
     if (isClean) {
       finish(opened);
     } else {
@@ -170,7 +182,8 @@ public final class OutsideOpenJob implements OpenJob {
   }
 
   private void finish(OutsideStore opened) {
-    OutsideEngine own = new OutsideEngine(context, opened, capabilities, design, highestVersion, isClean);
+    OutsideEngine own = new OutsideEngine(context, opened, capabilities, design, highestVersion, isClean,
+        context.environment().clock().nanos() - scanStartNanos);
     engine = new GuardedEngine(own, own.calls());
     phase = Phase.DONE;
   }

@@ -67,6 +67,11 @@ public interface OutsideStore {
   /// Copies the value of the lane's key, now or as of `view`, into the lane; returns its length or [#ABSENT].
   int get(Lane lane, @Nullable View view);
 
+  /// As [#get] of the present state, for a version check; an engine that counts its reads keeps these apart.
+  default int getBeforeWrite(Lane lane) {
+    return get(lane, null);
+  }
+
   /// Copies the mark into the lane; returns its length or [#ABSENT].
   int getMark(Lane lane);
 
@@ -98,6 +103,12 @@ public interface OutsideStore {
 
   /// What it reports about its files, including the count of point reads that [OutsideEngine] keeps.
   OwnAccount account(long pointReads);
+
+  /// Whether [#account] is the kernel's count for the whole process, which is of no use to a replica. The engine must
+  /// then do all its I/O on the threads that call it.
+  default boolean isCountedByKernel() {
+    return false;
+  }
 
   /// Makes background work, and the calls that wait for it, end soon.
   void cancel();

@@ -3,11 +3,13 @@ package org.rumbench.reference;
 import static org.rumbench.reference.StoredValueDescriptor.AFTER_VERSION_OFFSET;
 import static org.rumbench.reference.StoredValueDescriptor.FLAGS_OFFSET;
 import static org.rumbench.reference.StoredValueDescriptor.FLAG_EXPIRY;
+import static org.rumbench.reference.StoredValueDescriptor.FLAG_TOMBSTONE;
 import static org.rumbench.reference.StoredValueDescriptor.VERSION_OFFSET;
 
 import java.nio.ByteOrder;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
+import org.rumbench.engine.RecordKind;
 import org.rumbench.engine.RecordView;
 import org.rumbench.storage.CorruptionException;
 
@@ -20,7 +22,7 @@ final class StoredValue {
     boolean expires = record.expiryMillis() != 0;
     int headerLength = AFTER_VERSION_OFFSET + (expires ? Long.BYTES : 0);
     UnsafeBuffer target = lane.roomForValue(headerLength + record.valueLength());
-    target.putByte(FLAGS_OFFSET, (byte) (expires ? FLAG_EXPIRY : 0));
+    target.putByte(FLAGS_OFFSET, (byte) (record.kind() == RecordKind.TOMBSTONE ? FLAG_TOMBSTONE : expires ? FLAG_EXPIRY : 0));
     target.putLong(VERSION_OFFSET, record.version(), ByteOrder.LITTLE_ENDIAN);
     if (expires) {
       target.putLong(AFTER_VERSION_OFFSET, record.expiryMillis(), ByteOrder.LITTLE_ENDIAN);
@@ -32,7 +34,7 @@ final class StoredValue {
   static int valueOffset(DirectBuffer stored, int length) {
     int flags = length < AFTER_VERSION_OFFSET ? -1 : stored.getByte(FLAGS_OFFSET);
     int headerLength = AFTER_VERSION_OFFSET + (flags == FLAG_EXPIRY ? Long.BYTES : 0);
-    if ((flags & ~FLAG_EXPIRY) != 0 || length < headerLength) {
+    if ((flags != FLAG_TOMBSTONE && (flags & ~FLAG_EXPIRY) != 0) || length < headerLength) {
       throw new CorruptionException("a record", 0, "flags and a version", length + " bytes with flags " + flags);
     }
     return headerLength;
@@ -48,8 +50,13 @@ final class StoredValue {
         : 0;
   }
 
-  /// Whether a value of this expiry counts as deleted at `nowMillis`.
-  static boolean isExpired(long expiryMillis, long nowMillis) {
-    return expiryMillis != 0 && expiryMillis <= nowMillis;
+  /// Whether it is a tombstone or expires.
+  static boolean isMortal(DirectBuffer stored) {
+    return stored.getByte(FLAGS_OFFSET) != 0;
+  }
+
+  /// Whether it counts as deleted at `nowMillis`.
+  static boolean isDeleted(DirectBuffer stored, long nowMillis) {
+    return isMortal(stored) && (stored.getByte(FLAGS_OFFSET) == FLAG_TOMBSTONE || expiryMillis(stored) <= nowMillis);
   }
 }

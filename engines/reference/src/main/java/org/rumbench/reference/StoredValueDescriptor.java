@@ -10,7 +10,7 @@ package org.rumbench.reference;
 /// ```
 ///
 /// Nine bytes per record, as many as our own designs use for kind and version. A deletion is the engine's own, and
-/// leaves nothing. The mark of a store ([#MARK_LENGTH] bytes) has the same first nine bytes: flags [#FLAG_CLEAN], and
+/// leaves nothing; only a replica stores a tombstone. The mark of a store ([#MARK_LENGTH] bytes) has the same first nine bytes: flags [#FLAG_CLEAN], and
 /// the highest version.
 final class StoredValueDescriptor {
   /// Offset of the flags.
@@ -25,6 +25,9 @@ final class StoredValueDescriptor {
   static final int FLAG_EXPIRY = 1;
   /// In a mark: the store was closed properly, and nothing has been written since. Persistent.
   static final int FLAG_CLEAN = 2;
+  /// The record is a tombstone, without a value. Persistent.
+  static final int FLAG_TOMBSTONE = 4;
+
   /// Length of a mark.
   static final int MARK_LENGTH = AFTER_VERSION_OFFSET;
 

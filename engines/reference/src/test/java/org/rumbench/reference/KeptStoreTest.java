@@ -21,6 +21,13 @@ class KeptStoreTest {
         .isEqualTo(new KeptStore(3_000, 344_211_853L));
   }
 
+  /// Of 300 keys every third was deleted, and is a tombstone.
+  @Test
+  void rocksdbAsAReplica() {
+    assertThat(KeptStore.read(new RocksdbLeveledFactory().forReplica(), "rocksdb-leveled-replica", directory))
+        .isEqualTo(new KeptStore(200, 2_990_733_950L));
+  }
+
   @Test
   void sqlite() {
     assertThat(KeptStore.read(new SqliteFactory(), "sqlite", directory))

@@ -14,7 +14,6 @@ import org.rumbench.engine.Capability;
 import org.rumbench.engine.Cursor;
 import org.rumbench.engine.ReadOutcome;
 import org.rumbench.engine.ReadResult;
-import org.rumbench.engine.WriteBatch;
 import org.rumbench.storage.IoPurpose;
 import org.rumbench.testkit.model.Model;
 import org.rumbench.testkit.model.Seen;
@@ -26,8 +25,8 @@ import org.rumbench.testkit.store.TestStore;
 /// expiry, predicates.
 public interface ReadContract extends TestedDesign {
   /// Keys that sort otherwise when bytes are signed, text is decoded, zeros end a string or a prefix is cut.
-  private static List<String> awkwardKeys() {
-    String longest = "L".repeat(WriteBatch.MAX_KEY_LENGTH);
+  private List<String> awkwardKeys() {
+    String longest = "L".repeat(maxKeyBytes());
     return List.of(
         "\0", "\0\0", "\0\u00ff", "a", "a\0", "a\0\0", "a\0b", "aa", "ab", "a\u007f", "a\u0080", "a\u00ff",
         "a\u00ff\u00ff", "b", "\u007f", "\u0080", "\u00ff", "\u00ff\0", "\u00ff\u00ff", "\u00ff".repeat(300),
@@ -53,10 +52,10 @@ public interface ReadContract extends TestedDesign {
   @Test
   default void keysThatAreTooShortOrTooLongForAnyRecordAreAbsent() {
     CheckedStore store = CheckedStore.open(this);
-    store.put("L".repeat(WriteBatch.MAX_KEY_LENGTH), 1, 5).put("L", 2, 5).fill("k", 60, 10, 100).flush();
+    store.put("L".repeat(maxKeyBytes()), 1, 5).put("L", 2, 5).fill("k", 60, 10, 100).flush();
     assertThat(store.get("")).isEqualTo(Seen.ABSENT);
-    assertThat(store.get("L".repeat(WriteBatch.MAX_KEY_LENGTH + 1))).isEqualTo(Seen.ABSENT);
-    assertThat(store.get("L".repeat(WriteBatch.MAX_KEY_LENGTH + 2))).isEqualTo(Seen.ABSENT);
+    assertThat(store.get("L".repeat(maxKeyBytes() + 1))).isEqualTo(Seen.ABSENT);
+    assertThat(store.get("L".repeat(maxKeyBytes() + 2))).isEqualTo(Seen.ABSENT);
     store.close();
   }
 

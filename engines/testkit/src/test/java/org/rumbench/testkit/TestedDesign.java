@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.LongStream;
 import org.rumbench.engine.EngineFactory;
+import org.rumbench.engine.WriteBatch;
 import org.rumbench.runtime.Seeds;
 import org.rumbench.runtime.sim.SimRuntime;
 import org.rumbench.testkit.store.TestStore;
@@ -29,6 +30,11 @@ public interface TestedDesign {
   /// the same tests with a fifth of the seeds.
   default boolean isVariant() {
     return false;
+  }
+
+  /// The longest key that the design takes.
+  default int maxKeyBytes() {
+    return WriteBatch.MAX_KEY_LENGTH;
   }
 
   /// The seeds of a test that takes `count` by default.

@@ -48,12 +48,17 @@ public final class FileReads {
     return CellValues.optional(bytes.isEmpty() ? null : write.perClientByte(bytes.getAsLong()));
   }
 
+  /// Whether only the kernel counted the engine's reads, which it cannot tell apart.
+  static boolean lackPurpose(Cell cell) {
+    return cell.ledger().stream().flatMap(each -> each.rows().stream()).anyMatch(row -> row.purpose().equals(PAGES));
+  }
+
   private static OptionalLong sum(
       Cell cell, Amplification window, Predicate<LedgerRow> isCounted, ToLongFunction<LedgerRow> count) {
     List<LedgerRow> rows = cell.ledger().stream()
         .filter(each -> each.layer() == Layer.ENGINE && each.window().equals(window.point()))
         .flatMap(each -> each.rows().stream()).toList();
-    return rows.stream().anyMatch(row -> row.purpose().equals(PAGES))
+    return lackPurpose(cell)
         ? OptionalLong.empty()
         : OptionalLong.of(rows.stream().filter(isCounted).mapToLong(count).sum());
   }

@@ -37,7 +37,9 @@ public final class Footprint {
   }
 
   static OptionalDouble peakMebibytes(Cell cell) {
-    return cell.memory() == null ? OptionalDouble.empty() : perNode(cell, cell.memory().peakBytes() / MIB);
+    return cell.memory() == null || cell.lacksMemory()
+        ? OptionalDouble.empty()
+        : perNode(cell, cell.memory().peakBytes() / MIB);
   }
 
   /// External engines report the lengths of their files, which hide a reservation.

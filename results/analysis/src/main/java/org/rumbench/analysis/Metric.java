@@ -183,7 +183,7 @@ public final class Metric {
   /// Largest resident bytes of the engines after loading.
   public static final Metric MEMORY_PEAK = core("memory-peak",
       "Memory, engines, peak", "MiB", LOWER, COUNT,
-      cell -> cell.memory() == null ? OptionalDouble.empty() : mebibytes(cell.memory().peakBytes()));
+      cell -> cell.memory() == null || cell.lacksMemory() ? OptionalDouble.empty() : mebibytes(cell.memory().peakBytes()));
   /// Time to open the store again.
   public static final Metric OPEN_TIME = core("open-time",
       "Recovery time", "s", LOWER, TIMED, CellValues::openSeconds);

@@ -204,6 +204,11 @@ public record Cell(
     return !ledger.isEmpty() || !hasMark(MarkKind.OWN_COUNTERS);
   }
 
+  /// Whether an external engine reported no memory, so that its zeros are no measurement.
+  public boolean lacksMemory() {
+    return memory != null && memory.peakBytes() == 0 && hasMark(MarkKind.OWN_COUNTERS);
+  }
+
   /// Whether a declared fault hit a node in a phase.
   boolean hasFaultIn(Phase phase) {
     return faults != null && faults.outages().stream().anyMatch(outage -> outage.phase().equals(phase.name()));

@@ -107,7 +107,7 @@ public enum GoalFigure {
 
   private static @Nullable Double peakMemory(Cell cell) {
     MemoryUse memory = cell.memory();
-    return memory == null ? null : (double) memory.peakBytes();
+    return memory == null || cell.lacksMemory() ? null : (double) memory.peakBytes();
   }
 
   private static @Nullable Double loadWrites(Cell cell) {
@@ -161,6 +161,7 @@ public enum GoalFigure {
         .filter(each -> OperationGroup.WRITES.operations().contains(each.operation()))
         .mapToLong(OperationCount::ok)
         .sum();
-    return cell.hasLedger() ? Ratio.of(syncs, writes) : null;
+    // An external engine may not count them.
+    return syncs > 0 || !cell.hasMark(MarkKind.OWN_COUNTERS) ? Ratio.of(syncs, writes) : null;
   }
 }

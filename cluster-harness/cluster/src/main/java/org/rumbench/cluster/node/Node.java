@@ -307,6 +307,17 @@ public final class Node implements FrameHandler {
 
   /// The current counters.
   public NodeMetrics metrics() {
+    return withEngineAccount(metricsOfLoop());
+  }
+
+  /// Adds the bytes that an external engine counts itself. Any thread.
+  public NodeMetrics withEngineAccount(NodeMetrics own) {
+    return new NodeMetrics(own.nodeId(), own.state(), own.incarnation(), replica.withAccount(own.ledger()), own.replica(),
+        own.coordinator(), own.hints(), own.traffic(), own.repair(), own.transfer(), own.purge());
+  }
+
+  /// The counters without [#withEngineAccount].
+  public NodeMetrics metricsOfLoop() {
     Link.FrameCounts counts = links.counts();
     return new NodeMetrics(
         id, state, startup.incarnation(),

@@ -148,7 +148,8 @@ public final class Cleanup {
   }
 
   private long rewrittenBytes() {
-    return storage.ledger().snapshot().rows().stream().filter(row -> row.purpose().kind() == IoPurpose.Kind.REORGANISE)
+    return replica.withAccount(storage.ledger().snapshot()).rows().stream()
+        .filter(row -> row.purpose().kind() == IoPurpose.Kind.REORGANISE)
         .mapToLong(LedgerSnapshot.Row::issuedBytes).sum();
   }
 

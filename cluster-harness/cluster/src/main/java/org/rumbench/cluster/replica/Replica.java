@@ -30,6 +30,7 @@ import org.rumbench.engine.Durability;
 import org.rumbench.engine.EngineContext;
 import org.rumbench.engine.KeyPredicate;
 import org.rumbench.engine.OpenJob;
+import org.rumbench.engine.OwnAccount;
 import org.rumbench.engine.ReadResult;
 import org.rumbench.engine.StorageEngine;
 import org.rumbench.runtime.Completion;
@@ -37,6 +38,7 @@ import org.rumbench.runtime.Environment;
 import org.rumbench.runtime.JobHandle;
 import org.rumbench.runtime.Priority;
 import org.rumbench.storage.IoPurpose;
+import org.rumbench.storage.LedgerSnapshot;
 import org.rumbench.storage.Storage;
 
 /// One node's copy of its keys: executes reads, writes and scans on its engine and answers each exactly once.
@@ -78,7 +80,8 @@ public final class Replica {
   private @Nullable OpenJob opening;
   private @Nullable JobHandle openingHandle;
   private @Nullable JobHandle discarding;
-  private @Nullable StorageEngine engine;
+  private volatile @Nullable StorageEngine engine;
+  private volatile @Nullable OwnAccount lastAccount;
   private @Nullable Completion closed;
   /// Tasks that the engine has not completed yet; a write counts until it is durable.
   private int underWay;
@@ -407,6 +410,24 @@ public final class Replica {
   public ReplicaMetrics metrics() {
     StorageEngine opened = engine;
     return counts.metrics(opened == null || closed != null ? null : opened.metrics(), writes.parkedCount());
+  }
+
+  /// What an external engine says of its files, or last said before it was closed; null for our own. It lists a directory,
+  /// so frequent callers should stay off the loop. Any thread.
+  public @Nullable OwnAccount account() {
+    StorageEngine opened = engine;
+    try {
+      lastAccount = opened == null || !spec.factory().isOutside() ? null : opened.account();
+    } catch (IllegalStateException _) {
+      // The engine is closed.
+    }
+    return lastAccount;
+  }
+
+  /// The node's ledger with the bytes of an external engine added. Any thread.
+  public LedgerSnapshot withAccount(LedgerSnapshot node) {
+    OwnAccount own = account();
+    return own == null ? node : own.addedTo(node);
   }
 
   /// Takes no more requests, and has a background worker end the lanes and close the engine, so that the loop, which

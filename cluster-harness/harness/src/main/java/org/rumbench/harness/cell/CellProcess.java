@@ -1,6 +1,7 @@
 package org.rumbench.harness.cell;
 
 import java.io.BufferedReader;
+import java.io.File;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -10,11 +11,14 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 import org.rumbench.harness.machine.Home;
 import org.rumbench.harness.machine.OutsideOptions;
 import org.rumbench.harness.plan.Configuration;
+import org.rumbench.harness.plan.ExternalEngines;
 import org.rumbench.runtime.system.JvmFlags;
 
 /// The JVM of one cell, as seen by its parent, which starts it, reads its output and stops it. One owner; [#stop] from
@@ -28,6 +32,7 @@ public final class CellProcess {
 
   private final Process process;
   private final Path orderFile;
+  private volatile @Nullable String crash;
   private final Deque<String> lastLines = new ArrayDeque<>();
 
   private CellProcess(Process process, Path orderFile) {
@@ -58,6 +63,11 @@ public final class CellProcess {
     return flags;
   }
 
+  /// Keeps the report of a crash in native code, which lists the environment, out of the run and the working directory.
+  static List<String> crashFlags(Path data) {
+    return List.of("-XX:ErrorFile=" + data.resolve("crash-%p.log"), "-XX:-CreateCoredumpOnCrash");
+  }
+
   /// Where a cell's flight recording is, if it has one.
   public static Path recording(Path output, String cellId) {
     return output.toAbsolutePath().resolve(cellId + ".jfr");
@@ -75,7 +85,10 @@ public final class CellProcess {
       command.addAll(Profiler.JVM_FLAGS);
     }
     command.add("-Drumbench.home=" + Home.present().directory());
-    command.addAll(List.of("-cp", System.getProperty("java.class.path"), CellMain.class.getName(), file.toString()));
+    command.addAll(crashFlags(Path.of(order.data())));
+    String classPath = ExternalEngines.jar(order.design(), order.settings()).map(jar -> jar + File.pathSeparator).orElse("")
+        + System.getProperty("java.class.path");
+    command.addAll(List.of("-cp", classPath, CellMain.class.getName(), file.toString()));
     ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true);
     return new CellProcess(builder.start(), file);
   }
@@ -92,6 +105,9 @@ public final class CellProcess {
           onFigures.accept(LiveFigures.decode(line.substring(CellMain.LIVE.length())));
           continue;
         }
+        if (line.endsWith("# Problematic frame:")) {
+          crash = "native code crashed in " + String.valueOf(reader.readLine()).replaceFirst("^[^#]*# +\\S+ +", "").strip();
+        }
         if (OutsideOptions.isEcho(line)) {
           continue;
         }
@@ -107,6 +123,11 @@ public final class CellProcess {
     // A process that ended before it read its request has left the file there.
     Files.deleteIfExists(orderFile);
     return status;
+  }
+
+  /// Where native code crashed in the cell's JVM or that of a node; empty if none did.
+  public Optional<String> crash() {
+    return Optional.ofNullable(crash);
   }
 
   /// The last lines of output that were not progress: they show why it died.

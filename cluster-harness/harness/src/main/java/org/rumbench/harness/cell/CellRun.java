@@ -15,7 +15,9 @@ import org.rumbench.harness.machine.Machine;
 import org.rumbench.harness.outside.Targets;
 import org.rumbench.harness.plan.CommonRate;
 import org.rumbench.harness.plan.Configuration;
+import org.rumbench.harness.plan.Engines;
 import org.rumbench.harness.plan.ExperimentPlan;
+import org.rumbench.harness.plan.ExternalEngines;
 import org.rumbench.harness.plan.NodeDirectories;
 import org.rumbench.harness.plan.PhasePlan;
 import org.rumbench.harness.plan.PhaseWork;
@@ -103,6 +105,10 @@ final class CellRun {
           OwnAccount account = target.account();
           if (account != null) {
             assembly.ownCounters(account);
+            if (!settings.target().isExternal()) {
+              ExternalEngines.unequalMemory(Engines.named(order.design()), settings)
+                  .ifPresent(reason -> assembly.mark(MarkKind.OVER_BUDGET, reason));
+            }
           }
         } catch (UserException e) {
           isGivenUp = true;

@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
 import org.rumbench.harness.outside.OutsideTarget;
 import org.rumbench.harness.outside.TargetFactory;
 import org.rumbench.harness.outside.Targets;
@@ -78,7 +79,9 @@ final class CellStage implements AutoCloseable {
   private static MeasuredTarget measured(
       CellRequest order, Entropy entropy, StoreSetup setup, WallTime time, boolean isTraced) {
     if (order.settings().target().hasNodeProcesses()) {
-      return new ProcessTarget(setup, Path.of(order.data()), CellProcess.jvmFlags(order.settings()), time);
+      Path data = Path.of(order.data());
+      return new ProcessTarget(setup, data,
+          Stream.concat(CellProcess.jvmFlags(order.settings()).stream(), CellProcess.crashFlags(data).stream()).toList(), time);
     }
     if (!order.settings().target().isBare()) {
       return ClusterTarget.open(

@@ -42,7 +42,7 @@ final class EnginesCommand implements Callable<Integer> {
     String row = "%-" + width + "s  %-5s  %-7s  %-3s  %s%n";
     out.printf(row, "design", "scans", "cluster", "TTL", "summary");
     for (EngineFactory engine : engines) {
-      Function<Capability, String> has = capability -> engine.capabilities().contains(capability) ? "yes" : "no";
+      Function<Capability, String> has = capability -> engine.forReplica().capabilities().contains(capability) ? "yes" : "no";
       out.printf(row, engine.name(), has.apply(Capability.ORDERED_SCAN), has.apply(Capability.VERSIONED),
           has.apply(Capability.EXPIRY), engine.summary() + (engine.isTestEngine() ? " (test engine)" : ""));
       if (isDetailed) {

@@ -17,7 +17,7 @@ public final class AutoMemory {
   private static final long MIN_MIB = 4;
   /// Room for a key directory while it grows, so that small records do not put Bitcask over the budget.
   private static final int BYTES_PER_KEY = 160;
-  private static final int STORAGE_THREADS = 4;
+  static final int STORAGE_THREADS = 4;
   private static final double MIB = 1 << 20;
 
   static final Key<Double> SETTING = Key.decimal(KEY, "0",
@@ -27,9 +27,9 @@ public final class AutoMemory {
   private AutoMemory() {}
 
   /// Adds what it chooses. Keys that the experiment or the user set (`explicit`) keep their values.
-  static Configuration effective(Configuration settings, Set<String> explicit, boolean hasExternalEngine) {
+  static Configuration effective(Configuration settings, Set<String> explicit) {
     double ratio = settings.doubleOf(KEY);
-    if (ratio == 0 || hasExternalEngine || settings.target().isExternal() || !settings.text(TraceSettings.KEY).equals("-")) {
+    if (ratio == 0 || settings.target().isExternal() || !settings.text(TraceSettings.KEY).equals("-")) {
       return settings;
     }
     Map<String, String> chosen = new TreeMap<>();
@@ -72,7 +72,7 @@ public final class AutoMemory {
     long budgetBytes = MemoryBudget.bytes(settings);
     if (budgetBytes == 0) {
       notices.add("there is no memory budget, so each design has its default memory; none is chosen with an external "
-          + "engine or target, a trace, or more keys than fit in jvm.heapMiB and jvm.directMiB");
+          + "target, a trace, or more keys than fit in jvm.heapMiB and jvm.directMiB");
     } else if (nodeBytes(settings) / budgetBytes < ratio / 2) {
       notices.add("the data are only " + Units.number(nodeBytes(settings) / budgetBytes)
           + " times the memory budget, so caches serve many reads");

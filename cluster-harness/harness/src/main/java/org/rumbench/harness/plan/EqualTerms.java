@@ -104,11 +104,16 @@ public final class EqualTerms {
     long budgetBytes = MemoryBudget.bytes(point.configuration());
     Set<String> scaled = budgetBytes == 0 ? Set.of() : design.optionsForBudget(budgetBytes).keySet();
     EngineOptions defaults = EngineOptions.of(design.options(), Map.of());
+    ExternalEngines.unequalMemory(design, point.configuration()).ifPresent(notices::add);
     List<String> setForRivals = new ArrayList<>();
     List<String> unscaled = new ArrayList<>();
     for (OptionSpec option : design.options()) {
       Predicate<String> isSetFor = name -> set.contains(Settings.ENGINE_PREFIX + name + "." + option.name());
       if (isSetFor.test(design.name()) || isSetFor.test("*")) {
+        long step = point.configuration().longOf(SpaceLadders.KEY);
+        if (step != 0 && SpaceLadders.of(design).getOrDefault(step, Map.of()).containsKey(option.name())) {
+          notices.add(SpaceLadders.KEY + " replaces the " + option.name() + " given for " + design.name() + ", except at step 0");
+        }
         continue;
       }
       if (!experiment.designs().contains(design.name()) && point.designs().stream().anyMatch(isSetFor)) {

@@ -3,6 +3,7 @@ package org.rumbench.harness.plan;
 import java.util.Collections;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
+import org.rumbench.engine.EngineOptions;
 import org.rumbench.harness.plan.Assignment.Layer;
 import org.rumbench.result.Steadiness;
 import org.rumbench.workload.WorkloadSpec;
@@ -41,7 +42,13 @@ final class KeyScope {
     if (settings.target().isExternal()) {
       return "target is " + target;
     }
-    return !design.equals("*") ? when(!point.designs().contains(design), "the design is not run") : when(
+    if (point.designs().contains(design)) {
+      EngineOptions options = new EngineOptions(settings.under(Settings.ENGINE_PREFIX + design + "."));
+      return when(catalogue.designs().stream().filter(each -> each.name().equals(design))
+          .anyMatch(each -> each.unusedOptions(options).contains(value.key().split("\\.", 3)[2])),
+          "the design's other options replace it");
+    }
+    return !design.equals("*") ? "the design is not run" : when(
         point.designs().stream().map(each -> value.key().replace("*", each))
             .filter(own -> settings.texts().containsKey(own))
             .allMatch(own -> point.assignments().stream()

@@ -55,8 +55,8 @@ final class Precedence {
     merged = Levels.effective(merged, written, required.keySet(), varied);
     merged = DeviceSettings.effective(merged, explicit.keySet());
     settings.checkRanges(merged);
-    merged = AutoMemory.effective(
-        merged, explicit.keySet(), designs(assignments).stream().anyMatch(EngineFactory::isOutside));
+    merged = AutoMemory.effective(merged, explicit.keySet());
+    merged = ExternalEngines.effective(merged, explicit.keySet(), designs(assignments));
     merged = MemoryBudget.effective(merged, explicit.keySet(), settings.designs());
     merged = SpaceLadders.effective(merged, designs(assignments));
     merged = PhaseWork.effective(merged, Assignment.texts(assignments).keySet(), experiment.phases());

@@ -201,7 +201,7 @@ public final class Settings {
     }
     if (sharedOptions.contains(key)) {
       OptionSpec option = engineOptions.entrySet().stream().filter(own -> sharedKeyOf(own.getKey()).equals(key))
-          .map(Map.Entry::getValue).max(Comparator.comparing(own -> LENIENCE.indexOf(own.kind()))).orElseThrow();
+          .map(Map.Entry::getValue).max(Comparator.comparingInt(own -> LENIENCE.indexOf(own.kind()))).orElseThrow();
       return checkedOption(option, text(key, "", "").setting, text.strip(), origin);
     }
     Key<?> setting = byKey.get(key);

@@ -14,6 +14,7 @@ import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Executors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.rumbench.cluster.ClusterConfig;
 import org.rumbench.cluster.detector.Health;
@@ -88,6 +89,7 @@ public final class NodeProcessMain {
       case START -> done(start(Pipe.JSON.treeToValue(argument, Pipe.Start.class)));
       case SAMPLE -> sample();
       case LATENCIES -> Pipe.Latencies.of(latencies.take());
+      case ACCOUNT -> Stream.ofNullable(running().host().call(Node::replica).account()).toList();
       case STATUS -> running().host().call(this::status);
       case SETTLE -> {
         TcpLoop.await(running().host().begin(node -> node.replica().flush().completion()));
@@ -125,7 +127,7 @@ public final class NodeProcessMain {
   }
 
   private Pipe.Counters sample() {
-    List<NodeMetrics> metrics = List.of(running().host().call(Node::metrics));
+    List<NodeMetrics> metrics = List.of(running().host().metrics());
     NodeSample sample = NodeSample.ofAll(metrics, running().config().quorums().replicas()).getFirst();
     List<EventLog.Piece> pieces = new ArrayList<>();
     List<String> failures = new ArrayList<>();

@@ -37,6 +37,8 @@ final class Pipe {
     SAMPLE,
     /// Returns the [Latencies] since the previous such request.
     LATENCIES,
+    /// Replies with the account of an external engine, in a list of one or none.
+    ACCOUNT,
     /// Returns a [Status].
     STATUS,
     /// Flushes memtables, and replies when no background work is owed.

@@ -12,6 +12,7 @@ import java.util.function.Function;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import org.HdrHistogram.Histogram;
+import org.jspecify.annotations.Nullable;
 import org.rumbench.cluster.ClusterConfig;
 import org.rumbench.cluster.client.ClusterClient;
 import org.rumbench.cluster.membership.ClusterView;
@@ -21,6 +22,7 @@ import org.rumbench.cluster.net.system.TcpLoop;
 import org.rumbench.cluster.net.system.Waiting;
 import org.rumbench.cluster.topology.Layout;
 import org.rumbench.cluster.version.Fence;
+import org.rumbench.engine.OwnAccount;
 import org.rumbench.harness.plan.Configuration;
 import org.rumbench.harness.plan.NodeDirectories;
 import org.rumbench.harness.targets.ClientLoops;
@@ -147,6 +149,11 @@ public final class ProcessTarget implements MeasuredTarget {
   public String lastFailure() {
     return nodes.stream().map(node -> node.lastCounters().lastFailure()).filter(text -> !text.isEmpty()).findFirst()
         .orElse("");
+  }
+
+  @Override
+  public @Nullable OwnAccount account() {
+    return nodes.stream().flatMap(SupervisedNode::account).reduce(OwnAccount::plus).orElse(null);
   }
 
   @Override

@@ -6,9 +6,11 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.rumbench.cluster.membership.NodeAddress;
 import org.rumbench.cluster.net.system.TcpLoop;
+import org.rumbench.engine.OwnAccount;
 import org.rumbench.harness.machine.ProcessMeter;
 import org.rumbench.harness.targets.NodeSample;
 import org.rumbench.result.EventKind;
@@ -74,6 +76,11 @@ final class SupervisedNode {
   /// Empty while it is killed, recovering or paused.
   synchronized Optional<Pipe.Status> status() {
     return isResponsive() ? Optional.of(process().call(Pipe.Command.STATUS, Pipe.Status.class)) : Optional.empty();
+  }
+
+  /// The account of its external engine, if it has one and serves.
+  synchronized Stream<OwnAccount> account() {
+    return isResponsive() ? Stream.of(process().call(Pipe.Command.ACCOUNT, OwnAccount[].class)) : Stream.empty();
   }
 
   /// Its counters now, or the last ones that it could report.

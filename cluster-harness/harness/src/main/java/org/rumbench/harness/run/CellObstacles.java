@@ -13,8 +13,9 @@ import org.rumbench.harness.plan.Engines;
 import org.rumbench.harness.plan.ExperimentPlan;
 import org.rumbench.harness.plan.PhaseWork;
 import org.rumbench.harness.plan.PlannedCell;
-import org.rumbench.harness.plan.PlannedChanges;
+import org.rumbench.harness.plan.PlannedFault;
 import org.rumbench.harness.plan.PlannedFaults;
+import org.rumbench.harness.plan.StudyPlan;
 import org.rumbench.harness.plan.TraceSettings;
 import org.rumbench.harness.targets.StoreSetup;
 import org.rumbench.workload.WorkloadSpec;
@@ -49,8 +50,12 @@ final class CellObstacles {
       return Optional.of(cell.design() + " has no expiry; set "
           + (spec.replay() == null ? "workload.ycsb.ttlseconds=0" : TraceSettings.TTL + "=false"));
     }
-    if (factory.isOutside() && (PlannedFaults.needsInjection(settings) || PlannedChanges.mayChange(settings))) {
-      return Optional.of(cell.design() + " does its own file I/O, which bypasses fault injection; choose another design");
+    if (factory.isOutside() && settings.target().isRealCluster() && !settings.target().hasNodeProcesses()
+        && (StudyPlan.needing(StudyPlan.Need.FAULT_INJECTION, settings).isPresent()
+            || PlannedFaults.of(settings, cell.phases()).faults().stream()
+                .anyMatch(fault -> fault.kind() != PlannedFault.Kind.CUT && fault.kind() != PlannedFault.Kind.CLOCK))) {
+      return Optional.of(cell.design() + " does its own file I/O, which bypasses fault injection in this JVM; for kill and "
+          + "pause, set target=processes");
     }
     return StoreSetup.obstacle(factory, settings);
   }

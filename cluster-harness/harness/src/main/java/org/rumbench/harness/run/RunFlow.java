@@ -193,7 +193,7 @@ final class RunFlow {
       if (status == 0 && result != null) {
         return result;
       }
-      return failed(cell, id, status, process.lastLines(), result);
+      return failed(cell, id, status, process.crash().map(List::of).orElse(process.lastLines()), result);
     } finally {
       directories.dropData(data, cell.configuration());
     }

@@ -3,6 +3,7 @@ package org.rumbench.harness.targets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -23,6 +24,7 @@ import org.rumbench.engine.Durability;
 import org.rumbench.engine.EngineFactory;
 import org.rumbench.engine.EngineListener;
 import org.rumbench.engine.EngineOptions;
+import org.rumbench.engine.OwnAccount;
 import org.rumbench.harness.plan.Configuration;
 import org.rumbench.harness.plan.NodeDirectories;
 import org.rumbench.harness.plan.PhasePlan;
@@ -147,6 +149,14 @@ public final class ClusterTarget implements MeasuredTarget {
   @Override
   public String lastFailure() {
     return NodeSample.lastFailure(cluster.metrics());
+  }
+
+  @Override
+  public @Nullable OwnAccount account() {
+    List<OwnAccount> accounts = new ArrayList<>();
+    cluster.metrics().forEach(each ->
+        cluster.on(each.nodeId(), node -> Optional.ofNullable(node.replica().account()).ifPresent(accounts::add)));
+    return accounts.stream().reduce(OwnAccount::plus).orElse(null);
   }
 
   @Override

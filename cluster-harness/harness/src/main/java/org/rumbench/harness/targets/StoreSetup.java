@@ -1,7 +1,9 @@
 package org.rumbench.harness.targets;
 
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import org.rumbench.cluster.ClusterConfig;
 import org.rumbench.cluster.node.system.NodeSpec;
 import org.rumbench.cluster.replica.ReplicaLatencyListener;
@@ -15,6 +17,7 @@ import org.rumbench.engine.budget.BudgetedFactory;
 import org.rumbench.harness.UserException;
 import org.rumbench.harness.plan.Configuration;
 import org.rumbench.harness.plan.Engines;
+import org.rumbench.harness.plan.ExternalEngines;
 import org.rumbench.harness.plan.MemoryBudget;
 import org.rumbench.harness.plan.StoreSettings;
 import org.rumbench.runtime.Environment;
@@ -38,11 +41,14 @@ public record StoreSetup(Configuration settings, EngineFactory factory, EngineOp
   /// or cannot read, with a [UserException].
   public static StoreSetup of(String design, Configuration settings) {
     EngineFactory factory = Engines.named(design);
+    factory = settings.target().isBare() ? factory : factory.forReplica();
     if (MemoryBudget.bytes(settings) > 0 && !factory.isOutside()) {
       factory = new BudgetedFactory(factory, MemoryBudget.bytes(settings));
     }
+    // A run's plan has done this for all its designs; a node or a YCSB client has no plan.
+    Configuration effective = ExternalEngines.effective(settings, Set.of(), List.of(factory));
     return new StoreSetup(
-        settings, factory, StoreSettings.options(factory, settings), Durability.valueOf(settings.enumOf("durability")));
+        effective, factory, StoreSettings.options(factory, effective), Durability.valueOf(settings.enumOf("durability")));
   }
 
   /// Why the design cannot serve with these settings, in a line that names it; empty if it can.
@@ -52,18 +58,21 @@ public record StoreSetup(Configuration settings, EngineFactory factory, EngineOp
 
   /// The same for any design, with the remedy.
   public static Optional<String> obstacle(EngineFactory factory, Configuration settings) {
-    if (!settings.target().isBare() && !factory.capabilities().contains(Capability.VERSIONED)) {
+    if (factory.isOutside() && settings.target().hasVirtualTime()) {
+      return Optional.of(factory.name() + " has its own files and threads, so it cannot be simulated; set target=engine or "
+          + "target=embedded");
+    }
+    if (factory.isOutside() && ExternalEngines.wouldBlockLoop(settings)) {
+      return Optional.of(factory.name() + " blocks its caller when it stalls; set cluster.storageThreads above 0");
+    }
+    if (!settings.target().isBare() && !factory.forReplica().capabilities().contains(Capability.VERSIONED)) {
       return Optional.of(factory.name() + " does not reconcile versions, which a cluster needs; set target=engine");
     }
     if (factory.isOutside() && settings.longOf("data.limitMiB") > 0) {
       return Optional.of(factory.name() + " does its own file I/O, which bypasses data.limitMiB; set that to 0");
     }
-    if (factory.isOutside() && MemoryBudget.bytes(settings) > 0) {
-      return Optional.of(
-          factory.name() + " does its own I/O and caching, so " + MemoryBudget.KEY + " cannot apply; set that to 0");
-    }
-    if (factory.isOutside() && !settings.text("storage").equals("channel")) {
-      return Optional.of(factory.name() + " does its own file I/O; set storage=channel");
+    if (factory.isOutside() && !settings.text("storage").matches("channel|direct-reads")) {
+      return Optional.of(factory.name() + " does its own file I/O; set storage=channel or storage=direct-reads");
     }
     return Optional.empty();
   }

@@ -19,6 +19,7 @@ import org.rumbench.result.Amplification;
 import org.rumbench.result.Cell;
 import org.rumbench.result.Direction;
 import org.rumbench.result.Layer;
+import org.rumbench.result.MarkKind;
 import org.rumbench.result.MetricKind;
 import org.rumbench.result.MetricSpec;
 import org.rumbench.result.MetricValue;
@@ -110,6 +111,10 @@ public final class MemoryStudy implements Study {
         .map(ProcessUse::deviceReadBytes).map(Long::doubleValue).orElse(Double.NaN);
     // A cell that ended while loading has not shown that it fits.
     boolean isDecided = peak > budget || observations.containsKey(MemoryProbe.CACHE);
+    if (peak <= budget && cell.hasMark(MarkKind.OVER_BUDGET)) {
+      // It has memory that nobody counts, such as the page cache.
+      return List.of(new MetricValue(BUDGET, budget / MIB));
+    }
     int recordBytes = cell.workload().keyBytes() + cell.workload().valueBytes();
     return List.of(
         new MetricValue(BUDGET, budget / MIB),

@@ -41,8 +41,12 @@ final class MemoryView {
     byPoint.forEach((point, columns) -> blocks.add(
         StudyView.MetricTable.of("Memory and device reads" + (point.isEmpty() ? "" : ": " + point), columns, rows)));
     blocks.add(new StudyView.Note(NOTE));
-    String finding = measured.isEmpty() ? "" : fit(measured) + deviceReads(measured);
-    return new StudyView(MemoryStudy.NAME, "Memory budget", finding, isLead, blocks);
+    String unknown = summaries.stream()
+        .filter(each -> each.estimate(MemoryStudy.BUDGET).isPresent() && each.estimate(MemoryStudy.PEAK).isEmpty())
+        .map(CellSummary::design).distinct().collect(Collectors.joining(", "));
+    String finding = (measured.isEmpty() ? "" : fit(measured) + deviceReads(measured))
+        + (unknown.isEmpty() ? "" : " The budget cannot be applied to " + unknown + ".");
+    return new StudyView(MemoryStudy.NAME, "Memory budget", finding.strip(), isLead, blocks);
   }
 
   private static StudyView.Bar bar(CellSummary summary) {

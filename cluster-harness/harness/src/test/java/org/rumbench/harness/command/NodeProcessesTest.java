@@ -37,13 +37,17 @@ class NodeProcessesTest {
   private static final int ROUNDS = 20;
   private static final int CLIENTS = 4;
 
-  private final List<String> ports = TestNodes.freePorts(3);
+  final List<String> ports = TestNodes.freePorts(3);
   private final Queue<Operation> history = new ConcurrentLinkedQueue<>();
   private final AtomicLong acknowledged = new AtomicLong();
   private volatile boolean isOver;
   @TempDir
-  private Path directory;
-  private TestNodes nodes;
+  Path directory;
+  TestNodes nodes;
+
+  String design() {
+    return "leveled";
+  }
 
   @BeforeEach
   void open() {
@@ -64,7 +68,8 @@ class NodeProcessesTest {
     List<TestNodes.Started> running = new ArrayList<>();
     for (int id = 0; id < ports.size(); id++) {
       running.add(nodes.process("node n" + id + " --listen " + ports.get(id) + " --new " + String.join(",", ports)
-          + " --set cluster.hintMiB=0 --set cluster.readRepair=off --set engine.leveled.memtableBytes=65536"));
+          + " --set cluster.hintMiB=0 --set cluster.readRepair=off --engine " + design() + " --set engine." + design()
+          + ".memtableBytes=65536"));
     }
     running.forEach(TestNodes.Started::awaitServing);
     Semaphore budget = new Semaphore(0);

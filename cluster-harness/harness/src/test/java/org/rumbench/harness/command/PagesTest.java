@@ -88,7 +88,7 @@ class PagesTest {
       Matcher files = FILE.matcher(Files.readString(page));
       while (files.find()) {
         Path file = Files.writeString(directory.resolve(files.group(1) == null ? "page.yaml" : files.group(1)), files.group(2));
-        if (files.group(1) == null) {
+        if (files.group(1) == null && !files.group(2).contains("rocksdb")) {
           works(page, List.of("run", file.toString(), "--plan"));
         }
       }
@@ -117,7 +117,7 @@ class PagesTest {
     }
     RumbenchCommand.commandLine().parseArgs(words.toArray(String[]::new));
     // External engines and targets are no dependency of this module.
-    if (line.contains("rocksdb") || line.contains("cassandra") || line.contains("yours") || READ_ONLY.contains(verb)) {
+    if (line.matches(".*(rocksdb|native|real-engines|cassandra|yours).*") || READ_ONLY.contains(verb)) {
       return List.of(verb, "--help");
     }
     if (line.contains("workload.trace=")) {

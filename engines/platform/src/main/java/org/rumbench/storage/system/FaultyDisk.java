@@ -5,6 +5,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
+import org.jspecify.annotations.Nullable;
 import org.rumbench.runtime.Completion;
 import org.rumbench.storage.ForwardingFile;
 import org.rumbench.storage.ForwardingStorage;
@@ -136,6 +137,12 @@ public final class FaultyDisk {
     @Override
     public Storage sub(String name) {
       return new Life(storage.sub(name), dead);
+    }
+
+    /// What an engine does there itself is neither killed, held nor slowed down.
+    @Override
+    public @Nullable String directory() {
+      return storage.directory();
     }
   }
 

@@ -12,6 +12,7 @@ import org.rumbench.engine.EngineOptions;
 import org.rumbench.engine.OpenJob;
 import org.rumbench.engine.OptionSpec;
 import org.rumbench.reference.OutsideOpenJob;
+import org.rumbench.reference.ReplicaFactory;
 
 /// The design `mvstore`.
 public final class MvstoreFactory implements EngineFactory {
@@ -50,6 +51,16 @@ public final class MvstoreFactory implements EngineFactory {
   @Override
   public boolean isOutside() {
     return true;
+  }
+
+  @Override
+  public EngineFactory forReplica() {
+    return new ReplicaFactory(this);
+  }
+
+  @Override
+  public Map<String, String> optionsForBudget(long budgetBytes) {
+    return Map.of("cacheMebibytes", Long.toString(Math.clamp((budgetBytes - ReplicaFactory.MEMORY_BYTES) >> 20, 1, 4096)));
   }
 
   @Override

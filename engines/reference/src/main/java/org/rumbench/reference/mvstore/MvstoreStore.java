@@ -19,7 +19,6 @@ import org.rumbench.reference.system.OwnFiles;
 import org.rumbench.reference.system.ProcessIo;
 import org.rumbench.storage.CorruptionException;
 import org.rumbench.storage.DeviceException;
-import org.rumbench.storage.IoPurpose;
 
 /// An open MVStore. A batch is one commit, which writes one chunk of changed pages to the file; [#sync] forces the
 /// file.
@@ -342,11 +341,13 @@ final class MvstoreStore implements OutsideStore {
 
   @Override
   public OwnAccount account(long pointReads) {
-    ProcessIo io = ProcessIo.now().since(atOpening);
-    LedgerRows rows = new LedgerRows();
-    rows.wrote(IoPurpose.PAGES, io.writeCalls(), io.writtenBytes(), 0);
-    rows.read(IoPurpose.PAGES, io.readCalls(), io.readBytes());
-    return new OwnAccount(rows.snapshot(files.space()), COUNTERS, options.toString());
+    return new OwnAccount(
+        LedgerRows.ofKernel(ProcessIo.now().since(atOpening), files.space()), COUNTERS, options.toString());
+  }
+
+  @Override
+  public boolean isCountedByKernel() {
+    return true;
   }
 
   @Override

@@ -34,6 +34,12 @@ public final class RocksdbBlobFactory extends RocksdbFactory {
   }
 
   @Override
+  public List<Map<String, String>> spaceLadder() {
+    return List.of(
+        Map.of("gcAgeCutoff", "0.75"), Map.of("gcAgeCutoff", "0.5"), Map.of(), Map.of("gcAgeCutoff", "0.1"));
+  }
+
+  @Override
   RocksdbShape shape(EngineOptions options) {
     return RocksdbShape.Blobs.of(options);
   }

@@ -2,6 +2,7 @@ package org.rumbench.reference.rocksdb;
 
 import java.util.EnumSet;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 import org.rocksdb.BlockBasedTableConfig;
 import org.rocksdb.BloomFilter;
 import org.rocksdb.Cache;
@@ -22,37 +23,37 @@ final class RocksdbConfiguration {
   final boolean hasCache;
   final String cacheText;
   final boolean hasFilters;
-  final Options options = new Options();
-  final ReadOptions reading = new ReadOptions();
+  final boolean hasBlobCache;
+  final Options options;
+  /// In total order, whatever prefix extractor the user has set.
+  final ReadOptions reading = new ReadOptions().setTotalOrderSeek(true);
   final WriteOptions writing = new WriteOptions();
   final FlushOptions flushing = new FlushOptions().setWaitForFlush(true).setAllowWriteStall(true);
   final RocksdbEvents events;
   private final BloomFilter filter;
   private final AutoCloseable shapeOptions;
+  private final @Nullable OptionsText text;
+  private final String fileComments;
   private String settings = "";
 
-  RocksdbConfiguration(RocksdbOptions wanted, RocksdbShape shape, RocksdbEvents events) {
+  RocksdbConfiguration(
+      String design, RocksdbOptions wanted, RocksdbShape shape, RocksdbOverrides overrides, RocksdbEvents events) {
     this.events = events;
     cache = new LRUCache(wanted.blockCacheBytes());
-    hasCache = wanted.blockCacheBytes() > 0;
-    cacheText = hasCache ? cache.getClass().getSimpleName() + ", " + wanted.blockCacheBytes() + " B" : "none";
-    hasFilters = wanted.bloomBitsPerKey() > 0;
     filter = new BloomFilter(Math.max(1, wanted.bloomBitsPerKey()));
     BlockBasedTableConfig tables =
         new BlockBasedTableConfig().setBlockSize(wanted.blockBytes()).setChecksumType(wanted.checksum());
-    if (hasCache) {
+    if (wanted.blockCacheBytes() > 0) {
       tables.setBlockCache(cache);
     } else {
       tables.setNoBlockCache(true);
     }
-    if (hasFilters) {
+    if (wanted.bloomBitsPerKey() > 0) {
       tables.setFilterPolicy(filter);
     }
-    options
+    Options named = new Options()
         .setCreateIfMissing(true)
         .setTableFormatConfig(tables)
-        .setStatistics(statistics)
-        .setListeners(List.of(events))
         .setWriteBufferSize(wanted.memtableBytes())
         .setMaxWriteBufferNumber(wanted.maxImmutableMemtables() + 1)
         .setCompressionType(wanted.compression())
@@ -65,15 +66,35 @@ final class RocksdbConfiguration {
         .setKeepLogFileNum(2)
         .setStatsDumpPeriodSec(0)
         .setStatsPersistPeriodSec(0);
-    shapeOptions = shape.apply(options);
+    shapeOptions = shape.apply(named);
+    text = overrides.needsText() ? overrides.text(named, wanted.blockCacheBytes(), design) : null;
+    options = text == null ? named : RocksdbOverrides.load(text);
+    if (text != null) {
+      named.close();
+    }
+    options.setCreateIfMissing(true).setStatistics(statistics).setListeners(List.of(events));
+    if (overrides.directReads()) {
+      options.setUseDirectReads(true);
+    }
+    String capacity = Long.toString(wanted.blockCacheBytes());
+    hasCache = text == null ? wanted.blockCacheBytes() > 0 : text.get("no_block_cache", "false").matches("false|0");
+    cacheText = hasCache ? "LRUCache, " + (text == null ? capacity : text.get("block_cache", capacity)) + " B" : "none";
+    hasBlobCache = text != null && !text.get("blob_cache", "nullptr").equals("nullptr");
+    hasFilters = text == null ? wanted.bloomBitsPerKey() > 0 : !text.get("filter_policy", "nullptr").equals("nullptr");
+    fileComments = overrides.library().comment() + overrides.optionsFile().comment();
   }
 
   /// The OPTIONS file of the open database, with its departures from the defaults. Read once; any thread.
   synchronized String settings(OwnFiles files) {
     if (settings.isEmpty()) {
-      settings = RocksdbDefaults.withDepartures(files.newestText("OPTIONS-"), this);
+      settings = fileComments + RocksdbDefaults.withDepartures(files.newestText("OPTIONS-"), this);
     }
     return settings;
+  }
+
+  /// The options of the user's file that had no effect, as the end of a sentence.
+  String skippedText() {
+    return text == null || text.dropped.isEmpty() ? "" : "; this version does not have " + String.join(", ", text.dropped);
   }
 
   /// Frees everything, after the database.

@@ -36,6 +36,18 @@ final class RocksdbDefaults {
     return text + optionsFile;
   }
 
+  /// The OPTIONS file that a database with these options writes.
+  static String optionsFileOf(Options options) {
+    return OwnFiles.temporarily(files -> {
+      try {
+        RocksDB.open(options, files.path()).closeE();
+      } catch (RocksDBException e) {
+        throw RocksdbFailures.of("open a database in " + files.path(), e);
+      }
+      return files.newestText("OPTIONS-");
+    });
+  }
+
   private static synchronized Map<String, String> defaults() {
     if (defaults == null) {
       defaults = OwnFiles.temporarily(RocksdbDefaults::read);

@@ -2,6 +2,7 @@ package org.rumbench.reference.rocksdb;
 
 import java.util.Collections;
 import java.util.EnumSet;
+import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -10,7 +11,9 @@ import org.rumbench.engine.EngineContext;
 import org.rumbench.engine.EngineFactory;
 import org.rumbench.engine.EngineOptions;
 import org.rumbench.engine.OpenJob;
+import org.rumbench.engine.budget.BudgetOptions;
 import org.rumbench.reference.OutsideOpenJob;
+import org.rumbench.reference.ReplicaFactory;
 
 /// What the three RocksDB designs have in common.
 abstract sealed class RocksdbFactory implements EngineFactory
@@ -39,16 +42,57 @@ abstract sealed class RocksdbFactory implements EngineFactory
   }
 
   @Override
+  public EngineFactory forReplica() {
+    return new ReplicaFactory(this);
+  }
+
+  /// The sizes of our LSM trees. The caches get what the memtables and the adapter leave at their peak.
+  @Override
+  public Map<String, String> optionsForBudget(long budgetBytes) {
+    Map<String, String> texts = new TreeMap<>(
+        BudgetOptions.scaled(options(), budgetBytes, "memtableBytes", "tableBytes", "baseLevelBytes", "blobFileBytes"));
+    EngineOptions scaled = EngineOptions.of(options(), texts);
+    long memtableBytes = scaled.longOf("memtableBytes");
+    // A memtable ends with a whole block of its arena, an eighth of its size.
+    long cacheBytes = Math.max(64 << 10,
+        budgetBytes - ReplicaFactory.MEMORY_BYTES - (scaled.longOf("maxImmutableMemtables") + 1) * memtableBytes * 5 / 4);
+    long blobCacheBytes = this instanceof RocksdbBlobFactory ? cacheBytes / 2 : 0;
+    texts.putAll(Map.of("indexesInCache", "true", "blockCacheBytes", Long.toString(cacheBytes - blobCacheBytes),
+        "blobCacheBytes", Long.toString(blobCacheBytes)));
+    return texts;
+  }
+
+  @Override
+  public final Set<String> unusedOptions(EngineOptions options) {
+    if (!RocksdbOverrides.of(options).optionsFile().isSet()) {
+      return Set.of("columnFamily");
+    }
+    Set<String> unused = new HashSet<>(options.texts().keySet());
+    RocksdbOverrides.SPECS.forEach(spec -> unused.remove(spec.name()));
+    unused.remove("blockCacheBytes");
+    return unused;
+  }
+
+  @Override
   public final void checkOptions(EngineOptions options) {
     var _ = RocksdbOptions.of(options);
     var _ = shape(options);
+    RocksdbOverrides.of(options).check(name());
   }
 
   @Override
   public final OpenJob open(EngineContext context) {
     RocksdbOptions options = RocksdbOptions.of(context.options());
     RocksdbShape shape = shape(context.options());
-    return new OutsideOpenJob(
-        context, name(), capabilities(), files -> RocksdbStore.open(context, files, options, shape));
+    RocksdbOverrides overrides = RocksdbOverrides.of(context.options());
+    overrides.checkLoaded();
+    return new OutsideOpenJob(context, name(), capabilities(), files -> {
+      try {
+        return RocksdbStore.open(context, files, name(), options, shape, overrides);
+      } catch (LinkageError e) {
+        throw new IllegalArgumentException(
+            "this RocksDB cannot be loaded or lacks a call that Rumbench makes (" + e + "); choose another library", e);
+      }
+    });
   }
 }

@@ -22,7 +22,7 @@ import org.rumbench.storage.IoPurpose;
 /// @param files         its directory
 record RocksdbFigures(RocksDB database, RocksdbConfiguration configuration, SampledReads reads, OwnFiles files) {
   private static final String COUNTERS =
-      "RocksDB's own tickers: WAL_FILE_BYTES, FLUSH_WRITE_BYTES, COMPACT_WRITE_BYTES and COMPACT_READ_BYTES (blob files "
+      "'s own tickers: WAL_FILE_BYTES, FLUSH_WRITE_BYTES, COMPACT_WRITE_BYTES and COMPACT_READ_BYTES (blob files "
           + "included), BLOB_DB_GC_BYTES_RELOCATED; point reads by its PerfContext for one read in 16, blob files included; "
           + "what scans read and the manifest are left out; space is the lengths of all its files";
 
@@ -81,7 +81,8 @@ record RocksdbFigures(RocksDB database, RocksdbConfiguration configuration, Samp
 
   /// Without a cache there is no such property.
   private long cacheBytes() {
-    return configuration.hasCache ? property("block-cache-usage") : 0;
+    return (configuration.hasCache ? property("block-cache-usage") : 0)
+        + (configuration.hasBlobCache ? property("blob-cache-usage") : 0);
   }
 
   private List<EngineMetrics.Level> shape() {
@@ -113,6 +114,9 @@ record RocksdbFigures(RocksDB database, RocksdbConfiguration configuration, Samp
     rows.wrote(IoPurpose.GARBAGE_COLLECTION, ticker(TickerType.BLOB_DB_GC_NUM_KEYS_RELOCATED), relocated, 0);
     SampledReads.Sums sums = reads.of(pointReads);
     rows.read(IoPurpose.USER_READ, sums.fileReads(), sums.fileBytes());
-    return new OwnAccount(rows.snapshot(files.space()), COUNTERS, configuration.settings(files));
+    rows.read(IoPurpose.READ_BEFORE_WRITE, reads.fileReadsBeforeWrites.sum(), reads.fileBytesBeforeWrites.sum());
+    String settings = configuration.settings(files);
+    return new OwnAccount(rows.snapshot(files.space()),
+        "RocksDB " + RocksDB.rocksdbVersion() + COUNTERS + configuration.skippedText(), settings);
   }
 }

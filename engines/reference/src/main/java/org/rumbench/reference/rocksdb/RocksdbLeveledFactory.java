@@ -33,6 +33,13 @@ public final class RocksdbLeveledFactory extends RocksdbFactory {
   }
 
   @Override
+  public List<Map<String, String>> spaceLadder() {
+    return List.of(
+        Map.of("l0CompactionTrigger", "1", "levelMultiplier", "20"), Map.of("l0CompactionTrigger", "2"), Map.of(),
+        Map.of("levelMultiplier", "4"));
+  }
+
+  @Override
   RocksdbShape shape(EngineOptions options) {
     return RocksdbShape.Leveled.of(options);
   }

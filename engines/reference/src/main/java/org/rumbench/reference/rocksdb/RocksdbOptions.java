@@ -98,7 +98,7 @@ record RocksdbOptions(
         spec("blockBytes", Kind.LONG, "4096", "block_size; larger: smaller index, more bytes per point read"),
         spec("bloomBitsPerKey", Kind.DOUBLE, "10", "bits per key of the full filter; 0: no filter"),
         spec("blockCacheBytes", Kind.LONG, "16m",
-            "LRU cache of data blocks; indexes and filters are kept outside it; 0 for none"),
+            "LRU cache of data blocks; indexes and filters are kept outside it unless indexesInCache; 0 for none"),
         spec("compression", Kind.TEXT, "none", "block compression: none, lz4 or zstd; fewer bytes, more CPU time"),
         spec("checksum", Kind.TEXT, "xxh3",
             "block checksum, verified on every file read: xxh3 or crc32c; the WAL always uses CRC32C"),
@@ -114,6 +114,7 @@ record RocksdbOptions(
   static List<OptionSpec> specsAnd(OptionSpec... more) {
     List<OptionSpec> all = new ArrayList<>(specs());
     all.addAll(List.of(more));
+    all.addAll(RocksdbOverrides.SPECS);
     return List.copyOf(all);
   }
 

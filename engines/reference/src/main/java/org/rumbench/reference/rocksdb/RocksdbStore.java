@@ -53,9 +53,11 @@ final class RocksdbStore implements OutsideStore {
   }
 
   /// Opens or recovers the database in `files`.
-  static RocksdbStore open(EngineContext context, OwnFiles files, RocksdbOptions options, RocksdbShape shape) {
+  static RocksdbStore open(
+      EngineContext context, OwnFiles files, String design, RocksdbOptions options, RocksdbShape shape,
+      RocksdbOverrides overrides) {
     RocksdbEvents events = new RocksdbEvents(context.listener(), context.environment().clock());
-    RocksdbConfiguration configuration = new RocksdbConfiguration(options, shape, events);
+    RocksdbConfiguration configuration = new RocksdbConfiguration(design, options, shape, overrides, events);
     boolean isOpen = false;
     try {
       RocksDB database = RocksDB.open(configuration.options, files.path());
@@ -160,6 +162,15 @@ final class RocksdbStore implements OutsideStore {
   }
 
   @Override
+  public int getBeforeWrite(Lane lane) {
+    PerfContext context = database.getPerfContext();
+    context.reset();
+    int length = get(lane, configuration.reading, lane.keyBytes());
+    reads.endBeforeWrite(context);
+    return length;
+  }
+
+  @Override
   public int getMark(Lane lane) {
     return get(lane, configuration.reading, NO_BYTES.duplicate().limit(0));
   }
@@ -193,7 +204,7 @@ final class RocksdbStore implements OutsideStore {
   @Override
   public View view() {
     Snapshot snapshot = database.getSnapshot();
-    return new SnapshotView(database, snapshot, new ReadOptions().setSnapshot(snapshot));
+    return new SnapshotView(database, snapshot, new ReadOptions(configuration.reading).setSnapshot(snapshot));
   }
 
   @Override
@@ -203,7 +214,7 @@ final class RocksdbStore implements OutsideStore {
       return new RocksdbWalk(database.newIterator(reading(view)), first, () -> {});
     }
     Slice bound = new Slice(to);
-    ReadOptions bounded = new ReadOptions().setIterateUpperBound(bound);
+    ReadOptions bounded = new ReadOptions(configuration.reading).setIterateUpperBound(bound);
     if (view instanceof SnapshotView shown) {
       bounded.setSnapshot(shown.snapshot);
     }

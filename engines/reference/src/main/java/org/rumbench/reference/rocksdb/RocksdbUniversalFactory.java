@@ -1,6 +1,7 @@
 package org.rumbench.reference.rocksdb;
 
 import java.util.List;
+import java.util.Map;
 import org.rumbench.engine.EngineOptions;
 import org.rumbench.engine.OptionSpec;
 
@@ -22,6 +23,13 @@ public final class RocksdbUniversalFactory extends RocksdbFactory {
   @Override
   public List<OptionSpec> options() {
     return RocksdbOptions.specsAnd(RocksdbShape.Universal.SPECS);
+  }
+
+  @Override
+  public List<Map<String, String>> spaceLadder() {
+    return List.of(
+        Map.of("maxSizeAmplificationPercent", "25"), Map.of("maxSizeAmplificationPercent", "50"), Map.of(),
+        Map.of("l0CompactionTrigger", "8"));
   }
 
   @Override

@@ -13,6 +13,10 @@ final class SampledReads {
   private static final long STRIDE = 0x9E3779B97F4A7C15L;
   private static final int INTERVAL_BITS = 4;
 
+  /// Of version checks, each of which is counted.
+  final LongAdder fileReadsBeforeWrites = new LongAdder();
+  final LongAdder fileBytesBeforeWrites = new LongAdder();
+
   private final boolean hasFilters;
   private final LongAdder reads = new LongAdder();
   private final LongAdder memtables = new LongAdder();
@@ -57,6 +61,12 @@ final class SampledReads {
     blobs.add(blobReads);
     fileReads.add(blocksRead + blobReads);
     fileBytes.add(context.getBlockReadByte() + context.getBlobReadByte());
+  }
+
+  /// Called after a version check, on its thread.
+  void endBeforeWrite(PerfContext context) {
+    fileReadsBeforeWrites.add(context.getBlockReadCount() + context.getBlobReadCount());
+    fileBytesBeforeWrites.add(context.getBlockReadByte() + context.getBlobReadByte());
   }
 
   /// Estimated sums over `pointReads` reads, of which the sampled ones are a part. Like counters, the sums never

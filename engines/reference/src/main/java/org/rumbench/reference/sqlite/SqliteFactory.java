@@ -12,6 +12,7 @@ import org.rumbench.engine.EngineOptions;
 import org.rumbench.engine.OpenJob;
 import org.rumbench.engine.OptionSpec;
 import org.rumbench.reference.OutsideOpenJob;
+import org.rumbench.reference.ReplicaFactory;
 
 /// The design `sqlite`.
 public final class SqliteFactory implements EngineFactory {
@@ -49,6 +50,16 @@ public final class SqliteFactory implements EngineFactory {
   @Override
   public boolean isOutside() {
     return true;
+  }
+
+  @Override
+  public EngineFactory forReplica() {
+    return new ReplicaFactory(this);
+  }
+
+  @Override
+  public Map<String, String> optionsForBudget(long budgetBytes) {
+    return Map.of("cacheBytes", Long.toString(budgetBytes - ReplicaFactory.MEMORY_BYTES));
   }
 
   @Override

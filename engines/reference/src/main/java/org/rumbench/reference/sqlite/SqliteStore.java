@@ -13,8 +13,6 @@ import org.rumbench.reference.LedgerRows;
 import org.rumbench.reference.OutsideStore;
 import org.rumbench.reference.system.OwnFiles;
 import org.rumbench.reference.system.ProcessIo;
-import org.rumbench.storage.IoPurpose;
-import org.rumbench.storage.LedgerSnapshot;
 
 /// An open SQLite database.
 ///
@@ -283,14 +281,13 @@ final class SqliteStore implements OutsideStore {
 
   @Override
   public OwnAccount account(long pointReads) {
-    return new OwnAccount(pages(ProcessIo.now().since(atOpening), files.space()), COUNTERS, options.toString());
+    return new OwnAccount(
+        LedgerRows.ofKernel(ProcessIo.now().since(atOpening), files.space()), COUNTERS, options.toString());
   }
 
-  private static LedgerSnapshot pages(ProcessIo io, LedgerSnapshot.Space space) {
-    LedgerRows rows = new LedgerRows();
-    rows.wrote(IoPurpose.PAGES, io.writeCalls(), io.writtenBytes(), 0);
-    rows.read(IoPurpose.PAGES, io.readCalls(), io.readBytes());
-    return rows.snapshot(space);
+  @Override
+  public boolean isCountedByKernel() {
+    return true;
   }
 
   /// Nothing runs in the background.

@@ -52,6 +52,15 @@ public record OwnFiles(String path) {
     return Path.of(path).resolve(name).toString();
   }
 
+  /// Writes a text file in it, and returns its path.
+  public String write(String name, String text) {
+    try {
+      return Files.writeString(Path.of(file(name)), text).toString();
+    } catch (IOException e) {
+      throw new DeviceException("write " + name, e);
+    }
+  }
+
   /// The length of a file in it; 0 when there is none.
   public long lengthBytes(String name) {
     try {

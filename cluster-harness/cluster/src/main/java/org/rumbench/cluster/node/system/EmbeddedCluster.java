@@ -302,7 +302,7 @@ public final class EmbeddedCluster implements AutoCloseable {
       if (still != null) {
         all.add(still);
       } else if (host != null) {
-        all.add(host.call(Node::metrics));
+        all.add(host.metrics());
       }
     }
     return all;

@@ -72,6 +72,11 @@ public final class NodeHost implements AutoCloseable {
     return loop.call(() -> action.apply(node));
   }
 
+  /// The node's counters. An external engine is asked on the caller's thread, so that it does not hold up the loop.
+  public NodeMetrics metrics() {
+    return node.withEngineAccount(call(Node::metricsOfLoop));
+  }
+
   /// Runs `action` on the node's loop and returns when it is over.
   public void run(Consumer<Node> action) {
     loop.run(() -> action.accept(node));

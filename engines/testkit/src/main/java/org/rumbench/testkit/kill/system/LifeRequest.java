@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.ServiceLoader;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import org.rumbench.engine.Capability;
 import org.rumbench.engine.EngineFactory;
 import org.rumbench.testkit.Design;
 import org.rumbench.testkit.store.system.Backend;
@@ -21,6 +22,7 @@ import org.rumbench.testkit.store.system.Backend;
 /// @param last      the batch after which it stops writing
 record LifeRequest(Design design, Backend backend, Path directory, long seed, int least, int most, int last) {
   private static final int FIXED_ARGUMENTS = 7;
+  private static final String AS_REPLICA = "/replica";
 
   /// The script it follows.
   KillScript script() {
@@ -30,7 +32,7 @@ record LifeRequest(Design design, Backend backend, Path directory, long seed, in
   /// This order as arguments of a program.
   List<String> toArguments() {
     List<String> arguments = new ArrayList<>();
-    arguments.add(design.name());
+    arguments.add(design.name() + (design.can(Capability.VERSIONED) ? AS_REPLICA : ""));
     arguments.add(backend.name());
     arguments.add(directory.toString());
     arguments.add(Long.toString(seed));
@@ -48,8 +50,10 @@ record LifeRequest(Design design, Backend backend, Path directory, long seed, in
       int equals = option.indexOf('=');
       options.put(option.substring(0, equals), option.substring(equals + 1));
     }
+    String name = arguments.get(0);
+    EngineFactory factory = name.endsWith(AS_REPLICA) ? named(name.replace(AS_REPLICA, "")).forReplica() : named(name);
     return new LifeRequest(
-        new Design(named(arguments.get(0)), options),
+        new Design(factory, options),
         Backend.valueOf(arguments.get(1)),
         Path.of(arguments.get(2)),
         Long.parseLong(arguments.get(3)),

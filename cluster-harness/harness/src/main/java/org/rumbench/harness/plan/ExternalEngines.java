@@ -1,0 +1,69 @@
+package org.rumbench.harness.plan;
+
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import org.rumbench.engine.EngineFactory;
+
+/// What the plan and a cell's JVM have to know of designs that do their own I/O.
+public final class ExternalEngines {
+  /// The option by which such a design reads past the page cache.
+  private static final String DIRECT_READS = "directReads";
+  private static final String STORAGE_THREADS = "cluster.storageThreads";
+  private static final String LIBRARY = "library";
+
+  private ExternalEngines() {}
+
+  /// Whether a key names code or a file for an engine to load, which a stored run must never supply.
+  public static boolean namesFile(String key) {
+    return key.matches(Settings.ENGINE_PREFIX + ".*\\.(" + LIBRARY + "|optionsFile)");
+  }
+
+  /// The jar that has to come first on the class path of a design's cell.
+  public static Optional<Path> jar(String design, Configuration settings) {
+    return Optional.ofNullable(settings.texts().get(Settings.ENGINE_PREFIX + design + "." + LIBRARY))
+        .filter(path -> path.endsWith(".jar")).map(path -> Path.of(path).toAbsolutePath());
+  }
+
+  /// Whether such a design would be called on its node's event loop, which its stalls would stop.
+  public static boolean wouldBlockLoop(Configuration settings) {
+    return settings.target().isRealCluster() && !settings.target().isExternal() && settings.longOf(STORAGE_THREADS) == 0;
+  }
+
+  /// With storage threads where they are needed, and with direct reads where the storage has them.
+  public static Configuration effective(Configuration settings, Set<String> explicit, List<EngineFactory> designs) {
+    Map<String, String> derived = new TreeMap<>();
+    for (EngineFactory design : designs.stream().filter(EngineFactory::isOutside).toList()) {
+      if (wouldBlockLoop(settings)) {
+        derived.put(STORAGE_THREADS, Integer.toString(AutoMemory.STORAGE_THREADS));
+      }
+      if (settings.text("storage").equals(DirectReads.STORAGE) && readsDirectly(design)) {
+        derived.put(Settings.ENGINE_PREFIX + design.name() + "." + DIRECT_READS, "true");
+      }
+    }
+    derived.keySet().removeAll(explicit);
+    return settings.with(derived);
+  }
+
+  private static boolean readsDirectly(EngineFactory design) {
+    return design.options().stream().anyMatch(option -> option.name().equals(DIRECT_READS));
+  }
+
+  /// Why a design has more memory than its rivals under these settings; empty if it has not.
+  public static Optional<String> unequalMemory(EngineFactory design, Configuration settings) {
+    if (!design.isOutside()) {
+      return Optional.empty();
+    }
+    if (settings.text("storage").equals(DirectReads.STORAGE)
+        && !"true".equals(settings.texts().get(Settings.ENGINE_PREFIX + design.name() + "." + DIRECT_READS))) {
+      return Optional.of(design.name() + " reads through the page cache, so it has more memory than a budget allows");
+    }
+    long budgetBytes = MemoryBudget.bytes(settings);
+    return budgetBytes > 0 && design.optionsForBudget(budgetBytes).isEmpty()
+        ? Optional.of(design.name() + " does not know the memory budget, so it may use more")
+        : Optional.empty();
+  }
+}

@@ -1,0 +1,292 @@
+package org.rumbench.reference.library;
+
+import static java.lang.foreign.ValueLayout.JAVA_LONG;
+import static org.rumbench.reference.library.NativeLibrary.call;
+
+import java.lang.foreign.Arena;
+import java.lang.foreign.MemorySegment;
+import java.nio.ByteBuffer;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.agrona.DirectBuffer;
+import org.agrona.ExpandableDirectByteBuffer;
+import org.agrona.MutableDirectBuffer;
+import org.agrona.concurrent.UnsafeBuffer;
+import org.jspecify.annotations.Nullable;
+import org.rumbench.coding.KeyOrder;
+import org.rumbench.engine.EngineMetrics;
+import org.rumbench.engine.OwnAccount;
+import org.rumbench.reference.Lane;
+import org.rumbench.reference.LedgerRows;
+import org.rumbench.reference.OutsideStore;
+import org.rumbench.reference.system.OwnFiles;
+import org.rumbench.reference.system.ProcessIo;
+import org.rumbench.storage.IoPurpose;
+
+/// An open store of a [NativeLibrary].
+///
+/// Its mark lies under the key of one zero byte. A key that begins with that byte gets another in front, which keeps the
+/// order. Every address that the library gets is that of a direct buffer which outlives the call.
+final class NativeStore implements OutsideStore {
+  /// `rumbench_record`: key, key length, value and value length.
+  private static final int RECORD_BYTES = 4 * Long.BYTES;
+  private static final int COUNTER_FIELDS = 9;
+  private static final long DELETE = -1;
+
+  private final NativeLibrary library;
+  private final OwnFiles files;
+  private final String settings;
+  private final long store;
+  private final ProcessIo atOpening = ProcessIo.now();
+  private final ThreadLocal<Scratch> scratches = ThreadLocal.withInitial(Scratch::new);
+  private final ExpandableDirectByteBuffer data = new ExpandableDirectByteBuffer(64 * 1024);
+  /// With offsets into [#data] until the commit, because that may move as it grows.
+  private final ExpandableDirectByteBuffer records = new ExpandableDirectByteBuffer(64 * RECORD_BYTES);
+  private int dataBytes;
+  private int recordCount;
+
+  /// One thread's room for a key and for results.
+  private static final class Scratch {
+    final ExpandableDirectByteBuffer key = new ExpandableDirectByteBuffer(256);
+    final UnsafeBuffer out = new UnsafeBuffer(ByteBuffer.allocateDirect(COUNTER_FIELDS * Long.BYTES));
+  }
+
+  NativeStore(NativeLibrary library, OwnFiles files, String options) {
+    this.library = library;
+    this.files = files;
+    this.settings = library.comment;
+    try (Arena arena = Arena.ofConfined()) {
+      MemorySegment opened = arena.allocate(JAVA_LONG);
+      library.check("open", call(library.open, arena.allocateFrom(files.path()).address(),
+          arena.allocateFrom(options).address(), opened.address()));
+      this.store = opened.get(JAVA_LONG, 0);
+    }
+  }
+
+  /// Writes a key as the library has it, and returns its length; the empty key stands for the mark.
+  private static int putKey(MutableDirectBuffer target, int at, DirectBuffer key, int length) {
+    int escapeBytes = length == 0 || key.getByte(0) == 0 ? 1 : 0;
+    target.putByte(at, (byte) 0);
+    target.putBytes(at + escapeBytes, key, 0, length);
+    return escapeBytes + length;
+  }
+
+  @Override
+  public boolean put(Lane lane, boolean isSynced) {
+    begin(isSynced);
+    addPut(lane);
+    return commit(isSynced);
+  }
+
+  @Override
+  public void begin(boolean isSynced) {
+    rollback();
+  }
+
+  @Override
+  public void addPut(Lane lane) {
+    add(lane, lane.keyLength(), lane.valueLength());
+  }
+
+  @Override
+  public void addDelete(Lane lane) {
+    add(lane, lane.keyLength(), DELETE);
+  }
+
+  @Override
+  public void addMark(Lane lane) {
+    add(lane, 0, lane.valueLength());
+  }
+
+  private void add(Lane lane, int keyLength, long valueLength) {
+    int at = recordCount++ * RECORD_BYTES;
+    int storedKeyLength = putKey(data, dataBytes, lane.key(), keyLength);
+    records.putLong(at, dataBytes);
+    records.putLong(at + Long.BYTES, storedKeyLength);
+    dataBytes += storedKeyLength;
+    records.putLong(at + 2 * Long.BYTES, valueLength == DELETE ? DELETE : dataBytes);
+    records.putLong(at + 3 * Long.BYTES, Math.max(0, valueLength));
+    if (valueLength > 0) {
+      data.putBytes(dataBytes, lane.value(), 0, lane.valueLength());
+      dataBytes += lane.valueLength();
+    }
+  }
+
+  @Override
+  public void addDeleteRange(byte[] from, byte[] to) {
+    throw new UnsupportedOperationException("a native engine does not delete ranges");
+  }
+
+  @Override
+  public boolean commit(boolean isSynced) {
+    for (int at = 0; at < recordCount * RECORD_BYTES; at += 2 * Long.BYTES) {
+      long offset = records.getLong(at);
+      records.putLong(at, offset == DELETE ? 0 : data.addressOffset() + offset);
+    }
+    library.check("write", call(library.write, store, records.addressOffset(), recordCount));
+    return !isSynced;
+  }
+
+  @Override
+  public void rollback() {
+    dataBytes = 0;
+    recordCount = 0;
+  }
+
+  @Override
+  public void sync() {
+    library.check("sync", call(library.sync, store, 0, 0));
+  }
+
+  @Override
+  public int get(Lane lane, @Nullable View view) {
+    return get(lane, lane.keyLength());
+  }
+
+  @Override
+  public int getMark(Lane lane) {
+    return get(lane, 0);
+  }
+
+  private int get(Lane lane, int keyLength) {
+    Scratch scratch = scratches.get();
+    int storedKeyLength = putKey(scratch.key, 0, lane.key(), keyLength);
+    while (true) {
+      int roomBytes = lane.value().capacity();
+      int status = call(library.get, store, scratch.key.addressOffset(), storedKeyLength, lane.value().addressOffset(),
+          roomBytes, scratch.out.addressOffset());
+      if (status == NativeLibrary.NOT_FOUND) {
+        return ABSENT;
+      }
+      library.check("get", status);
+      int length = Math.toIntExact(scratch.out.getLong(0));
+      var _ = lane.roomForValue(length);
+      if (length <= roomBytes) {
+        return length;
+      }
+    }
+  }
+
+  @Override
+  public View view() {
+    throw new UnsupportedOperationException("a native engine keeps no snapshots");
+  }
+
+  @Override
+  public Walk walk(byte @Nullable [] from, byte @Nullable [] to, @Nullable View view) {
+    Scratch scratch = scratches.get();
+    UnsafeBuffer first = new UnsafeBuffer(from == null ? new byte[1] : from);
+    int length = putKey(scratch.key, 0, first, first.capacity());
+    library.check("seek", call(library.seek, store, scratch.key.addressOffset(), length, scratch.out.addressOffset(), 0, 0));
+    return new NativeWalk(scratch.out.getLong(0), to == null ? null : new UnsafeBuffer(to));
+  }
+
+  private final class NativeWalk implements Walk {
+    private final long iterator;
+    private final @Nullable DirectBuffer to;
+    private final Lane lane = new Lane();
+    private final UnsafeBuffer part = new UnsafeBuffer(0, 0);
+
+    NativeWalk(long iterator, @Nullable DirectBuffer to) {
+      this.iterator = iterator;
+      this.to = to;
+    }
+
+    @Override
+    public boolean next() {
+      UnsafeBuffer out = scratches.get().out;
+      int status = call(library.next, iterator, out.addressOffset(), 0);
+      if (status == NativeLibrary.NOT_FOUND) {
+        return false;
+      }
+      library.check("iterate", status);
+      part.wrap(out.getLong(0), Math.toIntExact(out.getLong(Long.BYTES)));
+      int escapeBytes = part.getByte(0) == 0 ? 1 : 0;
+      lane.setKey(part, escapeBytes, part.capacity() - escapeBytes);
+      part.wrap(out.getLong(2 * Long.BYTES), Math.toIntExact(out.getLong(3 * Long.BYTES)));
+      lane.roomForValue(part.capacity()).putBytes(0, part, 0, part.capacity());
+      return to == null || KeyOrder.compare(lane.key(), 0, lane.keyLength(), to, 0, to.capacity()) < 0;
+    }
+
+    @Override
+    public Lane lane() {
+      return lane;
+    }
+
+    @Override
+    public void close() {
+      library.check("end an iterator", call(library.end, iterator, 0, 0));
+    }
+  }
+
+  @Override
+  public void flush() {
+    library.check("flush", library.flush == null ? NativeLibrary.OK : call(library.flush, store, 0, 0));
+    sync();
+  }
+
+  @Override
+  public void compactAll() {
+    library.check("compact", library.compact == null ? NativeLibrary.OK : call(library.compact, store, 0, 0));
+    sync();
+  }
+
+  @Override
+  public boolean isSettled() {
+    return library.pending == null || call(library.pending, store, 0, 0) == 0;
+  }
+
+  /// The fields of `rumbench_counts`; zeros without that function.
+  private long[] counts() {
+    UnsafeBuffer out = scratches.get().out;
+    out.setMemory(0, out.capacity(), (byte) 0);
+    if (library.counters != null) {
+      library.check("count", call(library.counters, store, out.addressOffset(), 0));
+    }
+    return IntStream.range(0, COUNTER_FIELDS).mapToLong(field -> out.getLong(field * Long.BYTES)).toArray();
+  }
+
+  @Override
+  public EngineMetrics metrics(long pointReads, long refusedWrites) {
+    long[] counts = counts();
+    return new EngineMetrics(new EngineMetrics.Memory(0, 0, 0, counts[7], 0), new EngineMetrics.Reads(pointReads, 0, 0, 0, 0, 0),
+        new EngineMetrics.Work(0, 0, 0, 0, 0), List.of(), counts[8], new EngineMetrics.Stalls(0, 0), refusedWrites, -1);
+  }
+
+  @Override
+  public OwnAccount account(long pointReads) {
+    String backlog = library.pending == null ? "; it reports no background work, so none is waited for" : "";
+    if (library.counters == null) {
+      return new OwnAccount(LedgerRows.ofKernel(ProcessIo.now().since(atOpening), files.space()),
+          "the kernel's count of the read and write calls of the whole process (rchar, wchar), without memory-mapped I/O; "
+              + "space is the lengths of its files" + backlog, settings);
+    }
+    long[] counts = counts();
+    LedgerRows rows = new LedgerRows();
+    rows.wrote(IoPurpose.LOG, 0, counts[0], 0);
+    rows.wrote(IoPurpose.FLUSH, 0, counts[1], 0);
+    rows.wrote(IoPurpose.COMPACTION, 0, counts[2], 0);
+    rows.read(IoPurpose.COMPACTION, 0, counts[3]);
+    rows.read(IoPurpose.USER_READ, counts[4], counts[5]);
+    rows.wrote(IoPurpose.MANIFEST, 0, counts[6], 0);
+    return new OwnAccount(rows.snapshot(files.space()),
+        "the library's own rumbench_counters; space is the lengths of its files" + backlog, settings);
+  }
+
+  @Override
+  public boolean isCountedByKernel() {
+    if (library.counters == null && !library.hasInlineIo) {
+      throw new IllegalArgumentException("as a replica, this library's bytes cannot be told from those of other nodes and "
+          + "sockets; export rumbench_counters or rumbench_has_inline_io, or set target=engine");
+    }
+    return library.counters == null;
+  }
+
+  @Override
+  public void cancel() {}
+
+  @Override
+  public void close() {
+    library.check("close", call(library.close, store, 0, 0));
+  }
+}

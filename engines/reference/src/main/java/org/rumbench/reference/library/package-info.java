@@ -1,0 +1,5 @@
+/// The design `native`: any engine behind the C interface of `engines/example-native/rumbench_engine.h`.
+@NullMarked
+package org.rumbench.reference.library;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,81 @@
+package org.rumbench.reference.system;
+
+import java.io.IOException;
+import java.io.RandomAccessFile;
+import java.util.Arrays;
+import java.util.List;
+import java.util.concurrent.atomic.LongAdder;
+import java.util.stream.Stream;
+import org.rumbench.storage.DeviceException;
+
+/// The kernel's count of the read and write calls that threads make between [#enter] and [#leave]. Unlike [ProcessIo] it
+/// leaves out sockets and other nodes, but also an engine's own threads. A pair of calls takes a few microseconds.
+public final class ThreadIo {
+  private static final String SOURCE = "/proc/thread-self/io";
+
+  private final ThreadLocal<Reader> readers = ThreadLocal.withInitial(Reader::new);
+  /// In the order of the kernel's lines: `rchar`, `wchar`, `syscr`, `syscw`.
+  private final List<LongAdder> sums = Stream.generate(LongAdder::new).limit(4).toList();
+
+  private static final class Reader {
+    /// Closed once its thread has ended.
+    private final RandomAccessFile file;
+    private final byte[] text = new byte[256];
+    private final long[] start = new long[4];
+    private final long[] end = new long[4];
+    private int depth;
+
+    Reader() {
+      try {
+        file = new RandomAccessFile(SOURCE, "r");
+      } catch (IOException e) {
+        throw new IllegalArgumentException("as a replica, this engine needs Linux's " + SOURCE + " to count its bytes", e);
+      }
+    }
+
+    /// Returns the length of the text, which the kernel counts after it has written it.
+    private int read(long[] target) {
+      try {
+        file.seek(0);
+        int length = file.read(text);
+        Arrays.fill(target, 0);
+        for (int at = 0, line = 0; line < target.length && at < length; at++) {
+          if (text[at] == '\n') {
+            line++;
+          } else if (text[at] >= '0' && text[at] <= '9') {
+            target[line] = 10 * target[line] + text[at] - '0';
+          }
+        }
+        return length;
+      } catch (IOException e) {
+        throw new DeviceException("read " + SOURCE, e);
+      }
+    }
+  }
+
+  /// Begins to count this thread; pairs may nest.
+  public void enter() {
+    Reader reader = readers.get();
+    if (reader.depth++ == 0) {
+      int length = reader.read(reader.start);
+      reader.start[0] += length;
+      reader.start[2]++;
+    }
+  }
+
+  /// Ends what [#enter] began.
+  public void leave() {
+    Reader reader = readers.get();
+    if (--reader.depth == 0) {
+      var _ = reader.read(reader.end);
+      for (int i = 0; i < reader.end.length; i++) {
+        sums.get(i).add(reader.end[i] - reader.start[i]);
+      }
+    }
+  }
+
+  /// The sums so far.
+  public ProcessIo total() {
+    return new ProcessIo(sums.get(3).sum(), sums.get(1).sum(), sums.get(2).sum(), sums.get(0).sum());
+  }
+}

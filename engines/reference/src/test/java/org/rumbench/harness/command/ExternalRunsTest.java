@@ -1,0 +1,117 @@
+package org.rumbench.harness.command;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.ByteArrayOutputStream;
+import java.io.PrintStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.rocksdb.RocksDB;
+import org.rumbench.analysis.Metric;
+import org.rumbench.harness.machine.Home;
+import org.rumbench.harness.run.ExperimentRun;
+import org.rumbench.reference.library.LmdbFactory;
+import org.rumbench.result.Cell;
+import org.rumbench.result.RunChecks;
+import org.rumbench.result.RunStore;
+import org.rumbench.testkit.kill.OnTheBuildsDisk;
+
+/// Whole runs with external engines. Times decide nothing.
+@Tag("deep")
+class ExternalRunsTest {
+  private static final String EXPERIMENT = """
+      question: What do external engines cost?
+      settings:
+        target: engine
+        workload: {records: 300, overwrites: 1, update: whole-record}
+        cluster.timeoutMillis: 20000
+        run: {seconds: 1, rate: 50}
+        jvm: {heapMiB: 256, gc: serial}
+        floor: false
+      phases: [run]
+      """;
+
+  @TempDir(factory = OnTheBuildsDisk.class)
+  private Path directory;
+
+  private final ByteArrayOutputStream output = new ByteArrayOutputStream();
+
+  private List<Cell> run(String name, String more, Map<String, String> given) throws Exception {
+    Path file = Files.writeString(directory.resolve(name + ".yaml"), EXPERIMENT + more);
+    new ExperimentRun(new Home(directory), "./rumbench run", new PrintStream(output, true, UTF_8))
+        .run(file.toString(), given, directory.resolve(name));
+    assertThat(RunChecks.verify(directory.resolve(name))).as("%s", output).isEmpty();
+    return RunStore.load(directory.resolve(name)).record().cells();
+  }
+
+  private static double ratio(Cell one, Cell other) {
+    return Metric.ENGINE_WRITE.of(one).orElseThrow() / Metric.ENGINE_WRITE.of(other).orElseThrow();
+  }
+
+  @Test
+  void aReplicaWritesWhatTheBareEngineDoesWithoutTheBytesOfOtherNodes() throws Exception {
+    String designs = "designs: [rocksdb-leveled, sqlite, native]\n";
+    Map<String, String> given = new TreeMap<>(Map.of("workload.records", "1000", "workload.overwrites", "3",
+        "engine.rocksdb-leveled.memtableBytes", "128k", "engine.native.library", LmdbFactory.build("lmdb", "", "").toString()));
+    List<Cell> bare = run("bare", designs, given);
+    given.put("target", "embedded");
+    List<Cell> replicas = run("replicas", designs, given);
+    for (int i = 0; i < 3; i++) {
+      assertThat(ratio(replicas.get(i), bare.get(i))).as("%s", output).isBetween(0.95, 1.05);
+    }
+    for (Cell lmdb : List.of(bare.getLast(), replicas.getLast())) {
+      assertThat(List.of(Metric.READ_BYTES, Metric.READ_BEFORE_WRITE, Metric.FILE_READS, Metric.MEMORY_FIXED,
+          Metric.MEMORY_PEAK, Metric.SYNCS_PER_WRITE)).allSatisfy(metric -> assertThat(metric.of(lmdb)).as(metric.key()).isEmpty());
+    }
+  }
+
+  @Test
+  void aBadLibraryFailsItsCellInOneLineAndARerunLoadsNone() throws Exception {
+    List<Path> libraries = List.of(LmdbFactory.build("missing", "rumbench_sync", "other_sync"),
+        LmdbFactory.build("later", "return RUMBENCH_ABI;", "return 2;"),
+        LmdbFactory.build("crashing", "int code = mdb_txn_begin(store->env, NULL, 0, &txn);", "int code = *(volatile int *) 8;"),
+        LmdbFactory.build("lmdb", "", ""));
+    List<Cell> cells = run("bad", "designs: [native]\nsweep:\n  engine.native.library: " + libraries + "\n", Map.of());
+    assertThat(cells).extracting(Cell::isComplete).containsExactly(false, false, false, true);
+    assertThat(cells.subList(0, 3)).extracting(cell -> cell.marks().getFirst().reason())
+        .allSatisfy(reason -> assertThat(reason).hasLineCount(1)).satisfiesExactly(
+            reason -> assertThat(reason).contains("libmissing.so does not export rumbench_sync"),
+            reason -> assertThat(reason).contains("liblater.so has ABI version 2"),
+            reason -> assertThat(reason).contains("native code crashed in", "libcrashing.so"));
+    try (TestNodes commands = new TestNodes(directory)) {
+      commands.thread("rerun ~/bad").expectOneLine(2, "never taken from a record");
+    }
+  }
+
+  @Test
+  void theNamedJarIsTheOneThatRunsAlsoInNodeProcesses() throws Exception {
+    Path bundled = Path.of(RocksDB.class.getProtectionDomain().getCodeSource().getLocation().toURI());
+    Path jar = Files.copy(bundled, directory.resolve("my-rocksdb.jar"));
+    Cell cell = run("own", "designs: [rocksdb-leveled]\n", Map.of("engine.rocksdb-leveled.library", jar.toString(),
+        "target", "processes", "run.seconds", "2", "faults", "kill node=2 at=0.5 for=0.5")).getFirst();
+    assertThat(cell.isComplete()).as("%s", output).isTrue();
+    assertThat(Objects.requireNonNull(Objects.requireNonNull(cell.faults()).agreement()).keys()).isEqualTo(300);
+    assertThat(directory.resolve("own/" + cell.id() + ".settings.txt")).content().contains("# library my-rocksdb.jar sha256:");
+  }
+
+  @ParameterizedTest
+  @CsvSource(delimiter = '|', value = {
+      "--set target=simulated | cannot be simulated",
+      "--set target=embedded | set target=processes"})
+  void whatCannotWorkIsRefusedInThePlan(String arguments, String reason) {
+    try (TestNodes commands = new TestNodes(directory)) {
+      assertThat(commands.thread("run ../../workloads/experiments/node-loss.yaml --set engines=rocksdb-leveled --out ~/refused "
+          + arguments).expect(2)).contains(reason);
+    }
+  }
+}

@@ -1,0 +1,13 @@
+package org.rumbench.reference.rocksdb;
+
+import org.junit.jupiter.api.Tag;
+import org.rumbench.engine.EngineFactory;
+import org.rumbench.reference.ReplicaContract;
+
+@Tag("deep")
+class RocksdbUniversalReplicaTest extends ReplicaContract {
+  @Override
+  protected EngineFactory bare() {
+    return new RocksdbUniversalFactory();
+  }
+}
