@@ -390,7 +390,7 @@ final class OutsideEngine implements StorageEngine {
     int storedLength;
     enterIo();
     try {
-      storedLength = store.get(lane, view);
+      storedLength = purpose == IoPurpose.READ_BEFORE_WRITE && view == null ? store.getBeforeWrite(lane) : store.get(lane, view);
     } finally {
       leaveIo();
     }

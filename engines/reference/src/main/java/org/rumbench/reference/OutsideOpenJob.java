@@ -183,7 +183,7 @@ public final class OutsideOpenJob implements OpenJob {
 
   private void finish(OutsideStore opened) {
     OutsideEngine own = new OutsideEngine(context, opened, capabilities, design, highestVersion, isClean,
-        context.environment().clock().nanos() - scanStartNanos);
+        isClean || highestVersion == Long.MIN_VALUE ? 0 : context.environment().clock().nanos() - scanStartNanos);
     engine = new GuardedEngine(own, own.calls());
     phase = Phase.DONE;
   }

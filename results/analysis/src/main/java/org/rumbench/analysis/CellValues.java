@@ -77,19 +77,13 @@ final class CellValues {
   }
 
   static OptionalDouble reads(Cell cell, Function<ReadAmplification, @Nullable Double> figure) {
-    return reported(cell, cell.comparable(Layer.ENGINE).map(Amplification::read).map(figure).orElse(null));
+    return optional(cell.comparable(Layer.ENGINE).map(Amplification::read).map(figure)
+        .filter(value -> value > 0 || FileReads.areDescribed(cell)).orElse(null));
   }
 
   static OptionalDouble memory(Cell cell, Function<MemoryOverhead, @Nullable Double> figure) {
     return optional(cell.comparable(Layer.ENGINE).filter(_ -> !cell.lacksMemory()).map(Amplification::memory).map(figure)
         .orElse(null));
-  }
-
-  /// A 0 of an external engine without such a counter is no measurement.
-  private static OptionalDouble reported(Cell cell, @Nullable Double value) {
-    boolean isCounted = !cell.hasMark(MarkKind.OWN_COUNTERS) || cell.comparable(Layer.ENGINE).map(Amplification::read)
-        .map(ReadAmplification::sourcesPerRead).orElse(0.0) > 0;
-    return optional(value != null && value == 0 && !isCounted ? null : value);
   }
 
   static OptionalDouble mebibytes(long bytes) {

@@ -9,6 +9,7 @@ import org.rumbench.result.Amplification;
 import org.rumbench.result.Cell;
 import org.rumbench.result.Layer;
 import org.rumbench.result.LedgerRow;
+import org.rumbench.result.MarkKind;
 import org.rumbench.result.ReadAmplification;
 import org.rumbench.result.RollUp;
 import org.rumbench.result.WriteAmplification;
@@ -48,8 +49,14 @@ public final class FileReads {
     return CellValues.optional(bytes.isEmpty() ? null : write.perClientByte(bytes.getAsLong()));
   }
 
+  /// Whether the engine says what its reads touched; the zeros of an external one that does not are no measurement.
+  public static boolean areDescribed(Cell cell) {
+    return !cell.hasMark(MarkKind.OWN_COUNTERS) || (!lackPurpose(cell)
+        && cell.comparable(Layer.ENGINE).map(Amplification::read).map(ReadAmplification::sourcesPerRead).orElse(0.0) > 0);
+  }
+
   /// Whether only the kernel counted the engine's reads, which it cannot tell apart.
-  static boolean lackPurpose(Cell cell) {
+  private static boolean lackPurpose(Cell cell) {
     return cell.ledger().stream().flatMap(each -> each.rows().stream()).anyMatch(row -> row.purpose().equals(PAGES));
   }
 

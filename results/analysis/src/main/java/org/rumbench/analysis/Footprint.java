@@ -58,7 +58,9 @@ public final class Footprint {
   /// The number of keys comes from the live bytes, which include inserts, deletes and replicas.
   static OptionalDouble bytesPerKey(Cell cell) {
     double recordBytes = cell.workload().keyBytes() + cell.workload().valueBytes();
-    return CellValues.memory(cell, memory -> Ratio.of(growingBytes(memory) * recordBytes, (double) memory.liveBytes()));
+    return CellValues.memory(cell, memory -> growingBytes(memory) == 0 && cell.hasMark(MarkKind.OWN_COUNTERS)
+        ? null
+        : Ratio.of(growingBytes(memory) * recordBytes, (double) memory.liveBytes()));
   }
 
   /// Whether some cell has too few keys per node for its memory per key to hold at other sizes.

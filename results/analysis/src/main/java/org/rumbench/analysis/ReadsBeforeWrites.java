@@ -38,7 +38,7 @@ public record ReadsBeforeWrites(long writes, long fileReads, long fileBytes) {
   /// Why there is no figure; empty when there is one.
   public static String unknown(Cell cell, Layer layer) {
     List<LedgerSection> sections = sections(cell, layer);
-    if (sections.isEmpty() || FileReads.lackPurpose(cell)) {
+    if (sections.isEmpty() || !FileReads.areDescribed(cell)) {
       return cell.hasMark(MarkKind.OWN_COUNTERS) ? "the store does not report reads by purpose" : "not measured";
     }
     if (sections.stream().anyMatch(section -> section.acceptedByOrigin() == null)) {

@@ -40,7 +40,8 @@ public record SetupDifference(String name, @Nullable String base, @Nullable Stri
 
   /// Settings that change no metric.
   private static final Set<String> WITHOUT_EFFECT =
-      Set.of("cluster.basePort", "data.dir", "data.keep", "engines", "floor", "plugins.files", "plugins.path", "run.repeats",
+      Set.of("cluster.basePort", "data.dir", "data.keep", "engines", "engines.files", "floor", "plugins.files",
+          "plugins.path", "run.repeats",
           "points", CheckRow.ABSENT_DESIGNS, "workload.trace", "workload.traceFile"); // A trace is identified by its digest.
 
   /// Settings of the cluster that also affect a bare engine.

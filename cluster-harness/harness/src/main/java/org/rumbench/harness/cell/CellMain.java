@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.rumbench.harness.UserException;
+import org.rumbench.harness.plan.Engines;
 import org.rumbench.result.DraftLock;
 
 /// The program of a measured process: reads its order, runs one cell, writes what it measured. Its standard output is
@@ -51,6 +52,13 @@ public final class CellMain {
       // One line says it all; the parent shows the last ones.
       System.out.println(e.getMessage());
       exitStatus = e.exitStatus();
+    } catch (IllegalArgumentException e) {
+      if (order.settings().target().isExternal() || !Engines.named(order.design()).isOutside()) {
+        throw e;
+      }
+      // Only opening shows that the user's library or options do not fit.
+      System.out.println(e.getMessage());
+      exitStatus = 1;
     } finally {
       System.out.flush();
       ended.countDown();

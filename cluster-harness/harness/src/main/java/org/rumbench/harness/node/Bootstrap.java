@@ -19,6 +19,7 @@ import org.rumbench.cluster.topology.ChangeRequest;
 import org.rumbench.cluster.topology.Layout;
 import org.rumbench.cluster.topology.Transitions;
 import org.rumbench.harness.UserException;
+import org.rumbench.harness.plan.ExternalEngines;
 import org.rumbench.harness.plan.NodeSettings;
 import org.rumbench.harness.plan.TopologySettings;
 
@@ -134,6 +135,11 @@ final class Bootstrap {
     NodeSettings inherited = new NodeSettings(seed.settings());
     NodeSettings settings = inherited.with(given);
     inherited.checkSameCluster(settings, "the cluster");
+    settings.texts().forEach((key, text) -> {
+      if (ExternalEngines.namesFile(key) && !text.equals("-") && !given.containsKey(key)) {
+        throw new UserException("the seed sets " + key + ", which is never taken from another node; give yours with --set");
+      }
+    });
     int id = layout.idBound();
     int replacedId = options.replacedId();
     Site site = TopologySettings.siteOf(settings.effective(), id);

@@ -1,6 +1,7 @@
 package org.rumbench.harness.plan;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -14,6 +15,7 @@ import java.util.stream.Collectors;
 import org.rumbench.engine.EngineFactory;
 import org.rumbench.engine.EngineOptions;
 import org.rumbench.engine.OptionSpec;
+import org.rumbench.harness.UserException;
 import org.rumbench.harness.plan.Engines;
 
 /// Finds where the designs of an experiment are not compared on equal terms.
@@ -105,6 +107,14 @@ public final class EqualTerms {
     Set<String> scaled = budgetBytes == 0 ? Set.of() : design.optionsForBudget(budgetBytes).keySet();
     EngineOptions defaults = EngineOptions.of(design.options(), Map.of());
     ExternalEngines.unequalMemory(design, point.configuration()).ifPresent(notices::add);
+    Set<String> unused = design.unusedOptions(new EngineOptions(point.configuration().under(Settings.ENGINE_PREFIX + design.name() + ".")));
+    if (!Collections.disjoint(unused, scaled)) {
+      notices.add(design.name() + " takes its sizes from its own file, so only its cache follows the memory budget");
+    }
+    if (SpaceLadders.of(design).getOrDefault(point.configuration().longOf(SpaceLadders.KEY), Map.of()).keySet().stream()
+        .anyMatch(unused::contains)) {
+      throw new UserException(SpaceLadders.KEY + " changes nothing for " + design.name() + " with its own file; sweep its option extra");
+    }
     List<String> setForRivals = new ArrayList<>();
     List<String> unscaled = new ArrayList<>();
     for (OptionSpec option : design.options()) {

@@ -1,15 +1,20 @@
 package org.rumbench.harness.plan;
 
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import org.rumbench.engine.EngineFactory;
 
 /// What the plan and a cell's JVM have to know of designs that do their own I/O.
 public final class ExternalEngines {
+  /// Where a run's configuration has [#files].
+  public static final String FILES = "engines.files";
+
   /// The option by which such a design reads past the page cache.
   private static final String DIRECT_READS = "directReads";
   private static final String STORAGE_THREADS = "cluster.storageThreads";
@@ -20,6 +25,13 @@ public final class ExternalEngines {
   /// Whether a key names code or a file for an engine to load, which a stored run must never supply.
   public static boolean namesFile(String key) {
     return key.matches(Settings.ENGINE_PREFIX + ".*\\.(" + LIBRARY + "|optionsFile)");
+  }
+
+  /// The name and digest of each such file of the cells, so that a resumed run notices a change.
+  public static String files(List<PlannedCell> cells) {
+    return cells.stream().flatMap(cell -> cell.configuration().texts().entrySet().stream())
+        .filter(each -> namesFile(each.getKey())).map(each -> Path.of(each.getValue())).distinct().filter(Files::isRegularFile)
+        .map(file -> file.getFileName() + " sha256:" + Plugins.digest(file)).sorted().collect(Collectors.joining(", "));
   }
 
   /// The jar that has to come first on the class path of a design's cell.

@@ -124,7 +124,7 @@ public final class Plugins {
 
   /// The jars that were added, each with its name and digest: what a run has to say of engines whose source nobody knows.
   public static List<String> used() {
-    return describe((url, _) -> Optional.of(pathOf(url).getFileName() + " sha256:" + digest(url)));
+    return describe((url, _) -> Optional.of(pathOf(url).getFileName() + " sha256:" + digest(pathOf(url))));
   }
 
   /// One line for each added jar with a dependency that ours replaces.
@@ -147,11 +147,11 @@ public final class Plugins {
     return used;
   }
 
-  private static String digest(URL url) {
-    try (InputStream bytes = url.openStream()) {
+  static String digest(Path file) {
+    try (InputStream bytes = Files.newInputStream(file)) {
       return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(bytes.readAllBytes()));
     } catch (IOException | NoSuchAlgorithmException e) {
-      throw new IllegalStateException("cannot read " + url, e);
+      throw new IllegalStateException("cannot read " + file, e);
     }
   }
 

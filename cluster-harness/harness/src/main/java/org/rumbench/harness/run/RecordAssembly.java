@@ -14,6 +14,7 @@ import org.rumbench.harness.machine.OutsideOptions;
 import org.rumbench.harness.machine.Redaction;
 import org.rumbench.harness.plan.ExperimentPlan;
 import org.rumbench.harness.plan.ExplicitKeys;
+import org.rumbench.harness.plan.ExternalEngines;
 import org.rumbench.harness.plan.PlannedCell;
 import org.rumbench.harness.plan.PlannedRun;
 import org.rumbench.harness.plan.Plugins;
@@ -36,6 +37,7 @@ final class RecordAssembly {
   private final String commandLine;
   private final List<String> explicitKeys;
   private final List<String> notices;
+  private final String engineFiles;
 
   /// `notices` are recorded after the plan.
   RecordAssembly(
@@ -51,6 +53,7 @@ final class RecordAssembly {
     }
     this.commandLine = redacted;
     this.notices = List.copyOf(notices);
+    this.engineFiles = ExternalEngines.files(plan.cells());
   }
 
   /// The provenance after the given cells, with the settings that they chose.
@@ -61,6 +64,9 @@ final class RecordAssembly {
     List<String> plugins = Plugins.used();
     if (!plugins.isEmpty()) {
       configuration.put(Plugins.FILES, String.join(", ", plugins));
+    }
+    if (!engineFiles.isEmpty()) {
+      configuration.put(ExternalEngines.FILES, engineFiles);
     }
     plan.experiment().sweep().keySet().forEach(key -> configuration.put(key,
         plan.cells().stream().map(cell -> cell.sweep().get(key)).distinct().collect(Collectors.joining(" | "))));

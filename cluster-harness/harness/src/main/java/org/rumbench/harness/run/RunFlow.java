@@ -223,6 +223,10 @@ final class RunFlow {
             + (lastLines.stream().anyMatch(line -> line.contains("OutOfMemoryError: Java heap space"))
                 ? "; raise jvm.heapMiB = " + cell.configuration().text("jvm.heapMiB")
                 : "");
+    String library = cell.configuration().texts().getOrDefault("engine." + cell.design() + ".library", "-");
+    if (reason.contains("signal 6") && !library.equals("-")) {
+      reason += "; probably an abort in " + Path.of(library).getFileName();
+    }
     if ((reason + lastLines).contains("direct buffer memory")) {
       reason += "; raise jvm.directMiB = " + cell.configuration().text("jvm.directMiB");
     }

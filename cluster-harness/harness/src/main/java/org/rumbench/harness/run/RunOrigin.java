@@ -15,6 +15,7 @@ import org.rumbench.harness.UserException;
 import org.rumbench.harness.machine.BuildDigest;
 import org.rumbench.harness.machine.Home;
 import org.rumbench.harness.plan.CommonRate;
+import org.rumbench.harness.plan.ExternalEngines;
 import org.rumbench.harness.plan.PlannedRun;
 import org.rumbench.harness.plan.Plugins;
 import org.rumbench.harness.plan.RunInputs;
@@ -87,7 +88,8 @@ record RunOrigin(RunRecord record, RunInputs inputs) {
     Stream.of(then, now).forEach(each -> keys.addAll(Objects.requireNonNullElse(each.explicitKeys(), List.of())));
     Stream.of(then, now).flatMap(each -> each.configuration().keySet().stream())
         .filter(key -> key.startsWith(Settings.YCSB_PREFIX)).forEach(keys::add);
-    keys.add(Plugins.FILES);
+    keys.addAll(List.of(Plugins.FILES, ExternalEngines.FILES));
+    keys.removeIf(ExternalEngines::namesFile);
     keys.removeAll(FREE_KEYS);
     if (now.configuration().getOrDefault(CommonRate.BASE, "0").matches("[0.]+")) {
       keys.remove(CommonRate.BASE); // It is not chosen yet.

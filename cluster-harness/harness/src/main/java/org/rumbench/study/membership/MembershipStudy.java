@@ -20,6 +20,7 @@ import org.rumbench.result.EventKind;
 import org.rumbench.result.Layer;
 import org.rumbench.result.LedgerRow;
 import org.rumbench.result.LedgerSection;
+import org.rumbench.result.MarkKind;
 import org.rumbench.result.MetricKind;
 import org.rumbench.result.MetricSpec;
 import org.rumbench.result.MetricValue;
@@ -109,7 +110,7 @@ public final class MembershipStudy implements Study {
         STREAMED, log.streamedMiB().sequencedValues().getLast(),
         MOVED, engines.stream().flatMap(each -> Stream.ofNullable(each.acceptedByOrigin()))
             .mapToLong(rows -> AcceptedRow.of(AcceptedOrigin.TRANSFER, rows).payloadBytes()).sum() / MIB,
-        READ, rows(engines).filter(row -> row.purpose().equals(IoPurpose.TRANSFER.name()))
+        READ, cell.hasMark(MarkKind.OWN_COUNTERS) ? Double.NaN : rows(engines).filter(row -> row.purpose().equals(IoPurpose.TRANSFER.name()))
             .mapToLong(LedgerRow::readTransferredBytes).sum() / MIB,
         NEW_NODE_WRITE, (double) rows(added).mapToLong(LedgerRow::writtenIssuedBytes).sum()
             / added.stream().mapToLong(LedgerSection::acceptedBytes).sum(),

@@ -25,6 +25,7 @@ import org.rumbench.result.AcceptedOrigin;
 import org.rumbench.result.AcceptedRow;
 import org.rumbench.result.Cell;
 import org.rumbench.result.Direction;
+import org.rumbench.result.MarkKind;
 import org.rumbench.result.MetricKind;
 import org.rumbench.result.MetricSpec;
 import org.rumbench.result.MetricValue;
@@ -168,7 +169,9 @@ public final class RepairStudy implements Study {
   @Override
   public List<MetricValue> derive(Cell cell, Map<String, Double> observations) {
     List<Trial> trials = Trial.in(observations.keySet().stream());
-    return Study.observed(metrics().stream().flatMap(metric -> Trial.expand(metric, trials)).toList(), observations);
+    // An external engine does not count what a repair reads.
+    return Study.observed(metrics().stream().filter(metric -> !metric.equals(READ) || !cell.hasMark(MarkKind.OWN_COUNTERS))
+        .flatMap(metric -> Trial.expand(metric, trials)).toList(), observations);
   }
 
   @Override

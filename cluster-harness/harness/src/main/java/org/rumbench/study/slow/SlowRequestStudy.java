@@ -18,6 +18,7 @@ import org.rumbench.harness.plan.NodeDirectories;
 import org.rumbench.harness.targets.OperationPaths;
 import org.rumbench.result.Cell;
 import org.rumbench.result.Direction;
+import org.rumbench.result.MarkKind;
 import org.rumbench.result.MetricKind;
 import org.rumbench.result.MetricSpec;
 import org.rumbench.result.MetricValue;
@@ -140,7 +141,8 @@ public final class SlowRequestStudy implements Study {
       Function<String, Double> observed = key -> observations.getOrDefault(phase + "." + key, Double.NaN);
       double slow = observed.apply("slowRequests");
       values.add(new MetricValue(in(phase, REQUESTS), slow));
-      if (slow >= MIN_SLOW_REQUESTS) {
+      // An external engine's I/O and stalls are not traced, and would count as its CPU time.
+      if (slow >= MIN_SLOW_REQUESTS && !cell.hasMark(MarkKind.OWN_COUNTERS)) {
         double meanNanos = 0;
         double storageNanos = 0;
         for (LatencyCause cause : LatencyCause.values()) {

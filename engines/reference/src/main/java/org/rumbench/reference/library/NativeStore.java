@@ -270,7 +270,8 @@ final class NativeStore implements OutsideStore {
     rows.read(IoPurpose.USER_READ, counts[4], counts[5]);
     rows.wrote(IoPurpose.MANIFEST, 0, counts[6], 0);
     return new OwnAccount(rows.snapshot(files.space()),
-        "the library's own rumbench_counters; space is the lengths of its files" + backlog, settings);
+        "the library's own rumbench_counters, whose gets include a replica's version checks; space is the lengths of its files"
+            + backlog, settings);
   }
 
   @Override

@@ -23,7 +23,7 @@ final class OptionsText {
   private static final Pattern SECTION = Pattern.compile("\\[\\s*([\\w/]+)\\s*(?:\"(.*)\")?\\s*]");
   private static final String TABLES = "TableOptions/BlockBasedTable";
 
-  /// The names that [#keepKnown] dropped.
+  /// The options that have no effect.
   final Set<String> dropped = new TreeSet<>();
 
   private final SequencedMap<String, String> database = new LinkedHashMap<>();
@@ -95,6 +95,9 @@ final class OptionsText {
     if (FOREIGN.matcher(parts[0]).matches()) {
       throw new IllegalArgumentException("extra sets " + parts[0] + ", which Rumbench chooses; leave it out");
     }
+    if (parts[0].equals("use_direct_reads")) {
+      throw new IllegalArgumentException("extra sets use_direct_reads; use storage=direct-reads or the option directReads");
+    }
     if (parts[0].equals("block_based_table_factory") && parts[1].matches("\\{.*}")) {
       options.putAll(parseString(parts[1].substring(1, parts[1].length() - 1)));
     } else {
@@ -125,7 +128,7 @@ final class OptionsText {
     // An OPTIONS file leaves the caches out.
     int index = name.equals("block_cache") ? 2 : name.equals("blob_cache") ? 1 : IntStream.range(0, 3)
         .filter(i -> known.sections().get(i).containsKey(name)).findFirst().orElseThrow(() ->
-            new IllegalArgumentException("extra sets " + name + ", which this version of RocksDB does not have"));
+            new IllegalArgumentException("extra sets " + name + ", which no OPTIONS file of this version of RocksDB has"));
     sections().get(index).merge(name, value, (old, more) -> old.matches("\\{.*;}") && more.matches("\\{.*}")
         ? old.substring(0, old.length() - 1) + more.substring(1)
         : more);
@@ -136,6 +139,8 @@ final class OptionsText {
     require("comparator", "leveldb.BytewiseComparator", "keys must be in byte order");
     require("table_factory", "BlockBasedTable", "other formats are not supported");
     require("manual_wal_flush", "false", "a buffered write must survive kill -9");
+    require("best_efforts_recovery", "false", "recovery must replay the WAL");
+    require("wal_compression", "kNoCompression", "RocksDB counts the WAL's bytes before compression");
     String style = get("compaction_style", "kCompactionStyleLevel");
     String fitting = switch (style) {
       case "kCompactionStyleLevel" -> get("enable_blob_files", "false").matches("true|1") ? "rocksdb-blobdb" : "rocksdb-leveled";
@@ -144,6 +149,20 @@ final class OptionsText {
     };
     if (!fitting.equals(design)) {
       throw new IllegalArgumentException("these options are those of " + fitting + "; run that design");
+    }
+  }
+
+  /// RocksDB ignores an object that it cannot create. Refuses that where it changes the costs, and names it elsewhere.
+  void checkObjects(OptionsText written) {
+    for (String name : List.of("filter_policy", "prefix_extractor", "memtable_factory", "merge_operator", "compaction_filter",
+        "compaction_filter_factory")) {
+      String none = name.equals("memtable_factory") ? "(?i).*skip_?list.*|nullptr" : "nullptr";
+      if (!get(name, "nullptr").matches(none) && written.get(name, "nullptr").matches(none)) {
+        if (!name.matches("merge.*|compaction.*")) {
+          throw new IllegalArgumentException("RocksDB cannot create " + name + "=" + get(name, "") + "; set another in extra");
+        }
+        dropped.add(name + "=" + get(name, ""));
+      }
     }
   }
 

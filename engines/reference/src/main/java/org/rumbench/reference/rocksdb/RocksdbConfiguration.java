@@ -92,9 +92,16 @@ final class RocksdbConfiguration {
     return settings;
   }
 
+  /// Throws if the open database lacks what the user asked for.
+  void check(OwnFiles files) {
+    if (text != null) {
+      text.checkObjects(OptionsText.parse(files.newestText("OPTIONS-"), "default"));
+    }
+  }
+
   /// The options of the user's file that had no effect, as the end of a sentence.
   String skippedText() {
-    return text == null || text.dropped.isEmpty() ? "" : "; this version does not have " + String.join(", ", text.dropped);
+    return text == null || text.dropped.isEmpty() ? "" : "; skipped options: " + String.join(", ", text.dropped);
   }
 
   /// Frees everything, after the database.

@@ -61,6 +61,12 @@ final class RocksdbStore implements OutsideStore {
     boolean isOpen = false;
     try {
       RocksDB database = RocksDB.open(configuration.options, files.path());
+      try {
+        configuration.check(files);
+      } catch (RuntimeException refused) {
+        database.close();
+        throw refused;
+      }
       isOpen = true;
       return new RocksdbStore(configuration, database, files);
     } catch (RocksDBException e) {

@@ -69,6 +69,8 @@ class ExternalRunsTest {
     for (int i = 0; i < 3; i++) {
       assertThat(ratio(replicas.get(i), bare.get(i))).as("%s", output).isBetween(0.95, 1.05);
     }
+    assertThat(List.of(Metric.READ_BYTES, Metric.READ_BLOCKS, Metric.MEMORY_PER_KEY))
+        .allSatisfy(metric -> assertThat(metric.of(replicas.get(1))).as("%s of SQLite", metric.key()).isEmpty());
     for (Cell lmdb : List.of(bare.getLast(), replicas.getLast())) {
       assertThat(List.of(Metric.READ_BYTES, Metric.READ_BEFORE_WRITE, Metric.FILE_READS, Metric.MEMORY_FIXED,
           Metric.MEMORY_PEAK, Metric.SYNCS_PER_WRITE)).allSatisfy(metric -> assertThat(metric.of(lmdb)).as(metric.key()).isEmpty());
@@ -88,6 +90,7 @@ class ExternalRunsTest {
             reason -> assertThat(reason).contains("libmissing.so does not export rumbench_sync"),
             reason -> assertThat(reason).contains("liblater.so has ABI version 2"),
             reason -> assertThat(reason).contains("native code crashed in", "libcrashing.so"));
+    assertThat(output.toString(UTF_8)).doesNotContain("\tat ");
     try (TestNodes commands = new TestNodes(directory)) {
       commands.thread("rerun ~/bad").expectOneLine(2, "never taken from a record");
     }
@@ -102,6 +105,29 @@ class ExternalRunsTest {
     assertThat(cell.isComplete()).as("%s", output).isTrue();
     assertThat(Objects.requireNonNull(Objects.requireNonNull(cell.faults()).agreement()).keys()).isEqualTo(300);
     assertThat(directory.resolve("own/" + cell.id() + ".settings.txt")).content().contains("# library my-rocksdb.jar sha256:");
+  }
+
+  @Test
+  void aResumedRunRefusesAChangedOptionsFile() throws Exception {
+    Path file = Files.copy(Path.of("src/test/resources/options/db_bench-7.8.3"), directory.resolve("OPTIONS-000007"));
+    String key = "engine.rocksdb-leveled.optionsFile";
+    assertThat(run("first", "designs: [rocksdb-leveled]\n", Map.of(key, file.toString()))).allMatch(Cell::isComplete);
+    Files.writeString(file, Files.readString(file).replace("write_buffer_size=67108864", "write_buffer_size=65536"));
+    try (TestNodes commands = new TestNodes(directory)) {
+      assertThat(commands.thread("run --resume ~/first --set run.repeats=2 --set " + key + "=" + file).expect(2))
+          .contains("engines.files");
+    }
+  }
+
+  @Test
+  void aJoiningNodeDoesNotTakeTheLibraryOfItsSeed() {
+    List<String> ports = TestNodes.freePorts(4);
+    try (TestNodes nodes = new TestNodes(directory)) {
+      List<TestNodes.Started> founders = nodes.cluster(ports.subList(0, 3),
+          " --engine native --set engine.native.library=" + LmdbFactory.build("lmdb", "", ""));
+      nodes.thread("node ~/n3 --listen " + ports.get(3) + " --join " + ports.getFirst()).expectOneLine(2, "give yours with --set");
+      founders.forEach(TestNodes.Started::stop);
+    }
   }
 
   @ParameterizedTest

@@ -49,7 +49,7 @@ class OptionsTextTest {
 
   @Test
   void extraOptionsGoToTheirSections() {
-    assertThat(settingsWith(Map.of("extra", "max_subcompactions=3; write_buffer_size=5M;"
+    assertThat(settingsWith(Map.of("extra", "filter_policy=ribbonfilter:10;prefix_extractor=fixed:4;max_subcompactions=3; write_buffer_size=5M;"
         + "block_based_table_factory={block_size=8192};compaction_options_universal={size_ratio=7}")))
         .contains("  max_subcompactions=3", "  write_buffer_size=5242880", "  block_size=8192", "size_ratio=7;");
   }
@@ -57,7 +57,12 @@ class OptionsTextTest {
   @ParameterizedTest
   @CsvSource(delimiter = '|', value = {
       "wal_dir=/tmp | Rumbench chooses",
-      "no_such_option=1 | does not have",
+      "no_such_option=1 | no OPTIONS file",
+      "best_efforts_recovery=true | replay the WAL",
+      "wal_compression=kZSTD | before compression",
+      "use_direct_reads=false | directReads",
+      "filter_policy=ribbonfiltr:10 | cannot create",
+      "memtable_factory=vectr | cannot create",
       "write_buffer_size=many | RocksDB refuses",
       "comparator=rocksdb.ReverseBytewiseComparator | byte order",
       "manual_wal_flush=true | kill -9",
