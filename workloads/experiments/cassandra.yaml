@@ -6,6 +6,7 @@ description: >
   scaled down so that both sides compact within minutes; the leveled tree fills level 1 and continues in level 2. Needs
   either cassandra.contactPoints, or Java 17 for three local nodes, which compete with the driver for CPU. Cassandra
   does not count commit-log bytes, so write amplification is compared without the log.
+answer: {metrics: [parity.table-write, parity.mean-space]}
 designs: [leveled, size-tiered, unified]
 settings:
   workload.spec: a

@@ -8,6 +8,7 @@ description: >
   one allows stale reads, and on one machine they are rare or absent because replication takes under a millisecond;
   ./rumbench staleness models other networks. At every level, writes also wait for a replica that lags by half a second
   (cluster.slowReplicas).
+answer: {metrics: [read-p99, stale-reads]}
 designs: [leveled, size-tiered, bitcask, wisckey]
 settings:
   workload.spec: a

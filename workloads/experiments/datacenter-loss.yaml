@@ -6,6 +6,7 @@ description: >
   operations a second, half of them inserts, so that no overwrite hides a loss. After five seconds its data centre is
   lost. local: local-quorum. local-cut: the same, but the link between the data centres fails a second earlier. each:
   each-quorum. quorum: four of the six replicas. quorum-3dc: the same over three data centres.
+answer: {metrics: [datacenter.availability, datacenter.lost-writes]}
 designs: [leveled]
 settings:
   workload.spec: d

@@ -4,6 +4,7 @@ question: What do gets cost on this disk, on a bare engine with data larger than
 description: >
   The point engine-1000 of larger-than-memory at fixed loads: first one get at a time, then half gets and half updates
   at one rate. It is the reference for disk-modelled.
+answer: {metrics: [read.read-p50, read.read-p99]}
 designs: [leveled, size-tiered, bitcask, wisckey]
 settings:
   target: engine

@@ -4,6 +4,7 @@ question: How close does the device model come to disk-measured?
 description: >
   The same engines, data and loads on a modelled device; run it with the settings from calibrate. One node with one
   storage thread, without link delays or task costs, stands for the bare engine.
+answer: {metrics: [read.read-p50, read.read-p99]}
 designs: [leveled, size-tiered, bitcask, wisckey]
 settings:
   target: simulated

@@ -23,9 +23,10 @@ description: >
   1,000 B. The slowest write is that of one closed-loop writer, so the faster side runs under more load; it includes
   pauses of the host. Each side runs one compaction at a time. At the slowdown trigger RocksDB delays the writer,
   whereas Rumbench's writer helps with the compaction.
+answer: {metrics: [max-throughput, engine-write]}
 designs: [leveled, rocksdb-leveled, universal, rocksdb-universal]
 against: {leveled: rocksdb-leveled, universal: rocksdb-universal}
-repeats: 6
+repeats: 7
 settings:
   target: engine
   floor: false

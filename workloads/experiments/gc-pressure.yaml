@@ -7,6 +7,7 @@ description: >
   and stall on a backlog (collectStallBytes), so that the threshold holds. Source: WiscKey (FAST 2016, section 4.1.3:
   35 % less throughput at 25 % invalid, 10 % less at 100 %). At a threshold of 1, segments are deleted without copying.
   The ledger counts GC bytes under GARBAGE_COLLECTION.
+answer: {metrics: [max-throughput, engine-space-mean]}
 designs: [wisckey]
 settings:
   target: engine

@@ -4,6 +4,7 @@ question: How much faster does Bitcask open from hint files than from its data f
 description: >
   A store of five million records of 1,000 B is reopened with a cold page cache, once from hint files and once by
   scanning all records (useHints). Source: Bitcask (Basho, 2010). A hint takes 30 B plus the key.
+answer: {metrics: [open-time]}
 designs: [bitcask]
 settings:
   target: engine

@@ -6,6 +6,7 @@ description: >
   which keeps every key in memory; WiscKey and the LSM trees keep Bloom filters and block indexes. The first goal allows
   20 % around 40 B plus the key; in small stores, allocation in slabs adds more. Capacity is memory divided by bytes per
   key; a store with a limit (maximumKeyDirectoryBytes, memoryBytes) rejects keys beyond it.
+answer: {metrics: [memory-per-record], compare: designs}
 designs: [bitcask, memory, leveled, wisckey]
 settings:
   target: engine

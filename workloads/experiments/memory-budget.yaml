@@ -5,6 +5,7 @@ description: >
   Four million records of 1,016 B are loaded, then read and overwritten concurrently and uniformly. Active and immutable
   memtables, block cache, indexes and Bloom filters are sized to total under 256 MiB. The peak is the engine's reported
   memory, sampled ten times per second. The heap is small enough that substantial under-reporting would fail the cell.
+answer: {metrics: [memory-peak]}
 designs: [leveled, universal, rocksdb-leveled]
 settings:
   target: engine

@@ -5,6 +5,7 @@ description: >
   Five nodes with N=3, R=2 and W=2 run at the same offered rate for every design. One node is killed as with kill -9,
   and the others store hints for it. It then restarts, recovers from its files and receives the hints while the load
   continues.
+answer: {metrics: [outage.recovery-time, outage.read-p99-catch-up]}
 designs: [leveled, size-tiered, bitcask, wisckey]
 settings:
   target: embedded

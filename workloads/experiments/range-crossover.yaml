@@ -5,6 +5,7 @@ description: >
   Scans of 100 rows run with a cold page cache, on stores loaded in random order and in key order. There are few enough
   scans that most rows are read for the first time. Source: WiscKey (FAST 2016). After a random load the tree reads
   sequentially and benefits from readahead, while the value log reads at random.
+answer: {metrics: [max-throughput]}
 designs: [leveled, wisckey]
 settings:
   target: engine

@@ -6,6 +6,7 @@ description: >
   the phase's OPEN operation, and the bytes under RECOVERY in the ledger. Source: WiscKey (FAST 2016, section 4.1.4:
   LevelDB 0.7 s, WiscKey 2.6 s). An LSM tree replays the WAL of its memtables, Bitcask reads its hint files and last
   segment, and WiscKey replays the value log from its last recorded head.
+answer: {metrics: [open-time, open-bytes], compare: designs}
 designs: [leveled, size-tiered, bitcask, wisckey, memory]
 settings:
   target: engine

@@ -12,9 +12,10 @@ description: >
   compared with the memory-mapped Bitcask beneath it; at the last point its data are four times its memory. RocksDB's
   throughput includes the cost of its Java binding, which `engines-vs-rocksdb` quantifies, and of computing the CRC32C
   of its WAL in software.
+answer: {metrics: [max-throughput]}
 designs: [bitcask, wisckey, memory, rocksdb-leveled, rocksdb-blobdb]
 against: {bitcask: rocksdb-leveled, wisckey: rocksdb-blobdb, memory: bitcask}
-repeats: 6
+repeats: 7
 settings:
   target: engine
   floor: false

@@ -5,6 +5,7 @@ description: >
   Up to 256 MiB of values per point are loaded in random order and overwritten once on average, in a leveled LSM tree
   and in WiscKey. Source: WiscKey (FAST 2016). Write amplification covers the overwrites, with value-log GC; that of
   loading has no GC. WiscKey stores the smallest values inline (separationThresholdBytes).
+answer: {metrics: [engine-write, load-throughput]}
 designs: [leveled, wisckey]
 settings:
   target: engine

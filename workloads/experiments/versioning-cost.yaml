@@ -7,6 +7,7 @@ description: >
   hop and the clocks, since all records are in memory. What other designs lose beyond that is the read, and the clocks
   that compactions copy. Whole records are overwritten uniformly, so concurrent puts and siblings are rare. Tail latency
   of a single repeat depends on which flushes and compactions fall into it.
+answer: {metrics: [max-throughput, write-p99]}
 designs: [memory, bitcask, wisckey, leveled, size-tiered]
 settings:
   workload.spec: a

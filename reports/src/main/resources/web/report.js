@@ -19,9 +19,19 @@ if (designs) {
   designs.addEventListener("change", () => {
     const off = [...designs.querySelectorAll("input:not(:checked)")].map((box) => "." + box.value);
     style.textContent = off.map((name) =>
-      `figure${name}, path${name}, circle${name}, line${name}, .keyname${name} { display: none } rect${name}, text${name} { opacity: .15 }`).join("\n");
+      `figure${name}, path${name}, circle${name}, line${name} { display: none } rect${name}, text${name} { opacity: .15 }`).join("\n");
+  });
+  // A click on a name in a legend does the same.
+  addEventListener("click", ({ target }) => {
+    const boxes = [...designs.querySelectorAll("input")];
+    if (target.matches("text")) boxes.find((box) => target.classList.contains(box.value))?.click();
   });
 }
+
+// A link to a folded section opens it.
+const unfold = (hash) => document.getElementById(hash.slice(1))?.querySelector("details.section")?.setAttribute("open", "");
+document.querySelector("nav")?.addEventListener("click", ({ target }) => unfold(target.hash ?? ""));
+unfold(location.hash);
 
 // Saves drawings: each chart as SVG, the first screen as a picture.
 const save = (address, name) => {
@@ -127,7 +137,7 @@ for (const svg of document.querySelectorAll("figure svg:has(.plot)")) {
   });
 }
 
-// Paper has no lists to pick from or boxes to open.
+// Paper has no boxes to open. Sections that the reader left folded stay so.
 addEventListener("beforeprint", () => {
-  for (const details of document.querySelectorAll("details.list")) details.open = true;
+  for (const details of document.querySelectorAll("section:not(#environment) details.list")) details.open = true;
 });

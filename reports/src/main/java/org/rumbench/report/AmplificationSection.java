@@ -11,6 +11,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.rumbench.analysis.CellSummary;
+import org.rumbench.analysis.FileReads;
 import org.rumbench.analysis.Metric;
 import org.rumbench.analysis.ReadsBeforeWrites;
 import org.rumbench.report.draw.BarChart;
@@ -24,6 +25,7 @@ import org.rumbench.result.Amplification;
 import org.rumbench.result.Cell;
 import org.rumbench.result.ForecastFigure;
 import org.rumbench.result.Layer;
+import org.rumbench.result.MarkKind;
 import org.rumbench.result.MemoryUse;
 import org.rumbench.result.Phase;
 import org.rumbench.result.PurposeRatio;
@@ -47,9 +49,9 @@ final class AmplificationSection {
         writes(view, choice, layer, point);
       }
     }
-    return choice.html() + explanation(view) + (view.points().size() == 1 ? TradeSection.html(view) : "")
-        + CopiesTable.html(view) + tableWrites(view) + reads(view).html() + readsBeforeWrites(view)
-        + space(view).html() + memory(view).html() + forecasts(view) + stalls(view) + shapes(view);
+    return choice.html() + explanation(view) + Page.folded("Trade-offs, reads, space and memory",
+        (view.points().size() == 1 ? TradeSection.html(view) : "") + CopiesTable.html(view) + tableWrites(view) + reads(view).html() + readsBeforeWrites(view)
+        + space(view).html() + memory(view).html() + forecasts(view) + stalls(view) + shapes(view));
   }
 
   /// Why an LSM tree writes what it does, and for which size that holds.
@@ -65,7 +67,7 @@ final class AmplificationSection {
       hasLevels |= settings.containsKey("engine." + summary.design() + ".dynamicLevels");
       String memtable = settings.get("engine." + summary.design() + ".memtableBytes");
       // A sweep point may override the setting.
-      if (memtable != null && summary.sweep().isEmpty()) {
+      if (memtable != null && summary.sweep().isEmpty() && !first(summary).hasMark(MarkKind.OWN_COUNTERS)) {
         summary.estimate(Metric.DATA_PER_NODE).ifPresent(data -> sizes.add(
             summary.design() + ": " + Text.number(data.median()) + " MiB per node, memtableBytes=" + memtable));
       }
@@ -154,7 +156,8 @@ final class AmplificationSection {
         "bytes read per byte returned"));
     for (CellSummary summary : view.summaries()) {
       for (Layer layer : List.of(Layer.ENGINE, Layer.CLUSTER)) {
-        first(summary).amplification(layer, Amplification.SETTLED).map(Amplification::read).ifPresent(read ->
+        first(summary).amplification(layer, Amplification.SETTLED).map(Amplification::read)
+            .filter(_ -> FileReads.areDescribed(first(summary))).ifPresent(read ->
             table.row(view.name(summary), List.of(layer.name().toLowerCase(Locale.ROOT), Text.count(read.pointReads()),
                 ratio(read.runsOutOfRangePerRead()), ratio(read.filtersPerRead()),
                 ratio(read.filterFalsePositivesPerRead()), ratio(read.sourcesPerRead()), ratio(read.blocksPerRead()),

@@ -3,6 +3,7 @@ package org.rumbench.report;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalDouble;
@@ -15,15 +16,19 @@ import org.rumbench.analysis.Headlines;
 import org.rumbench.analysis.Leaders;
 import org.rumbench.analysis.Metric;
 import org.rumbench.analysis.OfferedRate;
+import org.rumbench.analysis.RunAnswer;
 import org.rumbench.analysis.Warnings;
 import org.rumbench.report.draw.AnswerPicture;
 import org.rumbench.report.draw.BarCard;
 import org.rumbench.report.draw.CurveCard;
 import org.rumbench.report.draw.Figures;
+import org.rumbench.report.draw.GridCard;
 import org.rumbench.report.draw.PairCard;
+import org.rumbench.report.draw.Svg;
 import org.rumbench.report.draw.Table;
 import org.rumbench.report.draw.Text;
 import org.rumbench.result.Cell;
+import org.rumbench.result.Direction;
 import org.rumbench.result.Floor;
 import org.rumbench.result.Mark;
 import org.rumbench.result.MarkKind;
@@ -38,18 +43,57 @@ record AnswerCards(SequencedMap<Metric, AnswerPicture.Card> cards, List<Figures.
   private static final int MOST_CURVES = 9;
   private static final int MOST_LINES = 16;
 
-  private static final int MOST_BARS = 32;
-
-  static AnswerCards of(View view, Leaders leaders) {
-    if (view.points().size() == 2) {
-      return pairs(view);
+  static AnswerCards of(View view, Leaders leaders, List<Metric> metrics, RunAnswer.Kind comparison) {
+    if (view.points().size() > 1 && comparison == RunAnswer.Kind.BASELINE) {
+      return grids(view, metrics, RunAnswer.baselines(view.run()));
+    }
+    if (view.points().size() == 2 && view.designs().size() > 1) {
+      return pairs(view, metrics);
     }
     // Named points have no order, and their names do not fit below a small chart.
     boolean areNamed = view.points().stream().flatMap(point -> point.values().stream())
-        .anyMatch(value -> !SweepSection.isNumber(value)) && view.run().experiment().sweepKeys().size() == 1;
-    return view.points().size() == 1 || (areNamed && view.summaries().size() <= MOST_BARS)
-        ? bars(view, leaders)
-        : curves(view);
+        .anyMatch(value -> !SweepSection.isNumber(value));
+    if (view.points().size() == 1 || (areNamed && view.designs().size() == 1)) {
+      return bars(view, leaders, metrics);
+    }
+    return areNamed ? grids(view, metrics, Map.of()) : curves(view, metrics);
+  }
+
+  /// Designs by points, with the ratio to each design's baseline, or without any to the best at that point.
+  private static AnswerCards grids(View view, List<Metric> metrics, Map<String, String> baselines) {
+    List<String> designs = view.designs().stream().filter(design -> baselines.isEmpty() || baselines.containsKey(design)).toList();
+    List<String> columns = designs.stream().map(design -> baselines.isEmpty() ? design : design + " / " + baselines.get(design)).toList();
+    Table table = new Table("Median of the repeats", List.of("design", "metric", "median", "warnings"));
+    SequencedMap<Metric, AnswerPicture.Card> cards = new LinkedHashMap<>();
+    for (Metric metric : metrics) {
+      List<GridCard.Row> rows = new ArrayList<>();
+      for (int point = 0; point < view.points().size(); point++) {
+        Map<String, Double> values = new LinkedHashMap<>();
+        view.at(view.points().get(point)).forEach(summary -> summary.estimate(metric).ifPresent(estimate -> {
+          values.put(summary.design(), estimate.median());
+          table.row(summary.name(), List.of(metric.spec().heading(), withEnds(estimate), Warnings.words(summary.doubts(metric))));
+        }));
+        double best = metric.spec().direction() == Direction.NONE ? Double.NaN
+            : values.values().stream().reduce(metric.isMoreBetter() ? Math::max : Math::min).orElse(Double.NaN);
+        List<GridCard.Entry> entries = new ArrayList<>();
+        for (String design : designs) {
+          String baseline = baselines.getOrDefault(design, design);
+          double value = values.getOrDefault(design, Double.NaN);
+          double ratio = value / (baselines.isEmpty() ? best : values.getOrDefault(baseline, Double.NaN));
+          boolean isInDoubt = !doubts(view, point, design, metric).isEmpty() || !doubts(view, point, baseline, metric).isEmpty();
+          entries.add(new GridCard.Entry(Svg.design(view.style(design)),
+              Double.isNaN(value) ? "–" : Text.number(value) + (isInDoubt ? "*" : ""), ratio, metric.isMoreBetter() ? 1 / ratio : ratio));
+        }
+        if (designs.stream().anyMatch(values::containsKey)) {
+          rows.add(new GridCard.Row(pointNames(view).get(point), entries));
+        }
+      }
+      if (!rows.isEmpty()) {
+        cards.put(metric, new GridCard(Headlines.title(metric),
+            unit(view, metric) + (baselines.isEmpty() ? " · × of the best" : " · × of the baseline"), columns, rows));
+      }
+    }
+    return new AnswerCards(cards, List.of(), table);
   }
 
   boolean hasFloor() {
@@ -57,24 +101,23 @@ record AnswerCards(SequencedMap<Metric, AnswerPicture.Card> cards, List<Figures.
         && each.bars().stream().anyMatch(bar -> bar.style().startsWith(View.FLOOR)));
   }
 
-  /// A bar per design, under the name of its point if there are several.
-  private static AnswerCards bars(View view, Leaders leaders) {
+  /// A bar per design, or for a single design per point.
+  private static AnswerCards bars(View view, Leaders leaders, List<Metric> metrics) {
     Table table = new Table("Median of the repeats", List.of("design", "metric", "median", "warnings"));
     SequencedMap<Metric, AnswerPicture.Card> cards = new LinkedHashMap<>();
-    double nameWidth = view.designs().stream().mapToDouble(design -> 1.08 * Text.width(design))
+    boolean isByPoint = view.points().size() > 1;
+    double nameWidth = (isByPoint ? pointNames(view) : view.designs()).stream().mapToDouble(name -> 1.08 * Text.width(name))
         .reduce(BarCard.DESIGN, Math::max);
-    for (Metric metric : Headlines.of(view.run())) {
+    for (Metric metric : metrics) {
       List<BarCard.Bar> bars = new ArrayList<>();
       for (int point = 0; point < view.points().size(); point++) {
         List<CellSummary> designs = view.at(view.points().get(point));
         if (designs.stream().allMatch(summary -> summary.estimate(metric).isEmpty())) {
           continue;
         }
-        if (view.points().size() > 1) {
-          bars.add(BarCard.Bar.heading(pointNames(view).get(point)));
-        }
         for (CellSummary summary : designs) {
-          bars.add(bar(summary.design(), view.style(summary.design()), summary.estimate(metric), summary.doubts(metric),
+          bars.add(bar(isByPoint ? pointNames(view).get(point) : summary.design(), view.style(summary.design()),
+              summary.estimate(metric), summary.doubts(metric),
               leaders.at(point, metric).filter(summary.design()::equals).isPresent()));
           table.row(summary.name(), List.of(metric.spec().heading(),
               summary.estimate(metric).map(AnswerCards::withEnds).orElse("–"), Warnings.words(summary.doubts(metric))));
@@ -103,12 +146,12 @@ record AnswerCards(SequencedMap<Metric, AnswerPicture.Card> cards, List<Figures.
   }
 
   /// Two points side by side, with their ratio: what the step from one to the other costs each design.
-  private static AnswerCards pairs(View view) {
+  private static AnswerCards pairs(View view, List<Metric> metrics) {
     List<String> names = pointNames(view);
     Table table = new Table("Median of the repeats, and the ratio of these medians",
         List.of("design", "metric", names.getFirst(), names.getLast(), "ratio"));
     SequencedMap<Metric, AnswerPicture.Card> cards = new LinkedHashMap<>();
-    for (Metric metric : Headlines.of(view.run())) {
+    for (Metric metric : metrics) {
       List<PairCard.Pair> pairs = new ArrayList<>();
       for (String design : view.designs()) {
         Optional<Estimate> before = at(view, 0, design).flatMap(summary -> summary.estimate(metric));
@@ -139,8 +182,12 @@ record AnswerCards(SequencedMap<Metric, AnswerPicture.Card> cards, List<Figures.
         .filter(entry -> points.stream().anyMatch(other -> !entry.getValue().equals(other.get(entry.getKey()))))
         .map(entry -> SweepSection.isNumber(entry.getValue())
             ? Text.plain(entry.getKey()) + " " + entry.getValue()
-            : entry.getValue())
+            : isWorkload(view, point, entry.getValue()) ? "workload " + entry.getValue() : entry.getValue())
         .collect(Collectors.joining(", "))).toList();
+  }
+
+  private static boolean isWorkload(View view, SortedMap<String, String> point, String name) {
+    return view.at(point).getFirst().shown().workload().spec().equals(name);
   }
 
   private static Optional<CellSummary> at(View view, int point, String design) {
@@ -172,12 +219,12 @@ record AnswerCards(SequencedMap<Metric, AnswerPicture.Card> cards, List<Figures.
     return Text.number(estimate.median()) + (ends.isEmpty() ? "" : " (" + ends + ")");
   }
 
-  private static AnswerCards curves(View view) {
+  private static AnswerCards curves(View view, List<Metric> metrics) {
     String key = view.run().experiment().sweepKeys().getFirst();
     SequencedMap<Metric, AnswerPicture.Card> cards = new LinkedHashMap<>();
     SequencedMap<String, Figures.Key> legend = new LinkedHashMap<>();
     Table table = new Table("Median of the repeats", List.of("design", "metric", Text.plain(key), "median"));
-    for (Metric metric : Headlines.of(view.run())) {
+    for (Metric metric : metrics) {
       Optional<SweepCurve> curve = SweepCurve.of(view, key, metric);
       if (curve.isPresent() && cards.size() < MOST_CURVES && curve.get().series().size() <= MOST_LINES) {
         boolean isInDoubt = view.summaries().stream().anyMatch(summary -> !summary.doubts(metric).isEmpty());
@@ -223,7 +270,9 @@ record AnswerCards(SequencedMap<Metric, AnswerPicture.Card> cards, List<Figures.
     OptionalDouble rate = OfferedRate.common(view.summaries(), phase(metric));
     boolean readsFirst = metric.key().contains("write-p") && view.run().cells().stream()
         .flatMap(cell -> cell.phase(phase(metric)).stream()).allMatch(phase -> phase.updateReads() > 0);
-    return (rate.isPresent() ? " at " + Text.number(rate.getAsDouble()) + " op/s" : ", rates differ")
+    return (rate.isPresent() ? " at " + Text.number(rate.getAsDouble()) + " op/s"
+        : view.points().stream().allMatch(point -> OfferedRate.common(view.at(point), phase(metric)).isPresent()) ? ", a rate per point"
+        : ", rates differ")
         + (readsFirst ? ", read + put" : "");
   }
 }

@@ -1,11 +1,14 @@
 package org.rumbench.report;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.rumbench.analysis.GoalRow;
+import org.rumbench.analysis.Headlines;
+import org.rumbench.analysis.Metric;
+import org.rumbench.analysis.RunAnswer;
 import org.rumbench.analysis.RunFinding;
+import org.rumbench.analysis.StudyView;
 import org.rumbench.report.draw.AnswerPicture;
 import org.rumbench.report.draw.Chart;
 import org.rumbench.report.draw.Legend;
@@ -13,7 +16,7 @@ import org.rumbench.report.draw.Page;
 import org.rumbench.report.draw.Svg;
 import org.rumbench.report.draw.Text;
 
-/// The first screen: what may be said in a sentence, and small pictures of each figure. The whole screen is also one
+/// The first screen: the answer in a sentence, its warnings and its chart. The whole screen is also one
 /// drawing, to be saved and passed on.
 final class AnswerSection {
   /// Name of the drawing of the whole screen.
@@ -21,53 +24,72 @@ final class AnswerSection {
   private static final double WIDTH = 1148;
   private static final double CARD_WIDTH = 560;
   private static final double MARGIN = 24;
+  private static final int OVERVIEW_CARDS = 4;
 
   private record Line(String style, String text, double height) {}
 
   private AnswerSection() {}
 
-  /// `heading` is what ran, a line each, below the question.
-  static String html(View view, List<String> heading) {
+  /// The answer, and a section with the headline metrics that it leaves out. `heading` is what ran, a line each.
+  static String html(View view, RunAnswer answer, List<String> heading) {
     if (view.summaries().isEmpty()) {
       return Page.paragraph("answer", "Nothing was measured.");
     }
     RunFinding finding = new RunFinding(view.run());
-    AnswerCards cards = AnswerCards.of(view, finding.leaders());
-    String lead = finding.lead();
-    String conditions = String.join(" ", finding.conditions());
-    List<String> notes = notes(finding, cards);
-    String top = "<section id=\"answer\">\n" + (lead.isEmpty() ? "" : Page.paragraph("answer", lead))
-        + Page.paragraph("note", conditions);
-    String bottom = notes.stream().map(note -> Page.paragraph("note", note)).collect(Collectors.joining());
-    if (cards.cards().isEmpty()) {
-      return top + bottom + "</section>\n";
+    AnswerCards cards = AnswerCards.of(view, finding.leaders(), answer.metrics(), answer.comparison());
+    String figure = figure(view, answer, cards);
+    List<String> notes = new ArrayList<>(finding.conditions());
+    if (!cards.cards().isEmpty()) {
+      notes.add("Lower is better unless stated; * and hollow bars have a warning."
+          + (cards.hasFloor() ? " The floor is the harness's own overhead, with an engine that stores nothing." : ""));
     }
-    AnswerPicture picture = new AnswerPicture("Headline metrics of each design", List.copyOf(cards.cards().values()));
-    Chart screen = width -> screen(view, heading, lead, Stream.concat(Stream.of(conditions), notes.stream()).toList(),
-        Legend.above(picture.draw(width - 2 * MARGIN), cards.legend()));
-    view.figures().keep(SCREEN, WIDTH, List.of(), screen);
-    cards.cards().forEach((metric, card) -> view.figures().keep("card " + metric.key(), CARD_WIDTH,
-        WarningLegend.append(cards.legend(), view.summaries(), List.of(metric)),
-        new AnswerPicture(card.title(), List.of(card))::draw));
-    return top + view.figures().plain(cards.legend(), picture::draw, cards.table()) + bottom
-        + "<template id=\"screen\">" + screen.draw(WIDTH).file() + "</template>\n</section>\n";
+    finding.advice().filter(_ -> answer.study() == null && answer.metrics().stream().anyMatch(Metric::isTimed)).ifPresent(notes::add);
+    String template = "";
+    if (!figure.isEmpty()) {
+      Chart chart = answer.chart() == null ? width -> Legend.above(picture(cards).draw(width), cards.legend()) : view.figures().last();
+      Chart screen = width -> screen(view, heading, answer.sentence(),
+          Stream.of(answer.details(), String.join(" ", answer.warnings()), String.join(" ", notes)).toList(),
+          chart.draw(width - 2 * MARGIN));
+      view.figures().keep(SCREEN, WIDTH, List.of(), screen);
+      template = "<template id=\"screen\">" + screen.draw(WIDTH).file() + "</template>\n";
+    }
+    AnswerCards others = AnswerCards.of(view, finding.leaders(),
+        Headlines.of(view.run()).stream().filter(metric -> !answer.metrics().contains(metric)).toList(), answer.comparison());
+    Stream.of(cards, others).forEach(each -> each.cards().forEach((metric, card) -> view.figures().keep("card " + metric.key(),
+        CARD_WIDTH, WarningLegend.append(each.legend(), view.summaries(), List.of(metric)),
+        new AnswerPicture(card.title(), List.of(card))::draw)));
+    return "<section id=\"answer\">\n" + text(answer) + figure + Page.paragraph("note", String.join(" ", notes)) + template
+        + "</section>\n" + Page.section("metrics", "Other metrics", answer.chart() == null && answer.study() == null,
+            Page.paragraph("warnings", String.join(" ", new RunFinding(view.run(), List.copyOf(others.cards().keySet())).warnings()))
+                + figure(view, others));
   }
 
-  private static List<String> notes(RunFinding finding, AnswerCards cards) {
-    List<String> notes = new ArrayList<>();
-    List<String> warnings = finding.warnings();
-    if (!warnings.isEmpty()) {
-      notes.add("*  " + String.join("; ", warnings) + ".");
-    }
-    if (!finding.shortPhases().isEmpty()) {
-      notes.add(finding.shortPhases());
-    }
-    if (!cards.cards().isEmpty()) {
-      notes.add("Lower is better unless stated."
-          + (cards.hasFloor() ? " The floor is the harness's own overhead, with an engine that stores nothing." : "")
-          + finding.advice().map(advice -> " " + advice).orElse(""));
-    }
-    return notes;
+  /// The answer for a list of runs, with a row of cards at most.
+  static String overview(View view, RunAnswer answer) {
+    List<Metric> metrics = answer.metrics().stream()
+        .filter(metric -> view.summaries().stream().anyMatch(each -> each.estimate(metric).isPresent()))
+        .sorted(Comparator.comparing(Metric::isTimed)).limit(OVERVIEW_CARDS).toList();
+    return view.summaries().isEmpty()
+        ? Page.paragraph("answer", "Nothing was measured.")
+        : text(answer) + figure(view, answer, AnswerCards.of(view, new RunFinding(view.run()).leaders(), metrics, answer.comparison()));
+  }
+
+  private static String text(RunAnswer answer) {
+    return Page.paragraph("answer", answer.sentence()) + Page.paragraph("note", answer.details())
+        + Page.paragraph("warnings", String.join(" ", answer.warnings()));
+  }
+
+  private static String figure(View view, RunAnswer answer, AnswerCards cards) {
+    StudyView.Block chart = answer.chart();
+    return chart == null ? figure(view, cards) : StudySection.chart(view, answer.study(), chart);
+  }
+
+  private static String figure(View view, AnswerCards cards) {
+    return cards.cards().isEmpty() ? "" : view.figures().plain(cards.legend(), picture(cards)::draw, cards.table());
+  }
+
+  private static AnswerPicture picture(AnswerCards cards) {
+    return new AnswerPicture("Headline metrics of each design", List.copyOf(cards.cards().values()));
   }
 
   private static Svg screen(View view, List<String> heading, String lead, List<String> notes, Svg picture) {
@@ -76,8 +98,6 @@ final class AnswerSection {
     add(lines, "axis", "Rumbench · " + view.run().id() + " · " + Text.moment(view.run().provenance().startTime()), width, 24);
     add(lines, "question", view.run().experiment().question(), width / 1.8, 27);
     heading.forEach(each -> add(lines, "axis", each, width, 18));
-    List<GoalRow> goals = GoalRow.of(view.run());
-    add(lines, "answer", goals.isEmpty() ? "" : GoalRow.tally(goals), width / 1.35, 24);
     add(lines, "answer", lead, width / 1.35, 24);
     notes.forEach(each -> add(lines, "axis", each, width, 18));
     double height = MARGIN + lines.stream().mapToDouble(Line::height).sum() + 12;

@@ -3,6 +3,7 @@ package org.rumbench.report;
 import java.util.List;
 import java.util.stream.Collectors;
 import org.rumbench.analysis.CheckRow;
+import org.rumbench.report.draw.Choice;
 import org.rumbench.report.draw.Page;
 import org.rumbench.report.draw.Table;
 import org.rumbench.result.RunRecord;
@@ -20,19 +21,18 @@ final class CheckSection {
     if (rows.isEmpty()) {
       return "";
     }
-    StringBuilder html = new StringBuilder("<section id=\"checks\" class=\"runs\">\n")
-        .append(Page.paragraph("answer", CheckRow.tally(rows)));
+    Choice choice = new Choice("source", "Source");
     CheckRow.byCitation(rows).forEach((citation, group) -> {
       Table table = new Table(citation, HEADER).labelled();
       group.forEach(row -> table.rowOf(new Table.Value(row.name(), row.missReason(), ""), List.of(
           new Table.Value(row.verdict().words(), row.remark(), style(row.verdict())), Table.Value.of(row.design()),
           Table.Value.of(row.theirs()), Table.Value.of(row.ours()), Table.Value.of(row.difference()),
           Table.Value.of(row.tolerance()))));
-      html.append(table.html()).append(group.stream().map(row -> row.expectation().method())
+      choice.add(citation, table.unfolded() + group.stream().map(row -> row.expectation().method())
           .filter(method -> !method.isEmpty()).distinct().map(method -> Page.paragraph("note", method))
           .collect(Collectors.joining()));
     });
-    return html.append("</section>\n").toString();
+    return Page.section("checks", "Checks", "<div class=\"runs\">" + choice.html() + "</div>\n");
   }
 
   private static String style(CheckRow.Verdict verdict) {

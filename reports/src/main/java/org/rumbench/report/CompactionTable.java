@@ -45,6 +45,6 @@ final class CompactionTable {
             Table.Value.of(Text.count(group.count)), Table.Value.of(Text.bytes(group.inputBytes)),
             Table.Value.of(Text.bytes(group.writtenBytes)))));
     return table.isEmpty() ? "" : "<details class=\"data compactions\"><summary>Compactions of " + Text.escape(cellName)
-        + "</summary>\n" + table.html() + "</details>\n";
+        + "</summary>\n" + table.unfolded() + "</details>\n";
   }
 }

@@ -43,9 +43,9 @@ final class DepartureSection {
     }
     return table.isEmpty()
         ? ""
-        : Page.section("departures", "Options of external engines", Page.paragraph("note",
+        : Page.section("departures", "Options of external engines", false, Page.paragraph("note",
             "Names, values and defaults are the engine's own, as recorded during the run. Each cell's settings.txt has "
-                + "all options.") + table.html());
+                + "all options.") + table.unfolded());
   }
 
   /// The value at most points, and below it the others with their points.

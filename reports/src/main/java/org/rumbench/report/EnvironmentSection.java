@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.Set;
 import java.util.SortedMap;
 import org.jspecify.annotations.Nullable;
@@ -60,14 +61,26 @@ final class EnvironmentSection {
         .row("JVM flags", List.of(String.join(" ", p.jvmFlags())))
         .row("page cache at start", List.of(p.cache().name().toLowerCase(Locale.ROOT)))
         .row("order of cells", List.of(String.join(", ", p.cellOrder())));
-    Table configuration = new Table("Configuration: every key with its effective value", List.of("key", "value"));
-    p.configuration().forEach((key, value) -> configuration.row(key, List.of(value)));
-    return "<div class=\"pair left\">" + table.html() + configuration.html() + "</div>\n";
+    Table set = new Table("Settings of the experiment and the command line", List.of("key", "value"));
+    Table points = new Table("What each point or alias sets", List.of("name", "settings"));
+    Table others = new Table("Effective values", List.of("key", "value"));
+    List<String> explicit = Objects.requireNonNullElse(p.explicitKeys(), List.of());
+    p.configuration().forEach((key, value) -> {
+      String[] parts = key.split("\\.", 3);
+      if (parts.length < 3 || !parts[0].equals("engine") || parts[1].equals("*") || view.designs().contains(parts[1])) {
+        (key.matches("(point|alias)\\..*") ? points : explicit.contains(key) ? set : others).row(key, List.of(value));
+      }
+    });
+    return (set.isEmpty() ? "" : "<div class=\"settings\">" + set.unfolded() + "</div>")
+        + Page.folded("Settings of the points", points.isEmpty() ? "" : points.unfolded())
+        + Page.folded(set.isEmpty() ? "All settings" : "Other settings", others.unfolded())
+        + Page.folded("Machine and build", table.unfolded());
   }
 
   /// Links to the files next to the page.
   static String files(View view) {
-    Set<String> names = new LinkedHashSet<>(List.of(RunStore.RECORD_FILE, RunStore.TIMELINE_FILE, RunStore.SUMMARY_FILE));
+    Set<String> names = new LinkedHashSet<>(List.of(RunStore.RECORD_FILE, RunStore.TIMELINE_FILE, RunStore.SUMMARY_FILE,
+        RunStore.PERCENTILES_FILE, RunStore.EVENTS_FILE));
     List<LatencySummary> latencies = new ArrayList<>(view.run().floor().latencies());
     view.run().cells().forEach(cell -> cell.phases().forEach(phase -> latencies.addAll(phase.latencies())));
     latencies.forEach(latency -> names.add(latency.file()));

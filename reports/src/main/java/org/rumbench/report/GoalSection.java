@@ -41,7 +41,7 @@ final class GoalSection {
           new Table.Value(number(row.ratio()), goal.isRatio() ? interval : "", ""),
           new Table.Value(asked(goal), "", "")));
     }
-    return "<section id=\"goals\">\n" + Page.paragraph("answer", GoalRow.tally(rows)) + table.html() + "</section>\n";
+    return Page.section("goals", "Goals", Page.paragraph("finding", GoalRow.tally(rows)) + table.html());
   }
 
   private static String interval(GoalRow row) {

@@ -16,6 +16,7 @@ import org.HdrHistogram.Histogram;
 import org.jspecify.annotations.Nullable;
 import org.rumbench.analysis.CellSummary;
 import org.rumbench.analysis.MedianInterval;
+import org.rumbench.analysis.RunAnswer;
 import org.rumbench.analysis.StudyView;
 import org.rumbench.report.draw.ColumnWidth;
 import org.rumbench.report.draw.Page;
@@ -85,34 +86,35 @@ public final class ReportPage {
 
   private static String render(View view, List<StudyView> studies, String departures) {
     RunRecord run = view.run();
-    StringBuilder body = new StringBuilder("<main>\n").append(header(run)).append(CheckSection.html(run))
-        .append(GoalSection.html(run));
-    studies.stream().filter(StudyView::isLead).forEach(study -> body.append(StudySection.html(view, study)));
-    body.append(AnswerSection.html(view, headlines(run)));
-    body.append(designs(view)).append(reading(run));
-    studies.stream().filter(study -> !study.isLead()).forEach(study -> body.append(StudySection.html(view, study)));
+    RunAnswer answer = RunAnswer.of(run, studies);
+    StringBuilder body = new StringBuilder(header(run)).append(AnswerSection.html(view, answer, headlines(run)))
+        .append(designs(view));
+    studies.stream().filter(StudyView::isLead).forEach(study -> body.append(StudySection.html(view, study, answer)));
+    body.append(CheckSection.html(run)).append(GoalSection.html(run));
     body.append(Page.section("summary", "Summary", SummarySection.html(view)));
+    studies.stream().filter(study -> !study.isLead()).forEach(study -> body.append(StudySection.html(view, study, answer)));
     body.append(DriversSection.html(run));
     if (!run.experiment().sweepKeys().isEmpty()) {
-      body.append(Page.section("sweep", "Sweep", SweepSection.html(view)
+      body.append(Page.section("sweep", "Sweep", false, SweepSection.html(view)
           + (view.points().size() > 1 ? TradeSection.html(view) : "")));
     }
-    body.append(Page.section("latency", "Latency", Page.paragraph("note",
+    String latency = LatencySection.html(view);
+    body.append(Page.section("latency", "Latency", latency.isEmpty() ? "" : Page.paragraph("note",
         "Logarithmic percentile axis. Curves come from merged histograms of the complete repeats "
             + "and end at the last percentile with ten samples beyond it; the data table has the maximum.")
-        + LatencySection.html(view)));
-    body.append(Page.section("amplification", "Amplification", AmplificationSection.html(view)));
-    body.append(Page.section("time", "Over time", TimeSection.html(view)));
+        + latency));
+    body.append(Page.section("amplification", "Amplification", view.points().size() == 1, AmplificationSection.html(view)));
+    body.append(Page.section("time", "Over time", false, TimeSection.html(view)));
     body.append(FlameSection.html(run));
-    body.append(Page.section("outcomes", "Operations and errors", PhaseTables.html(view)));
-    body.append(Page.section("floor", "Floor", Page.paragraph("note",
+    body.append(Page.section("outcomes", "Errors", false, PhaseTables.html(view)));
+    body.append(Page.section("floor", "Floor", false, Page.paragraph("note",
         "The harness's own overhead: driver, network and machine without an engine.")
         + EnvironmentSection.floor(view)));
-    body.append(departures).append(Page.section("environment", "Environment and configuration",
-        EnvironmentSection.environment(view) + EnvironmentSection.files(view)));
-    body.append(Page.section("method", "Method", method()));
+    body.append(departures).append(Page.section("environment", "Set-up",
+        reading(run) + EnvironmentSection.environment(view) + EnvironmentSection.files(view)));
+    body.append(Page.section("method", "Method", false, method()));
     return Page.html("Rumbench: " + run.experiment().name() + " on " + run.provenance().host(),
-        body.append("</main>\n").toString());
+        Page.navigation(body.toString()) + "<main>\n" + body + "</main>\n");
   }
 
   private static String header(RunRecord run) {

@@ -3,16 +3,21 @@ package org.rumbench.report;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Gatherers;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.rumbench.analysis.CellSummary;
 import org.rumbench.analysis.Estimate;
 import org.rumbench.analysis.Metric;
+import org.rumbench.analysis.RunAnswer;
 import org.rumbench.analysis.StudyView;
 import org.rumbench.report.draw.BarChart;
+import org.rumbench.report.draw.Chart;
+import org.rumbench.report.draw.Choice;
 import org.rumbench.report.draw.Figures;
 import org.rumbench.report.draw.LineChart;
 import org.rumbench.report.draw.Page;
@@ -27,24 +32,69 @@ import org.rumbench.result.Direction;
 final class StudySection {
   private static final int MOST_COLUMNS = 8;
   private static final int MOST_MARKERS = 12;
+  private static final Map<String, Integer> VERDICT_COLOURS = Map.of("reproduced", 4, "not reproduced", 0, "not measured", 1, "skipped", 3);
   private static final double LEAST_GOOD_PERCENT = 50;
 
   private StudySection() {}
 
-  static String html(View view, StudyView study) {
-    StringBuilder html = new StringBuilder(study.finding().isEmpty() ? "" : Page.paragraph("answer", study.finding()));
-    // A study's charts name no metric: they carry the warnings of its tables, or else those of throughput and latency.
-    List<Metric> tabulated = study.blocks().stream().flatMap(StudySection::metrics).toList();
-    List<Metric> metrics = tabulated.isEmpty() ? WarningLegend.timedMetrics(view) : tabulated;
-    boolean isInPair = false;
-    for (StudyView.Block block : study.blocks()) {
-      if (isInPair != (block instanceof StudyView.Curves || block instanceof StudyView.Frontier)) {
-        isInPair = !isInPair;
-        html.append(isInPair ? "<div class=\"pair\">\n" : "</div>\n");
-      }
-      html.append(block(view, block, metrics));
+  /// The section, without what the first screen has. It is open if the study leads; else only its finding shows.
+  static String html(View view, StudyView study, RunAnswer answer) {
+    List<StudyView.Block> blocks = study.blocks().stream().filter(block -> !block.equals(answer.chart())).toList();
+    List<StudyView.Block> charts = blocks.stream().filter(block -> !title(block).isEmpty() && !isTable(block)).toList();
+    List<StudyView.Block> tables = blocks.stream().filter(StudySection::isTable).toList();
+    String id = "study-" + Text.escape(study.name());
+    String content = choice(view, study, id + "-chart", "Chart", charts) + choice(view, study, id + "-table", "Table", tables)
+        + blocks.stream().filter(block -> title(block).isEmpty()).map(block -> block(view, block, metrics(view, study)))
+            .collect(Collectors.joining());
+    String finding = study.equals(answer.study()) ? "" : Page.paragraph("finding", study.finding());
+    return Page.section(id, study.title(), study.isLead() || !finding.isEmpty(),
+        finding + (study.isLead() || finding.isEmpty() ? content : Page.folded("Charts and tables", content)));
+  }
+
+  /// One chart of a study, or of none.
+  static String chart(View view, @Nullable StudyView study, StudyView.Block chart) {
+    String html = block(view, chart, study == null ? List.of() : metrics(view, study));
+    return html.isEmpty() || chart instanceof StudyView.Stacks ? html : "<div class=\"half\">" + html + "</div>\n";
+  }
+
+  /// Up to two blocks show together; more go behind one selector.
+  private static String choice(View view, StudyView study, String id, String label, List<StudyView.Block> blocks) {
+    if (blocks.size() <= 2) {
+      String html = blocks.stream().map(block -> block(view, block, metrics(view, study))).collect(Collectors.joining());
+      return blocks.size() == 2 && blocks.stream().noneMatch(block -> isTable(block) || block instanceof StudyView.Stacks)
+          ? "<div class=\"pair\">\n" + html + "</div>\n"
+          : html;
     }
-    return Page.section("study-" + Text.escape(study.name()), study.title(), html + (isInPair ? "</div>\n" : ""));
+    Choice choice = new Choice(id, label);
+    blocks.forEach(block -> choice.add(title(block), isTable(block) ? block(view, block, List.of()) : chart(view, study, block)));
+    return choice.html();
+  }
+
+  private static boolean isTable(StudyView.Block block) {
+    return block instanceof StudyView.MetricTable || block instanceof StudyView.TextRows;
+  }
+
+  /// Empty unless it is a chart or a table.
+  private static String title(StudyView.Block block) {
+    return switch (block) {
+      case StudyView.MetricTable table -> table.caption();
+      case StudyView.TextRows rows -> rows.caption();
+      case StudyView.Curves curves -> curves.title();
+      case StudyView.Frontier frontier -> frontier.title();
+      case StudyView.Stacks stacks -> stacks.title();
+      case StudyView.Note _, StudyView.Details _, StudyView.Headline _ -> "";
+    };
+  }
+
+  /// A study's charts name no metric: they carry the warnings of its tables, or else those of throughput and latency.
+  private static List<Metric> metrics(View view, StudyView study) {
+    List<Metric> tabulated = study.blocks().stream().flatMap(StudySection::metrics).toList();
+    return tabulated.isEmpty() ? WarningLegend.timedMetrics(view) : tabulated;
+  }
+
+  /// The quantity of a chart's values, which its title begins with, and their unit.
+  private static String axis(String title, String unit) {
+    return title.split("[,:]| \\(", 2)[0] + (unit.isEmpty() ? "" : ", " + unit);
   }
 
   private static Stream<Metric> metrics(StudyView.Block block) {
@@ -58,8 +108,8 @@ final class StudySection {
   private static String block(View view, StudyView.Block block, List<Metric> metrics) {
     return switch (block) {
       case StudyView.Note note -> Page.paragraph("note", note.text());
-      case StudyView.Details details -> "<details class=\"list\"><summary>" + Text.escape(details.title())
-          + "</summary>\n" + block(view, details.content(), metrics) + "</details>\n";
+      case StudyView.Headline _ -> "";
+      case StudyView.Details details -> Page.folded(details.title(), block(view, details.content(), metrics));
       case StudyView.MetricTable table -> table.columns().stream().gather(Gatherers.windowFixed(MOST_COLUMNS))
           .map(columns -> table(table, columns)).collect(Collectors.joining());
       case StudyView.Curves curves -> curves(view, curves, metrics);
@@ -133,7 +183,7 @@ final class StudySection {
         curves.xTicks().entrySet().stream().map(tick -> new Scale.Tick(tick.getKey(), tick.getValue())).toList();
     LineChart chart = new LineChart(curves.title(),
         new LineChart.Axis(curves.xTitle(), ticks, curves.isLogX(), LineChart.Points.EXACT, "value"),
-        curves.yUnit() + (curves.isLogY() ? " (logarithmic)" : ""), curves.isLogY(), series);
+        axis(curves.title(), curves.yUnit()) + (curves.isLogY() ? " (log)" : ""), curves.isLogY(), series);
     List<Figures.Key> legend = series.stream().map(each -> each.style().endsWith(" forecast")
         ? new Figures.Key("ends forecast", "forecast")
         : new Figures.Key(each.style(), each.name())).distinct().toList();
@@ -153,7 +203,7 @@ final class StudySection {
 
   private static String stacks(View view, StudyView.Stacks stacks, List<Metric> metrics) {
     List<String> parts = stacks.bars().stream().flatMap(bar -> bar.parts().keySet().stream()).distinct().toList();
-    Function<String, String> style = part -> "solid " + Palette.spare(parts.indexOf(part));
+    Function<String, String> style = part -> "solid " + Palette.spare(VERDICT_COLOURS.getOrDefault(part, parts.indexOf(part)));
     Table data =
         new Table(stacks.title() + ", " + stacks.unit(), Stream.concat(Stream.of("design"), parts.stream()).toList());
     List<BarChart.Bar> bars = new ArrayList<>();
@@ -167,6 +217,6 @@ final class StudySection {
     return parts.isEmpty()
         ? ""
         : view.figures().wide(stacks.title(), WarningLegend.append(legend, view.summaries(), metrics),
-            new BarChart(stacks.title(), stacks.unit(), bars), data);
+            new BarChart(stacks.title(), stacks.unit().matches("[^ ]{1,5}") ? axis(stacks.title(), stacks.unit()) : stacks.unit(), bars), data);
   }
 }

@@ -34,19 +34,18 @@ final class SummarySection {
       Metric.ENGINE_WRITE, Metric.CLUSTER_WRITE, Metric.FILE_READS, Metric.FILE_BYTES, Metric.ENGINE_SPACE_MEAN,
       Metric.ENGINE_SPACE_PEAK, Metric.ENGINE_SPACE_RESERVED, Metric.MEMORY_PEAK_PER_NODE, Metric.MEMORY_PER_KEY,
       Metric.DEBT);
-  private static final int SHORT_LIST = 8;
 
   private SummarySection() {}
 
   static String html(View view) {
-    Table speed = new Table("Median of the repeats, with its confidence interval or range; * flags the values that a "
-        + "warning affects. Drain: the time to clear the compaction backlog.", List.of("design", "errors", "max", "run",
+    Table speed = new Table("Throughput and latency. Median of the repeats, with its confidence interval or range; * flags the values "
+        + "that a warning affects. Drain: the time to clear the compaction backlog.", List.of("design", "errors", "max", "run",
         "p50", "p99", "p99.9", "max", "p50", "p99", "p99.9", "max", "put p99", "drain, s"))
         .groups(List.of("", "", "throughput, op/s", "read latency, ms", "update latency, ms", ""),
             List.of(1, 1, 2, 4, 5, 1));
     List<Metric> costs = COST.stream().map(metric -> Headlines.shown(view.run(), metric)).toList();
-    Table cost = new Table("Amplification covers the warm-up (equal work for every design), or the whole run without "
-        + "one. Storage: synced writes by the kernel's count. Peaks cover all phases after loading. Reserved space is "
+    Table cost = new Table("Amplification and memory. They cover the warm-up (equal work for every design), or the whole run "
+        + "without one. Storage: synced writes by the kernel's count. Peaks cover all phases after loading. Reserved space is "
         + "preallocated and not yet written; it counts in every space amplification except the mean.",
         List.of("design", "engine", "cluster", "file reads", "bytes",
             costs.contains(Metric.ENGINE_SPACE) ? "final" : "mean", "peak", "reserved, MiB per node",
@@ -58,7 +57,7 @@ final class SummarySection {
           Stream.concat(Stream.of(errors(summary)), values(summary, SPEED).stream()).toList());
       cost.rowOf(rowName(summary, costs), values(summary, costs));
     }
-    return speed.html() + replicas(view) + phases(view) + cost.html() + consistency(view) + marks(view) + claims(view);
+    return cost.html() + speed.html() + replicas(view) + phases(view) + consistency(view) + marks(view) + claims(view);
   }
 
   private static String replicas(View view) {
@@ -69,7 +68,7 @@ final class SummarySection {
         Stream.concat(Stream.of("design"), metrics.stream().map(metric -> metric.title().replaceAll("Replica | latency", "")))
             .toList());
     view.summaries().forEach(summary -> table.rowOf(rowName(summary, metrics), values(summary, metrics)));
-    return metrics.isEmpty() ? "" : table.html();
+    return metrics.isEmpty() ? "" : Page.folded("Latency at the replica", table.unfolded());
   }
 
   /// The design, with its point, the warnings that affect these metrics, and its repeats.
@@ -82,7 +81,7 @@ final class SummarySection {
 
   /// Phases that the columns above do not have, each by its own name.
   private static String phases(View view) {
-    Table table = new Table("Other phases: median of the repeats, with its confidence interval or range",
+    Table table = new Table("Other phases. Median of the repeats, with its confidence interval or range",
         List.of("design", "phase", "op/s", "p50", "p99", "p99.9", "max", "p50", "p99", "p99.9", "max"))
         .groups(List.of("", "", "throughput", "read latency, ms", "update latency, ms"), List.of(1, 1, 1, 4, 4));
     for (CellSummary summary : view.summaries()) {
@@ -193,14 +192,12 @@ final class SummarySection {
     long count = view.run().cells().stream().mapToLong(cell -> cell.marks().size()).sum();
     return count == 0
         ? Page.paragraph("note", "No warnings.")
-        : "<details class=\"list\"" + (count <= SHORT_LIST ? " open" : "") + "><summary>"
-            + (count == 1 ? "1 warning" : count + " warnings") + "</summary>\n" + table.html() + "</details>\n";
+        : Page.folded(count == 1 ? "1 warning" : count + " warnings", table.unfolded());
   }
 
-  /// Differences in throughput, point by point; where the test can find none, how many repeats it would take.
+  /// Differences in throughput, point by point, where the test could find any.
   private static String claims(View view) {
     StringBuilder html = new StringBuilder();
-    int needed = 0;
     for (SortedMap<String, String> point : view.points()) {
       if (Leaders.obstacle(Metric.MAX_THROUGHPUT, view.at(point)).isPresent()) {
         continue;
@@ -211,7 +208,6 @@ final class SummarySection {
       }
       List<Comparison.Pair> pairs = Comparison.pairs(values);
       if (pairs.stream().allMatch(pair -> pair.verdict() == Comparison.Verdict.CANNOT_DECIDE)) {
-        needed = Math.max(needed, pairs.stream().mapToInt(Comparison.Pair::neededRepeats).max().orElse(0));
         continue;
       }
       Table table = new Table("Throughput in the max phase compared " + View.name(point),
@@ -221,15 +217,8 @@ final class SummarySection {
         table.row(pair.second() + " over " + pair.first(),
             List.of(Text.number(pair.medianRatio()) + " ×", p == null ? "–" : Text.number(p), pair.words()));
       }
-      html.append("<details class=\"list\"><summary>").append(Text.escape("Pairwise comparison " + View.name(point)))
-          .append("</summary>\n").append(table.html()).append("</details>\n");
+      html.append(Page.folded("Pairwise comparison " + View.name(point), table.unfolded()));
     }
-    return needed == 0 ? html.toString() : undecided(needed, !html.isEmpty()) + html;
-  }
-
-  private static String undecided(int needed, boolean isSomewhereDecided) {
-    return Page.paragraph("note", "Which design is faster cannot be decided" + (isSomewhereDecided ? " everywhere" : "")
-        + ": with so few repeats the test (Mann-Whitney with Holm's correction) finds no difference, however large it "
-        + "is. It needs " + needed + " or more complete repeats of each design.");
+    return html.toString();
   }
 }

@@ -104,7 +104,7 @@ record SweepCurve(Metric metric, LineChart.Axis axis, List<LineChart.Series> ser
 
   /// The curve as a chart.
   LineChart chart() {
-    return new LineChart(metric.title() + " over " + axis.title(), axis, metric.unit(), false, series);
+    return new LineChart(metric.title() + " over " + axis.title(), axis, metric.spec().heading(), false, series);
   }
 
   /// Where the values of an option lie: numbers by their value, names side by side.

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.rumbench.analysis.CellSummary;
+import org.rumbench.report.draw.Choice;
 import org.rumbench.report.draw.Figures;
 import org.rumbench.report.draw.Svg;
 import org.rumbench.report.draw.Table;
@@ -28,7 +29,6 @@ final class TimeSection {
   private TimeSection() {}
 
   static String html(View view) {
-    StringBuilder html = new StringBuilder("<div class=\"pair\">\n");
     List<TimelineRow> wholes = new ArrayList<>();
     List<Event> events = new ArrayList<>();
     for (CellSummary summary : view.summaries()) {
@@ -36,7 +36,14 @@ final class TimeSection {
       events.addAll(summary.shown().events());
     }
     TimeChart.Axes axes = TimeChart.Axes.of(wholes, events);
-    for (CellSummary summary : view.summaries()) {
+    Choice choice = new Choice("time", "Point");
+    view.points().forEach(point -> choice.add(View.name(point), html(view, view.at(point), axes)));
+    return choice.html();
+  }
+
+  private static String html(View view, List<CellSummary> summaries, TimeChart.Axes axes) {
+    StringBuilder html = new StringBuilder("<div class=\"pair\">\n");
+    for (CellSummary summary : summaries) {
       Cell cell = summary.shown();
       List<TimelineRow> rows = rows(view, cell);
       if (rows.isEmpty()) {
@@ -52,7 +59,7 @@ final class TimeSection {
           Svg.design(view.style(summary.design())), legend, chart::draw, view.isLarge() ? null : table(rows, cell)));
     }
     html.append("</div>\n");
-    for (CellSummary summary : view.summaries()) {
+    for (CellSummary summary : summaries) {
       Cell cell = summary.shown();
       html.append(CompactionTable.html(view.name(summary) + ", repeat " + cell.repeat(), cell.events()));
     }

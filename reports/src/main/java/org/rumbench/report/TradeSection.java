@@ -77,7 +77,7 @@ final class TradeSection {
       return;
     }
     LineChart chart = new LineChart(trade.name(), new LineChart.Axis(trade.x().title() + ", " + trade.x().unit(),
-        Scale.linear(largest, 0, 1).ticks(), false, LineChart.Points.EXACT, "value"), trade.y().unit(), false, series);
+        Scale.linear(largest, 0, 1).ticks(), false, LineChart.Points.EXACT, "value"), trade.y().spec().heading(), false, series);
     choice.add(trade.name(), view.figures().wide(trade.name() + ", " + trade.y().unit()
         + (isCurve ? "; points in the order of the sweep" : ""),
         WarningLegend.append(legend, view.summaries(), List.of(trade.x(), trade.y())), chart, table));

@@ -11,6 +11,7 @@ import java.util.TreeMap;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.rumbench.analysis.RunComparison;
 import org.rumbench.result.Experiment;
 import org.rumbench.result.Provenance;
 import org.rumbench.result.RunFixture;
@@ -21,6 +22,7 @@ import org.rumbench.result.RunStore;
 final class IndexPageTest {
   private static final String HOSTILE = "</script><img src=x onerror='a&b'>#\"";
   private static String index = "";
+  private static String comparison = "";
 
   /// The page is also written to target/pages, to be looked at.
   @BeforeAll
@@ -29,7 +31,9 @@ final class IndexPageTest {
     RunRecord first = run(store, "first", 1_000);
     RunRecord slower = at(run(store, "slower", 500), "2026-03-02T10:15:30Z", "bench-host");
     RunRecord elsewhere = at(first, "2026-03-03T10:15:30Z", HOSTILE);
-    index = IndexPage.render(new TreeMap<>(Map.of("first", first, "slower", slower, HOSTILE, elsewhere)));
+    index = IndexPage.render(new TreeMap<>(Map.of("first", first, "slower", slower, HOSTILE, elsewhere)), Map.of());
+    comparison = ComparisonPage.render(first, slower, RunComparison.of(first, slower))
+        + ComparisonPage.render(first, elsewhere, RunComparison.of(first, elsewhere));
     Files.writeString(Files.createDirectories(Path.of("target/pages")).resolve("differences.html"), index);
   }
 
@@ -47,14 +51,15 @@ final class IndexPageTest {
   }
 
   private static String section(String id) {
-    int begin = index.indexOf("<section><h2><a href=\"./" + id);
+    int begin = index.indexOf("<p class=\"note\"><a href=\"./" + id);
     return index.substring(begin, index.indexOf("</section>", begin));
   }
 
   @Test
   void showsWhatBecameWorseSinceTheRunBefore() {
     assertThat(section("slower")).containsPattern("Against <a href=\"./first/report.html\">first</a>: [1-9]+ regressions")
-        .containsPattern("class=\"bad\" data-label=\"Throughput, max phase, op/s\">[^<]+<small>[^<]+\n-[0-9.]+ %, regression<");
+        .contains("<p class=\"answer\">In this run ", "<svg", "leveled: Throughput");
+    assertThat(comparison).containsPattern("Verdict: [1-9]+ regressions").containsPattern("shade worse[1-3]");
     assertThat(section("first")).doesNotContain("Against");
   }
 
@@ -67,6 +72,7 @@ final class IndexPageTest {
   @Test
   void escapesWhatUsersNamed() {
     assertThat(index).doesNotContain("<img").contains("%23&quot;/report.html");
+    assertThat(comparison).doesNotContain("<img").contains("&lt;img");
     assertThat(index.split("</script>", -1)).hasSize(2);
   }
 }

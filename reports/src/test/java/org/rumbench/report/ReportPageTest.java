@@ -70,7 +70,7 @@ final class ReportPageTest {
     goals = ReportPage.render(
         new RunRecord(1, "asked", record.provenance(), asked, record.floor(), record.cells(), ""), plain.timeline(),
         Map.of());
-    index = IndexPage.render(new TreeMap<>(Map.of("quickstart-fixture", record, "sweep-fixture", swept.record())));
+    index = IndexPage.render(new TreeMap<>(Map.of("quickstart-fixture", record, "sweep-fixture", swept.record())), Map.of());
     Path pages = Files.createDirectories(Path.of("target/pages"));
     Files.writeString(pages.resolve("quickstart.html"), quickstart);
     Files.writeString(pages.resolve("sweep.html"), sweep);
@@ -109,15 +109,16 @@ final class ReportPageTest {
   /// The answer comes before any definition, and says no more than the repeats carry.
   @Test
   void answersOnTheFirstScreen() {
-    String screen = quickstart.substring(0, quickstart.indexOf("How to read this page"));
+    String screen = quickstart.split("<template", 2)[0];
     assertThat(screen).containsPattern("In this run leveled wrote 3\\.[0-9] times as much as bitcask")
-        .contains("For a ranking: rumbench run quickstart --set run.repeats=").contains("overloaded: latency (tiered)");
+        .contains("For a ranking: rumbench run quickstart --set run.repeats=7")
+        .contains("Overloaded, the offered rate was not sustained: latency of tiered.");
     for (String title : List.of("Throughput", "Read latency p99", "Update latency p99", "Write amplification",
         "Read amplification", "Final space amplification", "Peak space amplification", "Peak memory",
         "Memory per key")) {
       assertThat(screen).contains(">" + title + "</text>");
     }
-    assertThat(sweep.substring(0, sweep.indexOf("How to read this page"))).as("a sweep answers with what it asks for")
+    assertThat(sweep.split("<template", 2)[0]).as("a sweep answers with what it asks for")
         .contains(">Final space amplification</text>").doesNotContain(">Write amplification</text>");
   }
 
@@ -143,7 +144,7 @@ final class ReportPageTest {
   void namesLeadersOnceRepeatsCarryThem(@TempDir Path root) throws IOException {
     String page = ReportPage.render(RunFixture.write(new RunStore(root),
         new RunFixture.Plan("ranked", 7, DESIGNS, "", List.of(), 8, 4, 200, "", "")));
-    assertThat(page).containsPattern("<p class=\"answer\">[^<]+ is best in ").doesNotContain("Too uncertain");
+    assertThat(page).containsPattern("<p class=\"note\">[^<]+ is best in ").doesNotContain("Too uncertain");
   }
 
   @Test
@@ -262,16 +263,16 @@ final class ReportPageTest {
   }
 
   @Test
-  void labelsEveryNamedPointAndHollowsOnlyAffectedBars(@TempDir Path root) throws IOException {
+  void labelsEveryNamedPointAndFlagsOnlyAffectedValues(@TempDir Path root) throws IOException {
     List<String> points = List.of("read-100", "read-1000", "absent", "scan", "put", "put-synced", "overwrite", "open");
     RunRecord run = RunFixture.write(new RunStore(root), new RunFixture.Plan("named", 7,
         List.of("leveled", "bitcask"), Goal.POINT, points, 1, 4, 60, "", "")).record();
     Function<Mark, String> screen = mark -> ReportPage.render(new RunRecord(1, run.id(), run.provenance(),
         run.experiment(), run.floor(), run.cells().stream().map(cell -> cell.withMarks(List.of(mark))).toList(), ""),
         List.of(), Map.of()).split("<template", 2)[0];
-    assertThat(screen.apply(new Mark(MarkKind.DISTURBED, "phase run: busy"))).doesNotContain(" doubtful\"")
+    assertThat(screen.apply(new Mark(MarkKind.DISTURBED, "phase run: busy"))).doesNotContain("* · ")
         .contains(points.stream().map(point -> ">" + point + "</text>").toList());
-    assertThat(screen.apply(new Mark(MarkKind.NOT_STEADY, "amplification: little"))).contains(" doubtful\"");
+    assertThat(screen.apply(new Mark(MarkKind.NOT_STEADY, "amplification: little"))).contains("* · ");
   }
 
   @Test
@@ -300,7 +301,7 @@ final class ReportPageTest {
   void saysWhatBecameOfTheGoals() {
     assertThat(goals).contains("id=\"goals\"").contains("fast").contains("missed?").contains("slim").contains("met?")
         .contains("ratio ≥ 1").contains("value ≤ 1");
-    assertThat(goals).containsSubsequence("Goals: 1 met, 1 missed", "id=\"answer\"");
+    assertThat(goals).containsSubsequence("id=\"answer\"", "Goals: 1 met, 1 missed", "id=\"summary\"");
     assertThat(quickstart).doesNotContain("id=\"goals\"");
   }
 
@@ -330,7 +331,7 @@ final class ReportPageTest {
   @Test
   void claimsNoMoreThanTheRepeatsCarry() {
     assertThat(sweep).contains("range of 5 repeats").doesNotContain("% interval");
-    assertThat(quickstart).contains("It needs 5 or more complete repeats of each design")
+    assertThat(quickstart).contains("Too uncertain to rank: one repeat")
         .doesNotContain("Pairwise comparison").contains("<small>1 repeat</small>")
         .contains("<td class=\"grey\">–<small>overloaded</small>");
   }

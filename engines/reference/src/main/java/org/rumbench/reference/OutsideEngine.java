@@ -165,7 +165,7 @@ final class OutsideEngine implements StorageEngine {
     enterIo();
     try {
       synchronized (writeLock) {
-        return batch.recordCount() == 1 && !isMarkedClean && isSinglePut(batch)
+        return (batch.recordCount() == 1 && !isMarkedClean && isSinglePut(batch))
             ? applyAlone(isSynced)
             : applyAll(batch, isSynced);
       }

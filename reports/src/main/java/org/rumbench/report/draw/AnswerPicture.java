@@ -21,6 +21,11 @@ public record AnswerPicture(String label, List<Card> cards) {
     /// Smaller words below the title.
     String unit();
 
+    /// The width below which it leaves something out.
+    default double leastWidth() {
+      return LEAST_CARD;
+    }
+
     /// Room that it needs below both.
     double height();
 
@@ -30,7 +35,8 @@ public record AnswerPicture(String label, List<Card> cards) {
 
   /// Draws it at a width.
   public Svg draw(double width) {
-    int rows = Math.ceilDiv(cards.size(), Math.max(1, (int) ((width + GAP) / (LEAST_CARD + GAP))));
+    double least = cards.stream().mapToDouble(Card::leastWidth).reduce(LEAST_CARD, Math::max);
+    int rows = Math.ceilDiv(cards.size(), Math.max(1, (int) ((width + GAP) / (least + GAP))));
     int columns = Math.ceilDiv(cards.size(), rows);
     double cardWidth = (width - GAP * (columns - 1)) / columns;
     double[] rooms = new double[rows];
@@ -45,7 +51,8 @@ public record AnswerPicture(String label, List<Card> cards) {
       double room = rooms[i / columns];
       double cardHeight = HEAD + room + PAD;
       svg.rectangle("card", x, y, cardWidth, cardHeight, "")
-          .label("title", x + PAD, y + 20, "start", card.title()).label("unit", x + PAD, y + 36, "start", card.unit())
+          .label("title", x + PAD, y + 20, "start", Text.fitted(card.title(), (cardWidth - PAD) / 1.15))
+          .label("unit", x + PAD, y + 36, "start", Text.fitted(card.unit(), (cardWidth - PAD) * 1.2))
           .with(x + PAD, y + HEAD, card.draw(cardWidth - 2 * PAD, room));
       y += (i + 1) % columns == 0 ? cardHeight + GAP : 0;
     }

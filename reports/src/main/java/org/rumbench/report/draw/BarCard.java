@@ -11,7 +11,6 @@ import org.jspecify.annotations.Nullable;
 /// @param bars  from top to bottom
 public record BarCard(String title, String unit, double nameWidth, List<Bar> bars) implements AnswerPicture.Card {
   private static final double ROW = 20;
-  private static final String HEADING = "phase";
   static final double BAR = 13;
   /// Room for the names of designs.
   public static final double DESIGN = 96;
@@ -25,12 +24,7 @@ public record BarCard(String title, String unit, double nameWidth, List<Bar> bar
   /// @param high    upper end
   /// @param isFirst whether it leads, as far as the repeats can tell
   public record Bar(String design, String style, double value, String text, @Nullable Double low,
-      @Nullable Double high, boolean isFirst) {
-    /// A row that only names the bars below it.
-    public static Bar heading(String name) {
-      return new Bar(name, HEADING, Double.NaN, "", null, null, false);
-    }
-  }
+      @Nullable Double high, boolean isFirst) {}
 
   @Override
   public double height() {
@@ -68,10 +62,6 @@ public record BarCard(String title, String unit, double nameWidth, List<Bar> bar
 
   /// Draws a bar between its name and its value.
   public static void draw(Svg svg, Bar bar, Room room, double top) {
-    if (bar.style.equals(HEADING)) {
-      svg.label(HEADING, 0, top + BAR, "start", Text.fitted(bar.design, room.width));
-      return;
-    }
     String design = Svg.design(bar.style);
     double names = room.names;
     svg.label("name " + (bar.isFirst ? "first " : "") + design, 0, top + BAR - 2, "start",

@@ -18,7 +18,7 @@ public final class Choice {
   /// Adds an alternative.
   public void add(String name, String html) {
     panels.append("<div class=\"panel\" id=\"").append(id).append('-').append(names.size()).append("\">\n")
-        .append("<h3>").append(Text.escape(name)).append("</h3>\n").append(html).append("</div>\n");
+        .append(name.isEmpty() ? "" : "<h3>" + Text.escape(name) + "</h3>\n").append(html).append("</div>\n");
     names.add(name);
   }
 

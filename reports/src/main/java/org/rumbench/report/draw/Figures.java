@@ -17,10 +17,17 @@ public final class Figures {
 
   private final SequencedMap<String, Export> exports = new LinkedHashMap<>();
   private final boolean isLarge;
+  private final String prefix;
   private int count;
 
   /// With `isLarge` the page has so many figures that narrow screens get the wide drawings, only smaller.
   public Figures(boolean isLarge) {
+    this(isLarge, "f");
+  }
+
+  /// The same for a page with several of these, each with another `prefix` for its ids.
+  public Figures(boolean isLarge, String prefix) {
+    this.prefix = prefix;
     this.isLarge = isLarge;
   }
 
@@ -52,12 +59,12 @@ public final class Figures {
     Svg wide = Legend.above(drawing.draw(width), legend);
     keep(caption, width, legend, drawing);
     return "<figure" + (style.isEmpty() ? "" : " class=\"" + style + "\"") + ">\n<figcaption>" + Text.escape(caption)
-        + "</figcaption>\n" + (isLarge ? wide.inline("f" + count++) + "\n" : drawings(wide, Legend.above(drawing.draw(NARROW), legend)))
+        + "</figcaption>\n" + (isLarge ? wide.inline(prefix + count++) + "\n" : drawings(wide, Legend.above(drawing.draw(NARROW), legend)))
         + data(data) + "</figure>\n";
   }
 
   private String drawings(Svg wide, Svg narrow) {
-    String id = "f" + count++;
+    String id = prefix + count++;
     return "<div class=\"wide\">" + wide.inline(id) + "</div>\n<div class=\"narrow\">" + narrow.inlineLike(wide, id)
         + "</div>\n";
   }
@@ -65,7 +72,7 @@ public final class Figures {
   private static String data(@Nullable Table data) {
     return data == null
         ? "<p class=\"note data\"><a href=\"./" + RunStore.TIMELINE_FILE + "\">Data of every second</a></p>\n"
-        : "<details class=\"data\"><summary>Data table</summary>\n" + data.html() + "</details>\n";
+        : "<details class=\"data\"><summary>Data table</summary>\n" + data.unfolded() + "</details>\n";
   }
 
   /// Registers a chart for export, under a file name made from its caption; `width` is its default in pixels.
@@ -78,6 +85,12 @@ public final class Figures {
       free = name + "-" + number;
     }
     exports.put(free + ".svg", new Export(width, legend, drawing));
+  }
+
+  /// The chart that was registered last, with its legend.
+  public Chart last() {
+    Export last = exports.lastEntry().getValue();
+    return width -> Legend.above(last.drawing.draw(width), last.legend);
   }
 
   /// The charts so far by file name, in the order of the page: for a column, or else at their size on the page.

@@ -5,9 +5,13 @@ import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Locale;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /// The shell of every page: style and script inlined, so that the file is whole by itself.
 public final class Page {
+  private static final Pattern SECTION = Pattern.compile("<section id=\"([^\"]+)\"><details[^>]*><summary><h2>([^<]*)");
+
   private Page() {}
 
   /// Returns a page with a title and a body of finished HTML.
@@ -21,14 +25,33 @@ public final class Page {
         + resource("report.js") + "</script>\n</body>\n</html>\n";
   }
 
-  /// Returns a section with a heading and an anchor.
+  /// Returns an open section with a heading and an anchor.
   public static String section(String id, String heading, String content) {
-    return "<section id=\"" + id + "\">\n<h2>" + Text.escape(heading) + "</h2>\n" + content + "</section>\n";
+    return section(id, heading, true, content);
   }
 
-  /// Returns a paragraph of plain text.
+  /// Returns a section that the reader can fold or unfold; nothing without content.
+  public static String section(String id, String heading, boolean isOpen, String content) {
+    return content.isEmpty() ? "" : "<section id=\"" + id + "\"><details class=\"section\"" + (isOpen ? " open" : "")
+        + "><summary><h2>" + Text.escape(heading) + "</h2></summary>\n" + content + "</details></section>\n";
+  }
+
+  /// Returns a bar with a link to each section of `body`.
+  public static String navigation(String body) {
+    return SECTION.matcher(body).results().map(each -> "<a href=\"#" + each.group(1) + "\">" + each.group(2) + "</a>")
+        .collect(Collectors.joining(" ", "<nav aria-label=\"Sections\"><a href=\"#\">Answer</a> ", "</nav>\n"));
+  }
+
+  /// Returns finished HTML, folded under a title.
+  public static String folded(String title, String content) {
+    return content.isEmpty()
+        ? ""
+        : "<details class=\"list\"><summary>" + Text.escape(title) + "</summary>\n" + content + "</details>\n";
+  }
+
+  /// Returns a paragraph of plain text; nothing without any.
   public static String paragraph(String style, String text) {
-    return "<p" + (style.isEmpty() ? "" : " class=\"" + style + "\"") + ">" + Text.escape(text) + "</p>\n";
+    return text.isEmpty() ? "" : "<p" + (style.isEmpty() ? "" : " class=\"" + style + "\"") + ">" + Text.escape(text) + "</p>\n";
   }
 
   /// Returns a file to be written into a page.

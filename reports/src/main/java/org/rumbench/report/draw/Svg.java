@@ -176,7 +176,7 @@ public final class Svg {
       label("tick", left - 6, y + 4, "end", tick.label());
     }
     text.append("<path class=\"grid\" d=\"").append(grid).append("\"/>\n");
-    return label("axis", left - 6, scale.to() - 10, "start", title);
+    return label("axis", left - 6, scale.to() - 10, "start", Text.fitted(title, width() - left + 6));
   }
 
   /// Draws ticks with their labels below the plot; a label that would touch the one before it is left out, the last

@@ -5,11 +5,14 @@ import java.util.List;
 
 /// An HTML table under construction: first column names the row, the others hold figures. All text is escaped.
 public final class Table {
+  private static final int MOST_OPEN_ROWS = 12;
+
   private final String caption;
   private final List<String> header;
   private final List<String> rows = new ArrayList<>();
   private String groups = "";
   private boolean isLabelled;
+  private boolean isAllZero = true;
 
   /// A table with a caption and its column headings; units belong in the headings.
   public Table(String caption, List<String> header) {
@@ -39,6 +42,7 @@ public final class Table {
     StringBuilder html = new StringBuilder("<tr><th scope=\"row\">").append(content(name));
     for (int i = 0; i < values.size(); i++) {
       Value value = values.get(i);
+      isAllZero &= value.text.matches("0?( B)?|–");
       html.append("<td").append(value.style.isEmpty() ? "" : " class=\"" + value.style + "\"")
           .append(isLabelled ? " data-label=\"" + Text.escape(header.get(i + 1)) + "\"" : "")
           .append('>').append(content(value));
@@ -68,8 +72,15 @@ public final class Table {
     return rows.isEmpty();
   }
 
-  /// Returns the table within a scrolling box.
+  /// Returns the table, folded if it is long or has only zeros.
   public String html() {
+    return rows.size() > MOST_OPEN_ROWS || isAllZero
+        ? Page.folded(caption.split("[;.] ", 2)[0] + (isAllZero ? " (all zero)" : " (" + rows.size() + " rows)"), unfolded())
+        : unfolded();
+  }
+
+  /// Returns the table within a scrolling box.
+  public String unfolded() {
     StringBuilder html = new StringBuilder("<div class=\"scroll\" tabindex=\"0\" role=\"region\" aria-label=\"")
         .append(Text.escape(caption)).append("\"><table><caption>")
         .append(Text.escape(caption)).append("</caption>\n<thead>")

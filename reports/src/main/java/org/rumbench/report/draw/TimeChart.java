@@ -107,7 +107,7 @@ public record TimeChart(
       if (isShaded) {
         svg.rectangle("band", left, 0, right - left, bottom, "phase " + phase.getKey());
       }
-      if (right - left > 24) {
+      if (right - left > Text.width(phase.getKey().equals(Phase.WARM_UP) ? "warm-up" : phase.getKey())) {
         String warmUp = right - left > Text.width(PAUSES) ? PAUSES : "warm-up";
         svg.label("phase", (left + right) / 2, 10, "middle",
             phase.getKey().equals(Phase.WARM_UP) ? warmUp : phase.getKey());

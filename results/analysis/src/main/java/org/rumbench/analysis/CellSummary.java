@@ -10,9 +10,7 @@ import java.util.OptionalDouble;
 import java.util.SequencedMap;
 import java.util.Set;
 import java.util.SortedMap;
-import java.util.stream.Collectors;
 import org.rumbench.result.Cell;
-import org.rumbench.result.Goal;
 import org.rumbench.result.Mark;
 import org.rumbench.result.MarkKind;
 import org.rumbench.result.MetricSpec;
@@ -45,9 +43,7 @@ public record CellSummary(String design, SortedMap<String, String> sweep, List<C
 
   /// The sweep point; a named point by its name alone. Empty without a sweep.
   public String pointName() {
-    return sweep.entrySet().stream()
-        .map(each -> each.getKey().equals(Goal.POINT) ? each.getValue() : each.getKey() + "=" + each.getValue())
-        .collect(Collectors.joining(", "));
+    return Cell.pointName(sweep);
   }
 
   /// Design and sweep point.

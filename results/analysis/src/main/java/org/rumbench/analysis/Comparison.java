@@ -50,7 +50,7 @@ public final class Comparison {
       return switch (verdict()) {
         case DIFFERENT -> "different";
         case NO_DIFFERENCE_FOUND -> "no difference found";
-        case CANNOT_DECIDE -> "cannot decide: needs " + neededRepeats + " or more repeats";
+        case CANNOT_DECIDE -> "cannot decide: too few repeats";
       };
     }
   }

@@ -71,7 +71,7 @@ record FigurePair(
     RatioInterval interval = interval();
     if (interval == null) {
       return change(Verdict.CANNOT_DECIDE,
-          "needs at least " + Comparison.neededRepeats(1) + " repeats in each run: try --set run.repeats=7");
+          "too few repeats: give each run --set run.repeats=" + MedianInterval.FEWEST);
     }
     double loss = loss(ratio());
     if (Math.max(loss(interval.low()), loss(interval.high())) < FigureChange.LEAST) {

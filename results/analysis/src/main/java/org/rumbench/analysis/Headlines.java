@@ -54,6 +54,7 @@ public final class Headlines {
       case "table-read" -> "SSTables per read";
       case "file-reads" -> "Read amplification";
       case "read-bytes" -> "Read amplification in bytes";
+      case "file-bytes" -> "File bytes per get";
       case "read-sources" -> "Sources per read";
       case "read-before-write" -> "Read before write";
       case "engine-space" -> "Final space amplification";
@@ -68,7 +69,7 @@ public final class Headlines {
   }
 
   /// The title within a sentence.
-  static String noun(Metric metric) {
+  public static String noun(Metric metric) {
     String title = title(metric);
     return title.matches("[A-Z][a-z].*") ? Character.toLowerCase(title.charAt(0)) + title.substring(1) : title;
   }

@@ -10,8 +10,9 @@ import java.util.Locale;
 /// probability 1/2, whatever the distribution, so the coverage is 1 - 2 P(Binomial(n, 1/2) < k): exact for continuous
 /// distributions, at least that for others. No `k` reaches 95 % with fewer than six values.
 public final class MedianInterval {
-  /// Fewest values that have an interval; fewer have a range.
-  public static final int FEWEST = 6;
+  /// The repeats that intervals, verdicts and rankings need; fewer have a range. Six would do for an interval, but not for
+  /// ranking four designs in all headline metrics.
+  public static final int FEWEST = 7;
 
   private static final double COVERAGE = 0.95;
 

@@ -28,6 +28,7 @@ public final class RunFinding {
   /// A single run's tail latencies are not contrasted below this ratio.
   private static final double NOTABLE_TAIL = 2;
   private static final int MOST_CONTRASTS = 2;
+  private static final int LONGEST_LIST = 120;
   private static final List<Metric> STATED_FIRST = List.of(Metric.ENGINE_WRITE, Metric.MEMORY_PER_KEY);
 
   private final RunRecord run;
@@ -56,12 +57,17 @@ public final class RunFinding {
 
   /// Analyses the headline metrics of a run.
   public RunFinding(RunRecord run) {
+    this(run, Headlines.of(run));
+  }
+
+  /// Analyses these metrics.
+  public RunFinding(RunRecord run, List<Metric> metrics) {
     this.run = run;
+    this.metrics = metrics;
     summaries = CellSummary.of(run);
     points = List.copyOf(summaries.stream()
         .collect(Collectors.groupingBy(CellSummary::sweep, LinkedHashMap::new, Collectors.toList())).values());
-    metrics = Headlines.of(run);
-    leaders = Leaders.of(metrics, points);
+    leaders = Leaders.of(Stream.concat(Headlines.of(run).stream(), metrics.stream()).distinct().toList(), points);
   }
 
   /// The designs that are significantly best.
@@ -69,21 +75,22 @@ public final class RunFinding {
     return leaders;
   }
 
-  /// What was measured, and what is too uncertain to rank; empty if no cell is complete.
-  public String lead() {
-    if (hasMark(MarkKind.PROFILED)) {
-      return "A profiler slowed these runs down: use the flame graphs, and do not compare the metrics.";
-    }
-    if (hasMark(MarkKind.SHARE)) {
-      return "This is the part of one of several drivers: merge the parts before you compare anything.";
-    }
-    List<String> sentences = new ArrayList<>(List.of(measured()));
-    tail().ifPresent(sentences::add);
+  /// Why nothing may be concluded from the run.
+  Optional<String> refusal() {
+    return hasMark(MarkKind.PROFILED)
+        ? Optional.of("A profiler slowed these runs down: use the flame graphs, and do not compare the metrics.")
+        : Optional.of("This is the part of one of several drivers: merge the parts before you compare anything.")
+            .filter(_ -> hasMark(MarkKind.SHARE));
+  }
+
+  /// Which design is best, or why that is not known.
+  String rankings() {
+    List<String> sentences = new ArrayList<>();
     Map<String, List<Metric>> byVerdict = new LinkedHashMap<>();
     metrics.forEach(metric -> verdict(metric)
         .ifPresent(verdict -> byVerdict.computeIfAbsent(verdict, _ -> new ArrayList<>()).add(metric)));
     byVerdict.forEach((verdict, those) -> sentences.add(verdict.replace("{}", nouns(those))));
-    return String.join(" ", sentences).strip();
+    return String.join(" ", sentences);
   }
 
   /// The conditions under which the metrics hold.
@@ -98,7 +105,7 @@ public final class RunFinding {
   }
 
   /// Names the designs whose latency phase was too short for the cycle of their largest compaction; else empty.
-  public String shortPhases() {
+  String shortPhases() {
     List<String> names = summaries.stream().filter(summary -> summary.shown().phase(Phase.RUN)
             .filter(phase -> !phase.isClosedLoop()).isPresent()
             && value(summary, Metric.COMPACTION_CYCLES) < CompactionCycles.ENOUGH)
@@ -111,8 +118,8 @@ public final class RunFinding {
 
   /// The command that would give enough repeats for a ranking, if this run has too few.
   public Optional<String> advice() {
-    return metrics.stream().anyMatch(metric -> !contested(metric).isEmpty()) && run.experiment().repeats() < needed()
-        ? Optional.of("For a ranking: " + run.provenance().commandLine() + " --set run.repeats=" + needed())
+    return metrics.stream().anyMatch(metric -> !contested(metric).isEmpty()) && run.experiment().repeats() < MedianInterval.FEWEST
+        ? Optional.of("For a ranking: " + run.provenance().commandLine() + " --set run.repeats=" + MedianInterval.FEWEST)
         : Optional.empty();
   }
 
@@ -122,31 +129,33 @@ public final class RunFinding {
     List<Metric> present = metrics.stream().filter(this::isPresent).toList();
     for (MarkKind kind : Stream.of(MarkKind.values()).filter(Warnings::isDoubt).toList()) {
       Map<String, Set<String>> designs = new LinkedHashMap<>();
+      Set<String> affectedPoints = new LinkedHashSet<>();
       for (CellSummary summary : summaries) {
         Predicate<Metric> isAffected = metric -> summary.warnings(metric).contains(kind);
-        String affected = Metric.core().stream().allMatch(isAffected)
-            ? "all metrics"
-            : nouns(present.stream().filter(isAffected).toList());
+        String some = nouns(present.stream().filter(isAffected).toList());
+        String affected = Metric.core().stream().allMatch(isAffected) ? "all metrics"
+            : some.length() > LONGEST_LIST ? "several metrics" : some;
         if (!affected.isEmpty()) {
           designs.computeIfAbsent(affected, _ -> new LinkedHashSet<>()).add(summary.design());
+          affectedPoints.add(summary.pointName());
         }
       }
       List<Metric> ofFloor = present.stream().filter(metric -> metric.isLatency()
           && run.floor().warnings(Objects.requireNonNullElse(metric.spec().phase(), Phase.RUN)).stream()
               .anyMatch(mark -> mark.kind() == kind)).toList();
       if (!ofFloor.isEmpty()) {
-        designs.computeIfAbsent(nouns(ofFloor), _ -> new LinkedHashSet<>()).add("floor");
+        designs.computeIfAbsent(nouns(ofFloor), _ -> new LinkedHashSet<>()).add("the floor");
       }
-      designs.forEach((affected, names) ->
-          warnings.add(Warnings.words(List.of(kind)) + ": " + affected + " (" + String.join(", ", names) + ")"));
+      if (!designs.isEmpty()) {
+        warnings.add(designs.entrySet().stream().map(each -> each.getKey() + " of " + list(List.copyOf(each.getValue())))
+            .collect(Collectors.joining("; ", Warnings.explanation(kind) + ": ",
+                affectedPoints.isEmpty() || affectedPoints.size() == points.size() ? "." : ", at " + list(List.copyOf(affectedPoints)) + ".")));
+      }
     }
     return warnings;
   }
 
-  private String measured() {
-    if (run.experiment().sweepKeys().contains("space.step")) {
-      return ""; // Equal steps of two designs are not equal space.
-    }
+  String measured() {
     List<Metric> counts = Stream.concat(STATED_FIRST.stream().filter(metrics::contains), metrics.stream())
         .distinct().filter(metric -> !metric.isTimed())
         // An external engine's peak omits preallocated space, which ours includes.
@@ -163,28 +172,27 @@ public final class RunFinding {
   }
 
   /// The first large contrast in a tail latency that no warning affects, if there are too few repeats for a ranking.
-  private Optional<String> tail() {
+  Optional<String> tail() {
     return metrics.stream()
         .filter(metric -> metric.isLatency() && metric.key().matches(".*p999?") && !contested(metric).isEmpty()
-            && run.experiment().repeats() < needed()
+            && run.experiment().repeats() < MedianInterval.FEWEST
             && points.stream().allMatch(point -> Leaders.obstacle(metric, point).isEmpty()))
         .flatMap(metric -> contrast(metric).stream())
         .filter(contrast -> contrast.isFreeOfDoubt() && contrast.ratio() >= NOTABLE_TAIL).findFirst()
         .map(contrast -> "In the same run " + contrast.words() + ".");
   }
 
-  /// The largest ratio between designs at one point, preferably without warnings; for a single design, between its
-  /// points.
+  /// The largest ratio between designs, preferably without warnings.
   private Optional<Contrast> contrast(Metric metric) {
     Comparator<CellSummary> order = Comparator.comparingDouble(summary -> value(summary, metric));
-    return (run.experiment().designs().size() == 1 ? List.of(summaries) : points).stream()
+    return points.stream()
         .map(group -> group.stream().filter(summary -> value(summary, metric) > 0).sorted(order).toList())
         .filter(group -> group.size() > 1).map(group -> new Contrast(metric, group.getLast(), group.getFirst()))
         .max(Comparator.comparing(Contrast::isFreeOfDoubt).thenComparingDouble(Contrast::ratio))
         .filter(contrast -> contrast.ratio() >= NOTABLE);
   }
 
-  private Optional<String> range(Metric metric) {
+  Optional<String> range(Metric metric) {
     List<CellSummary> present = summaries.stream().filter(summary -> summary.values(metric).length > 0).toList();
     // A timing under a warning would often be the best, because work was deferred or left out.
     List<CellSummary> sound = present.stream().filter(each -> !metric.isTimed() || each.doubts(metric).isEmpty()).toList();
@@ -221,7 +229,9 @@ public final class RunFinding {
     int repeats = summaries.stream().mapToInt(summary -> summary.values(metric).length).max().orElse(0);
     return contested.stream().flatMap(point -> Leaders.obstacle(metric, points.get(point)).stream()).findFirst()
         .map(obstacle -> "No ranking in {}: " + obstacle + ".")
-        .or(() -> Optional.of(repeats < needed()
+        .or(() -> Optional.of("No ranking in {}: there are too many comparisons; run fewer designs or points.")
+            .filter(_ -> repeats >= MedianInterval.FEWEST && repeats < leaders.neededRepeats()))
+        .or(() -> Optional.of(repeats < MedianInterval.FEWEST
             ? "Too uncertain to rank: " + (repeats == 1 ? "one repeat does" : repeats + " repeats do")
                 + " not separate the designs in {}."
             : "The designs do not separate in {} over " + repeats + " repeats."));
@@ -231,10 +241,6 @@ public final class RunFinding {
   private List<Integer> contested(Metric metric) {
     return IntStream.range(0, points.size()).filter(point -> metric.spec().direction() != Direction.NONE
         && points.get(point).stream().filter(each -> each.values(metric).length > 0).count() > 1).boxed().toList();
-  }
-
-  private int needed() {
-    return Math.max(MedianInterval.FEWEST, leaders.neededRepeats());
   }
 
   private boolean hasMark(MarkKind kind) {
@@ -251,9 +257,13 @@ public final class RunFinding {
         .allMatch(those::contains);
     List<String> nouns = those.stream()
         .map(metric -> hasAllLatencies && metric.isLatency() ? "latency" : Headlines.noun(metric)).distinct().toList();
-    return nouns.size() < 2
-        ? String.join("", nouns)
-        : String.join(", ", nouns.subList(0, nouns.size() - 1)) + " and " + nouns.getLast();
+    return list(nouns);
+  }
+
+  static String list(List<String> names) {
+    return names.size() < 2
+        ? String.join("", names)
+        : String.join(", ", names.subList(0, names.size() - 1)) + " and " + names.getLast();
   }
 
   private static String name(CellSummary summary, Metric metric) {
@@ -265,7 +275,7 @@ public final class RunFinding {
     return words.isEmpty() ? "" : " (" + words + ")";
   }
 
-  private static double value(CellSummary summary, Metric metric) {
+  static double value(CellSummary summary, Metric metric) {
     double[] values = summary.values(metric);
     return values.length == 0 ? Double.NaN : metric.aggregate(values).median();
   }

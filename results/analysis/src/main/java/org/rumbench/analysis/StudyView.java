@@ -24,6 +24,9 @@ public record StudyView(String name, String title, String finding, boolean isLea
   /// A part of a view.
   public sealed interface Block {}
 
+  /// The metrics whose cards are the study's chart on the first screen. Without it, that is its first chart.
+  public record Headline(List<Metric> metrics) implements Block {}
+
   /// An explanation in plain text.
   public record Note(String text) implements Block {}
 

@@ -48,6 +48,23 @@ public final class Warnings {
         .collect(Collectors.joining(", "));
   }
 
+  /// A warning as the start of a sentence, for readers who do not know its name.
+  static String explanation(MarkKind kind) {
+    return switch (kind) {
+      case OVERLOADED -> "Overloaded, the offered rate was not sustained";
+      case DISTURBED -> "Disturbed by other load on the machine";
+      case NOT_STEADY -> "Not steady, a longer run may differ";
+      case NOT_DURABLE -> "Not durable, fsync did not reach a disk";
+      case OVER_BUDGET -> "Over budget, with more memory than the others";
+      case EMPTY_STORE -> "Measured on a nearly empty store";
+      case MISSED_WRITES -> "Missed writes, so less work was done";
+      case COPIES_DIFFER -> "Replicas differed at the end";
+      case PARTIAL -> "Interrupted";
+      case FAILED -> "Failed";
+      case NO_BACKGROUND, OWN_COUNTERS, PROFILED, SHARE, NOT_APPLICABLE -> "Warning, " + words(List.of(kind));
+    };
+  }
+
   private static boolean affects(Mark mark, Metric metric, @Nullable String phase) {
     Matcher study = STUDY.matcher(mark.reason());
     if (mark.kind() == MarkKind.NOT_STEADY && study.lookingAt()) {

@@ -174,14 +174,14 @@ final class GoalRowTest {
   @Test
   void onlyAnIntervalWithinTheBoundsIsCertain() {
     Goal least = new Goal("g", null, null, null, null, GoalFigure.RATE, "max", null, true, 1.5, null);
-    assertThat(words(least, new Estimate(1.6, 1.4, 1.7, 6))).isEqualTo("met?");
-    assertThat(words(least, new Estimate(1.6, 1.5, 1.7, 6))).isEqualTo("met");
-    assertThat(words(least, new Estimate(1.2, 1.1, 1.3, 6))).isEqualTo("missed");
-    assertThat(words(least, new Estimate(1.2, 1.1, 1.3, 5))).as("a range").isEqualTo("missed?");
+    assertThat(words(least, new Estimate(1.6, 1.4, 1.7, 7))).isEqualTo("met?");
+    assertThat(words(least, new Estimate(1.6, 1.5, 1.7, 7))).isEqualTo("met");
+    assertThat(words(least, new Estimate(1.2, 1.1, 1.3, 7))).isEqualTo("missed");
+    assertThat(words(least, new Estimate(1.2, 1.1, 1.3, 6))).as("a range").isEqualTo("missed?");
     Goal between = new Goal("g", null, null, null, null, GoalFigure.RATE, "max", null, true, 0.9, 1.1);
-    assertThat(words(between, new Estimate(1.0, 0.5, 1.5, 6))).as("over both bounds").isEqualTo("met?");
-    assertThat(words(between, new Estimate(1.3, 0.5, 1.5, 6))).as("over both bounds").isEqualTo("missed?");
-    assertThat(words(between, new Estimate(1.3, 1.2, 1.5, 6))).isEqualTo("missed");
+    assertThat(words(between, new Estimate(1.0, 0.5, 1.5, 7))).as("over both bounds").isEqualTo("met?");
+    assertThat(words(between, new Estimate(1.3, 0.5, 1.5, 7))).as("over both bounds").isEqualTo("missed?");
+    assertThat(words(between, new Estimate(1.3, 1.2, 1.5, 7))).isEqualTo("missed");
   }
 
   private static String words(Goal goal, Estimate ratio) {

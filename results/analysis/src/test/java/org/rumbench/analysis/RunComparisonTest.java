@@ -162,7 +162,7 @@ final class RunComparisonTest {
     RunRecord few = ChangedRuns.cells(run(), cell -> cell.repeat() <= 3 ? cell : ChangedRuns.marked(cell, MarkKind.PARTIAL));
     RunComparison comparison = RunComparison.of(few, few);
     assertThat(change(comparison, Metric.ENGINE_WRITE).note())
-        .isEqualTo("needs at least 4 repeats in each run: try --set run.repeats=7; 8 excluded: partial");
+        .isEqualTo("too few repeats: give each run --set run.repeats=7; 8 excluded: partial");
     assertThat(comparison.summary()).isEqualTo("cannot decide (18 metrics, 18 undecided)");
   }
 

@@ -4,17 +4,23 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.rumbench.result.Amplification;
+import org.rumbench.result.AnswerSpec;
 import org.rumbench.result.Cell;
 import org.rumbench.result.Event;
 import org.rumbench.result.EventKind;
+import org.rumbench.result.Experiment;
+import org.rumbench.result.Goal;
 import org.rumbench.result.GoldenRun;
 import org.rumbench.result.Layer;
 import org.rumbench.result.Mark;
@@ -33,12 +39,40 @@ class RunFindingTest {
         new RunFixture.Plan("r", 5, List.of(designs), "", List.of(), repeats, 4, 1_100, "", "")).record();
   }
 
+  private static String lead(RunRecord run) {
+    RunAnswer answer = RunAnswer.of(run, List.of());
+    return answer.sentence() + " " + answer.details();
+  }
+
+  private RunAnswer answer(List<String> designs, String key, Map<String, String> against, @Nullable AnswerSpec declared)
+      throws IOException {
+    RunRecord run = RunFixture.write(new RunStore(Files.createTempDirectory(root, "runs")),
+        new RunFixture.Plan("r", 5, designs, key, List.of("100", "1000", "4000"), 1, 4, 150, "", "")).record();
+    Experiment asked = run.experiment();
+    return RunAnswer.of(new RunRecord(1, "r", run.provenance(), new Experiment(asked.name(), asked.question(), "", designs,
+        asked.sweepKeys(), 1, new TreeMap<>(against), null, null, declared, null, ""), run.floor(), run.cells(), ""), List.of());
+  }
+
+  @Test
+  void theSentenceIsAboutTheBaselineTheSweepOrWhatTheExperimentNames() throws IOException {
+    List<String> designs = List.of("leveled", "tiered", "bitcask");
+    String key = "workload.valueBytes";
+    assertThat(answer(designs, key, Map.of("leveled", "tiered"), null).sentence())
+        .containsPattern("leveled had [0-9. to]+ times the write amplification of tiered").doesNotContain("bitcask");
+    assertThat(answer(designs, key, Map.of(), null).sentence())
+        .containsPattern("^In this run write amplification at valueBytes=4000 was .* times that at valueBytes=100;");
+    assertThat(answer(designs, Goal.POINT, Map.of(), null).sentence()).contains("write amplification was lowest for bitcask at");
+    RunAnswer named = answer(designs, key, Map.of("leveled", "tiered"), new AnswerSpec(List.of("max-throughput"), "designs"));
+    assertThat(named.sentence()).startsWith("In this run throughput was ").doesNotContain("amplification");
+    assertThat(named.metrics()).containsExactly(Metric.MAX_THROUGHPUT);
+  }
+
   @Test
   void oneRepeatStatesCountsAndRanksNoTime() throws IOException {
     RunRecord run = run(1, "leveled", "bitcask");
     double ratio = Metric.ENGINE_WRITE.of(run.cells().getFirst()).orElseThrow()
         / Metric.ENGINE_WRITE.of(run.cells().getLast()).orElseThrow();
-    assertThat(new RunFinding(run).lead())
+    assertThat(lead(run))
         .startsWith(String.format(Locale.ROOT, "In this run leveled wrote %.1f times as much as bitcask", ratio))
         .contains("one repeat does not separate the designs in throughput.",
             "No ranking in latency: the offered rates differ.");
@@ -52,11 +86,11 @@ class RunFindingTest {
   @Test
   void oneRepeatStatesOnlyALargeAndUndisturbedContrastOfTails() throws IOException {
     RunRecord run = run(1, "leveled", "bitcask");
-    assertThat(new RunFinding(withTails(run, 12, 3)).lead())
+    assertThat(lead(withTails(run, 12, 3)))
         .contains("In the same run leveled had 4.0 times the read latency p99 of bitcask.", "Too uncertain to rank");
-    assertThat(new RunFinding(withTails(run, 5, 3)).lead()).doesNotContain("p99 of");
-    assertThat(new RunFinding(ChangedRuns.cells(withTails(run, 12, 3), cell -> ChangedRuns.marked(cell, MarkKind.DISTURBED)))
-        .lead()).doesNotContain("p99 of");
+    assertThat(lead(withTails(run, 5, 3))).doesNotContain("p99 of");
+    assertThat(lead(ChangedRuns.cells(withTails(run, 12, 3), cell -> ChangedRuns.marked(cell, MarkKind.DISTURBED))))
+        .doesNotContain("p99 of");
   }
 
   @Test
@@ -79,7 +113,7 @@ class RunFindingTest {
   @Test
   void saysWhenDesignsDoNotSeparate() throws IOException {
     RunFinding finding = new RunFinding(run(7, "one", "another"));
-    assertThat(finding.lead()).contains("The designs do not separate in throughput and latency over 7 repeats.");
+    assertThat(finding.rankings()).contains("The designs do not separate in throughput and latency over 7 repeats.");
     assertThat(finding.advice()).isEmpty();
   }
 
@@ -107,16 +141,16 @@ class RunFindingTest {
   void aWarningFollowsTheNameOfItsOwnDesign() throws IOException {
     RunRecord run = ChangedRuns.cells(run(1, "leveled", "bitcask"), cell -> cell.design().equals("leveled")
         ? cell.withMarks(List.of(new Mark(MarkKind.NOT_STEADY, "amplification: few overwrites"))) : cell);
-    assertThat(new RunFinding(run).lead()).contains("leveled (not steady) wrote").doesNotContain("bitcask (");
+    assertThat(lead(run)).contains("leveled (not steady) wrote").doesNotContain("bitcask (");
   }
 
   @Test
   void memoryPerKeyIsQuotedOnlyWithEnoughKeys() throws IOException {
     RunFinding small = new RunFinding(RunStore.load(GoldenRun.unpack("node-loss", root)).record());
     RunFinding large = new RunFinding(run(1, "leveled"));
-    assertThat(small.lead()).doesNotContain("memory per key");
+    assertThat(small.measured()).doesNotContain("memory per key");
     assertThat(small.conditions()).anyMatch(text -> text.contains("few keys"));
-    assertThat(large.lead()).contains("memory per key");
+    assertThat(large.measured()).contains("memory per key");
     assertThat(large.conditions()).noneMatch(text -> text.contains("few keys"));
   }
 

@@ -27,15 +27,15 @@ final class StatisticsTest {
   }
 
   @Test
-  void callsTheEndsARangeBelowSixRepeats() {
+  void callsTheEndsARangeBelowSevenRepeats() {
     assertThat(MedianInterval.estimate(new double[] {3})).isEqualTo(new Estimate(3, null, null, 1));
     for (int count = 2; count < MedianInterval.FEWEST; count++) {
       Estimate estimate = MedianInterval.estimate(IntStream.rangeClosed(1, count).asDoubleStream().toArray());
       assertThat(estimate).isEqualTo(new Estimate((count + 1) / 2.0, 1.0, (double) count, count));
       assertThat(estimate.isInterval()).isFalse();
       assertThat(estimate.kind()).isEqualTo("range of " + count + " repeats");
-      assertThat(MedianInterval.coverage(count)).isLessThan(0.95);
     }
+    assertThat(MedianInterval.coverage(MedianInterval.FEWEST)).isGreaterThan(0.95);
   }
 
   /// The ends are ranks of the tables of the sign test; six values of a coin fall on one side once in 32 times.
@@ -48,7 +48,7 @@ final class StatisticsTest {
     assertThat(ranks(20)).containsExactly(6, 15);
     assertThat(MedianInterval.coverage(6)).isCloseTo(31 / 32.0, within(1e-12));
     assertThat(MedianInterval.coverage(9)).isCloseTo(1 - 20 / 512.0, within(1e-12));
-    assertThat(new Estimate(1, 1.0, 1.0, 6).kind()).isEqualTo("96.8 % interval of 6 repeats");
+    assertThat(new Estimate(1, 1.0, 1.0, 7).kind()).isEqualTo("98.4 % interval of 7 repeats");
   }
 
   private static int[] ranks(int count) {
@@ -146,9 +146,9 @@ final class StatisticsTest {
   @Test
   void saysHowManyRepeatsATestNeeds() {
     assertThat(Comparison.pairs(apart(5, 5))).hasSize(10)
-        .allMatch(pair -> pair.words().equals("cannot decide: needs 6 or more repeats"));
+        .allMatch(pair -> pair.verdict() == Comparison.Verdict.CANNOT_DECIDE && pair.neededRepeats() == 6);
     assertThat(Comparison.pairs(apart(5, 6))).allMatch(pair -> pair.verdict() == Comparison.Verdict.DIFFERENT);
-    assertThat(Comparison.pairs(apart(2, 3)).getFirst().words()).isEqualTo("cannot decide: needs 4 or more repeats");
+    assertThat(Comparison.pairs(apart(2, 3)).getFirst().neededRepeats()).isEqualTo(4);
     assertThat(Comparison.pairs(apart(2, 4)).getFirst().words()).isEqualTo("different");
     assertThat(Comparison.pairs(apart(4, 5)).getFirst().words()).isEqualTo("different");
   }
@@ -173,7 +173,7 @@ final class StatisticsTest {
     values.put("d", new double[0]);
     List<Comparison.Pair> pairs = Comparison.pairs(values);
     assertThat(pairs.stream().map(Comparison.Pair::words)).containsExactly("different",
-        "cannot decide: needs 5 or more repeats", "cannot decide: needs 5 or more repeats");
+        "cannot decide: too few repeats", "cannot decide: too few repeats");
   }
 
   /// Goal: equal designs are rarely called different. Method: four of them, 6 repeats each; 5 % and 3 standard errors.

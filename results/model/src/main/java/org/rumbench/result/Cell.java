@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /// One measured point: a design at a sweep point, one repeat, in a virtual machine of its own.
@@ -202,6 +203,18 @@ public record Cell(
   /// tables took.
   boolean hasLedger() {
     return !ledger.isEmpty() || !hasMark(MarkKind.OWN_COUNTERS);
+  }
+
+  /// The sweep point in words; a named point by its name alone. Empty without a sweep.
+  public String pointName() {
+    return pointName(sweep);
+  }
+
+  /// The same for any point.
+  public static String pointName(SortedMap<String, String> sweep) {
+    return sweep.entrySet().stream()
+        .map(each -> each.getKey().equals(Goal.POINT) ? each.getValue() : each.getKey() + "=" + each.getValue())
+        .collect(Collectors.joining(", "));
   }
 
   /// Whether an external engine reported no memory, so that its zeros are no measurement.

@@ -17,6 +17,7 @@ import org.jspecify.annotations.Nullable;
 /// @param against design to the design that it is held against; absent when none is.
 /// @param goals goals that the figures are checked against; absent if there are none.
 /// @param figures metrics that a report draws first, by name; absent when the usual order will do.
+/// @param answer what the report's first sentence and chart are about; absent when the report chooses.
 /// @param plan what the run was to do, as it was printed before it began, a line each; absent in older records.
 /// @param digest SHA-256 over this section without this field.
 public record Experiment(
@@ -29,8 +30,17 @@ public record Experiment(
     @Nullable SortedMap<String, String> against,
     @Nullable List<Goal> goals,
     @Nullable List<String> figures,
+    @Nullable AnswerSpec answer,
     @Nullable List<String> plan,
     String digest) {
+  /// An experiment that does not say what answers it.
+  public Experiment(
+      String name, String question, String description, List<String> designs, List<String> sweepKeys, int repeats,
+      @Nullable SortedMap<String, String> against, @Nullable List<Goal> goals, @Nullable List<String> figures,
+      @Nullable List<String> plan, String digest) {
+    this(name, question, description, designs, sweepKeys, repeats, against, goals, figures, null, plan, digest);
+  }
+
 
   /// Copies the collections.
   public Experiment {

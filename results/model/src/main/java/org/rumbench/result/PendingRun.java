@@ -79,7 +79,7 @@ public final class PendingRun implements AutoCloseable {
     Path recordDraft = draft.resolve("." + RunStore.RECORD_FILE + DRAFT_SUFFIX);
     Path timelineDraft = draft.resolve("." + RunStore.TIMELINE_FILE + DRAFT_SUFFIX);
     Files.writeString(recordDraft, RunJson.write(record));
-    Files.writeString(timelineDraft, Timeline.write(timeline));
+    Files.writeString(timelineDraft, Timeline.labelled(Timeline.write(timeline), record.cells()));
     if (isDurable) {
       sync();
     }

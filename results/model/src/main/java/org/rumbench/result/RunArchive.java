@@ -25,7 +25,7 @@ import java.util.zip.ZipException;
 import java.util.zip.ZipFile;
 import java.util.zip.ZipOutputStream;
 
-/// A run directory as one ZIP file. It omits the report, which can be regenerated.
+/// A run directory as one ZIP file. It omits the report, percentiles and events, which can be regenerated.
 public final class RunArchive {
   /// Ends the name of an archive.
   public static final String SUFFIX = ".zip";
@@ -54,7 +54,8 @@ public final class RunArchive {
     List<Path> files;
     try (Stream<Path> all = Files.walk(run)) {
       files = all.filter(file -> Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS) && !isArchive(file)
-          && !file.endsWith(RunStore.REPORT_FILE)).sorted().toList();
+          && Stream.of(RunStore.REPORT_FILE, RunStore.PERCENTILES_FILE, RunStore.EVENTS_FILE).noneMatch(file::endsWith))
+          .sorted().toList();
     }
     Path draft = archive.resolveSibling("." + archive.getFileName() + ".draft");
     try {

@@ -1,9 +1,14 @@
 package org.rumbench.result;
 
+import static java.nio.file.StandardOpenOption.CREATE;
+import static java.nio.file.StandardOpenOption.SYNC;
+import static java.nio.file.StandardOpenOption.TRUNCATE_EXISTING;
+
 import java.io.IOException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -25,6 +30,10 @@ public final class RunStore {
   /// Name of the table of headline figures in a run directory.
   public static final String SUMMARY_FILE = "summary.csv";
 
+  /// Name of the table of latency percentiles in a run directory.
+  public static final String PERCENTILES_FILE = "percentiles.csv";
+  /// Name of the table of background work and faults in a run directory.
+  public static final String EVENTS_FILE = "events.csv";
   /// Name of the report in a run directory.
   public static final String REPORT_FILE = "report.html";
 
@@ -137,6 +146,18 @@ public final class RunStore {
       throw new IOException(json + ": " + e.getMessage(), e);
     }
     return new StoredRun(directory, record, loadTimeline(directory));
+  }
+
+  /// Gives the timeline of an older run its design and point columns, atomically.
+  public static void labelTimeline(StoredRun run) throws IOException {
+    Path file = run.directory().resolve(TIMELINE_FILE);
+    String text = Files.readString(file);
+    String labelled = Timeline.labelled(text, run.record().cells());
+    if (!labelled.equals(text)) {
+      Path draft = file.resolveSibling("." + TIMELINE_FILE + ".draft");
+      Files.writeString(draft, labelled, CREATE, TRUNCATE_EXISTING, SYNC);
+      Files.move(draft, file, StandardCopyOption.ATOMIC_MOVE);
+    }
   }
 
   static List<TimelineRow> loadTimeline(Path directory) throws IOException {

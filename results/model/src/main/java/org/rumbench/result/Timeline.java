@@ -1,11 +1,14 @@
 package org.rumbench.result;
 
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// The text form of `timeline.csv`: a header line, then one line per [TimelineRow]; one column per purpose that ever
@@ -17,8 +20,23 @@ public final class Timeline {
       List.of("cell", "phase", "second", "okOperations", "notOkOperations", "p50Nanos", "p99Nanos", "maxNanos",
           "readTransferredBytes", "spaceAllocatedBytes", "spaceMeanBytes", "memoryBytes", "debtBytes", "stallMillis", "gcPauseMillis");
   private static final String WRITTEN_PREFIX = "writtenIssuedBytes.";
+  /// Ends the header of a run's file. These columns are for other tools, and are not read.
+  private static final String LABELS = ",design,point";
 
   private Timeline() {}
+
+  /// The text with the design and point of each row's cell added at its end, unless it has them.
+  public static String labelled(String text, List<Cell> cells) {
+    List<String> lines = text.lines().toList();
+    if (lines.getFirst().endsWith(LABELS)) {
+      return text;
+    }
+    Map<String, String> labels = new TreeMap<>();
+    cells.forEach(cell -> labels.put(cell.id(),
+        CsvText.line(Stream.of(cell.design(), cell.pointName()).map(each -> each.replaceAll("\\p{Cntrl}", " ")))));
+    return lines.stream().skip(1).map(line -> line + "," + labels.getOrDefault(line.substring(0, line.indexOf(',')), ",\n"))
+        .collect(Collectors.joining("", lines.getFirst() + LABELS + "\n", ""));
+  }
 
   /// Returns the rows as CSV text.
   public static String write(List<TimelineRow> rows) {
@@ -51,7 +69,7 @@ public final class Timeline {
     if (lines.isEmpty()) {
       throw new IllegalArgumentException("timeline.csv: empty, a header line was expected");
     }
-    List<String> header = List.of(lines.getFirst().split(",", -1));
+    List<String> header = List.of(lines.getFirst().replace(LABELS, "").split(",", -1));
     if (header.size() < COLUMNS.size() || !header.subList(0, COLUMNS.size()).equals(COLUMNS)) {
       throw new IllegalArgumentException(
           "timeline.csv line 1: the header must begin with " + String.join(",", COLUMNS));
@@ -65,7 +83,9 @@ public final class Timeline {
     }
     List<TimelineRow> rows = new ArrayList<>(lines.size());
     for (int line = 1; line < lines.size(); line++) {
-      rows.add(row(lines.get(line).split(",", -1), purposes, line + 1));
+      String[] fields = lines.get(line).split(",", -1);
+      boolean hasLabels = lines.getFirst().endsWith(LABELS) && fields.length >= header.size() + 2;
+      rows.add(row(hasLabels ? Arrays.copyOf(fields, header.size()) : fields, purposes, line + 1));
     }
     return List.copyOf(rows);
   }

@@ -2,10 +2,14 @@ package org.rumbench.harness.command;
 
 import java.io.IOException;
 import java.io.PrintWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
 import org.rumbench.analysis.RunComparison;
 import org.rumbench.harness.UserException;
 import org.rumbench.harness.run.ComparisonTable;
+import org.rumbench.report.ComparisonPage;
 import org.rumbench.result.RunRecord;
 import org.rumbench.result.RunStore;
 import org.rumbench.study.Studies;
@@ -39,17 +43,24 @@ final class CompareCommand implements Callable<Integer> {
       description = "Judge every metric that has a direction, not only headline, goal and study metrics.")
   private boolean isAll;
 
+  @Option(names = {"-o", "--output"}, paramLabel = "FILE", description = "Also write the comparison as an HTML page.")
+  private @Nullable Path output;
+
   @CommandLine.Spec
   @SuppressWarnings("NullAway.Init") // picocli sets it before call
   private CommandLine.Model.CommandSpec spec;
 
   @Override
-  public Integer call() {
+  public Integer call() throws IOException {
     RunRecord first = load(base);
     RunRecord second = load(candidate);
     RunComparison comparison = RunComparison.of(first, second, isAll);
     if (comparison.changes().isEmpty()) {
       throw new UserException(base + " and " + candidate + " have " + comparison.summary());
+    }
+    if (output != null) {
+      Files.createDirectories(output.toAbsolutePath().resolveSibling(""));
+      Files.writeString(output, ComparisonPage.render(first, second, comparison));
     }
     PrintWriter out = spec.commandLine().getOut();
     out.print(ComparisonTable.render(first, second, comparison));

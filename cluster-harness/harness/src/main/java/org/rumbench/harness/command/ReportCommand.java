@@ -12,6 +12,7 @@ import java.util.SequencedMap;
 import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.rumbench.analysis.StudyView;
 import org.rumbench.harness.UserException;
 import org.rumbench.harness.machine.Home;
 import org.rumbench.harness.run.Reports;
@@ -29,7 +30,7 @@ import picocli.CommandLine.Parameters;
 
 /// `report`: pages from stored records, and nothing else.
 @Command(name = "report",
-    description = "Regenerate a run's report. With several runs, or none for all stored and published runs, "
+    description = "Regenerate a run's report and CSV files. With several runs, or none for all stored and published runs, "
         + "write an index page.",
     mixinStandardHelpOptions = true)
 final class ReportCommand implements Callable<Integer> {
@@ -88,6 +89,7 @@ final class ReportCommand implements Callable<Integer> {
       for (Map.Entry<String, String> file : Reports.of(stored.getFirst()).entrySet()) {
         Files.writeString(target.resolveSibling(file.getKey()), file.getValue());
       }
+      RunStore.labelTimeline(stored.getFirst());
     } else {
       Files.writeString(target,
           isSingle ? ReportPage.render(stored.getFirst(), Studies.views(stored.getFirst())) : index(target, stored));
@@ -120,15 +122,18 @@ final class ReportCommand implements Callable<Integer> {
   /// The index links each run relative to the place of the page. Missing reports, as of archives, are written first.
   private static String index(Path target, List<StoredRun> stored) throws IOException {
     SequencedMap<String, RunRecord> byDirectory = new LinkedHashMap<>();
+    Map<String, List<StudyView>> studies = new LinkedHashMap<>();
     Path place = target.toAbsolutePath().normalize().resolveSibling("");
     for (StoredRun run : stored) {
       Path directory = run.directory().toAbsolutePath().normalize();
+      List<StudyView> views = Studies.views(run);
       Path report = directory.resolve(RunStore.REPORT_FILE);
       if (Files.notExists(report, LinkOption.NOFOLLOW_LINKS) && Files.isWritable(directory)) {
-        Files.writeString(report, ReportPage.render(run, Studies.views(run)));
+        Files.writeString(report, ReportPage.render(run, views));
       }
       byDirectory.put(place.relativize(directory).toString(), run.record());
+      studies.put(place.relativize(directory).toString(), views);
     }
-    return IndexPage.render(byDirectory);
+    return IndexPage.render(byDirectory, studies);
   }
 }

@@ -14,8 +14,10 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.rumbench.harness.UserException;
 import org.rumbench.harness.machine.Redaction;
+import org.rumbench.result.AnswerSpec;
 import org.rumbench.result.Goal;
 
 /// An experiment as written in YAML: a question, designs, settings, phases, a sweep.
@@ -33,6 +35,7 @@ import org.rumbench.result.Goal;
 /// @param against     design to its baseline
 /// @param goals       bounds on metrics
 /// @param figures     metrics that the report draws first, by name; empty: the usual order
+/// @param answer      what the report's first sentence and chart are about; null: the report chooses
 /// @param notice      what was assumed to read the file, in one line; empty when nothing was
 /// @param lines       line numbers of the top-level fields, the goals and the baselines
 /// @param document    the YAML that it was read from
@@ -50,6 +53,7 @@ public record ExperimentFile(
     SortedMap<String, String> against,
     List<Goal> goals,
     List<String> figures,
+    @Nullable AnswerSpec answer,
     String notice,
     Map<String, Integer> lines,
     YamlValue document) {

@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
@@ -15,16 +16,19 @@ import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.rumbench.analysis.Metric;
 import org.rumbench.harness.UserException;
 import org.rumbench.harness.plan.Assignment.Layer;
+import org.rumbench.result.AnswerSpec;
 import org.rumbench.workload.system.UserText;
 
 /// Reads an [ExperimentFile] from YAML. Every error is one line with file, line and field.
 final class ExperimentReader {
   private static final List<String> FIELDS = List.of("name", "question", "description", "group", "next",
       "designs", "optional",
-      "settings", "phases", "sweep", "points", "aliases", "repeats", "against", "goals", "figures", "faults", "membership");
+      "settings", "phases", "sweep", "points", "aliases", "repeats", "against", "goals", "figures", "answer",
+      "faults", "membership");
   private static final List<String> PHASE_FIELDS =
       List.of("name", "arrival", "seconds", "inFlight", "rate", "rateShare", "commonShare", "mix", "overwrites");
   private static final List<String> POINT_FIELDS = List.of("designs", "phases", "settings");
@@ -74,7 +78,30 @@ final class ExperimentReader {
         sweep(root.get("sweep")), aliases(root.get("aliases")), points(root.get("points"), designs, phases), against,
         GoalReader.read(root.get("goals"), metrics),
         root.get("figures").list().stream().map(each -> GoalReader.metric(each, metrics).key()).toList(),
-        notice, lines(root), root);
+        answer(root, metrics), notice, lines(root), root);
+  }
+
+  private static @Nullable AnswerSpec answer(YamlValue root, List<Metric> metrics) {
+    YamlValue node = root.get("answer");
+    if (node.isAbsent()) {
+      return null;
+    }
+    node.allowOnly(List.of("metrics", "compare"));
+    List<String> keys = node.get("metrics").list().stream().map(each -> GoalReader.metric(each, metrics).key()).toList();
+    if (keys.isEmpty() || keys.size() > 2) {
+      throw node.error("name one or two metrics, as in {metrics: [engine-write]}");
+    }
+    String compare = node.get("compare").text().toLowerCase(Locale.ROOT);
+    if (!compare.isEmpty() && !AnswerSpec.COMPARISONS.contains(compare)) {
+      throw node.get("compare").error("'" + compare + "' is none of " + String.join(", ", AnswerSpec.COMPARISONS));
+    }
+    if (compare.equals("baseline") && !root.has("against")) {
+      throw node.get("compare").error("no design has a baseline; add the field against");
+    }
+    if (compare.equals("sweep") && !root.has("sweep") && !root.has("points")) {
+      throw node.get("compare").error("nothing is swept; add a sweep or points");
+    }
+    return new AnswerSpec(keys, compare.isEmpty() ? null : compare);
   }
 
   private static Map<String, Integer> lines(YamlValue root) {

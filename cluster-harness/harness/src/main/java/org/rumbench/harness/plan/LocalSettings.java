@@ -49,7 +49,7 @@ final class LocalSettings {
     if (isLabel(key)) {
       return text.startsWith("/");
     }
-    return keys.contains(key) || ExternalEngines.namesFile(key) ? !text.equals(NONE) : PATH_OR_URL.matcher(text).find();
+    return (keys.contains(key) || ExternalEngines.namesFile(key)) ? !text.equals(NONE) : PATH_OR_URL.matcher(text).find();
   }
 
   /// The content of a workload file is stored, so its path only names it and is never opened.

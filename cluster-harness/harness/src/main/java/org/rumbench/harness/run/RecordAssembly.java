@@ -87,7 +87,7 @@ final class RecordAssembly {
             plan.designs(), hasPoints ? List.of(Goal.POINT) : List.copyOf(plan.experiment().sweep().keySet()),
             plan.base().intOf("run.repeats"), plan.experiment().against().isEmpty() ? null : plan.experiment().against(),
             plan.goals().isEmpty() ? null : plan.goals(),
-            plan.experiment().figures().isEmpty() ? null : plan.experiment().figures(),
+            plan.experiment().figures().isEmpty() ? null : plan.experiment().figures(), plan.experiment().answer(),
             Stream.of(PlanText.lines(plan), flow.chosenRates().lines(), notices).flatMap(List::stream).toList(), "");
     return RunRecord.sealed(id, provenance, experiment, floor(flow, initial), cellsAsRead(flow));
   }

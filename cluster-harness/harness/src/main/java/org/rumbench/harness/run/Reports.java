@@ -6,6 +6,7 @@ import java.nio.file.Files;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import org.rumbench.analysis.DetailCsv;
 import org.rumbench.analysis.SummaryCsv;
 import org.rumbench.report.ReportPage;
 import org.rumbench.result.PendingRun;
@@ -21,7 +22,8 @@ public final class Reports {
   public static SortedMap<String, String> of(StoredRun stored) throws IOException {
     StoredRun run = Studies.complete(stored);
     return new TreeMap<>(Map.of(RunStore.REPORT_FILE, ReportPage.render(run, Studies.views(run)),
-        RunStore.SUMMARY_FILE, SummaryCsv.of(run.record())));
+        RunStore.SUMMARY_FILE, SummaryCsv.of(run.record()), RunStore.PERCENTILES_FILE, DetailCsv.percentiles(run),
+        RunStore.EVENTS_FILE, DetailCsv.events(run.record())));
   }
 
   /// Writes them for a run that is about to be published; nothing that befalls them may cost the results.

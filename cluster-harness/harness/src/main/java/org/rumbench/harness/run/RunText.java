@@ -9,6 +9,7 @@ import java.util.stream.Stream;
 import org.rumbench.analysis.CellSummary;
 import org.rumbench.analysis.Metric;
 import org.rumbench.analysis.MetricCatalogue;
+import org.rumbench.analysis.RunAnswer;
 import org.rumbench.analysis.RunFinding;
 import org.rumbench.analysis.StudyView;
 import org.rumbench.analysis.Units;
@@ -36,7 +37,9 @@ public final class RunText {
     List<StudyView> studies = Studies.views(run);
     List<String> parts = new ArrayList<>(List.of(GoalTable.render(run.record())));
     studies.stream().filter(StudyView::isLead).forEach(study -> parts.add(study(study, isBrief)));
-    parts.add(wrap(finding.lead()) + wrap(String.join(" ", finding.conditions())) + wrap(finding.shortPhases()));
+    RunAnswer answer = RunAnswer.of(run.record(), studies);
+    parts.add((answer.study() == null ? wrap((answer.sentence() + " " + answer.details()).strip()) : "")
+        + wrap(String.join(" ", answer.warnings())) + wrap(String.join(" ", finding.conditions())));
     parts.add(SummaryTable.render(run.record(), isBrief));
     studies.stream().filter(study -> !study.isLead() && !isBrief).forEach(study -> parts.add(study(study, false)));
     parts.add(CheckTable.render(run.record()));
@@ -72,7 +75,7 @@ public final class RunText {
         case StudyView.Note note -> wrap(note.text());
         case StudyView.TextRows rows -> wrap(rows.caption())
             + TextTable.render(Stream.concat(Stream.of(rows.headings()), rows.rows().stream()).toList(), rows.headings().size());
-        case StudyView.Details _, StudyView.Curves _, StudyView.Stacks _, StudyView.Frontier _ -> "";
+        case StudyView.Headline _, StudyView.Details _, StudyView.Curves _, StudyView.Stacks _, StudyView.Frontier _ -> "";
       });
     }
     return text.toString();

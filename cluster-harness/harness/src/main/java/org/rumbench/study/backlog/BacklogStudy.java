@@ -39,7 +39,7 @@ public final class BacklogStudy implements Study {
   static final double MAX_BUSY_PERCENT = 95;
 
   private static final List<String> LIMITS = List.of("compactionBytesPerSecond", "mergeBytesPerSecond");
-  private static final Key<Boolean> ON = Key.bool(NAME, false,
+  private static final Key<Boolean> ON = Key.bool(NAME + ".report", false,
       "set tail latency against compaction backlog and stalls in the last phase; always on with a compaction rate limit");
   private static final double MIB = 1 << 20;
 
@@ -88,7 +88,7 @@ public final class BacklogStudy implements Study {
         Metric.stored(START), Metric.stored(END), Metric.stored(BUSY), Metric.STALL_TIME, Metric.ENGINE_SPACE_PEAK)));
     blocks.add(new StudyView.Note("The backlog is each design's own estimate of the bytes that it still has to compact, so "
         + "compare it only within a design. The limit of an LSM tree is lifted while writes are slowed down."));
-    boolean isLead = "true".equals(run.record().provenance().configuration().get(NAME))
+    boolean isLead = "true".equals(run.record().provenance().configuration().get(ON.name()))
         || summaries.stream().anyMatch(BacklogStudy::isBehind);
     return new StudyView(NAME, "Tail latency against backlog", String.join(" ", sentences).strip(), isLead, blocks);
   }

@@ -31,10 +31,10 @@ final class DeviceView {
       byPoint.computeIfAbsent(each.pointName(), _ -> new ArrayList<>()).add(each);
       common.retainAll(Assumptions.texts(each.shown()));
     }
-    List<StudyView.Block> blocks = new ArrayList<>();
+    List<StudyView.Block> blocks = new ArrayList<>(List.of(new StudyView.Headline(List.of(Metric.READ_P99))));
     blocks.add(new StudyView.Note("These times are modelled: they repeat exactly, but do not forecast a real device. "
         + "The ranking depends on the memory budget and the other assumptions. Assumed: " + String.join(", ", common) + "."));
-    List<String> findings = new ArrayList<>();
+    Map<String, List<String>> pointsByBest = new LinkedHashMap<>();
     byPoint.forEach((point, columns) -> {
       columns.sort(Comparator.comparingInt(each -> designs.indexOf(each.design())));
       blocks.addAll(tables(point, columns, metrics));
@@ -43,9 +43,11 @@ final class DeviceView {
       if (!own.isEmpty()) {
         blocks.add(new StudyView.Note("Assumed for " + point + ": " + String.join(", ", own) + "."));
       }
-      lowestP99(columns).ifPresent(text -> findings.add(text + (point.isEmpty() ? "" : " on " + point)));
+      lowestP99(columns).ifPresent(text -> pointsByBest.computeIfAbsent(text, _ -> new ArrayList<>()).add(point));
     });
     boolean isVaried = summaries.stream().anyMatch(each -> !common.equals(Assumptions.texts(each.shown())));
+    List<String> findings = pointsByBest.entrySet().stream().sorted(Comparator.comparingInt(each -> -each.getValue().size()))
+        .map(each -> each.getKey() + (each.getValue().contains("") ? "" : " on " + String.join(", ", each.getValue()))).toList();
     String finding = findings.isEmpty()
         ? ""
         : "Lowest modelled read p99, or within 10 % of it: " + String.join("; ", findings) + ".";
@@ -74,7 +76,7 @@ final class DeviceView {
     double lowest = valid.stream().mapToDouble(DeviceView::p99).min().orElseThrow();
     List<String> best = valid.stream().filter(each -> p99(each) <= MIN_RATIO * lowest)
         .map(each -> each.design() + (each.marks().contains(MarkKind.OVER_BUDGET) ? " (over budget)" : "")).toList();
-    return Optional.of(best.size() == columns.size() ? "all designs" : String.join(", ", best));
+    return Optional.of(best.size() == columns.size() ? "all designs" : String.join(" and ", best));
   }
 
   private static double p99(CellSummary summary) {

@@ -35,8 +35,8 @@ final class LadderView {
   }
 
   private static final List<Chart> CHARTS = List.of(
-      new Chart(Metric.READ_P50, OperationGroup.READS, 50), new Chart(Metric.WRITE_P50, OperationGroup.WRITES, 50),
       new Chart(Metric.READ_P99, OperationGroup.READS, 99), new Chart(Metric.WRITE_P99, OperationGroup.WRITES, 99),
+      new Chart(Metric.READ_P50, OperationGroup.READS, 50), new Chart(Metric.WRITE_P50, OperationGroup.WRITES, 50),
       new Chart(Metric.READ_P999, OperationGroup.READS, 99.9),
       new Chart(Metric.WRITE_P999, OperationGroup.WRITES, 99.9));
 

@@ -7,7 +7,6 @@ import java.util.function.ToDoubleFunction;
 import org.rumbench.analysis.CellSummary;
 import org.rumbench.analysis.StudyView;
 import org.rumbench.harness.UserException;
-import org.rumbench.harness.plan.AutoMemory;
 import org.rumbench.harness.plan.Configuration;
 import org.rumbench.harness.plan.Key;
 import org.rumbench.harness.plan.MemoryBudget;
@@ -143,8 +142,6 @@ public final class MemoryStudy implements Study {
 
   @Override
   public StudyView present(StoredRun run, List<CellSummary> summaries) {
-    // An automatic budget is a condition of the experiment, not its question.
-    String autoRatio = run.record().provenance().configuration().getOrDefault(AutoMemory.KEY, "0");
-    return MemoryView.of(summaries, metrics(), autoRatio.matches("0(\\.0*)?"));
+    return MemoryView.of(summaries, metrics());
   }
 }

@@ -26,7 +26,7 @@ final class MemoryView {
 
   private MemoryView() {}
 
-  static StudyView of(List<CellSummary> summaries, List<MetricSpec> rows, boolean isLead) {
+  static StudyView of(List<CellSummary> summaries, List<MetricSpec> rows) {
     SequencedMap<String, List<CellSummary>> byPoint = new LinkedHashMap<>();
     summaries.forEach(each -> byPoint.computeIfAbsent(each.pointName(), _ -> new ArrayList<>()).add(each));
     List<String> designs = summaries.stream().map(CellSummary::design).distinct().toList();
@@ -46,7 +46,7 @@ final class MemoryView {
         .map(CellSummary::design).distinct().collect(Collectors.joining(", "));
     String finding = (measured.isEmpty() ? "" : fit(measured) + deviceReads(measured))
         + (unknown.isEmpty() ? "" : " The budget cannot be applied to " + unknown + ".");
-    return new StudyView(MemoryStudy.NAME, "Memory budget", finding.strip(), isLead, blocks);
+    return new StudyView(MemoryStudy.NAME, "Memory budget", finding.strip(), false, blocks);
   }
 
   private static StudyView.Bar bar(CellSummary summary) {

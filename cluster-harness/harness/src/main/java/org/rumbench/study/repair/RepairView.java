@@ -22,10 +22,10 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SequencedMap;
-import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.rumbench.analysis.CellSummary;
+import org.rumbench.analysis.Metric;
 import org.rumbench.analysis.StudyView;
 import org.rumbench.result.MetricSpec;
 
@@ -54,7 +54,9 @@ final class RepairView {
     SequencedMap<String, List<CellSummary>> byPoint = new LinkedHashMap<>();
     summaries.forEach(each -> byPoint.computeIfAbsent(each.pointName(), _ -> new ArrayList<>()).add(each));
     byPoint.values().forEach(columns -> columns.sort(Comparator.comparingInt(each -> designs.indexOf(each.design()))));
-    List<StudyView.Block> blocks = new ArrayList<>(chart(trials.getFirst(), byPoint));
+    List<StudyView.Block> blocks = new ArrayList<>(List.of(new StudyView.Headline(trials.stream()
+        .filter(trial -> trial.percent().compareTo(trials.getLast().percent()) == 0)
+        .map(trial -> Metric.stored(trial.of(READ))).toList())));
     byPoint.forEach((point, columns) -> {
       String suffix = point.isEmpty() ? "" : ": " + point;
       blocks.add(StudyView.MetricTable.of(
@@ -63,23 +65,13 @@ final class RepairView {
           "Traffic" + suffix, columns, rows(trials, TREES, LISTINGS, RECORD_BYTES, ACCEPTED, RECORDS, PASSES))));
     });
     blocks.add(new StudyView.Note(NOTE));
-    String finding = reads(trials.getFirst(), byPoint) + besideHints(trials.getLast().percent(), summaries)
+    String finding = (besideHints(trials.getLast().percent(), summaries) + " " + reads(trials.getFirst(), byPoint)).strip()
         + (summaries.stream().anyMatch(each -> each.median(DIVERGED) > 0) ? " Replicas still differ at the end." : "");
     return new StudyView(RepairStudy.NAME, TITLE, finding.strip(), true, blocks);
   }
 
   private static List<MetricSpec> rows(List<Trial> trials, MetricSpec... metrics) {
     return Stream.of(metrics).flatMap(metric -> Trial.expand(metric, trials)).toList();
-  }
-
-  private static List<StudyView.Block> chart(Trial trial, Map<String, List<CellSummary>> byPoint) {
-    List<StudyView.Bar> bars = byPoint.values().stream().flatMap(List::stream)
-        .filter(each -> each.estimate(trial.of(READ)).isPresent())
-        .map(each -> new StudyView.Bar(
-            each.name(), each.design(), new TreeMap<>(Map.of("Read on all nodes", each.median(trial.of(READ))))))
-        .toList();
-    String title = "Bytes that one repair reads, with " + trial.percent().toPlainString() + " % of the keys missed";
-    return bars.isEmpty() ? List.of() : List.of(new StudyView.Stacks(title, "MB", bars));
   }
 
   private static String reads(Trial trial, Map<String, List<CellSummary>> byPoint) {

@@ -31,6 +31,7 @@ record DataSizeView(List<CellSummary> summaries) {
   StudyView view() {
     List<StudyView.Block> blocks = new ArrayList<>();
     List<String> sentences = new ArrayList<>();
+    List<String> changed = new ArrayList<>();
     List<List<String>> rows = new ArrayList<>();
     for (Metric metric : METRICS) {
       List<StudyView.Line> measured = designs().stream().map(design -> measured(design, metric)).toList();
@@ -39,8 +40,10 @@ record DataSizeView(List<CellSummary> summaries) {
       blocks.add(
           new StudyView.Curves(Headlines.title(metric), "loaded data, MB", ticks(lines), metric.unit(), false, lines, true));
       List<String> changes = changes(measured, LEAD);
-      sentences.add(Headlines.title(metric) + ": "
-          + (changes.isEmpty() ? "no two designs change places" : String.join("; ", changes)) + ".");
+      if (!changes.isEmpty()) {
+        changed.add(Headlines.noun(metric));
+        sentences.add(Headlines.title(metric) + ": " + String.join("; ", changes) + ".");
+      }
       changes.forEach(change -> rows.add(List.of(Headlines.title(metric), "measured", change)));
       changes(forecast.stream().map(this::beyondMeasured).toList(), FORECAST_LEAD)
           .forEach(change -> rows.add(List.of(Headlines.title(metric), "forecast", change)));
@@ -54,8 +57,9 @@ record DataSizeView(List<CellSummary> summaries) {
         + "the same options, with the largest measured ratio of memory to data. A real node of 1 TB has larger write "
         + "buffers, and so a shallower tree; ./rumbench advise sizes them. A lead counts from 5 %, or 20 % in a forecast. "
         + "Where the least memory exceeds its ratio to the data, reads are mostly cached."));
-    return new StudyView(DataSizeStudy.NAME, "Over the data size", "Measured from " + label(position(summaries.getFirst()))
-        + " to " + label(position(summaries.getLast())) + ". " + String.join(" ", sentences), true, blocks);
+    return new StudyView(DataSizeStudy.NAME, "Over the data size", "From " + label(position(summaries.getFirst()))
+        + " to " + label(position(summaries.getLast())) + (changed.isEmpty() ? ", no two designs change places. "
+            : ", the order changes in " + String.join(", ", changed) + ". ") + String.join(" ", sentences), true, blocks);
   }
 
   private List<String> designs() {

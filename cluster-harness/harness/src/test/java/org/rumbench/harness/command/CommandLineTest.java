@@ -11,6 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -84,6 +85,15 @@ class CommandLineTest {
   void aFigureThatNobodyDrawsIsNamed() throws IOException {
     Path odd = Files.writeString(directory.resolve("odd.yaml"), "question: q\nfigures: [open-time, opening]\n");
     refused("odd.yaml line 2: figures[1]: unknown metric 'opening'", "run", odd.toString());
+  }
+
+  @Test
+  void anAnswerThatCannotBeGivenIsRefused() throws IOException {
+    Map<String, String> reasons = Map.of("{metrics: [opening]}", "unknown metric 'opening'", "{compare: designs}", "one or two metrics",
+        "{metrics: [engine-write], compare: baseline}", "add the field against", "{metrics: [engine-write], compare: best}", "none of");
+    for (Map.Entry<String, String> each : reasons.entrySet()) {
+      refused(each.getValue(), "run", Files.writeString(directory.resolve("odd.yaml"), "question: q\nanswer: " + each.getKey()).toString());
+    }
   }
 
   @Test

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.rumbench.analysis.CellSummary;
 import org.rumbench.analysis.Metric;
-import org.rumbench.analysis.RunFinding;
+import org.rumbench.analysis.RunAnswer;
 import org.rumbench.result.MarkKind;
 import org.rumbench.study.BuiltInRun;
 
@@ -27,6 +27,6 @@ class BacklogStudyTest {
     assertThat(points.getLast().median(BacklogStudy.END)).isGreaterThan(points.getLast().median(BacklogStudy.START) + 2);
     assertThat(run.view().finding()).containsPattern("never cleared and went from 0 to [0-9.]+ MiB \\(limit=1m\\)")
         .contains("ms (limit=0)").doesNotContain("ms (limit=1m)");
-    assertThat(new RunFinding(run.stored().record()).lead()).doesNotContain("limit=1m");
+    assertThat(RunAnswer.of(run.stored().record(), List.of()).sentence()).doesNotContain("limit=1m");
   }
 }

@@ -16,28 +16,35 @@ import java.util.List;
 import java.util.Map;
 import java.util.SequencedMap;
 import java.util.TreeMap;
+import org.assertj.core.api.SoftAssertions;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.rumbench.analysis.RunComparison;
+import org.rumbench.analysis.StudyView;
 import org.rumbench.harness.machine.Home;
 import org.rumbench.harness.run.ExperimentRun;
+import org.rumbench.report.ComparisonPage;
 import org.rumbench.report.IndexPage;
 import org.rumbench.report.ReportPage;
 import org.rumbench.result.Goal;
 import org.rumbench.result.GoldenRun;
+import org.rumbench.result.RunArchive;
 import org.rumbench.result.RunFixture;
+import org.rumbench.result.RunRecord;
 import org.rumbench.result.RunStore;
 import org.rumbench.result.StoredRun;
+import org.rumbench.study.Studies;
 
-/// Goal: what a reader sees is right. Method: reports of a run made here, of one that the first version stored, and of
-/// drawn ones, opened in a browser.
+/// Goal: what a reader sees is right. Method: reports of a run made here, of the published ones, of one that the first
+/// version stored, and of drawn ones, opened in a browser.
 class ReportInBrowserTest {
   private static final String HOSTILE = "</script><script>document.title='taken'</script><img src=x onerror=alert(1)>";
   private static final List<String> DESIGNS = List.of("leveled", "tiered", "bitcask", "wisckey");
-  private static final int WIDE = 1400;
-  private static final int NARROW = 420;
-  private static final int HIGH = 900;
+  private static final int WIDE = 1280;
+  private static final int NARROW = 390;
+  private static final int HIGH = 800;
   private static final SequencedMap<String, Path> PAGES = new LinkedHashMap<>();
 
   @TempDir
@@ -64,7 +71,22 @@ class ReportInBrowserTest {
         Goal.POINT, List.of("read-100", "read-1000", "put-synced", "overwrite"), 1, 4, 150, "", ""))));
     add("sweep", ReportPage.render(sweep));
     add("hostile", ReportPage.render(RunFixture.withText(sweep.record(), HOSTILE), sweep.timeline(), Map.of()));
-    add("index", IndexPage.render(new TreeMap<>(Map.of("a", sweep.record(), "b", golden.record()))));
+    add("index", IndexPage.render(new TreeMap<>(Map.of("a", sweep.record(), "b", golden.record())), Map.of()));
+    add("comparison", ComparisonPage.render(sweep.record(), sweep.record(), RunComparison.of(sweep.record(), sweep.record())));
+    Map<String, RunRecord> records = new TreeMap<>();
+    Map<String, List<StudyView>> studies = new TreeMap<>();
+    Path published = Path.of("../../results/published");
+    for (Path folder : List.of(published, published.resolve("superseded"))) {
+      for (Path archive : RunArchive.list(folder)) {
+        StoredRun stored = Studies.complete(RunStore.load(RunArchive.unpack(archive, root.resolve("unpacked"))));
+        String name = "published " + published.relativize(archive).toString().replace('/', ' ');
+        records.put(name, stored.record());
+        studies.put(name, Studies.views(stored));
+        add(name, ReportPage.render(stored, Studies.views(stored)));
+      }
+    }
+    assertThat(records).isNotEmpty();
+    add("index of the published runs", IndexPage.render(records, studies));
     browser = new Chromium(root.resolve("profile"));
   }
 
@@ -104,15 +126,16 @@ class ReportInBrowserTest {
 
   @Test
   void textIsWholeAtEveryWidth() {
-    PAGES.forEach((name, page) -> {
+    SoftAssertions.assertSoftly(softly -> PAGES.forEach((name, page) -> {
       for (int width : new int[] {WIDE, NARROW}) {
         browser.open(page, width, HIGH);
-        assertThat(ask("cutLabels()")).as(name + " at " + width).isEqualTo(List.of());
-        assertThat(ask("overlappingLabels()")).as(name + " at " + width).isEqualTo(List.of());
-        assertThat(ask("document.documentElement.scrollWidth - document.documentElement.clientWidth"))
+        var _ = ask("document.querySelectorAll('details:not(.data)').forEach((each) => each.open = true) ?? 0");
+        softly.assertThat(ask("cutLabels()")).as(name + " at " + width).isEqualTo(List.of());
+        softly.assertThat(ask("overlappingLabels()")).as(name + " at " + width).isEqualTo(List.of());
+        softly.assertThat(ask("document.documentElement.scrollWidth - document.documentElement.clientWidth"))
             .as(name + " at " + width).isEqualTo(0L);
       }
-    });
+    }));
   }
 
   /// The axes say what the lines say, and both what the table says.
@@ -138,12 +161,25 @@ class ReportInBrowserTest {
   @Test
   void theFirstScreenHoldsTheAnswer() {
     browser.open(PAGES.get("quickstart"), WIDE, HIGH);
-    assertThat(((Number) ask("document.querySelector('#answer figure .wide').getBoundingClientRect().bottom")).doubleValue())
-        .isLessThan(HIGH);
     assertThat(ask("document.querySelector('.answer').textContent")).asString().startsWith("In this run ");
-    browser.open(PAGES.get("quickstart"), NARROW, HIGH);
-    assertThat(((Number) ask("document.querySelector('#answer figure .narrow').getBoundingClientRect().top")).doubleValue())
-        .isLessThan(HIGH / 2.0);
+    SoftAssertions.assertSoftly(softly -> PAGES.forEach((name, page) -> {
+      if (!name.matches("index.*|hostile")) {
+        browser.open(page, WIDE, HIGH);
+        long height = (Long) ask("document.documentElement.scrollHeight");
+        System.out.printf("%s: %.1f screens%n", name, height / (double) HIGH);
+        softly.assertThat(height).as(name).isLessThanOrEqualTo(8L * HIGH);
+        softly.assertThat(((Number) ask("document.querySelector('#answer figure svg').getBoundingClientRect().top")).doubleValue())
+            .as(name).isBetween(1.0, 0.6 * HIGH);
+      }
+    }));
+  }
+
+  @Test
+  void theSectionBarUnfoldsItsSection() {
+    browser.open(PAGES.get("quickstart"), WIDE, HIGH);
+    String isOpen = "document.querySelector('#time details').open";
+    assertThat(ask(isOpen)).isEqualTo(false);
+    assertThat(ask("document.querySelector('nav a[href=\"#time\"]').click() ?? " + isOpen)).isEqualTo(true);
   }
 
   @Test
@@ -164,7 +200,9 @@ class ReportInBrowserTest {
   void paperShowsEveryChart() {
     try {
       browser.open(PAGES.get("quickstart"), WIDE, HIGH);
+      var _ = ask("document.querySelectorAll('details.section').forEach((each) => each.open = true) ?? 0");
       browser.show("print", "light");
+      var _ = ask("dispatchEvent(new Event('beforeprint'))");
       assertThat(ask("[...document.querySelectorAll('.panel')].filter((panel) => !panel.offsetHeight).length")).isEqualTo(0L);
       assertThat(ask("[...document.querySelectorAll('button')].filter((each) => each.offsetHeight).length")).isEqualTo(0L);
     } finally {
@@ -179,6 +217,8 @@ class ReportInBrowserTest {
         + ".filter((line) => getComputedStyle(line).display !== 'none').length";
     assertThat(ask(shown)).isEqualTo(2L);
     assertThat(ask("document.querySelector('.designs input').click() ?? " + shown)).isEqualTo(1L);
+    assertThat(ask("document.querySelector('#latency .keyname.d0').dispatchEvent(new MouseEvent('click', {bubbles: true})) && "
+        + shown)).isEqualTo(2L);
   }
 
   /// The value under the pointer is that of the table.

@@ -1,0 +1,61 @@
+package org.rumbench.analysis;
+
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.HdrHistogram.Histogram;
+import org.jspecify.annotations.Nullable;
+import org.rumbench.result.Cell;
+import org.rumbench.result.Compaction;
+import org.rumbench.result.CsvText;
+import org.rumbench.result.Event;
+import org.rumbench.result.LatencySummary;
+import org.rumbench.result.Phase;
+import org.rumbench.result.RunRecord;
+import org.rumbench.result.StoredRun;
+
+/// Latency distributions and events as tables for other tools.
+public final class DetailCsv {
+  private static final String CELL_COLUMNS = "cell,design,point,repeat,phase,";
+  private static final List<Double> PERCENTILES =
+      List.of(1.0, 5.0, 10.0, 25.0, 50.0, 75.0, 90.0, 95.0, 98.0, 99.0, 99.5, 99.8, 99.9, 99.95, 99.99, 99.999, 100.0);
+
+  private DetailCsv() {}
+
+  /// A row for each percentile of each histogram that has ten samples beyond it, and one for the maximum.
+  public static String percentiles(StoredRun run) throws IOException {
+    StringBuilder csv = new StringBuilder(CELL_COLUMNS + "operation,kind,count,percentile,latencyNanos\n");
+    for (Cell cell : run.record().cells()) {
+      for (Phase phase : cell.phases()) {
+        for (LatencySummary latency : phase.latencies().stream().filter(each -> each.count() > 0).toList()) {
+          Histogram histogram = run.histogram(latency);
+          PERCENTILES.stream().filter(percentile -> percentile == 100 || latency.supports(percentile / 100))
+              .forEach(percentile -> csv.append(row(cell, phase.name(), latency.operation(), latency.kind(), latency.count(),
+                  percentile, histogram.getValueAtPercentile(percentile))));
+        }
+      }
+    }
+    return csv.toString();
+  }
+
+  /// A row for each flush, compaction, pause, stall and fault.
+  public static String events(RunRecord run) {
+    StringBuilder csv = new StringBuilder(
+        CELL_COLUMNS + "node,kind,beginSeconds,endSeconds,readBytes,writtenBytes,action,fromLevel,toLevel,inputBytes,reason\n");
+    for (Cell cell : run.cells()) {
+      for (Event event : cell.events()) {
+        Optional<Compaction> work = Optional.ofNullable(event.compaction());
+        csv.append(row(cell, event.phase(), event.node(), event.kind(), event.beginSeconds(), event.endSeconds(),
+            event.readBytes(), event.writtenBytes(), work.map(Compaction::action).orElse(null),
+            work.map(Compaction::fromLevel).orElse(null), work.map(Compaction::toLevel).orElse(null),
+            work.map(Compaction::inputBytes).orElse(null), work.map(Compaction::reason).orElse(null)));
+      }
+    }
+    return csv.toString();
+  }
+
+  private static String row(Cell cell, @Nullable Object... fields) {
+    return CsvText.line(Stream.concat(Stream.of(cell.id(), cell.design(), cell.pointName(), cell.repeat()), Stream.of(fields)));
+  }
+}

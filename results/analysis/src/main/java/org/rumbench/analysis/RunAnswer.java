@@ -1,0 +1,134 @@
+package org.rumbench.analysis;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.SequencedMap;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.rumbench.result.AnswerSpec;
+import org.rumbench.result.Cell;
+import org.rumbench.result.Goal;
+import org.rumbench.result.RunRecord;
+
+/// The answer to an experiment's question: one sentence, and what its chart shows. It follows the experiment's `answer`,
+/// else its checks, else its leading study, else its shape.
+///
+/// @param sentence   empty if nothing was measured
+/// @param details    the rest of a study's finding, or what is known of the ranking; may be empty
+/// @param warnings   sentences on what casts doubt on it
+/// @param metrics    what to draw, unless there is a `chart`
+/// @param comparison what is compared in these metrics
+/// @param chart      a chart of a study or of the checks
+/// @param study      the study that gave it, if one did
+public record RunAnswer(
+    String sentence, String details, List<String> warnings, List<Metric> metrics, Kind comparison,
+    StudyView.@Nullable Block chart, @Nullable StudyView study) {
+  private static final int MOST_METRICS = 2;
+
+  /// What is compared.
+  public enum Kind {
+    /// The designs with each other, at each point.
+    DESIGNS,
+    /// Each design with its baseline.
+    BASELINE,
+    /// The points with each other.
+    SWEEP
+  }
+
+  /// The answer of a run with these views of its studies.
+  public static RunAnswer of(RunRecord run, List<StudyView> studies) {
+    AnswerSpec declared = run.experiment().answer();
+    List<CellSummary> summaries = CellSummary.of(run);
+    Predicate<Metric> isPresent = metric -> summaries.stream().anyMatch(each -> each.values(metric).length > 0);
+    List<Metric> named = declared == null ? List.of() : declared.metrics().stream()
+        .flatMap(key -> MetricCatalogue.find(MetricCatalogue.of(run), key).stream()).filter(isPresent).toList();
+    Kind kind = kind(run, summaries);
+    Optional<String> refusal = new RunFinding(run).refusal();
+    if (refusal.isPresent()) {
+      return new RunAnswer(refusal.get(), "", List.of(), Headlines.of(run), kind, null, null);
+    }
+    List<CheckRow> checks = CheckRow.of(run);
+    if (named.isEmpty() && !checks.isEmpty()) {
+      return ofChecks(checks);
+    }
+    Optional<StudyView> study = studies.stream().filter(each -> each.isLead() && !each.finding().isEmpty()).findFirst();
+    if (named.isEmpty() && study.isPresent()) {
+      return ofStudy(run, study.get());
+    }
+    boolean isOverview = named.isEmpty() && kind == Kind.DESIGNS && summaries.stream().map(CellSummary::sweep).distinct().count() < 2;
+    List<Metric> metrics = isOverview ? Headlines.of(run)
+        : named.isEmpty() ? chosen(Headlines.of(run).stream().filter(isPresent).toList(), kind) : named;
+    RunFinding finding = new RunFinding(run, metrics);
+    return new RunAnswer(isOverview ? finding.measured() : new AnswerSentence(run, finding).of(metrics, kind),
+        kind == Kind.SWEEP ? "" : (finding.tail().filter(_ -> isOverview).orElse("") + " " + finding.rankings()).strip(),
+        Stream.concat(finding.warnings().stream(), Stream.of(finding.shortPhases())).filter(each -> !each.isEmpty()).toList(),
+        metrics, kind, null, null);
+  }
+
+  /// Counts come first, because they need no repeats; but a design is also held against its baseline for speed.
+  private static List<Metric> chosen(List<Metric> headlines, Kind kind) {
+    return Stream.concat(headlines.stream().limit(kind == Kind.BASELINE ? 1 : 0),
+        headlines.stream().sorted(Comparator.comparing(Metric::isTimed))).distinct().limit(MOST_METRICS).toList();
+  }
+
+  /// A declared comparison yields where overrides have left nothing to compare in that way.
+  private static Kind kind(RunRecord run, List<CellSummary> summaries) {
+    long points = summaries.stream().map(CellSummary::sweep).distinct().count();
+    List<String> designs = summaries.stream().map(CellSummary::design).distinct().toList();
+    String declared = Optional.ofNullable(run.experiment().answer()).map(AnswerSpec::compare).orElse("");
+    if (!baselines(run).isEmpty() && (declared.isEmpty() || declared.equals("baseline"))) {
+      return Kind.BASELINE;
+    }
+    List<String> keys = run.experiment().sweepKeys();
+    boolean isSuite = declared.isEmpty() && keys.contains(Goal.POINT);
+    return points < 2 || (designs.size() > 1 && (declared.equals("designs") || isSuite || keys.size() > 1))
+        ? Kind.DESIGNS
+        : Kind.SWEEP;
+  }
+
+  /// The baseline of each design, where both ran.
+  public static SortedMap<String, String> baselines(RunRecord run) {
+    Set<String> ran = run.cells().stream().filter(Cell::isComplete).map(Cell::design).collect(Collectors.toSet());
+    SortedMap<String, String> baselines = new TreeMap<>(Objects.requireNonNullElse(run.experiment().against(), Map.of()));
+    baselines.entrySet().removeIf(each -> !ran.contains(each.getKey()) || !ran.contains(each.getValue()));
+    return baselines;
+  }
+
+  private static RunAnswer ofChecks(List<CheckRow> checks) {
+    List<StudyView.Bar> bars = new ArrayList<>();
+    CheckRow.byCitation(checks).forEach((_, rows) -> {
+      SequencedMap<String, Double> counts = new LinkedHashMap<>();
+      rows.stream().map(CheckRow::verdict).sorted().forEach(verdict -> counts.merge(verdict.words(), 1.0, Double::sum));
+      bars.add(new StudyView.Bar(rows.getFirst().expectation().source(), "", counts));
+    });
+    String missed = checks.stream().filter(row -> row.verdict() == CheckRow.Verdict.NOT_REPRODUCED)
+        .map(row -> row.name() + " (" + row.design() + ": " + row.ours() + " against " + row.theirs() + ")")
+        .collect(Collectors.joining("; "));
+    return new RunAnswer(CheckRow.tally(checks).replace("Checks:", "Of " + checks.size() + " published results:"),
+        missed.isEmpty() ? "" : "Not reproduced: " + missed + ".",
+        List.of(), List.of(), Kind.DESIGNS, new StudyView.Stacks("Checks by source", "checks", bars), null);
+  }
+
+  private static RunAnswer ofStudy(RunRecord run, StudyView study) {
+    String[] parts = study.finding().split("(?<=\\.) ", 2);
+    List<Metric> tabulated = study.blocks().stream()
+        .flatMap(block -> block instanceof StudyView.MetricTable table ? table.rows().stream() : Stream.empty()).distinct().toList();
+    StudyView.Block first = study.blocks().stream().filter(block -> block instanceof StudyView.Headline
+        || block instanceof StudyView.Curves || block instanceof StudyView.Stacks || block instanceof StudyView.Frontier)
+        .findFirst().orElse(new StudyView.Headline(tabulated.stream().limit(MOST_METRICS).toList()));
+    List<Metric> metrics = first instanceof StudyView.Headline headline ? headline.metrics() : List.of();
+    List<Metric> doubted = !metrics.isEmpty() ? metrics : tabulated.isEmpty() ? Headlines.of(run) : tabulated;
+    return new RunAnswer(parts[0], parts.length > 1 ? parts[1] : "", new RunFinding(run, doubted).warnings(), metrics,
+        Kind.DESIGNS, first instanceof StudyView.Headline ? null : first, study);
+  }
+}

@@ -1,0 +1,18 @@
+package org.rumbench.result;
+
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/// What the first sentence and chart of a report are about.
+///
+/// @param metrics keys of one or two metrics.
+/// @param compare one of [#COMPARISONS]; absent when the experiment's shape decides.
+public record AnswerSpec(List<String> metrics, @Nullable String compare) {
+  /// The designs with each other, each design with its baseline, or the points of the sweep.
+  public static final List<String> COMPARISONS = List.of("designs", "baseline", "sweep");
+
+  /// Copies the list.
+  public AnswerSpec {
+    metrics = List.copyOf(metrics);
+  }
+}
