@@ -4,6 +4,7 @@ question: Does WiscKey beat BlobDB's trade-off between write and space amplifica
 description: >
   200,000 records of 1,000 B are overwritten uniformly, three times on average. The age cutoff of RocksDB's blob GC is
   swept; WiscKey's settings are fixed. Both sides count WAL bytes. Source: RocksDB's integrated BlobDB.
+answer: {metrics: [engine-write, engine-space-mean], compare: designs}
 designs: [rocksdb-blobdb, wisckey]
 settings:
   target: engine

@@ -6,7 +6,7 @@ description: >
   quorum. After four seconds node 2 is partitioned from nodes 0 and 1 until the load ends ten seconds later. Then hints
   are replayed and the replicas are compared. write-all: R=1, W=3. majority: R=2, W=2. newest-wins: R=1, W=1 with
   last-write-wins. siblings: R=1, W=1, keeping concurrent values.
-answer: {metrics: [partition.isolated-writes, partition.lost-writes]}
+answer: {metrics: [partition.isolated-writes, partition.lost-writes], compare: sweep}
 designs: [leveled, bitcask]
 settings:
   workload.spec: a

@@ -8,6 +8,7 @@ description: >
   unified's scaling parameter. Compare the results with each design's forecast and with Dostoevsky (SIGMOD 2018, figures
   2 and 3). The offered rate is limited so that compaction keeps up, as the forecast assumes. time-window is omitted: it
   equals size-tiered within a window and is not meant for overwrites across windows.
+answer: {metrics: [engine-write, read-sources, engine-space-mean]}
 designs: [leveled, size-tiered, universal, lazy-leveled, unified]
 settings:
   target: engine

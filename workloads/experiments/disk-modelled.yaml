@@ -1,6 +1,6 @@
 name: disk-modelled
 group: Disks and flash
-question: How close does the device model come to disk-measured?
+question: What does the device model predict for the gets of disk-measured?
 description: >
   The same engines, data and loads on a modelled device; run it with the settings from calibrate. One node with one
   storage thread, without link delays or task costs, stands for the bare engine.

@@ -5,6 +5,7 @@ description: >
   Every node has the same memory budget, and reads bypass the page cache. After the warm-up come uniform gets alone,
   then half gets and half updates. The record count and the engines' sizes follow from memory.budgetMiB, which is small
   so that the run is short.
+answer: {metrics: [engine-write, file-reads, engine-space-mean]}
 designs: [leveled, size-tiered, bitcask, wisckey]
 settings:
   storage: direct-reads

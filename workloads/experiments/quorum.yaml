@@ -3,7 +3,7 @@ group: Replication and faults
 question: What does a larger write quorum cost in throughput, tail latency and bytes written?
 description: >
   W is swept with three replicas. Every write goes to all three regardless of W.
-answer: {metrics: [max-throughput, write-p99]}
+answer: {metrics: [max-throughput, write-p99, cluster-write]}
 designs: [leveled, size-tiered, bitcask, wisckey]
 settings:
   workload.spec: a

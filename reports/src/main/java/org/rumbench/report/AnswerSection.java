@@ -40,7 +40,7 @@ final class AnswerSection {
     String figure = figure(view, answer, cards);
     List<String> notes = new ArrayList<>(finding.conditions());
     if (!cards.cards().isEmpty()) {
-      notes.add("Lower is better unless stated; * and hollow bars have a warning."
+      notes.add("Lower is better unless stated, and each card has its own scale; * and hollow bars have a warning."
           + (cards.hasFloor() ? " The floor is the harness's own overhead, with an engine that stores nothing." : ""));
     }
     finding.advice().filter(_ -> answer.study() == null && answer.metrics().stream().anyMatch(Metric::isTimed)).ifPresent(notes::add);

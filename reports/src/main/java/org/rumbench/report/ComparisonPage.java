@@ -41,13 +41,14 @@ public final class ComparisonPage {
         + Text.escape("Is " + candidate.id() + " worse than " + base.id() + "?") + "</h1></header>\n<section id=\"answer\">"
         + Page.paragraph("answer", "Verdict: " + comparison.summary() + ".") + IndexPage.details(comparison)
         + new Figures(false).plain(List.of(), new AnswerPicture("Ratios of the two runs", cards)::draw, table)
-        + Page.paragraph("note", "Only significant changes are shaded. " + RunComparison.rules()) + "</section>\n</main>\n");
+        + Page.paragraph("note", "Only significant changes are shaded; * has a note in the data table. " + RunComparison.rules()) + "</section>\n</main>\n");
   }
 
   private static AnswerPicture.Card card(List<FigureChange> changes) {
     List<String> designs = changes.stream().map(FigureChange::design).distinct().toList();
     List<GridCard.Row> rows = changes.stream().map(FigureChange::metric).distinct()
-        .map(metric -> new GridCard.Row(Headlines.title(metric), designs.stream().map(design -> changes.stream()
+        .map(metric -> new GridCard.Row(Headlines.title(metric) + (metric.unit().matches("×?") ? "" : ", " + metric.unit()),
+            designs.stream().map(design -> changes.stream()
             .filter(each -> each.design().equals(design) && each.metric().equals(metric)).findFirst()
             .map(ComparisonPage::entry).orElse(new GridCard.Entry("", "–", Double.NaN, Double.NaN))).toList())).toList();
     String point = Cell.pointName(changes.getFirst().sweep());
@@ -56,7 +57,7 @@ public final class ComparisonPage {
 
   private static GridCard.Entry entry(FigureChange change) {
     double size = Double.isNaN(ratio(change)) ? Double.POSITIVE_INFINITY : Math.max(ratio(change), 1 / ratio(change));
-    return new GridCard.Entry("", median(change.candidate()), ratio(change), switch (change.verdict()) {
+    return new GridCard.Entry("", median(change.candidate()) + (change.note().isEmpty() ? "" : "*"), ratio(change), switch (change.verdict()) {
       case REGRESSION -> size;
       case IMPROVEMENT -> 1 / size;
       default -> Double.NaN;

@@ -9,6 +9,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import org.rumbench.analysis.CellSummary;
 import org.rumbench.analysis.Estimate;
+import org.rumbench.analysis.Headlines;
 import org.rumbench.analysis.Metric;
 import org.rumbench.report.draw.Figures;
 import org.rumbench.report.draw.LineChart;
@@ -104,7 +105,8 @@ record SweepCurve(Metric metric, LineChart.Axis axis, List<LineChart.Series> ser
 
   /// The curve as a chart.
   LineChart chart() {
-    return new LineChart(metric.title() + " over " + axis.title(), axis, metric.spec().heading(), false, series);
+    return new LineChart(metric.title() + " over " + axis.title(), axis,
+        Headlines.title(metric) + (metric.unit().isEmpty() ? "" : ", " + metric.unit()), false, series);
   }
 
   /// Where the values of an option lie: numbers by their value, names side by side.

@@ -176,7 +176,10 @@ public final class Svg {
       label("tick", left - 6, y + 4, "end", tick.label());
     }
     text.append("<path class=\"grid\" d=\"").append(grid).append("\"/>\n");
-    return label("axis", left - 6, scale.to() - 10, "start", Text.fitted(title, width() - left + 6));
+    // A title that is too long keeps its unit.
+    String unit = title.contains(", ") ? title.substring(title.lastIndexOf(", ")) : "";
+    return label("axis", left - 6, scale.to() - 10, "start",
+        Text.fitted(title.substring(0, title.length() - unit.length()), width() - left + 6 - Text.width(unit)) + unit);
   }
 
   /// Draws ticks with their labels below the plot; a label that would touch the one before it is left out, the last

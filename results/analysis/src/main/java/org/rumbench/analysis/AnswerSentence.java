@@ -12,10 +12,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.rumbench.result.RunRecord;
 
-/// States how one or two metrics compare in a run, as measured: between designs, with baselines or along a sweep.
+/// States how a few metrics compare in a run, as measured: between designs, with baselines or along a sweep.
 final class AnswerSentence {
-  private static final int MOST_NAMED_POINTS = 4;
-
   private final RunRecord run;
   private final RunFinding finding;
   private final List<CellSummary> summaries;
@@ -32,7 +30,7 @@ final class AnswerSentence {
     List<String> clauses = metrics.stream().flatMap(metric -> (switch (kind) {
       case DESIGNS -> bestByPoint(metric);
       case BASELINE -> againstBaselines(metric);
-      case SWEEP -> isOfOneDesign ? extremes(metric) : firstToLast(metric);
+      case SWEEP -> isOfOneDesign ? extremes(metric) : firstToLast(metric).or(() -> everyPoint(metric));
     }).or(() -> finding.range(metric)).stream()).toList();
     return clauses.isEmpty() ? "" : "In this run " + String.join("; ", clauses) + ".";
   }
@@ -41,13 +39,6 @@ final class AnswerSentence {
   private List<List<CellSummary>> points(Metric metric) {
     return List.copyOf(summaries.stream().filter(each -> each.values(metric).length > 0)
         .collect(Collectors.groupingBy(CellSummary::sweep, LinkedHashMap::new, Collectors.toList())).values());
-  }
-
-  /// Without the points at which a warning affects a timing, if two remain: work that was deferred would look best.
-  private List<List<CellSummary>> soundPoints(Metric metric) {
-    List<List<CellSummary>> sound = points(metric).stream()
-        .filter(point -> !metric.isTimed() || point.stream().allMatch(each -> each.doubts(metric).isEmpty())).toList();
-    return sound.size() > 1 ? sound : points(metric);
   }
 
   /// Designs within 5 % of the best count as best too.
@@ -60,18 +51,17 @@ final class AnswerSentence {
       List<String> names = point.stream().filter(each -> Math.abs(value(each, metric) - best) <= FigureChange.LEAST * best)
           .map(CellSummary::design).toList();
       String verdict = names.size() == point.size()
-          ? "about equal"
+          ? "about equal for all designs"
           : (metric.isMoreBetter() ? "highest for " : "lowest for ") + RunFinding.list(names);
       byBest.computeIfAbsent(verdict, _ -> new ArrayList<>()).add(name(point.getFirst()));
     }
     List<String> parts = new ArrayList<>();
     byBest.entrySet().stream().sorted(Comparator.comparingInt(each -> -each.getValue().size())).forEachOrdered(each -> {
-      int count = each.getValue().size();
       boolean isRepeated = !parts.isEmpty() && !parts.getLast().startsWith("about");
-      parts.add((isRepeated ? each.getKey().replaceFirst("^\\w+est ", "") : each.getKey()) + " at " + (count == points.size() ? "every point"
-          : count <= MOST_NAMED_POINTS ? RunFinding.list(each.getValue()) : count + " of " + points.size() + " points"));
+      parts.add((isRepeated ? each.getKey().replaceFirst("^\\w+est ", "") : each.getKey()) + " at " + (each.getValue().size() == points.size() ? "every point" : RunFinding.list(each.getValue())));
     });
-    return points.size() < 2 ? Optional.empty() : Optional.of(noun(metric) + " was " + String.join(", ", parts));
+    return points.size() < 2 ? Optional.empty() : Optional.of(noun(metric) + " was " + String.join(", ", parts)
+        + (isNumber(points.getLast()) ? " (" + text(points.getLast(), metric) + " at " + name(points.getLast().getFirst()) + ")" : ""));
   }
 
   private Optional<String> againstBaselines(Metric metric) {
@@ -91,8 +81,8 @@ final class AnswerSentence {
   /// The lowest and the highest value of a single design, each with all its points.
   private Optional<String> extremes(Metric metric) {
     List<String> values = new ArrayList<>();
-    soundPoints(metric).stream().map(List::getFirst).sorted(Comparator.comparingDouble(each -> value(each, metric)))
-        .collect(Collectors.groupingBy(each -> Units.format(value(each, metric), metric.unit(), Units::number),
+    points(metric).stream().map(List::getFirst).sorted(Comparator.comparingDouble(each -> value(each, metric)))
+        .collect(Collectors.groupingBy(each -> text(List.of(each), metric),
             LinkedHashMap::new, Collectors.mapping(this::name, Collectors.toList())))
         .forEach((value, names) -> values.add(value + " at " + RunFinding.list(names)));
     return values.size() < 2
@@ -100,21 +90,41 @@ final class AnswerSentence {
         : Optional.of(noun(metric) + " ranged from " + values.getFirst() + " to " + values.getLast());
   }
 
-  /// The designs that change least and most from the first point to the last.
+  /// The values of all designs at each point.
+  private Optional<String> everyPoint(Metric metric) {
+    Map<String, List<String>> byValue = points(metric).stream().collect(Collectors.groupingBy(point -> text(point, metric),
+        LinkedHashMap::new, Collectors.mapping(point -> name(point.getFirst()), Collectors.toList())));
+    return byValue.isEmpty() ? Optional.empty() : Optional.of(byValue.entrySet().stream()
+        .map(each -> each.getKey() + " at " + RunFinding.list(each.getValue()))
+        .collect(Collectors.joining(", ", noun(metric) + " was ", "")));
+  }
+
+  /// The lowest and highest value, with an asterisk if a warning affects any.
+  private static String text(List<CellSummary> some, Metric metric) {
+    DoubleSummaryStatistics all = some.stream().mapToDouble(each -> value(each, metric)).summaryStatistics();
+    String high = Units.format(all.getMax(), metric.unit(), Units::number);
+    return (Units.number(all.getMin()).equals(Units.number(all.getMax())) ? "" : Units.number(all.getMin()) + " to ") + high
+        + (some.stream().allMatch(each -> each.doubts(metric).isEmpty()) ? "" : "*");
+  }
+
+  private static boolean isNumber(List<CellSummary> point) {
+    return point.getFirst().sweep().values().stream().allMatch(text -> text.matches("[0-9.]+"));
+  }
+
+  /// The designs that change least and most from the first point to the last; empty unless that covers all of them, and
+  /// the points have an order.
   private Optional<String> firstToLast(Metric metric) {
-    List<List<CellSummary>> points = soundPoints(metric);
-    if (points.size() < 2) {
+    List<List<CellSummary>> points = points(metric);
+    if (points.size() < 2 || (points.size() > 2 && !points.stream().allMatch(AnswerSentence::isNumber))) {
       return Optional.empty();
     }
     TreeMap<Double, String> designs = new TreeMap<>();
     for (CellSummary first : points.getFirst()) {
       double ratio = valueOf(points.getLast(), first.design(), metric) / value(first, metric);
-      if (Double.isFinite(ratio)) {
-        designs.put(ratio, first.design());
+      if (!Double.isFinite(ratio) || points.getFirst().size() != points.getLast().size()) {
+        return Optional.empty();
       }
-    }
-    if (designs.isEmpty()) {
-      return Optional.empty();
+      designs.put(ratio, first.design());
     }
     String least = Units.number(designs.firstKey());
     String most = Units.number(designs.lastKey());

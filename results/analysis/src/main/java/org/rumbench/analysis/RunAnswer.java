@@ -17,6 +17,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.rumbench.result.AnswerSpec;
 import org.rumbench.result.Cell;
+import org.rumbench.result.Direction;
 import org.rumbench.result.Goal;
 import org.rumbench.result.RunRecord;
 
@@ -47,6 +48,28 @@ public record RunAnswer(
 
   /// The answer of a run with these views of its studies.
   public static RunAnswer of(RunRecord run, List<StudyView> studies) {
+    RunAnswer answer = chosen(run, studies);
+    List<GoalRow> goals = GoalRow.of(run);
+    return new RunAnswer(answer.sentence, (answer.details + (goals.isEmpty() ? "" : " " + GoalRow.tally(goals))).strip(),
+        Stream.concat(failures(run, answer), answer.warnings.stream()).distinct().toList(), answer.metrics, answer.comparison,
+        answer.chart, answer.study);
+  }
+
+  /// Lost writes and the like matter whatever the question is, and so does the reason why a named metric has no value.
+  private static Stream<String> failures(RunRecord run, RunAnswer answer) {
+    List<Metric> catalogue = MetricCatalogue.of(run);
+    List<CellSummary> summaries = CellSummary.of(run);
+    List<Metric> missing = Stream.ofNullable(run.experiment().answer()).flatMap(each -> each.metrics().stream())
+        .flatMap(key -> MetricCatalogue.find(catalogue, key).stream()).filter(metric -> !answer.metrics.contains(metric)).toList();
+    return Stream.concat(catalogue.stream()
+        .filter(metric -> metric.spec().direction() == Direction.ZERO && !answer.metrics.contains(metric))
+        .map(metric -> summaries.stream().filter(each -> each.estimate(metric).map(Estimate::median).orElse(0.0) > 0)
+            .map(each -> Units.number(each.estimate(metric).orElseThrow().median()) + " for " + each.name())
+            .collect(Collectors.joining(", ", metric.title() + ": ", ".")))
+        .filter(line -> !line.endsWith(": .")), missing.isEmpty() ? Stream.empty() : new RunFinding(run, missing).warnings().stream());
+  }
+
+  private static RunAnswer chosen(RunRecord run, List<StudyView> studies) {
     AnswerSpec declared = run.experiment().answer();
     List<CellSummary> summaries = CellSummary.of(run);
     Predicate<Metric> isPresent = metric -> summaries.stream().anyMatch(each -> each.values(metric).length > 0);
@@ -67,7 +90,7 @@ public record RunAnswer(
     }
     boolean isOverview = named.isEmpty() && kind == Kind.DESIGNS && summaries.stream().map(CellSummary::sweep).distinct().count() < 2;
     List<Metric> metrics = isOverview ? Headlines.of(run)
-        : named.isEmpty() ? chosen(Headlines.of(run).stream().filter(isPresent).toList(), kind) : named;
+        : named.isEmpty() ? counts(Headlines.of(run).stream().filter(isPresent).toList(), kind) : named;
     RunFinding finding = new RunFinding(run, metrics);
     return new RunAnswer(isOverview ? finding.measured() : new AnswerSentence(run, finding).of(metrics, kind),
         kind == Kind.SWEEP ? "" : (finding.tail().filter(_ -> isOverview).orElse("") + " " + finding.rankings()).strip(),
@@ -76,7 +99,7 @@ public record RunAnswer(
   }
 
   /// Counts come first, because they need no repeats; but a design is also held against its baseline for speed.
-  private static List<Metric> chosen(List<Metric> headlines, Kind kind) {
+  private static List<Metric> counts(List<Metric> headlines, Kind kind) {
     return Stream.concat(headlines.stream().limit(kind == Kind.BASELINE ? 1 : 0),
         headlines.stream().sorted(Comparator.comparing(Metric::isTimed))).distinct().limit(MOST_METRICS).toList();
   }
@@ -114,9 +137,11 @@ public record RunAnswer(
     String missed = checks.stream().filter(row -> row.verdict() == CheckRow.Verdict.NOT_REPRODUCED)
         .map(row -> row.name() + " (" + row.design() + ": " + row.ours() + " against " + row.theirs() + ")")
         .collect(Collectors.joining("; "));
+    long doubtful = checks.stream().filter(row -> !row.remark().isEmpty()).count();
     return new RunAnswer(CheckRow.tally(checks).replace("Checks:", "Of " + checks.size() + " published results:"),
         missed.isEmpty() ? "" : "Not reproduced: " + missed + ".",
-        List.of(), List.of(), Kind.DESIGNS, new StudyView.Stacks("Checks by source", "checks", bars), null);
+        doubtful == 0 ? List.of() : List.of("Checks with a warning or a remark, which their tables give: " + doubtful + "."),
+        List.of(), Kind.DESIGNS, new StudyView.Stacks("Checks by source", "checks", bars), null);
   }
 
   private static RunAnswer ofStudy(RunRecord run, StudyView study) {

@@ -129,7 +129,7 @@ public final class RunFinding {
     List<Metric> present = metrics.stream().filter(this::isPresent).toList();
     for (MarkKind kind : Stream.of(MarkKind.values()).filter(Warnings::isDoubt).toList()) {
       Map<String, Set<String>> designs = new LinkedHashMap<>();
-      Set<String> affectedPoints = new LinkedHashSet<>();
+      Map<String, Set<String>> affectedPoints = new LinkedHashMap<>();
       for (CellSummary summary : summaries) {
         Predicate<Metric> isAffected = metric -> summary.warnings(metric).contains(kind);
         String some = nouns(present.stream().filter(isAffected).toList());
@@ -137,7 +137,7 @@ public final class RunFinding {
             : some.length() > LONGEST_LIST ? "several metrics" : some;
         if (!affected.isEmpty()) {
           designs.computeIfAbsent(affected, _ -> new LinkedHashSet<>()).add(summary.design());
-          affectedPoints.add(summary.pointName());
+          affectedPoints.computeIfAbsent(affected, _ -> new LinkedHashSet<>()).add(summary.pointName());
         }
       }
       List<Metric> ofFloor = present.stream().filter(metric -> metric.isLatency()
@@ -147,9 +147,11 @@ public final class RunFinding {
         designs.computeIfAbsent(nouns(ofFloor), _ -> new LinkedHashSet<>()).add("the floor");
       }
       if (!designs.isEmpty()) {
-        warnings.add(designs.entrySet().stream().map(each -> each.getKey() + " of " + list(List.copyOf(each.getValue())))
-            .collect(Collectors.joining("; ", Warnings.explanation(kind) + ": ",
-                affectedPoints.isEmpty() || affectedPoints.size() == points.size() ? "." : ", at " + list(List.copyOf(affectedPoints)) + ".")));
+        warnings.add(designs.entrySet().stream().map(each -> {
+          List<String> at = List.copyOf(affectedPoints.getOrDefault(each.getKey(), Set.of()));
+          return each.getKey() + " of " + list(List.copyOf(each.getValue()))
+              + (at.isEmpty() || at.size() == points.size() ? "" : " at " + list(at));
+        }).collect(Collectors.joining("; ", Warnings.explanation(kind) + ": ", ".")));
       }
     }
     return warnings;
@@ -204,7 +206,8 @@ public final class RunFinding {
     String low = Units.format(value(sorted.getFirst(), metric), metric.unit(), Units::number);
     String high = Units.format(value(sorted.getLast(), metric), metric.unit(), Units::number);
     String values = low.equals(high)
-        ? " came to " + low + doubts(metric, sorted)
+        ? " came to " + low + (sorted.size() < summaries.size() ? " for " + list(sorted.stream().map(CellSummary::name).toList()) : "")
+            + doubts(metric, sorted)
         : " ranged from " + low + " for " + name(sorted.getFirst(), metric) + " to " + high + " for "
             + name(sorted.getLast(), metric);
     boolean isModelled = metric.isTimed() && sorted.getFirst().shown().isSimulated();

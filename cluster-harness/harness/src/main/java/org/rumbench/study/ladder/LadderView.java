@@ -73,7 +73,7 @@ final class LadderView {
   }
 
   private static String caveats(List<CellSummary> summaries) {
-    return caveat(summaries, "Missed the target at a lower rate", each -> ladders(each).anyMatch(Ladder::hasLowerMiss))
+    return (summaries.isEmpty() ? "" : " Reads and writes must each meet the target.") + caveat(summaries, "Missed the target at a lower rate", each -> ladders(each).anyMatch(Ladder::hasLowerMiss))
         + caveat(summaries, "Too few samples to judge a higher rate",
             each -> ladders(each).anyMatch(Ladder::hasHigherUnjudged))
         + caveat(summaries, "Never overloaded, so the limit may be higher", each -> !each.isOverloaded())

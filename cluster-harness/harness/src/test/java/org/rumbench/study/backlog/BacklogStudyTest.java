@@ -27,6 +27,7 @@ class BacklogStudyTest {
     assertThat(points.getLast().median(BacklogStudy.END)).isGreaterThan(points.getLast().median(BacklogStudy.START) + 2);
     assertThat(run.view().finding()).containsPattern("never cleared and went from 0 to [0-9.]+ MiB \\(limit=1m\\)")
         .contains("ms (limit=0)").doesNotContain("ms (limit=1m)");
-    assertThat(RunAnswer.of(run.stored().record(), List.of()).sentence()).doesNotContain("limit=1m");
+    assertThat(RunAnswer.of(run.stored().record(), List.of()).warnings())
+        .anyMatch(warning -> warning.startsWith("Not steady") && warning.contains("limit=1m"));
   }
 }
