@@ -32,7 +32,7 @@ class ScaleTest {
     Scale model = scale(1e10, 1e9, Map.of("workload.spec", spec.toString(), "workload.ycsb.readproportion", "0.8",
         "engine.leveled.memtableBytes", "20m"));
     Path file = Files.writeString(
-        directory.resolve("model.yaml"), Experiments.text("model", model, List.of(Engines.named("leveled"))));
+        directory.resolve("model.yaml"), Experiments.text("model", model, candidates("leveled")));
 
     Configuration settings = Experiments.plan(file, Map.of()).base();
 
@@ -46,7 +46,7 @@ class ScaleTest {
   void experimentHasDirectMemoryForTheKeyDirectory(@TempDir Path directory) throws IOException {
     Scale check = scale(1e11, 1e11, Map.of());
     Path file = Files.writeString(
-        directory.resolve("check.yaml"), Experiments.text("check", check, List.of(Engines.named("bitcask"))));
+        directory.resolve("check.yaml"), Experiments.text("check", check, candidates("bitcask")));
 
     Configuration settings = Experiments.plan(file, Map.of()).base();
 
@@ -65,7 +65,7 @@ class ScaleTest {
 
     Forecast simulated =
         design.forecast(EngineOptions.of(design.options(), scale.sizes(design)), scale.traffic().data()).orElseThrow();
-    Map<Quantity, Double> modelled = scale.forecast(scale.costs(design));
+    Map<Quantity, Double> modelled = scale.forecast(scale.costs(design, Map.of()));
 
     assertThat(modelled.get(Quantity.WRITE)).isCloseTo(simulated.writeAmplification(), withinPercentage(15));
     assertThat(modelled.get(Quantity.SPACE)).isCloseTo(simulated.averageSpace(), withinPercentage(15));
@@ -82,11 +82,15 @@ class ScaleTest {
   void uniformGetsHitTheCachedFractionOfTheData() throws IOException {
     Scale scale =
         scale(5e9, 5e9, Map.of("workload.spec", "c", "workload.distribution", "uniform"));
-    Costs costs = scale.costs(Engines.named("bitcask"));
+    Costs costs = scale.costs(Engines.named("bitcask"), Map.of());
 
     double cached = (scale.memoryBytes() - costs.peakMemoryBytes()) / costs.meanDiskBytes();
 
     assertThat(1 - costs.fileReadsPerGet()).isBetween(cached / 2, cached);
+  }
+
+  private static List<Candidate> candidates(String design) {
+    return List.of(new Candidate(design, Map.of(), 0, 0, List.of(), true, Map.of()));
   }
 
   private static Scale scale(double realBytes, double dataBytes, Map<String, String> given) throws IOException {
