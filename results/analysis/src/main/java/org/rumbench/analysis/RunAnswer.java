@@ -59,7 +59,7 @@ public record RunAnswer(
   private static Stream<String> failures(RunRecord run, RunAnswer answer) {
     List<Metric> catalogue = MetricCatalogue.of(run);
     List<CellSummary> summaries = CellSummary.of(run);
-    List<Metric> missing = Stream.ofNullable(run.experiment().answer()).flatMap(each -> each.metrics().stream())
+    List<Metric> missing = Optional.ofNullable(run.experiment().answer()).stream().flatMap(each -> each.metrics().stream())
         .flatMap(key -> MetricCatalogue.find(catalogue, key).stream()).filter(metric -> !answer.metrics.contains(metric)).toList();
     return Stream.concat(catalogue.stream()
         .filter(metric -> metric.spec().direction() == Direction.ZERO && !answer.metrics.contains(metric))
