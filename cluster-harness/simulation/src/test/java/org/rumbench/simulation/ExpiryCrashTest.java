@@ -45,6 +45,10 @@ class ExpiryCrashTest {
     Design design = Design.miniature(Designs.named(name)).with(Map.of(option, value));
 
     Seeds.of(Integer.getInteger("expirySeeds", 7)).forEach(seed -> run(design, seed));
+    // A short search may not have met the trigger.
+    for (long seed = 1; seed <= 7 && reasons.stream().noneMatch(each -> each.contains(reason)); seed++) {
+      run(design, seed);
+    }
 
     assertThat(reasons).anyMatch(each -> each.contains(reason));
     assertThat(cuts).isPositive();

@@ -56,6 +56,6 @@ class GossipRunTest {
   @Test
   void thePlanRefusesWhatTheModelCannotDo() {
     assertThat(run(2, "gossip.lossPercent=11")).contains("above the limit of 10");
-    assertThat(run(2, "target=embedded")).contains("set target=simulated");
+    assertThat(run(2, "target=embedded")).contains("needs target=simulated");
   }
 }

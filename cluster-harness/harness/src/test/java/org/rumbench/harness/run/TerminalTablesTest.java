@@ -65,11 +65,11 @@ class TerminalTablesTest {
 
   @Test
   void goalsSayWhatTheyRestOn() throws IOException {
-    String few = GoalTable.render(run(5));
+    String few = GoalTable.render(run(6));
     assertThat(line(few, "read tail  leveled")).contains(" range ").endsWith("met?");
     assertThat(line(few, "read tail  tiered")).endsWith("not measured: overloaded");
     assertThat(few).doesNotContain("95 %");
-    assertThat(line(GoalTable.render(run(6)), "read tail  leveled")).contains(" 96.8 % interval ").endsWith(" met");
+    assertThat(line(GoalTable.render(run(7)), "read tail  leveled")).contains(" 98.4 % interval ").endsWith(" met");
   }
 
   @Test

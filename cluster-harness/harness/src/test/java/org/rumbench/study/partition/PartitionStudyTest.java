@@ -9,7 +9,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -77,8 +79,8 @@ class PartitionStudyTest {
         new RunRecord(1, run.id(), run.provenance(), experiment, run.floor(), cells, ""), stored.timeline()));
     try {
       String page = ReportPage.render(changed, Studies.views(changed));
-      int start = page.indexOf("id=\"study-partition\"");
-      return page.substring(start, page.indexOf("</section>", start));
+      return Stream.of("answer", "study-partition").map(id -> page.indexOf("id=\"" + id + "\""))
+          .map(start -> page.substring(start, page.indexOf("</section>", start))).collect(Collectors.joining());
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
