@@ -15,6 +15,7 @@ import org.rumbench.cluster.client.ClusterClient;
 import org.rumbench.cluster.client.Session;
 import org.rumbench.cluster.message.Outcome;
 import org.rumbench.cluster.version.VersionMode;
+import org.rumbench.engine.Durability;
 
 /// What each level of a request promises, and what it does not.
 class ConsistencyLevelTest {
@@ -220,6 +221,17 @@ class ConsistencyLevelTest {
   }
 
   /// Stand-ins would keep from the replicas what a session has seen.
+  @Test
+  void strongIsRefusedByNodesThatDoNotFsync() {
+    TestCluster cluster = TestCluster.create(CONFIG, NODES, 1);
+    cluster.factories.forEach(factory -> factory.durability = Durability.BUFFERED);
+    cluster.startAll();
+    cluster.runtime.runFor(2_000_000_000L);
+
+    assertThat(cluster.await(strongPut("key")).text()).contains("durability=synced");
+    assertThat(cluster.await(get("key").andThen(each -> each.at(ConsistencyLevel.STRONG))).text()).contains("durability=synced");
+  }
+
   @Test
   void aSessionIsRefusedWhereItCannotHold() {
     ClusterConfig sloppy = ClusterConfig.defaults().withSloppyQuorums(true);

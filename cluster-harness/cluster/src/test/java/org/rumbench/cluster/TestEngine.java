@@ -132,10 +132,12 @@ public final class TestEngine extends HeapEngine {
     /// Whether opening goes on without end.
     public boolean isSlow;
 
+    /// What its replica asks for.
+    public Durability durability = Durability.SYNCED;
+
     /// How a replica uses it.
     public ReplicaSpec spec() {
-      return new ReplicaSpec(this, EngineOptions.of(options(), java.util.Map.of()), Durability.BUFFERED,
-          EngineListener.NONE);
+      return new ReplicaSpec(this, EngineOptions.of(options(), java.util.Map.of()), durability, EngineListener.NONE);
     }
 
     @Override

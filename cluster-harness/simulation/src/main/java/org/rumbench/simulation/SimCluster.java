@@ -410,6 +410,11 @@ public final class SimCluster {
     places.get(id).disk.setFull(isFull);
   }
 
+  /// Lets a node's files grow by only `share` of their present size; an infinite share lifts the quota.
+  public void setDiskQuota(int id, double share) {
+    places.get(id).disk.setQuota(share);
+  }
+
   /// The node with the given id; null if its power is off or it has been removed.
   public @Nullable Node node(int id) {
     Node node = places.get(id).node;

@@ -24,6 +24,7 @@ import org.rumbench.storage.sim.SimulatedDisk;
 final class SimDisk {
   private final SimRuntime runtime;
   private final String owner;
+  private final MemoryMedium medium;
   private final CrashStorage disk;
   private final RandomStream powerCuts;
   private final @Nullable DeviceIo io;
@@ -37,8 +38,7 @@ final class SimDisk {
     this.owner = owner;
     this.powerCuts = runtime.entropy().child("disks").child(owner).stream("power-cuts");
     this.io = host == null ? null : new DeviceIo(runtime, host);
-    MemoryMedium medium =
-        io == null ? new MemoryMedium(model, this::charge, this::trace) : new MemoryMedium(io, this::trace);
+    this.medium = io == null ? new MemoryMedium(model, this::charge, this::trace) : new MemoryMedium(io, this::trace);
     this.disk = new CrashStorage(medium::open);
     if (host != null) {
       runtime.setCores(owner, host.cores());
@@ -85,6 +85,11 @@ final class SimDisk {
   /// Whether calls that need space fail from now on; an append may leave a part of its bytes.
   void setFull(boolean isOn) {
     isFull = isOn;
+  }
+
+  /// As [MemoryMedium#setQuota].
+  void setQuota(double share) {
+    medium.setQuota(share);
   }
 
   private FaultPlan.Fate fate(StorageCall call, IoPurpose purpose) {

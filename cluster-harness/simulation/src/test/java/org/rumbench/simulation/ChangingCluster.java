@@ -3,12 +3,14 @@ package org.rumbench.simulation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
+import java.util.function.IntFunction;
 import java.util.function.UnaryOperator;
 import org.rumbench.cluster.ClusterConfig;
 import org.rumbench.cluster.ReadRepair;
@@ -26,6 +28,7 @@ import org.rumbench.engine.EngineFactory;
 import org.rumbench.engine.EngineListener;
 import org.rumbench.engine.EngineOptions;
 import org.rumbench.runtime.Environment;
+import org.rumbench.runtime.JobHandle;
 
 /// A simulated cluster with synced writes, and a client that remembers what was acknowledged.
 final class ChangingCluster {
@@ -37,6 +40,7 @@ final class ChangingCluster {
   final SimCluster cluster;
   final Map<String, String> expected = new TreeMap<>();
   final ClusterClient client;
+  private final Map<Integer, RottingDisk> disks = new HashMap<>();
   private int writes;
 
   ChangingCluster(ClusterConfig config, int nodes, long seed) {
@@ -48,8 +52,10 @@ final class ChangingCluster {
   }
 
   ChangingCluster(ClusterConfig config, int nodes, long seed, EngineFactory factory, EngineOptions options) {
-    ReplicaSpec replica = new ReplicaSpec(factory, options, Durability.SYNCED, EngineListener.NONE);
-    cluster = new SimCluster(SimCluster.Spec.of(seed, nodes, config, replica));
+    IntFunction<ReplicaSpec> replicas = id -> new ReplicaSpec(
+        disks.computeIfAbsent(id, _ -> new RottingDisk(factory)), options, Durability.SYNCED, EngineListener.NONE);
+    cluster = SimCluster.withReplicas(
+        SimCluster.Spec.of(seed, nodes, config, new ReplicaSpec(factory, options, Durability.SYNCED, EngineListener.NONE)), replicas);
     int centres = config.quorums().perDataCentre().size();
     if (centres > 0) {
       cluster.setSites(id -> new Site("rack-1", "dc-" + (1 + id % centres), 1));
@@ -74,6 +80,14 @@ final class ChangingCluster {
 
   Node node(int id) {
     return Objects.requireNonNull(cluster.node(id));
+  }
+
+  /// Compacts a node's files, and flips a bit so far into the largest.
+  void flip(int id, double share) {
+    JobHandle compaction = node(id).replica().compactAll();
+    until(compaction::isDone);
+    runSeconds(1);
+    Objects.requireNonNull(disks.get(id)).flip(share);
   }
 
   /// Runs a change to its end, which must be a success.

@@ -9,4 +9,11 @@ import org.rumbench.storage.Storage;
 /// @param storage     its own directory; the engine takes and releases the lock
 /// @param options     effective options
 /// @param listener    receives its events
-public record EngineContext(Environment environment, Storage storage, EngineOptions options, EngineListener listener) {}
+/// @param corruptBlocks decides whether it may skip a corrupt block
+public record EngineContext(
+    Environment environment, Storage storage, EngineOptions options, EngineListener listener, CorruptBlocks corruptBlocks) {
+  /// A context in which no corrupt block is skipped.
+  public EngineContext(Environment environment, Storage storage, EngineOptions options, EngineListener listener) {
+    this(environment, storage, options, listener, CorruptBlocks.NONE);
+  }
+}

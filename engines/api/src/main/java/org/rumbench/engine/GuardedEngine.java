@@ -117,6 +117,11 @@ public record GuardedEngine(StorageEngine inner, CallsInFlight calls) implements
   }
 
   @Override
+  public @Nullable RuntimeException failure() {
+    return inner.failure();
+  }
+
+  @Override
   public long highestVersion() {
     calls.enter();
     try {

@@ -114,6 +114,11 @@ public interface StorageEngine extends AutoCloseable {
     return List.of();
   }
 
+  /// What has made it refuse all writes until it is opened again; null if nothing has, or it does not say.
+  default @Nullable RuntimeException failure() {
+    return null;
+  }
+
   /// What an external engine reports about the files it keeps itself; null where [org.rumbench.storage.Storage#ledger]
   /// counts everything.
   default @Nullable OwnAccount account() {

@@ -361,6 +361,7 @@ final class BitcaskEngine extends FramedEngine {
 
   private Completion runWhatIsOwed() {
     frame.checkWritable();
+    maintenance.checkRoom();
     return maintenance.ensureRunning();
   }
 

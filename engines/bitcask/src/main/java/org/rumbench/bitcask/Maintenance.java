@@ -4,14 +4,15 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import org.rumbench.bitcask.file.HintDescriptor;
 import org.rumbench.bitcask.file.Segment;
-import org.rumbench.bitcask.policy.MergePolicy;
 import org.rumbench.engine.KeyPredicate;
 import org.rumbench.runtime.Completion;
 import org.rumbench.runtime.Job;
 import org.rumbench.runtime.JobHandle;
 import org.rumbench.runtime.Priority;
 import org.rumbench.runtime.Step;
+import org.rumbench.storage.StorageFullException;
 
 /// The store's background work: first, after opening, hint files that must be written again; then one merge at a time.
 /// Segments are sealed before a merge and during it, until it reaches its manifest. The work is submitted as a job when
@@ -20,6 +21,9 @@ import org.rumbench.runtime.Step;
 ///
 /// State is guarded by the store's lock, except for the running tasks, which belong to the current slice.
 final class Maintenance {
+  /// With a usual key.
+  private static final double HINT_ENTRY_BYTES = HintDescriptor.KEY_OFFSET + 32;
+
   private final BitcaskStore store;
   private final ArrayDeque<Segment> toSeal = new ArrayDeque<>();
   private final ArrayDeque<Segment> toHint = new ArrayDeque<>();
@@ -106,7 +110,37 @@ final class Maintenance {
   }
 
   private boolean hasWork() {
-    return !toSeal.isEmpty() || !toHint.isEmpty() || fullMerge != null || !store.planMerge().inputs().isEmpty();
+    return !toSeal.isEmpty() || !toHint.isEmpty() || fullMerge != null || !dueInputs().isEmpty();
+  }
+
+  /// Under the lock. A merge without room is postponed, until writers would have to wait for it.
+  private List<Segment> dueInputs() {
+    List<Segment> inputs = plannedInputs();
+    return inputs.isEmpty() || lackOfRoom(inputs) == null || store.planOfAllClosed().lateBytes() > store.options.maximumDeadBytes()
+        ? inputs
+        : List.of();
+  }
+
+  private List<Segment> plannedInputs() {
+    List<Integer> ids = store.planMerge().inputs();
+    return ids.isEmpty() ? List.of() : sealedSegments().stream().filter(segment -> ids.contains(segment.id)).toList();
+  }
+
+  /// A merge cannot be taken back once it has begun, so its copies and their hint files must fit before.
+  private @Nullable StorageFullException lackOfRoom(List<Segment> inputs) {
+    long neededBytes = (long) inputs.stream()
+        .mapToDouble(input -> input.liveBytes * (1 + HINT_ENTRY_BYTES * input.recordCount / Math.max(1.0, (double) input.totalBytes))).sum();
+    return StorageFullException.unlessFitting("a merge", neededBytes, store.storage);
+  }
+
+  /// Throws if a merge is postponed.
+  void checkRoom() {
+    synchronized (store.lock) {
+      StorageFullException full = isRunning ? null : lackOfRoom(plannedInputs());
+      if (full != null) {
+        throw full;
+      }
+    }
   }
 
   /// Lets a writer run one slice now, if one is ready to run.
@@ -171,6 +205,7 @@ final class Maintenance {
       return step;
     }
     if (merge == null) {
+      refuseFullMergeWithoutRoom();
       merge = nextMerge();
       merging = merge;
       return merge == null && endWhenIdle() ? Step.DONE : Step.MORE;
@@ -227,15 +262,24 @@ final class Maintenance {
         unwanted = KeyPredicate.NONE;
         return merge;
       }
-      MergePolicy.Plan plan = store.planMerge();
-      List<Integer> ids = plan.inputs();
-      if (!ids.isEmpty()) {
-        List<Segment> inputs = sealedSegments();
-        inputs.removeIf(segment -> !ids.contains(segment.id));
-        return new MergeTask(store, inputs, false, plan.reason(store.options));
-      }
-      return null;
+      List<Segment> inputs = dueInputs();
+      return inputs.isEmpty() ? null : new MergeTask(store, inputs, false, store.planMerge().reason(store.options));
     }
+  }
+
+  private void refuseFullMergeWithoutRoom() {
+    Completion refused;
+    StorageFullException full;
+    synchronized (store.lock) {
+      refused = fullMerge;
+      full = refused == null || !toSeal.isEmpty() ? null : lackOfRoom(sealedSegments());
+      if (refused == null || full == null) {
+        return;
+      }
+      fullMerge = null;
+      unwanted = KeyPredicate.NONE;
+    }
+    refused.fail(full);
   }
 
   /// Ends the job unless more work has arrived meanwhile, and notifies those who waited for its end.
@@ -264,7 +308,11 @@ final class Maintenance {
 
   private void fail(RuntimeException failure) {
     store.frame.fail(failure);
+    MergeTask merge = merging;
     endAll(failure);
+    if (failure instanceof StorageFullException && merge != null && merge.isBeforeManifest()) {
+      merge.removeOutputs();
+    }
   }
 
   private void endAll(RuntimeException failure) {

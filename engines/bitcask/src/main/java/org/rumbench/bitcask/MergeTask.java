@@ -1,6 +1,7 @@
 package org.rumbench.bitcask;
 
 import java.util.List;
+import java.util.stream.Stream;
 import org.agrona.DirectBuffer;
 import org.jspecify.annotations.Nullable;
 import org.rumbench.bitcask.directory.KeyDirectory;
@@ -445,6 +446,13 @@ final class MergeTask implements Task {
   /// Whether another task may publish a manifest before the next slice of this one.
   boolean isBeforeManifest() {
     return phase.compareTo(Phase.MANIFEST) < 0;
+  }
+
+  /// Gives back the space of an abandoned merge that [#isBeforeManifest].
+  void removeOutputs() {
+    List<String> names = outputs.segments().stream()
+        .flatMap(segment -> Stream.of(segment.fileName(), HintDescriptor.fileName(segment.id))).toList();
+    store.storage.list().stream().filter(names::contains).forEach(store.storage::remove);
   }
 
   @Override

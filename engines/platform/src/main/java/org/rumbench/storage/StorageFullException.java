@@ -11,4 +11,11 @@ public final class StorageFullException extends StorageException {
   public StorageFullException(String message, @Nullable Throwable cause) {
     super(message, cause);
   }
+
+  /// The refusal of work that needs more space than `storage` has; null if it fits.
+  public static @Nullable StorageFullException unlessFitting(String work, long neededBytes, Storage storage) {
+    long usableBytes = neededBytes == 0 ? 0 : storage.usableBytes();
+    return neededBytes <= usableBytes ? null : new StorageFullException(
+        work + " needs " + Math.ceilDiv(neededBytes, 1 << 20) + " MiB of free space, and " + (usableBytes >> 20) + " MiB are free", null);
+  }
 }

@@ -513,6 +513,11 @@ final class OutsideEngine implements StorageEngine {
   }
 
   @Override
+  public @Nullable RuntimeException failure() {
+    return failure;
+  }
+
+  @Override
   public long highestVersion() {
     return highestVersion;
   }

@@ -17,6 +17,7 @@ import org.rumbench.runtime.Job;
 import org.rumbench.runtime.JobHandle;
 import org.rumbench.runtime.Priority;
 import org.rumbench.runtime.Scheduler;
+import org.rumbench.storage.StorageFullException;
 
 /// Decides when garbage is collected, one collection at a time, and how writes feel it. Any thread; its lock is a leaf.
 ///
@@ -43,6 +44,8 @@ final class Maintenance {
   private @Nullable Completion ended;
   private volatile @Nullable JobHandle handle;
   private volatile boolean isStopped;
+  /// Why the last collection that was due did not fit. It is postponed until writers would have to wait for it.
+  private @Nullable StorageFullException lackOfRoom;
   private int pauses;
   private @Nullable Double fullFraction;
   private volatile boolean hasFailed;
@@ -84,7 +87,10 @@ final class Maintenance {
     synchronized (this) {
       debtBytes = options.policy().debtBytes(owed);
       if (!isStopped && !hasFailed && pauses == 0 && job == null) {
-        next = newJob(policy().pick(idle));
+        List<Integer> picked = policy().pick(idle);
+        lackOfRoom = StorageFullException.unlessFitting("a value-log GC", idle.stream().filter(each -> picked.contains(each.id()))
+            .mapToLong(each -> (each.payloadBytes() - each.deadBytes()) * 9 / 8).sum(), context.storage());
+        next = lackOfRoom == null || debtBytes >= options.collectStallBytes() ? newJob(picked) : null;
         job = next;
         ended = next == null ? null : new Completion();
       }
@@ -168,6 +174,9 @@ final class Maintenance {
   @Nullable Completion owed() {
     consider();
     synchronized (this) {
+      if (ended == null && pauses == 0 && lackOfRoom != null) {
+        throw lackOfRoom;
+      }
       return ended;
     }
   }

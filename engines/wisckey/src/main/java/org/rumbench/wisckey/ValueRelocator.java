@@ -200,12 +200,14 @@ final class ValueRelocator {
     }
   }
 
-  /// The merge has failed, and with it the store. Once the manifest may list a segment, its file is kept.
+  /// The merge has failed. Once the manifest may list a segment, its file is kept for a collection, and written no more.
   void abandoned() {
     end();
     for (RelocationOutput output : used()) {
       if (!isDescribed && !output.isListed()) {
         outputs.discard(output);
+      } else if (!isDescribed) {
+        output.segment().letGo();
       }
     }
   }

@@ -26,7 +26,7 @@ import org.rumbench.cluster.topology.Topology;
 import org.rumbench.cluster.version.Fence;
 import org.rumbench.runtime.Clock;
 import org.rumbench.runtime.Environment;
-import org.rumbench.storage.ByteLedger;
+import org.rumbench.storage.Storage;
 
 /// A node's anti-entropy: leads repairs and transfers, and takes part in those of other nodes.
 ///
@@ -47,14 +47,15 @@ public final class AntiEntropy {
   private final Map<Integer, Integer> silentTicks = new TreeMap<>();
   private final List<Consumer<RepairReport>> requested = new ArrayList<>();
   private Consumer<RepairReport> listener = _ -> {};
+  private @Nullable Round repair;
   private @Nullable Round transfer;
   private boolean isRepairing;
   private int lastRound;
   private long idleSinceNanos;
 
-  /// The anti-entropy of a node whose storage counts into `ledger`.
+  /// The anti-entropy of a node that may keep temporary files in `directory`.
   public AntiEntropy(
-      int localId, ClusterConfig config, Environment environment, Replica replica, ByteLedger ledger,
+      int localId, ClusterConfig config, Environment environment, Replica replica, Storage directory,
       Topology topology, RepairPeers peers) {
     this.localId = localId;
     this.config = config;
@@ -63,8 +64,8 @@ public final class AntiEntropy {
     this.peers = peers;
     this.calls = new Calls(localId, peers, environment.scheduler(), this::serve);
     this.context = new Session.Context(
-        config, environment, replica, new PassThrottle(clock, ledger, config.repair().bytesPerSecond()), calls,
-        topology);
+        config, environment, replica, new PassThrottle(clock, directory.ledger(), config.repair().bytesPerSecond()), calls,
+        topology, directory);
     // A round from before the end of a move must not refill the partitions that former owners discard.
     topology.onChange(() -> sessions.stream().filter(session -> session.endedMoves < topology.layout().endedMoves())
         .toList().forEach(session -> closeSessions(session.id::equals)));
@@ -87,7 +88,7 @@ public final class AntiEntropy {
     }
     isRepairing = true;
     int waiting = requested.size();
-    lead(false, Round.betweenOwners(topology.ring()), report -> {
+    repair = lead(false, Round.betweenOwners(topology.ring()), report -> {
       List<Consumer<RepairReport>> served = List.copyOf(requested.subList(0, waiting));
       requested.subList(0, waiting).clear();
       isRepairing = false;
@@ -116,7 +117,7 @@ public final class AntiEntropy {
   private Round lead(boolean isTransfer, Map<Integer, Map<Integer, BitSet>> plan, Consumer<RepairReport> done) {
     long startNanos = clock.nanos();
     Layout layout = topology.layout();
-    Round round = new Round(new RoundId(localId, isTransfer, ++lastRound), layout.epoch(), calls, plan, ended -> {
+    Round round = new Round(new RoundId(localId, isTransfer, ++lastRound), layout.epoch(), config, calls, plan, ended -> {
       if (!isTransfer && (layout.isChanging() || layout.epoch() != topology.epoch())) {
         ended.addFailure(Round.CHANGING);
       }
@@ -130,6 +131,12 @@ public final class AntiEntropy {
     });
     round.start(layout, MerkleForest.leavesPerTree(layout.ring(), config.repair().leaves()));
     return round;
+  }
+
+  /// One line on the repair or transfer that this node leads; empty if there is none.
+  public String progress() {
+    return repair != null && !repair.isOver() ? "repair: " + repair.progress()
+        : transfer != null && !transfer.isOver() ? "transfer to node " + localId + ": " + transfer.progress() : "";
   }
 
   /// Sets the listener for every repair that this node leads, periodic ones included.
@@ -161,7 +168,7 @@ public final class AntiEntropy {
     Ring present = topology.ring();
     long[] shape = build.message.values;
     Fence fence = LayoutCodec.parse(build.message.bytes, LayoutCodec::readFence);
-    boolean isValid = shape.length == 3 && shape[0] == present.partitionCount() && shape[1] > 0
+    boolean isValid = shape.length == 4 && shape[0] == present.partitionCount() && shape[1] > 0
         && Long.bitCount(shape[1]) == 1 && shape[1] <= MerkleForest.leavesPerTree(present, RepairConfig.MAX_LEAVES)
         && IntStream.of(build.message.indexes).allMatch(partition -> partition < present.partitionCount());
     if (!isValid || fence == null || shape[2] < topology.layout().endedMoves()) {

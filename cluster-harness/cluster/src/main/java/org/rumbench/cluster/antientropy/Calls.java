@@ -21,6 +21,8 @@ final class Calls {
   /// Heartbeats without a reply after which a peer is probed: 5 s.
   private static final int PROBE_AFTER_TICKS = 20;
 
+  static final String UNREACHABLE = " cannot reach node ";
+
   private record Call(int peerId, RoundId round, Consumer<RepairMessage> onReply, Consumer<String> onFailure) {}
 
   /// A request from a peer; only its first answer is sent.
@@ -43,6 +45,10 @@ final class Calls {
 
     void reply(long... values) {
       answer(RepairMessage.of(Kind.OK, message.round).values(values));
+    }
+
+    void reply(byte[] bytes, long... values) {
+      answer(RepairMessage.of(Kind.OK, message.round).bytes(bytes).values(values));
     }
 
     void reply(RecordPage page) {
@@ -176,7 +182,7 @@ final class Calls {
       Call call = pending.remove(requestId);
       if (call != null) {
         waitingTicks.remove(call.peerId);
-        call.onFailure.accept("node " + localId + " cannot reach node " + call.peerId);
+        call.onFailure.accept("node " + localId + UNREACHABLE + call.peerId);
       }
     });
   }

@@ -71,8 +71,8 @@ final class Listing {
     return offsets != null;
   }
 
-  /// Whether the record would change what the receiver holds.
-  boolean lacks(RecordCursor record) {
+  /// Whether the record, which has this outline, would change what the receiver holds.
+  boolean lacks(RecordCursor record, ByteRegion outline) {
     long place = entries.get(record.token());
     if (place < 0) {
       return true;
@@ -87,8 +87,8 @@ final class Listing {
       return Reconciliation.beats(state(record.isTombstone()), record.version(), state(entry.isDelete), entry.version);
     }
     DottedVersions theirs = decode(mode, entry.value);
-    DottedVersions ours = record.siblings(mode);
-    return theirs == null || ours == null || !theirs.merge(VersionOutline.of(ours)).equals(theirs);
+    DottedVersions ours = decode(mode, outline);
+    return theirs == null || ours == null || !theirs.merge(ours).equals(theirs);
   }
 
   private static RecordState state(boolean isTombstone) {

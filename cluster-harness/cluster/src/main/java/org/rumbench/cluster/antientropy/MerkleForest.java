@@ -1,8 +1,11 @@
 package org.rumbench.cluster.antientropy;
 
 import com.dynatrace.hash4j.hashing.Hashing;
+import java.util.Arrays;
 import java.util.BitSet;
+import java.util.stream.IntStream;
 import org.rumbench.cluster.message.ByteRegion;
+import org.rumbench.cluster.message.ReplicaWrite;
 import org.rumbench.cluster.replica.RecordCursor;
 import org.rumbench.cluster.ring.KeyHash;
 import org.rumbench.cluster.ring.Ring;
@@ -51,6 +54,28 @@ public final class MerkleForest {
     hashes[leafOf(record.token())] += hash;
     addListingBytes(record.token(), record.key().length() + outline.length());
     return hash;
+  }
+
+  /// Adds a record that a pull has brought. One that it replaces stays in the sum, so their leaf differs from all others.
+  void add(ReplicaWrite write, ByteRegion outline) {
+    long content = mode.hasSiblings() ? KeyHash.of(outline.buffer(), outline.offset(), outline.length()) : write.version;
+    hashes[leafOf(write.keyHash)] += RecordCursor.hash(write.keyHash, content, write.isDelete, write.expiryMillis, fence);
+  }
+
+  void clear() {
+    Arrays.fill(hashes, 0);
+    Arrays.fill(listingBytes, 0);
+  }
+
+  /// The leaves of these partitions' trees.
+  BitSet leavesOf(int[] some) {
+    BitSet all = new BitSet();
+    IntStream.of(some).forEach(partition -> all.set(root(partition) - 1 + leaves, root(partition) - 1 + 2 * leaves));
+    return all;
+  }
+
+  long listingBytes() {
+    return Arrays.stream(listingBytes).sum();
   }
 
   /// Computes the inner nodes, after the last record.

@@ -1,5 +1,6 @@
 package org.rumbench.cluster.antientropy;
 
+import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.function.Consumer;
@@ -15,7 +16,8 @@ import org.rumbench.cluster.replica.RecordPass;
 /// Fetches what one source has and the local replica lacks.
 ///
 /// It compares the trees from the roots down. For each batch of differing leaves it then sends a [Listing] of the local
-/// records, and writes the records that come back. One request is in flight at a time.
+/// records, and writes the records that come back. One request is in flight at a time. A stream compares nothing, and
+/// takes all leaves as one batch.
 final class Pull {
   private static final int HASHES_PER_REQUEST = 16 * 1024;
 
@@ -28,6 +30,7 @@ final class Pull {
   private final BitSet toCompare = new BitSet();
   private final BitSet differingLeaves = new BitSet();
   private @Nullable RecordPass listing;
+  private boolean isStream;
   private long rootCount;
   private long hashCount;
   private long leafCount;
@@ -44,6 +47,11 @@ final class Pull {
   }
 
   void start() {
+    if (request.message.values.length > 1) {
+      isStream = true;
+      select(message(Kind.STREAM).indexes(request.message.indexes), forest.leavesOf(request.message.indexes));
+      return;
+    }
     IntStream.of(request.message.indexes).map(forest::root).forEach(toCompare::set);
     descend();
   }
@@ -84,7 +92,11 @@ final class Pull {
 
   private void nextBatch() {
     if (differingLeaves.isEmpty()) {
-      writer.finish(() -> request.reply(rootCount, hashCount, leafCount, listedCount, recordCount));
+      if (isStream) {
+        forest.seal();
+      }
+      writer.finish(() -> request.reply(
+          writer.note().getBytes(StandardCharsets.UTF_8), rootCount, hashCount, leafCount, listedCount, recordCount - writer.leftOutCount()));
       return;
     }
     BitSet batch = new BitSet();
@@ -96,10 +108,14 @@ final class Pull {
       leaf = differingLeaves.nextSetBit(leaf + 1);
     }
     differingLeaves.andNot(batch);
-    boolean hasRecords = bytes > 0;
-    call(message(Kind.SELECT).indexes(batch.stream().toArray()), _ -> {
-      if (hasRecords) {
-        listing = session.newPass();
+    select(message(Kind.SELECT).indexes(batch.stream().toArray()), batch);
+  }
+
+  private void select(RepairMessage selection, BitSet batch) {
+    call(selection, reply -> {
+      writer.from(sourceId, reply.values.length == 0 ? Long.MAX_VALUE : reply.values[0], isStream);
+      if (batch.stream().anyMatch(leaf -> forest.listingBytes(leaf) > 0)) {
+        listing = session.indexed(batch);
         list(listing, batch);
       } else {
         fetch();
@@ -113,9 +129,9 @@ final class Pull {
       return;
     }
     RecordPage page = new RecordPage();
-    Session.run(pass, page.filledBy(record -> {
+    session.run(pass, page.filledBy(record -> {
       if (batch.get(forest.leafOf(record.token()))) {
-        page.add(record, 0, Listing.outline(config.versionMode(), record));
+        page.add(record, 0, record.value());
       }
     }), () -> {
       listedCount += page.count();

@@ -28,21 +28,29 @@ final class RecordPage {
   private int count;
 
   void add(RecordCursor record, long expiryMillis, ByteRegion value) {
-    int needed = out.position() + Message.FIXED_BYTES + record.key().length() + value.length();
+    add(record.key(), record.version(), record.isTombstone(), expiryMillis, value);
+  }
+
+  void add(ByteRegion key, long version, boolean isTombstone, long expiryMillis, ByteRegion value) {
+    int needed = out.position() + Message.FIXED_BYTES + key.length() + value.length();
     if (needed > bytes.length) {
       bytes = Arrays.copyOf(bytes, Math.max(needed, 2 * bytes.length));
       out.wrap(new UnsafeBuffer(bytes), out.position());
     }
-    out.putByte((record.isTombstone() ? TOMBSTONE : 0) | (expiryMillis != 0 ? EXPIRING : 0)).putLong(record.version());
+    out.putByte((isTombstone ? TOMBSTONE : 0) | (expiryMillis != 0 ? EXPIRING : 0)).putLong(version);
     if (expiryMillis != 0) {
       out.putLong(expiryMillis);
     }
-    out.putBytes(record.key()).putBytes(value);
+    out.putBytes(key).putBytes(value);
     count++;
   }
 
   int count() {
     return count;
+  }
+
+  int lengthBytes() {
+    return out.position();
   }
 
   byte[] toBytes() {

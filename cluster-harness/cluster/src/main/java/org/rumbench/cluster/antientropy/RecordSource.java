@@ -2,85 +2,145 @@ package org.rumbench.cluster.antientropy;
 
 import java.util.BitSet;
 import org.agrona.concurrent.UnsafeBuffer;
+import org.jspecify.annotations.Nullable;
 import org.rumbench.cluster.ClusterConfig;
 import org.rumbench.cluster.antientropy.Calls.Request;
+import org.rumbench.cluster.message.ByteRegion;
 import org.rumbench.cluster.message.RepairMessage.Kind;
 import org.rumbench.cluster.replica.RecordCursor;
 import org.rumbench.cluster.replica.RecordPass;
+import org.rumbench.cluster.version.VersionMode;
+import org.rumbench.engine.ReadOutcome;
+import org.rumbench.engine.ReadResult;
+import org.rumbench.storage.CorruptionException;
 
-/// The source's side of a [Pull]: one pass that returns, a page at a time, the records of the selected leaves that the
-/// receiver's [Listing] lacks.
+/// The source's side of a [Pull]: returns, a page at a time, the records of the selected leaves that the receiver's
+/// [Listing] lacks.
+///
+/// It finds them in the round's [LeafIndex], and reads each by its key. If they are so many that a pass reads less, it makes
+/// one. A stream takes them from the pass that builds the trees.
 final class RecordSource {
-  /// Opens the cursor and visits nothing.
-  private static final RecordPass.Visitor OPENER = new RecordPass.Visitor() {
-    @Override
-    public boolean isFull() {
-      return true;
-    }
-
-    @Override
-    public void visit(RecordCursor record) {}
-  };
+  /// A pass is made for more than one in this many of the node's records.
+  private static final int PASS_SHARE = 8;
 
   private final Session session;
+  private final VersionMode mode;
+  private final boolean isStream;
   private final BitSet leaves;
   private final Listing listing;
-  private final RecordPass pass;
+  private final UnsafeBuffer value = new UnsafeBuffer(new byte[16 * 1024]);
+  private final ReadResult result = new ReadResult(value);
+  private @Nullable RecordPass pass;
+  private boolean isByKey;
+  private long lacking;
   private Request current;
-  private boolean isAtEnd;
 
   RecordSource(Session session, Request select) {
     ClusterConfig config = session.context.config();
     this.session = session;
-    this.leaves = Session.setOf(select.message.indexes);
-    this.listing = new Listing(config.versionMode(), config.repair().listingBytes());
-    this.pass = session.newPass();
+    this.mode = config.versionMode();
+    this.isStream = select.message.kind == Kind.STREAM;
+    this.leaves = isStream ? session.forest.leavesOf(select.message.indexes) : Session.setOf(select.message.indexes);
+    this.listing = new Listing(mode, config.repair().listingBytes());
     this.current = select;
   }
 
-  /// Opens the pass before the receiver lists its keys, so that what clients write in between is not sent again.
   void open() {
-    Session.run(pass, OPENER, () -> current.reply(), current::refuse);
+    current.reply(session.context.environment().clock().wallMillis());
   }
 
   void serve(Request request) {
-    if (request.senderId != current.senderId || !(isAtEnd || pass.isPaused())) {
+    if (request.senderId != current.senderId || !current.isAnswered()) {
       request.refuse("has no open pass for node " + request.senderId);
       return;
     }
     current = request;
-    if (request.message.kind == Kind.FETCH) {
-      fetch(new RecordPage());
-    } else if (listing.add(new UnsafeBuffer(request.message.bytes))) {
-      request.reply();
+    if (request.message.kind != Kind.FETCH) {
+      if (listing.add(new UnsafeBuffer(request.message.bytes))) {
+        request.reply();
+      } else {
+        request.refuse("received a malformed listing");
+      }
+    } else if (pass != null) {
+      fetch(pass);
+    } else if (isStream) {
+      fetch(session.newPass());
     } else {
-      request.refuse("received a malformed listing");
+      pass = session.indexed(leaves);
+      session.run(pass, entry -> lacking += isSelected(entry) && listing.lacks(entry, entry.value()) ? 1 : 0, this::choose, this::fail);
     }
   }
 
-  private void fetch(RecordPage page) {
-    if (isAtEnd) {
+  private void choose() {
+    isByKey = lacking * PASS_SHARE <= session.indexedRecords();
+    fetch(isByKey ? session.indexed(lacking == 0 ? new BitSet() : leaves) : session.newPass());
+  }
+
+  private void fetch(RecordPass records) {
+    pass = records;
+    RecordPage page = new RecordPage();
+    if (records.isAtEnd()) {
       reply(page);
       return;
     }
-    Session.run(pass, page.filledBy(record -> {
-      if (leaves.get(session.forest.leafOf(record.token())) && !record.isPurged(session.fence)
-          && listing.lacks(record)) {
+    session.run(records, page.filledBy(record -> {
+      if (isByKey) {
+        addByKey(record, page);
+        return;
+      }
+      if (isStream) {
+        session.add(record);
+      }
+      if (isSelected(record) && !record.isPurged(session.fence) && !session.isSuspect(record.key(), record.version())
+          && listing.lacks(record, Listing.outline(mode, record))) {
         page.add(record, record.expiryMillis(), record.value());
       }
-    }), () -> reply(page), current::refuse);
+    }), () -> reply(page), this::fail);
+  }
+
+  private boolean isSelected(RecordCursor record) {
+    return leaves.get(session.forest.leafOf(record.token()));
+  }
+
+  /// Adds the key's present record, which may be newer than its entry.
+  private void addByKey(RecordCursor entry, RecordPage page) {
+    if (!isSelected(entry) || !listing.lacks(entry, entry.value())) {
+      return;
+    }
+    try {
+      session.context.replica().fetch(entry.key(), session.purpose(), value, result);
+    } catch (CorruptionException e) {
+      session.onUnreadable(e);
+      return;
+    }
+    boolean isTombstone = result.outcome() == ReadOutcome.TOMBSTONE;
+    if (result.outcome() != ReadOutcome.ABSENT && !session.isSuspect(entry.key(), result.version())
+        && !session.fence.isPurged(isTombstone, result.version(), result.expiryMillis())) {
+      page.add(entry.key(), result.version(), isTombstone, isTombstone ? 0 : result.expiryMillis(),
+          new ByteRegion().wrap(value, 0, isTombstone ? 0 : result.valueLength()));
+    }
   }
 
   private void reply(RecordPage page) {
-    isAtEnd = pass.isAtEnd();
+    if (page.count() == 0 && isStream) {
+      session.onBuilt();
+    }
     current.reply(page);
     if (page.count() == 0) {
       session.closeSource();
     }
   }
 
+  /// A pass that has failed must not pass for one that has ended.
+  private void fail(String predicate) {
+    current.refuse(predicate);
+    session.closeSource();
+  }
+
   void close() {
     current.refuse("has abandoned a pass");
-    pass.close();
+    if (pass != null) {
+      pass.close();
+    }
   }
 }

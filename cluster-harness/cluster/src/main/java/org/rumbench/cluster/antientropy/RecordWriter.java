@@ -1,6 +1,8 @@
 package org.rumbench.cluster.antientropy;
 
+import java.time.Instant;
 import java.util.ArrayDeque;
+import java.util.Arrays;
 import java.util.function.Consumer;
 import java.util.function.IntConsumer;
 import java.util.stream.IntStream;
@@ -13,19 +15,24 @@ import org.rumbench.cluster.message.ReplicaValue;
 import org.rumbench.cluster.message.ReplicaWrite;
 import org.rumbench.cluster.message.WriteOrigin;
 import org.rumbench.cluster.replica.AnswerSink;
+import org.rumbench.cluster.replica.KeyRange;
 import org.rumbench.cluster.replica.Replica;
+import org.rumbench.cluster.version.HybridTime;
 import org.rumbench.runtime.Scheduler;
 import org.rumbench.runtime.Timer;
+import org.rumbench.storage.StorageException;
 
 /// Writes pulled records through the replica's ordinary write path, in windows that leave its queue to the clients.
 ///
 /// A write that finds the replica busy is retried. One that is refused makes the pull fail at its end, so that a single
-/// bad record does not keep the others from being repaired.
+/// bad record does not keep the others from being repaired. But a record that both nodes' clocks place in the future, and that
+/// only one source has, was never acknowledged by a quorum: it is left out and named.
 final class RecordWriter implements AnswerSink {
   private static final int MAX_WINDOW = 64;
   private static final int MAX_REFUSALS = 1_000;
   private static final long RETRY_NANOS = 50_000_000;
   private static final long STALL_SECONDS = 60;
+  private static final int MAX_LEFT_OUT = 100;
 
   private final Session session;
   private final Replica replica;
@@ -39,7 +46,13 @@ final class RecordWriter implements AnswerSink {
   private @Nullable Timer watchdog;
   private int inFlight;
   private int refusals;
+  private int leftOutCount;
   private String refusal = "";
+  private String note = "";
+  private UnsafeBuffer written = new UnsafeBuffer(new byte[0]);
+  private int sourceId;
+  private long sourceWallMillis = Long.MAX_VALUE;
+  private boolean isStream;
   private boolean hasProgress;
   private boolean isBusy;
   private boolean isClosed;
@@ -53,19 +66,45 @@ final class RecordWriter implements AnswerSink {
     this.onFailure = onFailure;
   }
 
+  /// Says where the next records come from.
+  void from(int nodeId, long wallMillis, boolean areStreamed) {
+    sourceId = nodeId;
+    sourceWallMillis = wallMillis;
+    isStream = areStreamed;
+  }
+
+  int leftOutCount() {
+    return leftOutCount;
+  }
+
+  /// Names a record that was left out; empty if none was.
+  String note() {
+    return note;
+  }
+
   /// Writes the records of a [RecordPage], then runs `done`.
   void write(UnsafeBuffer page, int[] offsets, Runnable done) {
     ReplicaWrite write = new ReplicaWrite();
     write.origin = session.id.isTransfer() ? WriteOrigin.TRANSFER : WriteOrigin.ANTI_ENTROPY;
     write.versionMode = config.versionMode().code();
     write.budgetMillis = config.limits().requestTimeoutMillis();
+    written = page;
+    try {
+      for (int offset : offsets) {
+        RecordPage.read(page, offset, write);
+        // One that will be refused must not be listed to the next source.
+        if (!replica.isBeyond(write.version)) {
+          session.add(write, isStream);
+        }
+      }
+    } catch (StorageException e) {
+      fail(String.valueOf(e.getMessage()));
+      return;
+    }
     start(offsets, offset -> {
       RecordPage.read(page, offset, write);
       write.requestId = offset;
       write.isBackfill = session.fence.purges() >= session.context.topology().layout().fence().purges();
-      // The record will be in the listing for the next source.
-      session.forest.addListingBytes(
-          write.keyHash, write.key.length() + Listing.outline(config.versionMode(), write.value).length());
       replica.write(write, this);
     }, done);
   }
@@ -129,6 +168,7 @@ final class RecordWriter implements AnswerSink {
         isBusy = true;
         waiting.add((int) ack.requestId);
       }
+      case CLOCK_AHEAD -> onAhead((int) ack.requestId, ack.text.text());
       default -> {
         refusals++;
         refusal = ack.text.length() > 0 ? ack.text.text() : ack.status.name();
@@ -136,6 +176,25 @@ final class RecordWriter implements AnswerSink {
     }
     if (--inFlight == 0) {
       scheduler.schedule(isBusy ? RETRY_NANOS : 0, this::nextWindow);
+    }
+  }
+
+  private void onAhead(int offset, String reason) {
+    ReplicaWrite write = new ReplicaWrite();
+    RecordPage.read(written, offset, write);
+    UnsafeBuffer key = Session.copyOf(write.key);
+    String record = "key " + KeyRange.quote(key.byteArray()) + " on node " + sourceId + " is dated "
+        + Instant.ofEpochMilli(HybridTime.millisOf(write.version));
+    // Other sources may have the same.
+    Arrays.fill(session.pulledHashes, 0);
+    if (config.quorums().writeQuorum() > 1 && sourceWallMillis != Long.MAX_VALUE && HybridTime.isTooFarAhead(write.version, sourceWallMillis)
+        && session.leftOut.size() < MAX_LEFT_OUT && session.leftOut.computeIfAbsent(key, _ -> sourceId) == sourceId) {
+      hasProgress = true;
+      leftOutCount++;
+      note = record + " and was left out; replace that node to drop it";
+    } else {
+      refusals++;
+      refusal = record + ", and " + reason + "; correct the clocks, or replace the nodes that have it";
     }
   }
 

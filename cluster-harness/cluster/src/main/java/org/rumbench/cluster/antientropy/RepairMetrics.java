@@ -43,7 +43,7 @@ public record RepairMetrics(
     /// Counts a request of this kind, or its reply.
     void sent(RepairMessage.Kind kind, int bytes) {
       switch (kind) {
-        case SELECT, LISTING -> listingBytes += bytes;
+        case SELECT, STREAM, LISTING -> listingBytes += bytes;
         case FETCH -> recordBytes += bytes;
         default -> treeBytes += bytes;
       }

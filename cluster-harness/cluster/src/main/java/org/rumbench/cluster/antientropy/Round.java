@@ -1,5 +1,6 @@
 package org.rumbench.cluster.antientropy;
 
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -11,6 +12,8 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.function.Function;
+import org.rumbench.cluster.ClusterConfig;
 import org.rumbench.cluster.message.RepairMessage;
 import org.rumbench.cluster.message.RepairMessage.Kind;
 import org.rumbench.cluster.message.RepairMessage.RoundId;
@@ -21,6 +24,10 @@ import org.rumbench.cluster.topology.LayoutCodec;
 /// The leader's side of a repair or a transfer: all nodes build their trees concurrently, then each receiver pulls
 /// from each of its sources, and fsyncs. A node is in one pull at a time; disjoint pairs run concurrently.
 ///
+/// In a transfer the receiver builds first. If a listing of its keys is small, each source then streams, while it builds,
+/// the partitions that no source before it had. At the end the nodes name their corrupt ranges, and a repair in which
+/// nothing failed declares them refilled.
+///
 /// A step that fails is reported, and the others still run.
 final class Round {
   /// Future owners take no part in a repair.
@@ -28,6 +35,7 @@ final class Round {
 
   private final RoundId id;
   private final int epoch;
+  private final ClusterConfig config;
   private final Calls calls;
   /// The partitions to pull, by receiver and source.
   private final Map<Integer, Map<Integer, BitSet>> plan;
@@ -41,10 +49,19 @@ final class Round {
   private final ArrayDeque<Runnable> steps = new ArrayDeque<>();
   private final List<RepairReport.Exchange> exchanges = new ArrayList<>();
   private final Set<String> failures = new LinkedHashSet<>();
+  private final CorruptionSurvey survey = new CorruptionSurvey();
+  private final List<String> unreadable = new ArrayList<>();
+  private final Set<String> notes = new LinkedHashSet<>();
+  /// The sources that have yet to stream, and the partitions that one has streamed.
+  private final BitSet streaming = new BitSet();
+  private final BitSet streamed = new BitSet();
   private int building;
+  private int pulls;
   private boolean isOver;
 
-  Round(RoundId id, int epoch, Calls calls, Map<Integer, Map<Integer, BitSet>> plan, Consumer<Round> done) {
+  Round(
+      RoundId id, int epoch, ClusterConfig config, Calls calls, Map<Integer, Map<Integer, BitSet>> plan, Consumer<Round> done) {
+    this.config = config;
     this.id = id;
     this.epoch = epoch;
     this.calls = calls;
@@ -78,15 +95,31 @@ final class Round {
   void start(Layout layout, int leavesPerTree) {
     byte[] fence = LayoutCodec.bytesOf(out -> LayoutCodec.writeFence(layout.fence(), out));
     building = partitionsByNode.size();
-    partitionsByNode.forEach((nodeId, partitions) -> call(nodeId,
-        RepairMessage.of(Kind.BUILD, id).indexes(partitions.stream().toArray())
-            .values(layout.ring().partitionCount(), leavesPerTree, layout.endedMoves()).bytes(fence),
-        reply -> {
-          built.set(nodeId);
-          if (!id.isTransfer() && !Arrays.equals(reply.values, new long[] {epoch})) {
-            addFailure(CHANGING);
-          }
-        }, this::onBuilt));
+    Function<Integer, RepairMessage> request = nodeId -> RepairMessage.of(Kind.BUILD, id).bytes(fence)
+        .indexes(Objects.requireNonNull(partitionsByNode.get(nodeId)).stream().toArray())
+        .values(layout.ring().partitionCount(), leavesPerTree, layout.endedMoves(), streaming.get(nodeId) ? 1 : 0);
+    if (!id.isTransfer()) {
+      partitionsByNode.keySet().forEach(nodeId -> call(nodeId, request.apply(nodeId), reply -> {
+        built.set(nodeId);
+        checkEpoch(reply);
+      }, this::onBuilt));
+      return;
+    }
+    int receiverId = id.leaderId();
+    List<Integer> sources = partitionsByNode.keySet().stream().filter(nodeId -> nodeId != receiverId).toList();
+    call(receiverId, request.apply(receiverId), reply -> {
+      built.set(receiverId);
+      sources.forEach(nodeId -> streaming.set(nodeId, reply.values[1] <= config.repair().listingBytes()));
+    }, () -> {
+      sources.forEach(nodeId -> call(nodeId, request.apply(nodeId), _ -> built.set(nodeId), this::onBuilt));
+      onBuilt();
+    });
+  }
+
+  private void checkEpoch(RepairMessage reply) {
+    if (reply.values.length == 0 || reply.values[0] != epoch) {
+      addFailure(CHANGING);
+    }
   }
 
   private void onBuilt() {
@@ -102,7 +135,8 @@ final class Round {
         steps.add(() -> call(receiverId, RepairMessage.of(Kind.SYNC, id), _ -> {}, this::next));
       }
     });
-    steps.add(this::end);
+    built.stream().forEach(nodeId -> steps.add(() -> survey(nodeId)));
+    steps.add(this::refill);
     idle.or(built);
     startPulls();
   }
@@ -125,19 +159,79 @@ final class Round {
     steps.remove().run();
   }
 
+  private void survey(int nodeId) {
+    call(nodeId, RepairMessage.of(Kind.CORRUPT, id), reply -> {
+      if (reply.values.length != 2 || !survey.add(nodeId, reply.bytes, reply.values[1] == 1)) {
+        addFailure("node " + nodeId + " sent malformed ranges");
+      } else if (!id.isTransfer()) {
+        checkEpoch(reply);
+      }
+    }, this::next);
+  }
+
+  /// So many owners include one of every write quorum. A repair can ask no more than all the others.
+  private void refill() {
+    int replicas = config.quorums().replicas();
+    int quorum = replicas - config.quorums().writeQuorum() + 1;
+    unreadable.addAll(id.isTransfer()
+        ? survey.unreadable(plan.getOrDefault(id.leaderId(), Map.of()), quorum)
+        : survey.unreadable(partitionsByNode, Math.clamp(replicas - 1, 1, quorum)));
+    failures.addAll(unreadable);
+    if (!id.isTransfer() && failures.isEmpty()) {
+      survey.rangesByNode().forEach((nodeId, ranges) -> steps.add(() -> call(nodeId, RepairMessage.of(Kind.REFILLED, id),
+          _ -> ranges.forEach(range -> notes.add(range + " were refilled on node " + nodeId)), this::next)));
+    }
+    steps.add(this::end);
+    next();
+  }
+
   private void pull(int receiverId, int sourceId) {
-    int[] partitions = Objects.requireNonNull(plan.getOrDefault(receiverId, Map.of()).get(sourceId)).stream().toArray();
+    BitSet partitions = (BitSet) Objects.requireNonNull(plan.getOrDefault(receiverId, Map.of()).get(sourceId)).clone();
     idle.clear(receiverId);
     idle.clear(sourceId);
-    call(receiverId, RepairMessage.of(Kind.PULL, id).indexes(partitions).values(sourceId), reply -> {
-      long[] counts = Arrays.copyOf(reply.values, 5);
-      exchanges.add(new RepairReport.Exchange(
-          receiverId, sourceId, partitions.length, counts[0], counts[1], counts[2], counts[3], counts[4]));
-    }, () -> {
+    Runnable then = () -> {
+      pulls++;
       idle.set(receiverId);
       idle.set(sourceId);
       startPulls();
-    });
+    };
+    if (!streaming.get(sourceId)) {
+      pull(receiverId, partitions, then, sourceId);
+      return;
+    }
+    BitSet fresh = (BitSet) partitions.clone();
+    fresh.andNot(streamed);
+    partitions.andNot(fresh);
+    streamed.or(fresh);
+    pull(receiverId, fresh, partitions.isEmpty() ? then : () -> pull(receiverId, partitions, then, sourceId), sourceId, 1);
+  }
+
+  /// `source` is the node's id, and 1 for a stream.
+  private void pull(int receiverId, BitSet wanted, Runnable then, long... source) {
+    int[] partitions = wanted.stream().toArray();
+    int sourceId = (int) source[0];
+    call(receiverId, RepairMessage.of(Kind.PULL, id).indexes(partitions).values(source), reply -> {
+      if (reply.bytes.length > 0) {
+        notes.add(new String(reply.bytes, StandardCharsets.UTF_8));
+      }
+      long[] counts = Arrays.copyOf(reply.values, 5);
+      if (partitions.length > 0) {
+        exchanges.add(new RepairReport.Exchange(
+            receiverId, sourceId, partitions.length, counts[0], counts[1], counts[2], counts[3], counts[4]));
+      }
+    }, then);
+  }
+
+  /// How far it is.
+  String progress() {
+    return building > 0
+        ? building + " of " + partitionsByNode.size() + " nodes are reading their records"
+        : pulls + " of " + plan.values().stream().mapToInt(Map::size).sum() + " exchanges done, "
+            + exchanges.stream().mapToLong(RepairReport.Exchange::records).sum() + " records copied";
+  }
+
+  boolean isOver() {
+    return isOver;
   }
 
   private void call(int nodeId, RepairMessage request, Consumer<RepairMessage> onReply, Runnable then) {
@@ -172,6 +266,6 @@ final class Round {
   }
 
   RepairReport report(long durationNanos) {
-    return new RepairReport(durationNanos, exchanges, List.copyOf(failures));
+    return new RepairReport(durationNanos, exchanges, List.copyOf(failures), unreadable, List.copyOf(notes));
   }
 }

@@ -1,28 +1,41 @@
 package org.rumbench.cluster.antientropy;
 
 import java.util.BitSet;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
+import org.agrona.concurrent.UnsafeBuffer;
 import org.jspecify.annotations.Nullable;
 import org.rumbench.cluster.ClusterConfig;
 import org.rumbench.cluster.antientropy.Calls.Request;
+import org.rumbench.cluster.message.ByteRegion;
 import org.rumbench.cluster.message.RepairMessage;
 import org.rumbench.cluster.message.RepairMessage.Kind;
 import org.rumbench.cluster.message.RepairMessage.RoundId;
+import org.rumbench.cluster.message.ReplicaWrite;
+import org.rumbench.cluster.replica.KeyRange;
 import org.rumbench.cluster.replica.PassThrottle;
+import org.rumbench.cluster.replica.RecordCursor;
 import org.rumbench.cluster.replica.RecordPass;
 import org.rumbench.cluster.replica.Replica;
+import org.rumbench.cluster.topology.LayoutCodec;
 import org.rumbench.cluster.topology.Topology;
 import org.rumbench.cluster.version.Fence;
 import org.rumbench.runtime.Environment;
+import org.rumbench.storage.CorruptionException;
 import org.rumbench.storage.IoPurpose;
+import org.rumbench.storage.Storage;
 
 /// One node's part in a round: its trees, and the requests that it serves from them. Every request gets an answer.
 final class Session {
   /// What all sessions of a node share.
   record Context(
       ClusterConfig config, Environment environment, Replica replica, PassThrottle throttle, Calls calls,
-      Topology topology) {}
+      Topology topology, Storage directory) {}
 
   final RoundId id;
   final Context context;
@@ -33,7 +46,18 @@ final class Session {
   /// For each tree node, the hash of the subtree last pulled in this round. Another source with that hash has nothing
   /// more to give, though it still differs from the local tree.
   final long[] pulledHashes;
+  /// Records at or below the purge fence in a corrupt range, whose tombstones may have been in the corrupt block and are
+  /// gone elsewhere. They count as absent; a pull that brings the key takes it out of here.
+  final Map<UnsafeBuffer, Long> suspects = new LinkedHashMap<>();
+  /// For each record from the future that was left out, the node that has it.
+  final Map<UnsafeBuffer, Integer> leftOut = new HashMap<>();
   private final Request build;
+  private LeafIndex index;
+  /// The ranges that were corrupt when the pass began, so that it has shown none of their skipped blocks.
+  private List<KeyRange> covered = List.of();
+  /// Whether corruption has ended the pass or a read.
+  private volatile boolean isUnreadable;
+  private boolean isWaitingForStream;
   private final int epoch;
   private @Nullable RecordPass building;
   private @Nullable Pull pull;
@@ -49,31 +73,106 @@ final class Session {
     this.endedMoves = build.message.values[2];
     this.pulledHashes = new long[forest.nodeCount()];
     this.build = build;
+    this.index = newIndex();
+  }
+
+  /// A page in memory takes up to twice its length.
+  private LeafIndex newIndex() {
+    return new LeafIndex(forest, context.directory, (id.isTransfer() ? "transfer-" : "repair-") + id.leaderId(), purpose(),
+        context.config.repair().listingBytes() / 4);
+  }
+
+  IoPurpose purpose() {
+    return id.isTransfer() ? IoPurpose.TRANSFER : IoPurpose.REPAIR;
   }
 
   void build() {
-    if (build.message.indexes.length == 0) {
+    covered = context.replica.corrupt().open();
+    if (build.message.values[3] == 1) {
+      isWaitingForStream = true;
+      build.reply(epoch, 0);
+    } else if (build.message.indexes.length == 0) {
       onBuilt();
     } else {
       building = newPass();
-      run(building, forest::add, this::onBuilt, build::refuse);
+      run(building, this::add, this::onPassed, build::refuse);
     }
   }
 
-  private void onBuilt() {
+  /// Takes a record of the pass into the trees and the index.
+  void add(RecordCursor record) {
+    ByteRegion key = record.key();
+    if (isSuspect(key, record.version())) {
+      suspects.put(copyOf(key), record.version());
+    } else if (forest.add(record) != 0) {
+      index.add(record.token(), key, record.version(), record.isTombstone(), Listing.outline(context.config.versionMode(), record));
+    }
+  }
+
+  /// Takes a record that a pull writes into the listing for the next source, and a streamed one also into the trees.
+  void add(ReplicaWrite write, boolean isStreamed) {
+    ByteRegion outline = Listing.outline(context.config.versionMode(), write.value);
+    forest.addListingBytes(write.keyHash, write.key.length() + outline.length());
+    index.add(write.keyHash, write.key, write.version, write.isDelete, outline);
+    if (isStreamed) {
+      forest.add(write, outline);
+    }
+    if (!suspects.isEmpty()) {
+      suspects.remove(copyOf(write.key));
+    }
+  }
+
+  boolean isSuspect(ByteRegion key, long version) {
+    return version <= fence.purgedVersion() && context.replica.corrupt().find(key.buffer(), key.offset(), key.length()) != null;
+  }
+
+  static UnsafeBuffer copyOf(ByteRegion key) {
+    byte[] bytes = new byte[key.length()];
+    key.buffer().getBytes(key.offset(), bytes);
+    return new UnsafeBuffer(bytes);
+  }
+
+  /// A repair can only refill what was known to be corrupt for the whole pass.
+  private void onPassed() {
+    if (id.isTransfer() || isUnreadable || covered.equals(context.replica.corrupt().open())) {
+      onBuilt();
+      return;
+    }
+    forest.clear();
+    suspects.clear();
+    index.close();
+    index = newIndex();
+    build();
+  }
+
+  void onBuilt() {
     forest.seal();
     isBuilt = true;
-    build.reply(epoch);
+    build.reply(epoch, forest.listingBytes());
   }
 
   RecordPass newPass() {
     context.calls.counters(id.isTransfer()).passes++;
-    return context.replica.pass(id.isTransfer() ? IoPurpose.TRANSFER : IoPurpose.REPAIR, context.throttle);
+    return context.replica.pass(purpose(), context.throttle);
   }
 
-  static void run(RecordPass pass, RecordPass.Visitor visitor, Runnable then, Consumer<String> refusal) {
+  /// A walk over what the pass saw in these leaves, and in some others.
+  RecordPass indexed(BitSet leaves) {
+    LeafIndex present = index;
+    return context.replica.pass(() -> present.entries(leaves), context.throttle);
+  }
+
+  long indexedRecords() {
+    return index.records();
+  }
+
+  /// Corruption ends a pass as if it had seen all, and is reported at the end of the round.
+  void run(RecordPass pass, RecordPass.Visitor visitor, Runnable then, Consumer<String> refusal) {
     pass.run(visitor, failure -> {
-      if (failure == null) {
+      if (failure instanceof CorruptionException corruption) {
+        onUnreadable(corruption);
+      }
+      if (failure == null || failure instanceof CorruptionException) {
         then.run();
       } else {
         refusal.accept("cannot read its records: " + failure.getMessage());
@@ -81,13 +180,19 @@ final class Session {
     });
   }
 
+  void onUnreadable(CorruptionException cause) {
+    isUnreadable = true;
+    context.replica.onFailure(cause);
+  }
+
   void serve(Request request) {
     RepairMessage message = request.message;
     boolean isValid = message.kind == Kind.PULL
-        ? message.values.length == 1 && (int) message.values[0] >= 0
+        ? message.values.length >= 1 && (int) message.values[0] >= 0
             && IntStream.of(message.indexes).allMatch(forest::hasPartition)
-        : IntStream.of(message.indexes).allMatch(forest::hasNode);
-    if (!isBuilt || !isValid) {
+        : IntStream.of(message.indexes).allMatch(message.kind == Kind.STREAM ? forest::hasPartition : forest::hasNode);
+    boolean isStreaming = source != null && (message.kind == Kind.LISTING || message.kind == Kind.FETCH);
+    if (!isValid || !(message.kind == Kind.STREAM ? isWaitingForStream : isBuilt || isStreaming)) {
       request.refuse("has not built the requested trees");
       return;
     }
@@ -98,12 +203,15 @@ final class Session {
         pull = new Pull(this, request);
         pull.start();
       }
-      case SELECT -> {
+      case SELECT, STREAM -> {
+        isWaitingForStream = false;
         closeSource();
         source = new RecordSource(this, request);
         source.open();
       }
       case SYNC -> new RecordWriter(this, request::refuse).sync(() -> request.reply());
+      case CORRUPT -> reportCorruption(request);
+      case REFILLED -> endRefill(request);
       default -> {
         if (source == null) {
           request.refuse("has no open pass");
@@ -112,6 +220,39 @@ final class Session {
         }
       }
     }
+  }
+
+  private void reportCorruption(Request request) {
+    List<KeyRange> ranges = isUnreadable ? List.of(KeyRange.ALL) : context.replica.corrupt().open();
+    request.reply(LayoutCodec.bytesOf(out -> {
+      out.writeInt(ranges.size());
+      for (KeyRange range : ranges) {
+        range.write(out);
+      }
+    }), context.topology.epoch(), isUnreadable ? 1 : 0);
+  }
+
+  /// A suspect that no other owner has was deleted. A tombstone of its version hides it, and counts as purged.
+  private void endRefill(Request request) {
+    RecordPage tombstones = new RecordPage();
+    suspects.forEach((key, version) -> tombstones.add(new ByteRegion().wrap(key, 0, key.capacity()),
+        version, true, 0, new ByteRegion()));
+    UnsafeBuffer page = new UnsafeBuffer(tombstones.toBytes());
+    RecordWriter writer = new RecordWriter(this, request::refuse);
+    writer.write(page, Objects.requireNonNull(RecordPage.offsets(page)), () -> writer.sync(() -> {
+      if (context.topology.epoch() != epoch) {
+        request.fail(Round.CHANGING);
+        return;
+      }
+      context.replica.onRefilled(covered);
+      context.replica.corrupt().stored().onDone(_ -> context.environment.scheduler().execute(() -> {
+        if (context.replica.corrupt().open().isEmpty()) {
+          request.reply();
+        } else {
+          request.refuse("has found more corrupt blocks; repair again");
+        }
+      }));
+    }));
   }
 
   private void closePull() {
@@ -134,6 +275,7 @@ final class Session {
     }
     closePull();
     closeSource();
+    index.close();
   }
 
   static BitSet setOf(int[] indexes) {

@@ -1,10 +1,10 @@
 package org.rumbench.cluster.change;
 
 import java.util.BitSet;
-import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
+import org.rumbench.cluster.antientropy.RepairReport;
 import org.rumbench.cluster.topology.Layout;
 
 /// What membership changes need from their node. All calls and callbacks are on its loop.
@@ -18,8 +18,8 @@ public interface ChangeHost extends VoteHost {
   /// Whether the coordinator has no request in flight and no hint.
   boolean isDrained();
 
-  /// Copies partitions from their sources and syncs; `done` gets the failures, none on success.
-  void transfer(Map<Integer, BitSet> partitionsBySource, Consumer<List<String>> done);
+  /// Copies partitions from their sources and syncs; `done` gets the outcome.
+  void transfer(Map<Integer, BitSet> partitionsBySource, Consumer<RepairReport> done);
 
   /// Ends the transfer in progress, if any.
   void cancelTransfer();

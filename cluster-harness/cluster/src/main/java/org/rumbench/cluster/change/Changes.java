@@ -179,6 +179,11 @@ public final class Changes {
     paxos.propose();
   }
 
+  /// Has the move in progress go on without the keys that this node could not copy, and returns their description.
+  public List<String> accept() {
+    return move == null ? List.of() : move.accept();
+  }
+
   /// One line on what the move in progress waits for; empty if there is none.
   public String progress() {
     return move == null ? "" : move.describe();

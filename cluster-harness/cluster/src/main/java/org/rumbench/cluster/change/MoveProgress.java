@@ -18,6 +18,7 @@ import org.rumbench.cluster.topology.Transitions;
 /// transfer sends only what is still missing.
 final class MoveProgress {
   private static final int RETRY_TICKS = 4;
+  private static final int MAX_BACKOFF_SHIFT = 6;
   /// Heartbeats without the joining node after which its join is aborted: 30 s.
   private static final int ABSENT_TICKS = 120;
 
@@ -35,6 +36,9 @@ final class MoveProgress {
   private boolean isCopied;
   private boolean isEnded;
   private int retryTicks;
+  private int failedTransfers;
+  /// The keys that the last transfer could not read, if nothing else failed.
+  private List<String> unreadable = List.of();
   private int absentTicks;
   private int completeTicks;
 
@@ -102,14 +106,31 @@ final class MoveProgress {
     if (!isCopied && !isCopying && retryTicks == 0
         && sources.keySet().stream().allMatch(source -> fenced.get(source) && host.reaches(source))) {
       isCopying = true;
-      host.transfer(new TreeMap<>(sources), failures -> {
+      host.transfer(new TreeMap<>(sources), report -> {
         isCopying = false;
-        isCopied = failures.isEmpty();
-        failure = isCopied ? "" : failures.getFirst();
-        retryTicks = RETRY_TICKS;
+        isCopied |= report.isComplete();
+        failure = isCopied ? "" : report.failures().getFirst();
+        unreadable = report.lacksOnlyUnreadable() && !isCopied ? report.unreadable() : List.of();
+        // A transfer that did not begin, or lost a node, says nothing about the next one.
+        boolean mayRecur = report.durationNanos() > 0 && !report.hasLostANode();
+        failedTransfers = mayRecur ? failedTransfers + 1 : 0;
+        retryTicks = RETRY_TICKS << Math.clamp(failedTransfers - 1, 0, MAX_BACKOFF_SHIFT);
         advance();
       });
     }
+  }
+
+  /// Goes on without the keys that could not be read, and returns what it gave up; empty if it waits for no such thing.
+  List<String> accept() {
+    List<String> accepted = unreadable;
+    if (!accepted.isEmpty()) {
+      unreadable = List.of();
+      failure = "";
+      isCopied = true;
+      host.cancelTransfer();
+      advance();
+    }
+    return accepted;
   }
 
   void report() {
@@ -139,7 +160,9 @@ final class MoveProgress {
     List<Integer> away = members.stream().filter(id -> !fenced.get(id) || !host.reaches(id)).toList();
     return (busy.isEmpty() ? "waiting for the final vote" : "waiting for the transfers or hints of nodes " + busy)
         + (away.isEmpty() ? "" : "; nodes " + away + " are unreachable or have not passed the barrier")
-        + (failure.isEmpty() ? "" : "; the last transfer to node " + host.localId() + " failed: " + failure);
+        + (!unreadable.isEmpty() ? "; node " + host.localId() + " has copied all that can be read, but " + String.join("; ", unreadable)
+            + "; the request accept finishes the move, although those keys may be stale or missing"
+            : failure.isEmpty() ? "" : "; the last transfer to node " + host.localId() + " failed: " + failure);
   }
 
   void end() {

@@ -38,7 +38,9 @@ public record ControlFrame(Kind kind, byte[] body) {
     /// Aborts the membership change in progress.
     ABORT,
     /// Purges tombstones.
-    PURGE
+    PURGE,
+    /// Has a move go on without the keys that this node could not copy. The reply is empty if there are none.
+    ACCEPT
   }
 
   /// A frame without a body.

@@ -1,11 +1,16 @@
 package org.rumbench.cluster.control;
 
+import java.io.DataInput;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import org.rumbench.cluster.ClusterConfig;
 import org.rumbench.cluster.CoordinatorChoice;
+import org.rumbench.cluster.node.NodeProblem;
 import org.rumbench.cluster.topology.Layout;
 import org.rumbench.cluster.topology.LayoutCodec;
 
@@ -19,11 +24,12 @@ import org.rumbench.cluster.topology.LayoutCodec;
 /// @param liveNodes the nodes that it reaches, itself included
 /// @param diskBytes the size of its files
 /// @param hintBytes the hints that it has not delivered
-/// @param progress  what the membership change in progress waits for; empty if there is none
+/// @param progress  a line each on the membership change in progress and on the round that it leads; may be empty
 /// @param fence     one line on the purge fence and who holds it back
+/// @param problems  what keeps it from doing all its work, failures first
 public record NodeReport(
     int nodeId, boolean isServing, Layout layout, ClusterConfig config, SortedMap<String, String> settings,
-    int liveNodes, long diskBytes, long hintBytes, String progress, String fence) {
+    int liveNodes, long diskBytes, long hintBytes, String progress, String fence, List<NodeProblem> problems) {
   /// Its bytes on the wire.
   public byte[] encode() {
     return LayoutCodec.bytesOf(out -> {
@@ -48,6 +54,11 @@ public record NodeReport(
       out.writeLong(hintBytes);
       out.writeUTF(progress);
       out.writeUTF(fence);
+      out.writeByte(problems.size());
+      for (NodeProblem problem : problems) {
+        out.writeBoolean(problem.isFailure());
+        out.writeUTF(problem.text());
+      }
     });
   }
 
@@ -72,7 +83,15 @@ public record NodeReport(
       }
       return new NodeReport(
           nodeId, isServing, layout, config, settings, in.readInt(), in.readLong(), in.readLong(), in.readUTF(),
-          in.readUTF());
+          in.readUTF(), readProblems(in));
     });
+  }
+
+  private static List<NodeProblem> readProblems(DataInput in) throws IOException {
+    List<NodeProblem> problems = new ArrayList<>();
+    for (int left = in.readUnsignedByte(); left > 0; left--) {
+      problems.add(new NodeProblem(in.readBoolean(), in.readUTF()));
+    }
+    return problems;
   }
 }

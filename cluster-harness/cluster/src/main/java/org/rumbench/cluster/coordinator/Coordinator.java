@@ -36,6 +36,7 @@ public final class Coordinator {
   private final FlightTable<ClientRequest> table;
   private final Answering answering;
   private final Peers peers;
+  private boolean isSynced = true;
   private final Topology topology;
   private final Backlog backlog;
   private final Outstanding readsAndScans;
@@ -107,8 +108,13 @@ public final class Coordinator {
   /// A client's read.
   public void read(ClientRead message, ClientSink sink) {
     if (serves(sink, message.requestId)) {
-      reads.begin(message, sink);
+      reads.begin(message, sink, isSynced);
     }
+  }
+
+  /// Says whether its node fsyncs each write, without which it refuses the level STRONG.
+  public void setSynced(boolean synced) {
+    isSynced = synced;
   }
 
   /// A client's put or delete.

@@ -35,7 +35,7 @@ import org.rumbench.cluster.version.VersionsCodec;
 final class Reads {
   /// Requests kept for reuse, each with its buffers.
   private static final int MOST_POOLED = 1_024;
-  private static final String NOT_STRONG = "STRONG needs strict quorums and last-write-wins";
+  private static final String NOT_STRONG = "STRONG needs strict quorums, last-write-wins and durability=synced";
   private static final String OLDER_ONLY = "no replica that answers has what the session has seen of the key";
   private static final String NO_REPLICA = "no replica of the key answered, and no fallback node has it";
 
@@ -71,8 +71,8 @@ final class Reads {
     this.expiryClock = expiryClock;
   }
 
-  void begin(ClientRead message, ClientSink sink) {
-    if (message.isStrong && (config.quorums().isSloppy() || config.versionMode().hasSiblings())) {
+  void begin(ClientRead message, ClientSink sink, boolean isSynced) {
+    if (message.isStrong && (config.quorums().isSloppy() || config.versionMode().hasSiblings() || !isSynced)) {
       answering.failed(sink, message.requestId, Outcome.FAILED, false, 0, 0, NOT_STRONG);
       return;
     }

@@ -17,7 +17,7 @@ public final class MessageType {
   /// First field of the handshake: `RMBQ`.
   public static final int MAGIC = 0x51424d52;
   /// Second field of the handshake.
-  public static final int PROTOCOL_VERSION = 3;
+  public static final int PROTOCOL_VERSION = 4;
 
   /// [Hello].
   public static final int HELLO = 1;

@@ -11,21 +11,29 @@ public final class RepairMessage implements Message {
 
   /// What a message means. The ordinals are the protocol's codes.
   public enum Kind {
-    /// Build the trees of the partitions in `indexes`; `values` are the partition count and the leaves of a tree.
-    /// The reply has the epoch of the node's view.
+    /// Build the trees of the partitions in `indexes`; `values` are the partition count, the leaves of a tree, the ended
+    /// moves, and 1 if the pass is to wait for a [#STREAM]. The reply has the epoch of the node's view, and the bytes
+    /// of a listing of all its keys.
     BUILD,
-    /// Pull the partitions in `indexes` from the node in `values`. The reply's `values` are the counts of the exchange.
+    /// Pull the partitions in `indexes` from the node in `values`. The reply's `values` are the counts of the exchange,
+    /// and its `bytes` a note. With a second value, the source streams them.
     PULL,
     /// Return the hashes of the tree nodes in `indexes`.
     HASHES,
-    /// Open a pass over the leaves in `indexes`.
+    /// Prepare to send records of the leaves in `indexes`. The reply has the node's wall time.
     SELECT,
+    /// As [#SELECT], for the partitions in `indexes`, and with the pass that builds the trees.
+    STREAM,
     /// `bytes` list records that the sender holds in those leaves.
     LISTING,
     /// Return the next page of records that the sender lacks; an empty page is the end.
     FETCH,
     /// Fsync.
     SYNC,
+    /// Return the key ranges that are corrupt, in `bytes`.
+    CORRUPT,
+    /// The pulls have refilled the corrupt ranges; serve them again.
+    REFILLED,
     /// The round is over; not answered.
     END,
     /// The reply to a request that succeeded.

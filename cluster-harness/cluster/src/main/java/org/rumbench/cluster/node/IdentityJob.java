@@ -4,6 +4,7 @@ import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.jspecify.annotations.Nullable;
+import org.rumbench.cluster.antientropy.LeafIndex;
 import org.rumbench.cluster.ring.KeyHash;
 import org.rumbench.coding.Checksum;
 import org.rumbench.runtime.Completion;
@@ -99,9 +100,7 @@ final class IdentityJob implements Job {
   }
 
   private void read() {
-    if (storage.list().contains(NEW_NAME)) {
-      storage.remove(NEW_NAME);
-    }
+    storage.list().stream().filter(name -> name.equals(NEW_NAME) || name.endsWith(LeafIndex.SUFFIX)).forEach(storage::remove);
     if (!storage.list().contains(NAME)) {
       return;
     }

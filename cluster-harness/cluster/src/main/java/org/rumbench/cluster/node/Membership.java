@@ -310,6 +310,12 @@ final class Membership {
       return;
     }
     boolean isRemoved = layout.isGone(self.id());
+    // Every member has stored a closed fence before the purge that follows it.
+    if (!isRemoved && former.epoch() > 0
+        && layout.fence().purges() > former.fence().purges() + (former.fence().isClosing() ? 1 : 0)) {
+      refuse("node " + self.id() + " starts with a directory from before a purge, which would bring deleted keys back; replace it");
+      return;
+    }
     links.forEach(link -> {
       if (isRemoved || link.isClient() || layout.isGone(link.peerId)) {
         link.share(layout);

@@ -56,7 +56,7 @@ import org.rumbench.storage.Storage;
 /// timers and engine calls, all through what the constructor is given. Every method is called on the owner's loop,
 /// which is also the loop of the environment's scheduler and of the network.
 ///
-/// Storage: `node` keeps identity and view, `hints` the writes that other nodes missed, `engine` belongs to the engine. The
+/// Storage: `node` keeps identity, view and corrupt ranges, `hints` the writes that other nodes missed, `engine` belongs to the engine. The
 /// node closes none of them; the code that started it does, after [#stop].
 public final class Node implements FrameHandler {
   private final int id;
@@ -65,6 +65,7 @@ public final class Node implements FrameHandler {
   private final Environment environment;
   private final Network network;
   private final Storage storage;
+  private final VersionHorizon versions;
   private final Replica replica;
   private final PeerLinks links;
   final Coordinator coordinator;
@@ -98,12 +99,12 @@ public final class Node implements FrameHandler {
     this.network = network;
     this.storage = storage;
     this.topology = new Topology(Layout.unknown(config, view));
-    VersionHorizon versions = new VersionHorizon(environment.clock());
-    this.replica = new Replica(
-        spec, environment, storage.sub("engine"), lanes, config, versions, id);
+    this.versions = new VersionHorizon(environment.clock());
+    this.replica = new Replica(spec, environment, storage, lanes, config, versions, id);
     this.links = new PeerLinks(id, config, topology, environment, network, this, new PeerEvents(), versions);
     this.peers = new RoutedPeers(this, links);
     this.coordinator = new Coordinator(config, topology, environment, peers, versions, storage.sub("hints"));
+    coordinator.setSynced(spec.isSynced());
     Storage directory = storage.sub("node");
     this.membership = new Membership(this, config, view, environment, network, directory, links);
     this.startup = new Startup(this, config, environment, directory, membership);
@@ -112,7 +113,7 @@ public final class Node implements FrameHandler {
         replica, new StandIn(coordinator.hints(), versions, spec.isSynced(), config.versionMode()), this::shareView,
         () -> environment.scheduler().execute(membership::advance), cleanup::admit);
     this.antiEntropy = new AntiEntropy(
-        id, config, environment, replica, storage.ledger(), topology, new LinkedRepairPeers(links));
+        id, config, environment, replica, directory, topology, new LinkedRepairPeers(links));
     NodeChangeHost host = new NodeChangeHost(this, links, membership, environment.scheduler());
     PurgeMember member = new PurgeMember(
         host, membership.store, replica, coordinator.hints(), cleanup, environment.clock(), versions);
@@ -149,6 +150,16 @@ public final class Node implements FrameHandler {
   /// One line on what the membership change in progress waits for; empty if there is none.
   public String changeProgress() {
     return membership.progress();
+  }
+
+  /// Has that change go on without the keys that this node could not copy; returns what it gave up, if anything.
+  public List<String> acceptUnreadable() {
+    return membership.changes.accept();
+  }
+
+  /// What keeps it from doing all its work, failures first.
+  public List<NodeProblem> problems() {
+    return NodeProblem.of(replica, cleanup, versions.newest(), environment.clock().wallMillis());
   }
 
   /// Done once the node has learned that it is no longer a member, and has stopped itself.

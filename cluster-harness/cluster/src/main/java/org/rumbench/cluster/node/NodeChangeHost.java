@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
+import org.rumbench.cluster.antientropy.RepairReport;
 import org.rumbench.cluster.change.ChangeHost;
 import org.rumbench.cluster.message.MembershipMessage;
 import org.rumbench.cluster.topology.Layout;
@@ -50,12 +51,13 @@ record NodeChangeHost(Node node, PeerLinks links, Membership membership, Schedul
   }
 
   @Override
-  public void transfer(Map<Integer, BitSet> partitionsBySource, Consumer<List<String>> done) {
+  public void transfer(Map<Integer, BitSet> partitionsBySource, Consumer<RepairReport> done) {
     if (node.cleanup().isRunning()) {
       // The transfer would skip records that are about to disappear.
-      scheduler.execute(() -> done.accept(List.of("its cleanup after the previous move is still running")));
+      scheduler.execute(() -> done.accept(
+          new RepairReport(0, List.of(), List.of("its cleanup after the previous move is still running"))));
     } else {
-      node.antiEntropy().transfer(partitionsBySource, report -> done.accept(report.failures()));
+      node.antiEntropy().transfer(partitionsBySource, done);
     }
   }
 

@@ -17,6 +17,7 @@ import org.rumbench.storage.IoPurpose;
 import org.rumbench.storage.LedgerSnapshot;
 import org.rumbench.storage.Storage;
 import org.rumbench.storage.StorageException;
+import org.rumbench.storage.StorageFullException;
 
 /// Discards the partitions that a node has given away, or received in a move that was aborted.
 ///
@@ -140,6 +141,12 @@ public final class Cleanup {
   private void begin(Layout layout) {
     Ring ring = layout.ring();
     try {
+      // It rewrites everything before it frees anything.
+      long neededBytes = replica.withAccount(storage.ledger().snapshot()).space().live().allocatedBytes();
+      StorageFullException full = StorageFullException.unlessFitting("that", neededBytes, storage);
+      if (full != null) {
+        throw full;
+      }
       running = new Discard(
           layout, rewrittenBytes(), replica.discard(token -> !owns(ring, ring.partitionOf(token))).completion());
     } catch (StorageException | IllegalStateException e) {
@@ -185,7 +192,8 @@ public final class Cleanup {
     return writtenBytes;
   }
 
-  String failure() {
+  /// Why the last cleanup failed or was postponed; empty if it did not.
+  public String failure() {
     return failure;
   }
 }

@@ -60,6 +60,8 @@ public final class PurgeMember {
     Layout layout = store.file().layout();
     if (!replica.supportsDiscard()) {
       return replica.isOpen() ? "runs a design that cannot purge" : "is starting";
+    } else if (!replica.corrupt().open().isEmpty()) {
+      return "has corrupt keys, which a repair must refill first";
     } else if (store.durable().layout().epoch() != layout.epoch()) {
       return "has not stored the view";
     } else if (!hasPassedBarriers()) {

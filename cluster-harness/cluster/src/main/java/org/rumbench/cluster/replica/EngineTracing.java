@@ -18,7 +18,7 @@ public final class EngineTracing {
         node.timed(context.environment()), node.timed(context.storage()), context.options(), event -> {
           node.onBackgroundJobs(changeInJobs(event), event.atNanos());
           context.listener().onEvent(event);
-        });
+        }, context.corruptBlocks());
   }
 
   private static int changeInJobs(EngineEvent event) {

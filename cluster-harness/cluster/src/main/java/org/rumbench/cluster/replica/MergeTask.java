@@ -103,6 +103,9 @@ final class MergeTask extends WriteTask {
   void prepare() {
     failureStatus = ReplicaStatus.FAILED;
     DottedVersions before = read();
+    if (written != null) {
+      replica.corrupt().check(key, key.capacity());
+    }
     DottedVersions now = after(before);
     after = VersionsCodec.encode(mode, now);
     if (written != null && !now.siblings().equals(before.siblings())) {

@@ -68,7 +68,9 @@ final class ReadTask implements LaneTask {
         value.wrap(new byte[result.valueLength()]);
         replica.engine().get(key, 0, keyLength, IoPurpose.USER_READ, now, result);
       }
+      replica.corrupt().check(key, keyLength);
     } catch (StorageException | IllegalStateException e) {
+      replica.onFailure(e);
       status = ReplicaStatus.FAILED;
       text = String.valueOf(e.getMessage());
     } finally {

@@ -90,7 +90,16 @@ public final class RecordCursor {
 
   /// A hash of the key, `content` and whether the record is deleted or expired; never 0, which stands for no record.
   public long hash(long content, Fence fence) {
-    long hash = Hashing.xxh3_64().hashLongLongLongToLong(token, content, isDeleted(fence) ? 1 : 0);
+    return hash(token, content, isDeleted(fence));
+  }
+
+  /// The same for a record that is not in a cursor.
+  public static long hash(long token, long content, boolean isTombstone, long expiryMillis, Fence fence) {
+    return hash(token, content, isTombstone || (fence.expiredMillis() > 0 && Expiry.hasPassed(expiryMillis, fence.expiredMillis())));
+  }
+
+  private static long hash(long token, long content, boolean isDeleted) {
+    long hash = Hashing.xxh3_64().hashLongLongLongToLong(token, content, isDeleted ? 1 : 0);
     return hash == 0 ? 1 : hash;
   }
 

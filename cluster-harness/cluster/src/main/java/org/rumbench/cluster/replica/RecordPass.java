@@ -1,16 +1,14 @@
 package org.rumbench.cluster.replica;
 
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.rumbench.engine.Cursor;
-import org.rumbench.engine.KeyPredicate;
-import org.rumbench.engine.StorageEngine;
 import org.rumbench.runtime.Completion;
 import org.rumbench.runtime.Job;
 import org.rumbench.runtime.JobHandle;
 import org.rumbench.runtime.Priority;
 import org.rumbench.runtime.Scheduler;
 import org.rumbench.runtime.Step;
-import org.rumbench.storage.IoPurpose;
 import org.rumbench.storage.StorageException;
 
 /// One throttled pass over a replica's records, run in slices on the background workers. It can pause and resume.
@@ -32,8 +30,7 @@ public final class RecordPass {
     void visit(RecordCursor record);
   }
 
-  private final StorageEngine engine;
-  private final IoPurpose purpose;
+  private final Supplier<Cursor> records;
   private final PassThrottle throttle;
   private final Scheduler scheduler;
   private final Completion closed = new Completion();
@@ -42,9 +39,8 @@ public final class RecordPass {
   private boolean isAtEnd;
   private boolean isClosing;
 
-  RecordPass(StorageEngine engine, IoPurpose purpose, PassThrottle throttle, Scheduler scheduler) {
-    this.engine = engine;
-    this.purpose = purpose;
+  RecordPass(Supplier<Cursor> records, PassThrottle throttle, Scheduler scheduler) {
+    this.records = records;
     this.throttle = throttle;
     this.scheduler = scheduler;
   }
@@ -56,7 +52,8 @@ public final class RecordPass {
     running.completion().onDone(failure -> scheduler.execute(() -> {
       running = null;
       if (!isClosing) {
-        if (isAtEnd || failure != null) {
+        isAtEnd |= failure != null;
+        if (isAtEnd) {
           close();
         }
         done.onCompleted(failure);
@@ -69,7 +66,7 @@ public final class RecordPass {
     return running == null && !isClosing;
   }
 
-  /// Whether the run that just ended has visited the last record.
+  /// Whether the run that just ended has visited the last record, or has failed.
   public boolean isAtEnd() {
     return isAtEnd;
   }
@@ -118,8 +115,7 @@ public final class RecordPass {
     @Override
     public Step step(long budgetBytes) {
       if (cursor == null) {
-        // Visitors filter: with a predicate, one next() could walk the whole store.
-        cursor = engine.entries(KeyPredicate.ALL, purpose);
+        cursor = records.get();
       }
       if (isAtEnd || visitor.isFull()) {
         return Step.DONE;

@@ -5,11 +5,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.LongPredicate;
+import java.util.function.Supplier;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.jspecify.annotations.Nullable;
 import org.rumbench.cluster.ClusterConfig;
 import org.rumbench.cluster.detector.FailureDetector;
 import org.rumbench.cluster.membership.NodeLife;
+import org.rumbench.cluster.message.ByteRegion;
 import org.rumbench.cluster.message.RecordState;
 import org.rumbench.cluster.message.ReplicaPage;
 import org.rumbench.cluster.message.ReplicaRead;
@@ -31,12 +33,14 @@ import org.rumbench.engine.EngineContext;
 import org.rumbench.engine.KeyPredicate;
 import org.rumbench.engine.OpenJob;
 import org.rumbench.engine.OwnAccount;
+import org.rumbench.engine.ReadOutcome;
 import org.rumbench.engine.ReadResult;
 import org.rumbench.engine.StorageEngine;
 import org.rumbench.runtime.Completion;
 import org.rumbench.runtime.Environment;
 import org.rumbench.runtime.JobHandle;
 import org.rumbench.runtime.Priority;
+import org.rumbench.storage.CorruptionException;
 import org.rumbench.storage.IoPurpose;
 import org.rumbench.storage.LedgerSnapshot;
 import org.rumbench.storage.Storage;
@@ -65,6 +69,9 @@ public final class Replica {
   private final VersionHorizon versions;
   private final WriteQueue writes;
   private final int nodeId;
+  private final CorruptRanges corrupt;
+  /// Corruption that the engine could not skip.
+  private volatile @Nullable CorruptionException unreadable;
   private final boolean supportsExpiry;
   private long life;
   /// The fence that the engine has.
@@ -88,13 +95,14 @@ public final class Replica {
   /// When the node's loop last reached its heartbeat.
   private long tickNanos;
 
-  /// The replica on node `nodeId`, not open yet. `storage` is for the engine alone, `versions` belongs to the node.
+  /// The replica on node `nodeId`, not open yet. The engine lives in `storage`'s part `engine`, and `versions` belongs to the node.
   public Replica(
       ReplicaSpec spec, Environment environment, Storage storage, Lanes lanes, ClusterConfig config,
       VersionHorizon versions, int nodeId) {
     this.spec = spec;
     this.environment = environment;
-    this.storage = storage;
+    this.storage = storage.sub("engine");
+    this.corrupt = new CorruptRanges(storage.sub("node"), environment.scheduler());
     this.lanes = lanes;
     this.maxQueued = config.limits().maxQueuedRequests();
     this.versions = versions;
@@ -124,7 +132,8 @@ public final class Replica {
   /// loop, with null if the engine is open, else with the failure.
   public void open(long nodeLife, Consumer<@Nullable RuntimeException> onOpened) {
     life = nodeLife;
-    EngineContext context = new EngineContext(environment, storage, spec.options(), spec.listener());
+    corrupt.load();
+    EngineContext context = new EngineContext(environment, storage, spec.options(), spec.listener(), corrupt);
     OpenJob job = spec.factory().open(EngineTracing.instrument(context, tracing));
     JobHandle handle = environment.scheduler().submit(job, Priority.OPEN);
     opening = job;
@@ -143,6 +152,30 @@ public final class Replica {
   /// Whether the engine is open.
   public boolean isOpen() {
     return engine != null && closed == null;
+  }
+
+  /// The keys that it refuses because its engine has skipped a corrupt block.
+  public CorruptRanges corrupt() {
+    return corrupt;
+  }
+
+  /// A repair has refilled these ranges.
+  public void onRefilled(List<KeyRange> ranges) {
+    renewActor();
+    corrupt.refilled(ranges);
+  }
+
+  /// Notes a failure of a call of its engine. Any thread.
+  public void onFailure(RuntimeException cause) {
+    if (cause instanceof CorruptionException corruption) {
+      unreadable = corruption;
+    }
+  }
+
+  /// What has made its engine refuse all writes, or else the last corruption that it could not skip; null if neither.
+  public @Nullable RuntimeException failure() {
+    RuntimeException failure = isOpen() ? engine().failure() : null;
+    return failure == null ? unreadable : failure;
   }
 
   /// Whether the design can scan in key order.
@@ -250,6 +283,11 @@ public final class Replica {
     sink.onValue(value);
   }
 
+  /// Whether it refuses a version as too far ahead of its clock.
+  public boolean isBeyond(long version) {
+    return versions.isBeyond(version);
+  }
+
   /// Applies one version of one key.
   public void write(ReplicaWrite message, AnswerSink sink) {
     writes.write(message, sink);
@@ -338,10 +376,14 @@ public final class Replica {
 
   /// As [StorageEngine#discard]; not while it [#isDiscarding].
   public JobHandle discard(LongPredicate isUnwantedToken) {
-    // Dot counters go with the keys, so later events need a new actor.
-    life = NodeLife.of(NodeLife.incarnationOf(life), life + 1);
+    renewActor();
     discarding = engine().discard((key, offset, length) -> isUnwantedToken.test(KeyHash.of(key, offset, length)));
     return discarding;
+  }
+
+  /// Dot counters go with the keys, so events after a loss of keys need a new actor.
+  private void renewActor() {
+    life = NodeLife.of(NodeLife.incarnationOf(life), life + 1);
   }
 
   /// Whether a discard is running.
@@ -401,9 +443,24 @@ public final class Replica {
 
   /// A background pass over its records, with the reads counted under `purpose`; the replica must be open.
   public RecordPass pass(IoPurpose purpose, PassThrottle throttle) {
+    // Visitors filter: with a predicate, one next() could walk the whole store.
+    return pass(() -> engine().entries(KeyPredicate.ALL, purpose), throttle);
+  }
+
+  /// The same over any cursor, which is opened on a worker.
+  public RecordPass pass(Supplier<Cursor> records, PassThrottle throttle) {
     passes.removeIf(RecordPass::isClosed);
-    passes.add(new RecordPass(engine(), purpose, throttle, environment.scheduler()));
+    passes.add(new RecordPass(records, throttle, environment.scheduler()));
     return passes.getLast();
+  }
+
+  /// Reads a record as a pass shows it, into a buffer that grows as needed; for the visitor of a pass.
+  public void fetch(ByteRegion key, IoPurpose purpose, UnsafeBuffer value, ReadResult result) {
+    engine().get(key.buffer(), key.offset(), key.length(), purpose, 0, result);
+    while (result.outcome() == ReadOutcome.VALUE && !result.isCopied()) {
+      value.wrap(new byte[result.valueLength()]);
+      engine().get(key.buffer(), key.offset(), key.length(), purpose, 0, result);
+    }
   }
 
   /// The current counters.

@@ -69,11 +69,26 @@ final class ScanTask implements LaneTask {
         hasRecord = cursor.next();
       }
       isLast = !hasRecord;
+      checkCovered(hasRecord ? cursor : null);
     } catch (StorageException | IllegalStateException e) {
+      replica.onFailure(e);
       status = ReplicaStatus.FAILED;
       text = String.valueOf(e.getMessage());
     } finally {
       trace.leaveEngine();
+    }
+  }
+
+  /// Throws if the page, which ends before the key of `next`, may lack keys of a corrupt range.
+  private void checkCovered(@Nullable Cursor next) {
+    for (KeyRange range : replica.corrupt().open()) {
+      byte[] last = new byte[next == null ? 0 : next.keyLength()];
+      if (next != null) {
+        next.keyBuffer().getBytes(next.keyOffset(), last);
+      }
+      if (range.overlaps(new KeyRange(from == null ? new byte[0] : from.byteArray(), last))) {
+        throw new IllegalStateException(CorruptRanges.refusal(range));
+      }
     }
   }
 

@@ -92,6 +92,11 @@ final class WriteQueue {
       answerAck(sink, message.requestId, ReplicaStatus.OK, "");
       return;
     }
+    KeyRange range = replica.corrupt().find(message.key.buffer(), message.key.offset(), message.key.length());
+    if (range != null && message.origin == WriteOrigin.CLIENT) {
+      refuse(message, sink, ReplicaStatus.FAILED, CorruptRanges.refusal(range));
+      return;
+    }
     if (message.expiryMillis != 0 && !replica.supportsExpiry()) {
       refuse(message, sink, ReplicaStatus.UNSUPPORTED, ReplicaWrite.NO_EXPIRY);
       return;

@@ -47,6 +47,7 @@ import picocli.CommandLine.Spec;
         "  purge            repairs, then lets compaction drop old tombstones",
         "  leave ID         a running node hands over its partitions and exits",
         "  remove ID        declares a stopped node lost, without a replacement",
+        "  accept           finishes a move although the corrupt keys that status names could not be copied",
         "  abort            aborts the membership change in progress",
         "", "Exit code: 0; 1 if the request fails or status is not healthy; 2 on invalid input; 5 if get finds no "
             + "value."},
@@ -110,7 +111,10 @@ final class ClientCommand implements Callable<Integer> {
         }
         ClusterAdmin admin = new ClusterAdmin(control, addresses);
         out().println(admin.execute(ControlFrame.Kind.valueOf(request.toUpperCase(Locale.ROOT)),
-            words.size() > 1 ? Integer.parseInt(words.get(1)) : Layout.NOBODY));
+            words.size() > 1 ? Integer.parseInt(words.get(1)) : Layout.NOBODY, line -> {
+              spec.commandLine().getErr().println(line);
+              spec.commandLine().getErr().flush();
+            }));
         return 0;
       }
     } catch (IllegalArgumentException e) {
@@ -127,7 +131,7 @@ final class ClientCommand implements Callable<Integer> {
       case "get", "delete" -> count == 1 && !words.get(1).isEmpty() ? "" : "one key";
       case "scan" -> count <= 1 && limit > 0 ? "" : "at most one key, and a --limit above 0";
       case "leave", "remove" -> count == 1 && words.get(1).matches("[0-9]{1,9}") ? "" : "the id of a node";
-      case "status", "repair", "purge", "abort" -> count == 0 ? "" : "no argument";
+      case "status", "repair", "purge", "accept", "abort" -> count == 0 ? "" : "no argument";
       default -> throw new UserException("unknown request " + request + " (./rumbench help client)").onOneLine();
     };
     if (ttl != null && !request.equals("put")) {

@@ -1,14 +1,21 @@
 package org.rumbench.harness.command;
 
 import java.io.PrintWriter;
+import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.rumbench.cluster.client.system.ClusterException;
 import org.rumbench.cluster.client.system.ControlClient;
@@ -16,6 +23,8 @@ import org.rumbench.cluster.control.ControlFrame;
 import org.rumbench.cluster.control.NodeReport;
 import org.rumbench.cluster.membership.Member;
 import org.rumbench.cluster.membership.NodeAddress;
+import org.rumbench.cluster.net.system.TcpLoop;
+import org.rumbench.cluster.node.NodeProblem;
 import org.rumbench.cluster.topology.ChangeRequest;
 import org.rumbench.cluster.topology.Layout;
 import org.rumbench.cluster.topology.Transitions;
@@ -26,6 +35,7 @@ import org.rumbench.harness.run.TextTable;
 /// The control requests of `client`, on the basis of what every member reports.
 final class ClusterAdmin {
   private static final long POLL_MILLIS = 200;
+  private static final long PROGRESS_MILLIS = 5_000;
 
   private final ControlClient control;
   private final int contactId;
@@ -71,6 +81,7 @@ final class ClusterAdmin {
   boolean isHealthy() {
     return !layout.isChanging() && layout.view().contains(contactId)
         && layout.view().members().stream().allMatch(member -> reportOf(member)
+            .filter(report -> report.problems().isEmpty())
             .filter(report -> report.liveNodes() == layout.view().size() && report.layout().epoch() == layout.epoch())
             .isPresent());
   }
@@ -96,8 +107,16 @@ final class ClusterAdmin {
     // The member with the lowest id leads the purges.
     layout.view().members().stream().filter(this::isServing).findFirst().flatMap(this::reportOf)
         .ifPresent(report -> out.println(report.fence()));
-    reports.values().stream().map(NodeReport::progress).filter(line -> !line.isEmpty()).distinct().sorted()
-        .forEach(out::println);
+    progress(reports.values()).forEach(out::println);
+    layout.view().members().forEach(member -> problems(member).forEach(each -> out.println("node " + member.id() + " " + each.text())));
+  }
+
+  private static List<String> progress(Collection<NodeReport> reports) {
+    return reports.stream().flatMap(report -> report.progress().lines()).distinct().sorted().toList();
+  }
+
+  private List<NodeProblem> problems(Member member) {
+    return reportOf(member).map(NodeReport::problems).orElse(List.of());
   }
 
   private String state(Member member) {
@@ -107,12 +126,19 @@ final class ClusterAdmin {
     if (!isServing(member)) {
       return reportOf(member).isEmpty() ? "down" : "starting";
     }
+    if (!problems(member).isEmpty()) {
+      return problems(member).getFirst().isFailure() ? "failed" : "degraded";
+    }
     return member.id() == layout.joiningId() ? "joining" : member.id() == layout.leavingId() ? "leaving" : "up";
   }
 
   /// Sends a request about a node, or about [Layout#NOBODY], through a member that stays, and returns its summary.
-  String execute(ControlFrame.Kind kind, int nodeId) {
+  /// Until then, `onProgress` gets each line of progress that is new.
+  String execute(ControlFrame.Kind kind, int nodeId, Consumer<String> onProgress) throws InterruptedException {
     List<Member> serving = layout.view().members().stream().filter(this::isServing).toList();
+    if (kind == ControlFrame.Kind.ACCEPT) {
+      return accept(serving);
+    }
     if (nodeId != Layout.NOBODY) {
       checkCanGo(kind == ControlFrame.Kind.REMOVE, nodeId);
     }
@@ -122,7 +148,25 @@ final class ClusterAdmin {
     }
     Member via = serving.stream().filter(each -> each.id() != nodeId && each.id() != layout.joiningId()).findFirst()
         .orElseThrow(() -> new UserException("no member that could run the request is serving", 1));
-    return control.execute(via.address(), nodeId == Layout.NOBODY ? ControlFrame.of(kind) : ControlFrame.of(kind, nodeId));
+    ControlFrame request = nodeId == Layout.NOBODY ? ControlFrame.of(kind) : ControlFrame.of(kind, nodeId);
+    CompletableFuture<String> result = new CompletableFuture<>();
+    Thread sender = Thread.ofVirtual().uncaughtExceptionHandler((_, failure) -> result.completeExceptionally(failure))
+        .start(() -> result.complete(control.execute(via.address(), request)));
+    Set<String> shown = new HashSet<>();
+    while (!sender.join(Duration.ofMillis(PROGRESS_MILLIS))) {
+      progress(control.describeAll(serving.stream().map(Member::address).toList(), PROGRESS_MILLIS).values()).stream()
+          .filter(shown::add).forEach(onProgress);
+    }
+    return TcpLoop.await(result);
+  }
+
+  private String accept(List<Member> serving) {
+    String accepted = serving.stream().map(member -> control.execute(member.address(), ControlFrame.of(ControlFrame.Kind.ACCEPT)))
+        .filter(text -> !text.isEmpty()).distinct().collect(Collectors.joining("; "));
+    if (accepted.isEmpty()) {
+      throw new UserException("no move waits for unreadable keys to be accepted; see status", 1);
+    }
+    return "accepted: " + accepted;
   }
 
   /// Refuses what is impossible, or would wait for a node that is down.

@@ -54,7 +54,8 @@ final class Bootstrap {
     stored.settings().checkSameDirectory(settings, options.directory().toString());
     NodeAddress listen = Objects.requireNonNullElse(options.listen(), member.address());
     boolean isOtherFounder = !options.founders().isEmpty() && options.founders().indexOf(listen) != member.id();
-    boolean isOtherJoin = !options.seeds().isEmpty() && (stored.seeds().isEmpty()
+    // To a node that has served, a seed is only a contact point, for when the addresses that it knows have changed.
+    boolean isOtherJoin = !options.seeds().isEmpty() && ((stored.seeds().isEmpty() && !stored.hasServed())
         || options.replacedId() != stored.replacedId() || !options.site().apply(Site.of(member)).equals(Site.of(member)));
     if (isOtherFounder || isOtherJoin) {
       throw new UserException(owner + "; restart it without --new and --join, or give a new directory");

@@ -3,6 +3,7 @@ package org.rumbench.harness.node;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.rumbench.cluster.ClusterConfig;
 import org.rumbench.cluster.antientropy.RepairReport;
@@ -55,6 +56,7 @@ final class NodeControl implements ControlPort.Service, Surroundings {
       case LEAVE -> change(node, ChangeRequest.leave(request.nodeId()), reply);
       case REMOVE -> change(node, ChangeRequest.remove(request.nodeId()), reply);
       case ABORT -> change(node, ChangeRequest.abort(), reply);
+      case ACCEPT -> reply.accept(ControlFrame.of(ControlFrame.Kind.DONE, String.join("; ", node.acceptUnreadable())));
       case DONE, REFUSED, CLAIM_TAG -> throw new IllegalArgumentException(request.kind() + " is not a request");
     }
   }
@@ -64,13 +66,13 @@ final class NodeControl implements ControlPort.Service, Surroundings {
     NodeMetrics metrics = node.metrics();
     return new NodeReport(node.id(), node.state() == NodeState.SERVING, layout, config, settings.texts(),
         (int) layout.activeIds().stream().filter(node::isLive).count(),
-        metrics.ledger().space().live().allocatedBytes(), metrics.hints().waitingBytes(), node.changeProgress(),
-        node.purges().status());
+        metrics.ledger().space().live().allocatedBytes(), metrics.hints().waitingBytes(),
+        (node.changeProgress() + "\n" + node.antiEntropy().progress()).strip(), node.purges().status(), node.problems());
   }
 
   private static ControlFrame summary(RepairReport report) {
     String work = String.format(Locale.ROOT, "%,d records copied in %.1f s", report.records(),
-        report.durationNanos() / 1e9);
+        report.durationNanos() / 1e9) + report.notes().stream().map(note -> "; " + note).collect(Collectors.joining());
     return report.isComplete()
         ? ControlFrame.of(ControlFrame.Kind.DONE, "repair complete: " + work)
         : ControlFrame.of(ControlFrame.Kind.REFUSED,

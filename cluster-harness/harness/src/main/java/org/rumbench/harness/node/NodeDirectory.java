@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 import org.rumbench.harness.UserException;
 import org.rumbench.workload.system.UserText;
 
-/// A node's directory: `node.properties`, a lock, and the node's storage in `data`. A new one is not created before
+/// A node's directory: `node.properties`, a lock, a reserve, and the node's storage in `data`. A new one is not created before
 /// the first [#write], so that a refused start leaves nothing behind.
 final class NodeDirectory implements AutoCloseable {
   /// What to do about a member without its data.
@@ -24,6 +24,9 @@ final class NodeDirectory implements AutoCloseable {
   private static final String FILE = "node.properties";
   private static final String NEW_FILE = FILE + ".new";
   private static final String LOCK = "LOCK";
+  /// A file that holds the space which a start on a full disk needs.
+  private static final String RESERVE = "reserve";
+  private static final int RESERVE_BYTES = 8 << 20;
 
   private final Path path;
   private @Nullable FileChannel lock;
@@ -102,6 +105,29 @@ final class NodeDirectory implements AutoCloseable {
     fsync(Files.writeString(path.resolve(NEW_FILE), file.encode()));
     Files.move(path.resolve(NEW_FILE), path.resolve(FILE), StandardCopyOption.ATOMIC_MOVE);
     fsync(path);
+  }
+
+  /// Frees the reserve if the disk is nearly full.
+  void releaseReserve() throws IOException {
+    if (path.toFile().getUsableSpace() < RESERVE_BYTES) {
+      Files.deleteIfExists(path.resolve(RESERVE));
+    }
+  }
+
+  /// Writes the reserve, or as much of it as fits.
+  void fillReserve() {
+    Path file = path.resolve(RESERVE);
+    try {
+      Files.write(file, new byte[(int) Math.max(0, RESERVE_BYTES - file.toFile().length())], StandardOpenOption.CREATE,
+          StandardOpenOption.APPEND);
+    } catch (IOException _) {
+      // The engine reports a full disk.
+    }
+  }
+
+  /// Whether another start would have the space that it needs.
+  boolean hasRoomToStart() {
+    return path.toFile().getUsableSpace() + path.resolve(RESERVE).toFile().length() >= RESERVE_BYTES;
   }
 
   private static void fsync(Path file) throws IOException {

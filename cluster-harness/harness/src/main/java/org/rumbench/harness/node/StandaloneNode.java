@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import org.rumbench.cluster.ClusterConfig;
 import org.rumbench.cluster.client.system.ClusterException;
@@ -29,15 +30,19 @@ import org.rumbench.harness.targets.StoreSetup;
 import org.rumbench.runtime.Entropy;
 import org.rumbench.runtime.system.SystemRuntime;
 import org.rumbench.storage.StorageException;
+import org.rumbench.storage.StorageFullException;
 
 /// One node with a loop of its own, from its start until it is stopped, leaves or fails. One owner; [#stop] from any
 /// thread.
 public final class StandaloneNode {
   private static final long POLL_MILLIS = 500;
+  private static final long MAX_RESTART_POLLS = 120;
 
   private final NodeOptions options;
   private final Consumer<String> log;
   private final CompletableFuture<Void> stopped = new CompletableFuture<>();
+  /// How long a full disk lasts before the next restart; it doubles with each one.
+  private long restartPolls = 2;
 
   /// A node that reports its progress to `log`, from any thread.
   public StandaloneNode(NodeOptions options, Consumer<String> log) {
@@ -68,7 +73,10 @@ public final class StandaloneNode {
         if (stored.isEmpty()) {
           directory.write(file);
         }
-        host(file, setup, directory, loop, bootstrap);
+        while (host(file, setup, directory, loop, bootstrap)) {
+          log.accept("node " + file.member().id() + " restarts, because its disk was full");
+          file = file.expecting(directory.populated());
+        }
         log.accept("node " + file.member().id() + " has stopped");
       }
     } catch (IllegalArgumentException | ArithmeticException e) {
@@ -128,8 +136,10 @@ public final class StandaloneNode {
     return new ClusterView(1, members);
   }
 
-  private void host(NodeFile file, StoreSetup setup, NodeDirectory directory, TcpLoop loop, Bootstrap bootstrap)
+  /// One life of the node. Returns whether it needs another: only recovery brings an engine back from a full disk.
+  private boolean host(NodeFile file, StoreSetup setup, NodeDirectory directory, TcpLoop loop, Bootstrap bootstrap)
       throws IOException {
+    directory.releaseReserve();
     int id = file.member().id();
     String name = "node " + id;
     ClusterConfig config = setup.cluster().withName(file.settings().clusterName());
@@ -151,19 +161,38 @@ public final class StandaloneNode {
       // Founders that start at the same moment have not compared their settings yet.
       Runnable compare = isFounding(file) ? () -> bootstrap.otherFounders(file.settings(), id) : () -> {};
       if (!await(host.start(), host, compare)) {
-        return;
+        return false;
       }
       compare.run();
       directory.write(file.expecting(directory.populated()));
-      if (!file.seeds().isEmpty() && !await(host.begin(Node::joined), host, () -> {})) {
-        return;
+      directory.fillReserve();
+      CompletableFuture<Void> full = new CompletableFuture<>();
+      Runnable watch = watchDisk(host, directory, full);
+      if (!file.seeds().isEmpty() && !await(host.begin(Node::joined).acceptEither(full, _ -> {}), host, watch)) {
+        return false;
+      }
+      if (full.isDone()) {
+        return true;
       }
       log.accept(name + " is serving at " + file.member().address() + " ("
           + host.call(node -> node.topology().layout().describe()) + ")");
-      if (await(host.begin(Node::removed), host, () -> {})) {
+      if (await(host.begin(Node::removed).acceptEither(full, _ -> {}), host, watch) && !full.isDone()) {
         log.accept(name + " has left the cluster; " + options.directory() + " can be deleted");
       }
+      return full.isDone() && !stopped.isDone();
     }
+  }
+
+  /// A poll that completes `full` when the engine has failed for lack of space, and a restart may help.
+  private Runnable watchDisk(NodeHost host, NodeDirectory directory, CompletableFuture<Void> full) {
+    AtomicLong polls = new AtomicLong();
+    return () -> {
+      if (host.call(node -> node.replica().failure() instanceof StorageFullException) && polls.incrementAndGet() >= restartPolls
+          && directory.hasRoomToStart()) {
+        restartPolls = Math.min(2 * restartPolls, MAX_RESTART_POLLS);
+        full.complete(null);
+      }
+    };
   }
 
   /// Returns false if the node is to stop first. Throws the failure of `step` or of the node.

@@ -46,6 +46,7 @@ final class ChangeQueue {
   private final List<Finished> finished = new CopyOnWriteArrayList<>();
   private final SortedMap<Long, Long> streamedByNanos = new ConcurrentSkipListMap<>();
   private final Map<Life, Long> cleanupBytes = new ConcurrentHashMap<>();
+  private final Map<Life, Long> passes = new ConcurrentHashMap<>();
   private final NavigableSet<Long> cleanupNanos = new ConcurrentSkipListSet<>();
   private volatile @Nullable RuntimeException failure;
   private volatile long progressNanos;
@@ -138,11 +139,17 @@ final class ChangeQueue {
     return cleanupBytes.values().stream().mapToLong(Long::longValue).sum();
   }
 
+  /// The passes that all transfers have made.
+  long passes() {
+    return passes.values().stream().mapToLong(Long::longValue).sum();
+  }
+
   private void countBytes() {
     long read = 0;
     List<NodeMetrics> nodes = cluster.metrics();
     countCleanups(nodes);
     for (NodeMetrics node : nodes) {
+      passes.put(new Life(node.nodeId(), node.incarnation()), node.transfer().passes());
       long total = node.transfer().bytesReceived();
       long added = total - Objects.requireNonNullElse(
           receivedBytes.put(new Life(node.nodeId(), node.incarnation()), total), 0L);

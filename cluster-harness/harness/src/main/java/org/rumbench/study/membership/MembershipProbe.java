@@ -144,6 +144,7 @@ public final class MembershipProbe implements Probe {
   @Override
   public void afterSettle(List<NodeSample> nodes) {
     observations.put(MembershipStudy.CLEANUP.key(), queue.finishCleanups() / MembershipStudy.MIB);
+    observations.put(MembershipStudy.PASSES.key(), (double) queue.passes());
     Replicas replicas = context.target().replicas();
     ReplicaComparison.Result found = replicas.compare();
     leftoverBytes = replicas.leftoverBytes();

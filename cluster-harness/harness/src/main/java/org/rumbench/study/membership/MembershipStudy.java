@@ -42,6 +42,7 @@ public final class MembershipStudy implements Study {
   static final MetricSpec STREAMED = bytes("streamed", "Streamed over the network");
   static final MetricSpec MOVED = bytes("moved", "Keys and values moved");
   static final MetricSpec READ = bytes("read", "Read from files for transfers");
+  static final MetricSpec PASSES = metric("passes", "Passes over a node's records", "", Direction.NONE, MetricKind.COUNT);
   static final MetricSpec NEW_NODE_WRITE =
       metric("new-node-write", "Write amplification of new nodes", "", Direction.LOWER, MetricKind.COUNT);
   static final MetricSpec CLEANUP = bytes("cleanup", "Rewritten during cleanups");
@@ -57,7 +58,7 @@ public final class MembershipStudy implements Study {
   static final MetricSpec DIVERGED_KEYS =
       metric("diverged-keys", "Keys with diverged replicas", "", Direction.ZERO, MetricKind.COUNT).ofWorstRepeat();
   static final MetricSpec COMPARED_KEYS = metric("compared-keys", "Keys compared", "", Direction.NONE, MetricKind.COUNT);
-  static final List<MetricSpec> METRICS = List.of(CHANGES, TIME, STREAMED, MOVED, READ, NEW_NODE_WRITE, CLEANUP,
+  static final List<MetricSpec> METRICS = List.of(CHANGES, TIME, STREAMED, MOVED, READ, PASSES, NEW_NODE_WRITE, CLEANUP,
       LEFTOVER, READ_STABLE, READ_MOVING, WRITE_STABLE, WRITE_MOVING, FAILED, LATE, DIVERGED_KEYS, COMPARED_KEYS);
 
   private static MetricSpec metric(String key, String title, String unit, Direction direction, MetricKind kind) {

@@ -45,6 +45,7 @@ public record MembershipView(StoredRun run, List<CellSummary> summaries) {
         + (worst(MembershipStudy.CHANGES) > 1 ? " per change. In total it" : ",")
         + " streamed " + range(MembershipStudy.STREAMED)
         + " and read " + range(MembershipStudy.READ, true) + " from files"
+        + (worst(MembershipStudy.PASSES) > 0 ? " in " + range(MembershipStudy.PASSES) + " passes" : "")
         + (worst(MembershipStudy.CLEANUP) > 0
             ? "; former owners rewrote " + range(MembershipStudy.CLEANUP) + " to clean up" : "")
         + (worst(MembershipStudy.LEFTOVER) > 0 ? "; " + range(MembershipStudy.LEFTOVER) + " stay on former owners" : "")

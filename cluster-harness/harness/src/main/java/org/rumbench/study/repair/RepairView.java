@@ -60,9 +60,9 @@ final class RepairView {
     byPoint.forEach((point, columns) -> {
       String suffix = point.isEmpty() ? "" : ": " + point;
       blocks.add(StudyView.MetricTable.of(
-          "Cost of catching up" + suffix, columns, rows(trials, READ, SENT, WRITTEN, DURATION, P99, DIVERGED)));
-      blocks.add(new StudyView.Details("Traffic, records and passes" + suffix, StudyView.MetricTable.of(
-          "Traffic" + suffix, columns, rows(trials, TREES, LISTINGS, RECORD_BYTES, ACCEPTED, RECORDS, PASSES))));
+          "Cost of catching up" + suffix, columns, rows(trials, READ, PASSES, SENT, WRITTEN, DURATION, P99, DIVERGED)));
+      blocks.add(new StudyView.Details("Traffic and records" + suffix, StudyView.MetricTable.of(
+          "Traffic" + suffix, columns, rows(trials, TREES, LISTINGS, RECORD_BYTES, ACCEPTED, RECORDS))));
     });
     blocks.add(new StudyView.Note(NOTE));
     String finding = (besideHints(trials.getLast().percent(), summaries) + " " + reads(trials.getFirst(), byPoint)).strip()
@@ -97,7 +97,8 @@ final class RepairView {
     Trial hints = new Trial(true, percent);
     List<CellSummary> known = summaries.stream().filter(each -> each.estimate(hints.of(READ)).isPresent()).toList();
     return known.isEmpty() ? "" : " With " + percent.toPlainString() + " % of the keys missed, a repair read "
-        + range(known, repair.of(READ)) + " and sent " + range(known, repair.of(SENT)) + "; hints read "
+        + range(known, repair.of(READ)) + " in at most "
+        + Math.round(known.stream().mapToDouble(each -> each.median(repair.of(PASSES))).max().orElseThrow()) + " passes and sent " + range(known, repair.of(SENT)) + "; hints read "
         + range(known, hints.of(READ)) + " and sent " + range(known, hints.of(SENT)) + ".";
   }
 

@@ -57,7 +57,14 @@ public record Fault(long beginMillis, long endMillis, Kind kind, List<String> ta
     /// The same, but the other nodes take over its partitions if they are enough.
     REMOVE("remove", 1, ""),
     /// A node restarts with an empty disk, and must not serve; at the end it is replaced.
-    LOSE_DISK("lose-disk", 1, "");
+    LOSE_DISK("lose-disk", 1, ""),
+    /// The next bytes that a node's open engine reads have a flipped bit for good. From the end on the node is repaired, or
+    /// replaced if its design cannot skip the block.
+    BAD_BLOCK("bad-block", 1, ""),
+    /// A node's files may grow by only a part of their size. If that fails its engine, the node restarts at the end.
+    DISK_QUOTA("disk-quota", 1, ""),
+    /// A node takes one record, of a key of its own, while its clock is a year ahead. The record stays.
+    FUTURE_VERSION("future-version", 1, "");
 
     private final String text;
     private final int targets;
@@ -84,14 +91,14 @@ public record Fault(long beginMillis, long endMillis, Kind kind, List<String> ta
       return this == POWER_CUT || this == KILL;
     }
 
-    /// Whether a node's data are lost with it.
+    /// Whether a node's data, or some, are lost with it.
     boolean isLoss() {
-      return this == REPLACE || this == REMOVE || this == LOSE_DISK;
+      return this == REPLACE || this == REMOVE || this == LOSE_DISK || this == BAD_BLOCK;
     }
 
-    /// Whether it only asks for a membership change.
+    /// Whether it is one act, which impairs no node.
     boolean isRequest() {
-      return this == JOIN || this == LEAVE || this == ABORT;
+      return this == JOIN || this == LEAVE || this == ABORT || this == FUTURE_VERSION;
     }
 
     /// Whether it can happen to an owner, node or client.

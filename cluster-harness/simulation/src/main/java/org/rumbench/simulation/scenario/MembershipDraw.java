@@ -3,6 +3,7 @@ package org.rumbench.simulation.scenario;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.IntStream;
 import org.rumbench.cluster.RepairConfig;
 import org.rumbench.cluster.membership.ClusterView;
@@ -21,6 +22,8 @@ final class MembershipDraw {
   private static final int MOST_CHANGES = 3;
   /// Just below the silence after which a node is suspected.
   private static final int UNNOTICED_MILLIS = 700;
+  private static final Set<Fault.Kind> DISK_FAULTS =
+      Set.of(Fault.Kind.CORRUPT_DISK, Fault.Kind.FULL_DISK, Fault.Kind.FAILED_SYNC, Fault.Kind.BAD_BLOCK);
 
   private final Scenario scenario;
   private final RandomStream random;
@@ -92,7 +95,26 @@ final class MembershipDraw {
     if (scenario.options().purge() != null) {
       outlastGracePeriod();
     }
+    addLastingFaults(Entropy.of(scenario.seed()).child("scenario").stream("lasting faults"), millis);
     return faults;
+  }
+
+  /// Each begins before the last change, on a founder that stays and whose disk has no other fault.
+  private void addLastingFaults(RandomStream lasting, long lastMillis) {
+    for (Fault.Kind kind : List.of(Fault.Kind.BAD_BLOCK, Fault.Kind.DISK_QUOTA, Fault.Kind.FUTURE_VERSION)) {
+      int id = staying.get(lasting.nextInt(staying.size()));
+      long beginMillis = 500 + lasting.nextLong(lastMillis);
+      long endMillis = beginMillis + 1 + lasting.nextInt(kind.isRequest() ? 1 : 6_000);
+      boolean isWithinGuarantee = switch (kind) {
+        case BAD_BLOCK -> losses + 1 < scenario.writeQuorum() && staying.size() - 1 > losses + 1;
+        case FUTURE_VERSION -> scenario.writeQuorum() > 1 && !scenario.versionMode().hasSiblings();
+        default -> true;
+      };
+      if (lasting.nextInt(kind == Fault.Kind.BAD_BLOCK ? 2 : 4) == 0 && isWithinGuarantee && faults.stream()
+          .noneMatch(other -> DISK_FAULTS.contains(other.kind()) && other.targets().contains(SimCluster.owner(id)))) {
+        add(beginMillis, endMillis, kind, id);
+      }
+    }
   }
 
   /// A node is away for longer than the grace period, or its clock takes live records for expired.

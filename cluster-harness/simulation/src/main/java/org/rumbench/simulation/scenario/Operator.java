@@ -15,6 +15,8 @@ import org.rumbench.cluster.topology.Layout;
 import org.rumbench.runtime.Completion;
 import org.rumbench.runtime.RandomStream;
 import org.rumbench.simulation.SimCluster;
+import org.rumbench.storage.CorruptionException;
+import org.rumbench.storage.StorageFullException;
 
 /// Requests the membership changes of a scenario, and insists until every dead node is replaced or removed.
 final class Operator {
@@ -27,6 +29,8 @@ final class Operator {
   /// The nodes that have lost their data, and when each ceased to be a member.
   private final Map<Integer, Long> retiredNanos = new HashMap<>();
   private final Set<Integer> dead = new HashSet<>();
+  /// The nodes that may have a bad block that is not cured yet.
+  private final Set<Integer> decayed = new HashSet<>();
 
   Operator(ScenarioNodes nodes, Coverage coverage) {
     this.nodes = nodes;
@@ -50,6 +54,13 @@ final class Operator {
           request(() -> cluster.change(id, ChangeRequest.abort()), () -> {});
         }
       }
+      case BAD_BLOCK -> {
+        nodes.engineFaults(id).setDecaying(isBeginning);
+        decayed.add(id);
+        if (!isBeginning) {
+          cure(id, false);
+        }
+      }
       default -> {
         if (cluster.node(id) != null) {
           nodes.stop(id, kind == Fault.Kind.REPLACE);
@@ -64,6 +75,41 @@ final class Operator {
           retire(id, kind == Fault.Kind.REMOVE);
         }
       }
+    }
+  }
+
+  /// Does what `status` advises until it has nothing to say twice in a row. A bad block that nobody has noticed goes away.
+  private void cure(int id, boolean wasWell) {
+    Node node = nodes.running().stream().filter(each -> each.id() == id && each.state() == NodeState.SERVING).findFirst().orElse(null);
+    boolean isWell = node != null && node.replica().corrupt().open().isEmpty();
+    if (isDead(id) || !cluster.view().contains(id)) {
+      decayed.remove(id);
+      return;
+    } else if (node != null && node.replica().failure() instanceof CorruptionException) {
+      coverage.add(Coverage.Event.BAD_BLOCKS, nodes.engineFaults(id).heal() ? 1 : 0);
+      decayed.remove(id);
+      onFault(Fault.Kind.REPLACE, id, false);
+      return;
+    } else if (isWell && wasWell) {
+      coverage.add(Coverage.Event.REFILLS, nodes.engineFaults(id).hasSkipped() ? 1 : 0);
+      decayed.remove(id);
+      retiredNanos.put(id, cluster.runtime().nanos());
+      return;
+    } else if (isWell) {
+      coverage.add(Coverage.Event.BAD_BLOCKS, nodes.engineFaults(id).heal() ? 1 : 0);
+    } else if (node != null && node.antiEntropy().progress().isEmpty()) {
+      cluster.runtime().deliver(SimCluster.owner(id), 0, "repair", () -> node.antiEntropy().repair(_ -> {}));
+    }
+    cluster.runtime().schedule(RETRY_NANOS, "cure", () -> cure(id, isWell));
+  }
+
+  /// Restarts a node that a full disk has failed, as a real one does by itself once there is room.
+  void restartIfFull(int id) {
+    Node node = cluster.node(id);
+    if (node != null && !isDead(id) && (node.failure() != null || node.replica().failure() instanceof StorageFullException)) {
+      coverage.add(Coverage.Event.QUOTA_HITS, 1);
+      nodes.stop(id, false);
+      cluster.powerOn(id);
     }
   }
 
@@ -102,7 +148,7 @@ final class Operator {
 
   /// Whether no change is in progress or owed, and no node runs that is not a member.
   boolean isSettled() {
-    return !cluster.isChanging() && dead.stream().noneMatch(cluster.view()::contains)
+    return !cluster.isChanging() && decayed.isEmpty() && dead.stream().noneMatch(cluster.view()::contains)
         && IntStream.range(0, cluster.idBound()).filter(id -> !cluster.view().contains(id)).mapToObj(cluster::node)
             .allMatch(node -> node == null || node.state() == NodeState.FAILED);
   }

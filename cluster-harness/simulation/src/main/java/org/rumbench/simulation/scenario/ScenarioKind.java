@@ -59,8 +59,9 @@ public enum ScenarioKind {
   public List<String> missingFrom(Coverage coverage, long seeds) {
     List<Coverage.Event> required = switch (this) {
       case OUTAGE, CHAOS, ANY, STRONG -> List.of();
-      case MEMBERSHIP -> List.of(Coverage.Event.FINISHED_CHANGES, Coverage.Event.ABORTED_CHANGES);
-      case PURGE -> List.of(Coverage.Event.FINISHED_CHANGES, Coverage.Event.PURGES);
+      case MEMBERSHIP, PURGE -> List.of(Coverage.Event.FINISHED_CHANGES,
+          this == PURGE ? Coverage.Event.PURGES : Coverage.Event.ABORTED_CHANGES, Coverage.Event.BAD_BLOCKS, Coverage.Event.REFILLS,
+          Coverage.Event.QUOTA_HITS, Coverage.Event.FUTURE_RECORDS);
     };
     return required.stream().filter(event -> seeds >= LONG_SEARCH_SEEDS && coverage.count(event) == 0)
         .map(Coverage.Event::text).toList();

@@ -12,19 +12,28 @@ import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.function.LongConsumer;
 import java.util.stream.IntStream;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.rumbench.analysis.history.Copy;
 import org.rumbench.analysis.history.ExpiryCheck;
 import org.rumbench.analysis.history.Violation;
 import org.rumbench.cluster.membership.Site;
+import org.rumbench.cluster.message.ReplicaAck;
+import org.rumbench.cluster.message.ReplicaPage;
+import org.rumbench.cluster.message.ReplicaValue;
+import org.rumbench.cluster.message.ReplicaWrite;
 import org.rumbench.cluster.node.MembershipChange;
 import org.rumbench.cluster.node.Node;
 import org.rumbench.cluster.node.NodeMetrics;
+import org.rumbench.cluster.node.NodeState;
+import org.rumbench.cluster.replica.AnswerSink;
 import org.rumbench.cluster.replica.ReplicaSpec;
 import org.rumbench.cluster.ring.KeyHash;
 import org.rumbench.cluster.ring.Ring;
 import org.rumbench.cluster.topology.Layout;
+import org.rumbench.cluster.version.HybridTime;
+import org.rumbench.cluster.version.StoredValue;
 import org.rumbench.engine.EngineEvent;
 import org.rumbench.engine.EngineFactory;
 import org.rumbench.engine.EngineOptions;
@@ -37,6 +46,10 @@ import org.rumbench.storage.sim.HostModel;
 
 /// The simulated cluster of a scenario, with what its engines executed and store.
 final class ScenarioNodes {
+  /// No client uses such keys, and they sort before all that a scan reaches.
+  private static final String FUTURE_PREFIX = "ahead-";
+  private static final long YEAR_MILLIS = 365L * 24 * 3_600_000;
+
   private final Scenario scenario;
   private final Coverage coverage;
   private final SimCluster cluster;
@@ -114,7 +127,13 @@ final class ScenarioNodes {
   private EngineFactory watched(int id, EngineFactory design) {
     return new WatchedFactory(
         design, engineFaults(id),
-        (key, version, nanos) -> executions.add(new ExpiryCheck.Execution(id, key, version, nanos)),
+        (key, version, nanos) -> {
+          if (key.startsWith(FUTURE_PREFIX)) {
+            coverage.add(Event.FUTURE_RECORDS, 1);
+          } else {
+            executions.add(new ExpiryCheck.Execution(id, key, version, nanos));
+          }
+        },
         engine -> onOpened(id, engine));
   }
 
@@ -150,6 +169,42 @@ final class ScenarioNodes {
           .mapToObj(id -> engine(id).copy(id, key, cluster.layout().fence())).toList());
     }
     return copies;
+  }
+
+  /// Has a serving node take a record while `setClock` has put its clock a year ahead.
+  void writeFromFuture(int id, LongConsumer setClock) {
+    Node node = cluster.node(id);
+    if (node == null || node.state() != NodeState.SERVING) {
+      return;
+    }
+    cluster.runtime().deliver(SimCluster.owner(id), 0, "future version", () -> {
+      Ring ring = node.topology().layout().ring();
+      ReplicaWrite write = new ReplicaWrite();
+      for (int i = 0; i < 1_000; i++) {
+        write.key.wrapText(FUTURE_PREFIX + i);
+        write.keyHash = KeyHash.of(write.key.buffer(), 0, write.key.length());
+        if (ring.rankOf(ring.partitionOf(write.keyHash), id) >= 0) {
+          setClock.accept(YEAR_MILLIS);
+          write.version = new HybridTime(cluster.runtime().environment(SimCluster.owner(id)).clock(), 0).next();
+          write.value.wrap(new UnsafeBuffer(new byte[] {StoredValue.header(scenario.versionMode())}), 0, 1);
+          write.budgetMillis = scenario.timeoutMillis();
+          node.replica().write(write, new IgnoredAnswers());
+          setClock.accept(0);
+          return;
+        }
+      }
+    });
+  }
+
+  private static final class IgnoredAnswers implements AnswerSink {
+    @Override
+    public void onValue(ReplicaValue message) {}
+
+    @Override
+    public void onAck(ReplicaAck message) {}
+
+    @Override
+    public void onPage(ReplicaPage message) {}
   }
 
   /// Cuts a running node's power, or kills it.

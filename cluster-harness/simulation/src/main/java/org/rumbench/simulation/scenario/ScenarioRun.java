@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.BooleanSupplier;
+import java.util.stream.IntStream;
 import org.rumbench.analysis.history.History;
 import org.rumbench.analysis.history.Operation;
 import org.rumbench.analysis.history.Violation;
@@ -26,6 +27,8 @@ public final class ScenarioRun {
   private static final long CALM_NANOS = 6 * SECOND;
   private static final long MOST_CLOCKS_APART_NANOS = 3 * SECOND;
   private static final long LIMIT_NANOS = 60 * SECOND;
+  /// Written to all their replicas after the faults, so that no quorum hides a node that takes no writes.
+  private static final int FRESH_KEYS = 8;
   private static final long POLL_NANOS = SECOND / 100;
   /// The full load lasts this long after the last fault; a lighter one suffices to check liveness.
   private static final long RECOVERY_NANOS = 3 * SECOND / 2;
@@ -107,6 +110,8 @@ public final class ScenarioRun {
     try {
       begin();
       underFaults();
+      clients.visitAll(Operation.Kind.PUT, IntStream.range(0, FRESH_KEYS).mapToObj(i -> "fresh-" + i).toList());
+      awaitIdle();
       List<String> keys = clients.keys();
       awaitHandoff();
       verdicts.onHandedBack(nodes.copies(keys), cluster.runtime().nanos());

@@ -108,8 +108,8 @@ final class SuspicionWatch {
         silentMillis += switch (fault.kind()) {
           case PAUSE -> isOfHidden ? lastedMillis : 0;
           case CLOG -> isOfHidden && isOfObserver ? lastedMillis : 0;
-          case SLOW_DISK, REPLACE, REMOVE, LOSE_DISK -> isOfHidden ? LEAST_SILENCE_MILLIS : 0;
-          case POWER_CUT, KILL, ISOLATE -> isOfHidden || isOfObserver ? LEAST_SILENCE_MILLIS : 0;
+          case SLOW_DISK, REPLACE, REMOVE, LOSE_DISK, BAD_BLOCK -> isOfHidden ? LEAST_SILENCE_MILLIS : 0;
+          case POWER_CUT, KILL, ISOLATE, DISK_QUOTA -> isOfHidden || isOfObserver ? LEAST_SILENCE_MILLIS : 0;
           case CUT, CUT_ONE_WAY -> isOfHidden && isOfObserver ? LEAST_SILENCE_MILLIS : 0;
           case PARTITION -> isOfHidden != isOfObserver ? LEAST_SILENCE_MILLIS : 0;
           // A node cannot start on such a disk.

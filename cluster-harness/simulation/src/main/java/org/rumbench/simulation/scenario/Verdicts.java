@@ -47,6 +47,8 @@ final class Verdicts {
   private List<Span> calmWithSpareNode = List.of();
   private List<Span> joinHandshakes = List.of();
   private long startNanos;
+  private List<Fault> badBlocks = List.of();
+  private long faultsOverNanos = Long.MAX_VALUE;
   private long handedBackNanos = Long.MAX_VALUE;
   private Map<String, List<Copy>> handedBack = Map.of();
   private Map<String, List<Copy>> restarted = Map.of();
@@ -65,6 +67,10 @@ final class Verdicts {
     calm = spans;
     calmWithSpareNode = CalmTimes.of(scenario, impairments, beganNanos, endNanos, GRACE_NANOS, 1);
     joinHandshakes = handshakes;
+    badBlocks = impairments.of(Fault.Kind.BAD_BLOCK);
+    long lastNanos = Math.max(beganNanos + Math.max(faults.endMillis(), impairments.endMillis()) * NANOS_PER_MILLI,
+        handshakes.stream().mapToLong(Span::toNanos).max().orElse(0));
+    faultsOverNanos = Math.min(lastNanos + GRACE_NANOS, endNanos);
   }
 
   /// By `nanos` all hints were handed back, and nothing was read since: the owners hold `copies`.
@@ -196,10 +202,11 @@ final class Verdicts {
         losses.add(new Span(fromNanos, beginNanos + 1));
       } else if (fault.kind().isLoss()) {
         losses.add(new Span(0, beginNanos + 1));
-      } else if (fault.kind() == Fault.Kind.FULL_DISK) {
+      } else if (fault.kind() == Fault.Kind.FULL_DISK || fault.kind() == Fault.Kind.DISK_QUOTA) {
         losses.add(new Span(fromNanos, startNanos + fault.endMillis() * NANOS_PER_MILLI));
       }
     }
+    badBlocks.forEach(fault -> losses.add(new Span(0, startNanos + fault.endMillis() * NANOS_PER_MILLI)));
     if (coverage.count(Event.HINTS_DROPPED) > 0) {
       losses.add(new Span(0, handedBackNanos - scenario.options().hintAgeMillis() * NANOS_PER_MILLI));
     }
@@ -216,16 +223,28 @@ final class Verdicts {
   }
 
   /// A put that adds a sibling to a key with too many is refused, which is no fault. One to all replicas can spare none.
+  /// Once the faults are over, every operation is judged; only the right refusal counts as done.
   private void checkLiveness(History history, Set<String> future) {
-    History judged = history.filter(operation -> LivenessCheck.isJudged(operation, calm)
+    History after = history.filter(operation -> operation.beginNanos() >= faultsOverNanos);
+    coverage.add(Event.OPERATIONS_AFTER_FAULTS, after.operations().size());
+    violations.addAll(LivenessCheck.check(after.filter(operation -> !isRightRefusal(operation, future)),
+        List.of(new Span(0, Long.MAX_VALUE)), SLOWEST_NANOS));
+    History during = history.filter(operation -> operation.beginNanos() < faultsOverNanos);
+    History judged = during.filter(operation -> LivenessCheck.isJudged(operation, calm)
         && !future.contains(operation.key()) && !operation.outcome().equals(ScenarioClient.KILLED)
         && !operation.outcome().equals(ScenarioClient.PROBED)
         && !(operation.isWrite() && operation.quorum() > scenario.writeQuorum() && operation.beginNanos() >= startNanos)
         && !isDelayedByStall(operation) && !needsJoiningNode(operation)
         && !(scenario.versionMode().hasSiblings() && operation.outcome().startsWith("too large")));
     violations.addAll(LivenessCheck.check(judged, calm, SLOWEST_NANOS));
-    coverage.add(Event.LIVENESS_UNCHECKED, history.operations().size() - judged.operations().size());
-    coverage.add(Event.FAILURES_EXCUSED, count(history, each -> !each.isDone()) - count(judged, each -> !each.isDone()));
+    coverage.add(Event.LIVENESS_UNCHECKED, during.operations().size() - judged.operations().size());
+    coverage.add(Event.FAILURES_EXCUSED, count(during, each -> !each.isDone()) - count(judged, each -> !each.isDone()));
+  }
+
+  private boolean isRightRefusal(Operation operation, Set<String> future) {
+    return operation.endNanos() - operation.beginNanos() <= SLOWEST_NANOS
+        && ((future.contains(operation.key()) && operation.outcome().startsWith("clock ahead"))
+            || (scenario.versionMode().hasSiblings() && operation.outcome().startsWith("too large")));
   }
 
   /// A coordinator learns of a stall only from its own writes, however late it sends the first. It must stop waiting

@@ -49,8 +49,8 @@ record WatchedFactory(
   @Override
   public OpenJob open(EngineContext context) {
     faults.setOpen(false);
-    OpenJob opening = design.open(
-        new EngineContext(context.environment(), faults.wrap(context.storage()), context.options(), context.listener()));
+    OpenJob opening = design.open(new EngineContext(context.environment(), faults.wrap(context.storage()), context.options(),
+        context.listener(), faults.wrap(context.corruptBlocks())));
     return new OpenJob() {
       @Override
       public String name() {

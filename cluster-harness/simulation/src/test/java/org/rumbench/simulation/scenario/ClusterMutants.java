@@ -24,6 +24,8 @@ final class ClusterMutants {
   private static final Predicate<Scenario> READ_REPAIR = STALE.and(run -> run.readRepair() != ReadRepair.NONE);
   private static final Predicate<Scenario> ANTI_ENTROPY = STALE.and(run -> run.options().repair() != null);
   private static final Predicate<Scenario> UNREPAIRED = LWW.and(run -> !run.options().repairsPeriodically());
+  private static final Predicate<Scenario> BAD_BLOCK = lasting(1_000, Kind.BAD_BLOCK)
+      .and(run -> !run.design().startsWith("bitcask") && run.options().isMiniature());
 
   /// A bug, and a seed with which a judge finds it.
   ///
@@ -244,6 +246,15 @@ final class ClusterMutants {
                     "if (environment.clock().nanos() / 1_000_000_000 >= 20) handback.tick();"),
             6, PurgeJudge.class,
             HINTS.and(run -> run.options().isMiniature() && run.load().valueBytes() >= 320)),
+        new Planted(
+            SourceMutant.of("corrupt-range-reads-as-absent", "a replica answers reads of keys whose block it has skipped")
+                .with(CLUSTER + "replica/ReadTask.java", "replica.corrupt().check(key, keyLength);", ""),
+            2622, MembershipJudge.class, BAD_BLOCK.and(run -> run.readQuorum() == 1)),
+        new Planted(
+            SourceMutant.of("purge-over-a-corrupt-range", "tombstones are purged while a replica has a range that is not refilled")
+                .with(CLUSTER + "purge/PurgeMember.java", "!replica.corrupt().open().isEmpty()", "false")
+                .with(CLUSTER + "antientropy/Round.java", "failures.addAll(unreadable);", ""),
+            1, PurgeJudge.class, BAD_BLOCK),
         new Planted(
             SourceMutant.of("no-discard", "a former owner keeps a partition, which may return to it after a purge")
                 .with(CLUSTER + "purge/Cleanup.java", "token -> !owns(ring, ring.partitionOf(token))", "token -> false"),

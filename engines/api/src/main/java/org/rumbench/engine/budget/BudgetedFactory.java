@@ -47,7 +47,7 @@ public record BudgetedFactory(EngineFactory design, long budgetBytes, @Nullable 
     CachedStorage storage = new CachedStorage(context.storage());
     OpenJob opening = design.open(pageCache != null
         ? context
-        : new EngineContext(context.environment(), storage, context.options(), context.listener()));
+        : new EngineContext(context.environment(), storage, context.options(), context.listener(), context.corruptBlocks()));
     LongUnaryOperator resize = pageCache != null ? pageCache : storage.cache()::resize;
     return new EngineOpening(opening, () -> new BudgetedEngine(opening.engine(), storage, resize, budgetBytes));
   }

@@ -83,6 +83,11 @@ public abstract class ForwardingEngine implements StorageEngine {
   }
 
   @Override
+  public @Nullable RuntimeException failure() {
+    return inner.failure();
+  }
+
+  @Override
   public long highestVersion() {
     return inner.highestVersion();
   }

@@ -65,6 +65,11 @@ public abstract class FramedEngine implements StorageEngine {
   }
 
   @Override
+  public @Nullable RuntimeException failure() {
+    return frame.failure();
+  }
+
+  @Override
   public long highestVersion() {
     return frame.versions().highest();
   }

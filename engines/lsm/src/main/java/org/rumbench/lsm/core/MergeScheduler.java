@@ -8,6 +8,7 @@ import org.rumbench.engine.EngineMetrics;
 import org.rumbench.lsm.compaction.PolicyException;
 import org.rumbench.runtime.Completion;
 import org.rumbench.runtime.JobHandle;
+import org.rumbench.storage.StorageFullException;
 
 /// Starts the merges that a tree picks, and tracks those that run. Any thread; its monitor is a leaf lock, which also
 /// guards the subclass.
@@ -16,6 +17,8 @@ import org.rumbench.runtime.JobHandle;
 public abstract class MergeScheduler<M extends TreeMerge> {
   /// When writes help with background work, they do it in slices of this many bytes.
   private static final long OWED_SLICE_BYTES = 256 * 1024;
+  private static final long FIRST_RETRY_NANOS = 1_000_000_000;
+  private static final int MAX_BACKOFF_SHIFT = 6;
 
   private final TreeParts<?> tree;
   private final List<M> running = new ArrayList<>();
@@ -23,6 +26,8 @@ public abstract class MergeScheduler<M extends TreeMerge> {
   private long flushCount;
   private long compactionCount;
   private double owedBytes;
+  private long retryNanos;
+  private int retries;
 
   /// Starts nothing until [#schedule] is called.
   protected MergeScheduler(TreeParts<?> tree) {
@@ -34,6 +39,22 @@ public abstract class MergeScheduler<M extends TreeMerge> {
 
   /// A merge has been installed or has failed.
   protected void endedLocked(M merge) {}
+
+  /// Whether a merge has run out of space so recently that no compaction should start.
+  protected final boolean isBackingOffLocked() {
+    return retries > 0 && tree.environment().clock().nanos() - retryNanos < 0;
+  }
+
+  /// Ends such a pause for a caller that waits for the compaction: it then succeeds or fails.
+  final void retryIfBackingOff() {
+    synchronized (this) {
+      if (retries == 0) {
+        return;
+      }
+      retries = 0;
+    }
+    schedule();
+  }
 
   /// The running merges, oldest first.
   protected final Iterable<M> runningLocked() {
@@ -73,6 +94,10 @@ public abstract class MergeScheduler<M extends TreeMerge> {
       endedLocked(merge);
       flushCount += failure == null && merge.isFlush() ? 1 : 0;
       compactionCount += failure == null && !merge.isFlush() ? 1 : 0;
+      retries = failure == null && !merge.isFlush() ? 0 : retries;
+      if (failure instanceof StorageFullException && tree.frame().isWritable()) {
+        retryNanos = tree.environment().clock().nanos() + (FIRST_RETRY_NANOS << Math.min(retries++, MAX_BACKOFF_SHIFT));
+      }
     }
     try {
       schedule();

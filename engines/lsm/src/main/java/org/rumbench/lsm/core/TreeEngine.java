@@ -158,6 +158,7 @@ public abstract class TreeEngine extends FramedEngine {
     return awaited(frame.jobs().submit(new WaitingJob("settle", frame) {
       @Override
       protected Step advance() {
+        merges.retryIfBackingOff();
         merges.schedule();
         Completion running = merges.anyRunning();
         frame.checkHealthy();

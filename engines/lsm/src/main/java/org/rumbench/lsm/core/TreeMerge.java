@@ -8,8 +8,10 @@ import org.rumbench.runtime.Completion;
 import org.rumbench.runtime.JobHandle;
 import org.rumbench.runtime.Priority;
 import org.rumbench.runtime.Step;
+import org.rumbench.storage.StorageFullException;
 
-/// A flush or compaction as a job of slices, started by a [MergeScheduler]. Its failure fails the store.
+/// A flush or compaction as a job of slices, started by a [MergeScheduler]. Its failure fails the store, unless it ran
+/// out of space and no writer waits for it.
 public abstract class TreeMerge extends WaitingJob {
   /// For the scheduler, which starts follow-up work and then completes [#ended].
   final Completion outcome = new Completion();
@@ -44,6 +46,11 @@ public abstract class TreeMerge extends WaitingJob {
   /// Releases what the merge holds. Called once, after its last slice or a failure.
   protected abstract void end(boolean isInstalled);
 
+  /// Removes what it has written, if it still can; returns whether it may then be tried again.
+  protected boolean removeOutputs() {
+    return false;
+  }
+
   /// Whether writers under pressure should run its slices.
   protected abstract boolean delaysWrites();
 
@@ -63,7 +70,9 @@ public abstract class TreeMerge extends WaitingJob {
 
   @Override
   protected final void onFailure(RuntimeException cause) {
-    frame.fail(cause);
+    if (!(cause instanceof StorageFullException && removeOutputs() && !frame.stalls().isStalled())) {
+      frame.fail(cause);
+    }
     if (!isInstalled) {
       end(false);
     }

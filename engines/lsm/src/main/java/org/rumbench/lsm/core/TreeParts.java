@@ -188,4 +188,9 @@ public class TreeParts<D extends DiskComponent> {
     memtableIs(EngineEvent.ComponentState.ACTIVE, slot);
     return slot;
   }
+
+  /// Removes a file that a merge has written in vain, and takes over the caller's reference.
+  public final void discard(StorageFile output) {
+    obsolete.add(output);
+  }
 }

@@ -123,7 +123,11 @@ final class WritePath {
     if (state.active().memtable().hasRoom(length, count)) {
       return gate.throttles(state, lengthBytes) ? null : state.active();
     }
-    return gate.admits() ? rotate(lengthBytes, recordCount) : null;
+    if (gate.admits()) {
+      return rotate(lengthBytes, recordCount);
+    }
+    merges.retryIfBackingOff();
+    return null;
   }
 
   private MemtableSlot rotate(int lengthBytes, int recordCount) {

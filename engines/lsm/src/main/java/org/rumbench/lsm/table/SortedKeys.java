@@ -89,6 +89,13 @@ final class SortedKeys {
     return KeyOrder.compare(keys, start, keyEnds[which] - start, key, offset, length);
   }
 
+  byte[] key(int which) {
+    int begin = which == 0 ? 0 : keyEnds[which - 1];
+    byte[] key = new byte[keyEnds[which] - begin];
+    keys.getBytes(begin, key);
+    return key;
+  }
+
   long memoryBytes() {
     return keys.capacity() + (long) count * (Integer.BYTES + Long.BYTES);
   }

@@ -7,6 +7,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.rumbench.coding.Checksum;
+import org.rumbench.engine.CorruptBlocks;
 import org.rumbench.lsm.record.RangeTombstone;
 import org.rumbench.lsm.record.RangeTombstones;
 import org.rumbench.lsm.record.ReadCounters;
@@ -33,6 +34,9 @@ public final class Table {
   private final RangeTombstones rangeTombstones;
   private final Unreferenced onUnreferenced;
   private final AtomicInteger references = new AtomicInteger(1);
+  private CorruptBlocks corruptBlocks = CorruptBlocks.NONE;
+  /// The offsets of the blocks that count as empty.
+  private volatile List<Long> skipped = List.of();
 
   private Table(
       TableMetadata metadata, StorageFile file, BlockReader reader, TableIndex index, KeyFilter filter,
@@ -181,7 +185,16 @@ public final class Table {
     DataBlock decoder = scratch.block();
     BlockPlaces places = index.places();
     for (int block = firstBlock; block < places.count(); block++) {
-      BlockCache.Entry entry = reader.through(places.offset(block), places.length(block), purpose, scratch);
+      if (isSkipped(block)) {
+        continue;
+      }
+      BlockCache.Entry entry;
+      try {
+        entry = reader.through(places.offset(block), places.length(block), purpose, scratch);
+      } catch (CorruptionException e) {
+        skip(block, e);
+        continue;
+      }
       decoder.wrap(entry, 0, entry.lengthBytes());
       DataBlock.Found found =
           decoder.lookup(key, keyOffset, keyLength, hash, maxSequence, scratch.candidate(), entry);
@@ -199,6 +212,37 @@ public final class Table {
   /// leaving none); the caller holds a reference while it walks and closes it.
   public TableWalk walk(IoPurpose purpose, int readAheadBytes) {
     return new TableWalk(this, new BlockFeed(reader, index.places(), purpose, readAheadBytes));
+  }
+
+  /// Has it skip the corrupt data blocks that `owner` accepts. Call it before the table is shared.
+  public Table skipping(CorruptBlocks owner) {
+    corruptBlocks = owner;
+    skipped = owner.skipped(file.name());
+    return this;
+  }
+
+  /// Whether some of its records cannot be read.
+  public boolean hasSkippedBlocks() {
+    return !skipped.isEmpty();
+  }
+
+  boolean isSkipped(int block) {
+    return hasSkippedBlocks() && skipped.contains(index.places().offset(block));
+  }
+
+  /// Throws `cause` unless the owner takes the loss. A key's records may begin in the block before.
+  synchronized void skip(int block, CorruptionException cause) {
+    SortedKeys lastKeys = switch (index) {
+      case BlockIndex sorted -> sorted.lastKeys();
+      case HashIndex hashed -> hashed.sorted().lastKeys();
+      case TwoLevelIndex _ -> null;
+    };
+    if (!corruptBlocks.skip(file.name(), index.places().offset(block),
+        lastKeys == null || block == 0 ? metadata.smallest().toArray() : lastKeys.key(block - 1),
+        lastKeys == null ? metadata.largest().toArray() : lastKeys.key(block))) {
+      throw cause;
+    }
+    skipped = corruptBlocks.skipped(file.name());
   }
 
   /// Frees its data blocks in the cache, once a compaction has replaced it. It stays readable.

@@ -3,6 +3,7 @@ package org.rumbench.lsm.table;
 import org.agrona.DirectBuffer;
 import org.rumbench.coding.KeyOrder;
 import org.rumbench.lsm.record.RecordSource;
+import org.rumbench.storage.CorruptionException;
 
 /// A sorted walk over one table. One owner, who closes it; keys are rebuilt into the walk's own buffer.
 public final class TableWalk implements RecordSource, AutoCloseable {
@@ -35,9 +36,21 @@ public final class TableWalk implements RecordSource, AutoCloseable {
         isInBlock = false;
         return false;
       }
-      feed.load(nextBlock++, block);
-      key.clear();
-      isInBlock = true;
+      load(nextBlock);
+    }
+  }
+
+  private void load(int number) {
+    nextBlock = number + 1;
+    key.clear();
+    isInBlock = false;
+    try {
+      if (!table.isSkipped(number)) {
+        feed.load(number, block);
+        isInBlock = true;
+      }
+    } catch (CorruptionException e) {
+      table.skip(number, e);
     }
   }
 
@@ -58,11 +71,10 @@ public final class TableWalk implements RecordSource, AutoCloseable {
       isInBlock = false;
       return false;
     }
-    feed.load(found, block);
-    nextBlock = found + 1;
-    isInBlock = true;
-    block.seekRestart(target, offset, length);
-    key.clear();
+    load(found);
+    if (isInBlock) {
+      block.seekRestart(target, offset, length);
+    }
     while (next()) {
       if (KeyOrder.compare(key.buffer(), 0, key.length(), target, offset, length) >= 0) {
         return true;

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import org.rumbench.engine.CorruptBlocks;
 import org.rumbench.engine.EngineContext;
 import org.rumbench.lsm.compaction.CompactionPolicy;
 import org.rumbench.lsm.core.RecoveredParts;
@@ -24,6 +25,7 @@ public final class LsmOpenJob extends TreeOpening<LsmTree> {
   private final LsmOptions options;
   private final CompactionPolicy policy;
   private final LsmPorts ports;
+  private final CorruptBlocks corruptBlocks;
   private final BlockCodecs codecs = new BlockCodecs();
   /// By level, then by run.
   private final SortedMap<Integer, SortedMap<Long, List<Table>>> opened = new TreeMap<>();
@@ -35,6 +37,7 @@ public final class LsmOpenJob extends TreeOpening<LsmTree> {
     this.options = options;
     this.policy = policy;
     this.ports = ports;
+    this.corruptBlocks = context.corruptBlocks();
   }
 
   @Override
@@ -47,7 +50,8 @@ public final class LsmOpenJob extends TreeOpening<LsmTree> {
   @Override
   protected long openFile(int index, StorageFile file, Consumer<StorageFile> onUnreferenced) {
     RecoveredTree.Placed placed = toOpen.get(index);
-    Table table = Table.open(file, placed.table(), cache, codecs, IoPurpose.RECOVERY, _ -> onUnreferenced.accept(file));
+    Table table = Table.open(file, placed.table(), cache, codecs, IoPurpose.RECOVERY, _ -> onUnreferenced.accept(file))
+        .skipping(corruptBlocks);
     opened.computeIfAbsent(placed.level(), level -> new TreeMap<>())
         .computeIfAbsent(placed.run(), run -> new ArrayList<>())
         .add(table);

@@ -73,7 +73,8 @@ final class LsmParts extends TreeParts<TableSet> {
   }
 
   Table openTable(StorageFile file, TableMetadata metadata, IoPurpose purpose) {
-    return Table.open(file, metadata, cache(), codecs, purpose, _ -> onUnreferenced(file));
+    return Table.open(file, metadata, cache(), codecs, purpose, _ -> onUnreferenced(file))
+        .skipping(frame().context().corruptBlocks());
   }
 
   void tableIs(EngineEvent.ComponentState state, TableMetadata table) {

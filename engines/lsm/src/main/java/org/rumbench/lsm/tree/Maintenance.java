@@ -40,7 +40,7 @@ final class Maintenance extends MergeScheduler<MergeJob> {
     if (oldest != null && flushRunning() == null) {
       return new MergeJob(tree, new FlushPlan(tree, oldest), Priority.FLUSH);
     }
-    if (isExclusive || !tree.isRecovered() || compactions >= tree.options().compactionJobs()) {
+    if (isExclusive || isBackingOffLocked() || !tree.isRecovered() || compactions >= tree.options().compactionJobs()) {
       return null;
     }
     TableSet tables = tree.states().peek().disk();

@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.rumbench.lsm.core.TreeMerge;
 import org.rumbench.lsm.manifest.VersionEdit;
@@ -17,6 +18,7 @@ import org.rumbench.runtime.Completion;
 import org.rumbench.runtime.Priority;
 import org.rumbench.runtime.Step;
 import org.rumbench.storage.CorruptionException;
+import org.rumbench.storage.StorageFullException;
 
 /// A flush or compaction as a job of slices: merge; sync outputs and names; wait for the manifest's turn; append and
 /// sync the edit; install. Its whole state is its fields.
@@ -80,11 +82,16 @@ final class MergeJob extends TreeMerge {
 
   private Step merge(long budgetBytes) {
     MergeRun present = requireNonNull(run);
+    // A compaction leaves the last of the disk to the log, whose failure would end all writes.
+    if (!isFlush() && tree.storage().usableBytes() < tree.options().memtableBytes()) {
+      throw new StorageFullException("no room for the " + plan.name(), null);
+    }
     if (present.step(budgetBytes)) {
       return Step.MORE;
     }
     long written = present.outputs().stream().mapToLong(output -> output.metadata().records()).sum();
-    if (present.recordsIn() != plan.expectedRecords() || written != present.recordsIn() - present.recordsDropped()) {
+    boolean hasSkipped = plan.inputs().stream().anyMatch(Table::hasSkippedBlocks);
+    if ((present.recordsIn() != plan.expectedRecords() && !hasSkipped) || written != present.recordsIn() - present.recordsDropped()) {
       throw new CorruptionException(
           plan.name(), 0, plan.expectedRecords() + " records in, all but the dropped out",
           present.recordsIn() + " in, " + present.recordsDropped() + " dropped, " + written + " out");
@@ -98,6 +105,9 @@ final class MergeJob extends TreeMerge {
       Completion names = new Completion();
       tree.storage().syncNames(names);
       owed.add(names);
+    }
+    if (hasSkipped) {
+      owed.add(tree.frame().context().corruptBlocks().stored());
     }
     Completion values = observer.beforeInstall();
     if (values != null) {
@@ -137,6 +147,18 @@ final class MergeJob extends TreeMerge {
     opened.clear();
     plan.install(outputs);
     return Step.DONE;
+  }
+
+  @Override
+  protected boolean removeOutputs() {
+    MergeRun present = run;
+    if (phase != Phase.MERGE || present == null) {
+      return false;
+    }
+    present.outputs().forEach(output -> tree.discard(output.file()));
+    Optional.ofNullable(present.openOutput()).ifPresent(writer -> tree.discard(writer.file()));
+    // Without room for a flush there is none for the log.
+    return !isFlush();
   }
 
   @Override

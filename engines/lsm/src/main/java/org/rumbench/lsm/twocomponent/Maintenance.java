@@ -14,8 +14,8 @@ import org.rumbench.runtime.Completion;
 final class Maintenance extends MergeScheduler<RollingMerge> {
   private final TreeParts<DiskTree> tree;
   private final TwoComponentOptions options;
-  private boolean isSweepDue;
-  private long sweepsBegun;
+  /// The outcome of the sweep that was requested and has not begun; null for none.
+  private @Nullable Completion requested;
   /// What the next sweep discards.
   private KeyPredicate unwanted = KeyPredicate.NONE;
 
@@ -30,13 +30,20 @@ final class Maintenance extends MergeScheduler<RollingMerge> {
     if (mergeRunning() != null) {
       return null;
     }
-    if (!isSweepDue) {
+    Completion outcome = requested;
+    if (outcome == null) {
       MemtableSlot oldest = tree.states().peek().oldest();
       return oldest == null ? null : new RollingMerge(tree, options, oldest, KeyPredicate.NONE);
     }
     RollingMerge sweep = new RollingMerge(tree, options, null, unwanted);
-    isSweepDue = false;
-    sweepsBegun++;
+    sweep.ended().onDone(failure -> {
+      if (failure == null) {
+        outcome.complete();
+      } else {
+        outcome.fail(failure);
+      }
+    });
+    requested = null;
     unwanted = KeyPredicate.NONE;
     return sweep;
   }
@@ -47,11 +54,10 @@ final class Maintenance extends MergeScheduler<RollingMerge> {
     return mergeRunning();
   }
 
-  /// Requests that every subtree is rewritten by a merge that has not begun yet; done when the compactions of [#work]
-  /// reach the returned number.
-  synchronized long askForSweep(@Nullable KeyPredicate discarded) {
-    isSweepDue = true;
+  /// Requests that every subtree is rewritten by a merge that has not begun yet, and returns its outcome.
+  synchronized Completion askForSweep(@Nullable KeyPredicate discarded) {
+    requested = requested == null ? new Completion() : requested;
     unwanted = discarded == null || discarded.equals(KeyPredicate.NONE) ? unwanted : discarded;
-    return sweepsBegun + 1;
+    return requested;
   }
 }

@@ -390,6 +390,15 @@ final class RollingMerge extends TreeMerge {
   }
 
   @Override
+  protected boolean removeOutputs() {
+    if (phase != Phase.MERGE || merge == null) {
+      return false;
+    }
+    merge.files().forEach(tree::discard);
+    return memory == null;
+  }
+
+  @Override
   protected void end(boolean isInstalled) {
     endStop();
     outputs.forEach(Subtree::release);

@@ -3,6 +3,7 @@ package org.rumbench.lsm.twocomponent;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.rumbench.coding.KeyOrder;
 import org.rumbench.lsm.merge.Retention;
@@ -112,6 +113,11 @@ final class SubtreeMerge {
   /// Subtrees written, complete ones only.
   List<Output> outputs() {
     return outputs;
+  }
+
+  /// The files that it has begun.
+  Stream<StorageFile> files() {
+    return Stream.concat(outputs.stream().map(Output::file), Stream.ofNullable(writer).map(SubtreeWriter::file));
   }
 
   /// Records read.

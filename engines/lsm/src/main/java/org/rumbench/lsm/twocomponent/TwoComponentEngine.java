@@ -11,6 +11,7 @@ import org.rumbench.lsm.core.TreeEngine;
 import org.rumbench.lsm.core.TreeParts;
 import org.rumbench.lsm.state.MemtableSlot;
 import org.rumbench.lsm.state.TreeState;
+import org.rumbench.runtime.Completion;
 import org.rumbench.runtime.Job;
 import org.rumbench.runtime.Step;
 
@@ -29,16 +30,19 @@ final class TwoComponentEngine extends TreeEngine {
   @Override
   protected Job fullCompaction(@Nullable MemtableSlot slot, @Nullable KeyPredicate unwanted) {
     return new WaitingJob(unwanted == null ? "rewriting of everything" : "discard", frame) {
-      private long sweep;
+      private @Nullable Completion sweep;
 
       @Override
       protected Step advance() {
-        if (sweep == 0 && (slot == null || slot.flushed().isDone())) {
+        if (sweep == null && (slot == null || slot.flushed().isDone())) {
           sweep = background.askForSweep(unwanted);
         }
         background.schedule();
-        boolean isSwept = sweep > 0 && background.work().compactions() >= sweep;
-        return isSwept ? Step.DONE : awaitOr(background.anyRunning(), Step.MORE);
+        if (sweep == null || !sweep.isDone()) {
+          return awaitOr(background.anyRunning(), Step.MORE);
+        }
+        sweep.throwIfFailed();
+        return Step.DONE;
       }
     };
   }

@@ -34,6 +34,7 @@ public final class MemoryMedium {
   private final StorageTrace trace;
   final @Nullable DeviceIo io;
   private long allocatedBytes;
+  private long quotaBytes = Long.MAX_VALUE;
   private long busyUntilNanos;
 
   /// A disk without cost or bound.
@@ -135,15 +136,18 @@ public final class MemoryMedium {
   }
 
   synchronized void allocate(String file, long deltaBytes) {
-    if (deltaBytes > disk.capacityBytes() - allocatedBytes) {
-      throw new StorageFullException(
-          file + " needs " + deltaBytes + " bytes more, " + (disk.capacityBytes() - allocatedBytes) + " are left",
-          null);
+    if (deltaBytes > usableBytes()) {
+      throw new StorageFullException(file + " needs " + deltaBytes + " bytes more, " + usableBytes() + " are left", null);
     }
     allocatedBytes += deltaBytes;
   }
 
   synchronized long usableBytes() {
-    return disk.capacityBytes() - allocatedBytes;
+    return Math.min(quotaBytes, disk.capacityBytes()) - allocatedBytes;
+  }
+
+  /// Sets a quota: what is allocated now, and `share` of that again. An infinite share lifts it.
+  public synchronized void setQuota(double share) {
+    quotaBytes = Double.isInfinite(share) ? Long.MAX_VALUE : allocatedBytes + (long) (share * (double) allocatedBytes);
   }
 }

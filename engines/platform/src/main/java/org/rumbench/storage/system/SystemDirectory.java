@@ -222,11 +222,8 @@ final class SystemDirectory implements Medium {
 
   @Override
   public long usableBytes() {
-    try {
-      return Files.getFileStore(directory).getUsableSpace();
-    } catch (IOException e) {
-      throw ChannelFile.failure("statvfs", directory, e);
-    }
+    // Unlike a FileStore, this reads no mount table.
+    return directory.toFile().getUsableSpace();
   }
 
   @Override

@@ -276,10 +276,10 @@ final class TcpConnection extends ChannelInboundHandlerAdapter implements Connec
     return !isClosed && !isClosing;
   }
 
-  /// Keepalives do not extend the time for the first frame.
+  /// Keepalives do not extend an accepted connection's time for its first frame. On a dialled one that may be a reply.
   @Override
   public void onKeepalive() {
-    if (hasReceivedFrame) {
+    if (hasReceivedFrame || channel.parent() == null) {
       idleTicks = 0;
     }
   }

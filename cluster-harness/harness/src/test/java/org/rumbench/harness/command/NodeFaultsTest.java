@@ -1,0 +1,107 @@
+package org.rumbench.harness.command;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.rumbench.cluster.ConsistencyLevel;
+import org.rumbench.cluster.client.system.ClusterException;
+import org.rumbench.cluster.client.system.RemoteCluster;
+import org.rumbench.cluster.net.system.Waiting;
+
+/// Lasting faults and long requests, as the operator of standalone nodes meets them.
+@Tag("deep")
+class NodeFaultsTest {
+  private final List<String> ports = TestNodes.freePorts(6);
+  @TempDir
+  private Path directory;
+  private TestNodes nodes;
+
+  @BeforeEach
+  void open() {
+    nodes = new TestNodes(directory);
+  }
+
+  @AfterEach
+  void close() {
+    nodes.close();
+  }
+
+  private TestNodes.Started client(String request) {
+    return nodes.thread("client -c " + String.join(",", ports) + " " + request);
+  }
+
+  private void load(int keys, int valueBytes) {
+    try (RemoteCluster cluster = RemoteCluster.connect("127.0.0.1:" + ports.getFirst())) {
+      IntStream.range(0, keys).forEach(i ->
+          cluster.put(("key" + i).getBytes(StandardCharsets.UTF_8), new byte[valueBytes], ConsistencyLevel.ALL));
+    }
+  }
+
+  private static void copy(Path from, Path to) throws IOException {
+    try (Stream<Path> files = Files.walk(from)) {
+      for (Path file : files.toList()) {
+        Files.copy(file, to.resolve(from.relativize(file)));
+      }
+    }
+  }
+
+  @Test
+  void aRepairThatOutlastsTheIdleTimeoutShowsProgressAndItsResult() {
+    nodes.cluster(ports.subList(0, 2), " --set cluster.repairBytesPerSecond=100000");
+    client("status --wait 60").expect(0);
+    load(1_500, 1_000);
+
+    assertThat(client("repair").expect(0)).contains("nodes are reading their records", "repair complete");
+  }
+
+  @Test
+  void aNodeWithoutRoomIsFailedServesReadsAndRecoversWithRoom() {
+    TestNodes.Started node = nodes.cluster(ports.subList(0, 1), " --set data.limitMiB=2").getFirst();
+    client("status --wait 60").expect(0);
+
+    assertThatThrownBy(() -> load(1_000, 10_000)).isInstanceOf(ClusterException.class);
+
+    Waiting.until(() -> client("status").exit().join() == 1, "a status that is not healthy");
+    Waiting.until(() -> client("get key0").exit().join() == 0, "a read");
+    node.stop();
+    nodes.thread("node ~/n0 --set data.limitMiB=0").awaitServing();
+    client("status --wait 60").expect(0);
+    client("put k v").expect(0);
+  }
+
+  @Test
+  void aDirectoryFromBeforeAPurgeIsRefused() throws IOException {
+    TestNodes.Started last = nodes.cluster(ports.subList(0, 3), " --set cluster.purgeGraceSeconds=0").getLast();
+    client("status --wait 60").expect(0);
+    client("put k v --level all").expect(0);
+    copy(directory.resolve("n2"), directory.resolve("copy"));
+    client("delete k --level all").expect(0);
+    client("purge").expect(0);
+    last.stop();
+
+    assertThat(nodes.thread("node ~/copy").expect(2)).contains("from before a purge");
+    client("get k").expect(5);
+  }
+
+  @Test
+  void foundersThatAllChangeTheirAddressMeetThroughAContactPoint() {
+    nodes.cluster(ports.subList(0, 3), "").forEach(TestNodes.Started::stop);
+
+    IntStream.range(0, 3).forEach(id ->
+        nodes.thread("node ~/n" + id + " --listen " + ports.get(3 + id) + " --join " + ports.get(3 + (id + 1) % 3)));
+
+    Waiting.until(() -> client("status").exit().join() == 0, "a healthy cluster");
+  }
+}

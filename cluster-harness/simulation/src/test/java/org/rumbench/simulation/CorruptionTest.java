@@ -1,0 +1,144 @@
+package org.rumbench.simulation;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.rumbench.cluster.ClusterConfig;
+import org.rumbench.cluster.PurgeConfig;
+import org.rumbench.cluster.antientropy.RepairReport;
+import org.rumbench.cluster.message.Outcome;
+import org.rumbench.cluster.node.MembershipChange;
+import org.rumbench.cluster.node.Node;
+import org.rumbench.cluster.node.NodeProblem;
+import org.rumbench.cluster.version.HybridTime;
+import org.rumbench.engine.Durability;
+import org.rumbench.runtime.JobHandle;
+
+/// A bad block harms its own keys on its own node, until a repair refills them.
+final class CorruptionTest {
+  private static ChangingCluster loaded(String design, int nodes) {
+    ChangingCluster rig = new ChangingCluster(ChangingCluster.PLAIN, nodes, 1, Designs.named(design));
+    IntStream.range(0, 1_500).forEach(i -> rig.put("key" + (1_000 + i), operation -> operation.quorum(3)));
+    return rig;
+  }
+
+  private static List<String> problems(ChangingCluster rig, int id) {
+    return rig.node(id).problems().stream().map(NodeProblem::text).toList();
+  }
+
+  private static void compact(ChangingCluster rig, int id) {
+    JobHandle compaction = rig.node(id).replica().compactAll();
+    rig.until(compaction::isDone);
+    compaction.completion().throwIfFailed();
+  }
+
+  /// The keys whose read at all replicas fails; every other one must be right.
+  private static List<String> refused(ChangingCluster rig) {
+    return rig.expected.keySet().stream().filter(key -> {
+      List<Boolean> isOk = new ArrayList<>();
+      rig.client.submitFromOutside(ChangingCluster.get(key).quorum(3), read -> isOk.add(read.outcome() == Outcome.OK));
+      rig.until(() -> !isOk.isEmpty());
+      return !isOk.getFirst();
+    }).toList();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"leveled", "size-tiered"})
+  void aRangeIsRefusedAcrossCompactionAndRestartUntilARepairRefillsIt(String design) {
+    ChangingCluster rig = loaded(design, 3);
+    rig.flip(1, 0.3);
+    rig.load(300);
+    compact(rig, 1);
+    rig.restartAll();
+
+    assertThat(problems(rig, 1)).singleElement().asString().startsWith("has corrupt keys 'key").endsWith("run repair");
+    List<String> refused = refused(rig);
+    assertThat(refused).hasSizeBetween(1, 300);
+    rig.put(refused.getFirst(), operation -> operation);
+    rig.put("other", operation -> operation.quorum(3));
+    assertThat(rig.cluster.purge()).contains("corrupt");
+
+    RepairReport report = rig.cluster.repair();
+
+    assertThat(report.failures()).isEmpty();
+    rig.restartAll();
+    assertThat(problems(rig, 1)).isEmpty();
+    assertThat(rig.cluster.purge()).isEmpty();
+    rig.assertReadable(3);
+    rig.assertReadable(1);
+  }
+
+  @Test
+  void aReplacementNamesTheRangeWithoutAReadQuorumAndWaitsForTheOperator() {
+    ChangingCluster rig = loaded("leveled", 3);
+    rig.flip(1, 0.3);
+    rig.cluster.kill(0);
+
+    MembershipChange replacement = rig.cluster.replace(0);
+    rig.runSeconds(60);
+
+    assertThat(replacement.done().isDone()).isFalse();
+    Node added = rig.node(replacement.nodeId());
+    assertThat(added.changeProgress()).contains("are corrupt on node 1, and only 1 of the 2", "accept");
+    assertThat(added.metrics().transfer().incompleteRounds()).as("attempts in a minute").isBetween(2L, 8L);
+    rig.cluster.runtime().deliver(SimCluster.owner(added.id()), 0, "accept", () -> assertThat(added.acceptUnreadable()).hasSize(1));
+    rig.finish(replacement);
+    rig.awaitWhole();
+    assertThat(rig.cluster.repair().failures()).isEmpty();
+    rig.assertReadable(1);
+  }
+
+  @Test
+  void aJoinNeedsNoOperatorWhileAReadQuorumHasEveryKey() {
+    ChangingCluster rig = loaded("leveled", 3);
+    rig.flip(1, 0.3);
+
+    rig.finish(rig.cluster.join());
+
+    rig.awaitWhole();
+    assertThat(rig.cluster.repair().failures()).isEmpty();
+    rig.assertReadable(1);
+  }
+
+  @Test
+  void aRecordFromTheFutureIsNamedAndHoldsUpNothing() {
+    long yearMillis = 365L * 24 * 3_600_000;
+    RepairRig rig = new RepairRig(1, "leveled", 3, ClusterConfig.defaults().withPurge(new PurgeConfig(0, 0, true)), Durability.SYNCED);
+    rig.cluster.runtime().setWallClock(SimCluster.owner(2), yearMillis, 0);
+    rig.submit(2, rig.put(7, new HybridTime(rig.cluster.runtime().environment(SimCluster.owner(2)).clock(), 0).next()));
+    rig.drain();
+    rig.cluster.runtime().setWallClock(SimCluster.owner(2), 0, 0);
+    rig.write(8, 1, false, 2);
+
+    RepairReport report = rig.repair();
+
+    assertThat(report.failures()).isEmpty();
+    assertThat(report.notes()).singleElement().asString().contains(RepairRig.key(7), "on node 2");
+    assertThat(rig.records(0)).containsOnlyKeys(RepairRig.key(8));
+    assertThat(rig.node(2).problems()).singleElement().asString().contains("has a record dated");
+    assertThat(rig.cluster.purge()).isEmpty();
+    MembershipChange join = rig.cluster.join();
+    rig.await(join.done()::isDone);
+    join.done().throwIfFailed();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"bitcask", "wisckey"})
+  void aDesignThatCannotSkipABlockFailsItsNodeAndIsReplaced(String design) {
+    ChangingCluster rig = loaded(design, 3);
+    rig.flip(1, 0.3);
+
+    assertThat(refused(rig)).isNotEmpty();
+
+    assertThat(rig.node(1).problems()).first().matches(problem -> problem.isFailure() && problem.text().endsWith("replace it"));
+    rig.cluster.kill(1);
+    rig.finish(rig.cluster.replace(1));
+    rig.awaitWhole();
+    assertThat(refused(rig)).isEmpty();
+  }
+}
