@@ -10,7 +10,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.rumbench.cluster.ClusterConfig;
 import org.rumbench.cluster.PurgeConfig;
+import org.rumbench.cluster.RepairConfig;
 import org.rumbench.cluster.antientropy.RepairReport;
+import org.rumbench.cluster.client.ClientOperation;
 import org.rumbench.cluster.message.Outcome;
 import org.rumbench.cluster.node.MembershipChange;
 import org.rumbench.cluster.node.Node;
@@ -106,13 +108,65 @@ final class CorruptionTest {
   }
 
   @Test
-  void aRecordFromTheFutureIsNamedAndHoldsUpNothing() {
-    long yearMillis = 365L * 24 * 3_600_000;
-    RepairRig rig = new RepairRig(1, "leveled", 3, ClusterConfig.defaults().withPurge(new PurgeConfig(0, 0, true)), Durability.SYNCED);
-    rig.cluster.runtime().setWallClock(SimCluster.owner(2), yearMillis, 0);
+  void aBlockThatGoesBadDuringARepairIsRefilledWithWhatWasWrittenMeanwhile() {
+    ChangingCluster rig = new ChangingCluster(ChangingCluster.PLAIN.withRepair(new RepairConfig(0, 1_500, 65_536, 32 << 20)), 3, 1);
+    IntStream.range(0, 1_500).forEach(i -> rig.put("key" + (1_000 + i), operation -> operation.quorum(3)));
+    List<RepairReport> reports = new ArrayList<>();
+    rig.cluster.runtime().deliver(SimCluster.owner(0), 0, "repair", () -> rig.node(0).antiEntropy().repair(reports::add));
+    rig.runSeconds(1);
+    IntStream.range(0, 100).forEach(i -> rig.put("key" + (1_000 + 15 * i) + "x", operation -> operation.quorum(3)));
+    rig.flip(1, 0.3);
+    assertThat(refused(rig)).isNotEmpty();
+
+    assertThat(rig.cluster.runtime().runUntil(() -> !reports.isEmpty(), 900 * ChangingCluster.SECOND)).isTrue();
+
+    assertThat(reports.getFirst().failures()).isEmpty();
+    rig.assertReadable(1);
+  }
+
+  @Test
+  void aMoveCopiesWhatFollowsACorruptValue() {
+    ChangingCluster rig = new ChangingCluster(ChangingCluster.PLAIN.withQuorums(2, 1, 2), 3, 1, Designs.named("bitcask"));
+    rig.load(1_500);
+    rig.flip(1, 0.12);
+    rig.cluster.kill(0);
+    MembershipChange replacement = rig.cluster.replace(0);
+    rig.runSeconds(30);
+    Node added = rig.node(replacement.nodeId());
+
+    rig.cluster.runtime().deliver(SimCluster.owner(added.id()), 0, "accept", () -> assertThat(added.acceptUnreadable()).hasSize(1));
+
+    rig.finish(replacement);
+    rig.awaitWhole();
+    rig.cluster.kill(1);
+    rig.runSeconds(5);
+    assertThat(rig.expected.keySet().stream().filter(key -> !rig.ask(ChangingCluster.get(key), ClientOperation::isFound))).hasSize(1);
+  }
+
+  @Test
+  void aRecordFromTheFutureThatMayHideTheLastCopyNeedsTheOperator() {
+    RepairRig rig = new RepairRig(1, "leveled", 3, ChangingCluster.PLAIN, Durability.SYNCED);
+    rig.write(7, 1, false, 1, 2);
+    putAYearAhead(rig);
+    rig.cluster.kill(1);
+
+    MembershipChange replacement = rig.cluster.replace(1);
+
+    rig.await(() -> rig.node(replacement.nodeId()).changeProgress().contains("accept"));
+    assertThat(rig.node(replacement.nodeId()).changeProgress()).contains(RepairRig.key(7), "dated in the future on node 2");
+  }
+
+  private static void putAYearAhead(RepairRig rig) {
+    rig.cluster.runtime().setWallClock(SimCluster.owner(2), 365L * 24 * 3_600_000, 0);
     rig.submit(2, rig.put(7, new HybridTime(rig.cluster.runtime().environment(SimCluster.owner(2)).clock(), 0).next()));
     rig.drain();
     rig.cluster.runtime().setWallClock(SimCluster.owner(2), 0, 0);
+  }
+
+  @Test
+  void aRecordFromTheFutureIsNamedAndHoldsUpNothing() {
+    RepairRig rig = new RepairRig(1, "leveled", 3, ClusterConfig.defaults().withPurge(new PurgeConfig(0, 0, true)), Durability.SYNCED);
+    putAYearAhead(rig);
     rig.write(8, 1, false, 2);
 
     RepairReport report = rig.repair();

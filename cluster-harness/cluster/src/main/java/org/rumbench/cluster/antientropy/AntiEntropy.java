@@ -32,6 +32,7 @@ import org.rumbench.storage.Storage;
 ///
 /// Calls and callbacks are on the node's loop. A callback runs once, and never inside the call.
 public final class AntiEntropy {
+  private static final int MAX_REFILL_ROUNDS = 3;
   /// A peer that is connected but has not been live for 10 s counts as lost.
   private static final long LOST_AFTER_TICKS = 10_000_000_000L / FailureDetector.HEARTBEAT_NANOS;
 
@@ -88,7 +89,7 @@ public final class AntiEntropy {
     }
     isRepairing = true;
     int waiting = requested.size();
-    repair = lead(false, Round.betweenOwners(topology.ring()), report -> {
+    lead(false, Round.betweenOwners(topology.ring()), List.of(), clock.nanos(), report -> {
       List<Consumer<RepairReport>> served = List.copyOf(requested.subList(0, waiting));
       requested.subList(0, waiting).clear();
       isRepairing = false;
@@ -103,7 +104,7 @@ public final class AntiEntropy {
   /// an incomplete transfer, the next one fetches only what is still missing.
   public void transfer(Map<Integer, BitSet> partitionsBySource, Consumer<RepairReport> done) {
     cancelTransfer();
-    transfer = lead(true, Map.of(localId, new TreeMap<>(partitionsBySource)), done);
+    lead(true, Map.of(localId, new TreeMap<>(partitionsBySource)), List.of(), clock.nanos(), done);
   }
 
   /// Ends the running transfer, if any, as incomplete.
@@ -114,12 +115,17 @@ public final class AntiEntropy {
     }
   }
 
-  private Round lead(boolean isTransfer, Map<Integer, Map<Integer, BitSet>> plan, Consumer<RepairReport> done) {
-    long startNanos = clock.nanos();
+  private void lead(
+      boolean isTransfer, Map<Integer, Map<Integer, BitSet>> plan, List<Round> earlier, long startNanos, Consumer<RepairReport> done) {
     Layout layout = topology.layout();
     Round round = new Round(new RoundId(localId, isTransfer, ++lastRound), layout.epoch(), config, calls, plan, ended -> {
       if (!isTransfer && (layout.isChanging() || layout.epoch() != topology.epoch())) {
         ended.addFailure(Round.CHANGING);
+      } else if (ended.needsAnother() && earlier.size() + 1 < MAX_REFILL_ROUNDS && !calls.isStopped()) {
+        lead(false, plan, Stream.concat(earlier.stream(), Stream.of(ended)).toList(), startNanos, done);
+        return;
+      } else if (ended.needsAnother()) {
+        ended.addFailure("more corrupt blocks were found; repair again");
       }
       RepairReport report = ended.report(clock.nanos() - startNanos);
       if (report.isComplete()) {
@@ -129,8 +135,15 @@ public final class AntiEntropy {
       }
       done.accept(report);
     });
+    if (!earlier.isEmpty()) {
+      round.follow(earlier.getLast());
+    }
+    if (isTransfer) {
+      transfer = round;
+    } else {
+      repair = round;
+    }
     round.start(layout, MerkleForest.leavesPerTree(layout.ring(), config.repair().leaves()));
-    return round;
   }
 
   /// One line on the repair or transfer that this node leads; empty if there is none.

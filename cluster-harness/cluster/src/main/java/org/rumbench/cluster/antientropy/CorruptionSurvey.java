@@ -5,50 +5,77 @@ import java.util.BitSet;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.rumbench.cluster.replica.KeyRange;
 import org.rumbench.cluster.topology.LayoutCodec;
 
-/// The corrupt key ranges of the nodes of one round, and which of them too few other owners can make up for.
+/// The keys that the nodes of one round cannot supply, and which of them too few other owners can make up for.
 final class CorruptionSurvey {
-  private final Map<Integer, List<KeyRange>> rangesByNode = new TreeMap<>();
-  private final BitSet failed = new BitSet();
+  /// What a node has lost. The ordinals are the protocol's codes.
+  enum Loss {
+    /// The ranges that it names, if any.
+    RANGES,
+    /// Single records, whose keys it does not name.
+    RECORDS,
+    /// Whatever its pass would have shown after a corrupt place.
+    REST
+  }
 
-  /// Takes a node's reply; false if it is malformed. A node that `hasFailed` cannot say which keys it has lost.
-  boolean add(int nodeId, byte[] reply, boolean hasFailed) {
-    List<KeyRange> ranges = LayoutCodec.parse(reply, in -> {
-      List<KeyRange> read = new ArrayList<>();
+  private record Gap(int nodeId, KeyRange keys, boolean isFromFuture) {}
+
+  private final List<Gap> gaps = new ArrayList<>();
+  private final Map<Integer, Loss> losses = new TreeMap<>();
+
+  /// Takes a node's reply: its corrupt ranges, then the records from the future that it left out, each with its source.
+  /// False if that is malformed.
+  boolean add(int nodeId, byte[] reply, long loss) {
+    List<Gap> named = LayoutCodec.parse(reply, in -> {
+      List<Gap> read = new ArrayList<>();
       for (int left = in.readInt(); left > 0; left--) {
-        read.add(KeyRange.read(in));
+        read.add(new Gap(nodeId, KeyRange.read(in), false));
+      }
+      for (int left = in.readInt(); left > 0; left--) {
+        read.add(new Gap(in.readInt(), KeyRange.read(in), true));
       }
       return read;
     });
-    if (ranges != null && !ranges.isEmpty()) {
-      rangesByNode.put(nodeId, ranges);
-      failed.set(nodeId, hasFailed);
+    if (named == null || loss < 0 || loss >= Loss.values().length) {
+      return false;
     }
-    return ranges != null;
+    gaps.addAll(named);
+    losses.put(nodeId, Loss.values()[(int) loss]);
+    return true;
   }
 
   /// The nodes with corrupt ranges.
   Map<Integer, List<KeyRange>> rangesByNode() {
-    return rangesByNode;
+    return gaps.stream().filter(gap -> !gap.isFromFuture)
+        .collect(Collectors.groupingBy(Gap::nodeId, TreeMap::new, Collectors.mapping(Gap::keys, Collectors.toList())));
   }
 
-  /// A line for each node that has failed, and for each range that fewer than `quorum` of a partition's sources can read.
+  /// Whether an earlier survey found the same corrupt ranges.
+  boolean isLike(CorruptionSurvey earlier) {
+    List<Gap> now = gaps.stream().filter(gap -> !gap.isFromFuture).toList();
+    List<Gap> then = earlier.gaps.stream().filter(gap -> !gap.isFromFuture).toList();
+    return now.size() == then.size() && IntStream.range(0, now.size())
+        .allMatch(i -> now.get(i).nodeId == then.get(i).nodeId && now.get(i).keys.isLike(then.get(i).keys));
+  }
+
+  /// A line for each node that has failed, and for each gap that fewer than `quorum` of a partition's sources can fill. A
+  /// record from the future is a gap, because it has replaced one that may have been acknowledged.
   List<String> unreadable(Map<Integer, BitSet> partitionsBySource, int quorum) {
-    List<String> lines = new ArrayList<>();
-    rangesByNode.forEach((nodeId, ranges) -> ranges.forEach(range -> {
-      long readers = partitionsBySource.getOrDefault(nodeId, new BitSet()).stream().mapToLong(partition ->
+    return gaps.stream().map(gap -> {
+      long readers = partitionsBySource.getOrDefault(gap.nodeId, new BitSet()).stream().mapToLong(partition ->
           partitionsBySource.entrySet().stream().filter(source -> source.getValue().get(partition)
-              && rangesByNode.getOrDefault(source.getKey(), List.of()).stream().noneMatch(range::overlaps)).count())
+              && gaps.stream().noneMatch(other -> other.nodeId == source.getKey() && other.keys.overlaps(gap.keys))).count())
           .min().orElse(quorum);
-      if (failed.get(nodeId)) {
-        lines.add("node " + nodeId + " cannot read some of its records, and must be replaced");
-      } else if (readers < quorum) {
-        lines.add(range + " are corrupt on node " + nodeId + ", and only " + readers + " of the " + quorum
-            + " replicas that a read needs have them");
-      }
-    }));
-    return lines;
+      return switch (gap.isFromFuture ? Loss.RANGES : losses.getOrDefault(gap.nodeId, Loss.RANGES)) {
+        case RECORDS -> "node " + gap.nodeId + " cannot read some of its records, and must be replaced";
+        case REST -> "node " + gap.nodeId + " cannot read past a corrupt place, so all its keys are in doubt, and must be replaced";
+        case RANGES -> readers >= quorum ? "" : gap.keys + (gap.isFromFuture ? " are dated in the future" : " are corrupt")
+            + " on node " + gap.nodeId + ", and only " + readers + " of the " + quorum + " replicas that a read needs have them";
+      };
+    }).filter(line -> !line.isEmpty()).distinct().toList();
   }
 }

@@ -62,11 +62,6 @@ public final class MerkleForest {
     hashes[leafOf(write.keyHash)] += RecordCursor.hash(write.keyHash, content, write.isDelete, write.expiryMillis, fence);
   }
 
-  void clear() {
-    Arrays.fill(hashes, 0);
-    Arrays.fill(listingBytes, 0);
-  }
-
   /// The leaves of these partitions' trees.
   BitSet leavesOf(int[] some) {
     BitSet all = new BitSet();

@@ -26,7 +26,7 @@ import org.rumbench.cluster.topology.LayoutCodec;
 ///
 /// In a transfer the receiver builds first. If a listing of its keys is small, each source then streams, while it builds,
 /// the partitions that no source before it had. At the end the nodes name their corrupt ranges, and a repair in which
-/// nothing failed declares them refilled.
+/// nothing failed declares them refilled, if they were known before it began.
 ///
 /// A step that fails is reported, and the others still run.
 final class Round {
@@ -56,6 +56,9 @@ final class Round {
   private final BitSet streaming = new BitSet();
   private final BitSet streamed = new BitSet();
   private int building;
+  /// What was corrupt before this round began.
+  private CorruptionSurvey known = new CorruptionSurvey();
+  private boolean needsAnother;
   private int pulls;
   private boolean isOver;
 
@@ -161,7 +164,7 @@ final class Round {
 
   private void survey(int nodeId) {
     call(nodeId, RepairMessage.of(Kind.CORRUPT, id), reply -> {
-      if (reply.values.length != 2 || !survey.add(nodeId, reply.bytes, reply.values[1] == 1)) {
+      if (reply.values.length != 2 || !survey.add(nodeId, reply.bytes, reply.values[1])) {
         addFailure("node " + nodeId + " sent malformed ranges");
       } else if (!id.isTransfer()) {
         checkEpoch(reply);
@@ -177,7 +180,9 @@ final class Round {
         ? survey.unreadable(plan.getOrDefault(id.leaderId(), Map.of()), quorum)
         : survey.unreadable(partitionsByNode, Math.clamp(replicas - 1, 1, quorum)));
     failures.addAll(unreadable);
-    if (!id.isTransfer() && failures.isEmpty()) {
+    boolean isRefilling = !id.isTransfer() && failures.isEmpty() && !survey.rangesByNode().isEmpty();
+    needsAnother = isRefilling && !survey.isLike(known);
+    if (isRefilling && !needsAnother) {
       survey.rangesByNode().forEach((nodeId, ranges) -> steps.add(() -> call(nodeId, RepairMessage.of(Kind.REFILLED, id),
           _ -> ranges.forEach(range -> notes.add(range + " were refilled on node " + nodeId)), this::next)));
     }
@@ -220,6 +225,18 @@ final class Round {
             receiverId, sourceId, partitions.length, counts[0], counts[1], counts[2], counts[3], counts[4]));
       }
     }, then);
+  }
+
+  /// Whether it has found corrupt ranges that only a later round can refill: its own passes may have begun before the
+  /// last write to them.
+  boolean needsAnother() {
+    return needsAnother;
+  }
+
+  /// Makes it the later round of one that [#needsAnother]; before [#start].
+  void follow(Round earlier) {
+    known = earlier.survey;
+    exchanges.addAll(earlier.exchanges);
   }
 
   /// How far it is.

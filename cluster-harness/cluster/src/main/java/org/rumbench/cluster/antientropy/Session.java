@@ -1,7 +1,6 @@
 package org.rumbench.cluster.antientropy;
 
 import java.util.BitSet;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -32,6 +31,10 @@ import org.rumbench.storage.Storage;
 
 /// One node's part in a round: its trees, and the requests that it serves from them. Every request gets an answer.
 final class Session {
+  private static final int MIN_SUSPECTS = 10_000;
+  /// The heap that a suspect takes, besides its key.
+  private static final int SUSPECT_BYTES = 150;
+
   /// What all sessions of a node share.
   record Context(
       ClusterConfig config, Environment environment, Replica replica, PassThrottle throttle, Calls calls,
@@ -50,13 +53,12 @@ final class Session {
   /// gone elsewhere. They count as absent; a pull that brings the key takes it out of here.
   final Map<UnsafeBuffer, Long> suspects = new LinkedHashMap<>();
   /// For each record from the future that was left out, the node that has it.
-  final Map<UnsafeBuffer, Integer> leftOut = new HashMap<>();
+  final Map<UnsafeBuffer, Integer> leftOut = new LinkedHashMap<>();
   private final Request build;
-  private LeafIndex index;
+  private final LeafIndex index;
   /// The ranges that were corrupt when the pass began, so that it has shown none of their skipped blocks.
   private List<KeyRange> covered = List.of();
-  /// Whether corruption has ended the pass or a read.
-  private volatile boolean isUnreadable;
+  private volatile CorruptionSurvey.Loss loss = CorruptionSurvey.Loss.RANGES;
   private boolean isWaitingForStream;
   private final int epoch;
   private @Nullable RecordPass building;
@@ -73,12 +75,8 @@ final class Session {
     this.endedMoves = build.message.values[2];
     this.pulledHashes = new long[forest.nodeCount()];
     this.build = build;
-    this.index = newIndex();
-  }
-
-  /// A page in memory takes up to twice its length.
-  private LeafIndex newIndex() {
-    return new LeafIndex(forest, context.directory, (id.isTransfer() ? "transfer-" : "repair-") + id.leaderId(), purpose(),
+    // A page in memory takes up to twice its length.
+    this.index = new LeafIndex(forest, context.directory, (id.isTransfer() ? "transfer-" : "repair-") + id.leaderId(), purpose(),
         context.config.repair().listingBytes() / 4);
   }
 
@@ -95,7 +93,7 @@ final class Session {
       onBuilt();
     } else {
       building = newPass();
-      run(building, this::add, this::onPassed, build::refuse);
+      run(building, this::add, this::onBuilt, build::refuse);
     }
   }
 
@@ -103,10 +101,20 @@ final class Session {
   void add(RecordCursor record) {
     ByteRegion key = record.key();
     if (isSuspect(key, record.version())) {
-      suspects.put(copyOf(key), record.version());
+      addSuspect(key, record.version());
     } else if (forest.add(record) != 0) {
       index.add(record.token(), key, record.version(), record.isTombstone(), Listing.outline(context.config.versionMode(), record));
     }
+  }
+
+  private void addSuspect(ByteRegion key, long version) {
+    if (id.isTransfer()) {
+      return;
+    }
+    if (suspects.size() >= Math.max(MIN_SUSPECTS, context.config.repair().listingBytes() / (SUSPECT_BYTES + key.length()))) {
+      throw new CorruptionException("a key range", 0, "few enough records to refill within cluster.repairListingBytes", "more");
+    }
+    suspects.put(copyOf(key), version);
   }
 
   /// Takes a record that a pull writes into the listing for the next source, and a streamed one also into the trees.
@@ -132,19 +140,6 @@ final class Session {
     return new UnsafeBuffer(bytes);
   }
 
-  /// A repair can only refill what was known to be corrupt for the whole pass.
-  private void onPassed() {
-    if (id.isTransfer() || isUnreadable || covered.equals(context.replica.corrupt().open())) {
-      onBuilt();
-      return;
-    }
-    forest.clear();
-    suspects.clear();
-    index.close();
-    index = newIndex();
-    build();
-  }
-
   void onBuilt() {
     forest.seal();
     isBuilt = true;
@@ -153,13 +148,12 @@ final class Session {
 
   RecordPass newPass() {
     context.calls.counters(id.isTransfer()).passes++;
-    return context.replica.pass(purpose(), context.throttle);
+    return context.replica.pass(purpose(), context.throttle).skipping(this::onUnreadable);
   }
 
   /// A walk over what the pass saw in these leaves, and in some others.
   RecordPass indexed(BitSet leaves) {
-    LeafIndex present = index;
-    return context.replica.pass(() -> present.entries(leaves), context.throttle);
+    return context.replica.pass(() -> index.entries(leaves), context.throttle);
   }
 
   long indexedRecords() {
@@ -171,6 +165,7 @@ final class Session {
     pass.run(visitor, failure -> {
       if (failure instanceof CorruptionException corruption) {
         onUnreadable(corruption);
+        loss = CorruptionSurvey.Loss.REST;
       }
       if (failure == null || failure instanceof CorruptionException) {
         then.run();
@@ -181,7 +176,7 @@ final class Session {
   }
 
   void onUnreadable(CorruptionException cause) {
-    isUnreadable = true;
+    loss = loss == CorruptionSurvey.Loss.REST ? loss : CorruptionSurvey.Loss.RECORDS;
     context.replica.onFailure(cause);
   }
 
@@ -223,13 +218,18 @@ final class Session {
   }
 
   private void reportCorruption(Request request) {
-    List<KeyRange> ranges = isUnreadable ? List.of(KeyRange.ALL) : context.replica.corrupt().open();
+    List<KeyRange> ranges = loss == CorruptionSurvey.Loss.RANGES ? context.replica.corrupt().open() : List.of(KeyRange.ALL);
     request.reply(LayoutCodec.bytesOf(out -> {
       out.writeInt(ranges.size());
       for (KeyRange range : ranges) {
         range.write(out);
       }
-    }), context.topology.epoch(), isUnreadable ? 1 : 0);
+      out.writeInt(leftOut.size());
+      for (Map.Entry<UnsafeBuffer, Integer> each : leftOut.entrySet()) {
+        out.writeInt(each.getValue());
+        KeyRange.of(each.getKey().byteArray()).write(out);
+      }
+    }), context.topology.epoch(), loss.ordinal());
   }
 
   /// A suspect that no other owner has was deleted. A tombstone of its version hides it, and counts as purged.

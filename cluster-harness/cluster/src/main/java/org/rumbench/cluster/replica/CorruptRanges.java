@@ -126,6 +126,10 @@ public final class CorruptRanges implements CorruptBlocks {
     return saved;
   }
 
+  synchronized boolean isStored() {
+    return stored().isDone() && saved.failure() == null;
+  }
+
   private void save() {
     update();
     byte[] body = LayoutCodec.bytesOf(out -> {

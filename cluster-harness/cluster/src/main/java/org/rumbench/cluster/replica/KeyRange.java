@@ -25,6 +25,11 @@ public final class KeyRange {
     this.to = to;
   }
 
+  /// The range of one key.
+  public static KeyRange of(byte[] key) {
+    return new KeyRange(key, key);
+  }
+
   /// Whether it has the key.
   public boolean contains(DirectBuffer key, int offset, int length) {
     byte[] bytes = new byte[length];
@@ -60,6 +65,11 @@ public final class KeyRange {
     return IntStream.range(0, Math.min(key.length, SHOWN_BYTES))
         .mapToObj(i -> key[i] >= ' ' && key[i] <= '~' ? Character.toString(key[i]) : String.format("\\x%02x", key[i]))
         .collect(Collectors.joining("", "'", key.length > SHOWN_BYTES ? "...'" : "'"));
+  }
+
+  /// Whether the other has the same keys. Equal ranges of two blocks are still two ranges.
+  public boolean isLike(KeyRange other) {
+    return Arrays.equals(from, other.from) && Arrays.equals(to, other.to);
   }
 
   @Override

@@ -103,7 +103,8 @@ final class MergeTask extends WriteTask {
   void prepare() {
     failureStatus = ReplicaStatus.FAILED;
     DottedVersions before = read();
-    if (written != null) {
+    // A merged state hides the bad block from later reads, so the range must be known after a crash.
+    if (written != null || !replica.corrupt().isStored()) {
       replica.corrupt().check(key, key.capacity());
     }
     DottedVersions now = after(before);

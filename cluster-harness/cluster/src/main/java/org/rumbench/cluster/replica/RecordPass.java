@@ -1,5 +1,6 @@
 package org.rumbench.cluster.replica;
 
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.rumbench.engine.Cursor;
@@ -9,6 +10,7 @@ import org.rumbench.runtime.JobHandle;
 import org.rumbench.runtime.Priority;
 import org.rumbench.runtime.Scheduler;
 import org.rumbench.runtime.Step;
+import org.rumbench.storage.CorruptionException;
 import org.rumbench.storage.StorageException;
 
 /// One throttled pass over a replica's records, run in slices on the background workers. It can pause and resume.
@@ -38,6 +40,9 @@ public final class RecordPass {
   private @Nullable JobHandle running;
   private boolean isAtEnd;
   private boolean isClosing;
+  private Consumer<CorruptionException> onCorruptValue = failure -> {
+    throw failure;
+  };
 
   RecordPass(Supplier<Cursor> records, PassThrottle throttle, Scheduler scheduler) {
     this.records = records;
@@ -64,6 +69,12 @@ public final class RecordPass {
   /// Whether [#run] may be called.
   public boolean isPaused() {
     return running == null && !isClosing;
+  }
+
+  /// Has it go on after a record whose value is corrupt, and tell `listener` on a worker.
+  public RecordPass skipping(Consumer<CorruptionException> listener) {
+    onCorruptValue = listener;
+    return this;
   }
 
   /// Whether the run that just ended has visited the last record, or has failed.
@@ -126,7 +137,11 @@ public final class RecordPass {
           isAtEnd = true;
           break;
         }
-        visitor.visit(record);
+        try {
+          visitor.visit(record);
+        } catch (CorruptionException e) {
+          onCorruptValue.accept(e);
+        }
       }
       return throttle.charge(record.handledBytes());
     }

@@ -76,6 +76,7 @@ public final class StandaloneNode {
         while (host(file, setup, directory, loop, bootstrap)) {
           log.accept("node " + file.member().id() + " restarts, because its disk was full");
           file = file.expecting(directory.populated());
+          var _ = loop.reserve(file.member().address());
         }
         log.accept("node " + file.member().id() + " has stopped");
       }

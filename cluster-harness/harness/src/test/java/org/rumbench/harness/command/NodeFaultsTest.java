@@ -74,6 +74,7 @@ class NodeFaultsTest {
     assertThatThrownBy(() -> load(1_000, 10_000)).isInstanceOf(ClusterException.class);
 
     Waiting.until(() -> client("status").exit().join() == 1, "a status that is not healthy");
+    node.awaitOutput("restarts, because its disk was full");
     Waiting.until(() -> client("get key0").exit().join() == 0, "a read");
     node.stop();
     nodes.thread("node ~/n0 --set data.limitMiB=0").awaitServing();

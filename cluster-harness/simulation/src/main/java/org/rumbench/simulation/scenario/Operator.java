@@ -103,6 +103,14 @@ final class Operator {
     cluster.runtime().schedule(RETRY_NANOS, "cure", () -> cure(id, isWell));
   }
 
+  /// From now on, accepts a move that lacks only keys from the future, which no client uses.
+  void acceptFutureKeys() {
+    nodes.running().stream().filter(node -> node.changeProgress().matches(".*keys 'ahead-.* the request accept .*")
+        && !node.changeProgress().contains("corrupt") && !node.changeProgress().contains("cannot read"))
+        .forEach(node -> cluster.runtime().deliver(SimCluster.owner(node.id()), 0, "accept", node::acceptUnreadable));
+    cluster.runtime().schedule(RETRY_NANOS, "accept", this::acceptFutureKeys);
+  }
+
   /// Restarts a node that a full disk has failed, as a real one does by itself once there is room.
   void restartIfFull(int id) {
     Node node = cluster.node(id);

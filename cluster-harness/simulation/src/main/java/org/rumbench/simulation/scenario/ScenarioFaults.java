@@ -75,8 +75,11 @@ final class ScenarioFaults extends SimulatedFaults {
           operator.restartIfFull(id);
         }
       }
-      case FUTURE_VERSION -> nodes.writeFromFuture(id,
-          millis -> super.setWallClock(SimCluster.owner(id), clockErrorMillis.getOrDefault(SimCluster.owner(id), 0L) + millis));
+      case FUTURE_VERSION -> {
+        nodes.writeFromFuture(id,
+            millis -> super.setWallClock(SimCluster.owner(id), clockErrorMillis.getOrDefault(SimCluster.owner(id), 0L) + millis));
+        operator.acceptFutureKeys();
+      }
       default -> operator.onFault(kind, id, isOn);
     }
   }

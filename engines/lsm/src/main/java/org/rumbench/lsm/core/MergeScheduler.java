@@ -100,6 +100,10 @@ public abstract class MergeScheduler<M extends TreeMerge> {
       }
     }
     try {
+      // A writer that stalled just now has found no pause to end.
+      if (failure != null && tree.frame().stalls().isStalled()) {
+        retryIfBackingOff();
+      }
       schedule();
       onMergeEnded.run();
     } finally {
