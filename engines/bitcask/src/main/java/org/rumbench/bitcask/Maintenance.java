@@ -126,11 +126,12 @@ final class Maintenance {
     return ids.isEmpty() ? List.of() : sealedSegments().stream().filter(segment -> ids.contains(segment.id)).toList();
   }
 
-  /// A merge cannot be taken back once it has begun, so its copies and their hint files must fit before.
+  /// A merge cannot be taken back once it has begun, so its copies and their hint files must fit before, and as much of a
+  /// segment for concurrent writes.
   private @Nullable StorageFullException lackOfRoom(List<Segment> inputs) {
     long neededBytes = (long) inputs.stream()
         .mapToDouble(input -> input.liveBytes * (1 + HINT_ENTRY_BYTES * input.recordCount / Math.max(1.0, (double) input.totalBytes))).sum();
-    return StorageFullException.unlessFitting("a merge", neededBytes, store.storage);
+    return StorageFullException.unlessFitting("a merge", neededBytes + Math.min(neededBytes, store.options.segmentBytes()), store.storage);
   }
 
   /// Throws if a merge is postponed.

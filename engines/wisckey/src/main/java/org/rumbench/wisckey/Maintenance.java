@@ -89,7 +89,7 @@ final class Maintenance {
       if (!isStopped && !hasFailed && pauses == 0 && job == null) {
         List<Integer> picked = policy().pick(idle);
         lackOfRoom = StorageFullException.unlessFitting("a value-log GC", idle.stream().filter(each -> picked.contains(each.id()))
-            .mapToLong(each -> (each.payloadBytes() - each.deadBytes()) * 9 / 8).sum(), context.storage());
+            .mapToLong(each -> (each.payloadBytes() - each.deadBytes()) * 2).sum(), context.storage());
         next = lackOfRoom == null || debtBytes >= options.collectStallBytes() ? newJob(picked) : null;
         job = next;
         ended = next == null ? null : new Completion();

@@ -218,6 +218,9 @@ final class Session {
   }
 
   private void reportCorruption(Request request) {
+    if (!id.isTransfer() && context.replica.failure() instanceof CorruptionException earlier) {
+      onUnreadable(earlier);
+    }
     List<KeyRange> ranges = loss == CorruptionSurvey.Loss.RANGES ? context.replica.corrupt().open() : List.of(KeyRange.ALL);
     request.reply(LayoutCodec.bytesOf(out -> {
       out.writeInt(ranges.size());

@@ -178,6 +178,11 @@ public final class Replica {
     return failure == null ? unreadable : failure;
   }
 
+  /// The free space for its engine's files.
+  public long usableBytes() {
+    return storage.usableBytes();
+  }
+
   /// Whether the design can scan in key order.
   public boolean canScan() {
     return spec.factory().capabilities().contains(Capability.ORDERED_SCAN);

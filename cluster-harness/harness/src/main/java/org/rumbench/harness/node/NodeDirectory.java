@@ -26,7 +26,8 @@ final class NodeDirectory implements AutoCloseable {
   private static final String LOCK = "LOCK";
   /// A file that holds the space which a start on a full disk needs.
   private static final String RESERVE = "reserve";
-  private static final int RESERVE_BYTES = 8 << 20;
+  /// What a start needs besides its flushes, and what makes a restart worthwhile.
+  static final int SLACK_BYTES = 8 << 20;
 
   private final Path path;
   private @Nullable FileChannel lock;
@@ -108,26 +109,28 @@ final class NodeDirectory implements AutoCloseable {
   }
 
   /// Frees the reserve if the disk is nearly full.
-  void releaseReserve() throws IOException {
-    if (path.toFile().getUsableSpace() < RESERVE_BYTES) {
+  void releaseReserve(long reserveBytes) throws IOException {
+    if (path.toFile().getUsableSpace() < reserveBytes) {
       Files.deleteIfExists(path.resolve(RESERVE));
     }
   }
 
   /// Writes the reserve, or as much of it as fits.
-  void fillReserve() {
+  void fillReserve(long reserveBytes) {
     Path file = path.resolve(RESERVE);
     try {
-      Files.write(file, new byte[(int) Math.max(0, RESERVE_BYTES - file.toFile().length())], StandardOpenOption.CREATE,
-          StandardOpenOption.APPEND);
+      byte[] chunk = new byte[1 << 20];
+      while (file.toFile().length() < reserveBytes) {
+        Files.write(file, chunk, StandardOpenOption.CREATE, StandardOpenOption.APPEND);
+      }
     } catch (IOException _) {
       // The engine reports a full disk.
     }
   }
 
   /// Whether another start would have the space that it needs.
-  boolean hasRoomToStart() {
-    return path.toFile().getUsableSpace() + path.resolve(RESERVE).toFile().length() >= RESERVE_BYTES;
+  boolean hasRoomToStart(long reserveBytes) {
+    return path.toFile().getUsableSpace() + path.resolve(RESERVE).toFile().length() >= reserveBytes;
   }
 
   private static void fsync(Path file) throws IOException {

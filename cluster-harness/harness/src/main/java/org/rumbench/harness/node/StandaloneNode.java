@@ -5,11 +5,13 @@ import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.rumbench.cluster.ClusterConfig;
 import org.rumbench.cluster.client.system.ClusterException;
@@ -140,7 +142,8 @@ public final class StandaloneNode {
   /// One life of the node. Returns whether it needs another: only recovery brings an engine back from a full disk.
   private boolean host(NodeFile file, StoreSetup setup, NodeDirectory directory, TcpLoop loop, Bootstrap bootstrap)
       throws IOException {
-    directory.releaseReserve();
+    long reserveBytes = reserveBytes(setup);
+    directory.releaseReserve(reserveBytes);
     int id = file.member().id();
     String name = "node " + id;
     ClusterConfig config = setup.cluster().withName(file.settings().clusterName());
@@ -166,9 +169,9 @@ public final class StandaloneNode {
       }
       compare.run();
       directory.write(file.expecting(directory.populated()));
-      directory.fillReserve();
+      directory.fillReserve(reserveBytes);
       CompletableFuture<Void> full = new CompletableFuture<>();
-      Runnable watch = watchDisk(host, directory, full);
+      Runnable watch = watchDisk(host, () -> directory.hasRoomToStart(reserveBytes), full);
       if (!file.seeds().isEmpty() && !await(host.begin(Node::joined).acceptEither(full, _ -> {}), host, watch)) {
         return false;
       }
@@ -184,12 +187,19 @@ public final class StandaloneNode {
     }
   }
 
+  /// Recovery flushes all memtables that the log holds.
+  private static long reserveBytes(StoreSetup setup) {
+    Map<String, String> options = setup.options().texts();
+    return NodeDirectory.SLACK_BYTES + (options.containsKey("memtableBytes") ? setup.options().longOf("memtableBytes") : 0)
+        * (1 + (options.containsKey("maxImmutableMemtables") ? setup.options().longOf("maxImmutableMemtables") : 1));
+  }
+
   /// A poll that completes `full` when the engine has failed for lack of space, and a restart may help.
-  private Runnable watchDisk(NodeHost host, NodeDirectory directory, CompletableFuture<Void> full) {
+  private Runnable watchDisk(NodeHost host, BooleanSupplier canStart, CompletableFuture<Void> full) {
     AtomicLong polls = new AtomicLong();
     return () -> {
-      if (host.call(node -> node.replica().failure() instanceof StorageFullException) && polls.incrementAndGet() >= restartPolls
-          && directory.hasRoomToStart()) {
+      if (host.call(node -> node.replica().failure() instanceof StorageFullException
+          && node.replica().usableBytes() >= NodeDirectory.SLACK_BYTES) && polls.incrementAndGet() >= restartPolls && canStart.getAsBoolean()) {
         restartPolls = Math.min(2 * restartPolls, MAX_RESTART_POLLS);
         full.complete(null);
       }

@@ -7,10 +7,12 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -19,6 +21,7 @@ import org.rumbench.cluster.ConsistencyLevel;
 import org.rumbench.cluster.client.system.ClusterException;
 import org.rumbench.cluster.client.system.RemoteCluster;
 import org.rumbench.cluster.net.system.Waiting;
+import org.rumbench.harness.Main;
 
 /// Lasting faults and long requests, as the operator of standalone nodes meets them.
 @Tag("deep")
@@ -59,27 +62,33 @@ class NodeFaultsTest {
 
   @Test
   void aRepairThatOutlastsTheIdleTimeoutShowsProgressAndItsResult() {
-    nodes.cluster(ports.subList(0, 2), " --set cluster.repairBytesPerSecond=100000");
+    nodes.cluster(ports.subList(0, 2), " --set cluster.repairBytesPerSecond=1500");
     client("status --wait 60").expect(0);
     load(1_500, 1_000);
 
     assertThat(client("repair").expect(0)).contains("nodes are reading their records", "repair complete");
   }
 
+  /// The node runs in a mount namespace, on a small file system whose filler goes once the file `free` exists.
   @Test
-  void aNodeWithoutRoomIsFailedServesReadsAndRecoversWithRoom() {
-    TestNodes.Started node = nodes.cluster(ports.subList(0, 1), " --set data.limitMiB=2").getFirst();
-    client("status --wait 60").expect(0);
+  void aNodeOnAFullDiskIsFailedServesReadsAndRecoversWithRoom() throws IOException {
+    String mount = "mkdir -p disk && mount -t tmpfs -o size=64m tmpfs disk";
+    Assumptions.assumeTrue(Files.isExecutable(Path.of("/usr/bin/unshare"))
+        && nodes.process(List.of("unshare", "-rm", "sh", "-c", mount)).exit().join() == 0, "mounts are not permitted");
+    List<String> command = new ArrayList<>(List.of("unshare", "-rm", "sh", "-c", mount + " && head -c 40000000 /dev/zero >disk/filler; "
+        + "(until [ -e free ]; do sleep 0.1; done; rm disk/filler) >/dev/null 2>&1 & exec \"$@\"", "sh"));
+    command.addAll(TestNodes.java(Main.class.getName()));
+    command.addAll(List.of("node", "disk/n0", "--listen", ports.getFirst(), "--new", ports.getFirst()));
+    TestNodes.Started node = nodes.process(command).awaitServing();
 
-    assertThatThrownBy(() -> load(1_000, 10_000)).isInstanceOf(ClusterException.class);
+    assertThatThrownBy(() -> load(3_000, 10_000)).isInstanceOf(ClusterException.class);
 
-    Waiting.until(() -> client("status").exit().join() == 1, "a status that is not healthy");
+    assertThat(client("status").expect(1)).contains(" failed ", "has a full disk");
+    client("get key0").expect(0);
+    Files.createFile(directory.resolve("free"));
     node.awaitOutput("restarts, because its disk was full");
-    Waiting.until(() -> client("get key0").exit().join() == 0, "a read");
-    node.stop();
-    nodes.thread("node ~/n0 --set data.limitMiB=0").awaitServing();
-    client("status --wait 60").expect(0);
-    client("put k v").expect(0);
+    Waiting.until(() -> client("put k v").exit().join() == 0, "a write; " + node.output());
+    client("status").expect(0);
   }
 
   @Test
