@@ -160,7 +160,7 @@
       <dependency>
         <groupId>at.yawk.lz4</groupId>
         <artifactId>lz4-java</artifactId>
-        <version>1.13.0</version>
+        <version>1.14.1</version>
       </dependency>
       <dependency>
         <groupId>org.apache.commons</groupId>
@@ -170,7 +170,7 @@
       <dependency>
         <groupId>com.github.luben</groupId>
         <artifactId>zstd-jni</artifactId>
-        <version>1.5.7-28</version>
+        <version>1.6.0-1</version>
       </dependency>
       <dependency>
         <groupId>net.openhft</groupId>
@@ -204,22 +204,22 @@
       <dependency>
         <groupId>tools.jackson.core</groupId>
         <artifactId>jackson-databind</artifactId>
-        <version>3.2.4</version>
+        <version>3.3.0</version>
       </dependency>
       <dependency>
         <groupId>tools.jackson.core</groupId>
         <artifactId>jackson-core</artifactId>
-        <version>3.2.4</version>
+        <version>3.3.0</version>
       </dependency>
       <dependency>
         <groupId>org.snakeyaml</groupId>
         <artifactId>snakeyaml-engine</artifactId>
-        <version>3.0.1</version>
+        <version>3.2</version>
       </dependency>
       <dependency>
         <groupId>com.networknt</groupId>
         <artifactId>json-schema-validator</artifactId>
-        <version>3.0.0</version>
+        <version>3.0.9</version>
       </dependency>
       <dependency>
         <groupId>org.hdrhistogram</groupId>
@@ -249,28 +249,28 @@
       <dependency>
         <groupId>io.netty</groupId>
         <artifactId>netty-handler</artifactId>
-        <version>4.2.20.Final</version>
+        <version>4.2.21.Final</version>
       </dependency>
       <dependency>
         <groupId>io.netty</groupId>
         <artifactId>netty-transport</artifactId>
-        <version>4.2.20.Final</version>
+        <version>4.2.21.Final</version>
       </dependency>
       <dependency>
         <groupId>io.netty</groupId>
         <artifactId>netty-transport-classes-epoll</artifactId>
-        <version>4.2.20.Final</version>
+        <version>4.2.21.Final</version>
       </dependency>
       <dependency>
         <groupId>io.netty</groupId>
         <artifactId>netty-transport-native-epoll</artifactId>
-        <version>4.2.20.Final</version>
+        <version>4.2.21.Final</version>
         <classifier>linux-x86_64</classifier>
       </dependency>
       <dependency>
         <groupId>io.netty</groupId>
         <artifactId>netty-transport-native-epoll</artifactId>
-        <version>4.2.20.Final</version>
+        <version>4.2.21.Final</version>
         <classifier>linux-aarch_64</classifier>
       </dependency>
       <dependency>
@@ -291,7 +291,7 @@
       <dependency>
         <groupId>tools.profiler</groupId>
         <artifactId>async-profiler</artifactId>
-        <version>4.5</version>
+        <version>4.6</version>
       </dependency>
       <!-- async-profiler-converter under the name it is published by since 4.x; the old artifact cannot read today's recordings. -->
       <dependency>

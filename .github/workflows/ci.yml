@@ -46,7 +46,7 @@ jobs:
         with:
           distribution: temurin
           java-version: "25"
-      - uses: actions/cache@v4
+      - uses: actions/cache@v5
         with:
           path: /root/.m2/repository
           key: maven-${{ hashFiles('**/pom.xml') }}
@@ -54,7 +54,7 @@ jobs:
       - name: Test with seed offset ${{ env.OFFSET }}
         run: .ci/run --strict ${{ contains(fromJSON('["schedule", "workflow_dispatch"]'), github.event_name) && '--nightly' || '' }} "-Dseeds.offset=$OFFSET"
       - if: failure()
-        uses: actions/upload-artifact@v4
+        uses: actions/upload-artifact@v7
         with:
           name: test-reports
           path: "**/target/surefire-reports"

@@ -117,7 +117,7 @@ final class LocalNodes implements AutoCloseable {
       }
     }
     throw new IOException("no port is free on " + address(0) + " to " + address(count - 1)
-        + "; does this system have these addresses?");
+        + "; on macOS, add each address with: sudo ifconfig lo0 alias 127.0.0.2");
   }
 
   private static boolean isFree(String address, int port) {

@@ -8,6 +8,7 @@ public final class Main {
 
   /// Runs one verb.
   public static void main(String[] arguments) {
+    TypedArguments.check(arguments);
     System.exit(RumbenchCommand.execute(arguments));
   }
 }

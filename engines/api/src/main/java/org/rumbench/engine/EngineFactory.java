@@ -57,6 +57,11 @@ public interface EngineFactory {
     return false;
   }
 
+  /// Whether only the kernel counts the bytes of this external engine, so that a plan refuses it where that is impossible.
+  default boolean needsKernelCounts() {
+    return false;
+  }
+
   /// The design as a replica of a cluster runs it: an external engine adds [Capability#VERSIONED] here.
   default EngineFactory forReplica() {
     return this;

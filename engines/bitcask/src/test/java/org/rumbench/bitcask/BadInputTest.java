@@ -14,6 +14,7 @@ import java.util.TreeMap;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.rumbench.bitcask.directory.BlockAllocator;
@@ -237,6 +238,7 @@ class BadInputTest {
   /// A file that somebody cuts while the store is open.
   @ParameterizedTest
   @EnumSource(names = {"CHANNEL", "DIRECT"})
+  @EnabledIfSystemProperty(named = "os.name", matches = "Linux")
   void aPointerBehindTheEndOfAFileIsAnError(Backend backend) throws IOException {
     try (RealDisk disk = new RealDisk(backend)) {
       TestStore store =

@@ -3,6 +3,7 @@ package org.rumbench.storage;
 import java.nio.file.Path;
 import java.util.function.Function;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 import org.rumbench.runtime.RandomStream;
 import org.rumbench.runtime.Seeds;
@@ -53,6 +54,7 @@ class StorageContractTest {
   }
 
   @Test
+  @EnabledIfSystemProperty(named = "os.name", matches = "Linux")
   void directKeepsWhatIsAppendedAndCountsIt() {
     check(3, false, loop -> {
       Path path = fresh();
@@ -61,6 +63,7 @@ class StorageContractTest {
   }
 
   @Test
+  @EnabledIfSystemProperty(named = "os.name", matches = "Linux")
   void directReadsKeepWhatIsAppendedAndCountIt() {
     check(3, false, loop -> {
       Path path = fresh();
@@ -69,6 +72,7 @@ class StorageContractTest {
   }
 
   @Test
+  @EnabledIfSystemProperty(named = "os.name", matches = "Linux")
   void mappedKeepsWhatIsAppendedAndCountsIt() {
     check(3, false, loop -> {
       Path path = fresh();

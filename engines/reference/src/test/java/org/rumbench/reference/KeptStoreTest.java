@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 import org.rumbench.reference.mvstore.MvstoreFactory;
 import org.rumbench.reference.rocksdb.RocksdbLeveledFactory;
@@ -11,6 +12,7 @@ import org.rumbench.reference.sqlite.SqliteFactory;
 import org.rumbench.testkit.system.KeptStore;
 
 /// Stores of outside engines that earlier builds left open whole, whatever version of the engine reads them.
+@EnabledIfSystemProperty(named = "os.name", matches = "Linux")
 class KeptStoreTest {
   @TempDir
   private Path directory;

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Assumptions;
@@ -42,7 +43,8 @@ public interface GoldenContract extends TestedDesign {
     assertThat(stores).as(hint).isNotEmpty();
     for (GoldenStore golden : stores) {
       assertThat(golden.files().keySet()).as("backends").hasSize(Backend.values().length);
-      golden.files().forEach((backend, files) -> opens(design(), golden, backend, files));
+      Backend.available().stream().map(backend -> backend.name().toLowerCase(Locale.ROOT))
+          .forEach(backend -> opens(design(), golden, backend, Objects.requireNonNull(golden.files().get(backend))));
       SortedMap<String, byte[]> files = golden.files().firstEntry().getValue();
       opens(new Design(factory(), new TreeMap<>()), golden, golden.files().firstKey(), files);
     }

@@ -32,7 +32,7 @@ public interface MetamorphicContract extends TestedDesign {
   default void storageBackendsDoNotShowInTheAnswers() {
     Setting memory = Setting.plain(design());
     List<Setting> settings = new ArrayList<>(List.of(memory));
-    for (Backend backend : Backend.values()) {
+    for (Backend backend : Backend.available()) {
       settings.add(memory.on(backend.name(), () -> new RealDisk(backend)));
     }
     MetamorphicCheck check = new MetamorphicCheck(settings);

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -28,6 +29,7 @@ public interface StressContract extends TestedDesign {
   @Test
   @Tag("deep")
   default void answersRightOnMappedFiles(@TempDir Path directory) {
+    Assumptions.assumeTrue(Backend.available().contains(Backend.MAPPED));
     forEachSeed(
         directory,
         (seed, place) ->
@@ -38,6 +40,7 @@ public interface StressContract extends TestedDesign {
   @Test
   @Tag("deep")
   default void interruptsHarmNobody(@TempDir Path directory) {
+    Assumptions.assumeTrue(Backend.available().contains(Backend.MAPPED));
     forEachSeed(directory, (seed, place) -> {
       StressPlan plan = StressPlan.of(seed).withBatches(batches(2_000)).interrupting();
       check(seed, StressRun.run(stressed(), plan.on(Backend.CHANNEL), place.resolve("channel")));
@@ -50,6 +53,7 @@ public interface StressContract extends TestedDesign {
   @Test
   @Tag("deep")
   default void closesUnderCallsInFlight(@TempDir Path directory) {
+    Assumptions.assumeTrue(Backend.available().contains(Backend.MAPPED));
     forEachSeed(directory, (seed, place) -> {
       StressPlan plan = StressPlan.of(seed).withBatches(batches(2_500));
       check(seed, StressRun.closing(stressed(), plan, place.resolve("channel"), 6));

@@ -34,6 +34,9 @@ import org.rumbench.result.RunRecord;
 public record RunAnswer(
     String sentence, String details, List<String> warnings, List<Metric> metrics, Kind comparison,
     StudyView.@Nullable Block chart, @Nullable StudyView study) {
+  /// Names the line of a plan on what the import of its trace could not follow.
+  public static final String IMPORT_WARNING = "warning of the import";
+
   private static final int MOST_METRICS = 2;
 
   /// What is compared.
@@ -51,8 +54,13 @@ public record RunAnswer(
     RunAnswer answer = chosen(run, studies);
     List<GoalRow> goals = GoalRow.of(run);
     return new RunAnswer(answer.sentence, (answer.details + (goals.isEmpty() ? "" : " " + GoalRow.tally(goals))).strip(),
-        Stream.concat(failures(run, answer), answer.warnings.stream()).distinct().toList(), answer.metrics, answer.comparison,
+        Stream.of(failures(run, answer), importWarnings(run), answer.warnings.stream()).flatMap(each -> each).distinct().toList(), answer.metrics, answer.comparison,
         answer.chart, answer.study);
+  }
+
+  private static Stream<String> importWarnings(RunRecord run) {
+    return Objects.requireNonNullElse(run.experiment().plan(), List.<String>of()).stream().filter(line -> line.startsWith(IMPORT_WARNING))
+        .map(line -> "The trace does not follow its source" + line.substring(IMPORT_WARNING.length()) + ".");
   }
 
   /// Lost writes and the like matter whatever the question is, and so does the reason why a named metric has no value.

@@ -2,25 +2,35 @@ package org.rumbench.analysis;
 
 import java.math.BigDecimal;
 import java.math.MathContext;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.function.DoubleFunction;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
-/// Parses and prints quantities such as `20ms` and `2 GiB`. Letter case does not matter.
+/// Parses and prints quantities such as `20ms` and `2 GiB`. Letter case does not matter, and `G` alone is GiB.
 public final class Units {
   private static final Pattern QUANTITY =
       Pattern.compile("([+-]?(?:[0-9]+\\.?[0-9]*|\\.[0-9]+)(?:e[+-]?[0-9]{1,3})?) *(.*)");
-  private static final Map<String, Long> NANOS = Map.of("ns", 1L, "us", 1_000L, "µs", 1_000L, "μs", 1_000L,
-      "ms", 1_000_000L, "s", 1_000_000_000L, "min", 60_000_000_000L, "h", 3_600_000_000_000L);
-  private static final Map<String, Long> BYTES = Map.of("b", 1L, "kb", 1_000L, "mb", 1_000_000L, "gb", 1_000_000_000L,
-      "tb", 1_000_000_000_000L, "kib", 1L << 10, "mib", 1L << 20, "gib", 1L << 30, "tib", 1L << 40);
+  private static final Map<String, Long> NANOS = bySpelling(Map.of("ns", 1L, "us µs μs", 1_000L, "ms", 1_000_000L,
+      "s sec second seconds", 1_000_000_000L, "min minute minutes", 60_000_000_000L, "h hour hours", 3_600_000_000_000L,
+      "d day days", 86_400_000_000_000L));
+  private static final Map<String, Long> BYTES = bySpelling(Map.of("b", 1L, "kb", 1_000L, "mb", 1_000_000L, "gb", 1_000_000_000L,
+      "tb", 1_000_000_000_000L, "pb", 1_000_000_000_000_000L, "kib ki k", 1L << 10, "mib mi m", 1L << 20, "gib gi g", 1L << 30,
+      "tib ti t", 1L << 40));
   private static final List<Map<String, Long>> DIMENSIONS =
       List.of(NANOS, BYTES, Map.of("op/s", 1L, "ops/s", 1L, "/s", 1L), Map.of("×", 1L, "x", 1L));
 
   private Units() {}
+
+  private static Map<String, Long> bySpelling(Map<String, Long> factors) {
+    Map<String, Long> all = new HashMap<>();
+    factors.forEach((spellings, factor) -> Stream.of(spellings.split(" ", -1)).forEach(each -> all.put(each, factor)));
+    return all;
+  }
 
   /// Converts a quantity to `unit`; a bare number is in that unit already. Throws [IllegalArgumentException] with what
   /// was expected.
@@ -43,7 +53,7 @@ public final class Units {
   /// What a quantity of this unit looks like, for messages.
   public static String expected(String unit) {
     if (NANOS.containsKey(unit)) {
-      return "a duration such as 20ms (ns, us, ms, s, min, h)";
+      return "a duration such as 20ms (ns, us, ms, s, min, h, d)";
     }
     return isDurationOrSize(unit) ? "a size such as 2GiB (B, kB, MB, GB, TB, KiB, MiB, GiB, TiB)" : "a number";
   }

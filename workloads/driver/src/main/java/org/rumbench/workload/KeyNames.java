@@ -24,7 +24,7 @@ final class KeyNames {
   KeyNames(boolean isOrdered, int zeroPadding, int keyBytes) {
     this.isOrdered = isOrdered;
     this.zeroPadding = keyBytes == 0 ? zeroPadding : keyBytes - PREFIX.length;
-    this.scattering = keyBytes == 0 ? null : new Permutation(powerOfTen(keyBytes - PREFIX.length));
+    this.scattering = keyBytes == 0 ? null : new Permutation(powerOfTen(Math.min(keyBytes - PREFIX.length, MAX_DIGITS - 1)));
   }
 
   private static long powerOfTen(int exponent) {

@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 /// @param zeroPadding    least digits of a key name
 /// @param insertRetries  times that the load phase tries a failed insert again
 /// @param updateMode     how an update of one field is done
-/// @param keyBytes       length of every key, 14..22, scattered over the key space; 0: as YCSB names them
+/// @param keyBytes       length of every key, 14..204, scattered over the key space; 0: as YCSB names them
 /// @param absentShare    share of the reads, 0..1, that ask for a key that no record has
 /// @param ignored        properties of the file that have no effect here though their author may expect one, sorted
 /// @param ttlMillis      TTL of every put, those of the load included; 0 for none
@@ -56,7 +56,7 @@ public record WorkloadSpec(
   public static final int MIN_KEY_BYTES = 14;
 
   /// Longest such key: its digits are a number below 2^62.
-  public static final int MAX_KEY_BYTES = 22;
+  public static final int MAX_KEY_BYTES = 204;
 
   /// How operations choose among records.
   ///

@@ -106,7 +106,7 @@ final class DataDirectory {
 
   private static boolean isEmpty(Path directory) throws IOException {
     try (Stream<Path> entries = Files.list(directory)) {
-      return entries.findAny().isEmpty();
+      return entries.allMatch(entry -> entry.endsWith("lost+found"));
     }
   }
 

@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.Properties;
+import org.rumbench.harness.TypedArguments;
 import org.rumbench.harness.UserException;
 import org.rumbench.storage.StorageException;
 import site.ycsb.Client;
@@ -18,6 +19,7 @@ public final class YcsbMain {
 
   /// Takes the arguments of `site.ycsb.Client`, and exits with 2 on bad input.
   public static void main(String[] arguments) throws IOException {
+    TypedArguments.check(arguments);
     if (arguments.length == 0 || arguments[0].matches("-h|--help")) {
       Client.usageMessage();
       return;

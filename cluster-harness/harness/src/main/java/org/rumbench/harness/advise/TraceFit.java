@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.rumbench.workload.WorkloadSpec;
 import org.rumbench.workload.trace.Trace;
 import org.rumbench.workload.trace.TraceCursor;
@@ -21,8 +22,6 @@ import org.rumbench.workload.trace.TraceSummary;
 /// @param notes    say what the fit assumes and leaves out
 public record TraceFit(Map<String, String> settings, List<String> notes) {
   private static final String YCSB = "workload.ycsb.";
-  private static final int KEY_PREFIX_BYTES = 4;
-  private static final int MAX_KEY_BYTES = 204;
   private static final int MAX_OPERATIONS = 10_000_000;
   private static final double[] HOT_FRACTIONS = {0.001, 0.003, 0.01, 0.03, 0.1, 0.2, 0.5};
   /// A hot set must explain this much, in nats per operation, or the keys count as uniform.
@@ -35,16 +34,12 @@ public record TraceFit(Map<String, String> settings, List<String> notes) {
     double writtenBytes = summary.keys().mean() + summary.puts().mean();
     // The few records that a queue or a short TTL leaves are not typical.
     double recordBytes = summary.live().count() > summary.inserts() / 2 ? summary.live().mean() : writtenBytes;
-    int keyBytes = Math.clamp(Math.round(summary.keys().mean()), WorkloadSpec.MIN_KEY_BYTES, MAX_KEY_BYTES);
+    int keyBytes = Math.clamp(Math.round(summary.keys().mean()), WorkloadSpec.MIN_KEY_BYTES, WorkloadSpec.MAX_KEY_BYTES);
     Map<String, String> settings = new TreeMap<>(skew(trace));
     settings.put("workload.update", "whole-record");
     settings.put(YCSB + "fieldcount", "1");
     settings.put(YCSB + "fieldlength", Long.toString(Math.max(1, Math.round(recordBytes - keyBytes))));
-    if (keyBytes <= WorkloadSpec.MAX_KEY_BYTES) {
-      settings.put("workload.keyBytes", Integer.toString(keyBytes));
-    } else {
-      settings.put(YCSB + "zeropadding", Integer.toString(keyBytes - KEY_PREFIX_BYTES));
-    }
+    settings.put("workload.keyBytes", Integer.toString(keyBytes));
     settings.put(YCSB + "readproportion", decimal(summary.gets() / operations));
     settings.put(YCSB + "updateproportion", decimal((summary.puts().count() + summary.deletes()) / operations));
     settings.put("workload.absentShare", decimal(summary.misses() / (double) Math.max(1, summary.gets())));
@@ -52,13 +47,14 @@ public record TraceFit(Map<String, String> settings, List<String> notes) {
       settings.put(YCSB + "scanproportion", decimal(summary.scans().count() / operations));
       settings.put(YCSB + "maxscanlength", Long.toString(Math.round(2 * summary.scans().mean() - 1)));
     }
-    return new TraceFit(settings, List.of(String.format(Locale.ROOT,
+    return new TraceFit(settings, Stream.concat(summary.warnings().stream()
+        .map(note -> note.replaceFirst("warning: ", "The trace does not follow its source: ") + "."), Stream.of(String.format(Locale.ROOT,
         "The workload is fitted to the trace's %,d operations; its %,d keys are taken as a sample of the data. Its "
             + "%,d inserts and %,d deletes count as overwrites. Its %,d TTLs, the order of operations and the spread "
             + "of sizes (largest record: %,d B) are left out. To see their effect, replay it with workload.trace.%s",
         summary.operations(), trace.keyCount(), summary.inserts(), summary.deletes(), summary.ttlPuts(),
         summary.maxRecordBytes(), keyNote(Math.round(summary.keys().mean()), keyBytes)
-            + (summary.puts().count() > 0 ? sizeNote(writtenBytes, recordBytes) : ""))));
+            + (summary.puts().count() > 0 ? sizeNote(writtenBytes, recordBytes) : "")))).toList());
   }
 
   private static String sizeNote(double writtenBytes, double fittedBytes) {

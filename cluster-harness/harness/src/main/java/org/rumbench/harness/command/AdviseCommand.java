@@ -23,9 +23,11 @@ import org.rumbench.harness.advise.Expectations;
 import org.rumbench.harness.advise.Question;
 import org.rumbench.harness.advise.TraceFit;
 import org.rumbench.harness.machine.Home;
+import org.rumbench.harness.plan.ExperimentPlan;
 import org.rumbench.harness.run.ExperimentRun;
 import org.rumbench.result.RunStore;
 import org.rumbench.result.StoredRun;
+import org.rumbench.workload.OperationType;
 import org.rumbench.workload.system.TraceFiles;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -63,8 +65,13 @@ final class AdviseCommand implements Callable<Integer> {
   @Option(names = "--reads", paramLabel = "SHARE", description = "Fraction of reads, such as 0.8, or a percentage.")
   private @Nullable String reads;
 
-  @Option(names = "--value-bytes", paramLabel = "N", description = "Size of a value; updates replace it blindly.")
+  @Option(names = "--value-bytes", paramLabel = "SIZE", converter = QuantityOptions.Bytes.class,
+      description = "Size of a value; updates replace it blindly.")
   private @Nullable Integer valueBytes;
+
+  @Option(names = "--key-bytes", paramLabel = "SIZE", converter = QuantityOptions.Bytes.class,
+      description = "Size of a key, 14 to 204 B; default: YCSB's, about 23 B.")
+  private @Nullable Integer keyBytes;
 
   @Option(names = "--rate", paramLabel = "N",
       description = "Requests per second that a node's engine serves, for IOPS and drive writes per day.")
@@ -166,6 +173,9 @@ final class AdviseCommand implements Callable<Integer> {
       given.putAll(Map.of(YCSB + "fieldcount", "1", YCSB + "fieldlength", valueBytes.toString(),
           YCSB + "fieldlengthdistribution", "constant", "workload.update", "whole-record"));
     }
+    if (keyBytes != null) {
+      given.put("workload.keyBytes", keyBytes.toString());
+    }
     if (compression != null) {
       UserException.require(compression >= 1 && compression <= 20, "--compression " + compression + ": write a ratio from 1 to 20");
       given.put("workload.valueCompressibility", String.format(Locale.ROOT, "%.4f", 1 - 1 / compression));
@@ -175,9 +185,16 @@ final class AdviseCommand implements Callable<Integer> {
     }
     UserException.require(rate == null || (rate > 0 && rate <= 1e9), "--rate " + rate + ": write requests per second, above 0");
     set.forEach((key, text) -> given.put(key.strip(), text.strip()));
-    return Question.of(size("--data", data, "1MB", MAX_DATA), size("--memory", memory, "1MiB", "1TiB"),
-        disk == null ? Double.POSITIVE_INFINITY : size("--disk", disk, "1MB", MAX_DATA), given, notes)
-        .at(rate == null ? 0 : rate);
+    double dataBytes = size("--data", data, "1MB", MAX_DATA);
+    double memoryBytes = size("--memory", memory, "1MiB", "64TiB");
+    double diskBytes = disk == null ? Double.POSITIVE_INFINITY : size("--disk", disk, "1MB", MAX_DATA);
+    Question question = Question.of(dataBytes, memoryBytes, diskBytes, given, notes);
+    if (reads != null && ExperimentPlan.workload(question.plan().base()).mix().shareOf(OperationType.READ) == 1) {
+      // The workload has no other operation that could take the rest.
+      given.putIfAbsent(YCSB + "updateproportion", BigDecimal.ONE.subtract(new BigDecimal(share(reads))).toPlainString());
+      question = Question.of(dataBytes, memoryBytes, diskBytes, given, notes);
+    }
+    return question.at(rate == null ? 0 : rate);
   }
 
   private static TraceFit fit(Path file) {

@@ -30,10 +30,12 @@ final class CalibrateCommand implements Callable<Integer> {
       description = "Settings file to create, for `run EXPERIMENT @FILE`; default: device.args.")
   private Path file = Path.of("device.args");
 
-  @Option(names = "--seconds", paramLabel = "S", description = "Time for all measurements; default: 45.")
+  @Option(names = "--seconds", paramLabel = "DURATION", converter = QuantityOptions.Seconds.class,
+      description = "Time for all measurements; default: 45.")
   private double seconds = 45;
 
-  @Option(names = "--size-mib", paramLabel = "N", description = "Size of the scratch file; default: 2048.")
+  @Option(names = "--size-mib", paramLabel = "SIZE", converter = QuantityOptions.Mebibytes.class,
+      description = "Size of the scratch file; default: 2048.")
   private int sizeMiB = 2048;
 
   @CommandLine.Spec

@@ -1,9 +1,11 @@
 package org.rumbench.harness.command;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.IOException;
 import java.io.PrintWriter;
+import java.math.BigDecimal;
 import java.nio.ByteBuffer;
 import java.nio.CharBuffer;
 import java.nio.charset.CharsetDecoder;
@@ -14,6 +16,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.Callable;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.rumbench.cluster.ConsistencyLevel;
@@ -72,8 +76,9 @@ final class ClientCommand implements Callable<Integer> {
       description = "Consistency level: one, quorum, all, strong, local-quorum or each-quorum (default: quorum).")
   private String level = "quorum";
 
-  @Option(names = "--ttl", paramLabel = "SECONDS", description = "Makes the value of a put expire (default: never).")
-  private @Nullable String ttl;
+  @Option(names = "--ttl", paramLabel = "DURATION", converter = QuantityOptions.Seconds.class,
+      description = "Makes the value of a put expire, after so many seconds or such as 14d (default: never).")
+  private @Nullable Double ttl;
 
   @Option(names = "--limit", paramLabel = "N", description = "Most records that a scan prints (default: all).")
   private long limit = Long.MAX_VALUE;
@@ -81,9 +86,12 @@ final class ClientCommand implements Callable<Integer> {
   @Option(names = "--raw", description = "Has get write the exact bytes, without escapes or a newline.")
   private boolean isRaw;
 
-  @Option(names = "--wait", paramLabel = "SECONDS",
+  @Option(names = "--escaped", description = "Reads key and value as scan prints them, with \\xHH for a byte and \\\\ for a backslash.")
+  private boolean isEscaped;
+
+  @Option(names = "--wait", paramLabel = "DURATION", converter = QuantityOptions.Seconds.class,
       description = "Has status wait this long for a healthy cluster: all nodes connected, no partitions moving.")
-  private int waitSeconds;
+  private double waitSeconds;
 
   @Option(names = "--tls", paramLabel = "DIR", description = "Uses mutual TLS, with ca.pem, cert.pem and key.pem.")
   private @Nullable Path tls;
@@ -94,7 +102,7 @@ final class ClientCommand implements Callable<Integer> {
     checkArguments(request);
     ConsistencyLevel wanted = level();
     try {
-      long ttlMillis = ttl == null ? 0 : Expiry.parseTtlMillis(ttl);
+      long ttlMillis = ttl == null ? 0 : Expiry.parseTtlMillis(BigDecimal.valueOf(ttl).stripTrailingZeros().toPlainString());
       List<NodeAddress> addresses = NodeAddress.parseAll(contacts);
       MutualTls credentials = tls == null ? null : MutualTls.load(tls);
       if (request.matches("put|get|delete|scan")) {
@@ -105,7 +113,7 @@ final class ClientCommand implements Callable<Integer> {
       try (TcpLoop loop = TcpLoop.start("client-loop", TcpOptions.of(credentials))) {
         ControlClient control = new ControlClient(loop);
         if (request.equals("status")) {
-          ClusterAdmin status = ClusterAdmin.onceHealthy(control, addresses, waitSeconds);
+          ClusterAdmin status = ClusterAdmin.onceHealthy(control, addresses, (int) Math.ceil(waitSeconds));
           status.printStatus(out());
           return status.isHealthy() ? 0 : 1;
         }
@@ -137,6 +145,9 @@ final class ClientCommand implements Callable<Integer> {
     if (ttl != null && !request.equals("put")) {
       throw new UserException("only put takes --ttl");
     }
+    if (request.equals("put") && count == 1 && (isRaw || limit != Long.MAX_VALUE || waitSeconds != 0)) {
+      throw new UserException("put takes no --raw, --limit or --wait; put -- before a value that starts with a hyphen");
+    }
     if (!expected.isEmpty()) {
       throw new UserException(request + " takes " + expected + " (./rumbench help client)");
     }
@@ -154,7 +165,7 @@ final class ClientCommand implements Callable<Integer> {
 
   private int access(RemoteCluster cluster, String request, ConsistencyLevel wanted, long ttlMillis)
       throws IOException {
-    byte[] key = words.size() > 1 ? words.get(1).getBytes(UTF_8) : new byte[0];
+    byte[] key = words.size() > 1 ? bytesOf(words.get(1)) : new byte[0];
     switch (request) {
       case "put" -> cluster.put(key, value(cluster.contact().config().limits().maxRecordBytes()), wanted, ttlMillis);
       case "delete" -> cluster.delete(key, wanted);
@@ -173,7 +184,7 @@ final class ClientCommand implements Callable<Integer> {
   }
 
   private byte[] value(int maxBytes) throws IOException {
-    byte[] value = words.size() > 2 ? words.get(2).getBytes(UTF_8) : System.in.readNBytes(maxBytes);
+    byte[] value = words.size() > 2 ? bytesOf(words.get(2)) : System.in.readNBytes(maxBytes);
     if (value.length >= maxBytes) {
       throw new UserException("key and value are over cluster.maxRecordBytes, which is " + maxBytes);
     }
@@ -192,6 +203,20 @@ final class ClientCommand implements Callable<Integer> {
       }
       from = page.getLast().getKey();
     }
+  }
+
+  private byte[] bytesOf(String word) {
+    return isEscaped ? unescape(word) : word.getBytes(UTF_8);
+  }
+
+  /// The inverse of [#escape].
+  static byte[] unescape(String text) {
+    return Pattern.compile("\\\\(\\\\|x\\p{XDigit}{2})?").matcher(new String(text.getBytes(UTF_8), ISO_8859_1)).replaceAll(found -> {
+      if (found.group(1) == null) {
+        throw new UserException("with --escaped, a backslash is followed by another or by xHH");
+      }
+      return Matcher.quoteReplacement(found.group(1).length() == 1 ? "\\" : Character.toString(Integer.parseInt(found.group(1), 1, 3, 16)));
+    }).getBytes(ISO_8859_1);
   }
 
   /// UTF-8 as it is, except `\\` for a backslash, and `\xHH` for the bytes of control characters and invalid sequences.

@@ -84,6 +84,15 @@ public final class RumbenchCommand implements Runnable {
     });
     // A key or a value that starts with @ does not name an argument file.
     line.setExpandAtFiles(arguments.length == 0 || !arguments[0].equals("client"));
+    line.setExecutionStrategy(parsed -> {
+      CommandLine.ParseResult verb = parsed.subcommand();
+      if (verb != null && verb.commandSpec().name().equals("client") && verb.hasMatchedOption('c') && verb.hasMatchedPositional(0)
+          && (verb.isUsageHelpRequested() || verb.isVersionHelpRequested())) {
+        throw new CommandLine.ParameterException(
+            verb.commandSpec().commandLine(), "a request takes no -h or -V; put -- before a key or value that starts with a hyphen");
+      }
+      return new CommandLine.RunLast().execute(parsed);
+    });
     return line.execute(arguments);
   }
 

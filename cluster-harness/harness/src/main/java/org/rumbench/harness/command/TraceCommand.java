@@ -37,7 +37,7 @@ final class TraceCommand implements Runnable {
 
   /// `trace import`.
   @Command(name = "import", mixinStandardHelpOptions = true,
-      description = "Convert a RocksDB, Redis MONITOR, Twitter, CacheLib or YCSB BasicDB trace. Values are not kept.")
+      description = "Convert a CSV, RocksDB, Redis MONITOR, Twitter, CacheLib or YCSB BasicDB trace. Values are not kept.")
   static final class Import implements Runnable {
     @Spec
     private CommandSpec spec;
@@ -50,14 +50,14 @@ final class TraceCommand implements Runnable {
     private Path output;
 
     @Option(names = "--format", paramLabel = "NAME",
-        description = "rocksdb, redis, twitter, cachelib or ycsb; default: detected.")
+        description = "csv, rocksdb, redis, twitter, cachelib or ycsb; default: detected.")
     private @Nullable String format;
 
     @Option(names = "--sample", paramLabel = "FRACTION",
         description = "Keep this fraction of the keys, with all their operations; default: 1.")
     private double sample = 1;
 
-    @Option(names = "--value-bytes", paramLabel = "N",
+    @Option(names = "--value-bytes", paramLabel = "SIZE", converter = QuantityOptions.Bytes.class,
         description = "The size of preloaded values that the trace does not show; default: inferred from its puts.")
     private @Nullable Integer valueBytes;
 

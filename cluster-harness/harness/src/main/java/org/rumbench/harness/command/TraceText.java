@@ -42,7 +42,8 @@ final class TraceText {
     lines.add(row("largest record", count(summary.maxRecordBytes()) + " B with its key"));
     lines.add(row("digest", trace.digest()));
     lines.add(summary.notes().isEmpty() ? "nothing was mapped, assumed or dropped" : "");
-    summary.notes().forEach((note, times) -> lines.add(String.format(Locale.ROOT, "%,15d  %s", times, note)));
+    summary.notes().forEach((note, times) -> lines.add(
+        String.format(Locale.ROOT, summary.warnings().contains(note) ? "%2$s (%1$,d operations)" : "%,15d  %s", times, note)));
     return lines;
   }
 

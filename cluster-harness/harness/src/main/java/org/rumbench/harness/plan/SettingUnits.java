@@ -8,9 +8,10 @@ import org.rumbench.analysis.Units;
 
 /// Converts durations and sizes to the unit that ends the name of their setting: `2min` for `run.seconds` is 120.
 final class SettingUnits {
-  private static final Map<String, String> BY_SUFFIX = Map.of("seconds", "s", "millis", "ms", "micros", "us",
-      "nanos", "ns", "minutes", "min", "mib", "MiB", "bytes", "B", "bytespersecond", "B", "fieldlength", "B",
-      ".rate", "op/s");
+  private static final Map<String, String> BY_SUFFIX = Map.ofEntries(Map.entry("seconds", "s"), Map.entry("millis", "ms"),
+      Map.entry("micros", "us"), Map.entry("nanos", "ns"), Map.entry("minutes", "min"), Map.entry("kib", "KiB"), Map.entry("mib", "MiB"),
+      Map.entry("bytes", "B"), Map.entry("bytespersecond", "B"), Map.entry("fieldlength", "B"), Map.entry("maxexecutiontime", "s"),
+      Map.entry(".rate", "op/s"));
 
   private SettingUnits() {}
 
@@ -28,7 +29,7 @@ final class SettingUnits {
       return text;
     }
     try {
-      return BigDecimal.valueOf(Units.parse(text, unit.get())).stripTrailingZeros().toPlainString();
+      return BigDecimal.valueOf(Units.parse(key.endsWith("PerSecond") ? text.replaceFirst("/s$", "") : text, unit.get())).stripTrailingZeros().toPlainString();
     } catch (IllegalArgumentException e) {
       return text;
     }

@@ -224,7 +224,10 @@ public final class Settings {
       case TEXT -> setting.checked(text, origin);
       case BOOLEAN -> bool(key, false, "").checked(text, origin);
       case DOUBLE, LONG -> {
-        String number = SettingUnits.convert(key, text);
+        // Runs record `64m`, which an engine reads itself, as it is.
+        boolean isNative = option.kind() == OptionSpec.Kind.LONG && text.matches("(?i)[0-9_]+[kmg]")
+            && SettingUnits.of(key).orElse("B").equals("B");
+        String number = isNative ? text : SettingUnits.convert(key, text);
         // An engine would read the duration `5m` as 5 × 2^20.
         boolean isAmbiguous = number.matches(".*[mM]") && !SettingUnits.of(key).orElse("B").endsWith("B");
         if (isAmbiguous || !parses(option, number)) {

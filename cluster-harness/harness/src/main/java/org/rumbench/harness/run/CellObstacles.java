@@ -18,6 +18,7 @@ import org.rumbench.harness.plan.PlannedFaults;
 import org.rumbench.harness.plan.StudyPlan;
 import org.rumbench.harness.plan.TraceSettings;
 import org.rumbench.harness.targets.StoreSetup;
+import org.rumbench.storage.system.PageCache;
 import org.rumbench.workload.WorkloadSpec;
 
 /// Why a cell is not applicable, and what to do about it.
@@ -41,6 +42,9 @@ final class CellObstacles {
     Optional<TargetFactory> outside = Targets.of(settings);
     if (outside.isPresent()) {
       return outside.get().obstacle(cell.design(), spec).map(reason -> reason + "; choose other engines, or another workload");
+    }
+    if (settings.text("cache").equals("cold") && !settings.target().hasVirtualTime() && !PageCache.isControllable()) {
+      return Optional.of("cache=cold needs 64-bit Linux, to drop the page cache; set cache=warm");
     }
     if (PhaseWork.hasScans(settings, cell.phases()) && !factory.capabilities().contains(Capability.ORDERED_SCAN)) {
       return Optional.of(cell.design() + " has no ordered scan, which workload " + spec.name()

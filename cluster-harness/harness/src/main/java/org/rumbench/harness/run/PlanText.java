@@ -12,6 +12,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.rumbench.analysis.RunAnswer;
 import org.rumbench.harness.cell.EmptyStore;
 import org.rumbench.harness.cell.TimeForecast;
 import org.rumbench.harness.cell.WarmUp;
@@ -33,6 +34,7 @@ import org.rumbench.harness.plan.PlannedChanges;
 import org.rumbench.harness.plan.PlannedFaults;
 import org.rumbench.harness.plan.Plugins;
 import org.rumbench.harness.plan.Share;
+import org.rumbench.harness.plan.StoreKeys;
 import org.rumbench.harness.plan.StudyPlan;
 import org.rumbench.harness.plan.TargetKind;
 import org.rumbench.harness.plan.TopologySettings;
@@ -57,6 +59,7 @@ public final class PlanText {
     add(lines, plan, "workload", cell -> workload(cell.configuration()));
     add(lines, plan, "trace", TraceText::identity);
     add(lines, plan, "import", TraceText::importNotes);
+    add(lines, plan, RunAnswer.IMPORT_WARNING, TraceText::warnings);
     add(lines, plan, "assumptions", TraceText::assumptions);
     add(lines, plan, "TTLs", TraceText::ttls);
     add(lines, plan, "updates", PlanText::updates);
@@ -242,6 +245,11 @@ public final class PlanText {
       }
       notices.add(spec.notice(cell.phases().getLast().name()));
       notices.add(EmptyStore.notice(cell, spec));
+      if (spec.replay() == null && spec.hasTtls() && !cell.configuration().target().isBare()
+          && StoreKeys.PURGE_INTERVAL.in(cell.configuration()) == 0
+          && StudyPlan.needing(StudyPlan.Need.PURGE, cell.configuration()).isEmpty()) {
+        notices.add("expired values stay on disk unless " + StoreKeys.PURGE_INTERVAL + " is set");
+      }
       notices.add(PlannedFaults.notice(cell.configuration(), cell.phases()));
     }
     plan.cells().stream().filter(cell -> cell.repeat() == 1).map(PlannedCell::configuration).distinct()

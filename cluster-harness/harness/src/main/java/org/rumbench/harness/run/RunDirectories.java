@@ -222,7 +222,7 @@ final class RunDirectories implements AutoCloseable {
 
   private static boolean isEmpty(Path directory) throws IOException {
     try (Stream<Path> entries = Files.list(directory)) {
-      return entries.findAny().isEmpty();
+      return entries.allMatch(entry -> entry.endsWith("lost+found"));
     }
   }
 

@@ -17,6 +17,7 @@ import org.rumbench.analysis.Headlines;
 import org.rumbench.analysis.Metric;
 import org.rumbench.analysis.Units;
 import org.rumbench.analysis.Warnings;
+import org.rumbench.result.Amplification;
 import org.rumbench.result.Cell;
 import org.rumbench.result.Floor;
 import org.rumbench.result.Layer;
@@ -88,6 +89,9 @@ public final class SummaryTable {
     cost.notes.add(run.cells().stream().anyMatch(cell -> cell.amplification(Layer.ENGINE, Phase.WARM_UP).isPresent())
         ? "over the warm-up, equal work for every design"
         : "over all phases after loading");
+    run.cells().forEach(cell -> cell.comparable(Layer.ENGINE).map(Amplification::space).filter(space -> space.liveBytes() == 0)
+        .ifPresent(space -> cost.notes.add(
+            cell.id() + " ends without live records, so without a final space amplification; " + PlanText.bytes(space.allocatedBytes()) + " remain")));
     List<Column> costs = COST.stream().filter(column -> !column.metric.equals(Metric.ENGINE_SPACE)
         || Headlines.shown(run, Metric.ENGINE_SPACE_MEAN).equals(Metric.ENGINE_SPACE)).toList();
     // Studies and named phases have their own tables.

@@ -34,9 +34,13 @@ final class TraceText {
   }
 
   static String importNotes(PlannedCell cell) {
-    return of(cell, summary -> summary.notes().entrySet().stream()
+    return of(cell, summary -> summary.notes().entrySet().stream().filter(note -> !summary.warnings().contains(note.getKey()))
         .map(note -> String.format(Locale.ROOT, "%s (%,d)", note.getKey(), note.getValue()))
         .collect(Collectors.joining("; ")));
+  }
+
+  static String warnings(PlannedCell cell) {
+    return of(cell, summary -> summary.warnings().stream().map(note -> note.replaceFirst("warning: ", "")).collect(Collectors.joining("; ")));
   }
 
   static String assumptions(PlannedCell cell) {

@@ -27,6 +27,7 @@ import org.rumbench.storage.system.ChannelStorage;
 import org.rumbench.storage.system.DirectReadStorage;
 import org.rumbench.storage.system.DirectStorage;
 import org.rumbench.storage.system.MappedStorage;
+import org.rumbench.storage.system.PageCache;
 import org.rumbench.storage.system.SmallDisk;
 
 /// A store as settings describe it, before it is opened: one design with its options, bare or in a cluster. For cells,
@@ -58,9 +59,15 @@ public record StoreSetup(Configuration settings, EngineFactory factory, EngineOp
 
   /// The same for any design, with the remedy.
   public static Optional<String> obstacle(EngineFactory factory, Configuration settings) {
+    if (!PageCache.isControllable() && !settings.target().hasVirtualTime() && settings.text("storage").matches("direct|mapped")) {
+      return Optional.of("storage=" + settings.text("storage") + " needs 64-bit Linux; set storage=channel");
+    }
     if (factory.isOutside() && settings.target().hasVirtualTime()) {
       return Optional.of(factory.name() + " has its own files and threads, so it cannot be simulated; set target=engine or "
           + "target=embedded");
+    }
+    if (!PageCache.isControllable() && factory.needsKernelCounts()) {
+      return Optional.of(factory.name() + " does not count its bytes, and the kernel's count needs Linux; choose another engine");
     }
     if (factory.isOutside() && ExternalEngines.wouldBlockLoop(settings)) {
       return Optional.of(factory.name() + " blocks its caller when it stalls; set cluster.storageThreads above 0");

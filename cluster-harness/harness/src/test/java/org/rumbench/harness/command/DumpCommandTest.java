@@ -14,6 +14,7 @@ import java.util.function.BiFunction;
 import java.util.stream.Stream;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 import org.rumbench.engine.Durability;
 import org.rumbench.engine.EngineContext;
@@ -101,6 +102,7 @@ class DumpCommandTest {
   }
 
   @Test
+  @EnabledIfSystemProperty(named = "os.name", matches = "Linux")
   void filesWrittenByDirectInputAndOutputAreShownToo() throws IOException {
     List<Path> files = store("leveled", DirectStorage::open);
     showsAll(files);

@@ -18,6 +18,8 @@ import java.util.Objects;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Goal: the launcher starts wherever people start it. Method: the script itself in a built checkout of nothing and in a
@@ -81,6 +83,26 @@ class LauncherTest {
     assertThat(started(root, Map.of())).startsWith("rumbench: building (once; ");
   }
 
+  @Test
+  void buildsWhenItCannotTellWhetherSourcesHaveChanged() throws Exception {
+    Path find = Files.writeString(directory.resolve("jdk/bin/find"), "#!/bin/sh\nexit 1\n");
+    Files.setPosixFilePermissions(find, PosixFilePermissions.fromString("rwxr-xr-x"));
+    assertThat(started(root, Map.of())).startsWith("rumbench: building (once; ");
+  }
+
+  @Test
+  void replacesALocaleThatIsNotInstalled() throws Exception {
+    assertThat(started(root, Map.of("LANG", "xx_XX.UTF-8"))).matches("(?s)(C|en_US)\\.UTF-8 .*");
+  }
+
+  @Test
+  void leavesTheLibrariesOfYcsbOutForOtherCommands() throws Exception {
+    for (String library : List.of("htrace-core4-4.1.0.jar", "jackson-core-asl-1.9.4.jar")) {
+      Files.writeString(root.resolve(PACKAGE + "/lib/" + library), "");
+    }
+    assertThat(started(root, Map.of())).contains("lib/some.jar").doesNotContain("htrace", "asl", "lib/*");
+  }
+
   /// There is no Maven, nothing can be written, and the script is started by a link.
   @Test
   void anUnpackedPackageStartsFromAnywhere() throws Exception {
@@ -104,6 +126,7 @@ class LauncherTest {
 
   /// The program `script` gives it a terminal, and types what it is sent. Maven waits there until it is stopped.
   @Test
+  @EnabledOnOs(OS.LINUX)
   void aBuildOnATerminalIsFollowedUntilItIsStopped() throws Exception {
     Files.writeString(directory.resolve("jdk/bin/mvn"), """
         #!/bin/sh

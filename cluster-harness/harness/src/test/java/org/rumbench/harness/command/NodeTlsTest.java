@@ -100,6 +100,21 @@ class NodeTlsTest {
     nodes.thread(node + "~/ours/tls-node").expectOneLine(2, "key.pem");
   }
 
+  @Test
+  void otherKeysAreAcceptedOrRefusedWithTheirConversion() throws IOException {
+    String recipe = TestNodes.manual("sh", "openssl");
+    for (String kind : List.of("ed25519", "rsa:2048", "ec -pkeyopt ec_paramgen_curve:P-256 -pkeyopt ec_param_enc:explicit")) {
+      nodes.process(List.of("bash", "-ec", "mkdir $0; cd $0\n" + recipe.replaceFirst("-newkey .* -nodes", "-newkey " + kind + " -nodes")
+          + "cp -r tls-node old; openssl pkey -traditional -in tls-node/key.pem -out old/key.pem || true", kind.substring(0, 2))).expect(0);
+    }
+    String node = "node ~/n0 --listen 0 --new 0 --tls ";
+
+    nodes.thread(node + "~/ec/tls-node").expectOneLine(2, "ec_param_enc:named_curve");
+    nodes.thread(node + "~/rs/old").expectOneLine(2, "openssl pkcs8 -topk8 -nocrypt");
+    nodes.thread(node + "~/ed/tls-node").awaitServing();
+    nodes.thread(node.replace("n0", "n1") + "~/rs/tls-node").awaitServing();
+  }
+
   /// TLS sockets that trust our nodes, and show the client certificate of an authority unless that is empty.
   private SocketFactory sockets(String authority) throws IOException {
     SslContextBuilder builder = SslContextBuilder.forClient().trustManager(directory.resolve("ours/ca.pem").toFile());

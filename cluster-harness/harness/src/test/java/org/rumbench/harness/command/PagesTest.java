@@ -107,7 +107,8 @@ class PagesTest {
   }
 
   private List<String> arguments(String line) throws IOException {
-    List<String> words = new ArrayList<>(Arrays.asList(line.replaceFirst("\\s+[#&].*", "").split("\\s+", -1)));
+    assertThat(line).as("interactive zsh takes a comment for arguments, and expands a star").doesNotContainPattern(" # |--set [^ ']*\\*");
+    List<String> words = new ArrayList<>(Arrays.asList(line.replaceFirst("\\s+&.*", "").replace("'", "").split("\\s+", -1)));
     words.removeFirst();
     words.replaceAll(word -> word.replace("results/published/", HOME.toAbsolutePath() + "/results/published/"));
     words.replaceAll(word -> word.startsWith("@") ? "@" + directory.resolve(word.substring(1)) : word);

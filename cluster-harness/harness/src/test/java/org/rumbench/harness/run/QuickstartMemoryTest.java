@@ -12,6 +12,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -63,6 +64,7 @@ class QuickstartMemoryTest {
   }
 
   @Test
+  @EnabledIfSystemProperty(named = "os.name", matches = "Linux")
   void aDirectoryWithoutDirectIoIsKeptAndTheNoticeSaysWhatThatMeans() {
     assumeThat(Machine.isInMemory(TMPFS)).isTrue();
     ExperimentPlan plan = plan("data.dir=" + TMPFS.resolve("not/made/yet"));

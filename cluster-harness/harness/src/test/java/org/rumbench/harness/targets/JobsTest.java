@@ -10,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.rumbench.runtime.Entropy;
 import org.rumbench.runtime.system.SystemRuntime;
 import org.rumbench.storage.Storage;
@@ -20,6 +21,7 @@ class JobsTest {
   private static final int LENGTH = 1 << 20;
 
   @Test
+  @EnabledIfSystemProperty(named = "os.name", matches = "Linux")
   void filesOfAnOutsideEngineAreDroppedAndWhatStaysIsRefused() throws IOException {
     Path directory = Files.createTempDirectory(Files.createDirectories(Path.of("target")), "cold-");
     Path own = Files.createDirectory(directory.resolve("own"));

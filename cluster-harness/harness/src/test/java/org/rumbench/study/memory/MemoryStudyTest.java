@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -87,6 +88,7 @@ class MemoryStudyTest {
 
   @Tag("deep")
   @Test
+  @EnabledIfSystemProperty(named = "os.name", matches = "Linux")
   void bitcaskFitsWithLargeValuesAndAmplifiesAsOnChannel() throws IOException, InterruptedException {
     Cell direct = run("direct", Map.of("workload.overwrites", "3")).cells().getFirst();
     Cell channel = run("channel", Map.of("workload.overwrites", "3", "storage", "channel")).cells().getFirst();

@@ -15,6 +15,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 import org.rumbench.runtime.RandomStream;
 import org.rumbench.runtime.Seeds;
@@ -25,6 +26,7 @@ import org.rumbench.storage.StorageFile;
 import org.rumbench.storage.system.DirectReadStorage;
 
 /// The read cache over real files with direct reads.
+@EnabledIfSystemProperty(named = "os.name", matches = "Linux")
 class CachedStorageTest {
   private static final int CAPACITY_BYTES = 256 * 1024;
 

@@ -5,6 +5,7 @@ import java.lang.invoke.MethodHandle;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.MethodType;
 import java.nio.ByteBuffer;
+import java.nio.channels.ClosedChannelException;
 import java.nio.channels.FileChannel;
 import java.nio.file.OpenOption;
 import java.nio.file.Path;
@@ -54,6 +55,9 @@ final class ChannelFile implements RawFile {
   }
 
   static StorageException failure(String call, Path path, IOException e) {
+    if (e instanceof ClosedChannelException) {
+      throw new IllegalStateException(path + " is closed", e);
+    }
     String reason = String.valueOf(e.getMessage()).toLowerCase(Locale.ROOT);
     String message = call + " of " + path + " failed: " + e.getMessage();
     boolean isFull = reason.contains("no space left") || reason.contains("quota") || reason.contains("too large");

@@ -36,6 +36,11 @@ public final class PageCache {
 
   private PageCache() {}
 
+  /// Whether this system has the calls that [#drop], direct I/O and mapped files need: 64-bit Linux.
+  public static boolean isControllable() {
+    return Posix.isAvailable();
+  }
+
   /// Writes back what is not yet on the device, asks for all pages to be dropped, and returns the share of the files'
   /// bytes that is still cached: 0 for a cold cache, and for no files; empty where the platform cannot report it. Pages
   /// that a process has mapped stay.

@@ -28,6 +28,7 @@ import org.rumbench.storage.sim.MemoryMedium;
 import org.rumbench.storage.system.ChannelStorage;
 import org.rumbench.storage.system.DirectReadStorage;
 import org.rumbench.storage.system.DirectStorage;
+import org.rumbench.storage.system.PageCache;
 
 /// What a kill keeps, what a power cut may lose, and what it may not.
 class CrashStorageTest {
@@ -186,8 +187,10 @@ class CrashStorageTest {
   void overRealFilesTheSameHolds(@TempDir Path directory) {
     Seeds.of(1).forEach(seed -> {
       check(seed, owner -> ChannelStorage.open(directory.resolve("c" + seed), owner), 5);
-      check(seed, owner -> DirectReadStorage.open(directory.resolve("r" + seed), owner), 5);
-      check(seed, owner -> DirectStorage.open(directory.resolve("d" + seed), owner), 5);
+      if (PageCache.isControllable()) {
+        check(seed, owner -> DirectReadStorage.open(directory.resolve("r" + seed), owner), 5);
+        check(seed, owner -> DirectStorage.open(directory.resolve("d" + seed), owner), 5);
+      }
     });
   }
 

@@ -10,6 +10,7 @@ import java.util.Arrays;
 import java.util.List;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 import org.rumbench.runtime.Environment;
 import org.rumbench.runtime.RandomStream;
@@ -21,6 +22,7 @@ import org.rumbench.storage.Storage;
 import org.rumbench.storage.StorageFile;
 
 /// The raw bytes of direct-I/O files, looked at from outside: whole, and with one byte wrong.
+@EnabledIfSystemProperty(named = "os.name", matches = "Linux")
 class DirectFramingTest {
   private static final int BLOCK = DirectDescriptor.BLOCK_BYTES;
 

@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 import org.rumbench.runtime.RandomStream;
 import org.rumbench.runtime.Seeds;
@@ -17,6 +18,7 @@ import org.rumbench.storage.Storage;
 import org.rumbench.storage.StorageFile;
 
 /// What direct reads add to the storage contract.
+@EnabledIfSystemProperty(named = "os.name", matches = "Linux")
 class DirectReadStorageTest {
   private final QueueScheduler loop = new QueueScheduler();
 

@@ -15,6 +15,7 @@ import java.util.Arrays;
 import java.util.zip.CRC32C;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 import org.rumbench.runtime.Environment;
 import org.rumbench.storage.CorruptionException;
@@ -25,6 +26,7 @@ import org.rumbench.storage.Storage;
 import org.rumbench.storage.StorageFile;
 
 /// The block format of direct I/O: padding, blocks that are never rewritten, and what recovery makes of damage.
+@EnabledIfSystemProperty(named = "os.name", matches = "Linux")
 class DirectStorageTest {
   private static final int BLOCK = DirectDescriptor.BLOCK_BYTES;
 

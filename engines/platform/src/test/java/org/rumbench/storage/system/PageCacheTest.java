@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -20,6 +21,7 @@ import org.rumbench.storage.Storage;
 import org.rumbench.storage.StorageFile;
 
 /// Cold means cold. The directory lies under `target`, since a temporary one may lie in memory, where everything is cached.
+@EnabledIfSystemProperty(named = "os.name", matches = "Linux")
 class PageCacheTest {
   private static final int LENGTH = 4 * 1024 * 1024;
 

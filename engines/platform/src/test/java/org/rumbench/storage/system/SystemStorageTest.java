@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import org.agrona.concurrent.UnsafeBuffer;
+import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -39,18 +40,21 @@ class SystemStorageTest {
     DIRECT {
       @Override
       Storage open(Path path, Environment environment) {
+        assumeLinux();
         return DirectStorage.open(path, environment);
       }
     },
     DIRECT_READS {
       @Override
       Storage open(Path path, Environment environment) {
+        assumeLinux();
         return DirectReadStorage.open(path, environment);
       }
     },
     MAPPED {
       @Override
       Storage open(Path path, Environment environment) {
+        assumeLinux();
         return MappedStorage.open(path, environment);
       }
     };
@@ -174,6 +178,7 @@ class SystemStorageTest {
   @ParameterizedTest
   @EnumSource
   void aReservationNoDeviceHoldsIsRefusedAndHarmsNothing(Kind kind) {
+    assumeLinux();
     try (Storage storage = open(kind)) {
       StorageFile file = storage.create("log", IoPurpose.LOG);
       append(file, bytes(1, 5000));
@@ -278,6 +283,7 @@ class SystemStorageTest {
   @ParameterizedTest
   @EnumSource
   void aReleasedFileKeepsNeitherMappingNorDescriptor(Kind kind) throws IOException {
+    assumeLinux();
     try (Storage storage = open(kind)) {
       for (int i = 0; i < 5; i++) {
         StorageFile file = storage.create("table-" + i, IoPurpose.FLUSH);
@@ -343,6 +349,10 @@ class SystemStorageTest {
       }
       assertThat(failure.get()).isNull();
     }
+  }
+
+  private static void assumeLinux() {
+    Assumptions.assumeTrue(Posix.isAvailable(), "needs 64-bit Linux");
   }
 
   private static Thread untilClosed(Runnable call, AtomicReference<Throwable> failure) {

@@ -37,7 +37,7 @@ final class NativeStore implements OutsideStore {
   private final OwnFiles files;
   private final String settings;
   private final long store;
-  private final ProcessIo atOpening = ProcessIo.now();
+  private final ProcessIo atOpening;
   private final ThreadLocal<Scratch> scratches = ThreadLocal.withInitial(Scratch::new);
   private final ExpandableDirectByteBuffer data = new ExpandableDirectByteBuffer(64 * 1024);
   /// With offsets into [#data] until the commit, because that may move as it grows.
@@ -53,6 +53,7 @@ final class NativeStore implements OutsideStore {
 
   NativeStore(NativeLibrary library, OwnFiles files, String options) {
     this.library = library;
+    this.atOpening = library.counters == null ? ProcessIo.now() : new ProcessIo(0, 0, 0, 0);
     this.files = files;
     this.settings = library.comment;
     try (Arena arena = Arena.ofConfined()) {

@@ -49,6 +49,11 @@ public final class MvstoreFactory implements EngineFactory {
   }
 
   @Override
+  public boolean needsKernelCounts() {
+    return true;
+  }
+
+  @Override
   public boolean isOutside() {
     return true;
   }

@@ -39,7 +39,9 @@ final class SqliteConnection {
         Statement plain = connection.createStatement();
         for (String pragma : new String[] {
           "busy_timeout=60000", "page_size=" + options.pageBytes(), "journal_mode=WAL", "synchronous=NORMAL",
-          "cache_size=-" + cacheBytes / 1024, "wal_autocheckpoint=" + options.checkpointPages(), "temp_store=MEMORY"
+          "cache_size=-" + cacheBytes / 1024, "wal_autocheckpoint=" + options.checkpointPages(), "temp_store=MEMORY",
+          // On macOS only this empties the drive's cache, as the JDK does.
+          "fullfsync=ON", "checkpoint_fullfsync=ON"
         }) {
           finish(plain, "PRAGMA " + pragma);
         }

@@ -48,6 +48,11 @@ public final class SqliteFactory implements EngineFactory {
   }
 
   @Override
+  public boolean needsKernelCounts() {
+    return true;
+  }
+
+  @Override
   public boolean isOutside() {
     return true;
   }

@@ -6,7 +6,7 @@ import java.nio.file.Path;
 import java.util.List;
 
 /// What this process has handed to the operating system and asked of it, by the kernel's count of calls and their
-/// bytes: for engines that count nothing themselves. All zero where there is no such count.
+/// bytes: for engines that count nothing themselves.
 ///
 /// @param writeCalls   write system calls
 /// @param writtenBytes bytes given to them
@@ -15,13 +15,13 @@ import java.util.List;
 public record ProcessIo(long writeCalls, long writtenBytes, long readCalls, long readBytes) {
   private static final Path SOURCE = Path.of("/proc/self/io");
 
-  /// Now.
+  /// Now. Throws [IllegalArgumentException] where the kernel has no such count.
   public static ProcessIo now() {
     List<String> lines;
     try {
       lines = Files.readAllLines(SOURCE);
     } catch (IOException absent) {
-      return new ProcessIo(0, 0, 0, 0);
+      throw new IllegalArgumentException("this engine needs Linux's " + SOURCE + " to count its bytes", absent);
     }
     return new ProcessIo(
         figure(lines, "syscw: "), figure(lines, "wchar: "), figure(lines, "syscr: "), figure(lines, "rchar: "));

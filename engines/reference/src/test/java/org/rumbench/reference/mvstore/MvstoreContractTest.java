@@ -1,8 +1,10 @@
 package org.rumbench.reference.mvstore;
 
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.rumbench.engine.EngineFactory;
 import org.rumbench.testkit.OutsideEngineContract;
 
+@EnabledIfSystemProperty(named = "os.name", matches = "Linux")
 class MvstoreContractTest extends OutsideEngineContract {
   @Override
   public EngineFactory factory() {

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 import org.rumbench.engine.Durability;
 import org.rumbench.engine.Snapshot;
@@ -16,6 +17,7 @@ import org.rumbench.testkit.store.TestStore;
 import org.rumbench.testkit.store.system.RealMachine;
 
 /// What MVStore's file takes beside the data, when each record was committed by itself.
+@EnabledIfSystemProperty(named = "os.name", matches = "Linux")
 class MvstoreSpaceTest {
   private static final int RECORDS = 1_000;
   private static final int VALUE_BYTES = 1_000;

@@ -1,8 +1,10 @@
 package org.rumbench.reference.sqlite;
 
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.rumbench.engine.EngineFactory;
 import org.rumbench.testkit.OutsideEngineContract;
 
+@EnabledIfSystemProperty(named = "os.name", matches = "Linux")
 class SqliteContractTest extends OutsideEngineContract {
   @Override
   public EngineFactory factory() {

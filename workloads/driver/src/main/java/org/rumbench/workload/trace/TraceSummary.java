@@ -1,6 +1,7 @@
 package org.rumbench.workload.trace;
 
 import java.util.Collections;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
@@ -43,6 +44,11 @@ public record TraceSummary(
   public TraceSummary {
     sourceOperations = Collections.unmodifiableMap(new TreeMap<>(sourceOperations));
     notes = Collections.unmodifiableMap(new TreeMap<>(notes));
+  }
+
+  /// The notes on what the import could not follow, each a sentence that starts with `warning`.
+  public List<String> warnings() {
+    return notes.keySet().stream().filter(note -> note.startsWith("warning: ")).toList();
   }
 
   /// The number of operations of all types.

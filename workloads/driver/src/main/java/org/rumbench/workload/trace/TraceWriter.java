@@ -27,7 +27,7 @@ public final class TraceWriter {
 
   private final OutputStream out;
   private final String format;
-  private final long tickMicros;
+  private long tickMicros;
   private final ByteBuffer buffer = ByteBuffer.allocate(1 << 16).order(ByteOrder.LITTLE_ENDIAN);
   private final CRC32C checksum = new CRC32C();
   private final MessageDigest digest = sha256();
@@ -158,6 +158,21 @@ public final class TraceWriter {
   /// The TTL that a key's record has left, rounded up; 0 if it has none.
   public long remainingTtlMillis(int key, long timeMicros) {
     return Math.max(0, Math.ceilDiv(expiryMicros[key] - timeMicros, 1000));
+  }
+
+  /// A copy of a key.
+  public byte[] keyBytes(int key) {
+    return keys.padded(key, keyLengths[key]);
+  }
+
+  /// The number of keys so far.
+  public int keyCount() {
+    return keys.count();
+  }
+
+  /// The source's timestamps have turned out to have fractions of a second.
+  public void refineTick() {
+    tickMicros = Math.min(tickMicros, 1);
   }
 
   /// The number of operations so far.

@@ -63,7 +63,7 @@ public final class SyncCheck {
   public SyncReport run() throws IOException, InterruptedException {
     Device device = Device.below(Files.createDirectories(root));
     List<String> lines = new ArrayList<>();
-    for (Backend backend : Backend.values()) {
+    for (Backend backend : Backend.available()) {
       String name = backend.name().toLowerCase(Locale.ROOT);
       try (RealStore store = RealStore.open(design, backend, root.resolve(name))) {
         Writer writer = new Writer(store, device);

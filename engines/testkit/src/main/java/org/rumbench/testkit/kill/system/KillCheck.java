@@ -60,7 +60,7 @@ public final class KillCheck {
   public KillReport run(long seed) throws IOException, InterruptedException {
     KillAim aim = new KillAim(seed);
     // An external engine accesses its files in its own way.
-    Backend[] backends = design.factory().isOutside() ? new Backend[] {Backend.CHANNEL} : Backend.values();
+    Backend[] backends = design.factory().isOutside() ? new Backend[] {Backend.CHANNEL} : Backend.available().toArray(Backend[]::new);
     KillReport report = KillReport.NONE;
     for (int i = 0; i < (isOnOneBackend ? 1 : backends.length); i++) {
       Backend backend = backends[(int) Math.floorMod(seed - 1 + i, (long) backends.length)];

@@ -1,11 +1,13 @@
 package org.rumbench.testkit.store.system;
 
 import java.nio.file.Path;
+import java.util.List;
 import org.rumbench.runtime.Environment;
 import org.rumbench.storage.Storage;
 import org.rumbench.storage.system.ChannelStorage;
 import org.rumbench.storage.system.DirectStorage;
 import org.rumbench.storage.system.MappedStorage;
+import org.rumbench.storage.system.PageCache;
 
 /// The ways to real files. A directory belongs to the one that made it.
 public enum Backend {
@@ -23,5 +25,10 @@ public enum Backend {
       case DIRECT -> DirectStorage.open(directory, environment);
       case MAPPED -> MappedStorage.open(directory, environment);
     };
+  }
+
+  /// Those that this system has.
+  public static List<Backend> available() {
+    return PageCache.isControllable() ? List.of(values()) : List.of(CHANNEL);
   }
 }

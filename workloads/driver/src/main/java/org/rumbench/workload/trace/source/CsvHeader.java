@@ -2,21 +2,28 @@ package org.rumbench.workload.trace.source;
 
 import java.util.Arrays;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /// The separator and the column names of a CSV file. Names match regardless of case, spaces and punctuation.
-record CsvHeader(char separator, List<String> names) {
+///
+/// @param labels the names as they are written
+/// @param used   the columns that have been asked for
+record CsvHeader(char separator, List<String> names, List<String> labels, Set<Integer> used) {
   static final int MISSING = -1;
+  private static final int MAX_LABEL_LENGTH = 40;
 
   /// Takes the most frequent of comma, semicolon, tab and bar for the separator.
   static CsvHeader of(String line) {
     char separator = Stream.of(',', ';', '\t', '|')
         .max(Comparator.comparingLong(each -> line.chars().filter(c -> c == each).count())).orElseThrow();
     String[] names = line.split(Pattern.quote(String.valueOf(separator)), -1);
-    return new CsvHeader(separator, Arrays.stream(names).map(CsvHeader::normalized).toList());
+    return new CsvHeader(separator, Arrays.stream(names).map(CsvHeader::normalized).toList(), List.of(names), new HashSet<>());
   }
 
   private static String normalized(String name) {
@@ -31,6 +38,7 @@ record CsvHeader(char separator, List<String> names) {
         throw new IllegalArgumentException("the header has two columns named " + alias);
       }
       if (index != MISSING) {
+        used.add(index);
         return index;
       }
     }
@@ -43,6 +51,13 @@ record CsvHeader(char separator, List<String> names) {
       throw new IllegalArgumentException("expected a header with a column named " + aliases[0]);
     }
     return index;
+  }
+
+  /// Names each column that nobody has asked for.
+  void noteUnused(OperationMapper mapper) {
+    IntStream.range(0, labels.size()).filter(column -> !used.contains(column) && !labels.get(column).isBlank())
+        .mapToObj(column -> labels.get(column).replace('"', ' ').strip().replaceAll("[^ -~]+", "?"))
+        .forEach(label -> mapper.note("dropped: column " + label.substring(0, Math.min(label.length(), MAX_LABEL_LENGTH))));
   }
 
   /// Whether a split line is this header, as at the start of each of several concatenated files.

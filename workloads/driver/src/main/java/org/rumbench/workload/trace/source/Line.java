@@ -9,6 +9,7 @@ import java.util.Locale;
 /// [IllegalArgumentException].
 final class Line {
   private static final int MAX_QUOTED_BYTES = 40;
+  private static final int MAX_FIELDS = 1 << 21;
 
   byte[] bytes = new byte[0];
   int start;
@@ -109,6 +110,9 @@ final class Line {
 
   void add(int from, int to) {
     if (2 * fields == bounds.length) {
+      if (fields >= MAX_FIELDS) {
+        throw new IllegalArgumentException("more than " + MAX_FIELDS + " columns or arguments");
+      }
       bounds = Arrays.copyOf(bounds, 2 * bounds.length);
     }
     bounds[2 * fields] = from;

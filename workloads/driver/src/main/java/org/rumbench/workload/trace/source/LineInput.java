@@ -18,6 +18,7 @@ final class LineInput {
   private static final int CHUNK_BYTES = 1 << 15;
   private static final byte[] BYTE_ORDER_MARK = {(byte) 0xef, (byte) 0xbb, (byte) 0xbf};
 
+  private final String name;
   private final PushbackInputStream in;
   private @Nullable Reader utf16;
   private byte[] buffer = new byte[2 * CHUNK_BYTES];
@@ -26,8 +27,9 @@ final class LineInput {
   private boolean followsCarriageReturn;
   private long number;
 
-  LineInput(InputStream source) {
-    in = new PushbackInputStream(source, 2);
+  LineInput(String name, InputStream source) {
+    this.name = name;
+    in = new PushbackInputStream(source, OtherFormats.HEAD_BYTES);
   }
 
   /// The number of the line being read, from 1.
@@ -58,8 +60,10 @@ final class LineInput {
   }
 
   private void detectEncoding() throws IOException {
-    byte[] start = in.readNBytes(2);
-    in.unread(start);
+    byte[] head = in.readNBytes(OtherFormats.HEAD_BYTES);
+    in.unread(head);
+    OtherFormats.refuse(name, head);
+    byte[] start = Arrays.copyOf(head, 2);
     if (Arrays.equals(start, new byte[] {-1, -2}) || Arrays.equals(start, new byte[] {-2, -1})) {
       utf16 = new InputStreamReader(in, UTF_16);
     }
@@ -73,8 +77,7 @@ final class LineInput {
           return i - position;
         }
         if (buffer[i] == 0) {
-          throw new IllegalArgumentException("binary data; expected text, plain or compressed with gzip or zstd "
-              + "(convert a RocksDB trace with trace_analyzer -convert_to_human_readable_trace)");
+          throw new IllegalArgumentException("binary data; expected text, plain or compressed with gzip or zstd; " + OtherFormats.CONVERT);
         }
       }
       length = limit - position;
@@ -92,7 +95,11 @@ final class LineInput {
       position = 0;
     }
     if (buffer.length - limit < CHUNK_BYTES) {
-      buffer = Arrays.copyOf(buffer, Math.min(2 * buffer.length, MAX_LINE_BYTES + CHUNK_BYTES));
+      try {
+        buffer = Arrays.copyOf(buffer, Math.min(2 * buffer.length, MAX_LINE_BYTES + CHUNK_BYTES));
+      } catch (OutOfMemoryError e) {
+        throw new IllegalArgumentException("over " + (limit >> 20) + " MiB long, which does not fit in the heap; the limit is 64 MiB", e);
+      }
     }
     int read = utf16 == null ? in.read(buffer, limit, CHUNK_BYTES) : transcode(utf16);
     limit += Math.max(0, read);

@@ -2,10 +2,16 @@ package org.rumbench.workload.trace.source;
 
 import java.nio.ByteBuffer;
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.IntSummaryStatistics;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 import org.rumbench.workload.trace.KeyTable;
 import org.rumbench.workload.trace.Trace;
 import org.rumbench.workload.trace.TraceOperation;
@@ -33,6 +39,14 @@ final class OperationMapper {
   private boolean[] isEvicted = new boolean[0];
   /// Keys whose record exists only by assumption.
   private boolean[] isAssumed = new boolean[0];
+  private int[] namespaces = new int[0];
+  private final BitSet deletedFirst = new BitSet();
+  /// Namespaces that were emptied, in which a new key is known to have no record.
+  private final Set<Integer> flushed = new HashSet<>();
+  /// The sizes of the known fields of each hash, names included.
+  private final Map<Integer, Map<String, Integer>> hashes = new HashMap<>();
+  /// By namespace, the keys that may have a record; kept from the first deletion of a range on.
+  private @Nullable Map<Integer, NavigableMap<byte[], Integer>> sortedKeys;
   private int fallbackValueBytes = 100;
   private long sourceMicros;
   private long originMicros;
@@ -56,10 +70,18 @@ final class OperationMapper {
     notes.merge(text, 1L, Long::sum);
   }
 
+  /// Counts something that changes the source's data in a way that the trace cannot follow.
+  void warn(String what) {
+    note("warning: " + what + ", so data size, memory, and write and space amplification are unreliable");
+  }
+
   /// Sets the time of the following operations, on the source's clock.
   void at(long micros) {
     if (options.ignoresTimes()) {
       return;
+    }
+    if (micros % 1_000_000 != 0) {
+      writer.refineTick();
     }
     if (micros < sourceMicros - MAX_DISORDER_MICROS) {
       throw new IllegalArgumentException("the time goes back by " + (sourceMicros - micros) / 1_000_000
@@ -90,16 +112,7 @@ final class OperationMapper {
   /// @param namespace the database, column family or table
   /// @param keySize   the size of the real key if this one is anonymized; otherwise 0
   boolean select(int namespace, byte[] bytes, int from, int to, int keySize) {
-    int prefix = namespace == 0 ? 0 : PREFIX_BYTES;
-    int length = Math.max(1, prefix + to - from);
-    if (length > keyBytes.length) {
-      throw new IllegalArgumentException("the key has " + length + " bytes; the limit is " + keyBytes.length);
-    }
-    keyBytes[0] = 0;
-    if (prefix > 0) {
-      ByteBuffer.wrap(keyBytes).put((byte) 0xff).putInt(namespace);
-    }
-    System.arraycopy(bytes, from, keyBytes, prefix, to - from);
+    int length = encode(namespace, bytes, from, to);
     if (options.sample() < 1 && (KeyTable.hash(keyBytes, length) >>> 11) * 0x1p-53 >= options.sample()) {
       note("dropped: occurrence of a key outside the sample");
       return false;
@@ -109,9 +122,11 @@ final class OperationMapper {
       isEvicted = Arrays.copyOf(isEvicted, 256 + key + key / 2);
       isUnsized = Arrays.copyOf(isUnsized, isEvicted.length);
       isAssumed = Arrays.copyOf(isAssumed, isEvicted.length);
+      namespaces = Arrays.copyOf(namespaces, isEvicted.length);
     }
     if (writer.isUnused(key)) {
-      if (prefix > 0) {
+      namespaces[key] = namespace;
+      if (namespace != 0) {
         note("mapped: key of another database, column family or table, prefixed with 5 bytes");
       } else if (from == to) {
         note("mapped: empty key to one zero byte");
@@ -123,9 +138,42 @@ final class OperationMapper {
     return true;
   }
 
+  private int encode(int namespace, byte[] bytes, int from, int to) {
+    int prefix = namespace == 0 ? 0 : PREFIX_BYTES;
+    int length = Math.max(1, prefix + to - from);
+    if (length > keyBytes.length) {
+      throw new IllegalArgumentException("the key has " + length + " bytes; the limit is " + keyBytes.length);
+    }
+    keyBytes[0] = 0;
+    if (prefix > 0) {
+      ByteBuffer.wrap(keyBytes).put((byte) 0xff).putInt(namespace);
+    }
+    System.arraycopy(bytes, from, keyBytes, prefix, to - from);
+    return length;
+  }
+
+  /// The number of the selected key, for [#reselect].
+  int selected() {
+    return key;
+  }
+
+  void reselect(int number) {
+    key = number;
+  }
+
+  /// Whether the trace has shown nothing about the key yet.
+  private boolean isUnknown() {
+    return writer.isUnused(key) && !flushed.contains(namespaces[key]) && !flushed.contains(-1);
+  }
+
   /// A get whose outcome the source does not show.
   void get() {
     assumeExists();
+    append(TraceOperation.GET, 0, 0);
+  }
+
+  /// A get that says nothing about whether the key has a record.
+  void lookUp() {
     append(TraceOperation.GET, 0, 0);
   }
 
@@ -153,7 +201,20 @@ final class OperationMapper {
   void put(int valueBytes, long ttlMillis) {
     resolveSize(valueBytes, "assumed: key read first exists, with the size of its first put");
     recordedPuts.accept(valueBytes);
+    hashes.remove(key);
     store(valueBytes, ttlMillis);
+  }
+
+  /// The known fields of the key's hash, to be changed and given to [#putHash]; none if it has no record.
+  Map<String, Integer> fields() {
+    return exists() && hashes.containsKey(key) ? hashes.get(key) : new HashMap<>();
+  }
+
+  void putHash(Map<String, Integer> fields, int valueBytes, long ttlMillis) {
+    put(valueBytes, ttlMillis);
+    if (!fields.isEmpty()) {
+      hashes.put(key, fields);
+    }
   }
 
   /// A put of the present value with another TTL. Its size may be a guess, so it stays out of later guesses.
@@ -170,12 +231,13 @@ final class OperationMapper {
     }
     isEvicted[key] = false;
     isAssumed[key] = false;
+    index();
     append(TraceOperation.PUT, valueBytes, Math.min(ttlMillis, TraceWriter.MAX_MILLIS));
   }
 
   /// Whether a write that needs the record to exist, or not to exist, takes place. If that is unknown, it does.
   boolean allows(boolean mustExist) {
-    return writer.isUnused(key) || isAssumed[key] || exists() == mustExist;
+    return isUnknown() || isAssumed[key] || exists() == mustExist;
   }
 
   /// A conditional write: a put if its condition holds, otherwise a get.
@@ -191,14 +253,72 @@ final class OperationMapper {
 
   /// A read-modify-write that creates a missing record and keeps the TTL. A new key starts without a record.
   void update(String name, int valueBytes) {
+    update(name, Map.of(), valueBytes);
+  }
+
+  /// The same for a hash that now has these fields.
+  void update(String name, Map<String, Integer> fields, int valueBytes) {
     note("mapped: " + name + " to get and put");
-    append(TraceOperation.GET, 0, 0);
-    put(valueBytes, remainingTtlMillis());
+    lookUp();
+    putHash(fields, valueBytes, remainingTtlMillis());
   }
 
   void delete() {
     isAssumed[key] = false;
+    hashes.remove(key);
     append(TraceOperation.DELETE, 0, 0);
+  }
+
+  /// A delete in a source whose clients delete what they have stored, perhaps before the trace began.
+  void deleteExisting() {
+    deletedFirst.set(key, deletedFirst.get(key) || isUnknown());
+    assumeExists();
+    delete();
+  }
+
+  /// Deletes each record of a namespace, or of all if that is negative.
+  void flush(int namespace) {
+    sortedKeys().forEach((each, keys) -> {
+      if (namespace < 0 || namespace == each) {
+        deleteAll(keys);
+      }
+    });
+    flushed.add(namespace);
+  }
+
+  /// Deletes each known record from one key of `bytes` up to, but without, another.
+  void deleteRange(int namespace, byte[] bytes, int from, int fromEnd, int to, int toEnd) {
+    byte[] first = Arrays.copyOf(keyBytes, encode(namespace, bytes, from, fromEnd));
+    byte[] end = Arrays.copyOf(keyBytes, encode(namespace, bytes, to, toEnd));
+    if (sortedKeys().containsKey(namespace) && Arrays.compareUnsigned(first, end) < 0) {
+      deleteAll(sortedKeys().get(namespace).subMap(first, end));
+    }
+  }
+
+  private void deleteAll(Map<byte[], Integer> keys) {
+    for (int each : keys.values()) {
+      key = each;
+      if (isStored()) {
+        delete();
+      }
+    }
+    keys.clear();
+  }
+
+  private Map<Integer, NavigableMap<byte[], Integer>> sortedKeys() {
+    if (sortedKeys == null) {
+      sortedKeys = new TreeMap<>();
+      for (key = 0; key < writer.keyCount(); key++) {
+        index();
+      }
+    }
+    return sortedKeys;
+  }
+
+  private void index() {
+    if (sortedKeys != null) {
+      sortedKeys.computeIfAbsent(namespaces[key], _ -> new TreeMap<>(Arrays::compareUnsigned)).put(writer.keyBytes(key), key);
+    }
   }
 
   void scan(int records) {
@@ -214,6 +334,7 @@ final class OperationMapper {
 
   void preload(int valueBytes) {
     writer.preload(key, valueBytes);
+    index();
   }
 
   private void append(TraceOperation operation, int size, long ttlMillis) {
@@ -235,7 +356,7 @@ final class OperationMapper {
   }
 
   /// The best guess so far for a value size that the source does not show.
-  private int typicalValueBytes() {
+  int typicalValueBytes() {
     return Objects.requireNonNullElse(options.valueBytes(),
         recordedPuts.getCount() == 0 ? fallbackValueBytes : (int) Math.round(recordedPuts.getAverage()));
   }
@@ -249,8 +370,14 @@ final class OperationMapper {
     return writer.remainingTtlMillis(key, nowMicros());
   }
 
+  /// The size of the key's value, guessed if the source has not shown it.
+  int assumedValueBytes() {
+    resolveTypicalSize();
+    return valueBytes(0);
+  }
+
   private void assumeExists() {
-    if (writer.isUnused(key)) {
+    if (isUnknown()) {
       preload(0);
       isUnsized[key] = true;
       isAssumed[key] = true;
@@ -269,7 +396,7 @@ final class OperationMapper {
     if (isUnsized[key]) {
       isUnsized[key] = false;
       preload(valueBytes);
-      note(assumption);
+      note(deletedFirst.get(key) ? assumption.replace("read first", "deleted first") : assumption);
     }
   }
 

@@ -1,12 +1,23 @@
 package org.rumbench.workload.trace.source;
 
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Objects;
 import java.util.function.IntConsumer;
 import java.util.regex.Pattern;
 
 /// Maps one Redis command to trace operations. A string or a hash is one record; other types are dropped.
 final class RedisCommand {
   private static final Pattern NAME = Pattern.compile("[A-Z0-9_.:|-]{1,64}");
+  private static final Pattern CHANGES_NOTHING = Pattern.compile("PING|ECHO|AUTH|HELLO|SELECT|CLIENT|INFO|CONFIG|COMMAND|MULTI|EXEC"
+      + "|DISCARD|(UN)?WATCH|QUIT|RESET|DBSIZE|KEYS|[HSZ]?SCAN|RANDOMKEY|S?PUBLISH|[PS]?(UN)?SUBSCRIBE|PUBSUB|SCRIPT|FUNCTION|TIME"
+      + "|CLUSTER|READONLY|READWRITE|ASKING|WAIT(AOF)?|ROLE|REPLCONF|SLOWLOG|LATENCY|MEMORY|OBJECT|ACL|MODULE|MONITOR|LASTSAVE"
+      + "|(BG)?SAVE|DUMP|P?EXPIRETIME|H(STRLEN|RANDFIELD|P?TTL)|GETBIT|BIT(COUNT|POS)|SUBSTR|LCS|.*_RO|L(RANGE|LEN|INDEX|POS)"
+      + "|S(MEMBERS|M?ISMEMBER|CARD|RANDMEMBER|INTER(CARD)?|UNION|DIFF)|PFCOUNT|GEO(POS|DIST|HASH|SEARCH)"
+      + "|Z((REV)?RANGE(BYSCORE|BYLEX)?|(REV)?RANK|M?SCORE|CARD|(LEX)?COUNT|RANDMEMBER|INTER(CARD)?|UNION|DIFF)"
+      + "|X((REV)?RANGE|LEN|READ|INFO|PENDING)");
   private static final int COUNTER_BYTES = 8;
+  private static final int MAX_STRING_BYTES = 512 << 20;
   private static final int ANY = Integer.MAX_VALUE;
   /// Results of [#ttlMillis] besides a TTL.
   private static final long EXPIRED = -1;
@@ -49,7 +60,16 @@ final class RedisCommand {
       case "INCR", "DECR", "INCRBY", "DECRBY", "INCRBYFLOAT" ->
           onKey(1, 2, () -> mapper.update(name, mapper.valueBytes(COUNTER_BYTES)));
       case "APPEND" -> onKey(2, 2, () -> mapper.update(name, mapper.valueBytes(0) + line.length(2)));
-      case "HSET", "HMSET", "HSETNX", "HINCRBY", "HINCRBYFLOAT" -> onKey(3, ANY, this::updateHash);
+      case "SETRANGE" -> extend(1, line.fields() > 3 ? line.length(3) : 0);
+      case "SETBIT" -> extend(Byte.SIZE, 1);
+      case "MSETNX" -> setAllIfAbsent();
+      case "HSET", "HMSET", "HSETNX", "HINCRBY", "HINCRBYFLOAT" -> updateHash();
+      case "HDEL" -> onKey(2, ANY, this::deleteFields);
+      case "RENAME", "RENAMENX", "COPY", "MOVE" -> copy();
+      case "FLUSHDB", "FLUSHALL" -> {
+        mapper.note("mapped: " + name + " to a delete of each record");
+        mapper.flush(name.equals("FLUSHDB") ? database : -1);
+      }
       case "EXPIRE" -> expire("EX");
       case "PEXPIRE" -> expire("PX");
       case "EXPIREAT" -> expire("EXAT");
@@ -58,7 +78,12 @@ final class RedisCommand {
       case "GETEX" -> getWithTtl();
       case "EVAL", "EVALSHA", "EVAL_RO", "EVALSHA_RO", "FCALL", "FCALL_RO" ->
           drop(" (the script's commands are imported)");
-      default -> drop("");
+      default -> {
+        drop("");
+        if (!CHANGES_NOTHING.matcher(name).matches()) {
+          mapper.warn("dropped commands write other types than strings and hashes, or are unknown");
+        }
+      }
     }
     mapper.count(name, 1);
   }
@@ -166,13 +191,114 @@ final class RedisCommand {
     }
   }
 
-  private void updateHash() {
-    int bytes = 0;
-    for (int field = 2; field < line.fields(); field++) {
-      bytes += line.length(field);
+  /// SETRANGE and SETBIT, whose offset counts so many units per byte.
+  private void extend(int unitsPerByte, int writtenBytes) {
+    requireArguments(3, 3);
+    long offset = line.digits(line.from(2), line.to(2));
+    if (offset < 0 || offset / unitsPerByte + writtenBytes > MAX_STRING_BYTES) {
+      dropInvalid();
+    } else if (select(1)) {
+      if (writtenBytes == 0) {
+        get("get (no change)");
+      } else {
+        mapper.update(name, Math.max(mapper.valueBytes(0), (int) (offset / unitsPerByte + writtenBytes)));
+      }
     }
-    mapper.note("assumed: a hash is as large as its largest write");
-    mapper.update(name, Math.max(bytes, mapper.valueBytes(0)));
+  }
+
+  private void setAllIfAbsent() {
+    boolean isFree = true;
+    for (int field = 1; field < line.fields(); field += 2) {
+      isFree &= !select(field) || mapper.allows(false);
+    }
+    if (isFree) {
+      onEachKey(2, "put (condition holds)", key -> mapper.put(line.length(key + 1), 0));
+    } else {
+      onEachKey(2, "get (condition fails)", _ -> mapper.lookUp());
+    }
+  }
+
+  /// A hash is the sum of its known fields and values.
+  private void updateHash() {
+    requireArguments(3, ANY);
+    if (line.fields() % 2 != 0) {
+      dropInvalid();
+      return;
+    } else if (!select(1)) {
+      return;
+    }
+    Map<String, Integer> fields = mapper.fields();
+    if (name.equals("HSETNX") && fields.containsKey(line.text(2))) {
+      get("get (condition fails)");
+      return;
+    }
+    int bytes = fields.isEmpty() ? 0 : mapper.valueBytes(0);
+    for (int field = 2; field < line.fields(); field += 2) {
+      String text = line.text(field);
+      int size = name.startsWith("HINCR") ? fields.getOrDefault(text, text.length() + COUNTER_BYTES) : text.length() + line.length(field + 1);
+      bytes += size - Objects.requireNonNullElse(fields.put(text, size), 0);
+    }
+    mapper.update(name, fields, bytes);
+  }
+
+  private void deleteFields() {
+    Map<String, Integer> fields = mapper.fields();
+    int known = fields.size();
+    int bytes = mapper.valueBytes(0);
+    for (int field = 2; field < line.fields(); field++) {
+      bytes -= Objects.requireNonNullElse(fields.remove(line.text(field)), 0);
+    }
+    if (fields.size() == known) {
+      get("get (no known field)");
+    } else if (fields.isEmpty()) {
+      get("get and delete");
+      mapper.delete();
+    } else {
+      mapper.update(name, fields, bytes);
+    }
+  }
+
+  /// RENAME, RENAMENX, COPY and MOVE: a get, a put of another key and, unless it is a copy, a delete.
+  private void copy() {
+    requireArguments(2, name.equals("COPY") ? ANY : 2);
+    boolean isMove = name.equals("MOVE");
+    boolean replaces = name.equals("RENAME");
+    long target = isMove ? line.digits(line.from(2), line.to(2)) : database;
+    for (int i = 3; i < line.fields() && target >= 0; i++) {
+      if (line.upperCase(i).equals("REPLACE")) {
+        replaces = true;
+      } else {
+        target = line.upperCase(i).equals("DB") && ++i < line.fields() ? line.digits(line.from(i), line.to(i)) : -1;
+      }
+    }
+    int to = isMove ? 1 : 2;
+    if (target < 0 || target > Integer.MAX_VALUE || (target == database && line.text(1).equals(line.text(to)))) {
+      dropInvalid();
+      return;
+    }
+    int destination = mapper.select((int) target, line.bytes, line.from(to), line.to(to), 0) ? mapper.selected() : -1;
+    boolean isAllowed = destination < 0 || replaces || mapper.allows(false);
+    Map<String, Integer> fields = Map.of();
+    int bytes = mapper.typicalValueBytes();
+    long ttl = 0;
+    if (select(1)) {
+      get(name.equals("COPY") ? "get and put" : "get, put and delete");
+      if (!isAllowed || !mapper.exists()) {
+        return;
+      }
+      fields = name.equals("COPY") ? new HashMap<>(mapper.fields()) : mapper.fields();
+      bytes = mapper.assumedValueBytes();
+      ttl = mapper.remainingTtlMillis();
+      if (!name.equals("COPY")) {
+        mapper.delete();
+      }
+    } else if (isAllowed && destination >= 0) {
+      mapper.note("assumed: " + name + " from a key outside the sample writes a typical value");
+    }
+    if (isAllowed && destination >= 0) {
+      mapper.reselect(destination);
+      mapper.putHash(fields, bytes, ttl);
+    }
   }
 
   private void getWithTtl() {

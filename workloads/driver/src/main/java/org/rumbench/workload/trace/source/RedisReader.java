@@ -6,8 +6,11 @@ final class RedisReader implements SourceReader {
   private static final String SYNTAX = "expected SECONDS.MICROS [DATABASE ADDRESS] \"COMMAND\" \"ARGUMENT\"...";
   private static final int FRACTION_DIGITS = 6;
 
+  /// Whether a timestamp has shown that Dragonfly wrote the file.
+  private boolean isDragonfly;
+
   static boolean recognizes(String firstLine) {
-    return firstLine.matches("(?is)\\s*\\+?(OK|\\d+\\.\\d+\\s+\\[\\d+\\s.*)");
+    return firstLine.matches("(?is)\\s*\\+?(OK|\\d+\\.\\d+\\s+\\[\\S+\\s.*|Warning: Using a password.*)");
   }
 
   @Override
@@ -21,11 +24,17 @@ final class RedisReader implements SourceReader {
     if (line.fields() == 1 && line.upperCase(0).matches("\\+?OK")) {
       return;
     }
+    if (line.bytes[line.to(0) - 1] == ':' && line.upperCase(0).matches("ERROR:|WARNING:")) {
+      mapper.note("dropped: message of redis-cli");
+      return;
+    }
     if (line.fields() < 3 || line.bytes[line.from(1)] != '[') {
       throw new IllegalArgumentException(SYNTAX);
     }
-    long micros = timeMicros(line);
     long database = line.digits(line.from(1) + 1, line.to(1));
+    boolean isKvrocks = database < 0 && line.text(1).matches("\\[[A-Za-z_][\\w.:-]*");
+    long micros = timeMicros(line, isKvrocks);
+    database = isKvrocks ? mapper.namespace(line.text(1)) : database;
     int position = line.from(2);
     while (position < line.end && line.bytes[position] != '"') {
       position++;
@@ -48,8 +57,9 @@ final class RedisReader implements SourceReader {
     return line.bytes[position] == ']';
   }
 
-  /// A capture from a plain TCP connection has the protocol's `+` before each line.
-  private static long timeMicros(Line line) {
+  /// A capture from a plain TCP connection has the protocol's `+` before each line. Kvrocks and Dragonfly print the
+  /// microseconds without padding, and Dragonfly adds the digit 6.
+  private long timeMicros(Line line, boolean isUnpadded) {
     int from = line.from(0) + (line.bytes[line.from(0)] == '+' ? 1 : 0);
     int point = from;
     while (point < line.to(0) && line.bytes[point] != '.') {
@@ -58,10 +68,15 @@ final class RedisReader implements SourceReader {
     long seconds = line.digits(from, point);
     long fraction = line.digits(point + 1, line.to(0));
     int missingDigits = FRACTION_DIGITS - (line.to(0) - point - 1);
+    isDragonfly |= missingDigits == -1 && fraction % 10 == 6;
+    if (isDragonfly && fraction % 10 == 6 && missingDigits >= -1) {
+      fraction /= 10;
+      missingDigits = 0;
+    }
     if (seconds < 0 || seconds > OperationMapper.MAX_SECONDS || fraction < 0 || missingDigits < 0) {
       throw new IllegalArgumentException(SYNTAX);
     }
-    return seconds * 1_000_000 + fraction * Math.powExact(10L, missingDigits);
+    return seconds * 1_000_000 + fraction * Math.powExact(10L, isUnpadded ? 0 : missingDigits);
   }
 
   /// Decodes a quoted string in place, adds it as a field, and returns the position after it.

@@ -32,11 +32,14 @@ final class RocksDbReader implements SourceReader {
     String name = TYPES.get((int) line.number(type, "the type", TYPES.size() - 1));
     int family = (int) line.number(type + 1, "the column family", Integer.MAX_VALUE);
     int valueBytes = (int) line.number(type + 2, "the value size", TraceWriter.MAX_VALUE_BYTES);
-    int keyEnd = decodeKey(line);
+    int keyEnd = decodeKey(line, 0);
     mapper.at(line.number(type + 3, "the timestamp", OperationMapper.MAX_SECONDS * 1_000_000));
     mapper.count(name, 1);
-    if (name.equals("range delete")) {
-      mapper.note("dropped: range delete");
+    if (type == 2) {
+      mapper.note("mapped: range delete to a delete of each record");
+      mapper.deleteRange(family, line.bytes, line.from(0), keyEnd, line.from(1), decodeKey(line, 1));
+    } else if (name.equals("range delete")) {
+      mapper.warn("range deletes are dropped, because the trace lacks their end");
     } else if (mapper.select(family, line.bytes, line.from(0), keyEnd, 0)) {
       map(mapper, name, valueBytes);
     }
@@ -48,10 +51,10 @@ final class RocksDbReader implements SourceReader {
         && (line.bytes[from + 1] == 'x' || line.bytes[from + 1] == 'X');
   }
 
-  /// Decodes the first field in place and returns its new end.
-  private static int decodeKey(Line line) {
-    int end = line.from(0);
-    for (int i = end + 2; i < line.to(0); i += 2) {
+  /// Decodes a field in place and returns its new end.
+  private static int decodeKey(Line line, int field) {
+    int end = line.from(field);
+    for (int i = end + 2; i < line.to(field); i += 2) {
       int value = line.hexByte(i);
       if (value < 0) {
         throw new IllegalArgumentException("the key must consist of pairs of hexadecimal digits");
@@ -65,17 +68,20 @@ final class RocksDbReader implements SourceReader {
     switch (name) {
       case "get" -> mapper.get();
       case "put" -> mapper.put(valueBytes, 0);
-      case "delete" -> mapper.delete();
+      case "delete" -> mapper.deleteExisting();
       case "multi-get" -> {
         mapper.note("mapped: multi-get key to get");
         mapper.get();
       }
       case "single delete" -> {
         mapper.note("mapped: single delete to delete");
-        mapper.delete();
+        mapper.deleteExisting();
       }
       case "merge", "put entity" -> {
         mapper.note("mapped: " + name + " to put");
+        if (name.equals("merge")) {
+          mapper.warn("a merge replaces its record with the operand");
+        }
         mapper.put(valueBytes, 0);
       }
       default -> mapper.seek(name);

@@ -14,7 +14,9 @@ public enum SourceFormat {
   /// CacheLib's key-value CSV traces.
   CACHELIB,
   /// Twitter's cache traces.
-  TWITTER;
+  TWITTER,
+  /// CSV with a header, for every other source.
+  CSV;
 
   /// The format with this name, in any letter case.
   public static SourceFormat parse(String name) {
@@ -25,7 +27,7 @@ public enum SourceFormat {
   static SourceFormat detect(String firstLine) {
     return Arrays.stream(values()).filter(format -> format.recognizes(firstLine)).findFirst().orElseThrow(
         () -> new IllegalArgumentException("not the start of a trace in one of the formats "
-            + Arrays.toString(values()) + "; remove any text above the trace, or name its format with --format"));
+            + Arrays.toString(values()) + "; remove any text above the trace, or " + OtherFormats.CONVERT));
   }
 
   private boolean recognizes(String firstLine) {
@@ -33,7 +35,8 @@ public enum SourceFormat {
       case REDIS -> RedisReader.recognizes(firstLine);
       case ROCKSDB -> RocksDbReader.recognizes(firstLine);
       case YCSB -> YcsbReader.recognizes(firstLine);
-      case CACHELIB -> CacheLibReader.recognizes(firstLine);
+      case CACHELIB -> CsvReader.isCacheLib(firstLine);
+      case CSV -> CsvReader.recognizes(firstLine);
       case TWITTER -> TwitterReader.recognizes(firstLine);
     };
   }
@@ -43,7 +46,7 @@ public enum SourceFormat {
       case REDIS -> new RedisReader();
       case ROCKSDB -> new RocksDbReader();
       case YCSB -> new YcsbReader(isLastFile);
-      case CACHELIB -> new CacheLibReader(firstLine);
+      case CACHELIB, CSV -> new CsvReader(firstLine, this == CACHELIB);
       case TWITTER -> new TwitterReader(firstLine);
     };
   }

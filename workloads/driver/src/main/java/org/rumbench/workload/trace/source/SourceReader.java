@@ -9,4 +9,7 @@ interface SourceReader {
   ///
   /// @throws IllegalArgumentException with the reason, if the line is malformed
   void read(Line line, OperationMapper mapper);
+
+  /// The file has ended.
+  default void end(OperationMapper mapper) {}
 }

@@ -23,7 +23,7 @@ public final class TraceImport {
 
   /// Appends the operations of an uncompressed file. The last file completes the trace.
   public void read(String name, InputStream in, boolean isLastFile) {
-    var lines = new LineInput(in);
+    var lines = new LineInput(name, in);
     OperationMapper target;
     try {
       target = read(lines, isLastFile);
@@ -40,7 +40,8 @@ public final class TraceImport {
 
   private OperationMapper read(LineInput lines, boolean isLastFile) throws IOException {
     var line = new Line();
-    if (!lines.next(line)) {
+    // Excel names the separator in a line of its own.
+    if (!lines.next(line) || (line.head().matches("\"?sep=.?\"?") && !lines.next(line))) {
       throw new IllegalArgumentException("the file is empty");
     }
     SourceFormat format = options.format() == null ? SourceFormat.detect(line.head()) : options.format();
@@ -57,6 +58,7 @@ public final class TraceImport {
     do {
       reader.read(line, mapper);
     } while (lines.next(line));
+    reader.end(mapper);
     return mapper;
   }
 }

@@ -4,13 +4,13 @@ import static org.rumbench.workload.trace.source.OperationMapper.MAX_SECONDS;
 
 import java.util.List;
 import java.util.Locale;
+import java.util.stream.Stream;
 import org.rumbench.workload.trace.TraceWriter;
 
 /// Reads Twitter's cache traces (Yang, Yue and Rashmi, OSDI 2020): CSV rows of Memcached commands. The published files
 /// have no header, and do not quote commas in keys.
 final class TwitterReader implements SourceReader {
-  private static final List<String> COLUMNS =
-      CsvHeader.of("timestamp,key,key_size,value_size,client_id,operation,ttl").names();
+  private static final List<String> COLUMNS = List.of("timestamp", "key", "key_size", "value_size", "client_id", "operation", "ttl");
   private static final List<String> OPERATIONS =
       List.of("get", "gets", "set", "add", "replace", "cas", "append", "prepend", "delete", "incr", "decr");
 
@@ -26,7 +26,7 @@ final class TwitterReader implements SourceReader {
   TwitterReader(String firstLine) {
     CsvHeader first = CsvHeader.of(firstLine);
     hasHeader = isHeader(first);
-    header = hasHeader ? first : new CsvHeader(first.separator(), COLUMNS);
+    header = hasHeader ? first : CsvHeader.of(String.join(String.valueOf(first.separator()), COLUMNS));
     time = header.required("timestamp", "time", "seconds");
     key = header.required("key", "anonymized_key");
     keySize = header.required("key_size");
@@ -37,7 +37,10 @@ final class TwitterReader implements SourceReader {
 
   static boolean recognizes(String firstLine) {
     CsvHeader first = CsvHeader.of(firstLine);
-    return isHeader(first) || (first.names().size() >= COLUMNS.size()
+    boolean hasOwnColumns = first.optional("client_id") != CsvHeader.MISSING
+        || Stream.of(first.optional("key_size"), first.optional("ttl"), first.optional("timestamp", "time", "seconds"))
+            .allMatch(column -> column != CsvHeader.MISSING);
+    return isHeader(first) ? hasOwnColumns : (first.names().size() >= COLUMNS.size()
         && (first.names().getFirst().matches("\\d+") || first.names().stream().anyMatch(OPERATIONS::contains)));
   }
 
@@ -63,7 +66,8 @@ final class TwitterReader implements SourceReader {
         return;
       }
       throw new IllegalArgumentException(
-          "the operation is " + line.quoted(operation + commas) + "; expected one of " + OPERATIONS);
+          "the operation is " + line.quoted(operation + commas) + "; expected one of " + OPERATIONS
+              + (hasHeader ? ", or give --format csv" : ""));
     }
     int keyBytes = (int) line.number(keySize + commas, "the key size", TraceWriter.MAX_KEY_BYTES);
     int valueBytes = (int) line.number(valueSize + commas, "the value size", TraceWriter.MAX_VALUE_BYTES);
@@ -81,6 +85,11 @@ final class TwitterReader implements SourceReader {
     if (mapper.select(0, line.bytes, line.from(key), line.to(key + commas), keyBytes)) {
       map(mapper, name, valueBytes, ttlMillis);
     }
+  }
+
+  @Override
+  public void end(OperationMapper mapper) {
+    header.noteUnused(mapper);
   }
 
   private static int commasInKey(Line line) {

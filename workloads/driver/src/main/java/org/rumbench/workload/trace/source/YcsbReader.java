@@ -4,6 +4,8 @@ import java.util.Arrays;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.agrona.collections.IntArrayList;
+import org.jspecify.annotations.Nullable;
 import org.rumbench.workload.trace.TraceWriter;
 
 /// Reads the output of YCSB's BasicDB: `OPERATION table key [ fields]`, between properties and statistics.
@@ -13,15 +15,21 @@ final class YcsbReader implements SourceReader {
   /// Banners, statistics, and what the client and its launcher print on standard error.
   private static final Pattern MESSAGE = Pattern.compile("(?i)\\s*(\\*{5}|\\[[\\w %-]+\\][, ]|Command line:|YCSB Client"
       + "|Loading workload|Starting test|DBWrapper:|Maximum execution time|Stop requested|\\(might take"
-      + "|\\S*java(\\.exe)? .*ycsb|[\\d: -]+ sec: \\d+ operations)");
+      + "|\\S*java(\\.exe)? .*ycsb|[\\d: -]+ sec: \\d+ operations|Raw data measurement|[\\w-]+ latency raw data|[\\w-]+,\\d+,\\d+$)");
+  /// So many inserts at the start are a load phase, if no property says.
+  private static final int MIN_LOAD_INSERTS = 100;
 
   private final boolean isLastFile;
-  private boolean isLoadPhase;
+  /// Key and size of each insert so far, while it is open whether they are a load that other traffic follows.
+  private final IntArrayList leadingInserts = new IntArrayList();
+  /// Null until a property says.
+  private @Nullable Boolean isLoadPhase;
+  private boolean hasLoaded;
   private int fieldCount = 10;
   private int fieldBytes = 100;
   private int fieldsInLine;
 
-  /// The inserts of a load phase become preloaded records if another file follows.
+  /// The inserts of a load phase become preloaded records if other traffic follows.
   YcsbReader(boolean isLastFile) {
     this.isLastFile = isLastFile;
   }
@@ -40,7 +48,7 @@ final class YcsbReader implements SourceReader {
   public void read(Line line, OperationMapper mapper) {
     line.splitWords(4);
     String name = line.upperCase(0);
-    if (!OPERATIONS.contains(name)) {
+    if (!OPERATIONS.contains(name) || (line.fields() > 2 && line.text(1).equals("latency") && line.text(2).equals("raw"))) {
       readOther(line);
       mapper.note("dropped: line of properties, progress or statistics");
       return;
@@ -48,6 +56,11 @@ final class YcsbReader implements SourceReader {
     int size = parseSize(line, name);
     mapper.count(name, 1);
     mapper.fallbackValueBytes(recordBytes(fieldBytes, 1));
+    boolean mayBeLoad = name.equals("INSERT") && !Boolean.FALSE.equals(isLoadPhase) && mapper.isEmpty();
+    if (!mayBeLoad) {
+      endInserts(mapper, hasLoaded || leadingInserts.size() >= 2 * MIN_LOAD_INSERTS);
+    }
+    hasLoaded |= mayBeLoad && isLoadPhase != null;
     if (!mapper.select(mapper.namespace(line.text(1)), line.bytes, line.from(2), line.to(2), 0)) {
       return;
     }
@@ -56,16 +69,34 @@ final class YcsbReader implements SourceReader {
     } else if (name.equals("SCAN")) {
       mapper.scan(size);
     } else if (name.equals("DELETE")) {
-      mapper.delete();
+      mapper.deleteExisting();
     } else if (fieldsInLine < fieldCount) {
       mapper.note("mapped: UPDATE of some fields to a put of the whole record");
       mapper.put(mapper.valueBytes(recordBytes(size, fieldsInLine)), 0);
-    } else if (isLoadPhase && !isLastFile && mapper.isEmpty()) {
-      mapper.note("mapped: INSERT of the load phase to a preloaded record");
-      mapper.preload(size);
+    } else if (mayBeLoad) {
+      leadingInserts.addInt(mapper.selected());
+      leadingInserts.addInt(size);
     } else {
       mapper.put(size, 0);
     }
+  }
+
+  @Override
+  public void end(OperationMapper mapper) {
+    endInserts(mapper, !isLastFile);
+  }
+
+  private void endInserts(OperationMapper mapper, boolean isLoad) {
+    for (int i = 0; i < leadingInserts.size(); i += 2) {
+      mapper.reselect(leadingInserts.getInt(i));
+      if (isLoad) {
+        mapper.note(hasLoaded ? "mapped: INSERT of the load phase to a preloaded record" : "assumed: leading INSERT is a preloaded record");
+        mapper.preload(leadingInserts.getInt(i + 1));
+      } else {
+        mapper.put(leadingInserts.getInt(i + 1), 0);
+      }
+    }
+    leadingInserts.clear();
   }
 
   private void readOther(Line line) {
@@ -106,7 +137,9 @@ final class YcsbReader implements SourceReader {
     boolean isScan = name.equals("SCAN");
     int list = isScan ? 4 : 3;
     line.splitWords(list + 1);
-    if (line.fields() <= list || line.bytes[line.from(list)] != '[' || line.bytes[line.to(list) - 1] != ']') {
+    // YCSB-C has no brackets around all fields.
+    boolean isAll = (isScan || name.equals("READ")) && line.fields() > list && line.text(list).equals("< all fields >");
+    if (!isAll && (line.fields() <= list || line.bytes[line.from(list)] != '[' || line.bytes[line.to(list) - 1] != ']')) {
       throw new IllegalArgumentException("expected " + name + " table key " + (isScan ? "count " : "") + "[ fields ]");
     }
     if (isScan) {

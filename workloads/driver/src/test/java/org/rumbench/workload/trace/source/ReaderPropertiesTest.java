@@ -112,8 +112,9 @@ class ReaderPropertiesTest {
     Source(SourceFormat format, long seed, int count) {
       random = new SplittableRandom(seed);
       Collections.shuffle(columns, random);
-      if (format == SourceFormat.CACHELIB) {
-        lines.add(String.join(",", columns));
+      if (format == SourceFormat.CACHELIB || format == SourceFormat.CSV) {
+        String header = String.join(",", columns);
+        lines.add(format == SourceFormat.CSV ? header.replace("op_time", "timestamp").replaceAll("op_count|cache_hits", "other") : header);
       }
       boolean isBinary = format == SourceFormat.REDIS || format == SourceFormat.ROCKSDB;
       boolean isDatabase = format == SourceFormat.ROCKSDB || format == SourceFormat.YCSB;
@@ -137,7 +138,7 @@ class ReaderPropertiesTest {
       return switch (format) {
         case TWITTER -> time + "," + key + "," + key.length() + "," + size + ",7,"
             + name(type, "get", "set", "delete") + "," + ttl;
-        case CACHELIB -> {
+        case CACHELIB, CSV -> {
           List<Object> row = List.of(time, '"' + key + '"', key.length(), name(type, "get", "set", "delete"), 1, size,
               ttl, 7);
           yield columns.stream().map(column -> row.get(CACHELIB_COLUMNS.indexOf(column)).toString())

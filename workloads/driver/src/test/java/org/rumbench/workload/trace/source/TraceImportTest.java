@@ -6,13 +6,20 @@ import static org.rumbench.workload.trace.source.Imports.imported;
 import static org.rumbench.workload.trace.source.Imports.operations;
 import static org.rumbench.workload.trace.source.Imports.preloaded;
 
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.rumbench.workload.trace.Trace;
+import org.rumbench.workload.trace.TraceSummary;
 
 /// The mapping rules of docs/internals/traces.md, and the refusals.
 class TraceImportTest {
@@ -39,7 +46,7 @@ class TraceImportTest {
 
   @Test
   void readsTwitterColumnsByAHeader() {
-    assertThat(imported("TTL;Operation;Key;Value Size;Key Size;Timestamp\n9.0;set;a;20;1;5").digest())
+    assertThat(imported("TTL;Operation;Key;Value Size;Key Size;Timestamp;client_id\n9.0;set;a;20;1;5;1").digest())
         .isEqualTo(imported("5,a,1,20,1,set,9").digest());
   }
 
@@ -70,13 +77,13 @@ class TraceImportTest {
         """;
     Trace trace = imported(text);
     assertThat(operations(trace))
-        .containsExactly("GET a", "SCAN b 10", "PUT a 10", "PUT \377\0\0\0\2a 30", "DELETE \0");
-    assertThat(preloaded(trace)).containsExactly("a 10", "b 20");
-    assertThat(trace.summary().notes()).containsEntry("dropped: range delete", 1L)
+        .containsExactly("GET a", "SCAN b 10", "PUT a 10", "PUT \377\0\0\0\2a 30", "DELETE a", "DELETE b", "DELETE \0");
+    assertThat(preloaded(trace)).containsExactly("a 10", "b 20", "\0 20");
+    assertThat(trace.summary().notes()).containsEntry("mapped: range delete to a delete of each record", 1L)
         .containsEntry("mapped: timestamp out of order, raised to the one before it", 1L);
 
     Trace chosen = imported(new ImportOptions(null, 1, 500, 3, true), text);
-    assertThat(preloaded(chosen)).containsExactly("a 500", "b 500");
+    assertThat(preloaded(chosen)).containsExactly("a 500", "b 500", "\0 500");
     assertThat(operations(chosen)).contains("SCAN b 3");
     assertThat(chosen.summary().maxRecordBytes()).isEqualTo(501);
     assertThat(chosen.summary().durationMicros()).isZero();
@@ -103,13 +110,66 @@ class TraceImportTest {
       INCR a; EXPIRE a 2; PEXPIRE a 1 GT; PERSIST a  | GET a, PUT a 8, GET a, PUT a 8 ttl 2000, GET a, GET a, PUT a 8
       PSETEX a 7 x; APPEND a yy; EXPIRE a -1         | PUT a 1 ttl 7, GET a, PUT a 3 ttl 7, GET a, DELETE a
       GETSET a x; GETEX a EX 1; GETEX a; GETDEL a    | GET a, PUT a 1, GET a, PUT a 1 ttl 1000, GET a, GET a, DELETE a
-      HSET a f xxx; HSET a f x; HGET a f             | GET a, PUT a 4, GET a, PUT a 4, GET a
+      HSET a f xxx; HSET a f x; HGET a f             | GET a, PUT a 4, GET a, PUT a 2, GET a
+      HSET a f x g y; EXPIRE a 1; HDEL a f h; HDEL a g | GET a, PUT a 4, GET a, PUT a 4 ttl 1000, GET a, PUT a 2 ttl 1000, GET a, DELETE a
+      SETEX a 1 x; RENAME a b; FLUSHDB; SET c x XX   | PUT a 1 ttl 1000, GET a, DELETE a, PUT b 1 ttl 1000, DELETE b, GET c
       LPUSH a x; SET a x EX 0; SET a x EX; GET b     | GET b
       """)
   void mapsRedisCommands(String commands, String expected) {
     String text = Stream.of(commands.split("; ", -1))
         .map(command -> "100.000000 [0 lua] \"" + command.replace(" ", "\" \"") + "\"\n").collect(Collectors.joining());
     assertThat(String.join(", ", operations(imported("OK\n" + text)))).isEqualTo(expected);
+  }
+
+  @ParameterizedTest
+  @CsvSource(delimiter = '|', textBlock = """
+      2-flush.txt        | 5  | 1 | 45  | 0 | 3001     | mapped: FLUSHDB
+      2-hash-fields.txt  | 11 | 1 | 216 | 0 | 5001     | mapped: HSET
+      2-hdel.txt         | 12 | 0 | 0   | 0 | 5001     | mapped: HDEL
+      2-queue.txt        | 6  | 3 | 606 | 3 | 5001     | assumed: key deleted first exists
+      2-range-delete.txt | 4  | 4 | 808 | 0 | 3001     | warning: range deletes
+      3-plain.csv        | 4  | 0 | 0   | 0 | 0        | ''
+      3-timestamp.csv    | 4  | 1 | 101 | 1 | 61000000 | ''
+      3-ttl.csv          | 2  | 0 | 0   | 0 | 11000000 | ''
+      4-closed.txt       | 2  | 1 | 2   | 0 | 1001     | dropped: message of redis-cli
+      4-dragonfly.txt    | 2  | 1 | 5   | 0 | 3112     | ''
+      4-kvrocks.txt      | 2  | 1 | 5   | 0 | 3112     | ''
+      4-ycsb-c.txt       | 2  | 1 | 10  | 0 | 0        | ''
+      """)
+  void followsTheSource(String file, long operations, long records, long liveBytes, long preloaded, long micros, String note)
+      throws IOException {
+    TraceSummary summary = imported(Files.readString(Path.of("src/test/resources/sources", file))).summary();
+
+    assertThat(List.of(summary.operations(), summary.live().count(), summary.live().total(), summary.preloaded().count(),
+        summary.durationMicros())).containsExactly(operations, records, liveBytes, preloaded, micros);
+    assertThat(String.join("\n", summary.notes().keySet())).contains(note);
+    assertThat(summary.warnings()).hasSize(note.startsWith("warning") ? 1 : 0);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {
+    "\357\273\277Timestamp;Op;Key;Size;TTL;Host\r\n0;PUT;\"a;b\";200;5;x\r\n1,5;Read;\"a;b\";;;x\r\n;;;;;\r\n",
+    "sep=,\r\n\"Host\",\"operation\",\"KEY\",\"Value Size\",\"time_ms\",\"ttl_ms\"\r\nx,Insert,a;b,200.0,0,5000\r\nx,GET,a;b,,1500,\r\n",
+    "time\top\tkey\tsize\tttl_seconds\tHost\r2026-01-01 00:00:00\tset\ta;b\t200\t5\tx\r2026-01-01T01:00:01.5+01:00\tget\ta;b\t\t\tx"})
+  void readsCsvAsSpreadsheetsSaveIt(String text) {
+    Trace trace = imported(text);
+
+    assertThat(operations(trace)).containsExactly("PUT a;b 200 ttl 5000", "GET a;b");
+    assertThat(trace.summary().durationMicros()).isEqualTo(1_500_001);
+    assertThat(trace.summary().notes()).containsOnlyKeys("dropped: column Host");
+  }
+
+  @Test
+  void findsYcsbsLoadInOneFileAndWithoutProperties() {
+    String load = IntStream.range(0, 100).mapToObj(i -> "INSERT t k" + i + " [ f0=x ]\n").collect(Collectors.joining());
+    String run = "Raw data measurement: will output to stdout.\nREAD t k0 [ <all fields>]\n"
+        + "READ latency raw data: op, timestamp(ms), latency(us)\nREAD,1750000000000,12\n";
+
+    for (Trace trace : List.of(imported(load + run), imported(load, run),
+        imported("\"dotransactions\"=\"false\"\n" + load + "\"dotransactions\"=\"true\"\n" + run))) {
+      assertThat(preloaded(trace)).hasSize(100);
+      assertThat(operations(trace)).containsExactly("GET k0");
+    }
   }
 
   @Test
@@ -128,6 +188,10 @@ class TraceImportTest {
       key,op,size,size                          | line 1: the header has two columns named size
       key,op,size~~a,GET,1,000                  | line 3: 4 columns; expected 3
       key,op,size~a,SET,67108865                | line 2: size is
+      op,key,size~put,a,                        | line 2: size is ''
+      time,op,key,size~1750000000000,get,a,     | unless the column's name ends in _ms or _us
+      time,op,key,size~1.75E+09,get,a,          | with all its digits
+      1 REST.GET.OBJECT 8d4f 1056 0 1055        | an IBM object-store trace; convert it to CSV
       key,op,size                               | file1: no get, put, delete or scan
       0,a,1,5,1,get,00,b,1,5,1,get,0            | line 1: 13 columns; expected 7
       n/a,a,1,5,1,get,0                         | line 1: the timestamp (seconds) is

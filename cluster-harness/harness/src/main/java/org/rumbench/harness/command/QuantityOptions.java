@@ -1,0 +1,47 @@
+package org.rumbench.harness.command;
+
+import org.rumbench.analysis.Units;
+import picocli.CommandLine.ITypeConverter;
+import picocli.CommandLine.TypeConversionException;
+
+/// Converters for options that are a size or a duration. A bare number is in the unit that the converter is named after.
+final class QuantityOptions {
+  private QuantityOptions() {}
+
+  private static double parse(String text, String unit) {
+    try {
+      return Units.parse(text, unit);
+    } catch (IllegalArgumentException e) {
+      throw new TypeConversionException(e.getMessage());
+    }
+  }
+
+  private static int whole(String text, String unit) {
+    double value = parse(text, unit);
+    if (value != (int) value) {
+      throw new TypeConversionException("'" + text + "' is not a whole number of " + unit + " up to " + Integer.MAX_VALUE);
+    }
+    return (int) value;
+  }
+
+  static final class Seconds implements ITypeConverter<Double> {
+    @Override
+    public Double convert(String text) {
+      return parse(text, "s");
+    }
+  }
+
+  static final class Bytes implements ITypeConverter<Integer> {
+    @Override
+    public Integer convert(String text) {
+      return whole(text, "B");
+    }
+  }
+
+  static final class Mebibytes implements ITypeConverter<Integer> {
+    @Override
+    public Integer convert(String text) {
+      return text.matches("(?i).*[kmgt]b") ? (int) Math.ceil(parse(text, "MiB")) : whole(text, "MiB");
+    }
+  }
+}

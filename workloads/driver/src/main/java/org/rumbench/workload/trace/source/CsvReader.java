@@ -1,0 +1,165 @@
+package org.rumbench.workload.trace.source;
+
+import static org.rumbench.workload.trace.source.CsvHeader.MISSING;
+import static org.rumbench.workload.trace.source.OperationMapper.MAX_SECONDS;
+
+import java.math.BigDecimal;
+import java.time.Instant;
+import java.time.OffsetDateTime;
+import java.time.format.DateTimeParseException;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+import java.util.Set;
+import java.util.regex.Pattern;
+import org.rumbench.workload.trace.TraceWriter;
+
+/// Reads CSV with a header: the format into which any source can be converted, and CacheLib's key-value traces, in which a
+/// row stands for `op_count` operations.
+final class CsvReader implements SourceReader {
+  private static final Set<String> GETS = Set.of("GET", "READ", "GET_LEASE");
+  private static final Set<String> PUTS = Set.of("PUT", "SET", "WRITE", "INSERT", "UPDATE", "SET_LEASE");
+  private static final Set<String> DELETES = Set.of("DELETE", "DEL");
+  private static final int MAX_OP_COUNT = 1_000_000;
+  private static final long SECOND_MICROS = 1_000_000;
+  private static final Pattern DECIMAL = Pattern.compile("\\d{1,19}(\\.\\d{1,12})?");
+
+  /// A column of times, whose unit ends its name.
+  private record TimeColumn(int index, String name, long unitMicros) {
+    static TimeColumn of(CsvHeader header, String... names) {
+      for (String unit : List.of("", "_s", "_sec", "_seconds", "_ms", "_millis", "_us", "_micros")) {
+        for (String name : names) {
+          int index = header.optional(name + unit);
+          if (index != MISSING) {
+            return new TimeColumn(index, name + unit, unit.matches("_ms|_millis") ? 1_000 : unit.matches("_us|_micros") ? 1 : SECOND_MICROS);
+          }
+        }
+      }
+      return new TimeColumn(MISSING, "", 0);
+    }
+  }
+
+  private final CsvHeader header;
+  private final int key;
+  private final int operation;
+  private final int size;
+  private final TimeColumn time;
+  private final TimeColumn ttl;
+  private final int keySize;
+  private final int count;
+  private final int hits;
+  /// A cache is also told to delete keys that it does not have.
+  private final boolean isCache;
+
+  CsvReader(String firstLine, boolean isCache) {
+    this.isCache = isCache;
+    header = CsvHeader.of(firstLine);
+    key = header.required("key");
+    operation = header.required("op", "operation");
+    size = header.required("size", "value_size");
+    time = TimeColumn.of(header, "op_time", "timestamp", "time");
+    ttl = TimeColumn.of(header, "ttl");
+    keySize = header.optional("key_size");
+    count = header.optional("op_count");
+    hits = header.optional("cache_hits");
+  }
+
+  static boolean recognizes(String firstLine) {
+    CsvHeader header = CsvHeader.of(firstLine);
+    return header.optional("op", "operation", "op_time", "op_count") != MISSING && header.optional("key", "size", "value_size") != MISSING;
+  }
+
+  static boolean isCacheLib(String firstLine) {
+    return recognizes(firstLine) && CsvHeader.of(firstLine).optional("op_time", "op_count", "cache_hits") != MISSING;
+  }
+
+  @Override
+  public long tickMicros() {
+    return time.unitMicros < SECOND_MICROS ? Math.min(time.unitMicros, 1) : SECOND_MICROS;
+  }
+
+  @Override
+  public void read(Line line, OperationMapper mapper) {
+    line.splitCsv(header.separator());
+    header.requireColumns(line);
+    String name = line.upperCase(operation);
+    if (!GETS.contains(name) && !PUTS.contains(name) && !DELETES.contains(name)) {
+      if (header.matches(line)) {
+        return;
+      }
+      throw new IllegalArgumentException(
+          "op is " + line.quoted(operation) + "; expected get, read, put, set, write, insert, update, delete or del");
+    }
+    int valueBytes = line.length(size) == 0 && !PUTS.contains(name) ? -1 : (int) line.number(size, "size", TraceWriter.MAX_VALUE_BYTES);
+    int keyBytes = (int) optional(line, keySize, "key_size", TraceWriter.MAX_KEY_BYTES);
+    long times = count == MISSING ? 1 : line.number(count, "op_count", MAX_OP_COUNT);
+    long ttlMillis = ttl.index == MISSING || line.length(ttl.index) == 0 ? 0 : Math.ceilDiv(micros(line, ttl), 1_000);
+    long hitCount = optional(line, hits, "cache_hits", Integer.MAX_VALUE);
+    if (line.length(key) == 0) {
+      throw new IllegalArgumentException("the key is empty");
+    }
+    mapper.at(time.index == MISSING ? 0 : micros(line, time));
+    mapper.count(name, times);
+    if (times == 0) {
+      mapper.note("dropped: row with op_count 0");
+    } else if (mapper.select(0, line.bytes, line.from(key), line.to(key), keyBytes)) {
+      for (long i = 0; i < times; i++) {
+        map(mapper, name, hitCount > 0 ? i < hitCount : valueBytes > 0, valueBytes, ttlMillis);
+      }
+    }
+  }
+
+  @Override
+  public void end(OperationMapper mapper) {
+    header.noteUnused(mapper);
+  }
+
+  /// A number of the column's unit, or for the time also a date of ISO 8601. A spreadsheet that does not separate by
+  /// commas may write a decimal comma.
+  private long micros(Line line, TimeColumn column) {
+    long limit = MAX_SECONDS * SECOND_MICROS / column.unitMicros;
+    long whole = line.digits(line.from(column.index), line.to(column.index));
+    if (whole >= 0 && whole <= limit) {
+      return whole * column.unitMicros;
+    }
+    String text = header.separator() == ',' ? line.text(column.index) : line.text(column.index).replace(',', '.');
+    if (DECIMAL.matcher(text).matches() && Double.parseDouble(text) <= (double) limit) {
+      return new BigDecimal(text).multiply(BigDecimal.valueOf(column.unitMicros)).longValue();
+    }
+    if (column.equals(time) && text.matches("(19[7-9]|2\\d\\d)\\d-.*")) {
+      try {
+        String date = text.replaceFirst(" ", "T");
+        return ChronoUnit.MICROS.between(Instant.EPOCH, OffsetDateTime.parse(date.matches(".*T.*[Z+-].*") ? date : date + "Z").toInstant());
+      } catch (DateTimeParseException _) {
+        // Refused below.
+      }
+    }
+    throw new IllegalArgumentException(column.name + " is " + line.quoted(column.index) + "; expected a number from 0 to " + limit
+        + " with all its digits; it counts seconds, unless the column's name ends in _ms or _us");
+  }
+
+  private static long optional(Line line, int column, String name, long max) {
+    return column == MISSING || line.length(column) == 0 ? 0 : line.number(column, name, max);
+  }
+
+  /// `valueBytes` is negative if the row has none.
+  private void map(OperationMapper mapper, String name, boolean isHit, int valueBytes, long ttlMillis) {
+    if (name.endsWith("_LEASE")) {
+      mapper.note(name.startsWith("GET") ? "mapped: GET_LEASE to get" : "mapped: SET_LEASE to put");
+    }
+    if (PUTS.contains(name)) {
+      mapper.put(valueBytes, ttlMillis);
+    } else if (DELETES.contains(name)) {
+      if (isCache) {
+        mapper.delete();
+      } else {
+        mapper.deleteExisting();
+      }
+    } else if (valueBytes < 0) {
+      mapper.get();
+    } else if (isHit) {
+      mapper.hit(valueBytes);
+    } else {
+      mapper.miss();
+    }
+  }
+}
