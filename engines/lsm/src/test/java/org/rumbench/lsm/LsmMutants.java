@@ -297,17 +297,11 @@ final class LsmMutants {
     leveled("fault", 1,
         SourceMutant.of("read-error-ends-an-input", "a read error in a compaction is taken for the end of its input",
                 KnownBug.READ_ERROR_IS_END)
-            .with(LSM + "table/TableWalk.java", "feed.load(nextBlock++, block);\n      key.clear();", """
-                try {
-                  feed.load(nextBlock++, block);
+            .with(LSM + "table/TableWalk.java", "} catch (CorruptionException e) {", """
                 } catch (org.rumbench.storage.DeviceException e) {
                   nextBlock = table.index().places().count();
-                  isInBlock = false;
-                  return false;
-                }
-                key.clear();
-                """)
-            .with(LSM + "tree/MergeJob.java", "if (present.recordsIn() != plan.expectedRecords() || ", "if ("));
+                } catch (CorruptionException e) {""")
+            .with(LSM + "tree/MergeJob.java", "(present.recordsIn() != plan.expectedRecords() && !hasSkipped) || ", ""));
     leveled("fault", 1,
         SourceMutant.of("read-error-is-a-miss", "a point read passes over a table it cannot read",
                 KnownBug.READ_ERROR_IS_MISS)

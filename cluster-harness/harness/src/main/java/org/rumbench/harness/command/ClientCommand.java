@@ -219,7 +219,8 @@ final class ClientCommand implements Callable<Integer> {
     }).getBytes(ISO_8859_1);
   }
 
-  /// UTF-8 as it is, except `\\` for a backslash, and `\xHH` for the bytes of control characters and invalid sequences.
+  /// UTF-8 as it is, except `\\` for a backslash, and `\xHH` for the bytes of control characters, U+FFFD and invalid
+  /// sequences.
   static String escape(byte[] bytes) {
     HexFormat hex = HexFormat.of().withPrefix("\\x");
     CharsetDecoder decoder = UTF_8.newDecoder();
@@ -228,7 +229,7 @@ final class ClientCommand implements Callable<Integer> {
     StringBuilder text = new StringBuilder();
     while (in.hasRemaining()) {
       boolean isInvalid = decoder.decode(in, valid.clear(), true).isError();
-      valid.flip().codePoints().forEach(code -> text.append(Character.isISOControl(code)
+      valid.flip().codePoints().forEach(code -> text.append(Character.isISOControl(code) || code == 0xfffd
           ? hex.formatHex(Character.toString(code).getBytes(UTF_8))
           : Character.toString(code).replace("\\", "\\\\")));
       if (isInvalid) {

@@ -29,7 +29,10 @@ final class SettingUnits {
       return text;
     }
     try {
-      return BigDecimal.valueOf(Units.parse(key.endsWith("PerSecond") ? text.replaceFirst("/s$", "") : text, unit.get())).stripTrailingZeros().toPlainString();
+      double value = Units.parse(key.endsWith("PerSecond") ? text.replaceFirst("/s$", "") : text, unit.get());
+      // No power of ten is a whole number of MiB.
+      boolean isRounded = unit.get().equals("MiB") && value >= 50 && text.matches("(?i).*[kmgt]b");
+      return BigDecimal.valueOf(isRounded ? Math.rint(value) : value).stripTrailingZeros().toPlainString();
     } catch (IllegalArgumentException e) {
       return text;
     }

@@ -7,6 +7,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -40,6 +41,7 @@ class TypedInputTest {
 
   @Test
   void everyKeyThatScanPrintsCanBeTyped() {
+    assertThat(ClientCommand.escape(HexFormat.of().parseHex("efbfbd"))).isEqualTo("\\xef\\xbf\\xbd");
     Seeds.of(300).forEach(seed -> {
       RandomStream random = new RandomStream(seed);
       byte[] key = new byte[1 + random.nextInt(40)];

@@ -15,6 +15,8 @@ import java.util.Objects;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -36,6 +38,7 @@ import org.rumbench.result.RunStore;
 import org.rumbench.runtime.system.JvmFlags;
 
 /// Runs on real node processes. Times are the machine's and decide nothing.
+@EnabledOnOs(OS.LINUX)
 class ProcessTargetTest {
   private static final String EXPERIMENT = """
       name: small

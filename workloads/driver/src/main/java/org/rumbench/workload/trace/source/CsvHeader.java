@@ -1,6 +1,6 @@
 package org.rumbench.workload.trace.source;
 
-import java.util.Arrays;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
@@ -22,12 +22,18 @@ record CsvHeader(char separator, List<String> names, List<String> labels, Set<In
   static CsvHeader of(String line) {
     char separator = Stream.of(',', ';', '\t', '|')
         .max(Comparator.comparingLong(each -> line.chars().filter(c -> c == each).count())).orElseThrow();
-    String[] names = line.split(Pattern.quote(String.valueOf(separator)), -1);
-    return new CsvHeader(separator, Arrays.stream(names).map(CsvHeader::normalized).toList(), List.of(names), new HashSet<>());
+    List<String> names = new ArrayList<>();
+    for (String part : line.split(Pattern.quote(String.valueOf(separator)), -1)) {
+      boolean isInQuotes = !names.isEmpty() && names.getLast().strip().startsWith("\"")
+          && names.getLast().chars().filter(letter -> letter == '"').count() % 2 == 1;
+      names.add(isInQuotes ? names.removeLast() + separator + part : part);
+    }
+    return new CsvHeader(separator, names.stream().map(CsvHeader::normalized).toList(), names, new HashSet<>());
   }
 
   private static String normalized(String name) {
-    return name.toLowerCase(Locale.ROOT).replaceAll("[^a-z0-9]", "");
+    // The micro sign in Windows-1252 or UTF-8, and the Greek letter in UTF-8.
+    return name.replaceAll("\\xb5|\\xce\\xbc", "u").toLowerCase(Locale.ROOT).replaceAll("[^a-z0-9]", "");
   }
 
   /// The index of the column with one of these names, or [#MISSING].

@@ -21,7 +21,8 @@ final class CsvReader implements SourceReader {
   private static final Set<String> DELETES = Set.of("DELETE", "DEL");
   private static final int MAX_OP_COUNT = 1_000_000;
   private static final long SECOND_MICROS = 1_000_000;
-  private static final Pattern DECIMAL = Pattern.compile("\\d{1,19}(\\.\\d{1,12})?");
+  private static final Pattern DECIMAL = Pattern.compile("\\d{1,19}(\\.\\d{1,30})?");
+  private static final Pattern ROUNDED_NUMBER = Pattern.compile("\\d([.,]\\d+)?E\\+\\d\\d");
 
   /// A column of times, whose unit ends its name.
   private record TimeColumn(int index, String name, long unitMicros) {
@@ -97,7 +98,10 @@ final class CsvReader implements SourceReader {
     if (line.length(key) == 0) {
       throw new IllegalArgumentException("the key is empty");
     }
-    mapper.at(time.index == MISSING ? 0 : micros(line, time));
+    if (line.length(key) > 4 && line.bytes[line.to(key) - 3] == '+' && ROUNDED_NUMBER.matcher(line.text(key)).matches()) {
+      throw new IllegalArgumentException("a spreadsheet has rounded the key to " + line.quoted(key) + "; format that column as text");
+    }
+    mapper.at(time.index == MISSING || mapper.ignoresTimes() ? 0 : micros(line, time));
     mapper.count(name, times);
     if (times == 0) {
       mapper.note("dropped: row with op_count 0");
@@ -122,6 +126,9 @@ final class CsvReader implements SourceReader {
       return whole * column.unitMicros;
     }
     String text = header.separator() == ',' ? line.text(column.index) : line.text(column.index).replace(',', '.');
+    if (column.equals(ttl) && text.matches("[1-9]\\d{0,2}\\.\\d{3}") && header.separator() != ',') {
+      throw new IllegalArgumentException(column.name + " is " + line.quoted(column.index) + ", which may have a thousands separator; remove it");
+    }
     if (DECIMAL.matcher(text).matches() && Double.parseDouble(text) <= (double) limit) {
       return new BigDecimal(text).multiply(BigDecimal.valueOf(column.unitMicros)).longValue();
     }
@@ -134,7 +141,8 @@ final class CsvReader implements SourceReader {
       }
     }
     throw new IllegalArgumentException(column.name + " is " + line.quoted(column.index) + "; expected a number from 0 to " + limit
-        + " with all its digits; it counts seconds, unless the column's name ends in _ms or _us");
+        + " with all its digits; it counts seconds, unless the column's name ends in _ms or _us"
+        + (column.equals(time) ? "; --no-times ignores it" : ""));
   }
 
   private static long optional(Line line, int column, String name, long max) {

@@ -24,6 +24,7 @@ final class OperationMapper {
   static final long MAX_SECONDS = 99_999_999_999L;
   private static final long MAX_DISORDER_MICROS = 60_000_000;
   private static final int MAX_OPERATION_NAMES = 1000;
+  private static final long SWEEP_BYTES = 1 << 20;
   private static final int PREFIX_BYTES = 5;
 
   private final TraceWriter writer;
@@ -43,10 +44,13 @@ final class OperationMapper {
   private final BitSet deletedFirst = new BitSet();
   /// Namespaces that were emptied, in which a new key is known to have no record.
   private final Set<Integer> flushed = new HashSet<>();
+  /// Likewise the deleted ranges, merged, from first key to end.
+  private final NavigableMap<byte[], byte[]> deletedRanges = new TreeMap<>(Arrays::compareUnsigned);
   /// The sizes of the known fields of each hash, names included.
   private final Map<Integer, Map<String, Integer>> hashes = new HashMap<>();
   /// By namespace, the keys that may have a record; kept from the first deletion of a range on.
   private @Nullable Map<Integer, NavigableMap<byte[], Integer>> sortedKeys;
+  private long bytesUntilSweep;
   private int fallbackValueBytes = 100;
   private long sourceMicros;
   private long originMicros;
@@ -96,6 +100,15 @@ final class OperationMapper {
 
   private long nowMicros() {
     return sourceMicros - originMicros;
+  }
+
+  boolean ignoresTimes() {
+    return options.ignoresTimes();
+  }
+
+  /// Whether the key's record exists only because it was read before it was written.
+  boolean isAssumed() {
+    return isAssumed[key];
   }
 
   boolean isEmpty() {
@@ -163,7 +176,11 @@ final class OperationMapper {
 
   /// Whether the trace has shown nothing about the key yet.
   private boolean isUnknown() {
-    return writer.isUnused(key) && !flushed.contains(namespaces[key]) && !flushed.contains(-1);
+    if (!writer.isUnused(key) || flushed.contains(namespaces[key]) || flushed.contains(-1)) {
+      return false;
+    }
+    Map.Entry<byte[], byte[]> range = deletedRanges.isEmpty() ? null : deletedRanges.floorEntry(writer.keyBytes(key));
+    return range == null || Arrays.compareUnsigned(writer.keyBytes(key), range.getValue()) >= 0;
   }
 
   /// A get whose outcome the source does not show.
@@ -214,6 +231,12 @@ final class OperationMapper {
     put(valueBytes, ttlMillis);
     if (!fields.isEmpty()) {
       hashes.put(key, fields);
+      // Forget expired hashes, after about as much work as that takes.
+      bytesUntilSweep -= valueBytes;
+      if (bytesUntilSweep < 0) {
+        hashes.keySet().removeIf(each -> writer.valueBytes(each, nowMicros()) == Trace.ABSENT);
+        bytesUntilSweep = SWEEP_BYTES + 100L * hashes.size();
+      }
     }
   }
 
@@ -290,9 +313,19 @@ final class OperationMapper {
   void deleteRange(int namespace, byte[] bytes, int from, int fromEnd, int to, int toEnd) {
     byte[] first = Arrays.copyOf(keyBytes, encode(namespace, bytes, from, fromEnd));
     byte[] end = Arrays.copyOf(keyBytes, encode(namespace, bytes, to, toEnd));
-    if (sortedKeys().containsKey(namespace) && Arrays.compareUnsigned(first, end) < 0) {
+    if (Arrays.compareUnsigned(first, end) >= 0) {
+      return;
+    }
+    if (sortedKeys().containsKey(namespace)) {
       deleteAll(sortedKeys().get(namespace).subMap(first, end));
     }
+    for (Map.Entry<byte[], byte[]> met = deletedRanges.floorEntry(end);
+        met != null && Arrays.compareUnsigned(met.getValue(), first) >= 0; met = deletedRanges.floorEntry(end)) {
+      deletedRanges.remove(met.getKey());
+      first = Arrays.compareUnsigned(met.getKey(), first) < 0 ? met.getKey() : first;
+      end = Arrays.compareUnsigned(met.getValue(), end) > 0 ? met.getValue() : end;
+    }
+    deletedRanges.put(first, end);
   }
 
   private void deleteAll(Map<byte[], Integer> keys) {

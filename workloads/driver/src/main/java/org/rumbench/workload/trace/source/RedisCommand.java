@@ -148,7 +148,12 @@ final class RedisCommand {
         case "NX", "XX" -> condition = option;
         case "KEEPTTL" -> keepsTtl = true;
         case "GET" -> reads = true;
-        default -> ttl = positiveTtlMillis(option, ++i);
+        default -> {
+          ttl = positiveTtlMillis(option, ++i);
+          if (!option.matches("[EP]X(AT)?")) {
+            mapper.warn("SET with an unknown option is dropped");
+          }
+        }
       }
     }
     if (ttl == INVALID) {
@@ -232,6 +237,9 @@ final class RedisCommand {
       get("get (condition fails)");
       return;
     }
+    if (mapper.isAssumed()) {
+      mapper.warn("hashes that may be older than the trace count only with the fields that it writes");
+    }
     int bytes = fields.isEmpty() ? 0 : mapper.valueBytes(0);
     for (int field = 2; field < line.fields(); field += 2) {
       String text = line.text(field);
@@ -249,7 +257,8 @@ final class RedisCommand {
       bytes -= Objects.requireNonNullElse(fields.remove(line.text(field)), 0);
     }
     if (fields.size() == known) {
-      get("get (no known field)");
+      mapper.note("mapped: HDEL to get (no known field)");
+      mapper.lookUp();
     } else if (fields.isEmpty()) {
       get("get and delete");
       mapper.delete();

@@ -37,9 +37,8 @@ final class TwitterReader implements SourceReader {
 
   static boolean recognizes(String firstLine) {
     CsvHeader first = CsvHeader.of(firstLine);
-    boolean hasOwnColumns = first.optional("client_id") != CsvHeader.MISSING
-        || Stream.of(first.optional("key_size"), first.optional("ttl"), first.optional("timestamp", "time", "seconds"))
-            .allMatch(column -> column != CsvHeader.MISSING);
+    boolean hasOwnColumns = Stream.of(first.optional("key_size"), first.optional("ttl"), first.optional("timestamp", "time", "seconds"))
+        .allMatch(column -> column != CsvHeader.MISSING);
     return isHeader(first) ? hasOwnColumns : (first.names().size() >= COLUMNS.size()
         && (first.names().getFirst().matches("\\d+") || first.names().stream().anyMatch(OPERATIONS::contains)));
   }

@@ -25,6 +25,8 @@ final class YcsbReader implements SourceReader {
   /// Null until a property says.
   private @Nullable Boolean isLoadPhase;
   private boolean hasLoaded;
+  /// The leading inserts before sampling.
+  private long inserts;
   private int fieldCount = 10;
   private int fieldBytes = 100;
   private int fieldsInLine;
@@ -58,8 +60,9 @@ final class YcsbReader implements SourceReader {
     mapper.fallbackValueBytes(recordBytes(fieldBytes, 1));
     boolean mayBeLoad = name.equals("INSERT") && !Boolean.FALSE.equals(isLoadPhase) && mapper.isEmpty();
     if (!mayBeLoad) {
-      endInserts(mapper, hasLoaded || leadingInserts.size() >= 2 * MIN_LOAD_INSERTS);
+      endInserts(mapper, hasLoaded || inserts >= MIN_LOAD_INSERTS);
     }
+    inserts += mayBeLoad ? 1 : 0;
     hasLoaded |= mayBeLoad && isLoadPhase != null;
     if (!mapper.select(mapper.namespace(line.text(1)), line.bytes, line.from(2), line.to(2), 0)) {
       return;

@@ -55,10 +55,10 @@ class RedisModelTest {
       String key = type + random.nextInt(30);
       String other = type + random.nextInt(30);
       Map<String, Integer> record = keys.get(key);
-      switch (random.nextInt(12)) {
+      return switch (random.nextInt(12)) {
         case 0 -> {
           keys.remove(key);
-          return "DEL " + key;
+          yield "DEL " + key;
         }
         case 1 -> {
           boolean replaces = random.nextBoolean();
@@ -66,7 +66,7 @@ class RedisModelTest {
             keys.remove(key);
             keys.put(other, record);
           }
-          return (replaces ? "RENAME " : "RENAMENX ") + key + " " + other;
+          yield (replaces ? "RENAME " : "RENAMENX ") + key + " " + other;
         }
         case 2 -> {
           int target = random.nextInt(2);
@@ -74,24 +74,24 @@ class RedisModelTest {
           if (record != null && (replaces || !databases.get(target).containsKey(other))) {
             databases.get(target).put(other, new HashMap<>(record));
           }
-          return "COPY " + key + " " + other + " DB " + target + (replaces ? " REPLACE" : "");
+          yield "COPY " + key + " " + other + " DB " + target + (replaces ? " REPLACE" : "");
         }
         case 3 -> {
           if (record != null && databases.get(1 - database).putIfAbsent(key, record) == null) {
             keys.remove(key);
           }
-          return "MOVE " + key + " " + (1 - database);
+          yield "MOVE " + key + " " + (1 - database);
         }
         case 4 -> {
           int choice = random.nextInt(60);
           (choice == 0 ? databases : choice == 1 ? List.of(keys) : List.<Map<String, Map<String, Integer>>>of()).forEach(Map::clear);
-          return choice == 0 ? "FLUSHALL" : choice == 1 ? "FLUSHDB" : choice < 30 ? "EXISTS " + key : "EXPIRE " + key + " 9999";
+          yield choice == 0 ? "FLUSHALL" : choice == 1 ? "FLUSHDB" : choice < 30 ? "EXISTS " + key : "EXPIRE " + key + " 9999";
         }
         default -> {
           String value = "v".repeat(1 + random.nextInt(50));
-          return type.equals("s") ? writeString(keys, key, other, value) : writeHash(keys, key, value);
+          yield type.equals("s") ? writeString(keys, key, other, value) : writeHash(keys, key, value);
         }
-      }
+      };
     }
 
     private String writeString(Map<String, Map<String, Integer>> keys, String key, String other, String value) {

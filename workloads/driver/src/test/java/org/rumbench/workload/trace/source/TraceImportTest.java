@@ -160,10 +160,27 @@ class TraceImportTest {
   }
 
   @Test
+  void keysInADeletedRangeAreNotPreloaded() {
+    assertThat(preloaded(imported("0x63 0x65 4 0 0 1\n0x61 0x64 4 0 0 2\n0x62 0 0 0 3\n0x64 0 0 0 4\n0x65 0 0 0 5"))).containsExactly("e 100");
+  }
+
+  @Test
+  void readsAHeaderWithAMicroSignAQuotedSeparatorAndAColumnOfTwitters() {
+    Trace trace = imported("Time (\302\265s),op,key,value_size,client_id,\"note, free\"\n0,put,a,1,7,x\n1500,get,a,,7,x");
+
+    assertThat(trace.summary().durationMicros()).isEqualTo(1_501);
+    assertThat(trace.summary().notes()).containsOnlyKeys("dropped: column client_id", "dropped: column note, free");
+  }
+
+  @Test
   void findsYcsbsLoadInOneFileAndWithoutProperties() {
     String load = IntStream.range(0, 100).mapToObj(i -> "INSERT t k" + i + " [ f0=x ]\n").collect(Collectors.joining());
-    String run = "Raw data measurement: will output to stdout.\nREAD t k0 [ <all fields>]\n"
-        + "READ latency raw data: op, timestamp(ms), latency(us)\nREAD,1750000000000,12\n";
+    String run = """
+        Raw data measurement: will output to stdout.
+        READ t k0 [ <all fields>]
+        READ latency raw data: op, timestamp(ms), latency(us)
+        READ,1750000000000,12
+        """;
 
     for (Trace trace : List.of(imported(load + run), imported(load, run),
         imported("\"dotransactions\"=\"false\"\n" + load + "\"dotransactions\"=\"true\"\n" + run))) {
@@ -188,6 +205,8 @@ class TraceImportTest {
       key,op,size,size                          | line 1: the header has two columns named size
       key,op,size~~a,GET,1,000                  | line 3: 4 columns; expected 3
       key,op,size~a,SET,67108865                | line 2: size is
+      op,key,size~put,1.23457E+17,1             | a spreadsheet has rounded the key
+      op;key;size;ttl~put;a;1;3.600             | may have a thousands separator
       op,key,size~put,a,                        | line 2: size is ''
       time,op,key,size~1750000000000,get,a,     | unless the column's name ends in _ms or _us
       time,op,key,size~1.75E+09,get,a,          | with all its digits
