@@ -29,7 +29,6 @@ against: {leveled: rocksdb-leveled, universal: rocksdb-universal}
 repeats: 7
 settings:
   target: engine
-  floor: false
   workload.overwrites: 0
   workload.records: 1000000
   workload.keyBytes: 16
@@ -91,6 +90,10 @@ points:
     designs: [leveled, rocksdb-leveled]
     phases: [warm, max]
     settings: {workload.spec: c}
+  two-threads:
+    designs: [leveled, rocksdb-leveled]
+    phases: [warm, max]
+    settings: {workload.spec: c, readThreads: 2, warm.inFlight: 256, max.inFlight: 256}
   absent:
     designs: [leveled, rocksdb-leveled]
     phases: [warm, max]
@@ -139,6 +142,7 @@ points:
 goals:
   - {name: "cached point read, 100 B", point: read-100, figure: max-throughput, atLeast: 1.5}
   - {name: "cached point read, 1,000 B", point: read-1000, figure: max-throughput, atLeast: 1.5}
+  - {name: cached point read on two threads, point: two-threads, figure: max-throughput, atLeast: 2.0}
   - {name: absent key, point: absent, figure: max-throughput, atLeast: 1.0}
   - {name: scan of 100 rows, point: scan, figure: max-throughput, atLeast: 1.5}
   - {name: "put without sync, 1,000 B", point: put, figure: max-throughput, atLeast: 1.3}

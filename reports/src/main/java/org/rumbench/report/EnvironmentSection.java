@@ -26,7 +26,7 @@ final class EnvironmentSection {
     Table rates = new Table("Throughput without an engine", List.of("measurement", "value"));
     SortedMap<String, String> point = floor.sweep();
     String at = point == null ? "" : ", at " + View.name(point);
-    rate(rates, "same cluster on the engine that stores nothing" + at, floor.noopOperationsPerSecond(), " op/s");
+    rate(rates, "same target on the engine that stores nothing" + at, floor.noopOperationsPerSecond(), " op/s");
     rate(rates, "bare network exchange of the same messages", floor.bareExchangeOperationsPerSecond(), " op/s");
     rate(rates, "ratio of the two", floor.noopShareOfBareExchangeRatio(), "");
     Table latencies = new Table("Floor latencies, ms",

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -19,6 +20,7 @@ import org.rumbench.result.AnswerSpec;
 import org.rumbench.result.Cell;
 import org.rumbench.result.Direction;
 import org.rumbench.result.Goal;
+import org.rumbench.result.Layer;
 import org.rumbench.result.RunRecord;
 
 /// The answer to an experiment's question: one sentence, and what its chart shows. It follows the experiment's `answer`,
@@ -54,13 +56,31 @@ public record RunAnswer(
     RunAnswer answer = chosen(run, studies);
     List<GoalRow> goals = GoalRow.of(run);
     return new RunAnswer(answer.sentence, (answer.details + (goals.isEmpty() ? "" : " " + GoalRow.tally(goals))).strip(),
-        Stream.of(failures(run, answer), importWarnings(run), answer.warnings.stream()).flatMap(each -> each).distinct().toList(), answer.metrics, answer.comparison,
+        Stream.of(failures(run, answer), importWarnings(run), driverLimit(run, answer), answer.warnings.stream()).flatMap(each -> each).distinct().toList(), answer.metrics, answer.comparison,
         answer.chart, answer.study);
   }
 
   private static Stream<String> importWarnings(RunRecord run) {
     return Objects.requireNonNullElse(run.experiment().plan(), List.<String>of()).stream().filter(line -> line.startsWith(IMPORT_WARNING))
         .map(line -> "The trace does not follow its source" + line.substring(IMPORT_WARNING.length()) + ".");
+  }
+
+  /// Where no bare exchange shows the harness's share: a bare engine should stay below a fifth of the driver's rate, and a
+  /// cluster on other hosts below four fifths.
+  private static Stream<String> driverLimit(RunRecord run, RunAnswer answer) {
+    Double floor = run.floor().noopOperationsPerSecond();
+    if (floor == null || run.floor().bareExchangeOperationsPerSecond() != null || answer.metrics.stream().noneMatch(Metric::isTimed)) {
+      return Stream.empty();
+    }
+    return run.cells().stream().filter(cell -> cell.closedLoop().isPresent())
+        .max(Comparator.comparingDouble(RunAnswer::closedRate)).stream()
+        .filter(cell -> closedRate(cell) > floor * (cell.comparable(Layer.CLUSTER).isPresent() ? 0.8 : 0.2))
+        .map(cell -> String.format(Locale.ROOT, "The driver limits throughput, so ratios are understated: %s reaches %.0f %% of the "
+            + "rate of an engine that stores nothing.", cell.design(), 100 * closedRate(cell) / floor));
+  }
+
+  private static double closedRate(Cell cell) {
+    return cell.closedLoop().orElseThrow().sustainedOperationsPerSecond();
   }
 
   /// Lost writes and the like matter whatever the question is, and so does the reason why a named metric has no value.

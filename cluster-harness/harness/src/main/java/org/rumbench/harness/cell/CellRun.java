@@ -119,7 +119,7 @@ final class CellRun {
           assembly.fail(e.toString());
           e.printStackTrace(System.out);
         }
-        if (order.role() == PlannedCell.Role.FLOOR && !isStopped) {
+        if (order.role() == PlannedCell.Role.FLOOR && !isStopped && !order.settings().target().isBare()) {
           assembly.addBareExchange(stage.bareExchangesPerSecond());
         }
         assembly.resent(target.resentWrites());

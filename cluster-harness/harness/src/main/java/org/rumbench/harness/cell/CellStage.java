@@ -92,7 +92,7 @@ final class CellStage implements AutoCloseable {
     Path directory = NodeDirectories.parentOf(order.settings(), Path.of(order.data()), 0).resolve("engine");
     return new EngineTarget(
         setup.factory(), setup.options(), time.loop(), environment, () -> setup.storage(directory, environment),
-        setup.durability(), isTraced);
+        setup.durability(), isTraced, order.settings().intOf("readThreads"));
   }
 
   CellTime time() {

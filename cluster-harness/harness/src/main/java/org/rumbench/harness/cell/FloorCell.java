@@ -18,7 +18,7 @@ import org.rumbench.harness.plan.StudyPlan;
 import org.rumbench.harness.plan.StudyPlan.Need;
 import org.rumbench.workload.RecordShape;
 
-/// Plans the floor: the cluster of the first sweep point on the engine that stores nothing.
+/// Plans the floor: the target of the first sweep point on the engine that stores nothing.
 public final class FloorCell {
   private static final long MAX_CLOSED_SECONDS = 4;
   /// Without compactions there are no cycles to span.
@@ -28,7 +28,8 @@ public final class FloorCell {
 
   /// A short closed loop, then the phases with a common rate, all without faults. Empty if the plan has no floor.
   public static Optional<PlannedCell> of(ExperimentPlan plan) {
-    if (!plan.base().booleanOf("floor") || !plan.base().target().isRealCluster() || plan.cells().isEmpty()) {
+    if (!plan.base().booleanOf("floor") || !(plan.base().target().isRealCluster() || plan.base().target().isBare())
+        || plan.cells().isEmpty()) {
       return Optional.empty();
     }
     PlannedCell first = plan.cells().getFirst();

@@ -112,8 +112,10 @@ public final class Settings {
           "rate in op/s that commonShare refers to; 0: the first design's closed-loop throughput, rounded"),
       positive("run.repeats", 1, "times each design is measured, in rotated order")
           .atMost(1_000).perRun("use repeats"),
-      bool("floor", true, "also measure the same cluster on an engine that stores nothing, and a bare network exchange")
-          .perRun(MOVE).onlyOn(TargetKind::isRealCluster).with(SWITCH),
+      bool("floor", true, "also measure an engine that stores nothing, and for a cluster a bare network exchange")
+          .perRun(MOVE).onlyOn(kind -> kind.isRealCluster() || kind.isBare()).with(SWITCH),
+      count("readThreads", 0, "threads for the gets and scans of a bare engine, and so the queue depth of its reads; 0: the driver's "
+          + "thread, which always writes").atMost(255).onlyOn(TargetKind::isBare),
       positive("load.inFlight", 64, "operations in flight while loading and warming up").atMost(MAX_VALUE),
       decimal("workload.overwrites", "3",
           "warm-up writes, as a multiple of the data set; equal for every "

@@ -150,7 +150,7 @@ final class RunFlow {
 
   /// Measures the harness's own overhead: the closed loop, and those open loops that a design has completed.
   private void runFloor(PlannedCell planned, int number) throws IOException, InterruptedException {
-    terminal.println("[floor] the same cluster without storage, and a bare network exchange"
+    terminal.println("[floor] the same target without storage"
         + (planned.sweep().isEmpty() ? "" : ", with the settings of the first point"));
     List<Cell> designs =
         cells.values().stream().filter(cell -> cell.isComplete() && cell.sweep().equals(planned.sweep())).toList();

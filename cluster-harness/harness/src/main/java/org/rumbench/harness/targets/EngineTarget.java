@@ -4,10 +4,14 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Supplier;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.jspecify.annotations.Nullable;
 import org.rumbench.cluster.replica.EngineTracing;
+import org.rumbench.cluster.replica.LaneTask;
+import org.rumbench.cluster.replica.Lanes;
+import org.rumbench.cluster.replica.system.ThreadLanes;
 import org.rumbench.cluster.trace.LatencyCause;
 import org.rumbench.cluster.trace.RequestPath;
 import org.rumbench.cluster.trace.TaskTrace;
@@ -27,6 +31,7 @@ import org.rumbench.engine.ReadOutcome;
 import org.rumbench.engine.ReadResult;
 import org.rumbench.engine.StorageEngine;
 import org.rumbench.engine.WriteBatch;
+import org.rumbench.engine.WriteCompletion;
 import org.rumbench.engine.WriteStatus;
 import org.rumbench.result.AcceptedOrigin;
 import org.rumbench.result.AcceptedRow;
@@ -43,7 +48,7 @@ import org.rumbench.workload.OperationOutcome;
 import org.rumbench.workload.Request;
 import org.rumbench.workload.system.PreciseLoop;
 
-/// One bare engine as a target: requests run on the driver's own loop, without a cluster around them. Versions come
+/// One bare engine as a target: requests run on the driver's own loop, or reads on threads, without a cluster. Versions come
 /// from a counter. The figures of a cluster with the same design, minus these, are the cost of replication.
 public final class EngineTarget implements MeasuredTarget, KeyValueTarget {
   private static final String NODE = "engine";
@@ -62,14 +67,17 @@ public final class EngineTarget implements MeasuredTarget, KeyValueTarget {
   private final @Nullable OperationPaths paths;
   private final @Nullable ThreadTimeline timeline;
   private @Nullable TraceEndpoint tracing;
+  /// Null if reads run on the loop.
+  private final @Nullable Lanes readers;
+  private int slots;
   private long version;
   /// The latest time up to which the engine was allowed to drop expired values; 0 without a TTL.
-  private long earliestReadMillis;
+  private volatile long earliestReadMillis;
   private boolean isStalled;
   private final AtomicLong acceptedRecords = new AtomicLong();
   private final AtomicLong acceptedKeyBytes = new AtomicLong();
   private final AtomicLong acceptedValueBytes = new AtomicLong();
-  private final AtomicLong returnedBytes = new AtomicLong();
+  private final LongAdder returnedBytes = new LongAdder();
   /// Held while the engine is reopened, so that a closed one is never sampled.
   private final Object life = new Object();
   private volatile Storage storage;
@@ -81,11 +89,51 @@ public final class EngineTarget implements MeasuredTarget, KeyValueTarget {
   /// A write that the engine did not accept yet.
   private record Parked(Operation operation, OperationCompletion completion, long sinceNanos) {}
 
+  /// What one of the driver's reusable operations needs. Slots take turns among the threads, so that as many operations in
+  /// flight as there are threads are all inside the engine.
+  private final class Slot implements LaneTask, WriteCompletion {
+    private final int number = slots++;
+    private final Operation operation;
+    private final ReadResult result;
+    private OperationCompletion completion = (_, _) -> {};
+    private OperationOutcome outcome = OperationOutcome.FAILED;
+
+    Slot(Operation operation) {
+      this.operation = operation;
+      this.result = new ReadResult(operation.value());
+    }
+
+    @Override
+    public boolean isWrite() {
+      return false;
+    }
+
+    @Override
+    public void run() {
+      try {
+        outcome = operation.request() == Request.GET ? get(operation) : scan(operation);
+      } catch (RuntimeException e) {
+        outcome = failed(e);
+      }
+    }
+
+    @Override
+    public void onRan() {
+      completion.onCompleted(operation, outcome);
+    }
+
+    @Override
+    public void onWritten(@Nullable RuntimeException failure) {
+      onWaited(operation, LatencyCause.FSYNC);
+      completion.onCompleted(operation, failure == null ? OperationOutcome.OK : failed(failure));
+    }
+  }
+
   /// Opens the engine in a storage of `storages`, which opens the same directory for each life; `loop` is the driver's,
   /// and also the loop of `environment`.
   public EngineTarget(
       EngineFactory factory, EngineOptions options, PreciseLoop loop, Environment environment,
-      Supplier<Storage> storages, Durability durability, boolean isTraced) {
+      Supplier<Storage> storages, Durability durability, boolean isTraced, int readThreads) {
     this.factory = factory;
     this.options = options;
     this.loop = loop;
@@ -95,11 +143,13 @@ public final class EngineTarget implements MeasuredTarget, KeyValueTarget {
     this.durability = durability;
     this.hasScan = factory.capabilities().contains(Capability.ORDERED_SCAN);
     this.events = new EventLog();
-    Tracer tracer = isTraced ? OperationPaths.systemTracer(loop) : null;
+    Tracer tracer = isTraced && readThreads == 0 ? OperationPaths.systemTracer(loop) : null;
     this.timeline = tracer == null ? null : tracer.newTimeline();
     this.paths = tracer == null ? null : new OperationPaths(tracer, timeline);
     this.engine = opened();
     this.version = Math.max(0, engine.highestVersion());
+    // The lane for writes stays idle.
+    this.readers = readThreads == 0 ? null : new ThreadLanes(NODE, 1 + readThreads, environment.scheduler());
   }
 
   private StorageEngine opened() {
@@ -154,7 +204,13 @@ public final class EngineTarget implements MeasuredTarget, KeyValueTarget {
 
   @Override
   public void submit(Operation operation, OperationCompletion completion) {
-    execute(operation, completion, null);
+    Slot slot = slotOf(operation);
+    slot.completion = completion;
+    if (readers != null && (operation.request() == Request.GET || operation.request() == Request.SCAN)) {
+      readers.submit(slot.number, slot);
+    } else {
+      execute(operation, completion, null);
+    }
   }
 
   /// Calls the engine, and completes the operation unless it has to wait. `retried` is null on the first attempt.
@@ -191,7 +247,7 @@ public final class EngineTarget implements MeasuredTarget, KeyValueTarget {
   }
 
   private OperationOutcome get(Operation operation) {
-    ReadResult result = resultOf(operation);
+    ReadResult result = slotOf(operation).result;
     long nowMillis = readMillis();
     engine.get(operation.key(), 0, operation.keyLength(), IoPurpose.USER_READ, nowMillis, result);
     if (result.outcome() != ReadOutcome.VALUE) {
@@ -202,17 +258,17 @@ public final class EngineTarget implements MeasuredTarget, KeyValueTarget {
       engine.get(operation.key(), 0, operation.keyLength(), IoPurpose.USER_READ, nowMillis, result);
     }
     operation.setValueLength(result.valueLength());
-    returnedBytes.lazySet(returnedBytes.getPlain() + result.valueLength());
+    returnedBytes.add(result.valueLength());
     return OperationOutcome.OK;
   }
 
-  private static ReadResult resultOf(Operation operation) {
-    if (operation.attachment() instanceof ReadResult result) {
-      return result;
+  private Slot slotOf(Operation operation) {
+    if (operation.attachment() instanceof Slot slot) {
+      return slot;
     }
-    ReadResult result = new ReadResult(operation.value());
-    operation.attach(result);
-    return result;
+    Slot slot = new Slot(operation);
+    operation.attach(slot);
+    return slot;
   }
 
   private OperationOutcome scan(Operation operation) {
@@ -250,7 +306,7 @@ public final class EngineTarget implements MeasuredTarget, KeyValueTarget {
     } else {
       batch.delete(operation.key(), 0, operation.keyLength(), next);
     }
-    WriteStatus status = engine.write(batch, durability, failure -> onWritten(operation, completion, failure));
+    WriteStatus status = engine.write(batch, durability, slotOf(operation));
     if (status == WriteStatus.STALLED) {
       parked.addFirst(new Parked(operation, completion, sinceNanos));
       isStalled = true;
@@ -289,12 +345,6 @@ public final class EngineTarget implements MeasuredTarget, KeyValueTarget {
     return Math.max(earliestReadMillis, environment.clock().wallMillis());
   }
 
-  private void onWritten(
-      Operation operation, OperationCompletion completion, @Nullable RuntimeException failure) {
-    onWaited(operation, LatencyCause.FSYNC);
-    completion.onCompleted(operation, failure == null ? OperationOutcome.OK : failed(failure));
-  }
-
   private OperationOutcome failed(RuntimeException failure) {
     lastFailure = failure.getMessage() == null ? failure.toString() : failure.getMessage();
     return OperationOutcome.FAILED;
@@ -323,7 +373,7 @@ public final class EngineTarget implements MeasuredTarget, KeyValueTarget {
           new AcceptedRow(AcceptedOrigin.CLIENT, acceptedRecords.get(), acceptedKeyBytes.get(),
               acceptedValueBytes.get(), 0);
       return List.of(
-          new NodeSample(NODE, 0, ledger, metrics(), List.of(accepted), returnedBytes.get(), ReplicaWrites.none(1), 0));
+          new NodeSample(NODE, 0, ledger, metrics(), List.of(accepted), returnedBytes.sum(), ReplicaWrites.none(1), 0));
     }
   }
 
@@ -354,6 +404,9 @@ public final class EngineTarget implements MeasuredTarget, KeyValueTarget {
 
   @Override
   public void close() {
+    if (readers != null) {
+      readers.close();
+    }
     engine.close();
     storage.close();
   }
