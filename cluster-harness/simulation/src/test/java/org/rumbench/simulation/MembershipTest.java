@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.rumbench.simulation.ChangingCluster.PLAIN;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -21,6 +22,8 @@ import org.rumbench.cluster.ClusterConfig;
 import org.rumbench.cluster.RepairConfig;
 import org.rumbench.cluster.client.ClientOperation;
 import org.rumbench.cluster.membership.Site;
+import org.rumbench.cluster.message.ByteRegion;
+import org.rumbench.cluster.message.Outcome;
 import org.rumbench.cluster.node.MembershipChange;
 import org.rumbench.cluster.node.Node;
 import org.rumbench.cluster.node.NodeState;
@@ -286,5 +289,27 @@ class MembershipTest {
     }
     test.runSeconds(3);
     test.assertReadable(1);
+  }
+
+  /// With siblings one replica is asked first. While that waits for its disk, the leaving node stops.
+  @Test
+  void writesToAllReplicasStartAgainWhenOneOfThemHasLeft() {
+    for (long seed = 1; seed <= 5; seed++) {
+      ChangingCluster rig =
+          new ChangingCluster(ChangingCluster.PLAIN.withQuorums(3, 1, 3).withVersionMode(VersionMode.DOTTED_VERSION_VECTORS), 4, seed);
+      rig.cluster.setDiskSlowness(1, 100);
+      MembershipChange leave = rig.cluster.leave(0);
+      List<String> failures = new ArrayList<>();
+      int sent = 0;
+      while (!leave.done().isDone()) {
+        ByteRegion key = new ByteRegion().wrapText("key" + sent++);
+        rig.client.submitFromOutside(new ClientOperation().put(key.buffer(), 0, key.length(), key.buffer(), 0, 1).via(1),
+            ended -> failures.addAll(ended.outcome() == Outcome.OK ? List.of() : List.of(ended.text())));
+        rig.cluster.runtime().runFor(1_000_000);
+      }
+      rig.runSeconds(5);
+
+      assertThat(failures).as("seed %d", seed).isEmpty();
+    }
   }
 }

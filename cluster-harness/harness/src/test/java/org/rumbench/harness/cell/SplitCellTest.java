@@ -182,7 +182,7 @@ class SplitCellTest {
     assertThat(report).contains("on both sides (newest-wins, siblings)", "on neither side (write-all)",
         "on the side of node-0 and node-1 alone (majority)", "acknowledged writes lost", "keys with siblings");
     assertThat(report).contains("All replicas converged.");
-    assertThat(report.indexOf("id=\"study-partition\"")).isBetween(0, report.indexOf("id=\"answer\""));
+    assertThat(report).containsSubsequence("id=\"answer\"", "on both sides (newest-wins", "id=\"study-partition\"");
     assertThat(printed.toString(StandardCharsets.UTF_8)).contains("Main side: node-0 and node-1", "written on both");
   }
 

@@ -95,7 +95,7 @@ class ReproduceRunTest {
         .containsPattern("less +bitcask .* <= 1.00 +skipped: mine is not installed").doesNotContain("stale\n", "Goals:");
     command(0, "verify", run.toString());
     assertThat(run.resolve("report.html")).content(StandardCharsets.UTF_8).doesNotContain("<b>log")
-        .containsSubsequence("</header>\n<section id=\"checks\"", "&lt;b&gt;log (formula)", "It has no WAL.", "one append",
+        .containsSubsequence("id=\"answer\"", "<section id=\"checks\"", "&lt;b&gt;log (formula)", "It has no WAL.", "one append",
             "Notice: mine is skipped");
   }
 }

@@ -28,10 +28,12 @@ import org.rumbench.cluster.node.Node;
 import org.rumbench.cluster.node.NodeMetrics;
 import org.rumbench.cluster.node.NodeState;
 import org.rumbench.cluster.replica.AnswerSink;
+import org.rumbench.cluster.replica.KeyRange;
 import org.rumbench.cluster.replica.ReplicaSpec;
 import org.rumbench.cluster.ring.KeyHash;
 import org.rumbench.cluster.ring.Ring;
 import org.rumbench.cluster.topology.Layout;
+import org.rumbench.cluster.version.Fence;
 import org.rumbench.cluster.version.HybridTime;
 import org.rumbench.cluster.version.StoredValue;
 import org.rumbench.engine.EngineEvent;
@@ -59,6 +61,9 @@ final class ScenarioNodes {
   private final List<Site> sites = new ArrayList<>();
   private final SortedMap<Integer, String> layouts = new TreeMap<>();
   private final List<Violation> violations = new ArrayList<>();
+  private List<KeyRange> corruptAtClosing = List.of();
+  private boolean wasClosing;
+  private long purges;
   private Consumer<Layout> onEpoch = _ -> {};
 
   ScenarioNodes(Scenario scenario, EngineFactory design, Coverage coverage) {
@@ -113,13 +118,26 @@ final class ScenarioNodes {
     String own = layout.describe() + ", table " + Arrays.deepHashCode(layout.next().table());
     String first = layouts.putIfAbsent(layout.epoch(), own);
     if (first == null) {
+      checkPurge(layout.fence());
       onEpoch.accept(layout);
     } else if (!first.equals(own)) {
       violations.add(new Violation("view", "node " + id + " has " + own + "; another has " + first, List.of()));
     }
   }
 
-  /// Epochs for which two nodes had different views.
+  /// A range that was corrupt when a fence closed must be refilled before that purge.
+  private void checkPurge(Fence fence) {
+    List<KeyRange> open = running().stream().flatMap(node -> node.replica().corrupt().open().stream()).toList();
+    if (fence.purges() > purges) {
+      open.stream().filter(corruptAtClosing::contains).forEach(
+          range -> violations.add(new Violation("purge", "purge " + fence.purges() + " passed the corrupt " + range, List.of())));
+    }
+    corruptAtClosing = !fence.isClosing() ? List.of() : wasClosing ? corruptAtClosing : open;
+    wasClosing = fence.isClosing();
+    purges = fence.purges();
+  }
+
+  /// Epochs for which two nodes had different views, and purges that came too early.
   List<Violation> violations() {
     return violations;
   }

@@ -24,8 +24,8 @@ final class ClusterMutants {
   private static final Predicate<Scenario> READ_REPAIR = STALE.and(run -> run.readRepair() != ReadRepair.NONE);
   private static final Predicate<Scenario> ANTI_ENTROPY = STALE.and(run -> run.options().repair() != null);
   private static final Predicate<Scenario> UNREPAIRED = LWW.and(run -> !run.options().repairsPeriodically());
-  private static final Predicate<Scenario> BAD_BLOCK = lasting(1_000, Kind.BAD_BLOCK)
-      .and(run -> !run.design().startsWith("bitcask") && run.options().isMiniature());
+  private static final Predicate<Scenario> BAD_BLOCK = lasting(3_000, Kind.BAD_BLOCK)
+      .and(run -> run.design().matches("leveled|size-tiered|lazy-leveled|unified|universal") && run.options().isMiniature());
 
   /// A bug, and a seed with which a judge finds it.
   ///
@@ -253,8 +253,11 @@ final class ClusterMutants {
         new Planted(
             SourceMutant.of("purge-over-a-corrupt-range", "tombstones are purged while a replica has a range that is not refilled")
                 .with(CLUSTER + "purge/PurgeMember.java", "!replica.corrupt().open().isEmpty()", "false")
-                .with(CLUSTER + "antientropy/Round.java", "failures.addAll(unreadable);", ""),
-            1, PurgeJudge.class, BAD_BLOCK),
+                .with(CLUSTER + "antientropy/Round.java", "return needsAnother;", "return needsAnother && !isClosing;")
+                .with(CLUSTER + "antientropy/Round.java", "private int pulls;", "private int pulls;\n  private boolean isClosing;")
+                .with(CLUSTER + "antientropy/Round.java", "building = partitionsByNode.size();",
+                    "building = partitionsByNode.size();\n    isClosing = layout.fence().isClosing();"),
+            11, PurgeJudge.class, BAD_BLOCK),
         new Planted(
             SourceMutant.of("no-discard", "a former owner keeps a partition, which may return to it after a purge")
                 .with(CLUSTER + "purge/Cleanup.java", "token -> !owns(ring, ring.partitionOf(token))", "token -> false"),

@@ -19,7 +19,7 @@ import org.rumbench.testkit.mutant.SourceMutant;
 class RegressionScheduleTest {
   private static final String CLUSTER = "org/rumbench/cluster/";
   private static final String CHECKS = "org/rumbench/simulation/scenario/";
-  private static final List<Path> SOURCES = Stream.of(".", "../cluster", "../../engines/platform")
+  private static final List<Path> SOURCES = Stream.of(".", "../cluster")
       .map(module -> Path.of(module, "src/main/java")).toList();
 
   /// Each has the name of its file.
@@ -32,17 +32,11 @@ class RegressionScheduleTest {
         SourceMutant.of("failed-fsync-counts-as-copy", "blocking read repair counts a copy whose fsync failed")
             .with(CLUSTER + "coordinator/Reads.java", "(holders > 0 || message.isInSession)",
                 "(message.isStrong || message.isInSession)"),
-        SourceMutant.of("prefetch-from-the-future", "a read waits for a prefetch that begins in its future")
-            .with("org/rumbench/storage/sim/ReadAhead.java", "Math.min(fetch.readyNanos, nowNanos + fetch.lastsNanos)",
-                "fetch.readyNanos"),
         SourceMutant.of("future-key-blocks-others", "a client follows a version further than all replicas accept")
             .with(CLUSTER + "version/HybridTime.java", "MOST_APART_MILLIS = 3_000", "MOST_APART_MILLIS = 0"),
         SourceMutant.of("no-hint-for-successor", "a write of an earlier epoch keeps no hint for a lost node")
             .with(CLUSTER + "coordinator/Writes.java", "isGone(owner) || request.to.epoch != topology.epoch()",
                 "isGone(owner)"),
-        SourceMutant.of("write-fails-with-leaving-replica", "a write is not restarted in the new epoch")
-            .with(CLUSTER + "coordinator/Writes.java",
-                "restart(request); // The missing replica may have left.\n      return;", ""),
         SourceMutant.of("late-stall-detection", "the liveness check expects a stall to be known before the first write")
             .with(CHECKS + "Verdicts.java", "&& !isDelayedByStall(operation)", ""),
         SourceMutant.of("paused-observer", "the suspicion check counts an observer's pause towards its grace period")
