@@ -40,7 +40,7 @@ public record SetupDifference(String name, @Nullable String base, @Nullable Stri
 
   /// Settings that change no metric.
   private static final Set<String> WITHOUT_EFFECT =
-      Set.of("cluster.basePort", "data.dir", "data.keep", "engines", "engines.files", "floor", "plugins.files",
+      Set.of("cluster.basePort", "data.dir", "data.keep", "engines", "engines.files", "floor", "nodes.dir", "plugins.files",
           "plugins.path", "run.repeats",
           "points", CheckRow.ABSENT_DESIGNS, "workload.trace", "workload.traceFile"); // A trace is identified by its digest.
 

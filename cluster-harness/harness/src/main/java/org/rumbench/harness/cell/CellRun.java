@@ -5,7 +5,9 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.HdrHistogram.Histogram;
 import org.jspecify.annotations.Nullable;
@@ -19,10 +21,12 @@ import org.rumbench.harness.plan.Engines;
 import org.rumbench.harness.plan.ExperimentPlan;
 import org.rumbench.harness.plan.ExternalEngines;
 import org.rumbench.harness.plan.NodeDirectories;
+import org.rumbench.harness.plan.NodeHosts;
 import org.rumbench.harness.plan.PhasePlan;
 import org.rumbench.harness.plan.PhaseWork;
 import org.rumbench.harness.plan.PlannedCell;
 import org.rumbench.harness.plan.Share;
+import org.rumbench.harness.processes.ProcessTarget;
 import org.rumbench.harness.targets.CellTime;
 import org.rumbench.harness.targets.MeasuredTarget;
 import org.rumbench.harness.targets.NodeSample;
@@ -57,6 +61,7 @@ final class CellRun {
   private final PresentPhase present = new PresentPhase();
   private final Probes probes = new Probes();
   private volatile boolean isStopped;
+  private Supplier<Optional<String>> loss = Optional::empty;
   private volatile boolean hasFailed;
   private volatile boolean isGivenUp;
   private volatile @Nullable Runnable stopping;
@@ -81,6 +86,7 @@ final class CellRun {
       LiveBytes liveBytes = new LiveBytes(spec.records(), spec.hasTtls(), time.loop()::nanos);
       Driver running = new Driver(spec, entropy, target.port(), time.loop(), driverSettings(), liveBytes);
       stopping = () -> time.fromOutside(running::stop);
+      loss = target::loss;
       long startNanos = time.loop().nanos();
       probes.open(new StudyContext(
           new PlannedCell(order.design(), order.sweep(), order.repeat(), settings, order.phases(), order.role()),
@@ -92,10 +98,11 @@ final class CellRun {
       }
       try (Sampler sampler = new Sampler(target, time, startNanos)) {
         if (settings.text("durability").equals("synced") && settings.text("storage").matches("channel|direct|mapped")
-            && !settings.target().hasVirtualTime() && Targets.isStoredHere(settings)
-            && IntStream.range(0, target.sample().size()).anyMatch(
-                node -> Machine.isInMemory(NodeDirectories.parentOf(settings, Path.of(order.data()), node)))) {
-          assembly.mark(MarkKind.NOT_DURABLE, "the data are on an in-memory file system, where fsync is free; set data.dir");
+            && !settings.target().hasVirtualTime() && ((target instanceof ProcessTarget nodes && nodes.hasFilesInMemory())
+                || (Targets.isStoredHere(settings) && IntStream.range(0, target.sample().size()).anyMatch(
+                    node -> Machine.isInMemory(NodeDirectories.parentOf(settings, Path.of(order.data()), node)))))) {
+          assembly.mark(MarkKind.NOT_DURABLE, "the data are on an in-memory file system, where fsync is free; set "
+              + (NodeHosts.isOn(settings) ? NodeHosts.DIRECTORY : "data.dir"));
         }
         try {
           measure(stage, running, sampler, assembly);
@@ -116,10 +123,10 @@ final class CellRun {
         } catch (RuntimeException e) {
           // What was measured until then is worth keeping; the parent prints the trace.
           isGivenUp = share.isPart();
-          assembly.fail(e.toString());
+          assembly.fail(target.loss().orElse(e.toString()));
           e.printStackTrace(System.out);
         }
-        if (order.role() == PlannedCell.Role.FLOOR && !isStopped && !order.settings().target().isBare()) {
+        if (order.role() == PlannedCell.Role.FLOOR && !isStopped && !settings.target().isBare() && !NodeHosts.isOn(settings)) {
           assembly.addBareExchange(stage.bareExchangesPerSecond());
         }
         assembly.resent(target.resentWrites());
@@ -161,7 +168,7 @@ final class CellRun {
           TimeForecast.mostSeconds(settings, name));
       List<NodeSample> begin = sampler.enter(name);
       time.takeHiccups();
-      time.takeProcessUse();
+      stage.target().withNodes(time.takeProcessUse());
       target.takeReplicaLatencies();
       long beginMillis = time.stampMillis();
       Histogram opening = reopening(target, name);
@@ -175,7 +182,7 @@ final class CellRun {
       }
       List<Histogram> histograms = new ArrayList<>(List.of(time.takeHiccups(), opening));
       histograms.addAll(target.takeReplicaLatencies());
-      PhaseProbes machine = new PhaseProbes(histograms, time.takeProcessUse());
+      PhaseProbes machine = new PhaseProbes(histograms, stage.target().withNodes(time.takeProcessUse()));
       if (settings.booleanOf(name + PhasePlan.SETTLE)) {
         settleAfter(name, target);
       }
@@ -258,7 +265,7 @@ final class CellRun {
     CellTime time = stage.time();
     List<NodeSample> begin = sampler.enter(slices.getFirst().name());
     time.takeHiccups();
-    time.takeProcessUse();
+    stage.target().withNodes(time.takeProcessUse());
     long beginMillis = time.stampMillis();
     List<PhaseResult> results = new ArrayList<>();
     WarmUpPacer pacer = pacer(target);
@@ -280,7 +287,7 @@ final class CellRun {
     if (results.isEmpty()) {
       return end; // Stopped before it began.
     }
-    PhaseProbes machine = new PhaseProbes(List.of(time.takeHiccups()), time.takeProcessUse());
+    PhaseProbes machine = new PhaseProbes(List.of(time.takeHiccups()), stage.target().withNodes(time.takeProcessUse()));
     PhaseResult result = PhaseResult.sequence(results);
     tell(assembly.addPhase(result, "closed", -1, begin, end, target.events(), machine, beginMillis));
     keep(stage, sampler, assembly);
@@ -383,7 +390,7 @@ final class CellRun {
         present.onSecond(row);
         probes.all().forEach(probe -> probe.onSecond(row));
         okPerSecond.add(row.okCount());
-        if (leastSeconds > 0 && okPerSecond.size() >= leastSeconds && SteadyRates.isSteady(okPerSecond)) {
+        if (loss.get().isPresent() || (leastSeconds > 0 && okPerSecond.size() >= leastSeconds && SteadyRates.isSteady(okPerSecond))) {
           running.stop();
         }
       }
@@ -399,6 +406,9 @@ final class CellRun {
       running.stop();
     }
     time.await(ended);
+    loss.get().ifPresent(reason -> {
+      throw new UserException(reason);
+    });
     return result[0];
   }
 

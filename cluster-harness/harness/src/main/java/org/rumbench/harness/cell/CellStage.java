@@ -11,6 +11,7 @@ import org.rumbench.harness.outside.TargetFactory;
 import org.rumbench.harness.outside.Targets;
 import org.rumbench.harness.plan.Configuration;
 import org.rumbench.harness.plan.NodeDirectories;
+import org.rumbench.harness.plan.NodeHosts;
 import org.rumbench.harness.processes.ProcessTarget;
 import org.rumbench.harness.targets.CellTime;
 import org.rumbench.harness.targets.ClusterTarget;
@@ -80,8 +81,10 @@ final class CellStage implements AutoCloseable {
       CellRequest order, Entropy entropy, StoreSetup setup, WallTime time, boolean isTraced) {
     if (order.settings().target().hasNodeProcesses()) {
       Path data = Path.of(order.data());
-      return new ProcessTarget(setup, data,
-          Stream.concat(CellProcess.jvmFlags(order.settings()).stream(), CellProcess.crashFlags(data).stream()).toList(), time);
+      // No path goes into a command that a remote shell may read.
+      List<String> crash = NodeHosts.isOn(order.settings()) ? List.of("-XX:+SuppressFatalErrorMessage", "-XX:-CreateCoredumpOnCrash")
+          : CellProcess.crashFlags(data);
+      return new ProcessTarget(setup, data, Stream.concat(CellProcess.jvmFlags(order.settings()).stream(), crash.stream()).toList(), time);
     }
     if (!order.settings().target().isBare()) {
       return ClusterTarget.open(

@@ -25,7 +25,8 @@ public final class Redaction {
 
   /// The value to record for a setting.
   public static String setting(String key, String value) {
-    return isSecret(key) ? MASK : value;
+    // A command may hold a password.
+    return isSecret(key) || (key.equals("nodes.launch") && !value.equals("-")) ? MASK : value;
   }
 
   /// Whether the value of a setting may be a credential.

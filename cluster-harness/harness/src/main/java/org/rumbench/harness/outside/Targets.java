@@ -8,6 +8,7 @@ import java.util.ServiceLoader;
 import java.util.stream.Stream;
 import org.rumbench.harness.UserException;
 import org.rumbench.harness.plan.Configuration;
+import org.rumbench.harness.plan.NodeHosts;
 import org.rumbench.harness.plan.Settings;
 import org.rumbench.harness.plan.TargetKind;
 
@@ -64,7 +65,7 @@ public final class Targets {
 
   /// Whether what a cell stores is below its `data.dir`.
   public static boolean isStoredHere(Configuration settings) {
-    return of(settings).map(target -> target.isStoredHere(settings)).orElse(true);
+    return of(settings).map(target -> target.isStoredHere(settings)).orElse(!NodeHosts.isOn(settings));
   }
 
   /// Whether the target is a store with servers of its own.

@@ -29,7 +29,7 @@ public final class DirectReads {
   /// Whether a cell needs direct I/O in a directory that the user did not choose.
   public static boolean needsTemporaryParent(Configuration settings) {
     return settings.text("storage").startsWith("direct") && settings.text("data.dir").equals("-")
-        && NodeDirectories.roots(settings).isEmpty();
+        && NodeDirectories.roots(settings).isEmpty() && !NodeHosts.isOn(settings);
   }
 
   /// Says so if [#temporaryParent] is not the usual one; otherwise empty.
@@ -40,8 +40,11 @@ public final class DirectReads {
         .orElse("");
   }
 
-  /// Whether every node's directory has direct I/O.
+  /// Whether every node's directory has direct I/O. Other hosts are asked when the run starts.
   static boolean arePossible(Configuration settings) {
+    if (NodeHosts.isOn(settings)) {
+      return true;
+    }
     List<Path> roots = NodeDirectories.roots(settings);
     String data = settings.text("data.dir");
     if (roots.isEmpty() && data.equals("-")) {

@@ -19,6 +19,7 @@ final class LocalSettings {
   /// Keys whose default leaves the experiment the same.
   private static final Set<String> OPTIONAL = Set.of("data.dir", Plugins.PATH);
   private static final Set<String> REQUIRED = Set.of(NodeDirectories.KEY, TraceSettings.KEY, "cassandra.contactPoints",
+      NodeHosts.LAUNCH, NodeHosts.HOSTS.name(), NodeHosts.DIRECTORY.name(), NodeHosts.TLS.name(),
       "cassandra.jmx", "cassandra.jmxLogin", "cassandra.driverConfig");
   private static final Pattern PATH_OR_URL = Pattern.compile("(^|[\\s,:=])(~|\\.\\.?)?/");
 

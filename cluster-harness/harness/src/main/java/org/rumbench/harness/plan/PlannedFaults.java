@@ -91,6 +91,9 @@ public record PlannedFaults(List<PlannedFault> faults) {
         && fault.kind() != PlannedFault.Kind.KILL && fault.kind() != PlannedFault.Kind.PAUSE) {
       throw refused(text, "target=processes supports only kill and pause; set target=embedded or target=simulated");
     }
+    if (NodeHosts.isOn(configuration) && fault.kind() == PlannedFault.Kind.PAUSE) {
+      throw refused(text, "no signal reaches a node through " + NodeHosts.LAUNCH + "; use kill");
+    }
     long nodes = configuration.longOf("cluster.nodes");
     if (fault.node() >= nodes || fault.to() >= nodes) {
       throw refused(text, "there is no node " + Math.max(fault.node(), fault.to()) + "; nodes are 0 to " + (nodes - 1));

@@ -16,6 +16,7 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.rumbench.analysis.CheckRow;
 import org.rumbench.engine.EngineFactory;
 import org.rumbench.harness.UserException;
@@ -39,6 +40,7 @@ final class Planner {
   private final List<String> absentDesigns;
   private final List<Assignment> inFile;
   private final List<Assignment> given;
+  private final @Nullable String typedLaunch;
 
   Planner(
       ExperimentFile experiment, Map<String, String> arguments, List<EngineFactory> factories,
@@ -51,6 +53,7 @@ final class Planner {
     this.traces = new TraceSettings(experiment.path());
     this.absentDesigns = experiment.optionalDesigns().stream()
         .filter(design -> factories.stream().noneMatch(factory -> factory.name().equals(design))).toList();
+    this.typedLaunch = arguments.get(NodeHosts.LAUNCH);
     this.inFile = validated(experiment.assignments());
     this.given = validated(new TreeMap<>(arguments).entrySet().stream()
         .map(each -> new Assignment(
@@ -81,6 +84,7 @@ final class Planner {
         cells.addAll(cells(point, repeat, rotation++));
       }
     }
+    cells.forEach(cell -> NodeHosts.check(cell.design(), cell.configuration(), typedLaunch));
     boolean hasSteps = experiment.sweep().containsKey(SpaceLadders.KEY) || base.longOf(SpaceLadders.KEY) != 0;
     Configuration recorded = base.with(hasSteps ? SpaceLadders.recorded(factories(designs)) : Map.of());
     return new ExperimentPlan(experiment, recorded, designs, experiment.phases(), List.copyOf(cells), notices);

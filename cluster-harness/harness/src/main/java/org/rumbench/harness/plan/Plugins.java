@@ -147,7 +147,8 @@ public final class Plugins {
     return used;
   }
 
-  static String digest(Path file) {
+  /// The SHA-256 of a file.
+  public static String digest(Path file) {
     try (InputStream bytes = Files.newInputStream(file)) {
       return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(bytes.readAllBytes()));
     } catch (IOException | NoSuchAlgorithmException e) {

@@ -145,7 +145,7 @@ public final class Settings {
     Settings settings = new Settings(designs);
     Consumer<Key<?>> add = key -> settings.byKey.put(key.name(), key);
     Stream.of(FIXED, StoreKeys.ALL, TraceSettings.SETTINGS, MemoryBudget.SETTINGS, DeviceSettings.SETTINGS,
-        TopologySettings.SETTINGS).forEach(keys -> keys.forEach(add));
+        TopologySettings.SETTINGS, NodeHosts.SETTINGS).forEach(keys -> keys.forEach(add));
     List.of(AutoMemory.SETTING, NodeDirectories.SETTING, SpaceLadders.SETTING).forEach(add);
     PlanExtension.ALL.forEach(extension -> extension.keys().forEach(add));
     phases.forEach(phase -> phase.keys().forEach(add));

@@ -10,13 +10,17 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.rumbench.cluster.net.system.TcpLoop;
+import org.rumbench.harness.UserException;
 import org.rumbench.harness.machine.Home;
 import org.rumbench.harness.machine.OutsideOptions;
 import tools.jackson.core.JacksonException;
@@ -27,30 +31,85 @@ final class NodeProcess {
   private static final String PAUSE_SCRIPT =
       "trap '' INT TERM HUP PIPE; kill -STOP $0 || exit; echo; read x; kill -CONT $0";
   private static final long TIMEOUT_SECONDS = 600;
+  private static final long START_SECONDS = 60;
+  private static final long SILENCE_SECONDS = 10;
 
   private final String name;
   private final long startNanos = System.nanoTime();
   private final Process process;
+  private final Consumer<String> onOutput;
   private final PrintWriter requests;
   private final Map<Long, CompletableFuture<Pipe.Reply>> pending = new ConcurrentHashMap<>();
   private final AtomicLong lastId = new AtomicLong();
+  private final boolean isLaunched;
+  private final AtomicLong unansweredPings = new AtomicLong();
+  private volatile long roundTripNanos = Long.MAX_VALUE;
+  private volatile long aheadNanos;
   private volatile @Nullable String exit;
   private volatile @Nullable Process pauser;
 
-  NodeProcess(String name, List<String> jvmFlags) {
+  /// Starts a local JVM, or runs `launcher` if that has words. Flags have no character that a remote shell would interpret.
+  NodeProcess(String name, List<String> launcher, List<String> jvmFlags, Consumer<String> onOutput) {
+    this.onOutput = onOutput;
     this.name = name;
-    List<String> command = new ArrayList<>(List.of(Path.of(System.getProperty("java.home"), "bin", "java").toString()));
+    this.isLaunched = !launcher.isEmpty();
+    List<String> command = new ArrayList<>(launcher);
+    command.add(isLaunched ? "node-process" : Path.of(System.getProperty("java.home"), "bin", "java").toString());
     command.addAll(jvmFlags);
-    command.addAll(List.of("-XX:+ExitOnOutOfMemoryError", "-Dstdout.encoding=UTF-8",
-        "-Drumbench.home=" + Home.present().directory(), "-cp", System.getProperty("java.class.path"),
-        NodeProcessMain.class.getName()));
+    command.addAll(List.of("-XX:+ExitOnOutOfMemoryError", "-Dstdout.encoding=UTF-8"));
+    if (!isLaunched) {
+      command.addAll(List.of("-Drumbench.home=" + Home.present().directory(), "-cp", System.getProperty("java.class.path"),
+          NodeProcessMain.class.getName()));
+    }
     try {
       process = new ProcessBuilder(command).redirectErrorStream(true).start();
     } catch (IOException e) {
-      throw new UncheckedIOException("cannot start " + name, e);
+      throw new UserException("cannot start " + name + ": " + e.getMessage());
     }
     requests = new PrintWriter(process.outputWriter(UTF_8), true);
     Thread.ofPlatform().daemon().name(name + " replies").start(this::readReplies);
+    if (isLaunched) {
+      Thread.ofPlatform().daemon().name(name + " pings").start(this::watch);
+    }
+  }
+
+  /// Pings it each second, and gives it up after too many without a reply.
+  private void watch() {
+    while (exit == null) {
+      if (unansweredPings.incrementAndGet() > (roundTripNanos == Long.MAX_VALUE ? START_SECONDS : SILENCE_SECONDS)) {
+        exit = name + " has not answered for " + (unansweredPings.get() - 1) + " s";
+        process.descendants().forEach(ProcessHandle::destroyForcibly);
+        process.destroyForcibly();
+        failPendingIfEnded();
+        return;
+      }
+      var _ = ping();
+      LockSupport.parkNanos(TimeUnit.SECONDS.toNanos(1));
+    }
+  }
+
+  /// Returns how many milliseconds its wall clock is ahead at least, or behind if negative.
+  CompletableFuture<Long> ping() {
+    long sentNanos = System.nanoTime();
+    long sentMillis = System.currentTimeMillis();
+    return send(Pipe.Command.PING, "", Pipe.Clocks.class).thenApply(clocks -> {
+      unansweredPings.set(0);
+      long tookNanos = System.nanoTime() - sentNanos;
+      // The fastest round trip tells the most, until drift has outdated it.
+      roundTripNanos = Math.min(tookNanos, roundTripNanos + Math.min(roundTripNanos / 16, Long.MAX_VALUE - roundTripNanos));
+      aheadNanos = roundTripNanos == tookNanos ? clocks.nanos() - sentNanos - tookNanos / 2 : aheadNanos;
+      return clocks.wallMillis() - Math.clamp(clocks.wallMillis(), sentMillis, Math.max(sentMillis, System.currentTimeMillis()));
+    });
+  }
+
+  /// How far its [System#nanoTime] is ahead of ours.
+  long aheadNanos() {
+    return aheadNanos;
+  }
+
+  /// Why it has ended; null while it runs.
+  @Nullable String exit() {
+    return exit;
   }
 
   long startNanos() {
@@ -91,14 +150,15 @@ final class NodeProcess {
           Optional.ofNullable(pending.remove(reply.id())).ifPresent(future -> future.complete(reply));
         } else if (!line.isBlank() && !OutsideOptions.isEcho(line)) {
           lastOutput = ": " + line;
-          System.out.println(name + lastOutput);
+          onOutput.accept(name + lastOutput);
         }
       }
     } catch (IOException | JacksonException e) {
       lastOutput = ": its reply could not be read";
       process.destroyForcibly();
     }
-    exit = name + " ended with exit status " + process.onExit().join().exitValue() + lastOutput;
+    String ending = name + " ended with exit status " + process.onExit().join().exitValue() + lastOutput;
+    exit = Objects.requireNonNullElse(exit, ending);
     failPendingIfEnded();
   }
 
@@ -143,14 +203,31 @@ final class NodeProcess {
     }
   }
 
-  /// Sends SIGKILL.
+  /// Sends SIGKILL, or its equivalent where that would hit the launcher.
   void kill() {
-    process.destroyForcibly();
+    if (isLaunched) {
+      var _ = send(Pipe.Command.HALT, "", Boolean.class);
+    } else {
+      process.destroyForcibly();
+    }
+  }
+
+  /// Ends it, so that a launched one removes its directory. Returns whether it has.
+  boolean end() {
+    if (isLaunched) {
+      requests.close();
+    } else {
+      kill();
+    }
+    awaitExit();
+    return process.exitValue() == 0;
   }
 
   /// Returns when the process is gone, and with it its locks and its port.
   void awaitExit() {
     resume();
-    process.onExit().join();
+    if (process.onExit().completeOnTimeout(process, START_SECONDS, TimeUnit.SECONDS).join().isAlive()) {
+      process.destroyForcibly().onExit().join();
+    }
   }
 }

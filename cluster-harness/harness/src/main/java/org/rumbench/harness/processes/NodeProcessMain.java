@@ -14,6 +14,7 @@ import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.rumbench.cluster.ClusterConfig;
@@ -29,8 +30,11 @@ import org.rumbench.cluster.node.system.NodeSpec;
 import org.rumbench.cluster.node.system.Surroundings;
 import org.rumbench.engine.Cursor;
 import org.rumbench.engine.KeyPredicate;
+import org.rumbench.harness.UserException;
 import org.rumbench.harness.machine.GcPauses;
+import org.rumbench.harness.machine.Home;
 import org.rumbench.harness.plan.Configuration;
+import org.rumbench.harness.plan.Plugins;
 import org.rumbench.harness.targets.EventLog;
 import org.rumbench.harness.targets.Jobs;
 import org.rumbench.harness.targets.NodeSample;
@@ -45,10 +49,16 @@ import tools.jackson.databind.JsonNode;
 public final class NodeProcessMain {
   private static final int BATCH_BYTES = 256 * 1024;
 
-  private final TcpLoop loop = TcpLoop.start("cluster-loop");
+  /// A launched node whose parent has been silent so long takes the connection for lost.
+  private static final long ORPHAN_NANOS = 120_000_000_000L;
+  private static final int KILLED = 137;
+
+  private final NodeSite site = new NodeSite();
   private final EventLog events = new EventLog();
   private final ReplicaLatencies latencies = new ReplicaLatencies();
   private final GcPauses gcPauses = new GcPauses();
+  private volatile @Nullable TcpLoop loop;
+  private volatile long pingedNanos;
   private volatile @Nullable Running running;
   /// Belongs to the loop.
   private @Nullable Cursor cursor;
@@ -61,8 +71,10 @@ public final class NodeProcessMain {
   public static void main(String[] arguments) throws IOException {
     // Ctrl-C reaches the whole process group, but the cell still needs its nodes to store what it has measured.
     Runtime.getRuntime().addShutdownHook(Thread.ofPlatform().unstarted(new CompletableFuture<Void>()::join));
+    NodeProcessMain main = new NodeProcessMain();
     try (BufferedReader in = new BufferedReader(new InputStreamReader(System.in, UTF_8))) {
-      NodeProcessMain main = new NodeProcessMain();
+      Plugins.addFolder(Home.present().plugins());
+      var _ = Executors.newSingleThreadScheduledExecutor().scheduleWithFixedDelay(main::endIfOrphaned, 1, 1, TimeUnit.SECONDS);
       Executor workers = Executors.newCachedThreadPool();
       for (String line = in.readLine(); line != null; line = in.readLine()) {
         Pipe.Request request = Pipe.JSON.readValue(line, Pipe.Request.class);
@@ -71,6 +83,20 @@ public final class NodeProcessMain {
     } catch (RuntimeException | Error e) {
       e.printStackTrace(System.out);
     } finally {
+      main.end();
+    }
+  }
+
+  private void endIfOrphaned() {
+    if (pingedNanos != 0 && System.nanoTime() - pingedNanos > ORPHAN_NANOS) {
+      end();
+    }
+  }
+
+  private void end() {
+    try {
+      site.remove();
+    } finally {
       Runtime.getRuntime().halt(0);
     }
   }
@@ -78,14 +104,32 @@ public final class NodeProcessMain {
   private Pipe.Reply reply(Pipe.Request request) {
     try {
       return new Pipe.Reply(request.id(), Pipe.JSON.valueToTree(execute(request.command(), request.argument())), "");
-    } catch (RuntimeException | Error e) {
+    } catch (UserException | IllegalArgumentException e) {
+      return new Pipe.Reply(request.id(), Pipe.JSON.nullNode(), String.valueOf(e.getMessage()));
+    } catch (IOException | RuntimeException | Error e) {
       return new Pipe.Reply(request.id(), Pipe.JSON.nullNode(), e.toString());
     }
   }
 
-  private Object execute(Pipe.Command command, JsonNode argument) {
+  private Object execute(Pipe.Command command, JsonNode argument) throws IOException {
     return switch (command) {
-      case BIND -> loop.reserve(new NodeAddress("127.0.0.1", argument.asInt()));
+      case PING -> {
+        pingedNanos = System.nanoTime();
+        yield new Pipe.Clocks(pingedNanos, System.currentTimeMillis());
+      }
+      case PREPARE -> site.prepare(Pipe.JSON.treeToValue(argument, Pipe.Place.class));
+      case BIND -> {
+        Pipe.Bind bind = Pipe.JSON.treeToValue(argument, Pipe.Bind.class);
+        TcpLoop started = TcpLoop.start("cluster-loop", bind.credentials().options());
+        loop = started;
+        yield started.reserve(bind.address());
+      }
+      case REACH -> NodeSite.reach(Pipe.JSON.treeToValue(argument, NodeAddress.class));
+      case USAGE -> site.usage();
+      case HALT -> {
+        Runtime.getRuntime().halt(KILLED);
+        yield false;
+      }
       case START -> done(start(Pipe.JSON.treeToValue(argument, Pipe.Start.class)));
       case SAMPLE -> sample();
       case LATENCIES -> Pipe.Latencies.of(latencies.take());
@@ -120,8 +164,8 @@ public final class NodeProcessMain {
     NodeSpec spec =
         setup.node(Path.of(start.directory()), events.listener("node-" + start.id()), latencies.newListener());
     NodeHost host = new NodeHost(
-        start.id(), config, start.view(), spec, loop, SystemRuntime.start(settings.intOf("cluster.backgroundThreads")),
-        Entropy.of(settings.longOf("workload.seed")), Surroundings.NONE);
+        start.id(), config, start.view(), spec, Objects.requireNonNull(loop),
+        SystemRuntime.start(settings.intOf("cluster.backgroundThreads")), Entropy.of(settings.longOf("workload.seed")), Surroundings.NONE);
     running = new Running(host, config, start.view());
     return host.start();
   }

@@ -11,21 +11,23 @@ import org.rumbench.result.ProcessUse;
 /// @param deviceWrittenBytes bytes sent towards storage, less those deleted before write-back
 /// @param gcPauseMillis      stop-the-world pauses
 /// @param unrecordedMillis   time between the last sample and SIGKILL, whose bytes are missing from the ledger
+/// @param foreignSeconds     per CPU of its host, the time of other processes and the hypervisor; 0 without a launcher
 public record NodeUsage(
     double cpuSeconds, double residentBytes, double deviceReadBytes, double deviceWrittenBytes, double gcPauseMillis,
-    double unrecordedMillis) {
-  static final NodeUsage NONE = new NodeUsage(0, Double.NaN, 0, 0, 0, 0);
+    double unrecordedMillis, double foreignSeconds) {
+  static final NodeUsage NONE = new NodeUsage(0, Double.NaN, 0, 0, 0, 0, 0);
 
   /// With the counters of a running process added, and its memory.
-  NodeUsage plus(ProcessUse use) {
+  NodeUsage plus(Pipe.Usage usage) {
+    ProcessUse use = usage.own();
     return new NodeUsage(cpuSeconds + use.processorSeconds(), orNan(use.residentBytes()),
         deviceReadBytes + orNan(use.deviceReadBytes()), deviceWrittenBytes + orNan(use.deviceWrittenBytes()),
-        gcPauseMillis, unrecordedMillis);
+        gcPauseMillis, unrecordedMillis, foreignSeconds + usage.foreignSeconds());
   }
 
   NodeUsage plusMillis(double gcPause, double unrecorded) {
     return new NodeUsage(cpuSeconds, Double.NaN, deviceReadBytes, deviceWrittenBytes, gcPauseMillis + gcPause,
-        unrecordedMillis + unrecorded);
+        unrecordedMillis + unrecorded, foreignSeconds);
   }
 
   private static double orNan(@Nullable Long bytes) {

@@ -10,15 +10,18 @@ import java.util.stream.Collectors;
 import java.util.zip.DataFormatException;
 import org.HdrHistogram.Histogram;
 import org.rumbench.cluster.membership.ClusterView;
+import org.rumbench.cluster.membership.NodeAddress;
 import org.rumbench.engine.ReadOutcome;
+import org.rumbench.harness.machine.Machine;
 import org.rumbench.harness.targets.EventLog;
 import org.rumbench.harness.targets.NodeSample;
+import org.rumbench.result.ProcessUse;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /// The messages between a cell and its node processes, one line of JSON each. Both ends are the same build.
 ///
-/// Times are those of [System#nanoTime], which HotSpot takes from a clock that all processes of a machine share.
+/// Times are those of the node's [System#nanoTime], which HotSpot takes from a clock that all processes of a machine share.
 final class Pipe {
   /// Precedes a [Reply]; the JVM and libraries write to the same stream.
   static final String REPLY = "@reply ";
@@ -29,8 +32,18 @@ final class Pipe {
 
   /// What a node process is asked to do.
   enum Command {
-    /// Binds the given port, 0 for any, and returns it.
+    /// Returns the node's [Clocks].
+    PING,
+    /// Takes a [Place], creates that directory, and returns the [Host]. The directory goes when the input ends.
+    PREPARE,
+    /// Takes a [Bind], and returns the address; port 0 is any.
     BIND,
+    /// Connects to the given address.
+    REACH,
+    /// Returns the node's [Usage].
+    USAGE,
+    /// Ends the process at once and without a reply, as SIGKILL does.
+    HALT,
     /// Takes a [Start], and replies when the node serves.
     START,
     /// Returns [Counters].
@@ -56,11 +69,30 @@ final class Pipe {
   /// `failure` is empty on success.
   record Reply(long id, JsonNode result, String failure) {}
 
+  record Clocks(long nanos, long wallMillis) {}
+
+  /// `parent` is empty for the temporary directory; `isAgain` if an earlier process of the node has created it.
+  record Place(String parent, String name, boolean isAgain, boolean needsDirectIo, List<String> engineFiles) {}
+
+  /// `software` has the digests of its plugins and engine files.
+  record Host(String directory, String build, List<String> software, Machine machine, long usableBytes) {}
+
+  record Bind(NodeAddress address, RunCredentials credentials) {}
+
+  /// Since its start; `foreignSeconds` is the time of other processes and the hypervisor, per CPU.
+  record Usage(ProcessUse own, double foreignSeconds) {}
+
   record Start(int id, String design, SortedMap<String, String> settings, String directory, ClusterView view) {}
 
   /// `events` and `failures` are those since the previous sample.
   record Counters(
-      NodeSample sample, String lastFailure, List<EventLog.Piece> events, List<String> failures, long jitMillis) {}
+      NodeSample sample, String lastFailure, List<EventLog.Piece> events, List<String> failures, long jitMillis) {
+    Counters earlierBy(long nanos) {
+      return new Counters(sample, lastFailure, events.stream().map(each -> new EventLog.Piece(each.kind(), each.node(),
+          each.beginNanos() - nanos, each.endNanos() - nanos, each.readBytes(), each.writtenBytes(), each.compaction())).toList(),
+          failures, jitMillis);
+    }
+  }
 
   /// The replica's histograms by their tags, in HdrHistogram's compressed encoding.
   record Latencies(Map<String, byte[]> encoded) {

@@ -5,12 +5,19 @@ import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.SortedMap;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.function.Function;
+import java.util.function.ToDoubleFunction;
+import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import org.HdrHistogram.Histogram;
 import org.jspecify.annotations.Nullable;
 import org.rumbench.cluster.ClusterConfig;
@@ -23,8 +30,11 @@ import org.rumbench.cluster.net.system.Waiting;
 import org.rumbench.cluster.topology.Layout;
 import org.rumbench.cluster.version.Fence;
 import org.rumbench.engine.OwnAccount;
+import org.rumbench.harness.machine.Machine;
+import org.rumbench.harness.machine.ProcessMeter;
 import org.rumbench.harness.plan.Configuration;
 import org.rumbench.harness.plan.NodeDirectories;
+import org.rumbench.harness.plan.NodeHosts;
 import org.rumbench.harness.targets.ClientLoops;
 import org.rumbench.harness.targets.ClientPort;
 import org.rumbench.harness.targets.EventLog;
@@ -35,6 +45,7 @@ import org.rumbench.harness.targets.Replicas;
 import org.rumbench.harness.targets.StoreSetup;
 import org.rumbench.harness.targets.WallTime;
 import org.rumbench.result.EventKind;
+import org.rumbench.result.ProcessUse;
 import org.rumbench.runtime.Entropy;
 import org.rumbench.runtime.Environment;
 import org.rumbench.simulation.scenario.FaultTarget;
@@ -51,13 +62,15 @@ public final class ProcessTarget implements MeasuredTarget {
   private final ClusterView view;
   private final ClusterClient client;
   private final ClientPort port;
+  /// The driver's and then the nodes' usage at the last [#withNodes].
+  private List<NodeUsage> earlier = List.of();
 
   /// Starts the nodes with these flags and their directories below `data`, and connects the client.
   public ProcessTarget(StoreSetup setup, Path data, List<String> jvmFlags, WallTime time) {
     config = setup.cluster();
-    clientLoop = ClientLoops.open(time.loop());
-    nodes = IntStream.range(0, setup.settings().intOf("cluster.nodes"))
-        .mapToObj(id -> new SupervisedNode(id, jvmFlags, this::onSample)).toList();
+    List<NodeLaunch> launches = NodeLaunch.of(setup.settings(), jvmFlags);
+    clientLoop = ClientLoops.open(time.loop(), launches.getFirst().credentials().options());
+    nodes = launches.stream().map(launch -> new SupervisedNode(launch, this::onSample)).toList();
     faults = new SignalFaults(nodes);
     try {
       ClusterView started = startNodes(setup, data);
@@ -79,8 +92,11 @@ public final class ProcessTarget implements MeasuredTarget {
     int basePort = settings.intOf("cluster.basePort");
     List<NodeAddress> addresses = onAll(id -> nodes.get(id).launch(basePort == 0 ? 0 : basePort + id));
     ClusterView members = new ClusterView(1, ids().stream().map(id -> Member.of(id, addresses.get(id))).toList());
-    onAll(id -> nodes.get(id).start(new Pipe.Start(id, setup.factory().name(), settings.texts(),
-        NodeDirectories.parentOf(settings, data, id).resolve("node-" + id).toString(), members)));
+    // The command may hold a password.
+    SortedMap<String, String> texts = settings.with(Map.of(NodeHosts.LAUNCH, "-")).texts();
+    onAll(id -> nodes.get(id).start(new Pipe.Start(id, setup.factory().name(), texts,
+        nodes.get(id).host().map(Pipe.Host::directory).orElse(NodeDirectories.parentOf(settings, data, id).toString()) + "/node-" + id,
+        members)));
     Waiting.until(() -> ids().stream().allMatch(faults::isBack), "the nodes to connect");
     sample();
     return members;
@@ -104,6 +120,44 @@ public final class ProcessTarget implements MeasuredTarget {
   /// What each node has used so far, in order of id.
   public List<NodeUsage> usage() {
     return nodes.stream().map(SupervisedNode::usage).toList();
+  }
+
+  /// Whether a launched node keeps its files in memory.
+  public boolean hasFilesInMemory() {
+    return hosts().anyMatch(host -> host.machine().filesystem().matches("(tmpfs|ramfs) .*"));
+  }
+
+  private Stream<Pipe.Host> hosts() {
+    return nodes.stream().flatMap(node -> node.host().stream());
+  }
+
+  /// A launched node need not descend from this process, so it reports its own usage. Others' use is known only if no two
+  /// share a machine.
+  @Override
+  public @Nullable ProcessUse withNodes(@Nullable ProcessUse local) {
+    if (local == null || hosts().findAny().isEmpty()) {
+      return local;
+    }
+    List<NodeUsage> before = earlier;
+    earlier = Stream.concat(Stream.of(NodeUsage.NONE.plus(new Pipe.Usage(ProcessMeter.totalOf(ProcessHandle.current().pid()), 0))),
+        usage().stream()).toList();
+    Function<ToDoubleFunction<NodeUsage>, DoubleStream> added = figure -> IntStream.range(0, before.size())
+        .mapToDouble(i -> Math.max(0, figure.applyAsDouble(earlier.get(i)) - figure.applyAsDouble(before.get(i))));
+    boolean areApart = Stream.concat(hosts().map(host -> host.machine().host()), Stream.of(Machine.hostName())).distinct().count() > nodes.size();
+    Double others = !areApart ? null : Double.valueOf(Math.max(Objects.requireNonNullElse(local.otherProcessorSeconds(), 0.0),
+        added.apply(NodeUsage::foreignSeconds).max().orElse(0) * Runtime.getRuntime().availableProcessors()));
+    return new ProcessUse(added.apply(NodeUsage::cpuSeconds).sum(), others,
+        known(earlier.stream().mapToDouble(NodeUsage::residentBytes).sum()), known(added.apply(NodeUsage::deviceReadBytes).sum()),
+        known(added.apply(NodeUsage::deviceWrittenBytes).sum()), local.stolenSeconds(), local.throttledSeconds(), local.pausedSeconds());
+  }
+
+  private static @Nullable Long known(double bytes) {
+    return Double.isNaN(bytes) ? null : Long.valueOf((long) bytes);
+  }
+
+  @Override
+  public Optional<String> loss() {
+    return nodes.stream().flatMap(node -> node.loss().stream()).findFirst();
   }
 
   /// The JIT compilation time of each node's latest JVM.

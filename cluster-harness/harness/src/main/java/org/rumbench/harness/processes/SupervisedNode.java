@@ -20,26 +20,42 @@ import org.rumbench.result.ProcessUse;
 /// signal from arriving while a sample is being taken.
 final class SupervisedNode {
   private final String name;
-  private final List<String> jvmFlags;
+  private final NodeLaunch how;
   private final Consumer<Pipe.Counters> onSample;
   private final List<Pipe.Latencies> latencies = new ArrayList<>();
-  private @Nullable NodeProcess process;
+  private volatile @Nullable NodeProcess process;
   private CompletableFuture<Boolean> serving = new CompletableFuture<>();
   private Pipe.@Nullable Start start;
+  /// Null for a local JVM.
+  private volatile Pipe.@Nullable Host host;
   private Pipe.@Nullable Counters counters;
   /// Without the kernel's counters of the running process.
   private NodeUsage usage = NodeUsage.NONE;
 
-  SupervisedNode(int id, List<String> jvmFlags, Consumer<Pipe.Counters> onSample) {
-    this.name = "node-" + id;
-    this.jvmFlags = jvmFlags;
+  SupervisedNode(NodeLaunch how, Consumer<Pipe.Counters> onSample) {
+    this.name = how.name();
+    this.how = how;
     this.onSample = onSample;
   }
 
   /// Starts a JVM, which binds `port`, or any port if that is 0.
   synchronized CompletableFuture<NodeAddress> launch(int port) {
-    process = new NodeProcess(name, jvmFlags);
-    return process.send(Pipe.Command.BIND, port, NodeAddress.class);
+    NodeProcess launched = how.start(System.out::println);
+    process = launched;
+    return !how.hasLauncher() ? how.bind(launched, port) : how.prepare(launched, host != null).thenCompose(prepared -> {
+      host = prepared;
+      return how.bind(launched, port);
+    });
+  }
+
+  Optional<Pipe.Host> host() {
+    return Optional.ofNullable(host);
+  }
+
+  /// Why a process that a launcher has started has ended by itself; empty if it has not. Takes no lock.
+  Optional<String> loss() {
+    return Optional.ofNullable(process).map(NodeProcess::exit)
+        .flatMap(exit -> host().map(left -> exit + "; its files may remain in " + left.directory()));
   }
 
   /// Starts the node in the launched JVM; the future completes when it serves.
@@ -86,7 +102,7 @@ final class SupervisedNode {
   /// Its counters now, or the last ones that it could report.
   synchronized NodeSample sample() {
     if (isResponsive()) {
-      counters = process().call(Pipe.Command.SAMPLE, Pipe.Counters.class);
+      counters = process().call(Pipe.Command.SAMPLE, Pipe.Counters.class).earlierBy(process().aheadNanos());
       onSample.accept(counters);
       usage = usage.plusMillis(counters.events().stream().filter(event -> event.kind() == EventKind.GC_PAUSE)
           .mapToDouble(pause -> (pause.endNanos() - pause.beginNanos()) / 1e6).sum(), 0);
@@ -114,7 +130,14 @@ final class SupervisedNode {
   }
 
   synchronized NodeUsage usage() {
-    return process == null ? usage : usage.plus(ProcessMeter.totalOf(process.pid()));
+    return process == null ? usage : usage.plus(used());
+  }
+
+  private Pipe.Usage used() {
+    if (!how.hasLauncher()) {
+      return new Pipe.Usage(ProcessMeter.totalOf(process().pid()), 0);
+    }
+    return serving.isDone() ? process().call(Pipe.Command.USAGE, Pipe.Usage.class) : new Pipe.Usage(new ProcessUse(0, null, null, 0L, 0L), 0);
   }
 
   synchronized void pause() {
@@ -134,31 +157,36 @@ final class SupervisedNode {
     resume();
     fetchLatencies();
     NodeProcess victim = process();
-    ProcessUse used = ProcessMeter.totalOf(victim.pid());
+    Pipe.Usage used = used();
     long sampledNanos = isResponsive() ? System.nanoTime() : victim.startNanos();
     sample();
+    process = null;
     victim.kill();
     usage = usage.plus(used).plusMillis(0, (System.nanoTime() - sampledNanos) / 1e6);
-    process = null;
     victim.awaitExit();
   }
 
   /// Stops the node cleanly if it serves, and ends its process in any case.
   synchronized void close() {
-    NodeProcess last = process;
-    if (last == null) {
+    if (process == null && host == null) {
       return;
     }
+    // Only a process on its host can remove the directory of a killed node.
+    NodeProcess last = process != null ? process : how.start(System.out::println);
     try {
-      if (isResponsive()) {
+      if (process == null) {
+        var _ = TcpLoop.await(how.prepare(last, true));
+      } else if (isResponsive()) {
         last.call(Pipe.Command.STOP, Boolean.class);
       }
     } catch (IllegalStateException e) {
       System.out.println(e.getMessage());
     } finally {
       process = null;
-      last.kill();
-      last.awaitExit();
+      if (!last.end()) {
+        host().ifPresent(left -> System.out.println(name + " may have left " + left.directory()));
+      }
+      host = null;
     }
   }
 }

@@ -13,6 +13,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.HdrHistogram.Histogram;
 import org.jspecify.annotations.Nullable;
 import org.rumbench.analysis.RunComparison;
@@ -24,6 +25,7 @@ import org.rumbench.harness.machine.SyncProbe;
 import org.rumbench.harness.plan.ExperimentPlan;
 import org.rumbench.harness.plan.PlannedCell;
 import org.rumbench.harness.plan.RunInputs;
+import org.rumbench.harness.processes.HostCheck;
 import org.rumbench.result.Floor;
 import org.rumbench.result.LatencyKind;
 import org.rumbench.result.LatencySummary;
@@ -140,13 +142,14 @@ public final class ExperimentRun {
     RunDirectories.checkSpace(plan);
     OutsideOptions.checkCollector();
     plan.cells().stream().map(PlannedCell::configuration).distinct().forEach(Ports::check);
+    List<String> hosts = HostCheck.describe(plan);
     Path target = out != null ? out : defaultTarget(start);
     try (RunDirectories directories = RunDirectories.open(target, plan, checkpoint != null)) {
       RecordAssembly assembly = new RecordAssembly(start.planned(), target.getFileName().toString(),
-          Machine.look(home, directories.data()), start.startTime(), start.commandLine(), start.notices());
+          Machine.look(home, directories.data()), start.startTime(), start.commandLine(), start.notices(), hosts);
       List<String> setup = start.compareSetup(assembly.provenance(Map.of(), List.of()));
       printLines(start);
-      setup.forEach(terminal::println);
+      Stream.concat(hosts.stream(), setup.stream()).forEach(terminal::println);
       if (checkpoint == null) {
         Leftovers.mention(target, terminal);
       }

@@ -6,6 +6,7 @@ import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import org.rumbench.harness.UserException;
 import org.rumbench.harness.plan.Configuration;
+import org.rumbench.harness.plan.NodeHosts;
 
 /// Whether the ports that a cell's nodes are to listen on are free, asked before anything is measured.
 final class Ports {
@@ -16,7 +17,7 @@ final class Ports {
   /// Refuses a configuration whose `cluster.basePort` leads to a port that is in use or does not exist.
   static void check(Configuration configuration) {
     long base = configuration.longOf("cluster.basePort");
-    if (base == 0 || !configuration.target().isRealCluster()) {
+    if (base == 0 || !configuration.target().isRealCluster() || NodeHosts.isOn(configuration)) {
       return;
     }
     long last = base + configuration.longOf("cluster.nodes") - 1;

@@ -15,6 +15,7 @@ import org.rumbench.harness.machine.Redaction;
 import org.rumbench.harness.plan.ExperimentPlan;
 import org.rumbench.harness.plan.ExplicitKeys;
 import org.rumbench.harness.plan.ExternalEngines;
+import org.rumbench.harness.plan.NodeHosts;
 import org.rumbench.harness.plan.PlannedCell;
 import org.rumbench.harness.plan.PlannedRun;
 import org.rumbench.harness.plan.Plugins;
@@ -38,10 +39,12 @@ final class RecordAssembly {
   private final List<String> explicitKeys;
   private final List<String> notices;
   private final String engineFiles;
+  private final List<String> hosts;
 
   /// `notices` are recorded after the plan.
   RecordAssembly(
-      PlannedRun run, String id, Machine machine, String startTime, String commandLine, List<String> notices) {
+      PlannedRun run, String id, Machine machine, String startTime, String commandLine, List<String> notices, List<String> hosts) {
+    this.hosts = List.copyOf(hosts);
     this.plan = run.plan();
     this.id = id;
     this.machine = machine;
@@ -64,6 +67,9 @@ final class RecordAssembly {
     List<String> plugins = Plugins.used();
     if (!plugins.isEmpty()) {
       configuration.put(Plugins.FILES, String.join(", ", plugins));
+    }
+    if (!hosts.isEmpty()) {
+      configuration.put(NodeHosts.MACHINES, String.join("; ", hosts));
     }
     if (!engineFiles.isEmpty()) {
       configuration.put(ExternalEngines.FILES, engineFiles);
@@ -88,7 +94,7 @@ final class RecordAssembly {
             plan.base().intOf("run.repeats"), plan.experiment().against().isEmpty() ? null : plan.experiment().against(),
             plan.goals().isEmpty() ? null : plan.goals(),
             plan.experiment().figures().isEmpty() ? null : plan.experiment().figures(), plan.experiment().answer(),
-            Stream.of(PlanText.lines(plan), flow.chosenRates().lines(), notices).flatMap(List::stream).toList(), "");
+            Stream.of(PlanText.lines(plan), hosts, flow.chosenRates().lines(), notices).flatMap(List::stream).toList(), "");
     return RunRecord.sealed(id, provenance, experiment, floor(flow, initial), cellsAsRead(flow));
   }
 

@@ -18,6 +18,7 @@ import org.rumbench.harness.plan.Configuration;
 import org.rumbench.harness.plan.DirectReads;
 import org.rumbench.harness.plan.ExperimentPlan;
 import org.rumbench.harness.plan.NodeDirectories;
+import org.rumbench.harness.plan.NodeHosts;
 import org.rumbench.harness.plan.PlannedCell;
 import org.rumbench.result.Directories;
 import org.rumbench.result.PendingRun;
@@ -136,7 +137,7 @@ final class RunDirectories implements AutoCloseable {
       }
       for (PlannedCell cell : plan.cells()) {
         List<Path> roots = NodeDirectories.roots(cell.configuration());
-        if (roots.isEmpty()) {
+        if (roots.isEmpty() && !NodeHosts.isOn(cell.configuration())) {
           checkDirectIo("data.dir", isTemporary ? data.getParent() : data, data, cell.configuration());
         }
         for (Path root : roots) {

@@ -2,6 +2,7 @@ package org.rumbench.harness.targets;
 
 import io.netty.channel.ManualIoEventLoop;
 import org.rumbench.cluster.net.system.TcpLoop;
+import org.rumbench.cluster.net.system.TcpOptions;
 import org.rumbench.workload.system.PreciseLoop;
 
 /// Chooses the event loop of the driver's cluster client.
@@ -11,7 +12,12 @@ public final class ClientLoops {
   /// A loop on the driver's own thread, which must be the calling one. Where that is not possible, a loop with a thread
   /// of its own, which costs two more wake-ups per request.
   public static TcpLoop open(PreciseLoop driver) {
-    TcpLoop loop = TcpLoop.onCallingThread().orElseGet(() -> TcpLoop.start("client-loop"));
+    return open(driver, TcpOptions.EMBEDDED);
+  }
+
+  /// The same with other options.
+  public static TcpLoop open(PreciseLoop driver, TcpOptions options) {
+    TcpLoop loop = TcpLoop.onCallingThread(options).orElseGet(() -> TcpLoop.start("client-loop", options));
     ManualIoEventLoop manual = loop.manual();
     if (manual != null) {
       driver.host(new NettyGuest(manual));

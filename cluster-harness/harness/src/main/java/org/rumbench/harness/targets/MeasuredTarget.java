@@ -1,12 +1,14 @@
 package org.rumbench.harness.targets;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.HdrHistogram.Histogram;
 import org.jspecify.annotations.Nullable;
 import org.rumbench.cluster.node.Node;
 import org.rumbench.engine.OwnAccount;
+import org.rumbench.result.ProcessUse;
 import org.rumbench.simulation.scenario.FaultTarget;
 import org.rumbench.storage.sim.SimPageCache;
 import org.rumbench.workload.KeyValueTarget;
@@ -52,6 +54,16 @@ public interface MeasuredTarget extends AutoCloseable {
 
   /// What an engine said about the latest request that it failed; empty if there was none. Any thread.
   String lastFailure();
+
+  /// Why it cannot be measured any further, such as a host that does not answer; empty if it can. It does not block.
+  default Optional<String> loss() {
+    return Optional.empty();
+  }
+
+  /// What was used since the last call, given the `local` part of this process and its descendants.
+  default @Nullable ProcessUse withNodes(@Nullable ProcessUse local) {
+    return local;
+  }
 
   /// What an external engine reports about its files; null if the storage layer counts everything.
   default @Nullable OwnAccount account() {

@@ -11,6 +11,7 @@ import org.rumbench.analysis.StudyView;
 import org.rumbench.harness.UserException;
 import org.rumbench.harness.machine.Machine;
 import org.rumbench.harness.plan.Configuration;
+import org.rumbench.harness.plan.NodeHosts;
 import org.rumbench.harness.plan.PhasePlan;
 import org.rumbench.harness.processes.NodeUsage;
 import org.rumbench.harness.processes.ProcessTarget;
@@ -61,7 +62,7 @@ public final class ProcessStudy implements Study {
       throw new UserException(
           "with target=processes a profile would show only the driver; leave it out, or set target=embedded");
     }
-    long jvms = settings.longOf("cluster.nodes") + 1;
+    long jvms = NodeHosts.HOSTS.in(settings).equals("-") ? settings.longOf("cluster.nodes") + 1 : 1;
     long memoryMib = Machine.physicalMemoryBytes() >> 20;
     if (memoryMib > 0 && jvms * settings.longOf("jvm.heapMiB") > memoryMib) {
       throw new UserException("target=processes needs " + jvms + " heaps of " + settings.text("jvm.heapMiB")

@@ -39,12 +39,8 @@ public final class MutualTls {
   private final SslContext server;
   private final SslContext client;
 
-  private MutualTls(Path directory) throws IOException {
+  private MutualTls(Path directory, X509Certificate[] authority, X509Certificate[] chain, PrivateKey key) throws SSLException {
     this.directory = directory;
-    File authority = file("ca.pem");
-    var _ = certificates(authority);
-    X509Certificate[] chain = certificates(file("cert.pem"));
-    PrivateKey key = privateKey(file("key.pem").toPath());
     server = build(SslContextBuilder.forServer(key, chain).clientAuth(ClientAuth.REQUIRE), authority);
     client = build(
         SslContextBuilder.forClient().keyManager(key, chain).endpointIdentificationAlgorithm("HTTPS"), authority);
@@ -54,14 +50,26 @@ public final class MutualTls {
   /// Throws [IllegalArgumentException] if one is missing or invalid.
   public static MutualTls load(Path directory) {
     try {
-      return new MutualTls(directory);
+      return new MutualTls(directory, certificates(file(directory, "ca.pem")), certificates(file(directory, "cert.pem")),
+          privateKey(file(directory, "key.pem").toPath()));
     } catch (IOException | IllegalArgumentException e) {
       throw new IllegalArgumentException(e.getMessage()
           + "; a TLS directory holds ca.pem, cert.pem and key.pem (PKCS #8, not encrypted)", e);
     }
   }
 
-  private File file(String name) {
+  /// Credentials that all parties share: a self-signed certificate, which is its own authority, and its EC key, both in DER.
+  public static MutualTls shared(byte[] certificate, byte[] key) {
+    try {
+      X509Certificate[] chain =
+          {(X509Certificate) CertificateFactory.getInstance("X.509").generateCertificate(new ByteArrayInputStream(certificate))};
+      return new MutualTls(Path.of("memory"), chain, chain, KeyFactory.getInstance("EC").generatePrivate(new PKCS8EncodedKeySpec(key)));
+    } catch (GeneralSecurityException | SSLException e) {
+      throw new IllegalArgumentException("the shared credentials are not valid: " + e.getMessage(), e);
+    }
+  }
+
+  private static File file(Path directory, String name) {
     Path file = directory.resolve(name);
     if (!Files.isReadable(file)) {
       throw new IllegalArgumentException(file + " cannot be read");
@@ -108,7 +116,7 @@ public final class MutualTls {
     throw new IllegalArgumentException(file + " is no RSA, Ed25519, Ed448 or EC key; " + NAMED_CURVE);
   }
 
-  private static SslContext build(SslContextBuilder builder, File authority) throws SSLException {
+  private static SslContext build(SslContextBuilder builder, X509Certificate[] authority) throws SSLException {
     return builder.sslProvider(SslProvider.JDK).protocols("TLSv1.3").trustManager(authority).build();
   }
 

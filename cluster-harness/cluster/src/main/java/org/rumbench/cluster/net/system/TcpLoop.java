@@ -83,9 +83,14 @@ public final class TcpLoop implements Network, AutoCloseable {
   /// A loop for outgoing connections that has no thread: the calling one must run it with [#manual]. Empty without
   /// Netty's native epoll transport, because a Java selector cannot wait for less than a millisecond.
   public static Optional<TcpLoop> onCallingThread() {
+    return onCallingThread(TcpOptions.EMBEDDED);
+  }
+
+  /// The same with other options.
+  public static Optional<TcpLoop> onCallingThread(TcpOptions options) {
     return Epoll.isAvailable()
         ? Optional.of(new TcpLoop(
-            new ManualIoEventLoop(Thread.currentThread(), EpollIoHandler.newFactory()), TcpOptions.EMBEDDED))
+            new ManualIoEventLoop(Thread.currentThread(), EpollIoHandler.newFactory()), options))
         : Optional.empty();
   }
 

@@ -1,0 +1,244 @@
+package org.rumbench.harness.command;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.assertj.core.data.Percentage;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Assumptions;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.rumbench.analysis.Metric;
+import org.rumbench.cluster.net.system.Waiting;
+import org.rumbench.harness.Main;
+import org.rumbench.harness.plan.NodeHosts;
+import org.rumbench.harness.processes.NodeProcessMain;
+import org.rumbench.result.Cell;
+import org.rumbench.result.RunChecks;
+import org.rumbench.result.RunRecord;
+import org.rumbench.result.RunStore;
+import org.rumbench.runtime.system.JvmFlags;
+
+/// Nodes that a command of the user's starts, on loopback and in namespaces that the test creates.
+@EnabledOnOs(OS.LINUX)
+class NodeHostsTest {
+  private static final String HOSTS = "nodes.hosts=127.0.0.1,127.0.0.2,127.0.0.3";
+  private static final String EXPERIMENT = """
+      name: small
+      designs: [leveled]
+      settings:
+        target: processes
+        workload: {records: 3000, overwrites: 2}
+        memory.budgetMiB: 2
+        cluster.timeoutMillis: 20000
+        run: {seconds: 1, rate: 100}
+        jvm: {heapMiB: 128, gc: serial, compiler: c1}
+        floor: false
+      phases: [run]
+      """;
+
+  @TempDir
+  private Path directory;
+  private TestNodes commands;
+  private Path files;
+
+  @BeforeEach
+  void open() throws IOException {
+    commands = new TestNodes(directory);
+    // A shell would choke on this name.
+    files = Files.createDirectory(directory.resolve("it's $(here)"));
+    Files.writeString(directory.resolve("small.yaml"), EXPERIMENT);
+    launcher("launcher", "", "");
+  }
+
+  @AfterEach
+  void close() {
+    commands.close();
+  }
+
+  /// A stand-in for the script `rumbench`, which needs a package.
+  private Path launcher(String name, String before, String moreClasses) throws IOException {
+    List<String> java = TestNodes.java("");
+    return Files.setPosixFilePermissions(Files.writeString(directory.resolve(name), "#!/bin/sh\nshift\necho $$ >>" + directory.resolve("pids")
+        + "\n" + before + "\nexec " + java.getFirst() + " " + String.join(" ", JvmFlags.REQUIRED) + " \"$@\" -cp '"
+        + System.getProperty("java.class.path") + moreClasses + "' " + NodeProcessMain.class.getName() + "\n"),
+        PosixFilePermissions.fromString("rwx------"));
+  }
+
+  private List<String> command(String experiment, String out, String... settings) {
+    List<String> words = TestNodes.java(Main.class.getName());
+    words.addAll(experiment.equals("--resume") ? List.of("run", experiment, out) : List.of("run", experiment, "--out", out));
+    Stream.of(settings).forEach(setting -> words.addAll(List.of("--set", setting)));
+    return words;
+  }
+
+  private TestNodes.Started run(String launch, String... settings) throws IOException {
+    return commands.process(command("small.yaml", "run",
+        Stream.concat(Stream.of("nodes.launch=" + launch, "nodes.dir=" + files), Stream.of(settings)).toArray(String[]::new)));
+  }
+
+  private String local(String launcher) {
+    return "env HOST={host} " + directory.resolve(launcher);
+  }
+
+  private static String builtIn(String name) {
+    return Path.of("../../workloads/experiments", name + ".yaml").toAbsolutePath().toString();
+  }
+
+  private RunRecord record(String name) throws IOException {
+    assertThat(RunChecks.verify(directory.resolve(name))).isEmpty();
+    return RunStore.load(directory.resolve(name)).record();
+  }
+
+  private Stream<ProcessHandle> liveNodes() {
+    try {
+      return Files.readAllLines(directory.resolve("pids")).stream().flatMap(pid -> ProcessHandle.of(Long.parseLong(pid)).stream())
+          .filter(node -> node.info().command().isPresent());
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource(delimiter = '|', quoteCharacter = '^', textBlock = """
+      nodes.launch=x{host} nodes.hosts=a,b,-oProxyCommand=c | is no host name
+      nodes.launch=x{host} nodes.hosts=a,b,c;d              | is no host name
+      nodes.launch=x{host} nodes.hosts=a,b                  | 2 hosts for 3 nodes
+      nodes.launch=x nodes.hosts=a,b,c                      | {host} in its command
+      nodes.hosts=a,b,c                                     | needs target=processes and nodes.launch
+      nodes.launch='x                                       | closing quote
+      nodes.launch=x data.dir=d                             | go to nodes.dir
+      """)
+  void thePlanRefuses(String settings, String reason) {
+    commands.thread("run ~/small.yaml --plan --set " + settings.replace(" ", " --set ")).expectOneLine(2, reason);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"  nodes.launch: touch here", "aliases: {size: {nodes.launch: 'touch {}'}}"})
+  void anExperimentFileCannotNameACommand(String line) throws IOException {
+    Files.writeString(directory.resolve("small.yaml"), EXPERIMENT.replace("phases:", line + "\nphases:"));
+
+    commands.thread("run ~/small.yaml --plan" + (line.startsWith("aliases") ? " --set size=1" : "")).expectOneLine(2, "nodes.launch");
+  }
+
+  @Test
+  @Tag("deep")
+  void eachUnfitHostIsNamedBeforeAnythingIsMeasured() throws IOException {
+    String onlyLast = "[ \"$HOST\" != 127.0.0.3 ] || ";
+    Files.writeString(Files.createDirectories(directory.resolve("127.0.0.3/org/rumbench")).resolve("Newer.class"), "");
+    launcher("newer", "", ":" + directory + "/'\"$HOST\"'");
+    launcher("absent", onlyLast + "{ echo 'ssh: No route to host'; exit 255; }", "");
+
+    run(local("newer"), HOSTS).expectOneLine(2, "node-2 on 127.0.0.3 has another build");
+    run(local("absent"), HOSTS).expectOneLine(2, "node-2 on 127.0.0.3 ended with exit status 255: ssh: No route to host");
+    run(local("launcher"), HOSTS, "workload.records=1000000000", "workload.ycsb.fieldlength=1000", "memory.budgetMiB=0")
+        .expectOneLine(2, "node-0 on 127.0.0.1 needs");
+
+    assertThat(files).isEmptyDirectory();
+    assertThat(directory.resolve("run")).doesNotExist();
+    Optional<Path> faketime = Stream.of("x86_64", "aarch64").map(cpu -> Path.of("/usr/lib/" + cpu + "-linux-gnu/faketime/libfaketimeMT.so.1"))
+        .filter(Files::exists).findFirst();
+    Assumptions.assumeTrue(faketime.isPresent(), "libfaketime is not installed");
+    launcher("early", onlyLast + "export LD_PRELOAD=" + faketime.get() + " FAKETIME=+90 FAKETIME_DONT_FAKE_MONOTONIC=1 FAKETIME_FORCE_MONOTONIC_FIX=0", "");
+    run(local("early"), HOSTS).expectOneLine(2, "the clock of node-2 on 127.0.0.3 is ");
+  }
+
+  @Test
+  @Tag("deep")
+  void aSilentHostFailsItsCellAndTheRunResumes() throws IOException {
+    TestNodes.Started run = run(local("launcher"), HOSTS, "engines=leveled,bitcask", "workload.records=200", "run.seconds=20")
+        .awaitOutput("warmUp ");
+    ProcessHandle victim = liveNodes().toList().getLast();
+    commands.process(List.of("kill", "-STOP", Long.toString(victim.pid()))).expect(0);
+
+    assertThat(run.expect(1)).containsPattern("node-. on 127.0.0.. has not answered for 10 s");
+
+    assertThat(record("run").cells()).filteredOn(Cell::isComplete).extracting(Cell::design).containsExactly("bitcask");
+    commands.process(command("--resume", "run")).expectOneLine(2, "never taken from a record");
+    commands.process(command("--resume", "run", "nodes.launch=" + local("launcher"), HOSTS, "nodes.dir=" + files)).expect(0);
+    assertThat(record("run").cells()).hasSize(2).allMatch(Cell::isComplete);
+  }
+
+  @Test
+  @Tag("deep")
+  void noNodeOutlivesTheDriver() throws IOException {
+    run(local("launcher"), HOSTS, "workload.records=200", "run.seconds=600").awaitOutput("warmUp ");
+    assertThat(liveNodes()).hasSize(3);
+
+    ProcessHandle.current().children().forEach(ProcessHandle::destroyForcibly);
+
+    Waiting.until(() -> liveNodes().findAny().isEmpty(), "the nodes to end");
+    assertThat(files).isEmptyDirectory();
+  }
+
+  @Test
+  @Tag("deep")
+  void theQuickstartAndNodeLossRunThroughSsh() throws IOException {
+    Assumptions.assumeTrue(Files.isExecutable(Path.of("/usr/sbin/sshd")) && Files.isDirectory(Path.of("/run/sshd")), "sshd is not installed");
+    String port = TestNodes.freePorts(1).getFirst();
+    commands.process(List.of("sh", "-ec", "for key in host user; do ssh-keygen -q -t ed25519 -N '' -f $key; done")).expect(0);
+    commands.process(List.of("/usr/sbin/sshd", "-De", "-f", "/dev/null", "-h", directory + "/host", "-oListenAddress=127.0.0.1:" + port,
+        "-oAuthorizedKeysFile=" + directory + "/user.pub", "-oStrictModes=no", "-oPidFile=none")).awaitOutput("Server listening");
+    List<String> remote = List.of("nodes.launch=ssh -F none -i " + directory + "/user -p " + port + " -oBatchMode=yes -oLogLevel=error "
+        + "-oStrictHostKeyChecking=no -oUserKnownHostsFile=/dev/null 127.0.0.1 env SECRET=hunter2 " + local("launcher"), HOSTS + ",127.0.0.4,127.0.0.5",
+        "nodes.dir=" + files, "target=processes", "engines=leveled", "workload.records=1000", "jvm.heapMiB=128", "jvm.compiler=c1",
+        "run.rate=100", "run.repeats=1");
+
+    TestNodes.Started quickstart = commands.process(command(builtIn("quickstart"), "quickstart",
+        Stream.concat(remote.stream(), Stream.of("max.seconds=2", "run.seconds=2", "storage=channel")).toArray(String[]::new)));
+    assertThat(quickstart.exit().join()).as("%s", quickstart.output()).isIn(0, 3);
+    TestNodes.Started loss = commands.process(command(builtIn("node-loss"), "loss", remote.toArray(String[]::new)));
+    assertThat(loss.exit().join()).as("%s", loss.output()).isIn(0, 3);
+
+    RunRecord record = record("quickstart");
+    assertThat(record.floor().noopOperationsPerSecond()).isPositive();
+    assertThat(record.provenance().configuration().get(NodeHosts.MACHINES)).contains("node-2 on 127.0.0.3: ");
+    assertThat(record("loss").cells()).singleElement().satisfies(
+        cell -> assertThat(Objects.requireNonNull(cell.faults()).agreement().differingKeys()).isZero());
+    commands.process(List.of("grep", "-rl", "hunter2", "quickstart", "loss")).expect(1);
+    assertThat(files).isEmptyDirectory();
+  }
+
+  /// Everything happens in a network namespace of the test's own, which has no way out.
+  @Test
+  @Tag("deep")
+  void nodesInNamespacesUseTlsAndWriteWhatLocalOnesDo() throws IOException {
+    String network = """
+        PATH=$PATH:/usr/sbin:/sbin
+        mount -t tmpfs tmpfs /run
+        ip link set lo up; ip link add switch type bridge; ip address add 10.9.0.1/24 dev switch; ip link set switch up
+        for n in 0 1 2; do
+          ip netns add n$n; ip link add port$n type veth peer name eth0 netns n$n; ip link set port$n master switch up
+          ip -n n$n address add 10.9.0.1$n/24 dev eth0; ip -n n$n link set eth0 up; ip -n n$n link set lo up
+        done
+        exec "$@"
+        """;
+    List<String> isolated = List.of("sh", "-c", "exec unshare -rnm sh -ec \"$0\" sh \"$@\"", network);
+    Assumptions.assumeTrue(commands.process(Stream.concat(isolated.stream(), Stream.of("true")).toList()).exit().join() == 0,
+        "network namespaces are not permitted");
+
+    for (List<String> command : List.of(command("small.yaml", "local"), Stream.concat(isolated.stream(), command("small.yaml", "apart",
+        "nodes.launch=ip netns exec n{node} " + directory.resolve("launcher"), "nodes.hosts=10.9.0.10,10.9.0.11,10.9.0.12").stream()).toList())) {
+      TestNodes.Started run = commands.process(command);
+      assertThat(run.exit().join()).as("%s", run.output()).isIn(0, 3);
+    }
+
+    assertThat(Metric.ENGINE_WRITE.of(record("apart").cells().getFirst()).orElseThrow())
+        .isCloseTo(Metric.ENGINE_WRITE.of(record("local").cells().getFirst()).orElseThrow(), Percentage.withPercentage(5));
+  }
+}
