@@ -37,7 +37,8 @@ class FrontierStudyTest {
 
     assertThat(dots).hasSize(6).noneMatch(dot -> dot.isDominated(dots)).allSatisfy(dot -> {
       double dead = dot.isDefault() ? 0.4 : Double.parseDouble(dot.setting().replaceFirst(".*=", ""));
-      assertThat(dot.y()).as("%s", dot).isCloseTo(1.09 / dead, withinPercentage(15));
+      // Merges begin when a segment closes: on average half a segment late, which is 2 % of the data.
+      assertThat(dot.y()).as("%s", dot).isCloseTo(1.09 / (dead + 0.02), withinPercentage(5));
       assertThat(dot.x()).as("%s", dot).isCloseTo(1.09 * -Math.log(1 - dead) / dead, withinPercentage(10));
     });
     assertThat(rows.getFirst()).contains("1.01", "no setting fits");

@@ -111,7 +111,7 @@ class LadderStudyTest {
     assertThat(Studies.verify(run.record())).isEmpty();
     assertThat(run.record().cells().getFirst().phases()).map(Phase::name)
         .containsExactly("load", "low", "over", "after");
-    StudyView.Curves median = (StudyView.Curves) Studies.views(run).getFirst().blocks().get(1);
+    StudyView.Curves median = (StudyView.Curves) Studies.views(run).getFirst().blocks().get(3);
     assertThat(median.lines().getFirst().points()).containsOnlyKeys(100.0, 200.0);
   }
 }

@@ -46,6 +46,6 @@ class DataSizeStudyTest {
         .hasEntrySatisfying(size, expected -> assertThat(expected.median()).isCloseTo(value.median(), withinPercentage(30))));
     assertThat(forecast.points().lastKey()).isEqualTo(1e6);
     assertThat(lines.getLast().points()).as("universal has no cost model").isEmpty();
-    assertThat(run.view().finding()).startsWith("Measured from 10 MB to 31 MB.");
+    assertThat(run.view().finding()).startsWith("From 10 MB to 31 MB,");
   }
 }
