@@ -7,6 +7,7 @@ import java.util.Locale;
 import java.util.Objects;
 import java.util.Set;
 import java.util.SortedMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.rumbench.report.draw.Page;
 import org.rumbench.report.draw.Table;
@@ -51,8 +52,10 @@ final class EnvironmentSection {
     table.row("source commit", List.of(p.commit() + (p.isDirty() ? " with uncommitted changes" : "")))
         .row("started", List.of(p.startTime()))
         .row("command line", List.of(p.commandLine()))
-        .row("seed", List.of(Long.toString(p.seed())))
-        .row("host", List.of(p.host()))
+        .row("seed", List.of(Long.toString(p.seed())));
+    List<String> hosts = Stream.ofNullable(p.configuration().get("nodes.machines")).flatMap(text -> Stream.of(text.split("; ", -1))).toList();
+    hosts.forEach(host -> table.row("host of a node", List.of(host)));
+    table.row(hosts.isEmpty() ? "host" : "host of the driver, described below", List.of(p.host()))
         .row("CPU", List.of(p.cpu() + ", " + p.cores() + " available"))
         .row("memory", List.of(Text.bytes(p.memoryBytes())))
         .row("kernel", List.of(p.kernel()))

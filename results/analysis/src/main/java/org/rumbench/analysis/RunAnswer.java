@@ -69,7 +69,8 @@ public record RunAnswer(
   /// cluster on other hosts below four fifths.
   private static Stream<String> driverLimit(RunRecord run, RunAnswer answer) {
     Double floor = run.floor().noopOperationsPerSecond();
-    if (floor == null || run.floor().bareExchangeOperationsPerSecond() != null || answer.metrics.stream().noneMatch(Metric::isTimed)) {
+    if (floor == null || run.floor().bareExchangeOperationsPerSecond() != null
+        || (answer.metrics.stream().noneMatch(Metric::isTimed) && !run.provenance().configuration().containsKey("nodes.machines"))) {
       return Stream.empty();
     }
     return run.cells().stream().filter(cell -> cell.closedLoop().isPresent())

@@ -40,7 +40,7 @@ public record SetupDifference(String name, @Nullable String base, @Nullable Stri
 
   /// Settings that change no metric.
   private static final Set<String> WITHOUT_EFFECT =
-      Set.of("cluster.basePort", "data.dir", "data.keep", "engines", "engines.files", "floor", "nodes.dir", "plugins.files",
+      Set.of("cluster.basePort", "data.dir", "data.keep", "engines", "engines.files", "floor", "nodes.dir", "nodes.machines", "plugins.files",
           "plugins.path", "run.repeats",
           "points", CheckRow.ABSENT_DESIGNS, "workload.trace", "workload.traceFile"); // A trace is identified by its digest.
 
@@ -142,6 +142,8 @@ public record SetupDifference(String name, @Nullable String base, @Nullable Stri
     add(all, "memory", memory(base), memory(candidate));
     add(all, "kernel", base.kernel(), candidate.kernel());
     add(all, "file system", base.filesystem(), candidate.filesystem());
+    add(all, "nodes' hosts", base.configuration().getOrDefault("nodes.machines", "none"),
+        candidate.configuration().getOrDefault("nodes.machines", "none"));
     add(all, "Java", base.javaVersion(), candidate.javaVersion());
     // Most flags follow from settings that are already listed.
     if (all.stream().noneMatch(each -> each.name.startsWith(JVM))) {

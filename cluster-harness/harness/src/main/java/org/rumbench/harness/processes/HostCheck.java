@@ -35,7 +35,8 @@ public final class HostCheck {
     try {
       var _ = launches.getFirst().credentials().options();
       launches.forEach(launch -> processes.add(launch.start(_ -> {})));
-      List<String> descriptions = IntStream.range(0, launches.size()).mapToObj(id -> check(launches.get(id), processes.get(id), cells)).toList();
+      List<String> descriptions = IntStream.range(0, launches.size()).mapToObj(id -> check(launches.get(id), processes.get(id), cells,
+          launches.stream().filter(other -> other.address().equals(launches.get(id).address())).count())).toList();
       checkReach(launches, processes, widest.intOf("cluster.basePort"));
       return descriptions;
     } catch (IllegalStateException | IllegalArgumentException e) {
@@ -45,7 +46,7 @@ public final class HostCheck {
     }
   }
 
-  private static String check(NodeLaunch launch, NodeProcess process, List<Configuration> cells) {
+  private static String check(NodeLaunch launch, NodeProcess process, List<Configuration> cells, long nodesOnHost) {
     String name = launch.name();
     Pipe.Host host = TcpLoop.await(launch.prepare(process, false));
     UserException.require(host.build().equals(BuildDigest.current()),
@@ -59,7 +60,7 @@ public final class HostCheck {
     Machine machine = host.machine();
     for (Configuration cell : cells) {
       double neededBytes = ExperimentPlan.workload(cell).loadedBytes() * (1 - cell.doubleOf("workload.valueCompressibility"))
-          * cell.longOf("cluster.replicas") / cell.longOf("cluster.nodes");
+          * nodesOnHost * cell.longOf("cluster.replicas") / cell.longOf("cluster.nodes");
       UserException.require(cell.text("storage").equals("memory") || neededBytes <= host.usableBytes(), String.format(Locale.ROOT,
           "%s needs %,.0f MB for its records, and has %,d MB free; free some, lower workload.records or set %s", name,
           Math.ceil(neededBytes / 1e6), host.usableBytes() / 1_000_000, NodeHosts.DIRECTORY));

@@ -45,6 +45,8 @@ final class NodeProcess {
   private final AtomicLong unansweredPings = new AtomicLong();
   private volatile long roundTripNanos = Long.MAX_VALUE;
   private volatile long aheadNanos;
+  private volatile boolean isEnding;
+  private volatile boolean isSilent;
   private volatile @Nullable String exit;
   private volatile @Nullable Process pauser;
 
@@ -53,7 +55,9 @@ final class NodeProcess {
     this.onOutput = onOutput;
     this.name = name;
     this.isLaunched = !launcher.isEmpty();
-    List<String> command = new ArrayList<>(launcher);
+    // Ctrl-C reaches the whole process group, but the cell still needs its nodes to store what it has measured.
+    List<String> command = new ArrayList<>(isLaunched ? List.of("/bin/sh", "-c", "trap '' INT; exec \"$@\"", "sh") : List.of());
+    command.addAll(launcher);
     command.add(isLaunched ? "node-process" : Path.of(System.getProperty("java.home"), "bin", "java").toString());
     command.addAll(jvmFlags);
     command.addAll(List.of("-XX:+ExitOnOutOfMemoryError", "-Dstdout.encoding=UTF-8"));
@@ -75,8 +79,9 @@ final class NodeProcess {
 
   /// Pings it each second, and gives it up after too many without a reply.
   private void watch() {
-    while (exit == null) {
+    while (exit == null && !isEnding) {
       if (unansweredPings.incrementAndGet() > (roundTripNanos == Long.MAX_VALUE ? START_SECONDS : SILENCE_SECONDS)) {
+        isSilent = true;
         exit = name + " has not answered for " + (unansweredPings.get() - 1) + " s";
         process.descendants().forEach(ProcessHandle::destroyForcibly);
         process.destroyForcibly();
@@ -105,6 +110,11 @@ final class NodeProcess {
   /// How far its [System#nanoTime] is ahead of ours.
   long aheadNanos() {
     return aheadNanos;
+  }
+
+  /// Whether it has ended on a host that may still answer.
+  boolean hasCrashed() {
+    return exit != null && !isSilent;
   }
 
   /// Why it has ended; null while it runs.
@@ -215,6 +225,7 @@ final class NodeProcess {
   /// Ends it, so that a launched one removes its directory. Returns whether it has.
   boolean end() {
     if (isLaunched) {
+      isEnding = true;
       requests.close();
     } else {
       kill();

@@ -78,7 +78,9 @@ public final class NodeProcessMain {
       Executor workers = Executors.newCachedThreadPool();
       for (String line = in.readLine(); line != null; line = in.readLine()) {
         Pipe.Request request = Pipe.JSON.readValue(line, Pipe.Request.class);
-        workers.execute(() -> System.out.println(Pipe.REPLY + Pipe.JSON.writeValueAsString(main.reply(request))));
+        // The end of the input must find the directory known.
+        Executor executor = request.command() == Pipe.Command.PREPARE ? Runnable::run : workers;
+        executor.execute(() -> System.out.println(Pipe.REPLY + Pipe.JSON.writeValueAsString(main.reply(request))));
       }
     } catch (RuntimeException | Error e) {
       e.printStackTrace(System.out);

@@ -31,7 +31,9 @@ final class NodeSite {
 
   private @Nullable ProcessMeter meter;
   private @Nullable Path directory;
-  private double foreignSeconds;
+  private double othersSeconds;
+  private double stolenSeconds;
+  private double throttledSeconds;
 
   synchronized Pipe.Host prepare(Pipe.Place place) throws IOException {
     Path parent = !place.parent().isEmpty() ? Path.of(place.parent()).toAbsolutePath()
@@ -62,11 +64,15 @@ final class NodeSite {
     }
   }
 
-  synchronized Pipe.Usage usage() {
+  synchronized ProcessUse usage() {
     ProcessUse since = Objects.requireNonNull(meter).take(null, true);
-    foreignSeconds += (Objects.requireNonNullElse(since.otherProcessorSeconds(), 0.0) + Objects.requireNonNullElse(since.stolenSeconds(), 0.0))
-        / Runtime.getRuntime().availableProcessors();
-    return new Pipe.Usage(ProcessMeter.totalOf(ProcessHandle.current().pid()), foreignSeconds);
+    int cpus = Runtime.getRuntime().availableProcessors();
+    othersSeconds += Objects.requireNonNullElse(since.otherProcessorSeconds(), 0.0) / cpus;
+    stolenSeconds += Objects.requireNonNullElse(since.stolenSeconds(), 0.0) / cpus;
+    throttledSeconds += Objects.requireNonNullElse(since.throttledSeconds(), 0.0);
+    ProcessUse own = ProcessMeter.totalOf(ProcessHandle.current().pid());
+    return new ProcessUse(own.processorSeconds(), othersSeconds, own.residentBytes(), own.deviceReadBytes(), own.deviceWrittenBytes(),
+        stolenSeconds, throttledSeconds, null);
   }
 
   /// Removes the directory that [#prepare] has created, in which an engine may still be at work.

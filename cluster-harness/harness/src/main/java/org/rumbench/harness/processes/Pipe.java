@@ -15,7 +15,6 @@ import org.rumbench.engine.ReadOutcome;
 import org.rumbench.harness.machine.Machine;
 import org.rumbench.harness.targets.EventLog;
 import org.rumbench.harness.targets.NodeSample;
-import org.rumbench.result.ProcessUse;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -40,7 +39,7 @@ final class Pipe {
     BIND,
     /// Connects to the given address.
     REACH,
-    /// Returns the node's [Usage].
+    /// Returns the node's use since its start; the time of other processes and steal time are per CPU.
     USAGE,
     /// Ends the process at once and without a reply, as SIGKILL does.
     HALT,
@@ -78,9 +77,6 @@ final class Pipe {
   record Host(String directory, String build, List<String> software, Machine machine, long usableBytes) {}
 
   record Bind(NodeAddress address, RunCredentials credentials) {}
-
-  /// Since its start; `foreignSeconds` is the time of other processes and the hypervisor, per CPU.
-  record Usage(ProcessUse own, double foreignSeconds) {}
 
   record Start(int id, String design, SortedMap<String, String> settings, String directory, ClusterView view) {}
 

@@ -62,8 +62,9 @@ public final class ProcessTarget implements MeasuredTarget {
   private final ClusterView view;
   private final ClusterClient client;
   private final ClientPort port;
-  /// The driver's and then the nodes' usage at the last [#withNodes].
+  /// The nodes' usage at the last [#withNodes].
   private List<NodeUsage> earlier = List.of();
+  private double earlierDriverSeconds;
 
   /// Starts the nodes with these flags and their directories below `data`, and connects the client.
   public ProcessTarget(StoreSetup setup, Path data, List<String> jvmFlags, WallTime time) {
@@ -131,24 +132,31 @@ public final class ProcessTarget implements MeasuredTarget {
     return nodes.stream().flatMap(node -> node.host().stream());
   }
 
-  /// A launched node need not descend from this process, so it reports its own usage. Others' use is known only if no two
-  /// share a machine.
+  /// A launched node need not descend from this process, so it reports its own usage. Of the hosts' faults the worst counts,
+  /// scaled to this host's CPUs; other processes count only on a host that nodes and driver do not share.
   @Override
   public @Nullable ProcessUse withNodes(@Nullable ProcessUse local) {
     if (local == null || hosts().findAny().isEmpty()) {
       return local;
     }
     List<NodeUsage> before = earlier;
-    earlier = Stream.concat(Stream.of(NodeUsage.NONE.plus(new Pipe.Usage(ProcessMeter.totalOf(ProcessHandle.current().pid()), 0))),
-        usage().stream()).toList();
+    earlier = usage();
+    ProcessUse driver = ProcessMeter.totalOf(ProcessHandle.current().pid());
+    double driverSeconds = driver.processorSeconds() - earlierDriverSeconds;
+    earlierDriverSeconds = driver.processorSeconds();
     Function<ToDoubleFunction<NodeUsage>, DoubleStream> added = figure -> IntStream.range(0, before.size())
         .mapToDouble(i -> Math.max(0, figure.applyAsDouble(earlier.get(i)) - figure.applyAsDouble(before.get(i))));
-    boolean areApart = Stream.concat(hosts().map(host -> host.machine().host()), Stream.of(Machine.hostName())).distinct().count() > nodes.size();
-    Double others = !areApart ? null : Double.valueOf(Math.max(Objects.requireNonNullElse(local.otherProcessorSeconds(), 0.0),
-        added.apply(NodeUsage::foreignSeconds).max().orElse(0) * Runtime.getRuntime().availableProcessors()));
-    return new ProcessUse(added.apply(NodeUsage::cpuSeconds).sum(), others,
-        known(earlier.stream().mapToDouble(NodeUsage::residentBytes).sum()), known(added.apply(NodeUsage::deviceReadBytes).sum()),
-        known(added.apply(NodeUsage::deviceWrittenBytes).sum()), local.stolenSeconds(), local.throttledSeconds(), local.pausedSeconds());
+    int cpus = Runtime.getRuntime().availableProcessors();
+    double[] others = DoubleStream.concat(added.apply(NodeUsage::othersSeconds).map(seconds -> seconds * cpus),
+        DoubleStream.of(Objects.requireNonNullElse(local.otherProcessorSeconds(), 0.0))).toArray();
+    List<String> names = Stream.concat(hosts().map(host -> host.machine().host()), Stream.of(Machine.hostName())).toList();
+    return new ProcessUse(driverSeconds + added.apply(NodeUsage::cpuSeconds).sum(),
+        IntStream.range(0, others.length).filter(i -> Collections.frequency(names, names.get(i)) == 1).mapToObj(i -> others[i])
+            .max(Double::compare).orElse(null),
+        known(earlier.stream().mapToDouble(NodeUsage::residentBytes).sum() + Objects.requireNonNullElse(driver.residentBytes(), 0L)),
+        known(added.apply(NodeUsage::deviceReadBytes).sum()), known(added.apply(NodeUsage::deviceWrittenBytes).sum()),
+        Math.max(Objects.requireNonNullElse(local.stolenSeconds(), 0.0), cpus * added.apply(NodeUsage::stolenSeconds).max().orElse(0)),
+        Objects.requireNonNullElse(local.throttledSeconds(), 0.0) + added.apply(NodeUsage::throttledSeconds).sum(), local.pausedSeconds());
   }
 
   private static @Nullable Long known(double bytes) {

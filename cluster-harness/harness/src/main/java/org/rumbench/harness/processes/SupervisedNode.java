@@ -133,11 +133,11 @@ final class SupervisedNode {
     return process == null ? usage : usage.plus(used());
   }
 
-  private Pipe.Usage used() {
+  private ProcessUse used() {
     if (!how.hasLauncher()) {
-      return new Pipe.Usage(ProcessMeter.totalOf(process().pid()), 0);
+      return ProcessMeter.totalOf(process().pid());
     }
-    return serving.isDone() ? process().call(Pipe.Command.USAGE, Pipe.Usage.class) : new Pipe.Usage(new ProcessUse(0, null, null, 0L, 0L), 0);
+    return serving.isDone() ? process().call(Pipe.Command.USAGE, ProcessUse.class) : new ProcessUse(0, null, null, 0L, 0L);
   }
 
   synchronized void pause() {
@@ -157,7 +157,7 @@ final class SupervisedNode {
     resume();
     fetchLatencies();
     NodeProcess victim = process();
-    Pipe.Usage used = used();
+    ProcessUse used = used();
     long sampledNanos = isResponsive() ? System.nanoTime() : victim.startNanos();
     sample();
     process = null;
@@ -171,10 +171,11 @@ final class SupervisedNode {
     if (process == null && host == null) {
       return;
     }
-    // Only a process on its host can remove the directory of a killed node.
-    NodeProcess last = process != null ? process : how.start(System.out::println);
+    // Only a process on its host can remove the directory of a killed or crashed node.
+    NodeProcess running = process == null || (host != null && process.hasCrashed()) ? null : process;
+    NodeProcess last = running != null ? running : how.start(System.out::println);
     try {
-      if (process == null) {
+      if (running == null) {
         var _ = TcpLoop.await(how.prepare(last, true));
       } else if (isResponsive()) {
         last.call(Pipe.Command.STOP, Boolean.class);

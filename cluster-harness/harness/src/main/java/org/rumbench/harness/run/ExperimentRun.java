@@ -157,7 +157,7 @@ public final class ExperimentRun {
       progress.onPlan(plan.cells());
       PendingRun pending = directories.pending();
       pending.write(RunInputs.FILE, start.inputs());
-      Floor floor = checkpoint == null ? probe(directories) : checkpoint.run().record().floor();
+      Floor floor = checkpoint == null ? probe(directories, hosts.isEmpty()) : checkpoint.run().record().floor();
       RunFlow.Saving saving = measured -> pending.save(assembly.record(measured, floor), measured.timeline());
       RunFlow running = new RunFlow(plan, start.rates(), directories, terminal, progress, saving);
       if (checkpoint != null) {
@@ -220,12 +220,14 @@ public final class ExperimentRun {
         : String.valueOf(e.getMessage() == null ? e : e.getMessage());
   }
 
-  private Floor probe(RunDirectories directories) throws IOException, InterruptedException {
+  private Floor probe(RunDirectories directories, boolean hasDataHere) throws IOException, InterruptedException {
     progress.onWork("probing the machine");
     List<LatencySummary> probes = new ArrayList<>();
     try (HiccupMeter meter = new HiccupMeter(() -> 0)) {
-      Histogram syncs = SyncProbe.run(directories.data());
-      probes.add(directories.pending().write("floor", "probe", "SYNC", LatencyKind.PROBE, List.of(syncs)));
+      if (hasDataHere) {
+        Histogram syncs = SyncProbe.run(directories.data());
+        probes.add(directories.pending().write("floor", "probe", "SYNC", LatencyKind.PROBE, List.of(syncs)));
+      }
       TimeUnit.SECONDS.sleep(1);
       probes.add(directories.pending().write("floor", "probe", "HICCUP", LatencyKind.PROBE, List.of(meter.take())));
     }

@@ -24,6 +24,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.rumbench.analysis.Metric;
+import org.rumbench.analysis.SetupDifference;
 import org.rumbench.cluster.net.system.Waiting;
 import org.rumbench.harness.Main;
 import org.rumbench.harness.plan.NodeHosts;
@@ -208,8 +209,10 @@ class NodeHostsTest {
     RunRecord record = record("quickstart");
     assertThat(record.floor().noopOperationsPerSecond()).isPositive();
     assertThat(record.provenance().configuration().get(NodeHosts.MACHINES)).contains("node-2 on 127.0.0.3: ");
+    assertThat(Objects.requireNonNull(record.cells().getFirst().phase("max").orElseThrow().process()).residentBytes())
+        .as("four heaps, three of them behind sshd").isGreaterThan(4L * 128 << 20);
     assertThat(record("loss").cells()).singleElement().satisfies(
-        cell -> assertThat(Objects.requireNonNull(cell.faults()).agreement().differingKeys()).isZero());
+        cell -> assertThat(Objects.requireNonNull(Objects.requireNonNull(cell.faults()).agreement()).differingKeys()).isZero());
     commands.process(List.of("grep", "-rl", "hunter2", "quickstart", "loss")).expect(1);
     assertThat(files).isEmptyDirectory();
   }
@@ -238,6 +241,7 @@ class NodeHostsTest {
       assertThat(run.exit().join()).as("%s", run.output()).isIn(0, 3);
     }
 
+    assertThat(SetupDifference.ofMachines(record("local").provenance(), record("apart").provenance()).toString()).contains("nodes' hosts");
     assertThat(Metric.ENGINE_WRITE.of(record("apart").cells().getFirst()).orElseThrow())
         .isCloseTo(Metric.ENGINE_WRITE.of(record("local").cells().getFirst()).orElseThrow(), Percentage.withPercentage(5));
   }

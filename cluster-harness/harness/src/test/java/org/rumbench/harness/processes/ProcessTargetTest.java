@@ -20,7 +20,6 @@ import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.rumbench.cluster.membership.NodeAddress;
 import org.rumbench.cluster.net.system.Waiting;
 import org.rumbench.harness.UserException;
 import org.rumbench.harness.machine.Home;
@@ -94,8 +93,8 @@ class ProcessTargetTest {
   static final class Parent {
     static void main() throws IOException {
       List<NodeProcess> children = Stream.of("running", "stopped")
-          .map(name -> new NodeProcess(name, JvmFlags.REQUIRED)).toList();
-      children.forEach(child -> child.send(Pipe.Command.BIND, 0, NodeAddress.class).join());
+          .map(name -> new NodeProcess(name, List.of(), JvmFlags.REQUIRED, System.out::println)).toList();
+      children.forEach(child -> child.ping().join());
       children.getLast().pause();
       System.out.println(children.getLast().pid());
       System.in.readAllBytes();
