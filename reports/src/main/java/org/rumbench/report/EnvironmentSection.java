@@ -7,7 +7,6 @@ import java.util.Locale;
 import java.util.Objects;
 import java.util.Set;
 import java.util.SortedMap;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.rumbench.report.draw.Page;
 import org.rumbench.report.draw.Table;
@@ -53,7 +52,8 @@ final class EnvironmentSection {
         .row("started", List.of(p.startTime()))
         .row("command line", List.of(p.commandLine()))
         .row("seed", List.of(Long.toString(p.seed())));
-    List<String> hosts = Stream.ofNullable(p.configuration().get("nodes.machines")).flatMap(text -> Stream.of(text.split("; ", -1))).toList();
+    String machines = p.configuration().get("nodes.machines");
+    List<String> hosts = machines == null ? List.of() : List.of(machines.split("; ", -1));
     hosts.forEach(host -> table.row("host of a node", List.of(host)));
     table.row(hosts.isEmpty() ? "host" : "host of the driver, described below", List.of(p.host()))
         .row("CPU", List.of(p.cpu() + ", " + p.cores() + " available"))

@@ -210,7 +210,7 @@ class NodeHostsTest {
     assertThat(record.floor().noopOperationsPerSecond()).isPositive();
     assertThat(record.provenance().configuration().get(NodeHosts.MACHINES)).contains("node-2 on 127.0.0.3: ");
     assertThat(Objects.requireNonNull(record.cells().getFirst().phase("max").orElseThrow().process()).residentBytes())
-        .as("four heaps, three of them behind sshd").isGreaterThan(4L * 128 << 20);
+        .as("four heaps, three of them behind sshd").isGreaterThan(512L << 20);
     assertThat(record("loss").cells()).singleElement().satisfies(
         cell -> assertThat(Objects.requireNonNull(Objects.requireNonNull(cell.faults()).agreement()).differingKeys()).isZero());
     commands.process(List.of("grep", "-rl", "hunter2", "quickstart", "loss")).expect(1);
