@@ -229,8 +229,17 @@ public final class Replica {
   /// Whether there is no room for another request, after dropping parked writes whose time limit is over. Those are
   /// answered inside the call, and whoever gets the answers may use the message of the new request again: copy it first.
   boolean isFull() {
+    return holdsAtLeast(maxQueued);
+  }
+
+  /// The same for a hint, which leaves a quarter of the queue to clients: all coordinators may replay at the same moment.
+  boolean isFullForHints() {
+    return holdsAtLeast(maxQueued - maxQueued / 4);
+  }
+
+  private boolean holdsAtLeast(int requests) {
     writes.dropExpiredHead();
-    return underWay + writes.parkedCount() + unsynced.waitingReads() >= maxQueued;
+    return underWay + writes.parkedCount() + unsynced.waitingReads() >= requests;
   }
 
   void onRead(ReadTask task, AnswerSink sink) {

@@ -121,7 +121,7 @@ final class WriteQueue {
     task.barriers = barriers;
     task.trace = replica.beginTrace();
     task.fill(message, sink);
-    if (replica.isFull()) {
+    if (message.origin == WriteOrigin.HINT ? replica.isFullForHints() : replica.isFull()) {
       counts.overloaded++;
       counts.refusedWrites++;
       ack.state.clear();

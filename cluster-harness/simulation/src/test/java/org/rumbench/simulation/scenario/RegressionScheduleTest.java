@@ -37,6 +37,8 @@ class RegressionScheduleTest {
         SourceMutant.of("no-hint-for-successor", "a write of an earlier epoch keeps no hint for a lost node")
             .with(CLUSTER + "coordinator/Writes.java", "isGone(owner) || request.to.epoch != topology.epoch()",
                 "isGone(owner)"),
+        SourceMutant.of("hints-fill-the-queue", "hints that several coordinators replay leave no room for clients")
+            .with(CLUSTER + "replica/Replica.java", "maxQueued - maxQueued / 4", "maxQueued"),
         SourceMutant.of("late-stall-detection", "the liveness check expects a stall to be known before the first write")
             .with(CHECKS + "Verdicts.java", "&& !isDelayedByStall(operation)", ""),
         SourceMutant.of("paused-observer", "the suspicion check counts an observer's pause towards its grace period")
