@@ -58,7 +58,7 @@ class FixedScenariosTest {
     long keys = result.coverage().count(Event.KEYS);
 
     assertThat(keys).isGreaterThanOrEqualTo(50);
-    assertThat(result.operations()).as("load, mix and two reads of each key").isEqualTo(50 + 2_000 + 2 * keys);
+    assertThat(result.operations()).as("load, mix, fresh keys and two reads of each key").isEqualTo(50 + 2_000 + 8 + 2 * keys);
     assertThat(result.coverage().count(Event.READS) - 2 * keys).isBetween(900L, 1_100L);
   }
 

@@ -55,7 +55,8 @@ class ScenarioTest {
   @Test
   void aLongSearchWithoutMembershipChangesFails() {
     assertThat(ScenarioKind.MEMBERSHIP.missingFrom(new Coverage(), 100))
-        .containsExactly("membership changes finished", "membership changes aborted");
+        .containsExactly("membership changes finished", "membership changes aborted", "bad blocks read",
+            "bad blocks refilled by a repair", "nodes that ran out of space under a quota", "records stored a year ahead");
     assertThat(ScenarioKind.MEMBERSHIP.missingFrom(new Coverage(), 1)).isEmpty();
     assertThat(ScenarioKind.ANY.missingFrom(new Coverage(), 100)).isEmpty();
   }

@@ -8,14 +8,11 @@ import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Supplier;
-import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.jspecify.annotations.Nullable;
 import org.rumbench.cluster.message.ByteRegion;
-import org.rumbench.cluster.message.ReplicaWrite;
+import org.rumbench.cluster.replica.EntryCursor;
 import org.rumbench.coding.Checksum;
-import org.rumbench.engine.Cursor;
-import org.rumbench.engine.ReadOutcome;
 import org.rumbench.storage.IoPurpose;
 import org.rumbench.storage.Storage;
 import org.rumbench.storage.StorageException;
@@ -107,7 +104,7 @@ public final class LeafIndex {
 
   /// The entries of these leaves and of their neighbours, each with its outline as the value. Nothing may be added while
   /// it is open.
-  synchronized Cursor entries(BitSet leaves) {
+  synchronized EntryCursor entries(BitSet leaves) {
     BitSet buckets = Session.setOf(leaves.stream().map(this::bucketOf).toArray());
     List<Supplier<UnsafeBuffer>> parts = new ArrayList<>();
     chunks.stream().filter(chunk -> buckets.get(chunk.bucket)).forEach(chunk -> parts.add(() -> read(chunk)));
@@ -134,9 +131,8 @@ public final class LeafIndex {
     }
   }
 
-  private static final class Entries implements Cursor {
+  private static final class Entries extends EntryCursor {
     private final Iterator<Supplier<UnsafeBuffer>> parts;
-    private final ReplicaWrite entry = new ReplicaWrite();
     private UnsafeBuffer page = new UnsafeBuffer(new byte[0]);
     private int[] offsets = {};
     private int position;
@@ -155,56 +151,8 @@ public final class LeafIndex {
         offsets = Objects.requireNonNull(RecordPage.offsets(page));
         position = 0;
       }
-      RecordPage.read(page, offsets[position++], entry);
+      RecordPage.read(page, offsets[position++], entry());
       return true;
     }
-
-    @Override
-    public ReadOutcome outcome() {
-      return entry.isDelete ? ReadOutcome.TOMBSTONE : ReadOutcome.VALUE;
-    }
-
-    @Override
-    public long version() {
-      return entry.version;
-    }
-
-    @Override
-    public long expiryMillis() {
-      return 0;
-    }
-
-    @Override
-    public DirectBuffer keyBuffer() {
-      return page;
-    }
-
-    @Override
-    public int keyOffset() {
-      return entry.key.offset();
-    }
-
-    @Override
-    public int keyLength() {
-      return entry.key.length();
-    }
-
-    @Override
-    public DirectBuffer valueBuffer() {
-      return page;
-    }
-
-    @Override
-    public int valueOffset() {
-      return entry.value.offset();
-    }
-
-    @Override
-    public int valueLength() {
-      return entry.value.length();
-    }
-
-    @Override
-    public void close() {}
   }
 }

@@ -5,13 +5,11 @@ import org.agrona.concurrent.UnsafeBuffer;
 import org.jspecify.annotations.Nullable;
 import org.rumbench.cluster.ClusterConfig;
 import org.rumbench.cluster.antientropy.Calls.Request;
-import org.rumbench.cluster.message.ByteRegion;
 import org.rumbench.cluster.message.RepairMessage.Kind;
+import org.rumbench.cluster.message.ReplicaWrite;
 import org.rumbench.cluster.replica.RecordCursor;
 import org.rumbench.cluster.replica.RecordPass;
 import org.rumbench.cluster.version.VersionMode;
-import org.rumbench.engine.ReadOutcome;
-import org.rumbench.engine.ReadResult;
 import org.rumbench.storage.CorruptionException;
 
 /// The source's side of a [Pull]: returns, a page at a time, the records of the selected leaves that the receiver's
@@ -29,7 +27,7 @@ final class RecordSource {
   private final BitSet leaves;
   private final Listing listing;
   private final UnsafeBuffer value = new UnsafeBuffer(new byte[16 * 1024]);
-  private final ReadResult result = new ReadResult(value);
+  private final ReplicaWrite found = new ReplicaWrite();
   private @Nullable RecordPass pass;
   private boolean isByKey;
   private long lacking;
@@ -108,16 +106,12 @@ final class RecordSource {
       return;
     }
     try {
-      session.context.replica().fetch(entry.key(), session.purpose(), value, result);
+      if (session.context.replica().fetch(entry.key(), session.purpose(), value, found) && !session.isSuspect(entry.key(), found.version)
+          && !session.fence.isPurged(found.isDelete, found.version, found.expiryMillis)) {
+        page.add(entry.key(), found.version, found.isDelete, found.expiryMillis, found.value);
+      }
     } catch (CorruptionException e) {
       session.onUnreadable(e);
-      return;
-    }
-    boolean isTombstone = result.outcome() == ReadOutcome.TOMBSTONE;
-    if (result.outcome() != ReadOutcome.ABSENT && !session.isSuspect(entry.key(), result.version())
-        && !session.fence.isPurged(isTombstone, result.version(), result.expiryMillis())) {
-      page.add(entry.key(), result.version(), isTombstone, isTombstone ? 0 : result.expiryMillis(),
-          new ByteRegion().wrap(value, 0, isTombstone ? 0 : result.valueLength()));
     }
   }
 

@@ -32,7 +32,7 @@ public record NodeProblem(boolean isFailure, String text) {
           + (ranges.size() > 1 ? " and " + (ranges.size() - 1) + " more ranges" : "") + "; run repair"));
     }
     if (!cleanup.failure().isEmpty()) {
-      problems.add(new NodeProblem(false, cleanup.failure() + "; it tries again every minute, and purges wait for it"));
+      problems.add(new NodeProblem(false, cleanup.failure() + "; it tries again by itself, and purges wait for it"));
     }
     if (HybridTime.isTooFarAhead(newestVersion, wallMillis)) {
       problems.add(new NodeProblem(false, "has a record dated " + Instant.ofEpochMilli(HybridTime.millisOf(newestVersion))

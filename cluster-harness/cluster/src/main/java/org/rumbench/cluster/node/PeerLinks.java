@@ -61,6 +61,8 @@ final class PeerLinks {
   private final Link.FrameCounts counts = new Link.FrameCounts();
   private final @Nullable Link[] peers;
   private final BitSet met = new BitSet();
+  /// Peers that sent more than a greeting. One that does not know a joining node yet greets it and hangs up.
+  private final BitSet accepting = new BitSet();
   private final List<Link> clients = new ArrayList<>();
   /// All established connections, with or without a greeting.
   private final List<Connection> connections = new ArrayList<>();
@@ -117,7 +119,7 @@ final class PeerLinks {
   private void observe(int nodeId) {
     Link link = peers[nodeId];
     boolean isReached = link != null && link.isServing && !detector.isSilent(nodeId);
-    boolean isExpected = met.get(nodeId)
+    boolean isExpected = accepting.get(nodeId)
         || environment.clock().nanos() - beginNanos >= FailureDetector.SILENCE_NANOS;
     if ((isReached || isExpected) && suspicions.observe(nodeId, isReached)) {
       epoch++;
@@ -326,6 +328,7 @@ final class PeerLinks {
       return false;
     }
     link.isUnanswered = false;
+    accepting.set(link.peerId);
     if (detector.heard(link.peerId)) {
       epoch++;
       observe(link.peerId);

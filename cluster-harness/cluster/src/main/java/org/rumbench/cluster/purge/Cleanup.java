@@ -145,7 +145,10 @@ public final class Cleanup {
       long neededBytes = replica.withAccount(storage.ledger().snapshot()).space().live().allocatedBytes();
       StorageFullException full = StorageFullException.unlessFitting("that", neededBytes, storage);
       if (full != null) {
-        throw full;
+        end(layout, full);
+        // Nothing was written, so it costs nothing to look again soon.
+        pauseTicks = DELAY_TICKS;
+        return;
       }
       running = new Discard(
           layout, rewrittenBytes(), replica.discard(token -> !owns(ring, ring.partitionOf(token))).completion());

@@ -458,23 +458,37 @@ public final class Replica {
   /// A background pass over its records, with the reads counted under `purpose`; the replica must be open.
   public RecordPass pass(IoPurpose purpose, PassThrottle throttle) {
     // Visitors filter: with a predicate, one next() could walk the whole store.
-    return pass(() -> engine().entries(KeyPredicate.ALL, purpose), throttle);
+    return newPass(() -> engine().entries(KeyPredicate.ALL, purpose), throttle);
   }
 
-  /// The same over any cursor, which is opened on a worker.
-  public RecordPass pass(Supplier<Cursor> records, PassThrottle throttle) {
+  /// The same over records from elsewhere; the cursor is opened on a worker.
+  public RecordPass pass(Supplier<EntryCursor> records, PassThrottle throttle) {
+    return newPass(records::get, throttle);
+  }
+
+  private RecordPass newPass(Supplier<Cursor> records, PassThrottle throttle) {
     passes.removeIf(RecordPass::isClosed);
     passes.add(new RecordPass(records, throttle, environment.scheduler()));
     return passes.getLast();
   }
 
-  /// Reads a record as a pass shows it, into a buffer that grows as needed; for the visitor of a pass.
-  public void fetch(ByteRegion key, IoPurpose purpose, UnsafeBuffer value, ReadResult result) {
+  /// Reads a record as a pass shows it into `record`, whose value is then in `value`, a buffer that grows as needed. Returns
+  /// whether there is one. For the visitor of a pass.
+  public boolean fetch(ByteRegion key, IoPurpose purpose, UnsafeBuffer value, ReplicaWrite record) {
+    ReadResult result = new ReadResult(value);
     engine().get(key.buffer(), key.offset(), key.length(), purpose, 0, result);
     while (result.outcome() == ReadOutcome.VALUE && !result.isCopied()) {
       value.wrap(new byte[result.valueLength()]);
       engine().get(key.buffer(), key.offset(), key.length(), purpose, 0, result);
     }
+    if (result.outcome() == ReadOutcome.ABSENT) {
+      return false;
+    }
+    record.isDelete = result.outcome() == ReadOutcome.TOMBSTONE;
+    record.version = result.version();
+    record.expiryMillis = record.isDelete ? 0 : result.expiryMillis();
+    record.value.wrap(value, 0, record.isDelete ? 0 : result.valueLength());
+    return true;
   }
 
   /// The current counters.

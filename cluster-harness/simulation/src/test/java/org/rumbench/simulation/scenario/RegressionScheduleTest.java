@@ -39,6 +39,10 @@ class RegressionScheduleTest {
                 "isGone(owner)"),
         SourceMutant.of("hints-fill-the-queue", "hints that several coordinators replay leave no room for clients")
             .with(CLUSTER + "replica/Replica.java", "maxQueued - maxQueued / 4", "maxQueued"),
+        SourceMutant.of("stale-cleanup-failure", "a cleanup that found no room holds back purges long after there is room")
+            .with(CLUSTER + "purge/Cleanup.java", "soon.\n        pauseTicks = DELAY_TICKS;", "soon."),
+        SourceMutant.of("joiner-confirms-down", "a joining node reports a peer that does not know it yet as unreachable")
+            .with(CLUSTER + "node/PeerLinks.java", "isExpected = accepting.get(nodeId)", "isExpected = met.get(nodeId)"),
         SourceMutant.of("late-stall-detection", "the liveness check expects a stall to be known before the first write")
             .with(CHECKS + "Verdicts.java", "&& !isDelayedByStall(operation)", ""),
         SourceMutant.of("paused-observer", "the suspicion check counts an observer's pause towards its grace period")
