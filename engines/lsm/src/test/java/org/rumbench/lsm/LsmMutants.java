@@ -305,13 +305,10 @@ final class LsmMutants {
     leveled("fault", 1,
         SourceMutant.of("read-error-is-a-miss", "a point read passes over a table it cannot read",
                 KnownBug.READ_ERROR_IS_MISS)
-            .with(LSM + "table/Table.java", "BlockCache.Entry entry = reader.through(places.offset(block), places.length(block), purpose, scratch);", """
-                BlockCache.Entry entry;
-                try {
-                  entry = reader.through(places.offset(block), places.length(block), purpose, scratch);
+            .with(LSM + "table/Table.java", "} catch (CorruptionException e) {", """
                 } catch (org.rumbench.storage.DeviceException e) {
                   return false;
-                }
+                } catch (CorruptionException e) {
                 """));
     leveled("fault", 1,
         SourceMutant.of("full-disk-under-the-manifest", "an edit that found no room is installed all the same",

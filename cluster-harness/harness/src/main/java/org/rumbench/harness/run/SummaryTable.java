@@ -176,7 +176,8 @@ public final class SummaryTable {
     return switch (metric.unit()) {
       case "ms" -> time(Math.round(value * 1e6));
       case "op/s" -> String.format(Locale.ROOT, "%,.0f", value);
-      case "B", "MiB", "%", "s", "µs" -> Units.format(value, metric.unit(), Units::number);
+      case "B", "MiB", "%", "s" -> Units.format(value, metric.unit(), Units::number);
+      case "µs" -> Units.number(value) + " us";
       default -> value > 0 && value < 0.1 ? Units.number(value) : String.format(Locale.ROOT, "%.2f", value);
     };
   }

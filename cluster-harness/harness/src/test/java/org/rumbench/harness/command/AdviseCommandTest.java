@@ -124,7 +124,7 @@ class AdviseCommandTest {
 
   @Test
   void refusesBadInputInOneLine() {
-    Map.of("64", "--memory is 64, but must be between 1MiB and 1TiB",
+    Map.of("64", "--memory is 64, but must be between 1MiB and 64TiB",
         "much", "--memory: 'much' is not a size",
         "1GiB --model-data 1TB", "at most --data",
         "1GiB --trace t", "leave out --workload and --reads",

@@ -56,7 +56,7 @@ class CalibrateCommandTest {
       "absent, new, --seconds=1, absent is not a writable directory",
       "., old, --seconds=1, already exists",
       "., absent/new, --seconds=1, name another file with --out",
-      "., new, --seconds=NaN, must be from 0.1 to 3600",
+      "., new, --seconds=NaN, is not a duration",
       "., new, --size-mib=0, must be at least 1",
       "., new, --size-mib=2000000000, is over half of the"})
   void refusesBadInputInOneLineBeforeMeasuring(String dir, String out, String option, String message)

@@ -139,7 +139,8 @@ class NodeCommandTest {
     try (RemoteCluster cluster = RemoteCluster.connect(ports.getFirst())) {
       keys.forEach(key -> cluster.put(key.getBytes(UTF_8), new byte[] {'\\', 27, -1}, ConsistencyLevel.ONE));
     }
-    client("put --level STRONG -- -é @pom.xml").expect(0);
+    client("put --level STRONG k v").expectOneLine(1, "durability=synced");
+    client("put --level QUORUM -- -é @pom.xml").expect(0);
 
     assertThat(client("scan --limit 1").expect(0)).isEqualTo("-é\t@pom.xml");
     assertThat(client("scan k").expect(0).lines()).isEqualTo(keys.stream().map(key -> key + "\t\\\\\\x1b\\xff").toList());

@@ -12,7 +12,6 @@ import java.nio.file.Path;
 import java.nio.file.PathMatcher;
 import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
@@ -108,7 +107,8 @@ class PagesTest {
 
   private List<String> arguments(String line) throws IOException {
     assertThat(line).as("interactive zsh takes a comment for arguments, and expands a star").doesNotContainPattern(" # |--set [^ ']*\\*");
-    List<String> words = new ArrayList<>(Arrays.asList(line.replaceFirst("\\s+&.*", "").replace("'", "").split("\\s+", -1)));
+    List<String> words = new ArrayList<>(Pattern.compile("(?:'[^']*'|[^\\s'])+").matcher(line.replaceFirst("\\s+&.*", "")).results()
+        .map(word -> word.group().replace("'", "")).toList());
     words.removeFirst();
     words.replaceAll(word -> word.replace("results/published/", HOME.toAbsolutePath() + "/results/published/"));
     words.replaceAll(word -> word.startsWith("@") ? "@" + directory.resolve(word.substring(1)) : word);
@@ -117,8 +117,8 @@ class PagesTest {
       return List.of("help", verb); // The text only mentions the command.
     }
     RumbenchCommand.commandLine().parseArgs(words.toArray(String[]::new));
-    // External engines and targets are no dependency of this module.
-    if (line.matches(".*(rocksdb|native|real-engines|cassandra|yours).*") || READ_ONLY.contains(verb)) {
+    // External engines and targets are no dependency of this module, and other hosts are not ours.
+    if (line.matches(".*(rocksdb|native|real-engines|cassandra|yours|nodes.launch).*") || READ_ONLY.contains(verb)) {
       return List.of(verb, "--help");
     }
     if (line.contains("workload.trace=")) {

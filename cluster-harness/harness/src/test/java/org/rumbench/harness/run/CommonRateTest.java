@@ -71,7 +71,7 @@ class CommonRateTest {
     assertThat(floor.phases()).hasSize(2);
     assertThat(PlannedFaults.isDeclared(floor.configuration())).isFalse();
     assertThat(FloorCell.of(quickstart(Map.of("run.rateShare", "0.5"))).orElseThrow().phases()).hasSize(1);
-    assertThat(FloorCell.of(quickstart(Map.of("target", "engine")))).isEmpty();
+    assertThat(FloorCell.of(quickstart(Map.of("target", "simulated")))).isEmpty();
   }
 
   @Test

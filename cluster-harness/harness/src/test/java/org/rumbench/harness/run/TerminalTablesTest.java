@@ -83,7 +83,7 @@ class TerminalTablesTest {
     assertThat(text.lines()).allSatisfy(line -> assertThat(line).hasSizeLessThanOrEqualTo(120));
     assertThat(text).startsWith("Goals: 2 met").contains("memory: peak of a node", "per key", "Data: ")
         .containsOnlyOnce("* DISTURBED: leveled_r1, tiered_r1");
-    assertThat(line(text, "leveled_r1")).matches("leveled_r1 +[0-9,]+\\*[^*]+");
+    assertThat(line(text, "leveled_r1")).matches("leveled_r1 +[0-9,]+\\* +[0-9]+ us\\*[^*]+");
   }
 
   @Test

@@ -118,7 +118,7 @@ class MemoryStudyTest {
   @ParameterizedTest
   @CsvSource(delimiter = '|', textBlock = """
       memory.budgetMiB     | 0              | memory.dataRatio needs a budget
-      memory.budgetMiB     | 99999999999999 | above the limit of 1,048,576
+      memory.budgetMiB     | 99999999999999 | above the limit of 67,108,864
       memory.readOnlyPhase | max            | must name the first phase
       data.nodeDirs        | a,,b           | has an empty entry
       data.nodeDirs        | TEMP           | is not empty

@@ -4,10 +4,9 @@ import static org.rumbench.workload.trace.source.CsvHeader.MISSING;
 import static org.rumbench.workload.trace.source.OperationMapper.MAX_SECONDS;
 
 import java.math.BigDecimal;
-import java.time.Instant;
 import java.time.OffsetDateTime;
 import java.time.format.DateTimeParseException;
-import java.time.temporal.ChronoUnit;
+import java.time.temporal.ChronoField;
 import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
@@ -135,7 +134,8 @@ final class CsvReader implements SourceReader {
     if (column.equals(time) && text.matches("(19[7-9]|2\\d\\d)\\d-.*")) {
       try {
         String date = text.replaceFirst(" ", "T");
-        return ChronoUnit.MICROS.between(Instant.EPOCH, OffsetDateTime.parse(date.matches(".*T.*[Z+-].*") ? date : date + "Z").toInstant());
+        OffsetDateTime moment = OffsetDateTime.parse(date.matches(".*T.*[Z+-].*") ? date : date + "Z");
+        return moment.toEpochSecond() * 1_000_000 + moment.get(ChronoField.MICRO_OF_SECOND);
       } catch (DateTimeParseException _) {
         // Refused below.
       }
