@@ -59,7 +59,7 @@ class TerminalTablesTest {
   void phasesHaveLinesOfTheirOwnName() throws IOException {
     String table = SummaryTable.render(RunFixture.withPhase(run(1), "rush"));
     assertThat(line(table, "leveled_r1  rush")).containsPattern("rush +[0-9,]+( +[0-9.]+ (us|ms)){8}$");
-    assertThat(line(table, "leveled_r1 ")).doesNotContain(" us").doesNotContain(" ms");
+    assertThat(line(table, "leveled_r1 ")).as("only the CPU time").containsOnlyOnce(" us").doesNotContain(" ms");
     assertThat(SummaryTable.render(run(2, false))).doesNotContain("cell       phase");
   }
 
