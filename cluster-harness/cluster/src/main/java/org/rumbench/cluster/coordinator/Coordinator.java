@@ -64,7 +64,7 @@ public final class Coordinator {
         peers, topology, (int) Math.max(READ_QUIET_TICKS, heartbeats),
         config.limits().maxQueuedRequests() / QUEUE_SHARE);
     readsAndScans = new Outstanding(Topology.ID_BOUND, READ_QUIET_TICKS);
-    hints = new Hints(config, topology, environment, hintStorage, backlog::send);
+    hints = new Hints(config, topology, environment, hintStorage, backlog::send, peers.localId(), versions);
     repairs = new Repairs(config, peers, backlog, versions);
     TargetChoice choice = new TargetChoice(topology, peers, config.quorums().isSloppy());
     LongSupplier expiryClock =

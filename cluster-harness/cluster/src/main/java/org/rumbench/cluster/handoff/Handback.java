@@ -87,7 +87,7 @@ final class Handback {
       return; // It has been sent again since.
     }
     int ended = awaited[slot(number)].cardinality() == 1 ? 1 : 0;
-    if (status == ReplicaStatus.CLOCK_AHEAD && hints.isBeyond(versions[slot(number)])) {
+    if (status == ReplicaStatus.CLOCK_AHEAD && hints.isBeyond(from, versions[slot(number)])) {
       hints.dropped += ended; // Its version comes from a wrong clock and must not be followed. Else the node's own clock is slow.
     } else if (status == ReplicaStatus.UNSUPPORTED) {
       hints.dropped += ended; // A TTL for an engine without expiry would block all later hints.

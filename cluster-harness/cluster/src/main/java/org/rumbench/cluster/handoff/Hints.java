@@ -12,6 +12,7 @@ import org.rumbench.cluster.message.ReplicaWrite;
 import org.rumbench.cluster.topology.Layout;
 import org.rumbench.cluster.topology.Topology;
 import org.rumbench.cluster.version.HybridTime;
+import org.rumbench.cluster.version.VersionHorizon;
 import org.rumbench.runtime.Completion;
 import org.rumbench.runtime.Environment;
 import org.rumbench.storage.Storage;
@@ -35,6 +36,8 @@ public final class Hints {
   private final Environment environment;
   private final Storage storage;
   private final Sender sender;
+  private final int localId;
+  private final VersionHorizon versions;
   private final SiblingHints siblings;
   private final @Nullable HintLog[] logs;
   private final @Nullable Handback[] handbacks;
@@ -51,12 +54,15 @@ public final class Hints {
 
   /// The storage stays its owner's.
   public Hints(
-      ClusterConfig config, Topology topology, Environment environment, Storage storage, Sender sender) {
+      ClusterConfig config, Topology topology, Environment environment, Storage storage, Sender sender, int localId,
+      VersionHorizon versions) {
     this.config = config;
     this.topology = topology;
     this.environment = environment;
     this.storage = storage;
     this.sender = sender;
+    this.localId = localId;
+    this.versions = versions;
     this.siblings = new SiblingHints(config.versionMode(), config.quorums().isSloppy());
     this.logs = new @Nullable HintLog[Topology.ID_BOUND];
     this.handbacks = new @Nullable Handback[Topology.ID_BOUND];
@@ -245,8 +251,12 @@ public final class Hints {
     return !topology.layout().isGone(nodeId) && sender.send(nodeId, message);
   }
 
-  /// Whether a hint that its replica rejected as too far ahead is dropped, because this node's clock agrees.
-  boolean isBeyond(long version) {
+  /// Whether a hint that its replica rejected as too far ahead is dropped, because this node's clock agrees. For the
+  /// local replica that is the same clock, which may have stepped back, so the newest known version must agree as well.
+  boolean isBeyond(int replicaId, long version) {
+    if (replicaId == localId && !HybridTime.isTooFarAhead(version, HybridTime.millisOf(versions.newest()))) {
+      return false;
+    }
     return !config.quorums().isSloppy() && HybridTime.isTooFarAhead(version, environment.clock().wallMillis());
   }
 

@@ -25,6 +25,7 @@ import org.rumbench.cluster.message.ReplicaWrite;
 import org.rumbench.cluster.topology.Layout;
 import org.rumbench.cluster.topology.Topology;
 import org.rumbench.cluster.version.HybridTime;
+import org.rumbench.cluster.version.VersionHorizon;
 import org.rumbench.runtime.Completion;
 import org.rumbench.runtime.Environment;
 import org.rumbench.runtime.sim.SimRuntime;
@@ -69,7 +70,7 @@ class HintFaultsTest {
       members.add(Member.of(id, new NodeAddress("node-" + id, 1)));
     }
     Topology topology = new Topology(Layout.initial(CONFIG, new ClusterView(1, members)));
-    Hints hints = new Hints(CONFIG, topology, environment, storage, this::send);
+    Hints hints = new Hints(CONFIG, topology, environment, storage, this::send, 0, new VersionHorizon(environment.clock()));
     hints.open(incarnation);
     return hints;
   }

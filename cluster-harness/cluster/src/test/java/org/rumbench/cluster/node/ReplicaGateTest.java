@@ -53,7 +53,7 @@ class ReplicaGateTest implements AnswerSink {
     replica.open(1, _ -> {});
     runtime.runUntil(replica::isOpen);
     Layout layout = Layout.unknown(config, new ClusterView(1, List.of(Member.of(0, new NodeAddress("node", 1)))));
-    Hints hints = new Hints(config, new Topology(layout), environment, storage.sub("hints"), (_, _) -> false);
+    Hints hints = new Hints(config, new Topology(layout), environment, storage.sub("hints"), (_, _) -> false, 0, versions);
     gate = new ReplicaGate(
         replica, new StandIn(hints, versions, false, config.versionMode()), _ -> sharedViews++, () -> barriers++,
         _ -> ReplicaStatus.OK);

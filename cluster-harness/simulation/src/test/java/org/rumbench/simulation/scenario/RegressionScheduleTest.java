@@ -39,6 +39,8 @@ class RegressionScheduleTest {
                 "isGone(owner)"),
         SourceMutant.of("hints-fill-the-queue", "hints that several coordinators replay leave no room for clients")
             .with(CLUSTER + "replica/Replica.java", "maxQueued - maxQueued / 4", "maxQueued"),
+        SourceMutant.of("slow-clock-drops-own-hints", "a node whose clock stepped back drops the hints for its own replica")
+            .with(CLUSTER + "handoff/Hints.java", "replicaId == localId &&", "replicaId < 0 &&"),
         SourceMutant.of("stale-cleanup-failure", "a cleanup that found no room holds back purges long after there is room")
             .with(CLUSTER + "purge/Cleanup.java", "soon.\n        pauseTicks = DELAY_TICKS;", "soon."),
         SourceMutant.of("joiner-confirms-down", "a joining node reports a peer that does not know it yet as unreachable")
