@@ -3,7 +3,10 @@ package org.rumbench.simulation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -17,8 +20,12 @@ import org.rumbench.cluster.message.Outcome;
 import org.rumbench.cluster.node.MembershipChange;
 import org.rumbench.cluster.node.Node;
 import org.rumbench.cluster.node.NodeProblem;
+import org.rumbench.cluster.replica.Replica;
+import org.rumbench.cluster.ring.Ring;
 import org.rumbench.cluster.version.HybridTime;
+import org.rumbench.engine.Cursor;
 import org.rumbench.engine.Durability;
+import org.rumbench.engine.KeyPredicate;
 import org.rumbench.runtime.JobHandle;
 
 /// A bad block harms its own keys on its own node, until a repair refills them.
@@ -141,6 +148,56 @@ final class CorruptionTest {
     rig.cluster.kill(1);
     rig.runSeconds(5);
     assertThat(rig.expected.keySet().stream().filter(key -> !rig.ask(ChangingCluster.get(key), ClientOperation::isFound))).hasSize(1);
+  }
+
+  /// Trees hash no values, so the two sources that have the records look alike.
+  @ParameterizedTest
+  @ValueSource(ints = {1, 2})
+  void aMoveTakesFromTheNextSourceWhatOneCannotRead(int corruptId) {
+    ChangingCluster rig = new ChangingCluster(ChangingCluster.PLAIN.withQuorums(4, 1, 2), 4, 1, Designs.named("bitcask"));
+    loadWithout(rig, 0, 3);
+    rig.flip(corruptId, 0.12);
+    BitSet all = new BitSet();
+    all.set(0, Ring.of(rig.cluster.view(), ChangingCluster.PLAIN.virtualNodes(), 4).partitionCount());
+    List<RepairReport> reports = new ArrayList<>();
+
+    rig.cluster.runtime().deliver(SimCluster.owner(3), 0, "move",
+        () -> rig.node(3).antiEntropy().transfer(new TreeMap<>(Map.of(0, all, 1, all, 2, all)), reports::add));
+    rig.until(() -> !reports.isEmpty());
+
+    int records = 0;
+    try (Cursor cursor = rig.node(3).replica().entries(KeyPredicate.ALL)) {
+      while (cursor.next()) {
+        records++;
+      }
+    }
+    assertThat(records).isEqualTo(rig.expected.size());
+  }
+
+  private static void loadWithout(ChangingCluster rig, int... absentIds) {
+    IntStream.of(absentIds).forEach(rig.cluster::kill);
+    rig.runSeconds(5);
+    rig.load(1_500);
+    IntStream.of(absentIds).forEach(rig.cluster::powerOn);
+    rig.awaitWhole();
+  }
+
+  /// Its pass reads a snapshot, which may show a value that the refill has found to be deleted.
+  @Test
+  void aSourceThatIsRefilledDuringARoundSendsNoMore() {
+    ChangingCluster rig = new ChangingCluster(ChangingCluster.PLAIN.withRepair(new RepairConfig(0, 1_500, 65_536, 32 << 20)), 3, 1);
+    loadWithout(rig, 2);
+    rig.flip(0, 0.3);
+    assertThat(refused(rig)).isNotEmpty();
+    List<RepairReport> reports = new ArrayList<>();
+    rig.cluster.runtime().deliver(SimCluster.owner(1), 0, "repair", () -> rig.node(1).antiEntropy().repair(reports::add));
+    rig.runSeconds(1);
+
+    Replica source = rig.node(0).replica();
+    rig.cluster.runtime().deliver(SimCluster.owner(0), 0, "refill", () -> source.onRefilled(source.corrupt().open()));
+
+    assertThat(rig.cluster.runtime().runUntil(() -> !reports.isEmpty(), 900 * ChangingCluster.SECOND)).isTrue();
+    assertThat(reports.getFirst().failures()).anyMatch(line -> line.contains("was refilled by another repair"));
   }
 
   @Test

@@ -81,7 +81,9 @@ final class Pull {
     if (sourceHash == 0 || sourceHash == forest.hash(node) || sourceHash == session.pulledHashes[node]) {
       return;
     }
-    session.pulledHashes[node] = sourceHash;
+    if (session.mayLeaveGaps()) {
+      session.pulledHashes[node] = sourceHash;
+    }
     rootCount += forest.isRoot(node) ? 1 : 0;
     if (forest.isLeaf(node)) {
       differingLeaves.set(node);

@@ -116,6 +116,10 @@ final class RecordSource {
   }
 
   private void reply(RecordPage page) {
+    if (session.isOvertaken()) {
+      fail("was refilled by another repair; try again");
+      return;
+    }
     if (page.count() == 0 && isStream) {
       session.onBuilt();
     }

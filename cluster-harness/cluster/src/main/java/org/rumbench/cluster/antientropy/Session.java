@@ -59,6 +59,7 @@ final class Session {
   /// The ranges that were corrupt when the pass began, so that it has shown none of their skipped blocks.
   private List<KeyRange> covered = List.of();
   private volatile CorruptionSurvey.Loss loss = CorruptionSurvey.Loss.RANGES;
+  private long refilledCount;
   private boolean isWaitingForStream;
   private final int epoch;
   private @Nullable RecordPass building;
@@ -84,8 +85,20 @@ final class Session {
     return id.isTransfer() ? IoPurpose.TRANSFER : IoPurpose.REPAIR;
   }
 
+  /// Whether a record that one source turns out not to read can wait for the next round, although another has it. After a
+  /// move or a refill the other copy may be gone or hidden.
+  boolean mayLeaveGaps() {
+    return !id.isTransfer() && covered.isEmpty();
+  }
+
+  /// Whether a range was refilled since the trees were begun. A pass may then show a record that the refill has deleted.
+  boolean isOvertaken() {
+    return context.replica.corrupt().refilledCount() != refilledCount;
+  }
+
   void build() {
     covered = context.replica.corrupt().open();
+    refilledCount = context.replica.corrupt().refilledCount();
     if (build.message.values[3] == 1) {
       isWaitingForStream = true;
       build.reply(epoch, 0);

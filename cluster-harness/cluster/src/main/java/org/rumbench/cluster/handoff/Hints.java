@@ -252,12 +252,15 @@ public final class Hints {
   }
 
   /// Whether a hint that its replica rejected as too far ahead is dropped, because this node's clock agrees. For the
-  /// local replica that is the same clock, which may have stepped back, so the newest known version must agree as well.
+  /// local replica that is the same clock, which may have stepped back, so the newest known version must agree as well,
+  /// unless the hint would block later ones for longer than they are kept.
   boolean isBeyond(int replicaId, long version) {
-    if (replicaId == localId && !HybridTime.isTooFarAhead(version, HybridTime.millisOf(versions.newest()))) {
+    long wallMillis = environment.clock().wallMillis();
+    if (replicaId == localId && HybridTime.millisOf(version) - wallMillis <= config.hints().mostAgeMillis()
+        && !HybridTime.isTooFarAhead(version, HybridTime.millisOf(versions.newest()))) {
       return false;
     }
-    return !config.quorums().isSloppy() && HybridTime.isTooFarAhead(version, environment.clock().wallMillis());
+    return !config.quorums().isSloppy() && HybridTime.isTooFarAhead(version, wallMillis);
   }
 
   /// Whether a hint has expired.

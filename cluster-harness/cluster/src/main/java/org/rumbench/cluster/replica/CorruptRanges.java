@@ -81,6 +81,11 @@ public final class CorruptRanges implements CorruptBlocks {
     return open;
   }
 
+  /// How many blocks have been refilled.
+  public synchronized long refilledCount() {
+    return blocks.stream().filter(Block::isRefilled).count();
+  }
+
   /// The open range that has the key; null if there is none.
   public @Nullable KeyRange find(DirectBuffer key, int offset, int length) {
     return open.isEmpty() ? null : open.stream().filter(range -> range.contains(key, offset, length)).findFirst().orElse(null);

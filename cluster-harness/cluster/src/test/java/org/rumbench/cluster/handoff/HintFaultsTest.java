@@ -65,12 +65,16 @@ class HintFaultsTest {
   }
 
   private Hints open(Storage storage, int incarnation) {
+    return open(storage, incarnation, 0, new VersionHorizon(environment.clock()));
+  }
+
+  private Hints open(Storage storage, int incarnation, int localId, VersionHorizon versions) {
     List<Member> members = new ArrayList<>();
     for (int id = 0; id <= ABSENT; id++) {
       members.add(Member.of(id, new NodeAddress("node-" + id, 1)));
     }
     Topology topology = new Topology(Layout.initial(CONFIG, new ClusterView(1, members)));
-    Hints hints = new Hints(CONFIG, topology, environment, storage, this::send, 0, new VersionHorizon(environment.clock()));
+    Hints hints = new Hints(CONFIG, topology, environment, storage, this::send, localId, versions);
     hints.open(incarnation);
     return hints;
   }
@@ -117,6 +121,28 @@ class HintFaultsTest {
       assertThat(written).as("call %d to %s fails", nth, failing).hasSize(COUNT).containsAll(kept);
       assertThat(hints.metrics().dropped()).isZero();
     }
+  }
+
+  /// The node has stored a version that is this far ahead of its clock, and its replica refuses the next one.
+  @ParameterizedTest
+  @CsvSource({"10, 0", "525600, 1"})
+  void aRefusedHintForTheLocalReplicaWaitsOnlyForAClockThatIsLittleBehind(long aheadMinutes, long dropped) {
+    long millisecond = 1L << (HybridTime.TAG_BITS + HybridTime.COUNTER_BITS);
+    ReplicaWrite write = newWrite();
+    write.version += aheadMinutes * 60_000 * millisecond;
+    VersionHorizon versions = new VersionHorizon(environment.clock());
+    versions.recovered(write.version - 5_000 * millisecond);
+    Hints hints = open(newStorage(), 1, ABSENT, versions);
+    hints.keep(ABSENT, write);
+
+    for (int heartbeat = 0; heartbeat < 100 && answers.isEmpty(); heartbeat++) {
+      hints.tick(id -> true);
+    }
+    ReplicaAck refusal = answers.removeFirst();
+    refusal.status = ReplicaStatus.CLOCK_AHEAD;
+    hints.onAck(ABSENT, refusal);
+
+    assertThat(hints.metrics().dropped()).isEqualTo(dropped);
   }
 
   @Test
