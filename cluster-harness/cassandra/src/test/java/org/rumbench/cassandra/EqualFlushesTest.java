@@ -16,6 +16,8 @@ import org.rumbench.result.RunStore;
 
 /// Runs the `cassandra` experiment on one node, to check that its memtables are effectively the same size.
 @Tag("server")
+@Tag("deep")
+@Tag("nightly")
 final class EqualFlushesTest {
   @Test
   void flushCountsDifferByLessThanAFifth(@TempDir Path directory) throws Exception {

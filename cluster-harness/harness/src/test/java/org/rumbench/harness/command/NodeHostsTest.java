@@ -161,6 +161,7 @@ class NodeHostsTest {
 
   @Test
   @Tag("deep")
+  @Tag("nightly")
   void aSilentHostFailsItsCellAndTheRunResumes() throws IOException {
     TestNodes.Started run = run(local("launcher"), HOSTS, "engines=leveled,bitcask", "workload.records=200", "run.seconds=20")
         .awaitOutput("[1/").awaitOutput("  load ").awaitOutput("warmUp ");

@@ -27,6 +27,7 @@ class FrontierStudyTest {
 
   @Test
   @Tag("deep")
+  @Tag("nightly")
   void bitcaskFollowsTheCostOfLogCleaningAndRepeatsItself() throws IOException, InterruptedException {
     String[] settings = {"engines=bitcask", "workload.records=3000", "workload.distribution=uniform", "memory.budgetMiB=0",
         "engine.bitcask.segmentBytes=128k", "engine.bitcask.mergeMinimumDeadBytes=1", "engine.bitcask.smallSegmentBytes=0",

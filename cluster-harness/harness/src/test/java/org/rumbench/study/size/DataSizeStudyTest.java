@@ -33,6 +33,7 @@ class DataSizeStudyTest {
 
   @Test
   @Tag("deep")
+  @Tag("nightly")
   void theForecastStandsBesideEachSizeAndContinuesToOneTerabyte(@TempDir Path directory)
       throws IOException, InterruptedException {
     Files.writeString(directory.resolve("small.yaml"), Files.readString(Path.of("../../workloads/experiments/data-size.yaml"))

@@ -59,6 +59,7 @@ class ExternalRunsTest {
   }
 
   @Test
+  @Tag("nightly")
   void aReplicaWritesWhatTheBareEngineDoesWithoutTheBytesOfOtherNodes() throws Exception {
     String designs = "designs: [rocksdb-leveled, sqlite, native]\n";
     Map<String, String> given = new TreeMap<>(Map.of("workload.records", "1000", "workload.overwrites", "3",
