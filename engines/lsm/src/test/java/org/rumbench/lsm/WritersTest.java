@@ -157,11 +157,35 @@ class WritersTest {
     }
   }
 
-  /// Puts and gets of what is in memory allocate nothing once the code is compiled.
+  /// Puts allocate nothing once the code is compiled.
   @Test
   void aPutAllocatesNothing() throws InterruptedException {
     putsAllocateNothing(new LeveledFactory(), MemtableKind.values());
     putsAllocateNothing(new TwoComponentFactory(), MemtableKind.BTREE);
+  }
+
+  @Test
+  void aGetFromACachedTableAllocatesNothing() throws InterruptedException {
+    ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
+    Design design = new Design(new LeveledFactory(), new TreeMap<>(Map.of("memtableBytes", "64k", "tableBytes", "32k")));
+    try (RealStore store = RealStore.open(design, Backend.CHANNEL, directory)) {
+      Writer writer = new Writer(store.engine());
+      for (int number = 0; number < 4_000; number++) {
+        writer.put(number, Durability.BUFFERED, NOBODY);
+      }
+      store.drive(store.engine().flush());
+      long least = Long.MAX_VALUE;
+      for (int round = 0; round < 100 && least > 0; round++) {
+        long before = threads.getCurrentThreadAllocatedBytes();
+        for (int number = 0; number < 4_000; number++) {
+          writer.key.putLong(0, number);
+          store.engine().get(writer.key, 0, 8, IoPurpose.USER_READ, 0, writer.result);
+        }
+        least = Math.min(least, threads.getCurrentThreadAllocatedBytes() - before);
+      }
+      writer.check(3_999);
+      assertThat(least).as("bytes in the best 4,000 gets").isLessThan(4_000);
+    }
   }
 
   private void putsAllocateNothing(EngineFactory factory, MemtableKind... kinds) throws InterruptedException {

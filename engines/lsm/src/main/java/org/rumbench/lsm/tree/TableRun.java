@@ -1,7 +1,9 @@
 package org.rumbench.lsm.tree;
 
+import java.util.Arrays;
 import org.agrona.DirectBuffer;
 import org.jspecify.annotations.Nullable;
+import org.rumbench.lsm.table.SortedKeys;
 import org.rumbench.lsm.table.Table;
 
 /// One sorted run: tables in key order of which no two share a key. Immutable.
@@ -11,6 +13,7 @@ final class TableRun {
   private final int level;
   private final long number;
   private final Table[] tables;
+  private final SortedKeys largestKeys;
   private final long maxSequence;
 
   /// `tables` are in key order and belong to the run.
@@ -18,6 +21,7 @@ final class TableRun {
     this.level = level;
     this.number = number;
     this.tables = tables;
+    this.largestKeys = SortedKeys.of(Arrays.stream(tables).map(table -> table.metadata().largest()).toList());
     long newest = 0;
     for (Table table : tables) {
       newest = Math.max(newest, table.metadata().maxSequence());
@@ -45,16 +49,7 @@ final class TableRun {
 
   /// The one table that may hold the key; null when none may.
   @Nullable Table covering(DirectBuffer key, int offset, int length) {
-    int low = 0;
-    int high = tables.length;
-    while (low < high) {
-      int middle = (low + high) >>> 1;
-      if (tables[middle].metadata().largest().compareTo(key, offset, length) < 0) {
-        low = middle + 1;
-      } else {
-        high = middle;
-      }
-    }
+    int low = largestKeys.find(key, offset, length);
     return low < tables.length && tables[low].metadata().smallest().compareTo(key, offset, length) <= 0
         ? tables[low]
         : null;
