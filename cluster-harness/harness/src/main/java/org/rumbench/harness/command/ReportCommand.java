@@ -49,8 +49,18 @@ final class ReportCommand implements Callable<Integer> {
       description = "With --figures: lay the charts out for a column such as 85mm or 3.33in, with 8 pt text.")
   private @Nullable String width;
 
+  @Option(names = "--site", paramLabel = "DIR",
+      description = "Write the published runs, or the given ones, with their reports and an index to this directory, for any "
+          + "static host.")
+  private @Nullable Path site;
+
   @Override
   public Integer call() throws IOException {
+    if (site != null) {
+      UserException.require(output == null && figures == null && width == null, "--site takes no other option");
+      System.out.println("site    " + ReportSite.write(site, runs));
+      return 0;
+    }
     ColumnWidth column = width == null ? null : column(width);
     List<StoredRun> stored = new ArrayList<>();
     List<Path> directories =

@@ -116,6 +116,21 @@ class PublishedResultsTest {
     }
   }
 
+  @Test
+  void everyLinkOfTheSiteStaysInsideIt(@TempDir Path elsewhere) throws IOException {
+    succeeds("report", "--site", elsewhere.resolve("first").toString());
+    succeeds("report", "--site", elsewhere.resolve("first").toString());
+    Path site = Files.move(elsewhere.resolve("first"), elsewhere.resolve("moved"));
+
+    List<Path> pages = Stream.concat(Stream.of("index.html"), RUNS.keySet().stream().map(name -> name + "/report.html"))
+        .map(site::resolve).toList();
+    for (Path page : pages) {
+      List<Path> links = Pattern.compile("href=\"(?!#|https://|data:)([^\"#]+)").matcher(Files.readString(page)).results()
+          .map(link -> page.resolveSibling(link.group(1)).normalize()).toList();
+      assertThat(links).as("%s", page).isNotEmpty().allSatisfy(link -> assertThat(link).startsWith(site).isRegularFile());
+    }
+  }
+
   @ParameterizedTest
   @ValueSource(strings = {"docs/results.md", "README.md"})
   void numbersComeFromTheRuns(String name) throws IOException {
