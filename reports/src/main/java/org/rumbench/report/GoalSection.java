@@ -30,8 +30,9 @@ final class GoalSection {
     for (GoalRow row : rows) {
       Goal goal = row.goal();
       String interval = interval(row);
+      String cpu = row.cpuPerOperation(run);
       GoalRow.Verdict verdict = row.verdict();
-      table.rowOf(new Table.Value(row.name(), "", ""), List.of(
+      table.rowOf(new Table.Value(row.name(), cpu.isEmpty() ? "" : "CPU per operation: " + cpu, ""), List.of(
           new Table.Value(row.words(), row.warnings(run),
               verdict == GoalRow.Verdict.MISSED ? "bad" : verdict == GoalRow.Verdict.MET ? "" : "grey"),
           new Table.Value(row.design(), "", ""),

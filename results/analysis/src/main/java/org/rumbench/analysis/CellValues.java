@@ -9,6 +9,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.rumbench.result.Amplification;
 import org.rumbench.result.Cell;
+import org.rumbench.result.Drain;
 import org.rumbench.result.LatencyKind;
 import org.rumbench.result.LatencySummary;
 import org.rumbench.result.Layer;
@@ -116,6 +117,15 @@ final class CellValues {
         .flatMap(phase -> Optional.ofNullable(phase.process())
             .map(use -> Ratio.of(use.processorSeconds() * 1e6, (double) phase.okOperations())))
         .orElse(null));
+  }
+
+  /// Empty unless the last phase is a measured closed loop.
+  static OptionalDouble drainedOperationsPerSecond(Cell cell) {
+    Drain drain = cell.drain();
+    Phase last = cell.phases().isEmpty() ? null : cell.phases().getLast();
+    return drain == null || last == null || !last.isMeasured() || !last.isClosedLoop()
+        ? OptionalDouble.empty()
+        : OptionalDouble.of(last.okOperations() / (last.durationSeconds() + drain.drainSeconds()));
   }
 
   static OptionalDouble openSeconds(Cell cell) {

@@ -228,6 +228,29 @@ public record GoalRow(
         .flatMap(cell -> Warnings.on(cell, metric).stream()).filter(Warnings::isDoubt).toList());
   }
 
+  /// For a goal on throughput, the median CPU time per operation of the design, then of its baseline: `3.1 / 4.5 µs`.
+  /// Empty for other goals, and where it was not measured.
+  public String cpuPerOperation(RunRecord run) {
+    if (!MetricCatalogue.ofGoal(goal).unit().equals("op/s")) {
+      return "";
+    }
+    String baseline = reference(goal, design, Objects.requireNonNullElse(run.experiment().against(), new TreeMap<>()));
+    List<Cell> cells = run.cells().stream().filter(cell -> isOf(cell, goal, design) && cell.sweep().equals(sweep)).toList();
+    Stream<Cell> others = cells.stream().limit(1)
+        .flatMap(cell -> run.cells().stream().filter(each -> isReference(each, cell, goal, baseline)));
+    String text = cpuMicros(cells.stream());
+    return text.isEmpty() ? "" : text + (other == null ? "" : " / " + cpuMicros(others)) + " µs";
+  }
+
+  private String cpuMicros(Stream<Cell> cells) {
+    Metric metric = MetricCatalogue.ofGoal(goal);
+    String phase = metric.spec().phase();
+    double[] micros = cells.filter(cell -> refusal(cell, metric).isEmpty() && !cell.phases().isEmpty())
+        .flatMapToDouble(cell -> Metric.CPU_PER_OPERATION.of(cell, phase == null ? cell.phases().getLast().name() : phase).stream())
+        .toArray();
+    return micros.length == 0 ? "" : String.format(Locale.ROOT, "%.1f", MedianInterval.median(micros));
+  }
+
   /// Counts the verdicts: `Goals: 11 met, 3 missed (2 of these verdicts uncertain).`
   public static String tally(List<GoalRow> rows) {
     List<String> counts = new ArrayList<>();

@@ -283,6 +283,9 @@ public final class Metric {
   public static final Metric COMPACTION_CYCLES = register(new Metric(
       MetricSpec.of("compaction-cycles", "Largest compactions per node", "", Direction.NONE, TIMED).inPhase(Phase.RUN),
       CompactionCycles::of));
+  /// The rate of a final closed loop if the drain counts as part of it, so that every design ends without a backlog.
+  public static final Metric DRAINED_THROUGHPUT = core("drained-throughput",
+      "Throughput, drain included", "op/s", HIGHER, TIMED, CellValues::drainedOperationsPerSecond);
 
   private final MetricSpec spec;
   private final Function<Cell, OptionalDouble> value;

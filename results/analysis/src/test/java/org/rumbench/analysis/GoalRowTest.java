@@ -7,10 +7,13 @@ import static org.assertj.core.api.Assertions.within;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.rumbench.result.Amplification;
@@ -75,6 +78,30 @@ final class GoalRowTest {
           .filter(cell -> cell.design().equals("leveled") && cell.sweep().containsValue("small"))
           .mapToDouble(GoalRowTest::rate).sorted().toArray()[1], within(1e-6));
     });
+  }
+
+  @Test
+  void aGoalOnThroughputComesWithTheCpuTimeOfBothSides() throws IOException {
+    RunRecord run = run(List.of(
+        new Goal("fast", "large", List.of("leveled"), null, null, GoalFigure.RATE, Phase.MAX, null, true, 1.0, null),
+        new Goal("slim", "large", List.of("leveled"), null, null, GoalFigure.SETTLED_SPACE, null, null, true, 1.0, null)));
+    List<String> micros = Stream.of("leveled", "tiered").map(design -> String.format(Locale.ROOT, "%.1f",
+        1.5e6 / MedianInterval.median(IntStream.of(1, 2, 3).mapToDouble(repeat -> rate(cell(run, design, "large", repeat))).toArray())))
+        .toList();
+
+    assertThat(GoalRow.of(run)).extracting(row -> row.cpuPerOperation(run)).containsExactly(String.join(" / ", micros) + " µs", "");
+  }
+
+  @Test
+  void drainedThroughputChargesTheDrainToAFinalClosedLoop() throws IOException {
+    Cell both = cell(run(List.of()), "leveled", "large", 1);
+    Phase max = both.phase(Phase.MAX).orElseThrow();
+    double drainSeconds = Objects.requireNonNull(both.drain()).drainSeconds();
+
+    assertThat(drainSeconds).isPositive();
+    assertThat(Metric.DRAINED_THROUGHPUT.of(RunFixture.withPhases(both, List.of(max))))
+        .hasValue(max.okOperations() / (max.durationSeconds() + drainSeconds));
+    assertThat(Metric.DRAINED_THROUGHPUT.of(both)).as("the open loop may have paid off the backlog").isEmpty();
   }
 
   @Test

@@ -74,12 +74,17 @@ public final class RunFixture {
 
   /// The run as if its phase `run` had had another name.
   public static RunRecord withPhase(RunRecord run, String name) {
-    List<Cell> cells = run.cells().stream().map(cell -> new Cell(cell.id(), cell.design(), cell.sweep(), cell.repeat(),
-        cell.target(), cell.durability(), cell.storage(), cell.isSimulated(), cell.marks(), cell.workload(),
-        cell.phases().stream().map(phase -> phase.name().equals(Phase.RUN) ? named(phase, name) : phase).toList(),
-        cell.ledger(), cell.amplifications(), cell.forecasts(), cell.space(), cell.memory(), cell.drain(), cell.shapes(),
-        cell.events(), cell.stalls(), cell.replicaWrites(), cell.faults(), "")).toList();
+    List<Cell> cells = run.cells().stream().map(cell -> withPhases(cell,
+        cell.phases().stream().map(phase -> phase.name().equals(Phase.RUN) ? named(phase, name) : phase).toList())).toList();
     return new RunRecord(1, run.id(), run.provenance(), run.experiment(), run.floor(), cells, "");
+  }
+
+  /// The cell with other phases.
+  public static Cell withPhases(Cell cell, List<Phase> phases) {
+    return new Cell(cell.id(), cell.design(), cell.sweep(), cell.repeat(),
+        cell.target(), cell.durability(), cell.storage(), cell.isSimulated(), cell.marks(), cell.workload(), phases,
+        cell.ledger(), cell.amplifications(), cell.forecasts(), cell.space(), cell.memory(), cell.drain(), cell.shapes(),
+        cell.events(), cell.stalls(), cell.replicaWrites(), cell.faults(), "");
   }
 
   /// The cell at another point, with declared faults that came to this.

@@ -1,6 +1,7 @@
 package org.rumbench.harness.cell;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -16,6 +17,7 @@ import org.rumbench.harness.plan.PlannedChanges;
 import org.rumbench.harness.plan.PlannedFaults;
 import org.rumbench.harness.plan.StudyPlan;
 import org.rumbench.harness.plan.StudyPlan.Need;
+import org.rumbench.result.Phase;
 import org.rumbench.workload.RecordShape;
 
 /// Plans the floor: the target of the first sweep point on the engine that stores nothing.
@@ -37,7 +39,8 @@ public final class FloorCell {
     if (PhaseWork.hasScans(settings, first.phases())) {
       return Optional.empty(); // The engine that stores nothing has no ordered scan, so the cell would fail.
     }
-    return plan.phases().stream().filter(phase -> phase.isClosed(plan.base())).findFirst().map(closed -> {
+    return plan.phases().stream().filter(phase -> phase.isClosed(plan.base()))
+        .min(Comparator.comparing(phase -> !phase.name().equals(Phase.MAX))).map(closed -> {
       List<PhasePlan> phases = new ArrayList<>(List.of(closed));
       first.phases().stream().filter(phase -> CommonRate.applies(settings, phase)).forEach(phases::add);
       RecordShape shape = ExperimentPlan.workload(settings).shape();

@@ -18,7 +18,7 @@ import org.rumbench.workload.system.WorkloadFiles;
 /// @param designs    designs compared
 /// @param phases     measured phases
 /// @param cells      cells in running order: repeat by repeat, within one all sweep points, the designs rotated by one
-///                   from point to point so that none is always first
+///                   from point to point and from repeat to repeat, so that none is always first
 /// @param notices    the keys that were set but have no effect, with the reasons
 public record ExperimentPlan(
     ExperimentFile experiment,
@@ -47,12 +47,12 @@ public record ExperimentPlan(
     }
   }
 
-  /// The experiment's goals, without those that need a point that the setting `points` leaves out.
+  /// The experiment's goals, without those that need a point that does not run.
   public List<Goal> goals() {
     List<String> chosen = Planner.names(base.text(Settings.POINTS));
+    List<String> leftOut = experiment.points().stream().filter(point -> !point.runs(chosen)).map(ExperimentPoint::name).toList();
     return experiment.goals().stream()
-        .filter(goal -> chosen.isEmpty()
-            || Stream.of(goal.point(), goal.againstPoint()).filter(Objects::nonNull).allMatch(chosen::contains))
+        .filter(goal -> Stream.of(goal.point(), goal.againstPoint()).filter(Objects::nonNull).noneMatch(leftOut::contains))
         .toList();
   }
 

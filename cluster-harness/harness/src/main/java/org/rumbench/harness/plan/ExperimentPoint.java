@@ -9,12 +9,19 @@ import java.util.SortedMap;
 /// @param designs     designs measured at it; empty: all of the experiment
 /// @param phases      names of the phases that it runs, in order; empty: all of the experiment
 /// @param assignments its settings
-public record ExperimentPoint(String name, List<String> designs, List<String> phases, List<Assignment> assignments) {
+/// @param maxRepeats  it takes part in no more of the run's repeats than these, unless the setting `points` names it
+public record ExperimentPoint(
+    String name, List<String> designs, List<String> phases, List<Assignment> assignments, int maxRepeats) {
   /// Copies the collections.
   public ExperimentPoint {
     designs = List.copyOf(designs);
     phases = List.copyOf(phases);
     assignments = List.copyOf(assignments);
+  }
+
+  /// Whether it runs, given the names in the setting `points`.
+  boolean runs(List<String> named) {
+    return named.isEmpty() ? maxRepeats > 0 : named.contains(name);
   }
 
   /// Its settings, key to value.

@@ -31,7 +31,7 @@ final class ExperimentReader {
       "faults", "membership");
   private static final List<String> PHASE_FIELDS =
       List.of("name", "arrival", "seconds", "inFlight", "rate", "rateShare", "commonShare", "mix", "overwrites");
-  private static final List<String> POINT_FIELDS = List.of("designs", "phases", "settings");
+  private static final List<String> POINT_FIELDS = List.of("designs", "phases", "settings", "maxRepeats");
   private static final Pattern GROUP =
       Pattern.compile("(?!(target|engines|points|storage|durability|cache|floor)$)[a-z0-9-]+|engine\\.[^.]+|workload\\.ycsb");
   private static final int MAX_PHASES = 1_000;
@@ -175,8 +175,12 @@ final class ExperimentReader {
       if (Set.copyOf(own).size() < own.size()) {
         throw point.get("phases").error("a phase is listed twice; keep one");
       }
-      points.add(new ExperimentPoint(
-          name, subset(point.get("designs"), "design", designs), own, settings(point.get("settings"), Layer.POINT)));
+      String maxRepeats = point.get("maxRepeats").textOr("1000");
+      if (!maxRepeats.matches("[0-9]{1,3}|1000")) {
+        throw point.get("maxRepeats").error("'" + maxRepeats + "' is not a number of repeats; write one from 0 to 1000");
+      }
+      points.add(new ExperimentPoint(name, subset(point.get("designs"), "design", designs), own,
+          settings(point.get("settings"), Layer.POINT), Integer.parseInt(maxRepeats)));
     });
     return points;
   }

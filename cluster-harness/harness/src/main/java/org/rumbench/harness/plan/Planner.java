@@ -78,10 +78,11 @@ final class Planner {
         KeyEffects.check(experiment, settings, base, points), EqualTerms.notices(experiment, factories, points))
         .flatMap(List::stream).toList();
     List<PlannedCell> cells = new ArrayList<>();
-    int rotation = 0;
     for (int repeat = 1; repeat <= repeats; repeat++) {
-      for (PlannedPoint point : points) {
-        cells.addAll(cells(point, repeat, rotation++));
+      for (int index = 0; index < points.size(); index++) {
+        if (chosen.isEmpty() || !base.text(Settings.POINTS).isBlank() || repeat <= chosen.get(index).maxRepeats()) {
+          cells.addAll(cells(points.get(index), repeat, index + repeat - 1));
+        }
       }
     }
     cells.forEach(cell -> NodeHosts.check(cell.design(), cell.configuration(), typedLaunch));
@@ -139,7 +140,10 @@ final class Planner {
     List<String> chosen = names(base.text(Settings.POINTS));
     List<String> known = experiment.points().stream().map(ExperimentPoint::name).toList();
     chosen.forEach(name -> Comparisons.require(origin(Settings.POINTS, "points"), "point", name, known));
-    return experiment.points().stream().filter(point -> chosen.isEmpty() || chosen.contains(point.name())).toList();
+    List<ExperimentPoint> points = experiment.points().stream().filter(point -> point.runs(chosen)).toList();
+    UserException.require(points.isEmpty() == known.isEmpty(),
+        experiment.where("points") + ": every point has maxRepeats 0; name some with --set points=A,B");
+    return points;
   }
 
   /// Where a setting was given, or else the field that it overrides.

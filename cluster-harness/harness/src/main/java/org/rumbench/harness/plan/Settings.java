@@ -59,7 +59,7 @@ public final class Settings {
   private static final List<Key<?>> FIXED = List.of(
       text("engines", "", "designs to run, separated by commas; empty: those of the experiment")
           .perRun("list the engines under designs"),
-      text(POINTS, "", "named points to run, separated by commas; empty: all").perRun(MOVE),
+      text(POINTS, "", "named points to run, separated by commas, with all repeats; empty: each up to its maxRepeats").perRun(MOVE),
       text("workload.spec", "a", "a letter or name of workloads/specs, or the path of a YCSB workload file"),
       positive("workload.records", 100000, "records loaded before measuring"),
       Key.of(new Setting("workload.seed", Kind.LONG, "1", List.of(),

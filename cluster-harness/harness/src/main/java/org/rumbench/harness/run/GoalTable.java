@@ -26,8 +26,14 @@ public final class GoalTable {
       return "";
     }
     List<List<String>> rows = new ArrayList<>();
-    rows.add(HEADER);
-    goals.forEach(row -> rows.add(row(row, row.warnings(run))));
+    rows.add(new ArrayList<>(HEADER));
+    goals.forEach(row -> rows.add(new ArrayList<>(row(row, row.warnings(run)))));
+    List<String> cpu = goals.stream().map(row -> row.cpuPerOperation(run).replace("µs", "us")).toList();
+    if (!cpu.stream().allMatch(String::isEmpty)) {
+      for (int i = 0; i < rows.size(); i++) {
+        rows.get(i).add(HEADER.indexOf("ratio"), i == 0 ? "CPU per op" : cpu.get(i - 1));
+      }
+    }
     return GoalRow.tally(goals) + "\n" + TextTable.render(rows, 3)
         + RunText.wrap("medians of the repeats; ratios are paired by repeat; interval: of the bounded value, or its "
             + "range with fewer than " + MedianInterval.FEWEST + " repeats; ?: the verdict is uncertain");

@@ -33,7 +33,7 @@ class ExperimentPlanTest {
 
     assertThat(plan.cells()).hasSize(8);
     assertThat(plan.cells().stream().map(PlannedCell::design))
-        .containsExactly("leveled", "bitcask", "bitcask", "leveled", "leveled", "bitcask", "bitcask", "leveled");
+        .containsExactly("leveled", "bitcask", "bitcask", "leveled", "bitcask", "leveled", "leveled", "bitcask");
     assertThat(plan.cells().stream().map(cell -> cell.configuration().text("cluster.writeQuorum")))
         .containsExactly("1", "1", "2", "2", "1", "1", "2", "2");
   }
@@ -100,7 +100,7 @@ class ExperimentPlanTest {
 
     assertThat(plan.cells().stream().map(cell -> cell.sweep().get("point") + " " + cell.design()))
         .containsExactly("small leveled", "small bitcask", "paced bitcask", "paced wisckey", "paced leveled",
-            "small leveled", "small bitcask", "paced bitcask", "paced wisckey", "paced leveled");
+            "small bitcask", "small leveled", "paced wisckey", "paced bitcask", "paced leveled");
     PlannedCell small = plan.cells().getFirst();
     assertThat(small.phases().stream().map(PhasePlan::name)).containsExactly("max");
     assertThat(small.configuration().text("workload.records")).isEqualTo("10");
@@ -112,6 +112,35 @@ class ExperimentPlanTest {
         .isEqualTo("designs=leveled,bitcask; phases=max; workload.records=10; workload.ycsb.fieldcount=1");
     assertThat(plan.experiment().goals().getFirst().isMetBy(1.5)).isTrue();
     assertThat(plan.experiment().goals().getLast().isRatio()).isFalse();
+  }
+
+  @Test
+  void aPointMayHaveFewerRepeatsAndNoDesignIsAlwaysFirst() throws IOException {
+    ExperimentPlan plan = plan("designs: [leveled, bitcask]\nrepeats: 3\npoints: {timed: {}, counted: {maxRepeats: 2}}", Map.of());
+
+    assertThat(plan.cells()).filteredOn(cell -> cell.sweep().containsValue("timed")).extracting(PlannedCell::design)
+        .containsExactly("leveled", "bitcask", "bitcask", "leveled", "leveled", "bitcask");
+    assertThat(plan.cells()).filteredOn(cell -> cell.sweep().containsValue("counted")).extracting(PlannedCell::repeat)
+        .containsExactly(1, 1, 2, 2);
+    refused("points: {counted: {maxRepeats: -1}}", Map.of(), "'-1' is not a number of repeats");
+    refused("points: {counted: {maxRepeats: 0}}", Map.of(), "every point has maxRepeats 0");
+  }
+
+  @Test
+  void aPointWithoutRepeatsRunsWithItsGoalsOnlyWhenNamed() throws IOException {
+    String text = """
+        designs: [leveled]
+        repeats: 3
+        points: {usual: {}, rare: {maxRepeats: 0}}
+        goals: [{name: slim, point: rare, metric: engine-write, of: value, atMost: 9}]
+        """;
+    ExperimentPlan usual = plan(text, Map.of());
+    ExperimentPlan named = plan(text, Map.of("points", "rare"));
+
+    assertThat(usual.cells()).extracting(cell -> cell.sweep().get("point")).containsExactly("usual", "usual", "usual");
+    assertThat(usual.goals()).isEmpty();
+    assertThat(named.cells()).extracting(cell -> cell.sweep().get("point")).containsExactly("rare", "rare", "rare");
+    assertThat(named.goals()).hasSize(1);
   }
 
   @Test
