@@ -1,7 +1,6 @@
 package org.rumbench.harness.command;
 
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
@@ -25,6 +24,8 @@ import org.rumbench.study.Studies;
 /// A directory for a static host: `index.html`, and a directory for each run with its report and data. All links are relative.
 final class ReportSite {
   private static final String INDEX = "index.html";
+  /// Marks a directory whose files may be replaced.
+  private static final String MARKER = ".rumbench-site";
 
   private ReportSite() {}
 
@@ -33,14 +34,16 @@ final class ReportSite {
     SequencedMap<String, StoredRun> runs = new LinkedHashMap<>();
     for (String name : names.isEmpty() ? published() : names) {
       StoredRun run = load(ResultsCommand.directory(name));
-      String place = names.isEmpty() ? name.substring(name.indexOf('/') + 1) : run.directory().getFileName().toString();
+      Path source = Files.isDirectory(Path.of(name)) ? Path.of(name).toRealPath() : Path.of(name);
+      String place = String.valueOf(source.getFileName()).replace(RunArchive.SUFFIX, "");
+      UserException.require(!place.isEmpty() && !place.startsWith("."), "the name of the run " + name + " begins with a dot; rename it");
       UserException.require(runs.put(place, run) == null, "two runs are named " + place + "; give each once");
       UserException.require(!Files.exists(site.resolve(place)) || !Files.isSameFile(site.resolve(place), run.directory()),
           "--site " + site + " holds the run " + place + " itself; name another directory");
     }
     UserException.require(!runs.isEmpty(), "there are no published runs; name the runs for the site");
     Path index = site.resolve(INDEX);
-    UserException.require(isEmpty(site) || (Files.isRegularFile(index) && isOurs(index)),
+    UserException.require(isEmpty(site) || Files.exists(site.resolve(MARKER)),
         "--site " + site + " is neither an empty directory nor an earlier site; name another one");
     SequencedMap<String, RunRecord> records = new LinkedHashMap<>();
     Map<String, List<StudyView>> studies = new LinkedHashMap<>();
@@ -49,7 +52,7 @@ final class ReportSite {
       studies.put(place, Studies.views(run));
     });
     Files.createDirectories(site);
-    // First, so that an interrupted site can be written again.
+    Files.writeString(site.resolve(MARKER), "");
     Files.writeString(index, IndexPage.render(records, studies));
     for (Map.Entry<String, StoredRun> run : runs.entrySet()) {
       copy(run.getValue(), Files.createDirectories(site.resolve(run.getKey())));
@@ -79,13 +82,10 @@ final class ReportSite {
     }
   }
 
-  private static boolean isOurs(Path index) throws IOException {
-    return Files.readString(index, StandardCharsets.ISO_8859_1).contains("<title>Rumbench");
-  }
-
   private static void copy(StoredRun run, Path target) throws IOException {
     try (Stream<Path> files = Files.list(run.directory())) {
-      for (Path file : files.filter(each -> Files.isRegularFile(each, LinkOption.NOFOLLOW_LINKS)).toList()) {
+      for (Path file : files.filter(each -> Files.isRegularFile(each, LinkOption.NOFOLLOW_LINKS))
+          .filter(each -> !each.getFileName().toString().startsWith(".")).toList()) {
         Files.copy(file, target.resolve(file.getFileName()), StandardCopyOption.REPLACE_EXISTING);
       }
     }

@@ -131,6 +131,20 @@ class PublishedResultsTest {
     }
   }
 
+  @Test
+  void aSiteNamesRunsAsGivenAndReplacesNoOtherIndex(@TempDir Path elsewhere) throws IOException {
+    Path site = elsewhere.resolve("site");
+    succeeds("report", "--site", site.toString(), "published/cassandra");
+    assertThat(site.resolve("cassandra/run.json")).isRegularFile();
+
+    Path results = Files.createDirectory(elsewhere.resolve("runs"));
+    Files.copy(site.resolve("index.html"), results.resolve("index.html"));
+    StringWriter output = new StringWriter();
+    assertThat(RumbenchCommand.execute(new PrintWriter(output, true), "report", "--site", results.toString(),
+        site.resolve("cassandra").toString())).isEqualTo(2);
+    assertThat(results.resolve("cassandra")).doesNotExist();
+  }
+
   @ParameterizedTest
   @ValueSource(strings = {"docs/results.md", "README.md"})
   void numbersComeFromTheRuns(String name) throws IOException {
