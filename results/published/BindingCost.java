@@ -1,6 +1,7 @@
 import java.nio.ByteBuffer;
 import org.rocksdb.BlockBasedTableConfig;
 import org.rocksdb.BloomFilter;
+import org.rocksdb.ChecksumType;
 import org.rocksdb.CompressionType;
 import org.rocksdb.LRUCache;
 import org.rocksdb.Options;
@@ -12,9 +13,9 @@ import org.rocksdb.WriteOptions;
 // Measures what RocksDB's Java binding costs: the same gets and puts through db_bench and through rocksdbjni, in turns.
 // Both must be of one version. Usage: java -cp rocksdbjni-VERSION.jar results/published/BindingCost.java EMPTY_DIRECTORY
 
-final int records = 200_000;
-final int gets = 600_000;
-final int puts = 200_000;
+final int records = 100_000;
+final int gets = 200_000;
+final int puts = 100_000;
 final long cacheBytes = 512L << 20;
 final long memtableBytes = 16L << 20;
 final int repeats = 7;
@@ -30,9 +31,10 @@ void main(String[] arguments) throws Exception {
 }
 
 void compare(Path database, String name, int valueBytes, boolean isPut) throws Exception {
-  int keys = isPut ? records / 10 : records;
+  int keys = isPut ? records / 5 : records;
   String common = "--db=" + database + " --num=" + keys + " --value_size=" + valueBytes + " --cache_size=" + cacheBytes
-      + " --write_buffer_size=" + memtableBytes + " --max_write_buffer_number=4 --bloom_bits=10 --compression_type=none ";
+      + " --write_buffer_size=" + memtableBytes + " --max_write_buffer_number=4 --bloom_bits=10 --compression_type=none"
+      + " --enable_pipelined_write=false ";
   dbBench(common + "--benchmarks=fillseq,compact");
   String benchmark = isPut ? "overwrite" : "readrandom";
   double[] own = new double[repeats];
@@ -67,7 +69,8 @@ double bindingMicros(Path directory, int keys, int valueBytes, boolean isPut) th
   try (LRUCache cache = new LRUCache(cacheBytes);
       BloomFilter filter = new BloomFilter(10);
       Options options = new Options().setCompressionType(CompressionType.NO_COMPRESSION).setWriteBufferSize(memtableBytes)
-          .setMaxWriteBufferNumber(4).setTableFormatConfig(new BlockBasedTableConfig().setBlockCache(cache).setFilterPolicy(filter));
+          .setMaxWriteBufferNumber(4).setTableFormatConfig(new BlockBasedTableConfig().setBlockCache(cache).setFilterPolicy(filter)
+              .setChecksumType(ChecksumType.kXXH3));
       ReadOptions reading = new ReadOptions();
       WriteOptions writing = new WriteOptions();
       RocksDB database = RocksDB.open(options, directory.toString())) {

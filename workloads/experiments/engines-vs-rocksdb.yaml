@@ -3,14 +3,17 @@ group: RocksDB, Cassandra and the papers
 question: How do our engines compare with RocksDB's under equal options?
 description: >
   Both sides have the same memtable sizes, Bloom filter bits, blocks and block cache, no compression, verified checksums,
-  and one compaction at a time. Our memtables are B+trees. Keys are scattered, and one thread writes. RocksDB is called
-  through its Java binding, whose build computes the WAL's CRC32C in software. Timed phases follow a warm-up for the JIT
-  compiler and the cache. Point put has so few records that compaction keeps up. Points overwrite and blob start and end
-  without a backlog: their throughput includes the drain. At blob, WiscKey collects early, to come near BlobDB's space.
-  Points that count bytes are paced and run once. At equal-space only our side is tuned; RocksDB has such options too.
+  and one compaction at a time. Our memtables are B+trees. Keys are scattered, and one thread writes. At the slowdown
+  trigger RocksDB delays that thread, whereas ours helps to compact. Synced puts share one fsync of the WAL on both sides,
+  so RocksDB's write groups are not used; only our WAL is preallocated in full. RocksDB runs with its statistics on, through
+  its Java binding, whose build computes the WAL's CRC32C in software. Timed phases follow a warm-up for the JIT compiler
+  and the cache, and their throughput includes draining the backlog. Point put has so few records that compaction keeps
+  up. At blob, BlobDB has its default GC; WiscKey has a smaller memtable, as it holds only keys, and earlier triggers, to
+  reach the same space. At equal-space only our side is tuned; RocksDB has such options too.
 next: >
-  Points absent, scan, open, ordered and mixed run only when named: --set points=scan,open.
-answer: {metrics: [max-throughput]}
+  Points paced and equal-space count bytes and run once; absent, scan, open, ordered and mixed do not run. Name points
+  to run them with all repeats: --set points=paced,equal-space,scan.
+answer: {metrics: [drained-throughput]}
 designs: [leveled, rocksdb-leveled, universal, rocksdb-universal, wisckey, rocksdb-blobdb]
 against: {leveled: rocksdb-leveled, universal: rocksdb-universal, wisckey: rocksdb-blobdb}
 repeats: 7
@@ -27,7 +30,6 @@ settings:
   load.inFlight: 1
   warm: {inFlight: 1, seconds: 3, extraSeconds: 0}
   max: {inFlight: 1, seconds: 5, extraSeconds: 4}
-  run: {inFlight: 1024, seconds: 60, rateShare: 0.5, rateOf: reference}
   overwrite: {inFlight: 1, seconds: 900, overwrites: 2, settle: true}
   paced: {inFlight: 1024, seconds: 900, overwrites: 3, rate: 12000}
   engine:
@@ -42,6 +44,7 @@ settings:
       l0StopTrigger: 36
     rocksdb-leveled: {memtableBytes: 16m, baseLevelBytes: 64m, blockCacheBytes: 512m, l0SlowdownTrigger: 20, l0StopTrigger: 36}
     universal:
+      memtable: btree
       blockCacheBytes: 512m
       blockMinFill: 0.9
       compactionJobs: 1
@@ -66,6 +69,7 @@ settings:
       memtableBytes: 256k
       blockCacheBytes: 512m
       baseLevelBytes: 8m
+      compactionJobs: 1
       l0CompactionTrigger: 2
       segmentBytes: 8m
       collectPayBytes: 32m
@@ -174,7 +178,11 @@ points:
     designs: [leveled, rocksdb-leveled]
     phases: [warm, max, run]
     maxRepeats: 0
-    settings: {workload.spec: a, jvm.gc: z, warm.seconds: 15}
+    settings:
+      workload.spec: a
+      jvm.gc: z
+      warm.seconds: 15
+      run: {inFlight: 1024, seconds: 60, rateShare: 0.5, rateOf: reference}
   ordered:
     designs: [leveled, rocksdb-leveled]
     phases: [paced]
@@ -194,7 +202,7 @@ goals:
   - {name: cached get on two threads, point: two-threads, metric: max-throughput, atLeast: 2.0}
   - {name: direct get at depth 16, point: direct, metric: max-throughput, atLeast: 1.0}
   - {name: "buffered put, 1,000 B", point: put, metric: max-throughput, atLeast: 1.5}
-  - {name: "synced put, 16 writers", point: put-synced, metric: max-throughput, atLeast: 1.3}
+  - {name: "synced put, 16 in flight", point: put-synced, metric: max-throughput, atLeast: 1.3}
   - {name: "overwrites, drain included", point: overwrite, metric: drained-throughput, atLeast: 2.0}
   - {name: "4 KB overwrites, drain included", point: blob, metric: drained-throughput, atLeast: 1.5}
   - {name: "4 KB overwrites, mean space", point: blob, metric: engine-space-mean, atMost: 1.05}

@@ -119,11 +119,11 @@ final class CellValues {
         .orElse(null));
   }
 
-  /// Empty unless the last phase is a measured closed loop.
-  static OptionalDouble drainedOperationsPerSecond(Cell cell) {
+  /// Empty unless the phase is a closed loop, and the last one.
+  static OptionalDouble drainedOperationsPerSecond(Cell cell, String phase) {
     Drain drain = cell.drain();
     Phase last = cell.phases().isEmpty() ? null : cell.phases().getLast();
-    return drain == null || last == null || !last.isMeasured() || !last.isClosedLoop()
+    return drain == null || last == null || !last.name().equals(phase) || !last.isClosedLoop()
         ? OptionalDouble.empty()
         : OptionalDouble.of(last.okOperations() / (last.durationSeconds() + drain.drainSeconds()));
   }

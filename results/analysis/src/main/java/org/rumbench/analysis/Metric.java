@@ -284,8 +284,9 @@ public final class Metric {
       MetricSpec.of("compaction-cycles", "Largest compactions per node", "", Direction.NONE, TIMED).inPhase(Phase.RUN),
       CompactionCycles::of));
   /// The rate of a final closed loop if the drain counts as part of it, so that every design ends without a backlog.
-  public static final Metric DRAINED_THROUGHPUT = core("drained-throughput",
-      "Throughput, drain included", "op/s", HIGHER, TIMED, CellValues::drainedOperationsPerSecond);
+  public static final Metric DRAINED_THROUGHPUT = register(new Metric(
+      MetricSpec.of("drained-throughput", "Drained throughput", "op/s", HIGHER, TIMED).inPhase(Phase.MAX),
+      CellValues::drainedOperationsPerSecond));
 
   private final MetricSpec spec;
   private final Function<Cell, OptionalDouble> value;

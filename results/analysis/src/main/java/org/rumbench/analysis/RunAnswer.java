@@ -66,7 +66,7 @@ public record RunAnswer(
   }
 
   /// Where no bare exchange shows the harness's share: a bare engine should stay below a fifth of the driver's rate, and a
-  /// cluster on other hosts below four fifths. It prefers a cell of the floor's point, which has the same records.
+  /// cluster on other hosts below four fifths.
   private static Stream<String> driverLimit(RunRecord run, RunAnswer answer) {
     Double floor = run.floor().noopOperationsPerSecond();
     if (floor == null || run.floor().bareExchangeOperationsPerSecond() != null
@@ -75,10 +75,10 @@ public record RunAnswer(
     }
     return run.cells().stream().filter(cell -> cell.closedLoop().isPresent())
         .filter(cell -> closedRate(cell) > floor * (cell.comparable(Layer.CLUSTER).isPresent() ? 0.8 : 0.2))
-        .max(Comparator.comparing((Cell cell) -> cell.sweep().equals(run.floor().sweep())).thenComparingDouble(RunAnswer::closedRate))
-        .stream()
+        .max(Comparator.comparingDouble(RunAnswer::closedRate)).stream()
         .map(cell -> String.format(Locale.ROOT, "The driver limits throughput, so ratios are understated: %s reaches %.0f %% of the "
-            + "rate of an engine that stores nothing.", cell.design(), 100 * closedRate(cell) / floor));
+            + "rate of an engine that stores nothing%s.", cell.design(), 100 * closedRate(cell) / floor,
+            cell.sweep().isEmpty() || cell.sweep().equals(run.floor().sweep()) ? "" : ", which ran only at the first point"));
   }
 
   private static double closedRate(Cell cell) {

@@ -48,6 +48,10 @@ public final class FloorCell {
       Map<String, String> changed = new TreeMap<>(Map.of(
           "engine.noop.valueBytes", Long.toString(valueBytes), PlannedFaults.KEY, "none",
           PlannedChanges.KEY, "none"));
+      if (settings.doubleOf(closed.name() + ".overwrites") > 0) {
+        // Without storage they would be over before the JIT compiler is.
+        changed.put(closed.name() + ".operations", "0");
+      }
       StudyPlan.all(settings)
           .filter(study -> study.needs().contains(Need.FAULT_INJECTION) || study.needs().contains(Need.MEMBERSHIP_CHANGES))
           .forEach(study -> changed.put(study.key().name(), study.key().defaultText()));

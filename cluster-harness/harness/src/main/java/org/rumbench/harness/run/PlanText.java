@@ -88,7 +88,7 @@ public final class PlanText {
     long points = plan.cells().stream().map(PlannedCell::sweep).distinct().count();
     lines.add(String.format(Locale.ROOT, "cells: %d, one after another: %s, %s, %s", plan.cells().size(),
         counted(plan.designs().size(), "design"), counted(points, "point"),
-        counted(plan.base().longOf("run.repeats"), "repeat")));
+        (isEven(plan, points) ? "" : "up to ") + counted(plan.base().longOf("run.repeats"), "repeat")));
     lines.add("time: about " + TimeForecast.of(plan));
     if (!plan.experiment().next().isEmpty()) {
       lines.add("notice: " + plan.experiment().next().replace('\n', ' '));
@@ -262,6 +262,12 @@ public final class PlanText {
     notices.addAll(ProcessMeter.notices());
     notices.remove("");
     return List.copyOf(notices);
+  }
+
+  /// Whether every point takes part in every repeat.
+  private static boolean isEven(ExperimentPlan plan, long points) {
+    long last = plan.base().longOf("run.repeats");
+    return plan.cells().stream().filter(cell -> cell.repeat() == last).map(PlannedCell::sweep).distinct().count() == points;
   }
 
   private static String counted(long count, String word) {

@@ -69,7 +69,8 @@ public final class EngineTarget implements MeasuredTarget, KeyValueTarget {
   private @Nullable TraceEndpoint tracing;
   /// Null if reads run on the loop.
   private final @Nullable Lanes readers;
-  private int slots;
+  /// By reader thread: the reads that it was given and that have not completed.
+  private final int[] readsInFlight;
   private long version;
   /// The latest time up to which the engine was allowed to drop expired values; 0 without a TTL.
   private volatile long earliestReadMillis;
@@ -89,14 +90,13 @@ public final class EngineTarget implements MeasuredTarget, KeyValueTarget {
   /// A write that the engine did not accept yet.
   private record Parked(Operation operation, OperationCompletion completion, long sinceNanos) {}
 
-  /// What one of the driver's reusable operations needs. Slots take turns among the threads, so that as many operations in
-  /// flight as there are threads are all inside the engine.
+  /// What one of the driver's reusable operations needs.
   private final class Slot implements LaneTask, WriteCompletion {
-    private final int number = slots++;
     private final Operation operation;
     private final ReadResult result;
     private OperationCompletion completion = (_, _) -> {};
     private OperationOutcome outcome = OperationOutcome.FAILED;
+    private int reader;
 
     Slot(Operation operation) {
       this.operation = operation;
@@ -119,6 +119,7 @@ public final class EngineTarget implements MeasuredTarget, KeyValueTarget {
 
     @Override
     public void onRan() {
+      readsInFlight[reader]--;
       completion.onCompleted(operation, outcome);
     }
 
@@ -148,6 +149,7 @@ public final class EngineTarget implements MeasuredTarget, KeyValueTarget {
     this.paths = tracer == null ? null : new OperationPaths(tracer, timeline);
     this.engine = opened();
     this.version = Math.max(0, engine.highestVersion());
+    this.readsInFlight = new int[readThreads];
     // The lane for writes stays idle.
     this.readers = readThreads == 0 ? null : new ThreadLanes(NODE, 1 + readThreads, environment.scheduler());
   }
@@ -207,10 +209,20 @@ public final class EngineTarget implements MeasuredTarget, KeyValueTarget {
     Slot slot = slotOf(operation);
     slot.completion = completion;
     if (readers != null && (operation.request() == Request.GET || operation.request() == Request.SCAN)) {
-      readers.submit(slot.number, slot);
+      slot.reader = leastBusyReader();
+      readsInFlight[slot.reader]++;
+      readers.submit(slot.reader, slot);
     } else {
       execute(operation, completion, null);
     }
+  }
+
+  private int leastBusyReader() {
+    int least = 0;
+    for (int reader = 1; reader < readsInFlight.length; reader++) {
+      least = readsInFlight[reader] < readsInFlight[least] ? reader : least;
+    }
+    return least;
   }
 
   /// Calls the engine, and completes the operation unless it has to wait. `retried` is null on the first attempt.
