@@ -2,6 +2,7 @@ package org.rumbench.reference.rocksdb;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
 import org.rocksdb.HistogramType;
 import org.rocksdb.LevelMetaData;
 import org.rocksdb.RocksDB;
@@ -20,7 +21,9 @@ import org.rumbench.storage.IoPurpose;
 /// @param configuration with its statistics, which count from opening on
 /// @param reads         what its point reads touch
 /// @param files         its directory
-record RocksdbFigures(RocksDB database, RocksdbConfiguration configuration, SampledReads reads, OwnFiles files) {
+/// @param tableBytes    the most that [#compactionBytes] has returned
+record RocksdbFigures(
+    RocksDB database, RocksdbConfiguration configuration, SampledReads reads, OwnFiles files, AtomicLong tableBytes) {
   private static final String COUNTERS =
       "'s own tickers: WAL_FILE_BYTES, FLUSH_WRITE_BYTES, COMPACT_WRITE_BYTES and COMPACT_READ_BYTES (blob files "
           + "included), BLOB_DB_GC_BYTES_RELOCATED; point reads by its PerfContext for one read in 16, blob files included; "
@@ -99,19 +102,25 @@ record RocksdbFigures(RocksDB database, RocksdbConfiguration configuration, Samp
     return shape;
   }
 
+  /// The part of the compactions' writes that is not relocated blobs. RocksDB counts writes as they happen but relocations
+  /// when their compaction ends, so the plain difference can decrease. This does not, and is too high by at most the blobs
+  /// of the compactions that ran at one time.
+  static long compactionBytes(AtomicLong most, long writtenBytes, long relocatedBytes) {
+    return most.accumulateAndGet(writtenBytes - relocatedBytes, Math::max);
+  }
+
   /// `pointReads` are all so far.
   OwnAccount account(long pointReads) {
-    long relocated = ticker(TickerType.BLOB_DB_GC_BYTES_RELOCATED);
+    long written = ticker(TickerType.COMPACT_WRITE_BYTES);
+    long compacted = compactionBytes(tableBytes, written, ticker(TickerType.BLOB_DB_GC_BYTES_RELOCATED));
     LedgerRows rows = new LedgerRows();
     rows.wrote(
         IoPurpose.LOG, ticker(TickerType.WRITE_WITH_WAL), ticker(TickerType.WAL_FILE_BYTES),
         ticker(TickerType.WAL_FILE_SYNCED));
     rows.wrote(IoPurpose.FLUSH, configuration.events.flushes.get(), ticker(TickerType.FLUSH_WRITE_BYTES), 0);
-    rows.wrote(
-        IoPurpose.COMPACTION, configuration.events.compactions.get(),
-        Math.max(0, ticker(TickerType.COMPACT_WRITE_BYTES) - relocated), 0);
+    rows.wrote(IoPurpose.COMPACTION, configuration.events.compactions.get(), compacted, 0);
     rows.read(IoPurpose.COMPACTION, configuration.events.compactions.get(), ticker(TickerType.COMPACT_READ_BYTES));
-    rows.wrote(IoPurpose.GARBAGE_COLLECTION, ticker(TickerType.BLOB_DB_GC_NUM_KEYS_RELOCATED), relocated, 0);
+    rows.wrote(IoPurpose.GARBAGE_COLLECTION, ticker(TickerType.BLOB_DB_GC_NUM_KEYS_RELOCATED), Math.max(0, written - compacted), 0);
     SampledReads.Sums sums = reads.of(pointReads);
     rows.read(IoPurpose.USER_READ, sums.fileReads(), sums.fileBytes());
     rows.read(IoPurpose.READ_BEFORE_WRITE, reads.fileReadsBeforeWrites.sum(), reads.fileBytesBeforeWrites.sum());

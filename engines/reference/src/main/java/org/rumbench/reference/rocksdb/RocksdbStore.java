@@ -1,6 +1,7 @@
 package org.rumbench.reference.rocksdb;
 
 import java.nio.ByteBuffer;
+import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.CompactRangeOptions;
 import org.rocksdb.PerfContext;
@@ -49,7 +50,7 @@ final class RocksdbStore implements OutsideStore {
     this.configuration = configuration;
     this.database = database;
     this.reads = new SampledReads(configuration.hasFilters);
-    this.figures = new RocksdbFigures(database, configuration, reads, files);
+    this.figures = new RocksdbFigures(database, configuration, reads, files, new AtomicLong());
   }
 
   /// Opens or recovers the database in `files`.

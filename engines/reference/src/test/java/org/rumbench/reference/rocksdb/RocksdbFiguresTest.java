@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -83,6 +84,17 @@ class RocksdbFiguresTest {
     assertThat(row.readCalls() / asked).isBetween(1.0, 1.3);
     assertThat(row.transferredBytes() / asked).isBetween((double) VALUE_BYTES, VALUE_BYTES * 1.5);
     store.close();
+  }
+
+  /// The second sample falls into a compaction whose relocations RocksDB has not counted yet.
+  @Test
+  void compactionBytesNeverFallWhenRelocationsAreCountedLate() {
+    AtomicLong most = new AtomicLong();
+
+    assertThat(RocksdbFigures.compactionBytes(most, 100, 90)).isEqualTo(10);
+    assertThat(RocksdbFigures.compactionBytes(most, 130, 90)).isEqualTo(40);
+    assertThat(RocksdbFigures.compactionBytes(most, 200, 180)).isEqualTo(40);
+    assertThat(RocksdbFigures.compactionBytes(most, 900, 810)).isEqualTo(90);
   }
 
   /// Whatever share of the reads is sampled at the moment of asking.
