@@ -65,6 +65,19 @@ class CommonRateTest {
   }
 
   @Test
+  void theFloorTakesItsRateFromPhaseMaxAndIsNotCutShortByOverwrites() throws IOException {
+    Files.writeString(directory.resolve("warmed.yaml"), """
+        designs: [leveled]
+        settings: {target: engine, max.overwrites: 3}
+        phases: [{name: warm, arrival: closed}, max]
+        """);
+    PlannedCell floor = FloorCell.of(ExperimentPlan.of(ExperimentFile.find("warmed", directory), Map.of(), Engines.all())).orElseThrow();
+
+    assertThat(floor.phases()).singleElement().satisfies(phase -> assertThat(phase.name()).isEqualTo(Phase.MAX));
+    assertThat(floor.configuration().longOf("max.operations")).isZero();
+  }
+
+  @Test
   void theFloorRunsCommonRatesOnlyAndWithoutFaults() {
     PlannedCell floor =
         FloorCell.of(quickstart(Map.of("run.rate", "700", "faults", "kill node=1 at=5 for=2"))).orElseThrow();

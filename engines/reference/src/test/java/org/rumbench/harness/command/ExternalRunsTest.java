@@ -19,6 +19,10 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.rocksdb.RocksDB;
 import org.rumbench.analysis.Metric;
 import org.rumbench.harness.machine.Home;
+import org.rumbench.harness.plan.Engines;
+import org.rumbench.harness.plan.ExperimentFile;
+import org.rumbench.harness.plan.ExperimentPlan;
+import org.rumbench.harness.plan.ExperimentPoint;
 import org.rumbench.harness.run.ExperimentRun;
 import org.rumbench.reference.library.LmdbFactory;
 import org.rumbench.result.Cell;
@@ -56,6 +60,15 @@ class ExternalRunsTest {
 
   private static double ratio(Cell one, Cell other) {
     return Metric.ENGINE_WRITE.of(one).orElseThrow() / Metric.ENGINE_WRITE.of(other).orElseThrow();
+  }
+
+  @Test
+  void everyPointAgainstRocksdbCanBePlannedAndHasAGoal() {
+    ExperimentFile file = ExperimentFile.find("engines-vs-rocksdb", Path.of("../../workloads/experiments"));
+    for (ExperimentPoint point : file.points()) {
+      assertThat(ExperimentPlan.of(file, Map.of("points", point.name() + ",paced"), Engines.all()).goals())
+          .anyMatch(goal -> point.name().equals(goal.point()));
+    }
   }
 
   @Test

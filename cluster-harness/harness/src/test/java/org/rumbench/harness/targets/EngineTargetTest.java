@@ -1,0 +1,114 @@
+package org.rumbench.harness.targets;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.BrokenBarrierException;
+import java.util.concurrent.CyclicBarrier;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.agrona.DirectBuffer;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.rumbench.engine.Capability;
+import org.rumbench.engine.Durability;
+import org.rumbench.engine.EngineContext;
+import org.rumbench.engine.EngineFactory;
+import org.rumbench.engine.EngineOptions;
+import org.rumbench.engine.OpenJob;
+import org.rumbench.engine.OptionSpec;
+import org.rumbench.engine.ReadResult;
+import org.rumbench.engine.builtin.HeapEngine;
+import org.rumbench.engine.frame.EngineOpening;
+import org.rumbench.harness.plan.Engines;
+import org.rumbench.harness.plan.ExperimentFile;
+import org.rumbench.harness.plan.ExperimentPlan;
+import org.rumbench.runtime.Entropy;
+import org.rumbench.runtime.Environment;
+import org.rumbench.runtime.Job;
+import org.rumbench.runtime.Step;
+import org.rumbench.runtime.system.SystemRuntime;
+import org.rumbench.storage.IoPurpose;
+import org.rumbench.storage.system.ChannelStorage;
+import org.rumbench.workload.DrivenPhase;
+import org.rumbench.workload.Driver;
+import org.rumbench.workload.DriverSettings;
+import org.rumbench.workload.LiveBytes;
+import org.rumbench.workload.PhaseListener;
+import org.rumbench.workload.WorkloadSpec;
+import org.rumbench.workload.system.PreciseLoop;
+
+final class EngineTargetTest {
+  private static final Path EXPERIMENTS = Path.of("../../workloads/experiments");
+  private static final int DEPTH = 4;
+  private static final int ROUNDS = 50;
+
+  @Test
+  void asManyReadsAsThreadsAreInsideTheEngineAtOnce(@TempDir Path directory) {
+    AtomicInteger rounds = new AtomicInteger();
+    EngineFactory factory = new BarrierFactory(new CyclicBarrier(DEPTH, rounds::incrementAndGet));
+    WorkloadSpec spec = ExperimentPlan.workload(ExperimentPlan.of(ExperimentFile.find("quickstart", EXPERIMENTS),
+        Map.of("workload.spec", "c", "workload.records", "100"), Engines.all()).base());
+    PreciseLoop loop = new PreciseLoop();
+    Entropy entropy = Entropy.of(1);
+    try (SystemRuntime runtime = SystemRuntime.start(1)) {
+      Environment environment = runtime.environment("engine", loop, entropy);
+      try (EngineTarget target = new EngineTarget(factory, EngineOptions.of(List.of(), Map.of()), loop, environment,
+          () -> ChannelStorage.open(directory, environment), Durability.BUFFERED, false, DEPTH)) {
+        Driver driver = new Driver(spec, entropy, target, loop, DriverSettings.defaults(), new LiveBytes(spec.records()));
+        loop.run(driver, new DrivenPhase.Load("load", 1), PhaseListener.NONE);
+        loop.run(driver, DrivenPhase.Max.forOperations("max", DEPTH, DEPTH * ROUNDS), PhaseListener.NONE);
+      }
+    }
+
+    assertThat(rounds).hasValue(ROUNDS);
+  }
+
+  /// Of an engine whose gets wait for each other.
+  private record BarrierFactory(CyclicBarrier barrier) implements EngineFactory, Job {
+    @Override
+    public String name() {
+      return "barrier";
+    }
+
+    @Override
+    public String summary() {
+      return name();
+    }
+
+    @Override
+    public Set<Capability> capabilities() {
+      return HeapEngine.heapCapabilities();
+    }
+
+    @Override
+    public List<OptionSpec> options() {
+      return List.of();
+    }
+
+    @Override
+    public Step step(long budgetBytes) {
+      return Step.DONE;
+    }
+
+    @Override
+    public OpenJob open(EngineContext context) {
+      return new EngineOpening(this, () -> new HeapEngine(context) {
+        @Override
+        @SuppressWarnings("UnsynchronizedOverridesSynchronized") // Readers must meet outside the lock.
+        public void get(DirectBuffer key, int offset, int length, IoPurpose purpose, long nowMillis, ReadResult result) {
+          try {
+            barrier.await(30, TimeUnit.SECONDS);
+          } catch (InterruptedException | BrokenBarrierException | TimeoutException e) {
+            throw new IllegalStateException(e);
+          }
+          super.get(key, offset, length, purpose, nowMillis, result);
+        }
+      });
+    }
+  }
+}
