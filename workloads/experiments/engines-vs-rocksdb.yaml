@@ -14,6 +14,7 @@ next: >
   Points paced and equal-space count bytes and run once; absent, scan, open, ordered and mixed do not run. Name points
   to run them with all repeats: --set points=paced,equal-space,scan.
 answer: {metrics: [drained-throughput]}
+figures: [drained-throughput, cpu-per-operation, engine-write, engine-space-mean]
 designs: [leveled, rocksdb-leveled, universal, rocksdb-universal, wisckey, rocksdb-blobdb]
 against: {leveled: rocksdb-leveled, universal: rocksdb-universal, wisckey: rocksdb-blobdb}
 repeats: 7
