@@ -132,12 +132,14 @@ class PagesTest {
       case "run", "advise" -> words.addAll(words.contains("--plan") ? List.of() : List.of("--plan"));
       case "crash" -> words.addAll(List.of("--operations", "5"));
       case "sim" -> words.addAll(words.contains("--engines") ? List.of() : List.of("--engines", "leveled"));
+      case "report" -> words.addAll(words.contains("--site") ? List.of(run) : List.of());
       case "dump" -> words.set(1, aManifest().toString());
       default -> { }
     }
     words.replaceAll(word -> switch (word) {
       case "RUN", "BASE", "CANDIDATE" -> run;
       case "DIR" -> directory.resolve("figures").toString();
+      case "SITE" -> directory.resolve("site").toString();
       case "FILE.zip" -> directory.resolve("run.zip").toString();
       case "NAME", "FILE.yaml" -> "quickstart";
       default -> word.replaceFirst("^(\\d+)\\.\\.\\d+$", "$1")
