@@ -58,7 +58,18 @@ class ScenarioTest {
         .containsExactly("membership changes finished", "membership changes aborted", "bad blocks read",
             "bad blocks refilled by a repair", "nodes that ran out of space under a quota", "records stored a year ahead");
     assertThat(ScenarioKind.MEMBERSHIP.missingFrom(new Coverage(), 1)).isEmpty();
+  }
+
+  @Test
+  void aSearchOfAnyDrawsEveryLastingFaultAndFailsWithoutThem() {
+    Set<Fault.Kind> kinds = new TreeSet<>();
+    Seeds.pinned(200).forEach(seed -> ScenarioKind.ANY.faults(ScenarioKind.ANY.draw(seed, Designs.real())).faults()
+        .forEach(fault -> kinds.add(fault.kind())));
+    assertThat(kinds).contains(Fault.Kind.BAD_BLOCK, Fault.Kind.DISK_QUOTA, Fault.Kind.FUTURE_VERSION)
+        .doesNotContain(Fault.Kind.JOIN, Fault.Kind.LEAVE);
     assertThat(ScenarioKind.ANY.missingFrom(new Coverage(), 100)).isEmpty();
+    assertThat(ScenarioKind.ANY.missingFrom(new Coverage(), 500))
+        .containsExactly("bad blocks read", "nodes that ran out of space under a quota", "records stored a year ahead");
   }
 
   @Test

@@ -20,6 +20,8 @@ public record Deployment(
     int latencyMillis, boolean readsLocally) {
   /// Fixed members in one rack.
   static final Deployment FIXED = new Deployment(false, 8, 1, false, List.of(), 0, false);
+  /// The same, but nodes may join.
+  static final Deployment ELASTIC = new Deployment(true, 8, 1, false, List.of(), 0, false);
 
   /// Copies and checks the list.
   public Deployment {

@@ -13,7 +13,7 @@ import org.rumbench.simulation.SimCluster;
 /// Draws the faults of a scenario: a random mix, or a pattern that chance would hardly ever produce.
 final class FaultDraw {
   private static final int FIRST_FAULT_MILLIS = 300;
-  private static final int FAULTS_SPREAD_MILLIS = 6_000;
+  static final int FAULTS_SPREAD_MILLIS = 6_000;
   private static final int LONGEST_FAULT_MILLIS = 10_000;
   private static final int MOST_FAULTS = 7;
   /// Longer than a heartbeat, so that the last thing a node notices is silence; too short to be one.

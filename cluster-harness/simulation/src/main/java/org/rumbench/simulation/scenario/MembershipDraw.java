@@ -79,6 +79,14 @@ final class MembershipDraw {
     return new MembershipDraw(scenario).draw();
   }
 
+  /// `others`, which lose no disk, and lasting faults beside them.
+  static List<Fault> withLastingFaults(Scenario scenario, List<Fault> others) {
+    MembershipDraw draw = new MembershipDraw(scenario);
+    draw.faults.addAll(others);
+    draw.addLastingFaults(FaultDraw.FAULTS_SPREAD_MILLIS);
+    return draw.faults;
+  }
+
   private List<Fault> draw() {
     long millis = FIRST_CHANGE_MILLIS + (long) random.nextInt(1_000);
     for (int left = 1 + random.nextInt(MOST_CHANGES); left > 0; left--) {
@@ -95,12 +103,13 @@ final class MembershipDraw {
     if (scenario.options().purge() != null) {
       outlastGracePeriod();
     }
-    addLastingFaults(Entropy.of(scenario.seed()).child("scenario").stream("lasting faults"), millis);
+    addLastingFaults(millis);
     return faults;
   }
 
-  /// Each begins before the last change, on a founder that stays and whose disk has no other fault.
-  private void addLastingFaults(RandomStream lasting, long lastMillis) {
+  /// Each begins by about `lastMillis`, on a founder that stays and whose disk has no other fault.
+  private void addLastingFaults(long lastMillis) {
+    RandomStream lasting = Entropy.of(scenario.seed()).child("scenario").stream("lasting faults");
     for (Fault.Kind kind : List.of(Fault.Kind.BAD_BLOCK, Fault.Kind.DISK_QUOTA, Fault.Kind.FUTURE_VERSION)) {
       int id = staying.get(lasting.nextInt(staying.size()));
       long beginMillis = 500 + lasting.nextLong(lastMillis);

@@ -121,6 +121,18 @@ public final class ScenarioDraw {
         random.nextInt(4) * 5, hasScans && !isOverloaded ? scanPercent : 0, movesOn, 0);
   }
 
+  /// Whether a seed of [ScenarioKind#ANY] may have lasting faults.
+  static boolean allowsLastingFaults(Scenario scenario) {
+    return !scenario.isOverloaded() && Entropy.of(scenario.seed()).child("scenario").stream("lasts").nextInt(3) == 0;
+  }
+
+  /// Faults that request no membership change. They include lasting ones if a failed node can be replaced.
+  static FaultSchedule faultsWithoutChanges(Scenario scenario) {
+    List<Fault> faults = FaultDraw.faults(scenario);
+    return new FaultSchedule(
+        scenario.options().deployment().isElastic() ? MembershipDraw.withLastingFaults(scenario, faults) : faults);
+  }
+
   /// What goes wrong in `scenario`.
   public static FaultSchedule faults(Scenario scenario) {
     return new FaultSchedule(

@@ -10,9 +10,9 @@ public enum ScenarioKind {
   OUTAGE,
   /// The same cluster under continual power cuts and clogged links.
   CHAOS,
-  /// Any cluster of fixed members under any faults.
+  /// Any cluster under any faults. Its members are fixed, but a node that a lasting fault fails is replaced.
   ANY,
-  /// The same with requests of the level STRONG.
+  /// Fixed members with requests of the level STRONG.
   STRONG,
   /// Nodes also join, leave and are replaced; a third of the seeds use the level STRONG.
   MEMBERSHIP,
@@ -21,6 +21,8 @@ public enum ScenarioKind {
 
   /// A search of this many seeds meets everything that [#missingFrom] asks for.
   private static final int LONG_SEARCH_SEEDS = 100;
+  /// The same for [#ANY], which has lasting faults in fewer seeds.
+  private static final int LONG_ANY_SEARCH_SEEDS = 500;
 
   /// As it is written on the command line.
   public String text() {
@@ -42,7 +44,7 @@ public enum ScenarioKind {
     Scenario drawn = ScenarioDraw.scenario(seed, designs);
     return switch (this) {
       case OUTAGE, CHAOS -> FixedScenarios.scenario(seed, drawn.design(), records, operations);
-      case ANY -> drawn;
+      case ANY -> ScenarioDraw.allowsLastingFaults(drawn) ? drawn.elastic() : drawn;
       case STRONG -> drawn.strong();
       case MEMBERSHIP -> MembershipDraw.scenario(drawn);
       case PURGE -> MembershipDraw.scenario(drawn).purging();
@@ -51,19 +53,25 @@ public enum ScenarioKind {
 
   /// What goes wrong in a scenario of this kind.
   public FaultSchedule faults(Scenario scenario) {
-    return !isFixed() ? ScenarioDraw.faults(scenario)
-        : new FaultSchedule(this == OUTAGE ? FixedScenarios.outage(scenario) : FixedScenarios.chaos(scenario));
+    return switch (this) {
+      case OUTAGE -> new FaultSchedule(FixedScenarios.outage(scenario));
+      case CHAOS -> new FaultSchedule(FixedScenarios.chaos(scenario));
+      case ANY -> ScenarioDraw.faultsWithoutChanges(scenario);
+      case STRONG, MEMBERSHIP, PURGE -> ScenarioDraw.faults(scenario);
+    };
   }
 
   /// What a search of so many drawn seeds must have met to prove anything, but did not.
   public List<String> missingFrom(Coverage coverage, long seeds) {
     List<Coverage.Event> required = switch (this) {
-      case OUTAGE, CHAOS, ANY, STRONG -> List.of();
+      case OUTAGE, CHAOS, STRONG -> List.of();
+      case ANY -> List.of(Coverage.Event.BAD_BLOCKS, Coverage.Event.QUOTA_HITS, Coverage.Event.FUTURE_RECORDS);
       case MEMBERSHIP, PURGE -> List.of(Coverage.Event.FINISHED_CHANGES,
           this == PURGE ? Coverage.Event.PURGES : Coverage.Event.ABORTED_CHANGES, Coverage.Event.BAD_BLOCKS, Coverage.Event.REFILLS,
           Coverage.Event.QUOTA_HITS, Coverage.Event.FUTURE_RECORDS);
     };
-    return required.stream().filter(event -> seeds >= LONG_SEARCH_SEEDS && coverage.count(event) == 0)
+    int longSeeds = this == ANY ? LONG_ANY_SEARCH_SEEDS : LONG_SEARCH_SEEDS;
+    return required.stream().filter(event -> seeds >= longSeeds && coverage.count(event) == 0)
         .map(Coverage.Event::text).toList();
   }
 }

@@ -28,8 +28,9 @@ public class SeedJudge implements LongFunction<List<Violation>> {
     return ScenarioRun.run(scenario, faults, design);
   }
 
+  /// Lasting faults are left to the judges of membership changes.
   Scenario draw(long seed) {
-    return kind().draw(seed, designs);
+    return kind() == ScenarioKind.ANY ? ScenarioDraw.scenario(seed, designs) : kind().draw(seed, designs);
   }
 
   ScenarioKind kind() {
