@@ -30,7 +30,7 @@ settings:
   jvm.heapMiB: 512
   load.inFlight: 1
   warm: {inFlight: 1, seconds: 3, extraSeconds: 0}
-  max: {inFlight: 1, seconds: 5, extraSeconds: 4}
+  max: {inFlight: 1, seconds: 5, extraSeconds: 35}
   overwrite: {inFlight: 1, seconds: 900, overwrites: 2, settle: true}
   paced: {inFlight: 1024, seconds: 900, overwrites: 3, rate: 12000}
   engine:
@@ -125,7 +125,7 @@ points:
     phases: [overwrite, max]
     settings:
       workload.ycsb: {readproportion: 0, updateproportion: 1}
-      max: {seconds: 900, overwrites: 3}
+      max.seconds: 6
       engine: {leveled: {memtableBytes: 4m, baseLevelBytes: 16m}, rocksdb-leveled: {memtableBytes: 4m, baseLevelBytes: 16m}}
   blob:
     designs: [wisckey, rocksdb-blobdb]
@@ -133,7 +133,7 @@ points:
     settings:
       workload.records: 30000
       overwrite.overwrites: 3
-      max: {seconds: 900, overwrites: 5}
+      max: {seconds: 900, overwrites: 10}
       workload.ycsb: {readproportion: 0, updateproportion: 1, fieldlength: 4000}
   cluster:
     designs: [leveled, rocksdb-leveled]

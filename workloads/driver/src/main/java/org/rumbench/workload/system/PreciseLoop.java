@@ -1,10 +1,10 @@
 package org.rumbench.workload.system;
 
+import java.util.ArrayDeque;
 import java.util.Arrays;
 import java.util.concurrent.Executor;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
-import org.agrona.concurrent.ManyToOneConcurrentLinkedQueue;
 import org.jspecify.annotations.Nullable;
 import org.rumbench.workload.DrivenPhase;
 import org.rumbench.workload.Driver;
@@ -22,7 +22,10 @@ public final class PreciseLoop implements DriverLoop, Executor {
   private static final long MAX_PARK_NANOS = 10_000_000;
 
   private final long spinNanos;
-  private final ManyToOneConcurrentLinkedQueue<Runnable> tasks = new ManyToOneConcurrentLinkedQueue<>();
+  /// Guarded by itself: an unbounded concurrent queue allocates a node per element.
+  private final ArrayDeque<Runnable> tasks = new ArrayDeque<>();
+  /// The size of [#tasks], so that an idle turn takes no lock.
+  private volatile int queuedTasks;
   private volatile boolean isParked;
   private volatile @Nullable GuestLoop guest;
   private volatile Thread owner = Thread.currentThread();
@@ -72,7 +75,10 @@ public final class PreciseLoop implements DriverLoop, Executor {
 
   @Override
   public void execute(Runnable task) {
-    tasks.offer(task);
+    synchronized (tasks) {
+      tasks.add(task);
+      queuedTasks = tasks.size();
+    }
     if (isParked) {
       GuestLoop other = guest;
       if (other == null) {
@@ -120,9 +126,13 @@ public final class PreciseLoop implements DriverLoop, Executor {
 
   /// Runs the tasks that are there now; tasks that they add wait for the next turn, so that alarms are not late.
   private boolean runTasks() {
-    int count = tasks.size();
+    int count = queuedTasks;
     for (int i = 0; i < count; i++) {
-      Runnable task = tasks.poll();
+      Runnable task;
+      synchronized (tasks) {
+        task = tasks.poll();
+        queuedTasks = tasks.size();
+      }
       if (task == null) {
         return i > 0;
       }
@@ -164,7 +174,7 @@ public final class PreciseLoop implements DriverLoop, Executor {
 
   private void poll(GuestLoop other, boolean isLastTurn) {
     isParked = true;
-    other.poll(tasks.isEmpty() && !isLastTurn ? Math.max(0, waitNanos()) : 0);
+    other.poll(queuedTasks == 0 && !isLastTurn ? Math.max(0, waitNanos()) : 0);
     isParked = false;
   }
 
@@ -175,7 +185,7 @@ public final class PreciseLoop implements DriverLoop, Executor {
       return;
     }
     isParked = true;
-    if (tasks.isEmpty()) {
+    if (queuedTasks == 0) {
       LockSupport.parkNanos(this, waitNanos);
     }
     isParked = false;

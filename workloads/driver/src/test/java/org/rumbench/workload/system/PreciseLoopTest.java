@@ -3,6 +3,8 @@ package org.rumbench.workload.system;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.sun.management.ThreadMXBean;
+import java.lang.management.ManagementFactory;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -41,6 +43,24 @@ class PreciseLoopTest {
           }
         });
     return results.getLast();
+  }
+
+  @Test
+  void queueingATaskAllocatesNothing() {
+    ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
+    int tasks = 100_000;
+    int[] ran = {0};
+    loop.execute(new Runnable() {
+      @Override
+      public void run() {
+        if (++ran[0] < tasks) {
+          loop.execute(this);
+        }
+      }
+    });
+    long beforeBytes = threads.getCurrentThreadAllocatedBytes();
+    loop.runUntil(() -> ran[0] == tasks);
+    assertThat(threads.getCurrentThreadAllocatedBytes() - beforeBytes).as("bytes for %d tasks", tasks).isLessThan(5L * tasks);
   }
 
   /// Answers come from another thread and wake the loop; order and counts hold, whatever the machine's speed.
