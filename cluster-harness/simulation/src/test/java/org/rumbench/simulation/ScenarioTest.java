@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -61,15 +62,31 @@ class ScenarioTest {
   }
 
   @Test
-  void aSearchOfAnyDrawsEveryLastingFaultAndFailsWithoutThem() {
-    Set<Fault.Kind> kinds = new TreeSet<>();
-    Seeds.pinned(200).forEach(seed -> ScenarioKind.ANY.faults(ScenarioKind.ANY.draw(seed, Designs.real())).faults()
-        .forEach(fault -> kinds.add(fault.kind())));
-    assertThat(kinds).contains(Fault.Kind.BAD_BLOCK, Fault.Kind.DISK_QUOTA, Fault.Kind.FUTURE_VERSION)
-        .doesNotContain(Fault.Kind.JOIN, Fault.Kind.LEAVE);
+  void aLongSearchNeedsTheLastingFaultsUnlessItsDesignsWereChosen() {
     assertThat(ScenarioKind.ANY.missingFrom(new Coverage(), 100)).isEmpty();
     assertThat(ScenarioKind.ANY.missingFrom(new Coverage(), 500))
         .containsExactly("bad blocks read", "nodes that ran out of space under a quota", "records stored a year ahead");
+    assertThat(ScenarioKind.ANY.missingFrom(new Coverage(), 500, false)).isEmpty();
+    assertThat(ScenarioKind.MEMBERSHIP.missingFrom(new Coverage(), 500, false))
+        .containsExactly("membership changes finished", "membership changes aborted");
+  }
+
+  @Test
+  void anyAddsLastingFaultsToThoseOfFixedMembersAndSurvivesEach() {
+    EngineFactory design = Designs.named("leveled");
+    Map<Fault.Kind, Coverage.Event> unmet = new TreeMap<>(Map.of(Fault.Kind.BAD_BLOCK, Coverage.Event.BAD_BLOCKS,
+        Fault.Kind.DISK_QUOTA, Coverage.Event.QUOTA_HITS, Fault.Kind.FUTURE_VERSION, Coverage.Event.FUTURE_RECORDS));
+    Seeds.pinned(200).forEach(seed -> {
+      Scenario scenario = ScenarioKind.ANY.draw(seed, List.of(design));
+      FaultSchedule faults = ScenarioKind.ANY.faults(scenario);
+      assertThat(faults.faults()).containsAll(ScenarioDraw.faults(ScenarioDraw.scenario(seed, List.of(design))).faults());
+      if (faults.faults().stream().anyMatch(fault -> unmet.containsKey(fault.kind()))) {
+        ScenarioRun.Result result = ScenarioRun.run(scenario, faults, design);
+        assertThat(result.violations()).as(result.line()).isEmpty();
+        unmet.values().removeIf(event -> result.coverage().count(event) > 0);
+      }
+    });
+    assertThat(unmet).isEmpty();
   }
 
   @Test
@@ -82,7 +99,7 @@ class ScenarioTest {
       assertThat(ScenarioDraw.faults(one)).isEqualTo(ScenarioDraw.faults(all));
       for (ScenarioKind kind : ScenarioKind.values()) {
         Scenario scenario = kind.draw(seed, List.of(Designs.named("leveled")));
-        FaultSchedule drawn = ScenarioDraw.faults(scenario);
+        FaultSchedule drawn = kind.faults(scenario);
         drawn.faults().forEach(fault -> kinds.add(fault.kind()));
         assertThat(FaultSchedule.parse(drawn.lines(), scenario.owners())).isEqualTo(drawn);
       }

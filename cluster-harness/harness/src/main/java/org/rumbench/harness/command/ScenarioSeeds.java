@@ -46,8 +46,8 @@ final class ScenarioSeeds {
   }
 
   /// Whether the search met what its kind of scenario is for; prints what it missed.
-  boolean checkCoverage(ScenarioKind kind) {
-    List<String> missing = kind.missingFrom(coverage, seeds);
+  boolean checkCoverage(ScenarioKind kind, boolean hasAllDesigns) {
+    List<String> missing = kind.missingFrom(coverage, seeds, hasAllDesigns);
     missing.forEach(event -> out.println("BROKEN coverage: no " + event + " in " + seeds + " seeds"));
     out.flush();
     return missing.isEmpty();

@@ -113,7 +113,7 @@ final class SimCommand implements Callable<Integer> {
     if (!kind.isFixed()) {
       search.printSummary();
     }
-    return (faults != null || search.checkCoverage(kind)) && isGood ? 0 : 1;
+    return (faults != null || search.checkCoverage(kind, engines == null)) && isGood ? 0 : 1;
   }
 
   private ScenarioCase stored(Path file) {

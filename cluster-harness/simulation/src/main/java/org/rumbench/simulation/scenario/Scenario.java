@@ -152,13 +152,12 @@ public record Scenario(
         clocks, load.withoutScans(), options);
   }
 
-  /// The same cluster of one rack, which nodes may join.
-  Scenario elastic() {
+  Scenario withDeployment(Deployment deployment) {
     return new Scenario(
         seed, design, nodes, replicas, readQuorum, writeQuorum, readRepair, readsAskAll, coordinator, lanes, durability,
         timeoutMillis, isOverloaded, isLossy, slowReplicas, keepsHints, isSloppy, versionMode, isOneTag, isStrong, clocks, load,
         new Options(options.queuedRequests(), options.hintAgeMillis(), options.isMiniature(), options.repair(),
-            Deployment.ELASTIC, options.heartbeats(), options.purge(), options.hasDevice()));
+            deployment, options.heartbeats(), options.purge(), options.hasDevice()));
   }
 
   /// The same with purges, TTLs and many deletes. The grace period just covers the clock skew and a slow write.

@@ -128,7 +128,8 @@ public final class ScenarioDraw {
 
   /// Faults that request no membership change. They include lasting ones if a failed node can be replaced.
   static FaultSchedule faultsWithoutChanges(Scenario scenario) {
-    List<Fault> faults = FaultDraw.faults(scenario);
+    // Only the founders are targets: a replacement seldom comes to exist.
+    List<Fault> faults = FaultDraw.faults(scenario.withDeployment(Deployment.FIXED));
     return new FaultSchedule(
         scenario.options().deployment().isElastic() ? MembershipDraw.withLastingFaults(scenario, faults) : faults);
   }

@@ -2,6 +2,7 @@ package org.rumbench.simulation.scenario;
 
 import java.util.List;
 import java.util.Locale;
+import java.util.stream.Stream;
 import org.rumbench.engine.EngineFactory;
 
 /// The families of scenarios that a seed can be drawn from.
@@ -44,7 +45,7 @@ public enum ScenarioKind {
     Scenario drawn = ScenarioDraw.scenario(seed, designs);
     return switch (this) {
       case OUTAGE, CHAOS -> FixedScenarios.scenario(seed, drawn.design(), records, operations);
-      case ANY -> ScenarioDraw.allowsLastingFaults(drawn) ? drawn.elastic() : drawn;
+      case ANY -> ScenarioDraw.allowsLastingFaults(drawn) ? drawn.withDeployment(Deployment.ELASTIC) : drawn;
       case STRONG -> drawn.strong();
       case MEMBERSHIP -> MembershipDraw.scenario(drawn);
       case PURGE -> MembershipDraw.scenario(drawn).purging();
@@ -61,17 +62,26 @@ public enum ScenarioKind {
     };
   }
 
-  /// What a search of so many drawn seeds must have met to prove anything, but did not.
+  /// What a search of so many drawn seeds with all designs must have met to prove anything, but did not.
   public List<String> missingFrom(Coverage coverage, long seeds) {
-    List<Coverage.Event> required = switch (this) {
+    return missingFrom(coverage, seeds, true);
+  }
+
+  /// The same. Lasting faults are required only with all designs: one may never read a file, or skip no bad block.
+  public List<String> missingFrom(Coverage coverage, long seeds, boolean hasAllDesigns) {
+    List<Coverage.Event> changes = switch (this) {
+      case OUTAGE, CHAOS, ANY, STRONG -> List.of();
+      case MEMBERSHIP -> List.of(Coverage.Event.FINISHED_CHANGES, Coverage.Event.ABORTED_CHANGES);
+      case PURGE -> List.of(Coverage.Event.FINISHED_CHANGES, Coverage.Event.PURGES);
+    };
+    List<Coverage.Event> lasting = switch (this) {
       case OUTAGE, CHAOS, STRONG -> List.of();
       case ANY -> List.of(Coverage.Event.BAD_BLOCKS, Coverage.Event.QUOTA_HITS, Coverage.Event.FUTURE_RECORDS);
-      case MEMBERSHIP, PURGE -> List.of(Coverage.Event.FINISHED_CHANGES,
-          this == PURGE ? Coverage.Event.PURGES : Coverage.Event.ABORTED_CHANGES, Coverage.Event.BAD_BLOCKS, Coverage.Event.REFILLS,
-          Coverage.Event.QUOTA_HITS, Coverage.Event.FUTURE_RECORDS);
+      case MEMBERSHIP, PURGE ->
+          List.of(Coverage.Event.BAD_BLOCKS, Coverage.Event.REFILLS, Coverage.Event.QUOTA_HITS, Coverage.Event.FUTURE_RECORDS);
     };
     int longSeeds = this == ANY ? LONG_ANY_SEARCH_SEEDS : LONG_SEARCH_SEEDS;
-    return required.stream().filter(event -> seeds >= longSeeds && coverage.count(event) == 0)
-        .map(Coverage.Event::text).toList();
+    return Stream.concat(changes.stream(), lasting.stream().filter(_ -> hasAllDesigns))
+        .filter(event -> seeds >= longSeeds && coverage.count(event) == 0).map(Coverage.Event::text).toList();
   }
 }
