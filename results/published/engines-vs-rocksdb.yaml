@@ -1,47 +1,50 @@
+# The default points of the built-in experiment. Three get the time to become steady on a shared machine: read-100, put and cluster.
 name: engines-vs-rocksdb
-question: How do the leveled and universal LSM trees compare with RocksDB's under equal options?
+group: RocksDB, Cassandra and the papers
+question: How do our engines compare with RocksDB's under equal options?
 description: >
-  The built-in experiment of this name, with fewer records, shorter phases and two repeats. RocksDB is called through
-  its Java binding, whose cost is included. The open loop lasts 10 s, so a single pause can determine p99.9. The slowest
-  write is that of one closed-loop writer, so the faster side runs under more load; it includes pauses of the host.
-  Write amplification and space are judged at point paced, because the closed loop of point overwrite defers
-  compaction. Memory is measured after a flush, when RocksDB has freed its memtables; under writes, compare peak memory. Both
-  sides fill a block to at least 90 % (blockMinFill), as RocksDB does by default: four records of 1,000 B. Each side
-  runs one compaction at a time. At the slowdown trigger RocksDB delays the writer, whereas Rumbench's writer helps
-  compact.
-designs: [leveled, rocksdb-leveled, universal, rocksdb-universal]
-against: {leveled: rocksdb-leveled, universal: rocksdb-universal}
-repeats: 2
+  Both sides have the same memtable sizes, Bloom filter bits, blocks and block cache, no compression, verified checksums,
+  and one compaction at a time. Our memtables are B+trees. Keys are scattered, and one thread writes. At the slowdown
+  trigger RocksDB delays that thread, whereas ours helps to compact. Synced puts share one fsync of the WAL on both sides,
+  so RocksDB's write groups are not used; only our WAL is preallocated in full. RocksDB runs with its statistics on, through
+  its Java binding, whose build computes the WAL's CRC32C in software. Timed phases follow a warm-up for the JIT compiler
+  and the cache, and their throughput includes draining the backlog. Point put has so few records that compaction keeps
+  up. At blob, BlobDB has its default GC; WiscKey has a smaller memtable, as it holds only keys, and earlier triggers, to
+  reach the same space. At equal-space only our side is tuned; RocksDB has such options too.
+answer: {metrics: [drained-throughput]}
+figures: [drained-throughput, cpu-per-operation, engine-write, engine-space-mean]
+designs: [leveled, rocksdb-leveled, universal, rocksdb-universal, wisckey, rocksdb-blobdb]
+against: {leveled: rocksdb-leveled, universal: rocksdb-universal, wisckey: rocksdb-blobdb}
+repeats: 7
 settings:
   target: engine
-  floor: false
   workload.overwrites: 0
-  workload.records: 200000
+  workload.records: 100000
   workload.keyBytes: 16
   workload.update: whole-record
   workload.distribution: uniform
   workload.ycsb: {fieldcount: 1, fieldlength: 1000}
   cluster.backgroundThreads: 2
-  jvm.heapMiB: 2048
+  jvm.heapMiB: 512
   load.inFlight: 1
-  warm: {inFlight: 1, seconds: 30, operations: 600000}
-  max: {inFlight: 1, seconds: 2, extraSeconds: 0}
-  run: {inFlight: 1024, seconds: 10, rateShare: 0.5, rateOf: reference}
-  overwrite: {inFlight: 1, seconds: 900, operations: 1200000}
-  paced: {inFlight: 1024, seconds: 900, operations: 600000, rate: 10000}
+  warm: {inFlight: 1, seconds: 3, extraSeconds: 0}
+  max: {inFlight: 1, seconds: 5, extraSeconds: 3}
+  overwrite: {inFlight: 1, seconds: 900, overwrites: 2, settle: true}
+  paced: {inFlight: 1024, seconds: 900, overwrites: 3, rate: 12000}
   engine:
     leveled:
+      memtable: btree
       memtableBytes: 16m
       baseLevelBytes: 64m
-      blockCacheBytes: 1536m
+      blockCacheBytes: 512m
       blockMinFill: 0.9
       compactionJobs: 1
       l0SlowdownTrigger: 20
       l0StopTrigger: 36
-    rocksdb-leveled: {memtableBytes: 16m, baseLevelBytes: 64m, blockCacheBytes: 1536m, l0SlowdownTrigger: 20, l0StopTrigger: 36}
+    rocksdb-leveled: {memtableBytes: 16m, baseLevelBytes: 64m, blockCacheBytes: 512m, l0SlowdownTrigger: 20, l0StopTrigger: 36}
     universal:
-      memtableBytes: 16m
-      blockCacheBytes: 1536m
+      memtable: btree
+      blockCacheBytes: 512m
       blockMinFill: 0.9
       compactionJobs: 1
       runTrigger: 24
@@ -49,98 +52,128 @@ settings:
       minMergeWidth: 16
       busyMergeWidth: 16
       maxSpaceShare: 1.25
-      tableBytes: 16m
+      tableBytes: 2m
       l0SlowdownTrigger: 40
       l0StopTrigger: 60
     rocksdb-universal:
-      memtableBytes: 16m
-      blockCacheBytes: 1536m
+      blockCacheBytes: 512m
       l0CompactionTrigger: 24
       minMergeWidth: 16
       maxSizeAmplificationPercent: 125
-      tableBytes: 16m
+      tableBytes: 2m
       l0SlowdownTrigger: 40
       l0StopTrigger: 60
+    wisckey:
+      memtable: btree
+      memtableBytes: 256k
+      blockCacheBytes: 512m
+      baseLevelBytes: 8m
+      compactionJobs: 1
+      l0CompactionTrigger: 2
+      segmentBytes: 8m
+      collectPayBytes: 32m
+      collectStallBytes: 128m
+    rocksdb-blobdb: {memtableBytes: 8m, blobFileBytes: 8m, blockCacheBytes: 512m}
 phases:
   - {name: warm, arrival: closed}
-  - max
-  - run
   - {name: overwrite, arrival: closed}
+  - max
   - {name: paced, arrival: uniform}
 points:
   read-100:
     designs: [leveled, rocksdb-leveled]
     phases: [warm, max]
-    settings: {workload.spec: c, workload.ycsb.fieldlength: 100}
+    settings: {workload.spec: c, workload.ycsb.fieldlength: 100, max.extraSeconds: 150}
   read-1000:
     designs: [leveled, rocksdb-leveled]
     phases: [warm, max]
     settings: {workload.spec: c}
-  absent:
+  two-threads:
     designs: [leveled, rocksdb-leveled]
     phases: [warm, max]
-    settings: {workload.spec: c, workload.ycsb.fieldlength: 100, workload.absentShare: 1, warm.operations: 400000}
-  scan:
+    settings: {workload.spec: c, readThreads: 2, warm: {inFlight: 256, seconds: 4}, max.inFlight: 256}
+  direct:
     designs: [leveled, rocksdb-leveled]
     phases: [warm, max]
     settings:
-      workload.spec: e
-      workload.ycsb: {fieldlength: 100, scanproportion: 1, insertproportion: 0, minscanlength: 100, maxscanlength: 100}
-      warm.operations: 30000
+      workload: {spec: c, records: 50000}
+      storage: direct-reads
+      readThreads: 16
+      warm: {inFlight: 16, seconds: 4}
+      max.inFlight: 16
+      engine: {leveled: {blockCacheBytes: 2m}, rocksdb-leveled: {blockCacheBytes: 2m}}
   put:
     designs: [leveled, rocksdb-leveled]
-    phases: [max]
-    settings: {workload.ycsb: {readproportion: 0, updateproportion: 1}}
+    phases: [warm, max]
+    settings: {workload.records: 20000, warm.seconds: 4, max.extraSeconds: 150, workload.ycsb: {readproportion: 0, updateproportion: 1}}
   put-synced:
     designs: [leveled, rocksdb-leveled]
-    phases: [max]
+    phases: [warm, max]
     settings:
       workload.ycsb: {readproportion: 0, updateproportion: 1}
       workload.records: 20000
       durability: synced
-      load.inFlight: 64
+      load.inFlight: 16
+      warm: {inFlight: 16, seconds: 4}
       max.inFlight: 16
+      engine.leveled.logReserveBytes: 16m
   overwrite:
-    phases: [overwrite]
-    settings: {workload.records: 400000, workload.ycsb: {readproportion: 0, updateproportion: 1}}
+    designs: [leveled, rocksdb-leveled]
+    phases: [overwrite, max]
+    settings:
+      workload.ycsb: {readproportion: 0, updateproportion: 1}
+      max.seconds: 6
+      engine: {leveled: {memtableBytes: 4m, baseLevelBytes: 16m}, rocksdb-leveled: {memtableBytes: 4m, baseLevelBytes: 16m}}
+  blob:
+    designs: [wisckey, rocksdb-blobdb]
+    phases: [overwrite, max]
+    settings:
+      workload.records: 30000
+      overwrite.overwrites: 3
+      max: {seconds: 900, overwrites: 8}
+      workload.ycsb: {readproportion: 0, updateproportion: 1, fieldlength: 4000}
+  cluster:
+    designs: [leveled, rocksdb-leveled]
+    phases: [warm, max]
+    settings:
+      target: embedded
+      workload: {spec: a, records: 20000}
+      cluster: {nodes: 3, replicas: 3, readQuorum: 2, writeQuorum: 2}
+      load.inFlight: 64
+      warm: {inFlight: 64, seconds: 20}
+      max: {inFlight: 64, extraSeconds: 150}
   paced:
+    designs: [leveled, rocksdb-leveled, universal, rocksdb-universal]
     phases: [paced]
-    settings: {workload.ycsb: {readproportion: 0, updateproportion: 1}}
-  open:
-    designs: [leveled, rocksdb-leveled]
-    phases: [warm, max, run]
-    settings: {workload.spec: a, jvm.gc: z, warm.operations: 300000}
-  ordered:
-    designs: [leveled, rocksdb-leveled]
+    maxRepeats: 1
+    settings:
+      workload.ycsb: {readproportion: 0, updateproportion: 1}
+      engine:
+        leveled: {memtableBytes: 2m, baseLevelBytes: 8m}
+        rocksdb-leveled: {memtableBytes: 2m, baseLevelBytes: 8m}
+  equal-space:
+    designs: [leveled]
     phases: [paced]
+    maxRepeats: 1
     settings:
-      workload: {records: 40000, keyBytes: 0}
-      workload.ycsb: {insertorder: ordered, zeropadding: 12, readproportion: 0, updateproportion: 0, insertproportion: 1}
-      paced.operations: 200000
-  mixed:
-    designs: [leveled, rocksdb-leveled]
-    phases: [max]
-    settings:
-      workload: {spec: a, overwrites: 3}
-      engine: {leveled: {blockCacheBytes: 768m}, rocksdb-leveled: {blockCacheBytes: 768m}}
+      workload.ycsb: {readproportion: 0, updateproportion: 1}
+      engine:
+        leveled:
+          {memtableBytes: 2m, baseLevelBytes: 8m, l0CompactionTrigger: 6, l0CompactionBytes: 1g, tableBytes: 1m, deleteBytesPerSecond: 0}
 goals:
-  - {name: "cached point read, 100 B", point: read-100, figure: max-throughput, atLeast: 1.5}
-  - {name: "cached point read, 1,000 B", point: read-1000, figure: max-throughput, atLeast: 1.5}
-  - {name: absent key, point: absent, figure: max-throughput, atLeast: 1.0}
-  - {name: scan of 100 rows, point: scan, figure: max-throughput, atLeast: 1.5}
-  - {name: "put without sync, 1,000 B", point: put, figure: max-throughput, atLeast: 1.3}
-  - {name: "put with sync, 16 writers", point: put-synced, figure: max-throughput, atLeast: 1.0}
-  - {name: syncs per write, point: put-synced, figure: syncs-per-write, phase: max, of: value, atMost: 0.4}
-  - {name: write amplification, point: paced, figure: engine-write, atMost: 1.0}
-  - {name: mean space against RocksDB, point: paced, designs: [leveled], figure: engine-space-mean, atMost: 1.1}
-  - {name: mean space, point: paced, designs: [universal], figure: engine-space-mean, of: value, atMost: 2.0}
-  - {name: peak space, point: paced, figure: engine-space-peak, atMost: 1.0}
-  - {name: "read p99.9, open loop", point: open, figure: read-p999, atMost: 1.0}
-  - {name: "update p99.9, open loop", point: open, figure: write-p999, atMost: 1.0}
-  - {name: "write amplification, keys in order", point: ordered, figure: engine-write, atMost: 1.05}
-  - {name: slowest write, point: overwrite, designs: [leveled], figure: write-max, phase: overwrite, atMost: 1.0}
-  - {name: "file reads per get, half updates", point: mixed, figure: file-reads, atMost: 1.0}
-  - {name: mean space against RocksDB, point: paced, designs: [universal], figure: engine-space-mean, atMost: 1.05}
-  - {name: "memory, 100 B values, cached", point: read-100, figure: engine-memory, atMost: 1.1}
-  - {name: "sustained overwrites", point: overwrite, figure: max-throughput, phase: overwrite, atLeast: 1.0}
-  - {name: "half updates", point: open, figure: max-throughput, atLeast: 1.0}
+  - {name: "cached get, 100 B", point: read-100, metric: max-throughput, atLeast: 2.5}
+  - {name: "cached get, 1,000 B", point: read-1000, metric: max-throughput, atLeast: 2.5}
+  - {name: cached get on two threads, point: two-threads, metric: max-throughput, atLeast: 2.0}
+  - {name: direct get at depth 16, point: direct, metric: max-throughput, atLeast: 1.0}
+  - {name: "buffered put, 1,000 B", point: put, metric: max-throughput, atLeast: 1.5}
+  - {name: "synced put, 16 in flight", point: put-synced, metric: max-throughput, atLeast: 1.3}
+  - {name: "overwrites, drain included", point: overwrite, metric: drained-throughput, atLeast: 2.0}
+  - {name: "4 KB overwrites, drain included", point: blob, metric: drained-throughput, atLeast: 1.5}
+  - {name: "4 KB overwrites, mean space", point: blob, metric: engine-space-mean, atMost: 1.05}
+  - {name: YCSB A on three nodes, point: cluster, metric: max-throughput, atLeast: 1.5}
+  - {name: write amplification, point: paced, metric: engine-write, atMost: 1.0}
+  - {name: mean space, point: paced, metric: engine-space-mean, atMost: 1.1}
+  - {name: "write amplification, ours tuned", point: equal-space, againstDesign: rocksdb-leveled, againstPoint: paced,
+    metric: engine-write, atMost: 0.9}
+  - {name: "mean space, ours tuned", point: equal-space, againstDesign: rocksdb-leveled, againstPoint: paced,
+    metric: engine-space-mean, atMost: 1.05}

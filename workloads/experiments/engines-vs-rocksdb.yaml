@@ -12,7 +12,8 @@ description: >
   reach the same space. At equal-space only our side is tuned; RocksDB has such options too.
 next: >
   Points paced and equal-space count bytes and run once; absent, scan, open, ordered and mixed do not run. Name points
-  to run them with all repeats: --set points=paced,equal-space,scan.
+  to run them with all repeats: --set points=paced,equal-space,scan. On a shared machine, few phases get steady in 8 s;
+  raise max.extraSeconds for the points that you need.
 answer: {metrics: [drained-throughput]}
 figures: [drained-throughput, cpu-per-operation, engine-write, engine-space-mean]
 designs: [leveled, rocksdb-leveled, universal, rocksdb-universal, wisckey, rocksdb-blobdb]
@@ -30,7 +31,7 @@ settings:
   jvm.heapMiB: 512
   load.inFlight: 1
   warm: {inFlight: 1, seconds: 3, extraSeconds: 0}
-  max: {inFlight: 1, seconds: 5, extraSeconds: 35}
+  max: {inFlight: 1, seconds: 5, extraSeconds: 3}
   overwrite: {inFlight: 1, seconds: 900, overwrites: 2, settle: true}
   paced: {inFlight: 1024, seconds: 900, overwrites: 3, rate: 12000}
   engine:
@@ -108,7 +109,7 @@ points:
   put:
     designs: [leveled, rocksdb-leveled]
     phases: [warm, max]
-    settings: {workload.records: 20000, warm.seconds: 5, workload.ycsb: {readproportion: 0, updateproportion: 1}}
+    settings: {workload.records: 20000, warm.seconds: 4, workload.ycsb: {readproportion: 0, updateproportion: 1}}
   put-synced:
     designs: [leveled, rocksdb-leveled]
     phases: [warm, max]
@@ -117,7 +118,7 @@ points:
       workload.records: 20000
       durability: synced
       load.inFlight: 16
-      warm: {inFlight: 16, seconds: 6}
+      warm: {inFlight: 16, seconds: 4}
       max.inFlight: 16
       engine.leveled.logReserveBytes: 16m
   overwrite:
@@ -133,7 +134,7 @@ points:
     settings:
       workload.records: 30000
       overwrite.overwrites: 3
-      max: {seconds: 900, overwrites: 10}
+      max: {seconds: 900, overwrites: 8}
       workload.ycsb: {readproportion: 0, updateproportion: 1, fieldlength: 4000}
   cluster:
     designs: [leveled, rocksdb-leveled]
