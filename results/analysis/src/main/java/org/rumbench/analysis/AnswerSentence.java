@@ -24,10 +24,15 @@ final class AnswerSentence {
     this.summaries = CellSummary.of(run);
   }
 
-  /// Empty if nothing was measured.
+  /// Empty if nothing was measured. Designs are compared only in the metrics and at the points without a warning, if there are any.
   String of(List<Metric> metrics, RunAnswer.Kind kind) {
     boolean isOfOneDesign = summaries.stream().map(CellSummary::design).distinct().count() == 1;
-    List<String> clauses = metrics.stream().flatMap(metric -> (switch (kind) {
+    List<Metric> sound = metrics.stream().filter(metric -> switch (kind) {
+      case DESIGNS -> points(metric).stream().anyMatch(point -> point.size() > 1 && isSound(point, metric));
+      case BASELINE -> hasSoundPair(metric);
+      case SWEEP -> false;
+    }).toList();
+    List<String> clauses = (sound.isEmpty() ? metrics : sound).stream().flatMap(metric -> (switch (kind) {
       case DESIGNS -> bestByPoint(metric);
       case BASELINE -> againstBaselines(metric);
       case SWEEP -> isOfOneDesign ? extremes(metric) : firstToLast(metric).or(() -> everyPoint(metric));
@@ -41,11 +46,28 @@ final class AnswerSentence {
         .collect(Collectors.groupingBy(CellSummary::sweep, LinkedHashMap::new, Collectors.toList())).values());
   }
 
+  private static boolean isSound(List<CellSummary> some, Metric metric) {
+    return some.stream().allMatch(each -> each.doubts(metric).isEmpty());
+  }
+
+  /// A design and its baseline at each point where both have a value.
+  private List<List<CellSummary>> pairs(String design, String baseline, Metric metric) {
+    return points(metric).stream().filter(point -> Double.isFinite(valueOf(point, design, metric) / valueOf(point, baseline, metric)))
+        .map(point -> point.stream().filter(each -> each.design().equals(design) || each.design().equals(baseline)).toList()).toList();
+  }
+
+  private boolean hasSoundPair(Metric metric) {
+    return RunAnswer.baselines(run).entrySet().stream().flatMap(each -> pairs(each.getKey(), each.getValue(), metric).stream())
+        .anyMatch(pair -> isSound(pair, metric));
+  }
+
   /// Designs within 5 % of the best count as best too.
   private Optional<String> bestByPoint(Metric metric) {
     List<List<CellSummary>> points = points(metric).stream().filter(point -> point.size() > 1).toList();
+    List<List<CellSummary>> sound = points.stream().filter(point -> isSound(point, metric)).toList();
+    List<List<CellSummary>> quoted = sound.isEmpty() ? points : sound;
     Map<String, List<String>> byBest = new LinkedHashMap<>();
-    for (List<CellSummary> point : points) {
+    for (List<CellSummary> point : quoted) {
       DoubleSummaryStatistics all = point.stream().mapToDouble(each -> value(each, metric)).summaryStatistics();
       double best = metric.isMoreBetter() ? all.getMax() : all.getMin();
       List<String> names = point.stream().filter(each -> Math.abs(value(each, metric) - best) <= FigureChange.LEAST * best)
@@ -61,18 +83,22 @@ final class AnswerSentence {
       parts.add((isRepeated ? each.getKey().replaceFirst("^\\w+est ", "") : each.getKey()) + " at " + (each.getValue().size() == points.size() ? "every point" : RunFinding.list(each.getValue())));
     });
     return points.size() < 2 ? Optional.empty() : Optional.of(noun(metric) + " was " + String.join(", ", parts)
-        + (isNumber(points.getLast()) ? " (" + text(points.getLast(), metric) + " at " + name(points.getLast().getFirst()) + ")" : ""));
+        + (isNumber(quoted.getLast()) ? " (" + text(quoted.getLast(), metric) + " at " + name(quoted.getLast().getFirst()) + ")" : ""));
   }
 
   private Optional<String> againstBaselines(Metric metric) {
     List<String> parts = new ArrayList<>();
+    boolean hasSoundPair = hasSoundPair(metric);
     RunAnswer.baselines(run).forEach((design, baseline) -> {
-      DoubleSummaryStatistics ratios = points(metric).stream()
-          .mapToDouble(point -> valueOf(point, design, metric) / valueOf(point, baseline, metric)).filter(Double::isFinite)
-          .summaryStatistics();
+      List<List<CellSummary>> all = pairs(design, baseline, metric);
+      List<List<CellSummary>> quoted = all.stream().filter(pair -> !hasSoundPair || isSound(pair, metric)).toList();
+      DoubleSummaryStatistics ratios = quoted.stream()
+          .mapToDouble(pair -> valueOf(pair, design, metric) / valueOf(pair, baseline, metric)).summaryStatistics();
       if (ratios.getCount() > 0) {
         parts.add(design + " had " + Stream.of(ratios.getMin(), ratios.getMax()).map(Units::number).distinct()
-            .collect(Collectors.joining(" to ")) + " times " + (parts.isEmpty() ? "the " + noun(metric) : "that") + " of " + baseline);
+            .collect(Collectors.joining(" to ", "", hasSoundPair ? "" : "*"))
+            + " times " + (parts.isEmpty() ? "the " + noun(metric) : "that") + " of " + baseline
+            + (quoted.size() == all.size() ? "" : " at " + RunFinding.list(quoted.stream().map(pair -> name(pair.getFirst())).toList())));
       }
     });
     return Optional.of(String.join(", and ", parts)).filter(text -> !text.isEmpty());
@@ -104,7 +130,7 @@ final class AnswerSentence {
     DoubleSummaryStatistics all = some.stream().mapToDouble(each -> value(each, metric)).summaryStatistics();
     String high = Units.format(all.getMax(), metric.unit(), Units::number);
     return (Units.number(all.getMin()).equals(Units.number(all.getMax())) ? "" : Units.number(all.getMin()) + " to ") + high
-        + (some.stream().allMatch(each -> each.doubts(metric).isEmpty()) ? "" : "*");
+        + (isSound(some, metric) ? "" : "*");
   }
 
   private static boolean isNumber(List<CellSummary> point) {

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -46,11 +47,33 @@ class RunFindingTest {
 
   private RunAnswer answer(List<String> designs, String key, Map<String, String> against, @Nullable AnswerSpec declared)
       throws IOException {
+    return answer(designs, key, against, declared, _ -> false);
+  }
+
+  private RunAnswer answer(List<String> designs, String key, Map<String, String> against, @Nullable AnswerSpec declared,
+      Predicate<Cell> isOverBudget) throws IOException {
     RunRecord run = RunFixture.write(new RunStore(Files.createTempDirectory(root, "runs")),
         new RunFixture.Plan("r", 5, designs, key, List.of("100", "1000", "4000"), 1, 4, 150, "", "")).record();
     Experiment asked = run.experiment();
+    List<Cell> cells = run.cells().stream()
+        .map(cell -> cell.withMarks(isOverBudget.test(cell) ? List.of(new Mark(MarkKind.OVER_BUDGET, "planted")) : List.of())).toList();
     return RunAnswer.of(new RunRecord(1, "r", run.provenance(), new Experiment(asked.name(), asked.question(), "", designs,
-        asked.sweepKeys(), 1, new TreeMap<>(against), null, null, declared, null, ""), run.floor(), run.cells(), ""), List.of());
+        asked.sweepKeys(), 1, new TreeMap<>(against), null, null, declared, null, ""), run.floor(), cells, ""), List.of());
+  }
+
+  @Test
+  void theSentenceQuotesNoValueWithAWarningWhileThereAreOthers() throws IOException {
+    List<String> designs = List.of("leveled", "tiered", "bitcask");
+    Map<String, String> against = Map.of("leveled", "tiered");
+    AnswerSpec writes = new AnswerSpec(List.of("engine-write"), "");
+    Predicate<Cell> oneBaseline = cell -> cell.design().equals("tiered") && cell.sweep().containsValue("1000");
+
+    assertThat(answer(designs, Goal.POINT, against, writes, oneBaseline).sentence()).endsWith(" of tiered at 100 and 4000.");
+    assertThat(answer(designs, Goal.POINT, Map.of(), writes, oneBaseline).sentence())
+        .contains("lowest for bitcask at 100 and 4000").doesNotContain("1000");
+    assertThat(answer(designs, Goal.POINT, against, writes, cell -> cell.design().equals("bitcask")).sentence())
+        .endsWith(" of tiered.").doesNotContain("*");
+    assertThat(answer(designs, Goal.POINT, against, writes, _ -> true).sentence()).contains("* times");
   }
 
   @Test
