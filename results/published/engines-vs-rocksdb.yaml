@@ -1,4 +1,5 @@
-# The default points of the built-in experiment. Three get the time to become steady on a shared machine: read-100, put and cluster.
+# The default points of the built-in experiment. Three of them (read-100, put and cluster) keep seven repeats, and get the
+# time to become steady on a shared machine; the other timed points are indicative.
 name: engines-vs-rocksdb
 group: RocksDB, Cassandra and the papers
 question: How do our engines compare with RocksDB's under equal options?
@@ -85,14 +86,17 @@ points:
     phases: [warm, max]
     settings: {workload.spec: c, workload.ycsb.fieldlength: 100, max.extraSeconds: 150}
   read-1000:
+    maxRepeats: 2
     designs: [leveled, rocksdb-leveled]
     phases: [warm, max]
     settings: {workload.spec: c}
   two-threads:
+    maxRepeats: 2
     designs: [leveled, rocksdb-leveled]
     phases: [warm, max]
     settings: {workload.spec: c, readThreads: 2, warm: {inFlight: 256, seconds: 4}, max.inFlight: 256}
   direct:
+    maxRepeats: 2
     designs: [leveled, rocksdb-leveled]
     phases: [warm, max]
     settings:
@@ -107,6 +111,7 @@ points:
     phases: [warm, max]
     settings: {workload.records: 20000, warm.seconds: 4, max.extraSeconds: 150, workload.ycsb: {readproportion: 0, updateproportion: 1}}
   put-synced:
+    maxRepeats: 2
     designs: [leveled, rocksdb-leveled]
     phases: [warm, max]
     settings:
@@ -118,6 +123,7 @@ points:
       max.inFlight: 16
       engine.leveled.logReserveBytes: 16m
   overwrite:
+    maxRepeats: 2
     designs: [leveled, rocksdb-leveled]
     phases: [overwrite, max]
     settings:
@@ -125,6 +131,7 @@ points:
       max.seconds: 6
       engine: {leveled: {memtableBytes: 4m, baseLevelBytes: 16m}, rocksdb-leveled: {memtableBytes: 4m, baseLevelBytes: 16m}}
   blob:
+    maxRepeats: 2
     designs: [wisckey, rocksdb-blobdb]
     phases: [overwrite, max]
     settings:
