@@ -35,6 +35,15 @@ abstract sealed class KeyRequest extends ClientRequest permits ReadRequest, Writ
     return liveTargets(peers) & to.scope(quorum);
   }
 
+  /// Whether the coordinator's own replica has failed, and the targets that it cannot reach would complete the quorum
+  /// with the `hopeful` ones. Another coordinator may reach them.
+  final boolean isBetterElsewhere(Peers peers, int hopeful) {
+    int local = to.indexOf(peers.localId());
+    int unreachable = to.places() & ~liveTargets(peers);
+    return failure == ReplicaStatus.FAILED && local >= 0 && (failed & 1 << local) != 0 && unreachable != 0
+        && need.isMet(hopeful | unreachable);
+  }
+
   static int liveAmong(Targets targets, Peers peers) {
     int live = 0;
     for (int i = 0; i < targets.nodes.length; i++) {

@@ -422,7 +422,8 @@ final class Reads {
       if (isOlderOnly(request, hopeful)) {
         fail(request, Outcome.UNAVAILABLE, OLDER_ONLY);
       } else if (!request.need.isMet(hopeful) || (isUnfounded(request) && !request.isWaiting())) {
-        fail(request, Answering.outcomeOf(request.failure), request.failureText);
+        fail(request, request.isBetterElsewhere(peers, hopeful) ? Outcome.UNAVAILABLE : Answering.outcomeOf(request.failure),
+            request.failureText);
       }
     }
   }

@@ -411,7 +411,9 @@ final class Writes {
     }
     boolean isIndeterminate = request.isLeft || open != 0;
     Outcome outcome = Answering.outcomeOf(request.failure);
-    if (outcome == Outcome.UNAVAILABLE && isIndeterminate) {
+    if (request.isBetterElsewhere(peers, request.hopeful())) {
+      outcome = Outcome.UNAVAILABLE;
+    } else if (outcome == Outcome.UNAVAILABLE && isIndeterminate) {
       outcome = Outcome.FAILED;
     }
     fail(request, outcome, isIndeterminate, request.failureText);

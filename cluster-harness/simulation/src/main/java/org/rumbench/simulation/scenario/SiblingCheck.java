@@ -11,6 +11,7 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.rumbench.analysis.history.Operation;
+import org.rumbench.analysis.history.Span;
 import org.rumbench.analysis.history.Violation;
 import org.rumbench.cluster.version.Dot;
 import org.rumbench.cluster.version.VectorClock;
@@ -24,6 +25,7 @@ import org.rumbench.cluster.version.VectorClock;
 ///
 /// Both hold for reads whose quorum has a replica in common with that of the write. The only exception to the second
 /// is a retried write that became several events: it may return under dots that had not been seen when it was replaced.
+/// And an unacknowledged write may have a single copy, so what only it has replaced returns if that disk is lost.
 final class SiblingCheck {
   /// A put or delete.
   ///
@@ -42,6 +44,7 @@ final class SiblingCheck {
   private final Map<String, OfKey> byKey = new TreeMap<>();
   private final List<Violation> violations = new ArrayList<>();
   private final Set<String> excusedReturns = new HashSet<>();
+  private List<Span> diskLosses = List.of();
 
   /// A check without operations. `isReplacingAlways`: whether a put replaces all that its client has seen.
   SiblingCheck(int replicas, boolean isReplacingAlways) {
@@ -63,6 +66,11 @@ final class SiblingCheck {
     if (read.operation.isDone()) {
       key(read.operation).reads.add(read);
     }
+  }
+
+  /// During each span, a node lost its data.
+  void lostDisks(List<Span> spans) {
+    diskLosses = List.copyOf(spans);
   }
 
   /// What was broken by reads that began at `fromNanos` or later; each write is reported once.
@@ -142,12 +150,18 @@ final class SiblingCheck {
     for (Read earlier : key.reads) {
       if (earlier.operation.quorum() == replicas && earlier.operation.isBefore(read.operation)
           && !earlier.siblings.containsKey(write.name) && mustShow(earlier, write)
+          && !mayHaveLostReplacer(earlier, read, replacers)
           && !isRetry(read, write, earlier.context::hasSeen)) {
         return new Violation("return", read.operation.key() + " shows " + write.name + " again, which was gone",
             List.of(write.operation, earlier.operation, read.operation));
       }
     }
     return null;
+  }
+
+  private boolean mayHaveLostReplacer(Read earlier, Read read, List<Write> replacers) {
+    return !replacers.isEmpty() && replacers.stream().noneMatch(by -> mustShow(read, by))
+        && diskLosses.stream().anyMatch(loss -> loss.overlaps(earlier.operation.beginNanos(), read.operation.endNanos()));
   }
 
   /// Whether a read shows only other events of a write than those that were replaced.

@@ -48,6 +48,7 @@ final class Verdicts {
   private List<Span> joinHandshakes = List.of();
   private long startNanos;
   private List<Fault> badBlocks = List.of();
+  private List<Span> diskLosses = List.of();
   private long faultsOverNanos = Long.MAX_VALUE;
   private long handedBackNanos = Long.MAX_VALUE;
   private Map<String, List<Copy>> handedBack = Map.of();
@@ -68,6 +69,8 @@ final class Verdicts {
     calmWithSpareNode = CalmTimes.of(scenario, impairments, beganNanos, endNanos, GRACE_NANOS, 1);
     joinHandshakes = handshakes;
     badBlocks = impairments.of(Fault.Kind.BAD_BLOCK);
+    diskLosses = impairments.faults().stream().filter(fault -> fault.kind().isLoss()).map(fault -> new Span(
+        beganNanos + fault.beginMillis() * NANOS_PER_MILLI, beganNanos + fault.endMillis() * NANOS_PER_MILLI)).toList();
     long lastNanos = Math.max(beganNanos + Math.max(faults.endMillis(), impairments.endMillis()) * NANOS_PER_MILLI,
         handshakes.stream().mapToLong(Span::toNanos).max().orElse(0));
     faultsOverNanos = Math.min(lastNanos + GRACE_NANOS, endNanos);
@@ -101,6 +104,7 @@ final class Verdicts {
       violations.addAll(VersionCheck.order(history));
     }
     if (scenario.versionMode().hasSiblings()) {
+      siblings.lostDisks(diskLosses);
       violations.addAll(siblings.violations(scenario.isSloppy() ? handedBackNanos : 0));
       coverage.add(Event.RETURNED_RETRIES, siblings.excusedReturns());
     } else {

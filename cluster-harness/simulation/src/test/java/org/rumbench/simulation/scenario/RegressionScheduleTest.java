@@ -45,11 +45,15 @@ class RegressionScheduleTest {
             .with(CLUSTER + "purge/Cleanup.java", "soon.\n        pauseTicks = DELAY_TICKS;", "soon."),
         SourceMutant.of("joiner-confirms-down", "a joining node reports a peer that does not know it yet as unreachable")
             .with(CLUSTER + "node/PeerLinks.java", "isExpected = accepting.get(nodeId)", "isExpected = met.get(nodeId)"),
+        SourceMutant.of("failed-and-cut-off", "a client stays with a coordinator that has a failed disk and a cut link")
+            .with(CLUSTER + "coordinator/KeyRequest.java", "&& unreachable != 0", "&& unreachable < 0"),
         SourceMutant.of("late-stall-detection", "the liveness check expects a stall to be known before the first write")
             .with(CHECKS + "Verdicts.java", "&& !isDelayedByStall(operation)", ""),
         SourceMutant.of("paused-observer", "the suspicion check counts an observer's pause towards its grace period")
             .with(CHECKS + "SuspicionWatch.java", "millis < graceEndMillis(fault, observer, judge)",
                 "millis < fault.endMillis() + GRACE_MILLIS"),
+        SourceMutant.of("failed-write-lost-with-disk", "the sibling check expects a failed write to survive the loss of its disk")
+            .with(CHECKS + "SiblingCheck.java", "&& !mayHaveLostReplacer(earlier, read, replacers)", ""),
         SourceMutant.of("join-handshake", "the liveness check counts on a joining node before it has connected")
             .with(CHECKS + "Verdicts.java", "&& !needsJoiningNode(operation)", ""));
   }

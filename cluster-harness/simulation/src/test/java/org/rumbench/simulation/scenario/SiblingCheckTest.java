@@ -8,6 +8,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.rumbench.analysis.history.Operation;
+import org.rumbench.analysis.history.Span;
 import org.rumbench.analysis.history.Violation;
 import org.rumbench.cluster.version.Actor;
 import org.rumbench.cluster.version.Dot;
@@ -82,6 +83,18 @@ class SiblingCheckTest {
     read(2, "a");
     read(3, "b");
     read(3, "a", "b");
+    assertThat(broken()).containsExactly("key shows a again, which was gone");
+  }
+
+  @Test
+  void whatOnlyAnUnacknowledgedWriteReplacedReturnsIfADiskIsLostBetweenTheReads() {
+    put("a");
+    put("b", Operation.Fate.UNKNOWN, "a");
+    read(3, "b");
+    read(3, "a");
+    check.lostDisks(List.of(new Span(36, 38)));
+    assertThat(broken()).isEmpty();
+    check.lostDisks(List.of(new Span(1, 25)));
     assertThat(broken()).containsExactly("key shows a again, which was gone");
   }
 
