@@ -104,16 +104,16 @@ public record CellSummary(String design, SortedMap<String, String> sweep, List<C
     return Collections.unmodifiableSet(marks);
   }
 
-  /// The warnings on any repeat that affect a metric.
+  /// The warnings that affect a metric, on any repeat but the disturbed ones that others replace.
   public List<MarkKind> warnings(Metric metric) {
-    return cells.stream().flatMap(cell -> Warnings.on(cell, metric).stream()).distinct().toList();
+    return Repeats.preferred(cells, metric).stream().flatMap(cell -> Warnings.on(cell, metric).stream()).distinct().toList();
   }
 
   /// The warnings that cast doubt on the estimate of a metric: those of the repeats in it, or of all if none counts.
   public List<MarkKind> doubts(Metric metric) {
     List<Cell> counted = Repeats.counted(cells, metric);
     // Dropping overloaded repeats leaves the good ones, so overload taints the estimate too.
-    return cells.stream().filter(cell -> counted.isEmpty() || cell.isComplete() || counted.contains(cell))
+    return Repeats.preferred(cells, metric).stream().filter(cell -> counted.isEmpty() || cell.isComplete() || counted.contains(cell))
         .flatMap(cell -> Warnings.on(cell, metric).stream()).filter(Warnings::isDoubt).distinct().toList();
   }
 

@@ -27,8 +27,19 @@ final class Repeats {
   /// The cells that are samples of a metric. The worst repeat may be one that failed.
   static List<Cell> counted(List<Cell> cells, Metric metric) {
     List<Cell> valid =
-        cells.stream().filter(cell -> !Warnings.on(cell, metric).contains(MarkKind.OVERLOADED)).toList();
+        preferred(cells, metric).stream().filter(cell -> !Warnings.on(cell, metric).contains(MarkKind.OVERLOADED)).toList();
     return metric.spec().aggregation() == Aggregation.WORST ? withoutCopies(valid) : measured(valid);
+  }
+
+  /// The cells without those in which the machine disturbed a metric, if the others suffice for an interval; else all.
+  static List<Cell> preferred(List<Cell> cells, Metric metric) {
+    if (cells.size() <= MedianInterval.FEWEST || metric.spec().aggregation() == Aggregation.WORST) {
+      return cells;
+    }
+    List<Cell> kept = cells.stream().filter(cell -> !Warnings.on(cell, metric).contains(MarkKind.DISTURBED)
+        || Warnings.on(cell, metric).contains(MarkKind.OVERLOADED)).toList();
+    return kept.stream().filter(cell -> cell.isComplete() && refusal(cell, metric).isEmpty()).count() >= MedianInterval.FEWEST
+        ? kept : cells;
   }
 
   /// The cells, of simulated ones with equal seeds only the first.

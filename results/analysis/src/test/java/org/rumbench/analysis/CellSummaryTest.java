@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -60,6 +62,25 @@ final class CellSummaryTest {
         Metric.MAX_THROUGHPUT.of(run.cells().get(1)).orElseThrow(),
         Metric.MAX_THROUGHPUT.of(run.cells().get(2)).orElseThrow());
     assertThat(summary.values(Metric.READ_P99)).containsExactly(Metric.READ_P99.of(run.cells().get(1)).orElseThrow());
+  }
+
+  @Test
+  void leavesOutADisturbedTimingOnceSevenOthersRemain(@TempDir Path root) throws IOException {
+    RunFixture.Plan plan = new RunFixture.Plan("r", 5, List.of("leveled"), "", List.of(), 8, 4, 150, "", "");
+    RunRecord run = RunFixture.write(new RunStore(root), plan).record();
+    List<MarkKind> marks = new ArrayList<>(Collections.nCopies(8, MarkKind.OWN_COUNTERS));
+    marks.set(2, MarkKind.DISTURBED);
+    CellSummary once = summary(run, marks, false);
+    marks.set(5, MarkKind.DISTURBED);
+    CellSummary twice = summary(run, marks, false);
+
+    assertThat(once.values(Metric.MAX_THROUGHPUT)).hasSize(7)
+        .doesNotContain(Metric.MAX_THROUGHPUT.of(run.cells().get(2)).orElseThrow());
+    assertThat(once.doubts(Metric.MAX_THROUGHPUT)).isEmpty();
+    assertThat(once.marks()).contains(MarkKind.DISTURBED);
+    assertThat(once.values(Metric.ENGINE_WRITE)).hasSize(8);
+    assertThat(twice.values(Metric.MAX_THROUGHPUT)).hasSize(8);
+    assertThat(twice.doubts(Metric.MAX_THROUGHPUT)).containsExactly(MarkKind.DISTURBED);
   }
 
   /// Simulated repeats of one seed are equal to the last digit; those of older runs all had the seed of the run.
