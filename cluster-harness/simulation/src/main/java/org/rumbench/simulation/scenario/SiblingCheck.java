@@ -92,9 +92,8 @@ final class SiblingCheck {
       }
       Set<String> replaced = predecessors(key, read, byName);
       for (Write write : key.writes) {
-        List<Write> by = replacers.getOrDefault(write.name, List.of());
         Violation broken =
-            read.siblings.containsKey(write.name) ? returned(key, read, write, by) : lost(read, write, replaced);
+            read.siblings.containsKey(write.name) ? returned(key, read, write, replacers) : lost(read, write, replaced);
         if (broken != null && reported.add(write.name)) {
           violations.add(broken);
         }
@@ -135,8 +134,8 @@ final class SiblingCheck {
   }
 
   private @Nullable Violation returned(
-      OfKey key, Read read, Write write, List<Write> replacers) {
-    for (Write by : replacers) {
+      OfKey key, Read read, Write write, Map<String, List<Write>> replacers) {
+    for (Write by : replacers.getOrDefault(write.name, List.of())) {
       if (isReplacingAlways && mustShow(read, by)
           && !isRetry(read, write, by.seen.getOrDefault(write.name, List.of())::contains)) {
         return new Violation(
@@ -150,7 +149,7 @@ final class SiblingCheck {
     for (Read earlier : key.reads) {
       if (earlier.operation.quorum() == replicas && earlier.operation.isBefore(read.operation)
           && !earlier.siblings.containsKey(write.name) && mustShow(earlier, write)
-          && !mayHaveLostReplacer(earlier, read, replacers)
+          && !mayHaveLostReplacer(earlier, read, write, replacers)
           && !isRetry(read, write, earlier.context::hasSeen)) {
         return new Violation("return", read.operation.key() + " shows " + write.name + " again, which was gone",
             List.of(write.operation, earlier.operation, read.operation));
@@ -159,9 +158,18 @@ final class SiblingCheck {
     return null;
   }
 
-  private boolean mayHaveLostReplacer(Read earlier, Read read, List<Write> replacers) {
-    return !replacers.isEmpty() && replacers.stream().noneMatch(by -> mustShow(read, by))
-        && diskLosses.stream().anyMatch(loss -> loss.overlaps(earlier.operation.beginNanos(), read.operation.endNanos()));
+  /// Whether a disk was lost between two reads, before which a write had successors, but no acknowledged one.
+  private boolean mayHaveLostReplacer(Read earlier, Read read, Write write, Map<String, List<Write>> replacers) {
+    if (diskLosses.stream().noneMatch(loss -> loss.overlaps(earlier.operation.beginNanos(), read.operation.endNanos()))) {
+      return false;
+    }
+    Set<Write> successors = new HashSet<>();
+    ArrayDeque<Write> pending = new ArrayDeque<>(List.of(write));
+    while (!pending.isEmpty()) {
+      replacers.getOrDefault(pending.remove().name, List.of()).stream().filter(successors::add).forEach(pending::add);
+    }
+    return successors.stream().anyMatch(by -> !by.operation.isDone() && by.operation.beginNanos() < earlier.operation.endNanos())
+        && successors.stream().noneMatch(by -> mustShow(read, by));
   }
 
   /// Whether a read shows only other events of a write than those that were replaced.

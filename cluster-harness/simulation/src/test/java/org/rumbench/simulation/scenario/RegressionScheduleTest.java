@@ -53,7 +53,7 @@ class RegressionScheduleTest {
             .with(CHECKS + "SuspicionWatch.java", "millis < graceEndMillis(fault, observer, judge)",
                 "millis < fault.endMillis() + GRACE_MILLIS"),
         SourceMutant.of("failed-write-lost-with-disk", "the sibling check expects a failed write to survive the loss of its disk")
-            .with(CHECKS + "SiblingCheck.java", "&& !mayHaveLostReplacer(earlier, read, replacers)", ""),
+            .with(CHECKS + "SiblingCheck.java", "&& !mayHaveLostReplacer(earlier, read, write, replacers)", ""),
         SourceMutant.of("join-handshake", "the liveness check counts on a joining node before it has connected")
             .with(CHECKS + "Verdicts.java", "&& !needsJoiningNode(operation)", ""));
   }

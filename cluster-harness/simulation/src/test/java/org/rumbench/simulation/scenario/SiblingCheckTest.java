@@ -90,9 +90,10 @@ class SiblingCheckTest {
   void whatOnlyAnUnacknowledgedWriteReplacedReturnsIfADiskIsLostBetweenTheReads() {
     put("a");
     put("b", Operation.Fate.UNKNOWN, "a");
+    read(2, "a");
     read(3, "b");
     read(3, "a");
-    check.lostDisks(List.of(new Span(36, 38)));
+    check.lostDisks(List.of(new Span(46, 48)));
     assertThat(broken()).isEmpty();
     check.lostDisks(List.of(new Span(1, 25)));
     assertThat(broken()).containsExactly("key shows a again, which was gone");
