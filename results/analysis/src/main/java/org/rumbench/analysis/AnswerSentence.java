@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.rumbench.result.Direction;
 import org.rumbench.result.RunRecord;
 
 /// States how a few metrics compare in a run, as measured: between designs, with baselines or along a sweep.
@@ -27,7 +28,7 @@ final class AnswerSentence {
   /// Empty if nothing was measured. Designs are compared only in the metrics and at the points without a warning, if there are any.
   String of(List<Metric> metrics, RunAnswer.Kind kind) {
     boolean isOfOneDesign = summaries.stream().map(CellSummary::design).distinct().count() == 1;
-    List<Metric> sound = metrics.stream().filter(metric -> switch (kind) {
+    List<Metric> sound = metrics.stream().filter(metric -> metric.spec().direction() == Direction.ZERO || switch (kind) {
       case DESIGNS -> points(metric).stream().anyMatch(point -> point.size() > 1 && isSound(point, metric));
       case BASELINE -> hasSoundPair(metric);
       case SWEEP -> false;
@@ -46,7 +47,12 @@ final class AnswerSentence {
         .collect(Collectors.groupingBy(CellSummary::sweep, LinkedHashMap::new, Collectors.toList())).values());
   }
 
+  /// Lost writes and the like are quoted whatever else went wrong.
   private static boolean isSound(List<CellSummary> some, Metric metric) {
+    return metric.spec().direction() == Direction.ZERO || isFreeOfDoubt(some, metric);
+  }
+
+  private static boolean isFreeOfDoubt(List<CellSummary> some, Metric metric) {
     return some.stream().allMatch(each -> each.doubts(metric).isEmpty());
   }
 
@@ -130,7 +136,7 @@ final class AnswerSentence {
     DoubleSummaryStatistics all = some.stream().mapToDouble(each -> value(each, metric)).summaryStatistics();
     String high = Units.format(all.getMax(), metric.unit(), Units::number);
     return (Units.number(all.getMin()).equals(Units.number(all.getMax())) ? "" : Units.number(all.getMin()) + " to ") + high
-        + (isSound(some, metric) ? "" : "*");
+        + (isFreeOfDoubt(some, metric) ? "" : "*");
   }
 
   private static boolean isNumber(List<CellSummary> point) {

@@ -36,10 +36,10 @@ final class Repeats {
     if (cells.size() <= MedianInterval.FEWEST || metric.spec().aggregation() == Aggregation.WORST) {
       return cells;
     }
-    List<Cell> kept = cells.stream().filter(cell -> !Warnings.on(cell, metric).contains(MarkKind.DISTURBED)
+    List<Cell> kept = cells.stream().filter(cell -> !cell.isComplete() || !Warnings.on(cell, metric).contains(MarkKind.DISTURBED)
         || Warnings.on(cell, metric).contains(MarkKind.OVERLOADED)).toList();
-    return kept.stream().filter(cell -> cell.isComplete() && refusal(cell, metric).isEmpty()).count() >= MedianInterval.FEWEST
-        ? kept : cells;
+    long clean = kept.stream().filter(cell -> refusal(cell, metric).isEmpty() && metric.of(cell).isPresent()).count();
+    return clean >= MedianInterval.FEWEST ? kept : cells;
   }
 
   /// The cells, of simulated ones with equal seeds only the first.

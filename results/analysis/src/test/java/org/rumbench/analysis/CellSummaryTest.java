@@ -74,8 +74,8 @@ final class CellSummaryTest {
     marks.set(5, MarkKind.DISTURBED);
     CellSummary twice = summary(run, marks, false);
 
-    assertThat(once.values(Metric.MAX_THROUGHPUT)).hasSize(7)
-        .doesNotContain(Metric.MAX_THROUGHPUT.of(run.cells().get(2)).orElseThrow());
+    assertThat(once.values(Metric.MAX_THROUGHPUT)).containsExactly(run.cells().stream().filter(cell -> cell.repeat() != 3)
+        .mapToDouble(cell -> Metric.MAX_THROUGHPUT.of(cell).orElseThrow()).toArray());
     assertThat(once.doubts(Metric.MAX_THROUGHPUT)).isEmpty();
     assertThat(once.marks()).contains(MarkKind.DISTURBED);
     assertThat(once.values(Metric.ENGINE_WRITE)).hasSize(8);
