@@ -31,18 +31,23 @@ public final class HistogramLog {
 
   /// Writes intervals in the order given, with the start and end stamps they carry.
   public static void write(Path file, List<Histogram> intervals) throws IOException {
-    try (OutputStream out = Files.newOutputStream(file);
-        PrintStream print = new PrintStream(out, false, StandardCharsets.UTF_8)) {
-      HistogramLogWriter writer = new HistogramLogWriter(print);
-      writer.outputComment("[Nanoseconds; percentiles come from the merged intervals]");
-      writer.outputLogFormatVersion();
-      writer.outputLegend();
-      for (Histogram interval : intervals) {
-        writer.outputIntervalHistogram(interval);
-      }
-      if (print.checkError()) {
-        throw new IOException("cannot write " + file);
-      }
+    try (OutputStream out = Files.newOutputStream(file)) {
+      write(out, file, intervals);
+    }
+  }
+
+  /// The same to a stream that stays open; `file` names it in a failure.
+  static void write(OutputStream out, Path file, List<Histogram> intervals) throws IOException {
+    PrintStream print = new PrintStream(out, false, StandardCharsets.UTF_8);
+    HistogramLogWriter writer = new HistogramLogWriter(print);
+    writer.outputComment("[Nanoseconds; percentiles come from the merged intervals]");
+    writer.outputLogFormatVersion();
+    writer.outputLegend();
+    for (Histogram interval : intervals) {
+      writer.outputIntervalHistogram(interval);
+    }
+    if (print.checkError()) {
+      throw new IOException("cannot write " + file);
     }
   }
 

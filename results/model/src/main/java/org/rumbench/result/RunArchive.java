@@ -51,6 +51,11 @@ public final class RunArchive {
 
   /// Writes an archive, or replaces it atomically.
   public static void pack(Path run, Path archive) throws IOException {
+    pack(run, archive, false);
+  }
+
+  /// The same; `mergesIntervals` stores each histogram log as one interval, which keeps the percentiles of every phase.
+  public static void pack(Path run, Path archive, boolean mergesIntervals) throws IOException {
     List<Path> files;
     try (Stream<Path> all = Files.walk(run)) {
       files = all.filter(file -> Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS) && !isArchive(file)
@@ -63,7 +68,11 @@ public final class RunArchive {
         zip.setLevel(Deflater.BEST_COMPRESSION);
         for (Path file : files) {
           zip.putNextEntry(new ZipEntry(run.relativize(file).toString()));
-          Files.copy(file, zip);
+          if (mergesIntervals && file.toString().endsWith(".hlog") && HistogramLog.intervals(file).size() > 1) {
+            HistogramLog.write(zip, archive, List.of(HistogramLog.read(file)));
+          } else {
+            Files.copy(file, zip);
+          }
         }
       }
       Files.move(draft, archive, StandardCopyOption.ATOMIC_MOVE);

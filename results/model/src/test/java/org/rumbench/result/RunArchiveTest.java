@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
+import org.HdrHistogram.Histogram;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -35,6 +36,30 @@ class RunArchiveTest {
     assertThat(run.resolve(RunStore.RECORD_FILE)).hasSameBinaryContentAs(directory.resolve("run/run.json"));
     assertThat(run.resolve(RunStore.REPORT_FILE)).doesNotExist();
     assertThat(RunArchive.unpack(archive, directory.resolve("cache"))).isEqualTo(run);
+  }
+
+  @Test
+  void mergedIntervalsKeepEveryHistogram() throws IOException {
+    Path archive = packed();
+    Path original = directory.resolve("run");
+    Path split = original.resolve("leveled_r1.run.read.response.hlog");
+    Histogram second = HistogramLog.read(split);
+    Histogram first = new Histogram(HistogramLog.SIGNIFICANT_DIGITS);
+    first.recordValue(second.getMaxValue());
+    second.subtract(first);
+    HistogramLog.write(split, List.of(first, second));
+    RunArchive.pack(original, archive, true);
+    Path run = RunArchive.unpack(archive, directory.resolve("cache"));
+
+    assertThat(RunChecks.verify(run)).isEmpty();
+    try (Stream<Path> files = Files.list(original)) {
+      assertThat(files.filter(file -> file.toString().endsWith(".hlog")))
+          .contains(split)
+          .allSatisfy(file -> {
+            assertThat(HistogramLog.intervals(run.resolve(file.getFileName()))).hasSizeLessThan(2);
+            assertThat(HistogramLog.read(run.resolve(file.getFileName()))).isEqualTo(HistogramLog.read(file));
+          });
+    }
   }
 
   @Test

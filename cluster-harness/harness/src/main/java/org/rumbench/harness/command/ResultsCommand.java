@@ -10,6 +10,7 @@ import org.jspecify.annotations.Nullable;
 import org.rumbench.harness.UserException;
 import org.rumbench.harness.machine.Home;
 import org.rumbench.harness.run.RunText;
+import org.rumbench.result.MarkKind;
 import org.rumbench.result.RunArchive;
 import org.rumbench.result.RunRecord;
 import org.rumbench.result.RunStore;
@@ -18,6 +19,7 @@ import org.rumbench.result.micro.MicroResult;
 import org.rumbench.result.micro.MicroRun;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -108,6 +110,10 @@ final class ResultsCommand implements Runnable {
     @Parameters(index = "1", paramLabel = "FILE.zip", description = "The archive to write or replace.")
     private Path archive = Path.of("");
 
+    @Option(names = "--merge-intervals", description = "Store one histogram per phase instead of one per second, which about "
+        + "halves the size. Reports stay the same.")
+    private boolean mergesIntervals;
+
     @Override
     public Integer call() throws IOException {
       Path directory = directory(run);
@@ -116,8 +122,11 @@ final class ResultsCommand implements Runnable {
       }
       int status = VerifyCommand.verify(directory, run);
       if (status == 0) {
+        UserException.require(!mergesIntervals || RunStore.load(directory).record().cells().stream()
+            .noneMatch(cell -> cell.hasMark(MarkKind.SHARE)), "--merge-intervals: " + run + " is the part of one driver, and "
+            + "merge needs its intervals; merge the parts first");
         Files.createDirectories(archive.toAbsolutePath().resolveSibling(""));
-        RunArchive.pack(directory.toRealPath(), archive);
+        RunArchive.pack(directory.toRealPath(), archive, mergesIntervals);
         System.out.println("archive " + archive);
       }
       return status;
