@@ -21,6 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.rumbench.analysis.RunAnswer;
 import org.rumbench.harness.machine.Home;
 import org.rumbench.report.ReportPage;
 import org.rumbench.report.draw.ColumnWidth;
@@ -37,7 +38,7 @@ import org.rumbench.study.Studies;
 class PublishedResultsTest {
   private static final Path CHECKOUT = Path.of("../..");
   private static final Path DOCS = CHECKOUT.resolve("docs");
-  private static final Pattern CHART = Pattern.compile("\\(charts/(([^.]+)\\.(.+?\\.svg))\\)");
+  private static final Pattern CHART = Pattern.compile("charts/(([^.]+)\\.(.+?\\.svg))\\)");
   private static final Pattern ABSOLUTE_PATH = Pattern.compile("(?<![\\w.<)}*/-])/(?!dev/)[a-z]\\w+/[\\w.-]+");
   private static final Map<String, StoredRun> RUNS = new TreeMap<>();
 
@@ -73,7 +74,8 @@ class PublishedResultsTest {
 
   @Test
   void everyRunIsVerifiedCompleteAndFromACleanCommit() throws IOException {
-    assertThat(RUNS).containsOnlyKeys("quickstart", "reproduce", "repair-cost", "cassandra");
+    assertThat(RUNS).containsOnlyKeys("quickstart", "ycsb-suite", "reproduce", "real-engines", "engines-vs-rocksdb",
+        "repair-cost", "cassandra");
     try (Stream<Path> files = Files.walk(home.published())) {
       assertThat(files.mapToLong(each -> each.toFile().length()).sum()).isLessThanOrEqualTo(30_000_000);
     }
@@ -85,9 +87,14 @@ class PublishedResultsTest {
     });
   }
 
+  @Test
+  void noHeadlineQuotesAValueWithAWarning() {
+    RUNS.forEach((name, run) -> assertThat(RunAnswer.of(run.record(), Studies.views(run)).sentence()).as(name).isNotEmpty()
+        .doesNotContain("*", "not steady", "disturbed", "over budget"));
+  }
+
   @ParameterizedTest
-  @ValueSource(strings = {
-    "ycsb-suite", "larger-than-memory", "latency-over-load", "devices", "log-stacking", "engines-vs-rocksdb"})
+  @ValueSource(strings = {"larger-than-memory", "latency-over-load", "devices", "log-stacking"})
   void aSupersededRunKeepsItsName(String name) {
     succeeds("verify", "published/" + name);
   }
@@ -157,9 +164,10 @@ class PublishedResultsTest {
         .as("a decimal without a source").doesNotContainPattern("(?<![\\w.])\\d+\\.\\d+(?![.\\d]*\\.\\d)");
   }
 
-  @Test
-  void everyChartComesFromItsRun() throws IOException {
-    List<MatchResult> charts = CHART.matcher(Files.readString(DOCS.resolve("results.md"))).results().toList();
+  @ParameterizedTest
+  @ValueSource(strings = {"docs/results.md", "docs/getting-started.md", "README.md"})
+  void everyChartComesFromItsRun(String page) throws IOException {
+    List<MatchResult> charts = CHART.matcher(Files.readString(CHECKOUT.resolve(page))).results().toList();
     assertThat(charts.stream().map(chart -> chart.group(2))).isNotEmpty().isSubsetOf(RUNS.keySet());
     for (MatchResult chart : charts) {
       StoredRun run = requireNonNull(RUNS.get(chart.group(2)));

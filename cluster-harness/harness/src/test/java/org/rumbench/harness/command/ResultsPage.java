@@ -17,6 +17,8 @@ import java.util.stream.Collectors;
 import org.rumbench.analysis.CellSummary;
 import org.rumbench.analysis.CheckRow;
 import org.rumbench.analysis.Estimate;
+import org.rumbench.analysis.GoalRow;
+import org.rumbench.analysis.MedianInterval;
 import org.rumbench.analysis.Metric;
 import org.rumbench.analysis.MetricCatalogue;
 import org.rumbench.result.Provenance;
@@ -26,15 +28,17 @@ import org.rumbench.result.StoredRun;
 /// Fills a Markdown page with the numbers of stored runs. Comments in the page say where each comes from:
 ///
 /// - `<!-- run NAME -->` selects the run for what follows.
-/// - `NUMBER<!-- POINT METRIC DESIGN -->` is a median. With `/ POINT METRIC DESIGN` it is the ratio of two.
+/// - `NUMBER<!-- POINT METRIC DESIGN -->` is a median. With `/ POINT METRIC DESIGN` it is the ratio of two. No warning
+///   may affect it.
+/// - `NUMBER<!-- goal NAME -->` is the ratio of a goal, which must have an interval and no warning.
 /// - `| label<!-- row POINT METRIC --> |` continues with one cell per design, in the order of the run.
-/// - `<!-- checks -->` up to `<!-- end of checks -->` is the table of the run's checks.
+/// - `<!-- checks -->` up to `<!-- end of checks -->` is the table of the run's checks, and likewise for `goals`.
 /// - `Measured<!-- setup -->` (or `Simulated`) continues with the commit, the machine and the repeats.
 ///
 /// POINT is `-` in a run without points.
 final class ResultsPage {
   private static final Pattern DIRECTIVE = Pattern.compile("<!-- run (\\S+) -->|<!-- (row|setup) ?(.*?) -->.*"
-      + "|\\d[\\d,.]*<!-- (.*?) -->|(<!-- checks -->(?s:.*?)<!-- end of checks -->)");
+      + "|\\d[\\d,.]*<!-- (.*?) -->|<!-- (checks|goals) -->(?s:.*?)<!-- end of \\5 -->");
 
   private final Map<String, StoredRun> runs;
   private RunRecord run;
@@ -59,7 +63,10 @@ final class ResultsPage {
       return found.group();
     }
     if (found.group(5) != null) {
-      return checks();
+      return found.group(5).equals("checks") ? checks() : goals();
+    }
+    if (found.group(4) != null && found.group(4).startsWith("goal ")) {
+      return rounded(goalRatio(found.group(4).substring("goal ".length())), 2) + "<!-- " + found.group(4) + " -->";
     }
     if (found.group(4) != null) {
       String[] terms = found.group(4).split(" / ", 2);
@@ -75,8 +82,32 @@ final class ResultsPage {
 
   private double median(String term) {
     String[] words = term.split(" ", 3);
-    return summary(words[0], words[2]).flatMap(each -> each.estimate(metric(words[1])))
-        .orElseThrow(() -> new AssertionError(run.id() + " has no value for " + term)).median();
+    Metric metric = metric(words[1]);
+    CellSummary summary = summary(words[0], words[2]).filter(each -> each.estimate(metric).isPresent())
+        .orElseThrow(() -> new AssertionError(run.id() + " has no value for " + term));
+    assertThat(summary.doubts(metric)).as("warnings on %s in %s", term, run.id()).isEmpty();
+    return summary.estimate(metric).orElseThrow().median();
+  }
+
+  private double goalRatio(String name) {
+    GoalRow row = GoalRow.of(run).stream().filter(each -> each.name().equals(name)).findFirst()
+        .orElseThrow(() -> new AssertionError(run.id() + " has no goal " + name));
+    Estimate ratio = requireNonNull(row.ratio(), name);
+    assertThat(row.warnings(run)).as("warnings on %s", name).isEmpty();
+    assertThat(ratio.count()).as("repeats of %s", name).isGreaterThanOrEqualTo(MedianInterval.FEWEST);
+    return ratio.median();
+  }
+
+  private String goals() {
+    return GoalRow.of(run).stream().map(row -> {
+      Estimate ratio = row.ratio();
+      return "| %s | `%s` | %s | %d |\n".formatted(row.name(), row.design(),
+          ratio == null ? row.words() : withRange(ratio) + (row.warnings(run).isEmpty() ? "" : "†"), ratio == null ? 0 : ratio.count());
+    }).collect(Collectors.joining("", """
+        <!-- goals -->
+        | Throughput, unless named | Design | Ours / RocksDB's (lowest to highest) | Repeats used |
+        |---|---|--:|--:|
+        """, "\n<!-- end of goals -->"));
   }
 
   private String row(String point, Metric metric) {
