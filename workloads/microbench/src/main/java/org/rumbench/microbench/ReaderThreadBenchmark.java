@@ -1,7 +1,6 @@
 package org.rumbench.microbench;
 
 import java.util.concurrent.TimeUnit;
-import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
 import org.openjdk.jmh.annotations.Benchmark;
 import org.openjdk.jmh.annotations.BenchmarkMode;
@@ -48,7 +47,6 @@ public class ReaderThreadBenchmark {
   private EmptyRead[] reads;
   private int submitted;
   private int completed;
-  private final BooleanSupplier isDone = () -> completed == READS;
 
   private final class EmptyRead implements LaneTask {
     private final int reader;
@@ -107,7 +105,7 @@ public class ReaderThreadBenchmark {
     for (EmptyRead read : reads) {
       read.submit();
     }
-    loop.runUntil(isDone);
+    loop.runUntil(() -> completed == READS);
     return completed;
   }
 }
