@@ -26,6 +26,8 @@ final class ClockSkew {
 
   private final Scenario scenario;
   private final List<Fault> steps;
+  /// The nodes whose clock was a year ahead for one write.
+  private final Set<Integer> aheadNodeIds;
   private final long originMillis;
   private final List<ExpiryCheck.Execution> executions;
 
@@ -33,6 +35,8 @@ final class ClockSkew {
   ClockSkew(Scenario scenario, FaultSchedule faults, long originMillis, List<ExpiryCheck.Execution> executions) {
     this.scenario = scenario;
     this.steps = faults.of(Fault.Kind.WALL_CLOCK);
+    this.aheadNodeIds = faults.of(Fault.Kind.FUTURE_VERSION).stream()
+        .map(fault -> FaultPlayer.idOf(fault.targets().getFirst())).collect(Collectors.toSet());
     this.originMillis = originMillis;
     this.executions = executions;
   }
@@ -41,10 +45,12 @@ final class ClockSkew {
     return scenario.hasEqualClocks() && steps.isEmpty();
   }
 
-  /// Versions that a replica accepted though they were over the bound for every node's clock.
+  /// Versions that a replica accepted though they were over the bound for every node's clock. A replica judges by the
+  /// latest time at which it took a version, so a year ahead counts too, for that node alone.
   List<Violation> violations() {
     long boundMillis = offsets(SimCluster::isNode, _ -> true).getMax() + HybridTime.MAX_AHEAD_MILLIS + ROUNDING_MILLIS;
-    return executions.stream().filter(each -> leadMillis(each) > boundMillis)
+    return executions.stream()
+        .filter(each -> leadMillis(each) > boundMillis + (aheadNodeIds.contains(each.node()) ? ScenarioNodes.YEAR_MILLIS : 0))
         .map(each -> new Violation("clock", "node " + each.node() + " accepted a version of " + each.key() + " that is "
             + leadMillis(each) + " ms ahead", List.of()))
         .toList();

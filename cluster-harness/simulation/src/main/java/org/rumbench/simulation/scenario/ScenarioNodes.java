@@ -50,7 +50,7 @@ import org.rumbench.storage.sim.HostModel;
 final class ScenarioNodes {
   /// No client uses such keys, and they sort before all that a scan reaches.
   private static final String FUTURE_PREFIX = "ahead-";
-  private static final long YEAR_MILLIS = 365L * 24 * 3_600_000;
+  static final long YEAR_MILLIS = 365L * 24 * 3_600_000;
 
   private final Scenario scenario;
   private final Coverage coverage;

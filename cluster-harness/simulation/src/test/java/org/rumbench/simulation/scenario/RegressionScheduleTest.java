@@ -54,6 +54,8 @@ class RegressionScheduleTest {
                 "millis < fault.endMillis() + GRACE_MILLIS"),
         SourceMutant.of("failed-write-lost-with-disk", "the sibling check expects a failed write to survive the loss of its disk")
             .with(CHECKS + "SiblingCheck.java", "&& !mayHaveLostReplacer(earlier, read, write, replacers)", ""),
+        SourceMutant.of("clock-once-a-year-ahead", "the clock check does not know of the clock step of a future record")
+            .with(CHECKS + "ClockSkew.java", "? ScenarioNodes.YEAR_MILLIS : 0", "? 0 : 0"),
         SourceMutant.of("join-handshake", "the liveness check counts on a joining node before it has connected")
             .with(CHECKS + "Verdicts.java", "&& !needsJoiningNode(operation)", ""));
   }
