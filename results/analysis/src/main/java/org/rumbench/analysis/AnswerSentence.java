@@ -28,12 +28,13 @@ final class AnswerSentence {
   /// Empty if nothing was measured. Designs are compared only in the metrics and at the points without a warning, if there are any.
   String of(List<Metric> metrics, RunAnswer.Kind kind) {
     boolean isOfOneDesign = summaries.stream().map(CellSummary::design).distinct().count() == 1;
-    List<Metric> sound = metrics.stream().filter(metric -> metric.spec().direction() == Direction.ZERO || switch (kind) {
+    List<Metric> sound = metrics.stream().filter(metric -> !isOfLoss(metric) && switch (kind) {
       case DESIGNS -> points(metric).stream().anyMatch(point -> point.size() > 1 && isSound(point, metric));
       case BASELINE -> hasSoundPair(metric);
       case SWEEP -> false;
     }).toList();
-    List<String> clauses = (sound.isEmpty() ? metrics : sound).stream().flatMap(metric -> (switch (kind) {
+    List<Metric> quoted = metrics.stream().filter(metric -> sound.isEmpty() || sound.contains(metric) || isOfLoss(metric)).toList();
+    List<String> clauses = quoted.stream().flatMap(metric -> (switch (kind) {
       case DESIGNS -> bestByPoint(metric);
       case BASELINE -> againstBaselines(metric);
       case SWEEP -> isOfOneDesign ? extremes(metric) : firstToLast(metric).or(() -> everyPoint(metric));
@@ -48,8 +49,12 @@ final class AnswerSentence {
   }
 
   /// Lost writes and the like are quoted whatever else went wrong.
+  private static boolean isOfLoss(Metric metric) {
+    return metric.spec().direction() == Direction.ZERO;
+  }
+
   private static boolean isSound(List<CellSummary> some, Metric metric) {
-    return metric.spec().direction() == Direction.ZERO || isFreeOfDoubt(some, metric);
+    return isOfLoss(metric) || isFreeOfDoubt(some, metric);
   }
 
   private static boolean isFreeOfDoubt(List<CellSummary> some, Metric metric) {
