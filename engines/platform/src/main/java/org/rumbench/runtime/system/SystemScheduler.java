@@ -22,6 +22,15 @@ final class SystemScheduler implements Scheduler {
   private final Executor loop;
   private final @Nullable ScheduledExecutorService loopTimers;
   private volatile @Nullable Thread loopThread;
+  /// Reused, because hot paths hand over the same task again and again. A race only costs an allocation.
+  private @Nullable ReportingTask lastTask;
+
+  private record ReportingTask(Runnable task) implements Runnable {
+    @Override
+    public void run() {
+      Failures.reportFrom(task);
+    }
+  }
 
   /// `isOwnLoop`: the loop is one thread of the runtime, so that waiting on it for what only it can deliver is noticed.
   SystemScheduler(SystemRuntime runtime, Executor loop, boolean isOwnLoop) {
@@ -34,8 +43,14 @@ final class SystemScheduler implements Scheduler {
   }
 
   @Override
+  @SuppressWarnings("ReferenceEquality")
   public void execute(Runnable task) {
-    loop.execute(() -> Failures.reportFrom(task));
+    ReportingTask reporting = lastTask;
+    if (reporting == null || reporting.task() != task) {
+      reporting = new ReportingTask(task);
+      lastTask = reporting;
+    }
+    loop.execute(reporting);
   }
 
   @Override

@@ -59,6 +59,26 @@ class SystemRuntimeTest {
     while (!scheduler.runOrJoin(handle)) {}
   }
 
+  @Test
+  void handingOverTheSameTaskAgainAllocatesNothing() {
+    ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
+    Runnable[] queued = new Runnable[1];
+    Scheduler ofCaller = runtime.environment("caller", task -> queued[0] = task, Entropy.of(1)).scheduler();
+    AtomicInteger runs = new AtomicInteger();
+    Runnable task = runs::incrementAndGet;
+    int tasks = 10_000;
+    ofCaller.execute(task);
+    long beforeBytes = threads.getCurrentThreadAllocatedBytes();
+    for (int i = 0; i < tasks; i++) {
+      ofCaller.execute(task);
+      queued[0].run();
+    }
+    assertThat(threads.getCurrentThreadAllocatedBytes() - beforeBytes).as("bytes for %d tasks", tasks).isLessThan(tasks);
+    ofCaller.execute(runs::decrementAndGet);
+    queued[0].run();
+    assertThat(runs).hasValue(tasks - 1);
+  }
+
   /// Occupies the one worker until the latch is released.
   private CountDownLatch blockWorker() throws InterruptedException {
     CountDownLatch isBlocked = new CountDownLatch(1);
