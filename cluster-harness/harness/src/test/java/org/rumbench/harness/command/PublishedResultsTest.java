@@ -73,9 +73,10 @@ class PublishedResultsTest {
   }
 
   @Test
-  void everyRunIsVerifiedCompleteAndFromACleanCommit() throws IOException {
-    assertThat(RUNS).containsOnlyKeys("quickstart", "ycsb-suite", "reproduce", "real-engines", "engines-vs-rocksdb",
-        "repair-cost", "cassandra");
+  void everyRunIsVerifiedCompleteAndFromOneCleanCommit() throws IOException {
+    assertThat(RUNS).containsOnlyKeys("quickstart", "ycsb-suite", "frontier", "frontier-200mb", "data-size", "reproduce",
+        "real-engines", "engines-vs-rocksdb", "repair-cost", "cassandra");
+    assertThat(RUNS.values().stream().map(run -> run.record().provenance().commit()).distinct()).hasSize(1);
     try (Stream<Path> files = Files.walk(home.published())) {
       assertThat(files.mapToLong(each -> each.toFile().length()).sum()).isLessThanOrEqualTo(30_000_000);
     }

@@ -14,6 +14,7 @@ import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.rumbench.analysis.CellSummary;
 import org.rumbench.analysis.CheckRow;
 import org.rumbench.analysis.Estimate;
@@ -21,9 +22,11 @@ import org.rumbench.analysis.GoalRow;
 import org.rumbench.analysis.MedianInterval;
 import org.rumbench.analysis.Metric;
 import org.rumbench.analysis.MetricCatalogue;
+import org.rumbench.analysis.StudyView;
 import org.rumbench.result.Provenance;
 import org.rumbench.result.RunRecord;
 import org.rumbench.result.StoredRun;
+import org.rumbench.study.Studies;
 
 /// Fills a Markdown page with the numbers of stored runs. Comments in the page say where each comes from:
 ///
@@ -32,20 +35,23 @@ import org.rumbench.result.StoredRun;
 ///   may affect it.
 /// - `NUMBER<!-- goal NAME -->` is the ratio of a goal, which must have an interval and no warning.
 /// - `| label<!-- row POINT METRIC --> |` continues with one cell per design, in the order of the run.
+/// - `| label<!-- least BOUND --> |` continues with each design's least write amplification within a bound of a frontier.
 /// - `<!-- checks -->` up to `<!-- end of checks -->` is the table of the run's checks, and likewise for `goals`.
 /// - `Measured<!-- setup -->` (or `Simulated`) continues with the commit, the machine and the repeats.
 ///
 /// POINT is `-` in a run without points.
 final class ResultsPage {
-  private static final Pattern DIRECTIVE = Pattern.compile("<!-- run (\\S+) -->|<!-- (row|setup) ?(.*?) -->.*"
+  private static final Pattern DIRECTIVE = Pattern.compile("<!-- run (\\S+) -->|<!-- (row|least|setup) ?(.*?) -->.*"
       + "|\\d[\\d,.]*<!-- (.*?) -->|<!-- (checks|goals) -->(?s:.*?)<!-- end of \\5 -->");
 
   private final Map<String, StoredRun> runs;
+  private StoredRun stored;
   private RunRecord run;
 
   ResultsPage(Map<String, StoredRun> runs) {
     this.runs = runs;
-    this.run = runs.values().iterator().next().record();
+    this.stored = runs.values().iterator().next();
+    this.run = stored.record();
   }
 
   String filled(String page) {
@@ -59,7 +65,8 @@ final class ResultsPage {
 
   private String fill(MatchResult found) {
     if (found.group(1) != null) {
-      run = requireNonNull(runs.get(found.group(1)), found.group()).record();
+      stored = requireNonNull(runs.get(found.group(1)), found.group());
+      run = stored.record();
       return found.group();
     }
     if (found.group(5) != null) {
@@ -76,6 +83,7 @@ final class ResultsPage {
     String[] words = found.group(3).split(" ", 2);
     return found.group().substring(0, found.group().indexOf("-->")) + "--> " + switch (found.group(2)) {
       case "row" -> row(words[0], metric(words[1]));
+      case "least" -> least(words[0]);
       default -> setup();
     };
   }
@@ -116,6 +124,15 @@ final class ResultsPage {
             .map(value -> withRange(value) + (each.doubts(metric).isEmpty() ? "" : "†")))
         .orElse("n/a")).toList();
     assertThat(cells).as("%s at %s in %s", metric, point, run.id()).anyMatch(cell -> !cell.equals("n/a"));
+    return "| " + String.join(" | ", cells) + " |";
+  }
+
+  private String least(String bound) {
+    List<String> cells = Studies.views(stored).stream().flatMap(view -> view.blocks().stream())
+        .flatMap(block -> block instanceof StudyView.TextRows table ? table.rows().stream() : Stream.empty())
+        .filter(row -> row.getFirst().equals(bound)).map(row -> row.get(2) + " at " + row.get(3)).toList();
+    assertThat(cells).as("within %s in %s", bound, run.id()).hasSameSizeAs(run.experiment().designs())
+        .noneMatch(cell -> cell.contains("*"));
     return "| " + String.join(" | ", cells) + " |";
   }
 
