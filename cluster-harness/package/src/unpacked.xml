@@ -29,6 +29,7 @@
       <outputDirectory>results/published</outputDirectory>
       <includes>
         <include>*.zip</include>
+        <include>superseded/*.zip</include>
       </includes>
     </fileSet>
     <fileSet>
