@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.BitSet;
 import java.util.HashMap;
 import java.util.List;
@@ -49,12 +50,17 @@ final class RepairRig implements AnswerSink {
   final SimCluster cluster;
   final Ring ring;
   private final VersionMode mode;
+  private final int minValueBytes;
   private int unanswered;
 
   RepairRig(long seed, String design, int nodes, ClusterConfig config, Durability durability) {
-    EngineFactory factory = Designs.named(design);
-    cluster = new SimCluster(SimCluster.Spec.of(seed, nodes, config.withHints(ClusterConfig.Hints.NONE),
-        new ReplicaSpec(factory, ScaledOptions.scaledDown(factory), durability, EngineListener.NONE)));
+    this(seed, new ReplicaSpec(Designs.named(design), ScaledOptions.scaledDown(Designs.named(design)), durability, EngineListener.NONE),
+        nodes, config, 0);
+  }
+
+  RepairRig(long seed, ReplicaSpec replica, int nodes, ClusterConfig config, int minValueBytes) {
+    this.minValueBytes = minValueBytes;
+    cluster = new SimCluster(SimCluster.Spec.of(seed, nodes, config.withHints(ClusterConfig.Hints.NONE), replica));
     ring = Ring.of(cluster.view(), config.virtualNodes(), config.quorums().replicas());
     mode = config.versionMode();
     cluster.powerOnAll();
@@ -124,7 +130,8 @@ final class RepairRig implements AnswerSink {
   }
 
   private UnsafeBuffer value(int number, long version) {
-    UnsafeBuffer value = new UnsafeBuffer((" " + number + " in version " + version).getBytes(StandardCharsets.UTF_8));
+    byte[] text = (" " + number + " in version " + version).getBytes(StandardCharsets.UTF_8);
+    UnsafeBuffer value = new UnsafeBuffer(Arrays.copyOf(text, Math.max(text.length, minValueBytes)));
     value.putByte(0, StoredValue.header(mode));
     return value;
   }
