@@ -227,7 +227,7 @@ goals:
     againstPoint: ratio-2
     atLeast: 1
     missReason: >
-      The two are equal within 1 %, so the order depends on the run. The model merges whole levels and lets the cost
+      The two are equal within 2 %, so the order depends on the run. The model merges whole levels and lets the cost
       per level vanish at T = 1. Compacting single SSTables also pays for each level that an entry enters, and T = 2 has
       twice as many levels.
   - {<<: *merge-model, name: "leveling, T = 10 over T = 4", designs: [leveled], point: ratio-10, againstPoint: ratio-4,
