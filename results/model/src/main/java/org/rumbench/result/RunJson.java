@@ -73,7 +73,18 @@ public final class RunJson {
   }
 
   static String quoted(String text) {
-    return MAPPER.writeValueAsString(text);
+    // A digest quotes every member's name, and the mapper sets up a generator for each call.
+    return needsNoEscape(text) ? '"' + text + '"' : MAPPER.writeValueAsString(text);
+  }
+
+  private static boolean needsNoEscape(String text) {
+    for (int i = 0; i < text.length(); i++) {
+      char c = text.charAt(i);
+      if (c < ' ' || c > '~' || c == '"' || c == '\\' || c == '/') {
+        return false;
+      }
+    }
+    return true;
   }
 
   private static String place(JacksonException e) {
