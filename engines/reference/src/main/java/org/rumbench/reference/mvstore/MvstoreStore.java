@@ -53,6 +53,7 @@ final class MvstoreStore implements OutsideStore {
   private final ProcessIo atOpening = ProcessIo.now();
   private volatile MVMap<byte[], byte[]> committed;
   private volatile boolean isCancelled;
+  private volatile boolean isCompacting;
   /// Whether the batch under way changed anything.
   private boolean isChanged;
   /// Whether MVStore has forgotten which versions are in use, as it does when it rolls back.
@@ -206,11 +207,24 @@ final class MvstoreStore implements OutsideStore {
     if (view instanceof MvstoreView shown) {
       return copied(doing("get", () -> shown.map().get(key(lane))), lane);
     }
-    return copied(doing("get", () -> whileKept(() -> committed.get(key(lane)))), lane);
+    return copied(doing("get", () -> whileKept(() -> getCommitted(key(lane)))), lane);
   }
 
-  /// Reads with the present version in use, so that what it needs stays in the file. `committed` may be a commit older,
-  /// which MVStore keeps anyway.
+  /// `committed` may be a commit older than the version in use, which MVStore keeps anyway. While chunks are rewritten
+  /// and moved, MVStore commits by itself and drops dead chunks at once, so a read then waits.
+  private byte @Nullable [] getCommitted(byte[] key) {
+    if (!isCompacting) {
+      return committed.get(key);
+    }
+    lock.lock();
+    try {
+      return committed.get(key);
+    } finally {
+      lock.unlock();
+    }
+  }
+
+  /// Reads with the present version in use, so that what it needs stays in the file.
   private byte @Nullable [] whileKept(Supplier<byte @Nullable []> read) {
     MVStore.TxCounter use = store.registerVersionUsage();
     try {
@@ -263,6 +277,7 @@ final class MvstoreStore implements OutsideStore {
   @Override
   public void compactAll() {
     lock.lock();
+    isCompacting = true;
     int retentionMillis = store.getRetentionTime();
     try {
       sync();
@@ -276,6 +291,7 @@ final class MvstoreStore implements OutsideStore {
       sync();
     } finally {
       store.setRetentionTime(retentionMillis);
+      isCompacting = false;
       lock.unlock();
     }
   }
