@@ -89,6 +89,8 @@ final class OutsideEngine implements StorageEngine {
   private volatile boolean isClosing;
   private volatile long highestVersion;
   private volatile @Nullable RuntimeException failure;
+  /// What has cut the latest sweep short without failing the engine, such as a write stall.
+  private volatile @Nullable IllegalStateException sweepFailure;
   private boolean isMarkedClean;
   private boolean hasWrittenMortal;
 
@@ -489,17 +491,32 @@ final class OutsideEngine implements StorageEngine {
     if (guard != null && requestedSweeps.getAndIncrement() == 0) {
       workers.run(() -> counted(() -> {
         for (int served = requestedSweeps.get(); served > 0; served = requestedSweeps.addAndGet(-served)) {
-          sweep(KeyPredicate.NONE);
+          trySweep();
         }
       })).onDone(cause -> Optional.ofNullable(cause).ifPresent(this::fail));
+    }
+  }
+
+  /// The next request retries a sweep that was cut short.
+  private void trySweep() {
+    try {
+      sweep(KeyPredicate.NONE);
+    } catch (IllegalStateException cause) {
+      sweepFailure = cause;
     }
   }
 
   private void sweep(KeyPredicate unwanted) {
     synchronized (sweep) {
       boolean isNeeded = mayHaveMortals.getAndSet(false) || !unwanted.equals(KeyPredicate.NONE);
-      if (guard != null && isNeeded && sweep.run(unwanted)) {
-        mayHaveMortals.set(true);
+      boolean hasMortalsLeft = true;
+      try {
+        hasMortalsLeft = guard != null && isNeeded && sweep.run(unwanted);
+        sweepFailure = null;
+      } finally {
+        if (hasMortalsLeft) {
+          mayHaveMortals.set(true);
+        }
       }
     }
   }
@@ -559,6 +576,9 @@ final class OutsideEngine implements StorageEngine {
 
   @Override
   public JobHandle settle() {
+    if (sweepFailure != null) {
+      requestSweep();
+    }
     BlockingJob housekeeping = blocking("housekeeping", store::keepHouse);
     SettleJob job = new SettleJob(context.environment().clock(), housekeeping, this::isSettled);
     return context.environment().scheduler().submit(job, Priority.BACKGROUND);
@@ -571,7 +591,14 @@ final class OutsideEngine implements StorageEngine {
       if (failed != null && requestedSweeps.get() > 0) {
         throw failed;
       }
-      return requestedSweeps.get() == 0 && store.isSettled();
+      if (requestedSweeps.get() > 0) {
+        return false;
+      }
+      IllegalStateException unswept = sweepFailure;
+      if (unswept != null) {
+        throw unswept;
+      }
+      return store.isSettled();
     } finally {
       calls.leave();
     }

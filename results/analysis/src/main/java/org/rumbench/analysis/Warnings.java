@@ -26,7 +26,8 @@ public final class Warnings {
       "storage-write", "table-write", "table-read", "file-reads", "file-bytes", "read-sources", "read-blocks",
       "read-bytes", "engine-space", "engine-space-peak", "cluster-space", "write-over-forecast",
       "write-over-cleaning-cost", "memory-per-key", "engine-space-mean", "background-read", "filters-probed",
-      "false-positives", "parity.table-write", "parity.mean-space", "parity.write-per-flush");
+      "false-positives", "parity.table-write", "parity.mean-space", "parity.write-per-flush", "frontier.write",
+      "frontier.space");
 
   private Warnings() {}
 

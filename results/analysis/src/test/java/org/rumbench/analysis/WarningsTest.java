@@ -9,8 +9,11 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.rumbench.result.Cell;
+import org.rumbench.result.Direction;
 import org.rumbench.result.Mark;
 import org.rumbench.result.MarkKind;
+import org.rumbench.result.MetricKind;
+import org.rumbench.result.MetricSpec;
 import org.rumbench.result.Phase;
 import org.rumbench.result.RunFixture;
 import org.rumbench.result.RunStore;
@@ -54,6 +57,15 @@ class WarningsTest {
     Cell cell = marked(MarkKind.NOT_STEADY, "amplification: phase max ended by time");
     assertThat(affected(cell)).containsExactly(Metric.ENGINE_WRITE);
     assertThat(Warnings.on(cell, Metric.MEMORY_PER_KEY)).containsExactly(MarkKind.NOT_STEADY);
+  }
+
+  @Test
+  void tooFewOverwritesAffectTheFrontier() throws IOException {
+    Cell cell = marked(MarkKind.NOT_STEADY, "amplification: the phases wrote 0.3 times the data, fewer than 3");
+    for (String key : List.of("frontier.write", "frontier.space")) {
+      Metric metric = Metric.stored(MetricSpec.of(key, key, "×", Direction.LOWER, MetricKind.COUNT));
+      assertThat(Warnings.on(cell, metric)).as(key).containsExactly(MarkKind.NOT_STEADY);
+    }
   }
 
   @Test

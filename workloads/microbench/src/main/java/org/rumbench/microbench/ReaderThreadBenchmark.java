@@ -71,6 +71,11 @@ public class ReaderThreadBenchmark {
     public void run() {}
 
     @Override
+    public void onThrown(RuntimeException cause) {
+      throw cause;
+    }
+
+    @Override
     public void onRan() {
       completed++;
       submit();

@@ -73,6 +73,7 @@ class MainTest {
 
   /// Goal: a benchmark without a score is no success. Method: one of a design that exists, one of a design that does not.
   @Test
+  @Tag("deep")
   void aFailedBenchmarkFailsTheCommandAndIsNamedBesideTheScores(@TempDir Path directory) throws IOException {
     Path out = directory.resolve("micro");
     assertThat(Main.run("EngineBenchmark.absent", "-p", "design=memory,lost", "-wi", "0", "-i", "1", "-r", "50ms",

@@ -8,6 +8,9 @@ public interface LaneTask {
   /// The work, on the lane. May block for I/O where the lane is a thread; throws nothing that [#onRan] should see.
   void run();
 
+  /// On a lane that is a thread, after [#run] has thrown all the same: makes [#onRan] answer with a failure.
+  void onThrown(RuntimeException cause);
+
   /// The completion event, on the owner's loop, after [#run].
   void onRan();
 }

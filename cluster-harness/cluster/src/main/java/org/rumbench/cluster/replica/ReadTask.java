@@ -79,6 +79,11 @@ final class ReadTask implements LaneTask {
   }
 
   @Override
+  public void onThrown(RuntimeException cause) {
+    fail(String.valueOf(cause.getMessage()));
+  }
+
+  @Override
   public void onRan() {
     trace.onReturned();
     replica.onTaskLeft();

@@ -93,6 +93,12 @@ final class ScanTask implements LaneTask {
   }
 
   @Override
+  public void onThrown(RuntimeException cause) {
+    status = ReplicaStatus.FAILED;
+    text = String.valueOf(cause.getMessage());
+  }
+
+  @Override
   public void onRan() {
     trace.onReturned();
     replica.onTaskLeft();

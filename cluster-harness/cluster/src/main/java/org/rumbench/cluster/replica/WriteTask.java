@@ -135,6 +135,11 @@ class WriteTask implements LaneTask, WriteCompletion {
   void describe(ReplicaStatus outcome, ReplicaAck ack) {}
 
   @Override
+  public void onThrown(RuntimeException cause) {
+    failure = cause;
+  }
+
+  @Override
   public void onRan() {
     trace.onReturned();
     WriteStatus outcome = status;

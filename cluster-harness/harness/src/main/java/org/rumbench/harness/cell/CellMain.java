@@ -4,8 +4,10 @@ import io.netty.util.concurrent.FastThreadLocalThread;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import org.rumbench.harness.UserException;
 import org.rumbench.harness.plan.Engines;
 import org.rumbench.result.DraftLock;
@@ -21,6 +23,9 @@ public final class CellMain {
   /// Marks a line of [LiveFigures].
   static final String LIVE = "@live ";
 
+  /// Marks the reason for which the [CellWatchdog] ends the cell.
+  static final String ABORT = "@abort ";
+
   /// Exit status when the parent is gone, which nobody sees.
   private static final int ORPHANED = 3;
 
@@ -33,12 +38,33 @@ public final class CellMain {
     CellRequest order = CellRequest.read(Path.of(arguments[0]));
     java.nio.file.Files.deleteIfExists(Path.of(arguments[0]));
     CellRun run = new CellRun(order, line -> System.out.println(PROGRESS + line));
+    // It is never closed: a shutdown hook may hang, too.
+    CellWatchdog watchdog = new CellWatchdog(
+        run, order.settings(), Thread.currentThread(), CellMain::printAbort, () -> Runtime.getRuntime().halt(1));
+    Thread.setDefaultUncaughtExceptionHandler(watchdog);
+    watchdog.start();
     CountDownLatch ended = new CountDownLatch(1);
     Runtime.getRuntime().addShutdownHook(Thread.ofPlatform().unstarted(() -> stop(run, ended)));
     Thread.ofPlatform().daemon().name("parent watch").start(CellMain::endWithParent);
     Thread.ofPlatform().daemon().name("live figures").start(() -> showEachSecond(run));
-    int exitStatus = 0;
+    int exitStatus;
     DraftLock lock = DraftLock.join(Path.of(order.output()));
+    try {
+      exitStatus = measure(order, run, System.out::println);
+    } finally {
+      System.out.flush();
+      ended.countDown();
+      if (lock != null) {
+        lock.close();
+      }
+    }
+    System.exit(exitStatus);
+  }
+
+  /// Runs the cell on this thread, writes its result and returns the exit status. `output` gets the line that explains
+  /// bad input.
+  static int measure(CellRequest order, CellRun run, Consumer<String> output) {
+    int exitStatus = 0;
     try {
       // The cluster's client runs on this thread, and Netty recycles its buffer objects only on threads that it knows.
       FastThreadLocalThread.runWithFastThreadLocal(() -> {
@@ -50,23 +76,22 @@ public final class CellMain {
       });
     } catch (UserException e) {
       // One line says it all; the parent shows the last ones.
-      System.out.println(e.getMessage());
+      output.accept(String.valueOf(e.getMessage()));
       exitStatus = e.exitStatus();
     } catch (IllegalArgumentException e) {
       if (order.settings().target().isExternal() || !Engines.named(order.design()).isOutside()) {
         throw e;
       }
       // Only opening shows that the user's library or options do not fit.
-      System.out.println(e.getMessage());
+      output.accept(String.valueOf(e.getMessage()));
       exitStatus = 1;
-    } finally {
-      System.out.flush();
-      ended.countDown();
-      if (lock != null) {
-        lock.close();
-      }
     }
-    System.exit(run.isGivenUp() ? UserException.BAD_INPUT : run.hasFailed() ? 1 : exitStatus);
+    return run.isGivenUp() ? UserException.BAD_INPUT : run.hasFailed() ? 1 : exitStatus;
+  }
+
+  private static void printAbort(String reason, List<String> trace) {
+    System.out.println(ABORT + reason);
+    trace.forEach(System.out::println);
   }
 
   /// By the wall's time, a simulated cell too: that a line is due must not reach the simulation. On a thread of its own,

@@ -23,7 +23,7 @@ import org.rumbench.runtime.system.JvmFlags;
 
 /// The JVM of one cell, as seen by its parent, which starts it, reads its output and stops it. One owner; [#stop] from
 /// any thread.
-public final class CellProcess {
+public final class CellProcess implements RunningCell {
   /// Flags that the libraries need in every JVM of the project.
   public static final List<String> REQUIRED_FLAGS = JvmFlags.REQUIRED;
 
@@ -33,6 +33,7 @@ public final class CellProcess {
   private final Process process;
   private final Path orderFile;
   private volatile @Nullable String crash;
+  private volatile @Nullable String abortReason;
   private final Deque<String> lastLines = new ArrayDeque<>();
 
   private CellProcess(Process process, Path orderFile) {
@@ -93,7 +94,7 @@ public final class CellProcess {
     return new CellProcess(builder.start(), file);
   }
 
-  /// Passes on each line of progress and the live figures until the process ends, and returns its exit status.
+  @Override
   public int run(Consumer<String> onProgress, Consumer<LiveFigures> onFigures) throws IOException, InterruptedException {
     try (BufferedReader reader = process.inputReader(StandardCharsets.UTF_8)) {
       for (String line = reader.readLine(); line != null; line = reader.readLine()) {
@@ -103,6 +104,11 @@ public final class CellProcess {
         }
         if (line.startsWith(CellMain.LIVE)) {
           onFigures.accept(LiveFigures.decode(line.substring(CellMain.LIVE.length())));
+          continue;
+        }
+        // An engine's own output need not end with a newline.
+        if (line.contains(CellMain.ABORT)) {
+          abortReason = line.substring(line.indexOf(CellMain.ABORT) + CellMain.ABORT.length());
           continue;
         }
         if (line.endsWith("# Problematic frame:")) {
@@ -125,19 +131,24 @@ public final class CellProcess {
     return status;
   }
 
-  /// Where native code crashed in the cell's JVM or that of a node; empty if none did.
-  public Optional<String> crash() {
-    return Optional.ofNullable(crash);
+  @Override
+  public Optional<String> abortReason() {
+    return Optional.ofNullable(abortReason);
   }
 
-  /// The last lines of output that were not progress: they show why it died.
+  /// If native code crashed in the cell's JVM or that of a node, only where it did.
+  @Override
   public List<String> lastLines() {
+    String frame = crash;
+    if (frame != null) {
+      return List.of(frame);
+    }
     synchronized (lastLines) {
       return List.copyOf(lastLines);
     }
   }
 
-  /// Asks it to end with what it has measured so far, and kills it if it does not.
+  @Override
   public void stop() {
     // Through its handle, because the process object would close the stream that [#run] still reads from.
     ProcessHandle handle = process.toHandle();

@@ -60,6 +60,7 @@ final class CellRun {
   private final Consumer<String> progress;
   private final PresentPhase present = new PresentPhase();
   private final Probes probes = new Probes();
+  private final CellActivity activity = new CellActivity();
   private volatile boolean isStopped;
   private Supplier<Optional<String>> loss = Optional::empty;
   private volatile boolean hasFailed;
@@ -80,13 +81,15 @@ final class CellRun {
     }
     WorkloadSpec spec = ExperimentPlan.workload(settings);
     Entropy entropy = Entropy.of(settings.longOf("workload.seed"));
-    try (CellStage stage = CellStage.open(order, entropy, () -> isStopped)) {
+    try (CellStage stage = CellStage.open(order, entropy, () -> isStopped, progress);
+        CellActivity.Watch _ = stage.watch(activity)) {
       MeasuredTarget target = stage.target();
       CellTime time = stage.time();
       LiveBytes liveBytes = new LiveBytes(spec.records(), spec.hasTtls(), time.loop()::nanos);
       Driver running = new Driver(spec, entropy, target.port(), time.loop(), driverSettings(), liveBytes);
       stopping = () -> time.fromOutside(running::stop);
       loss = target::loss;
+      running.observe(activity);
       long startNanos = time.loop().nanos();
       probes.open(new StudyContext(
           new PlannedCell(order.design(), order.sweep(), order.repeat(), settings, order.phases(), order.role()),
@@ -388,6 +391,9 @@ final class CellRun {
       @Override
       public void onSecond(DrivenSecond row) {
         present.onSecond(row);
+        if (row.inFlight() == 0) {
+          activity.onActivity(); // A driver that waits for the next arrival does not hang.
+        }
         probes.all().forEach(probe -> probe.onSecond(row));
         okPerSecond.add(row.okCount());
         if (loss.get().isPresent() || (leastSeconds > 0 && okPerSecond.size() >= leastSeconds && SteadyRates.isSteady(okPerSecond))) {
@@ -431,6 +437,10 @@ final class CellRun {
   /// What it is doing now. Any thread.
   LiveFigures present() {
     return present.figures();
+  }
+
+  CellActivity activity() {
+    return activity;
   }
 
   /// Has the driver start nothing more; [#run] then returns what it has.

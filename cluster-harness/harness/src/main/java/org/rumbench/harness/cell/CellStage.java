@@ -5,13 +5,16 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.rumbench.harness.outside.OutsideTarget;
 import org.rumbench.harness.outside.TargetFactory;
 import org.rumbench.harness.outside.Targets;
 import org.rumbench.harness.plan.Configuration;
+import org.rumbench.harness.plan.Engines;
 import org.rumbench.harness.plan.NodeDirectories;
 import org.rumbench.harness.plan.NodeHosts;
+import org.rumbench.harness.plan.TargetKind;
 import org.rumbench.harness.processes.ProcessTarget;
 import org.rumbench.harness.targets.CellTime;
 import org.rumbench.harness.targets.ClusterTarget;
@@ -39,8 +42,8 @@ final class CellStage implements AutoCloseable {
   }
 
   /// Opens everything; the target is ready for requests. A store with servers of its own is not waited for when
-  /// `isStopped`.
-  static CellStage open(CellRequest order, Entropy entropy, BooleanSupplier isStopped) {
+  /// `isStopped`. `progress` gets lines that the user must see even if the cell succeeds.
+  static CellStage open(CellRequest order, Entropy entropy, BooleanSupplier isStopped, Consumer<String> progress) {
     Configuration settings = order.settings();
     Optional<TargetFactory> outside = Targets.of(settings);
     if (outside.isPresent()) {
@@ -55,7 +58,7 @@ final class CellStage implements AutoCloseable {
     }
     WallTime time = new WallTime(settings.intOf("cluster.backgroundThreads"));
     try {
-      return new CellStage(order, time, measured(order, entropy, setup, time, isTraced));
+      return new CellStage(order, time, measured(order, entropy, setup, time, isTraced, progress));
     } catch (RuntimeException e) {
       time.close();
       throw e;
@@ -78,13 +81,15 @@ final class CellStage implements AutoCloseable {
   }
 
   private static MeasuredTarget measured(
-      CellRequest order, Entropy entropy, StoreSetup setup, WallTime time, boolean isTraced) {
+      CellRequest order, Entropy entropy, StoreSetup setup, WallTime time, boolean isTraced,
+      Consumer<String> progress) {
     if (order.settings().target().hasNodeProcesses()) {
       Path data = Path.of(order.data());
       // No path goes into a command that a remote shell may read.
       List<String> crash = NodeHosts.isOn(order.settings()) ? List.of("-XX:+SuppressFatalErrorMessage", "-XX:-CreateCoredumpOnCrash")
           : CellProcess.crashFlags(data);
-      return new ProcessTarget(setup, data, Stream.concat(CellProcess.jvmFlags(order.settings()).stream(), crash.stream()).toList(), time);
+      List<String> flags = Stream.concat(CellProcess.jvmFlags(order.settings()).stream(), crash.stream()).toList();
+      return new ProcessTarget(setup, data, flags, time, progress);
     }
     if (!order.settings().target().isBare()) {
       return ClusterTarget.open(
@@ -96,6 +101,15 @@ final class CellStage implements AutoCloseable {
     return new EngineTarget(
         setup.factory(), setup.options(), time.loop(), environment, () -> setup.storage(directory, environment),
         setup.durability(), isTraced, order.settings().intOf("readThreads"));
+  }
+
+  /// Has `activity` include the background work of the target.
+  CellActivity.Watch watch(CellActivity activity) {
+    TargetKind kind = order.settings().target();
+    if (kind.hasVirtualTime()) {
+      return activity.watchClock(time::stampMillis);
+    }
+    return activity.watchBytes(target, kind.isExternal() || Engines.named(order.design()).isOutside());
   }
 
   CellTime time() {

@@ -2,6 +2,7 @@ package org.rumbench.harness.cell;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -130,12 +131,8 @@ final class Sampler implements AutoCloseable {
     if (meter == null || phase.isEmpty()) {
       return;
     }
-    List<NodeSample> now;
-    try {
-      now = lives.add(target.sample());
-    } catch (IllegalStateException e) {
-      return; // A server does not answer; the next sample covers these writes, too.
-    }
+    // If a server does not answer, the next sample covers these writes, too.
+    List<NodeSample> now = target.trySample().map(lives::add).orElse(List.of());
     if (!now.isEmpty()) {
       meter.add(now);
       Second row = row();
@@ -164,16 +161,11 @@ final class Sampler implements AutoCloseable {
     if (phase.isEmpty() || (!isForced && secondsNow() - lastSeconds < BORDER_SECONDS)) {
       return;
     }
-    List<NodeSample> sampled;
-    try {
-      sampled = target.sample();
-    } catch (IllegalStateException e) {
-      if (isForced) {
-        throw e;
-      }
+    Optional<List<NodeSample>> sampled = isForced ? Optional.of(target.sample()) : target.trySample();
+    if (sampled.isEmpty()) {
       return; // A server does not answer; the next look covers this interval, too.
     }
-    List<NodeSample> now = lives.add(sampled);
+    List<NodeSample> now = lives.add(sampled.get());
     Second row = row();
     long space = 0;
     long memory = 0;

@@ -55,6 +55,11 @@ public final class Settings {
   private static final List<OptionSpec.Kind> LENIENCE =
       List.of(OptionSpec.Kind.BOOLEAN, OptionSpec.Kind.LONG, OptionSpec.Kind.DOUBLE, OptionSpec.Kind.TEXT);
 
+  /// An external store has timeouts of its own, and may work without counting it.
+  public static final Key<Long> HANG_SECONDS = count("run.hangSeconds", 300,
+      "a cell that completes no operation and no background work for this long fails; 0: never")
+      .onlyOn(kind -> !kind.isExternal()).with(SWITCH);
+
   private static final String MOVE = "move it to settings";
   private static final List<Key<?>> FIXED = List.of(
       text("engines", "", "designs to run, separated by commas; empty: those of the experiment")
@@ -112,6 +117,7 @@ public final class Settings {
           "rate in op/s that commonShare refers to; 0: the first design's closed-loop throughput, rounded"),
       positive("run.repeats", 1, "times each design is measured, in rotated order")
           .atMost(1_000).perRun("use repeats"),
+      HANG_SECONDS,
       bool("floor", true, "also measure an engine that stores nothing, and for a cluster a bare network exchange")
           .perRun(MOVE).onlyOn(kind -> kind.isRealCluster() || kind.isBare()).with(SWITCH),
       count("readThreads", 0, "threads for the gets and scans of a bare engine, and so the queue depth of its reads; 0: the driver's "

@@ -33,6 +33,7 @@ import org.rumbench.engine.KeyPredicate;
 import org.rumbench.harness.UserException;
 import org.rumbench.harness.machine.GcPauses;
 import org.rumbench.harness.machine.Home;
+import org.rumbench.harness.machine.UncaughtException;
 import org.rumbench.harness.plan.Configuration;
 import org.rumbench.harness.plan.Plugins;
 import org.rumbench.harness.targets.EventLog;
@@ -72,6 +73,7 @@ public final class NodeProcessMain {
     // Ctrl-C reaches the whole process group, but the cell still needs its nodes to store what it has measured.
     Runtime.getRuntime().addShutdownHook(Thread.ofPlatform().unstarted(new CompletableFuture<Void>()::join));
     NodeProcessMain main = new NodeProcessMain();
+    Thread.setDefaultUncaughtExceptionHandler(NodeProcessMain::abort);
     try (BufferedReader in = new BufferedReader(new InputStreamReader(System.in, UTF_8))) {
       Plugins.addFolder(Home.present().plugins());
       var _ = Executors.newSingleThreadScheduledExecutor().scheduleWithFixedDelay(main::endIfOrphaned, 1, 1, TimeUnit.SECONDS);
@@ -89,6 +91,16 @@ public final class NodeProcessMain {
     }
   }
 
+  /// A node without one of its threads would spoil the measurement. The parent quotes the last line.
+  private static synchronized void abort(Thread thread, Throwable exception) {
+    try {
+      UncaughtException.trace(exception).forEach(System.out::println);
+      System.out.println(UncaughtException.line(thread, exception));
+    } finally {
+      Runtime.getRuntime().halt(1);
+    }
+  }
+
   private void endIfOrphaned() {
     if (pingedNanos != 0 && System.nanoTime() - pingedNanos > ORPHAN_NANOS) {
       end();
@@ -96,10 +108,11 @@ public final class NodeProcessMain {
   }
 
   private void end() {
+    boolean isRemoved = false;
     try {
-      site.remove();
+      isRemoved = site.remove();
     } finally {
-      Runtime.getRuntime().halt(0);
+      Runtime.getRuntime().halt(isRemoved ? 0 : 1);
     }
   }
 

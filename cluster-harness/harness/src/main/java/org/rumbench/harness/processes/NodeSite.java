@@ -75,8 +75,9 @@ final class NodeSite {
         stolenSeconds, throttledSeconds, null);
   }
 
-  /// Removes the directory that [#prepare] has created, in which an engine may still be at work.
-  synchronized void remove() {
+  /// Removes the directory that [#prepare] has created, in which an engine may still be at work. Returns whether it is
+  /// gone.
+  synchronized boolean remove() {
     for (int attempt = 0; attempt < REMOVAL_ATTEMPTS && directory != null && Files.exists(directory); attempt++) {
       try {
         Directories.delete(directory);
@@ -84,5 +85,6 @@ final class NodeSite {
         // A file has come or gone meanwhile.
       }
     }
+    return directory == null || !Files.exists(directory);
   }
 }

@@ -12,6 +12,7 @@ import java.util.SortedMap;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.DoubleStream;
@@ -66,12 +67,13 @@ public final class ProcessTarget implements MeasuredTarget {
   private List<NodeUsage> earlier = List.of();
   private double earlierDriverSeconds;
 
-  /// Starts the nodes with these flags and their directories below `data`, and connects the client.
-  public ProcessTarget(StoreSetup setup, Path data, List<String> jvmFlags, WallTime time) {
+  /// Starts the nodes with these flags and their directories below `data`, and connects the client. `onWarning`
+  /// gets a line for each node that did not stop, or whose files were not removed.
+  public ProcessTarget(StoreSetup setup, Path data, List<String> jvmFlags, WallTime time, Consumer<String> onWarning) {
     config = setup.cluster();
     List<NodeLaunch> launches = NodeLaunch.of(setup.settings(), jvmFlags);
     clientLoop = ClientLoops.open(time.loop(), launches.getFirst().credentials().options());
-    nodes = launches.stream().map(launch -> new SupervisedNode(launch, this::onSample)).toList();
+    nodes = launches.stream().map(launch -> new SupervisedNode(launch, this::onSample, onWarning)).toList();
     faults = new SignalFaults(nodes);
     try {
       ClusterView started = startNodes(setup, data);

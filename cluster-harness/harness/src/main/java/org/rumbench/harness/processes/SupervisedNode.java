@@ -22,6 +22,7 @@ final class SupervisedNode {
   private final String name;
   private final NodeLaunch how;
   private final Consumer<Pipe.Counters> onSample;
+  private final Consumer<String> onWarning;
   private final List<Pipe.Latencies> latencies = new ArrayList<>();
   private volatile @Nullable NodeProcess process;
   private CompletableFuture<Boolean> serving = new CompletableFuture<>();
@@ -32,10 +33,11 @@ final class SupervisedNode {
   /// Without the kernel's counters of the running process.
   private NodeUsage usage = NodeUsage.NONE;
 
-  SupervisedNode(NodeLaunch how, Consumer<Pipe.Counters> onSample) {
+  SupervisedNode(NodeLaunch how, Consumer<Pipe.Counters> onSample, Consumer<String> onWarning) {
     this.name = how.name();
     this.how = how;
     this.onSample = onSample;
+    this.onWarning = onWarning;
   }
 
   /// Starts a JVM, which binds `port`, or any port if that is 0.
@@ -52,10 +54,10 @@ final class SupervisedNode {
     return Optional.ofNullable(host);
   }
 
-  /// Why a process that a launcher has started has ended by itself; empty if it has not. Takes no lock.
+  /// Why its process has ended by itself; empty if it has not. Takes no lock.
   Optional<String> loss() {
     return Optional.ofNullable(process).map(NodeProcess::exit)
-        .flatMap(exit -> host().map(left -> exit + "; its files may remain in " + left.directory()));
+        .map(exit -> exit + host().map(left -> "; its files may remain in " + left.directory()).orElse(""));
   }
 
   /// Starts the node in the launched JVM; the future completes when it serves.
@@ -181,11 +183,11 @@ final class SupervisedNode {
         last.call(Pipe.Command.STOP, Boolean.class);
       }
     } catch (IllegalStateException e) {
-      System.out.println(e.getMessage());
+      onWarning.accept("WARNING: " + e.getMessage());
     } finally {
       process = null;
       if (!last.end()) {
-        host().ifPresent(left -> System.out.println(name + " may have left " + left.directory()));
+        host().ifPresent(left -> onWarning.accept("WARNING: " + name + " may have left " + left.directory()));
       }
       host = null;
     }

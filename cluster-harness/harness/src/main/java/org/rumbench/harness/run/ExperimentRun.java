@@ -17,6 +17,7 @@ import java.util.stream.Stream;
 import org.HdrHistogram.Histogram;
 import org.jspecify.annotations.Nullable;
 import org.rumbench.analysis.RunComparison;
+import org.rumbench.harness.cell.CellLauncher;
 import org.rumbench.harness.machine.HiccupMeter;
 import org.rumbench.harness.machine.Home;
 import org.rumbench.harness.machine.Machine;
@@ -52,6 +53,7 @@ public final class ExperimentRun {
   private final String commandLine;
   private final PrintStream terminal;
   private final RunProgress progress = new RunProgress(System::nanoTime);
+  private final CellLauncher launcher = CellLauncher.find();
   private boolean isBrief;
   private String next = "";
   private @Nullable StoredRun result;
@@ -159,7 +161,7 @@ public final class ExperimentRun {
       pending.write(RunInputs.FILE, start.inputs());
       Floor floor = checkpoint == null ? probe(directories, hosts.isEmpty()) : checkpoint.run().record().floor();
       RunFlow.Saving saving = measured -> pending.save(assembly.record(measured, floor), measured.timeline());
-      RunFlow running = new RunFlow(plan, start.rates(), directories, terminal, progress, saving);
+      RunFlow running = new RunFlow(plan, start.rates(), launcher, directories, terminal, progress, saving);
       if (checkpoint != null) {
         checkpoint.copyTo(pending);
         running.continueFrom(checkpoint);
@@ -221,6 +223,9 @@ public final class ExperimentRun {
   }
 
   private Floor probe(RunDirectories directories, boolean hasDataHere) throws IOException, InterruptedException {
+    if (!launcher.probesMachine()) {
+      return Floor.of(null, null, List.of(), List.of());
+    }
     progress.onWork("probing the machine");
     List<LatencySummary> probes = new ArrayList<>();
     try (HiccupMeter meter = new HiccupMeter(() -> 0)) {

@@ -13,11 +13,13 @@ import java.util.SequencedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.rumbench.harness.cell.CellLauncher;
 import org.rumbench.harness.cell.CellProcess;
 import org.rumbench.harness.cell.CellRequest;
 import org.rumbench.harness.cell.CellResult;
 import org.rumbench.harness.cell.FloorCell;
 import org.rumbench.harness.cell.FloorPhases;
+import org.rumbench.harness.cell.RunningCell;
 import org.rumbench.harness.plan.Configuration;
 import org.rumbench.harness.plan.ExperimentPlan;
 import org.rumbench.harness.plan.PhasePlan;
@@ -36,6 +38,7 @@ import org.rumbench.result.Workload;
 /// interrupted PARTIAL, and the following cells of an interrupted run are left out.
 final class RunFlow {
   private final ExperimentPlan plan;
+  private final CellLauncher launcher;
   private final RunDirectories directories;
   private final PrintStream terminal;
   private final RunProgress progress;
@@ -49,7 +52,7 @@ final class RunFlow {
   private boolean hasEarlierFloor;
   private boolean isGivenUp;
   private volatile boolean isInterrupted;
-  private volatile @Nullable CellProcess running;
+  private volatile @Nullable RunningCell running;
 
   /// Keeps safe what there is.
   interface Saving {
@@ -58,8 +61,9 @@ final class RunFlow {
   }
 
   RunFlow(
-      ExperimentPlan plan, RecordedRates rates, RunDirectories directories, PrintStream terminal, RunProgress progress,
-      Saving saving) {
+      ExperimentPlan plan, RecordedRates rates, CellLauncher launcher, RunDirectories directories, PrintStream terminal,
+      RunProgress progress, Saving saving) {
+    this.launcher = launcher;
     this.chosenRates = new ChosenRates(rates);
     this.saving = saving;
     this.plan = plan;
@@ -173,7 +177,7 @@ final class RunFlow {
       CellRequest order =
           new CellRequest(cell.design(), cell.sweep(), cell.repeat(), cell.role(), cell.configuration().texts(),
               cell.phases(), output.toString(), data.toString());
-      CellProcess process = CellProcess.start(order);
+      RunningCell process = launcher.start(order);
       running = process;
       int status;
       try {
@@ -184,16 +188,18 @@ final class RunFlow {
       } finally {
         running = null;
       }
-      isGivenUp = Share.of(cell.configuration()).isPart() && status != 0 && status != 1; // It left the other drivers alone.
+      boolean isAborted = process.abortReason().isPresent();
+      // It left the other drivers alone.
+      isGivenUp = Share.of(cell.configuration()).isPart() && (isAborted || (status != 0 && status != 1));
       Path recording = CellProcess.recording(output, order.id());
       CellResult result = CellResult.take(output, order.id());
       if (result != null && cell.configuration().booleanOf("jvm.recording")) {
         result = new CellResult(marked(result.cell(), profiled(recording, order.id())), result.timeline());
       }
-      if (status == 0 && result != null) {
+      if (status == 0 && result != null && !isAborted) {
         return result;
       }
-      return failed(cell, id, status, process.crash().map(List::of).orElse(process.lastLines()), result);
+      return failed(cell, id, status, process, result);
     } finally {
       directories.dropData(data, cell.configuration());
     }
@@ -207,22 +213,22 @@ final class RunFlow {
         + (isDrawn ? "see " + page : "the recording is empty"));
   }
 
-  private CellResult failed(
-      PlannedCell cell, String id, int status, List<String> lastLines, @Nullable CellResult result) {
+  private CellResult failed(PlannedCell cell, String id, int status, RunningCell process, @Nullable CellResult result) {
     if (isInterrupted) {
       Mark mark = new Mark(MarkKind.PARTIAL, "interrupted");
       return result == null
           ? new CellResult(unmeasured(cell, mark), List.of())
           : result.cell().hasMark(MarkKind.PARTIAL) ? result : new CellResult(marked(result.cell(), mark), result.timeline());
     }
-    String reason = result != null && result.cell().hasMark(MarkKind.FAILED)
-        ? result.cell().marks().stream()
-            .filter(mark -> mark.kind() == MarkKind.FAILED).findFirst().map(Mark::reason).orElse("")
-        : "the measured process " + CellProcess.describeExit(status)
-            + (lastLines.isEmpty() ? "" : ": " + telling(lastLines))
-            + (lastLines.stream().anyMatch(line -> line.contains("OutOfMemoryError: Java heap space"))
-                ? "; raise jvm.heapMiB = " + cell.configuration().text("jvm.heapMiB")
-                : "");
+    List<String> lastLines = process.lastLines();
+    Optional<String> abortReason = process.abortReason();
+    Optional<String> ownReason = Optional.ofNullable(result).stream().flatMap(each -> each.cell().marks().stream())
+        .filter(mark -> mark.kind() == MarkKind.FAILED).map(Mark::reason).findFirst();
+    String reason = abortReason.or(() -> ownReason).orElseGet(() -> "the measured process "
+        + CellProcess.describeExit(status) + (lastLines.isEmpty() ? "" : ": " + telling(lastLines)));
+    if ((reason + lastLines).contains("Java heap space")) {
+      reason += "; raise jvm.heapMiB = " + cell.configuration().text("jvm.heapMiB");
+    }
     String library = cell.configuration().texts().getOrDefault("engine." + cell.design() + ".library", "-");
     if (reason.contains("signal 6") && !library.equals("-")) {
       reason += "; probably an abort in " + Path.of(library).getFileName();
@@ -236,9 +242,13 @@ final class RunFlow {
     if (result == null) {
       return new CellResult(unmeasured(cell, new Mark(MarkKind.FAILED, reason)), List.of());
     }
-    return result.cell().hasMark(MarkKind.FAILED)
-        ? result
-        : new CellResult(marked(result.cell(), new Mark(MarkKind.FAILED, reason)), result.timeline());
+    if (ownReason.isPresent() && abortReason.isEmpty()) {
+      return result;
+    }
+    // The cause comes before the warnings that follow from it.
+    List<Mark> marks = new ArrayList<>(result.cell().marks());
+    marks.addFirst(new Mark(MarkKind.FAILED, reason));
+    return new CellResult(result.cell().withMarks(marks), result.timeline());
   }
 
   /// Of the last lines of a process the one that says most: the innermost cause of a stack trace, else the last line.
@@ -254,7 +264,7 @@ final class RunFlow {
   /// Ends the present cell with what it has measured; no further one starts.
   void interrupt() {
     isInterrupted = true;
-    CellProcess process = running;
+    RunningCell process = running;
     if (process != null) {
       process.stop();
     }

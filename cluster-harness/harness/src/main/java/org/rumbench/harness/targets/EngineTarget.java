@@ -118,6 +118,11 @@ public final class EngineTarget implements MeasuredTarget, KeyValueTarget {
     }
 
     @Override
+    public void onThrown(RuntimeException cause) {
+      outcome = failed(cause);
+    }
+
+    @Override
     public void onRan() {
       readsInFlight[reader]--;
       completion.onCompleted(operation, outcome);
@@ -262,12 +267,13 @@ public final class EngineTarget implements MeasuredTarget, KeyValueTarget {
     ReadResult result = slotOf(operation).result;
     long nowMillis = readMillis();
     engine.get(operation.key(), 0, operation.keyLength(), IoPurpose.USER_READ, nowMillis, result);
-    if (result.outcome() != ReadOutcome.VALUE) {
-      return OperationOutcome.NOT_FOUND;
-    }
-    if (!result.isCopied()) {
+    // The value may be lengthened or deleted between two reads.
+    while (result.outcome() == ReadOutcome.VALUE && !result.isCopied()) {
       operation.ensureValueCapacity(result.valueLength());
       engine.get(operation.key(), 0, operation.keyLength(), IoPurpose.USER_READ, nowMillis, result);
+    }
+    if (result.outcome() != ReadOutcome.VALUE) {
+      return OperationOutcome.NOT_FOUND;
     }
     operation.setValueLength(result.valueLength());
     returnedBytes.add(result.valueLength());

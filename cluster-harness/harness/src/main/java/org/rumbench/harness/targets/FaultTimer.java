@@ -16,7 +16,7 @@ public final class FaultTimer implements AutoCloseable {
     ScheduledFuture<?> _ = thread.schedule(() -> {
       try {
         task.run();
-      } catch (RuntimeException e) {
+      } catch (RuntimeException | Error e) {
         fail(new IllegalStateException("fault '" + what + "' could not be injected: " + e, e));
       }
     }, delayNanos, TimeUnit.NANOSECONDS);

@@ -26,6 +26,19 @@ public interface MeasuredTarget extends AutoCloseable {
   /// The counters of each running node now, and the final ones of former members. Any thread.
   List<NodeSample> sample();
 
+  /// As [#sample], for one of a series in which the next covers a gap: empty if a server does not answer. Any other
+  /// failure is thrown.
+  default Optional<List<NodeSample>> trySample() {
+    try {
+      return Optional.of(sample());
+    } catch (IllegalStateException e) {
+      if (loss().isEmpty()) {
+        throw e;
+      }
+      return Optional.empty();
+    }
+  }
+
   /// The GC pauses of nodes in other JVMs that [#sample] has learned of since the last call.
   default List<EventLog.Piece> takeGcPauses() {
     return List.of();

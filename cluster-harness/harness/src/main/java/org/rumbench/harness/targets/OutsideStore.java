@@ -2,6 +2,7 @@ package org.rumbench.harness.targets;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import org.rumbench.engine.EngineMetrics;
 import org.rumbench.engine.OwnAccount;
@@ -42,6 +43,15 @@ public final class OutsideStore implements MeasuredTarget {
         .map(each -> new NodeSample(
             each.node(), each.incarnation(), ledger(each), metrics(each), List.of(), 0, ReplicaWrites.none(1), 0))
         .toList();
+  }
+
+  @Override
+  public Optional<List<NodeSample>> trySample() {
+    try {
+      return Optional.of(sample());
+    } catch (IllegalStateException _) {
+      return Optional.empty();
+    }
   }
 
   /// The JIT compilation time of each server so far; empty without counters.

@@ -76,6 +76,7 @@ class CellProcessTest {
     List<String> command = new ArrayList<>();
     command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
     command.addAll(CellProcess.REQUIRED_FLAGS);
+    command.add("-XX:TieredStopAtLevel=1");
     // A test runner may hide the class path in the manifest of a jar of its own.
     String classPath = System.getProperty("java.class.path");
     command.addAll(

@@ -1,13 +1,17 @@
 package org.rumbench.harness.command;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.PrintStream;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -27,12 +31,15 @@ import org.rumbench.analysis.Metric;
 import org.rumbench.analysis.SetupDifference;
 import org.rumbench.cluster.net.system.Waiting;
 import org.rumbench.harness.Main;
+import org.rumbench.harness.machine.Home;
 import org.rumbench.harness.plan.NodeHosts;
 import org.rumbench.harness.processes.NodeProcessMain;
+import org.rumbench.harness.run.ExperimentRun;
 import org.rumbench.result.Cell;
 import org.rumbench.result.RunChecks;
 import org.rumbench.result.RunRecord;
 import org.rumbench.result.RunStore;
+import org.rumbench.runtime.Rotation;
 import org.rumbench.runtime.system.JvmFlags;
 
 /// Nodes that a command of the user's starts, on loopback and in namespaces that the test creates.
@@ -161,8 +168,8 @@ class NodeHostsTest {
 
   @Test
   @Tag("deep")
-  @Tag("nightly")
   void aSilentHostFailsItsCellAndTheRunResumes() throws IOException {
+    Rotation.assumeQuarter(1);
     TestNodes.Started run = run(local("launcher"), HOSTS, "engines=leveled,bitcask", "workload.records=200", "run.seconds=20")
         .awaitOutput("[1/").awaitOutput("  load ").awaitOutput("warmUp ");
     ProcessHandle victim = liveNodes().toList().getLast();
@@ -174,6 +181,24 @@ class NodeHostsTest {
     commands.process(command("--resume", "run")).expectOneLine(2, "never taken from a record");
     commands.process(command("--resume", "run", "nodes.launch=" + local("launcher"), HOSTS, "nodes.dir=" + files)).expect(0);
     assertThat(record("run").cells()).hasSize(2).allMatch(Cell::isComplete);
+  }
+
+  /// A node exits with 1 if it could not remove its directory. The superuser can remove any, so the launcher says so.
+  @Test
+  @Tag("deep")
+  void filesLeftOnAHostAreReportedAlthoughTheCellSucceeds() throws IOException, InterruptedException {
+    Path untidy = directory.resolve("untidy");
+    Files.writeString(untidy, Files.readString(launcher("untidy", "", "")).replace("\nexec ", "\n") + "exit 1\n");
+    ByteArrayOutputStream terminal = new ByteArrayOutputStream();
+    Map<String, String> given = Map.of("nodes.launch", untidy.toString(), "nodes.dir", files.toString(),
+        "workload.records", "100", "cluster.nodes", "1", "cluster.replicas", "1", "cluster.readQuorum", "1",
+        "cluster.writeQuorum", "1");
+
+    int status = new ExperimentRun(new Home(directory), "test", new PrintStream(terminal, true, UTF_8))
+        .run(directory.resolve("small.yaml").toString(), given, directory.resolve("run"));
+
+    assertThat(status).as("%s", terminal).isIn(0, 3);
+    assertThat(terminal.toString(UTF_8)).contains("WARNING: node-0", "may have left " + files);
   }
 
   @Test
@@ -204,7 +229,8 @@ class NodeHostsTest {
     TestNodes.Started quickstart = commands.process(command(builtIn("quickstart"), "quickstart",
         Stream.concat(remote.stream(), Stream.of("max.seconds=2", "run.seconds=2", "storage=channel")).toArray(String[]::new)));
     assertThat(quickstart.exit().join()).as("%s", quickstart.output()).isIn(0, 3);
-    TestNodes.Started loss = commands.process(command(builtIn("node-loss"), "loss", remote.toArray(String[]::new)));
+    TestNodes.Started loss = commands.process(command(builtIn("node-loss"), "loss",
+        Stream.concat(remote.stream(), Stream.of("run.seconds=5", "faults=kill node=4 at=1 for=2")).toArray(String[]::new)));
     assertThat(loss.exit().join()).as("%s", loss.output()).isIn(0, 3);
 
     RunRecord record = record("quickstart");

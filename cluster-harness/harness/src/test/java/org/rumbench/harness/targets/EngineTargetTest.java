@@ -3,6 +3,7 @@ package org.rumbench.harness.targets;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -11,6 +12,7 @@ import java.util.concurrent.CyclicBarrier;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
 import org.agrona.DirectBuffer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -38,7 +40,10 @@ import org.rumbench.workload.DrivenPhase;
 import org.rumbench.workload.Driver;
 import org.rumbench.workload.DriverSettings;
 import org.rumbench.workload.LiveBytes;
+import org.rumbench.workload.OperationOutcome;
+import org.rumbench.workload.OperationType;
 import org.rumbench.workload.PhaseListener;
+import org.rumbench.workload.PhaseResult;
 import org.rumbench.workload.WorkloadSpec;
 import org.rumbench.workload.system.PreciseLoop;
 
@@ -47,32 +52,84 @@ final class EngineTargetTest {
   private static final int DEPTH = 4;
   private static final int ROUNDS = 50;
 
+  @TempDir
+  private Path directory;
+
   @Test
-  void asManyReadsAsThreadsAreInsideTheEngineAtOnce(@TempDir Path directory) {
+  void asManyReadsAsThreadsAreInsideTheEngineAtOnce() {
     AtomicInteger rounds = new AtomicInteger();
-    EngineFactory factory = new BarrierFactory(new CyclicBarrier(DEPTH, rounds::incrementAndGet));
-    WorkloadSpec spec = ExperimentPlan.workload(ExperimentPlan.of(ExperimentFile.find("quickstart", EXPERIMENTS),
-        Map.of("workload.spec", "c", "workload.records", "100"), Engines.all()).base());
-    PreciseLoop loop = new PreciseLoop();
-    Entropy entropy = Entropy.of(1);
-    try (SystemRuntime runtime = SystemRuntime.start(1)) {
-      Environment environment = runtime.environment("engine", loop, entropy);
-      try (EngineTarget target = new EngineTarget(factory, EngineOptions.of(List.of(), Map.of()), loop, environment,
-          () -> ChannelStorage.open(directory, environment), Durability.BUFFERED, false, DEPTH)) {
-        Driver driver = new Driver(spec, entropy, target, loop, DriverSettings.defaults(), new LiveBytes(spec.records()));
-        loop.run(driver, new DrivenPhase.Load("load", 1), PhaseListener.NONE);
-        loop.run(driver, DrivenPhase.Max.forOperations("max", DEPTH, DEPTH * ROUNDS), PhaseListener.NONE);
+    CyclicBarrier barrier = new CyclicBarrier(DEPTH, rounds::incrementAndGet);
+
+    read(DEPTH, DEPTH * ROUNDS, _ -> {
+      try {
+        barrier.await(30, TimeUnit.SECONDS);
+      } catch (InterruptedException | BrokenBarrierException | TimeoutException e) {
+        throw new IllegalStateException(e);
       }
-    }
+    });
 
     assertThat(rounds).hasValue(ROUNDS);
   }
 
-  /// Of an engine whose gets wait for each other.
-  private record BarrierFactory(CyclicBarrier barrier) implements EngineFactory, Job {
+  @Test
+  void aValueThatGrowsBetweenTwoReadsIsReadAgain() {
+    AtomicInteger reads = new AtomicInteger();
+
+    PhaseResult result = read(1, 1, found -> {
+      if (reads.incrementAndGet() <= 2) {
+        found.setValue(1, 0, 2 * found.buffer().capacity(), false);
+      }
+    });
+
+    assertThat(reads).hasValue(3);
+    assertThat(result.count(OperationType.READ, OperationOutcome.OK)).isOne();
+    assertThat(result.totals().wrongValues()).isZero();
+  }
+
+  @Test
+  void aValueThatIsDeletedBetweenTwoReadsIsNotFound() {
+    AtomicInteger reads = new AtomicInteger();
+
+    PhaseResult result = read(1, 1, found -> {
+      if (reads.incrementAndGet() == 1) {
+        found.setValue(1, 0, 2 * found.buffer().capacity(), false);
+      } else {
+        found.setTombstone(2);
+      }
+    });
+
+    assertThat(result.count(OperationType.READ, OperationOutcome.NOT_FOUND)).isOne();
+  }
+
+  /// Loads an engine and reads from it on `threads` threads. `afterGet` sees each result on the reader's thread.
+  private PhaseResult read(int threads, int operations, Consumer<ReadResult> afterGet) {
+    EngineFactory factory = new InterceptingFactory(afterGet);
+    WorkloadSpec spec = ExperimentPlan.workload(ExperimentPlan.of(ExperimentFile.find("quickstart", EXPERIMENTS),
+        Map.of("workload.spec", "c", "workload.records", "100"), Engines.all()).base());
+    PreciseLoop loop = new PreciseLoop();
+    Entropy entropy = Entropy.of(1);
+    List<PhaseResult> results = new ArrayList<>();
+    try (SystemRuntime runtime = SystemRuntime.start(1)) {
+      Environment environment = runtime.environment("engine", loop, entropy);
+      try (EngineTarget target = new EngineTarget(factory, EngineOptions.of(List.of(), Map.of()), loop, environment,
+          () -> ChannelStorage.open(directory, environment), Durability.BUFFERED, false, threads)) {
+        Driver driver = new Driver(spec, entropy, target, loop, DriverSettings.defaults(), new LiveBytes(spec.records()));
+        loop.run(driver, new DrivenPhase.Load("load", 1), PhaseListener.NONE);
+        loop.run(driver, DrivenPhase.Max.forOperations("max", threads, operations), new PhaseListener() {
+          @Override
+          public void onEnded(PhaseResult result) {
+            results.add(result);
+          }
+        });
+      }
+    }
+    return results.getFirst();
+  }
+
+  private record InterceptingFactory(Consumer<ReadResult> afterGet) implements EngineFactory, Job {
     @Override
     public String name() {
-      return "barrier";
+      return "intercepting";
     }
 
     @Override
@@ -101,12 +158,8 @@ final class EngineTargetTest {
         @Override
         @SuppressWarnings("UnsynchronizedOverridesSynchronized") // Readers must meet outside the lock.
         public void get(DirectBuffer key, int offset, int length, IoPurpose purpose, long nowMillis, ReadResult result) {
-          try {
-            barrier.await(30, TimeUnit.SECONDS);
-          } catch (InterruptedException | BrokenBarrierException | TimeoutException e) {
-            throw new IllegalStateException(e);
-          }
           super.get(key, offset, length, purpose, nowMillis, result);
+          afterGet.accept(result);
         }
       });
     }

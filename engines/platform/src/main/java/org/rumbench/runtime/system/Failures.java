@@ -1,10 +1,11 @@
 package org.rumbench.runtime.system;
 
 /// Where failures go that have no caller: to the thread's uncaught exception handler, without ending the thread.
-final class Failures {
+public final class Failures {
   private Failures() {}
 
-  static void reportFrom(Runnable task) {
+  /// Runs `task`, and reports what it throws.
+  public static void reportFrom(Runnable task) {
     try {
       task.run();
     } catch (Throwable failure) {
@@ -12,7 +13,8 @@ final class Failures {
     }
   }
 
-  static void report(Throwable failure) {
+  /// Reports a failure of the calling thread.
+  public static void report(Throwable failure) {
     Thread thread = Thread.currentThread();
     thread.getUncaughtExceptionHandler().uncaughtException(thread, failure);
   }

@@ -38,6 +38,9 @@ public final class Workers implements AutoCloseable {
         } catch (RuntimeException failure) {
           completion.fail(failure);
           return;
+        } catch (Error failure) {
+          completion.fail(new IllegalStateException(failure.toString(), failure));
+          throw failure;
         }
         completion.complete();
       });

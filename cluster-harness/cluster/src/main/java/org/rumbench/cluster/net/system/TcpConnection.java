@@ -21,6 +21,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 import org.jspecify.annotations.Nullable;
 import org.rumbench.cluster.net.Connection;
 import org.rumbench.cluster.net.FrameHandler;
+import org.rumbench.runtime.system.Failures;
 
 /// A connection over one Netty channel.
 ///
@@ -236,8 +237,7 @@ final class TcpConnection extends ChannelInboundHandlerAdapter implements Connec
       cause = (failure instanceof SSLException ? "TLS failed: " : "") + describe(failure);
     }
     if (!(failure instanceof IOException)) {
-      Thread thread = Thread.currentThread();
-      thread.getUncaughtExceptionHandler().uncaughtException(thread, failure);
+      Failures.report(failure);
     }
     ChannelFuture _ = channel.close();
   }

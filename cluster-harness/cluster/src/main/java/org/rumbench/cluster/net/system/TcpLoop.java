@@ -40,6 +40,7 @@ import org.rumbench.cluster.net.Connection;
 import org.rumbench.cluster.net.FrameHandler;
 import org.rumbench.cluster.net.Listening;
 import org.rumbench.cluster.net.Network;
+import org.rumbench.runtime.system.Failures;
 
 /// One event-loop thread with its sockets: the network and the executor of the owners that run on it.
 ///
@@ -54,7 +55,8 @@ public final class TcpLoop implements Network, AutoCloseable {
   private final EventLoop loop;
   private final TcpOptions options;
   private final Map<NodeAddress, Reservation> reservations = new ConcurrentHashMap<>();
-  private final Runnable flush = this::flushAll;
+  /// Netty would only log what a task throws.
+  private final Runnable flush = reporting(this::flushAll);
   private volatile Runnable flushListener = () -> {};
   private List<TcpConnection> dirty = new ArrayList<>();
   private List<TcpConnection> flushing = new ArrayList<>();
@@ -261,10 +263,14 @@ public final class TcpLoop implements Network, AutoCloseable {
         done -> {
           Throwable cause = done.cause();
           if (cause != null) {
-            loop.execute(() -> connection.onConnectFailed(TcpConnection.describe(cause)));
+            loop.execute(reporting(() -> connection.onConnectFailed(TcpConnection.describe(cause))));
           }
         });
     return connection;
+  }
+
+  private static Runnable reporting(Runnable task) {
+    return () -> Failures.reportFrom(task);
   }
 
   /// Sets what runs on the loop just before the frames of a turn are written to their sockets.

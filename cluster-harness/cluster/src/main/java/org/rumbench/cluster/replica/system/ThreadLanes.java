@@ -5,6 +5,7 @@ import java.util.concurrent.locks.LockSupport;
 import org.rumbench.cluster.replica.LaneTask;
 import org.rumbench.cluster.replica.Lanes;
 import org.rumbench.runtime.Scheduler;
+import org.rumbench.runtime.system.Failures;
 
 /// Lanes that are threads: reads of cold data wait for the device without holding up the node's loop.
 ///
@@ -92,6 +93,9 @@ public final class ThreadLanes implements Lanes {
           public void run() {}
 
           @Override
+          public void onThrown(RuntimeException cause) {}
+
+          @Override
           public void onRan() {}
         };
 
@@ -112,7 +116,13 @@ public final class ThreadLanes implements Lanes {
     @Override
     public void run() {
       for (LaneTask task = take(); !END.equals(task); task = take()) {
-        task.run();
+        try {
+          task.run();
+        } catch (RuntimeException | Error thrown) {
+          // If the lane ended, this task and all later ones would be waited for without end.
+          Failures.report(thrown);
+          task.onThrown(new IllegalStateException(thrown.toString(), thrown));
+        }
         onRan(task);
       }
     }

@@ -1,0 +1,140 @@
+package org.rumbench.harness.cell;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.jar.JarOutputStream;
+import java.util.zip.ZipEntry;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.rumbench.engine.EngineFactory;
+import org.rumbench.harness.cell.FaultyFactory.Fault;
+import org.rumbench.harness.machine.Home;
+import org.rumbench.harness.plan.Plugins;
+import org.rumbench.harness.run.ExperimentRun;
+import org.rumbench.result.Cell;
+import org.rumbench.result.MarkKind;
+import org.rumbench.result.RunChecks;
+import org.rumbench.result.RunStore;
+
+/// No thread of a cell or node dies in silence, and no cell hangs. The phase is far longer than a test's timeout.
+@Timeout(120)
+class CellAbortTest {
+  private static final String EXPERIMENT = """
+      designs: [faulty]
+      settings:
+        target: engine
+        floor: false
+        workload: {records: 200, overwrites: 0, update: whole-record}
+        run: {seconds: 3600, rate: 200}
+        jvm.heapMiB: 128
+      phases: [run]
+      """;
+
+  private final String classPath = System.getProperty("java.class.path");
+  private final ByteArrayOutputStream terminal = new ByteArrayOutputStream();
+
+  @TempDir
+  private Path directory;
+
+  @AfterEach
+  void uninstallPlugin() {
+    System.setProperty("java.class.path", classPath);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+      "SAMPLER_THROWS, java.util.ConcurrentModificationException",
+      "SAMPLER_THROWS_ILLEGAL_STATE, java.lang.IllegalStateException: not on this thread"})
+  void anExceptionInTheSamplerFailsTheCell(Fault fault, String exception) throws Exception {
+    assertThat(failure(fault)).isEqualTo("uncaught exception in thread sampler: " + exception);
+  }
+
+  @Test
+  @Tag(JvmGuard.FORKS)
+  void anErrorOnAReaderThreadFailsACellProcess() throws Exception {
+    assertThat(failure(Fault.GET_THROWS, "readThreads=2"))
+        .startsWith("uncaught exception in thread engine-lane-")
+        .contains("OutOfMemoryError", "jvm.directMiB")
+        .doesNotContain("second line");
+    assertThat(terminal.toString(UTF_8)).contains("FaultyEngine.get(");
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {0, 2})
+  void anErrorOnAReplicaFailsTheCell(int storageThreads) throws Exception {
+    assertThat(failure(Fault.GET_THROWS, "target=embedded", "cluster.storageThreads=" + storageThreads))
+        .contains("OutOfMemoryError");
+  }
+
+  @Test
+  @Tag("deep")
+  void anExceptionInANodeProcessFailsTheCell() throws Exception {
+    assertThat(failure(Fault.OWN_THREAD_THROWS, "target=processes"))
+        .contains("node-", "uncaught exception in thread compactor: java.lang.ArithmeticException: planted");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"readThreads=0", "target=simulated"})
+  @Tag("deep")
+  @Tag(JvmGuard.FORKS)
+  void aCellThatHangsFails(String setting) throws Exception {
+    assertThat(failure(Fault.GET_HANGS, "run.hangSeconds=5", setting)).contains("5 s in phase run", "run.hangSeconds");
+    assertThat(terminal.toString(UTF_8)).contains("FaultyEngine.get(");
+  }
+
+  @Test
+  @Tag("deep")
+  void neitherSlowBackgroundWorkNorAnIdleDriverIsAHang() throws Exception {
+    int status = run(Fault.SETTLES_SLOWLY, "run.hangSeconds=3", "run.arrival=uniform", "run.rate=0.1",
+        "run.seconds=" + FaultyFactory.SLOW_SECONDS);
+
+    assertThat(status).as("%s", terminal).isIn(ExperimentRun.FINE, ExperimentRun.OVERLOADED);
+  }
+
+  /// The first warning of the cell, which must have failed.
+  private String failure(Fault fault, String... settings) throws IOException, InterruptedException {
+    int status = run(fault, settings);
+
+    assertThat(status).as("%s", terminal).isEqualTo(ExperimentRun.FAILED);
+    assertThat(RunChecks.verify(directory.resolve("run"))).isEmpty();
+    Cell cell = RunStore.load(directory.resolve("run")).record().cells().getFirst();
+    assertThat(cell.isComplete()).isFalse();
+    String reason = cell.marks().stream().filter(mark -> mark.kind() == MarkKind.FAILED).findFirst().orElseThrow().reason();
+    assertThat(terminal.toString(UTF_8)).contains("FAILED: " + reason);
+    return reason;
+  }
+
+  private int run(Fault fault, String... settings) throws IOException, InterruptedException {
+    Path jar = directory.resolve("faulty.jar");
+    try (JarOutputStream out = new JarOutputStream(Files.newOutputStream(jar))) {
+      out.putNextEntry(new ZipEntry("META-INF/services/" + EngineFactory.class.getName()));
+      out.write(FaultyFactory.class.getName().getBytes(UTF_8));
+    }
+    Map<String, String> given = new TreeMap<>(Map.of(Plugins.PATH, jar.toString(), "engine.faulty.fault", fault.name()));
+    for (String setting : settings) {
+      given.put(setting.substring(0, setting.indexOf('=')), setting.substring(setting.indexOf('=') + 1));
+    }
+    Path file = Files.writeString(directory.resolve("faulty.yaml"), EXPERIMENT);
+    ClassLoader loader = Thread.currentThread().getContextClassLoader();
+    try {
+      return new ExperimentRun(new Home(directory), "test", new PrintStream(terminal, true, UTF_8))
+          .run(file.toString(), given, directory.resolve("run"));
+    } finally {
+      Thread.currentThread().setContextClassLoader(loader);
+    }
+  }
+}

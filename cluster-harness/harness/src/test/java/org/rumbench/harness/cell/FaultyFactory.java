@@ -1,0 +1,147 @@
+package org.rumbench.harness.cell;
+
+import java.util.ArrayList;
+import java.util.ConcurrentModificationException;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicLong;
+import org.agrona.DirectBuffer;
+import org.agrona.concurrent.UnsafeBuffer;
+import org.rumbench.engine.Capability;
+import org.rumbench.engine.EngineContext;
+import org.rumbench.engine.EngineFactory;
+import org.rumbench.engine.EngineMetrics;
+import org.rumbench.engine.OpenJob;
+import org.rumbench.engine.OptionSpec;
+import org.rumbench.engine.ReadResult;
+import org.rumbench.engine.StorageEngine;
+import org.rumbench.engine.frame.EngineOpening;
+import org.rumbench.engine.frame.ForwardingEngine;
+import org.rumbench.harness.plan.Engines;
+import org.rumbench.runtime.Job;
+import org.rumbench.runtime.JobHandle;
+import org.rumbench.runtime.Priority;
+import org.rumbench.runtime.Step;
+import org.rumbench.storage.IoPurpose;
+import org.rumbench.storage.StorageFile;
+
+/// The plugin `faulty`: `leveled` with the one fault that its option `fault` names.
+public final class FaultyFactory implements EngineFactory {
+  enum Fault {
+    SAMPLER_THROWS,
+    SAMPLER_THROWS_ILLEGAL_STATE,
+    GET_THROWS,
+    GET_HANGS,
+    OWN_THREAD_THROWS,
+    /// No fault of a cell: the first settling writes slowly for [#SLOW_SECONDS].
+    SETTLES_SLOWLY
+  }
+
+  static final long SLOW_SECONDS = 5;
+
+  private static final int FAULTY_GET = 20;
+
+  @Override
+  public String name() {
+    return "faulty";
+  }
+
+  @Override
+  public String summary() {
+    return "leveled with a fault";
+  }
+
+  @Override
+  public Set<Capability> capabilities() {
+    return Engines.named("leveled").capabilities();
+  }
+
+  @Override
+  public List<OptionSpec> options() {
+    List<OptionSpec> options = new ArrayList<>(Engines.named("leveled").options());
+    options.add(new OptionSpec("fault", OptionSpec.Kind.TEXT, Fault.GET_THROWS.name(), "what goes wrong"));
+    return options;
+  }
+
+  @Override
+  public OpenJob open(EngineContext context) {
+    OpenJob opening = Engines.named("leveled").open(context);
+    return new EngineOpening(opening, () -> new FaultyEngine(opening.engine(), context));
+  }
+
+  private static final class FaultyEngine extends ForwardingEngine {
+    private final EngineContext context;
+    private final Fault fault;
+    private final AtomicLong calls = new AtomicLong();
+
+    FaultyEngine(StorageEngine inner, EngineContext context) {
+      super(inner);
+      this.context = context;
+      this.fault = Fault.valueOf(context.options().text("fault"));
+    }
+
+    @Override
+    public EngineMetrics metrics() {
+      if (Thread.currentThread().getName().equals("sampler")) {
+        if (fault == Fault.SAMPLER_THROWS && calls.incrementAndGet() == 2) {
+          throw new ConcurrentModificationException();
+        }
+        if (fault == Fault.SAMPLER_THROWS_ILLEGAL_STATE) {
+          throw new IllegalStateException("not on this thread");
+        }
+      }
+      return inner.metrics();
+    }
+
+    @Override
+    public void get(DirectBuffer key, int offset, int length, IoPurpose purpose, long nowMillis, ReadResult result) {
+      if (fault == Fault.GET_THROWS && calls.incrementAndGet() == FAULTY_GET) {
+        throw new OutOfMemoryError("Cannot reserve direct buffer memory\nsecond line");
+      }
+      if (fault == Fault.GET_HANGS && calls.incrementAndGet() == FAULTY_GET) {
+        new CompletableFuture<Void>().join();
+      }
+      if (fault == Fault.OWN_THREAD_THROWS && calls.incrementAndGet() == FAULTY_GET) {
+        Thread.ofPlatform().name("compactor").start(() -> {
+          throw new ArithmeticException("planted");
+        });
+      }
+      inner.get(key, offset, length, purpose, nowMillis, result);
+    }
+
+    @Override
+    public JobHandle settle() {
+      boolean isSlow = fault == Fault.SETTLES_SLOWLY && calls.incrementAndGet() == 1;
+      return isSlow ? context.environment().scheduler().submit(new SlowWrites(context), Priority.BACKGROUND) : inner.settle();
+    }
+  }
+
+  private static final class SlowWrites implements Job {
+    private static final long PAUSE_NANOS = 50_000_000;
+
+    private final EngineContext context;
+    private final StorageFile file;
+    private long writesLeft = SLOW_SECONDS * 1_000_000_000 / PAUSE_NANOS;
+
+    SlowWrites(EngineContext context) {
+      this.context = context;
+      this.file = context.storage().create("slow", IoPurpose.FLUSH);
+    }
+
+    @Override
+    public String name() {
+      return "slow writes";
+    }
+
+    @Override
+    public Step step(long budgetBytes) {
+      file.append(new UnsafeBuffer(new byte[100]), 0, 100);
+      if (--writesLeft > 0) {
+        return Step.notBefore(context.environment().clock().nanos() + PAUSE_NANOS);
+      }
+      file.release();
+      return Step.DONE;
+    }
+  }
+}

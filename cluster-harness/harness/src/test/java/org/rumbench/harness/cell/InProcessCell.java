@@ -1,0 +1,61 @@
+package org.rumbench.harness.cell;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/// A cell on a thread of this JVM, under the same watchdog as in a JVM of its own. One at a time, because it takes over
+/// the default handler of uncaught exceptions. It sends no live figures.
+final class InProcessCell implements RunningCell {
+  private final CellRequest request;
+  private final CellRun run;
+  private final CompletableFuture<Integer> exit = new CompletableFuture<>();
+  private final List<String> output = new CopyOnWriteArrayList<>();
+  private volatile Consumer<String> progress = _ -> {};
+  private volatile @Nullable String abortReason;
+
+  InProcessCell(CellRequest request) {
+    this.request = request;
+    this.run = new CellRun(request, line -> progress.accept(line));
+  }
+
+  @Override
+  public int run(Consumer<String> onProgress, Consumer<LiveFigures> onFigures) {
+    progress = onProgress;
+    Thread driver = Thread.ofPlatform().daemon().name("cell")
+        .unstarted(() -> exit.complete(CellMain.measure(request, run, output::add)));
+    Thread.UncaughtExceptionHandler before = Thread.getDefaultUncaughtExceptionHandler();
+    // A thread cannot be killed, so a cell that hangs is left behind.
+    try (CellWatchdog watchdog = new CellWatchdog(run, request.settings(), driver, this::onAbort, () -> exit.complete(1))) {
+      Thread.setDefaultUncaughtExceptionHandler(watchdog);
+      watchdog.start();
+      driver.start();
+      return exit.join();
+    } finally {
+      Thread.setDefaultUncaughtExceptionHandler(before);
+    }
+  }
+
+  private void onAbort(String reason, List<String> trace) {
+    output.addAll(trace);
+    abortReason = reason;
+  }
+
+  @Override
+  public Optional<String> abortReason() {
+    return Optional.ofNullable(abortReason);
+  }
+
+  @Override
+  public List<String> lastLines() {
+    return List.copyOf(output);
+  }
+
+  @Override
+  public void stop() {
+    run.stop();
+  }
+}

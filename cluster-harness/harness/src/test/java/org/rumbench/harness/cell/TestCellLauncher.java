@@ -1,0 +1,31 @@
+package org.rumbench.harness.cell;
+
+import java.io.IOException;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/// Starts the cells of tests: in the test's JVM, unless the test is tagged [JvmGuard#FORKS]. Every JVM that it or its
+/// cell starts uses C1 and the serial collector, which halves the CPU time of a short cell.
+public final class TestCellLauncher implements CellLauncher {
+  /// A JVM without JUnit is a `rumbench` that a test has started, to see real processes.
+  private static volatile boolean isForking = true;
+
+  static void setForking(boolean isOn) {
+    isForking = isOn;
+  }
+
+  @Override
+  public RunningCell start(CellRequest request) throws IOException {
+    SortedMap<String, String> settings = new TreeMap<>(request.configuration());
+    settings.put("jvm.compiler", "c1");
+    settings.put("jvm.gc", "serial");
+    CellRequest cheap = new CellRequest(request.design(), request.sweep(), request.repeat(), request.role(), settings,
+        request.phases(), request.output(), request.data());
+    return isForking ? CellProcess.start(cheap) : new InProcessCell(cheap);
+  }
+
+  @Override
+  public boolean probesMachine() {
+    return isForking;
+  }
+}
