@@ -10,6 +10,7 @@ import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.core.importer.Location;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
+import com.tngtech.archunit.junit.ArchTests;
 import com.tngtech.archunit.lang.ArchRule;
 
 /// Goal: who may know whom, over the whole house; this module sees every other, so the rules stand here once.
@@ -24,6 +25,9 @@ class HouseRulesTest {
       return !location.contains("-tests.jar");
     }
   }
+
+  @ArchTest
+  static final ArchTests MODULES = ArchTests.in(ModuleRules.class);
 
   @ArchTest
   static final ArchRule THE_TESTKIT_KNOWS_THE_ENGINE_INTERFACE_ALONE =

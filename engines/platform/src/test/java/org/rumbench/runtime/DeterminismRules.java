@@ -9,7 +9,7 @@ import com.tngtech.archunit.lang.ArchRule;
 import java.util.List;
 import java.util.Set;
 
-/// The rules that keep a simulation repeatable, for the architecture test of each module.
+/// The rules that keep a simulation repeatable, for the architecture test.
 ///
 /// Both hold for everything outside packages named `system`; a module with another exemption (the real transport, the
 /// result store, the command line) names it with `exempt`.
