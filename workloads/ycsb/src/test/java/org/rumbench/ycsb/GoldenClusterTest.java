@@ -21,6 +21,7 @@ import java.util.function.Predicate;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipInputStream;
 import org.agrona.DirectBuffer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -144,6 +145,7 @@ class GoldenClusterTest {
       "v1, bitcask, last-write-wins, dotted-version-vectors",
       "v1, leveled, vector-clocks, last-write-wins",
       "v1, wisckey, dotted-version-vectors, vector-clocks"})
+  @Tag("deep")
   void valuesTombstonesSiblingsAndHintsSurvive(String version, String engine, String mode, String wrongMode)
       throws Exception {
     unpack("outage-" + engine + "-" + mode + "-" + version, name -> true);

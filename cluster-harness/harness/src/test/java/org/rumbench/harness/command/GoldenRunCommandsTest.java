@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -33,6 +34,16 @@ class GoldenRunCommandsTest {
     assertSucceeds("verify", run);
     assertSucceeds("report", run);
     assertThat(run.resolve(RunStore.REPORT_FILE)).content().contains("Anti-entropy");
+  }
+
+  @Test
+  @Tag("deep")
+  void aPackedQuickstartOpens(@TempDir Path directory) throws IOException {
+    Path run = RunArchive.unpack(Path.of("src/test/resources/golden/packed-quickstart-v1.zip"), directory);
+
+    assertSucceeds("verify", run);
+    assertSucceeds("report", run);
+    assertThat(run.resolve(RunStore.REPORT_FILE)).content().contains("size-tiered", "<svg");
   }
 
   private static void assertSucceeds(String command, Path run) {

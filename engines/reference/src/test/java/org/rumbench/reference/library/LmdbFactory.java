@@ -30,15 +30,20 @@ public final class LmdbFactory implements EngineFactory {
 
   /// Builds the example with `text` of its source replaced.
   public static Path build(String name, String text, String replacement) {
+    return build(EXAMPLE, name, text, replacement);
+  }
+
+  /// The same from the source and header in `folder`.
+  static Path build(Path folder, String name, String text, String replacement) {
     assumeTrue(Files.exists(Path.of("/usr/include/lmdb.h")) && Files.exists(Path.of("/usr/bin/cc")), "needs cc and LMDB");
     return BUILT.computeIfAbsent(name, _ -> {
       try {
         Path directory = Files.createTempDirectory(Path.of("target"), "native").toAbsolutePath();
-        String source = Files.readString(EXAMPLE.resolve("lmdb_engine.c"));
+        String source = Files.readString(folder.resolve("lmdb_engine.c"));
         assertThat(source).contains(text);
         Path file = Files.writeString(directory.resolve("engine.c"), source.replace(text, replacement));
         Path library = directory.resolve("lib" + name + ".so");
-        Process compiler = new ProcessBuilder("cc", "-shared", "-fPIC", "-I" + EXAMPLE, "-o", library.toString(),
+        Process compiler = new ProcessBuilder("cc", "-shared", "-fPIC", "-I" + folder, "-o", library.toString(),
             file.toString(), "-llmdb").redirectErrorStream(true).start();
         String output = new String(compiler.getInputStream().readAllBytes(), UTF_8);
         assertThat(compiler.onExit().join().exitValue()).as(output).isZero();

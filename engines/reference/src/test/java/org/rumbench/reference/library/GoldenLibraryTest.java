@@ -1,0 +1,37 @@
+package org.rumbench.reference.library;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.rumbench.engine.Durability;
+import org.rumbench.engine.ReadOutcome;
+import org.rumbench.testkit.Design;
+import org.rumbench.testkit.kill.system.RealStore;
+import org.rumbench.testkit.model.Seen;
+import org.rumbench.testkit.script.Edit;
+import org.rumbench.testkit.store.system.Backend;
+
+/// A library that was written against the first C header still loads and works.
+class GoldenLibraryTest {
+  @Test
+  void aLibraryOfTheFirstAbiKeepsItsRecords(@TempDir Path directory) throws InterruptedException {
+    Path library = LmdbFactory.build(Path.of("src/test/resources/golden/abi-1"), "abi1", "", "");
+    Design design = new Design(new NativeFactory(), new TreeMap<>(Map.of("library", library.toString())));
+    try (RealStore store = RealStore.open(design, Backend.CHANNEL, directory)) {
+      store.write(List.of(new Edit.Put("kept", 1, 20, 0), new Edit.Put("gone", 2, 20, 0)), Durability.BUFFERED, _ -> {});
+      store.write(List.of(new Edit.Delete("gone", 3)), Durability.BUFFERED, _ -> {});
+      store.drive(store.engine().flush());
+    }
+
+    try (RealStore store = RealStore.open(design, Backend.CHANNEL, directory)) {
+      Seen kept = new Seen(ReadOutcome.VALUE, 1, 20, 0);
+      assertThat(store.reader().get("kept", 0, null)).isEqualTo(kept);
+      assertThat(store.reader().entries()).isEqualTo(Map.of("kept", kept));
+    }
+  }
+}
