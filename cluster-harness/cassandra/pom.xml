@@ -54,6 +54,10 @@
           <systemPropertyVariables>
             <rumbench.home>${project.basedir}/../..</rumbench.home>
           </systemPropertyVariables>
+          <environmentVariables>
+            <!-- For the nodes and drivers, whose lives are too short for C2. -->
+            <JAVA_TOOL_OPTIONS>-XX:TieredStopAtLevel=1</JAVA_TOOL_OPTIONS>
+          </environmentVariables>
         </configuration>
         <executions>
           <execution>
@@ -123,6 +127,30 @@
     </plugins>
   </build>
   <profiles>
+    <profile>
+      <!-- Only when tests are compiled: the launcher builds without them. -->
+      <id>tests</id>
+      <activation>
+        <property>
+          <name>!maven.test.skip</name>
+        </property>
+      </activation>
+      <dependencies>
+        <dependency>
+          <groupId>org.rumbench</groupId>
+          <artifactId>rumbench-harness</artifactId>
+          <version>${project.version}</version>
+          <type>test-jar</type>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>org.rumbench</groupId>
+          <artifactId>rumbench-platform</artifactId>
+          <type>test-jar</type>
+          <scope>test</scope>
+        </dependency>
+      </dependencies>
+    </profile>
     <profile>
       <id>cassandra</id>
       <properties>
