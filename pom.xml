@@ -48,6 +48,10 @@
     <!-- Tests are short: with C1 only they take 40 % less processor time. -DtestCompiler= turns C2 on for long runs with many
          seeds, where threads should also run its code. -->
     <testCompiler>-XX:TieredStopAtLevel=1</testCompiler>
+    <!-- Most tests run on one thread. -->
+    <testForks>2</testForks>
+    <!-- Of each test and each of its set-up methods. -->
+    <testTimeout>5m</testTimeout>
     <!-- The launcher needs the package, but no archive of it. -->
     <archives.skip>false</archives.skip>
     <!-- A module that has tests tagged `optimised` sets this to `test`. -->
@@ -349,23 +353,6 @@
     <plugins>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-toolchains-plugin</artifactId>
-        <version>3.3.0</version>
-        <executions>
-          <execution>
-            <goals>
-              <goal>select-jdk-toolchain</goal>
-            </goals>
-            <configuration>
-              <version>[25,)</version>
-              <!-- Always set a toolchain: with IfMatch, a Maven that itself runs on 25 sets none and forks take PATH's java. -->
-              <useJdk>Never</useJdk>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-enforcer-plugin</artifactId>
         <version>3.7.0</version>
         <executions>
@@ -390,11 +377,10 @@
         <artifactId>maven-compiler-plugin</artifactId>
         <version>3.16.0</version>
         <configuration>
-          <fork>true</fork>
           <showWarnings>true</showWarnings>
           <parameters>true</parameters>
           <compilerArgs>
-            <!-- A module is compiled before C2 has paid for itself. -->
+            <!-- For a forked javac: a module is compiled before C2 has paid for itself. -->
             <arg>-J-XX:TieredStopAtLevel=1</arg>
             <arg>-J-XX:+UseSerialGC</arg>
           </compilerArgs>
@@ -405,13 +391,18 @@
         <artifactId>maven-surefire-plugin</artifactId>
         <version>3.6.1</version>
         <configuration>
-          <argLine>${rumbench.jvmFlags} ${testCompiler} -Xmx1g -XX:+UseSerialGC -XX:+EnableDynamicAgentLoading -ea</argLine>
-          <!-- Most tests run on one thread. -->
-          <forkCount>2</forkCount>
+          <argLine>${rumbench.jvmFlags} ${testCompiler} -Xmx2g -XX:+UseSerialGC -XX:+EnableDynamicAgentLoading -ea</argLine>
+          <forkCount>${testForks}</forkCount>
           <trimStackTrace>true</trimStackTrace>
           <redirectTestOutputToFile>true</redirectTestOutputToFile>
           <systemPropertyVariables>
             <seeds>${seeds}</seeds>
+            <!-- Most of our waits ignore interrupts, so the test runs on a thread that can be left behind. -->
+            <junit.jupiter.execution.timeout.default>${testTimeout}</junit.jupiter.execution.timeout.default>
+            <junit.jupiter.execution.timeout.thread.mode.default>separate_thread</junit.jupiter.execution.timeout.thread.mode.default>
+            <junit.jupiter.execution.timeout.threaddump.enabled>true</junit.jupiter.execution.timeout.threaddump.enabled>
+            <junit.jupiter.execution.timeout.mode>disabled_on_debug</junit.jupiter.execution.timeout.mode>
+            <junit.jupiter.extensions.autodetection.enabled>true</junit.jupiter.extensions.autodetection.enabled>
           </systemPropertyVariables>
         </configuration>
         <executions>
@@ -427,6 +418,32 @@
   </build>
 
   <profiles>
+    <profile>
+      <!-- A Maven that runs on JDK 25 compiles in its own JVM. Any other finds a JDK 25, and starts its javac. -->
+      <id>toolchain</id>
+      <activation>
+        <jdk>(,25)</jdk>
+      </activation>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-toolchains-plugin</artifactId>
+            <version>3.3.0</version>
+            <executions>
+              <execution>
+                <goals>
+                  <goal>select-jdk-toolchain</goal>
+                </goals>
+                <configuration>
+                  <version>[25,)</version>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
     <profile>
       <!-- External engines: nothing depends on the module, and it may be absent. -->
       <id>reference</id>
@@ -478,6 +495,7 @@
       <properties>
         <excludedTags>optimised</excludedTags>
         <seeds>1</seeds>
+        <testTimeout>10m</testTimeout>
       </properties>
       <build>
         <plugins>
@@ -541,6 +559,7 @@
                 <arg>--should-stop=ifError=FLOW</arg>
                 <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
                 <arg>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/generated-.*sources/.* -Xep:EnumOrdinal:OFF -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:JSpecifyMode=true</arg>
+                <!-- For a forked javac; .mvn/jvm.config has the same for Maven's own. -->
                 <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED</arg>
                 <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.file=ALL-UNNAMED</arg>
                 <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.main=ALL-UNNAMED</arg>

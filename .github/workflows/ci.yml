@@ -22,12 +22,14 @@ concurrency:
 jobs:
   test:
     runs-on: ubuntu-latest
-    timeout-minutes: 90
+    timeout-minutes: ${{ contains(fromJSON('["schedule", "workflow_dispatch"]'), github.event_name) && 300 || 90 }}
     # Debian 12 packages Chromium with its driver, Java 17 for Cassandra, and Maven 3.8, the oldest that we support.
     container:
       image: debian:12
-      # Tests kill processes and wait for their children to disappear, so orphans must be reaped.
-      options: --init
+      # Tests kill processes and wait for their children to disappear, so orphans must be reaped. Others mount a
+      # small file system and build a network, each in a namespace of its own, which a default container forbids.
+      options: >-
+        --init --cap-add SYS_ADMIN --security-opt seccomp=unconfined --security-opt apparmor=unconfined
     env:
       LANG: C.UTF-8
       # A scheduled run takes the next block of 100,000 seeds.
@@ -37,7 +39,8 @@ jobs:
         run: |
           apt-get update
           apt-get install -y --no-install-recommends \
-            ca-certificates openssl git procps maven openjdk-17-jdk-headless chromium chromium-driver
+            ca-certificates openssl git procps maven openjdk-17-jdk-headless chromium chromium-driver \
+            gcc libc6-dev make liblmdb-dev shellcheck zsh openssh-server openssh-client iproute2 faketime redis-server
           git config --global --add safe.directory "$GITHUB_WORKSPACE"
       - uses: actions/checkout@v5
         with:

@@ -115,7 +115,7 @@
         <artifactId>maven-jar-plugin</artifactId>
         <executions>
           <execution>
-            <!-- So that external engines can take the tests of node processes. -->
+            <!-- What the modules of external engines and targets test with. -->
             <id>test-support</id>
             <goals>
               <goal>test-jar</goal>
@@ -124,6 +124,12 @@
               <includes>
                 <include>**/NodeProcessesTest*</include>
                 <include>**/TestNodes*</include>
+                <include>**/GoldenNodes.class</include>
+                <include>**/PinnedPlans.class</include>
+                <include>**/InProcessCell.class</include>
+                <include>**/JvmGuard.class</include>
+                <include>**/TestCellLauncher.class</include>
+                <include>META-INF/services/*</include>
               </includes>
             </configuration>
           </execution>
@@ -132,6 +138,14 @@
     </plugins>
   </build>
   <profiles>
+    <profile>
+      <id>deep</id>
+      <properties>
+        <!-- These tests run long enough for C2 to pay. Many wait for real time, while most other modules wait for them. -->
+        <testCompiler />
+        <testForks>3</testForks>
+      </properties>
+    </profile>
     <profile>
       <!-- Only when tests are compiled: the launcher builds without them. -->
       <id>tests</id>

@@ -10,6 +10,10 @@
   <artifactId>rumbench-browser-tests</artifactId>
   <name>reports/browser</name>
   <description>Reports of real runs, opened in a real browser. Tests only; chromium and chromedriver have to be on the PATH.</description>
+  <properties>
+    <!-- Drawing the published runs takes long enough for C2 to pay. -->
+    <testCompiler />
+  </properties>
   <dependencies>
     <dependency>
       <groupId>org.rumbench</groupId>

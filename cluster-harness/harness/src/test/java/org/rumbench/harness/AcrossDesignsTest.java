@@ -3,6 +3,7 @@ package org.rumbench.harness;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.rumbench.harness.plan.Engines;
 import org.rumbench.runtime.Seeds;
@@ -15,6 +16,7 @@ import org.rumbench.testkit.script.ScriptRecipe;
 /// flushes, compactions, purges, reopening and kills; the answers are compared line by line.
 class AcrossDesignsTest {
   @Test
+  @Tag("deep")
   void allDesignsGiveTheSameAnswers() {
     List<Setting> designs =
         Engines.all().stream()

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.rumbench.engine.Durability;
@@ -41,6 +42,7 @@ class ExpiryCrashTest {
       "wisckey, dropExpired, true, have expired", "bitcask, dropExpired, true, garbage",
       "leveled, periodicCompactionMillis, 150, periodic", "unified, periodicCompactionMillis, 150, periodic",
       "wisckey, periodicCompactionMillis, 150, periodic"})
+  @Tag("deep")
   void nothingIsLostAndNothingComesBack(String name, String option, String value, String reason) {
     Design design = Design.miniature(Designs.named(name)).with(Map.of(option, value));
 

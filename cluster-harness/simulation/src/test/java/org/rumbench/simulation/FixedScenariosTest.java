@@ -18,6 +18,7 @@ import org.rumbench.simulation.scenario.ScenarioRun.Result;
 
 class FixedScenariosTest {
   @Test
+  @Tag("deep")
   void everyDesignKeepsWhatItAcknowledgedAndRepeatsItselfExactly() {
     Map<Long, String> seen = new TreeMap<>();
     for (EngineFactory factory : Designs.real()) {

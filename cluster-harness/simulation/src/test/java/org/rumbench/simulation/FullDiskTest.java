@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.SortedMap;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -39,6 +40,7 @@ final class FullDiskTest {
 
   @ParameterizedTest
   @MethodSource("designs")
+  @Tag("deep")
   void aCompactionThatDoesNotFitLeavesTheEngineWritable(String name) {
     EngineFactory factory = Designs.named(name);
     MemoryMedium medium = new MemoryMedium();

@@ -72,6 +72,7 @@ class ScenarioTest {
   }
 
   @Test
+  @Tag("deep")
   void anyAddsLastingFaultsToThoseOfFixedMembersAndSurvivesEach() {
     EngineFactory design = Designs.named("leveled");
     Map<Fault.Kind, Coverage.Event> unmet = new TreeMap<>(Map.of(Fault.Kind.BAD_BLOCK, Coverage.Event.BAD_BLOCKS,

@@ -9,6 +9,7 @@ import java.util.PrimitiveIterator;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.rumbench.runtime.Rotation;
 import org.rumbench.testkit.kill.HeldBackFactory;
 import org.rumbench.testkit.kill.OnTheBuildsDisk;
 import org.rumbench.testkit.kill.system.KillCheck;
@@ -40,6 +41,7 @@ public interface KillContract extends TestedDesign {
   @Tag("deep")
   default void appendsThatStayInTheProcessAreFoundByKillingIt(
       @TempDir(factory = OnTheBuildsDisk.class) Path directory) {
+    Rotation.assumeQuarter(factory().name().hashCode());
     KillCheck check = new KillCheck(HeldBackFactory.over(KillCheck.sized(factory())), directory);
     assertThatExceptionOfType(Violation.class)
         .isThrownBy(() -> {

@@ -1,6 +1,9 @@
 package org.rumbench.result;
 
 import java.io.IOException;
+import java.nio.file.DirectoryStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -10,6 +13,7 @@ import java.util.Objects;
 import java.util.Random;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
 import org.HdrHistogram.Histogram;
 import org.jspecify.annotations.Nullable;
 
@@ -21,6 +25,11 @@ public final class RunFixture {
   private static final int VALUE_BYTES = 1_000;
   private static final int KEY_BYTES = 23;
   private static final int VERSION_BYTES = 9;
+
+  /// Inventing the histograms takes most of the time, so each plan is invented once in a JVM.
+  private static final Map<Plan, Invented> INVENTED = new ConcurrentHashMap<>();
+
+  private record Invented(RunRecord record, List<TimelineRow> timeline, Map<String, String> histogramLogs) {}
 
   private final Plan plan;
   private final Random random;
@@ -58,10 +67,29 @@ public final class RunFixture {
   /// Writes the run into a store and returns it.
   public static StoredRun write(RunStore store, Plan plan) throws IOException {
     try (PendingRun draft = store.create(plan.id)) {
-      RunFixture fixture = new RunFixture(plan, draft);
-      RunRecord record = fixture.record();
-      return draft.publish(record, fixture.timeline);
+      Invented run = INVENTED.get(plan);
+      if (run == null) {
+        run = invent(plan, draft);
+        INVENTED.put(plan, run);
+      } else {
+        for (Map.Entry<String, String> log : run.histogramLogs.entrySet()) {
+          draft.write(log.getKey(), log.getValue());
+        }
+      }
+      return draft.publish(run.record, run.timeline);
     }
+  }
+
+  private static Invented invent(Plan plan, PendingRun draft) throws IOException {
+    RunFixture fixture = new RunFixture(plan, draft);
+    RunRecord record = fixture.record();
+    Map<String, String> logs = new TreeMap<>();
+    try (DirectoryStream<Path> files = Files.newDirectoryStream(draft.path(), "*.hlog")) {
+      for (Path file : files) {
+        logs.put(file.getFileName().toString(), Files.readString(file));
+      }
+    }
+    return new Invented(record, List.copyOf(fixture.timeline), logs);
   }
 
   /// The run with another text wherever a user's text can stand.

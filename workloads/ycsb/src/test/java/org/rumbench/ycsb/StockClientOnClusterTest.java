@@ -3,11 +3,17 @@ package org.rumbench.ycsb;
 import java.nio.file.Path;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// Goal: the stock client drives a cluster, and each run finds what the load has left.
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class StockClientOnClusterTest {
   private static final int RECORDS = 300;
   private static final int OPERATIONS = 500;
@@ -26,11 +32,17 @@ class StockClientOnClusterTest {
     client("2").load(RECORDS).assertAllOk(RECORDS);
   }
 
-  /// Workload C comes first and asks one replica of three, where the load waited for two: none may have been left
-  /// behind.
+  /// It comes first and asks one replica of three, where the load waited for two: none may have been left behind.
+  @Test
+  @Order(1)
+  void everyReplicaHasTheLoadedRecords() throws Exception {
+    client("1").run("c", RECORDS, OPERATIONS).assertAllOk(OPERATIONS);
+  }
+
   @ParameterizedTest
-  @CsvSource({"c, 1", "a, 2", "b, 2", "d, 2", "e, 2", "f, 2"})
-  void returnsOkForEveryOperation(String workload, String readQuorum) throws Exception {
-    client(readQuorum).run(workload, RECORDS, OPERATIONS).assertAllOk(OPERATIONS);
+  @ValueSource(strings = {"a", "b", "d", "e", "f"})
+  @Tag("deep")
+  void returnsOkForEveryOperation(String workload) throws Exception {
+    client("2").run(workload, RECORDS, OPERATIONS).assertAllOk(OPERATIONS);
   }
 }

@@ -63,6 +63,7 @@ class FaultedCellTest {
   /// No read mends anything here, so what the node missed can only have come to it as hints.
   @ParameterizedTest
   @CsvSource({"buffered, leveled", "synced, leveled", "buffered, bitcask", "synced, bitcask"})
+  @Tag("deep")
   void nothingFailsAfterASecondAndTheNodeGetsWhatItMissed(String durability, String design) throws IOException {
     Map<String, String> given = Map.of("durability", durability, "engines", design);
     Cell cell = run(given).cell();

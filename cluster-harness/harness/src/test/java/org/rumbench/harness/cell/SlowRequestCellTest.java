@@ -87,6 +87,7 @@ class SlowRequestCellTest {
   /// In the first case the slowest writes are parked themselves; in the second they are held for a stalled replica.
   @ParameterizedTest
   @ValueSource(strings = {"run.rate=4000,workload.ycsb.fieldlength=500", "run.rate=15000,workload.records=600"})
+  @Tag("deep")
   void namesAStallingEngineAndItsCompactions(String load) throws IOException {
     Cell cell = cell(STALLING, BLIND_WRITES, load, "run.operations=1200");
 
@@ -186,6 +187,7 @@ class SlowRequestCellTest {
 
   @ParameterizedTest
   @ValueSource(ints = {0, 2})
+  @Tag("deep")
   void aStallAndAnFsyncShowAtTheReplica(int storageThreads) throws IOException {
     String load = BLIND_WRITES + ",run.rate=4000,workload.ycsb.fieldlength=500,run.operations=1200,cluster.storageThreads="
         + storageThreads;

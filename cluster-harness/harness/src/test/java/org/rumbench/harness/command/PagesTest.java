@@ -21,6 +21,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.rumbench.harness.plan.TestTraces;
@@ -81,6 +82,7 @@ class PagesTest {
   }
 
   @Test
+  @Tag("deep")
   void everyCommandWorks() throws IOException {
     Set<List<String>> commands = new HashSet<>();
     for (Path page : pages()) {

@@ -15,6 +15,7 @@ import java.util.TreeMap;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -59,6 +60,12 @@ class PublishedResultsTest {
       RUNS.put(archive.getFileName().toString().replace(RunArchive.SUFFIX, ""),
           Studies.complete(RunStore.load(RunArchive.unpack(archive, home.runs().resolve(".unpacked")))));
     }
+  }
+
+  /// Later test classes of this JVM need the heap.
+  @AfterAll
+  static void forget() {
+    RUNS.clear();
   }
 
   private static void succeeds(String... arguments) {
@@ -126,7 +133,7 @@ class PublishedResultsTest {
 
   @Test
   void everyLinkOfTheSiteStaysInsideIt(@TempDir Path elsewhere) throws IOException {
-    succeeds("report", "--site", elsewhere.resolve("first").toString());
+    succeeds("report", "--site", elsewhere.resolve("first").toString(), "published/cassandra");
     succeeds("report", "--site", elsewhere.resolve("first").toString());
     Path site = Files.move(elsewhere.resolve("first"), elsewhere.resolve("moved"));
 

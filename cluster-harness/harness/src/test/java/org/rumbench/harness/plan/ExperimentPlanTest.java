@@ -17,6 +17,7 @@ import org.rumbench.harness.UserException;
 import org.rumbench.harness.run.PlanText;
 import org.rumbench.result.Goal;
 import org.rumbench.result.GoalFigure;
+import org.rumbench.runtime.Seeds;
 
 /// Goal: an experiment becomes the cells it says, and bad input one line. Method: small files, the real engines.
 class ExperimentPlanTest {
@@ -358,7 +359,7 @@ class ExperimentPlanTest {
   /// What is written is read as the same fault, and anything else is refused with a line.
   @Test
   void anyTextIsAFaultOrRefused() {
-    long seed = System.nanoTime();
+    long seed = Seeds.one(1);
     Random random = new Random(seed);
     List<String> words = List.of("kill", "cut", "clock", "slow-disk", "node=", "at=", "for=", "times=", "millis=", "to=", "way=",
         "nodes", "in", "1", "-3", "2.5", "1e99", "NaN", "phase=run", "=", " ", " ", " ", "\t", "é", "");

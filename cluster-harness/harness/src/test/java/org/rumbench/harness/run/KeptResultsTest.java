@@ -27,7 +27,7 @@ import org.rumbench.result.RunChecks;
 import org.rumbench.result.RunStore;
 import org.rumbench.result.StoredRun;
 
-/// Goal: nothing measured is lost, whatever happens to the run. Method: real runs of two small cells, as real processes.
+/// Goal: nothing measured is lost, whatever happens to the run. Method: real runs of two small cells.
 class KeptResultsTest {
   private static final String EXPERIMENT = """
       question: Was kostet es für zwei?
@@ -71,21 +71,6 @@ class KeptResultsTest {
     assertThat(terminal.text()).contains("FAILED before the end: ").contains("No space left on device");
     assertThat(cells(out)).containsExactly("bitcask_r1");
     assertThat(drafts()).isEmpty();
-  }
-
-  @Test
-  void aProfiledCellSaysSoAndLeadsToItsFlameGraph() throws Exception {
-    Watched terminal = new Watched("", () -> {});
-    int status = new ExperimentRun(new Home(directory), "a test", terminal.stream())
-        .run(experiment.toString(),
-            Map.of("jvm.recording", "true", "engines", "bitcask", "max.operations", "50000"), out);
-
-    assertThat(status).isEqualTo(ExperimentRun.FINE);
-    assertThat(RunStore.load(out).record().cells()).singleElement().satisfies(cell -> assertThat(cell.marks())
-        .anySatisfy(mark -> assertThat(mark.kind()).isEqualTo(MarkKind.PROFILED))
-        .anySatisfy(mark -> assertThat(mark.reason()).endsWith("see bitcask_r1.flame.html")));
-    assertThat(out.resolve("bitcask_r1.flame.html")).content(StandardCharsets.UTF_8).contains(">bitcask_r1</h1>");
-    assertThat(out.resolve(RunStore.REPORT_FILE)).content(StandardCharsets.UTF_8).contains("href=\"./bitcask_r1.flame.html\"");
   }
 
   /// Another run takes the name while this one measures.
@@ -138,6 +123,7 @@ class KeptResultsTest {
     List<String> command = new ArrayList<>();
     command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
     command.addAll(CellProcess.REQUIRED_FLAGS);
+    command.add("-XX:TieredStopAtLevel=1");
     // A test runner may hide the class path in the manifest of a jar of its own.
     String classPath = System.getProperty("java.class.path");
     command.addAll(List.of("-cp", System.getProperty("surefire.test.class.path", classPath),

@@ -17,6 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.rumbench.harness.cell.JvmGuard;
 import org.rumbench.harness.machine.Home;
 import org.rumbench.harness.machine.Machine;
 import org.rumbench.harness.plan.DirectReads;
@@ -93,6 +94,7 @@ class QuickstartMemoryTest {
   @ParameterizedTest
   @ValueSource(booleans = {true, false})
   @Tag("deep")
+  @Tag(JvmGuard.FORKS)
   void designsFitTheBudgetAndTheKernelCountsOnlyDirectReads(boolean isOnDisk) throws IOException, InterruptedException {
     assumeThat(isOnDisk ? DirectReads.temporaryParent().isPresent() : Machine.isInMemory(TMPFS)).isTrue();
     Path out = directory.resolve("run");

@@ -20,6 +20,9 @@ import org.rumbench.harness.plan.Engines;
 import org.rumbench.harness.plan.ExperimentFile;
 import org.rumbench.harness.plan.ExperimentPlan;
 import org.rumbench.harness.run.ComparisonTable;
+import org.rumbench.result.Cell;
+import org.rumbench.result.Mark;
+import org.rumbench.result.MarkKind;
 import org.rumbench.result.RunRecord;
 import org.rumbench.result.RunStore;
 import org.rumbench.runtime.system.JvmFlags;
@@ -41,8 +44,9 @@ class SecretsTest {
   }
 
   @Test
-  void noFileOfAProfiledRunContainsASecret() throws Exception {
-    Process process = start("max.operations=2000");
+  @Tag("deep")
+  void aProfiledRunLeadsToItsFlameGraphAndContainsNoSecret() throws Exception {
+    Process process = start("max.operations=50000");
     String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
     assertThat(process.waitFor()).as(output).isZero();
 
@@ -53,6 +57,14 @@ class SecretsTest {
     RunRecord run = RunStore.load(directory.resolve("run")).record();
     assertThat(ComparisonTable.render(run, run, RunComparison.of(run, run)))
         .contains("may differ between the runs: JDK_JAVA_OPTIONS=-Dlogin=REDACTED");
+
+    Cell cell = run.cells().getFirst();
+    String page = cell.id() + ".flame.html";
+    assertThat(cell.marks()).filteredOn(mark -> mark.kind() == MarkKind.PROFILED).singleElement()
+        .extracting(Mark::reason).asString().endsWith("see " + page);
+    assertThat(directory.resolve("run").resolve(page)).content(StandardCharsets.UTF_8).contains(">" + cell.id() + "</h1>");
+    assertThat(directory.resolve("run").resolve(RunStore.REPORT_FILE)).content(StandardCharsets.UTF_8)
+        .containsPattern("href=\"./[^\"]*\\.flame\\.html\"");
   }
 
   /// The last line that a killed JVM printed is its "Picked up JAVA_TOOL_OPTIONS".

@@ -15,6 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.rumbench.analysis.Estimate;
 import org.rumbench.analysis.StudyView;
+import org.rumbench.runtime.Rotation;
 import org.rumbench.study.BuiltInRun;
 
 class DataSizeStudyTest {
@@ -33,9 +34,9 @@ class DataSizeStudyTest {
 
   @Test
   @Tag("deep")
-  @Tag("nightly")
   void theForecastStandsBesideEachSizeAndContinuesToOneTerabyte(@TempDir Path directory)
       throws IOException, InterruptedException {
+    Rotation.assumeQuarter(1);
     Files.writeString(directory.resolve("small.yaml"), Files.readString(Path.of("../../workloads/experiments/data-size.yaml"))
         .replaceFirst("\\[10000, .*]", "[10000, 30000]"));
     BuiltInRun run = BuiltInRun.of(directory, "small.yaml", "engines=size-tiered,universal");

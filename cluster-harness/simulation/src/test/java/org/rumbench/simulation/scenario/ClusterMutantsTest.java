@@ -10,6 +10,7 @@ import java.util.function.LongFunction;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.rumbench.analysis.history.Violation;
+import org.rumbench.runtime.Rotation;
 import org.rumbench.testkit.mutant.PatchedSources;
 
 /// The checks find every bug planted into the quorum store, and nothing in the store without it.
@@ -36,7 +37,7 @@ class ClusterMutantsTest {
     String only = System.getProperty("mutants.only", ".*");
     List<String> survivors = new ArrayList<>();
     try (PatchedSources sources = new PatchedSources(SOURCES, PACKAGES)) {
-      ClusterMutants.all().parallelStream().filter(each -> each.mutant().name().matches(only)).forEach(planted -> {
+      Rotation.of(ClusterMutants.all()).parallelStream().filter(each -> each.mutant().name().matches(only)).forEach(planted -> {
         LongFunction<List<Violation>> judge = judge(planted, sources.loader(planted.mutant()));
         LongFunction<List<Violation>> real = judge(planted, getClass().getClassLoader());
         long seed = planted.seed() - 1;

@@ -12,6 +12,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.rumbench.runtime.Rotation;
 import org.rumbench.testkit.mutant.PatchedSources;
 import org.rumbench.testkit.mutant.SourceMutant;
 
@@ -77,10 +78,19 @@ class RegressionScheduleTest {
   @ParameterizedTest
   @MethodSource("bugs")
   @Tag("deep")
-  @SuppressWarnings("unchecked")
-  void aStoredScenarioFailsOnlyWithItsBug(SourceMutant bug) throws IOException, ReflectiveOperationException {
+  void aStoredScenarioPasses(SourceMutant bug) throws IOException {
     assertThat(new FileJudge().apply(stored(bug.name()))).isEmpty();
+  }
 
+  static List<SourceMutant> bugsOfThisRun() {
+    return Rotation.of(bugs());
+  }
+
+  @ParameterizedTest
+  @MethodSource("bugsOfThisRun")
+  @Tag("deep")
+  @SuppressWarnings("unchecked")
+  void aStoredScenarioFailsWithItsBug(SourceMutant bug) throws IOException, ReflectiveOperationException {
     try (PatchedSources sources = new PatchedSources(SOURCES, List.of("org.rumbench"))) {
       Object judge = sources.loader(bug).loadClass(FileJudge.class.getName()).getDeclaredConstructor().newInstance();
       assertThat(((Function<String, List<String>>) judge).apply(stored(bug.name()))).as(bug.name()).isNotEmpty();

@@ -32,6 +32,7 @@ class ForecastTest {
   /// Every record overwritten three times.
   @ParameterizedTest
   @ValueSource(strings = {"0.25", "0.4", "0.6", "0.8"})
+  @Tag("deep")
   void holdsForWritesAndSpace(String deadFraction) {
     ForecastFixture fixture = ForecastFixture.loaded(design(deadFraction), RECORDS);
     LedgerSnapshot before = fixture.ledger();

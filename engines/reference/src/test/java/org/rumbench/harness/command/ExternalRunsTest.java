@@ -18,6 +18,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.rocksdb.RocksDB;
 import org.rumbench.analysis.Metric;
+import org.rumbench.harness.cell.JvmGuard;
 import org.rumbench.harness.machine.Home;
 import org.rumbench.harness.plan.Engines;
 import org.rumbench.harness.plan.ExperimentFile;
@@ -28,10 +29,12 @@ import org.rumbench.reference.library.LmdbFactory;
 import org.rumbench.result.Cell;
 import org.rumbench.result.RunChecks;
 import org.rumbench.result.RunStore;
+import org.rumbench.runtime.Rotation;
 import org.rumbench.testkit.kill.OnTheBuildsDisk;
 
 /// Whole runs with external engines. Times decide nothing.
 @Tag("deep")
+@Tag(JvmGuard.FORKS)
 class ExternalRunsTest {
   private static final String EXPERIMENT = """
       question: What do external engines cost?
@@ -72,8 +75,8 @@ class ExternalRunsTest {
   }
 
   @Test
-  @Tag("nightly")
   void aReplicaWritesWhatTheBareEngineDoesWithoutTheBytesOfOtherNodes() throws Exception {
+    Rotation.assumeQuarter(2);
     String designs = "designs: [rocksdb-leveled, sqlite, native]\n";
     Map<String, String> given = new TreeMap<>(Map.of("workload.records", "1000", "workload.overwrites", "3",
         "engine.rocksdb-leveled.memtableBytes", "128k", "engine.native.library", LmdbFactory.build("lmdb", "", "").toString()));

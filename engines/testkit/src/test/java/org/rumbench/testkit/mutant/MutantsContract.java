@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.rumbench.runtime.Rotation;
 import org.rumbench.testkit.TestedDesign;
 
 /// The general tests find every bug planted into a design, and nothing in the design without it.
@@ -67,7 +68,7 @@ public interface MutantsContract {
     List<String> controls;
     try (PatchedSources sources = new PatchedSources(sourceRoots(), packages())) {
       MutantHunt hunt = new MutantHunt(sources, Finders.of(design -> contractOf(design.name())));
-      outcomes = planted().parallelStream()
+      outcomes = Rotation.of(planted()).parallelStream()
           .map(planted -> searched > 0 ? hunt.search(planted, searched) : hunt.hunt(planted, SEARCHED_SEEDS))
           .toList();
       controls = hunt.controls(outcomes);

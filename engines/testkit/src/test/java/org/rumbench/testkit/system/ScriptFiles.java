@@ -1,5 +1,7 @@
 package org.rumbench.testkit.system;
 
+import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
+
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;
@@ -9,6 +11,7 @@ import java.nio.file.FileSystem;
 import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -23,12 +26,16 @@ import org.rumbench.testkit.script.ScriptText;
 /// Scripts kept as files: `scripts/*.script` on the test class path for every design, `scripts/DESIGN/*.script` for one;
 /// in the same way `crashes`, `faults` and `damages`, for those that are cut, failed or damaged everywhere.
 public final class ScriptFiles {
+  /// JUnit's default timeout does not reach dynamic tests.
+  private static final Duration TIMEOUT = Duration.ofMinutes(10);
+
   private ScriptFiles() {}
 
   /// One test for each script in `folder` for a design, named as its file; `replay` throws when it fails.
   public static Stream<DynamicTest> tests(String folder, String design, Consumer<Script> replay) {
     return in(folder, design).entrySet().stream()
-        .map(entry -> DynamicTest.dynamicTest(entry.getKey(), () -> replay.accept(entry.getValue())));
+        .map(entry -> DynamicTest.dynamicTest(
+            entry.getKey(), () -> assertTimeoutPreemptively(TIMEOUT, () -> replay.accept(entry.getValue()))));
   }
 
   private static SortedMap<String, Script> in(String folders, String design) {

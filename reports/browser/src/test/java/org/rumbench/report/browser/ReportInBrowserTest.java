@@ -58,7 +58,7 @@ class ReportInBrowserTest {
     int status = new ExperimentRun(new Home(Path.of("../..").toRealPath()), "a test",
         new PrintStream(OutputStream.nullOutputStream(), true, StandardCharsets.UTF_8)).run("quickstart",
             Map.of("target", "simulated", "engines", "leveled,bitcask", "workload.records", "2000", "max.seconds", "3",
-                "run.seconds", "3", "run.rate", "1000"), run);
+                "run.seconds", "3", "run.rate", "1000", "jvm.compiler", "c1", "jvm.gc", "serial"), run);
     assertThat(status).isEqualTo(ExperimentRun.FINE);
     PAGES.put("quickstart", run.resolve(RunStore.REPORT_FILE));
 
