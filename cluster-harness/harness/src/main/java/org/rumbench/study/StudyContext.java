@@ -18,10 +18,11 @@ import org.rumbench.workload.Driver;
 /// @param time       the cell's clock, real or simulated
 /// @param startNanos the start of the cell on that clock
 /// @param isStopped  whether the user has interrupted the cell
+/// @param onIdle     tells the cell that the probe waits on purpose, which is no hang
 /// @param probes     the cell's probes
 public record StudyContext(
     PlannedCell cell, String cellId, Path output, MeasuredTarget target, Driver driver, CellTime time, long startNanos,
-    BooleanSupplier isStopped, Probes probes) {
+    BooleanSupplier isStopped, Runnable onIdle, Probes probes) {
 
   /// The cell's settings.
   public Configuration settings() {

@@ -93,7 +93,8 @@ final class CellRun {
       long startNanos = time.loop().nanos();
       probes.open(new StudyContext(
           new PlannedCell(order.design(), order.sweep(), order.repeat(), settings, order.phases(), order.role()),
-          order.id(), Path.of(order.output()), target, running, time, startNanos, () -> isStopped, probes));
+          order.id(), Path.of(order.output()), target, running, time, startNanos, () -> isStopped,
+          activity::onActivity, probes));
       CellAssembly assembly = new CellAssembly(
           order, spec, entropy, liveBytes, time.loop()::nanos, startNanos, target::lastFailure, probes);
       if (share.isPart()) {

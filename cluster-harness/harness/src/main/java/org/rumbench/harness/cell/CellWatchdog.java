@@ -9,6 +9,7 @@ import java.util.function.BiConsumer;
 import org.rumbench.harness.machine.UncaughtException;
 import org.rumbench.harness.plan.Configuration;
 import org.rumbench.harness.plan.Settings;
+import org.rumbench.storage.system.KilledDiskException;
 
 /// Aborts a cell in which a thread has an uncaught exception, or which hangs: it completes no operation and no
 /// background work for [Settings#HANG_SECONDS]. Any thread.
@@ -78,6 +79,10 @@ final class CellWatchdog implements Thread.UncaughtExceptionHandler, AutoCloseab
 
   @Override
   public void uncaughtException(Thread thread, Throwable exception) {
+    // The callbacks of an embedded node still run for a moment after a planned kill.
+    if (UncaughtException.rootCause(exception) instanceof KilledDiskException) {
+      return;
+    }
     try {
       abort(UncaughtException.line(thread, exception), UncaughtException.trace(exception));
     } finally {

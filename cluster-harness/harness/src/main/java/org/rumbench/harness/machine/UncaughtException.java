@@ -28,7 +28,8 @@ public final class UncaughtException {
     return lines;
   }
 
-  private static Throwable rootCause(Throwable exception) {
+  /// The last of the chain of causes.
+  public static Throwable rootCause(Throwable exception) {
     Throwable root = exception;
     for (int depth = 0; depth < MAX_CAUSES && root.getCause() != null; depth++) {
       root = root.getCause();

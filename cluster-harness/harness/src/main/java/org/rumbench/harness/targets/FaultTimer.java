@@ -4,8 +4,9 @@ import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
+import org.rumbench.runtime.system.Failures;
 
-/// The thread on which the faults of a real cluster begin and end. It keeps the failure of a task.
+/// The thread on which the faults of a real cluster begin and end. It keeps and reports the failure of a task.
 public final class FaultTimer implements AutoCloseable {
   private final ScheduledThreadPoolExecutor thread =
       new ScheduledThreadPoolExecutor(1, Thread.ofPlatform().daemon().name("faults").factory());
@@ -17,7 +18,12 @@ public final class FaultTimer implements AutoCloseable {
       try {
         task.run();
       } catch (RuntimeException | Error e) {
-        fail(new IllegalStateException("fault '" + what + "' could not be injected: " + e, e));
+        RuntimeException named = new IllegalStateException("fault '" + what + "' could not be injected: " + e, e);
+        fail(named);
+        // Closing interrupts the task.
+        if (!thread.isShutdown()) {
+          Failures.report(named);
+        }
       }
     }, delayNanos, TimeUnit.NANOSECONDS);
   }

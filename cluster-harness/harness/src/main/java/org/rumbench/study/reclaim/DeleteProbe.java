@@ -56,7 +56,10 @@ final class DeleteProbe implements Probe, OperationObserver {
 
   private void purge() {
     long graceEndNanos = lastDeleteNanos + TimeUnit.SECONDS.toNanos(StoreKeys.PURGE_GRACE.in(context.settings()) + 1);
-    context.time().runUntil(() -> context.time().loop().nanos() > graceEndNanos || context.isStopped().getAsBoolean());
+    context.time().runUntil(() -> {
+      context.onIdle().run();
+      return context.time().loop().nanos() > graceEndNanos || context.isStopped().getAsBoolean();
+    });
     double readBefore = timeline.repairRead();
     await(0, node -> node.purges().request());
     timeline.observations().put(SpaceTimeline.REPAIR_READ, timeline.repairRead() - readBefore);

@@ -79,7 +79,10 @@ final class SpaceTimeline implements OperationObserver {
   }
 
   private void sample(String label) {
-    List<NodeSample> nodes = context.target().sample();
+    context.target().trySample().ifPresent(nodes -> record(label, nodes));
+  }
+
+  private void record(String label, List<NodeSample> nodes) {
     observations.put(key(DISK, label),
         perCopy(nodes, node -> node.ledger().space().live().plus(node.ledger().space().pinned()).allocatedBytes()));
     observations.put(key(WRITTEN, label), perCopy(nodes, SpaceTimeline::writtenBytes) - initialWritten);

@@ -105,6 +105,13 @@ class CellAbortTest {
     assertThat(status).as("%s", terminal).isIn(ExperimentRun.FINE, ExperimentRun.OVERLOADED);
   }
 
+  @Test
+  void whatAKilledNodeThrowsIsNoFailure() throws Exception {
+    int status = run(Fault.CALLBACK_AFTER_KILL, "run.seconds=1");
+
+    assertThat(status).as("%s", terminal).isIn(ExperimentRun.FINE, ExperimentRun.OVERLOADED);
+  }
+
   /// The first warning of the cell, which must have failed.
   private String failure(Fault fault, String... settings) throws IOException, InterruptedException {
     int status = run(fault, settings);
@@ -113,7 +120,8 @@ class CellAbortTest {
     assertThat(RunChecks.verify(directory.resolve("run"))).isEmpty();
     Cell cell = RunStore.load(directory.resolve("run")).record().cells().getFirst();
     assertThat(cell.isComplete()).isFalse();
-    String reason = cell.marks().stream().filter(mark -> mark.kind() == MarkKind.FAILED).findFirst().orElseThrow().reason();
+    String reason =
+        cell.marks().stream().filter(mark -> mark.kind() == MarkKind.FAILED).findFirst().orElseThrow().reason();
     assertThat(terminal.toString(UTF_8)).contains("FAILED: " + reason);
     return reason;
   }
@@ -124,7 +132,8 @@ class CellAbortTest {
       out.putNextEntry(new ZipEntry("META-INF/services/" + EngineFactory.class.getName()));
       out.write(FaultyFactory.class.getName().getBytes(UTF_8));
     }
-    Map<String, String> given = new TreeMap<>(Map.of(Plugins.PATH, jar.toString(), "engine.faulty.fault", fault.name()));
+    Map<String, String> given =
+        new TreeMap<>(Map.of(Plugins.PATH, jar.toString(), "engine.faulty.fault", fault.name()));
     for (String setting : settings) {
       given.put(setting.substring(0, setting.indexOf('=')), setting.substring(setting.indexOf('=') + 1));
     }

@@ -23,8 +23,10 @@ import org.rumbench.runtime.Job;
 import org.rumbench.runtime.JobHandle;
 import org.rumbench.runtime.Priority;
 import org.rumbench.runtime.Step;
+import org.rumbench.runtime.system.Failures;
 import org.rumbench.storage.IoPurpose;
 import org.rumbench.storage.StorageFile;
+import org.rumbench.storage.system.KilledDiskException;
 
 /// The plugin `faulty`: `leveled` with the one fault that its option `fault` names.
 public final class FaultyFactory implements EngineFactory {
@@ -34,6 +36,8 @@ public final class FaultyFactory implements EngineFactory {
     GET_THROWS,
     GET_HANGS,
     OWN_THREAD_THROWS,
+    /// No fault of a cell: a callback of a killed node finds its disk gone.
+    CALLBACK_AFTER_KILL,
     /// No fault of a cell: the first settling writes slowly for [#SLOW_SECONDS].
     SETTLES_SLOWLY
   }
@@ -107,13 +111,18 @@ public final class FaultyFactory implements EngineFactory {
           throw new ArithmeticException("planted");
         });
       }
+      if (fault == Fault.CALLBACK_AFTER_KILL && calls.incrementAndGet() == FAULTY_GET) {
+        Failures.report(new IllegalStateException("cannot store a hint", new KilledDiskException()));
+      }
       inner.get(key, offset, length, purpose, nowMillis, result);
     }
 
     @Override
     public JobHandle settle() {
       boolean isSlow = fault == Fault.SETTLES_SLOWLY && calls.incrementAndGet() == 1;
-      return isSlow ? context.environment().scheduler().submit(new SlowWrites(context), Priority.BACKGROUND) : inner.settle();
+      return isSlow
+          ? context.environment().scheduler().submit(new SlowWrites(context), Priority.BACKGROUND)
+          : inner.settle();
     }
   }
 

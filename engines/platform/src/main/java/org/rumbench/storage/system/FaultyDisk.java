@@ -16,7 +16,7 @@ import org.rumbench.storage.StorageFile;
 /// Sits between a process and its disk in real time: it can kill the process, make it hang at its next call, or slow
 /// down reads and writes. It outlives the process lives, each of which gets its own storage from [#over].
 ///
-/// After [#kill] every call of that life throws [IllegalStateException] "killed", and its completions are never called;
+/// After [#kill] every call of that life throws [KilledDiskException], and its completions are never called;
 /// what was handed over before stays. Any thread.
 public final class FaultyDisk {
   /// Short waits take longer than they should, so the time that calls owe is added up until it reaches this.
@@ -65,7 +65,7 @@ public final class FaultyDisk {
       awaitRelease();
     }
     if (dead.get()) {
-      throw new IllegalStateException("killed");
+      throw new KilledDiskException();
     }
   }
 

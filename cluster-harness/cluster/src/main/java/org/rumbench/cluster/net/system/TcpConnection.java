@@ -156,7 +156,8 @@ final class TcpConnection extends ChannelInboundHandlerAdapter implements Connec
         ChannelFuture _ = channel.close();
       }
     });
-    Future<?> _ = channel.eventLoop().schedule(this::closeNow, LINGER_SECONDS, TimeUnit.SECONDS);
+    Future<?> _ =
+        channel.eventLoop().schedule(() -> Failures.reportFrom(this::closeNow), LINGER_SECONDS, TimeUnit.SECONDS);
   }
 
   private void closeNow() {
@@ -190,7 +191,8 @@ final class TcpConnection extends ChannelInboundHandlerAdapter implements Connec
   public void channelActive(ChannelHandlerContext context) {
     long tickMicros = owner.options().idleTimeoutMillis() * 1_000L / TICKS_PER_IDLE_TIMEOUT;
     if (tickMicros > 0) {
-      ticks = channel.eventLoop().scheduleWithFixedDelay(this::tick, tickMicros, tickMicros, TimeUnit.MICROSECONDS);
+      ticks = channel.eventLoop().scheduleWithFixedDelay(
+          () -> Failures.reportFrom(this::tick), tickMicros, tickMicros, TimeUnit.MICROSECONDS);
     }
     if (owner.options().tls() == null) {
       open();
