@@ -22,7 +22,8 @@ import org.rumbench.runtime.DeterminismRules;
 
 /// The rules inside each module. [HouseRulesTest] runs them, so that the classes are imported only once.
 final class ModuleRules {
-  private static final String[] SIMULATED = {"org.rumbench.runtime..", "org.rumbench.storage..", "org.rumbench.coding..",
+  private static final String[] SIMULATED = {
+      "org.rumbench.runtime..", "org.rumbench.storage..", "org.rumbench.coding..",
       "org.rumbench.lsm..", "org.rumbench.memory..", "org.rumbench.cluster..", "org.rumbench.simulation.."};
 
   private ModuleRules() {}

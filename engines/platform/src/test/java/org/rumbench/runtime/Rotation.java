@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import java.util.List;
 import java.util.stream.IntStream;
 
-/// Divides the tests of the checkers, and a few very slow tests, into four quarters. `-Drotation=Q` runs quarter Q, from
-/// 0 to 3; without it, all run.
+/// Divides the tests of the checkers, and a few very slow tests, into four quarters. `-Drotation=Q` runs quarter Q,
+/// from 0 to 3; without it, all run.
 public final class Rotation {
   private static final int QUARTERS = 4;
 

@@ -29,7 +29,8 @@ final class InProcessCell implements RunningCell {
         .unstarted(() -> exit.complete(CellMain.measure(request, run, output::add)));
     Thread.UncaughtExceptionHandler before = Thread.getDefaultUncaughtExceptionHandler();
     // A thread cannot be killed, so a cell that hangs is left behind.
-    try (CellWatchdog watchdog = new CellWatchdog(run, request.settings(), driver, this::onAbort, () -> exit.complete(1))) {
+    try (CellWatchdog watchdog =
+        new CellWatchdog(run, request.settings(), driver, this::onAbort, () -> exit.complete(1))) {
       Thread.setDefaultUncaughtExceptionHandler(watchdog);
       watchdog.start();
       driver.start();

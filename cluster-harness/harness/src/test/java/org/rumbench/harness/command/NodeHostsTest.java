@@ -230,7 +230,8 @@ class NodeHostsTest {
         Stream.concat(remote.stream(), Stream.of("max.seconds=2", "run.seconds=2", "storage=channel")).toArray(String[]::new)));
     assertThat(quickstart.exit().join()).as("%s", quickstart.output()).isIn(0, 3);
     TestNodes.Started loss = commands.process(command(builtIn("node-loss"), "loss",
-        Stream.concat(remote.stream(), Stream.of("run.seconds=5", "faults=kill node=4 at=1 for=2")).toArray(String[]::new)));
+        Stream.concat(remote.stream(), Stream.of("run.seconds=5", "faults=kill node=4 at=1 for=2"))
+            .toArray(String[]::new)));
     assertThat(loss.exit().join()).as("%s", loss.output()).isIn(0, 3);
 
     RunRecord record = record("quickstart");

@@ -33,14 +33,14 @@ import org.rumbench.runtime.system.SystemRuntime;
 import org.rumbench.storage.IoPurpose;
 import org.rumbench.storage.Storage;
 
-/// Reads the directories of standalone nodes of an earlier release, without starting them. Of their 500 keys every fifth
-/// was deleted and purged, and every seventh has a TTL of 50 years.
+/// Reads the directories of standalone nodes of an earlier release, without starting them. Of their 500 keys every
+/// fifth was deleted and purged, and every seventh has a TTL of 50 years.
 public final class GoldenNodes {
   private static final int KEYS = 500;
 
   private GoldenNodes() {}
 
-  /// Checks that every owner has its records and no deleted one, and returns the nodes' designs in order of their names.
+  /// Checks that every owner has its records and no deleted one, and returns the nodes' designs by their names.
   /// `name` is that of an archive in `src/test/resources/golden` of the module under test.
   public static Set<String> check(String name, int nodes, Path directory) throws IOException {
     try (ZipFile zip = new ZipFile("src/test/resources/golden/" + name + ".zip")) {

@@ -292,7 +292,6 @@ class ResumeTest {
   private Process start(String... arguments) throws IOException {
     List<String> command = new ArrayList<>(List.of(Path.of(System.getProperty("java.home"), "bin", "java").toString()));
     command.addAll(CellProcess.REQUIRED_FLAGS);
-    command.add("-XX:TieredStopAtLevel=1");
     command.addAll(List.of("-XX:TieredStopAtLevel=1", "-cp", System.getProperty("java.class.path"),
         "-Drumbench.home=" + directory, Main.class.getName()));
     command.addAll(List.of(arguments));

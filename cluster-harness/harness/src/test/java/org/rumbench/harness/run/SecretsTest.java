@@ -62,7 +62,8 @@ class SecretsTest {
     String page = cell.id() + ".flame.html";
     assertThat(cell.marks()).filteredOn(mark -> mark.kind() == MarkKind.PROFILED).singleElement()
         .extracting(Mark::reason).asString().endsWith("see " + page);
-    assertThat(directory.resolve("run").resolve(page)).content(StandardCharsets.UTF_8).contains(">" + cell.id() + "</h1>");
+    assertThat(directory.resolve("run").resolve(page)).content(StandardCharsets.UTF_8)
+        .contains(">" + cell.id() + "</h1>");
     assertThat(directory.resolve("run").resolve(RunStore.REPORT_FILE)).content(StandardCharsets.UTF_8)
         .containsPattern("href=\"./[^\"]*\\.flame\\.html\"");
   }

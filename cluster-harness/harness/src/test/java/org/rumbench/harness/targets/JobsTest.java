@@ -9,6 +9,7 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.rumbench.runtime.Entropy;
@@ -22,6 +23,7 @@ class JobsTest {
 
   @Test
   @EnabledIfSystemProperty(named = "os.name", matches = "Linux")
+  @Tag("deep")
   void filesOfAnOutsideEngineAreDroppedAndWhatStaysIsRefused() throws IOException {
     Path directory = Files.createTempDirectory(Files.createDirectories(Path.of("target")), "cold-");
     Path own = Files.createDirectory(directory.resolve("own"));

@@ -23,7 +23,8 @@ class GoldenLibraryTest {
     Path library = LmdbFactory.build(Path.of("src/test/resources/golden/abi-1"), "abi1", "", "");
     Design design = new Design(new NativeFactory(), new TreeMap<>(Map.of("library", library.toString())));
     try (RealStore store = RealStore.open(design, Backend.CHANNEL, directory)) {
-      store.write(List.of(new Edit.Put("kept", 1, 20, 0), new Edit.Put("gone", 2, 20, 0)), Durability.BUFFERED, _ -> {});
+      store.write(
+          List.of(new Edit.Put("kept", 1, 20, 0), new Edit.Put("gone", 2, 20, 0)), Durability.BUFFERED, _ -> {});
       store.write(List.of(new Edit.Delete("gone", 3)), Durability.BUFFERED, _ -> {});
       store.drive(store.engine().flush());
     }

@@ -22,7 +22,8 @@ class ThreadLanesTest {
     Task later = new Task(() -> {});
 
     try (SystemRuntime runtime = SystemRuntime.start(1);
-        ThreadLanes lanes = new ThreadLanes("test", 1, runtime.environmentWithOwnLoop("test", Entropy.of(1)).scheduler())) {
+        ThreadLanes lanes =
+            new ThreadLanes("test", 1, runtime.environmentWithOwnLoop("test", Entropy.of(1)).scheduler())) {
       lanes.submit(0, failing);
       lanes.submit(0, later);
 
