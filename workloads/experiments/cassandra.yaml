@@ -19,7 +19,7 @@ settings:
   durability: buffered
   # Few writers, so that compaction keeps up during the warm-up.
   load.inFlight: 4
-  max: {seconds: 10, extraSeconds: 5}
+  max: {seconds: 10}
   run: {seconds: 15, rate: 150}
   # As in Cassandra: flushes of 3.6 MiB, no extra size-tiered compactions, a fixed level 1 of ten SSTables, a level 0
   # that is compacted once it exceeds one SSTable, and deeper levels in round-robin order.

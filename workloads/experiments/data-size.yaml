@@ -15,7 +15,7 @@ settings:
   workload.ycsb: {fieldcount: 1, fieldlength: 1000}
   # Writes wait for compaction, so that a slow disk does not change the counts through a backlog.
   engine.*.debtStopBytes: 1
-  max: {seconds: 1, extraSeconds: 0}
+  max: {seconds: 1}
 phases: [max]
 sweep:
   workload.records: [10000, 30000, 100000, 300000, 1000000]

@@ -15,7 +15,7 @@ settings:
   deletes.share: 0.5
   durability: buffered
   floor: false
-  warm: {inFlight: 2, seconds: 5, extraSeconds: 0}
+  warm: {inFlight: 2, seconds: 5}
   before: {rate: 300, seconds: 2}
   deleting: {rate: 3000, seconds: 15} # An upper bound: the last delete ends the phase, after about 10 s.
   deleted: {rate: 300, seconds: 2}

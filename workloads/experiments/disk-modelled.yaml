@@ -17,7 +17,7 @@ settings:
   floor: false
   workload: {spec: a, keyBytes: 16, update: whole-record, distribution: uniform}
   workload.ycsb: {fieldcount: 1, fieldlength: 1000}
-  read: {arrival: closed, inFlight: 1, seconds: 3, extraSeconds: 0}
+  read: {arrival: closed, inFlight: 1, seconds: 3}
   run: {seconds: 12, rate: 2000}
 phases: [read, run]
 figures: [read.read-p50, read.read-p99, read-p50, read-p99]

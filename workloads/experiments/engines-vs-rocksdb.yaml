@@ -30,7 +30,7 @@ settings:
   cluster.backgroundThreads: 2
   jvm.heapMiB: 512
   load.inFlight: 1
-  warm: {inFlight: 1, seconds: 3, extraSeconds: 0}
+  warm: {inFlight: 1, seconds: 3}
   max: {inFlight: 1, seconds: 5, extraSeconds: 3}
   overwrite: {inFlight: 1, seconds: 900, overwrites: 2, settle: true}
   paced: {inFlight: 1024, seconds: 900, overwrites: 3, rate: 12000}

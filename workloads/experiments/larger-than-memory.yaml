@@ -14,8 +14,8 @@ settings:
   workload: {spec: a, keyBytes: 16, update: whole-record, distribution: uniform}
   workload.ycsb.fieldcount: 1
   cluster: {storageThreads: 4, ownBackgroundThreads: true}
-  read: {arrival: closed, inFlight: 64, seconds: 3, extraSeconds: 0}
-  max: {seconds: 5, extraSeconds: 0}
+  read: {arrival: closed, inFlight: 64, seconds: 3}
+  max: {seconds: 5}
   run: {seconds: 12, commonShare: 0.2}
 phases: [read, max, run]
 points:

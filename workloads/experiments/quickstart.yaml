@@ -12,7 +12,7 @@ settings:
   durability: buffered
   jvm.warmUpSeconds: 25
   slowRequests: open-loop
-  max: {settle: true, extraSeconds: 4}
+  max: {settle: true}
 phases:
   - max
   # One offered rate for all designs, with CPU headroom. rateShare applies only with --set run.rateOf=own.

@@ -13,7 +13,7 @@ settings:
   cluster: {nodes: 3, replicas: 3, readQuorum: 2, writeQuorum: 2, ownBackgroundThreads: true}
   durability: buffered
   jvm.warmUpSeconds: 10
-  max: {settle: true, extraSeconds: 4}
+  max: {settle: true}
 phases:
   - max
   - {name: run, seconds: 20, commonShare: 0.2}

@@ -13,6 +13,6 @@ settings:
   floor: false
   workload: {spec: a, records: 20000, update: whole-record}
   memory.autoRatio: 5
-  max: {seconds: 1, extraSeconds: 0}
+  max: {seconds: 1}
 phases: [max]
 figures: [engine-write, file-reads, engine-space-mean]

@@ -9,6 +9,7 @@ import org.rumbench.result.LatencyKind;
 import org.rumbench.result.OperationCount;
 import org.rumbench.result.Phase;
 import org.rumbench.result.ProcessUse;
+import org.rumbench.result.Steadiness;
 import org.rumbench.result.SteadyRate;
 
 /// What happened in each phase, in addition to its figures: outcomes, how steady the rate was, and what machine and
@@ -61,8 +62,15 @@ final class PhaseTables {
     if (rate != null) {
       table.row(cell.id(), List.of(phase.name(), Text.number(rate.operationsPerSecond()),
           Integer.toString(rate.seconds()), Text.number(100 * rate.driftRatio()), Text.number(100 * rate.noiseRatio()),
-          rate.isSteady() ? "yes" : "no"));
+          steadiness(rate)));
     }
+  }
+
+  private static String steadiness(SteadyRate rate) {
+    if (Steadiness.of(rate).isDrifting()) {
+      return "no";
+    }
+    return rate.isSteady() ? "yes" : "undecided";
   }
 
   private static void machine(Table table, Cell cell, Phase phase) {

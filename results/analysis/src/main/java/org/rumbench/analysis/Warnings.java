@@ -4,8 +4,6 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.rumbench.result.Cell;
@@ -16,11 +14,8 @@ import org.rumbench.result.Phase;
 /// Decides which warnings of a cell affect a metric: a busy machine changes no byte count, and an overloaded phase
 /// changes no latency of another phase.
 ///
-/// A stored warning has its scope at the start of its reason. One that names no phase applies to every phase.
+/// A warning that names no phase applies to every phase.
 public final class Warnings {
-  private static final Pattern PHASE = Pattern.compile("(?:driver \\d+: )?(?:(?:rate|throughput) of )?phase ([^ :]+)");
-  private static final Pattern STUDY = Pattern.compile("study ([a-z0-9-]+):");
-  private static final Pattern AMPLIFICATION = Pattern.compile("(?:driver \\d+: )?amplification:");
   /// Keys of the metrics that settle only after the data have been overwritten several times.
   private static final Set<String> NEED_OVERWRITES = Set.of("engine-write", "engine-write-burst", "cluster-write",
       "storage-write", "table-write", "table-read", "file-reads", "file-bytes", "read-sources", "read-blocks",
@@ -35,7 +30,8 @@ public final class Warnings {
   public static List<MarkKind> on(Cell cell, Metric metric) {
     boolean isOfRun = metric.equals(Metric.STALE_READS) && cell.phase(Phase.RUN).isPresent();
     String phase = isOfRun ? Phase.RUN : metric.spec().phase();
-    return cell.marks().stream().filter(mark -> affects(mark, metric, phase)).map(Mark::kind).distinct().toList();
+    return cell.marks().stream().filter(mark -> affects(mark.scoped(), metric, phase))
+        .map(Mark::kind).distinct().toList();
   }
 
   /// Whether a warning casts doubt on a value; the others only say how it was obtained.
@@ -55,6 +51,8 @@ public final class Warnings {
       case OVERLOADED -> "Overloaded, the offered rate was not sustained";
       case DISTURBED -> "Disturbed by other load on the machine";
       case NOT_STEADY -> "Not steady, a longer run may differ";
+      case UNSETTLED -> "Unsettled, more writes or a lower rate may change it";
+      case TOO_SHORT -> "Too short, a longer phase may differ";
       case NOT_DURABLE -> "Not durable, fsync did not reach a disk";
       case OVER_BUDGET -> "Over budget, with more memory than the others";
       case EMPTY_STORE -> "Measured on a nearly empty store";
@@ -67,20 +65,17 @@ public final class Warnings {
   }
 
   private static boolean affects(Mark mark, Metric metric, @Nullable String phase) {
-    Matcher study = STUDY.matcher(mark.reason());
-    if (mark.kind() == MarkKind.NOT_STEADY && study.lookingAt()) {
-      return metric.key().startsWith(study.group(1) + ".");
+    if (mark.study() != null) {
+      return metric.key().startsWith(mark.study() + ".");
     }
     boolean isOfLoad = Phase.LOAD.equals(phase);
-    Matcher named = PHASE.matcher(mark.reason());
-    boolean isInScope = phase == null || !named.lookingAt() || named.group(1).equals(phase);
+    boolean isInScope = phase == null || mark.phase() == null || phase.equals(mark.phase());
     return switch (mark.kind()) {
       case OVERLOADED -> metric.isLatency() && isInScope;
       // Loading is not checked for disturbance, so the other phases are the only evidence.
       case DISTURBED -> metric.isTimed() && (isInScope || isOfLoad);
-      case NOT_STEADY -> AMPLIFICATION.matcher(mark.reason()).lookingAt()
-          ? NEED_OVERWRITES.contains(metric.key())
-          : metric.isTimed() && phase != null && isInScope;
+      case NOT_STEADY, TOO_SHORT -> metric.isTimed() && phase != null && isInScope;
+      case UNSETTLED -> NEED_OVERWRITES.contains(metric.key());
       case NO_BACKGROUND -> metric.isTimed() && phase != null && !isOfLoad;
       case NOT_DURABLE -> metric.isTimed() || metric.equals(Metric.STORAGE_WRITE);
       // The excess memory is itself a valid result; what it bought is not.

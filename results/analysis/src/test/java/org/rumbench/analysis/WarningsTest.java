@@ -11,6 +11,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.rumbench.result.Cell;
 import org.rumbench.result.Direction;
 import org.rumbench.result.Mark;
+import org.rumbench.result.MarkCause;
 import org.rumbench.result.MarkKind;
 import org.rumbench.result.MetricKind;
 import org.rumbench.result.MetricSpec;
@@ -66,6 +67,18 @@ class WarningsTest {
       Metric metric = Metric.stored(MetricSpec.of(key, key, "×", Direction.LOWER, MetricKind.COUNT));
       assertThat(Warnings.on(cell, metric)).as(key).containsExactly(MarkKind.NOT_STEADY);
     }
+  }
+
+  @Test
+  void theScopeIsDataAndNoWordingChangesIt() throws IOException {
+    Cell cell = marked(MarkKind.DISTURBED, "");
+    Mark disturbed =
+        new Mark(MarkKind.DISTURBED, MarkCause.STEAL_TIME, "phase run: says the sentence").inPhase(Phase.MAX);
+    Mark unsettled = new Mark(MarkKind.UNSETTLED, MarkCause.BACKLOG, "in other words");
+
+    assertThat(affected(cell.withMarks(List.of(disturbed)))).containsExactly(Metric.MAX_THROUGHPUT);
+    assertThat(affected(cell.withMarks(List.of(unsettled)))).containsExactly(Metric.ENGINE_WRITE);
+    assertThat(affected(cell.withMarks(List.of(unsettled.ofStudy("flash"))))).isEmpty();
   }
 
   @Test

@@ -76,7 +76,7 @@ public record Floor(
   }
 
   private static boolean concerns(Mark mark, String phase) {
-    return mark.reason().startsWith("phase " + phase + " ") || mark.reason().startsWith("phase " + phase + ":");
+    return phase.equals(mark.scoped().phase());
   }
 
   /// Returns a floor without figures.

@@ -1,10 +1,49 @@
 package org.rumbench.result;
 
-/// Warning on a cell with its reason.
+import org.jspecify.annotations.Nullable;
+
+/// Warning on a cell with its reason and its scope. Read the scope from [#scoped], which also has that of older runs.
 ///
 /// @param kind kind of the warning.
 /// @param reason reason with its figures, in one sentence.
+/// @param cause what brought it about, for a kind that has several causes.
+/// @param phase the phase to which it is limited.
+/// @param study the study to whose metrics it is limited.
 public record Mark(
     MarkKind kind,
-    String reason) {
+    String reason,
+    @Nullable MarkCause cause,
+    @Nullable String phase,
+    @Nullable String study) {
+
+  /// A warning without a cause, on the whole cell.
+  public Mark(MarkKind kind, String reason) {
+    this(kind, reason, null, null, null);
+  }
+
+  /// A warning with a cause, on the whole cell.
+  public Mark(MarkKind kind, MarkCause cause, String reason) {
+    this(kind, reason, cause, null, null);
+  }
+
+  /// This warning, limited to a phase.
+  public Mark inPhase(String name) {
+    return new Mark(kind, reason, cause, name, study);
+  }
+
+  /// This warning, limited to the metrics of a study.
+  public Mark ofStudy(String name) {
+    return new Mark(kind, reason, cause, phase, name);
+  }
+
+  /// This warning in other words.
+  public Mark withReason(String words) {
+    return new Mark(kind, words, cause, phase, study);
+  }
+
+  /// This warning as the present release would have stored it. Older ones have cause and scope only in their reason,
+  /// and call unsettled amplification [MarkKind#NOT_STEADY].
+  public Mark scoped() {
+    return cause == null && phase == null && study == null ? OlderMarks.scoped(this) : this;
+  }
 }

@@ -6,7 +6,7 @@ public enum MarkKind {
   NO_BACKGROUND,
   /// Less than 99 % of the target rate was achieved: latencies are shown grey and never compared.
   OVERLOADED,
-  /// The measured window did not reach steady state, or wrote too little for its amplifications.
+  /// The timings of a phase did not reach steady state. Older runs also use it for [#UNSETTLED] and [#TOO_SHORT].
   NOT_STEADY,
   /// Replicas did not do all the writes that were theirs: the design was spared that work.
   MISSED_WRITES,
@@ -31,5 +31,9 @@ public enum MarkKind {
   /// The design needed more memory than its budget, so its results are not at equal memory.
   OVER_BUDGET,
   /// The workload deleted most of the records, so a phase measured a nearly empty store.
-  EMPTY_STORE
+  EMPTY_STORE,
+  /// Amplification, or the metrics of a study, did not settle: too little was written, or compaction fell behind.
+  UNSETTLED,
+  /// A closed loop was too short to show whether its throughput drifts.
+  TOO_SHORT
 }

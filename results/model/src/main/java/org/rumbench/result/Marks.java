@@ -3,24 +3,22 @@ package org.rumbench.result;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.Objects;
 import java.util.Optional;
 
 /// The marks that follow from a cell's own figures; the others (disturbance, failure, interruption) are the harness's.
 public final class Marks {
   private Marks() {}
 
-  /// Returns OVERLOADED, NOT_STEADY for the rate, NO_BACKGROUND, MISSED_WRITES and COPIES_DIFFER where their conditions hold, each with its
-  /// figures.
+  /// Returns OVERLOADED, NOT_STEADY or TOO_SHORT for the rate, NO_BACKGROUND, MISSED_WRITES and COPIES_DIFFER where
+  /// their conditions hold, each with its figures.
   public static List<Mark> of(Cell cell) {
     List<Mark> marks = new ArrayList<>();
     for (Phase phase : cell.phases()) {
       if (PhaseChecks.isOverloaded(cell, phase)) {
-        marks.add(new Mark(MarkKind.OVERLOADED, overload(phase)));
+        marks.add(new Mark(MarkKind.OVERLOADED, overload(phase)).inPhase(phase.name()));
       }
     }
-    unsteady(cell).ifPresent(phase -> marks.add(new Mark(MarkKind.NOT_STEADY,
-        "rate of phase " + phase.name() + ": " + Steadiness.of(Objects.requireNonNull(phase.steadyRate())).reason())));
+    ofRate(cell).ifPresent(marks::add);
     if (!cell.phases().isEmpty() && PhaseChecks.isWithoutBackground(cell)) {
       marks.add(new Mark(MarkKind.NO_BACKGROUND, "no flush, compaction, merge or value-log GC in the measured phases: "
           + "throughput and latency exclude their cost; measure longer, or write more"));
@@ -36,15 +34,27 @@ public final class Marks {
   /// Whether [#of] makes such a mark, in the wording of this release or of an earlier one.
   public static boolean isDerived(Mark mark) {
     return switch (mark.kind()) {
-      case OVERLOADED, NO_BACKGROUND, MISSED_WRITES, COPIES_DIFFER -> true;
-      case NOT_STEADY -> mark.reason().startsWith("rate of phase ");
+      case OVERLOADED, TOO_SHORT, NO_BACKGROUND, MISSED_WRITES, COPIES_DIFFER -> true;
+      case NOT_STEADY -> mark.scoped().cause() == MarkCause.DRIFT;
       default -> false;
     };
   }
 
-  /// The phase that gives the cell's rate, where that was not steady; older runs do not say.
-  static Optional<Phase> unsteady(Cell cell) {
-    return cell.closedLoop().filter(phase -> phase.steadyRate() != null && !cell.hasFaultIn(phase) && !phase.steadyRate().isSteady());
+  /// The warning on the phase that gives the cell's rate, if one is due; the oldest runs have no rate to judge.
+  static Optional<Mark> ofRate(Cell cell) {
+    Phase phase = cell.closedLoop().filter(each -> !cell.hasFaultIn(each)).orElse(null);
+    SteadyRate rate = phase == null ? null : phase.steadyRate();
+    if (phase == null || rate == null) {
+      return Optional.empty();
+    }
+    Steadiness steadiness = Steadiness.of(rate);
+    String reason = "rate of phase " + phase.name() + ": " + steadiness.reason();
+    if (rate.seconds() < Steadiness.LEAST_SECONDS) {
+      return Optional.of(new Mark(MarkKind.TOO_SHORT, reason).inPhase(phase.name()));
+    }
+    return steadiness.isDrifting()
+        ? Optional.of(new Mark(MarkKind.NOT_STEADY, MarkCause.DRIFT, reason).inPhase(phase.name()))
+        : Optional.empty();
   }
 
   private static String overload(Phase phase) {

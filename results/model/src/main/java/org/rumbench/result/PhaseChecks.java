@@ -150,8 +150,11 @@ final class PhaseChecks {
         isOverloaded ? "missing though a target rate was not met" : "present though every target rate was met");
     findings.check(!cell.hasLedger() || cell.phase(Phase.WARM_UP).isEmpty() || cell.amplification(Layer.ENGINE, Phase.WARM_UP).isPresent(),
         Relation.AMPLIFICATION, place + " amplifications", "missing for the warm-up");
-    findings.check(Marks.unsteady(cell).isEmpty() || cell.hasMark(MarkKind.NOT_STEADY), Relation.MARK,
-        place + " marks NOT_STEADY", "missing though throughput was not steady");
+    // Older runs have NOT_STEADY for either kind, and no warning for a drift that was shown to be under a quarter.
+    boolean isShownSteady = cell.closedLoop().map(Phase::steadyRate).filter(SteadyRate::isSteady).isPresent();
+    Marks.ofRate(cell).filter(_ -> !isShownSteady).ifPresent(due -> findings.check(
+        cell.hasMark(due.kind()) || cell.hasMark(MarkKind.NOT_STEADY), Relation.MARK,
+        place + " marks " + due.kind(), "missing though throughput was not steady"));
     boolean isQuiet = isWithoutBackground(cell);
     findings.check(isQuiet == cell.hasMark(MarkKind.NO_BACKGROUND), Relation.MARK, place + " marks NO_BACKGROUND",
         isQuiet ? "missing though no background work was seen" : "present though background work was seen");

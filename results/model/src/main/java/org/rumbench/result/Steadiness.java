@@ -7,7 +7,8 @@ import java.util.Locale;
 /// of a steady rate differ by a fifth and more.
 ///
 /// A straight line through the seconds gives the drift. The rate is steady when drift and twice its standard error together
-/// are at most a quarter of the mean: so that it has been shown to change little, and not only not shown to change.
+/// are at most a quarter of the mean: it has been shown to change little, so a phase with `extraSeconds` may end.
+/// A warning needs the opposite evidence, [#isDrifting]. A short, noisy series has neither.
 ///
 /// @param isSteady   whether the rate has been shown to change little
 /// @param driftRatio change of the line from the first to the last second, over the mean; its sign is the trend
@@ -19,6 +20,10 @@ public record Steadiness(boolean isSteady, double driftRatio, double noiseRatio,
 
   private static final double MOST_CHANGE = 0.25;
   private static final double ERRORS = 2;
+  /// A line that drifts by this much makes the halves of the phase differ by a tenth.
+  private static final double MIN_DRIFT = 0.2;
+  /// Noise alone exceeds this in 4 % of series of five seconds, and in 1.3 % of those of eight.
+  private static final double DRIFT_ERRORS = 3.5;
 
   /// Judges a series with one value per second; one without any value above zero is never steady.
   public static Steadiness of(double[] perSecond) {
@@ -54,7 +59,12 @@ public record Steadiness(boolean isSteady, double driftRatio, double noiseRatio,
         rate.noiseRatio() * (count - 1) / Math.sqrt(count * (count * count - 1) / 12));
   }
 
-  /// The seconds to judge a closed loop by: its last ones, as many as `least`, or half of them when that is more.
+  /// Whether the rate has been shown to change, and by an amount that matters.
+  public boolean isDrifting() {
+    return Math.abs(driftRatio) > Math.max(MIN_DRIFT, DRIFT_ERRORS * errorRatio);
+  }
+
+  /// The seconds to judge an extended closed loop by: its last ones, as many as `least`, or half if that is more.
   public static double[] latest(double[] perSecond, int least) {
     int count = Math.min(perSecond.length, Math.max(least, perSecond.length / 2));
     return Arrays.copyOfRange(perSecond, perSecond.length - count, perSecond.length);

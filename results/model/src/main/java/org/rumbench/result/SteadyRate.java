@@ -2,8 +2,8 @@ package org.rumbench.result;
 
 import java.util.Arrays;
 
-/// The rate of a closed loop over its last whole seconds, with drift and noise told apart: what the phase could go on
-/// with. A phase without a whole second has its mean rate here.
+/// The rate of a closed loop over its whole seconds, or the last of them if the phase could be extended, with drift and
+/// noise told apart. A phase without a whole second has its mean rate here.
 ///
 /// @param beginSecond first of those seconds in the timeline.
 /// @param seconds number of those seconds.

@@ -5,7 +5,10 @@ import static org.assertj.core.api.Assertions.within;
 
 import java.util.Arrays;
 import java.util.Random;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// A rate that grows or falls is told from one that a shared machine spreads.
 class SteadinessTest {
@@ -38,6 +41,26 @@ class SteadinessTest {
     }
     assertThat(missed).isLessThan(15);
     assertThat(mistaken).isLessThan(90);
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {5, 8, 30})
+  void noiseIsNoDriftButAHalvedRateIs(int seconds) {
+    Random random = new Random(42);
+    int trials = 2_000;
+
+    assertThat(drifting(random, trials, seconds, 1, 0.2)).as("flat").isLessThanOrEqualTo(trials * 5 / 100);
+    assertThat(drifting(random, trials, seconds, 0.5, 0.05)).as("halved").isGreaterThanOrEqualTo(trials * 90 / 100);
+    assertThat(drifting(random, trials, seconds, 0.95, 0.001)).as("certain, but small").isZero();
+  }
+
+  /// How many series that go from 1 to `last` are found to drift.
+  private static long drifting(Random random, int trials, int seconds, double last, double noise) {
+    return IntStream.range(0, trials)
+        .mapToObj(_ -> IntStream.range(0, seconds)
+            .mapToDouble(i -> (1 + (last - 1) * i / (seconds - 1)) * (1 + noise * random.nextGaussian())).toArray())
+        .filter(series -> Steadiness.of(series).isDrifting())
+        .count();
   }
 
   private static boolean isFoundSteady(Random random, double growth, double noise) {

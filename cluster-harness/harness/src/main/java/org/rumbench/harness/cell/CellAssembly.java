@@ -113,7 +113,7 @@ final class CellAssembly {
     this.streamHash = Driver.streamHash(spec, entropy, StreamHash.coveredOperations(spec)).hex();
     this.isCluster = !settings.target().isBare();
     this.isOutside = settings.target().isExternal();
-    this.records = new PhaseRecords(Path.of(order.output()), order.id(), spec.replay() != null);
+    this.records = new PhaseRecords(Path.of(order.output()), order.id(), spec.replay() != null, settings);
     this.studies = studies;
     this.windows = new LedgerWindows(isCluster);
     this.copies = isCluster ? settings.intOf("cluster.replicas") : 1;

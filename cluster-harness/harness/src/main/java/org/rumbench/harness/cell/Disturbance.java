@@ -10,6 +10,7 @@ import org.rumbench.analysis.Units;
 import org.rumbench.result.LatencyKind;
 import org.rumbench.result.LatencySummary;
 import org.rumbench.result.Mark;
+import org.rumbench.result.MarkCause;
 import org.rumbench.result.MarkKind;
 import org.rumbench.result.Phase;
 import org.rumbench.result.ProcessUse;
@@ -20,6 +21,10 @@ final class Disturbance {
   private static final double MOST_OTHERS_SHARE = 0.15;
   /// Share of all processors that a hypervisor may take; it needs some to serve the guest's own I/O and wake-ups.
   private static final double MOST_STOLEN_SHARE = 0.05;
+  /// A virtual disk is served by the host's CPUs, so a closed loop that reads this much causes steal time itself.
+  private static final double MIN_READ_BYTES_PER_SECOND = 5e6;
+  /// Such loops cause up to 15 %.
+  private static final double MAX_OWN_STOLEN_SHARE = 0.25;
   /// Lateness below this is no disturbance.
   private static final long LEAST_LATE_NANOS = 10_000_000;
   /// Share of a response that may be lateness.
@@ -36,45 +41,52 @@ final class Disturbance {
     if (!phase.isMeasured()) {
       return List.of();
     }
-    List<String> reasons = faultsOfMachine(phase);
-    String advice = reasons.isEmpty() ? "; use an idle machine, or a lower rate" : "";
-    others(phase).ifPresent(reasons::add);
+    List<Mark> marks = faultsOfMachine(phase);
+    String advice = marks.isEmpty() ? "; use an idle machine, or a lower rate" : "";
+    others(phase).ifPresent(reason -> marks.add(mark(phase, MarkCause.OTHER_PROCESSES, reason)));
     // In a closed loop an idle thread waits for the cell's own threads, which may use all there is.
     if (!phase.isClosedLoop()) {
       phase.latency(Phase.HICCUP, LatencyKind.PROBE).flatMap(late -> slowed(phase, late)).ifPresent(response ->
-          reasons.add("an idle thread was " + response + advice));
+          marks.add(mark(phase, MarkCause.SCHEDULING_DELAY, "an idle thread was " + response + advice)));
       if (isCluster && held <= MOST_HELD_SHARE * phase.offeredOperations()) {
         phase.latencies().stream().filter(each -> each.kind() == LatencyKind.WAIT)
             .flatMap(late -> slowed(phase, late).stream()).findFirst().ifPresent(response ->
-                reasons.add("the driver started operations " + response + advice));
+                marks.add(mark(phase, MarkCause.SCHEDULING_DELAY,
+                    "the driver started operations " + response + advice)));
       }
     }
-    return reasons.stream().map(reason -> new Mark(MarkKind.DISTURBED, "phase " + phase.name() + ": " + reason)).toList();
+    return marks;
+  }
+
+  private static Mark mark(Phase phase, MarkCause cause, String reason) {
+    return new Mark(MarkKind.DISTURBED, cause, "phase " + phase.name() + ": " + reason).inPhase(phase.name());
   }
 
   /// What an idle machine would not cure.
-  private static List<String> faultsOfMachine(Phase phase) {
-    List<String> reasons = new ArrayList<>();
+  private static List<Mark> faultsOfMachine(Phase phase) {
+    List<Mark> marks = new ArrayList<>();
     ProcessUse use = phase.process();
     if (use == null) {
-      return reasons;
+      return marks;
     }
     double throttledSeconds = Objects.requireNonNullElse(use.throttledSeconds(), 0.0);
     if (throttledSeconds > 0) {
-      reasons.add("the container's CPU quota throttled its threads for " + Units.number(throttledSeconds)
-          + " s; raise the quota, or pin the container to CPUs instead");
+      marks.add(mark(phase, MarkCause.CPU_QUOTA, "the container's CPU quota throttled its threads for "
+          + Units.number(throttledSeconds) + " s; raise the quota, or pin the container to CPUs instead"));
     }
     double stolenShare = shareOfCpus(phase, use.stolenSeconds());
-    if (stolenShare > MOST_STOLEN_SHARE) {
-      reasons.add(String.format(Locale.ROOT,
-          "steal time was %.0f %% of the CPUs; use a machine with dedicated CPUs", 100 * stolenShare));
+    long readBytes = Objects.requireNonNullElse(use.deviceReadBytes(), 0L);
+    boolean isOwnCause = phase.isClosedLoop() && readBytes > MIN_READ_BYTES_PER_SECOND * phase.durationSeconds();
+    if (stolenShare > (isOwnCause ? MAX_OWN_STOLEN_SHARE : MOST_STOLEN_SHARE)) {
+      marks.add(mark(phase, MarkCause.STEAL_TIME, String.format(Locale.ROOT,
+          "steal time was %.0f %% of the CPUs; use a machine with dedicated CPUs", 100 * stolenShare)));
     }
     double pausedSeconds = Objects.requireNonNullElse(use.pausedSeconds(), 0.0);
     if (pausedSeconds > 0) {
-      reasons.add(String.format(Locale.ROOT,
-          "the whole machine, container or JVM paused for %,.0f ms; repeat the run", 1e3 * pausedSeconds));
+      marks.add(mark(phase, MarkCause.HOST_PAUSE, String.format(Locale.ROOT,
+          "the whole machine, container or JVM paused for %,.0f ms; repeat the run", 1e3 * pausedSeconds)));
     }
-    return reasons;
+    return marks;
   }
 
   private static double shareOfCpus(Phase phase, @Nullable Double seconds) {

@@ -55,6 +55,6 @@ public final class EmptyStore {
     }
     return Optional.of(new Mark(MarkKind.EMPTY_STORE, String.format(Locale.ROOT,
         "phase %s: %s left %,d of %,d records", phase.name(), spec.hasTtls() ? "expiry" : "deletes",
-        live.highRecords(), spec.insertCount())));
+        live.highRecords(), spec.insertCount())).inPhase(phase.name()));
   }
 }

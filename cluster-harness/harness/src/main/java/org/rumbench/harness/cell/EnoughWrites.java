@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import org.rumbench.result.Mark;
+import org.rumbench.result.MarkCause;
 import org.rumbench.result.MarkKind;
 import org.rumbench.result.Phase;
 import org.rumbench.workload.DrivenPhase;
@@ -35,15 +36,16 @@ final class EnoughWrites {
     if (times < ENOUGH_TIMES) {
       String what = String.format(Locale.ROOT, "amplification: %s wrote %.1f times the data, fewer than %d; ",
           isWarmedUp ? "the warm-up" : "the phases", times, ENOUGH_TIMES);
-      return Optional.of(new Mark(MarkKind.NOT_STEADY, what + (isWarmedUp
+      return Optional.of(new Mark(MarkKind.UNSETTLED, MarkCause.TOO_FEW_WRITES, what + (isWarmedUp
           ? "compare amplifications under a workload that writes more"
           : isTrace ? "replay a longer trace" : "let a phase write more, the same for every design")));
     }
     List<PhaseResult> timed = after.stream().filter(each -> !hasDoneItsOperations(each)).toList();
     return isWarmedUp || bytes(timed) <= MOST_TIMED_SHARE * written
         ? Optional.empty()
-        : Optional.of(new Mark(MarkKind.NOT_STEADY, "amplification: phase " + timed.getFirst().phase().name()
-            + " ended by time, so a faster design wrote more; limit it by operations, and allow enough seconds"));
+        : Optional.of(new Mark(MarkKind.UNSETTLED, MarkCause.UNEQUAL_WRITES,
+            "amplification: phase " + timed.getFirst().phase().name()
+                + " ended by time, so a faster design wrote more; limit it by operations, and allow enough seconds"));
   }
 
   /// The warning for a window without a warm-up in which compaction fell behind. A small backlog at the end proves
@@ -62,7 +64,8 @@ final class EnoughWrites {
     } else {
       return Optional.empty();
     }
-    return Optional.of(new Mark(MarkKind.NOT_STEADY, "amplification: " + reason + "; write at a lower rate"));
+    return Optional.of(
+        new Mark(MarkKind.UNSETTLED, MarkCause.BACKLOG, "amplification: " + reason + "; write at a lower rate"));
   }
 
   private static boolean hasDoneItsOperations(PhaseResult result) {

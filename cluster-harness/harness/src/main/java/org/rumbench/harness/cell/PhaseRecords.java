@@ -7,6 +7,8 @@ import java.util.List;
 import java.util.Map;
 import org.HdrHistogram.Histogram;
 import org.jspecify.annotations.Nullable;
+import org.rumbench.harness.plan.Configuration;
+import org.rumbench.harness.plan.PhasePlan;
 import org.rumbench.result.Background;
 import org.rumbench.result.Event;
 import org.rumbench.result.HistogramLog;
@@ -29,8 +31,10 @@ final class PhaseRecords {
   private final Path output;
   private final String cellId;
   private final boolean isTrace;
+  private final Configuration settings;
 
-  PhaseRecords(Path output, String cellId, boolean isTrace) {
+  PhaseRecords(Path output, String cellId, boolean isTrace, Configuration settings) {
+    this.settings = settings;
     this.output = output;
     this.cellId = cellId;
     this.isTrace = isTrace;
@@ -75,7 +79,7 @@ final class PhaseRecords {
     return new Phase(name, arrival, beginSeconds, seconds, targetRate < 0 ? null : Double.valueOf(offeredRate(totals)),
         ok / seconds, counts.stream().mapToLong(OperationCount::offered).sum(), counts, latencies,
         Background.of(events, name), updateReads,
-        hasSteadyRate ? SteadyRates.of(result, beginSeconds) : null,
+        hasSteadyRate ? SteadyRates.of(result, beginSeconds, settings.longOf(name + PhasePlan.EXTRA) > 0) : null,
         targetRate < 0 ? null : Long.valueOf(totals.answeredInWindow()), probes.process(),
         staleness(result.staleness()));
   }

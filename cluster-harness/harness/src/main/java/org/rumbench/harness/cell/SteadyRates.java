@@ -16,11 +16,13 @@ final class SteadyRates {
 
   /// Whether the seconds so far say that the rate is steady.
   static boolean isSteady(List<Long> okPerSecond) {
-    return Steadiness.of(latest(okPerSecond)).isSteady();
+    double[] all = okPerSecond.stream().mapToDouble(Long::doubleValue).toArray();
+    return Steadiness.of(Steadiness.latest(all, LEAST_SECONDS)).isSteady();
   }
 
-  /// The rate of a phase that began at `beginSeconds` of its cell.
-  static SteadyRate of(PhaseResult result, double beginSeconds) {
+  /// The rate of a phase that began at `beginSeconds` of its cell: over all its whole seconds, or only the last ones if
+  /// it could be extended until they were steady.
+  static SteadyRate of(PhaseResult result, double beginSeconds, boolean isExtensible) {
     PhaseResult.Totals totals = result.totals();
     List<DrivenSecond> whole = result.timeline().stream()
         .filter(row -> row.lengthNanos() >= SECOND)
@@ -29,12 +31,9 @@ final class SteadyRates {
     if (whole.isEmpty()) {
       return new SteadyRate((long) beginSeconds, 0, result.donePerSecond(), 0, 0, false);
     }
-    double[] latest = latest(whole.stream().map(DrivenSecond::okCount).toList());
-    long beginNanos = Math.round(beginSeconds * SECOND) + (whole.getLast().second() + 1 - latest.length) * SECOND;
-    return SteadyRate.of(beginNanos / SECOND, latest);
-  }
-
-  private static double[] latest(List<Long> okPerSecond) {
-    return Steadiness.latest(okPerSecond.stream().mapToDouble(Long::doubleValue).toArray(), LEAST_SECONDS);
+    double[] all = whole.stream().mapToDouble(DrivenSecond::okCount).toArray();
+    double[] counted = isExtensible ? Steadiness.latest(all, LEAST_SECONDS) : all;
+    long beginNanos = Math.round(beginSeconds * SECOND) + (whole.getLast().second() + 1 - counted.length) * SECOND;
+    return SteadyRate.of(beginNanos / SECOND, counted);
   }
 }

@@ -99,8 +99,9 @@ public record PhasePlan(
         Key.choice(name + ".arrival", arrival, ARRIVALS, "arrival process of phase " + name),
         Key.positive(name + ".seconds", seconds,
             "duration of phase " + name).atMost(Integer.MAX_VALUE),
-        Key.count(name + EXTRA, 24,
-            "extra time that a closed loop may take to reach steady throughput; 0: none").atMost(Integer.MAX_VALUE),
+        Key.count(name + EXTRA, 0,
+            "extra time that a closed loop may take to reach steady throughput, of which only the end then counts; "
+                + "0: a fixed length, all of which counts").atMost(Integer.MAX_VALUE),
         Key.count(name + ".operations", 0,
             "operations after which phase " + name + " ends early; 0: no limit"),
         Key.decimal(name + PhaseWork.OVERWRITES, "0",

@@ -33,7 +33,7 @@ public final class SummaryTable {
   private record Column(String name, Metric metric, String meaning) {}
 
   private static final List<Column> SPEED = List.of(
-      new Column("max op/s", Metric.MAX_THROUGHPUT, "closed loop, steady state"),
+      new Column("max op/s", Metric.MAX_THROUGHPUT, "closed loop"),
       new Column("CPU per op", Metric.CPU_PER_OPERATION, "in that loop, the driver's included"),
       new Column("run op/s", Metric.RUN_THROUGHPUT, "the load at which latency is measured, from the intended start"),
       new Column("read p50", Metric.READ_P50, ""),

@@ -9,6 +9,7 @@ import org.jspecify.annotations.Nullable;
 import org.rumbench.harness.targets.CellTime;
 import org.rumbench.result.Cell;
 import org.rumbench.result.Mark;
+import org.rumbench.result.MarkCause;
 import org.rumbench.result.MarkKind;
 import org.rumbench.result.TimelineRow;
 import org.rumbench.study.Probe;
@@ -37,7 +38,7 @@ final class BacklogProbe implements Probe {
   }
 
   private synchronized void sample() {
-    context.target().sample().stream().mapToLong(node -> node.metrics().debtBytes()).average()
+    context.target().trySample().orElse(List.of()).stream().mapToLong(node -> node.metrics().debtBytes()).average()
         .ifPresent(bytes -> backlogMebibytes.add(bytes / (1 << 20)));
   }
 
@@ -66,10 +67,12 @@ final class BacklogProbe implements Probe {
 
   @Override
   public Cell amend(Cell cell, List<TimelineRow> timeline) {
-    return observations.getOrDefault(BacklogStudy.BUSY.key(), 0.0) < BacklogStudy.MAX_BUSY_PERCENT
-        ? cell
-        : cell.withMarks(Stream.concat(cell.marks().stream(), Stream.of(new Mark(MarkKind.NOT_STEADY, "phase " + phase
-            + ": the compaction backlog never cleared in its second half, so its timings leave out deferred work; "
-            + "raise the compaction rate limit, or lower the load"))).toList());
+    if (observations.getOrDefault(BacklogStudy.BUSY.key(), 0.0) < BacklogStudy.MAX_BUSY_PERCENT) {
+      return cell;
+    }
+    Mark warning = new Mark(MarkKind.NOT_STEADY, MarkCause.BACKLOG, "phase " + phase
+        + ": the compaction backlog never cleared in its second half, so its timings leave out deferred work; "
+        + "raise the compaction rate limit, or lower the load").inPhase(phase);
+    return cell.withMarks(Stream.concat(cell.marks().stream(), Stream.of(warning)).toList());
   }
 }

@@ -13,6 +13,7 @@ import org.rumbench.harness.plan.Configuration;
 import org.rumbench.harness.targets.NodeSample;
 import org.rumbench.result.Cell;
 import org.rumbench.result.Mark;
+import org.rumbench.result.MarkCause;
 import org.rumbench.result.MarkKind;
 import org.rumbench.result.TimelineRow;
 import org.rumbench.storage.IoPurpose;
@@ -144,9 +145,9 @@ final class FlashProbe implements Probe {
       return cell;
     }
     List<Mark> marks = new ArrayList<>(cell.marks());
-    marks.add(new Mark(MarkKind.NOT_STEADY, String.format(Locale.ROOT,
+    marks.add(new Mark(MarkKind.UNSETTLED, MarkCause.TOO_FEW_WRITES, String.format(Locale.ROOT,
         "study flash: load and warm-up wrote %.2f times the drive's capacity, less than %d; raise workload.overwrites",
-        driveWrites, STEADY_DRIVE_WRITES)));
+        driveWrites, STEADY_DRIVE_WRITES)).ofStudy("flash"));
     return cell.withMarks(marks);
   }
 }

@@ -11,6 +11,7 @@ import org.rumbench.harness.targets.CellTime;
 import org.rumbench.harness.targets.NodeSample;
 import org.rumbench.result.Cell;
 import org.rumbench.result.Mark;
+import org.rumbench.result.MarkCause;
 import org.rumbench.result.MarkKind;
 import org.rumbench.result.TimelineRow;
 import org.rumbench.storage.IoPurpose;
@@ -43,8 +44,11 @@ final class FrontierProbe implements Probe {
     }
   }
 
-  private synchronized void sample() {
-    List<NodeSample> nodes = context.target().sample();
+  private void sample() {
+    context.target().trySample().ifPresent(this::addSpaceRatio);
+  }
+
+  private synchronized void addSpaceRatio(List<NodeSample> nodes) {
     long usedBytes = nodes.stream().map(node -> node.ledger().space().live().plus(node.ledger().space().pinned()))
         .mapToLong(lengths -> Math.min(lengths.issuedBytes(), lengths.allocatedBytes())).sum();
     long liveBytes = context.driver().liveExtent().highBytes() * copies(nodes);
@@ -91,8 +95,12 @@ final class FrontierProbe implements Probe {
 
   @Override
   public Cell amend(Cell cell, List<TimelineRow> timeline) {
-    return drift <= MAX_DRIFT ? cell : cell.withMarks(Stream.concat(cell.marks().stream(), Stream.of(new Mark(
-        MarkKind.NOT_STEADY, String.format(Locale.ROOT, "study %s: mean space differs by %.0f %% between the halves of "
-            + "the last phase; raise its overwrites", FrontierStudy.NAME, 100 * drift)))).toList());
+    if (drift <= MAX_DRIFT) {
+      return cell;
+    }
+    Mark warning = new Mark(MarkKind.UNSETTLED, MarkCause.DRIFT, String.format(Locale.ROOT,
+        "study %s: mean space differs by %.0f %% between the halves of the last phase; raise its overwrites",
+        FrontierStudy.NAME, 100 * drift)).ofStudy(FrontierStudy.NAME);
+    return cell.withMarks(Stream.concat(cell.marks().stream(), Stream.of(warning)).toList());
   }
 }

@@ -14,6 +14,7 @@ import org.rumbench.analysis.Estimate;
 import org.rumbench.analysis.Metric;
 import org.rumbench.analysis.StudyView;
 import org.rumbench.harness.plan.SpaceLadders;
+import org.rumbench.result.MarkCause;
 import org.rumbench.result.MarkKind;
 
 /// The charts, and each design's least write amplification within bounds on space. Nothing is interpolated.
@@ -51,7 +52,7 @@ record FrontierView(Map<String, String> settings, List<String> designs, List<Cel
   /// A backlog lowers write amplification, and so does more memory.
   private static Optional<String> obstacle(CellSummary summary) {
     boolean isBehind = summary.isOverloaded() || summary.cells().stream().flatMap(cell -> cell.marks().stream())
-        .anyMatch(mark -> mark.kind() == MarkKind.NOT_STEADY && mark.reason().contains("backlog"));
+        .anyMatch(mark -> mark.scoped().cause() == MarkCause.BACKLOG);
     return isBehind ? Optional.of("fell behind")
         : summary.marks().contains(MarkKind.OVER_BUDGET) ? Optional.of("exceeded the memory budget")
         : value(summary, WRITE) > 0 ? Optional.empty() : Optional.of("was not measured");

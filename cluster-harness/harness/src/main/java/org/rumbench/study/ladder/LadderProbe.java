@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
 import org.rumbench.result.Cell;
-import org.rumbench.result.MarkKind;
+import org.rumbench.result.MarkCause;
 import org.rumbench.result.Phase;
 import org.rumbench.result.TimelineRow;
 import org.rumbench.study.Probe;
@@ -81,10 +81,9 @@ final class LadderProbe implements Probe {
   public Cell amend(Cell cell, List<TimelineRow> timeline) {
     double busyRate = cell.closedLoop().map(Phase::sustainedOperationsPerSecond).orElse(saturatedRate) / 2;
     List<String> busy = Ladder.of(cell, observations).steps().stream().filter(step -> step.rate() > busyRate)
-        .map(step -> "phase " + step.phase().name() + ":").toList();
+        .map(step -> step.phase().name()).toList();
     return cell.withMarks(cell.marks().stream()
-        .filter(mark -> mark.kind() != MarkKind.DISTURBED || !mark.reason().contains(" late (p99)")
-            || busy.stream().noneMatch(mark.reason()::startsWith))
+        .filter(mark -> mark.cause() != MarkCause.SCHEDULING_DELAY || !busy.contains(mark.phase()))
         .toList());
   }
 }

@@ -16,6 +16,7 @@ import org.rumbench.harness.targets.NodeSample;
 import org.rumbench.harness.targets.OutsideStore;
 import org.rumbench.result.Cell;
 import org.rumbench.result.Mark;
+import org.rumbench.result.MarkCause;
 import org.rumbench.result.MarkKind;
 import org.rumbench.result.Phase;
 import org.rumbench.result.TimelineRow;
@@ -97,8 +98,9 @@ final class ParityProbe implements Probe {
   private void onJitShare(double share) {
     observations.merge(JIT_SHARE, share, Math::max);
     if (share > MAX_JIT_SHARE) {
-      warnings.add(new Mark(MarkKind.NOT_STEADY, String.format(Locale.ROOT, "phase %s: the store's JVM was still "
-          + "warming up (JIT compilation for %.0f %% of the time); raise workload.overwrites", phase, 100 * share)));
+      warnings.add(new Mark(MarkKind.NOT_STEADY, MarkCause.JIT_COMPILATION, String.format(Locale.ROOT,
+          "phase %s: the store's JVM was still warming up (JIT compilation for %.0f %% of the time); raise "
+              + "workload.overwrites", phase, 100 * share)).inPhase(phase));
     }
   }
 

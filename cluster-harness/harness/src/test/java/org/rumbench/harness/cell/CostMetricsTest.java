@@ -138,7 +138,7 @@ class CostMetricsTest {
     Cell behind = run("bitcask", "write.rate=2000", "engine.bitcask.mergeBytesPerSecond=100k").cell();
     assertThat(behind.marks()).extracting(Mark::reason).anyMatch(reason -> reason.contains("ended with a compaction backlog"));
     assertThat(List.of(Metric.ENGINE_WRITE, Metric.ENGINE_SPACE_MEAN))
-        .allSatisfy(metric -> assertThat(Warnings.on(behind, metric)).containsExactly(MarkKind.NOT_STEADY));
+        .allSatisfy(metric -> assertThat(Warnings.on(behind, metric)).containsExactly(MarkKind.UNSETTLED));
   }
 
   /// Stalls bound the backlog, so what is left at the end is a small part of a long run.

@@ -1,20 +1,29 @@
 package org.rumbench.harness.cell;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
 
+import java.io.IOException;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import org.HdrHistogram.Histogram;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.rumbench.result.Background;
 import org.rumbench.result.LatencyKind;
 import org.rumbench.result.LatencySummary;
 import org.rumbench.result.Mark;
+import org.rumbench.result.MarkCause;
 import org.rumbench.result.MarkKind;
 import org.rumbench.result.OperationCount;
 import org.rumbench.result.Phase;
 import org.rumbench.result.ProcessUse;
+import org.rumbench.result.RunArchive;
+import org.rumbench.result.RunRecord;
+import org.rumbench.result.RunStore;
 
 /// The machine gets the blame for what it did, and not for a slow store.
 class DisturbanceTest {
@@ -67,6 +76,32 @@ class DisturbanceTest {
         });
     ProcessUse calm = new ProcessUse(1, 0.0, null, null, null, 0.01 * processors, 0.0, 0.0);
     assertThat(Disturbance.marks(with(phase(Phase.MAX, null, 1, 0), calm), true, 0)).isEmpty();
+  }
+
+  @Test
+  void stealTimeFromAClosedLoopsOwnReadsIsNoDisturbance() {
+    int processors = Runtime.getRuntime().availableProcessors();
+    ProcessUse reading = new ProcessUse(1, 0.0, null, 20_000_000L, 0L, 0.12 * processors, 0.0, 0.0);
+    ProcessUse starved = new ProcessUse(1, 0.0, null, 20_000_000L, 0L, 0.4 * processors, 0.0, 0.0);
+
+    assertThat(Disturbance.marks(with(phase(Phase.MAX, null, 1, 0), reading), true, 0)).isEmpty();
+    assertThat(Disturbance.marks(with(phase(Phase.MAX, null, 1, 0), starved), true, 0))
+        .extracting(Mark::cause, Mark::phase).containsExactly(tuple(MarkCause.STEAL_TIME, Phase.MAX));
+    assertThat(Disturbance.marks(with(phase(Phase.RUN, 1_000.0, 1, 0), reading), true, 0))
+        .extracting(Mark::cause, Mark::phase).containsExactly(tuple(MarkCause.STEAL_TIME, Phase.RUN));
+  }
+
+  /// The former rule marked every design of this run.
+  @Test
+  void theClosedLoopsOfTheStoredQuickstartWereNotDisturbedBySteal(@TempDir Path directory) throws IOException {
+    Path run = RunArchive.unpack(Path.of("src/test/resources/golden/packed-quickstart-v1.zip"), directory);
+    RunRecord record = RunStore.load(run).record();
+    Assumptions.assumeTrue(Runtime.getRuntime().availableProcessors() >= record.provenance().cores());
+
+    assertThat(record.cells()).hasSize(4).allSatisfy(cell -> {
+      assertThat(cell.marks()).anyMatch(mark -> mark.reason().startsWith("phase max: steal time"));
+      assertThat(Disturbance.marks(cell.closedLoop().orElseThrow(), true, 0)).isEmpty();
+    });
   }
 
   private static Phase withOthers(Phase phase, double seconds) {

@@ -2,6 +2,7 @@ package org.rumbench.harness.cell;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.tuple;
 
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -32,12 +33,14 @@ import org.rumbench.result.Cell;
 import org.rumbench.result.Copies;
 import org.rumbench.result.Layer;
 import org.rumbench.result.Mark;
+import org.rumbench.result.MarkCause;
 import org.rumbench.result.MarkKind;
 import org.rumbench.result.Phase;
 import org.rumbench.result.ReadAmplification;
 import org.rumbench.result.RunChecks;
 import org.rumbench.result.RunStore;
 import org.rumbench.result.Staleness;
+import org.rumbench.result.Steadiness;
 import org.rumbench.result.SteadyRate;
 
 /// Cells in virtual time: a light load, so that a virtual second is short.
@@ -171,9 +174,28 @@ class SimulatedCellTest {
       SteadyRate rate = Objects.requireNonNull(phase(result, Phase.MAX).steadyRate());
       assertThat(rate.seconds()).isGreaterThanOrEqualTo(5);
       assertThat(result.cell().closedLoop().orElseThrow().name()).isEqualTo(Phase.MAX);
-      assertThat(result.cell().hasMark(MarkKind.NOT_STEADY)).isEqualTo(!rate.isSteady());
+      assertThat(result.cell().hasMark(MarkKind.NOT_STEADY)).isEqualTo(Steadiness.of(rate).isDrifting());
       assertThat(phase(result, Phase.MAX).durationSeconds()).isBetween(4.9, rate.isSteady() ? 13.9 : 14.1);
     }
+  }
+
+  @Test
+  void aClosedLoopHasAFixedLengthAndAllOfItCounts() throws IOException {
+    Cell cell = cell(Map.of("max.seconds", "18", "max.inFlight", "1", "link.latencyMicros", "5000")).cell();
+    Phase max = cell.phase(Phase.MAX).orElseThrow();
+
+    assertThat(max.durationSeconds()).isBetween(17.9, 18.1);
+    assertThat(Objects.requireNonNull(max.steadyRate()).seconds()).isEqualTo(18);
+    assertThat(cell.marks()).extracting(Mark::kind).doesNotContain(MarkKind.NOT_STEADY, MarkKind.TOO_SHORT);
+  }
+
+  @Test
+  void aShortClosedLoopAndFewWritesHaveWarningsOfTheirOwn() throws IOException {
+    Cell cell = cell(Map.of("workload.overwrites", "1", "max.inFlight", "1")).cell();
+
+    assertThat(cell.marks()).extracting(Mark::kind, Mark::cause, Mark::phase).contains(
+        tuple(MarkKind.TOO_SHORT, null, Phase.MAX), tuple(MarkKind.UNSETTLED, MarkCause.TOO_FEW_WRITES, null));
+    assertThat(cell.hasMark(MarkKind.NOT_STEADY)).isFalse();
   }
 
   @Test

@@ -121,8 +121,8 @@ class FlashStudyTest {
     assertThat(value(cell, untrimmed)).isGreaterThan(1.05);
     assertThat(FlashSettings.VARIANTS).filteredOn(FlashVolume.Options::hasTrim)
         .allMatch(variant -> value(cell, FlashStudy.of(FlashStudy.DEVICE, variant)) < 1.05);
-    assertThat(Warnings.on(cell, Metric.stored(untrimmed))).containsExactly(MarkKind.NOT_STEADY);
-    assertThat(Warnings.on(cell, Metric.RUN_THROUGHPUT)).doesNotContain(MarkKind.NOT_STEADY);
+    assertThat(Warnings.on(cell, Metric.stored(untrimmed))).containsExactly(MarkKind.UNSETTLED);
+    assertThat(Warnings.on(cell, Metric.RUN_THROUGHPUT)).doesNotContain(MarkKind.UNSETTLED);
 
     Cell single = run("one", Map.of("flash.allocator", "first-fit", "flash.trim", "false", "flash.streams", "false"), 0);
 

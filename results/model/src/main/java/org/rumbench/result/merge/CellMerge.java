@@ -102,7 +102,7 @@ final class CellMerge {
             && parts.stream().allMatch(each -> each.cell().marks().contains(mark)));
         // Its flame graph stays with the part.
         String reason = mark.kind() == MarkKind.PROFILED ? "recorded by a profiler, see its part" : mark.reason();
-        marks.add(isOfAll ? mark : new Mark(mark.kind(), "driver " + part.number() + ": " + reason));
+        marks.add(isOfAll ? mark : mark.withReason("driver " + part.number() + ": " + reason));
       }
     }
     return List.copyOf(marks);

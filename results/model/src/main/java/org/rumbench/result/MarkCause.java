@@ -1,0 +1,25 @@
+package org.rumbench.result;
+
+/// What brought a warning about, where its kind has several causes.
+public enum MarkCause {
+  /// A value changed significantly during the phase.
+  DRIFT,
+  /// The data, or a modelled drive, were overwritten too few times.
+  TOO_FEW_WRITES,
+  /// A phase ended by time, so that faster designs wrote more.
+  UNEQUAL_WRITES,
+  /// Compaction fell behind the writes.
+  BACKLOG,
+  /// The store's JVM was still compiling.
+  JIT_COMPILATION,
+  /// Other processes used the CPUs.
+  OTHER_PROCESSES,
+  /// The hypervisor gave the CPUs to others.
+  STEAL_TIME,
+  /// A container's CPU quota throttled the threads.
+  CPU_QUOTA,
+  /// The whole machine, container or JVM paused.
+  HOST_PAUSE,
+  /// The driver or an idle thread was scheduled late.
+  SCHEDULING_DELAY
+}
