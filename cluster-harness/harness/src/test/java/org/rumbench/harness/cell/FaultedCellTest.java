@@ -2,6 +2,7 @@ package org.rumbench.harness.cell;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.PrintStream;
@@ -118,10 +119,11 @@ class FaultedCellTest {
   @Tag("deep")
   void aRunOverSocketsVerifies(String fault) throws IOException, InterruptedException {
     Path run = directory.resolve("run");
-    PrintStream terminal = new PrintStream(OutputStream.nullOutputStream(), false, StandardCharsets.UTF_8);
+    ByteArrayOutputStream text = new ByteArrayOutputStream();
+    PrintStream terminal = new PrintStream(text, true, StandardCharsets.UTF_8);
     Map<String, String> given = Map.of("target", "embedded", "faults", fault, "durability", "synced", "run.seconds", "4");
     int status = new ExperimentRun(new Home(directory), "./rumbench run faulted", terminal).run(file().toString(), given, run);
-    assertThat(status).isIn(ExperimentRun.FINE, ExperimentRun.OVERLOADED);
+    assertThat(status).as("%s", text).isIn(ExperimentRun.FINE, ExperimentRun.OVERLOADED);
     assertThat(RunChecks.verify(run)).isEmpty();
     Cell cell = RunStore.load(run).record().cells().getFirst();
     Agreement agreement = Objects.requireNonNull(Objects.requireNonNull(cell.faults()).agreement());

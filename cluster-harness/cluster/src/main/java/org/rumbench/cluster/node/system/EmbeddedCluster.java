@@ -1,5 +1,6 @@
 package org.rumbench.cluster.node.system;
 
+import java.net.BindException;
 import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -7,6 +8,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -43,6 +45,8 @@ import org.rumbench.storage.IoPurpose;
 /// Nodes have ids 0 to n - 1 and share `cluster.eventLoops` loops in turn. Clients run on loops of their own. Nodes can
 /// be stopped and started again one by one, and can join, leave and be replaced. An id is never used twice.
 public final class EmbeddedCluster implements AutoCloseable {
+  private static final int MAX_BIND_ATTEMPTS = 100;
+  private static final long BIND_RETRY_NANOS = 10_000_000;
   private static final SecureRandom CHANCE = new SecureRandom();
 
   private final ClusterConfig config;
@@ -441,9 +445,24 @@ public final class EmbeddedCluster implements AutoCloseable {
       throw new IllegalStateException("node " + id + " is running");
     }
     stop(id);
-    slot.loop.reserve(slot.member.address());
+    reserveAgain(slot);
     open(slot);
     return launch(slot);
+  }
+
+  /// Retries for a second, because the JDK frees the port of a closed listener only at the loop's next select.
+  private static void reserveAgain(NodeSlot slot) {
+    for (int attempt = 1; ; attempt++) {
+      try {
+        slot.loop.reserve(slot.member.address());
+        return;
+      } catch (IllegalArgumentException e) {
+        if (attempt == MAX_BIND_ATTEMPTS || !(e.getCause() instanceof BindException)) {
+          throw e;
+        }
+        LockSupport.parkNanos(BIND_RETRY_NANOS);
+      }
+    }
   }
 
   /// Closes clients, nodes, storages and loops. Idempotent.

@@ -128,6 +128,22 @@ class EmbeddedClusterTest {
     }
   }
 
+  @Test
+  void aNodeStartsAgainRightAfterItWasKilled() {
+    ClusterConfig config = ClusterConfig.defaults().withLimits(LIMITS);
+    try (SystemRuntime runtime = SystemRuntime.start(1);
+        EmbeddedCluster cluster = EmbeddedCluster.start(config, specs(3), runtime, Entropy.of(1), 0)) {
+      for (int round = 0; round < 100; round++) {
+        cluster.kill(1, () -> {});
+        CompletableFuture<Void> _ = cluster.begin(1);
+      }
+      cluster.stop(1);
+      cluster.restart(1);
+
+      assertThat(cluster.isOn(1)).isTrue();
+    }
+  }
+
   /// What tells the first put of the first client from others with the same version.
   private static int nonceOfFirstPut(Entropy entropy) {
     ClusterConfig config =
