@@ -26,7 +26,7 @@ import org.rumbench.runtime.Step;
 import org.rumbench.runtime.system.Failures;
 import org.rumbench.storage.IoPurpose;
 import org.rumbench.storage.StorageFile;
-import org.rumbench.storage.system.KilledDiskException;
+import org.rumbench.storage.fault.KilledDiskException;
 
 /// The plugin `faulty`: `leveled` with the one fault that its option `fault` names.
 public final class FaultyFactory implements EngineFactory {

@@ -39,7 +39,7 @@ final class CrashLife implements Storage {
 
   void checkAlive() {
     if (isDead.get()) {
-      throw new IllegalStateException("killed");
+      throw new KilledDiskException();
     }
   }
 

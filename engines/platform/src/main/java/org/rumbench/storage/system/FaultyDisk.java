@@ -12,6 +12,7 @@ import org.rumbench.storage.ForwardingStorage;
 import org.rumbench.storage.IoPurpose;
 import org.rumbench.storage.Storage;
 import org.rumbench.storage.StorageFile;
+import org.rumbench.storage.fault.KilledDiskException;
 
 /// Sits between a process and its disk in real time: it can kill the process, make it hang at its next call, or slow
 /// down reads and writes. It outlives the process lives, each of which gets its own storage from [#over].

@@ -1,6 +1,6 @@
-package org.rumbench.storage.system;
+package org.rumbench.storage.fault;
 
-/// Thrown by the storage of a process that a [FaultyDisk] has killed. It is no failure: a real process would be gone.
+/// Thrown by the storage of a process that was killed on purpose. It is no failure: a real process would be gone.
 public final class KilledDiskException extends IllegalStateException {
   private static final long serialVersionUID = 1;
 
