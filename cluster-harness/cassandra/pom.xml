@@ -155,6 +155,8 @@
       <id>cassandra</id>
       <properties>
         <excludedTests>${excludedTags}</excludedTests>
+        <!-- These tests start servers while another module's tests run. -->
+        <testForks>1</testForks>
       </properties>
       <dependencies>
         <!-- Built before the tests here; its libraries are in a folder of their own. -->

@@ -141,9 +141,8 @@
     <profile>
       <id>deep</id>
       <properties>
-        <!-- These tests run long enough for C2 to pay. Many wait for real time, while most other modules wait for them. -->
+        <!-- These tests run long enough for C2 to pay. A third test JVM would starve the nodes that they start. -->
         <testCompiler />
-        <testForks>3</testForks>
       </properties>
     </profile>
     <profile>

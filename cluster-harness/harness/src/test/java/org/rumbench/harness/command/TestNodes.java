@@ -45,7 +45,7 @@ final class TestNodes implements AutoCloseable {
 
     /// Its whole output, after it has ended with `status`.
     String expect(int status) {
-      assertThat(exit.copy().completeOnTimeout(-1, 120, TimeUnit.SECONDS).join()).as("%s", output).isEqualTo(status);
+      assertThat(exit.copy().completeOnTimeout(-1, 300, TimeUnit.SECONDS).join()).as("%s", output).isEqualTo(status);
       return output.toString().lines().filter(line -> !OutsideOptions.isEcho(line)).collect(Collectors.joining("\n"));
     }
 

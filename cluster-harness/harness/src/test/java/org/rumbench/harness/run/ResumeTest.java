@@ -24,6 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.rumbench.harness.Main;
 import org.rumbench.harness.UserException;
 import org.rumbench.harness.cell.CellProcess;
+import org.rumbench.harness.cell.JvmGuard;
 import org.rumbench.harness.machine.BuildDigest;
 import org.rumbench.harness.machine.Home;
 import org.rumbench.harness.plan.CommonRate;
@@ -41,6 +42,7 @@ import org.rumbench.result.StoredRun;
 
 /// Resumes and reruns a simulated run, whose cells must equal those of an uninterrupted one digest for digest.
 @Tag("deep")
+@Tag(JvmGuard.FORKS)
 class ResumeTest {
   private static final String EXPERIMENT = """
       designs: [bitcask, leveled]
