@@ -313,7 +313,10 @@ final class LedgeredFile implements StorageFile, SyncQueue.Target {
 
   @Override
   public void seal() {
-    MediumFile medium = opened();
+    seal(opened());
+  }
+
+  private void seal(MediumFile medium) {
     synchronized (this) {
       if (!isWritable) {
         return;
@@ -396,7 +399,8 @@ final class LedgeredFile implements StorageFile, SyncQueue.Target {
       return;
     }
     try {
-      seal();
+      // Its storage and its last owner may close it concurrently, so it need not be open any more.
+      seal(medium);
     } finally {
       drop(medium, isReferenced);
     }
