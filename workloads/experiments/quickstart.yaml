@@ -2,7 +2,7 @@ name: quickstart
 group: Start here
 question: What does each storage-engine design cost under the same workload?
 description: >
-  One repeat per design, so timings are indicative only; set run.repeats for confidence intervals.
+  Where the designs can take turns, one run gives ratios of throughput and latency with confidence intervals.
 designs: [leveled, size-tiered, bitcask, wisckey]
 settings:
   target: embedded
@@ -10,10 +10,11 @@ settings:
   memory.autoRatio: 5
   cluster: {nodes: 3, replicas: 3, readQuorum: 2, writeQuorum: 2, ownBackgroundThreads: true}
   durability: buffered
-  jvm.warmUpSeconds: 25
+  # Five JVMs of this size take turns on a machine with 8 GB.
+  jvm: {heapMiB: 768, warmUpSeconds: 25}
   slowRequests: open-loop
-  max: {settle: true}
+  max: {seconds: 12, settle: true}
 phases:
   - max
   # One offered rate for all designs, with CPU headroom. rateShare applies only with --set run.rateOf=own.
-  - {name: run, seconds: 30, commonShare: 0.2, rateShare: 0.6}
+  - {name: run, seconds: 45, commonShare: 0.2, rateShare: 0.6}

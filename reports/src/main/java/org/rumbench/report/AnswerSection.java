@@ -3,9 +3,11 @@ package org.rumbench.report;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.rumbench.analysis.Headlines;
 import org.rumbench.analysis.Metric;
+import org.rumbench.analysis.PairedFinding;
 import org.rumbench.analysis.RunAnswer;
 import org.rumbench.analysis.RunFinding;
 import org.rumbench.analysis.StudyView;
@@ -24,6 +26,7 @@ final class AnswerSection {
   private static final double WIDTH = 1148;
   private static final double CARD_WIDTH = 560;
   private static final double MARGIN = 24;
+  private static final double GAP = 14;
   private static final int OVERVIEW_CARDS = 4;
 
   private record Line(String style, String text, double height) {}
@@ -44,12 +47,13 @@ final class AnswerSection {
           + (cards.hasFloor() ? " The floor is the harness's own overhead, with an engine that stores nothing." : ""));
     }
     finding.advice().filter(_ -> answer.study() == null && answer.metrics().stream().anyMatch(Metric::isTimed)).ifPresent(notes::add);
+    Optional<RatioCards> ratios = RatioCards.of(new PairedFinding(view.run(), answer.metrics()));
     String template = "";
     if (!figure.isEmpty()) {
       Chart chart = answer.chart() == null ? width -> Legend.above(picture(cards).draw(width), cards.legend()) : view.figures().last();
       Chart screen = width -> screen(view, heading, answer.sentence(),
           Stream.of(answer.details(), String.join(" ", answer.warnings()), String.join(" ", notes)).toList(),
-          chart.draw(width - 2 * MARGIN));
+          below(ratios, chart.draw(width - 2 * MARGIN)));
       view.figures().keep(SCREEN, WIDTH, List.of(), screen);
       template = "<template id=\"screen\">" + screen.draw(WIDTH).file() + "</template>\n";
     }
@@ -58,7 +62,10 @@ final class AnswerSection {
     Stream.of(cards, others).forEach(each -> each.cards().forEach((metric, card) -> view.figures().keep("card " + metric.key(),
         CARD_WIDTH, WarningLegend.append(each.legend(), view.summaries(), List.of(metric)),
         new AnswerPicture(card.title(), List.of(card))::draw)));
-    return "<section id=\"answer\">\n" + text(answer) + figure + Page.paragraph("note", String.join(" ", notes)) + template
+    ratios.ifPresent(each -> view.figures().keep("ratios", WIDTH, List.of(), each.picture()::draw));
+    return "<section id=\"answer\">\n" + text(answer)
+        + ratios.map(each -> view.figures().plain(List.of(), each.picture()::draw, each.table())).orElse("")
+        + figure + Page.paragraph("note", String.join(" ", notes)) + template
         + "</section>\n" + Page.section("metrics", "Other metrics", answer.chart() == null && answer.study() == null,
             Page.paragraph("warnings", String.join(" ", new RunFinding(view.run(), List.copyOf(others.cards().keySet())).warnings()))
                 + figure(view, others));
@@ -90,6 +97,14 @@ final class AnswerSection {
 
   private static AnswerPicture picture(AnswerCards cards) {
     return new AnswerPicture("Headline metrics of each design", List.copyOf(cards.cards().values()));
+  }
+
+  /// The chart below the ratios, if there are any.
+  private static Svg below(Optional<RatioCards> ratios, Svg chart) {
+    return ratios.map(each -> each.picture().draw(chart.width()))
+        .map(top -> new Svg(chart.width(), top.height() + GAP + chart.height(), chart.label())
+            .with(0, 0, top).with(0, top.height() + GAP, chart))
+        .orElse(chart);
   }
 
   private static Svg screen(View view, List<String> heading, String lead, List<String> notes, Svg picture) {

@@ -46,6 +46,11 @@ public record CellSummary(String design, SortedMap<String, String> sweep, List<C
     return Cell.pointName(sweep);
   }
 
+  /// The same without its keys.
+  String pointValues() {
+    return String.join(", ", sweep.values());
+  }
+
   /// Design and sweep point.
   public String name() {
     return sweep.isEmpty() ? design : design + " (" + pointName() + ")";

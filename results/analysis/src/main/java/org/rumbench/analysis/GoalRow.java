@@ -26,8 +26,8 @@ import org.rumbench.result.RunRecord;
 /// bounds.
 ///
 /// The ratio is taken repeat by repeat, so that what changes the machine from one repeat to the next changes both
-/// sides; median and interval are those of these ratios. Repeats on which nothing may be judged are left out, and
-/// named.
+/// sides; median and interval are those of these ratios, or after turns those of the [PairedRatio].
+/// Repeats on which nothing may be judged are left out, and named.
 ///
 /// @param goal      what is asked
 /// @param design    of whom
@@ -71,7 +71,8 @@ public record GoalRow(
   static List<GoalRow> of(RunRecord run, Goal goal) {
     SortedMap<String, String> against = Objects.requireNonNullElse(run.experiment().against(), new TreeMap<>());
     return asked(run, goal, against).stream().flatMap(design -> points(run, goal, design).stream()
-        .map(point -> row(run, goal, design, point, reference(goal, design, against)))).toList();
+        .map(point -> pairedRow(run, goal, design, point, reference(goal, design, against))
+            .orElseGet(() -> row(run, goal, design, point, reference(goal, design, against))))).toList();
   }
 
   private static @Nullable String reference(Goal goal, String design, SortedMap<String, String> against) {
@@ -138,10 +139,33 @@ public record GoalRow(
         ratios.add(SamplePair.ratio(held.getAsDouble(), value.getAsDouble()));
       }
     }
-    String point = goal.againstPoint();
-    return new GoalRow(goal, design, sweep, point == null ? reference : reference + " at " + point,
+    return new GoalRow(goal, design, sweep, referenceName(goal, reference),
         estimate(metric, own), estimate(metric, other), estimate(metric, ratios), leftOut,
         Repeats.withoutCopies(counted).size() - own.size());
+  }
+
+  /// The row of a goal on the ratio of two that took turns. A disturbance meets both, so no repeat is left out for it.
+  private static Optional<GoalRow> pairedRow(
+      RunRecord run, Goal goal, String design, SortedMap<String, String> sweep, @Nullable String reference) {
+    Metric metric = MetricCatalogue.ofGoal(goal);
+    List<CellSummary> summaries = goal.isRatio() ? CellSummary.of(run) : List.of();
+    Optional<PairedRatio> paired = summaries.stream()
+        .filter(own -> own.design().equals(design) && own.sweep().equals(sweep))
+        .flatMap(own -> summaries.stream().filter(other -> isReference(other.shown(), own.shown(), goal, reference))
+            .flatMap(other -> PairedRatio.of(metric, own, other).stream()))
+        .findFirst();
+    return paired.map(pair -> {
+      PairedInterval interval = pair.interval();
+      List<MarkKind> leftOut = Stream.of(pair.subject(), pair.reference()).flatMap(each -> each.cells().stream())
+          .flatMap(cell -> refusal(cell, metric).stream()).filter(kind -> kind != MarkKind.DISTURBED).toList();
+      return new GoalRow(goal, design, sweep, referenceName(goal, reference),
+          pair.subject().estimate(metric).orElse(null), pair.reference().estimate(metric).orElse(null),
+          new Estimate(interval.ratio(), interval.low(), interval.high(), interval.repeats(), true), leftOut, 0);
+    });
+  }
+
+  private static @Nullable String referenceName(Goal goal, @Nullable String reference) {
+    return goal.againstPoint() == null ? reference : reference + " at " + goal.againstPoint();
   }
 
   /// No warning excuses a lost write: such a value counts wherever it was measured.
@@ -200,8 +224,11 @@ public record GoalRow(
     double high = Objects.requireNonNull(estimate.high());
     Double least = goal.atLeast();
     Double most = goal.atMost();
+    // An undecided paired interval may end at exactly 1, which must not prove a bound of 1.
     return verdict() == Verdict.MET
-        ? goal.isMetBy(low) && goal.isMetBy(high)
+        ? (estimate.isPaired()
+            ? goal.isMetBy(Math.nextDown(low)) && goal.isMetBy(Math.nextUp(high))
+            : goal.isMetBy(low) && goal.isMetBy(high))
         : (least != null && high < least) || (most != null && low > most);
   }
 
@@ -224,7 +251,8 @@ public record GoalRow(
     return Warnings.words(run.cells().stream().filter(cell -> isOf(cell, goal, design) && cell.sweep().equals(sweep))
         .flatMap(cell -> Stream.concat(Stream.of(cell),
             run.cells().stream().filter(each -> goal.isRatio() && isReference(each, cell, goal, baseline))))
-        .filter(cell -> judged() != null && refusal(cell, metric).isEmpty())
+        .filter(cell -> judged() != null && refusal(cell, metric)
+            .filter(kind -> kind != MarkKind.DISTURBED || ratio == null || !ratio.isPaired()).isEmpty())
         .flatMap(cell -> Warnings.on(cell, metric).stream()).filter(Warnings::isDoubt).toList());
   }
 

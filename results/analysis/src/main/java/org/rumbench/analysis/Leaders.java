@@ -1,11 +1,15 @@
 package org.rumbench.analysis;
 
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalDouble;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.rumbench.result.Direction;
 import org.rumbench.result.MarkKind;
@@ -14,9 +18,15 @@ import org.rumbench.result.Phase;
 /// The designs that are better than every other in a figure, as far as the repeats can tell: by the rank-sum test, with one
 /// correction over all pairs, figures and sweep points, and by enough to count ([FigureChange#LEAST]).
 ///
+/// Designs that took turns are judged by their [PairedRatio]s instead.
+///
 /// Response times at different rates have no leader, nor do modelled times or those of a busy machine.
 public final class Leaders {
   private final List<Duel> duels;
+  /// By point and metric, where designs took turns: the leader, if there is one.
+  private final Map<Contest, Optional<String>> pairedLeaders = new HashMap<>();
+
+  private record Contest(int point, Metric metric) {}
 
   /// Two designs in one figure at one point.
   record Duel(
@@ -44,15 +54,38 @@ public final class Leaders {
   /// Compares all designs in all these figures; `points` has the summaries of each sweep point.
   public static Leaders of(List<Metric> metrics, List<List<CellSummary>> points) {
     List<Duel> duels = new ArrayList<>();
+    Map<Contest, Optional<String>> pairedLeaders = new HashMap<>();
     for (int point = 0; point < points.size(); point++) {
       List<CellSummary> designs = points.get(point);
       for (Metric metric : metrics) {
-        if (metric.spec().direction() != Direction.NONE && obstacle(metric, designs).isEmpty()) {
+        List<PairedRatio> pairs = pairs(metric, designs);
+        if (!pairs.isEmpty()) {
+          pairedLeaders.put(new Contest(point, metric), winnerOfAll(pairs, metric, designs));
+        } else if (metric.spec().direction() != Direction.NONE && obstacle(metric, designs).isEmpty()) {
           add(duels, point, metric, designs);
         }
       }
     }
-    return judged(duels);
+    Leaders leaders = judged(duels);
+    leaders.pairedLeaders.putAll(pairedLeaders);
+    return leaders;
+  }
+
+  private static List<PairedRatio> pairs(Metric metric, List<CellSummary> designs) {
+    return IntStream.range(0, designs.size()).boxed()
+        .flatMap(i -> designs.subList(0, i).stream().flatMap(other -> PairedRatio.of(metric, designs.get(i), other).stream()))
+        .toList();
+  }
+
+  private static Optional<String> winnerOfAll(List<PairedRatio> pairs, Metric metric, List<CellSummary> designs) {
+    long rivals = designs.stream().filter(each -> each.values(metric).length > 0).count() - 1;
+    List<String> winners = pairs.stream().flatMap(pair -> pair.winner().stream()).map(CellSummary::design).toList();
+    return winners.stream().filter(winner -> Collections.frequency(winners, winner) == rivals).findFirst();
+  }
+
+  /// Whether the designs of a point are compared in a metric by their turns.
+  boolean isPaired(int point, Metric metric) {
+    return pairedLeaders.containsKey(new Contest(point, metric));
   }
 
   /// Judges all of them together.
@@ -85,6 +118,12 @@ public final class Leaders {
     if (designs.stream().anyMatch(summary -> summary.warnings(metric).contains(MarkKind.OVER_BUDGET))) {
       return Optional.of("a design exceeded its memory budget");
     }
+    Optional<String> ofTurns = designs.stream()
+        .flatMap(each -> PairedRatio.obstacle(metric, each).map(obstacle -> each.design() + " " + obstacle).stream())
+        .findFirst();
+    if (ofTurns.isPresent()) {
+      return ofTurns;
+    }
     return designs.stream().anyMatch(summary -> summary.warnings(metric).contains(MarkKind.DISTURBED))
         ? Optional.of("the machine disturbed the run")
         : Optional.empty();
@@ -98,6 +137,10 @@ public final class Leaders {
 
   /// The design that leads in a figure at the point with the given index; empty if none does.
   public Optional<String> at(int point, Metric metric) {
+    Optional<String> paired = pairedLeaders.get(new Contest(point, metric));
+    if (paired != null) {
+      return paired;
+    }
     return duels.stream().filter(duel -> duel.point == point && duel.metric.equals(metric))
         .flatMap(duel -> Stream.of(duel.first, duel.second)).distinct()
         .filter(design -> duels.stream().filter(duel -> duel.isOf(point, metric, design)).allMatch(duel -> duel.isWonBy(design)))

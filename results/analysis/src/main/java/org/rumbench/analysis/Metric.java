@@ -18,6 +18,7 @@ import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.function.BiFunction;
 import java.util.function.Function;
@@ -38,6 +39,9 @@ import org.rumbench.result.MetricKind;
 import org.rumbench.result.MetricSpec;
 import org.rumbench.result.MetricValue;
 import org.rumbench.result.OperationGroup;
+import org.rumbench.result.PairedFigure;
+import org.rumbench.result.PairedStatistic;
+import org.rumbench.result.PairedValue;
 import org.rumbench.result.Phase;
 import org.rumbench.result.Ratio;
 import org.rumbench.result.ReadAmplification;
@@ -51,9 +55,9 @@ public final class Metric {
   private static final List<Metric> CORE = new ArrayList<>();
 
   /// Closed-loop rate.
-  public static final Metric MAX_THROUGHPUT = core("max-throughput",
-      "Throughput, max phase", "op/s", HIGHER, TIMED, Phase.MAX,
-      phase -> OptionalDouble.of(phase.sustainedOperationsPerSecond()));
+  public static final Metric MAX_THROUGHPUT = paired(
+      MetricSpec.of("max-throughput", "Throughput, max phase", "op/s", HIGHER, TIMED).inPhase(Phase.MAX),
+      PairedFigure.THROUGHPUT, 1);
   /// Rate of loading, background work included.
   public static final Metric LOAD_THROUGHPUT = core("load-throughput",
       "Throughput, load phase", "op/s", HIGHER, TIMED, Phase.LOAD,
@@ -63,33 +67,27 @@ public final class Metric {
       "Throughput, run phase", "op/s", HIGHER, TIMED, Phase.RUN,
       phase -> OptionalDouble.of(phase.answeredOperationsPerSecond()));
   /// Median response of reads: read, else scan.
-  public static final Metric READ_P50 = core("read-p50",
-      "Read response p50", "ms", LOWER, LATENCY, Phase.RUN,
-      phase -> response(phase, OperationGroup.READS, 0.5, LatencySummary::p50Nanos));
+  public static final Metric READ_P50 =
+      percentile("read-p50", "Read response p50", OperationGroup.READS, PairedStatistic.P50);
   /// 99th percentile of the response of reads: read, else scan.
-  public static final Metric READ_P99 = core("read-p99",
-      "Read response p99", "ms", LOWER, LATENCY, Phase.RUN,
-      phase -> response(phase, OperationGroup.READS, 0.99, LatencySummary::p99Nanos));
+  public static final Metric READ_P99 =
+      percentile("read-p99", "Read response p99", OperationGroup.READS, PairedStatistic.P99);
   /// 99.9th percentile of the response of reads: read, else scan.
-  public static final Metric READ_P999 = core("read-p999",
-      "Read response p99.9", "ms", LOWER, LATENCY, Phase.RUN,
-      phase -> response(phase, OperationGroup.READS, 0.999, LatencySummary::p999Nanos));
+  public static final Metric READ_P999 =
+      percentile("read-p999", "Read response p99.9", OperationGroup.READS, PairedStatistic.P999);
   /// Largest response of reads: read, else scan.
   public static final Metric READ_MAX = core("read-max",
       "Read response max", "ms", LOWER, LATENCY, Phase.RUN,
       phase -> response(phase, OperationGroup.READS, 0, LatencySummary::maxNanos));
   /// Median response of updates, else inserts or other writes. An update of one field reads first.
-  public static final Metric WRITE_P50 = core("write-p50",
-      "Update response p50", "ms", LOWER, LATENCY, Phase.RUN,
-      phase -> response(phase, OperationGroup.WRITES, 0.5, LatencySummary::p50Nanos));
+  public static final Metric WRITE_P50 =
+      percentile("write-p50", "Update response p50", OperationGroup.WRITES, PairedStatistic.P50);
   /// 99th percentile of the response of updates, else inserts or other writes. An update of one field reads first.
-  public static final Metric WRITE_P99 = core("write-p99",
-      "Update response p99", "ms", LOWER, LATENCY, Phase.RUN,
-      phase -> response(phase, OperationGroup.WRITES, 0.99, LatencySummary::p99Nanos));
+  public static final Metric WRITE_P99 =
+      percentile("write-p99", "Update response p99", OperationGroup.WRITES, PairedStatistic.P99);
   /// 99.9th percentile of the response of updates, else inserts or other writes. An update of one field reads first.
-  public static final Metric WRITE_P999 = core("write-p999",
-      "Update response p99.9", "ms", LOWER, LATENCY, Phase.RUN,
-      phase -> response(phase, OperationGroup.WRITES, 0.999, LatencySummary::p999Nanos));
+  public static final Metric WRITE_P999 =
+      percentile("write-p999", "Update response p99.9", OperationGroup.WRITES, PairedStatistic.P999);
   /// Largest response of updates, else inserts or other writes. An update of one field reads first.
   public static final Metric WRITE_MAX = core("write-max",
       "Update response max", "ms", LOWER, LATENCY, Phase.RUN,
@@ -293,20 +291,27 @@ public final class Metric {
   private final @Nullable BiFunction<Cell, String, OptionalDouble> phaseValue;
   /// Reads the value from a phase that belongs to no cell, such as the floor's.
   private final Function<Phase, OptionalDouble> barePhaseValue;
+  private final @Nullable PairedFigure pairedFigure;
 
   Metric(MetricSpec spec, Function<Cell, OptionalDouble> value) {
-    this(spec, value, null, _ -> OptionalDouble.empty());
+    this(spec, value, null);
+  }
+
+  Metric(MetricSpec spec, Function<Cell, OptionalDouble> value, @Nullable PairedFigure pairedFigure) {
+    this(spec, value, null, _ -> OptionalDouble.empty(), pairedFigure);
   }
 
   /// A metric that every phase has; the spec names its default phase.
   private Metric(MetricSpec spec, BiFunction<Cell, String, OptionalDouble> phaseValue) {
     this(spec, cell -> phaseValue.apply(cell, Objects.requireNonNull(spec.phase())), phaseValue,
-        _ -> OptionalDouble.empty());
+        _ -> OptionalDouble.empty(), null);
   }
 
   private Metric(
       MetricSpec spec, Function<Cell, OptionalDouble> value,
-      @Nullable BiFunction<Cell, String, OptionalDouble> phaseValue, Function<Phase, OptionalDouble> barePhaseValue) {
+      @Nullable BiFunction<Cell, String, OptionalDouble> phaseValue, Function<Phase, OptionalDouble> barePhaseValue,
+      @Nullable PairedFigure pairedFigure) {
+    this.pairedFigure = pairedFigure;
     this.spec = spec;
     this.value = value;
     this.phaseValue = phaseValue;
@@ -322,10 +327,25 @@ public final class Metric {
   private static Metric core(
       String key, String title, String unit, Direction direction, MetricKind kind, String phase,
       Function<Phase, OptionalDouble> value) {
+    return ofEveryPhase(MetricSpec.of(key, title, unit, direction, kind).inPhase(phase), value, null);
+  }
+
+  private static Metric ofEveryPhase(
+      MetricSpec spec, Function<Phase, OptionalDouble> value, @Nullable PairedFigure figure) {
     BiFunction<Cell, String, OptionalDouble> inPhase =
         (cell, name) -> cell.phase(name).map(value).orElse(OptionalDouble.empty());
-    return register(new Metric(MetricSpec.of(key, title, unit, direction, kind).inPhase(phase),
-        cell -> inPhase.apply(cell, phase), inPhase, value));
+    return register(
+        new Metric(spec, cell -> inPhase.apply(cell, Objects.requireNonNull(spec.phase())), inPhase, value, figure));
+  }
+
+  /// `divisor` converts the figure to the metric's unit.
+  private static Metric paired(MetricSpec spec, PairedFigure figure, double divisor) {
+    return ofEveryPhase(spec, phase -> figure.in(phase).stream().map(value -> value / divisor).findFirst(), figure);
+  }
+
+  private static Metric percentile(String key, String title, OperationGroup group, PairedStatistic statistic) {
+    return paired(MetricSpec.of(key, title, "ms", LOWER, LATENCY).inPhase(Phase.RUN),
+        new PairedFigure(statistic, group.operations()), 1e6);
   }
 
   private static Metric atReplica(
@@ -417,7 +437,18 @@ public final class Metric {
     boolean isThroughput = equals(MAX_THROUGHPUT);
     return new Metric(new MetricSpec(phase + "." + (isThroughput ? "throughput" : key()),
         (isThroughput ? "Throughput" : title()) + ", " + phase, unit(), spec.direction(), spec.aggregation(),
-        spec.kind(), phase), cell -> of(cell, phase), null, barePhaseValue);
+        spec.kind(), phase), cell -> of(cell, phase), null, barePhaseValue, pairedFigure);
+  }
+
+  /// What it is of, if turns can measure it.
+  Optional<PairedFigure> pairedFigure() {
+    return Optional.ofNullable(pairedFigure);
+  }
+
+  /// What the turns of a cell measured of it.
+  Optional<PairedValue> pairedValue(Cell cell) {
+    String phase = spec.phase();
+    return pairedFigure == null || phase == null ? Optional.empty() : cell.phase(phase).flatMap(pairedFigure::paired);
   }
 
   /// Aggregates the values of one or more repeats by this metric's rule. The worst repeat has no interval.

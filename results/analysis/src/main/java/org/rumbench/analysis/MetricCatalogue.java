@@ -75,7 +75,7 @@ public final class MetricCatalogue {
       return new Metric(
           new MetricSpec(figure.key(), figure.key(), unit(figure), Direction.NONE, Aggregation.MEDIAN, kind,
               goal.phase()),
-          cell -> figure.of(cell, goal.phase(), goal.operation()));
+          cell -> figure.of(cell, goal.phase(), goal.operation()), figure.paired(goal.operation()).orElse(null));
     }
     MetricSpec spec = Objects.requireNonNull(goal.metric());
     String phase = spec.phase();

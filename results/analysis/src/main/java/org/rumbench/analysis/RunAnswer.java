@@ -55,7 +55,9 @@ public record RunAnswer(
   public static RunAnswer of(RunRecord run, List<StudyView> studies) {
     RunAnswer answer = chosen(run, studies);
     List<GoalRow> goals = GoalRow.of(run);
-    return new RunAnswer(answer.sentence, (answer.details + (goals.isEmpty() ? "" : " " + GoalRow.tally(goals))).strip(),
+    String details = Stream.of(new PairedFinding(run, answer.metrics).sentences(), answer.details,
+        goals.isEmpty() ? "" : GoalRow.tally(goals)).filter(each -> !each.isEmpty()).collect(Collectors.joining(" "));
+    return new RunAnswer(answer.sentence, details.strip(),
         Stream.of(failures(run, answer), importWarnings(run), driverLimit(run, answer), answer.warnings.stream()).flatMap(each -> each).distinct().toList(), answer.metrics, answer.comparison,
         answer.chart, answer.study);
   }

@@ -88,6 +88,7 @@ public final class RunFinding {
     List<String> sentences = new ArrayList<>();
     Map<String, List<Metric>> byVerdict = new LinkedHashMap<>();
     metrics.forEach(metric -> verdict(metric)
+        .map(verdict -> isPairedAnywhere(metric) ? "Where the designs took no turns: " + verdict : verdict)
         .ifPresent(verdict -> byVerdict.computeIfAbsent(verdict, _ -> new ArrayList<>()).add(metric)));
     byVerdict.forEach((verdict, those) -> sentences.add(verdict.replace("{}", nouns(those))));
     return String.join(" ", sentences);
@@ -95,7 +96,7 @@ public final class RunFinding {
 
   /// The conditions under which the metrics hold.
   public List<String> conditions() {
-    return Stream.of(Footprint.describe(run),
+    return Stream.of(Footprint.describe(run), PairedFinding.droppedRounds(run),
         Footprint.hasFewKeys(run)
             ? "With so few keys, fixed allocations inflate the memory per key, and preallocated files the peak space."
             : "",
@@ -118,7 +119,9 @@ public final class RunFinding {
 
   /// The command that would give enough repeats for a ranking, if this run has too few.
   public Optional<String> advice() {
-    return metrics.stream().anyMatch(metric -> !contested(metric).isEmpty()) && run.experiment().repeats() < MedianInterval.FEWEST
+    boolean hasTurns = metrics.stream().anyMatch(this::isPairedAnywhere);
+    return metrics.stream().anyMatch(metric -> (metric.isTimed() || !hasTurns) && !contested(metric).isEmpty())
+        && run.experiment().repeats() < MedianInterval.FEWEST
         ? Optional.of("For a ranking: " + run.provenance().commandLine() + " --set run.repeats=" + MedianInterval.FEWEST)
         : Optional.empty();
   }
@@ -240,10 +243,15 @@ public final class RunFinding {
             : "The designs do not separate in {} over " + repeats + " repeats."));
   }
 
-  /// The indexes of the points at which at least two designs have comparable values.
+  /// The indexes of the points at which at least two designs have comparable values, and only repeats can rank them.
   private List<Integer> contested(Metric metric) {
     return IntStream.range(0, points.size()).filter(point -> metric.spec().direction() != Direction.NONE
+        && !leaders.isPaired(point, metric)
         && points.get(point).stream().filter(each -> each.values(metric).length > 0).count() > 1).boxed().toList();
+  }
+
+  private boolean isPairedAnywhere(Metric metric) {
+    return IntStream.range(0, points.size()).anyMatch(point -> leaders.isPaired(point, metric));
   }
 
   private boolean hasMark(MarkKind kind) {

@@ -3,6 +3,8 @@ package org.rumbench.analysis;
 import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -30,7 +32,9 @@ public final class Warnings {
   public static List<MarkKind> on(Cell cell, Metric metric) {
     boolean isOfRun = metric.equals(Metric.STALE_READS) && cell.phase(Phase.RUN).isPresent();
     String phase = isOfRun ? Phase.RUN : metric.spec().phase();
+    Optional<Phase> inTurns = metric.pairedValue(cell).flatMap(_ -> cell.phase(Objects.requireNonNull(phase)));
     return cell.marks().stream().filter(mark -> affects(mark.scoped(), metric, phase))
+        .filter(mark -> inTurns.filter(each -> each.hasDroppedCauseOf(mark)).isEmpty())
         .map(Mark::kind).distinct().toList();
   }
 

@@ -124,6 +124,13 @@ public record Cell(
         faults, drivers, studies, "");
   }
 
+  /// Returns the cell with other phases; its digest is left to sealing.
+  public Cell withPhases(List<Phase> others) {
+    return new Cell(id, design, sweep, repeat, target, durability, storage, isSimulated, marks, workload, others,
+        ledger, amplifications, forecasts, space, memory, drain, shapes, events, stalls, replicaWrites,
+        faults, drivers, studies, "");
+  }
+
   /// Returns the cell of these drivers; its digest is left to sealing.
   public Cell withDrivers(List<DriverShare> sharing) {
     return new Cell(id, design, sweep, repeat, target, durability, storage, isSimulated, marks, workload, phases,

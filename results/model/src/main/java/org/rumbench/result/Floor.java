@@ -72,7 +72,8 @@ public record Floor(
 
   /// The warnings about an open-loop phase.
   public List<Mark> warnings(String phase) {
-    return marks == null ? List.of() : marks.stream().filter(mark -> concerns(mark, phase)).toList();
+    return marks == null ? List.of() : marks.stream().filter(mark -> concerns(mark, phase))
+        .filter(mark -> openLoop(phase).filter(open -> open.hasDroppedCauseOf(mark)).isEmpty()).toList();
   }
 
   private static boolean concerns(Mark mark, String phase) {

@@ -69,10 +69,8 @@ public enum GoalFigure {
       return OptionalDouble.empty();
     }
     Double value = switch (this) {
-      case RATE -> phase(cell, phase).map(Phase::sustainedOperationsPerSecond).orElse(null);
-      case RESPONSE_P999 -> operation == null ? null : phase(cell, phase)
-          .flatMap(each -> each.response(OperationGroup.named(operation), 0.999))
-          .map(latency -> (double) latency.p999Nanos())
+      case RATE, RESPONSE_P999 -> phase(cell, phase)
+          .flatMap(each -> paired(operation).flatMap(figure -> figure.in(each).stream().boxed().findFirst()))
           .orElse(null);
       case SYNCS_PER_WRITE -> phase(cell, phase).map(each -> syncsPerWrite(cell, each)).orElse(null);
       case OPEN_TIME -> phase(cell, phase)
@@ -88,6 +86,14 @@ public enum GoalFigure {
       case PEAK_MEMORY -> peakMemory(cell);
     };
     return value == null ? OptionalDouble.empty() : OptionalDouble.of(value);
+  }
+
+  /// What turns measure of it, for the operation of a goal.
+  public Optional<PairedFigure> paired(@Nullable String operation) {
+    if (this == RESPONSE_P999 && operation != null) {
+      return Optional.of(new PairedFigure(PairedStatistic.P999, OperationGroup.named(operation)));
+    }
+    return this == RATE ? Optional.of(PairedFigure.THROUGHPUT) : Optional.empty();
   }
 
   private static Optional<Phase> phase(Cell cell, @Nullable String name) {

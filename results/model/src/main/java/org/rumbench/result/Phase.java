@@ -22,6 +22,7 @@ import org.jspecify.annotations.Nullable;
 ///     which operations were meant to start; absent for a closed loop and in older runs.
 /// @param process what the measured process used; absent in virtual time and in older runs.
 /// @param staleness reads that missed an acknowledged write; absent when no read could be judged, with several drivers, and in older runs.
+/// @param turns how it ran in turns with other cells; absent if it ran alone, or if the cell is incomplete.
 public record Phase(
     String name,
     String arrival,
@@ -37,12 +38,25 @@ public record Phase(
     @Nullable SteadyRate steadyRate,
     @Nullable Long answeredInWindow,
     @Nullable ProcessUse process,
-    @Nullable Staleness staleness) {
+    @Nullable Staleness staleness,
+    @Nullable PhaseTurns turns) {
 
   /// Copies the collections.
   public Phase {
     operations = List.copyOf(operations);
     latencies = List.copyOf(latencies);
+  }
+
+  /// A phase that did not run in turns.
+  public Phase(
+      String name, String arrival, double beginSeconds, double durationSeconds,
+      @Nullable Double targetOperationsPerSecond, double achievedOperationsPerSecond, long offeredOperations,
+      List<OperationCount> operations, List<LatencySummary> latencies, Background background, long updateReads,
+      @Nullable SteadyRate steadyRate, @Nullable Long answeredInWindow, @Nullable ProcessUse process,
+      @Nullable Staleness staleness) {
+    this(name, arrival, beginSeconds, durationSeconds, targetOperationsPerSecond, achievedOperationsPerSecond,
+        offeredOperations, operations, latencies, background, updateReads, steadyRate, answeredInWindow, process,
+        staleness, null);
   }
 
   /// Name of the phase that loads the records.
@@ -122,7 +136,25 @@ public record Phase(
   /// The same phase with other background work.
   public Phase withBackground(Background other) {
     return new Phase(name, arrival, beginSeconds, durationSeconds, targetOperationsPerSecond, achievedOperationsPerSecond,
-        offeredOperations, operations, latencies, other, updateReads, steadyRate, answeredInWindow, process, staleness);
+        offeredOperations, operations, latencies, other, updateReads, steadyRate, answeredInWindow, process, staleness,
+        turns);
+  }
+
+  /// The same phase with the record of its turns.
+  public Phase withTurns(PhaseTurns taken) {
+    return new Phase(name, arrival, beginSeconds, durationSeconds, targetOperationsPerSecond,
+        achievedOperationsPerSecond, offeredOperations, operations, latencies, background, updateReads, steadyRate,
+        answeredInWindow, process, staleness, taken);
+  }
+
+  /// Whether it ran in turns, of which some rounds were disturbed and dropped.
+  public boolean hasDroppedRounds() {
+    return turns != null && !turns.droppedRounds().isEmpty();
+  }
+
+  /// Whether a warning tells of a disturbance for which rounds were dropped, so that the other rounds are free of it.
+  public boolean hasDroppedCauseOf(Mark mark) {
+    return hasDroppedRounds() && (mark.cause() == MarkCause.OTHER_PROCESSES || mark.cause() == MarkCause.HOST_PAUSE);
   }
 
   /// Returns the response times of the first of these operation types that was measured, to read a percentile from, such

@@ -48,6 +48,7 @@ public final class RunChecks {
   private static void checkRecord(Path directory, RunRecord record, Findings findings) {
     checkReferences(record, findings);
     checkEqualWork(record, findings);
+    TurnChecks.check(record.cells(), findings);
     checkFloor(directory, record.floor(), findings);
     List<TimelineRow> timeline;
     try {

@@ -137,6 +137,11 @@ public final class Driver {
     return ended;
   }
 
+  /// Whether the next operation of an open loop is overdue. On the loop.
+  public boolean isBehindSchedule(long nowNanos) {
+    return current != null && current.phase() instanceof DrivenPhase.Run && current.intendedNanos(nowNanos) <= nowNanos;
+  }
+
   /// Has the current phase start no more operations; it ends once those in flight have. Any thread.
   public void stop() {
     loop.execute(

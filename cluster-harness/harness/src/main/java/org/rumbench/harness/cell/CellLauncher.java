@@ -16,6 +16,11 @@ public interface CellLauncher {
   /// Starts a cell, which writes its result to the request's output directory.
   RunningCell start(CellRequest request) throws IOException;
 
+  /// Whether its cells are [CellProcess]es, and so can take turns.
+  default boolean forks() {
+    return true;
+  }
+
   /// Whether the run first measures the machine's fsync time and timer delays, which takes over a second.
   default boolean probesMachine() {
     return true;

@@ -1,8 +1,11 @@
 package org.rumbench.harness.cell;
 
 import io.netty.util.concurrent.FastThreadLocalThread;
+import java.io.BufferedReader;
 import java.io.IOException;
+import java.io.InputStreamReader;
 import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
@@ -10,12 +13,13 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.rumbench.harness.UserException;
 import org.rumbench.harness.plan.Engines;
+import org.rumbench.harness.plan.Turns;
 import org.rumbench.result.DraftLock;
 
 /// The program of a measured process: reads its order, runs one cell, writes what it measured. Its standard output is
 /// read by the parent: lines that begin with [#PROGRESS] are shown to the user, those with [#LIVE] replace each other, the
-/// rest is printed only if the process fails. Its standard input is held open by the parent: the end of it means that the parent is gone,
-/// and then it ends, too.
+/// rest is printed only if the process fails. Its standard input brings the [TurnToken]s, if any. The end of that input
+/// means that the parent is gone, and then it ends, too.
 public final class CellMain {
   /// Marks a line of progress.
   public static final String PROGRESS = "@ ";
@@ -25,6 +29,9 @@ public final class CellMain {
 
   /// Marks the reason for which the [CellWatchdog] ends the cell.
   static final String ABORT = "@abort ";
+
+  /// Marks a [TurnReport].
+  static final String TURN = "@turn ";
 
   /// Exit status when the parent is gone, which nobody sees.
   private static final int ORPHANED = 3;
@@ -38,6 +45,10 @@ public final class CellMain {
     CellRequest order = CellRequest.read(Path.of(arguments[0]));
     java.nio.file.Files.deleteIfExists(Path.of(arguments[0]));
     CellRun run = new CellRun(order, line -> System.out.println(PROGRESS + line));
+    ParentLink parent = new ParentLink();
+    if (Turns.SETTING.in(order.settings()).equals(Turns.ON)) {
+      run.takeTurns(parent::awaitTurn);
+    }
     // It is never closed: a shutdown hook may hang, too.
     CellWatchdog watchdog = new CellWatchdog(
         run, order.settings(), Thread.currentThread(), CellMain::printAbort, () -> Runtime.getRuntime().halt(1));
@@ -45,7 +56,7 @@ public final class CellMain {
     watchdog.start();
     CountDownLatch ended = new CountDownLatch(1);
     Runtime.getRuntime().addShutdownHook(Thread.ofPlatform().unstarted(() -> stop(run, ended)));
-    Thread.ofPlatform().daemon().name("parent watch").start(CellMain::endWithParent);
+    Thread.ofPlatform().daemon().name("parent watch").start(() -> endWithParent(parent));
     Thread.ofPlatform().daemon().name("live figures").start(() -> showEachSecond(run));
     int exitStatus;
     DraftLock lock = DraftLock.join(Path.of(order.output()));
@@ -109,14 +120,16 @@ public final class CellMain {
 
   /// A measurement that nobody waits for would spoil the next one on this machine. Not by the parent's process id: it
   /// may be gone before this process asks for it.
-  private static void endWithParent() {
+  private static void endWithParent(ParentLink parent) {
     try {
-      while (System.in.read() >= 0) {
-        // Nothing ever comes.
+      BufferedReader input = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
+      for (String line = input.readLine(); line != null; line = input.readLine()) {
+        parent.onToken(TurnToken.decode(line));
       }
     } catch (IOException e) {
       // As good as the end.
     }
+    parent.onToken(TurnToken.END);
     System.exit(ORPHANED);
   }
 

@@ -96,6 +96,12 @@ public final class CellProcess implements RunningCell {
 
   @Override
   public int run(Consumer<String> onProgress, Consumer<LiveFigures> onFigures) throws IOException, InterruptedException {
+    return run(onProgress, onFigures, _ -> {});
+  }
+
+  /// The same for a cell that takes turns; `onTurnEnded` gets what it reports before it stops.
+  public int run(Consumer<String> onProgress, Consumer<LiveFigures> onFigures, Consumer<TurnReport> onTurnEnded)
+      throws IOException, InterruptedException {
     try (BufferedReader reader = process.inputReader(StandardCharsets.UTF_8)) {
       for (String line = reader.readLine(); line != null; line = reader.readLine()) {
         if (line.startsWith(CellMain.PROGRESS)) {
@@ -107,6 +113,10 @@ public final class CellProcess implements RunningCell {
           continue;
         }
         // An engine's own output need not end with a newline.
+        if (line.contains(CellMain.TURN)) {
+          onTurnEnded.accept(TurnReport.decode(line.substring(line.indexOf(CellMain.TURN) + CellMain.TURN.length())));
+          continue;
+        }
         if (line.contains(CellMain.ABORT)) {
           abortReason = line.substring(line.indexOf(CellMain.ABORT) + CellMain.ABORT.length());
           continue;
@@ -129,6 +139,21 @@ public final class CellProcess implements RunningCell {
     // A process that ended before it read its request has left the file there.
     Files.deleteIfExists(orderFile);
     return status;
+  }
+
+  /// Sends a token, unless the process has ended. Any thread.
+  public synchronized void send(TurnToken token) {
+    try {
+      process.getOutputStream().write((token.encode() + "\n").getBytes(StandardCharsets.UTF_8));
+      process.getOutputStream().flush();
+    } catch (IOException _) {
+      // Its exit status says why.
+    }
+  }
+
+  /// For signals.
+  public ProcessHandle handle() {
+    return process.toHandle();
   }
 
   @Override

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.HdrHistogram.Histogram;
@@ -26,10 +27,12 @@ import org.rumbench.harness.plan.PhasePlan;
 import org.rumbench.harness.plan.PhaseWork;
 import org.rumbench.harness.plan.PlannedCell;
 import org.rumbench.harness.plan.Share;
+import org.rumbench.harness.plan.Turns;
 import org.rumbench.harness.processes.ProcessTarget;
 import org.rumbench.harness.targets.CellTime;
 import org.rumbench.harness.targets.MeasuredTarget;
 import org.rumbench.harness.targets.NodeSample;
+import org.rumbench.harness.targets.WallTime;
 import org.rumbench.result.HistogramLog;
 import org.rumbench.result.LedgerSection;
 import org.rumbench.result.MarkKind;
@@ -54,6 +57,9 @@ import org.rumbench.workload.WorkloadSpec;
 /// One cell, in its own time: opens the target, loads it, runs the phases, drains it, and collects the figures. One
 /// owner; [#stop] and [#present] from any thread.
 final class CellRun {
+  /// Decades, since the driver refuses a phase without a bound.
+  private static final long UNTIL_STOPPED_NANOS = Long.MAX_VALUE / 4;
+
   private final CellRequest order;
   private final Configuration settings;
   private final Share share;
@@ -66,12 +72,19 @@ final class CellRun {
   private volatile boolean hasFailed;
   private volatile boolean isGivenUp;
   private volatile @Nullable Runnable stopping;
+  private @Nullable Function<TurnReport, TurnToken> parent;
+  private Optional<TurnTaker> turns = Optional.empty();
 
   CellRun(CellRequest order, Consumer<String> progress) {
     this.order = order;
     this.settings = order.settings();
     this.share = Share.of(settings);
     this.progress = progress;
+  }
+
+  /// Has the measured phases run in turns, each of which `awaitTurn` waits for. Call it before [#run].
+  void takeTurns(Function<TurnReport, TurnToken> awaitTurn) {
+    parent = awaitTurn;
   }
 
   /// Runs everything; a stopped run returns what it has.
@@ -150,10 +163,19 @@ final class CellRun {
     if (settings.text("cache").equals("cold")) {
       target.dropCache();
     }
+    if (parent != null && time instanceof WallTime wall) {
+      turns = Optional.of(new TurnTaker(wall, running, parent, this::stop));
+      // After the probes, which must see an operation end before the process stops.
+      turns.ifPresent(running::observe);
+    }
     double closedRate = 0;
     double baseRate = settings.doubleOf(CommonRate.BASE);
     for (PhasePlan plan : order.phases()) {
       target.meet("the start of phase " + plan.name(), () -> isStopped);
+      if (!isStopped && turns.isPresent()) {
+        double sharedRate = turns.get().meet(plan.name(), !plan.isClosed(settings), baseRate);
+        baseRate = settings.doubleOf(CommonRate.BASE) > 0 ? baseRate : sharedRate;
+      }
       if (isStopped) {
         return;
       }
@@ -177,9 +199,11 @@ final class CellRun {
       long beginMillis = time.stampMillis();
       Histogram opening = reopening(target, name);
       probes.all().forEach(probe -> probe.beforePhase(name));
-      PhaseResult result = drive(time, running, phase(running, name, arrival, rate),
+      turns.ifPresent(TurnTaker::onPhaseStart);
+      PhaseResult result = drive(time, running, phase(running, plan, arrival, rate),
           arrival.equals("closed") ? secondsBeforeEnd(name) : 0,
           () -> probes.all().forEach(probe -> probe.onPhaseStart(name)));
+      turns.ifPresent(TurnTaker::onPhaseEnd);
       sampler.sampleSpace();
       for (Probe probe : probes.all()) {
         probe.afterPhase(result);
@@ -333,11 +357,13 @@ final class CellRun {
     assembly.result(sampler, stage.target().events(), true).write(Path.of(order.output()), order.id());
   }
 
-  private DrivenPhase phase(Driver running, String name, String arrival, double rate) {
+  private DrivenPhase phase(Driver running, PhasePlan plan, String arrival, double rate) {
+    String name = plan.name();
     int inFlight = settings.intOf(name + ".inFlight");
     long seconds = settings.longOf(name + ".seconds")
         + (arrival.equals("closed") && secondsBeforeEnd(name) > 0 ? settings.longOf(name + PhasePlan.EXTRA) : 0);
-    long nanos = seconds * 1_000_000_000L;
+    // The parent ends a paired phase, when it has enough undisturbed rounds.
+    long nanos = turns.isPresent() && Turns.isPaired(settings, plan) ? UNTIL_STOPPED_NANOS : seconds * 1_000_000_000L;
     long bound = settings.longOf(name + ".operations");
     long operations = bound == 0 ? Long.MAX_VALUE : bound;
     return switch (arrival) {

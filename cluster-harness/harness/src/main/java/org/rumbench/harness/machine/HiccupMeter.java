@@ -5,6 +5,7 @@ import java.util.function.LongSupplier;
 import org.HdrHistogram.Histogram;
 import org.HdrHistogram.SingleWriterRecorder;
 import org.jspecify.annotations.Nullable;
+import org.rumbench.runtime.system.ProcessClock;
 
 /// An idle thread that wants to wake up every millisecond and records how many nanoseconds late it was: the delays that
 /// the machine and the JVM cause for every thread (Tene's jHiccup). A pause counts for every wake-up that it prevented,
@@ -24,16 +25,16 @@ public final class HiccupMeter implements AutoCloseable {
   }
 
   private void run() {
-    long wanted = System.nanoTime() + PERIOD_NANOS;
+    long wanted = ProcessClock.nanos() + PERIOD_NANOS;
     while (!isClosed) {
-      long wait = wanted - System.nanoTime();
+      long wait = wanted - ProcessClock.nanos();
       if (wait > 0) {
         LockSupport.parkNanos(wait);
         continue;
       }
       record(recorder, -wait);
       pauses.onWoken(wanted - wait, -wait);
-      wanted = System.nanoTime() + PERIOD_NANOS;
+      wanted = ProcessClock.nanos() + PERIOD_NANOS;
     }
   }
 

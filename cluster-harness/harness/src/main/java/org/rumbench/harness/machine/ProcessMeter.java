@@ -11,6 +11,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.rumbench.analysis.Units;
 import org.rumbench.result.ProcessUse;
@@ -77,6 +78,18 @@ public final class ProcessMeter {
     return use;
   }
 
+  /// Leaves out what the machine does during `action`, in which this process is stopped.
+  public <T> T excluding(Supplier<T> action) {
+    List<String> before = lines(STAT);
+    long throttledBeforeNanos = throttledNanos();
+    T result = action.get();
+    List<String> after = lines(STAT);
+    busyTicks += busyTicks(after) - busyTicks(before);
+    stolenSeconds += stolenSeconds(after) - stolenSeconds(before);
+    throttledNanos += throttledNanos() - throttledBeforeNanos;
+    return result;
+  }
+
   /// What one running process has used since it started.
   public static ProcessUse totalOf(long pid) {
     Path directory = Path.of("/proc", Long.toString(pid));
@@ -127,13 +140,19 @@ public final class ProcessMeter {
   /// Ticks in which any processor ran a thread, since the machine started; 0 where the system does not say, or where
   /// this process may use only some of the processors, so that the others' work is none of its business.
   private static long busyTicks() {
-    List<String> lines = lines(STAT);
+    return busyTicks(lines(STAT));
+  }
+
+  private static long busyTicks(List<String> lines) {
     return processors(lines) == Runtime.getRuntime().availableProcessors() ? ticks(lines, BUSY) : 0;
   }
 
   /// Steal time so far, scaled to the processors that this process may use; NaN where the system does not say.
-  private static double stolenSeconds() {
-    List<String> lines = lines(STAT);
+  static double stolenSeconds() {
+    return stolenSeconds(lines(STAT));
+  }
+
+  private static double stolenSeconds(List<String> lines) {
     return ticks(lines, STOLEN) / TICKS_PER_SECOND * Runtime.getRuntime().availableProcessors() / processors(lines);
   }
 

@@ -8,9 +8,9 @@ import org.rumbench.harness.UserException;
 
 /// Offered rates that are equal for all designs and repeats of a sweep point: fractions of one base rate.
 ///
-/// Unless it is set, the base rate is the throughput of the first cell at that point in its [#basePhase]. This needs no
-/// calibration run, and reflects the target, the workload and a warm JVM. It is rounded coarsely, so that runs on one
-/// machine usually agree.
+/// Unless it is set, the base rate is the throughput of the first cell at that point in its [#basePhase], or in turns
+/// that of the slowest. This needs no calibration run, and reflects the target, the workload and a warm JVM. It is
+/// rounded coarsely, so that runs on one machine usually agree.
 public final class CommonRate {
   /// The setting with the base rate; 0 until it is chosen.
   public static final String BASE = "rate.base";

@@ -114,7 +114,8 @@ public final class Settings {
           "timeout of the barrier at which drivers wait for each other, before and after each phase")
           .onlyIf(settings -> Share.of(settings).isPart(), "there is only one driver"),
       decimal(CommonRate.BASE, "0",
-          "rate in op/s that commonShare refers to; 0: the first design's closed-loop throughput, rounded"),
+          "rate in op/s that commonShare refers to; 0: the closed-loop throughput of the first design, or in turns "
+              + "of the slowest, rounded"),
       positive("run.repeats", 1, "times each design is measured, in rotated order")
           .atMost(1_000).perRun("use repeats"),
       HANG_SECONDS,
@@ -152,7 +153,7 @@ public final class Settings {
     Consumer<Key<?>> add = key -> settings.byKey.put(key.name(), key);
     Stream.of(FIXED, StoreKeys.ALL, TraceSettings.SETTINGS, MemoryBudget.SETTINGS, DeviceSettings.SETTINGS,
         TopologySettings.SETTINGS, NodeHosts.SETTINGS).forEach(keys -> keys.forEach(add));
-    List.of(AutoMemory.SETTING, NodeDirectories.SETTING, SpaceLadders.SETTING).forEach(add);
+    List.of(AutoMemory.SETTING, NodeDirectories.SETTING, SpaceLadders.SETTING, Turns.SETTING).forEach(add);
     PlanExtension.ALL.forEach(extension -> extension.keys().forEach(add));
     phases.forEach(phase -> phase.keys().forEach(add));
     for (EngineFactory design : designs) {

@@ -21,7 +21,9 @@ public record StudyPlan(Key<?> key, Set<Need> needs, Map<String, String> lines, 
     /// Its probe starts rounds of anti-entropy.
     REPAIR,
     /// Its probe deletes a bounded number of records, and purges their tombstones.
-    PURGE
+    PURGE,
+    /// Its probe skips phases, so the cell cannot take turns.
+    OWN_SCHEDULE
   }
 
   /// A measured phase that a study steers.

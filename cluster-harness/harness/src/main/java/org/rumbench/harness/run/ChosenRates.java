@@ -16,6 +16,7 @@ import org.rumbench.harness.plan.PlannedCell;
 import org.rumbench.harness.plan.Share;
 import org.rumbench.result.Cell;
 import org.rumbench.result.Phase;
+import org.rumbench.result.PhaseTurns;
 import org.rumbench.result.RunRecord;
 
 /// Carries the base rate that the first cell of a sweep point chose to the later cells and to the record. One owner.
@@ -51,7 +52,8 @@ final class ChosenRates {
     Share share = Share.of(configuration);
     double throughput = closed.get().sustainedOperationsPerSecond() * share.drivers();
     boolean isFirst = common.stream().anyMatch(phase -> CommonRate.isPending(configuration, phase));
-    double base = isFirst ? CommonRate.baseOf(throughput) : configuration.doubleOf(CommonRate.BASE);
+    Optional<Double> shared = cell.phase(common.getFirst().name()).map(Phase::turns).map(PhaseTurns::baseOperationsPerSecond);
+    double base = isFirst ? shared.orElse(CommonRate.baseOf(throughput)) : configuration.doubleOf(CommonRate.BASE);
     String text = BigDecimal.valueOf(base).stripTrailingZeros().toPlainString();
     baseByPoint.put(planned.sweep(), text);
     double rate = common.stream().mapToDouble(phase -> CommonRate.of(configuration, phase, base)).min().orElseThrow();
@@ -66,7 +68,8 @@ final class ChosenRates {
       // With several points, --set would give them all this one's rate.
       String hint = planned.sweep().isEmpty() ? "repeat it with --set" : "this point has";
       return note(String.format(Locale.ROOT, "offered rate: %,.0f op/s%s for all designs, chosen from %s; %s %s=%s",
-          rate, common.size() > 1 ? " and up" : "", cell.id(), hint, CommonRate.BASE, text));
+          rate, common.size() > 1 ? " and up" : "", shared.isPresent() ? "the slowest" : cell.id(), hint,
+          CommonRate.BASE, text));
     }
     return rate <= MAX_UTILIZATION * throughput
         ? Optional.empty()

@@ -39,6 +39,7 @@ import org.rumbench.harness.plan.StudyPlan;
 import org.rumbench.harness.plan.TargetKind;
 import org.rumbench.harness.plan.TopologySettings;
 import org.rumbench.harness.plan.TraceSettings;
+import org.rumbench.harness.plan.Turns;
 import org.rumbench.result.Steadiness;
 import org.rumbench.workload.OperationMix;
 import org.rumbench.workload.OperationType;
@@ -86,9 +87,15 @@ public final class PlanText {
         .forEach(name -> add(lines, plan, name, cell -> StudyPlan.all(cell.configuration())
             .map(study -> study.lines().getOrDefault(name, "")).collect(Collectors.joining())));
     long points = plan.cells().stream().map(PlannedCell::sweep).distinct().count();
-    lines.add(String.format(Locale.ROOT, "cells: %d, one after another: %s, %s, %s", plan.cells().size(),
+    List<Turns.Group> groups = Turns.groups(plan.cells());
+    lines.add(String.format(Locale.ROOT, "cells: %d, %s: %s, %s, %s", plan.cells().size(), order(groups),
         counted(plan.designs().size(), "design"), counted(points, "point"),
         (isEven(plan, points) ? "" : "up to ") + counted(plan.base().longOf("run.repeats"), "repeat")));
+    if (groups.stream().anyMatch(Turns.Group::isInTurns)) {
+      lines.add("turns: disturbed rounds are replaced, which may make a phase up to 1.5 times as long");
+    }
+    groups.stream().map(Turns.Group::obstacle).filter(obstacle -> !obstacle.isEmpty()).distinct()
+        .forEach(obstacle -> lines.add("no turns: " + obstacle));
     lines.add("time: about " + TimeForecast.of(plan));
     if (!plan.experiment().next().isEmpty()) {
       lines.add("notice: " + plan.experiment().next().replace('\n', ' '));
@@ -97,6 +104,14 @@ public final class PlanText {
     add(lines, plan, "notice: not applicable", cell -> obstacles.of(cell).orElse(""));
     notices(plan).forEach(notice -> lines.add("notice: " + notice));
     return lines;
+  }
+
+  private static String order(List<Turns.Group> groups) {
+    long inTurns = groups.stream().filter(Turns.Group::isInTurns).count();
+    if (inTurns == 0) {
+      return "one after another";
+    }
+    return inTurns == groups.size() ? "in turns" : "some in turns";
   }
 
   private interface Words {
@@ -216,7 +231,7 @@ public final class PlanText {
 
   private static String baseRate(PlannedCell cell) {
     return cell.phases().stream().anyMatch(phase -> CommonRate.isPending(cell.configuration(), phase))
-        ? "the first design's closed-loop throughput, rounded; the same for all designs and repeats"
+        ? "the closed-loop throughput of the first design, or in turns of the slowest, rounded; the same for all"
         : "";
   }
 

@@ -20,6 +20,7 @@ import org.rumbench.harness.plan.ExperimentPlan;
 import org.rumbench.harness.plan.NodeDirectories;
 import org.rumbench.harness.plan.NodeHosts;
 import org.rumbench.harness.plan.PlannedCell;
+import org.rumbench.harness.plan.Turns;
 import org.rumbench.result.Directories;
 import org.rumbench.result.PendingRun;
 import org.rumbench.result.RunStore;
@@ -187,15 +188,15 @@ final class RunDirectories implements AutoCloseable {
   static void checkSpace(ExperimentPlan plan) {
     String text = plan.base().text("data.dir");
     Path data = (text.equals("-") ? temporaryParent(plan) : Path.of(text)).toAbsolutePath().normalize();
-    for (PlannedCell cell : plan.cells()) {
-      Configuration configuration = cell.configuration();
-      if (cell.repeat() > 1 || !usesDisk(configuration)) {
+    for (Turns.Group group : Turns.groups(plan.cells())) {
+      Configuration configuration = group.cells().getFirst().configuration();
+      if (group.cells().getFirst().repeat() > 1 || !usesDisk(configuration)) {
         continue;
       }
       List<Path> roots = NodeDirectories.roots(configuration);
       String key = roots.isEmpty() ? "data.dir" : NodeDirectories.KEY;
       for (Path root : roots.isEmpty() ? List.of(data) : roots) {
-        checkSpace(key, root, Math.max(1, roots.size()), configuration);
+        checkSpace(key, root, Math.max(1, roots.size()), group.isInTurns() ? group.cells().size() : 1, configuration);
       }
     }
   }
@@ -205,19 +206,20 @@ final class RunDirectories implements AutoCloseable {
   }
 
   /// One of `count` data directories needs room for its share of the records. A design may need several times as much
-  /// during compaction, which shows only when it runs.
-  private static void checkSpace(String key, Path named, int count, Configuration configuration) {
+  /// during compaction, which shows only when it runs. So many `cells` exist at the same time.
+  private static void checkSpace(String key, Path named, int count, int cells, Configuration configuration) {
     long copies = configuration.target().isBare() ? 1 : configuration.longOf("cluster.replicas");
     long nodes = configuration.target().isBare() ? 1 : configuration.longOf("cluster.nodes");
     double stored = 1 - configuration.doubleOf("workload.valueCompressibility");
     double needed = ExperimentPlan.workload(configuration).loadedBytes() * stored * copies / Math.min(count, nodes);
     long limit = configuration.longOf("data.limitMiB") << 20;
     Path existing = named.resolve("../".repeat(missing(named).size())).normalize();
-    long usable = existing.toFile().getUsableSpace();
+    long usable = existing.toFile().getUsableSpace() / cells;
     long free = limit == 0 ? usable : Math.min(usable, limit * nodes);
     if (free < needed) {
       throw new UserException(String.format(Locale.ROOT, "%s %s: %,.0f MB of records, %,d MB free; free some, lower "
-          + "workload.records or give another %s", key, named, Math.ceil(needed / 1e6), free / 1_000_000, key));
+          + "workload.records or give another %s%s", key, named, Math.ceil(needed / 1e6), free / 1_000_000, key,
+          cells > 1 ? ", or set turns=off, since " + cells + " cells share the disk" : ""));
     }
   }
 

@@ -1,10 +1,14 @@
 package org.rumbench.harness.run;
 
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.SequencedMap;
 import java.util.function.LongSupplier;
 import org.rumbench.harness.cell.LiveFigures;
 import org.rumbench.harness.cell.TimeForecast;
+import org.rumbench.harness.plan.PhasePlan;
 import org.rumbench.harness.plan.PlannedCell;
 import org.rumbench.result.LatencySummary;
 
@@ -17,6 +21,9 @@ final class RunProgress {
   private String subject = "";
   private LiveFigures figures = LiveFigures.begin(TimeForecast.START);
   private boolean isInCell;
+  /// By phase, the seconds that the cells which wait for their turns have yet to measure, all together.
+  private final SequencedMap<String, Double> waitingSeconds = new LinkedHashMap<>();
+  private int waitingCells;
 
   /// Before a run is planned; `nanos` is the wall's clock.
   RunProgress(LongSupplier nanos) {
@@ -44,16 +51,41 @@ final class RunProgress {
     timeLeft.onCell(number, cell);
   }
 
+  /// The present cell has warmed up, and measures later.
+  synchronized void onWaitingForTurns(PlannedCell cell) {
+    Map<String, Double> forecast = TimeForecast.phases(cell);
+    cell.phases().forEach(phase -> waitingSeconds.merge(phase.name(), forecast.getOrDefault(phase.name(), 0.0), Double::sum));
+    waitingCells++;
+  }
+
+  /// A round begins, and each cell has measured so many seconds of a phase.
+  synchronized void onRound(PhasePlan phase, double seconds) {
+    double left = waitingSeconds.getOrDefault(phase.name(), 0.0) - waitingCells * seconds;
+    double later = waitingSeconds.sequencedKeySet().stream().dropWhile(name -> !name.equals(phase.name())).skip(1)
+        .mapToDouble(name -> waitingSeconds.getOrDefault(name, 0.0)).sum();
+    onWork(String.format(Locale.ROOT, "[in turns]  %s, %.0f s each  about %s left", phase.name(), seconds,
+        TimeForecast.text(Math.max(0, left) + later + timeLeft.secondsOfLaterCells())));
+  }
+
+  /// The cells that took turns have ended.
+  synchronized void onTurnsEnded() {
+    waitingSeconds.clear();
+    waitingCells = 0;
+  }
+
   /// The present cell has sent its figures.
   synchronized void onFigures(LiveFigures latest) {
-    figures = latest;
-    timeLeft.onPhase(latest.phase(), latest.share());
+    if (isInCell) {
+      figures = latest;
+      timeLeft.onPhase(latest.phase(), latest.share());
+    }
   }
 
   /// The line as of now; empty when there is nothing to wait for.
   synchronized String line() {
+    double waiting = waitingSeconds.values().stream().mapToDouble(Double::doubleValue).sum();
     return isInCell
-        ? subject + "  " + figures.phase() + rates() + "  about " + TimeForecast.text(timeLeft.seconds())
+        ? subject + "  " + figures.phase() + rates() + "  about " + TimeForecast.text(timeLeft.seconds() + waiting)
             + " left"
         : subject;
   }

@@ -9,6 +9,7 @@ import java.util.stream.Stream;
 import org.rumbench.analysis.CellSummary;
 import org.rumbench.analysis.Metric;
 import org.rumbench.analysis.MetricCatalogue;
+import org.rumbench.analysis.PairedFinding;
 import org.rumbench.analysis.RunAnswer;
 import org.rumbench.analysis.RunFinding;
 import org.rumbench.analysis.StudyView;
@@ -40,6 +41,7 @@ public final class RunText {
     RunAnswer answer = RunAnswer.of(run.record(), studies);
     parts.add((answer.study() == null ? wrap((answer.sentence() + " " + answer.details()).strip()) : "")
         + wrap(String.join(" ", answer.warnings())) + wrap(String.join(" ", finding.conditions())));
+    parts.add(RatioTable.render(new PairedFinding(run.record(), answer.metrics())));
     parts.add(SummaryTable.render(run.record(), isBrief));
     studies.stream().filter(study -> !study.isLead() && !isBrief).forEach(study -> parts.add(study(study, false)));
     parts.add(CheckTable.render(run.record()));

@@ -80,6 +80,12 @@ final class TimeLeft {
       }
       left += expectedSeconds(name, present);
     }
+    return left + secondsOfLaterCells();
+  }
+
+  /// Of the cells after the present one.
+  double secondsOfLaterCells() {
+    double left = 0;
     for (SequencedMap<String, Double> cell : cells.subList(number, cells.size())) {
       for (String name : cell.keySet()) {
         left += expectedSeconds(name, cell);

@@ -3,11 +3,14 @@ package org.rumbench.harness.targets;
 import java.util.List;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 import org.HdrHistogram.Histogram;
+import org.rumbench.harness.machine.ClockStops;
 import org.rumbench.harness.machine.GcPauses;
 import org.rumbench.harness.machine.HiccupMeter;
 import org.rumbench.harness.machine.ProcessMeter;
 import org.rumbench.result.ProcessUse;
+import org.rumbench.runtime.system.ProcessClock;
 import org.rumbench.runtime.system.SystemRuntime;
 import org.rumbench.workload.system.PreciseLoop;
 
@@ -17,6 +20,7 @@ public final class WallTime implements CellTime {
   private final GcPauses gcPauses = new GcPauses();
   private final HiccupMeter hiccups = new HiccupMeter(gcPauses::totalMillis);
   private final ProcessMeter process = new ProcessMeter();
+  private final ClockStops stops = new ClockStops();
   private final SystemRuntime runtime;
   private volatile boolean isIgnoringOthers;
 
@@ -37,7 +41,22 @@ public final class WallTime implements CellTime {
 
   @Override
   public long stampMillis() {
-    return System.currentTimeMillis();
+    return System.currentTimeMillis() - ProcessClock.skippedNanos() / 1_000_000;
+  }
+
+  /// Stops the cell's clock and its meters during `action`, in which other cells have their turns.
+  public <T> T whileStopped(Supplier<T> action) {
+    // Its lock keeps a GC pause from being converted before this stop is known.
+    synchronized (stops) {
+      ProcessClock.stop();
+      long beginMillis = GcPauses.uptimeMillis();
+      try {
+        return process.excluding(action);
+      } finally {
+        ProcessClock.resume();
+        stops.add(beginMillis, ProcessClock.skippedNanos() / 1_000_000);
+      }
+    }
   }
 
   @Override
@@ -94,7 +113,7 @@ public final class WallTime implements CellTime {
 
   @Override
   public List<GcPauses.Pause> takeGcPauses() {
-    return gcPauses.take();
+    return gcPauses.take().stream().map(stops::inOwnTime).toList();
   }
 
   @Override

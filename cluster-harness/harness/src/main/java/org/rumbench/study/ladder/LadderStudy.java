@@ -12,6 +12,7 @@ import org.rumbench.harness.plan.Configuration;
 import org.rumbench.harness.plan.Key;
 import org.rumbench.harness.plan.PhasePlan;
 import org.rumbench.harness.plan.Share;
+import org.rumbench.harness.plan.StudyPlan;
 import org.rumbench.result.Cell;
 import org.rumbench.result.Direction;
 import org.rumbench.result.MetricKind;
@@ -48,6 +49,11 @@ public final class LadderStudy implements Study {
   @Override
   public List<Key<?>> keys() {
     return List.of(TARGET, PERCENTILE);
+  }
+
+  @Override
+  public Optional<StudyPlan> plan(Configuration settings) {
+    return StudyPlan.of(TARGET, StudyPlan.Need.OWN_SCHEDULE);
   }
 
   @Override

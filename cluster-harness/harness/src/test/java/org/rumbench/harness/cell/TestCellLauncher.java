@@ -25,6 +25,11 @@ public final class TestCellLauncher implements CellLauncher {
   }
 
   @Override
+  public boolean forks() {
+    return isForking;
+  }
+
+  @Override
   public boolean probesMachine() {
     return isForking;
   }

@@ -42,7 +42,9 @@ public final class PinnedPlans {
     }
     ExperimentPlan plan = ExperimentPlan.of(file, given, engines);
     List<String> lines = new ArrayList<>(List.of("== " + name));
-    PlanText.lines(plan).stream().filter(line -> !isOfMachine(line)).forEach(lines::add);
+    PlanText.lines(plan).stream().filter(line -> !isOfMachine(line))
+        // Turns depend on the machine's memory.
+        .map(line -> line.replaceFirst("^(cells: \\d+), [a-z ]+:", "$1:")).forEach(lines::add);
 
     Map<String, String> defaults = new TreeMap<>();
     Settings.of(engines, plan.phases()).all().forEach(each -> defaults.put(each.key(), each.defaultValue()));
@@ -55,6 +57,7 @@ public final class PinnedPlans {
 
   private static boolean isOfMachine(String line) {
     return line.contains("has no direct I/O") || line.contains("the environment passes")
+        || line.matches("(no )?turns: .*")
         || ProcessMeter.notices().stream().anyMatch(line::endsWith);
   }
 

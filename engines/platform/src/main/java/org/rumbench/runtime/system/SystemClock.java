@@ -5,10 +5,11 @@ import java.lang.invoke.MethodHandles;
 import java.lang.invoke.MethodType;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 import org.rumbench.runtime.Clock;
 
-/// The machine's clocks. Any thread.
+/// The machine's clocks, without the stops of the [ProcessClock]. Any thread.
 enum SystemClock implements Clock {
   /// There is one machine.
   MACHINE;
@@ -28,16 +29,32 @@ enum SystemClock implements Clock {
 
   @Override
   public long nanos() {
-    return System.nanoTime();
+    return ProcessClock.nanos();
   }
 
   @Override
   public long wallMillis() {
-    return System.currentTimeMillis();
+    return withoutStops(System::currentTimeMillis, 1_000_000);
   }
 
   @Override
   public long wallMicros() {
+    return withoutStops(SystemClock::machineMicros, 1_000);
+  }
+
+  /// Reads again if the process was stopped in between, which would put the result into the future.
+  private static long withoutStops(LongSupplier wallClock, long unitNanos) {
+    while (true) {
+      long before = ProcessClock.skippedNanos() / unitNanos;
+      long time = wallClock.getAsLong();
+      long after = ProcessClock.skippedNanos() / unitNanos;
+      if (after - before <= 1) {
+        return time - after;
+      }
+    }
+  }
+
+  private static long machineMicros() {
     if (NANOS_SINCE == null) {
       return ChronoUnit.MICROS.between(Instant.EPOCH, Instant.now());
     }

@@ -87,7 +87,7 @@ final class SystemJob implements JobHandle {
       case Step.More() -> becomeReady(State.RUNNING);
       case Step.NotBefore(long nanos) -> {
         move(State.RUNNING, State.WAITING);
-        runtime.afterDelay(nanos - System.nanoTime(), () -> becomeReady(State.WAITING));
+        runtime.afterDelay(nanos - ProcessClock.nanos(), () -> becomeReady(State.WAITING));
       }
       case Step.Awaits(Completion awaited) -> {
         move(State.RUNNING, State.WAITING);

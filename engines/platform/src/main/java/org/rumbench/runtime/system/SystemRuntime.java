@@ -3,7 +3,6 @@ package org.rumbench.runtime.system;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
-import java.util.concurrent.Future;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
@@ -78,9 +77,7 @@ public final class SystemRuntime implements AutoCloseable {
 
   Timer afterDelay(long delayNanos, Runnable task) {
     try {
-      Future<?> future =
-          timers.schedule(() -> Failures.reportFrom(task), Math.max(0, delayNanos), TimeUnit.NANOSECONDS);
-      return () -> future.cancel(false);
+      return ClockTimer.start(timers, Math.max(0, delayNanos), task);
     } catch (RejectedExecutionException closed) {
       // As if it had been cancelled by closing a moment later.
       return () -> {};

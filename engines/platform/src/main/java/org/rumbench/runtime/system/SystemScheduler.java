@@ -4,9 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Executor;
-import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
@@ -59,9 +57,7 @@ final class SystemScheduler implements Scheduler {
       throw new IllegalArgumentException("delay " + delayNanos + " ns is below 0");
     }
     if (loopTimers != null) {
-      Future<?> future =
-          loopTimers.schedule(() -> Failures.reportFrom(task), delayNanos, TimeUnit.NANOSECONDS);
-      return () -> future.cancel(false);
+      return ClockTimer.start(loopTimers, delayNanos, task);
     }
     AtomicReference<@Nullable Runnable> pending = new AtomicReference<>(task);
     Timer timer = runtime.afterDelay(delayNanos, () -> execute(() -> {

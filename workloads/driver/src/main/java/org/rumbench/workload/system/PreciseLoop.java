@@ -6,6 +6,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
+import org.rumbench.runtime.system.ProcessClock;
 import org.rumbench.workload.DrivenPhase;
 import org.rumbench.workload.Driver;
 import org.rumbench.workload.DriverLoop;
@@ -70,7 +71,7 @@ public final class PreciseLoop implements DriverLoop, Executor {
 
   @Override
   public long nanos() {
-    return System.nanoTime();
+    return ProcessClock.nanos();
   }
 
   @Override

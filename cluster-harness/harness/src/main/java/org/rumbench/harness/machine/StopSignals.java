@@ -1,0 +1,62 @@
+package org.rumbench.harness.machine;
+
+import static java.lang.foreign.ValueLayout.JAVA_INT;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.lang.foreign.FunctionDescriptor;
+import java.lang.foreign.Linker;
+import java.lang.invoke.MethodHandle;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.stream.Stream;
+
+/// SIGSTOP and SIGCONT on Linux, without the milliseconds that starting `kill` would take. Any thread.
+public final class StopSignals {
+  private static final int SIGCONT = 18;
+  private static final int SIGSTOP = 19;
+  private static final MethodHandle RAISE = function("raise", FunctionDescriptor.of(JAVA_INT, JAVA_INT));
+  private static final MethodHandle KILL = function("kill", FunctionDescriptor.of(JAVA_INT, JAVA_INT, JAVA_INT));
+
+  private StopSignals() {}
+
+  @SuppressWarnings("restricted")
+  private static MethodHandle function(String name, FunctionDescriptor descriptor) {
+    Linker linker = Linker.nativeLinker();
+    return linker.downcallHandle(linker.defaultLookup().findOrThrow(name), descriptor);
+  }
+
+  /// Stops all threads of this process, and returns when it is continued.
+  public static void stopThisProcess() {
+    try {
+      int _ = (int) RAISE.invokeExact(SIGSTOP);
+    } catch (Throwable e) {
+      throw new AssertionError("a native call throws nothing", e);
+    }
+  }
+
+  /// Continues a process, if it is stopped.
+  public static void resume(ProcessHandle process) {
+    try {
+      if (process.isAlive()) {
+        int _ = (int) KILL.invokeExact(Math.toIntExact(process.pid()), SIGCONT);
+      }
+    } catch (Throwable e) {
+      throw new AssertionError("a native call throws nothing", e);
+    }
+  }
+
+  /// Whether no thread of a process runs. One that is in fsync or in a direct read first finishes that call.
+  public static boolean isStopped(ProcessHandle process) {
+    try (Stream<Path> threads = Files.list(Path.of("/proc", Long.toString(process.pid()), "task"))) {
+      return threads.allMatch(StopSignals::isThreadStopped);
+    } catch (IOException | UncheckedIOException _) {
+      return true; // It has ended.
+    }
+  }
+
+  private static boolean isThreadStopped(Path thread) {
+    String stat = String.join("", ProcessMeter.lines(thread.resolve("stat")));
+    return stat.isEmpty() || "TZX".indexOf(stat.charAt(stat.lastIndexOf(')') + 2)) >= 0;
+  }
+}

@@ -1,0 +1,248 @@
+package org.rumbench.harness.run;
+
+import java.io.IOException;
+import java.io.PrintStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.rumbench.harness.cell.CellLauncher;
+import org.rumbench.harness.cell.CellProcess;
+import org.rumbench.harness.cell.CellRequest;
+import org.rumbench.harness.cell.CellResult;
+import org.rumbench.harness.cell.RunningCell;
+import org.rumbench.harness.plan.Configuration;
+import org.rumbench.harness.plan.PlannedCell;
+import org.rumbench.harness.plan.Share;
+import org.rumbench.harness.plan.Turns;
+import org.rumbench.result.Cell;
+import org.rumbench.result.Mark;
+import org.rumbench.result.MarkKind;
+import org.rumbench.result.Workload;
+
+/// Runs cells, alone or in turns, and collects their results. One owner; [#interrupt] from any thread.
+///
+/// Keeps what was measured whatever happens: a cell that dies is marked FAILED with its last line, and a cell that is
+/// interrupted PARTIAL.
+final class CellRunner {
+  private final CellLauncher launcher;
+  private final RunDirectories directories;
+  private final PrintStream terminal;
+  private final RunProgress progress;
+  private final List<String> failures = new ArrayList<>();
+  private boolean isGivenUp;
+  private volatile boolean isInterrupted;
+  private volatile @Nullable Runnable stopping;
+
+  CellRunner(CellLauncher launcher, RunDirectories directories, PrintStream terminal, RunProgress progress) {
+    this.launcher = launcher;
+    this.directories = directories;
+    this.terminal = terminal;
+    this.progress = progress;
+  }
+
+  /// Runs one cell to its end.
+  CellResult run(PlannedCell cell) throws IOException, InterruptedException {
+    CellRequest request = request(cell, false);
+    try {
+      RunningCell process = launcher.start(request);
+      stopping = process::stop;
+      if (isInterrupted) {
+        process.stop();
+      }
+      int status = process.run(line -> terminal.println("      " + line), progress::onFigures);
+      return collect(cell, request, process, status);
+    } finally {
+      stopping = null;
+      directories.dropData(Path.of(request.data()), cell.configuration());
+    }
+  }
+
+  /// A cell of a group that has been started.
+  private record Started(PlannedCell cell, CellRequest request, TurnMember member) {}
+
+  /// Loads the cells one after another, and runs their measured phases in turns; the floor may come first. `onStart` is
+  /// told of each before it starts. Returns their results in the same order; fewer after an interrupt.
+  List<CellResult> runInTurns(List<PlannedCell> cells, Consumer<PlannedCell> onStart)
+      throws IOException, InterruptedException {
+    TurnGroup turns = new TurnGroup(cells.getFirst().configuration().longOf("workload.seed"));
+    List<Started> started = new ArrayList<>();
+    stopping = turns::end;
+    try {
+      for (int i = 0; i < cells.size() && !isInterrupted; i++) {
+        onStart.accept(cells.get(i));
+        started.add(startInTurns(cells.get(i)));
+        turns.add(cells.get(i), started.getLast().member);
+        progress.onWaitingForTurns(cells.get(i));
+      }
+      if (!isInterrupted) {
+        terminal.println("[in turns]");
+        turns.run(cells.getLast(), progress::onRound);
+      }
+    } finally {
+      turns.end();
+      progress.onTurnsEnded();
+      for (Started each : started) {
+        each.member.awaitExit();
+        directories.dropData(Path.of(each.request.data()), each.cell.configuration());
+      }
+      stopping = null;
+    }
+    List<CellResult> results = new ArrayList<>();
+    for (Started each : started) {
+      results.add(collect(each.cell, each.request, each.member.process(), each.member.awaitExit()));
+    }
+    List<Cell> records = turns.withTurns(results.stream().map(CellResult::cell).toList());
+    return IntStream.range(0, results.size()).mapToObj(i -> new CellResult(records.get(i), results.get(i).timeline()))
+        .toList();
+  }
+
+  private Started startInTurns(PlannedCell cell) throws IOException {
+    CellRequest request = request(cell, true);
+    CellProcess process = (CellProcess) launcher.start(request);
+    String name = cell.role() == PlannedCell.Role.FLOOR ? "floor" : cell.id();
+    Consumer<String> onProgress = line -> terminal.println("      " + line + "  " + name);
+    return new Started(cell, request, new TurnMember(process, onProgress, progress::onFigures));
+  }
+
+  /// Creates the cell's data directory.
+  private CellRequest request(PlannedCell cell, boolean isInTurns) throws IOException {
+    String id = cell.role() == PlannedCell.Role.FLOOR ? "floor-" + cell.id() : cell.id();
+    Configuration settings = cell.configuration().with(Map.of(Turns.SETTING.name(), isInTurns ? Turns.ON : Turns.OFF));
+    return new CellRequest(cell.design(), cell.sweep(), cell.repeat(), cell.role(), settings.texts(), cell.phases(),
+        directories.pending().path().toString(), directories.dataOf(id, settings).toString());
+  }
+
+  /// The result of a cell that has ended.
+  private CellResult collect(PlannedCell cell, CellRequest request, RunningCell process, int status) throws IOException {
+    Path output = Path.of(request.output());
+    boolean isAborted = process.abortReason().isPresent();
+    // It left the other drivers alone.
+    isGivenUp = Share.of(cell.configuration()).isPart() && (isAborted || (status != 0 && status != 1));
+    CellResult result = CellResult.take(output, request.id());
+    if (result != null && cell.configuration().booleanOf("jvm.recording")) {
+      Mark profiled = profiled(CellProcess.recording(output, request.id()), request.id());
+      result = new CellResult(marked(result.cell(), profiled), result.timeline());
+    }
+    if (status == 0 && result != null && !isAborted) {
+      return result;
+    }
+    return failed(cell, request.id(), status, process, result);
+  }
+
+  /// Draws the recording of a cell and says what became of it.
+  private static Mark profiled(Path recording, String id) throws IOException {
+    String page = id + FlameGraphs.PAGE;
+    boolean isDrawn = Files.exists(recording) && FlameGraphs.draw(recording, recording.resolveSibling(page), id);
+    return new Mark(MarkKind.PROFILED, "recorded by async-profiler, which slows it down; "
+        + (isDrawn ? "see " + page : "the recording is empty"));
+  }
+
+  private CellResult failed(PlannedCell cell, String id, int status, RunningCell process, @Nullable CellResult result) {
+    if (isInterrupted) {
+      Mark mark = new Mark(MarkKind.PARTIAL, "interrupted");
+      return result == null
+          ? new CellResult(unmeasured(cell, mark), List.of())
+          : result.cell().hasMark(MarkKind.PARTIAL) ? result : new CellResult(marked(result.cell(), mark), result.timeline());
+    }
+    List<String> lastLines = process.lastLines();
+    Optional<String> abortReason = process.abortReason();
+    Optional<String> ownReason = Stream.ofNullable(result).flatMap(each -> each.cell().marks().stream())
+        .filter(mark -> mark.kind() == MarkKind.FAILED).map(Mark::reason).findFirst();
+    String reason = abortReason.or(() -> ownReason).orElseGet(() -> "the measured process "
+        + CellProcess.describeExit(status) + (lastLines.isEmpty() ? "" : ": " + telling(lastLines)));
+    if ((reason + lastLines).contains("Java heap space")) {
+      reason += "; raise jvm.heapMiB = " + cell.configuration().text("jvm.heapMiB");
+    }
+    String library = cell.configuration().texts().getOrDefault("engine." + cell.design() + ".library", "-");
+    if (reason.contains("signal 6") && !library.equals("-")) {
+      reason += "; probably an abort in " + Path.of(library).getFileName();
+    }
+    if ((reason + lastLines).contains("direct buffer memory")) {
+      reason += "; raise jvm.directMiB = " + cell.configuration().text("jvm.directMiB");
+    }
+    tellFailure(id, reason);
+    lastLines.forEach(line -> terminal.println("      | " + line));
+    if (result == null) {
+      return new CellResult(unmeasured(cell, new Mark(MarkKind.FAILED, reason)), List.of());
+    }
+    if (ownReason.isPresent() && abortReason.isEmpty()) {
+      return result;
+    }
+    // The cause comes before the warnings that follow from it.
+    List<Mark> marks = new ArrayList<>(result.cell().marks());
+    marks.addFirst(new Mark(MarkKind.FAILED, reason));
+    return new CellResult(result.cell().withMarks(marks), result.timeline());
+  }
+
+  /// The result of a cell that cannot be started.
+  CellResult refuse(PlannedCell cell, String reason) {
+    tellFailure(cell.id(), reason);
+    return new CellResult(unmeasured(cell, new Mark(MarkKind.FAILED, reason)), List.of());
+  }
+
+  private void tellFailure(String id, String reason) {
+    failures.add(id + ": " + reason);
+    terminal.println("      FAILED: " + reason);
+  }
+
+  /// Of the last lines of a process the one that says most: the innermost cause of a stack trace, else the last line.
+  private static String telling(List<String> lastLines) {
+    return lastLines.reversed().stream()
+        .filter(line -> line.startsWith("Caused by: "))
+        .findFirst()
+        .or(() -> lastLines.reversed().stream().filter(line -> !line.startsWith("\t")).findFirst())
+        .orElse(lastLines.getLast())
+        .replaceFirst("^Caused by: ", "");
+  }
+
+  /// Ends the present cells with what they have measured.
+  void interrupt() {
+    isInterrupted = true;
+    Runnable stop = stopping;
+    if (stop != null) {
+      stop.run();
+    }
+  }
+
+  /// The record of a cell that has no measurements.
+  static Cell unmeasured(PlannedCell cell, Mark mark) {
+    Configuration configuration = cell.configuration();
+    return new Cell(cell.id(), cell.design(), cell.sweep(), cell.repeat(),
+        configuration.text("target"), configuration.enumOf("durability"), configuration.text("storage"),
+        configuration.target().hasVirtualTime(), List.of(mark),
+        new Workload(configuration.text("workload.spec"), configuration.text("workload.update"), "",
+            configuration.longOf("workload.records"), 0, 0, 0, 0, configuration.longOf("workload.seed")),
+        List.of(), List.of(), List.of(), null, null, null, null, List.of(), List.of(), null, null, null, "");
+  }
+
+  private static Cell marked(Cell cell, Mark mark) {
+    List<Mark> marks = new ArrayList<>(cell.marks());
+    marks.add(mark);
+    return cell.withMarks(marks);
+  }
+
+  boolean canTakeTurns() {
+    return launcher.forks();
+  }
+
+  boolean isInterrupted() {
+    return isInterrupted;
+  }
+
+  /// Whether the latest cell has left the other drivers of a shared load alone.
+  boolean isGivenUp() {
+    return isGivenUp;
+  }
+
+  /// One line for each cell that failed.
+  List<String> failures() {
+    return failures;
+  }
+}

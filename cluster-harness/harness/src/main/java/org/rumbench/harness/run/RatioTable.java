@@ -1,0 +1,35 @@
+package org.rumbench.harness.run;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+import org.rumbench.analysis.Headlines;
+import org.rumbench.analysis.PairedFinding;
+import org.rumbench.analysis.PairedRatio;
+
+/// The ratios of designs that took turns, as a table for the terminal.
+final class RatioTable {
+  private RatioTable() {}
+
+  /// A row for each pair and a column for each metric; empty without turns.
+  static String render(PairedFinding finding) {
+    if (finding.ratios().isEmpty()) {
+      return "";
+    }
+    List<List<String>> rows = new ArrayList<>();
+    rows.add(row("ratio", finding.ratios().keySet().stream().map(Headlines::noun)));
+    finding.ratios().values().stream().flatMap(List::stream).map(PairedRatio::name).distinct().forEach(name ->
+        rows.add(row(name, finding.ratios().values().stream().map(pairs -> pairs.stream()
+            .filter(pair -> pair.name().equals(name)).map(RatioTable::text).findFirst().orElse("-")))));
+    return TextTable.render(rows, rows.getFirst().size())
+        + RunText.wrap("measured in turns, with 99 % confidence intervals; ?: undecided");
+  }
+
+  private static List<String> row(String name, Stream<String> values) {
+    return Stream.concat(Stream.of(name), values).toList();
+  }
+
+  private static String text(PairedRatio pair) {
+    return pair.text("..") + (pair.interval().isDecided() ? "" : " ?");
+  }
+}

@@ -1,0 +1,200 @@
+package org.rumbench.harness.run;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.withinPercentage;
+
+import java.io.BufferedReader;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.rumbench.analysis.Metric;
+import org.rumbench.cluster.net.system.Waiting;
+import org.rumbench.harness.Main;
+import org.rumbench.harness.cell.CellProcess;
+import org.rumbench.harness.cell.CellRequest;
+import org.rumbench.harness.cell.CellResult;
+import org.rumbench.harness.cell.JvmGuard;
+import org.rumbench.harness.cell.TurnToken;
+import org.rumbench.harness.machine.Home;
+import org.rumbench.harness.machine.ProcessMeter;
+import org.rumbench.harness.machine.StopSignals;
+import org.rumbench.harness.plan.CommonRate;
+import org.rumbench.harness.plan.Engines;
+import org.rumbench.harness.plan.ExperimentFile;
+import org.rumbench.harness.plan.ExperimentPlan;
+import org.rumbench.harness.plan.PlannedCell;
+import org.rumbench.result.Cell;
+import org.rumbench.result.MarkKind;
+import org.rumbench.result.Phase;
+import org.rumbench.result.PhaseTurns;
+import org.rumbench.result.RunChecks;
+import org.rumbench.result.RunRecord;
+import org.rumbench.result.RunStore;
+
+/// Cells that take turns, as real processes.
+@Tag("deep")
+@Tag(JvmGuard.FORKS)
+@EnabledOnOs(OS.LINUX)
+class TurnGroupTest {
+  private static final long SECOND_NANOS = 1_000_000_000;
+  private static final String EXPERIMENT = """
+      designs: [leveled, bitcask]
+      settings:
+        turns: on
+        target: engine
+        storage: memory
+        floor: false
+        workload: {records: 500, overwrites: 0, update: whole-record}
+        engine.leveled.memtableBytes: 64k
+        jvm: {heapMiB: 256, gc: serial, compiler: c1}
+        max: {seconds: 1, inFlight: 4}
+        run: {seconds: 2, commonShare: 0.02}
+      phases: [max, run]
+      """;
+
+  @TempDir
+  private Path directory;
+
+  /// The other cell's turn is longer than the timeout of the requests that the stopped one has in flight.
+  @Test
+  void aStoppedCellDoesNoWorkAndNoticesNothing() throws Exception {
+    List<PlannedCell> cells = plan(Map.of("target", "embedded", "cluster.timeoutMillis", "4000", "max.seconds", "3600",
+        "workload.records", "200")).cells();
+    TurnMember stopped = start(cells.getFirst());
+    TurnMember other = start(cells.getLast().with(Map.of("max.inFlight", "1")));
+    try {
+      stopped.giveTurn(new TurnToken(SECOND_NANOS / 2, 0));
+      long pid = stopped.process().handle().pid();
+      String io = Files.readString(Path.of("/proc/" + pid + "/io"));
+      double cpuSeconds = ProcessMeter.totalOf(pid).processorSeconds();
+
+      other.giveTurn(new TurnToken(5 * SECOND_NANOS, 0));
+
+      assertThat(Path.of("/proc/" + pid + "/io")).hasContent(io);
+      assertThat(ProcessMeter.totalOf(pid).processorSeconds()).isEqualTo(cpuSeconds);
+      stopped.giveTurn(new TurnToken(SECOND_NANOS, 0));
+    } finally {
+      stopped.end();
+      other.end();
+      stopped.awaitExit();
+      other.awaitExit();
+    }
+
+    Cell cell = Objects.requireNonNull(CellResult.take(directory, cells.getFirst().id())).cell();
+    Phase max = cell.phase(Phase.MAX).orElseThrow();
+    assertThat(max.durationSeconds()).isBetween(1.0, 5.0);
+    assertThat(max.notOkOperations()).isZero();
+    assertThat(max.latencies()).allSatisfy(latency -> assertThat(latency.maxNanos()).isLessThan(4 * SECOND_NANOS));
+    assertThat(Objects.requireNonNull(cell.replicaWrites()).missedWrites()).isZero();
+  }
+
+  @Test
+  void aRunInTurnsVerifiesAndItsSlowestDesignChoosesTheRate() throws Exception {
+    RunRecord run = run("turns", Map.of("target", "embedded", "floor", "true", "workload.records", "200",
+        "cluster.timeoutMillis", "20000", "max.seconds", "4", "run.seconds", "4"));
+
+    double slowest = run.cells().stream()
+        .mapToDouble(cell -> cell.closedLoop().orElseThrow().sustainedOperationsPerSecond()).min().orElseThrow();
+    double base = Double.parseDouble(Objects.requireNonNull(run.provenance().configuration().get(CommonRate.BASE)));
+    assertThat(base).isEqualTo(CommonRate.baseOf(slowest));
+    assertThat(Objects.requireNonNull(run.floor().phases()).getFirst().turns()).isNotNull();
+    assertThat(run.cells()).flatMap(Cell::phases).filteredOn(Phase::isMeasured).hasSize(4).allSatisfy(phase -> {
+      PhaseTurns turns = Objects.requireNonNull(phase.turns());
+      assertThat(turns.rounds()).isBetween(16, 24);
+      assertThat(phase.durationSeconds()).isGreaterThanOrEqualTo(turns.rounds() / 4.0 - 0.01);
+      assertThat(turns.values()).isNotEmpty().allSatisfy(value -> assertThat(value.errors()).hasSize(1));
+    });
+  }
+
+  @Test
+  void turnsDoNotChangeWhatIsWritten() throws Exception {
+    Map<String, String> paced = Map.of("max.operations", "1", "run.rate", "2000", "run.operations", "6000",
+        "run.seconds", "60");
+    Map<String, String> sequential = new TreeMap<>(paced);
+    sequential.put("turns", "off");
+
+    RunRecord inTurns = run("turns", paced);
+    RunRecord alone = run("alone", sequential);
+
+    for (Cell cell : inTurns.cells()) {
+      assertThat(Metric.ENGINE_WRITE.of(cell).orElseThrow()).as(cell.design())
+          .isCloseTo(Metric.ENGINE_WRITE.of(alone.cell(cell.id())).orElseThrow(), withinPercentage(5));
+    }
+  }
+
+  /// SIGTERM takes the path of Ctrl-C, which a process that a build starts may be set to ignore.
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void noStoppedProcessOutlivesItsParent(boolean isKilled) throws Exception {
+    List<String> command = new ArrayList<>(List.of(Path.of(System.getProperty("java.home"), "bin", "java").toString()));
+    command.addAll(CellProcess.REQUIRED_FLAGS);
+    command.addAll(List.of("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-cp", System.getProperty("java.class.path"),
+        Main.class.getName(), "run", file().toString(), "--out", directory.resolve("run").toString(),
+        "--set", "max.operations=1", "--set", "run.rate=100", "--set", "run.seconds=3600"));
+    Process parent = new ProcessBuilder(command).redirectErrorStream(true).start();
+    List<ProcessHandle> children = List.of();
+    try (BufferedReader lines = parent.inputReader(UTF_8)) {
+      assertThat(lines.lines().filter(line -> line.strip().startsWith("max ")).limit(2)).hasSize(2);
+      children = parent.children().toList();
+      assertThat(children).as("two cells and their guards").hasSize(4);
+      List<ProcessHandle> watched = children;
+      Waiting.until(() -> watched.stream().anyMatch(StopSignals::isStopped), "a cell to stop");
+
+      assertThat(isKilled ? parent.toHandle().destroyForcibly() : parent.toHandle().destroy()).isTrue();
+
+      String output = String.join("\n", lines.lines().toList());
+      Waiting.until(() -> watched.stream().allMatch(child -> child.info().command().isEmpty()), "the cells to end");
+      if (!isKilled) {
+        assertThat(RunStore.load(directory.resolve("run")).record().cells()).as(output).hasSize(2)
+            .allMatch(cell -> cell.hasMark(MarkKind.PARTIAL) && cell.phase(Phase.MAX).isPresent());
+      }
+    } finally {
+      parent.destroyForcibly();
+      children.forEach(ProcessHandle::destroyForcibly);
+    }
+  }
+
+  private TurnMember start(PlannedCell cell) throws IOException, InterruptedException {
+    CellRequest request = new CellRequest(cell.design(), cell.sweep(), cell.repeat(), cell.role(),
+        cell.configuration().texts(), cell.phases(), directory.toString(),
+        Files.createDirectory(directory.resolve(cell.id())).toString());
+    TurnMember member = new TurnMember(CellProcess.start(request), _ -> {}, _ -> {});
+    member.awaitStop();
+    assertThat(member.report()).as("%s", member.process().lastLines()).isPresent();
+    return member;
+  }
+
+  private RunRecord run(String name, Map<String, String> given) throws IOException, InterruptedException {
+    ByteArrayOutputStream terminal = new ByteArrayOutputStream();
+    int status = new ExperimentRun(new Home(directory), "test", new PrintStream(terminal, true, UTF_8))
+        .run(file().toString(), given, directory.resolve(name));
+
+    assertThat(status).as("%s", terminal).isIn(ExperimentRun.FINE, ExperimentRun.OVERLOADED);
+    assertThat(terminal.toString(UTF_8).contains("[in turns]")).isEqualTo(!given.containsKey("turns"));
+    assertThat(RunChecks.verify(directory.resolve(name))).isEmpty();
+    return RunStore.load(directory.resolve(name)).record();
+  }
+
+  private ExperimentPlan plan(Map<String, String> given) throws IOException {
+    return ExperimentPlan.of(ExperimentFile.find(file().toString(), directory), given, Engines.all());
+  }
+
+  private Path file() throws IOException {
+    return Files.writeString(directory.resolve("turns.yaml"), EXPERIMENT);
+  }
+}

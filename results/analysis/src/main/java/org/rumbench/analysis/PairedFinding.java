@@ -1,0 +1,138 @@
+package org.rumbench.analysis;
+
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.SequencedMap;
+import java.util.stream.Stream;
+import org.rumbench.result.Phase;
+import org.rumbench.result.PhaseTurns;
+import org.rumbench.result.RunRecord;
+
+/// The ratios of a run whose cells took turns, and what they say in words.
+public final class PairedFinding {
+  /// With more, the sentence only counts the pairs.
+  private static final int MAX_CLAUSES = 5;
+  /// The least difference in throughput that counts.
+  private static final double MAX_FREE_SHARE = 0.05;
+
+  private final RunRecord run;
+  private final List<CellSummary> summaries;
+  private final SequencedMap<Metric, List<PairedRatio>> ratios = new LinkedHashMap<>();
+
+  /// In these metrics and the headline metrics, as far as they are paired.
+  public PairedFinding(RunRecord run, List<Metric> metrics) {
+    this.run = run;
+    this.summaries = CellSummary.of(run);
+    Stream.concat(metrics.stream(), Headlines.of(run).stream()).distinct()
+        .filter(metric -> run.cells().stream().anyMatch(cell -> metric.pairedValue(cell).isPresent()))
+        .forEach(metric -> ratios.put(metric, pairs(metric)));
+    ratios.values().removeIf(List::isEmpty);
+  }
+
+  /// Each design against its baseline, or without baselines against every other; and each against itself at other points.
+  private List<PairedRatio> pairs(Metric metric) {
+    Map<String, String> baselines = RunAnswer.baselines(run);
+    List<PairedRatio> pairs = new ArrayList<>();
+    for (int i = 0; i < summaries.size(); i++) {
+      for (int j = 0; j < summaries.size(); j++) {
+        CellSummary reference = summaries.get(i);
+        CellSummary subject = summaries.get(j);
+        boolean isAsked = subject.sweep().equals(reference.sweep())
+            ? (baselines.isEmpty() ? i < j : reference.design().equals(baselines.get(subject.design())))
+            : i < j && subject.design().equals(reference.design());
+        if (isAsked) {
+          PairedRatio.of(metric, subject, reference).ifPresent(pairs::add);
+        }
+      }
+    }
+    return pairs;
+  }
+
+  /// By metric; empty if no cells took turns.
+  public SequencedMap<Metric, List<PairedRatio>> ratios() {
+    return ratios;
+  }
+
+  /// A sentence for each metric: the pairs that are decided, and how close the others are.
+  String sentences() {
+    List<String> sentences = new ArrayList<>();
+    ratios.forEach((metric, pairs) -> {
+      List<CellSummary> paired = pairs.stream().flatMap(pair -> Stream.of(pair.subject(), pair.reference())).toList();
+      List<CellSummary> atThesePoints = summaries.stream()
+          .filter(summary -> paired.stream().anyMatch(each -> each.sweep().equals(summary.sweep()))).toList();
+      String scope = atThesePoints.size() == summaries.size()
+          ? ""
+          : " at " + RunFinding.list(atThesePoints.stream().map(CellSummary::pointValues).distinct().toList());
+      sentences.add(sentence(metric, scope, pairs));
+      atThesePoints.stream().filter(summary -> paired.stream().noneMatch(each -> each.name().equals(summary.name())))
+          .forEach(summary -> sentences.add("No verdict on " + summary.name() + ", which "
+              + PairedRatio.obstacle(metric, summary).orElse("has no comparable turns") + "."));
+    });
+    if (ratios.values().stream().flatMap(List::stream).anyMatch(PairedRatio::isBusy)) {
+      sentences.add("Other load disturbed too many rounds to drop them, so this holds for a busy machine.");
+    }
+    List<String> favoured = summaries.stream().filter(PairedFinding::hadFreeTime).map(CellSummary::name).toList();
+    if (!ratios.isEmpty() && !favoured.isEmpty()) {
+      sentences.add("The turns favour " + RunFinding.list(favoured) + ", whose I/O went on for over "
+          + Math.round(100 * MAX_FREE_SHARE) + " % of the time with the clock stopped; compare with turns=off.");
+    }
+    return String.join(" ", sentences);
+  }
+
+  private static boolean hadFreeTime(CellSummary summary) {
+    return summary.measured().stream().flatMap(cell -> cell.phases().stream()).anyMatch(phase -> {
+      PhaseTurns turns = phase.turns();
+      return turns != null && !turns.isBusy() && turns.stopWaitSeconds() > MAX_FREE_SHARE * phase.durationSeconds();
+    });
+  }
+
+  private static String sentence(Metric metric, String scope, List<PairedRatio> pairs) {
+    List<PairedInterval> open = pairs.stream().map(PairedRatio::interval).filter(each -> !each.isDecided()).toList();
+    String within = String.format(Locale.ROOT, "within %,.0f %%",
+        Math.ceil(100 * open.stream().mapToDouble(PairedInterval::greatestDifference).max().orElse(0)));
+    if (open.size() == pairs.size()) {
+      return "No pair is decided in " + Headlines.noun(metric) + scope + ": " + (pairs.size() == 1 ? "the two" : "all")
+          + " are " + within + ".";
+    }
+    List<String> clauses = clauses(metric, pairs);
+    String decided = clauses.size() > MAX_CLAUSES
+        ? " differs in " + (pairs.size() - open.size()) + " of " + pairs.size() + " pairs"
+        : " is " + RunFinding.list(clauses);
+    String rest = open.isEmpty() ? "" : "; the other " + (open.size() == 1 ? "pair is " : "pairs are ") + within;
+    return Headlines.title(metric) + scope + decided + rest + ".";
+  }
+
+  /// Winners that beat the same others share a clause.
+  private static List<String> clauses(Metric metric, List<PairedRatio> pairs) {
+    Map<String, List<String>> losersByWinner = new LinkedHashMap<>();
+    for (PairedRatio pair : pairs) {
+      pair.winner().ifPresent(winner -> losersByWinner.computeIfAbsent(name(winner), _ -> new ArrayList<>())
+          .add(name(winner.name().equals(pair.subject().name()) ? pair.reference() : pair.subject())));
+    }
+    Map<List<String>, List<String>> winnersByLosers = new LinkedHashMap<>();
+    losersByWinner.forEach((winner, losers) -> winnersByLosers.computeIfAbsent(losers, _ -> new ArrayList<>()).add(winner));
+    return winnersByLosers.entrySet().stream()
+        .map(each -> (metric.isMoreBetter() ? "higher for " : "lower for ") + RunFinding.list(each.getValue())
+            + " than for " + RunFinding.list(each.getKey()))
+        .toList();
+  }
+
+  private static String name(CellSummary summary) {
+    return summary.design() + (summary.sweep().isEmpty() ? "" : " at " + summary.pointValues());
+  }
+
+  /// How many rounds were dropped, and what that means; empty if none was.
+  static String droppedRounds(RunRecord run) {
+    List<PhaseTurns> all = run.cells().stream().flatMap(cell -> cell.phases().stream()).map(Phase::turns)
+        .flatMap(Stream::ofNullable).toList();
+    int dropped = all.stream().mapToInt(turns -> turns.droppedRounds().size()).sum();
+    int rounds = all.stream().mapToInt(PhaseTurns::rounds).sum();
+    return dropped == 0
+        ? ""
+        : "Other load disturbed " + Math.ceilDiv(100L * dropped, rounds) + " % of the rounds. The metrics of throughput "
+            + "and percentiles omit them; timelines, histograms and tables of phases do not.";
+  }
+}

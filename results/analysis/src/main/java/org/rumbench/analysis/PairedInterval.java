@@ -1,0 +1,69 @@
+package org.rumbench.analysis;
+
+import java.util.List;
+import org.apache.commons.statistics.distribution.NormalDistribution;
+import org.rumbench.result.PairedStatistic;
+
+/// The ratio of two designs that took turns, with its 99 % confidence interval.
+///
+/// @param ratio     geometric mean over the repeats
+/// @param low       lower end
+/// @param high      upper end
+/// @param repeats   pairs of processes that it rests on
+/// @param isDecided whether the interval excludes 1, and the ratio is far enough from 1 to matter
+public record PairedInterval(double ratio, double low, double high, int repeats, boolean isDecided) {
+  /// Student's t for 99 % and the 15 degrees of freedom of 16 blocks.
+  private static final double ERRORS = 2.95;
+  private static final double MAX_SWAP_PROBABILITY = 0.01;
+  private static final NormalDistribution NORMAL = NormalDistribution.of(0, 1);
+
+  /// One repeat; see [PairedBlocks].
+  record Repeat(double logRatio, double logRatioError, double swapProbability) {}
+
+  /// Combines one or more repeats, each of which had its own two processes.
+  static PairedInterval of(PairedStatistic statistic, List<Repeat> repeats) {
+    int count = repeats.size();
+    double mean = repeats.stream().mapToDouble(Repeat::logRatio).sum() / count;
+    double spread = processSpread(statistic);
+    double expected = repeats.stream().mapToDouble(each -> square(each.logRatioError) + 2 * square(spread)).sum() / count;
+    double observed = repeats.stream().mapToDouble(each -> square(each.logRatio - mean)).sum() / Math.max(1, count - 1);
+    double half = ERRORS * Math.sqrt(Math.max(expected, observed) / count);
+    RatioInterval interval = new RatioInterval(Math.exp(mean - half), Math.exp(mean + half));
+    if (swapProbability(repeats) > MAX_SWAP_PROBABILITY) {
+      interval = interval.including(1);
+    }
+    boolean isDecided = interval.excludesOne() && Math.exp(Math.abs(mean)) >= leastRatio(statistic);
+    return new PairedInterval(Math.exp(mean), interval.low(), interval.high(), count, isDecided);
+  }
+
+  /// The standard deviation of a statistic's logarithm between JVMs of one design, which no number of rounds shows:
+  /// a process keeps its luck in JIT compilation and memory layout. `docs/internals/statistics.md` has the measurement.
+  private static double processSpread(PairedStatistic statistic) {
+    return switch (statistic) {
+      case THROUGHPUT -> 0.04;
+      case P50 -> 0.03;
+      case P99, P999 -> 0.05;
+    };
+  }
+
+  private static double leastRatio(PairedStatistic statistic) {
+    return statistic == PairedStatistic.THROUGHPUT ? 1.05 : 1.1;
+  }
+
+  /// Stouffer's method, in which repeats with opposite directions cancel.
+  private static double swapProbability(List<Repeat> repeats) {
+    double sum = repeats.stream()
+        .mapToDouble(each -> Math.signum(each.logRatio) * NORMAL.inverseSurvivalProbability(each.swapProbability / 2))
+        .sum();
+    return 2 * NORMAL.survivalProbability(Math.abs(sum) / Math.sqrt(repeats.size()));
+  }
+
+  private static double square(double value) {
+    return value * value;
+  }
+
+  /// By how much the larger value may exceed the smaller one: 0.2 for a fifth.
+  public double greatestDifference() {
+    return Math.max(high, 1 / low) - 1;
+  }
+}

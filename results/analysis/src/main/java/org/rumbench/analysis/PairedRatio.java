@@ -1,0 +1,117 @@
+package org.rumbench.analysis;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.rumbench.result.Cell;
+import org.rumbench.result.MarkKind;
+import org.rumbench.result.PairedError;
+import org.rumbench.result.PairedFigure;
+import org.rumbench.result.PairedStatistic;
+import org.rumbench.result.Phase;
+
+/// A metric of one design over that of another with which it took turns, or of one design at two points.
+///
+/// @param metric    a throughput or a percentile
+/// @param subject   the numerator
+/// @param reference the denominator
+/// @param interval  the ratio and what is known of it
+/// @param isBusy    whether other load disturbed too many rounds of a repeat to drop them
+public record PairedRatio(
+    Metric metric, CellSummary subject, CellSummary reference, PairedInterval interval, boolean isBusy) {
+  /// Samples that must lie beyond a percentile. Slow requests come in bursts, so fewer may be a single episode.
+  private static final int MIN_SAMPLES_BEYOND = 40;
+
+  /// Empty if the two did not take turns with each other, or if they may not be compared in this metric.
+  public static Optional<PairedRatio> of(Metric metric, CellSummary subject, CellSummary reference) {
+    PairedFigure figure = metric.pairedFigure().orElse(null);
+    if (figure == null || obstacle(metric, subject).isPresent() || obstacle(metric, reference).isPresent()
+        || (metric.isLatency() && OfferedRate.common(List.of(subject, reference), phaseOf(metric)).isEmpty())) {
+      return Optional.empty();
+    }
+    List<PairedInterval.Repeat> repeats = new ArrayList<>();
+    boolean isBusy = false;
+    for (Cell own : counted(metric, subject)) {
+      for (Cell other : counted(metric, reference)) {
+        Optional<PairedError> error = metric.pairedValue(own).flatMap(value -> value.against(other.id()));
+        if (error.isPresent()) {
+          double logRatio = Math.log(metric.of(own).orElseThrow() / metric.of(other).orElseThrow());
+          repeats.add(new PairedInterval.Repeat(logRatio, error.get().logRatioError(), error.get().swapProbability()));
+          isBusy |= own.phase(phaseOf(metric)).map(Phase::turns).orElseThrow().isBusy();
+        }
+      }
+    }
+    return repeats.isEmpty()
+        ? Optional.empty()
+        : Optional.of(new PairedRatio(metric, subject, reference, PairedInterval.of(figure.statistic(), repeats), isBusy));
+  }
+
+  private static List<Cell> counted(Metric metric, CellSummary summary) {
+    return inTurns(metric, summary).stream()
+        .filter(cell -> !Warnings.on(cell, metric).contains(MarkKind.OVERLOADED) && metric.of(cell).orElse(0) > 0)
+        .toList();
+  }
+
+  private static List<Cell> inTurns(Metric metric, CellSummary summary) {
+    return summary.measured().stream()
+        .filter(cell -> Repeats.isLikeOthers(cell) && metric.pairedValue(cell).isPresent())
+        .toList();
+  }
+
+  /// Why a design that took turns gets no verdict in a metric, as words that follow its name.
+  static Optional<String> obstacle(Metric metric, CellSummary summary) {
+    List<Cell> cells = inTurns(metric, summary);
+    if (cells.isEmpty()) {
+      return Optional.empty();
+    }
+    if (cells.stream().allMatch(cell -> Warnings.on(cell, metric).contains(MarkKind.OVERLOADED))) {
+      return Optional.of("was overloaded");
+    }
+    if (summary.warnings(metric).contains(MarkKind.OVER_BUDGET)) {
+      return Optional.of("exceeded its memory budget");
+    }
+    String remedy = "; raise " + phaseOf(metric) + ".seconds";
+    PairedStatistic statistic = metric.pairedFigure().orElseThrow().statistic();
+    double samples = counted(metric, summary).stream()
+        .mapToDouble(cell -> (double) metric.pairedValue(cell).orElseThrow().samples()).sum();
+    if (metric.isLatency() && samples * (1 - statistic.fraction()) < MIN_SAMPLES_BEYOND) {
+      return Optional.of("had fewer than " + MIN_SAMPLES_BEYOND + " samples beyond the percentile" + remedy);
+    }
+    boolean lacksCycles = statistic == PairedStatistic.P999 && cells.stream().anyMatch(
+        cell -> CompactionCycles.of(cell, phaseOf(metric)).orElse(CompactionCycles.ENOUGH) < CompactionCycles.ENOUGH);
+    return lacksCycles
+        ? Optional.of("had fewer than " + CompactionCycles.ENOUGH + " of its largest compactions" + remedy)
+        : Optional.empty();
+  }
+
+  private static String phaseOf(Metric metric) {
+    return Objects.requireNonNull(metric.spec().phase());
+  }
+
+  /// The better of the two, if that is decided.
+  public Optional<CellSummary> winner() {
+    return Optional.of(interval.ratio() > 1 == metric.isMoreBetter() ? subject : reference)
+        .filter(_ -> interval.isDecided());
+  }
+
+  /// Whether a warning affects one of the two values.
+  public boolean isInDoubt() {
+    return Stream.of(subject, reference).anyMatch(each -> !each.doubts(metric).isEmpty());
+  }
+
+  /// The two, by what they differ in: `bitcask / leveled`.
+  public String name() {
+    return subject.sweep().equals(reference.sweep())
+        ? subject.design() + " / " + reference.name()
+        : subject.design() + ": " + subject.pointValues() + " / " + reference.pointValues();
+  }
+
+  /// The ratio and its interval, with an asterisk if a warning affects it: `1.48 (1.21–1.81)`.
+  public String text(String dash) {
+    return String.format(Locale.ROOT, "%.2f%s (%.2f%s%.2f)",
+        interval.ratio(), isInDoubt() ? "*" : "", interval.low(), dash, interval.high());
+  }
+}
