@@ -1,7 +1,6 @@
 package org.rumbench.harness.cell;
 
 import java.nio.ByteBuffer;
-import java.util.Arrays;
 import java.util.Base64;
 import java.util.Map;
 import java.util.TreeMap;
@@ -23,8 +22,9 @@ public record TurnSample(long nanos, long operations, boolean hasBacklog, Map<St
   }
 
   static String encode(Histogram histogram, ByteBuffer scratch) {
-    int length = histogram.encodeIntoByteBuffer(scratch.clear());
-    return Base64.getEncoder().withoutPadding().encodeToString(Arrays.copyOf(scratch.array(), length));
+    byte[] encoded = new byte[histogram.encodeIntoByteBuffer(scratch.clear())];
+    scratch.get(0, encoded);
+    return Base64.getEncoder().withoutPadding().encodeToString(encoded);
   }
 
   /// Adds its response times to those of other turns.

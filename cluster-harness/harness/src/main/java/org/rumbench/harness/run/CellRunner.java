@@ -10,7 +10,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.rumbench.harness.cell.CellLauncher;
 import org.rumbench.harness.cell.CellProcess;
@@ -153,7 +152,7 @@ final class CellRunner {
     }
     List<String> lastLines = process.lastLines();
     Optional<String> abortReason = process.abortReason();
-    Optional<String> ownReason = Stream.ofNullable(result).flatMap(each -> each.cell().marks().stream())
+    Optional<String> ownReason = Optional.ofNullable(result).stream().flatMap(each -> each.cell().marks().stream())
         .filter(mark -> mark.kind() == MarkKind.FAILED).map(Mark::reason).findFirst();
     String reason = abortReason.or(() -> ownReason).orElseGet(() -> "the measured process "
         + CellProcess.describeExit(status) + (lastLines.isEmpty() ? "" : ": " + telling(lastLines)));
