@@ -83,12 +83,11 @@ final class MvstoreStore implements OutsideStore {
         () ->
             new MvstoreStore(
                 files, options,
-                new MVStore.Builder()
+                MvstoreRecovery.open(() -> new MVStore.Builder()
                     .fileName(files.file(FILE))
                     .cacheSize(options.cacheMebibytes())
                     .pageSplitSize(options.pageSplitBytes())
-                    .autoCommitDisabled()
-                    .open()));
+                    .autoCommitDisabled())));
   }
 
   /// Makes a call and says its failure in our words.
