@@ -91,8 +91,7 @@ public final class PairedFinding {
 
   private static String sentence(Metric metric, String scope, List<PairedRatio> pairs) {
     List<PairedInterval> open = pairs.stream().map(PairedRatio::interval).filter(each -> !each.isDecided()).toList();
-    String within = String.format(Locale.ROOT, "within %,.0f %%",
-        Math.ceil(100 * open.stream().mapToDouble(PairedInterval::greatestDifference).max().orElse(0)));
+    String within = within(open.stream().mapToDouble(PairedInterval::greatestDifference).max().orElse(0));
     if (open.size() == pairs.size()) {
       return "No pair is decided in " + Headlines.noun(metric) + scope + ": " + (pairs.size() == 1 ? "the two" : "all")
           + " are " + within + ".";
@@ -103,6 +102,13 @@ public final class PairedFinding {
         : " is " + RunFinding.list(clauses);
     String rest = open.isEmpty() ? "" : "; the other " + (open.size() == 1 ? "pair is " : "pairs are ") + within;
     return Headlines.title(metric) + scope + decided + rest + ".";
+  }
+
+  /// Rounds up, so that the bound holds.
+  static String within(double difference) {
+    return difference < 1
+        ? String.format(Locale.ROOT, "within %.0f %%", Math.ceil(100 * difference))
+        : String.format(Locale.ROOT, "within a factor of %.1f", Math.ceil(10 * (1 + difference)) / 10);
   }
 
   /// Winners that beat the same others share a clause.

@@ -134,4 +134,10 @@ final class PairedFindingTest {
   private static Goal atLeast(double ratio) {
     return new Goal("faster", "new", List.of("leveled"), null, "old", GoalFigure.RATE, Phase.MAX, null, true, ratio, null);
   }
+
+  @Test
+  void aWideBoundIsAFactor() {
+    assertThat(PairedFinding.within(0.431)).isEqualTo("within 44 %");
+    assertThat(PairedFinding.within(22.12)).isEqualTo("within a factor of 23.2");
+  }
 }
