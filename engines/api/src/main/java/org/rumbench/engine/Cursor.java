@@ -11,6 +11,11 @@ public interface Cursor extends AutoCloseable {
   /// engine is closed.
   boolean next();
 
+  /// Announces, before the first [#next], the keys whose values will be asked for, so that a design that keeps its
+  /// values apart can read them in file order or concurrently. It may change the order of [StorageEngine#entries], and
+  /// nothing else: other values can still be read.
+  default void willRead(KeyPredicate keys) {}
+
   /// VALUE or TOMBSTONE.
   ReadOutcome outcome();
 

@@ -1,27 +1,38 @@
 package org.rumbench.bitcask;
 
+import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.ConcurrentSkipListMap;
 import org.agrona.DirectBuffer;
 import org.agrona.ExpandableArrayBuffer;
 import org.agrona.collections.Int2ObjectHashMap;
 import org.agrona.concurrent.UnsafeBuffer;
+import org.jspecify.annotations.Nullable;
 import org.rumbench.bitcask.directory.KeyDirectory;
 import org.rumbench.bitcask.directory.KeyEntry;
 import org.rumbench.bitcask.directory.KeyEntryDescriptor;
+import org.rumbench.bitcask.directory.KeyLocation;
 import org.rumbench.bitcask.file.ReadLane;
 import org.rumbench.bitcask.file.Segment;
 import org.rumbench.engine.Cursor;
 import org.rumbench.engine.KeyPredicate;
 import org.rumbench.engine.ReadOutcome;
 import org.rumbench.runtime.Invariant;
+import org.rumbench.storage.DeviceException;
 import org.rumbench.storage.IoPurpose;
 
 /// A walk over the key directory as it was when the cursor was opened, bucket by bucket.
 ///
 /// A bucket that is about to change before the walk got there is saved first; segments that saved or present entries
 /// point to are pinned until the cursor closes. Values are read when they are asked for.
+///
+/// After [#willRead] the entries come in [FileOrder], and one request reads the announced records that are close
+/// together.
 final class EntriesCursor implements Cursor, KeyDirectory.Capture {
+  private static final int MAX_REQUEST_BYTES = 256 * 1024;
+  /// Reading across a gap of this size costs less than another request.
+  private static final int MAX_GAP_BYTES = 32 * 1024;
+
   private final BitcaskStore store;
   private final KeyPredicate wanted;
   private final IoPurpose purpose;
@@ -33,6 +44,16 @@ final class EntriesCursor implements Cursor, KeyDirectory.Capture {
   private final ExpandableArrayBuffer saving = new ExpandableArrayBuffer(4096);
   private final UnsafeBuffer bucket = new UnsafeBuffer(new byte[0]);
   private final ReadLane lane = new ReadLane();
+  private final KeyLocation ahead = new KeyLocation();
+  private KeyPredicate announced = KeyPredicate.NONE;
+  /// Changed under the lock.
+  private @Nullable FileOrder order;
+  private boolean isWalkRepeated;
+  /// The bytes of the last request in file order, and where they are from.
+  private final UnsafeBuffer window = new UnsafeBuffer(new byte[0]);
+  private int windowSegmentId = -1;
+  private int windowOffset;
+  private int windowEnd;
   private int nextBucket;
   private int bucketLength;
   private int entry;
@@ -51,8 +72,20 @@ final class EntriesCursor implements Cursor, KeyDirectory.Capture {
   }
 
   @Override
+  public void willRead(KeyPredicate keys) {
+    synchronized (store.lock) {
+      if (nextBucket == 0 && order == null) {
+        announced = keys;
+        window.wrap(new byte[MAX_REQUEST_BYTES]);
+        order = new FileOrder(List.of(store.segments()));
+        isWalkRepeated = order.hasLaterRange();
+      }
+    }
+  }
+
+  @Override
   public void beforeChange(int changing) {
-    if (changing >= nextBucket && changing < bucketCount && !saved.containsKey(changing)) {
+    if ((changing >= nextBucket || isWalkRepeated) && changing < bucketCount && !saved.containsKey(changing)) {
       int length = store.directory.copyBucket(changing, saving);
       byte[] copy = new byte[length];
       saving.getBytes(0, copy);
@@ -88,7 +121,7 @@ final class EntriesCursor implements Cursor, KeyDirectory.Capture {
     while (true) {
       entry = entryEnd;
       if (entry == bucketLength) {
-        if (!nextBucket()) {
+        if (!(order == null ? nextBucket() : nextRange(order))) {
           return false;
         }
         continue;
@@ -101,6 +134,25 @@ final class EntriesCursor implements Cursor, KeyDirectory.Capture {
     }
   }
 
+  /// Makes the sorted entries of the next range the current bucket.
+  private boolean nextRange(FileOrder ranges) {
+    if (!ranges.hasRange()) {
+      return false;
+    }
+    synchronized (store.lock) {
+      nextBucket = 0;
+      isWalkRepeated = ranges.hasLaterRange();
+    }
+    while (nextBucket()) {
+      for (int at = 0; at < bucketLength; at = endOf(bucket, at)) {
+        ranges.offer(bucket, at, endOf(bucket, at));
+      }
+    }
+    bucket.wrap(ranges.endRange());
+    bucketLength = bucket.capacity();
+    return true;
+  }
+
   private boolean nextBucket() {
     entryEnd = 0;
     bucketLength = 0;
@@ -109,7 +161,7 @@ final class EntriesCursor implements Cursor, KeyDirectory.Capture {
         return false;
       }
       store.frame.checkOpen();
-      UnsafeBuffer kept = saved.remove(nextBucket);
+      UnsafeBuffer kept = isWalkRepeated ? saved.get(nextBucket) : saved.remove(nextBucket);
       if (kept != null) {
         bucket.wrap(kept);
         bucketLength = kept.capacity();
@@ -126,9 +178,57 @@ final class EntriesCursor implements Cursor, KeyDirectory.Capture {
   private void readValue() {
     if (!isValueRead) {
       Segment segment = Objects.requireNonNull(pinned.get(lane.location.segmentId));
-      lane.read(segment, bucket, keyOffset(), keyLength(), purpose);
+      if (isInWindow() || fillWindow(segment)) {
+        lane.take(segment, window, lane.location.recordOffset - windowOffset, bucket, keyOffset(), keyLength());
+      } else {
+        lane.read(segment, bucket, keyOffset(), keyLength(), purpose);
+      }
       isValueRead = true;
     }
+  }
+
+  private boolean isInWindow() {
+    KeyLocation record = lane.location;
+    return record.segmentId == windowSegmentId && record.recordOffset >= windowOffset
+        && record.recordOffset + record.recordLength() <= windowEnd;
+  }
+
+  /// Reads the current record and the announced ones after it; false if none is close enough, or that read fails.
+  private boolean fillWindow(Segment segment) {
+    int offset = lane.location.recordOffset;
+    int end = order == null ? 0 : endOfRequest();
+    if (end <= offset + lane.location.recordLength()) {
+      return false;
+    }
+    windowSegmentId = -1;
+    try {
+      segment.file.read(offset, window, 0, end - offset, purpose);
+    } catch (DeviceException _) {
+      // The bad sector may be in a gap.
+      return false;
+    }
+    windowSegmentId = segment.id;
+    windowOffset = offset;
+    windowEnd = end;
+    return true;
+  }
+
+  private int endOfRequest() {
+    KeyLocation first = lane.location;
+    int end = first.recordOffset + first.recordLength();
+    for (int at = entryEnd; at < bucketLength; at = endOf(bucket, at)) {
+      KeyEntry.decode(bucket, at, ahead);
+      int aheadEnd = ahead.recordOffset + ahead.recordLength();
+      if (ahead.segmentId != first.segmentId || ahead.recordOffset - end > MAX_GAP_BYTES
+          || aheadEnd - first.recordOffset > MAX_REQUEST_BYTES) {
+        break;
+      }
+      int keyOffset = at + KeyEntryDescriptor.KEY_OFFSET;
+      if (!ahead.isTombstone() && announced.test(bucket, keyOffset, KeyEntry.keyLength(bucket, at))) {
+        end = aheadEnd;
+      }
+    }
+    return end;
   }
 
   @Override

@@ -33,6 +33,7 @@ import org.rumbench.storage.StorageFile;
 import org.rumbench.storage.sim.IoCost;
 import org.rumbench.storage.sim.MemoryMedium;
 import org.rumbench.storage.sim.SimulatedDisk;
+import org.rumbench.storage.sim.StorageTrace;
 
 /// A store in a simulation, with short words for what tests do to it, and a plain model of what it must hold.
 final class Rig {
@@ -56,6 +57,7 @@ final class Rig {
   final List<EngineEvent> events = new ArrayList<>();
   final Map<String, Held> model = new TreeMap<>();
   MemoryMedium medium;
+  StorageTrace trace = StorageTrace.NONE;
   private final ReadResult result = new ReadResult(new UnsafeBuffer(new byte[64 * 1024]));
   private @Nullable StorageEngine engine;
   private @Nullable Storage storage;
@@ -72,7 +74,8 @@ final class Rig {
     medium =
         new MemoryMedium(
             new SimulatedDisk(0, 0, 50_000, 0, bytesPerSecond, Long.MAX_VALUE),
-            bytesPerSecond == 0 ? IoCost.FREE : runtime::charge, (c, f, o, l) -> {});
+            bytesPerSecond == 0 ? IoCost.FREE : runtime::charge,
+            (call, file, offsetBytes, lengthBytes) -> trace.onCall(call, file, offsetBytes, lengthBytes));
     this.options = options;
   }
 

@@ -20,9 +20,11 @@ final class AheadRow {
   private int keyLength;
   private int valueLength;
   private boolean isPointer;
+  private boolean isAnnounced;
 
   /// Copies the present row of `tree`.
-  void take(LsmCursor tree) {
+  void take(LsmCursor tree, boolean willBeRead) {
+    isAnnounced = willBeRead;
     outcome = tree.outcome();
     version = tree.version();
     expiryMillis = tree.expiryMillis();
@@ -58,6 +60,11 @@ final class AheadRow {
 
   boolean isPointer() {
     return isPointer;
+  }
+
+  /// Whether its value is expected to be asked for.
+  boolean isAnnounced() {
+    return isAnnounced;
   }
 
   /// Key and value; the key is at 0, the value directly after it.

@@ -1,6 +1,7 @@
 package org.rumbench.wisckey;
 
 import org.jspecify.annotations.Nullable;
+import org.rumbench.engine.KeyPredicate;
 import org.rumbench.lsm.core.LsmCursor;
 import org.rumbench.storage.IoPurpose;
 import org.rumbench.storage.StorageException;
@@ -14,6 +15,8 @@ import org.rumbench.storage.StorageException;
 /// caller skips a value. It holds at most the depth in rows and about [#MAX_AHEAD_BYTES] of rows and wanted values;
 /// closing releases all of it, while a fetch that has begun still ends in the page cache.
 ///
+/// After [#willRead] only the announced values are prefetched, and they alone count towards the depth.
+///
 /// Source: Lu et al., FAST 2016, section 3.3.1. Differs from the paper: it gives hints to the storage instead of using
 /// 32 threads, so the device has as many requests as there are rows ahead, without the cost of a thread or a copy for
 /// each.
@@ -22,6 +25,8 @@ final class PrefetchingCursor extends ValueCursor {
   static final int MAX_AHEAD_BYTES = 4 * 1024 * 1024;
   /// Rows that the first look-ahead takes.
   private static final int FIRST_WINDOW = 4;
+  /// After [#willRead], the rows that may be taken ahead for each value of the depth.
+  private static final int ROWS_PER_ANNOUNCED_VALUE = 16;
 
   private final LsmCursor tree;
   private final int depth;
@@ -29,9 +34,13 @@ final class PrefetchingCursor extends ValueCursor {
   private final ValuePointer wanted = new ValuePointer();
 
   /// A ring of rows: `ahead` of them starting at `first`, including the current one if it was taken ahead.
-  private final @Nullable AheadRow[] rows;
+  private @Nullable AheadRow[] rows;
   private int first;
   private int ahead;
+  /// How many of them are announced; all are, without [#willRead].
+  private int announcedAhead;
+  private KeyPredicate announced = KeyPredicate.ALL;
+  private boolean isWindowFixed;
   private long aheadBytes;
   private int window;
 
@@ -50,23 +59,35 @@ final class PrefetchingCursor extends ValueCursor {
   }
 
   @Override
+  public void willRead(KeyPredicate keys) {
+    if (ahead == 0) {
+      announced = keys;
+      rows = new AheadRow[depth * ROWS_PER_ANNOUNCED_VALUE];
+      first = 0;
+      window = depth;
+      isWindowFixed = true;
+    }
+  }
+
+  @Override
   void leave(boolean isPointer, boolean isFetched) {
-    if (isPointer) {
+    if (isPointer && !isWindowFixed) {
       window = !isFetched ? 0 : window == 0 ? Math.min(FIRST_WINDOW, depth) : Math.min(2 * window, depth);
     }
     if (isInRing) {
       isInRing = false;
       AheadRow left = row(first);
       aheadBytes -= bytesOf(left);
+      announcedAhead -= left.isAnnounced() ? 1 : 0;
       left.leave();
-      first = (first + 1) % depth;
+      first = (first + 1) % rows.length;
       ahead--;
     }
   }
 
   @Override
   boolean advance() {
-    if (ahead <= window / 2) {
+    if (announcedAhead <= window / 2) {
       lookAhead();
     }
     if (ahead > 0) {
@@ -84,12 +105,14 @@ final class PrefetchingCursor extends ValueCursor {
 
   /// Takes rows until the window is full.
   private void lookAhead() {
-    while (ahead < window && (ahead == 0 || aheadBytes < MAX_AHEAD_BYTES) && nextOfTree()) {
-      AheadRow row = row((first + ahead) % depth);
-      row.take(tree);
+    while (announcedAhead < window && ahead < rows.length && (ahead == 0 || aheadBytes < MAX_AHEAD_BYTES)
+        && nextOfTree()) {
+      AheadRow row = row((first + ahead) % rows.length);
+      row.take(tree, announced.test(tree.keyBuffer(), tree.keyOffset(), tree.keyLength()));
       ahead++;
+      announcedAhead += row.isAnnounced() ? 1 : 0;
       aheadBytes += bytesOf(row);
-      if (row.isPointer() && wanted.decode(row.bytes(), row.keyLength(), row.valueLength())) {
+      if (decodeWanted(row)) {
         readAhead.want(wanted);
       }
     }
@@ -120,8 +143,11 @@ final class PrefetchingCursor extends ValueCursor {
   /// The bytes that a row ahead accounts for: its own and those of the value it points to.
   private long bytesOf(AheadRow row) {
     long bytes = (long) row.keyLength() + row.valueLength();
-    return row.isPointer() && wanted.decode(row.bytes(), row.keyLength(), row.valueLength())
-        ? bytes + wanted.length()
-        : bytes;
+    return decodeWanted(row) ? bytes + wanted.length() : bytes;
+  }
+
+  /// Whether the row points to a value to prefetch; `wanted` then has the pointer.
+  private boolean decodeWanted(AheadRow row) {
+    return row.isAnnounced() && row.isPointer() && wanted.decode(row.bytes(), row.keyLength(), row.valueLength());
   }
 }

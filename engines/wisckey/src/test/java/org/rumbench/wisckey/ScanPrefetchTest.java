@@ -12,6 +12,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
 import org.rumbench.engine.Cursor;
 import org.rumbench.engine.Durability;
+import org.rumbench.engine.KeyPredicate;
 import org.rumbench.engine.ReadOutcome;
 import org.rumbench.engine.WriteBatch;
 import org.rumbench.runtime.RandomStream;
@@ -108,6 +109,29 @@ final class ScanPrefetchTest {
     long prefetched = scanNanos("16");
     System.out.printf("scan of 400 values of 4 KiB: %d us plain, %d us at depth 16%n", plain / 1000, prefetched / 1000);
     assertThat(3 * prefetched).isLessThan(plain);
+  }
+
+  /// A transfer asks for the values of some keys only, which ends an unannounced look-ahead at every other row.
+  @Test
+  void prefetchesAnnouncedValuesAcrossTheOthers() {
+    Store store = new Store(1);
+    scatter(store, 400, 32 * 1024);
+    watch(store, "16");
+    int rows = 0;
+    try (Cursor cursor = store.engine().entries(KeyPredicate.ALL, IoPurpose.TRANSFER)) {
+      cursor.willRead((key, offset, length) -> key.getByte(offset + length - 1) == '0');
+      for (; cursor.next(); rows++) {
+        assertThat(Store.key(cursor)).isEqualTo(key(rows));
+        if (rows % 10 == 0) {
+          assertThat(cursor.valueLength()).isEqualTo(32 * 1024);
+        }
+        if (rows == 0) {
+          assertThat(watched.hints()).as("before the second value").hasSizeBetween(8, 16);
+        }
+      }
+    }
+    assertThat(rows).isEqualTo(400);
+    assertThat(watched.hints()).hasSizeBetween(25, 40);
   }
 
   /// Fills a store with values of `valueBytes` under the shipped options, in an order that is not that of the keys, and

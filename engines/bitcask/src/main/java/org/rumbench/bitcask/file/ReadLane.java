@@ -25,6 +25,19 @@ public final class ReadLane {
   /// Reads the record at [#location] with one read and checks that it is whole and that of the key; [#view] then shows
   /// it.
   public void read(Segment segment, DirectBuffer key, int keyOffset, int keyLength, IoPurpose purpose) {
+    int length = reserve();
+    segment.file.read(location.recordOffset, record, 0, length, purpose);
+    check(segment, key, keyOffset, keyLength);
+  }
+
+  /// The same for a record that has been read into `bytes`, at `index`.
+  public void take(Segment segment, DirectBuffer bytes, int index, DirectBuffer key, int keyOffset, int keyLength) {
+    int length = reserve();
+    record.putBytes(0, bytes, index, length);
+    check(segment, key, keyOffset, keyLength);
+  }
+
+  private int reserve() {
     int length = location.recordLength();
     if (record.capacity() < length) {
       int capacity = Math.max(length, 2 * record.capacity());
@@ -34,7 +47,11 @@ public final class ReadLane {
         record.wrap(new byte[capacity]);
       }
     }
-    segment.file.read(location.recordOffset, record, 0, length, purpose);
+    return length;
+  }
+
+  private void check(Segment segment, DirectBuffer key, int keyOffset, int keyLength) {
+    int length = location.recordLength();
     int found = checksum.reset().update(record, 0, length).value();
     if (found != location.checksum) {
       throw new CorruptionException(
