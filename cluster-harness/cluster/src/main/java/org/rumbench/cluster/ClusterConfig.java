@@ -20,6 +20,7 @@ import org.rumbench.cluster.version.VersionMode;
 /// @param repair            anti-entropy
 /// @param heartbeats        which peers a node sends its heartbeat to
 /// @param purge             tombstone purging and cleanup
+/// @param jitter            how far the nodes' memtables and segments differ in size
 public record ClusterConfig(
     String name,
     String secret,
@@ -33,7 +34,8 @@ public record ClusterConfig(
     Threads threads,
     RepairConfig repair,
     Heartbeats heartbeats,
-    PurgeConfig purge) {
+    PurgeConfig purge,
+    SizeJitter jitter) {
 
   /// Most replicas per key.
   public static final int MAX_REPLICAS = 16;
@@ -45,6 +47,15 @@ public record ClusterConfig(
       throw new IllegalArgumentException(
           "cluster.quorum is sloppy, but fallback nodes need hints: set cluster.hintMiB above 0");
     }
+  }
+
+  /// A configuration without jitter.
+  public ClusterConfig(
+      String name, String secret, int virtualNodes, VersionMode versionMode, CoordinatorChoice coordinatorChoice,
+      Quorums quorums, ReadOptions reads, Limits limits, Hints hints, Threads threads, RepairConfig repair,
+      Heartbeats heartbeats, PurgeConfig purge) {
+    this(name, secret, virtualNodes, versionMode, coordinatorChoice, quorums, reads, limits, hints, threads, repair,
+        heartbeats, purge, SizeJitter.NONE);
   }
 
   /// A configuration that repairs on request only.
@@ -80,9 +91,19 @@ public record ClusterConfig(
 
   /// How reads treat replicas.
   ///
-  /// @param repair  what a read does about stale answers
-  /// @param asksAll whether a read asks all N replicas instead of R of them
-  public record ReadOptions(ReadRepair repair, boolean asksAll) {}
+  /// @param repair what a read does about stale answers
+  /// @param policy which replicas it asks
+  public record ReadOptions(ReadRepair repair, ReadPolicy policy) {
+    /// Reads that ask all N replicas, or R of them.
+    public ReadOptions(ReadRepair repair, boolean asksAll) {
+      this(repair, ReadPolicy.of(asksAll ? ReadPolicy.Kind.ASK_ALL : ReadPolicy.Kind.ASK_R));
+    }
+
+    /// Whether a read asks all N replicas at once.
+    public boolean asksAll() {
+      return policy.kind() == ReadPolicy.Kind.ASK_ALL;
+    }
+  }
 
   /// Time and size limits of requests.
   ///
@@ -159,7 +180,7 @@ public record ClusterConfig(
   private ClusterConfig withQuorums(Quorums other) {
     return new ClusterConfig(
         name, secret, virtualNodes, versionMode, coordinatorChoice, other, reads, limits, hints, threads, repair,
-        heartbeats, purge);
+        heartbeats, purge, jitter);
   }
 
   /// With or without sloppy quorums, in which stand-ins count.
@@ -179,80 +200,92 @@ public record ClusterConfig(
   public ClusterConfig withName(String other) {
     return new ClusterConfig(
         other, secret, virtualNodes, versionMode, coordinatorChoice, quorums, reads, limits, hints, threads, repair,
-        heartbeats, purge);
+        heartbeats, purge, jitter);
   }
 
   /// With another number of tokens per node.
   public ClusterConfig withVirtualNodes(int tokens) {
     return new ClusterConfig(
         name, secret, tokens, versionMode, coordinatorChoice, quorums, reads, limits, hints, threads, repair,
-        heartbeats, purge);
+        heartbeats, purge, jitter);
   }
 
   /// With another way to order the versions of a key.
   public ClusterConfig withVersionMode(VersionMode mode) {
     return new ClusterConfig(
         name, secret, virtualNodes, mode, coordinatorChoice, quorums, reads, limits, hints, threads, repair,
-        heartbeats, purge);
+        heartbeats, purge, jitter);
   }
 
   /// With another read repair, asking all replicas or only R.
   public ClusterConfig withReads(ReadRepair repair, boolean asksAll) {
+    return withReads(repair, new ReadOptions(repair, asksAll).policy());
+  }
+
+  /// With another read repair and read policy.
+  public ClusterConfig withReads(ReadRepair repair, ReadPolicy policy) {
     return new ClusterConfig(name, secret, virtualNodes, versionMode, coordinatorChoice, quorums,
-        new ReadOptions(repair, asksAll), limits, hints, threads, this.repair, heartbeats, purge);
+        new ReadOptions(repair, policy), limits, hints, threads, this.repair, heartbeats, purge, jitter);
+  }
+
+  /// With another jitter of the engines' sizes.
+  public ClusterConfig withJitter(SizeJitter other) {
+    return new ClusterConfig(
+        name, secret, virtualNodes, versionMode, coordinatorChoice, quorums, reads, limits, hints, threads, repair,
+        heartbeats, purge, other);
   }
 
   /// With another choice of coordinator.
   public ClusterConfig withCoordinatorChoice(CoordinatorChoice choice) {
     return new ClusterConfig(
         name, secret, virtualNodes, versionMode, choice, quorums, reads, limits, hints, threads, repair,
-        heartbeats, purge);
+        heartbeats, purge, jitter);
   }
 
   /// With other time and size limits.
   public ClusterConfig withLimits(Limits other) {
     return new ClusterConfig(
         name, secret, virtualNodes, versionMode, coordinatorChoice, quorums, reads, other, hints, threads, repair,
-        heartbeats, purge);
+        heartbeats, purge, jitter);
   }
 
   /// With other limits on hints.
   public ClusterConfig withHints(Hints other) {
     return new ClusterConfig(
         name, secret, virtualNodes, versionMode, coordinatorChoice, quorums, reads, limits, other, threads, repair,
-        heartbeats, purge);
+        heartbeats, purge, jitter);
   }
 
   /// With other settings of anti-entropy.
   public ClusterConfig withRepair(RepairConfig other) {
     return new ClusterConfig(
         name, secret, virtualNodes, versionMode, coordinatorChoice, quorums, reads, limits, hints, threads, other,
-        heartbeats, purge);
+        heartbeats, purge, jitter);
   }
 
   /// With other threads.
   public ClusterConfig withThreads(int storageThreads, int eventLoops) {
     return new ClusterConfig(name, secret, virtualNodes, versionMode, coordinatorChoice, quorums, reads, limits, hints,
-        new Threads(storageThreads, eventLoops, threads.ownBackgroundThreads()), repair, heartbeats, purge);
+        new Threads(storageThreads, eventLoops, threads.ownBackgroundThreads()), repair, heartbeats, purge, jitter);
   }
 
   /// With this many background threads for each embedded node; 0 has all nodes share those of the process.
   public ClusterConfig withOwnBackgroundThreads(int count) {
     return new ClusterConfig(name, secret, virtualNodes, versionMode, coordinatorChoice, quorums, reads, limits, hints,
-        new Threads(threads.storageThreads(), threads.eventLoops(), count), repair, heartbeats, purge);
+        new Threads(threads.storageThreads(), threads.eventLoops(), count), repair, heartbeats, purge, jitter);
   }
 
   /// With gossip or all-to-all heartbeats.
   public ClusterConfig withHeartbeats(Heartbeats mode) {
     return new ClusterConfig(
         name, secret, virtualNodes, versionMode, coordinatorChoice, quorums, reads, limits, hints, threads, repair,
-        mode, purge);
+        mode, purge, jitter);
   }
 
   /// With other settings of purging and cleanup.
   public ClusterConfig withPurge(PurgeConfig other) {
     return new ClusterConfig(
         name, secret, virtualNodes, versionMode, coordinatorChoice, quorums, reads, limits, hints, threads, repair,
-        heartbeats, other);
+        heartbeats, other, jitter);
   }
 }

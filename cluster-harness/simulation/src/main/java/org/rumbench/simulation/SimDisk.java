@@ -120,7 +120,7 @@ final class SimDisk {
 
   /// Ends the life that has the disk open; what was not synced may be lost, torn or reordered.
   void powerCut() {
-    disk.powerCut(powerCuts);
+    medium.ignoringQuota(() -> disk.powerCut(powerCuts));
     if (io != null) {
       io.powerCut();
     }

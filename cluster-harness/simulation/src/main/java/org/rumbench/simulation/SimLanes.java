@@ -34,6 +34,11 @@ final class SimLanes implements Lanes {
   }
 
   @Override
+  public boolean hasReadLanes() {
+    return lanes.size() > 2;
+  }
+
+  @Override
   public int laneOf(long keyHash, LaneTask task) {
     boolean isFirst = task.isWrite() || lanes.size() == 1;
     return isFirst ? 0 : 1 + (int) Long.remainderUnsigned(keyHash, lanes.size() - 1);

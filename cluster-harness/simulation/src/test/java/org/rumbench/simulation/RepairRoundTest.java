@@ -122,22 +122,26 @@ final class RepairRoundTest {
   void aTransferTakesFromEverySourceAndIsCountedApart() {
     RepairRig rig = withEmptyNode("bitcask", SMALL);
     rig.write(KEYS, 1, false, 0);
-    rig.write(1, 2, true, 1);
+    IntStream.range(0, 10).forEach(key -> rig.write(key, 2, true, 1));
     long framesBytes = rig.node(2).metrics().traffic().bytesReceived();
 
     RepairReport report = rig.end(rig.transfer(2, 0, 1));
 
     assertThat(report.isComplete()).isTrue();
-    assertThat(report.exchanges()).map(RepairReport.Exchange::records).containsExactly(KEYS + 1L, 1L);
-    assertThat(rig.records(2).get(RepairRig.key(1))).startsWith("2 TOMBSTONE");
+    List<Long> records = report.exchanges().stream().map(RepairReport.Exchange::records).toList();
+    assertThat(records.subList(0, 2)).as("the streams").allMatch(count -> count > KEYS / 3);
+    assertThat(records.getLast()).as("tombstones in the share of node 0").isBetween(1L, 9L);
+    assertThat(rig.records(2).values()).hasSize(KEYS + 1).filteredOn(each -> each.startsWith("2 TOMBSTONE"))
+        .hasSize(10);
     NodeMetrics receiver = rig.node(2).metrics();
-    assertThat(receiver.replica().accepted().row(WriteOrigin.TRANSFER).records()).isEqualTo(KEYS + 2);
+    assertThat(receiver.replica().accepted().row(WriteOrigin.TRANSFER).records())
+        .isEqualTo(records.stream().mapToLong(Long::longValue).sum());
     assertThat(receiver.transfer().bytesReceived()).isEqualTo(receiver.traffic().bytesReceived() - framesBytes);
     assertThat(rig.sum(node -> node.repair().bytesSent() + node.ledger().row(IoPurpose.REPAIR).readCalls())).isZero();
     assertThat(rig.end(rig.transfer(2)).isComplete()).as("without sources").isTrue();
   }
 
-  /// The fault comes while the trees are built, or while the first source streams.
+  /// The fault comes while the trees are built, or while the sources stream.
   @ParameterizedTest
   @CsvSource({"kill,500", "kill,1500", "pause,500", "pause,1500", "cancel,500", "cancel,1500"})
   void anInterruptedTransferSaysSoAndCanBeRetried(String fault, int afterMillis) {

@@ -102,18 +102,22 @@ public final class LeafIndex {
     return bytes;
   }
 
-  /// The entries of these leaves and of their neighbours, each with its outline as the value. Nothing may be added while
-  /// it is open.
+  /// The entries of these leaves and of their neighbours, each with its outline as the value. It may show entries that
+  /// are added while it is open.
   synchronized EntryCursor entries(BitSet leaves) {
     BitSet buckets = Session.setOf(leaves.stream().map(this::bucketOf).toArray());
     List<Supplier<UnsafeBuffer>> parts = new ArrayList<>();
     chunks.stream().filter(chunk -> buckets.get(chunk.bucket)).forEach(chunk -> parts.add(() -> read(chunk)));
     pages.forEach((bucket, page) -> {
       if (buckets.get(bucket)) {
-        parts.add(() -> new UnsafeBuffer(page.toBytes()));
+        parts.add(() -> copyOf(page));
       }
     });
     return new Entries(parts.iterator());
+  }
+
+  private synchronized UnsafeBuffer copyOf(RecordPage page) {
+    return new UnsafeBuffer(page.toBytes());
   }
 
   /// Idempotent. A file that cannot be removed is left to the next start.

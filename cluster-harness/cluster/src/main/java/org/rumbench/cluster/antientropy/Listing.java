@@ -71,6 +71,11 @@ final class Listing {
     return offsets != null;
   }
 
+  /// Whether a key with this token is listed.
+  boolean has(long token) {
+    return entries.containsKey(token);
+  }
+
   /// Whether the record, which has this outline, would change what the receiver holds.
   boolean lacks(RecordCursor record, ByteRegion outline) {
     long place = entries.get(record.token());

@@ -171,6 +171,10 @@ final class Pull {
     });
   }
 
+  boolean isRunning() {
+    return !request.isAnswered();
+  }
+
   /// Ends the pull as failed, unless it is over.
   void refuse(String predicate) {
     abandon();

@@ -1,6 +1,7 @@
 package org.rumbench.cluster.antientropy;
 
 import java.util.BitSet;
+import org.agrona.collections.LongHashSet;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.jspecify.annotations.Nullable;
 import org.rumbench.cluster.ClusterConfig;
@@ -28,6 +29,8 @@ final class RecordSource {
   private final Listing listing;
   private final UnsafeBuffer value = new UnsafeBuffer(new byte[16 * 1024]);
   private final ReplicaWrite found = new ReplicaWrite();
+  /// The tokens that the receiver has listed with an older version.
+  private final LongHashSet outdated = new LongHashSet();
   private @Nullable RecordPass pass;
   private boolean isByKey;
   private long lacking;
@@ -62,16 +65,30 @@ final class RecordSource {
     } else if (pass != null) {
       fetch(pass);
     } else if (isStream) {
-      fetch(session.newPass());
+      fetch(session.newPass(this::isSent));
     } else {
       pass = session.indexed(leaves);
-      session.run(pass, entry -> lacking += isSelected(entry) && listing.lacks(entry, entry.value()) ? 1 : 0, this::choose, this::fail);
+      session.run(pass, this::count, this::choose, this::fail);
     }
+  }
+
+  private void count(RecordCursor entry) {
+    if (isSelected(entry) && listing.lacks(entry, entry.value())) {
+      lacking++;
+      if (listing.has(entry.token())) {
+        outdated.add(entry.token());
+      }
+    }
+  }
+
+  /// Whether a record is known to be sent, before it is read.
+  private boolean isSent(long token) {
+    return leaves.get(session.forest.leafOf(token)) && (!listing.has(token) || outdated.contains(token));
   }
 
   private void choose() {
     isByKey = lacking * PASS_SHARE <= session.indexedRecords();
-    fetch(isByKey ? session.indexed(lacking == 0 ? new BitSet() : leaves) : session.newPass());
+    fetch(isByKey ? session.indexed(lacking == 0 ? new BitSet() : leaves) : session.newPass(this::isSent));
   }
 
   private void fetch(RecordPass records) {

@@ -153,7 +153,8 @@ final class RecordWriter implements AnswerSink {
       then.run();
     } else {
       isBusy = false;
-      inFlight = Math.min(waiting.size(), Math.clamp(config.limits().maxQueuedRequests() / 4, 1, MAX_WINDOW));
+      int share = config.limits().maxQueuedRequests() / 4 / Math.max(1, session.runningPulls());
+      inFlight = Math.min(waiting.size(), Math.clamp(share, 1, MAX_WINDOW));
       for (int left = inFlight; left > 0; left--) {
         submit.accept(waiting.remove());
       }

@@ -5,6 +5,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
+import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -24,8 +25,10 @@ import org.rumbench.cluster.topology.LayoutCodec;
 /// The leader's side of a repair or a transfer: all nodes build their trees concurrently, then each receiver pulls
 /// from each of its sources, and fsyncs. A node is in one pull at a time; disjoint pairs run concurrently.
 ///
-/// In a transfer the receiver builds first. If a listing of its keys is small, each source then streams, while it builds,
-/// the partitions that no source before it had. At the end the nodes name their corrupt ranges, and a repair in which
+/// In a transfer the receiver builds first. If a listing of its keys is small, all sources then stream concurrently,
+/// while they build: each partition comes from one source, and the pulls after that compare it with the others.
+///
+/// At the end the nodes name their corrupt ranges, and a repair in which
 /// nothing failed declares them refilled, if they were known before it began.
 ///
 /// A step that fails is reported, and the others still run.
@@ -52,9 +55,10 @@ final class Round {
   private final CorruptionSurvey survey = new CorruptionSurvey();
   private final List<String> unreadable = new ArrayList<>();
   private final Set<String> notes = new LinkedHashSet<>();
-  /// The sources that have yet to stream, and the partitions that one has streamed.
+  /// The sources that stream, and the partitions that each is given.
   private final BitSet streaming = new BitSet();
-  private final BitSet streamed = new BitSet();
+  private final Map<Integer, BitSet> streamed = new TreeMap<>();
+  private int runningStreams;
   private int building;
   /// What was corrupt before this round began.
   private CorruptionSurvey known = new CorruptionSurvey();
@@ -141,7 +145,29 @@ final class Round {
     built.stream().forEach(nodeId -> steps.add(() -> survey(nodeId)));
     steps.add(this::refill);
     idle.or(built);
-    startPulls();
+    startStreams();
+  }
+
+  private void startStreams() {
+    Map<Integer, BitSet> held = plan.getOrDefault(id.leaderId(), Map.of());
+    streaming.stream().filter(built::get).forEach(sourceId -> streamed.put(sourceId, new BitSet()));
+    BitSet wanted = partitionsByNode.getOrDefault(id.leaderId(), new BitSet());
+    wanted.stream().forEach(partition -> streamed.entrySet().stream()
+        .filter(source -> Objects.requireNonNull(held.get(source.getKey())).get(partition))
+        .map(Map.Entry::getValue)
+        .min(Comparator.comparingInt(BitSet::cardinality))
+        .ifPresent(share -> share.set(partition)));
+    runningStreams = streamed.size();
+    if (runningStreams == 0) {
+      startPulls();
+    }
+    streamed.forEach((sourceId, share) -> pull(id.leaderId(), share, this::onStreamEnded, sourceId, 1));
+  }
+
+  private void onStreamEnded() {
+    if (--runningStreams == 0) {
+      startPulls();
+    }
   }
 
   private void startPulls() {
@@ -200,15 +226,8 @@ final class Round {
       idle.set(sourceId);
       startPulls();
     };
-    if (!streaming.get(sourceId)) {
-      pull(receiverId, partitions, then, sourceId);
-      return;
-    }
-    BitSet fresh = (BitSet) partitions.clone();
-    fresh.andNot(streamed);
-    partitions.andNot(fresh);
-    streamed.or(fresh);
-    pull(receiverId, fresh, partitions.isEmpty() ? then : () -> pull(receiverId, partitions, then, sourceId), sourceId, 1);
+    partitions.andNot(streamed.getOrDefault(sourceId, new BitSet()));
+    pull(receiverId, partitions, then, sourceId);
   }
 
   /// `source` is the node's id, and 1 for a stream.

@@ -5,7 +5,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.function.LongPredicate;
 import java.util.stream.IntStream;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.jspecify.annotations.Nullable;
@@ -63,7 +65,8 @@ final class Session {
   private boolean isWaitingForStream;
   private final int epoch;
   private @Nullable RecordPass building;
-  private @Nullable Pull pull;
+  /// By source. Only streams, which take disjoint partitions, run concurrently.
+  private final Map<Integer, Pull> pulls = new TreeMap<>();
   private @Nullable RecordSource source;
   private boolean isBuilt;
 
@@ -105,7 +108,7 @@ final class Session {
     } else if (build.message.indexes.length == 0) {
       onBuilt();
     } else {
-      building = newPass();
+      building = newPass(null);
       run(building, this::add, this::onBuilt, build::refuse);
     }
   }
@@ -159,9 +162,20 @@ final class Session {
     build.reply(epoch, forest.listingBytes());
   }
 
-  RecordPass newPass() {
+  /// A pass that reads the values of the tokens in `isSent`, if any. With siblings it reads all, for their outlines.
+  RecordPass newPass(@Nullable LongPredicate isSent) {
     context.calls.counters(id.isTransfer()).passes++;
-    return context.replica.pass(purpose(), context.throttle).skipping(this::onUnreadable);
+    LongPredicate isValueRead =
+        context.config.versionMode().hasSiblings() ? token -> forest.hasNode(forest.leafOf(token)) : isSent;
+    RecordPass pass = isValueRead == null
+        ? context.replica.pass(purpose(), context.throttle)
+        : context.replica.pass(purpose(), context.throttle, isValueRead);
+    return pass.skipping(this::onUnreadable);
+  }
+
+  /// The pulls that share the replica's queue.
+  int runningPulls() {
+    return (int) pulls.values().stream().filter(Pull::isRunning).count();
   }
 
   /// A walk over what the pass saw in these leaves, and in some others.
@@ -207,8 +221,11 @@ final class Session {
     switch (message.kind) {
       case HASHES -> request.reply(IntStream.of(message.indexes).mapToLong(forest::hash).toArray());
       case PULL -> {
-        closePull();
-        pull = new Pull(this, request);
+        Pull pull = new Pull(this, request);
+        if (message.values.length == 1 || pulls.containsKey((int) message.values[0])) {
+          closePulls();
+        }
+        pulls.put((int) message.values[0], pull);
         pull.start();
       }
       case SELECT, STREAM -> {
@@ -271,10 +288,9 @@ final class Session {
     }));
   }
 
-  private void closePull() {
-    if (pull != null) {
-      pull.refuse("has abandoned a pull");
-    }
+  private void closePulls() {
+    pulls.values().forEach(pull -> pull.refuse("has abandoned a pull"));
+    pulls.clear();
   }
 
   void closeSource() {
@@ -289,7 +305,7 @@ final class Session {
     if (building != null) {
       building.close();
     }
-    closePull();
+    closePulls();
     closeSource();
     index.close();
   }

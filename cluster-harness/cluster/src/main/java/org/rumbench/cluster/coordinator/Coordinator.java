@@ -3,6 +3,7 @@ package org.rumbench.cluster.coordinator;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 import org.rumbench.cluster.ClusterConfig;
+import org.rumbench.cluster.ReadPolicy;
 import org.rumbench.cluster.detector.FailureDetector;
 import org.rumbench.cluster.flight.FlightTable;
 import org.rumbench.cluster.handoff.Hints;
@@ -33,6 +34,9 @@ public final class Coordinator {
   /// Heartbeats without an answer after which other replicas are asked: about a second.
   private static final int READ_QUIET_TICKS = 4;
 
+  /// A speculative retry may be due within a fraction of a millisecond.
+  private static final long SPECULATIVE_SLACK_NANOS = 20_000;
+
   private final FlightTable<ClientRequest> table;
   private final Answering answering;
   private final Peers peers;
@@ -58,7 +62,10 @@ public final class Coordinator {
     topology.onChange(() ->
         isInTransit = topology.layout().isInTransit(peers.localId()) || topology.layout().isGone(peers.localId()));
     answering = new Answering(config.versionMode());
-    table = new FlightTable<>(environment, config.limits().maxRequestsInFlight(), new TimeEvents());
+    long slackNanos = config.reads().policy().kind() == ReadPolicy.Kind.SPECULATIVE
+        ? SPECULATIVE_SLACK_NANOS
+        : FlightTable.DEFAULT_SLACK_NANOS;
+    table = new FlightTable<>(environment, config.limits().maxRequestsInFlight(), slackNanos, new TimeEvents());
     long heartbeats = config.limits().requestTimeoutMillis() * 1_000_000L / FailureDetector.HEARTBEAT_NANOS;
     backlog = new Backlog(
         peers, topology, (int) Math.max(READ_QUIET_TICKS, heartbeats),
@@ -69,7 +76,8 @@ public final class Coordinator {
     TargetChoice choice = new TargetChoice(topology, peers, config.quorums().isSloppy());
     LongSupplier expiryClock =
         () -> Math.max(environment.clock().wallMillis(), topology.layout().fence().expiredMillis());
-    reads = new Reads(config, topology, choice, peers, table, answering, repairs, readsAndScans, expiryClock);
+    reads = new Reads(
+        config, topology, choice, peers, table, answering, repairs, readsAndScans, environment.clock(), expiryClock);
     writes = new Writes(config, topology, choice, peers, table, answering, backlog, hints, versions, environment.clock());
     scans = new Scans(config, topology, peers, table, answering, choice, readsAndScans, expiryClock);
   }

@@ -15,7 +15,7 @@ package org.rumbench.cluster.coordinator;
 /// @param lostReplicaWrites       writes sent to a replica whose connection was lost before it answered
 /// @param slowReplicaWaits        writes that had their quorum but were answered later because a replica was behind
 /// @param slowReplicaWaitNanos    total delay of those answers
-/// @param extraReads              replicas asked in place of one that failed or was late
+/// @param extraReads              replicas asked beyond those that a quorum needs
 /// @param inFlight                requests in flight now
 /// @param unansweredReplicaWrites writes that were sent to replicas and are not answered yet
 public record CoordinatorMetrics(

@@ -23,6 +23,10 @@ final class ReadRequest extends KeyRequest {
   int repairing;
   /// Whether more replicas were asked than usual: how long it took then says little about those that answer.
   boolean isHedged;
+  /// Who was asked at the start and has not responded, if the policy keeps the latencies of replicas.
+  int timed;
+  /// How many of the replicas that were asked do not count as extra reads.
+  int neededAsks;
 
   ReadRequest(VersionMode mode) {
     answers = mode.hasSiblings() ? new SiblingReconciliation(mode) : new Reconciliation();
@@ -41,6 +45,8 @@ final class ReadRequest extends KeyRequest {
   void forgetAnswers() {
     repairing = 0;
     isHedged = false;
+    timed = 0;
+    neededAsks = 0;
     answers.clear();
   }
 

@@ -4,6 +4,7 @@ import java.util.ArrayDeque;
 import java.util.function.LongSupplier;
 import org.rumbench.cluster.ClusterConfig;
 import org.rumbench.cluster.ConsistencyLevel;
+import org.rumbench.cluster.ReadPolicy;
 import org.rumbench.cluster.ReadRepair;
 import org.rumbench.cluster.flight.FlightTable;
 import org.rumbench.cluster.flight.UsualTime;
@@ -20,9 +21,10 @@ import org.rumbench.cluster.ring.KeyHash;
 import org.rumbench.cluster.topology.Topology;
 import org.rumbench.cluster.version.StoredValue;
 import org.rumbench.cluster.version.VersionsCodec;
+import org.rumbench.runtime.Clock;
 
-/// Quorum reads: asks R live replicas (or all), including the local one if it has the key, takes the answer with the
-/// highest version, and has stale replicas repaired.
+/// Quorum reads: asks the live replicas that the [ReadPolicy] chooses, takes the answer with the highest version, and
+/// has stale replicas repaired. The local replica is among them, unless they are chosen by latency.
 ///
 /// A stuck replica is asked last. One that refuses, loses its connection or takes longer than usual is replaced by one
 /// that has not been asked yet; if it still answers, that counts too. With blocking repair the client is answered once
@@ -47,7 +49,11 @@ final class Reads {
   private final Answering answering;
   private final Repairs repairs;
   private final Outstanding outstanding;
+  private final Clock clock;
   private final LongSupplier expiryClock;
+  private final ReadPolicy policy;
+  private final RecentPercentile recent;
+  private final ReplicaLatencies latencies = new ReplicaLatencies();
   private final Admission admission = new Admission();
   private final UsualTime usual = new UsualTime();
   private final ArrayDeque<ReadRequest> free = new ArrayDeque<>();
@@ -59,7 +65,7 @@ final class Reads {
 
   Reads(
       ClusterConfig config, Topology topology, TargetChoice choice, Peers peers, FlightTable<ClientRequest> table, Answering answering,
-      Repairs repairs, Outstanding outstanding, LongSupplier expiryClock) {
+      Repairs repairs, Outstanding outstanding, Clock clock, LongSupplier expiryClock) {
     this.config = config;
     this.topology = topology;
     this.choice = choice;
@@ -68,7 +74,10 @@ final class Reads {
     this.answering = answering;
     this.repairs = repairs;
     this.outstanding = outstanding;
+    this.clock = clock;
     this.expiryClock = expiryClock;
+    this.policy = config.reads().policy();
+    this.recent = new RecentPercentile(policy.retryPercentile());
   }
 
   void begin(ClientRead message, ClientSink sink, boolean isSynced) {
@@ -104,8 +113,14 @@ final class Reads {
     request.isDurable = (holders > 0 || message.isInSession) && !message.isVersionOnly;
     request.leastVersion = unlessPurged(message.leastVersion);
     int first = firstTargets(request, live);
-    table.begin(request, first == live ? 0 : usual.nanos(), budget * 1_000_000L);
+    table.begin(request, first == live ? 0 : retryNanos(), budget * 1_000_000L);
     askAll(request, first);
+  }
+
+  /// The time after which a read first asks another replica.
+  private long retryNanos() {
+    long nanos = policy.retryMicros() > 0 ? policy.retryMicros() * 1_000 : recent.nanos();
+    return policy.kind() == ReadPolicy.Kind.SPECULATIVE && nanos > 0 ? nanos : usual.nanos();
   }
 
   /// Up to the fence every owner has what a session has seen, though a tombstone now reads as version 0.
@@ -115,12 +130,13 @@ final class Reads {
 
   /// Begins again with the targets of the present epoch; no earlier answer counts.
   private void restart(ReadRequest request) {
+    extraReads += request.neededAsks;
     request.aim(choice.of(request.partition), request.needed(), request.partition, request.keyHash);
     request.forgetAnswers();
     request.leastVersion = unlessPurged(request.leastVersion);
     int live = request.liveInScope(peers);
     if (request.need.isMet(live)) {
-      table.restart(request, usual.nanos());
+      table.restart(request, retryNanos());
       askAll(request, firstTargets(request, live));
     } else {
       fail(request, Outcome.UNAVAILABLE, request.need.shortfall(live));
@@ -146,6 +162,10 @@ final class Reads {
     int live = request.need.isMet(prompt) ? prompt : all;
     boolean areReplicasEnough = request.need.isMet(live & request.to.oldOwners());
     live &= areReplicasEnough ? request.to.oldOwners() : -1;
+    if (policy.kind() == ReadPolicy.Kind.FASTEST && areReplicasEnough) {
+      request.timed = latencies.choose(request.to.nodes, request.need, live, clock.nanos());
+      return request.timed;
+    }
     int local = request.to.indexOf(peers.localId());
     int chosen = local < 0 ? 0 : live & 1 << local;
     int count = request.to.nodes.length;
@@ -171,6 +191,11 @@ final class Reads {
   }
 
   private void ask(ReadRequest request, int target) {
+    if (request.need.isMet(request.asked)) {
+      extraReads++;
+    } else {
+      request.neededAsks++;
+    }
     request.asked |= 1 << target;
     ask.requestId = request.id();
     ask.epoch = request.to.epoch;
@@ -194,7 +219,6 @@ final class Reads {
     if (spare == 0) {
       return false;
     }
-    extraReads++;
     request.isHedged = true;
     int useful = Targets.prefer(spare, request.need.useful(request.answers.answered()));
     int prompt = Targets.prefer(useful, promptAmong(request, useful));
@@ -245,6 +269,7 @@ final class Reads {
       onFailure(request, target, message.status, message.text.text());
       return;
     }
+    recordLatency(request, target, 0);
     if (message.state == RecordState.VALUE && !request.isVersionOnly && !isStoredForm(message.value)) {
       onFailure(request, target, ReplicaStatus.FAILED, "node " + from + " answered a value that is not in stored form");
       return;
@@ -255,6 +280,21 @@ final class Reads {
       request.answers.addLater(target, message.state, message.version, message.value);
     }
     progress(request);
+  }
+
+  private void recordLatency(ReadRequest request, int target, long leastNanos) {
+    if ((request.timed & 1 << target) != 0) {
+      request.timed &= ~(1 << target);
+      latencies.add(request.to.nodes[target], Math.max(leastNanos, table.ageNanos(request)));
+    }
+  }
+
+  /// A replica that has failed or is still silent counts as slow.
+  private void end(ReadRequest request) {
+    while (request.timed != 0) {
+      recordLatency(request, Integer.numberOfTrailingZeros(request.timed), UsualTime.LEAST_NANOS);
+    }
+    table.end(request);
   }
 
   private boolean isStoredForm(ByteRegion value) {
@@ -341,6 +381,9 @@ final class Reads {
     if ((++answeredReads & 7) == 0 && !request.isHedged) {
       usual.add(table.ageNanos(request));
     }
+    if (policy.kind() == ReadPolicy.Kind.SPECULATIVE) {
+      recent.add(table.ageNanos(request));
+    }
     boolean isDisagreed = (request.answers.stale() & request.to.oldOwners()) != 0 || request.repairing != 0;
     if (isDisagreed) {
       staleReads++;
@@ -371,7 +414,7 @@ final class Reads {
   }
 
   private void finish(ReadRequest request) {
-    table.end(request);
+    end(request);
     int behind = request.isVersionOnly ? 0 : request.answers.stale() & ~request.repairing & request.to.oldOwners();
     if (behind != 0 && repairs.isDue(request)) {
       repairs.sendAll(request, behind & request.liveInScope(peers));
@@ -442,7 +485,7 @@ final class Reads {
   private void fail(ReadRequest request, Outcome outcome, String text) {
     answering.failed(
         request.takeSink(), request.clientRequestId, outcome, false, request.answers.answeredCount(), 0, text);
-    table.end(request);
+    end(request);
     recycle(request);
   }
 }

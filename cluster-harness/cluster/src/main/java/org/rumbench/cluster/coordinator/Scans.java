@@ -219,10 +219,16 @@ final class Scans {
     }
     request.excluded.add(nodeId);
     if (outcome == Outcome.UNSUPPORTED || coveringSet(request, true).isEmpty()) {
-      fail(request, outcome, text);
+      fail(request, outcome == Outcome.FAILED && isBetterElsewhere(request) ? Outcome.UNAVAILABLE : outcome, text);
     } else {
       restart(request);
     }
+  }
+
+  /// Whether the coordinator's own replica has failed, and it cannot reach some member. Another coordinator may.
+  private boolean isBetterElsewhere(ScanRequest request) {
+    return request.excluded.contains(peers.localId())
+        && topology.view().members().stream().anyMatch(member -> !peers.isLive(member.id()));
   }
 
   /// A node is gone or silent.

@@ -27,11 +27,12 @@ public final class FlightTable<T extends InFlight> {
 
   private static final int SLOT_BITS = 20;
   private static final int SLOT_MASK = (1 << SLOT_BITS) - 1;
-  /// Times this close together share a timer.
-  private static final long TIMER_SLACK_NANOS = 1_000_000;
+  /// The slack of a table whose times are long.
+  public static final long DEFAULT_SLACK_NANOS = 1_000_000;
 
   private final Environment environment;
   private final int maxInFlight;
+  private final long slackNanos;
   private final Listener<T> listener;
   private final TimeList wakes = new TimeList();
   private final TimeList deadlines = new TimeList();
@@ -47,9 +48,15 @@ public final class FlightTable<T extends InFlight> {
 
   /// A table for at most `maxInFlight` requests.
   public FlightTable(Environment environment, int maxInFlight, Listener<T> listener) {
+    this(environment, maxInFlight, DEFAULT_SLACK_NANOS, listener);
+  }
+
+  /// The same with another slack: times this close together share a timer, which is as much too late.
+  public FlightTable(Environment environment, int maxInFlight, long slackNanos, Listener<T> listener) {
     Invariant.check(maxInFlight <= SLOT_MASK + 1, "slots fit the id", maxInFlight, SLOT_MASK + 1L);
     this.environment = environment;
     this.maxInFlight = maxInFlight;
+    this.slackNanos = slackNanos;
     this.listener = listener;
   }
 
@@ -162,11 +169,11 @@ public final class FlightTable<T extends InFlight> {
 
   private void setTimer(long now) {
     long dueNanos = firstDueNanos(now);
-    if (size == 0 || (isTimerSet && timerNanos - dueNanos <= TIMER_SLACK_NANOS)) {
+    if (size == 0 || (isTimerSet && timerNanos - dueNanos <= slackNanos)) {
       return;
     }
     isTimerSet = true;
-    timerNanos = dueNanos + TIMER_SLACK_NANOS;
+    timerNanos = dueNanos + slackNanos;
     long setFor = timerNanos;
     environment.scheduler().schedule(Math.max(0, timerNanos - now), () -> onTimer(setFor));
   }

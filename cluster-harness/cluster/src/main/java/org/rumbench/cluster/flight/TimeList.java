@@ -3,7 +3,7 @@ package org.rumbench.cluster.flight;
 import org.jspecify.annotations.Nullable;
 
 /// Requests sorted by when they are due: a linked list through the requests themselves. Adding is O(1) for one that is
-/// due last.
+/// due last or first.
 final class TimeList {
   private @Nullable InFlight first;
   private @Nullable InFlight last;
@@ -13,10 +13,7 @@ final class TimeList {
   }
 
   void add(InFlight request) {
-    InFlight before = last;
-    while (before != null && before.dueNanos - request.dueNanos > 0) {
-      before = before.earlier;
-    }
+    InFlight before = lastDueBy(request.dueNanos);
     InFlight after = before == null ? first : before.later;
     request.earlier = before;
     request.later = after;
@@ -30,6 +27,21 @@ final class TimeList {
     } else {
       after.earlier = request;
     }
+  }
+
+  /// Searches from the nearer end: a speculative retry is due long before the reads that have had theirs.
+  private @Nullable InFlight lastDueBy(long dueNanos) {
+    InFlight before = last;
+    if (first != null && last != null && dueNanos - first.dueNanos < last.dueNanos - dueNanos) {
+      before = null;
+      for (InFlight next = first; next != null && next.dueNanos - dueNanos <= 0; next = next.later) {
+        before = next;
+      }
+    }
+    while (before != null && before.dueNanos - dueNanos > 0) {
+      before = before.earlier;
+    }
+    return before;
   }
 
   void remove(InFlight request) {

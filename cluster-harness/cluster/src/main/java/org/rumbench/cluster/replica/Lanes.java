@@ -14,6 +14,11 @@ public interface Lanes extends AutoCloseable {
     return -1;
   }
 
+  /// Whether reads have several lanes of their own.
+  default boolean hasReadLanes() {
+    return false;
+  }
+
   /// Runs what was submitted, then ends. Idempotent.
   @Override
   void close();

@@ -18,12 +18,14 @@ import org.rumbench.cluster.version.VersionsCodec;
 import org.rumbench.engine.ReadOutcome;
 import org.rumbench.engine.ReadResult;
 import org.rumbench.storage.IoPurpose;
+import org.rumbench.storage.StorageException;
 
 /// A write to a key with siblings: reads what is stored, makes an event of the write or merges the state that was sent,
 /// and writes the result.
 ///
-/// All writes of an engine share a lane, so nothing comes between read and write, and no two events get the same
-/// number. A write that has to wait for the engine reads again.
+/// No other write of the key comes between read and write, so no two events get the same number: either both run on
+/// the one write lane, or [ConcurrentMerges] keeps the key's other writes behind it. A write that the engine has
+/// refused with a stall reads again, because it may have been overtaken.
 final class MergeTask extends WriteTask {
   /// A task with larger buffers is not used again: few keys have many siblings.
   private static final int MOST_KEPT_BYTES = 64 * 1024;
@@ -46,6 +48,8 @@ final class MergeTask extends WriteTask {
   private @Nullable DottedVersions sent;
   private UnsafeBuffer after = NOTHING;
   private ReplicaStatus failureStatus = ReplicaStatus.FAILED;
+  /// Whether a read lane has made the batch for the first attempt.
+  private boolean isPrepared;
 
   /// A task for any write to `replica`, which makes events while the key's state has at most
   /// `mostStateBytes`.
@@ -64,6 +68,7 @@ final class MergeTask extends WriteTask {
 
   @Override
   void take(ReplicaWrite message) {
+    isPrepared = false;
     maker = replica.actor();
     key = copy(message.key.buffer(), message.key.offset(), message.key.length());
     int valueOffset = message.value.offset();
@@ -99,8 +104,31 @@ final class MergeTask extends WriteTask {
     return new UnsafeBuffer(bytes);
   }
 
+  /// Reads and merges on a read lane.
+  void prepareAhead() {
+    if (isExpired(replica.nanos())) {
+      return;
+    }
+    trace.enterEngine();
+    try {
+      merge();
+      isPrepared = true;
+    } catch (StorageException | IllegalStateException _) {
+      // The write lane tries again, and reports the failure.
+    } finally {
+      trace.leaveEngine();
+    }
+  }
+
   @Override
   void prepare() {
+    if (!isPrepared) {
+      merge();
+    }
+    isPrepared = false;
+  }
+
+  private void merge() {
     failureStatus = ReplicaStatus.FAILED;
     DottedVersions before = read();
     // A merged state hides the bad block from later reads, so the range must be known after a crash.

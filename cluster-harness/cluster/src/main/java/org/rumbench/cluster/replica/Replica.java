@@ -30,6 +30,7 @@ import org.rumbench.engine.Capability;
 import org.rumbench.engine.Cursor;
 import org.rumbench.engine.Durability;
 import org.rumbench.engine.EngineContext;
+import org.rumbench.engine.EngineOptions;
 import org.rumbench.engine.KeyPredicate;
 import org.rumbench.engine.OpenJob;
 import org.rumbench.engine.OwnAccount;
@@ -62,6 +63,7 @@ public final class Replica {
   static final int MOST_POOLED = 256;
 
   private final ReplicaSpec spec;
+  private final EngineOptions options;
   private final Environment environment;
   private final Storage storage;
   private final Lanes lanes;
@@ -100,6 +102,7 @@ public final class Replica {
       ReplicaSpec spec, Environment environment, Storage storage, Lanes lanes, ClusterConfig config,
       VersionHorizon versions, int nodeId) {
     this.spec = spec;
+    this.options = new JitteredOptions(config.jitter(), spec.options()).ofNode(nodeId);
     this.environment = environment;
     this.storage = storage.sub("engine");
     this.corrupt = new CorruptRanges(storage.sub("node"), environment.scheduler());
@@ -133,7 +136,7 @@ public final class Replica {
   public void open(long nodeLife, Consumer<@Nullable RuntimeException> onOpened) {
     life = nodeLife;
     corrupt.load();
-    EngineContext context = new EngineContext(environment, storage, spec.options(), spec.listener(), corrupt);
+    EngineContext context = new EngineContext(environment, storage, options, spec.listener(), corrupt);
     OpenJob job = spec.factory().open(EngineTracing.instrument(context, tracing));
     JobHandle handle = environment.scheduler().submit(job, Priority.OPEN);
     opening = job;
@@ -221,6 +224,11 @@ public final class Replica {
     lanes.submit(keyHash, task);
   }
 
+  /// Whether reads have several lanes of their own.
+  boolean hasReadLanes() {
+    return lanes.hasReadLanes();
+  }
+
   /// The engine has completed a task or refused it.
   void onTaskLeft() {
     underWay--;
@@ -239,7 +247,7 @@ public final class Replica {
 
   private boolean holdsAtLeast(int requests) {
     writes.dropExpiredHead();
-    return underWay + writes.parkedCount() + unsynced.waitingReads() >= requests;
+    return underWay + writes.waitingCount() + unsynced.waitingReads() >= requests;
   }
 
   void onRead(ReadTask task, AnswerSink sink) {
@@ -459,6 +467,15 @@ public final class Replica {
   public RecordPass pass(IoPurpose purpose, PassThrottle throttle) {
     // Visitors filter: with a predicate, one next() could walk the whole store.
     return newPass(() -> engine().entries(KeyPredicate.ALL, purpose), throttle);
+  }
+
+  /// The same for a visitor that asks for the values of the keys with these tokens.
+  public RecordPass pass(IoPurpose purpose, PassThrottle throttle, LongPredicate isValueRead) {
+    return newPass(() -> {
+      Cursor cursor = engine().entries(KeyPredicate.ALL, purpose);
+      cursor.willRead((key, offset, length) -> isValueRead.test(KeyHash.of(key, offset, length)));
+      return cursor;
+    }, throttle);
   }
 
   /// The same over records from elsewhere; the cursor is opened on a worker.

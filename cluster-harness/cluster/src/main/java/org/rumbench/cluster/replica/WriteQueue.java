@@ -25,6 +25,7 @@ final class WriteQueue {
   private final int mostStateBytes;
   private final ArrayDeque<WriteTask> freeWrites = new ArrayDeque<>();
   private final ArrayDeque<WriteTask> parked = new ArrayDeque<>();
+  private final ConcurrentMerges reading;
   private final ReplicaAck ack = new ReplicaAck();
   /// Whether a parked write is being tried again, and whether the engine was asked to report when it is writable.
   private boolean isRetrying;
@@ -43,12 +44,18 @@ final class WriteQueue {
     this.counts = counts;
     this.unsynced = unsynced;
     this.versions = versions;
+    this.reading = new ConcurrentMerges(replica, this::enqueue);
     this.mode = config.versionMode();
     this.mostStateBytes = MergeTask.mostStateBytes(config.quorums().replicas());
   }
 
   int parkedCount() {
     return parked.size();
+  }
+
+  /// Writes that are admitted and not on a lane.
+  int waitingCount() {
+    return parked.size() + reading.waitingCount();
   }
 
   void beginBarrier() {
@@ -126,8 +133,16 @@ final class WriteQueue {
       counts.refusedWrites++;
       ack.state.clear();
       answerAck(task.takeSink(), task.requestId(), ReplicaStatus.OVERLOADED, "");
-      recycle(task);
-    } else if (parked.isEmpty() && !isRetrying) {
+      release(task);
+    } else if (task instanceof MergeTask merge && replica.hasReadLanes()) {
+      reading.add(merge);
+    } else {
+      enqueue(task);
+    }
+  }
+
+  private void enqueue(WriteTask task) {
+    if (parked.isEmpty() && !isRetrying) {
       submit(task);
     } else {
       park(task);
@@ -250,6 +265,13 @@ final class WriteQueue {
   }
 
   private void recycle(WriteTask task) {
+    if (task instanceof MergeTask merge) {
+      reading.onEnded(merge);
+    }
+    release(task);
+  }
+
+  private void release(WriteTask task) {
     admitted--;
     admittedBeforeBarrier -= task.barriers == barriers ? 0 : 1;
     if (task.release() && freeWrites.size() < Replica.MOST_POOLED) {

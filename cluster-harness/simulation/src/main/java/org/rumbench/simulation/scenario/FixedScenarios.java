@@ -29,7 +29,7 @@ final class FixedScenarios {
         VersionMode.LAST_WRITE_WINS, false, false, Collections.nCopies(NODES + 1, new Scenario.WallClock(0, 0)),
         new Scenario.Load(1, IN_FLIGHT, records, 1_000, IN_FLIGHT * 1_000, 50, 0, 0, false, operations),
         new Scenario.Options(usual.queuedRequests(), usual.hintAgeMillis(), false, null, usual.deployment(),
-            usual.heartbeats(), null, random.nextInt(3) == 0));
+            usual.heartbeats(), null, random.nextInt(3) == 0, ReplicaTuning.NONE));
   }
 
   /// One node's power is off for the middle third.

@@ -71,7 +71,7 @@ final class MembershipDraw {
         false, base.clocks(), base.load().withInFlight(Math.min(3, base.load().inFlight())),
         new Scenario.Options(
             options.queuedRequests(), options.hintAgeMillis(), options.isMiniature(), repair, deployment,
-            options.heartbeats(), null, false));
+            options.heartbeats(), null, false, options.tuning()));
     return isStrong ? drawn.strong() : drawn;
   }
 

@@ -11,8 +11,10 @@ import org.rumbench.cluster.ConsistencyLevel;
 import org.rumbench.cluster.CoordinatorChoice;
 import org.rumbench.cluster.Heartbeats;
 import org.rumbench.cluster.PurgeConfig;
+import org.rumbench.cluster.ReadPolicy;
 import org.rumbench.cluster.ReadRepair;
 import org.rumbench.cluster.RepairConfig;
+import org.rumbench.cluster.SizeJitter;
 import org.rumbench.cluster.SlowReplicas;
 import org.rumbench.cluster.version.VersionMode;
 import org.rumbench.engine.Durability;
@@ -79,13 +81,15 @@ public record Scenario(
   /// @param heartbeats     how nodes detect failures
   /// @param purge          null unless tombstones are purged and puts have TTLs
   /// @param hasDevice      whether nodes have a modelled cloud disk and a tiny page cache
+  /// @param tuning         read policy, jitter and read lanes
   public record Options(
       int queuedRequests, long hintAgeMillis, boolean isMiniature, @Nullable RepairConfig repair,
-      Deployment deployment, Heartbeats heartbeats, @Nullable PurgeConfig purge, boolean hasDevice) {
+      Deployment deployment, Heartbeats heartbeats, @Nullable PurgeConfig purge, boolean hasDevice,
+      ReplicaTuning tuning) {
     /// Those of [ClusterConfig#defaults].
     static final Options DEFAULT = new Options(
         ClusterConfig.defaults().limits().maxQueuedRequests(), ClusterConfig.defaults().hints().mostAgeMillis(), false,
-        null, Deployment.FIXED, Heartbeats.ALL_TO_ALL, null, false);
+        null, Deployment.FIXED, Heartbeats.ALL_TO_ALL, null, false, ReplicaTuning.NONE);
 
     boolean repairsPeriodically() {
       return repair != null && repair.intervalMillis() > 0;
@@ -96,7 +100,7 @@ public record Scenario(
       return lower(heartbeats) + ", queues of " + queuedRequests + ", hints expire after " + hintAgeMillis + " ms"
           + (isMiniature ? ", miniature engines" : "") + (repair == null ? "" : ", " + repair)
           + (deployment.isElastic() ? ", " + deployment : "") + (purge == null ? "" : ", " + purge)
-          + (hasDevice ? ", modelled devices" : "");
+          + (hasDevice ? ", modelled devices" : "") + (tuning.equals(ReplicaTuning.NONE) ? "" : ", " + tuning);
     }
   }
 
@@ -153,11 +157,19 @@ public record Scenario(
   }
 
   Scenario withDeployment(Deployment deployment) {
+    return with(deployment, options.tuning());
+  }
+
+  Scenario withTuning(ReplicaTuning tuning) {
+    return with(options.deployment(), tuning);
+  }
+
+  private Scenario with(Deployment deployment, ReplicaTuning tuning) {
     return new Scenario(
         seed, design, nodes, replicas, readQuorum, writeQuorum, readRepair, readsAskAll, coordinator, lanes, durability,
         timeoutMillis, isOverloaded, isLossy, slowReplicas, keepsHints, isSloppy, versionMode, isOneTag, isStrong, clocks, load,
         new Options(options.queuedRequests(), options.hintAgeMillis(), options.isMiniature(), options.repair(),
-            deployment, options.heartbeats(), options.purge(), options.hasDevice()));
+            deployment, options.heartbeats(), options.purge(), options.hasDevice(), tuning));
   }
 
   /// The same with purges, TTLs and many deletes. The grace period just covers the clock skew and a slow write.
@@ -170,7 +182,7 @@ public record Scenario(
         timeoutMillis, isOverloaded, isLossy, slowReplicas, keepsHints, isSloppy, VersionMode.LAST_WRITE_WINS, false,
         isStrong, clocks, load.withDeletes(15),
         new Options(options.queuedRequests(), options.hintAgeMillis(), random.nextBoolean(), options.repair(),
-            options.deployment(), options.heartbeats(), purge, options.hasDevice()));
+            options.deployment(), options.heartbeats(), purge, options.hasDevice(), options.tuning()));
   }
 
   /// The cluster's settings.
@@ -179,7 +191,8 @@ public record Scenario(
     ClusterConfig.Limits limits = defaults.limits();
     return options.deployment().applyTo(defaults)
         .withQuorums(replicas, readQuorum, writeQuorum)
-        .withReads(readRepair, readsAskAll)
+        .withReads(readRepair, readsAskAll ? ReadPolicy.of(ReadPolicy.Kind.ASK_ALL) : options.tuning().readPolicy())
+        .withJitter(new SizeJitter(options.isMiniature() ? 0 : options.tuning().jitterPercent(), seed))
         .withCoordinatorChoice(coordinator)
         .withLimits(
             new ClusterConfig.Limits(timeoutMillis, options.queuedRequests(), limits.maxRequestsInFlight(),
@@ -192,7 +205,7 @@ public record Scenario(
         .withPurge(Objects.requireNonNullElse(options.purge(), PurgeConfig.DEFAULT))
         .withHeartbeats(options.heartbeats())
         .withRepair(Objects.requireNonNullElse(options.repair(), RepairConfig.DEFAULT))
-        .withThreads(lanes, 1);
+        .withThreads(lanes > 1 ? lanes + options.tuning().extraLanes() : lanes, 1);
   }
 
   /// The nodes that faults can hit: the founders and the first few that may join.

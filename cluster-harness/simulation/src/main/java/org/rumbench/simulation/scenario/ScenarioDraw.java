@@ -66,7 +66,8 @@ public final class ScenarioDraw {
         keepsHints, keepsHints && entropy.stream("sloppy").nextInt(4) == 0, versionMode,
         isOneTag, false, isOneTag ? withOneClock(clocks, nodes) : clocks,
         isOneTag ? load.withDeletes(ONE_TAG_DELETE_PERCENT) : load,
-        options(entropy.stream("options"), isOverloaded, hasEqualClocks));
+        options(entropy.stream("options"), isOverloaded, hasEqualClocks))
+        .withTuning(ReplicaTuning.draw(entropy.stream("tuning")));
   }
 
   /// Hints expire early only with equal clocks: their age is measured from a version, which skew distorts.
@@ -77,7 +78,7 @@ public final class ScenarioDraw {
         random.nextInt(4) == 0 && hasEqualClocks ? SHORT_HINT_AGE_MILLIS : usual.hintAgeMillis(),
         random.nextInt(4) == 0 && !isOverloaded,
         random.nextInt(3) == 0 ? null : repair(random), Deployment.FIXED,
-        random.nextInt(3) == 0 ? Heartbeats.GOSSIP : Heartbeats.ALL_TO_ALL, null, false);
+        random.nextInt(3) == 0 ? Heartbeats.GOSSIP : Heartbeats.ALL_TO_ALL, null, false, ReplicaTuning.NONE);
   }
 
   /// Small trees and listings, so that leaves hold several keys and a pull takes several batches.

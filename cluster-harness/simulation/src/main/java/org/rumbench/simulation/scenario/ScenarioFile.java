@@ -4,8 +4,10 @@ import java.util.List;
 import java.util.Objects;
 import java.util.stream.IntStream;
 import tools.jackson.databind.DeserializationFeature;
+import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.SerializationFeature;
 import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
 
 /// A whole scenario with its faults as JSON, so that it replays whatever becomes of the draw and the installed designs.
 public record ScenarioFile(Scenario scenario, FaultSchedule faults) {
@@ -25,7 +27,11 @@ public record ScenarioFile(Scenario scenario, FaultSchedule faults) {
   /// Throws an [IllegalArgumentException] of one line for any other text.
   public static ScenarioFile parse(String text) {
     try {
-      Stored stored = JSON.readValue(text, Stored.class);
+      JsonNode tree = JSON.readTree(text);
+      if (tree.at("/scenario/options") instanceof ObjectNode options) {
+        options.putIfAbsent("tuning", JSON.valueToTree(ReplicaTuning.NONE)); // Older files lack it.
+      }
+      Stored stored = JSON.treeToValue(tree, Stored.class);
       Scenario scenario = stored.scenario();
       Scenario.Load load = scenario.load();
       Objects.requireNonNull(scenario.design(), "design is null");

@@ -18,6 +18,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 import org.rumbench.analysis.history.Copy;
 import org.rumbench.analysis.history.ExpiryCheck;
 import org.rumbench.analysis.history.Violation;
+import org.rumbench.cluster.ReadPolicy;
 import org.rumbench.cluster.membership.Site;
 import org.rumbench.cluster.message.ReplicaAck;
 import org.rumbench.cluster.message.ReplicaPage;
@@ -254,7 +255,11 @@ final class ScenarioNodes {
     coverage.add(Event.CLEANUPS, metrics.purge().cleanups());
     coverage.add(Event.FENCED_WRITES, metrics.purge().tooOldWrites() + metrics.purge().droppedWrites());
     coverage.add(Event.TIMEOUTS, metrics.coordinator().timedOut());
-    coverage.add(Event.EXTRA_READS, metrics.coordinator().extraReads());
+    ReadPolicy.Kind policy = scenario.config().reads().policy().kind();
+    // The other policies make extra reads even if no replica fails or is late.
+    if (policy == ReadPolicy.Kind.ASK_R || policy == ReadPolicy.Kind.SPECULATIVE) {
+      coverage.add(Event.EXTRA_READS, metrics.coordinator().extraReads());
+    }
     coverage.add(Event.READ_REPAIRS, metrics.coordinator().repairWrites());
     coverage.add(Event.SLOW_REPLICA_WAITS, metrics.coordinator().slowReplicaWaits());
     coverage.add(Event.HINTS_STORED, metrics.hints().kept());

@@ -155,6 +155,12 @@ final class ClusterMutants {
                 .with(CLUSTER + "detector/FailureDetector.java", "lateNanos > HEARTBEAT_NANOS ? lateNanos : 0", "0"),
             2, lasting(4_000, Kind.PAUSE).and(run -> run.options().heartbeats() == Heartbeats.ALL_TO_ALL)),
         new Planted(
+            SourceMutant.of("concurrent-merges-of-one-key", "a write reads ahead of an earlier write of its key")
+                .with(CLUSTER + "replica/ConcurrentMerges.java", "if (key == null) {",
+                    "if (key == null || !key.isReading) {"),
+            122, ReadLanesJudge.class,
+            run -> run.versionMode() == VersionMode.DOTTED_VERSION_VECTORS && run.lanes() > 1),
+        new Planted(
             SourceMutant.of("replaced-dot-survives", "a merge keeps siblings that the other replica has replaced")
                 .with(CLUSTER + "version/DottedVersions.java", "!clock.hasSeen(dot) || isLeft(dot)", "true"),
             14, run -> run.versionMode() == VersionMode.DOTTED_VERSION_VECTORS),

@@ -48,6 +48,9 @@ class RegressionScheduleTest {
             .with(CLUSTER + "node/PeerLinks.java", "isExpected = accepting.get(nodeId)", "isExpected = met.get(nodeId)"),
         SourceMutant.of("failed-and-cut-off", "a client stays with a coordinator that has a failed disk and a cut link")
             .with(CLUSTER + "coordinator/KeyRequest.java", "&& unreachable != 0", "&& unreachable < 0"),
+        SourceMutant.of("scan-failed-and-cut-off", "a scan fails at a coordinator that has a bad block and a cut link")
+            .with(CLUSTER + "coordinator/Scans.java", "&& isBetterElsewhere(request)",
+                "&& !isBetterElsewhere(request)"),
         SourceMutant.of("late-stall-detection", "the liveness check expects a stall to be known before the first write")
             .with(CHECKS + "Verdicts.java", "&& !isDelayedByStall(operation)", ""),
         SourceMutant.of("paused-observer", "the suspicion check counts an observer's pause towards its grace period")
@@ -57,6 +60,9 @@ class RegressionScheduleTest {
             .with(CHECKS + "SiblingCheck.java", "&& !mayHaveLostReplacer(earlier, read, write, replacers)", ""),
         SourceMutant.of("clock-once-a-year-ahead", "the clock check does not know of the clock step of a future record")
             .with(CHECKS + "ClockSkew.java", "? ScenarioNodes.YEAR_MILLIS : 0", "? 0 : 0"),
+        SourceMutant.of("power-cut-over-quota", "the simulated disk has no room for what a power cut brings back")
+            .with("org/rumbench/simulation/SimDisk.java", "medium.ignoringQuota(() -> disk.powerCut(powerCuts));",
+                "disk.powerCut(powerCuts);"),
         SourceMutant.of("join-handshake", "the liveness check counts on a joining node before it has connected")
             .with(CHECKS + "Verdicts.java", "&& !needsJoiningNode(operation)", ""));
   }

@@ -28,9 +28,11 @@ public class SeedJudge implements LongFunction<List<Violation>> {
     return ScenarioRun.run(scenario, faults, design);
   }
 
-  /// Lasting faults are left to the judges of membership changes.
+  /// Lasting faults are left to the judges of membership changes. The default tuning keeps the timing with which
+  /// each planted bug was found.
   Scenario draw(long seed) {
-    return kind() == ScenarioKind.ANY ? ScenarioDraw.scenario(seed, designs) : kind().draw(seed, designs);
+    Scenario drawn = kind() == ScenarioKind.ANY ? ScenarioDraw.scenario(seed, designs) : kind().draw(seed, designs);
+    return drawn.withTuning(ReplicaTuning.NONE);
   }
 
   ScenarioKind kind() {

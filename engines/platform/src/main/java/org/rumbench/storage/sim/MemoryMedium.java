@@ -143,7 +143,18 @@ public final class MemoryMedium {
   }
 
   synchronized long usableBytes() {
-    return Math.min(quotaBytes, disk.capacityBytes()) - allocatedBytes;
+    return Math.max(0, Math.min(quotaBytes, disk.capacityBytes()) - allocatedBytes);
+  }
+
+  /// Runs a change that the quota must not refuse, such as a power cut that brings removed files back.
+  public synchronized void ignoringQuota(Runnable change) {
+    long keptBytes = quotaBytes;
+    quotaBytes = Long.MAX_VALUE;
+    try {
+      change.run();
+    } finally {
+      quotaBytes = keptBytes;
+    }
   }
 
   /// Sets a quota: what is allocated now, and `share` of that again. An infinite share lifts it.

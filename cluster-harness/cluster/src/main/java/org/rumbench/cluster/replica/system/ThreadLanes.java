@@ -40,6 +40,11 @@ public final class ThreadLanes implements Lanes {
   }
 
   @Override
+  public boolean hasReadLanes() {
+    return lanes.length > 2;
+  }
+
+  @Override
   public int laneOf(long keyHash, LaneTask task) {
     boolean isFirst = task.isWrite() || lanes.length == 1;
     return isFirst ? 0 : 1 + (int) Long.remainderUnsigned(keyHash, lanes.length - 1);
