@@ -28,7 +28,8 @@ final class SettingsMapping {
   /// What only our own nodes have, with the default, which asks for nothing.
   private static final Map<String, String> OURS_ONLY = Map.of(
       "storage", "channel", "faults", "none", "data.limitMiB", "0", "cluster.eventLoops", "0", "cluster.storageThreads", "0",
-      "cluster.basePort", "0", "cluster.session", "false", "version.mode", "last-write-wins");
+      "cluster.basePort", "0", "cluster.session", "false", "version.mode", "last-write-wins",
+      "cluster.jitterPercent", "0");
 
   /// What nodes have from their own configuration, so that nobody can set it for a cluster that runs already.
   private static final List<String> OF_NODES = List.of(
@@ -48,7 +49,8 @@ final class SettingsMapping {
       if (reason != null) {
         throw refused(key, text, reason);
       }
-      if (key.startsWith("engine.") || (key.matches("cluster\\.(repair|purge|cleanup).*") && !text.equals("0"))
+      if (key.matches("engine\\..*|cluster\\.(readPolicy|speculative.*)")
+          || (key.matches("cluster\\.(repair|purge|cleanup).*") && !text.equals("0"))
           || !OURS_ONLY.getOrDefault(key, text).equals(text)) {
         throw refused(key, text, OURS);
       }

@@ -44,7 +44,8 @@ final class SettingsMappingTest {
   @CsvSource({
       "cluster.quorum,sloppy", "cluster.coordinator,any", "cluster.coordinator,home",
       "cluster.slowReplicas,refuse", "cluster.readRepair,async", "cache,cold", "storage,direct", "data.limitMiB,5",
-      "cluster.storageThreads,2", "faults,kill node=1 at=2 for=3"})
+      "cluster.storageThreads,2", "cluster.readPolicy,ask-all", "cluster.jitterPercent,20",
+      "faults,kill node=1 at=2 for=3"})
   void whatCassandraCannotDoIsRefused(String key, String text) {
     assertThatThrownBy(() -> effective(Map.of(key, text)))
         .isInstanceOf(UserException.class).hasMessageStartingWith(key + " is " + text + ", but target is cassandra: ");

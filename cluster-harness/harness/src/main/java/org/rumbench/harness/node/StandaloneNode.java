@@ -24,9 +24,12 @@ import org.rumbench.cluster.net.system.TcpOptions;
 import org.rumbench.cluster.node.Node;
 import org.rumbench.cluster.node.system.NodeHost;
 import org.rumbench.cluster.node.system.NodeSpec;
+import org.rumbench.cluster.replica.JitteredOptions;
 import org.rumbench.cluster.topology.Layout;
 import org.rumbench.engine.EngineEvent;
+import org.rumbench.engine.EngineOptions;
 import org.rumbench.harness.UserException;
+import org.rumbench.harness.plan.StoreSettings;
 import org.rumbench.harness.plan.TopologySettings;
 import org.rumbench.harness.targets.StoreSetup;
 import org.rumbench.runtime.Entropy;
@@ -189,9 +192,11 @@ public final class StandaloneNode {
 
   /// Recovery flushes all memtables that the log holds.
   private static long reserveBytes(StoreSetup setup) {
-    Map<String, String> options = setup.options().texts();
-    return NodeDirectory.SLACK_BYTES + (options.containsKey("memtableBytes") ? setup.options().longOf("memtableBytes") : 0)
-        * (1 + (options.containsKey("maxImmutableMemtables") ? setup.options().longOf("maxImmutableMemtables") : 1));
+    EngineOptions largest =
+        new JitteredOptions(StoreSettings.cluster(setup.settings()).jitter(), setup.options()).extremes().getLast();
+    Map<String, String> options = largest.texts();
+    return NodeDirectory.SLACK_BYTES + (options.containsKey("memtableBytes") ? largest.longOf("memtableBytes") : 0)
+        * (1 + (options.containsKey("maxImmutableMemtables") ? largest.longOf("maxImmutableMemtables") : 1));
   }
 
   /// A poll that completes `full` when the engine has failed for lack of space, and a restart may help.

@@ -14,7 +14,9 @@ import static org.rumbench.harness.plan.Key.text;
 import java.util.List;
 import java.util.stream.Stream;
 import org.rumbench.cluster.PurgeConfig;
+import org.rumbench.cluster.ReadPolicy;
 import org.rumbench.cluster.RepairConfig;
+import org.rumbench.cluster.SizeJitter;
 import org.rumbench.harness.plan.StudyPlan.Need;
 
 /// The keys that describe a store rather than a run.
@@ -37,6 +39,21 @@ public final class StoreKeys {
       "keys and versions that two nodes compare in one pass");
   static final Key<Long> HINT_MIB = count("cluster.hintMiB", 1024,
       "limit on the hints that a coordinator stores for one replica; 0: no hinted handoff");
+  public static final Key<String> READ_POLICY = choice("cluster.readPolicy", ReadPolicy.Kind.ASK_R.text(),
+      Stream.of(ReadPolicy.Kind.values()).map(ReadPolicy.Kind::text).toList(),
+      "which replicas a read asks. ask-r: R of them; ask-all: all N, and the first R responses count; speculative: "
+          + "R, and another if they are late; fastest: the R with the lowest recent latency");
+  static final Key<Long> SPECULATIVE_MICROS = count("cluster.speculativeMicros", 0,
+      "fixed time after which a speculative retry asks another replica; 0: at cluster.speculativePercentile")
+      .onlyIf(StoreKeys::speculates, READ_POLICY + " is not speculative");
+  static final Key<Double> SPECULATIVE_PERCENTILE = Key.decimal("cluster.speculativePercentile",
+      Integer.toString(ReadPolicy.DEFAULT_PERCENTILE),
+      "percentile of recent read latency (50 to 99.9) at which a speculative retry asks another replica")
+      .onlyIf(settings -> !SPECULATIVE_MICROS.isOn(settings), SPECULATIVE_MICROS + " is set")
+      .onlyIf(StoreKeys::speculates, READ_POLICY + " is not speculative");
+  public static final Key<Long> JITTER = count("cluster.jitterPercent", 0,
+      "how far each node's memtableBytes and segmentBytes may be from the configured size, so that replicas do "
+          + "not flush and compact together").atMost(SizeJitter.MAX_PERCENT);
 
   /// Those of clients, or of a JVM that hosts all nodes.
   private static final List<Key<?>> OF_HOST = List.of(
@@ -59,6 +76,7 @@ public final class StoreKeys {
 
   private static final List<Key<?>> OF_NODE = List.of(
       REPAIR_INTERVAL, REPAIR_RATE, REPAIR_LEAVES, REPAIR_LISTING, PURGE_INTERVAL, PURGE_GRACE, CLEANUP,
+      READ_POLICY, SPECULATIVE_PERCENTILE, SPECULATIVE_MICROS, JITTER,
       positive("cluster.replicas", 3, "N: replication factor").atMost(MAX_VALUE).with(FIXED_PER_CLUSTER),
       positive("cluster.readQuorum", 2, "R: responses a read waits for").atMost(MAX_VALUE),
       positive("cluster.writeQuorum", 2, "W: acknowledgements a write waits for; it is sent to all N")
@@ -116,6 +134,10 @@ public final class StoreKeys {
         settings -> REPAIR_INTERVAL.isOn(settings) || purges(settings) || PlannedChanges.mayChange(settings)
             || StudyPlan.needing(Need.REPAIR, settings).isPresent(),
         REPAIR_INTERVAL + " is 0, and nothing else repairs or transfers records");
+  }
+
+  private static boolean speculates(Configuration settings) {
+    return READ_POLICY.in(settings).equals(ReadPolicy.Kind.SPECULATIVE.text());
   }
 
   private static boolean purges(Configuration settings) {

@@ -3,12 +3,16 @@ package org.rumbench.harness.plan;
 import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.rumbench.cluster.ClusterConfig;
 import org.rumbench.cluster.CoordinatorChoice;
 import org.rumbench.cluster.PurgeConfig;
+import org.rumbench.cluster.ReadPolicy;
 import org.rumbench.cluster.ReadRepair;
 import org.rumbench.cluster.RepairConfig;
+import org.rumbench.cluster.SizeJitter;
 import org.rumbench.cluster.SlowReplicas;
+import org.rumbench.cluster.replica.JitteredOptions;
 import org.rumbench.cluster.version.VersionMode;
 import org.rumbench.engine.EngineFactory;
 import org.rumbench.engine.EngineOptions;
@@ -64,10 +68,39 @@ public final class StoreSettings {
     try {
       EngineOptions options = EngineOptions.of(design.options(), settings.under(prefix + "."));
       design.checkOptions(options);
+      if (StoreKeys.JITTER.isOn(settings) && !settings.target().isBare() && !design.isTestEngine()) {
+        checkJitter(design, options, jitter(settings));
+      }
       return options;
     } catch (IllegalArgumentException | ArithmeticException e) {
       throw new UserException(prefix + ": " + e.getMessage());
     }
+  }
+
+  private static void checkJitter(EngineFactory design, EngineOptions options, SizeJitter jitter) {
+    Map<String, String> texts = options.texts();
+    UserException.require(JitteredOptions.NAMES.stream().anyMatch(texts::containsKey), StoreKeys.JITTER
+        + " needs an option " + String.join(" or ", JitteredOptions.NAMES) + ", which " + design.name()
+        + " does not have; set it to 0");
+    try {
+      new JitteredOptions(jitter, options).extremes().forEach(design::checkOptions);
+    } catch (IllegalArgumentException e) {
+      throw new UserException(StoreKeys.JITTER + " is " + jitter.percent() + ", so on some node of " + design.name()
+          + " " + e.getMessage() + "; lower it");
+    }
+  }
+
+  private static SizeJitter jitter(Configuration settings) {
+    return StoreKeys.JITTER.isOn(settings)
+        ? new SizeJitter(StoreKeys.JITTER.in(settings).intValue(), settings.longOf("workload.seed"))
+        : SizeJitter.NONE;
+  }
+
+  private static ReadPolicy readPolicy(Configuration settings) {
+    ReadPolicy.Kind kind = Stream.of(ReadPolicy.Kind.values())
+        .filter(each -> each.text().equals(StoreKeys.READ_POLICY.in(settings))).findFirst().orElseThrow();
+    return new ReadPolicy(
+        kind, StoreKeys.SPECULATIVE_PERCENTILE.in(settings), StoreKeys.SPECULATIVE_MICROS.in(settings));
   }
 
   /// The configuration of our own nodes.
@@ -89,7 +122,8 @@ public final class StoreSettings {
         .withSloppyQuorums(settings.text("cluster.quorum").equals("sloppy"))
         .withVirtualNodes(settings.intOf("cluster.virtualNodes"))
         .withVersionMode(VersionMode.parse(settings.text("version.mode")))
-        .withReads(repair, defaults.reads().asksAll())
+        .withReads(repair, readPolicy(settings))
+        .withJitter(jitter(settings))
         .withCoordinatorChoice(settings.text("cluster.coordinator").equals("any")
             ? CoordinatorChoice.ROUND_ROBIN
             : CoordinatorChoice.REPLICA)

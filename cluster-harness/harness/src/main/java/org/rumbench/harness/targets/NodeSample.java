@@ -27,6 +27,7 @@ import org.rumbench.storage.LedgerSnapshot;
 /// @param writes        what went wrong with writes of replicas, here or on the way from here
 /// @param droppedHints  writes that others missed and that it did not keep for them, or not for long enough
 /// @param repair        its share of anti-entropy
+/// @param reads         the reads that it has coordinated
 public record NodeSample(
     String node,
     long life,
@@ -36,8 +37,16 @@ public record NodeSample(
     long returnedBytes,
     ReplicaWrites writes,
     long droppedHints,
-    RepairMetrics repair) {
+    RepairMetrics repair,
+    QuorumReads reads) {
   private static final EngineMetrics.Memory NO_MEMORY = new EngineMetrics.Memory(0, 0, 0, 0, 0);
+
+  /// The counters of a node that coordinates no reads.
+  public NodeSample(
+      String node, long life, LedgerSnapshot ledger, EngineMetrics metrics, List<AcceptedRow> accepted,
+      long returnedBytes, ReplicaWrites writes, long droppedHints, RepairMetrics repair) {
+    this(node, life, ledger, metrics, accepted, returnedBytes, writes, droppedHints, repair, QuorumReads.NONE);
+  }
 
   /// The counters of a node without anti-entropy.
   public NodeSample(
@@ -55,7 +64,8 @@ public record NodeSample(
         samples.add(
             new NodeSample("node-" + node.nodeId(), node.incarnation(), node.ledger(), engine,
                 accepted(node.replica().accepted()), node.replica().returnedBytes(),
-                writes(replicas, node.replica(), node.coordinator()), node.hints().dropped(), node.repair()));
+                writes(replicas, node.replica(), node.coordinator()), node.hints().dropped(), node.repair(),
+                new QuorumReads(node.coordinator().reads(), node.coordinator().extraReads())));
       }
     }
     return samples;
@@ -74,7 +84,7 @@ public record NodeSample(
     LedgerSnapshot flows = new LedgerSnapshot(ledger.rows(), new LedgerSnapshot.Space(zero, zero, zero, zero, zero, 0));
     EngineMetrics work = new EngineMetrics(
         NO_MEMORY, metrics.reads(), metrics.work(), List.of(), 0, metrics.stalls(), metrics.refusedWrites(), 0);
-    return new NodeSample(node, life, flows, work, accepted, returnedBytes, writes, droppedHints, repair);
+    return new NodeSample(node, life, flows, work, accepted, returnedBytes, writes, droppedHints, repair, reads);
   }
 
   /// What the engine of some node said of a request that it failed; empty when none did.
@@ -102,13 +112,13 @@ public record NodeSample(
     rows.addAll(earlier.accepted);
     return new NodeSample(node, life, ledger.after(earlier.ledger), metrics.after(earlier.metrics),
         AcceptedRow.sum(rows), returnedBytes + earlier.returnedBytes, writes.plus(earlier.writes),
-        droppedHints + earlier.droppedHints, repair.plus(earlier.repair));
+        droppedHints + earlier.droppedHints, repair.plus(earlier.repair), reads.plus(earlier.reads));
   }
 
   /// The node while it is off: it keeps its files and counts nothing, and its memory is gone.
   public NodeSample whileOff() {
     return new NodeSample(node, life, ledger, withMemory(NO_MEMORY), accepted, returnedBytes, writes, droppedHints,
-        repair);
+        repair, reads);
   }
 
   private EngineMetrics withMemory(EngineMetrics.Memory memory) {

@@ -1,31 +1,46 @@
 package org.rumbench.study.device;
 
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.rumbench.harness.targets.NodeSample;
 import org.rumbench.storage.IoPurpose;
 import org.rumbench.storage.sim.Device;
 import org.rumbench.storage.sim.SimPageCache;
 import org.rumbench.study.Probe;
 import org.rumbench.study.StudyContext;
+import org.rumbench.workload.DrivenSecond;
 import org.rumbench.workload.PhaseResult;
 
 /// Records the model's settings, and the growth of all devices' counters in each phase.
 final class DeviceProbe implements Probe {
   static final String DEVICE_NANOS = "deviceNanos";
   static final String BUSY_NANOS = "busyNanos";
+  static final String PEAK_SHARE = "peakBusyShare";
   static final String CLIENT_NANOS = "clientReadNanos";
   static final String READS = "reads";
   static final String READ_BYTES = "readBytes";
   static final String GETS = "gets";
   static final String THROTTLED = "throttledAppends";
 
+  /// The end of a phase may leave a shorter interval, which says little about a peak.
+  private static final long MIN_PEAK_NANOS = 500_000_000;
+
   private final StudyContext context;
   private final Map<String, Double> observations = new TreeMap<>();
   private Map<String, Long> before = Map.of();
   private List<String> livesBefore = List.of();
-  private long beginNanos;
+  /// All that were seen, so that the sums keep the work of a disk that is lost.
+  private final Set<SimPageCache> caches = new LinkedHashSet<>();
+  private final Map<Device, Long> busyNanosByDevice = new LinkedHashMap<>();
+  private long sampleNanos;
+  private long deviceNanos;
+  private double peakShare;
 
   DeviceProbe(StudyContext context) {
     this.context = context;
@@ -34,14 +49,38 @@ final class DeviceProbe implements Probe {
 
   @Override
   public void beforePhase(String phase) {
+    sampleDevices();
     List<NodeSample> nodes = context.target().sample();
     before = counters(nodes);
     livesBefore = lives(nodes);
-    beginNanos = context.time().loop().nanos();
+    deviceNanos = 0;
+    peakShare = Double.NaN;
+  }
+
+  @Override
+  public void onSecond(DrivenSecond second) {
+    sampleDevices();
+  }
+
+  private void sampleDevices() {
+    long elapsedNanos = context.time().loop().nanos() - sampleNanos;
+    sampleNanos += elapsedNanos;
+    for (SimPageCache cache : context.target().pageCaches()) {
+      caches.add(cache);
+      deviceNanos += elapsedNanos;
+      long busyNanos = Stream.of(IoPurpose.values()).mapToLong(cache.device()::busyNanos).sum();
+      long earlierNanos = Objects.requireNonNullElse(busyNanosByDevice.put(cache.device(), busyNanos), 0L);
+      if (elapsedNanos >= MIN_PEAK_NANOS) {
+        // A request counts whole in one interval.
+        double share = Math.min(1, (double) (busyNanos - earlierNanos) / elapsedNanos);
+        peakShare = peakShare > share ? peakShare : share;
+      }
+    }
   }
 
   @Override
   public void afterPhase(PhaseResult result) {
+    sampleDevices();
     List<NodeSample> nodes = context.target().sample();
     Map<String, Long> after = counters(nodes);
     if (!lives(nodes).equals(livesBefore)) {
@@ -49,8 +88,10 @@ final class DeviceProbe implements Probe {
     }
     String prefix = result.phase().name() + ".";
     after.forEach((key, value) -> observations.put(prefix + key, (double) (value - before.getOrDefault(key, 0L))));
-    observations.put(prefix + DEVICE_NANOS,
-        (double) (context.time().loop().nanos() - beginNanos) * context.target().pageCaches().size());
+    observations.put(prefix + DEVICE_NANOS, (double) deviceNanos);
+    if (!Double.isNaN(peakShare)) {
+      observations.put(prefix + PEAK_SHARE, peakShare);
+    }
   }
 
   private static List<String> lives(List<NodeSample> nodes) {
@@ -60,9 +101,8 @@ final class DeviceProbe implements Probe {
   private Map<String, Long> counters(List<NodeSample> nodes) {
     Map<String, Long> sums = new TreeMap<>();
     sums.put(GETS, nodes.stream().mapToLong(node -> node.metrics().reads().pointReads()).sum());
-    for (SimPageCache cache : context.target().pageCaches()) {
-      Device device = cache.device();
-      sums.merge(THROTTLED, cache.throttledAppends(), Long::sum);
+    sums.put(THROTTLED, caches.stream().mapToLong(SimPageCache::throttledAppends).sum());
+    for (Device device : busyNanosByDevice.keySet()) {
       sums.merge(READS, device.reads(IoPurpose.USER_READ), Long::sum);
       sums.merge(READ_BYTES, device.readBytes(IoPurpose.USER_READ), Long::sum);
       for (IoPurpose purpose : IoPurpose.values()) {

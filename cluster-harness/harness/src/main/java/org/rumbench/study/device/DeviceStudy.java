@@ -23,6 +23,7 @@ import org.rumbench.study.StudyContext;
 public final class DeviceStudy implements Study {
   static final String NAME = "device";
   static final MetricSpec UTILIZATION = metric("utilization", "Device utilization", "%", Direction.NONE);
+  static final MetricSpec PEAK = metric("peak-utilization", "Busiest second of any device", "%", Direction.NONE);
   static final MetricSpec BACKGROUND =
       metric("background-utilization", "Utilization without client reads", "%", Direction.NONE);
   static final MetricSpec READS = metric("reads-per-get", "Device reads per get", "", Direction.LOWER);
@@ -45,7 +46,7 @@ public final class DeviceStudy implements Study {
 
   @Override
   public List<MetricSpec> metrics() {
-    return List.of(UTILIZATION, BACKGROUND, READS, BYTES, THROTTLED);
+    return List.of(UTILIZATION, PEAK, BACKGROUND, READS, BYTES, THROTTLED);
   }
 
   @Override
@@ -64,6 +65,7 @@ public final class DeviceStudy implements Study {
       double gets = observed.apply(DeviceProbe.GETS);
       values.addAll(List.of(
           new MetricValue(in(phase, UTILIZATION), busyNanos / percentNanos),
+          new MetricValue(in(phase, PEAK), 100 * observed.apply(DeviceProbe.PEAK_SHARE)),
           new MetricValue(in(phase, BACKGROUND), (busyNanos - observed.apply(DeviceProbe.CLIENT_NANOS)) / percentNanos),
           new MetricValue(in(phase, READS), observed.apply(DeviceProbe.READS) / gets),
           new MetricValue(in(phase, BYTES), observed.apply(DeviceProbe.READ_BYTES) / gets),

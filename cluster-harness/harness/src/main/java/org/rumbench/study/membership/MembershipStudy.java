@@ -3,6 +3,7 @@ package org.rumbench.study.membership;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
 import org.rumbench.analysis.CellSummary;
 import org.rumbench.analysis.StudyView;
@@ -42,6 +43,8 @@ public final class MembershipStudy implements Study {
   static final MetricSpec STREAMED = bytes("streamed", "Streamed over the network");
   static final MetricSpec MOVED = bytes("moved", "Keys and values moved");
   static final MetricSpec READ = bytes("read", "Read from files for transfers");
+  static final MetricSpec READ_REQUESTS =
+      metric("read-requests", "File read requests for transfers", "", Direction.LOWER, MetricKind.COUNT);
   static final MetricSpec PASSES = metric("passes", "Passes over a node's records", "", Direction.NONE, MetricKind.COUNT);
   static final MetricSpec NEW_NODE_WRITE =
       metric("new-node-write", "Write amplification of new nodes", "", Direction.LOWER, MetricKind.COUNT);
@@ -58,8 +61,9 @@ public final class MembershipStudy implements Study {
   static final MetricSpec DIVERGED_KEYS =
       metric("diverged-keys", "Keys with diverged replicas", "", Direction.ZERO, MetricKind.COUNT).ofWorstRepeat();
   static final MetricSpec COMPARED_KEYS = metric("compared-keys", "Keys compared", "", Direction.NONE, MetricKind.COUNT);
-  static final List<MetricSpec> METRICS = List.of(CHANGES, TIME, STREAMED, MOVED, READ, PASSES, NEW_NODE_WRITE, CLEANUP,
-      LEFTOVER, READ_STABLE, READ_MOVING, WRITE_STABLE, WRITE_MOVING, FAILED, LATE, DIVERGED_KEYS, COMPARED_KEYS);
+  static final List<MetricSpec> METRICS = List.of(CHANGES, TIME, READ_STABLE, READ_MOVING, WRITE_STABLE, WRITE_MOVING,
+      STREAMED, MOVED, READ, READ_REQUESTS, PASSES, NEW_NODE_WRITE, CLEANUP, LEFTOVER, FAILED, LATE, DIVERGED_KEYS,
+      COMPARED_KEYS);
 
   private static MetricSpec metric(String key, String title, String unit, Direction direction, MetricKind kind) {
     return MetricSpec.of(NAME + "." + key, title, unit, direction, kind);
@@ -111,14 +115,21 @@ public final class MembershipStudy implements Study {
         STREAMED, log.streamedMiB().sequencedValues().getLast(),
         MOVED, engines.stream().flatMap(each -> Stream.ofNullable(each.acceptedByOrigin()))
             .mapToLong(rows -> AcceptedRow.of(AcceptedOrigin.TRANSFER, rows).payloadBytes()).sum() / MIB,
-        READ, cell.hasMark(MarkKind.OWN_COUNTERS) ? Double.NaN : rows(engines).filter(row -> row.purpose().equals(IoPurpose.TRANSFER.name()))
-            .mapToLong(LedgerRow::readTransferredBytes).sum() / MIB,
+        READ, ofTransfers(cell, engines, LedgerRow::readTransferredBytes) / MIB,
+        READ_REQUESTS, ofTransfers(cell, engines, LedgerRow::readCalls),
         NEW_NODE_WRITE, (double) rows(added).mapToLong(LedgerRow::writtenIssuedBytes).sum()
             / added.stream().mapToLong(LedgerSection::acceptedBytes).sum(),
         FAILED, (double) cell.phases().stream().filter(Phase::isMeasured).mapToLong(Phase::notOkOperations).sum(),
         LATE, (double) cell.events().stream().filter(event -> isLate(cell, event)).count());
     return METRICS.stream().map(metric -> new MetricValue(
         metric, derived.getOrDefault(metric, observations.getOrDefault(metric.key(), Double.NaN)))).toList();
+  }
+
+  /// An external engine does not count what a transfer reads.
+  private static double ofTransfers(Cell cell, List<LedgerSection> engines, ToLongFunction<LedgerRow> count) {
+    return cell.hasMark(MarkKind.OWN_COUNTERS)
+        ? Double.NaN
+        : rows(engines).filter(row -> row.purpose().equals(IoPurpose.TRANSFER.name())).mapToLong(count).sum();
   }
 
   private static Stream<LedgerRow> rows(List<LedgerSection> sections) {

@@ -1,6 +1,7 @@
 package org.rumbench.study.membership;
 
 import java.util.ArrayList;
+import java.util.DoubleSummaryStatistics;
 import java.util.List;
 import java.util.Locale;
 import java.util.NavigableMap;
@@ -22,8 +23,9 @@ import org.rumbench.result.TimelineRow;
 
 /// Sentences and charts about the membership changes of a run; the scaling study uses them too.
 public record MembershipView(StoredRun run, List<CellSummary> summaries) {
-  private static final String NOTE = "A change lasts from its request to the final view; each node reads at most "
-      + "cluster.repairBytesPerSecond for it. Former owners then clean up in a full compaction, unless "
+  private static final String NOTE = "A change lasts from its request to the final view; each node takes at most "
+      + "cluster.repairBytesPerSecond of keys and values from its engine. "
+      + "Former owners then clean up in a full compaction, unless "
       + "cluster.cleanup is false; latency during changes includes it. Write amplification of new nodes includes "
       + "their client writes and cleanups. Left on former owners: keys and values of partitions that moved away "
       + "from nodes that are still members; cluster space counts them as overhead, engine space does not. Latencies "
@@ -39,12 +41,14 @@ public record MembershipView(StoredRun run, List<CellSummary> summaries) {
         MembershipStudy.NAME, "Membership changes", finding(), true, List.of(table, streamed(), latency(), note));
   }
 
-  /// The cost and the safety of the changes. It names designs for bytes only: short times vary more between repeats.
+  /// The time, the clients' tail, the cost and the safety of the changes.
   public String finding() {
-    String cost = worst(MembershipStudy.CHANGES) == 0 ? "" : "Moving the data took " + range(MembershipStudy.TIME)
-        + (worst(MembershipStudy.CHANGES) > 1 ? " per change. In total it" : ",")
+    String cost = worst(MembershipStudy.CHANGES) == 0 ? "" : timeAndTail()
+        + (worst(MembershipStudy.CHANGES) > 1 ? " In total it" : " It")
         + " streamed " + range(MembershipStudy.STREAMED)
         + " and read " + range(MembershipStudy.READ, true) + " from files"
+        + (worst(MembershipStudy.READ_REQUESTS) > 0
+            ? " with " + range(MembershipStudy.READ_REQUESTS) + " requests" : "")
         + (worst(MembershipStudy.PASSES) > 0 ? " in " + range(MembershipStudy.PASSES) + " passes" : "")
         + (worst(MembershipStudy.CLEANUP) > 0
             ? "; former owners rewrote " + range(MembershipStudy.CLEANUP) + " to clean up" : "")
@@ -57,6 +61,21 @@ public record MembershipView(StoredRun run, List<CellSummary> summaries) {
         + (worst(MembershipStudy.LATE) > 0 ? " A change outlasted the load; lengthen the phase." : "")
         + (summaries.stream().anyMatch(CellSummary::isOverloaded)
             ? " The cluster was overloaded, which inflates the times." : "");
+  }
+
+  /// Short times vary between repeats, so it names designs only if one takes twice as long as another.
+  private String timeAndTail() {
+    DoubleSummaryStatistics times = summaries.stream().mapToDouble(each -> each.median(MembershipStudy.TIME))
+        .filter(Double::isFinite).summaryStatistics();
+    return "Moving the data took " + range(MembershipStudy.TIME, times.getMax() >= 2 * times.getMin())
+        + (worst(MembershipStudy.CHANGES) > 1 ? " per change" : "")
+        + (hasAll(MembershipStudy.READ_MOVING) && hasAll(MembershipStudy.READ_STABLE)
+            ? "; read p99 was " + range(MembershipStudy.READ_MOVING) + " meanwhile, and "
+                + range(MembershipStudy.READ_STABLE) + " otherwise." : ".");
+  }
+
+  private boolean hasAll(MetricSpec metric) {
+    return summaries.stream().allMatch(each -> each.estimate(metric).isPresent());
   }
 
   /// The lowest and highest value of a metric over the designs, with its unit.

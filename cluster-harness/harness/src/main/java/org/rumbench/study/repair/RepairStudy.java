@@ -48,6 +48,8 @@ public final class RepairStudy implements Study {
       "shortest time over which latency is measured once that node is back").onlyIf(MISSED_PERCENTS);
 
   static final MetricSpec READ = bytes("read", "Read");
+  static final MetricSpec READ_REQUESTS =
+      MetricSpec.of(NAME + ".read-requests", "Read requests", "", Direction.LOWER, MetricKind.COUNT);
   static final MetricSpec SENT = bytes("sent", "Sent");
   static final MetricSpec WRITTEN = bytes("written", "Written");
   static final MetricSpec ACCEPTED = bytes("written-payload", "Keys and values written");
@@ -80,8 +82,8 @@ public final class RepairStudy implements Study {
 
   @Override
   public List<MetricSpec> metrics() {
-    return List.of(READ, SENT, WRITTEN, ACCEPTED, DURATION, P99, TREES, LISTINGS, RECORD_BYTES, RECORDS, PASSES,
-        ROUNDS, INCOMPLETE, DIVERGED);
+    return List.of(READ, READ_REQUESTS, SENT, WRITTEN, ACCEPTED, DURATION, P99, TREES, LISTINGS, RECORD_BYTES, RECORDS,
+        PASSES, ROUNDS, INCOMPLETE, DIVERGED);
   }
 
   @Override
@@ -137,6 +139,8 @@ public final class RepairStudy implements Study {
   /// Reports what the nodes counted for anti-entropy; `total` adds a counter up over all of them.
   static void observeRepairs(ToLongFunction<ToLongFunction<NodeSample>> total, ObjDoubleConsumer<MetricSpec> out) {
     out.accept(READ, total.applyAsLong(node -> node.ledger().row(IoPurpose.REPAIR).requestedBytes()) / MB);
+    out.accept(READ_REQUESTS,
+        (double) total.applyAsLong(node -> node.ledger().row(IoPurpose.REPAIR).readCalls()));
     out.accept(SENT, total.applyAsLong(node -> node.repair().bytesSent()) / MB);
     out.accept(ACCEPTED,
         total.applyAsLong(node -> AcceptedRow.of(AcceptedOrigin.ANTI_ENTROPY, node.accepted()).payloadBytes()) / MB);
@@ -170,7 +174,8 @@ public final class RepairStudy implements Study {
   public List<MetricValue> derive(Cell cell, Map<String, Double> observations) {
     List<Trial> trials = Trial.in(observations.keySet().stream());
     // An external engine does not count what a repair reads.
-    return Study.observed(metrics().stream().filter(metric -> !metric.equals(READ) || !cell.hasMark(MarkKind.OWN_COUNTERS))
+    return Study.observed(metrics().stream()
+        .filter(metric -> !List.of(READ, READ_REQUESTS).contains(metric) || !cell.hasMark(MarkKind.OWN_COUNTERS))
         .flatMap(metric -> Trial.expand(metric, trials)).toList(), observations);
   }
 

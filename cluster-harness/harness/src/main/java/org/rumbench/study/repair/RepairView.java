@@ -7,6 +7,7 @@ import static org.rumbench.study.repair.RepairStudy.LISTINGS;
 import static org.rumbench.study.repair.RepairStudy.P99;
 import static org.rumbench.study.repair.RepairStudy.PASSES;
 import static org.rumbench.study.repair.RepairStudy.READ;
+import static org.rumbench.study.repair.RepairStudy.READ_REQUESTS;
 import static org.rumbench.study.repair.RepairStudy.RECORDS;
 import static org.rumbench.study.repair.RepairStudy.RECORD_BYTES;
 import static org.rumbench.study.repair.RepairStudy.SENT;
@@ -60,7 +61,8 @@ final class RepairView {
     byPoint.forEach((point, columns) -> {
       String suffix = point.isEmpty() ? "" : ": " + point;
       blocks.add(StudyView.MetricTable.of(
-          "Cost of catching up" + suffix, columns, rows(trials, READ, PASSES, SENT, WRITTEN, DURATION, P99, DIVERGED)));
+          "Cost of catching up" + suffix, columns,
+          rows(trials, READ, READ_REQUESTS, PASSES, SENT, WRITTEN, DURATION, P99, DIVERGED)));
       blocks.add(new StudyView.Details("Traffic and records" + suffix, StudyView.MetricTable.of(
           "Traffic" + suffix, columns, rows(trials, TREES, LISTINGS, RECORD_BYTES, ACCEPTED, RECORDS))));
     });

@@ -5,6 +5,7 @@ import static org.rumbench.study.repair.RepairStudy.DURATION;
 import static org.rumbench.study.repair.RepairStudy.MB;
 import static org.rumbench.study.repair.RepairStudy.P99;
 import static org.rumbench.study.repair.RepairStudy.READ;
+import static org.rumbench.study.repair.RepairStudy.READ_REQUESTS;
 import static org.rumbench.study.repair.RepairStudy.RECORDS;
 import static org.rumbench.study.repair.RepairStudy.SENT;
 import static org.rumbench.study.repair.RepairStudy.WRITTEN;
@@ -203,6 +204,8 @@ final class TrialProbe implements Probe {
     NodeSample receiver = now.getLast();
     if (trial.usesHints()) {
       out.accept(READ, growth.applyAsLong(node -> node.ledger().row(IoPurpose.HINTED_HANDOFF).requestedBytes()) / MB);
+      out.accept(READ_REQUESTS,
+          (double) growth.applyAsLong(node -> node.ledger().row(IoPurpose.HINTED_HANDOFF).readCalls()));
       out.accept(WRITTEN, growth.applyAsLong(node -> node.ledger().row(IoPurpose.HINTED_HANDOFF).issuedBytes()) / MB);
       out.accept(SENT, hintTraffic.takeBytes() / MB);
       out.accept(RECORDS, (double) AcceptedRow.of(AcceptedOrigin.HINT, receiver.accepted()).records());
@@ -213,6 +216,7 @@ final class TrialProbe implements Probe {
       RepairStudy.observeRepairs(growth, out);
     }
     out.accept(READ, receiver.ledger().row(IoPurpose.READ_BEFORE_WRITE).requestedBytes() / MB);
+    out.accept(READ_REQUESTS, (double) receiver.ledger().row(IoPurpose.READ_BEFORE_WRITE).readCalls());
     // Not compactions: the trial that happens to trigger one would pay for the writes of all before it.
     out.accept(WRITTEN, receiver.ledger().rows().stream()
         .filter(row -> row.purpose().kind() == IoPurpose.Kind.COMMIT || row.purpose() == IoPurpose.FLUSH)

@@ -100,6 +100,14 @@ class MembershipRunTest {
   }
 
   @Test
+  @Tag("deep")
+  void bitcaskIsRebuiltInFewRequests() throws IOException {
+    Cell cell = run("node-replace", "target=simulated", "cluster.nodes=3", "run.seconds=3", "run.rate=100",
+        "membership=lose-disk node=1 at=0.5; replace node=1 at=1");
+    assertThat(metric(cell, "membership.read-requests")).isBetween(1.0, RECORDS / 10.0);
+  }
+
+  @Test
   void movedAndLeftoverBytesAreExact() throws IOException {
     checkBytes("simulated");
   }

@@ -36,7 +36,7 @@ public final class PinnedPlans {
     List<EngineFactory> engines = Engines.all();
     ExperimentFile file = ExperimentFile.find(name, EXPERIMENTS);
     Map<String, String> given = new TreeMap<>(settings);
-    if (file.settings().containsKey(AutoMemory.KEY)) {
+    if (file.settings().containsKey(AutoMemory.KEY) && !"simulated".equals(file.settings().get("target"))) {
       // Left to itself, an automatic budget chooses the storage by the machine.
       given.put("storage", "direct-reads");
     }

@@ -111,6 +111,14 @@ class DeviceStudyTest {
     assertThat(run(settings).studyResults()).isEqualTo(cell.studyResults());
   }
 
+  @Tag("deep")
+  @Test
+  void aLostDiskKeepsItsShareOfTheUtilization() throws Exception {
+    Cell cell = run(Map.of("membership", "lose-disk node=1 at=0.5; replace node=1 at=1"));
+
+    assertThat(value(cell, "device.utilization")).isBetween(10.0, value(cell, "device.peak-utilization"));
+  }
+
   private String file() throws IOException {
     return Files.writeString(directory.resolve("device.yaml"), EXPERIMENT).toString();
   }

@@ -1,0 +1,84 @@
+package org.rumbench.study.replication;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.DoublePredicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.rumbench.analysis.CellSummary;
+import org.rumbench.analysis.Metric;
+import org.rumbench.analysis.StudyView;
+import org.rumbench.analysis.Units;
+import org.rumbench.result.StudyResult;
+
+/// The clients' read tail of one design in clusters, against the same design on one node.
+record QuorumTail(CellSummary oneNode, List<CellSummary> clusters) {
+  /// A smaller difference in a p99 is within what another seed changes.
+  private static final int MARGIN_PERCENT = 10;
+  private static final double MARGIN = MARGIN_PERCENT / 100.0;
+
+  /// One for each design that has a p99 at exactly one point with one node, and at some with more.
+  static List<QuorumTail> of(List<CellSummary> summaries) {
+    return summaries.stream()
+        .filter(each -> each.estimate(Metric.READ_P99).isPresent())
+        .collect(Collectors.groupingBy(CellSummary::design, LinkedHashMap::new, Collectors.toList()))
+        .values().stream().flatMap(points -> ofDesign(points).stream()).toList();
+  }
+
+  private static Optional<QuorumTail> ofDesign(List<CellSummary> points) {
+    List<CellSummary> alone = points.stream().filter(each -> nodes(each) == 1).toList();
+    List<CellSummary> clusters = points.stream().filter(each -> nodes(each) > 1)
+        .sorted(Comparator.comparingDouble(QuorumTail::p99Millis)).toList();
+    return alone.size() == 1 && !clusters.isEmpty()
+        ? Optional.of(new QuorumTail(alone.getFirst(), clusters))
+        : Optional.empty();
+  }
+
+  private static double nodes(CellSummary summary) {
+    StudyResult result = summary.shown().studyResults().get(ReplicationStudy.NAME);
+    return result == null ? 0 : result.observations().getOrDefault(ReplicationProbe.NODES, 0.0);
+  }
+
+  private static double p99Millis(CellSummary summary) {
+    return summary.estimate(Metric.READ_P99).orElseThrow().median();
+  }
+
+  private static String mark(List<CellSummary> points) {
+    return points.stream().allMatch(each -> each.doubts(Metric.READ_P99).isEmpty()) ? "" : "*";
+  }
+
+  String sentence() {
+    List<String> clauses = new ArrayList<>();
+    clause("lower", ratio -> ratio < 1 - MARGIN).ifPresent(clauses::add);
+    clause("within " + MARGIN_PERCENT + " %", ratio -> Math.abs(ratio - 1) <= MARGIN).ifPresent(clauses::add);
+    clause("higher", ratio -> ratio > 1 + MARGIN).ifPresent(clauses::add);
+    return "Against " + Units.number(p99Millis(oneNode)) + " ms" + mark(List.of(oneNode)) + " on one node, the "
+        + (oneNode.shown().isSimulated() ? "modelled " : "") + "read p99 of " + oneNode.design() + " was "
+        + String.join("; ", clauses) + ".";
+  }
+
+  private Optional<String> clause(String verdict, DoublePredicate hasRatio) {
+    List<CellSummary> points =
+        clusters.stream().filter(each -> hasRatio.test(p99Millis(each) / p99Millis(oneNode))).toList();
+    if (points.isEmpty()) {
+      return Optional.empty();
+    }
+    String names = points.stream().map(CellSummary::pointName).collect(Collectors.joining(", "));
+    String range = Stream.of(points.getFirst(), points.getLast()).map(each -> Units.number(p99Millis(each)))
+        .distinct().collect(Collectors.joining(" to "));
+    return Optional.of(verdict + " with " + names + " (" + range + " ms" + mark(points) + ")");
+  }
+
+  StudyView.Block chart() {
+    List<StudyView.Bar> bars = Stream.concat(Stream.of(oneNode), clusters.stream())
+        .sorted(Comparator.comparingDouble(QuorumTail::p99Millis))
+        .map(each -> new StudyView.Bar(each.pointName() + mark(List.of(each)), each.design(),
+            new LinkedHashMap<>(Map.of("read p99", p99Millis(each)))))
+        .toList();
+    return new StudyView.Stacks("Read p99 of " + oneNode.design() + " at the client", "ms", bars);
+  }
+}

@@ -1,0 +1,96 @@
+package org.rumbench.study.replication;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import org.rumbench.analysis.CellSummary;
+import org.rumbench.analysis.Metric;
+import org.rumbench.analysis.StudyView;
+import org.rumbench.harness.plan.Configuration;
+import org.rumbench.harness.plan.Key;
+import org.rumbench.harness.plan.StoreKeys;
+import org.rumbench.result.Cell;
+import org.rumbench.result.Direction;
+import org.rumbench.result.MetricKind;
+import org.rumbench.result.MetricSpec;
+import org.rumbench.result.MetricValue;
+import org.rumbench.result.Phase;
+import org.rumbench.result.StoredRun;
+import org.rumbench.study.Probe;
+import org.rumbench.study.Study;
+import org.rumbench.study.StudyContext;
+
+/// The price of a read policy, and how far replicas do their background work together, in the last measured phase.
+public final class ReplicationStudy implements Study {
+  static final String NAME = "replication";
+  static final MetricSpec EXTRA_READS = metric("extra-reads", "Extra replica reads per get", "", Direction.LOWER);
+  static final MetricSpec BUSY = metric("busy", "Time in background work, per node", "%", Direction.NONE);
+  static final MetricSpec OVERLAP = metric("overlap", "Overlap of background work between nodes", "%", Direction.LOWER);
+
+  private static final Key<Boolean> ON = Key.bool(NAME + ".report", false,
+      "report extra replica reads and the overlap of background work; always on with another read policy or jitter")
+      .onlyOn(kind -> !kind.isBare() && !kind.isExternal()).with(Key.Trait.SWITCH);
+  private static final String NOTE = "Extra reads are those beyond the quorum. Overlap: while one node flushes, "
+      + "compacts, merges or collects, the share of that time in which a given other node does too. For independent "
+      + "nodes it equals their time in background work.";
+
+  private static MetricSpec metric(String key, String title, String unit, Direction direction) {
+    return MetricSpec.of(NAME + "." + key, title, unit, direction, MetricKind.TIMED);
+  }
+
+  @Override
+  public String name() {
+    return NAME;
+  }
+
+  @Override
+  public List<MetricSpec> metrics() {
+    return List.of(EXTRA_READS, BUSY, OVERLAP);
+  }
+
+  @Override
+  public List<Key<?>> keys() {
+    return List.of(ON);
+  }
+
+  @Override
+  public Optional<Probe> open(StudyContext context) {
+    Configuration settings = context.settings();
+    boolean isWanted = ON.in(settings) || StoreKeys.JITTER.isOn(settings)
+        || !StoreKeys.READ_POLICY.in(settings).equals(StoreKeys.READ_POLICY.defaultText());
+    return isWanted && !settings.target().isBare() && !settings.target().isExternal()
+        ? Optional.of(new ReplicationProbe(context))
+        : Optional.empty();
+  }
+
+  @Override
+  public List<MetricValue> derive(Cell cell, Map<String, Double> observations) {
+    List<Phase> measured = cell.phases().stream().filter(Phase::isMeasured).toList();
+    Double nodes = observations.get(ReplicationProbe.NODES);
+    if (nodes == null || measured.isEmpty()) {
+      return List.of();
+    }
+    Phase phase = measured.getLast();
+    BackgroundOverlap overlap = BackgroundOverlap.of(
+        cell.events(), nodes.intValue(), phase.beginSeconds(), phase.beginSeconds() + phase.durationSeconds());
+    double extraReads = observations.getOrDefault(ReplicationProbe.EXTRA_READS, Double.NaN);
+    return List.of(
+        new MetricValue(EXTRA_READS, extraReads / observations.getOrDefault(ReplicationProbe.READS, Double.NaN)),
+        new MetricValue(BUSY, 100 * overlap.busyShare()),
+        new MetricValue(OVERLAP, 100 * overlap.overlapShare()));
+  }
+
+  @Override
+  public StudyView present(StoredRun run, List<CellSummary> summaries) {
+    List<QuorumTail> tails = QuorumTail.of(summaries);
+    List<StudyView.Block> blocks = new ArrayList<>(tails.stream().map(QuorumTail::chart).toList());
+    blocks.add(new StudyView.MetricTable("Read tail, extra reads and background work", summaries, List.of(
+        Metric.READ_P99, Metric.REPLICA_READ_P99, Metric.stored(EXTRA_READS), Metric.stored(BUSY),
+        Metric.stored(OVERLAP))));
+    blocks.add(new StudyView.Note(NOTE));
+    String finding = tails.stream().map(QuorumTail::sentence).collect(Collectors.joining(" "));
+    return new StudyView(NAME, "Replication", finding, !tails.isEmpty(), blocks);
+  }
+}
