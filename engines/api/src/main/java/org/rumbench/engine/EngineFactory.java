@@ -72,6 +72,12 @@ public interface EngineFactory {
     return Set.of();
   }
 
+  /// The options as they will run, for the plan. A design whose library reads options of the user's may try them here,
+  /// and refuse them with an [IllegalArgumentException] before any cell runs.
+  default EffectiveOptions effectiveOptions(EngineOptions options) {
+    return new EffectiveOptions(options.texts(), List.of());
+  }
+
   /// What the design should cost with these options, computed from its own model. Pure, and as slow as the model: do
   /// not call it on a thread that serves requests. Empty when the design has no model, or none for this much data.
   default Optional<Forecast> forecast(EngineOptions options, DataProfile data) {

@@ -55,6 +55,11 @@ public final class FileReads {
         && cell.comparable(Layer.ENGINE).map(Amplification::read).map(ReadAmplification::sourcesPerRead).orElse(0.0) > 0);
   }
 
+  /// Whether the bytes are an external engine's count of direct reads, which lacks the whole pages that ours count.
+  static boolean omitAlignment(Cell cell) {
+    return cell.hasMark(MarkKind.OWN_COUNTERS) && cell.storage().equals("direct-reads");
+  }
+
   /// Whether only the kernel counted the engine's reads, which it cannot tell apart.
   private static boolean lackPurpose(Cell cell) {
     return cell.ledger().stream().flatMap(each -> each.rows().stream()).anyMatch(row -> row.purpose().equals(PAGES));

@@ -139,7 +139,9 @@ public final class Metric {
   /// File bytes read by a point read of an engine.
   public static final Metric FILE_BYTES = core("file-bytes",
       "Read amplification, engine: file bytes per get", "B", LOWER, COUNT,
-      cell -> FileReads.perGet(cell, LedgerRow::readRequestedBytes));
+      cell -> FileReads.omitAlignment(cell)
+          ? OptionalDouble.empty()
+          : FileReads.perGet(cell, LedgerRow::readRequestedBytes));
   /// File bytes that an engine reads before it takes a write; 0 where writes are blind.
   public static final Metric READ_BEFORE_WRITE = core("read-before-write",
       "Read before write, engine: file bytes per write", "B", LOWER, COUNT,
@@ -156,7 +158,9 @@ public final class Metric {
   /// File bytes read per byte returned by an engine.
   public static final Metric READ_BYTES = core("read-bytes",
       "Read amplification, engine: bytes read per byte returned", "×", LOWER, COUNT,
-      cell -> reads(cell, ReadAmplification::transferredOverReturnedRatio));
+      cell -> FileReads.omitAlignment(cell)
+          ? OptionalDouble.empty()
+          : reads(cell, ReadAmplification::transferredOverReturnedRatio));
   /// Space amplification of the engines after the work that is the same for every design: one point of a sawtooth.
   public static final Metric ENGINE_SPACE = core("engine-space",
       "Space amplification, engine, final", "×", LOWER, COUNT,

@@ -58,8 +58,18 @@ public record RunAnswer(
     String details = Stream.of(new PairedFinding(run, answer.metrics).sentences(), answer.details,
         goals.isEmpty() ? "" : GoalRow.tally(goals)).filter(each -> !each.isEmpty()).collect(Collectors.joining(" "));
     return new RunAnswer(answer.sentence, details.strip(),
-        Stream.of(failures(run, answer), importWarnings(run), driverLimit(run, answer), answer.warnings.stream()).flatMap(each -> each).distinct().toList(), answer.metrics, answer.comparison,
-        answer.chart, answer.study);
+        Stream.of(failures(run, answer), importWarnings(run), driverLimit(run, answer), answer.warnings.stream(),
+            scarcePercentiles(run)).flatMap(each -> each).distinct().toList(),
+        answer.metrics, answer.comparison, answer.chart, answer.study);
+  }
+
+  private static Stream<String> scarcePercentiles(RunRecord run) {
+    Stream<Metric> named = Optional.ofNullable(run.experiment().answer()).stream()
+        .flatMap(each -> each.metrics().stream())
+        .flatMap(key -> MetricCatalogue.find(MetricCatalogue.of(run), key).stream());
+    List<CellSummary> summaries = CellSummary.of(run);
+    return Stream.concat(named, Headlines.of(run).stream())
+        .flatMap(metric -> ScarcePercentiles.warning(metric, summaries).stream());
   }
 
   private static Stream<String> importWarnings(RunRecord run) {

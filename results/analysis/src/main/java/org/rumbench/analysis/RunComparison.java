@@ -2,6 +2,7 @@ package org.rumbench.analysis;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.rumbench.analysis.FigureChange.Verdict;
@@ -38,8 +39,13 @@ public record RunComparison(
 
   /// The same; with `isAll`, every metric of the catalogue that has a direction.
   public static RunComparison of(RunRecord base, RunRecord candidate, boolean isAll) {
+    return of(base, candidate, isAll, Set.of());
+  }
+
+  /// The same where the `varied` settings are the change under test, so that they do not make the runs incomparable.
+  public static RunComparison of(RunRecord base, RunRecord candidate, boolean isAll, Set<String> varied) {
     List<PointPair> common = PointPair.of(base, candidate);
-    List<SetupDifference> all = SetupDifference.of(base, candidate, common);
+    List<SetupDifference> all = SetupDifference.of(base, candidate, common, varied);
     List<SetupDifference> differences = all.stream().filter(each -> !each.isDefault()).toList();
     List<Metric> metrics = ComparedMetrics.of(base, candidate, isAll);
     List<FigurePair> pairs = common.stream()

@@ -36,6 +36,7 @@ public record SetupDifference(String name, @Nullable String base, @Nullable Stri
   private static final String ENGINE = "engine.";
   private static final String CLUSTER = "cluster.";
   private static final String JVM = "jvm.";
+  private static final String JVM_FLAGS = "JVM flags";
   private static final double GIB = 1 << 30;
 
   /// Settings that change no metric.
@@ -56,8 +57,8 @@ public record SetupDifference(String name, @Nullable String base, @Nullable Stri
     return text == null ? "unknown" : text.isEmpty() ? "none" : text;
   }
 
-  /// The differences that matter to what two runs have in common.
-  static List<SetupDifference> of(RunRecord base, RunRecord candidate, List<PointPair> common) {
+  /// The differences that matter to what two runs have in common, apart from the `varied` settings.
+  static List<SetupDifference> of(RunRecord base, RunRecord candidate, List<PointPair> common, Set<String> varied) {
     List<SetupDifference> all = new ArrayList<>();
     boolean isSimulated = common.stream().allMatch(PointPair::isSimulated);
     boolean isBare = common.stream().allMatch(PointPair::isOfBareEngine);
@@ -65,6 +66,7 @@ public record SetupDifference(String name, @Nullable String base, @Nullable Stri
     Set<String> keys = new TreeSet<>(base.provenance().configuration().keySet());
     keys.addAll(candidate.provenance().configuration().keySet());
     keys.removeAll(WITHOUT_EFFECT);
+    keys.removeAll(varied);
     keys.removeIf(key -> isSwept(base, key) && isSwept(candidate, key));
     keys.removeIf(key -> key.startsWith(ENGINE) && engines.stream().noneMatch(key::startsWith));
     keys.removeIf(key -> key.startsWith(CLUSTER) && isBare && !OF_BARE_ENGINES.contains(key));
@@ -82,6 +84,7 @@ public record SetupDifference(String name, @Nullable String base, @Nullable Stri
     if (!isSimulated) {
       addMachines(all, base.provenance(), candidate.provenance());
     }
+    all.removeIf(each -> each.name.equals(JVM_FLAGS) && varied.stream().anyMatch(key -> key.startsWith(JVM)));
     addWork(all, common);
     return List.copyOf(all);
   }
@@ -147,7 +150,7 @@ public record SetupDifference(String name, @Nullable String base, @Nullable Stri
     add(all, "Java", base.javaVersion(), candidate.javaVersion());
     // Most flags follow from settings that are already listed.
     if (all.stream().noneMatch(each -> each.name.startsWith(JVM))) {
-      add(all, "JVM flags", flags(base, candidate), flags(candidate, base));
+      add(all, JVM_FLAGS, flags(base, candidate), flags(candidate, base));
     }
   }
 

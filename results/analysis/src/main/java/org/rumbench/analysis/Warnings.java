@@ -62,6 +62,7 @@ public final class Warnings {
       case EMPTY_STORE -> "Measured on a nearly empty store";
       case MISSED_WRITES -> "Missed writes, so less work was done";
       case COPIES_DIFFER -> "Replicas differed at the end";
+      case UNCOUNTED_WRITES -> "Too low, the engine did not count all that it wrote";
       case PARTIAL -> "Interrupted";
       case FAILED -> "Failed";
       case NO_BACKGROUND, OWN_COUNTERS, PROFILED, SHARE, NOT_APPLICABLE -> "Warning, " + words(List.of(kind));
@@ -85,6 +86,7 @@ public final class Warnings {
       // The excess memory is itself a valid result; what it bought is not.
       case OVER_BUDGET -> !metric.key().contains("memory");
       case EMPTY_STORE -> isInScope;
+      case UNCOUNTED_WRITES -> metric.key().matches("((engine|cluster|table)-|frontier\\.)write.*");
       case OWN_COUNTERS -> !metric.isTimed();
       case MISSED_WRITES, COPIES_DIFFER, PROFILED, SHARE, PARTIAL, NOT_APPLICABLE, FAILED -> true;
     };

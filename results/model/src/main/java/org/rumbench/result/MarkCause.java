@@ -8,6 +8,8 @@ public enum MarkCause {
   TOO_FEW_WRITES,
   /// A phase ended by time, so that faster designs wrote more.
   UNEQUAL_WRITES,
+  /// The harness forced most flushes before the write buffer was full.
+  FORCED_FLUSHES,
   /// Compaction fell behind the writes.
   BACKLOG,
   /// The store's JVM was still compiling.

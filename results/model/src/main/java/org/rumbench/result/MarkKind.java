@@ -35,5 +35,7 @@ public enum MarkKind {
   /// Amplification, or the metrics of a study, did not settle: too little was written, or compaction fell behind.
   UNSETTLED,
   /// A closed loop was too short to show whether its throughput drifts.
-  TOO_SHORT
+  TOO_SHORT,
+  /// An external engine's own counters miss much of what the kernel saw it write.
+  UNCOUNTED_WRITES
 }

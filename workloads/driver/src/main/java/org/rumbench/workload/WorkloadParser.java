@@ -17,7 +17,7 @@ import org.rumbench.workload.RecordShape.FieldLengths;
 /// Settings: `workload.records` and `workload.operations` replace `recordcount` and `operationcount` (`insertstart` and
 /// `insertcount` of the file are then ignored); `workload.distribution` replaces `requestdistribution` by a
 /// [RequestDistribution] name; `workload.update` is an [UpdateMode]; `workload.valueCompressibility` is 0..1;
-/// `workload.keyBytes` is the length of every key, 14..22, or 0 for YCSB's names; `workload.absentShare` is the share
+/// `workload.keyBytes` is the length of every key, 14..204, or 0 for YCSB's names; `workload.absentShare` is the share
 /// of the reads, 0..1, that ask for keys that no record has; `workload.ycsb.NAME` replaces any property of the file.
 /// Defaults are CoreWorkload's. Properties of our own, in addition to YCSB's: `deleteproportion`, `deleteorder`
 /// (`oldest` or `request`), and the inline histogram `fieldlengthblock` and `fieldlengthweights`, which the loader puts

@@ -10,7 +10,7 @@ import org.rumbench.engine.DataProfile;
 import org.rumbench.engine.cost.Costs;
 import org.rumbench.engine.cost.Popularity;
 import org.rumbench.engine.cost.Traffic;
-import org.rumbench.harness.cell.WarmUp;
+import org.rumbench.harness.plan.WarmUp;
 import org.rumbench.workload.OperationType;
 import org.rumbench.workload.RecordShape;
 import org.rumbench.workload.WorkloadSpec;

@@ -21,6 +21,7 @@ import org.rumbench.harness.plan.Engines;
 import org.rumbench.harness.plan.Levels;
 import org.rumbench.harness.plan.PhasePlan;
 import org.rumbench.harness.plan.Share;
+import org.rumbench.harness.plan.WarmUp;
 import org.rumbench.harness.targets.EventLog;
 import org.rumbench.harness.targets.NodeSample;
 import org.rumbench.result.AcceptedOrigin;
@@ -328,15 +329,28 @@ final class CellAssembly {
       all.add(sharedLoad.mark());
     }
     if (!points.isEmpty()) {
+      Cell measured = cell(counted, ledger, amplifications, space, memory, events, all);
       // A warm-up waits for compaction as it goes, so only a window that ends with the drain can have a backlog.
       EnoughWrites.mark(results, spec).or(() -> Optional.ofNullable(points.getLast().metered)
           .filter(_ -> points.getLast().name.equals(Amplification.SETTLED)).flatMap(EnoughWrites::backlog))
+          .or(() -> ForcedFlushes.mark(measured, waits()))
           .ifPresent(all::add);
+      if (measured.hasMark(MarkKind.OWN_COUNTERS) && !isOutside && !settings.text("durability").equals("synced")) {
+        UncountedWrites.mark(counted, ledger).ifPresent(all::add);
+      }
     }
     Cell cell = studies.record(cell(counted, ledger, amplifications, space, memory, events, all), timeline);
     hasFailed |= cell.hasMark(MarkKind.FAILED);
     return new CellResult(
         cell.withMarks(Stream.concat(cell.marks().stream(), Marks.of(cell).stream()).toList()), timeline);
+  }
+
+  /// How often the window of the amplification waits for background work.
+  private long waits() {
+    long operations = WarmUp.operations(settings, order.phases(), spec);
+    return operations > 0
+        ? WarmUp.slices(operations).size()
+        : 1 + order.phases().stream().filter(phase -> settings.booleanOf(phase.name() + PhasePlan.SETTLE)).count();
   }
 
   /// One of several drivers knows neither all writes nor all live data.

@@ -28,6 +28,7 @@ import org.rumbench.harness.plan.PhaseWork;
 import org.rumbench.harness.plan.PlannedCell;
 import org.rumbench.harness.plan.Share;
 import org.rumbench.harness.plan.Turns;
+import org.rumbench.harness.plan.WarmUp;
 import org.rumbench.harness.processes.ProcessTarget;
 import org.rumbench.harness.targets.CellTime;
 import org.rumbench.harness.targets.MeasuredTarget;

@@ -5,6 +5,7 @@ import java.util.Optional;
 import org.rumbench.harness.plan.PlannedCell;
 import org.rumbench.harness.plan.StudyPlan;
 import org.rumbench.harness.plan.StudyPlan.Need;
+import org.rumbench.harness.plan.WarmUp;
 import org.rumbench.result.Mark;
 import org.rumbench.result.MarkKind;
 import org.rumbench.result.Phase;

@@ -8,6 +8,7 @@ import org.rumbench.harness.plan.PhasePlan;
 import org.rumbench.harness.plan.PlannedCell;
 import org.rumbench.harness.plan.StudyPlan;
 import org.rumbench.harness.plan.TargetKind;
+import org.rumbench.harness.plan.WarmUp;
 import org.rumbench.result.LedgerSection;
 import org.rumbench.result.Phase;
 import org.rumbench.workload.WorkloadSpec;

@@ -62,11 +62,11 @@ final class AdviseCommand implements Callable<Integer> {
   @Option(names = "--trace", paramLabel = "FILE", description = "An imported trace, to which the workload is fitted.")
   private @Nullable Path trace;
 
-  @Option(names = "--reads", paramLabel = "SHARE", description = "Fraction of reads, such as 0.8, or a percentage.")
+  @Option(names = "--reads", paramLabel = "SHARE", description = WorkloadOptions.READS)
   private @Nullable String reads;
 
   @Option(names = "--value-bytes", paramLabel = "SIZE", converter = QuantityOptions.Bytes.class,
-      description = "Size of a value; updates replace it blindly.")
+      description = WorkloadOptions.VALUE_BYTES)
   private @Nullable Integer valueBytes;
 
   @Option(names = "--key-bytes", paramLabel = "SIZE", converter = QuantityOptions.Bytes.class,
@@ -167,11 +167,10 @@ final class AdviseCommand implements Callable<Integer> {
       given.put("workload.spec", workload);
     }
     if (reads != null) {
-      given.put(YCSB + "readproportion", share(reads));
+      given.put(YCSB + "readproportion", WorkloadOptions.share(reads));
     }
     if (valueBytes != null) {
-      given.putAll(Map.of(YCSB + "fieldcount", "1", YCSB + "fieldlength", valueBytes.toString(),
-          YCSB + "fieldlengthdistribution", "constant", "workload.update", "whole-record"));
+      given.putAll(WorkloadOptions.ofValueBytes(valueBytes));
     }
     if (keyBytes != null) {
       given.put("workload.keyBytes", keyBytes.toString());
@@ -191,7 +190,8 @@ final class AdviseCommand implements Callable<Integer> {
     Question question = Question.of(dataBytes, memoryBytes, diskBytes, given, notes);
     if (reads != null && ExperimentPlan.workload(question.plan().base()).mix().shareOf(OperationType.READ) == 1) {
       // The workload has no other operation that could take the rest.
-      given.putIfAbsent(YCSB + "updateproportion", BigDecimal.ONE.subtract(new BigDecimal(share(reads))).toPlainString());
+      given.putIfAbsent(YCSB + "updateproportion",
+          BigDecimal.ONE.subtract(new BigDecimal(WorkloadOptions.share(reads))).toPlainString());
       question = Question.of(dataBytes, memoryBytes, diskBytes, given, notes);
     }
     return question.at(rate == null ? 0 : rate);
@@ -203,16 +203,6 @@ final class AdviseCommand implements Callable<Integer> {
     } catch (IllegalArgumentException e) {
       throw new UserException(String.valueOf(e.getMessage()));
     }
-  }
-
-  private static String share(String text) {
-    if (text.matches("[0-9]*\\.?[0-9]+ ?%?")) {
-      BigDecimal share = new BigDecimal(text.replace("%", "").strip()).movePointLeft(text.endsWith("%") ? 2 : 0);
-      if (share.compareTo(BigDecimal.ONE) <= 0) {
-        return share.toPlainString();
-      }
-    }
-    throw new UserException("--reads " + text + ": write a fraction such as 0.8, or a percentage such as 80%");
   }
 
   private static double size(String option, String text, String min, String max) {

@@ -4,9 +4,18 @@ import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.Callable;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.rumbench.analysis.RunComparison;
+import org.rumbench.analysis.SetupDifference;
 import org.rumbench.harness.UserException;
 import org.rumbench.harness.run.ComparisonTable;
 import org.rumbench.report.ComparisonPage;
@@ -43,6 +52,10 @@ final class CompareCommand implements Callable<Integer> {
       description = "Judge every metric that has a direction, not only headline, goal and study metrics.")
   private boolean isAll;
 
+  @Option(names = "--vary", paramLabel = "KEY",
+      description = "A setting whose change is under test, such as engine.*.library; may be repeated.")
+  private List<String> vary = new ArrayList<>();
+
   @Option(names = {"-o", "--output"}, paramLabel = "FILE", description = "Also write the comparison as an HTML page.")
   private @Nullable Path output;
 
@@ -54,7 +67,9 @@ final class CompareCommand implements Callable<Integer> {
   public Integer call() throws IOException {
     RunRecord first = load(base);
     RunRecord second = load(candidate);
-    RunComparison comparison = RunComparison.of(first, second, isAll);
+    Set<String> varied = new TreeSet<>();
+    vary.forEach(key -> varied.addAll(keysOf(key, first, second)));
+    RunComparison comparison = RunComparison.of(first, second, isAll, varied);
     if (comparison.changes().isEmpty()) {
       throw new UserException(base + " and " + candidate + " have " + comparison.summary());
     }
@@ -63,9 +78,26 @@ final class CompareCommand implements Callable<Integer> {
       Files.writeString(output, ComparisonPage.render(first, second, comparison));
     }
     PrintWriter out = spec.commandLine().getOut();
+    for (String key : varied) {
+      SetupDifference change = new SetupDifference(
+          key, first.provenance().configuration().get(key), second.provenance().configuration().get(key), false);
+      if (!Objects.equals(change.base(), change.candidate())) {
+        out.println("varied: " + change.words());
+      }
+    }
     out.print(ComparisonTable.render(first, second, comparison));
     out.flush();
     return comparison.isWorse() ? REGRESSION : isStrict && !comparison.isDecided() ? UNDECIDED : 0;
+  }
+
+  /// In `pattern`, `*` stands for any design.
+  private static List<String> keysOf(String pattern, RunRecord first, RunRecord second) {
+    String regex = Stream.of(pattern.split("\\*", -1)).map(Pattern::quote).collect(Collectors.joining("[^.]+"));
+    List<String> keys = Stream.of(first, second).flatMap(run -> run.provenance().configuration().keySet().stream())
+        .filter(key -> key.matches(regex)).toList();
+    UserException.require(!keys.isEmpty(),
+        "--vary " + pattern + ": neither run has this setting; see ./rumbench settings");
+    return keys;
   }
 
   private static RunRecord load(String run) {

@@ -9,6 +9,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SequencedMap;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.rumbench.analysis.StudyView;
 import org.rumbench.harness.UserException;
@@ -24,6 +25,8 @@ import org.rumbench.study.Studies;
 /// A directory for a static host: `index.html`, and a directory for each run with its report and data. All links are relative.
 final class ReportSite {
   private static final String INDEX = "index.html";
+  /// What a branch for GitHub Pages has before its first site.
+  private static final Set<String> HOSTING_FILES = Set.of(".git", ".nojekyll", "CNAME");
   /// Marks a directory whose files may be replaced.
   private static final String MARKER = ".rumbench-site";
 
@@ -78,7 +81,7 @@ final class ReportSite {
       return Files.notExists(site);
     }
     try (Stream<Path> files = Files.list(site)) {
-      return files.findAny().isEmpty();
+      return files.allMatch(file -> HOSTING_FILES.contains(String.valueOf(file.getFileName())));
     }
   }
 

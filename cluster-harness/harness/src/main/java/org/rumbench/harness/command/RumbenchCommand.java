@@ -1,6 +1,7 @@
 package org.rumbench.harness.command;
 
 import java.io.PrintWriter;
+import java.util.stream.Stream;
 import org.rumbench.harness.UserException;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -93,7 +94,8 @@ public final class RumbenchCommand implements Runnable {
       }
       return new CommandLine.RunLast().execute(parsed);
     });
-    return line.execute(arguments);
+    return line.execute(
+        line.isExpandAtFiles() ? Stream.of(arguments).map(ArgumentFiles::inUtf8).toArray(String[]::new) : arguments);
   }
 
   /// What is wrong with the arguments, in one line.

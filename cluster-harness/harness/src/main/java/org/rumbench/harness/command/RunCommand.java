@@ -3,8 +3,10 @@ package org.rumbench.harness.command;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import org.rumbench.harness.UserException;
+import org.rumbench.harness.plan.DataSize;
 import org.rumbench.harness.run.ExperimentRun;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -24,9 +26,40 @@ final class RunCommand extends MeasuringCommand {
           + "repeats.")
   private @Nullable String resumed;
 
+  @Option(names = "--value-bytes", paramLabel = "SIZE", converter = QuantityOptions.Bytes.class,
+      description = WorkloadOptions.VALUE_BYTES)
+  private @Nullable Integer valueBytes;
+
+  @Option(names = "--reads", paramLabel = "SHARE", description = WorkloadOptions.READS + " The rest are updates.")
+  private @Nullable String reads;
+
+  @Option(names = "--data", paramLabel = "SIZE", description = "Live keys and values per node, such as 2GB.")
+  private @Nullable String data;
+
+  @Option(names = "--require-goals", description = "Exit with code 1 unless every goal of the experiment is met.")
+  private boolean requiresGoals;
+
   @Override
   String invocation() {
-    return resumed == null ? "run " + typed(experiment()) : "run --resume " + typed(resumed);
+    return (resumed == null ? "run " + typed(experiment()) : "run --resume " + typed(resumed))
+        + (valueBytes == null ? "" : " --value-bytes " + valueBytes)
+        + (reads == null ? "" : " --reads " + typed(reads))
+        + (data == null ? "" : " --data " + typed(data));
+  }
+
+  @Override
+  Map<String, String> implied() {
+    Map<String, String> settings = new TreeMap<>();
+    if (valueBytes != null) {
+      settings.putAll(WorkloadOptions.ofValueBytes(valueBytes));
+    }
+    if (reads != null) {
+      settings.putAll(WorkloadOptions.ofReads(reads));
+    }
+    if (data != null) {
+      settings.put(DataSize.BYTES.name(), data);
+    }
+    return settings;
   }
 
   @Override
@@ -41,6 +74,7 @@ final class RunCommand extends MeasuringCommand {
   @Override
   int measure(ExperimentRun run, Map<String, String> given, @Nullable Path out)
       throws IOException, InterruptedException {
+    run.setRequiresGoals(requiresGoals);
     if (resumed == null) {
       return run.run(experiment(), given, out);
     }

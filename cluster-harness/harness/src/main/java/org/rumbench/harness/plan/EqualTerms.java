@@ -7,6 +7,7 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -31,8 +32,9 @@ public final class EqualTerms {
     Map<String, Set<OptionSpec.Kind>> kinds = new TreeMap<>();
     Engines.all().stream().filter(design -> designs.contains(design.name())).flatMap(design -> design.options().stream())
         .forEach(option -> kinds.computeIfAbsent(option.name(), _ -> new HashSet<>()).add(option.kind()));
+    Map<String, SortedMap<String, String>> effective = new TreeMap<>();
     for (String design : designs) {
-      EngineOptions options = new EngineOptions(optionsOf(design, settings));
+      EngineOptions options = new EngineOptions(effective.computeIfAbsent(design, _ -> inEffect(design, settings)));
       options.texts().keySet().forEach(name -> byOption.computeIfAbsent(name, _ -> new LinkedHashMap<>())
           .computeIfAbsent(valueOf(options, name), _ -> new ArrayList<>()).add(design));
     }
@@ -41,7 +43,8 @@ public final class EqualTerms {
       // Options of different kinds only share a name.
       if (groups.size() > 1 && kinds.getOrDefault(name, Set.of()).size() <= 1) {
         parts.add(groups.values().stream()
-            .map(group -> optionsOf(group.getFirst(), settings).get(name) + " (" + String.join(", ", group) + ")")
+            .map(group -> Objects.requireNonNull(effective.get(group.getFirst())).get(name) + " ("
+                + String.join(", ", group) + ")")
             .collect(Collectors.joining(", ", name + " ", "")));
       }
     });
@@ -50,6 +53,12 @@ public final class EqualTerms {
 
   private static SortedMap<String, String> optionsOf(String design, Configuration settings) {
     return settings.under(Settings.ENGINE_PREFIX + design + ".");
+  }
+
+  private static SortedMap<String, String> inEffect(String design, Configuration settings) {
+    return Engines.all().stream().filter(each -> each.name().equals(design) && !settings.target().isExternal())
+        .map(each -> StoreSettings.effectiveOptions(each, settings).texts()).findFirst()
+        .orElse(optionsOf(design, settings));
   }
 
   /// Equal for `1m` and `1024k`, and for `2` and `2.0`.
@@ -64,6 +73,7 @@ public final class EqualTerms {
 
   static List<String> notices(ExperimentFile experiment, List<EngineFactory> factories, List<PlannedPoint> points) {
     Set<String> notices = new LinkedHashSet<>();
+    Map<String, Set<String>> designsByNotice = new LinkedHashMap<>();
     for (EngineFactory design : factories) {
       List<PlannedPoint> own = points.stream()
           .filter(point -> point.designs().contains(design.name()) && !point.configuration().target().isExternal()).toList();
@@ -74,7 +84,10 @@ public final class EqualTerms {
         notices.add("the points change nothing for " + design.name() + ": they set none of its options");
       }
       own.forEach(point -> addUnset(experiment, design, point, notices));
+      own.stream().flatMap(point -> StoreSettings.effectiveOptions(design, point.configuration()).notices().stream())
+          .forEach(notice -> designsByNotice.computeIfAbsent(notice, _ -> new LinkedHashSet<>()).add(design.name()));
     }
+    designsByNotice.forEach((notice, designs) -> notices.add(String.join(", ", designs) + ": " + notice));
     return List.copyOf(notices);
   }
 
@@ -109,11 +122,14 @@ public final class EqualTerms {
     ExternalEngines.unequalMemory(design, point.configuration()).ifPresent(notices::add);
     Set<String> unused = design.unusedOptions(new EngineOptions(point.configuration().under(Settings.ENGINE_PREFIX + design.name() + ".")));
     if (!Collections.disjoint(unused, scaled)) {
-      notices.add(design.name() + " takes its sizes from its own file, so only its cache follows the memory budget");
+      notices.add(design.name() + " takes "
+          + String.join(", ", scaled.stream().filter(unused::contains).sorted().toList())
+          + " from its own file or extra, so the memory budget does not hold for it");
     }
     if (SpaceLadders.of(design).getOrDefault(point.configuration().longOf(SpaceLadders.KEY), Map.of()).keySet().stream()
         .anyMatch(unused::contains)) {
-      throw new UserException(SpaceLadders.KEY + " changes nothing for " + design.name() + " with its own file; sweep its option extra");
+      throw new UserException(SpaceLadders.KEY + " changes nothing for " + design.name()
+          + ", whose own file or extra sets the same options; sweep extra instead");
     }
     List<String> setForRivals = new ArrayList<>();
     List<String> unscaled = new ArrayList<>();

@@ -128,7 +128,7 @@ final class ExperimentReader {
     node.map().forEach((name, value) -> {
       String key = Settings.keyOf(prefix + name);
       // An empty group such as `cluster: {}` sets nothing; an empty map under any other key is of the wrong shape.
-      if (value.isMap() && (!value.map().isEmpty() || GROUP.matcher(key).matches())) {
+      if (value.isMap() && !value.isMix() && (!value.map().isEmpty() || GROUP.matcher(key).matches())) {
         addLeaves(key + ".", value, leaves);
       } else if (leaves.put(key, value) != null) {
         throw new UserException(value.where() + ": " + key + " is set twice, in different spellings; keep one");
@@ -254,7 +254,7 @@ final class ExperimentReader {
       YamlValue value = node.get(field);
       String text = setting.defaultValue();
       if (!value.settingText().isEmpty()) {
-        text = setting.checked(value.text(), value.where());
+        text = setting.checked(value.settingText(), value.where());
         // The other fields become the defaults of the phase's settings.
         Layer layer = field.equals("mix") || field.equals("overwrites") ? Layer.SETTINGS : Layer.PHASE;
         assignments.add(new Assignment(setting.key(), text, layer, value.where()));

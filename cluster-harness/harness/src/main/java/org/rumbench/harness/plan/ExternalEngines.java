@@ -27,6 +27,11 @@ public final class ExternalEngines {
     return key.matches(Settings.ENGINE_PREFIX + ".*\\.(" + LIBRARY + "|optionsFile)");
   }
 
+  static String located(Path experiment, String file) {
+    Path beside = experiment.resolveSibling(file);
+    return !Files.exists(Path.of(file)) && Files.isRegularFile(beside) ? beside.toString() : file;
+  }
+
   /// The name and digest of each such file of the cells, so that a resumed run notices a change.
   public static String files(List<PlannedCell> cells) {
     return cells.stream().flatMap(cell -> cell.configuration().texts().entrySet().stream())

@@ -122,7 +122,7 @@ final class LocalSettings {
   }
 
   private static YamlValue settings(YamlValue node, BinaryOperator<String> change) {
-    return flattened(node).mapEntries((key, value) -> value.withText(change.apply(key, value.text())));
+    return flattened(node).mapEntries((key, value) -> value.withText(change.apply(key, value.settingText())));
   }
 
   private static YamlValue flattened(YamlValue node) {

@@ -6,7 +6,6 @@ import java.util.Set;
 import java.util.TreeMap;
 import org.rumbench.engine.EngineFactory;
 import org.rumbench.harness.UserException;
-import org.rumbench.workload.WorkloadSpec;
 
 /// The memory budget of a node, and the settings that follow from it.
 public final class MemoryBudget {
@@ -52,19 +51,12 @@ public final class MemoryBudget {
           .forEach((name, text) -> derived.put(Settings.ENGINE_PREFIX + design.name() + "." + name, text));
     }
     derived.keySet().removeAll(explicit);
-    if (derivesRecords) {
-      derived.put(RECORDS, Long.toString(records(settings)));
-    }
-    return settings.with(derived);
+    Configuration scaled = settings.with(derived);
+    return derivesRecords ? DataSize.withBytes(scaled, settings.doubleOf(RATIO) * bytes(settings)) : scaled;
   }
 
-  private static long records(Configuration settings) {
-    WorkloadSpec spec = ExperimentPlan.workload(settings);
-    double recordBytes = spec.loadedBytes() / (double) spec.insertCount();
-    return (long) Math.ceil(settings.doubleOf(RATIO) * bytes(settings) * nodesPerCopy(settings) / recordBytes);
-  }
-
-  static double nodesPerCopy(Configuration settings) {
+  /// Over how many nodes one copy of the data is spread.
+  public static double nodesPerCopy(Configuration settings) {
     return settings.target().isBare() ? 1 : settings.doubleOf("cluster.nodes") / settings.doubleOf("cluster.replicas");
   }
 }

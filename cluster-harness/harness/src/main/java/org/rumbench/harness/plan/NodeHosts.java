@@ -26,7 +26,7 @@ public final class NodeHosts {
       .onlyOn(TargetKind::hasNodeProcesses).perRun("run each separately").with(Key.Trait.SWITCH);
   /// The hosts.
   public static final Key<String> HOSTS = launched("nodes.hosts",
-      "names or addresses of the nodes' hosts, one for each node, separated by commas; '-': all on this one");
+      "names or addresses of the nodes' hosts, one for each node, separated by commas or spaces; '-': all on this one");
   /// The directory on each host.
   public static final Key<String> DIRECTORY = launched("nodes.dir",
       "existing directory on each host, in which its node creates one for its files; '-': the temporary directory");
@@ -52,12 +52,23 @@ public final class NodeHosts {
     if (HOSTS.in(settings).equals(NONE)) {
       return Collections.nCopies(nodes, "127.0.0.1");
     }
-    List<String> hosts = Stream.of(HOSTS.in(settings).split(",", -1)).map(String::strip).toList();
+    List<String> hosts = named(settings);
     hosts.forEach(host -> UserException.require(HOST.matcher(host).matches(),
-        HOSTS + " has '" + host + "', which is no host name or address; a user name belongs in " + LAUNCH));
+        HOSTS + " has '" + host + "', which is no host name or address; "
+            + (host.contains("@") ? "a user name belongs in " + LAUNCH : "write out each name")));
     UserException.require(hosts.size() >= nodes,
         HOSTS + " names " + hosts.size() + " hosts for " + nodes + " nodes; add some, or lower cluster.nodes");
     return hosts.subList(0, nodes);
+  }
+
+  private static List<String> named(Configuration settings) {
+    return List.of(HOSTS.in(settings).strip().split("[,\\s]+", 0));
+  }
+
+  /// For the plan, which a run stores and which therefore names no host; empty if every host is used.
+  public static String notice(Configuration settings) {
+    int unused = isOn(settings) ? named(settings).size() - settings.intOf("cluster.nodes") : 0;
+    return unused > 0 ? "the last " + unused + " of " + HOSTS + " get no node; raise cluster.nodes to use them" : "";
   }
 
   /// The words of a node's command. Quotes keep spaces in a word; no shell reads them here.

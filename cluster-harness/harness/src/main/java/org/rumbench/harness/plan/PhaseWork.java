@@ -46,7 +46,10 @@ public final class PhaseWork {
   static OperationMix parse(String key, String text, OperationMix workload) {
     Map<String, Double> given = new HashMap<>();
     List<String> names = Stream.of(OperationType.values()).map(PhaseWork::nameOf).toList();
-    for (String part : text.split("\\s*[,;]\\s*|(?<=[0-9.])\\s+", -1)) {
+    // The names of YCSB's properties, and percentages, are weights too.
+    String plain = text.replaceAll("proportion(?=\\s*[=:])|(?<=[0-9.]) ?%", "")
+        .replace("readmodifywrite", "read-modify-write");
+    for (String part : plain.split("\\s*[,;]\\s*|(?<=[0-9.])\\s+", -1)) {
       Matcher share = SHARE.matcher(part);
       UserException.require(share.matches() && names.contains(share.group(1))
               && given.put(share.group(1), Double.valueOf(share.group(2))) == null,

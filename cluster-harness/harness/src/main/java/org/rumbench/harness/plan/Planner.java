@@ -104,7 +104,14 @@ final class Planner {
             .filter(set -> absentDesigns.stream()
                 .noneMatch(design -> set.getKey().startsWith(Settings.ENGINE_PREFIX + design + ".")))
             .map(set -> each.with(set.getKey(), settings.checked(set.getKey(), set.getValue(), each.origin()))))
+        .map(this::besideExperiment)
         .toList();
+  }
+
+  /// A file that the experiment names is looked for in the working directory, then beside the experiment.
+  private Assignment besideExperiment(Assignment value) {
+    boolean isOfFile = value.layer() != Layer.COMMAND_LINE && ExternalEngines.namesFile(value.key());
+    return isOfFile ? value.with(value.key(), ExternalEngines.located(experiment.path(), value.text())) : value;
   }
 
   private List<Assignment> assignments(List<Assignment> varied) {

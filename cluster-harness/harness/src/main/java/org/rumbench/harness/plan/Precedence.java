@@ -1,5 +1,6 @@
 package org.rumbench.harness.plan;
 
+import java.util.Comparator;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
@@ -55,9 +56,19 @@ final class Precedence {
     merged = Levels.effective(merged, written, required.keySet(), varied);
     merged = DeviceSettings.effective(merged, explicit.keySet());
     settings.checkRanges(merged);
+    if (DataSize.BYTES.isOn(merged) && !isSetLater(assignments, WorkloadSettings.RECORDS, DataSize.BYTES.name())) {
+      merged = DataSize.withBytes(merged, (double) DataSize.BYTES.in(merged));
+      explicit.put(WorkloadSettings.RECORDS, merged.text(WorkloadSettings.RECORDS));
+    }
     merged = AutoMemory.effective(merged, explicit.keySet());
     merged = ExternalEngines.effective(merged, explicit.keySet(), designs(assignments));
     merged = MemoryBudget.effective(merged, explicit.keySet(), settings.designs());
+    if (DataSize.FILL_TREE.in(merged) && !explicit.containsKey(WorkloadSettings.RECORDS)) {
+      merged = DataSize.fillingTrees(merged, designs(assignments));
+    }
+    if (DataSize.FILL_TREE.in(merged) && !explicit.containsKey(DataSize.OVERWRITES)) {
+      merged = DataSize.withWholeWarmUp(merged);
+    }
     merged = SpaceLadders.effective(merged, designs(assignments));
     merged = PhaseWork.effective(merged, Assignment.texts(assignments).keySet(), experiment.phases());
     if (!merged.target().isExternal()) {
@@ -71,6 +82,13 @@ final class Precedence {
       merged = extension.effective(merged, explicit);
     }
     return merged;
+  }
+
+  /// Whether `key` is set in the layer of `other`, or in a higher one.
+  private boolean isSetLater(List<Assignment> assignments, String key, String other) {
+    Layer layer = assignments.stream().filter(each -> each.key().equals(other)).map(Assignment::layer)
+        .max(Comparator.naturalOrder()).orElseThrow();
+    return layers(assignments, layer, Layer.COMMAND_LINE).containsKey(key);
   }
 
   /// The designs of the run; all, if neither `engines` nor the experiment names any.

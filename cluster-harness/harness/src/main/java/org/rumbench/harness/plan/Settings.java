@@ -72,7 +72,7 @@ public final class Settings {
       decimal("workload.valueCompressibility", "0",
           "fraction of value bytes that a compressor could remove, 0 to 1"),
       count("workload.keyBytes", 0,
-          "length of every key, 14 to 22 bytes, records scattered over the key space; 0: as YCSB names them"),
+          "length of every key, 14 to 204 bytes, records scattered over the key space; 0: as YCSB names them"),
       decimal("workload.absentShare", "0", "fraction of reads, 0 to 1, for keys that do not exist"),
       choice("workload.update", "read-modify-write", List.of("read-modify-write", "whole-record"),
           "read-modify-write: an update reads the record first; whole-record: a blind write"),
@@ -152,7 +152,7 @@ public final class Settings {
     Settings settings = new Settings(designs);
     Consumer<Key<?>> add = key -> settings.byKey.put(key.name(), key);
     Stream.of(FIXED, StoreKeys.ALL, TraceSettings.SETTINGS, MemoryBudget.SETTINGS, DeviceSettings.SETTINGS,
-        TopologySettings.SETTINGS, NodeHosts.SETTINGS).forEach(keys -> keys.forEach(add));
+        TopologySettings.SETTINGS, NodeHosts.SETTINGS, DataSize.SETTINGS).forEach(keys -> keys.forEach(add));
     List.of(AutoMemory.SETTING, NodeDirectories.SETTING, SpaceLadders.SETTING, Turns.SETTING).forEach(add);
     PlanExtension.ALL.forEach(extension -> extension.keys().forEach(add));
     phases.forEach(phase -> phase.keys().forEach(add));

@@ -14,6 +14,7 @@ import org.rumbench.cluster.SizeJitter;
 import org.rumbench.cluster.SlowReplicas;
 import org.rumbench.cluster.replica.JitteredOptions;
 import org.rumbench.cluster.version.VersionMode;
+import org.rumbench.engine.EffectiveOptions;
 import org.rumbench.engine.EngineFactory;
 import org.rumbench.engine.EngineOptions;
 import org.rumbench.harness.UserException;
@@ -73,6 +74,16 @@ public final class StoreSettings {
       }
       return options;
     } catch (IllegalArgumentException | ArithmeticException e) {
+      throw new UserException(prefix + ": " + e.getMessage());
+    }
+  }
+
+  /// A design's options as they will run; an external engine tries the user's own here.
+  public static EffectiveOptions effectiveOptions(EngineFactory design, Configuration settings) {
+    String prefix = Settings.ENGINE_PREFIX + design.name();
+    try {
+      return design.effectiveOptions(EngineOptions.of(design.options(), settings.under(prefix + ".")));
+    } catch (IllegalArgumentException e) {
       throw new UserException(prefix + ": " + e.getMessage());
     }
   }

@@ -5,6 +5,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BiFunction;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.rumbench.harness.UserException;
 
@@ -39,12 +40,23 @@ record YamlValue(
     return text().isEmpty() ? fallback : text();
   }
 
-  /// The value of a setting, where a list is probably meant as a sweep.
+  /// The value of a setting, where a list is probably meant as a sweep. A mix may be a map, and hosts a list.
   String settingText() {
+    if (entries != null && isMix()) {
+      return entries.entrySet().stream().map(each -> each.getKey() + "=" + each.getValue().text())
+          .collect(Collectors.joining(" "));
+    }
+    if (items != null && field.endsWith("nodes.hosts")) {
+      return String.join(",", texts());
+    }
     if (items != null) {
       throw new UserException(where() + ": " + field + " must be a single value; a list belongs under sweep");
     }
     return text();
+  }
+
+  boolean isMix() {
+    return field.endsWith(PhaseWork.MIX);
   }
 
   List<YamlValue> list() {

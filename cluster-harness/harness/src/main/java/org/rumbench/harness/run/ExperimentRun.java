@@ -16,7 +16,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.HdrHistogram.Histogram;
 import org.jspecify.annotations.Nullable;
+import org.rumbench.analysis.GoalRow;
 import org.rumbench.analysis.RunComparison;
+import org.rumbench.harness.UserException;
 import org.rumbench.harness.cell.CellLauncher;
 import org.rumbench.harness.machine.HiccupMeter;
 import org.rumbench.harness.machine.Home;
@@ -54,6 +56,7 @@ public final class ExperimentRun {
   private final PrintStream terminal;
   private final RunProgress progress = new RunProgress(System::nanoTime);
   private final CellLauncher launcher = CellLauncher.find();
+  private boolean requiresGoals;
   private boolean isBrief;
   private String next = "";
   private @Nullable StoredRun result;
@@ -136,10 +139,17 @@ public final class ExperimentRun {
     return comparison.isWorse() ? FAILED : status;
   }
 
+  /// Makes a goal that is not met a failure of the run.
+  public void setRequiresGoals(boolean isRequired) {
+    requiresGoals = isRequired;
+  }
+
   private int execute(RunStart start, @Nullable Path out) throws IOException, InterruptedException {
     ExperimentPlan plan = start.plan();
     Checkpoint checkpoint = start.checkpoint();
     CellObstacles.checkAnyApplies(plan);
+    UserException.require(!requiresGoals || !plan.experiment().goals().isEmpty(),
+        "--require-goals: " + plan.experiment().name() + " has no goals; add some to its file");
     next = plan.experiment().next();
     RunDirectories.checkSpace(plan);
     OutsideOptions.checkCollector();
@@ -204,7 +214,21 @@ public final class ExperimentRun {
     }
     StoredRun stored = published(pending, checkpoint);
     tell(stored, running);
-    return running.isInterrupted() ? INTERRUPTED : running.failures().isEmpty() ? statusOf(stored.record()) : FAILED;
+    if (running.isInterrupted()) {
+      return INTERRUPTED;
+    }
+    return running.failures().isEmpty() && (!requiresGoals || meetsGoals(stored)) ? statusOf(stored.record()) : FAILED;
+  }
+
+  /// A goal without a verdict is not met.
+  private boolean meetsGoals(StoredRun stored) {
+    List<GoalRow> goals = GoalRow.of(Studies.complete(stored).record());
+    List<GoalRow> unmet = goals.stream().filter(goal -> goal.verdict() != GoalRow.Verdict.MET).toList();
+    unmet.forEach(goal -> terminal.println("FAILED goal " + goal.name() + ", " + goal.design() + ": " + goal.words()));
+    if (goals.isEmpty()) {
+      terminal.println("FAILED: no goal applies to the designs and points that ran");
+    }
+    return unmet.isEmpty() && !goals.isEmpty();
   }
 
   private StoredRun published(PendingRun pending, @Nullable Checkpoint checkpoint) throws IOException {

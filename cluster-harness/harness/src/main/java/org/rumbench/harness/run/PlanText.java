@@ -15,7 +15,6 @@ import java.util.stream.Stream;
 import org.rumbench.analysis.RunAnswer;
 import org.rumbench.harness.cell.EmptyStore;
 import org.rumbench.harness.cell.TimeForecast;
-import org.rumbench.harness.cell.WarmUp;
 import org.rumbench.harness.machine.OutsideOptions;
 import org.rumbench.harness.machine.ProcessMeter;
 import org.rumbench.harness.plan.AutoMemory;
@@ -27,6 +26,7 @@ import org.rumbench.harness.plan.EqualTerms;
 import org.rumbench.harness.plan.ExperimentPlan;
 import org.rumbench.harness.plan.Levels;
 import org.rumbench.harness.plan.MemoryBudget;
+import org.rumbench.harness.plan.NodeHosts;
 import org.rumbench.harness.plan.PhasePlan;
 import org.rumbench.harness.plan.PhaseWork;
 import org.rumbench.harness.plan.PlannedCell;
@@ -40,6 +40,7 @@ import org.rumbench.harness.plan.TargetKind;
 import org.rumbench.harness.plan.TopologySettings;
 import org.rumbench.harness.plan.TraceSettings;
 import org.rumbench.harness.plan.Turns;
+import org.rumbench.harness.plan.WarmUp;
 import org.rumbench.result.Steadiness;
 import org.rumbench.workload.OperationMix;
 import org.rumbench.workload.OperationType;
@@ -245,6 +246,7 @@ public final class PlanText {
   private static List<String> notices(ExperimentPlan plan) {
     LinkedHashSet<String> notices = new LinkedHashSet<>();
     notices.addAll(plan.notices());
+    notices.addAll(WriteBuffers.notices(plan.cells()));
     notices.addAll(plan.experiment().goalNotices());
     if (!plan.experiment().notice().isEmpty()) {
       notices.add("the experiment file was " + plan.experiment().notice());
@@ -260,6 +262,7 @@ public final class PlanText {
       }
       notices.add(spec.notice(cell.phases().getLast().name()));
       notices.add(EmptyStore.notice(cell, spec));
+      notices.add(NodeHosts.notice(cell.configuration()));
       if (spec.replay() == null && spec.hasTtls() && !cell.configuration().target().isBare()
           && StoreKeys.PURGE_INTERVAL.in(cell.configuration()) == 0
           && StudyPlan.needing(StudyPlan.Need.PURGE, cell.configuration()).isEmpty()) {

@@ -13,6 +13,7 @@ import org.rumbench.harness.plan.Configuration;
 import org.rumbench.harness.plan.Engines;
 import org.rumbench.harness.plan.ExperimentFile;
 import org.rumbench.harness.plan.ExperimentPlan;
+import org.rumbench.harness.plan.WarmUp;
 import org.rumbench.workload.DrivenPhase;
 
 /// The warm-up writes over the data as often as asked, whatever the workload's mix, and gives way to equal work that the

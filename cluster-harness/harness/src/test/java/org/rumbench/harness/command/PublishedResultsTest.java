@@ -133,6 +133,7 @@ class PublishedResultsTest {
 
   @Test
   void everyLinkOfTheSiteStaysInsideIt(@TempDir Path elsewhere) throws IOException {
+    Files.createDirectories(elsewhere.resolve("first/.git"));
     succeeds("report", "--site", elsewhere.resolve("first").toString(), "published/cassandra");
     succeeds("report", "--site", elsewhere.resolve("first").toString());
     Path site = Files.move(elsewhere.resolve("first"), elsewhere.resolve("moved"));

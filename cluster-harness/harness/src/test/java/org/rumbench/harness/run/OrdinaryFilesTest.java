@@ -51,7 +51,8 @@ class OrdinaryFilesTest {
   void theWorkloadThatAFileAsksForIsPlanned() throws IOException {
     assertThat(planOf(WORKLOAD)).contains(
         "workload: mine.properties: 70 % read, 30 % update; records chosen uniform",
-        "records: 2,000 loaded, 4 fields of 50 bytes each; 446 kB with keys").noneMatch(line -> line.startsWith("notice"));
+        "records: 2,000 loaded, 4 fields of 50 bytes each; 446 kB with keys")
+        .noneMatch(line -> line.startsWith("notice") && !line.contains("never fills"));
     assertThat(planOf("recordcount=100\nworkload=core\n")).anyMatch(line -> line.contains("95 % read, 5 % update"));
   }
 

@@ -1,9 +1,7 @@
-package org.rumbench.harness.cell;
+package org.rumbench.harness.plan;
 
 import java.util.ArrayList;
 import java.util.List;
-import org.rumbench.harness.plan.Configuration;
-import org.rumbench.harness.plan.PhasePlan;
 import org.rumbench.workload.OperationMix;
 import org.rumbench.workload.OperationType;
 import org.rumbench.workload.WorkloadSpec;
@@ -34,14 +32,29 @@ public final class WarmUp {
 
   /// Operations of a warm-up that is to write `overwrites` times the records.
   public static long operations(double overwrites, OperationMix mix, long records) {
-    double writeShare = mix.shareOf(OperationType.UPDATE) + mix.shareOf(OperationType.INSERT)
-        + mix.shareOf(OperationType.READ_MODIFY_WRITE);
+    double writeShare = writeShare(mix);
     double perRecord = overwrites / (writeShare < LEAST_WRITE_SHARE ? 0.5 : writeShare);
     return (long) Math.ceil(ALLOWANCE * perRecord * records);
   }
 
+  /// About how many records are written between one wait for background work and the next.
+  public static double writesPerSlice(Configuration settings, List<PhasePlan> phases, WorkloadSpec spec) {
+    return operations(settings, phases, spec) * writeShare(spec.mix()) / SLICES;
+  }
+
+  /// The value of `workload.overwrites` with which a workload that mostly reads still writes its data so many times.
+  static double overwritesFor(double times, OperationMix mix) {
+    double writeShare = writeShare(mix);
+    return writeShare == 0 || writeShare >= LEAST_WRITE_SHARE ? times : Math.ceil(times * 0.5 / writeShare);
+  }
+
+  private static double writeShare(OperationMix mix) {
+    return mix.shareOf(OperationType.UPDATE) + mix.shareOf(OperationType.INSERT)
+        + mix.shareOf(OperationType.READ_MODIFY_WRITE);
+  }
+
   /// The operations between one wait for background work and the next.
-  static List<Long> slices(long operations) {
+  public static List<Long> slices(long operations) {
     List<Long> slices = new ArrayList<>();
     for (long done = 0; done < operations; done += slices.getLast()) {
       slices.add(Math.min(operations - done, operations / SLICES + 1));

@@ -1,0 +1,57 @@
+package org.rumbench.harness.plan;
+
+import java.math.BigDecimal;
+import java.util.List;
+import java.util.Map;
+import org.rumbench.engine.EngineFactory;
+import org.rumbench.engine.EngineOptions;
+import org.rumbench.workload.WorkloadSpec;
+
+/// Chooses the number of records from a size, or from the sizes of the designs' trees.
+public final class DataSize {
+  /// The option that gives the size of a design's write buffer.
+  public static final String WRITE_BUFFER = "memtableBytes";
+  static final String OVERWRITES = "workload.overwrites";
+  /// Live data of each node.
+  public static final Key<Long> BYTES = Key.count("workload.dataBytes", 0,
+      "live keys and values of each node; decides workload.records, unless that is set with the same precedence or a "
+          + "higher one; 0: off");
+  static final Key<Boolean> FILL_TREE = Key.bool("workload.fillTree", false,
+      "choose workload.records so that the data of each node are twice the base level and eight write buffers of every "
+          + "design, unless records or " + BYTES + " are set; the warm-up then overwrites them at any share of reads");
+  static final List<Key<?>> SETTINGS = List.of(BYTES, FILL_TREE);
+
+  /// Then a slice of the usual warm-up fills a write buffer more than twice.
+  private static final int WRITE_BUFFERS = 8;
+  /// Then a tree has two levels below level 0.
+  private static final int BASE_LEVELS = 2;
+
+  private DataSize() {}
+
+  static Configuration withBytes(Configuration settings, double nodeBytes) {
+    WorkloadSpec spec = ExperimentPlan.workload(settings);
+    double recordBytes = spec.loadedBytes() / (double) spec.insertCount();
+    long records = (long) Math.ceil(nodeBytes * MemoryBudget.nodesPerCopy(settings) / recordBytes);
+    return settings.with(Map.of(WorkloadSettings.RECORDS, Long.toString(records)));
+  }
+
+  static Configuration fillingTrees(Configuration settings, List<EngineFactory> designs) {
+    double nodeBytes = designs.stream()
+        .map(design -> new EngineOptions(StoreSettings.effectiveOptions(design, settings).texts()))
+        .mapToDouble(options -> Math.max(
+            WRITE_BUFFERS * bytesOf(options, WRITE_BUFFER), BASE_LEVELS * bytesOf(options, "baseLevelBytes")))
+        .max().orElse(0);
+    return nodeBytes == 0 ? settings : withBytes(settings, nodeBytes);
+  }
+
+  /// A warm-up is shorter for a workload that mostly reads, and would then fill no write buffer.
+  static Configuration withWholeWarmUp(Configuration settings) {
+    double overwrites = WarmUp.overwritesFor(settings.doubleOf(OVERWRITES), ExperimentPlan.workload(settings).mix());
+    return settings.with(Map.of(OVERWRITES, BigDecimal.valueOf(overwrites).stripTrailingZeros().toPlainString()));
+  }
+
+  /// 0 if the design has no such option.
+  public static double bytesOf(EngineOptions options, String name) {
+    return options.texts().containsKey(name) ? (double) options.longOf(name) : 0;
+  }
+}

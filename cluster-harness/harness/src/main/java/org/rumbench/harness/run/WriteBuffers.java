@@ -1,0 +1,64 @@
+package org.rumbench.harness.run;
+
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import org.rumbench.analysis.Units;
+import org.rumbench.engine.EngineFactory;
+import org.rumbench.engine.EngineOptions;
+import org.rumbench.harness.plan.Configuration;
+import org.rumbench.harness.plan.DataSize;
+import org.rumbench.harness.plan.Engines;
+import org.rumbench.harness.plan.ExperimentPlan;
+import org.rumbench.harness.plan.MemoryBudget;
+import org.rumbench.harness.plan.PlannedCell;
+import org.rumbench.harness.plan.StoreSettings;
+import org.rumbench.harness.plan.WarmUp;
+import org.rumbench.workload.WorkloadSpec;
+
+/// Compares what the warm-up writes between the flushes that it forces with a design's write buffer.
+final class WriteBuffers {
+  /// Then most flushes come from full buffers.
+  private static final int BUFFERS_PER_SLICE = 2;
+  private static final double MIB = 1 << 20;
+
+  private WriteBuffers() {}
+
+  /// A notice for each size of buffer that never fills, with its designs.
+  static List<String> notices(List<PlannedCell> cells) {
+    Map<String, Set<String>> designsByNotice = new LinkedHashMap<>();
+    for (PlannedCell cell : cells) {
+      if (cell.repeat() == 1 && !cell.configuration().target().isExternal()) {
+        Engines.all().stream().filter(design -> design.name().equals(cell.design()))
+            .flatMap(design -> notice(design, cell).stream())
+            .forEach(notice -> designsByNotice.computeIfAbsent(notice, _ -> new TreeSet<>()).add(cell.design()));
+      }
+    }
+    return designsByNotice.entrySet().stream().map(each -> String.join(", ", each.getValue()) + ": " + each.getKey())
+        .toList();
+  }
+
+  private static Optional<String> notice(EngineFactory design, PlannedCell cell) {
+    Configuration settings = cell.configuration();
+    WorkloadSpec spec = ExperimentPlan.workload(settings);
+    EngineOptions options = new EngineOptions(StoreSettings.effectiveOptions(design, settings).texts());
+    double recordBytes = spec.loadedBytes() / (double) Math.max(1, spec.insertCount());
+    double separationBytes = DataSize.bytesOf(options, "separationThresholdBytes");
+    boolean hasValueLog = separationBytes > 0 && separationBytes < recordBytes;
+    double sliceBytes = WarmUp.writesPerSlice(settings, cell.phases(), spec) * recordBytes
+        / MemoryBudget.nodesPerCopy(settings);
+    double bufferBytes = DataSize.bytesOf(options, DataSize.WRITE_BUFFER);
+    if (sliceBytes == 0 || sliceBytes >= bufferBytes || hasValueLog || spec.replay() != null) {
+      return Optional.empty();
+    }
+    return Optional.of(String.format(Locale.ROOT,
+        "the write buffer of %s MiB never fills, because the warm-up forces a flush every %s MiB; "
+            + "for its amplification, set workload.records to at least %d",
+        Units.number(bufferBytes / MIB), Units.number(sliceBytes / MIB),
+        (long) Math.ceil(spec.records() * BUFFERS_PER_SLICE * bufferBytes / sliceBytes)));
+  }
+}

@@ -1,0 +1,63 @@
+package org.rumbench.harness.command;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.rumbench.analysis.RunAnswer;
+import org.rumbench.result.RunRecord;
+import org.rumbench.result.RunStore;
+
+/// `run` as an engineer's CI calls it.
+@Tag("deep")
+class RunGateTest {
+  private static final String EXPERIMENT = """
+      designs: [bitcask]
+      settings: {target: simulated, floor: false, workload.overwrites: 1, run: {rate: 200, seconds: 2}}
+      phases: [run]
+      figures: [read-p999]
+      """;
+
+  @TempDir
+  private Path directory;
+  private int runs;
+
+  private int run(String goals, String... options) throws IOException {
+    Path file = Files.writeString(directory.resolve("gate.yaml"), EXPERIMENT + goals);
+    return RumbenchCommand.execute(new PrintWriter(new StringWriter()), Stream.concat(
+        Stream.of("run", file.toString(), "--data", "50kB", "--out", directory.resolve("run-" + ++runs).toString()),
+        Stream.of(options)).toArray(String[]::new));
+  }
+
+  private static String goal(int mostWrites) {
+    return "goals: [{name: few writes, metric: engine-write, of: value, atMost: " + mostWrites + "}]";
+  }
+
+  @Test
+  void aMissedGoalFailsTheRunOnlyOnRequest() throws IOException {
+    assertThat(run(goal(1))).isZero();
+    assertThat(run(goal(1), "--require-goals")).isEqualTo(1);
+    assertThat(run(goal(9), "--require-goals")).isZero();
+    assertThat(run("", "--require-goals")).isEqualTo(2);
+  }
+
+  @Test
+  void theWordsOfAdviseDescribeTheLoadAndAScarcePercentileSaysWhatItNeeds() throws IOException {
+    assertThat(run("", "--value-bytes", "200", "--reads", "70%")).isZero();
+    RunRecord run = RunStore.load(directory.resolve("run-1")).record();
+
+    assertThat(run.experiment().plan()).anyMatch(line -> line.contains("70 % read, 30 % update"))
+        .anyMatch(line -> line.matches("records: .* 1 field of 200 bytes each; 5[01] kB with keys"));
+    assertThat(RunAnswer.of(run, List.of()).warnings())
+        .anyMatch(warning -> warning.matches(
+            ".*p99.9 needs 10,000 samples and had \\d+; raise run.seconds to \\d\\d."));
+  }
+}

@@ -1,0 +1,43 @@
+package org.rumbench.analysis;
+
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.ToLongFunction;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.rumbench.result.LatencySummary;
+import org.rumbench.result.OperationGroup;
+import org.rumbench.result.Phase;
+
+/// Says why a percentile has no value, and how to get one.
+final class ScarcePercentiles {
+  /// The key of a client's percentile, in any phase.
+  private static final Pattern KEY = Pattern.compile("(?:\\w+\\.)?(read|write)-p(99|999)");
+  /// Arrivals are random, so the same time may give fewer samples.
+  private static final double ALLOWANCE = 1.1;
+
+  private ScarcePercentiles() {}
+
+  /// A sentence if the metric is a percentile for which some design had too few samples.
+  static Optional<String> warning(Metric metric, List<CellSummary> summaries) {
+    Matcher key = KEY.matcher(metric.key());
+    if (!key.matches() || !metric.isPerPhase()) {
+      return Optional.empty();
+    }
+    String name = Objects.requireNonNullElse(metric.spec().phase(), Phase.RUN);
+    OperationGroup group = key.group(1).equals("read") ? OperationGroup.READS : OperationGroup.WRITES;
+    long needed = key.group(2).equals("99") ? 1_000 : 10_000;
+    ToLongFunction<Phase> samples =
+        phase -> phase.response(group.operations(), 0).map(LatencySummary::count).orElse(0L);
+    return summaries.stream().filter(each -> each.values(metric).length == 0)
+        .flatMap(each -> each.measured().stream()).flatMap(cell -> cell.phase(name).stream())
+        .filter(phase -> samples.applyAsLong(phase) > 0 && samples.applyAsLong(phase) < needed)
+        .min(Comparator.comparingDouble(phase -> samples.applyAsLong(phase) / phase.durationSeconds()))
+        .map(phase -> String.format(Locale.ROOT, "%s needs %,d samples and had %,d; raise %s.seconds to %.0f.",
+            Headlines.title(metric), needed, samples.applyAsLong(phase), name,
+            Math.ceil(ALLOWANCE * phase.durationSeconds() * needed / samples.applyAsLong(phase))));
+  }
+}
