@@ -27,7 +27,8 @@ final class RocksdbDefaults {
   static String withDepartures(String optionsFile, RocksdbConfiguration configuration) {
     Map<String, String> usual = defaults();
     StringBuilder text = new StringBuilder();
-    values(optionsFile, configuration.options, configuration.flushing, configuration.cacheText).forEach((name, value) -> {
+    String cache = configuration.chosen.cacheText();
+    values(optionsFile, configuration.options, configuration.flushing, cache).forEach((name, value) -> {
       String other = usual.getOrDefault(name, NONE);
       if (!value.equals(other)) {
         text.append(String.join("\t", "# departure", name, value, other)).append('\n');

@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import org.rumbench.engine.Capability;
+import org.rumbench.engine.EffectiveOptions;
 import org.rumbench.engine.EngineContext;
 import org.rumbench.engine.EngineFactory;
 import org.rumbench.engine.EngineOptions;
@@ -64,20 +65,31 @@ abstract sealed class RocksdbFactory implements EngineFactory
 
   @Override
   public final Set<String> unusedOptions(EngineOptions options) {
-    if (!RocksdbOverrides.of(options).optionsFile().isSet()) {
-      return Set.of("columnFamily");
+    RocksdbOverrides overrides = RocksdbOverrides.of(options);
+    Set<String> unused = new HashSet<>(Set.of("columnFamily"));
+    if (overrides.optionsFile().isSet()) {
+      unused.addAll(options.texts().keySet());
+      RocksdbOverrides.SPECS.forEach(spec -> unused.remove(spec.name()));
+      unused.remove("blockCacheBytes");
+      unused.addAll(NamedOptions.replacedBy(overrides.file().entries()));
     }
-    Set<String> unused = new HashSet<>(options.texts().keySet());
-    RocksdbOverrides.SPECS.forEach(spec -> unused.remove(spec.name()));
-    unused.remove("blockCacheBytes");
+    unused.addAll(NamedOptions.replacedBy(overrides.extra()));
     return unused;
+  }
+
+  @Override
+  public final EffectiveOptions effectiveOptions(EngineOptions options) {
+    RocksdbOverrides overrides = RocksdbOverrides.of(options);
+    return overrides.optionsFile().isSet() || overrides.library().isSet() || !overrides.extra().isEmpty()
+        ? OptionsTrial.of(this, options)
+        : EngineFactory.super.effectiveOptions(options);
   }
 
   @Override
   public final void checkOptions(EngineOptions options) {
     var _ = RocksdbOptions.of(options);
     var _ = shape(options);
-    RocksdbOverrides.of(options).check(name());
+    RocksdbOverrides.of(options).check();
   }
 
   @Override
@@ -90,8 +102,7 @@ abstract sealed class RocksdbFactory implements EngineFactory
       try {
         return RocksdbStore.open(context, files, name(), options, shape, overrides);
       } catch (LinkageError e) {
-        throw new IllegalArgumentException(
-            "this RocksDB cannot be loaded or lacks a call that Rumbench makes (" + e + "); choose another library", e);
+        throw RocksdbFailures.unlinked(e);
       }
     });
   }

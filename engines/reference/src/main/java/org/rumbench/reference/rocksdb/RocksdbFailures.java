@@ -40,4 +40,10 @@ final class RocksdbFailures {
       throw new IllegalStateException("closing failed", e);
     }
   }
+
+  static IllegalArgumentException unlinked(LinkageError cause) {
+    return new IllegalArgumentException(
+        "this RocksDB cannot be loaded or lacks a call that Rumbench makes (" + cause + "); choose another library",
+        cause);
+  }
 }

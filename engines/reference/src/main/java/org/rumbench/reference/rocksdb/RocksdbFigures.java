@@ -84,8 +84,8 @@ record RocksdbFigures(
 
   /// Without a cache there is no such property.
   private long cacheBytes() {
-    return (configuration.hasCache ? property("block-cache-usage") : 0)
-        + (configuration.hasBlobCache ? property("blob-cache-usage") : 0);
+    return (configuration.chosen.hasCache ? property("block-cache-usage") : 0)
+        + (configuration.chosen.hasBlobCache ? property("blob-cache-usage") : 0);
   }
 
   private List<EngineMetrics.Level> shape() {
@@ -126,6 +126,6 @@ record RocksdbFigures(
     rows.read(IoPurpose.READ_BEFORE_WRITE, reads.fileReadsBeforeWrites.sum(), reads.fileBytesBeforeWrites.sum());
     String settings = configuration.settings(files);
     return new OwnAccount(rows.snapshot(files.space()),
-        "RocksDB " + RocksDB.rocksdbVersion() + COUNTERS + configuration.skippedText(), settings);
+        "RocksDB " + RocksDB.rocksdbVersion() + COUNTERS + configuration.noticesText(), settings);
   }
 }

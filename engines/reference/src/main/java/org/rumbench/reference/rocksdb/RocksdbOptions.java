@@ -17,7 +17,7 @@ import org.rumbench.engine.OptionSpec.Kind;
 /// @param maxImmutableMemtables `max_write_buffer_number` less one
 /// @param blockBytes            `block_size`
 /// @param bloomBitsPerKey       of the full filter; 0: none
-/// @param blockCacheBytes       capacity of an LRU cache for data blocks; indexes and filters are kept outside it, as
+/// @param blockCacheBytes       capacity of the cache for data blocks; indexes and filters are kept outside it, as
 ///                              ours are; 0: no cache
 /// @param compression           of blocks
 /// @param checksum              of blocks; verified at each read from a file
@@ -76,7 +76,8 @@ record RocksdbOptions(
       case "none" -> CompressionType.NO_COMPRESSION;
       case "lz4" -> CompressionType.LZ4_COMPRESSION;
       case "zstd" -> CompressionType.ZSTD_COMPRESSION;
-      default -> throw new IllegalArgumentException("compression is '" + text + "'; it must be none, lz4 or zstd");
+      case "snappy" -> CompressionType.SNAPPY_COMPRESSION;
+      default -> throw new IllegalArgumentException("compression is '" + text + "'; use none, lz4, snappy or zstd");
     };
   }
 
@@ -98,8 +99,9 @@ record RocksdbOptions(
         spec("blockBytes", Kind.LONG, "4096", "block_size; larger: smaller index, more bytes per point read"),
         spec("bloomBitsPerKey", Kind.DOUBLE, "10", "bits per key of the full filter; 0: no filter"),
         spec("blockCacheBytes", Kind.LONG, "16m",
-            "LRU cache of data blocks; indexes and filters are kept outside it unless indexesInCache; 0 for none"),
-        spec("compression", Kind.TEXT, "none", "block compression: none, lz4 or zstd; fewer bytes, more CPU time"),
+            "cache of data blocks; indexes and filters are kept outside it unless indexesInCache; 0 for none"),
+        spec("compression", Kind.TEXT, "none",
+            "block compression: none, lz4, snappy or zstd; fewer bytes, more CPU time"),
         spec("checksum", Kind.TEXT, "xxh3",
             "block checksum, verified on every file read: xxh3 or crc32c; the WAL always uses CRC32C"),
         spec("backgroundJobs", Kind.LONG, "2", "max_background_jobs: concurrent flushes and compactions"),

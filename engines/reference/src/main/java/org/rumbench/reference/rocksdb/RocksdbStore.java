@@ -4,7 +4,10 @@ import java.nio.ByteBuffer;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.CompactRangeOptions;
+import org.rocksdb.CompactRangeOptions.BottommostLevelCompaction;
+import org.rocksdb.MutableColumnFamilyOptions;
 import org.rocksdb.PerfContext;
+import org.rocksdb.PerfLevel;
 import org.rocksdb.ReadOptions;
 import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
@@ -32,6 +35,10 @@ final class RocksdbStore implements OutsideStore {
   private final SampledReads reads;
   private final RocksdbFigures figures;
   private final WriteBatch batch = new WriteBatch();
+  private final OwnFiles files;
+  private final Object blobCompaction = new Object();
+  /// The last thread that wrote, whose PerfContext is off.
+  private @Nullable Thread writer;
 
   static {
     RocksDB.loadLibrary();
@@ -49,7 +56,8 @@ final class RocksdbStore implements OutsideStore {
   private RocksdbStore(RocksdbConfiguration configuration, RocksDB database, OwnFiles files) {
     this.configuration = configuration;
     this.database = database;
-    this.reads = new SampledReads(configuration.hasFilters);
+    this.files = files;
+    this.reads = new SampledReads(configuration.chosen.hasFilters);
     this.figures = new RocksdbFigures(database, configuration, reads, files, new AtomicLong());
   }
 
@@ -57,17 +65,12 @@ final class RocksdbStore implements OutsideStore {
   static RocksdbStore open(
       EngineContext context, OwnFiles files, String design, RocksdbOptions options, RocksdbShape shape,
       RocksdbOverrides overrides) {
-    RocksdbEvents events = new RocksdbEvents(context.listener(), context.environment().clock());
-    RocksdbConfiguration configuration = new RocksdbConfiguration(design, options, shape, overrides, events);
+    String fileComments = overrides.fileComments();
+    RocksdbConfiguration configuration = new RocksdbConfiguration(new NativeOptions(design, options, shape, overrides),
+        fileComments, new RocksdbEvents(context.listener(), context.environment().clock()));
     boolean isOpen = false;
     try {
       RocksDB database = RocksDB.open(configuration.options, files.path());
-      try {
-        configuration.check(files);
-      } catch (RuntimeException refused) {
-        database.close();
-        throw refused;
-      }
       isOpen = true;
       return new RocksdbStore(configuration, database, files);
     } catch (RocksDBException e) {
@@ -81,8 +84,17 @@ final class RocksdbStore implements OutsideStore {
 
   // ---- writing
 
+  /// RocksDB counts on every thread until it is told not to; db_bench tells it.
+  private void stopCounting() {
+    if (!Thread.currentThread().equals(writer)) {
+      writer = Thread.currentThread();
+      database.setPerfLevel(PerfLevel.DISABLE);
+    }
+  }
+
   @Override
   public boolean put(Lane lane, boolean isSynced) {
+    stopCounting();
     try {
       database.put(configuration.writing, lane.keyBytes(), lane.valueBytes());
     } catch (RocksDBException e) {
@@ -93,6 +105,7 @@ final class RocksdbStore implements OutsideStore {
 
   @Override
   public void begin(boolean isSynced) {
+    stopCounting();
     batch.clear();
   }
 
@@ -163,17 +176,16 @@ final class RocksdbStore implements OutsideStore {
     PerfContext sample = reads.begin(database);
     int length = get(lane, reading(view), lane.keyBytes());
     if (sample != null) {
-      reads.end(sample);
+      reads.end(database, sample);
     }
     return length;
   }
 
   @Override
   public int getBeforeWrite(Lane lane) {
-    PerfContext context = database.getPerfContext();
-    context.reset();
+    PerfContext context = SampledReads.startCounting(database);
     int length = get(lane, configuration.reading, lane.keyBytes());
-    reads.endBeforeWrite(context);
+    reads.endBeforeWrite(database, context);
     return length;
   }
 
@@ -246,10 +258,33 @@ final class RocksdbStore implements OutsideStore {
   @Override
   public void compactAll() {
     try (CompactRangeOptions all = new CompactRangeOptions().setExclusiveManualCompaction(false)) {
-      database.compactRange(database.getDefaultColumnFamily(), null, null, all);
+      if (configuration.options.enableBlobFiles() && configuration.options.enableBlobGarbageCollection()) {
+        compactWithAllBlobs(all);
+      } else {
+        database.compactRange(database.getDefaultColumnFamily(), null, null, all);
+      }
     } catch (RocksDBException e) {
       throw RocksdbFailures.of("compact everything", e);
     }
+  }
+
+  /// GC covers only the oldest blob files, and only the keys that a compaction rewrites.
+  private void compactWithAllBlobs(CompactRangeOptions all) throws RocksDBException {
+    // The record must have the options from before the change.
+    var _ = configuration.settings(files);
+    synchronized (blobCompaction) {
+      setBlobAgeCutoff(1);
+      try {
+        database.compactRange(database.getDefaultColumnFamily(), null, null,
+            all.setBottommostLevelCompaction(BottommostLevelCompaction.kForceOptimized));
+      } finally {
+        setBlobAgeCutoff(configuration.options.blobGarbageCollectionAgeCutoff());
+      }
+    }
+  }
+
+  private void setBlobAgeCutoff(double share) throws RocksDBException {
+    database.setOptions(MutableColumnFamilyOptions.builder().setBlobGarbageCollectionAgeCutoff(share).build());
   }
 
   /// Universal compaction has a compaction pending for as long as there are as many runs as its trigger, whether or not

@@ -3,6 +3,7 @@ package org.rumbench.reference.rocksdb;
 import java.util.concurrent.atomic.LongAdder;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.PerfContext;
+import org.rocksdb.PerfLevel;
 import org.rocksdb.RocksDB;
 
 /// What point reads touch, according to RocksDB's counters for the reading thread (PerfContext), sampled for about one
@@ -41,13 +42,20 @@ final class SampledReads {
     if (product >>> (Long.SIZE - INTERVAL_BITS) != 0) {
       return null;
     }
+    return startCounting(database);
+  }
+
+  /// Until [#end] or [#endBeforeWrite], because counting slows every call.
+  static PerfContext startCounting(RocksDB database) {
+    database.setPerfLevel(PerfLevel.ENABLE_COUNT);
     PerfContext context = database.getPerfContext();
     context.reset();
     return context;
   }
 
   /// Called on the thread that began the sample.
-  void end(PerfContext context) {
+  void end(RocksDB database, PerfContext context) {
+    database.setPerfLevel(PerfLevel.DISABLE);
     long hits = context.getBlockCacheHitCount();
     long blocksRead = context.getBlockReadCount();
     long passed = context.getBloomSstHitCount();
@@ -64,7 +72,8 @@ final class SampledReads {
   }
 
   /// Called after a version check, on its thread.
-  void endBeforeWrite(PerfContext context) {
+  void endBeforeWrite(RocksDB database, PerfContext context) {
+    database.setPerfLevel(PerfLevel.DISABLE);
     fileReadsBeforeWrites.add(context.getBlockReadCount() + context.getBlobReadCount());
     fileBytesBeforeWrites.add(context.getBlockReadByte() + context.getBlobReadByte());
   }

@@ -4,6 +4,9 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.net.URISyntaxException;
+import java.nio.ByteBuffer;
+import java.nio.charset.CharacterCodingException;
+import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -30,10 +33,18 @@ public record UserFile(String option, String path) {
   /// Its absolute path, which must be that of a readable file.
   public Path checked() {
     Path file = Path.of(path).toAbsolutePath().normalize();
+    if (Files.isRegularFile(file.resolve("CURRENT"))) {
+      throw new IllegalArgumentException(option + " is " + path + ", a database; name the newest OPTIONS-NNNNNN in it");
+    }
     if (!Files.isRegularFile(file) || !Files.isReadable(file)) {
       throw new IllegalArgumentException(option + " is " + path + ", which is not a readable file");
     }
     return file;
+  }
+
+  /// Its name without the directory.
+  public String name() {
+    return String.valueOf(checked().getFileName());
   }
 
   /// Whether a class was loaded from it.
@@ -45,17 +56,32 @@ public record UserFile(String option, String path) {
     }
   }
 
-  /// Its content, in UTF-8 or with a byte order mark.
+  /// Its content, in UTF-8, UTF-16 or Latin-1.
   public String text() {
     try (InputStream in = Files.newInputStream(checked())) {
       byte[] bytes = in.readNBytes(MAX_TEXT_BYTES + 1);
       if (bytes.length > MAX_TEXT_BYTES) {
         throw new IllegalArgumentException(option + " is " + path + ", which is over 16 MiB");
       }
-      boolean isUtf16 = bytes.length > 1 && (bytes[0] & bytes[1] & 0xfe) == 0xfe;
-      return new String(bytes, isUtf16 ? StandardCharsets.UTF_16 : StandardCharsets.UTF_8).replace("\uFEFF", "");
+      return decoded(bytes).replace("\uFEFF", "");
     } catch (IOException e) {
       throw new IllegalArgumentException(option + " is " + path + ", which cannot be read: " + e.getMessage(), e);
+    }
+  }
+
+  private String decoded(byte[] bytes) {
+    int first = bytes.length < 4 ? -1 : ByteBuffer.wrap(bytes).getInt();
+    if (first == 0xfffe0000 || first == 0xfeff) {
+      throw new IllegalArgumentException(option + " is " + path + ", which is in UTF-32; save it as UTF-8");
+    }
+    Charset charset = first >>> 16 == 0xfeff || (first & 0xff00ff00) == 0 ? StandardCharsets.UTF_16BE
+        : first >>> 16 == 0xfffe || (first & 0x00ff00ff) == 0 ? StandardCharsets.UTF_16LE
+        : StandardCharsets.UTF_8;
+    try {
+      return charset.newDecoder().decode(ByteBuffer.wrap(bytes)).toString();
+    } catch (CharacterCodingException _) {
+      // Every byte is a character of Latin-1, so names of raw bytes stay distinct.
+      return new String(bytes, charset.equals(StandardCharsets.UTF_8) ? StandardCharsets.ISO_8859_1 : charset);
     }
   }
 
@@ -66,7 +92,7 @@ public record UserFile(String option, String path) {
     }
     try (DigestInputStream in = new DigestInputStream(Files.newInputStream(checked()), MessageDigest.getInstance("SHA-256"))) {
       in.transferTo(OutputStream.nullOutputStream());
-      return "# " + option + " " + checked().getFileName() + " sha256:"
+      return "# " + option + " " + name() + " sha256:"
           + HexFormat.of().formatHex(in.getMessageDigest().digest()) + "\n";
     } catch (IOException | NoSuchAlgorithmException e) {
       throw new IllegalArgumentException(option + " is " + path + ", which cannot be read: " + e.getMessage(), e);

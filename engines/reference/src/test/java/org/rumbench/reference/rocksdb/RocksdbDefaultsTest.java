@@ -42,7 +42,7 @@ class RocksdbDefaultsTest {
     assertThat(departures(factory, Map.of()))
         .noneMatch(line -> line.startsWith("checksum "))
         .contains("write_buffer_size | 2097152 | 67108864", "filter_policy | bloomfilter:10:false | nullptr",
-            "block_cache | LRUCache, 16777216 B | AutoHyperClockCache, 33554432 B",
+            "block_cache | AutoHyperClockCache, 16777216 B | AutoHyperClockCache, 33554432 B",
             "statistics | EXCEPT_DETAILED_TIMERS | none", "listeners | 1 | 0",
             "info_log_level | WARN_LEVEL | INFO_LEVEL");
   }

@@ -86,6 +86,21 @@ class RocksdbFiguresTest {
     store.close();
   }
 
+  @Test
+  void aFullCompactionCollectsAllBlobs() {
+    TestStore store = opened(new RocksdbBlobFactory(), Map.of("memtableBytes", "128k"));
+    for (int i = 0; i < KEYS * 3 / 2; i++) {
+      int key = i < KEYS ? i : 2 * (i - KEYS);
+      store.write(List.of(new Edit.Put("k" + key, i + 1, VALUE_BYTES, 0)), Durability.BUFFERED, failure -> {});
+    }
+    store.drive(store.engine().flush());
+    store.drive(store.engine().compactAll());
+
+    assertThat(store.engine().metrics().shape().getLast().bytes()).isLessThan(KEYS * VALUE_BYTES * 11L / 10);
+    assertThat(Objects.requireNonNull(store.engine().account()).settings()).contains("age_cutoff=0.250000");
+    store.close();
+  }
+
   /// The second sample falls into a compaction whose relocations RocksDB has not counted yet.
   @Test
   void compactionBytesNeverFallWhenRelocationsAreCountedLate() {

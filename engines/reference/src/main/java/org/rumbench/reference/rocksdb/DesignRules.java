@@ -1,0 +1,74 @@
+package org.rumbench.reference.rocksdb;
+
+import java.util.ArrayList;
+import java.util.List;
+
+/// Keeps a user's options from losing data, from hiding bytes, and from being another design than its name says.
+final class DesignRules {
+  private static final String STYLE = "compaction_style";
+  private static final String LEVELED = "kCompactionStyleLevel";
+  private static final String UNIVERSAL = "kCompactionStyleUniversal";
+  private static final String BLOBS = "enable_blob_files";
+  private static final String BLOB_GC = "enable_blob_garbage_collection";
+
+  private DesignRules() {}
+
+  private static String designOf(OptionsText text) {
+    return switch (text.get(STYLE, LEVELED)) {
+      case LEVELED -> text.get(BLOBS, "false").equals("true") ? "rocksdb-blobdb" : "rocksdb-leveled";
+      case UNIVERSAL -> "rocksdb-universal";
+      default -> "";
+    };
+  }
+
+  /// Turns the options of a file for one design into those of another, so that the two can be compared.
+  static void convert(OptionsEditor editor, String design) {
+    String own = designOf(editor.text);
+    if (own.isEmpty() || own.equals(design)) {
+      return;
+    }
+    boolean hasBlobs = design.equals("rocksdb-blobdb");
+    List<String> replaced = new ArrayList<>();
+    replace(editor, STYLE, LEVELED, design.equals("rocksdb-universal") ? UNIVERSAL : LEVELED, replaced);
+    replace(editor, BLOBS, "false", Boolean.toString(hasBlobs), replaced);
+    if (hasBlobs) {
+      replace(editor, BLOB_GC, "false", "true", replaced);
+    }
+    editor.changed(STYLE, "runs the file, which is for " + own + ", with " + String.join(", ", replaced));
+  }
+
+  private static void replace(OptionsEditor editor, String name, String usual, String value, List<String> replaced) {
+    if (!editor.text.get(name, usual).equals(value)) {
+      editor.set(name, value);
+      editor.applied.remove(name);
+      replaced.add(name + "=" + value);
+    }
+  }
+
+  /// Throws an [IllegalArgumentException] that names the option.
+  static void check(OptionsEditor editor, String design) {
+    require(editor, "comparator", "leveldb.BytewiseComparator", "keys must be in byte order");
+    require(editor, "table_factory", "BlockBasedTable", "other formats are not supported");
+    require(editor, "manual_wal_flush", "false", "a buffered write must survive kill -9");
+    require(editor, "best_efforts_recovery", "false", "recovery must replay the WAL");
+    require(editor, "wal_compression", "kNoCompression", "RocksDB counts the WAL's bytes before compression");
+    require(editor, "enable_blob_direct_write", "false", "RocksDB neither counts nor recovers those blobs");
+    String fitting = designOf(editor.text);
+    if (fitting.isEmpty()) {
+      require(editor, STYLE, LEVELED, "only leveled and universal keep all data");
+    }
+    if (!fitting.equals(design)) {
+      throw new IllegalArgumentException("with extra, these options are those of " + fitting + "; run that design");
+    }
+    if (editor.text.get(BLOBS, "false").equals("true") && editor.text.get(BLOB_GC, "false").equals("false")) {
+      editor.changed(BLOB_GC, BLOB_GC + " is false, so RocksDB pays no writes for the garbage in its blob files");
+    }
+  }
+
+  private static void require(OptionsEditor editor, String name, String value, String reason) {
+    OptionEntry entry = editor.applied.get(name);
+    if (entry != null && !entry.value().equals(value)) {
+      throw entry.refused("but " + reason + "; set it to " + value + ", in the file or in extra");
+    }
+  }
+}

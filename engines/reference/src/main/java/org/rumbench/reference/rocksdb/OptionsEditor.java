@@ -1,0 +1,169 @@
+package org.rumbench.reference.rocksdb;
+
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SequencedMap;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+
+/// Puts a user's options into an [OptionsText]. Each is applied as written, skipped for a reason that a notice gives,
+/// or refused with an [IllegalArgumentException].
+final class OptionsEditor {
+  private static final String OLD_FILTER = "rocksdb.BuiltinBloomFilter";
+  private static final String USUAL_FILTER = "bloomfilter:10:false";
+
+  final OptionsText text;
+  /// The user's options that are in the text, by name.
+  final SequencedMap<String, OptionEntry> applied = new LinkedHashMap<>();
+
+  private final OptionsText known;
+  private final String version;
+  private final Map<String, Set<String>> skippedByReason = new LinkedHashMap<>();
+  private final Map<String, String> changes = new LinkedHashMap<>();
+
+  /// `known` is a file that the loaded RocksDB, of `version`, has written.
+  OptionsEditor(OptionsText text, OptionsText known, String version) {
+    this.text = text;
+    this.known = known;
+    this.version = version;
+  }
+
+  /// An option of a file, which another program wrote for its own disks, maybe with a newer RocksDB.
+  void addOfFile(OptionEntry entry, boolean isNewer) {
+    String name = entry.name().toLowerCase(Locale.ROOT);
+    if (!OptionNames.OF_STORAGE.contains(name) && !OptionNames.OF_HARNESS.contains(name)) {
+      add(entry, isNewer);
+    } else if (OptionNames.OF_STORAGE.contains(name) && !isOff(entry.value())) {
+      skip(name, "the run's storage decides");
+    }
+  }
+
+  void addOfExtra(OptionEntry entry) {
+    String name = entry.name().toLowerCase(Locale.ROOT);
+    if (name.equals("use_direct_reads")) {
+      throw entry.refused("which the storage decides; use storage=direct-reads or the option directReads");
+    }
+    boolean isChosen = OptionNames.OF_STORAGE.contains(name) || name.equals("listeners") || name.equals("statistics");
+    if (isChosen && !name.equals("allow_mmap_reads")) {
+      throw entry.refused("which Rumbench chooses; leave it out");
+    }
+    if (!OptionNames.OF_HARNESS.contains(name)) {
+      add(entry, false);
+    }
+  }
+
+  static boolean isOff(String value) {
+    return value.matches("(?i)|false|0|nullptr|\\{}");
+  }
+
+  private void add(OptionEntry given, boolean isNewer) {
+    String lower = given.name().toLowerCase(Locale.ROOT);
+    String name = known.spelling(lower).orElse(OptionNames.ALIASES.getOrDefault(lower, lower));
+    OptionEntry entry = given.with(name, given.value());
+    Optional<OptionSection> section = sectionOf(name);
+    if (section.isEmpty()) {
+      skipOrRefuse(entry, isNewer);
+      return;
+    }
+    changes.remove(name);
+    String value = converted(entry, known.get(name, ""), isNewer);
+    if (name.equals("rate_limiter_bytes_per_sec") && !value.matches("[1-9]\\d{0,17}")) {
+      // Other programs take 0 for no limit; RocksDB divides by it.
+      if (!value.equals("0")) {
+        throw entry.refused("which is not a rate; write bytes per second, or 0 for no limit");
+      }
+      applied.remove(name);
+      text.section(OptionSection.DATABASE).remove(name);
+    } else if (!value.equals("{}")) { // RocksDB cannot read a struct without members.
+      applied.put(name, entry.with(name, value));
+      set(name, value);
+    }
+  }
+
+  private Optional<OptionSection> sectionOf(String name) {
+    return known.sectionOf(name).or(() -> Optional.ofNullable(OptionNames.UNWRITTEN.get(name)));
+  }
+
+  /// Sets an option that RocksDB has. The members of a struct are added to those that it has.
+  void set(String name, String value) {
+    String earlier = text.get(name, "");
+    boolean isMerged = isStruct(known.get(name, "")) && OptionString.hasMembers(earlier)
+        && OptionString.hasMembers(value);
+    Map<String, OptionEntry> members = new LinkedHashMap<>();
+    if (isMerged) {
+      Stream.of(earlier, value).flatMap(each -> OptionString.members(new OptionEntry(name, each, name)).stream())
+          .forEach(member -> members.put(member.name(), member));
+    }
+    text.set(sectionOf(name).orElseThrow(), name,
+        isMerged ? OptionString.inBraces(List.copyOf(members.values())) : value);
+  }
+
+  /// An object in braces has an id, and other members for another id.
+  private static boolean isStruct(String usual) {
+    return OptionString.hasMembers(usual) && !usual.matches(".*[{;]id=.*");
+  }
+
+  private void skipOrRefuse(OptionEntry entry, boolean isNewer) {
+    if (OptionNames.REMOVED.contains(entry.name().toLowerCase(Locale.ROOT))) {
+      skip(entry.name(), "RocksDB has removed");
+    } else if (isNewer && entry.name().matches("[\\w.]{1,200}")) {
+      skip(entry.name(), "RocksDB " + version + " does not have yet");
+    } else {
+      throw entry.refused("but no OPTIONS file of RocksDB " + version + " has that option; correct or remove it");
+    }
+  }
+
+  private String converted(OptionEntry entry, String usual, boolean isNewer) {
+    if (OptionString.hasMembers(entry.value())) {
+      return OptionString.inBraces(members(entry, usual, isNewer));
+    }
+    if (entry.value().matches("(?s).*[\\r\\n].*|[^{].*[;=].*")) {
+      throw entry.refused("which is more than one value; give each option its own line, or put members in braces");
+    }
+    if (entry.name().equals("filter_policy") && entry.value().equals(OLD_FILTER)) {
+      changes.put(entry.name(), "filter_policy=" + OLD_FILTER + " does not give the bits per key, so " + USUAL_FILTER
+          + " runs; set yours in extra");
+      return USUAL_FILTER;
+    }
+    if (entry.name().endsWith("compression_opts")) {
+      return converted(entry.with(entry.name(), CompressionList.inBraces(entry)), usual, isNewer);
+    }
+    boolean isUnwritten = known.sectionOf(entry.name()).isEmpty() && usual.isEmpty();
+    return isUnwritten ? OptionNumbers.converted(entry) : OptionNumbers.converted(entry, usual);
+  }
+
+  private List<OptionEntry> members(OptionEntry entry, String usual, boolean isNewer) {
+    List<OptionEntry> usuals = isStruct(usual) ? OptionString.members(entry.with(entry.name(), usual)) : List.of();
+    List<OptionEntry> members = new ArrayList<>();
+    for (OptionEntry member : OptionString.members(entry)) {
+      Optional<OptionEntry> same =
+          usuals.stream().filter(each -> each.name().equalsIgnoreCase(member.name())).findFirst();
+      if (same.isEmpty() && !usuals.isEmpty()) {
+        skipOrRefuse(member.with(entry.name() + "." + member.name(), member.value()), isNewer);
+        continue;
+      }
+      OptionEntry named = member.with(same.map(OptionEntry::name).orElse(member.name()), member.value());
+      members.add(named.with(named.name(), converted(named, same.map(OptionEntry::value).orElse(""), isNewer)));
+    }
+    return members;
+  }
+
+  void skip(String name, String reason) {
+    skippedByReason.computeIfAbsent(reason, _ -> new TreeSet<>()).add(name);
+  }
+
+  /// Records that an option runs with another value than the user's.
+  void changed(String name, String notice) {
+    changes.put(name, notice);
+  }
+
+  List<String> notices() {
+    return Stream.concat(changes.values().stream(), skippedByReason.entrySet().stream()
+        .map(each -> "skips options that " + each.getKey() + ": " + String.join(", ", each.getValue()))).toList();
+  }
+}

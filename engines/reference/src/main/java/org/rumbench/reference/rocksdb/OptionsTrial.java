@@ -1,0 +1,82 @@
+package org.rumbench.reference.rocksdb;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
+import org.rocksdb.RocksDB;
+import org.rumbench.engine.EffectiveOptions;
+import org.rumbench.engine.EngineOptions;
+import org.rumbench.reference.system.LibraryJvm;
+
+/// Tries a design's options on an empty database, for the plan. One JVM can load one RocksDB, so a user's library gets
+/// another.
+final class OptionsTrial {
+  private static final String DESIGN = "#design";
+  private static final String NOTICES = "#notices";
+  private static final String REFUSAL = "#refusal";
+  /// By the options and the digests of their files.
+  private static final Map<List<Object>, EffectiveOptions> RESULTS = new ConcurrentHashMap<>();
+
+  private OptionsTrial() {}
+
+  static EffectiveOptions of(RocksdbFactory design, EngineOptions options) {
+    RocksdbOverrides overrides = RocksdbOverrides.of(options);
+    boolean isLoaded = !overrides.library().isSet() || overrides.library().isSourceOf(RocksDB.class);
+    return RESULTS.computeIfAbsent(List.of(design.name(), options.texts(), overrides.fileComments()),
+        _ -> isLoaded ? here(design, options) : inLibrary(design, options, overrides));
+  }
+
+  private static EffectiveOptions here(RocksdbFactory design, EngineOptions options) {
+    try {
+      RocksDB.loadLibrary();
+      try (NativeOptions chosen = new NativeOptions(
+          design.name(), RocksdbOptions.of(options), design.shape(options), RocksdbOverrides.of(options))) {
+        ResolvedOptions resolved = chosen.resolved;
+        return new EffectiveOptions(
+            resolved == null ? options.texts() : NamedOptions.inEffect(options, resolved), chosen.notices);
+      }
+    } catch (LinkageError e) {
+      throw RocksdbFailures.unlinked(e);
+    }
+  }
+
+  private static EffectiveOptions inLibrary(RocksdbFactory design, EngineOptions options, RocksdbOverrides overrides) {
+    Map<String, String> request = new HashMap<>(options.texts());
+    request.put(DESIGN, design.name());
+    SortedMap<String, String> response =
+        new TreeMap<>(LibraryJvm.call(overrides.library(), OptionsTrial.class, request));
+    if (response.containsKey(REFUSAL)) {
+      throw new IllegalArgumentException(response.get(REFUSAL));
+    }
+    List<String> notices = Objects.requireNonNull(response.remove(NOTICES)).lines().toList();
+    return new EffectiveOptions(response, notices);
+  }
+
+  /// The other JVM.
+  static void main() {
+    LibraryJvm.serve(OptionsTrial::respond);
+  }
+
+  private static Map<String, String> respond(Map<String, String> request) {
+    SortedMap<String, String> texts = new TreeMap<>(request);
+    String name = texts.remove(DESIGN);
+    RocksdbFactory design = Stream.of(new RocksdbLeveledFactory(), new RocksdbUniversalFactory(),
+        new RocksdbBlobFactory())
+        .filter(each -> each.name().equals(name)).findFirst().orElseThrow();
+    try {
+      EngineOptions options = new EngineOptions(texts);
+      RocksdbOverrides.of(options).checkLoaded();
+      EffectiveOptions effective = here(design, options);
+      Map<String, String> response = new HashMap<>(effective.texts());
+      response.put(NOTICES, String.join("\n", effective.notices()));
+      return response;
+    } catch (IllegalArgumentException refusal) {
+      return Map.of(REFUSAL, String.valueOf(refusal.getMessage()));
+    }
+  }
+}

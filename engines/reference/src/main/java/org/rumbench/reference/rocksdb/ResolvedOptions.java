@@ -1,0 +1,167 @@
+package org.rumbench.reference.rocksdb;
+
+import java.math.BigDecimal;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.rocksdb.Options;
+import org.rocksdb.RocksDB;
+import org.rumbench.storage.StorageException;
+
+/// The named options or a user's file, with everything on top, checked against an empty database that was opened with
+/// them. Failures are [IllegalArgumentException]s.
+///
+/// @param text         what RocksDB is given
+/// @param written      what it makes of that
+/// @param hasUserCache whether the user's own options describe the block cache
+/// @param notices      what is skipped or changed
+record ResolvedOptions(OptionsText text, OptionsText written, boolean hasUserCache, List<String> notices) {
+  private static final Pattern VERSION = Pattern.compile("(\\d{1,4})\\.(\\d{1,3}).*");
+  /// From this on, as at 0 and below, a value asks RocksDB to choose.
+  private static final BigDecimal SENTINEL = BigDecimal.valueOf(1L << 62);
+  private static final String WITHOUT_SENTINEL =
+      "level0_.*|write_buffer_size|m.._write_buffer_number.*|num_levels|max_bytes_for_level_.*|block_.*|.*_ratio";
+  /// Only the data directory needs direct I/O, not that of the empty database.
+  private static final List<String> OF_DIRECT_WRITES =
+      List.of("use_direct_io_for_flush_and_compaction", "use_direct_io_for_compaction_reads");
+
+  static ResolvedOptions of(Options named, long blockCacheBytes, RocksdbOverrides overrides, String design) {
+    String namedFile = RocksdbDefaults.optionsFileOf(named);
+    OptionsEditor editor = new OptionsEditor(
+        overrides.optionsFile().isSet() ? new OptionsText() : OptionsText.of(namedFile), OptionsText.of(namedFile),
+        RocksDB.rocksdbVersion().toString());
+    List<String> notices = new ArrayList<>();
+    if (overrides.optionsFile().isSet()) {
+      OptionsFile file = overrides.file();
+      file.entries().forEach(entry -> editor.addOfFile(entry, isNewerThanLoaded(file.version())));
+      DesignRules.convert(editor, design);
+      notices.add("runs the options of " + OptionEntry.quoted(overrides.optionsFile().name()));
+      if (!file.otherFamilies().isEmpty()) {
+        notices.add("runs the column family " + OptionEntry.quoted(overrides.columnFamily())
+            + "; columnFamily chooses among the others: " + file.otherFamilies());
+      }
+    }
+    addCaches(editor, blockCacheBytes, overrides);
+    overrides.extra().forEach(editor::addOfExtra);
+    if (editor.applied.containsKey("block_cache") && !editor.applied.containsKey("no_block_cache")) {
+      editor.set("no_block_cache", "false");
+    }
+    OptionEntry mapped = editor.applied.get("allow_mmap_reads");
+    if (overrides.directReads() && mapped != null && mapped.value().equals("true")) {
+      throw mapped.refused("but the storage has direct reads; leave it out, or set storage=channel");
+    }
+    DesignRules.check(editor, design);
+
+    OptionsText written = written(editor);
+    editor.applied.values().forEach(entry -> compare(entry, written, editor));
+    notices.addAll(0, editor.notices());
+    return new ResolvedOptions(editor.text, written, editor.applied.containsKey("block_cache"), List.copyOf(notices));
+  }
+
+  /// Only major and minor versions add options.
+  private static boolean isNewerThanLoaded(String version) {
+    Matcher parts = VERSION.matcher(version);
+    return parts.matches() && !isLoadedAtLeast(Integer.parseInt(parts.group(1)), Integer.parseInt(parts.group(2)));
+  }
+
+  static boolean isLoadedAtLeast(int major, int minor) {
+    RocksDB.Version loaded = RocksDB.rocksdbVersion();
+    return loaded.getMajor() > major || (loaded.getMajor() == major && loaded.getMinor() >= minor);
+  }
+
+  /// RocksDB writes no cache into a file. One that a user has added there stays.
+  private static void addCaches(OptionsEditor editor, long blockCacheBytes, RocksdbOverrides overrides) {
+    boolean isCacheOff = editor.applied.containsKey("no_block_cache")
+        && editor.text.get("no_block_cache", "").equals("true");
+    if (!editor.applied.containsKey("block_cache") && !isCacheOff) {
+      editor.set("no_block_cache", Boolean.toString(blockCacheBytes == 0));
+      if (blockCacheBytes > 0) {
+        editor.set("block_cache", Long.toString(blockCacheBytes));
+      }
+    }
+    if (overrides.blobCacheBytes() > 0 && !editor.applied.containsKey("blob_cache")) {
+      editor.set("blob_cache", Long.toString(overrides.blobCacheBytes()));
+    }
+    if (overrides.indexesInCache() && !isCacheOff) {
+      editor.set("cache_index_and_filter_blocks", "true");
+      editor.set("metadata_cache_options", "{unpartitioned_pinning=kAll}");
+      editor.applied.remove("cache_index_and_filter_blocks");
+    }
+  }
+
+  /// A copy for an empty database in the temporary directory.
+  static OptionsText forTrial(OptionsText text) {
+    OptionsText copy = new OptionsText();
+    Stream.of(OptionSection.values()).forEach(section -> copy.section(section).putAll(text.section(section)));
+    OF_DIRECT_WRITES.forEach(copy.section(OptionSection.DATABASE)::remove);
+    return copy;
+  }
+
+  private static OptionsText written(OptionsEditor editor) {
+    try (Options options = load(editor)) {
+      return OptionsText.of(RocksdbDefaults.optionsFileOf(options));
+    } catch (StorageException e) {
+      Throwable reason = Objects.requireNonNullElse(e.getCause(), e);
+      throw new IllegalArgumentException("RocksDB refuses optionsFile or extra: " + reason.getMessage(), e);
+    }
+  }
+
+  /// RocksDB does not say which line it refuses, so each is then tried alone.
+  private static Options load(OptionsEditor editor) {
+    try {
+      return OptionsLoader.load(forTrial(editor.text), null);
+    } catch (IllegalArgumentException whole) {
+      for (OptionEntry entry : editor.applied.values()) {
+        OptionsText alone = new OptionsText();
+        alone.set(editor.text.sectionOf(entry.name()).orElseThrow(), entry.name(), entry.value());
+        try {
+          OptionsLoader.load(alone, null).close();
+        } catch (IllegalArgumentException e) {
+          throw entry.refused("which RocksDB refuses (" + e.getMessage() + "); correct the value");
+        }
+      }
+      throw new IllegalArgumentException("RocksDB refuses optionsFile or extra: " + whole.getMessage(), whole);
+    }
+  }
+
+  /// RocksDB ignores an object that it cannot create, and moves some numbers into their range.
+  private static void compare(OptionEntry entry, OptionsText written, OptionsEditor editor) {
+    String name = entry.name();
+    String value = entry.value();
+    String actual = written.get(name, OptionNames.CALLBACKS.contains(name) ? "nullptr" : value);
+    String absent = Map.of(
+        "memtable_factory", "(.*[{;]id=)?(SkipListFactory|skip_list)\\b.*|nullptr",
+        "flush_block_policy_factory", ".*FlushBlockBySize.*|nullptr").getOrDefault(name, "nullptr|");
+    if (!value.matches(absent) && actual.matches(absent)) {
+      if (OptionNames.CALLBACKS.contains(name)) {
+        editor.skip(name + "=" + value, "need code of your program");
+      } else if (value.matches("(?i).*(prefix_hash|hash_linkedlist|Hash\\w+ListRep).*")) {
+        editor.changed(name, "RocksDB changes " + name + " to a skip list, because there is no prefix_extractor");
+      } else {
+        throw entry.refused("which RocksDB cannot create; set one of its own, or nullptr, in extra");
+      }
+    } else if (isChanged(value, actual) && !isLeftToRocksdb(entry) && !OF_DIRECT_WRITES.contains(name)) {
+      editor.changed(name, "RocksDB changes " + name + " from " + value + " to " + actual);
+    }
+  }
+
+  private static boolean isChanged(String value, String actual) {
+    if (!OptionNumbers.isNumber(value) || !OptionNumbers.isNumber(actual)) {
+      return value.matches("true|false") && !value.equals(actual);
+    }
+    // RocksDB writes six decimal places.
+    return new BigDecimal(value).subtract(new BigDecimal(actual)).abs().doubleValue() >= 1e-6;
+  }
+
+  private static boolean isLeftToRocksdb(OptionEntry entry) {
+    if (!OptionNumbers.isNumber(entry.value())) {
+      return false;
+    }
+    BigDecimal value = new BigDecimal(entry.value());
+    return value.compareTo(SENTINEL) >= 0 || (value.signum() <= 0 && !entry.name().matches(WITHOUT_SENTINEL));
+  }
+}

@@ -1,0 +1,22 @@
+name: your-rocksdb
+group: RocksDB, Cassandra and the papers
+question: Would your RocksDB do better with universal compaction, or with BlobDB?
+description: >
+  Give your OPTIONS file with --set file=OPTIONS-NNNNNN; without one, RocksDB's defaults run with a Bloom filter. One
+  database gets enough data to fill its tree, and three overwrites. --value-bytes, --reads and --data describe your load.
+answer: {metrics: [read-p99, engine-write, engine-space-mean]}
+designs: [rocksdb-leveled, rocksdb-universal, rocksdb-blobdb]
+against: {rocksdb-universal: rocksdb-leveled, rocksdb-blobdb: rocksdb-leveled}
+aliases:
+  file: {engine.*.optionsFile: "{}"}
+settings:
+  file: your-rocksdb.ini
+  target: engine
+  floor: false
+  workload: {spec: a, update: whole-record, distribution: uniform, fillTree: true}
+  engine.*.blockCacheBytes: 32m
+  max: {seconds: 15, settle: true}
+phases:
+  - max
+  - {name: run, seconds: 60, commonShare: 0.3}
+figures: [max-throughput, read-p99, read-p999, write-p99, write-p999, engine-write, engine-space-mean, engine-space-peak]
