@@ -14,6 +14,7 @@ import java.util.List;
 /// @param stalls         how often and how long writes were stalled
 /// @param refusedWrites  records refused because at or below the purge version
 /// @param liveKeysEstimate keys believed live; -1 when the design does not know
+/// @param obsoleteBytes  bytes of files that nothing needs, and that wait to be deleted
 public record EngineMetrics(
     Memory memory,
     Reads reads,
@@ -22,13 +23,21 @@ public record EngineMetrics(
     long debtBytes,
     Stalls stalls,
     long refusedWrites,
-    long liveKeysEstimate) {
+    long liveKeysEstimate,
+    long obsoleteBytes) {
+  /// The figures of an engine that deletes its files at once.
+  public EngineMetrics(
+      Memory memory, Reads reads, Work work, List<Level> shape, long debtBytes, Stalls stalls, long refusedWrites,
+      long liveKeysEstimate) {
+    this(memory, reads, work, shape, debtBytes, stalls, refusedWrites, liveKeysEstimate, 0);
+  }
+
   /// These figures with the counters of an earlier life of the same store added, so that counters keep growing across
   /// restarts.
   public EngineMetrics after(EngineMetrics earlier) {
     return new EngineMetrics(
         memory, reads.plus(earlier.reads), work.plus(earlier.work), shape, debtBytes, stalls.plus(earlier.stalls),
-        refusedWrites + earlier.refusedWrites, liveKeysEstimate);
+        refusedWrites + earlier.refusedWrites, liveKeysEstimate, obsoleteBytes);
   }
 
   /// Resident bytes by part; what a design lacks is 0.

@@ -272,7 +272,8 @@ final class WisckeyEngine extends ForwardingEngine {
         EngineMetrics.Stalls.of(
             Stream.concat(own.stalls().causes().stream(), stalls.causes().stream()).toList()),
         own.refusedWrites(),
-        own.liveKeysEstimate());
+        own.liveKeysEstimate(),
+        own.obsoleteBytes());
   }
 
   private List<EngineMetrics.Level> shape(List<EngineMetrics.Level> levels) {

@@ -70,19 +70,19 @@ final class SpaceMeter implements OperationObserver {
 
   /// Takes in the present counters of all nodes; the first call must precede the first write.
   void add(List<NodeSample> nodes) {
-    long allocated = 0;
+    long reserved = 0;
     long used = 0;
     ioBytes = 0;
     for (NodeSample node : nodes) {
       LedgerSnapshot.Lengths lengths = node.ledger().space().live().plus(node.ledger().space().pinned());
-      allocated += lengths.allocatedBytes();
-      used += Math.min(lengths.issuedBytes(), lengths.allocatedBytes());
+      reserved += Math.max(0, lengths.allocatedBytes() - lengths.issuedBytes());
+      used += node.usedBytes();
       for (LedgerSnapshot.Row row : node.ledger().rows()) {
         ioBytes += row.issuedBytes() + (row.purpose().kind() == IoPurpose.Kind.REORGANISE ? row.transferredBytes() : 0);
       }
     }
     Sample now = new Sample(
-        writes.get(), used, allocated - used, copies * liveBytes.extent().highBytes(), Overheads.debt(nodes));
+        writes.get(), used, reserved, copies * liveBytes.extent().highBytes(), Overheads.debt(nodes));
     // An external store may not have answered at the start.
     Sample before = last == null ? new Sample(0, used, now.reservedBytes, now.liveBytes, 0) : last;
     double halfWidth = (now.writes - before.writes) / 2.0;

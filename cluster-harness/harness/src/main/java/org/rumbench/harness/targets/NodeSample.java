@@ -106,6 +106,13 @@ public record NodeSample(
         coordinator.slowReplicaWaitNanos());
   }
 
+  /// The bytes in its files that count for mean space. Preallocated space does not grow with the data, and how much
+  /// waits to be deleted depends on the speed of the machine, so both are left out.
+  public long usedBytes() {
+    LedgerSnapshot.Lengths lengths = ledger.space().live().plus(ledger.space().pinned());
+    return Math.max(0, Math.min(lengths.issuedBytes(), lengths.allocatedBytes()) - metrics.obsoleteBytes());
+  }
+
   /// This with the counters of the node's earlier lives added.
   public NodeSample after(NodeSample earlier) {
     List<AcceptedRow> rows = new ArrayList<>(accepted);
@@ -123,7 +130,7 @@ public record NodeSample(
 
   private EngineMetrics withMemory(EngineMetrics.Memory memory) {
     return new EngineMetrics(memory, metrics.reads(), metrics.work(), metrics.shape(), metrics.debtBytes(),
-        metrics.stalls(), metrics.refusedWrites(), metrics.liveKeysEstimate());
+        metrics.stalls(), metrics.refusedWrites(), metrics.liveKeysEstimate(), metrics.obsoleteBytes());
   }
 
   /// The node before it did anything.

@@ -50,7 +50,8 @@ final class BudgetedEngine extends ForwardingEngine {
         new EngineMetrics.Reads(reads.pointReads(), reads.sourcesConsulted(), reads.filtersProbed(),
             reads.filterFalsePositives(), reads.blocksTouched(),
             Math.min(reads.blocksTouched(), reads.cacheHits() + hits), reads.runsOutOfRange()),
-        own.work(), own.shape(), own.debtBytes(), own.stalls(), own.refusedWrites(), own.liveKeysEstimate());
+        own.work(), own.shape(), own.debtBytes(), own.stalls(), own.refusedWrites(), own.liveKeysEstimate(),
+        own.obsoleteBytes());
   }
 
   /// Returns the bytes that the cache holds afterwards.

@@ -65,6 +65,10 @@ final class ObsoleteFiles {
     }
   }
 
+  synchronized long waitingBytes() {
+    return waitingBytes;
+  }
+
   /// A completion to await until no file is waiting to be removed; null when none is.
   synchronized @Nullable Completion running() {
     Removal present = removal;

@@ -181,7 +181,8 @@ public abstract class TreeEngine extends FramedEngine {
         new EngineMetrics.Reads(
             reads.pointReads, reads.sourcesConsulted, reads.filtersProbed, reads.filterFalsePositives,
             reads.blocksTouched, reads.cacheHits, reads.runsOutOfRange),
-        merges.work(), levels, debtBytes, frame.stalls().metrics(), frame.versions().refusedWrites(), -1);
+        merges.work(), levels, debtBytes, frame.stalls().metrics(), frame.versions().refusedWrites(), -1,
+        parts.obsolete.waitingBytes());
   }
 
   @Override
