@@ -57,7 +57,16 @@ final class SummarySection {
           Stream.concat(Stream.of(errors(summary)), values(summary, SPEED).stream()).toList());
       cost.rowOf(rowName(summary, costs), values(summary, costs));
     }
-    return cost.html() + speed.html() + replicas(view) + phases(view) + consistency(view) + marks(view) + claims(view);
+    return cost.html() + scans(view) + speed.html() + replicas(view) + phases(view) + consistency(view) + marks(view)
+        + claims(view);
+  }
+
+  private static String scans(View view) {
+    List<Metric> metrics = List.of(Metric.SCAN_FILE_READS, Metric.SCAN_FILE_BYTES);
+    Table table = new Table("Read amplification per scan, on all replicas", List.of("design", "file reads", "bytes"));
+    view.summaries().stream().filter(summary -> summary.estimate(Metric.SCAN_FILE_READS).isPresent())
+        .forEach(summary -> table.rowOf(rowName(summary, metrics), values(summary, metrics)));
+    return table.isEmpty() ? "" : table.html();
   }
 
   private static String replicas(View view) {

@@ -10,6 +10,8 @@ import org.rumbench.result.Cell;
 import org.rumbench.result.Layer;
 import org.rumbench.result.LedgerRow;
 import org.rumbench.result.MarkKind;
+import org.rumbench.result.OperationCount;
+import org.rumbench.result.Phase;
 import org.rumbench.result.ReadAmplification;
 import org.rumbench.result.RollUp;
 import org.rumbench.result.WriteAmplification;
@@ -19,6 +21,8 @@ import org.rumbench.result.WriteAmplification;
 public final class FileReads {
   /// Purpose of the reads that answer users.
   private static final String USER_READ = "USER_READ";
+  /// The name of the operation, and the purpose of its reads.
+  private static final String SCAN = "SCAN";
   /// Purpose of the reads and writes of external engines that do not say why they read pages.
   private static final String PAGES = "PAGES";
 
@@ -34,6 +38,20 @@ public final class FileReads {
     }
     return sum(cell, amplification, row -> row.purpose().equals(USER_READ), count).stream()
         .mapToDouble(sum -> sum / (double) read.pointReads()).findFirst();
+  }
+
+  /// A count of the ledger per scan of the client, over the same window; empty without any, and for external engines.
+  static OptionalDouble perScan(Cell cell, ToLongFunction<LedgerRow> count) {
+    Amplification window = cell.comparable(Layer.ENGINE).orElse(null);
+    if (window == null || cell.hasMark(MarkKind.OWN_COUNTERS)) {
+      return OptionalDouble.empty();
+    }
+    long scans = cell.phases().stream()
+        .filter(phase -> window.point().equals(Phase.WARM_UP) ? phase.name().equals(Phase.WARM_UP) : phase.isMeasured())
+        .flatMap(phase -> phase.operations().stream())
+        .filter(each -> each.operation().equals(SCAN)).mapToLong(OperationCount::successful).sum();
+    return sum(cell, window, row -> row.purpose().equals(SCAN), count).stream()
+        .filter(_ -> scans > 0).mapToDouble(sum -> sum / (double) scans).findFirst();
   }
 
   /// Bytes read to reorganise data per byte that clients wrote, over the same window; empty without any write, and for

@@ -289,6 +289,14 @@ public final class Metric {
   public static final Metric DRAINED_THROUGHPUT = register(new Metric(
       MetricSpec.of("drained-throughput", "Drained throughput", "op/s", HIGHER, TIMED).inPhase(Phase.MAX),
       CellValues::drainedOperationsPerSecond));
+  /// Reads of files by a scan, on all replicas; what memory answers costs none.
+  public static final Metric SCAN_FILE_READS = core("scan-file-reads",
+      "Read amplification, engine: file reads per scan", "per scan", LOWER, COUNT,
+      cell -> FileReads.perScan(cell, LedgerRow::readCalls));
+  /// File bytes read by a scan.
+  public static final Metric SCAN_FILE_BYTES = core("scan-file-bytes",
+      "Read amplification, engine: file bytes per scan", "B", LOWER, COUNT,
+      cell -> FileReads.perScan(cell, LedgerRow::readRequestedBytes));
 
   private final MetricSpec spec;
   private final Function<Cell, OptionalDouble> value;

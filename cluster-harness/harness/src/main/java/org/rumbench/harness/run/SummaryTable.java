@@ -56,6 +56,7 @@ public final class SummaryTable {
       new Column("cluster", Metric.CLUSTER_WRITE, "all replicas, per client byte"),
       new Column("without WAL", Metric.TABLE_WRITE, "flushes and compactions only, not comparable with write amp"),
       new Column("read amp", Metric.FILE_READS, "file reads per get"),
+      new Column("scan reads", Metric.SCAN_FILE_READS, "file reads per scan"),
       new Column("read/write", Metric.READ_BEFORE_WRITE, "file bytes read before a write, to merge versions"),
       new Column("space amp", Metric.ENGINE_SPACE_MEAN, "mean disk bytes per live byte, without preallocated space"),
       new Column("final space", Metric.ENGINE_SPACE, "disk bytes per live byte at the end, one point of a compaction cycle"),
