@@ -54,14 +54,18 @@ final class StudySection {
   /// One chart of a study, or of none.
   static String chart(View view, @Nullable StudyView study, StudyView.Block chart) {
     String html = block(view, chart, study == null ? List.of() : metrics(view, study));
-    return html.isEmpty() || chart instanceof StudyView.Stacks ? html : "<div class=\"half\">" + html + "</div>\n";
+    return html.isEmpty() || isWide(chart) ? html : "<div class=\"half\">" + html + "</div>\n";
+  }
+
+  private static boolean isWide(StudyView.Block chart) {
+    return chart instanceof StudyView.Stacks || chart instanceof StudyView.Grid;
   }
 
   /// Up to two blocks show together; more go behind one selector.
   private static String choice(View view, StudyView study, String id, String label, List<StudyView.Block> blocks) {
     if (blocks.size() <= 2) {
       String html = blocks.stream().map(block -> block(view, block, metrics(view, study))).collect(Collectors.joining());
-      return blocks.size() == 2 && blocks.stream().noneMatch(block -> isTable(block) || block instanceof StudyView.Stacks)
+      return blocks.size() == 2 && blocks.stream().noneMatch(block -> isTable(block) || isWide(block))
           ? "<div class=\"pair\">\n" + html + "</div>\n"
           : html;
     }
@@ -81,6 +85,7 @@ final class StudySection {
       case StudyView.TextRows rows -> rows.caption();
       case StudyView.Curves curves -> curves.title();
       case StudyView.Frontier frontier -> frontier.title();
+      case StudyView.Grid grid -> grid.title();
       case StudyView.Stacks stacks -> stacks.title();
       case StudyView.Note _, StudyView.Details _, StudyView.Headline _ -> "";
     };
@@ -114,6 +119,7 @@ final class StudySection {
           .map(columns -> table(table, columns)).collect(Collectors.joining());
       case StudyView.Curves curves -> curves(view, curves, metrics);
       case StudyView.Frontier frontier -> FrontierFigure.html(view, frontier);
+      case StudyView.Grid grid -> GridFigure.html(view, grid);
       case StudyView.TextRows rows -> {
         Table table = new Table(rows.caption(), rows.headings());
         rows.rows().forEach(row -> table.rowOf(Table.Value.of(row.getFirst()), IntStream.range(1, row.size())

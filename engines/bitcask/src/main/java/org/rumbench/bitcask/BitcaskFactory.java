@@ -68,6 +68,13 @@ public final class BitcaskFactory implements EngineFactory, CostModel {
   }
 
   @Override
+  public List<String> remarks(EngineOptions options, Traffic traffic) {
+    return BitcaskOptions.of(options).mergeDeadFraction() >= 0.2
+        ? List.of()
+        : List.of("may write more: at mergeDeadFraction=0.1, the cost model was 19 % below the measurement.");
+  }
+
+  @Override
   public Costs costs(EngineOptions options, Traffic traffic) {
     if (BitcaskOptions.of(options).mergeBytesPerSecond() > 0) {
       throw new IllegalArgumentException("the cost model needs mergeBytesPerSecond=0");

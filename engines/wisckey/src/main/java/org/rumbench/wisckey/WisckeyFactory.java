@@ -1,5 +1,6 @@
 package org.rumbench.wisckey;
 
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.EnumSet;
 import java.util.List;
@@ -92,9 +93,19 @@ public final class WisckeyFactory implements EngineFactory, CostModel {
 
   @Override
   public List<String> remarks(EngineOptions options, Traffic traffic) {
-    int thresholdBytes = WisckeyOptions.of(options).separationThresholdBytes();
-    return traffic.data().valueBytes() >= thresholdBytes ? List.of() : List.of("separates no value, because they are "
-        + "shorter than separationThresholdBytes (" + thresholdBytes + "): it is a leveled tree with small memtables here.");
+    WisckeyOptions own = WisckeyOptions.of(options);
+    if (traffic.data().valueBytes() < own.separationThresholdBytes()) {
+      return List.of("separates no value, because they are shorter than separationThresholdBytes ("
+          + own.separationThresholdBytes() + "): it is a leveled tree with small memtables here.");
+    }
+    List<String> remarks = new ArrayList<>();
+    if (own.collectDeadShare() < 0.1) {
+      remarks.add("may write more: at collectDeadShare=0.05, the cost model was 28 % below the measurement.");
+    }
+    if (traffic.gets() > 0) {
+      remarks.add("may read less: the uncorrected cost model was 18 to 26 % above its measured reads per get.");
+    }
+    return remarks;
   }
 
   @Override

@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.SequencedMap;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.rumbench.result.Aggregation;
 import org.rumbench.result.MetricSpec;
 
@@ -101,6 +102,26 @@ public record StudyView(String name, String title, String finding, boolean isLea
     public boolean isDominated(List<Dot> dots) {
       return dots.stream().anyMatch(other ->
           other.design.equals(design) && other.x <= x && other.y <= y && (other.x < x || other.y < y));
+    }
+  }
+
+  /// A grid of short texts, each in the colour of a design. The terminal prints it as a table.
+  public record Grid(String title, String columnTitle, List<String> columns, List<GridRow> rows) implements Block {
+    /// The same as a table.
+    public TextRows asRows() {
+      return new TextRows(title, Stream.concat(Stream.of(columnTitle), columns.stream()).toList(), rows.stream()
+          .map(row -> Stream.concat(Stream.of(row.name), row.tiles.stream().map(Tile::words)).toList()).toList());
+    }
+  }
+
+  /// A row of a [Grid], with a tile for each column.
+  public record GridRow(String name, List<Tile> tiles) {}
+
+  /// One place of a [Grid]. It has the colour of `design`, or none if that is empty.
+  public record Tile(String design, String text, String detail) {
+    /// Both texts in one line.
+    public String words() {
+      return detail.isEmpty() ? text : text + " (" + detail + ")";
     }
   }
 

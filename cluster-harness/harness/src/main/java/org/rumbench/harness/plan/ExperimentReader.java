@@ -64,8 +64,8 @@ final class ExperimentReader {
     events(root, PlannedFaults.KEY, PlannedFault::of, assignments);
     events(root, PlannedChanges.KEY, PlannedChange::of, assignments);
     onSettings.accept(Assignment.texts(assignments));
-    if (!root.get("points").map().isEmpty() && !root.get("sweep").map().isEmpty()) {
-      throw root.get("sweep").error("an experiment has either points or a sweep");
+    if (root.has("goals") && !root.get("points").map().isEmpty() && !root.get("sweep").map().isEmpty()) {
+      throw root.get("sweep").error("an experiment with goals has either points or a sweep");
     }
     List<Metric> metrics = PlanExtension.catalogue(phases);
     List<String> designs = root.get("designs").texts();

@@ -103,7 +103,7 @@ final class GoalReader {
     SourceKind kind = Stream.of(SourceKind.values()).filter(each -> each.name().equalsIgnoreCase(goal.get("kind").text()))
         .findFirst().orElse(null);
     if (kind == null || goal.get("source").text().isEmpty()) {
-      throw goal.error("a check needs a source, and a kind: measured, formula or tool");
+      throw goal.error("a check needs a source, and a kind: measured, formula, tool or setup");
     }
     return new Expectation(goal.get("source").text(), kind, goal.get("method").text(), value, orNull(goal, "missReason"));
   }

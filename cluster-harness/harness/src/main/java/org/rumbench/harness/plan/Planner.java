@@ -79,7 +79,9 @@ final class Planner {
     int repeats = base.intOf("run.repeats");
     checkCellCount(designs, repeats);
     List<ExperimentPoint> chosen = chosenPoints(base);
-    List<PlannedPoint> swept = experiment.points().isEmpty() ? sweptPoints(designs) : List.of();
+    List<PlannedPoint> swept = experiment.points().isEmpty()
+        ? sweptPoints(Map.of(), designs, experiment.phases(), List.of())
+        : List.of();
     Comparisons.check(experiment, designs, swept);
     List<PlannedPoint> points = chosen.isEmpty() ? swept : namedPoints(chosen, designs);
     List<String> notices = Stream.of(
@@ -89,7 +91,7 @@ final class Planner {
     List<PlannedCell> cells = new ArrayList<>();
     for (int repeat = 1; repeat <= repeats; repeat++) {
       for (int index = 0; index < points.size(); index++) {
-        if (chosen.isEmpty() || !base.text(Settings.POINTS).isBlank() || repeat <= chosen.get(index).maxRepeats()) {
+        if (!base.text(Settings.POINTS).isBlank() || repeat <= maxRepeats(points.get(index))) {
           cells.addAll(cells(points.get(index), repeat, index + repeat - 1));
         }
       }
@@ -99,6 +101,11 @@ final class Planner {
     Configuration recorded = base.with(hasSteps ? SpaceLadders.recorded(factories(designs)) : Map.of())
         .with(isSet(JvmMemory.HEAP) || isSet(JvmMemory.DIRECT) ? Map.of() : JvmMemory.largest(points));
     return new ExperimentPlan(experiment, recorded, designs, experiment.phases(), List.copyOf(cells), notices);
+  }
+
+  private int maxRepeats(PlannedPoint point) {
+    return experiment.points().stream().filter(named -> named.name().equals(point.label().get(Goal.POINT)))
+        .mapToInt(ExperimentPoint::maxRepeats).findFirst().orElse(Integer.MAX_VALUE);
   }
 
   /// Whether a point, a sweep or the whole run sets it.
@@ -179,9 +186,10 @@ final class Planner {
   }
 
   private void checkCellCount(List<String> designs, int repeats) {
-    double perRepeat = experiment.points().isEmpty()
-        ? experiment.sweep().values().stream().mapToDouble(List::size).reduce(designs.size(), (a, b) -> a * b)
+    int unswept = experiment.points().isEmpty()
+        ? designs.size()
         : experiment.points().stream().mapToInt(point -> designsOf(point, designs).size()).sum();
+    double perRepeat = experiment.sweep().values().stream().mapToDouble(List::size).reduce(unswept, (a, b) -> a * b);
     if (perRepeat * repeats > MAX_CELLS) {
       throw new UserException(String.format(Locale.ROOT,
           "%s: %,.0f cells (designs × points × repeats), above the limit of %,d; shorten the sweep or split the file",
@@ -189,7 +197,9 @@ final class Planner {
     }
   }
 
-  private List<PlannedPoint> sweptPoints(List<String> designs) {
+  /// Every combination of the sweep, on top of the label and the settings (`own`) of a named point, if there is one.
+  private List<PlannedPoint> sweptPoints(
+      Map<String, String> name, List<String> designs, List<PhasePlan> phases, List<Assignment> own) {
     List<List<Assignment>> combinations = List.of(List.of());
     for (List<Assignment> values : experiment.sweep().values()) {
       Set<Map<String, String>> seen = new HashSet<>();
@@ -216,16 +226,20 @@ final class Planner {
       experiment.sweep().values().forEach(values -> swept.stream()
           .filter(each -> experiment.isSecret(each.key()) && values.contains(each))
           .forEach(each -> label.put(each.key(), Redaction.MASK + "-" + (values.indexOf(each) + 1))));
-      points.put(index, point(label, designs, experiment.phases(), swept));
+      label.putAll(name);
+      points.put(index, point(label, designs, phases, Stream.concat(own.stream(), swept.stream()).toList()));
     }
-    return points.values().stream().filter(point -> !point.designs().isEmpty()).toList();
+    // A named point without designs stays for the notice that it is skipped.
+    return designs.isEmpty()
+        ? List.of(points.firstEntry().getValue())
+        : points.values().stream().filter(point -> !point.designs().isEmpty()).toList();
   }
 
   private List<PlannedPoint> namedPoints(List<ExperimentPoint> chosen, List<String> designs) {
-    return chosen.stream().map(point -> {
+    return chosen.stream().flatMap(point -> {
       List<PhasePlan> phases = point.phases().stream().map(name -> experiment.phase(name).orElseThrow()).toList();
-      return point(new TreeMap<>(Map.of(Goal.POINT, point.name())), designsOf(point, designs),
-          phases.isEmpty() ? experiment.phases() : phases, point.assignments());
+      return sweptPoints(Map.of(Goal.POINT, point.name()), designsOf(point, designs),
+          phases.isEmpty() ? experiment.phases() : phases, point.assignments()).stream();
     }).toList();
   }
 

@@ -10,6 +10,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.rumbench.analysis.RunAnswer;
@@ -123,8 +124,9 @@ public final class PlanText {
   /// One line where all points agree, else one for each text with the points that it is true of.
   private static void add(List<String> lines, ExperimentPlan plan, String name, Words words) {
     Map<String, Set<String>> points = new LinkedHashMap<>();
+    Set<String> keys = tellingKeys(plan, words);
     for (PlannedCell cell : plan.cells()) {
-      points.computeIfAbsent(words.of(cell), text -> new LinkedHashSet<>()).add(point(cell.sweep()));
+      points.computeIfAbsent(words.of(cell), text -> new LinkedHashSet<>()).add(point(cell.sweep(), keys));
     }
     int all = points.values().stream().flatMap(Set::stream).collect(Collectors.toSet()).size();
     points.forEach((text, where) -> {
@@ -134,8 +136,23 @@ public final class PlanText {
     });
   }
 
-  private static String point(SortedMap<String, String> sweep) {
-    return sweep.entrySet().stream()
+  /// Named points with a sweep are many, so they are told by the one key that decides the text, if there is one.
+  private static Set<String> tellingKeys(ExperimentPlan plan, Words words) {
+    Set<String> all = plan.cells().stream().flatMap(cell -> cell.sweep().keySet().stream())
+        .collect(Collectors.toCollection(TreeSet::new));
+    if (!all.contains(org.rumbench.result.Goal.POINT)) {
+      return all;
+    }
+    Map<SortedMap<String, String>, Set<String>> texts = plan.cells().stream()
+        .collect(Collectors.groupingBy(PlannedCell::sweep, Collectors.mapping(words::of, Collectors.toSet())));
+    return all.stream().filter(key -> texts.keySet().stream().map(label -> label.get(key)).distinct().count()
+            == texts.entrySet().stream().map(each -> Map.entry(each.getKey().getOrDefault(key, ""), each.getValue()))
+                .distinct().count())
+        .findFirst().map(Set::of).orElse(all);
+  }
+
+  private static String point(SortedMap<String, String> sweep, Set<String> keys) {
+    return sweep.entrySet().stream().filter(entry -> keys.contains(entry.getKey()))
         .map(entry -> entry.getKey().equals(org.rumbench.result.Goal.POINT) ? entry.getValue() : entry.toString())
         .collect(Collectors.joining(" "));
   }

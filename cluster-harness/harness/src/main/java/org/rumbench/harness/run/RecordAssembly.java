@@ -87,11 +87,12 @@ final class RecordAssembly {
   /// The sealed record of what a flow has measured so far. `initial` is the floor before the flow began: the machine's
   /// own latencies, or that of a resumed run. Its logs are in the run directory already.
   RunRecord record(RunFlow flow, Floor initial) {
-    boolean hasPoints = !plan.experiment().points().isEmpty();
+    List<String> sweepKeys = Stream.concat(plan.experiment().points().stream().limit(1).map(_ -> Goal.POINT),
+        plan.experiment().sweep().keySet().stream()).toList();
     Provenance provenance = provenance(flow.chosenRates().settings(), List.copyOf(flow.cells().keySet()));
     Experiment experiment =
         new Experiment(plan.experiment().name(), plan.experiment().question(), plan.experiment().description(),
-            plan.designs(), hasPoints ? List.of(Goal.POINT) : List.copyOf(plan.experiment().sweep().keySet()),
+            plan.designs(), sweepKeys,
             plan.base().intOf("run.repeats"), plan.experiment().against().isEmpty() ? null : plan.experiment().against(),
             plan.goals().isEmpty() ? null : plan.goals(),
             plan.experiment().figures().isEmpty() ? null : plan.experiment().figures(), plan.experiment().answer(),

@@ -49,8 +49,7 @@ final class FrontierProbe implements Probe {
   }
 
   private synchronized void addSpaceRatio(List<NodeSample> nodes) {
-    long usedBytes = nodes.stream().map(node -> node.ledger().space().live().plus(node.ledger().space().pinned()))
-        .mapToLong(lengths -> Math.min(lengths.issuedBytes(), lengths.allocatedBytes())).sum();
+    long usedBytes = nodes.stream().mapToLong(NodeSample::usedBytes).sum();
     long liveBytes = context.driver().liveExtent().highBytes() * copies(nodes);
     if (liveBytes > 0) {
       spaceRatios.add((double) usedBytes / liveBytes);

@@ -35,7 +35,12 @@ public final class FrontierStudy implements Study {
   private static final Key<Boolean> ON = Key.bool(NAME, false,
       "report writes against space in the last phase, over the steps of " + SpaceLadders.KEY);
   private static final Key<String> BOUNDS = Key.text(NAME + ".spaceBounds", "1.25,1.5,2",
-      "bounds on mean space amplification, separated by commas, within which the least write amplification is named")
+      "bounds on space amplification, separated by commas, within which the least write amplification is named")
+      .onlyIf(ON::in, NAME + " is off");
+  private static final Key<String> BOUND_ON = Key.choice(NAME + ".boundOn", "mean", List.of("mean", "peak"),
+      "the space that these bounds apply to").onlyIf(ON::in, NAME + " is off");
+  private static final Key<Boolean> MAP = Key.bool(NAME + ".map", false,
+      "name the design that writes the least for each named point, swept value and bound, as a grid")
       .onlyIf(ON::in, NAME + " is off");
 
   private static MetricSpec metric(String key, String title) {
@@ -54,7 +59,7 @@ public final class FrontierStudy implements Study {
 
   @Override
   public List<Key<?>> keys() {
-    return List.of(ON, BOUNDS);
+    return List.of(ON, BOUNDS, BOUND_ON, MAP);
   }
 
   @Override
@@ -83,7 +88,10 @@ public final class FrontierStudy implements Study {
   @Override
   public StudyView present(StoredRun run, List<CellSummary> summaries) {
     Map<String, String> settings = run.record().provenance().configuration();
-    return new FrontierView(settings, run.record().experiment().designs(), summaries)
-        .view(bounds(settings.getOrDefault(BOUNDS.name(), BOUNDS.defaultText())));
+    List<Double> bounds = bounds(settings.getOrDefault(BOUNDS.name(), BOUNDS.defaultText()));
+    SpaceBound space = "peak".equals(settings.get(BOUND_ON.name())) ? SpaceBound.PEAK : SpaceBound.MEAN;
+    return Boolean.parseBoolean(settings.get(MAP.name()))
+        ? new FrontierMap(CellSummary.of(run.record()), bounds).view(space)
+        : new FrontierView(settings, run.record().experiment().designs(), summaries, space).view(bounds);
   }
 }

@@ -2,6 +2,8 @@ package org.rumbench.study.frontier;
 
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -18,11 +20,10 @@ import org.rumbench.result.Cell;
 import org.rumbench.result.MarkCause;
 import org.rumbench.result.MarkKind;
 
-/// The charts, and each design's least write amplification within bounds on space. Nothing is interpolated.
+/// The charts, and each design's least write amplification within bounds on space.
 ///
 /// @param settings the run's configuration, which holds the options of each step
-record FrontierView(Map<String, String> settings, List<String> designs, List<CellSummary> summaries) {
-  private static final double TIE = 1.05;
+record FrontierView(Map<String, String> settings, List<String> designs, List<CellSummary> summaries, SpaceBound space) {
   private static final String NO_FIT = "no setting fits";
   private static final Metric WRITE = Metric.stored(FrontierStudy.WRITE);
   private static final Metric SPACE = Metric.stored(FrontierStudy.SPACE);
@@ -35,13 +36,12 @@ record FrontierView(Map<String, String> settings, List<String> designs, List<Cel
         chart("sorted runs, which scans pay for", "filters probed per get", Metric.FILTERS_PROBED)));
     List<List<String>> rows = new ArrayList<>();
     bounds.forEach(bound -> designs().forEach(design -> rows.add(row(design, bound))));
-    blocks.add(new StudyView.TextRows("Least write amplification within a bound on mean space",
+    blocks.add(new StudyView.TextRows("The best measured step within a bound on " + space.words(),
         List.of("space at most", "design", "write amp.", "space", "peak", "arguments"), rows));
-    blocks.add(new StudyView.Details("Every setting", new StudyView.MetricTable("Every setting", summaries,
-        List.of(WRITE, SPACE, Metric.ENGINE_SPACE_PEAK, Metric.FILE_READS, Metric.FILTERS_PROBED, Metric.MEMORY_PEAK_PER_NODE))));
+    blocks.add(new StudyView.Details("Every setting", everySetting(summaries)));
     blocks.add(new StudyView.Note("Writes and mean space cover the last phase, logs included; the other values cover all "
         + "phases, and the peak includes preallocated space. Arguments come on top of the run's own, which the rings also have. "
-        + "A design may do better between its steps, or with other "
+        + "The finding interpolates between steps, and values within 10 % tie. A design may do better with other "
         + "options. Set " + FrontierStudy.NAME + ".spaceBounds for other bounds. *: a warning affects the value."));
     String leftOut = summaries.stream().flatMap(each -> obstacle(each).stream().map(why -> each.name() + " " + why))
         .collect(Collectors.joining(", "));
@@ -50,8 +50,13 @@ record FrontierView(Map<String, String> settings, List<String> designs, List<Cel
             + (leftOut.isEmpty() ? "" : " Left out: " + leftOut + "."), true, blocks);
   }
 
+  static StudyView.MetricTable everySetting(List<CellSummary> summaries) {
+    return new StudyView.MetricTable("Every setting", summaries, List.of(
+        WRITE, SPACE, Metric.ENGINE_SPACE_PEAK, Metric.FILE_READS, Metric.FILTERS_PROBED, Metric.MEMORY_PEAK_PER_NODE));
+  }
+
   /// A backlog lowers write amplification, and so does more memory.
-  private static Optional<String> obstacle(CellSummary summary) {
+  static Optional<String> obstacle(CellSummary summary) {
     boolean isBehind = summary.isOverloaded() || summary.cells().stream().flatMap(cell -> cell.marks().stream())
         .anyMatch(mark -> mark.scoped().cause() == MarkCause.BACKLOG);
     return isBehind ? Optional.of("fell behind")
@@ -74,7 +79,7 @@ record FrontierView(Map<String, String> settings, List<String> designs, List<Cel
 
   private Optional<CellSummary> best(String design, double bound) {
     return summaries.stream()
-        .filter(each -> each.design().equals(design) && isOnEqualTerms(each) && value(each, SPACE) <= bound)
+        .filter(each -> each.design().equals(design) && isOnEqualTerms(each) && value(each, space.metric()) <= bound)
         .min(Comparator.comparingDouble(each -> value(each, WRITE)));
   }
 
@@ -86,22 +91,39 @@ record FrontierView(Map<String, String> settings, List<String> designs, List<Cel
             summaries.stream().anyMatch(each -> each.design().equals(design) && isOnEqualTerms(each)) ? NO_FIT : "not measured"));
   }
 
+  /// A curve for each design and for each value of what else is swept.
+  static List<FrontierCurve> curves(List<CellSummary> summaries, SpaceBound space) {
+    Map<List<Object>, List<CellSummary>> ladders = new LinkedHashMap<>();
+    for (CellSummary each : summaries) {
+      Map<String, String> variant = new HashMap<>(each.sweep());
+      variant.remove(SpaceLadders.KEY);
+      if (isOnEqualTerms(each) && value(each, space.metric()) > 0) {
+        ladders.computeIfAbsent(List.of(each.design(), variant), _ -> new ArrayList<>()).add(each);
+      }
+    }
+    return ladders.values().stream().map(ladder -> new FrontierCurve(ladder.getFirst().design(), ladder.stream()
+        .map(each -> new FrontierCurve.Step(value(each, space.metric()), value(each, WRITE))).toList())).toList();
+  }
+
   private String sentence(double bound) {
-    List<CellSummary> fitting = designs().stream().flatMap(design -> best(design, bound).stream())
-        .sorted(Comparator.comparingDouble(each -> value(each, WRITE))).toList();
-    String start = "Within " + plain(bound) + " times the live data, ";
+    List<FrontierCurve.Cost> fitting = FrontierCurve.ranked(curves(summaries, space), bound);
+    String start = "Within a " + space.words() + " of " + plain(bound) + " times the live data, ";
     if (fitting.isEmpty()) {
       return start + "no measured setting fits.";
     }
-    List<CellSummary> least =
-        fitting.stream().filter(each -> value(each, WRITE) <= TIE * value(fitting.getFirst(), WRITE)).toList();
-    return start + least.stream().map(FrontierView::named).collect(Collectors.joining(" and "))
-        + (fitting.size() == 1 ? " alone fits" : least.size() == 1 ? " writes the least" : " tie for the least writes")
-        + (least.size() < fitting.size() ? ", and " + named(fitting.getLast()) + " the most." : ".");
+    List<FrontierCurve.Cost> least = FrontierCurve.leaders(fitting);
+    String names = least.stream().map(FrontierView::named).collect(Collectors.joining(" and "));
+    if (least.size() > 1) {
+      return start + names + " tie for the least writes.";
+    }
+    return start + names + (fitting.size() == 1
+        ? " is the only candidate."
+        : " writes the least, ahead of " + named(fitting.get(1)) + ".");
   }
 
-  private static String named(CellSummary summary) {
-    return summary.design() + " (" + text(summary, WRITE) + ")";
+  private static String named(FrontierCurve.Cost cost) {
+    return String.format(
+        Locale.ROOT, "%s (%.1f%s)", cost.design(), cost.write(), cost.isNearMiss() ? ", just over the bound" : "");
   }
 
   private String step(CellSummary summary) {
@@ -125,7 +147,7 @@ record FrontierView(Map<String, String> settings, List<String> designs, List<Cel
     return String.format(Locale.ROOT, "%.2f%s", value(summary, metric), summary.doubts(metric).isEmpty() ? "" : "*");
   }
 
-  private static String plain(double bound) {
+  static String plain(double bound) {
     return Double.toString(bound).replaceFirst("\\.0$", "");
   }
 }

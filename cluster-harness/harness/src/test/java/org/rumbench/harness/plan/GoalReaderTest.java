@@ -81,7 +81,7 @@ class GoalReaderTest {
       "metric: debt, phase: run, atMost: 1 | takes no phase",
       "metric: debt, figure: debt, atMost: 1 | one metric",
       "metric: debt, expected: 1, tolerance: 5% | needs a source",
-      "metric: debt, atMost: 1, source: s, kind: guess | measured, formula or tool",
+      "metric: debt, atMost: 1, source: s, kind: guess | measured, formula, tool or setup",
       "metric: debt, expected: 1, source: s, kind: tool | with a 'tolerance'",
       "metric: debt, expected: 0, tolerance: 5%, source: s, kind: tool | positive",
       "metric: debt, expected: 1, tolerance: 5%, atMost: 2, source: s, kind: tool | or else atLeast",

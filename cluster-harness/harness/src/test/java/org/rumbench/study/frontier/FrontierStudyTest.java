@@ -4,13 +4,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.withinPercentage;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.rumbench.analysis.Metric;
 import org.rumbench.analysis.StudyView;
 import org.rumbench.harness.plan.TestTraces;
+import org.rumbench.result.Cell;
 import org.rumbench.runtime.Rotation;
 import org.rumbench.study.BuiltInRun;
 
@@ -49,6 +52,74 @@ class FrontierStudyTest {
     assertThat(run.stored().directory().resolve("report.html")).content().contains("rings mark defaults", "mergeDeadFraction=0.1");
     assertThat(BuiltInRun.of(directory, "frontier", settings).blocks(StudyView.Frontier.class))
         .isEqualTo(run.blocks(StudyView.Frontier.class));
+  }
+
+  @Test
+  void aStepJustBeyondTheBoundCounts() {
+    FrontierCurve wisckey = new FrontierCurve("wisckey", List.of(new FrontierCurve.Step(1.16, 10.34),
+        new FrontierCurve.Step(1.253, 5.63), new FrontierCurve.Step(1.251, 11), new FrontierCurve.Step(1.5, 2.86)));
+    FrontierCurve leveled = new FrontierCurve("leveled", List.of(new FrontierCurve.Step(1.18, 9.83)));
+    FrontierCurve tiered = new FrontierCurve("size-tiered", List.of(new FrontierCurve.Step(1.2, 5.5)));
+
+    List<FrontierCurve.Cost> ranked = FrontierCurve.ranked(List.of(wisckey, leveled, tiered), 1.25);
+
+    assertThat(ranked).map(FrontierCurve.Cost::design).containsExactly("size-tiered", "wisckey", "leveled");
+    assertThat(ranked.get(1).write()).isCloseTo(5.78, withinPercentage(1));
+    assertThat(FrontierCurve.leaders(ranked)).hasSize(2);
+    assertThat(wisckey.within(1.1)).isEmpty();
+    FrontierCurve tight = new FrontierCurve("leveled", List.of(new FrontierCurve.Step(1.1, 30)));
+    assertThat(FrontierCurve.leaders(FrontierCurve.ranked(List.of(wisckey, tight), 1.15)))
+        .as("wisckey misses the bound by 1 percent").map(FrontierCurve.Cost::isNearMiss).containsExactly(true, false);
+    assertThat(wisckey.within(9).orElseThrow().write()).isEqualTo(2.86);
+  }
+
+  @Test
+  @Tag("deep")
+  void theMapHasAColumnForEachPointAndARowForEachBoundAndVariant() throws IOException, InterruptedException {
+    Files.writeString(directory.resolve("map.yaml"), """
+        designs: [size-tiered, bitcask]
+        settings:
+          {target: simulated, floor: false, frontier: true, frontier.map: true, frontier.spaceBounds: "0.01,9",
+           cluster: {nodes: 1, replicas: 1, readQuorum: 1, writeQuorum: 1}, memory.budgetMiB: 1,
+           workload: {update: whole-record, records: 300}, workload.ycsb.fieldcount: 1, engine.*.compression: lz4}
+        phases: [{name: write, arrival: uniform, rate: 2500, overwrites: 2}]
+        points:
+          small: {settings: {workload.ycsb.fieldlength: 1000}}
+          large: {designs: [bitcask], settings: {workload.ycsb.fieldlength: 2000}}
+        sweep: {workload.valueCompressibility: [0, 0.9]}
+        """);
+
+    BuiltInRun run = BuiltInRun.of(directory, "map.yaml");
+
+    StudyView.Grid grid = run.blocks(StudyView.Grid.class).getFirst();
+    assertThat(run.stored().record().cells()).hasSize(6);
+    assertThat(grid.columns()).containsExactly("small", "large");
+    assertThat(grid.rows()).hasSize(4).allMatch(row -> row.name().startsWith("mean space up to "));
+    assertThat(grid.rows().getFirst().tiles()).allMatch(tile -> tile.text().equals("none fits"));
+    assertThat(grid.rows().getLast().tiles().getLast().words()).matches("bitcask \\([\\d.]+; only fit\\)");
+    assertThat(run.stored().directory().resolve("report.html")).content().contains("class=\"tile ", "none fits in 4");
+  }
+
+  @Test
+  @Tag("deep")
+  void meanSpaceLeavesOutTheFilesThatWaitForDeletion() throws IOException, InterruptedException {
+    Files.writeString(directory.resolve("deletion.yaml"), """
+        designs: [leveled]
+        settings:
+          {target: simulated, floor: false, frontier: true, workload: {update: whole-record, records: 2000},
+           cluster: {nodes: 1, replicas: 1, readQuorum: 1, writeQuorum: 1}, memory.budgetMiB: 1}
+        phases: [{name: write, arrival: uniform, rate: 2500, overwrites: 3}]
+        sweep: {engine.leveled.deleteBytesPerSecond: [0, 1m]}
+        """);
+
+    List<Cell> cells = BuiltInRun.of(directory, "deletion.yaml").stored().record().cells();
+
+    for (Metric mean : List.of(Metric.ENGINE_SPACE_MEAN, SpaceBound.MEAN.metric())) {
+      assertThat(mean.of(cells.getLast()).orElseThrow())
+          .isCloseTo(mean.of(cells.getFirst()).orElseThrow(), withinPercentage(1));
+    }
+    assertThat(Metric.ENGINE_SPACE_PEAK.of(cells.getLast()).orElseThrow())
+        .isGreaterThan(1.05 * Metric.ENGINE_SPACE_PEAK.of(cells.getFirst()).orElseThrow());
   }
 
   @Test
