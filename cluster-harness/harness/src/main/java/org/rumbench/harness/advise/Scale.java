@@ -70,8 +70,8 @@ record Scale(Question question, WorkloadProfile workload, double dataBytes) {
     return workload.quantities(costs, records());
   }
 
-  List<String> remarks(EngineFactory design) {
-    return ((CostModel) design).remarks(options(design, Map.of()), traffic());
+  List<String> remarks(EngineFactory design, Map<String, String> step) {
+    return ((CostModel) design).remarks(options(design, step), traffic());
   }
 
   /// The least space amplification that is possible: below 1 only as far as the design compresses.

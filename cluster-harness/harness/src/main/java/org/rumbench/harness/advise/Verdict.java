@@ -59,7 +59,8 @@ final class Verdict {
         lines.add(each.design() + " fits the disk only with " + SpaceLadders.arguments(each.design(), each.step())
             + "; its row has these options.");
       }
-      real.remarks(Engines.named(each.design())).forEach(remark -> lines.add(each.design() + " " + remark));
+      real.remarks(Engines.named(each.design()), each.step())
+          .forEach(remark -> lines.add(each.design() + " " + remark));
       double use = Math.max(
           each.diskBytes() / real.question().diskBytes(), each.memoryBytes() / real.question().memoryBytes());
       if (each.isCapable() && use > 1 / TOLERANCE && use < TOLERANCE) {
