@@ -56,6 +56,8 @@ points:
     designs: [leveled]
     settings: &space
       workload.records: 16000
+      parity: true
+      parity.tableSpace: true
       engine.leveled: {memtableBytes: 32k, logReserveBytes: 32k, baseLevelBytes: 128k, tableBytes: 64k}
   space-4: {designs: [leveled], settings: {<<: *space, engine.leveled.levelMultiplier: 4}}
   # A tree has at most six levels below level 0, so at this ratio the base must hold 1/32 of the data.
@@ -110,16 +112,25 @@ points:
 
   rocksdb-paper:
     designs: [leveled, universal]
-    settings:
+    settings: &dong
       workload.records: 500000
       jvm.compiler: tiered
       workload.ycsb: {fieldlength: 100, readproportion: 0.1, updateproportion: 0.9}
       parity: true
+      parity.tableSpace: true
       engine.leveled:
         <<: &paper {memtableBytes: 64k, logReserveBytes: 64k, blockCacheBytes: 5800000}
         tableBytes: 64k
         baseLevelBytes: 256k
       engine.universal: {<<: *paper, runTrigger: 12, maxRuns: 12, minMergeWidth: 2, busyMergeWidth: 2, maxSpaceShare: 2}
+  rocksdb-paper-reads:
+    designs: [leveled, universal]
+    settings:
+      <<: *dong
+      workload.ycsb:
+        {fieldlength: 100, readproportion: 0.05, scanproportion: 0.05, maxscanlength: 1, updateproportion: 0.9}
+      engine.leveled.bloomBitsPerKey: 0
+      engine.universal.bloomBitsPerKey: 0
 
   blobdb:
     designs: [rocksdb-blobdb]
@@ -197,7 +208,7 @@ goals:
     name: settled space, size ratio 10
     point: space-10
     designs: [leveled]
-    metric: engine-space
+    metric: parity.levels-over-last
     of: value
     expected: 1.111
     tolerance: 6%
@@ -207,9 +218,7 @@ goals:
       With dynamic levels the last level holds the live data, and each level above it 1/T of the next. The post gives
       1.111 for the size ratio T = 10; the same sum, 1 + 1/(T - 1), gives the other values. It describes a tree without
       pending compactions whose base level is negligible; ours is 1/124 of the data, and 1/28 at T = 2.
-    missReason: >
-      The formula counts only SSTables. Our count also includes the manifest, which does not shrink with the scale: it
-      holds about 2 MB beside these 16 MB of data. At T = 10 the SSTables alone come to 1.14.
+      Like the post, we divide the size of all levels by that of the last.
   - {<<: *space-check, name: "settled space, size ratio 4", point: space-4, expected: 1.333}
   - {<<: *space-check, name: "settled space, size ratio 2", point: space-2, expected: 2}
 
@@ -272,7 +281,7 @@ goals:
     method: >
       Their simulation of greedy garbage collection under uniform writes, with 30 % spare space. Bitcask has no fixed
       capacity, so its merge threshold is set to give that mean space, which the second row verifies.
-  - {<<: *cleaning-check, name: "set-up: mean space", metric: engine-space-mean, expected: 1.3, tolerance: 2%}
+  - {<<: *cleaning-check, name: mean space 1.3, kind: setup, metric: engine-space-mean, expected: 1.3, tolerance: 2%}
   - &cleaning-formula
     <<: *cleaning-check
     name: write amplification at space 1.2
@@ -283,7 +292,7 @@ goals:
     method: >
       Cleaning segments with the live fraction u writes 1/(1 - u) bytes per new byte. Under uniform writes, cleaning the
       oldest segment first needs the space ln(u)/(u - 1), which is 1.2 at u = 0.686.
-  - {<<: *cleaning-formula, name: "set-up: mean space", metric: engine-space-mean, expected: 1.2, tolerance: 2%}
+  - {<<: *cleaning-formula, name: mean space 1.2, kind: setup, metric: engine-space-mean, expected: 1.2, tolerance: 2%}
 
   - <<: &wisckey-check
       point: value-1024
@@ -319,6 +328,27 @@ goals:
   - {<<: *paper-check, name: file reads per get, metric: file-reads, expected: 0.99, tolerance: 5%}
   - {<<: *paper-check, name: file reads per get, designs: [universal], metric: file-reads, expected: 1.03, tolerance: 5%}
 
+  - &blind-space
+    <<: *paper-check
+    name: mean space overhead
+    metric: parity.table-overhead-mean
+    expected: 9.5
+    tolerance: 20%
+    source: Dong et al., FAST 2021, table 3, blind
+    method: >
+      The same table and set-up. These tolerances were fixed before the first run. Space is that of the SSTables over
+      their size after the load of distinct keys, minus one. It is sampled ten times a second, from the second overwrite
+      on. A seek is a scan of one row. Reads are those that miss the block cache.
+  - {<<: *blind-space, designs: [universal], expected: 45.5}
+  - &blind-peak {<<: *blind-space, name: "largest space overhead", metric: parity.table-overhead-max, expected: 9.8}
+  - {<<: *blind-peak, designs: [universal], expected: 94.4}
+  - &blind-gets
+    {<<: *blind-space, name: "reads per get without filter", point: rocksdb-paper-reads, metric: file-reads,
+     expected: 1.7}
+  - {<<: *blind-gets, designs: [universal], expected: 3.39}
+  - &blind-seeks {<<: *blind-gets, name: "reads per seek", metric: scan-file-reads, expected: 1.84}
+  - {<<: *blind-seeks, designs: [universal], expected: 4.8}
+
   - &cassandra-check
     name: write amplification without log
     point: cassandra
@@ -347,6 +377,6 @@ goals:
       The post reports 1.4 to 1.7 without the WAL, for overwriting 1 TB of values from 1 KB to 1 MB once. We overwrite
       100 MB of 1 KiB values once, and compare with the upper end, since keys weigh most beside small values.
     missReason: >
-      Garbage collection rewrites about 0.8 bytes per flushed byte here, and compaction of the keys 0.3. The post starts
-      from a bulk load and a full compaction of 10,000 times as much data, in RocksDB 6.18; we start from a random load.
-      Which difference matters has not been isolated.
+      Our load is not the post's, which draws keys with replacement and has no GC, so that only 63 % of its blobs are live
+      when the overwrite begins. The driver loads distinct keys. A program that calls RocksDB directly at our sizes wrote
+      1.57 after the post's load and 1.89 after ours.

@@ -11,6 +11,7 @@ import org.jspecify.annotations.Nullable;
 import org.rumbench.result.Expectation;
 import org.rumbench.result.Goal;
 import org.rumbench.result.RunRecord;
+import org.rumbench.result.SourceKind;
 
 /// The result of a check, a goal with an [Expectation], for one design, in the words of the terminal and the report.
 ///
@@ -134,12 +135,35 @@ public record CheckRow(
       case MEASURED -> " (measured by its authors)";
       case FORMULA -> " (formula)";
       case TOOL -> " (measured with this tool)";
+      case SETUP -> " (check of the set-up)";
     };
   }
 
   /// The rows by citation, in the order of first appearance.
   public static Map<String, List<CheckRow>> byCitation(List<CheckRow> rows) {
     return rows.stream().collect(Collectors.groupingBy(CheckRow::citation, LinkedHashMap::new, Collectors.toList()));
+  }
+
+  /// How many checks of each kind of source pass: `Within tolerance: 4 of 5 formulas.`
+  static String tallyByKind(List<CheckRow> rows) {
+    List<CheckRow> judged = rows.stream()
+        .filter(row -> row.verdict == Verdict.REPRODUCED || row.verdict == Verdict.NOT_REPRODUCED).toList();
+    List<String> counts = new ArrayList<>();
+    for (SourceKind kind : SourceKind.values()) {
+      List<CheckRow> own = judged.stream().filter(row -> row.expectation.kind() == kind).toList();
+      long passed = own.stream().filter(row -> row.verdict == Verdict.REPRODUCED).count();
+      if (!own.isEmpty()) {
+        counts.add(passed + " of " + own.size() + switch (kind) {
+          case MEASURED -> " published measurements";
+          case FORMULA -> " formulas";
+          case TOOL -> " runs of other tools";
+          case SETUP -> " checks of the set-up";
+        });
+      }
+    }
+    int rest = rows.size() - judged.size();
+    String unjudged = rest == 0 ? "." : "; " + rest + " skipped or not measured.";
+    return judged.isEmpty() ? tally(rows) : "Within tolerance: " + String.join(", ", counts) + unjudged;
   }
 
   /// Counts the verdicts: `Checks: 20 reproduced, 2 not reproduced.`

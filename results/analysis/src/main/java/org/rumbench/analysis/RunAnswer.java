@@ -180,7 +180,7 @@ public record RunAnswer(
         .map(row -> row.name() + " (" + row.design() + ": " + row.ours() + " against " + row.theirs() + ")")
         .collect(Collectors.joining("; "));
     long doubtful = checks.stream().filter(row -> !row.remark().isEmpty()).count();
-    return new RunAnswer(CheckRow.tally(checks).replace("Checks:", "Of " + checks.size() + " published results:"),
+    return new RunAnswer(CheckRow.tallyByKind(checks),
         missed.isEmpty() ? "" : "Not reproduced: " + missed + ".",
         doubtful == 0 ? List.of() : List.of("Checks with a warning or a remark, which their tables give: " + doubtful + "."),
         List.of(), Kind.DESIGNS, new StudyView.Stacks("Checks by source", "checks", bars), null);
@@ -191,7 +191,8 @@ public record RunAnswer(
     List<Metric> tabulated = study.blocks().stream()
         .flatMap(block -> block instanceof StudyView.MetricTable table ? table.rows().stream() : Stream.empty()).distinct().toList();
     StudyView.Block first = study.blocks().stream().filter(block -> block instanceof StudyView.Headline
-        || block instanceof StudyView.Curves || block instanceof StudyView.Stacks || block instanceof StudyView.Frontier)
+        || block instanceof StudyView.Curves || block instanceof StudyView.Stacks || block instanceof StudyView.Frontier
+        || block instanceof StudyView.Grid)
         .findFirst().orElse(new StudyView.Headline(tabulated.stream().limit(MOST_METRICS).toList()));
     List<Metric> metrics = first instanceof StudyView.Headline headline ? headline.metrics() : List.of();
     List<Metric> doubted = !metrics.isEmpty() ? metrics : tabulated.isEmpty() ? Headlines.of(run) : tabulated;

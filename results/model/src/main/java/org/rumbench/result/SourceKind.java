@@ -7,5 +7,7 @@ public enum SourceKind {
   /// It follows from a formula.
   FORMULA,
   /// The experiment's author ran another program.
-  TOOL
+  TOOL,
+  /// It only confirms that the experiment has the conditions of its source.
+  SETUP
 }

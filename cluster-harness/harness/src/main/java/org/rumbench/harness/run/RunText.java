@@ -67,16 +67,22 @@ public final class RunText {
     return TextTable.render(rows, 4);
   }
 
+  private static String rows(StudyView.TextRows table) {
+    List<List<String>> lines = Stream.concat(Stream.of(table.headings()), table.rows().stream()).toList();
+    return wrap(table.caption()) + TextTable.render(lines, table.headings().size());
+  }
+
   private static String study(StudyView study, boolean isBrief) {
     StringBuilder text = new StringBuilder(study.title()).append('\n').append(wrap(study.finding()));
     List<StudyView.Block> firstTable = study.blocks().stream()
-        .filter(block -> block instanceof StudyView.MetricTable || block instanceof StudyView.TextRows).limit(1).toList();
+        .filter(block -> block instanceof StudyView.MetricTable || block instanceof StudyView.TextRows
+            || block instanceof StudyView.Grid).limit(1).toList();
     for (StudyView.Block block : isBrief ? firstTable : study.blocks()) {
       text.append(switch (block) {
         case StudyView.MetricTable table -> table(table, table::heading);
         case StudyView.Note note -> wrap(note.text());
-        case StudyView.TextRows rows -> wrap(rows.caption())
-            + TextTable.render(Stream.concat(Stream.of(rows.headings()), rows.rows().stream()).toList(), rows.headings().size());
+        case StudyView.TextRows rows -> rows(rows);
+        case StudyView.Grid grid -> rows(grid.asRows());
         case StudyView.Headline _, StudyView.Details _, StudyView.Curves _, StudyView.Stacks _, StudyView.Frontier _ -> "";
       });
     }

@@ -11,7 +11,9 @@ import java.util.Map;
 import java.util.function.ToLongFunction;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.rumbench.harness.processes.ProcessTarget;
+import org.rumbench.harness.targets.CellTime;
 import org.rumbench.harness.targets.NodeSample;
 import org.rumbench.harness.targets.OutsideStore;
 import org.rumbench.result.Cell;
@@ -43,6 +45,8 @@ final class ParityProbe implements Probe {
   private final List<Mark> warnings = new ArrayList<>();
   private List<NodeSample> loaded = List.of();
   private long[] startJitMillis = {};
+  private @Nullable TableSpace tables;
+  private CellTime.@Nullable Repetition tableSampling;
   private long startNanos;
   private String phase = "";
 
@@ -56,7 +60,14 @@ final class ParityProbe implements Probe {
     List<NodeSample> nodes = context.target().sample();
     if (name.equals(Phase.LOAD)) {
       loaded = nodes;
+      if (isReported && ParityStudy.TABLE_SPACE.in(context.settings()) && TableSpace.isTree(nodes)) {
+        sampleTables();
+      }
       return;
+    }
+    if (tables != null) {
+      tables.onSettled(nodes);
+      tables.putInto(observations);
     }
     observations.put(FLUSHES, sinceLoad(nodes, node -> node.metrics().work().flushes()));
     observations.put(FLUSHED_BYTES, sinceLoad(nodes, node -> node.ledger().row(IoPurpose.FLUSH).issuedBytes()));
@@ -65,6 +76,13 @@ final class ParityProbe implements Probe {
       return space.live().plus(space.pinned()).allocatedBytes();
     }));
     observations.put(SPACE_BYTES, spaceBytes.getAverage());
+  }
+
+  private void sampleTables() {
+    TableSpace space = new TableSpace(loaded);
+    tables = space;
+    tableSampling = context.time().every(context.target().lookNanos(), context.time().loop().nanos(),
+        () -> context.target().trySample().ifPresent(space::add));
   }
 
   /// Not measured if a node has restarted, which resets its counters.
@@ -80,6 +98,10 @@ final class ParityProbe implements Probe {
 
   @Override
   public void beforePhase(String name) {
+    if (tableSampling != null) {
+      tableSampling.close();
+      tableSampling = null;
+    }
     phase = name;
     startNanos = context.time().loop().nanos();
     startJitMillis = jitMillis();

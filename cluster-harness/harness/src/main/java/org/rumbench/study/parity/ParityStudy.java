@@ -48,6 +48,16 @@ public final class ParityStudy implements Study {
       MetricSpec.of("parity.jit", "JIT compilation, worst phase", "%", Direction.NONE, MetricKind.TIMED);
   private static final MetricSpec WRITE_PER_FLUSH = MetricSpec.of("parity.write-per-flush",
       "Write amplification per flushed byte", "×", Direction.LOWER, MetricKind.COUNT);
+  private static final MetricSpec MEAN_OVERHEAD = MetricSpec.of("parity.table-overhead-mean",
+      "Mean space overhead of the SSTables", "%", Direction.LOWER, MetricKind.COUNT);
+  private static final MetricSpec MAX_OVERHEAD = MetricSpec.of("parity.table-overhead-max",
+      "Largest space overhead of the SSTables", "%", Direction.LOWER, MetricKind.COUNT);
+  private static final MetricSpec OVER_LAST_LEVEL = MetricSpec.of("parity.levels-over-last",
+      "All levels over the last level, settled", "×", Direction.LOWER, MetricKind.COUNT);
+
+  static final Key<Boolean> TABLE_SPACE = Key.bool(NAME + ".tableSpace", false,
+      "also report the space of an LSM tree's SSTables as RocksDB's authors define it, over the warm-up")
+      .onlyIf(settings -> settings.booleanOf(NAME), NAME + " is off");
 
   @Override
   public String name() {
@@ -56,14 +66,15 @@ public final class ParityStudy implements Study {
 
   @Override
   public List<MetricSpec> metrics() {
-    return List.of(FLUSHES, FLUSH_SIZE, TABLE_WRITE, MEAN_SPACE, JIT, WRITE_PER_FLUSH);
+    return List.of(FLUSHES, FLUSH_SIZE, TABLE_WRITE, MEAN_SPACE, JIT, WRITE_PER_FLUSH, MEAN_OVERHEAD, MAX_OVERHEAD,
+        OVER_LAST_LEVEL);
   }
 
   @Override
   public List<Key<?>> keys() {
     return List.of(Key.bool(NAME, false,
         "report flush counts, write amplification without the log, mean disk space and JIT activity, to compare "
-            + "with an external store; not with several drivers"));
+            + "with an external store; not with several drivers"), TABLE_SPACE);
   }
 
   /// An external store always gets the JIT warning. Parts store no observations, which `merge` would reject.
@@ -87,7 +98,10 @@ public final class ParityStudy implements Study {
         new MetricValue(TABLE_WRITE, Metric.TABLE_WRITE.of(cell).orElseGet(() -> ledgerTableWrites(cell))),
         new MetricValue(MEAN_SPACE, observations.getOrDefault(ParityProbe.SPACE_BYTES, Double.NaN) / MIB),
         new MetricValue(JIT, 100 * observations.getOrDefault(ParityProbe.JIT_SHARE, Double.NaN)),
-        new MetricValue(WRITE_PER_FLUSH, writePerFlush(cell)));
+        new MetricValue(WRITE_PER_FLUSH, writePerFlush(cell)),
+        new MetricValue(MEAN_OVERHEAD, 100 * observations.getOrDefault(TableSpace.MEAN_OVERHEAD, Double.NaN)),
+        new MetricValue(MAX_OVERHEAD, 100 * observations.getOrDefault(TableSpace.MAX_OVERHEAD, Double.NaN)),
+        new MetricValue(OVER_LAST_LEVEL, observations.getOrDefault(TableSpace.OVER_LAST_LEVEL, Double.NaN)));
   }
 
   /// RocksDB's definition of write amplification: what flushes and compactions wrote, over what flushes wrote.

@@ -39,7 +39,7 @@ class ReproduceRunTest {
   void publishedResultsAreStillReproduced() throws IOException {
     Path run = directory.resolve("run");
     command(0, "run", SUITE, "--out", run.toString(),
-        "--set=points=db-bench-50,leveldb-100,filters-monkey,cleaning-30,value-1024,blobdb,cassandra");
+        "--set=points=db-bench-50,leveldb-100,filters-monkey,cleaning-30,value-1024,space-10,blobdb,cassandra");
 
     List<CheckRow> rows = CheckRow.of(RunStore.load(run).record());
     assertThat(rows).filteredOn(row -> row.design().startsWith("rocksdb")).hasSize(2)
@@ -95,7 +95,8 @@ class ReproduceRunTest {
         .containsPattern("less +bitcask .* <= 1.00 +skipped: mine is not installed").doesNotContain("stale\n", "Goals:");
     command(0, "verify", run.toString());
     assertThat(run.resolve("report.html")).content(StandardCharsets.UTF_8).doesNotContain("<b>log")
-        .containsSubsequence("id=\"answer\"", "<section id=\"checks\"", "&lt;b&gt;log (formula)", "It has no WAL.", "one append",
+        .containsSubsequence("id=\"answer\"", "Within tolerance: 1 of 2 formulas; 3 skipped or not measured.",
+            "<section id=\"checks\"", "&lt;b&gt;log (formula)", "It has no WAL.", "one append",
             "Notice: mine is skipped");
   }
 }
