@@ -48,6 +48,9 @@ public final class ReportPage {
   }
 
   private static Map<String, Histogram> histograms(StoredRun run) throws IOException {
+    if (!run.hasHistograms()) {
+      return Map.of();
+    }
     Map<String, Histogram> histograms = new LinkedHashMap<>();
     for (Cell cell : run.record().cells()) {
       for (Phase phase : cell.phases()) {

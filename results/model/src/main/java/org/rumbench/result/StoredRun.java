@@ -5,6 +5,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.Stream;
 import org.HdrHistogram.Histogram;
 
 /// A run loaded from its directory; histograms are read when asked for.
@@ -40,5 +41,15 @@ public record StoredRun(Path directory, RunRecord record, List<TimelineRow> time
       throw new IOException("file name leaves the run directory: " + name);
     }
     return directory.resolve(name);
+  }
+
+  /// False if all its histogram logs were removed. Such a run has percentiles, but no latency curves.
+  public boolean hasHistograms() throws IOException {
+    if (record.cells().stream().flatMap(cell -> cell.phases().stream()).allMatch(each -> each.latencies().isEmpty())) {
+      return true;
+    }
+    try (Stream<Path> files = Files.list(directory)) {
+      return files.anyMatch(file -> file.toString().endsWith(".hlog"));
+    }
   }
 }

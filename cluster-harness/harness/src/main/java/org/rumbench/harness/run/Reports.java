@@ -24,7 +24,10 @@ public final class Reports {
   public static void write(StoredRun stored, Path directory) throws IOException {
     StoredRun run = Studies.complete(stored);
     Map<String, String> texts = new TreeMap<>(Map.of(RunStore.REPORT_FILE, ReportPage.render(run, Studies.views(run)),
-        RunStore.SUMMARY_FILE, SummaryCsv.of(run.record()), RunStore.PERCENTILES_FILE, DetailCsv.percentiles(run)));
+        RunStore.SUMMARY_FILE, SummaryCsv.of(run.record())));
+    if (run.hasHistograms()) {
+      texts.put(RunStore.PERCENTILES_FILE, DetailCsv.percentiles(run));
+    }
     Path draft = directory.resolve("." + RunStore.EVENTS_FILE + ".draft");
     try {
       try (Writer events = Files.newBufferedWriter(draft)) {
