@@ -49,10 +49,11 @@ final class RunFlow {
   private final Deque<PlannedCell> coming = new ArrayDeque<>();
   private @Nullable Cell floorCell;
   private boolean hasEarlierFloor;
+  private int savedCells;
 
   /// Keeps safe what there is.
   interface Saving {
-    /// Called after each cell.
+    /// Called after each real cell, and after simulated ones when a save is due.
     void save(RunFlow flow) throws IOException;
   }
 
@@ -140,12 +141,20 @@ final class RunFlow {
       }
       progress.onCell(numberOf(cell), cell);
       add(cell, runAtRate(chosenRates.apply(cell)));
-      saving.save(this);
+      if (!cell.configuration().target().hasVirtualTime() || isSaveDue(savedCells, cells.size())) {
+        saving.save(this);
+        savedCells = cells.size();
+      }
       if (runner.isGivenUp()) {
         terminal.println("      the drivers are out of sync, so the remaining cells are skipped");
         return;
       }
     }
+  }
+
+  /// A save writes the whole record, so one after each short simulated cell would take quadratic time.
+  static boolean isSaveDue(int savedCells, int finishedCells) {
+    return finishedCells - savedCells > savedCells / 10;
   }
 
   /// Starts those of the next cells whose rates do not depend on a cell that is still to come. None may run beside a
