@@ -339,6 +339,9 @@ goals:
       The same table and set-up. These tolerances were fixed before the first run. Space is that of the SSTables over
       their size after the load of distinct keys, minus one. It is sampled ten times a second, from the second overwrite
       on. A seek is a scan of one row. Reads are those that miss the block cache.
+    missReason: >
+      Our misses are all too high, by a fifth to a third. The paper states no data size, so the number of our levels and
+      sorted runs is an assumption. The cause has not been isolated.
   - {<<: *blind-space, designs: [universal], expected: 45.5}
   - &blind-peak {<<: *blind-space, name: "largest space overhead", metric: parity.table-overhead-max, expected: 9.8}
   - {<<: *blind-peak, designs: [universal], expected: 94.4}
