@@ -85,7 +85,7 @@ class ClusterCommandTest {
   @ParameterizedTest
   @CsvSource(delimiter = '|', textBlock = """
       prompt.md | 5 nodes with engine leveled are up; N=3 R=2 W=2 |
-      internals/versioning.md | 3 nodes with engine leveled are up; N=3 R=1 W=1 | \
+      prompt.md | 3 nodes with engine leveled are up; N=3 R=1 W=1 | \
       --nodes 3 --read-quorum 1 --write-quorum 1 --versions dotted-version-vectors
       """)
   void theStoriesOnThePageAreWhatHappens(String file, String firstWords, @Nullable String options) throws IOException {

@@ -14,8 +14,22 @@ import org.rumbench.cluster.message.Outcome;
 final class Fill {
   static final int MAX_KEYS = 10_000;
   private static final int VALUE_BYTES = 1_000;
+  private static final int MAX_JOBS_SHOWN = 12;
 
   private Fill() {}
+
+  /// The last of the flushes and compactions that a fill caused on a node.
+  static List<String> backgroundWork(int node, List<String> jobs) {
+    if (jobs.isEmpty()) {
+      return List.of();
+    }
+    int omitted = Math.max(0, jobs.size() - MAX_JOBS_SHOWN);
+    List<String> lines = new ArrayList<>();
+    lines.add("node " + node + " ran " + Plain.count(jobs.size(), "background job")
+        + (omitted > 0 ? ", of which these are the last:" : ":"));
+    jobs.stream().skip(omitted).forEach(job -> lines.add("  " + Words.escaped(job)));
+    return lines;
+  }
 
   /// Puts `key1` and so on in random order, up to the first failure, and returns a line on the outcome.
   static String run(int count, RandomGenerator random, Function<ClientOperation, Request.End> client) {

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.rumbench.cluster.detector.Health;
 import org.rumbench.cluster.membership.Member;
 import org.rumbench.cluster.node.Node;
@@ -15,9 +16,6 @@ import org.rumbench.simulation.SimCluster;
 final class Opinions {
   /// One node: what it does, and, if it serves, what it makes of every node.
   private record Observer(int id, String doing, boolean isServing, List<Health> healths) {}
-
-  /// For the first observer that serves.
-  static final int ANYBODY = -1;
 
   private final List<Observer> observers;
 
@@ -39,10 +37,20 @@ final class Opinions {
     return new Opinions(observers);
   }
 
-  /// What an observer makes of a node; [Health#UP] when nobody serves.
+  /// What an observer makes of a node; [Health#UP] unless the observer serves.
   Health health(int observer, int node) {
-    return observers.stream().filter(each -> each.isServing && (each.id == observer || observer == ANYBODY)).findFirst()
+    return observers.stream().filter(each -> each.isServing && each.id == observer).findFirst()
         .map(each -> each.healths.get(node)).orElse(Health.UP);
+  }
+
+  boolean isServing(int node) {
+    return observers.stream().anyMatch(each -> each.id == node && each.isServing);
+  }
+
+  /// The first of these nodes that serves, else any that does; -1 if none does.
+  int firstServing(List<Integer> preferred) {
+    return Stream.concat(preferred.stream(), observers.stream().map(Observer::id))
+        .filter(this::isServing).findFirst().orElse(-1);
   }
 
   /// Whether an observer takes any of some nodes to be up.

@@ -31,7 +31,7 @@ public final class Prompt {
 
   /// Something that can be typed.
   ///
-  /// @param usage   the verb and its arguments, in capitals
+  /// @param usage   the verb and its arguments, in capitals; optional ones in brackets
   /// @param meaning what it does
   /// @param hasWay  whether `via`, `after` and `ttl` may follow
   /// @param action  takes the arguments, gives the answer's lines
@@ -47,6 +47,10 @@ public final class Prompt {
 
     int arguments() {
       return usage.split(" ", -1).length - 1;
+    }
+
+    long requiredArguments() {
+      return Stream.of(usage.split(" ", -1)).skip(1).filter(word -> !word.startsWith("[")).count();
     }
   }
 
@@ -71,9 +75,10 @@ public final class Prompt {
         new Verb("kill NODE", "crash a node as kill -9 does; its disk is kept", words ->
             cluster.kill(node(words.get(0), true))),
         new Verb("start NODE", "restart it", words -> cluster.start(node(words.get(0), false))),
-        new Verb("cut NODE NODE", "partition two nodes from each other", words -> cluster.cut(
-            node(words.get(0)), other(words))),
-        new Verb("heal NODE NODE", "heal that partition", words -> cluster.mend(node(words.get(0)), other(words))),
+        new Verb("cut NODE [NODE]", "partition a node from all others, or from one", words -> words.size() == 1
+            ? cluster.isolate(node(words.get(0)))
+            : cluster.cut(node(words.get(0)), other(words))),
+        new Verb("heal [NODE] [NODE]", "heal all partitions, those of a node, or one", this::heal),
         new Verb("join", "add a node", _ -> cluster.change(MembershipSteps::join)),
         new Verb("leave NODE", "move a node's partitions to the others and remove it", words ->
             cluster.change(steps -> steps.leave(node(words.get(0))))),
@@ -90,7 +95,8 @@ public final class Prompt {
         new Verb("repair", "run a round of anti-entropy", _ -> cluster.repair()),
         new Verb("purge", "close the fence, repair, and purge tombstones", _ -> cluster.purge()),
         new Verb("status", "show the purge fence, who holds it back, and the tombstones", _ -> cluster.status()),
-        new Verb("fill COUNT", "write or overwrite key1 to keyCOUNT", words -> cluster.fill(count(words.get(0)))),
+        new Verb("fill COUNT", "write or overwrite key1 to keyCOUNT; show the compactions", words ->
+            cluster.fill(count(words.get(0)))),
         new Verb("flush NODE", "flush a node's memtable or seal its segment; show the compactions that follow", words ->
             cluster.run(node(words.get(0), true), Replica::flush)),
         new Verb("compact NODE", "run a full compaction", words ->
@@ -126,7 +132,7 @@ public final class Prompt {
       }
       boolean hasWay = verb.hasWay && typed.size() > verb.arguments() && WAYS.contains(typed.get(verb.arguments()));
       List<String> arguments = hasWay ? typed.subList(0, verb.arguments()) : typed;
-      if (arguments.size() != verb.arguments()) {
+      if (arguments.size() > verb.arguments() || arguments.size() < verb.requiredArguments()) {
         throw new Mistake("usage: " + verb.usage
             + (arguments.size() > verb.arguments() && verb.arguments() > 0 ? " (quote text that "
             + "contains spaces)" : ""));
@@ -141,6 +147,14 @@ public final class Prompt {
     } catch (Mistake mistake) {
       return new Answer(Fate.MISTAKE, List.of(String.valueOf(mistake.getMessage())));
     }
+  }
+
+  private List<String> heal(List<String> words) {
+    return switch (words.size()) {
+      case 0 -> cluster.healAll();
+      case 1 -> cluster.heal(node(words.get(0)));
+      default -> cluster.mend(node(words.get(0)), other(words));
+    };
   }
 
   private List<String> path(List<String> words) {
@@ -240,7 +254,7 @@ public final class Prompt {
 
   private List<String> help() {
     return Stream.concat(
-        verbs.stream().map(verb -> String.format(Locale.ROOT, "%-16s %s", verb.usage, verb.meaning)),
+        verbs.stream().map(verb -> String.format(Locale.ROOT, "%-18s %s", verb.usage, verb.meaning)),
         Stream.of("Append via NODE to put, get or delete to choose the coordinator. With vector clocks, append",
             "after CONTEXT to a put to replace the siblings of the get that returned that context.",
             "Time is simulated: a step takes a second; start also waits until the others have connected.",

@@ -10,12 +10,13 @@ import org.rumbench.cluster.version.DottedVersions;
 ///
 /// @param kind       what was asked
 /// @param key        whose record it is about
+/// @param via        the coordinator that was asked for; -1 for any
 /// @param owners     the nodes that the key belongs to
 /// @param before     how the nodes saw each other when it began
 /// @param beginNanos when it began
 /// @param end        how it ended
 record Request(
-    ClientOperation.Kind kind, String key, List<Integer> owners, Opinions before, long beginNanos, End end) {
+    ClientOperation.Kind kind, String key, int via, List<Integer> owners, Opinions before, long beginNanos, End end) {
   /// The answer that the client received.
   ///
   /// @param nanos           when

@@ -62,7 +62,7 @@ final class RequestTale {
 
   /// Says of an owner that is not up what follows for the request.
   private void tellAbsence(int owner) {
-    int coordinator = steps.isEmpty() ? Opinions.ANYBODY : steps.getFirst().exchange().coordinator;
+    int coordinator = coordinator();
     Health health = request.before().health(coordinator, owner);
     if (health == Health.UP) {
       return;
@@ -71,12 +71,23 @@ final class RequestTale {
     if (!isSloppy) {
       consequence = "; a strict quorum uses no fallback node";
     } else if (health == Health.SUSPECT) {
-      consequence = "; only a node that is down gets a fallback";
+      consequence = "; a node that is only suspect gets no fallback";
     } else if (steps.stream().noneMatch(step -> step.exchange().standsInFor == owner)
         && !request.before().isAnyUp(coordinator, node -> !request.owners().contains(node) && !isStandIn(node))) {
       consequence = "; no fallback exists, as every live node is already in use";
     }
-    lines.add("node " + owner + " is " + Plain.words(health) + consequence);
+    String absence = request.before().isServing(owner)
+        ? "node " + coordinator + " cannot reach node " + owner
+        : "node " + owner + " is " + Plain.words(health);
+    lines.add(absence + consequence);
+  }
+
+  /// A coordinator without a quorum asks nobody. Unless the request named it, a serving node stands for it.
+  private int coordinator() {
+    if (!steps.isEmpty()) {
+      return steps.getFirst().exchange().coordinator;
+    }
+    return request.via() >= 0 ? request.via() : request.before().firstServing(request.owners());
   }
 
   private boolean isStandIn(int node) {

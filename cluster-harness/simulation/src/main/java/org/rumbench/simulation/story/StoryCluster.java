@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.random.RandomGenerator;
 import java.util.stream.IntStream;
@@ -55,6 +56,7 @@ public final class StoryCluster {
   /// What gets have shown, by key and text: two keys, or two lives of a node, can have clocks that look the same.
   private final Map<Shown, VectorClock> contexts = new HashMap<>();
   private final Map<Integer, EngineHistory> histories = new HashMap<>();
+  private final SiblingCauses causes = new SiblingCauses();
   private final RandomGenerator fillOrder;
   private @Nullable ClusterClient client;
 
@@ -128,9 +130,13 @@ public final class StoryCluster {
     return change(_ -> engine(id).run(job));
   }
 
-  /// Writes many keys, and lets a step pass.
+  /// Writes many keys, lets a step pass, and lists the background work of the first running node.
   List<String> fill(int count) {
-    return change(_ -> List.of(Fill.run(count, fillOrder, this::complete)));
+    int shown = cluster.layout().activeIds().stream().filter(this::isOn).findFirst().orElse(0);
+    int before = history(shown).lines().size();
+    List<String> lines = change(_ -> List.of(Fill.run(count, fillOrder, this::complete)));
+    lines.addAll(Fill.backgroundWork(shown, history(shown).lines().stream().skip(before).toList()));
+    return lines;
   }
 
   /// How membership changes ended in the background since the last call.
@@ -166,14 +172,14 @@ public final class StoryCluster {
     ByteRegion valueBytes = new ByteRegion().wrapText(value);
     return ask(key, new ClientOperation().put(
         keyBytes.buffer(), 0, keyBytes.length(), valueBytes.buffer(), 0, valueBytes.length())
-        .ttlMillis(way.ttlMillis()).via(way.via()).after(context(key, way.after())));
+        .ttlMillis(way.ttlMillis()).via(way.via()).after(context(key, way.after())), way);
   }
 
   /// Deletes a key.
   List<String> delete(String key, Way way) {
     ByteRegion keyBytes = new ByteRegion().wrapText(key);
     return ask(key, new ClientOperation().delete(keyBytes.buffer(), 0, keyBytes.length())
-        .via(way.via()).after(context(key, way.after())));
+        .via(way.via()).after(context(key, way.after())), way);
   }
 
   /// The clock that the latest get of a key has shown as this text.
@@ -188,16 +194,16 @@ public final class StoryCluster {
   /// Reads a key with the cluster's own quorum.
   List<String> get(String key, Way way) {
     ByteRegion keyBytes = new ByteRegion().wrapText(key);
-    return ask(key, new ClientOperation().get(keyBytes.buffer(), 0, keyBytes.length()).via(way.via()));
+    return ask(key, new ClientOperation().get(keyBytes.buffer(), 0, keyBytes.length()).via(way.via()), way);
   }
 
   /// Reads a key and waits for `quorum` replicas; 0 is the cluster's own.
   public List<String> get(String key, int quorum) {
     ByteRegion keyBytes = new ByteRegion().wrapText(key);
-    return ask(key, new ClientOperation().get(keyBytes.buffer(), 0, keyBytes.length()).quorum(quorum));
+    return ask(key, new ClientOperation().get(keyBytes.buffer(), 0, keyBytes.length()).quorum(quorum), Way.ANY);
   }
 
-  private List<String> ask(String key, ClientOperation operation) {
+  private List<String> ask(String key, ClientOperation operation, Way way) {
     Opinions before = Opinions.of(cluster);
     long beginNanos = nanos();
     Request.End end = complete(operation);
@@ -207,11 +213,16 @@ public final class StoryCluster {
     }
     passUntil(beginNanos + STEP_NANOS);
     List<Conversation.Step> said = conversation.take();
-    Request request = new Request(operation.kind(), key, owners(key), before, beginNanos, end);
+    Request request = new Request(operation.kind(), key, way.via(), owners(key), before, beginNanos, end);
     List<String> lines = new RequestTale(request, said, this::time, cluster.spec().config()).tell();
     long version = said.stream().map(Conversation.Step::exchange)
         .filter(each -> each.purpose == Exchange.Purpose.WRITE && each.nanos >= beginNanos)
         .mapToLong(each -> each.version).findFirst().orElse(-1);
+    if (request.isRead()) {
+      causes.explain(key, end.siblings().siblings()).ifPresent(lines::add);
+    } else {
+      causes.onWrite(key, version, way.after());
+    }
     hints().stream().filter(hint -> hint.version == version)
         .forEach(hint -> lines.add("node " + hint.keeper + " keeps a hint for node " + hint.absent));
     lines.addAll(HandbackTale.tell(said, beginNanos));
@@ -281,16 +292,45 @@ public final class StoryCluster {
 
   /// Cuts the network between two nodes.
   public List<String> cut(int one, int other) {
-    cluster.network().cut(SimCluster.owner(one), SimCluster.owner(other));
-    cluster.network().cut(SimCluster.owner(other), SimCluster.owner(one));
+    bothWays(one, other, cluster.network()::cut);
     return step(Plain.nodes(List.of(one, other)) + " are partitioned");
   }
 
   /// Restores the network between two nodes.
   public List<String> mend(int one, int other) {
-    cluster.network().heal(SimCluster.owner(one), SimCluster.owner(other));
-    cluster.network().heal(SimCluster.owner(other), SimCluster.owner(one));
+    bothWays(one, other, cluster.network()::heal);
     return step(Plain.nodes(List.of(one, other)) + " can reach each other");
+  }
+
+  /// Partitions a node from all others. The client still reaches it.
+  List<String> isolate(int id) {
+    others(id).forEach(other -> bothWays(id, other, cluster.network()::cut));
+    return step("node " + id + " is partitioned from the other nodes; it runs, and the client still reaches it");
+  }
+
+  /// Heals the partitions of one node.
+  List<String> heal(int id) {
+    reconnect(id);
+    return step("node " + id + " is no longer partitioned");
+  }
+
+  /// Heals all partitions.
+  List<String> healAll() {
+    IntStream.range(0, nodes()).forEach(this::reconnect);
+    return step("all partitions are healed");
+  }
+
+  private void reconnect(int id) {
+    others(id).forEach(other -> bothWays(id, other, cluster.network()::heal));
+  }
+
+  private IntStream others(int id) {
+    return IntStream.range(0, nodes()).filter(other -> other != id);
+  }
+
+  private static void bothWays(int one, int other, BiConsumer<String, String> change) {
+    change.accept(SimCluster.owner(one), SimCluster.owner(other));
+    change.accept(SimCluster.owner(other), SimCluster.owner(one));
   }
 
   /// Shows the Merkle trees of two running nodes.

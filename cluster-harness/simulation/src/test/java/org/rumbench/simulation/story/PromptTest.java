@@ -109,6 +109,32 @@ class PromptTest {
   }
 
   @Test
+  void aPartitionedNodeIsNotCalledDown() {
+    Prompt prompt = prompt(1);
+    assertThat(lastAnswer(prompt, "put a 1", "cut 2", "wait 10", "get a via 2"))
+        .contains("node 2 cannot reach node 0", "node 2 cannot reach node 1", "failed").doesNotContain("down");
+    assertThat(lastAnswer(prompt, "get a via 0")).contains("node 0 cannot reach node 2", "a is 1");
+    assertThat(lastAnswer(prompt, "heal", "wait 10", "get a via 2")).contains("a is 1").doesNotContain("cannot");
+    assertThat(lastAnswer(prompt, "cut 0", "cut 1", "heal 0", "wait 10", "get a via 2"))
+        .contains("node 2 cannot reach node 1").doesNotContain("cannot reach node 0");
+    assertThat(lastAnswer(prompt, "cut")).startsWith("usage");
+  }
+
+  @Test
+  void siblingsSayWhyTheyArose() {
+    Prompt prompt = prompt(1, VersionMode.DOTTED_VERSION_VECTORS);
+    assertThat(lastAnswer(prompt, "put cart milk via 0", "put cart tea via 0", "get cart"))
+        .contains("tea was written without a context, so it is concurrent with milk");
+    assertThat(lastAnswer(prompt, "put cart a via 0 after ([0,2])", "put cart b via 1 after ([0,2])", "get cart"))
+        .contains("b was written after ([0,2]), which does not include a");
+  }
+
+  @Test
+  void aFillShowsItsCompactions() {
+    assertThat(lastAnswer(prompt(1), "fill 300", "fill 300", "fill 300")).contains("node 0 ran ", "  merge, ");
+  }
+
+  @Test
   void aValueExpiresAfterItsTtl() {
     Prompt prompt = prompt(1);
     prompt.answer("put a 1 ttl 5 via 0");
