@@ -139,5 +139,5 @@ for (const svg of document.querySelectorAll("figure svg:has(.plot)")) {
 
 // Paper has no boxes to open. Sections that the reader left folded stay so.
 addEventListener("beforeprint", () => {
-  for (const details of document.querySelectorAll("section:not(#environment) details.list")) details.open = true;
+  for (const details of document.querySelectorAll("section:not(#environment) details.list, details.warnings")) details.open = true;
 });

@@ -67,7 +67,7 @@ final class AnswerSection {
         + ratios.map(each -> view.figures().plain(List.of(), each.picture()::draw, each.table())).orElse("")
         + figure + Page.paragraph("note", String.join(" ", notes)) + template
         + "</section>\n" + Page.section("metrics", "Other metrics", answer.chart() == null && answer.study() == null,
-            Page.paragraph("warnings", String.join(" ", new RunFinding(view.run(), List.copyOf(others.cards().keySet())).warnings()))
+            WarningLine.html(new RunFinding(view.run(), List.copyOf(others.cards().keySet())).warnings())
                 + figure(view, others));
   }
 
@@ -83,7 +83,7 @@ final class AnswerSection {
 
   private static String text(RunAnswer answer) {
     return Page.paragraph("answer", answer.sentence()) + Page.paragraph("note", answer.details())
-        + Page.paragraph("warnings", String.join(" ", answer.warnings()));
+        + WarningLine.html(answer.warnings());
   }
 
   private static String figure(View view, RunAnswer answer, AnswerCards cards) {
