@@ -35,7 +35,7 @@ public final class ReadCostStudy implements Study {
       "reads.bytes-per-request", "File bytes per get or scan, last phase", "B", Direction.LOWER, MetricKind.COUNT);
 
   private static final Key<Boolean> ON =
-      Key.bool(NAME, false, "compare the file reads per get or scan in the last phase, for each point");
+      Key.bool(NAME + ".report", false, "compare the file reads per get or scan in the last phase, for each point");
   private static final String PHASES = "phases";
   private static final List<String> REQUESTS =
       List.of(OperationType.READ.name(), OperationType.SCAN.name(), OperationType.READ_MODIFY_WRITE.name());
