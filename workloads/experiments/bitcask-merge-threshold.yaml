@@ -1,5 +1,6 @@
 name: bitcask-merge-threshold
 group: Tune a design
+listed: false
 question: How does Bitcask's merge threshold trade write against space amplification?
 description: >
   300,000 records of 1,000 B are overwritten uniformly, five times on average. A segment is merged once its dead

@@ -1,5 +1,6 @@
 name: blob-pareto
 group: RocksDB, Cassandra and the papers
+listed: false
 question: Does WiscKey beat BlobDB's trade-off between write and space amplification?
 description: >
   200,000 records of 1,000 B are overwritten uniformly, three times on average. The age cutoff of RocksDB's blob GC is

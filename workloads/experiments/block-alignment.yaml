@@ -1,5 +1,6 @@
 name: block-alignment
 group: Disks and flash
+listed: false
 question: What do data blocks aligned to pages save in reads, and cost in space?
 description: >
   Data of five times the memory, under half gets and half updates. An unaligned block of 4 KiB usually spans two pages.

@@ -1,5 +1,6 @@
 name: bloom-bits
 group: Compare designs
+listed: false
 question: How should a leveled tree divide its Bloom filter bits among its levels?
 description: >
   A tree of four levels; every get asks for an absent key. The points give all levels 5 bits per key, divide them as

@@ -1,5 +1,6 @@
 name: cap-partition
 group: Replication and faults
+listed: false
 question: In a network partition, which side stays available, and which writes survive?
 description: >
   Three nodes each hold a replica of every key. Each client uses one fixed node, and coordinators wait only for their

@@ -1,5 +1,6 @@
 name: cassandra
 group: RocksDB, Cassandra and the papers
+listed: false
 question: What does each compaction strategy cost on Rumbench's cluster and on Apache Cassandra?
 description: >
   One driver runs the same records, quorums and durability on both clusters. Cassandra's memtables and SSTables are

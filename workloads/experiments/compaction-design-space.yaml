@@ -1,5 +1,6 @@
 name: compaction-design-space
 group: Tune a design
+listed: false
 question: How do write, read and space amplification of each compaction policy vary with size ratio?
 description: >
   Each cell is one LSM tree with 40,000 records of about 420 B and 256 KiB memtables (about 65 flushes to load). Records

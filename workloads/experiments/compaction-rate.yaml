@@ -1,5 +1,6 @@
 name: compaction-rate
 group: Disks and flash
+listed: false
 question: Does a rate limit for compaction shorten the tail, and what does it defer?
 description: >
   One simulated node on a cloud volume holds six times its memory, under half gets and half updates. The limit, in bytes

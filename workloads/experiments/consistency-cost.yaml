@@ -1,5 +1,6 @@
 name: consistency-cost
 group: Replication and faults
+listed: false
 question: What does each consistency level cost, and how stale are reads at the weak ones?
 description: >
   The same load runs at six levels. one: R=1, W=1. read-one: R=1, W=N. write-one: R=N, W=1. quorum: majorities. all:

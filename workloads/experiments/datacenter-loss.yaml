@@ -1,5 +1,6 @@
 name: datacenter-loss
 group: Replication and faults
+listed: false
 question: When the client's data centre is lost, which consistency level stays available, and which writes survive?
 description: >
   Six nodes each hold a replica of every key, in two data centres 40 ms apart (one way). The client offers 600

@@ -1,5 +1,6 @@
 name: delete-cost
 group: Compare designs
+listed: false
 question: What does deleting half of the data cost, and when does the space come back?
 description: >
   Three nodes hold 40 MB each. Half of the records, chosen at random, are deleted. The cluster then purges

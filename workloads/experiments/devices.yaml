@@ -1,5 +1,6 @@
 name: devices
 group: Disks and flash
+listed: false
 question: Which design has the lowest read latency on which device?
 description: >
   A simulated cluster whose nodes hold six times their memory, under half gets and half updates. All designs get the

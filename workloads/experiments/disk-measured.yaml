@@ -1,5 +1,6 @@
 name: disk-measured
 group: Disks and flash
+listed: false
 question: What do gets cost on this disk, on a bare engine with data larger than memory?
 description: >
   The point engine-1000 of larger-than-memory at fixed loads: first one get at a time, then half gets and half updates

@@ -1,5 +1,6 @@
 name: disk-modelled
 group: Disks and flash
+listed: false
 question: What does the device model predict for the gets of disk-measured?
 description: >
   The same engines, data and loads on a modelled device; run it with the settings from calibrate. One node with one

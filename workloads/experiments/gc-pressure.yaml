@@ -1,5 +1,6 @@
 name: gc-pressure
 group: Tune a design
+listed: false
 question: How much throughput does value-log GC cost at each garbage threshold?
 description: >
   50,000 records of 4 KiB are overwritten uniformly in a closed loop, eight times on average. GC rewrites a segment's

@@ -1,5 +1,6 @@
 name: gossip
 group: Replication and faults
+listed: false
 question: What does gossip save over all-to-all heartbeats, and how much later does it detect a failure?
 description: >
   The nodes' failure detectors run without nodes around them, from 5 to 200 members, over modelled TCP links that lose

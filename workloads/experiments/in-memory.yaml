@@ -1,5 +1,6 @@
 name: in-memory
 group: Compare designs
+listed: false
 question: What does each storage-engine design cost when its data fit in memory?
 description: >
   Each design has its default memory, and the page cache serves the remaining reads. Latency is then mostly CPU time and

@@ -1,5 +1,6 @@
 name: index-load
 group: Tune a design
+listed: false
 question: How much faster does Bitcask open from hint files than from its data files?
 description: >
   A store of five million records of 1,000 B is reopened with a cold page cache, once from hint files and once by

@@ -1,5 +1,6 @@
 name: keydir-memory
 group: Tune a design
+listed: false
 question: How much memory does each design need per key, and how many keys fit?
 description: >
   Records have 16 B keys and 100 B values; each point has ten times as many as the last. Source: Bitcask (Basho, 2010),

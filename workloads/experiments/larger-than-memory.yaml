@@ -1,5 +1,6 @@
 name: larger-than-memory
 group: Compare designs
+listed: false
 question: What does each design cost when its data are eight times its memory?
 description: >
   Every node has the same memory budget, and reads bypass the page cache. After the warm-up come uniform gets alone,

@@ -1,5 +1,6 @@
 name: log-stacking
 group: Disks and flash
+listed: false
 question: How much does a flash drive add to each design's write amplification, with and without TRIM and write streams?
 description: >
   Three simulated nodes each keep 32 MiB of records on a modelled drive of 128 MiB, the same for every design. Memtables,

@@ -1,5 +1,6 @@
 name: memory-budget
 group: Tune a design
+listed: false
 question: Does a 4 GiB LSM tree stay within 256 MiB of memory under load?
 description: >
   Four million records of 1,016 B are loaded, then read and overwritten concurrently and uniformly. Active and immutable

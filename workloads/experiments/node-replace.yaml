@@ -1,5 +1,6 @@
 name: node-replace
 group: Replication and faults
+listed: false
 question: What does rebuilding a lost node cost each storage design?
 description: >
   Five nodes with N=3, R=2 and W=2 run at the same offered rate for every design. One node loses its disk. A new node

@@ -1,5 +1,6 @@
 name: quorum
 group: Replication and faults
+listed: false
 question: What does a larger write quorum cost in throughput, tail latency and bytes written?
 description: >
   W is swept with three replicas. Every write goes to all three regardless of W.

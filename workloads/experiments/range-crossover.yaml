@@ -1,5 +1,6 @@
 name: range-crossover
 group: Compare designs
+listed: false
 question: At what value size does a value log scan as fast as an LSM tree?
 description: >
   Scans of 100 rows run with a cold page cache, on stores loaded in random order and in key order. There are few enough

@@ -8,7 +8,7 @@ designs: [leveled, size-tiered, bitcask, wisckey]
 settings:
   target: simulated
   floor: false
-  reads: true
+  reads.report: true
   jvm.gc: parallel
   cluster: {nodes: 1, replicas: 1, readQuorum: 1, writeQuorum: 1}
   memory.budgetMiB: 8

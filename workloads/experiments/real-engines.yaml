@@ -1,5 +1,6 @@
 name: real-engines
 group: RocksDB, Cassandra and the papers
+listed: false
 question: How do our designs compare with RocksDB and a B-tree under the same cluster and memory?
 description: >
   The quickstart's cluster, data and memory budget, with direct reads. RocksDB has the sizes of our trees. SQLite cannot

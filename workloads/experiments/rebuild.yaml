@@ -1,5 +1,6 @@
 name: rebuild
 group: Replication and faults
+listed: false
 question: Which design rebuilds a lost node fastest when the data exceed memory?
 description: >
   Four nodes with N=3 on cloud volumes hold six times their memory, after one overwrite of each record on average. One

@@ -1,5 +1,6 @@
 name: recovery-time
 group: Compare designs
+listed: false
 question: How long does crash recovery take for each design, and how much does it read?
 description: >
   The store is loaded, overwritten, closed without a flush and reopened with a cold page cache. The time is recorded as

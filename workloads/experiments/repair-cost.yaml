@@ -1,5 +1,6 @@
 name: repair-cost
 group: Replication and faults
+listed: false
 question: What does Merkle-tree repair cost each storage design, compared with hinted handoff?
 description: >
   Three nodes hold 20 MB each. One is killed and misses updates to 0, 0.1, 1 and 10 % of the keys, and catches up once

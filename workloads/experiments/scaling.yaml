@@ -1,5 +1,6 @@
 name: scaling
 group: Replication and faults
+listed: false
 question: What does it cost each storage design to grow and shrink with the load?
 description: >
   The offered load rises from 300 to 3,000 op/s and falls back. A policy with thresholds, hysteresis and a cool-down

@@ -1,5 +1,6 @@
 name: table-pick
 group: Compare designs
+listed: false
 question: Does it matter which SSTable a leveled tree compacts next?
 description: >
   A tree of four levels under uniform updates, inserts and deletes. Source: the data movement policies of Sarkar et al.,

@@ -1,5 +1,6 @@
 name: time-series
 group: Compare designs
+listed: false
 question: Which design gives the space of expired data back, and what does it write for that?
 description: >
   Three simulated nodes take 4 kB records at about 1 MB/s for six TTLs of 20 s. A tenth of the requests read recent

@@ -1,5 +1,6 @@
 name: unsorted-vs-rocksdb
 group: RocksDB, Cassandra and the papers
+listed: false
 question: How do Bitcask, WiscKey and the in-memory store compare with RocksDB and BlobDB?
 description: >
   Each cell is one engine with scattered 16 B keys, equal options where both sides have them, no compression unless

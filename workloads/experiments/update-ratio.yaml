@@ -1,5 +1,6 @@
 name: update-ratio
 group: Compare designs
+listed: false
 question: How does a value log compare as updates and deletes replace reads?
 description: >
   100,000 records of 4,000 B receive a growing fraction of updates. At the last two points 10 % and 20 % of operations

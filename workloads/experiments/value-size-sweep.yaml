@@ -1,5 +1,6 @@
 name: value-size-sweep
 group: Compare designs
+listed: false
 question: At what value size does key-value separation improve loading and write amplification?
 description: >
   Up to 256 MiB of values per point are loaded in random order and overwritten once on average, in a leveled LSM tree

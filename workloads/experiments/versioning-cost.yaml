@@ -1,5 +1,6 @@
 name: versioning-cost
 group: Replication and faults
+listed: false
 question: What does read-before-write on the replicas cost each design?
 description: >
   With last-write-wins a replica does a blind write. With siblings it reads the record, merges and writes the result;

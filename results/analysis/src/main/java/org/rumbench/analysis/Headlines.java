@@ -12,7 +12,7 @@ public final class Headlines {
   private static final int MOST_PHASES = 3;
 
   /// Unless the experiment names others.
-  static final List<Metric> DEFAULT = List.of(
+  public static final List<Metric> DEFAULT = List.of(
       Metric.MAX_THROUGHPUT, Metric.READ_P99, Metric.WRITE_P99, Metric.ENGINE_WRITE, Metric.TABLE_WRITE,
       Metric.ENGINE_SPACE_MEAN, Metric.ENGINE_SPACE_PEAK, Metric.FILE_READS, Metric.MEMORY_PEAK_PER_NODE,
       Metric.MEMORY_PER_KEY);

@@ -29,6 +29,8 @@ final class CommandHelp {
           "dump DIR/000001.manifest", "micro Ledger --quick", "flame FILE.jfr")),
       new Group("Help", List.of("help run", "completion > ~/.rumbench-completion")));
 
+  /// Only named, since the messages and pages that need them explain them.
+  private static final List<String> RARE = List.of("drive", "merge", "flame", "leftovers");
   private static final int INDENT = 15;
 
   private CommandHelp() {}
@@ -61,7 +63,7 @@ final class CommandHelp {
     PrintWriter out = new PrintWriter(text);
     for (Group group : GROUPS) {
       out.printf("%n%s:%n", group.title);
-      for (String example : group.examples) {
+      for (String example : group.examples.stream().filter(each -> !RARE.contains(nameOf(each))).toList()) {
         Columns.print(out, "  " + nameOf(example), INDENT,
             usageOf(root, example).description()[0].replaceFirst("(?<=\\.) .*", "").replace("%%", "%"));
         if (group.equals(GROUPS.getFirst())) {
@@ -69,6 +71,7 @@ final class CommandHelp {
         }
       }
     }
+    out.printf("%nAlso: %s.%n", String.join(", ", RARE));
     return text.toString();
   }
 }

@@ -5,6 +5,7 @@ import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 import org.rumbench.engine.EngineFactory;
 import org.rumbench.harness.UserException;
 import org.rumbench.harness.cell.TimeForecast;
@@ -14,16 +15,20 @@ import org.rumbench.harness.plan.ExperimentFile;
 import org.rumbench.harness.plan.ExperimentPlan;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
 /// `experiments`: the experiments that `run` finds by name.
-@Command(name = "experiments", description = "List the built-in experiments with question and estimated duration.",
+@Command(name = "experiments", description = "List the main experiments with question and estimated duration.",
     mixinStandardHelpOptions = true)
 final class ExperimentsCommand implements Runnable {
   /// The duration of an experiment that cannot be planned, for example without an optional module.
   private static final String UNAVAILABLE = "n/a";
 
   private static final String START = "Start here";
+
+  @Option(names = "--all", description = "List all experiments instead of the main ones.")
+  private boolean isAll;
 
   @Spec
   @SuppressWarnings("NullAway.Init") // set by picocli
@@ -35,9 +40,12 @@ final class ExperimentsCommand implements Runnable {
   @Override
   public void run() {
     Path directory = Home.present().experiments();
-    List<Row> rows = rows(directory);
+    List<String> known = ExperimentFile.known(directory);
+    List<Row> rows = rows(directory, name -> isAll || isListed(name, directory));
     int nameWidth = rows.stream().mapToInt(row -> row.name().length()).max()
-        .orElseThrow(() -> new UserException("no experiments in " + directory + "; restore that directory"));
+        .orElseThrow(() -> new UserException(known.isEmpty()
+            ? "no experiments in " + directory + "; restore that directory"
+            : "no experiment in " + directory + " is listed; add --all"));
     PrintWriter out = spec.commandLine().getOut();
     String group = "";
     for (Row row : rows) {
@@ -50,6 +58,9 @@ final class ExperimentsCommand implements Runnable {
     }
     out.println();
     out.println("Durations are estimates for two cores. Start one with ./rumbench run NAME.");
+    if (rows.size() < known.size()) {
+      out.println("./rumbench experiments --all lists " + (known.size() - rows.size()) + " more.");
+    }
     if (rows.stream().anyMatch(row -> row.duration().equals(UNAVAILABLE))) {
       out.println(UNAVAILABLE + ": invalid, or needs a trace or optional component; ./rumbench run NAME --plan says why.");
     }
@@ -57,11 +68,24 @@ final class ExperimentsCommand implements Runnable {
 
   /// The experiments in a directory, by group and name. An invalid file does not hide the others.
   static List<Row> rows(Path directory) {
+    return rows(directory, _ -> true);
+  }
+
+  private static List<Row> rows(Path directory, Predicate<String> isListed) {
     List<EngineFactory> engines = Engines.all();
-    return ExperimentFile.known(directory).stream().map(name -> row(name, directory, engines))
+    return ExperimentFile.known(directory).stream().filter(isListed).map(name -> row(name, directory, engines))
         .sorted(Comparator.comparing((Row row) -> !row.group().equals(START)).thenComparing(Row::group)
             .thenComparing(row -> !row.name().equals("tour")))
         .toList();
+  }
+
+  /// An invalid file is listed, so that its author sees it.
+  private static boolean isListed(String name, Path directory) {
+    try {
+      return ExperimentFile.find(name, directory).isListed();
+    } catch (UserException e) {
+      return true;
+    }
   }
 
   private static Row row(String name, Path directory, List<EngineFactory> engines) {

@@ -23,7 +23,7 @@ abstract class MeasuringCommand implements Callable<Integer> {
   private static final long STOP_SECONDS = 40;
 
   @Option(names = "--set", paramLabel = "KEY=VALUE",
-      description = "Overrides one setting; may be repeated. `./rumbench settings` lists all.")
+      description = "Overrides one setting; may be repeated. `./rumbench settings` lists them.")
   private List<String> set = new ArrayList<>();
 
   @Option(names = "--out", paramLabel = "DIR", description = "Run directory to create; default: under results/runs.")

@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.rumbench.engine.EngineFactory;
@@ -15,11 +16,13 @@ import org.rumbench.harness.plan.Setting;
 import org.rumbench.harness.plan.Settings;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
 /// `settings`: the keys that `--set` and experiment files accept, grouped by prefix.
-@Command(name = "settings", description = "List the settings for --set and experiment files, with their defaults.",
+@Command(name = "settings",
+    description = "List the common settings for --set and experiment files, with their defaults.",
     mixinStandardHelpOptions = true)
 final class SettingsCommand implements Runnable {
   private static final String GENERAL = "general";
@@ -28,6 +31,16 @@ final class SettingsCommand implements Runnable {
       Comparator.comparing((String group) -> !group.equals(GENERAL))
           .thenComparing(group -> group.startsWith(Settings.ENGINE_PREFIX))
           .thenComparing(Comparator.naturalOrder());
+
+  /// Listed by default.
+  static final Set<String> COMMON = Set.of("engines", "target", "durability", "storage", "device", "points", "faults",
+      "data.dir", "memory.budgetMiB", "plugins.path", "cluster.nodes", "cluster.replicas", "cluster.readQuorum",
+      "cluster.writeQuorum", "cluster.quorum", "version.mode", "max.seconds", "run.rate", "run.seconds", "run.repeats",
+      "workload.spec", "workload.records", "workload.dataBytes", "workload.distribution", "workload.seed",
+      "workload.trace", Settings.YCSB_PREFIX + "<property>", Settings.SHARED_PREFIX + "<option>");
+
+  @Option(names = "--all", description = "List all settings instead of the common ones. A WORD always searches all.")
+  private boolean isAll;
 
   @Parameters(paramLabel = "WORD", description = "Show only settings whose group, key or description contains every "
       + "word, ignoring case. Examples: quorum; engine.leveled cache.")
@@ -43,12 +56,14 @@ final class SettingsCommand implements Runnable {
     groups.values().forEach(settings -> settings.removeIf(setting -> !matches(setting)));
     groups.values().removeIf(List::isEmpty);
     if (groups.isEmpty()) {
-      throw new UserException("no setting matches '" + String.join(" ", words) + "'; ./rumbench settings lists all");
+      throw new UserException(
+          "no setting matches '" + String.join(" ", words) + "'; ./rumbench settings --all lists all");
     }
     PrintWriter out = spec.commandLine().getOut();
     groups.forEach((group, settings) -> print(out, group, settings));
     if (words.isEmpty()) {
-      out.println("# Filter with words, for example: ./rumbench settings engine.leveled cache");
+      out.println((isAll ? "#" : "# --all lists all.")
+          + " Filter with words, for example: ./rumbench settings engine.leveled cache");
     }
   }
 
@@ -76,6 +91,9 @@ final class SettingsCommand implements Runnable {
   }
 
   private boolean matches(Setting setting) {
+    if (words.isEmpty()) {
+      return isAll || COMMON.contains(setting.key());
+    }
     String text = String.join(" ", group(setting.key()), setting.key(), description(setting)).toLowerCase(Locale.ROOT);
     return words.stream().allMatch(word -> text.contains(word.toLowerCase(Locale.ROOT)));
   }

@@ -107,6 +107,11 @@ public record ExperimentFile(
     return document.get("group").textOr("Other");
   }
 
+  /// Whether the list of experiments shows it without `--all`.
+  public boolean isListed() {
+    return !document.get("listed").text().equalsIgnoreCase("false");
+  }
+
   /// What it leaves out and what to run next; may be empty.
   public String next() {
     return document.get("next").text();

@@ -25,7 +25,7 @@ import org.rumbench.workload.system.UserText;
 
 /// Reads an [ExperimentFile] from YAML. Every error is one line with file, line and field.
 final class ExperimentReader {
-  private static final List<String> FIELDS = List.of("name", "question", "description", "group", "next",
+  private static final List<String> FIELDS = List.of("name", "question", "description", "group", "listed", "next",
       "designs", "optional",
       "settings", "phases", "sweep", "points", "aliases", "repeats", "against", "goals", "figures", "answer",
       "faults", "membership");
@@ -54,6 +54,9 @@ final class ExperimentReader {
       throw root.error("an experiment is a map with the fields " + String.join(", ", FIELDS));
     }
     root.allowOnly(FIELDS);
+    if (!root.get("listed").textOr("true").matches("(?i)true|false")) {
+      throw root.get("listed").error("write true or false");
+    }
     List<Assignment> assignments = new ArrayList<>();
     List<PhasePlan> phases = phases(root.get("phases"), assignments);
     assignments.addAll(settings(root.get("settings"), Layer.SETTINGS));

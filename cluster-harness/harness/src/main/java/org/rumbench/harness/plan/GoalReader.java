@@ -129,7 +129,7 @@ final class GoalReader {
     return MetricCatalogue.find(metrics, key).orElseThrow(() -> node.error("unknown metric '" + key + "'"
         + Likely.of(key, metrics.stream().map(Metric::key).toList(), Math.max(3, key.length() / 3))
             .map(known -> "; did you mean " + known + "?").orElse("")
-        + " (./rumbench metrics lists all)"));
+        + " (./rumbench metrics --all lists all)"));
   }
 
   private static @Nullable String orNull(YamlValue node, String field) {

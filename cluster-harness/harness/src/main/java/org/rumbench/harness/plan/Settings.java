@@ -235,7 +235,7 @@ public final class Settings {
       Set<String> keys = key.startsWith(SHARED_PREFIX) ? sharedOptions : byKey.keySet();
       String hint = Likely.of(key, keys, Math.max(3, key.length() / 3))
           .map(known -> "; did you mean " + known + "?").orElse("");
-      throw new UserException(origin + ": unknown key " + key + hint + " (./rumbench settings lists all)");
+      throw new UserException(origin + ": unknown key " + key + hint + " (./rumbench settings --all lists all)");
     }
     OptionSpec option = engineOptions.get(key);
     return option == null ? setting.checked(text, origin) : checkedOption(option, setting.setting, text.strip(), origin);

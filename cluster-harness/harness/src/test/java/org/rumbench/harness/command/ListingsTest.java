@@ -22,7 +22,7 @@ class ListingsTest {
 
   @Test
   void settingsAreCompleteGroupedAndFit120Columns() {
-    String output = execute(0, "settings");
+    String output = execute(0, "settings", "--all");
     assertThat(output.lines()).allMatch(line -> line.length() <= 120)
         .containsSubsequence("# general", "# cluster", "# workload", "# engine.bitcask", "# engine.leveled");
     String unwrapped = output.replaceAll("\\s+", " ");
@@ -30,6 +30,24 @@ class ListingsTest {
       assertThat(unwrapped).contains(
           String.join(" ", setting.key(), setting.defaultValue(), setting.description()).replaceAll("\\s+", " "));
     }
+  }
+
+  @Test
+  void byDefaultTheCommonSettingsAreListed() {
+    String settings = execute(0, "settings");
+    assertThat(settings.lines().map(line -> line.split(" ", 2)[0]).filter(word -> !word.matches("#?")))
+        .containsExactlyInAnyOrderElementsOf(SettingsCommand.COMMON);
+    assertThat(settings).contains("--all");
+  }
+
+  @Test
+  void experimentsBeyondTheMainOnesNeedAll() throws IOException {
+    Path directory = Files.createDirectories(home.resolve("workloads/experiments"));
+    Files.writeString(directory.resolve("tour.yaml"), "question: Main?\ndesigns: [leveled]");
+    Files.writeString(directory.resolve("rare.yaml"), "listed: false\nquestion: Rare?\ndesigns: [leveled]");
+
+    assertThat(execute(0, "experiments")).contains("Main?", "--all lists 1 more").doesNotContain("Rare?");
+    assertThat(execute(0, "experiments", "--all")).contains("Main?", "Rare?").doesNotContain("--all");
   }
 
   @Test

@@ -114,7 +114,7 @@ class StudyOutputsTest {
     assertThat(terminal.toString(StandardCharsets.UTF_8)).containsPattern("Copies per record +3\n")
         .containsPattern("replicated +bitcask .* 3\\.000 .* missed");
     assertThat(csv(run, "copies.per-record")).containsExactly("3");
-    assertThat(command(0, "metrics")).containsPattern("copies.per-record +higher +median");
+    assertThat(command(0, "metrics", "--all")).containsPattern("copies.per-record +higher +median");
     assertThat(command(0, "verify", run)).contains(run.toString());
 
     Path fewer = Files.createDirectory(directory.resolve("fewer"));
@@ -126,7 +126,7 @@ class StudyOutputsTest {
 
     // A colleague without the study sees the same.
     uninstallPlugins();
-    assertThat(command(0, "metrics")).doesNotContain("copies.per-record");
+    assertThat(command(0, "metrics", "--all")).doesNotContain("copies.per-record");
     assertThat(command(1, "compare", run, fewer)).containsPattern("Copies per record.*REGRESSION");
     assertThat(command(0, "results", "show", run)).containsPattern("Copies per record +3\n");
     String report = Files.readString(run.resolve(RunStore.REPORT_FILE));
