@@ -56,6 +56,8 @@
     <archives.skip>false</archives.skip>
     <!-- A module that has tests tagged `optimised` sets this to `test`. -->
     <optimisedTests.phase>none</optimisedTests.phase>
+    <!-- A module of the public API sets this to `install`, and so installs source and Javadoc jars. -->
+    <apiJars.phase>none</apiJars.phase>
     <!-- What agrona and chronicle-bytes need of the JVM, and silence for the rest; the launcher passes the same line. -->
     <rumbench.jvmFlags>--add-exports=java.base/jdk.internal.misc=ALL-UNNAMED --add-exports=java.base/jdk.internal.ref=ALL-UNNAMED --add-opens=java.base/java.lang.reflect=ALL-UNNAMED --add-opens=java.base/sun.nio.ch=ALL-UNNAMED --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</rumbench.jvmFlags>
   </properties>
@@ -411,6 +413,45 @@
             <configuration>
               <excludedGroups>${excludedTags}</excludedGroups>
             </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
+        <artifactId>maven-source-plugin</artifactId>
+        <version>3.3.1</version>
+        <executions>
+          <execution>
+            <phase>${apiJars.phase}</phase>
+            <goals><goal>jar-no-fork</goal></goals>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
+        <artifactId>maven-javadoc-plugin</artifactId>
+        <version>3.11.2</version>
+        <configuration>
+          <doclint>none</doclint>
+          <quiet>true</quiet>
+          <detectOfflineLinks>false</detectOfflineLinks>
+        </configuration>
+        <executions>
+          <execution>
+            <phase>${apiJars.phase}</phase>
+            <goals><goal>jar</goal></goals>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
+        <!-- It must follow those two, which would slow down `mvn verify` in any earlier phase. -->
+        <artifactId>maven-install-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>default-install</id>
+            <phase>none</phase>
+          </execution>
+          <execution>
+            <id>with-api-jars</id>
+            <goals><goal>install</goal></goals>
           </execution>
         </executions>
       </plugin>

@@ -9,6 +9,10 @@
   </parent>
   <artifactId>rumbench-cluster</artifactId>
   <name>cluster-harness/cluster</name>
+  <properties>
+    <apiJars.phase>install</apiJars.phase>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>org.rumbench</groupId>

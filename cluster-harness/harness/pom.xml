@@ -9,6 +9,10 @@
   </parent>
   <artifactId>rumbench-harness</artifactId>
   <name>cluster-harness/harness</name>
+  <properties>
+    <apiJars.phase>install</apiJars.phase>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>org.rumbench</groupId>

@@ -9,6 +9,10 @@
   </parent>
   <artifactId>rumbench-api</artifactId>
   <name>engines/api</name>
+  <properties>
+    <apiJars.phase>install</apiJars.phase>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>org.rumbench</groupId>

@@ -10,6 +10,10 @@
   <artifactId>rumbench-contract</artifactId>
   <name>engines/contract</name>
   <description>The tests that every engine has to pass, with all that they need, as one dependency. The classes are those of the testkit's tests.</description>
+  <properties>
+    <apiJars.phase>install</apiJars.phase>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>org.rumbench</groupId>

@@ -10,6 +10,7 @@
   <artifactId>rumbench-lsm</artifactId>
   <name>engines/lsm</name>
   <properties>
+    <apiJars.phase>install</apiJars.phase>
     <optimisedTests.phase>test</optimisedTests.phase>
   </properties>
   <dependencies>

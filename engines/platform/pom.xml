@@ -9,6 +9,10 @@
   </parent>
   <artifactId>rumbench-platform</artifactId>
   <name>engines/platform</name>
+  <properties>
+    <apiJars.phase>install</apiJars.phase>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>net.openhft</groupId>

@@ -9,6 +9,10 @@
   </parent>
   <artifactId>rumbench-testkit</artifactId>
   <name>engines/testkit</name>
+  <properties>
+    <apiJars.phase>install</apiJars.phase>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>org.rumbench</groupId>

@@ -9,6 +9,10 @@
   </parent>
   <artifactId>rumbench-result-model</artifactId>
   <name>results/model</name>
+  <properties>
+    <apiJars.phase>install</apiJars.phase>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>tools.jackson.core</groupId>

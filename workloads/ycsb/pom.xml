@@ -9,6 +9,10 @@
   </parent>
   <artifactId>rumbench-ycsb</artifactId>
   <name>workloads/ycsb</name>
+  <properties>
+    <apiJars.phase>install</apiJars.phase>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>org.rumbench</groupId>
