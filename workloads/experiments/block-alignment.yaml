@@ -19,4 +19,8 @@ phases:
 sweep:
   engine.leveled.alignBlocks: [false, true]
   workload.ycsb.fieldlength: [200, 1000]
+labels:
+  engine.leveled.alignBlocks=false: packed blocks
+  engine.leveled.alignBlocks=true: aligned blocks
+  workload.ycsb.fieldlength: "{} B values"
 figures: [file-bytes, engine-write, engine-space-mean]

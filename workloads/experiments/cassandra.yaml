@@ -42,4 +42,7 @@ settings:
 phases: [max, run]
 sweep:
   target: [embedded, cassandra]
+labels:
+  target=embedded: Rumbench
+  target=cassandra: Cassandra
 figures: [max-throughput, read-p99, write-p99, parity.table-write, parity.mean-space]

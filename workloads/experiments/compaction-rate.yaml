@@ -25,4 +25,8 @@ aliases:
 phases: [run]
 sweep:
   limit: ["0", 16m, 1m]
+labels:
+  limit=0: no rate limit
+  limit=16m: 16 MiB/s
+  limit=1m: 1 MiB/s
 figures: [read-p99, backlog.end, stall-time]

@@ -53,4 +53,11 @@ points:
 sweep:
   compressibility: [0, 0.5]
   space.step: [-3, -2, -1, 0, 1, 2]
+labels:
+  100b: 100 B values
+  1kb: 1 KB values
+  4kb: 4 KB values
+  16kb: 16 KB values
+  compressibility=0: incompressible
+  compressibility=0.5: compressible
 figures: [frontier.write, frontier.space]

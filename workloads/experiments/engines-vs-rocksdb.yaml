@@ -230,6 +230,26 @@ points:
     phases: [max]
     maxRepeats: 0
     settings: {workload.spec: a, workload.records: 400000, workload.overwrites: 3}
+labels:
+  cluster: YCSB A on three nodes
+  read-100: cached gets of 100 B
+  read-100-tuned: cached gets of 100 B, tuned
+  read-1000: cached gets of 1 KB
+  one-thread: gets on one thread
+  two-threads: gets on two threads
+  direct: direct reads
+  put: buffered puts
+  put-tuned: buffered puts, tuned
+  put-synced: synced puts
+  overwrite: overwrites
+  blob: overwrites of 4 KB
+  paced: paced overwrites
+  equal-space: paced overwrites, tuned
+  absent: gets of absent keys
+  scan: scans of 100 rows
+  open: YCSB A in an open loop
+  ordered: inserts in key order
+  mixed: YCSB A on 400 MB
 goals:
   - {name: "cached get, 100 B", point: read-100, metric: max-throughput, atLeast: 2.5}
   - {name: "cached get, 100 B, RocksDB tuned", point: read-100, designs: [leveled], againstDesign: rocksdb-leveled,

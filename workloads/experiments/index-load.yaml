@@ -23,6 +23,9 @@ phases: [{name: again, arrival: closed}]
 points:
   hints: {}
   data: {settings: {engine.bitcask.useHints: "false"}}
+labels:
+  hints: hint files
+  data: data files
 figures: [open-time, open-bytes]
 goals:
   - name: opening from hints

@@ -31,4 +31,16 @@ points:
   jitter-ask-all: {settings: {cluster: {jitterPercent: 33, readPolicy: ask-all}}}
   6-nodes: {settings: {cluster.nodes: 6, run.rate: 2000}}
   6-nodes-ask-all: {settings: {cluster: {nodes: 6, readPolicy: ask-all}, run.rate: 2000}}
+labels:
+  one-node: one node
+  r1: R=1
+  r2: R=2
+  r3: R=3
+  ask-all: asking all
+  speculative: speculative retry
+  fastest: fastest replicas
+  jitter: compaction jitter
+  jitter-ask-all: jitter + asking all
+  6-nodes: 6 nodes
+  6-nodes-ask-all: 6 nodes + asking all
 figures: [read-p99, replica-read-p99, replication.extra-reads, replication.overlap]

@@ -14,6 +14,8 @@ settings:
   run.rate: 3000
 sweep:
   cluster.writeQuorum: [1, 2, 3]
+labels:
+  cluster.writeQuorum: "W={}"
 goals:
   - {name: bytes written do not depend on W, point: 3, againstPoint: 1, metric: cluster-write, atLeast: 0.9, atMost: 1.1}
   - {name: waiting for all replicas raises the tail, point: 3, againstPoint: 1, metric: write-p99, atLeast: 1}

@@ -25,4 +25,9 @@ points:
   scans-of-5: {settings: {rows: 5, workload.ycsb: &scans {readproportion: 0, scanproportion: 0.95}}}
   scans-of-100: {settings: {rows: 100, workload.ycsb: *scans}}
   gets-in-1-mib: {settings: {memory.budgetMiB: 1}}
+labels:
+  absent-keys: gets of absent keys
+  scans-of-5: scans of 5 rows
+  scans-of-100: scans of 100 rows
+  gets-in-1-mib: gets in 1 MiB of memory
 figures: [reads.per-request, reads.bytes-per-request]

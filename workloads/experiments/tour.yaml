@@ -15,4 +15,5 @@ settings:
   memory.autoRatio: 5
   max: {seconds: 1}
 phases: [max]
+timings: false
 figures: [engine-write, file-reads, engine-space-mean]

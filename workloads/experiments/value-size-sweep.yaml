@@ -25,6 +25,13 @@ points:
   "4096": {settings: {workload.ycsb.fieldlength: 4096, workload.records: 64000, max.operations: 64000}}
   "16384": {settings: {workload.ycsb.fieldlength: 16384, workload.records: 16000, max.operations: 16000}}
   "65536": {settings: {workload.ycsb.fieldlength: 65536, workload.records: 4000, max.operations: 4000}}
+labels:
+  "64": 64 B values
+  "256": 256 B values
+  "1024": 1 KiB values
+  "4096": 4 KiB values
+  "16384": 16 KiB values
+  "65536": 64 KiB values
 figures: [engine-write, load-throughput]
 goals:
   - {name: the tree's writes barely depend on value size, point: "16384", againstPoint: "1024", designs: [leveled], metric: engine-write, atLeast: 0.75, atMost: 1.25}

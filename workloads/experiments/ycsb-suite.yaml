@@ -24,4 +24,11 @@ points:
   # A scan returns 50 records on average, so its warm-up has fewer operations.
   e: {settings: {workload.spec: e, workload.overwrites: 0.3}}
   f: {settings: {workload.spec: f}}
+labels:
+  a: YCSB A
+  b: YCSB B
+  c: YCSB C
+  d: YCSB D
+  e: YCSB E
+  f: YCSB F
 figures: [max-throughput, engine-write, read-bytes, engine-space-mean, read-p99, write-p99]

@@ -104,12 +104,12 @@ final class AmplificationSection {
       for (PurposeRatio purpose : ordered(write.purposes())) {
         double ratio = orZero(write.perClientByte(purpose.issuedBytes()));
         ratios.merge(WriteCause.of(purpose.purpose()), ratio, Double::sum);
-        table.row(view.name(summary), List.of(title(purpose.purpose()),
+        table.row(summary.name(), List.of(title(purpose.purpose()),
             purpose.rollUp().name().toLowerCase(Locale.ROOT),
             Text.bytes(purpose.issuedBytes()), Text.number(ratio)));
       }
       used.addAll(ratios.keySet());
-      bars.add(new BarChart.Bar(view.name(summary), Svg.design(view.style(summary.design())), ratios.entrySet().stream()
+      bars.add(new BarChart.Bar(summary.name(), Svg.design(view.style(summary.design())), ratios.entrySet().stream()
           .map(each -> new BarChart.Part(each.getKey().title(), each.getKey().style(), each.getValue())).toList()));
     }
     if (bars.isEmpty()) {
@@ -140,7 +140,7 @@ final class AmplificationSection {
         TableWrites writes = each.tableWrites();
         TableReads reads = each.tableReads();
         if (writes != null && each.layer() == Layer.ENGINE) {
-          table.row(view.name(summary), List.of(each.point().equals(Phase.WARM_UP) ? "equal work" : each.point(),
+          table.row(summary.name(), List.of(each.point().equals(Phase.WARM_UP) ? "equal work" : each.point(),
               Text.bytes(writes.flushedBytes()), Text.bytes(writes.compactedBytes()), Text.bytes(writes.clientBytes()),
               ratio(writes.writtenOverClientRatio()), reads == null ? "–" : ratio(reads.tablesPerRead())));
         }
@@ -158,7 +158,7 @@ final class AmplificationSection {
       for (Layer layer : List.of(Layer.ENGINE, Layer.CLUSTER)) {
         first(summary).amplification(layer, Amplification.SETTLED).map(Amplification::read)
             .filter(_ -> FileReads.areDescribed(first(summary))).ifPresent(read ->
-            table.row(view.name(summary), List.of(layer.name().toLowerCase(Locale.ROOT), Text.count(read.pointReads()),
+            table.row(summary.name(), List.of(layer.name().toLowerCase(Locale.ROOT), Text.count(read.pointReads()),
                 ratio(read.runsOutOfRangePerRead()), ratio(read.filtersPerRead()),
                 ratio(read.filterFalsePositivesPerRead()), ratio(read.sourcesPerRead()), ratio(read.blocksPerRead()),
                 ratio(read.cacheHitsPerRead()), ratio(read.requestedBytesPerRead()),
@@ -187,7 +187,7 @@ final class AmplificationSection {
           values.addAll(Stream.of(Text.count(reads.writes()), Text.number(reads.readsPerWrite()),
               Text.number(reads.bytesPerWrite())).map(Table.Value::of).toList());
         }
-        table.rowOf(Table.Value.of(view.name(summary)), values);
+        table.rowOf(Table.Value.of(summary.name()), values);
       }
     }
     return isUsed ? table.html() : "";
@@ -201,7 +201,7 @@ final class AmplificationSection {
       Cell cell = first(summary);
       SpaceUse space = cell.space();
       if (space != null) {
-        table.row(view.name(summary), List.of(spaceRatio(cell, Layer.ENGINE, Amplification.SETTLED),
+        table.row(summary.name(), List.of(spaceRatio(cell, Layer.ENGINE, Amplification.SETTLED),
             spaceRatio(cell, Layer.ENGINE, Amplification.BURST), spaceRatio(cell, Layer.CLUSTER, Amplification.SETTLED),
             spaceRatio(cell, Layer.CLUSTER, Amplification.BURST), Text.bytes(space.settledBytes()),
             Text.bytes(space.burstBytes()), Text.bytes(space.peakBytes()), Text.bytes(space.averageBytes())));
@@ -232,7 +232,7 @@ final class AmplificationSection {
             Text.number(Metric.DEVICE_READ.of(first(summary)).orElse(Double.NaN)), ratio(memory.residentOverLiveRatio()),
             Text.bytes(memory.totalBytes()), use == null ? "–" : Text.bytes(use.peakBytes())));
         parts.forEach(part -> values.add(Text.bytes(memory.bytesByPart().getOrDefault(part, 0L))));
-        table.row(view.name(summary), values);
+        table.row(summary.name(), values);
       });
     }
     return table;
@@ -244,7 +244,7 @@ final class AmplificationSection {
     for (CellSummary summary : view.summaries()) {
       List<ForecastFigure> figures = first(summary).forecasts();
       for (ForecastFigure each : figures == null ? List.<ForecastFigure>of() : figures) {
-        table.row(view.name(summary), List.of(title(each.kind().name()), Text.number(each.forecast()),
+        table.row(summary.name(), List.of(title(each.kind().name()), Text.number(each.forecast()),
             ratio(each.measured()), ratio(each.measuredOverForecastRatio())));
       }
     }
@@ -258,7 +258,7 @@ final class AmplificationSection {
       List<StallTotal> totals = first(summary).stalls();
       for (StallTotal each : totals == null ? List.<StallTotal>of() : totals) {
         if (each.stallCount() > 0) {
-          table.row(view.name(summary),
+          table.row(summary.name(),
               List.of(stallCause(each.cause()), Text.count(each.stallCount()), Text.number(each.stallSeconds())));
         }
       }
@@ -280,7 +280,7 @@ final class AmplificationSection {
     for (CellSummary summary : view.summaries()) {
       for (TreeShape shape : first(summary).shapes()) {
         for (ShapeLevel level : shape.levels()) {
-          table.row(view.name(summary),
+          table.row(summary.name(),
               List.of(shape.point(), level.level(), Text.count(level.files()), Text.bytes(level.bytes())));
         }
       }

@@ -1,6 +1,7 @@
 package org.rumbench.report;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -8,8 +9,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.SequencedMap;
-import java.util.SortedMap;
-import java.util.stream.Collectors;
 import org.rumbench.analysis.CellSummary;
 import org.rumbench.analysis.Estimate;
 import org.rumbench.analysis.Headlines;
@@ -17,6 +16,7 @@ import org.rumbench.analysis.Leaders;
 import org.rumbench.analysis.Metric;
 import org.rumbench.analysis.OfferedRate;
 import org.rumbench.analysis.RunAnswer;
+import org.rumbench.analysis.Units;
 import org.rumbench.analysis.Warnings;
 import org.rumbench.report.draw.AnswerPicture;
 import org.rumbench.report.draw.BarCard;
@@ -42,10 +42,16 @@ import org.rumbench.result.Phase;
 record AnswerCards(SequencedMap<Metric, AnswerPicture.Card> cards, List<Figures.Key> legend, Table table) {
   private static final int MOST_CURVES = 9;
   private static final int MOST_LINES = 16;
+  private static final double BUDGET_TOLERANCE = 0.05;
 
-  static AnswerCards of(View view, Leaders leaders, List<Metric> metrics, RunAnswer.Kind comparison) {
+  /// Cards without a warning come first.
+  static AnswerCards of(View view, Leaders leaders, List<Metric> asked, RunAnswer.Kind comparison) {
+    List<Metric> metrics = asked.stream().filter(metric -> !repeatsBudget(view, metric))
+        .sorted(Comparator.comparing(
+            metric -> view.summaries().stream().anyMatch(summary -> !summary.doubts(metric).isEmpty())))
+        .toList();
     if (view.points().size() > 1 && comparison == RunAnswer.Kind.BASELINE) {
-      return grids(view, metrics, RunAnswer.baselines(view.run()));
+      return BaselineCards.of(view, metrics);
     }
     if (view.points().size() == 2 && view.designs().size() > 1) {
       return pairs(view, metrics);
@@ -56,13 +62,20 @@ record AnswerCards(SequencedMap<Metric, AnswerPicture.Card> cards, List<Figures.
     if (view.points().size() == 1 || (areNamed && view.designs().size() == 1)) {
       return bars(view, leaders, metrics);
     }
-    return areNamed ? grids(view, metrics, Map.of()) : curves(view, metrics);
+    return areNamed ? grids(view, metrics) : curves(view, metrics);
   }
 
-  /// Designs by points, with the ratio to each design's baseline, or without any to the best at that point.
-  private static AnswerCards grids(View view, List<Metric> metrics, Map<String, String> baselines) {
-    List<String> designs = view.designs().stream().filter(design -> baselines.isEmpty() || baselines.containsKey(design)).toList();
-    List<String> columns = designs.stream().map(design -> baselines.isEmpty() ? design : design + " / " + baselines.get(design)).toList();
+  /// Whether it is the peak memory, and every design filled the budget.
+  private static boolean repeatsBudget(View view, Metric metric) {
+    String budget = view.run().provenance().configuration().getOrDefault("memory.budgetMiB", "0");
+    return metric.equals(Metric.MEMORY_PEAK_PER_NODE) && SweepSection.isNumber(budget)
+        && view.summaries().stream().flatMap(summary -> summary.estimate(metric).stream())
+            .allMatch(peak -> Math.abs(peak.median() / Double.parseDouble(budget) - 1) <= BUDGET_TOLERANCE);
+  }
+
+  /// Designs by points, with the ratio to the best at that point.
+  private static AnswerCards grids(View view, List<Metric> metrics) {
+    List<String> designs = view.designs();
     Table table = new Table("Median of the repeats", List.of("design", "metric", "median", "warnings"));
     SequencedMap<Metric, AnswerPicture.Card> cards = new LinkedHashMap<>();
     for (Metric metric : metrics) {
@@ -77,11 +90,10 @@ record AnswerCards(SequencedMap<Metric, AnswerPicture.Card> cards, List<Figures.
             : values.values().stream().reduce(metric.isMoreBetter() ? Math::max : Math::min).orElse(Double.NaN);
         List<GridCard.Entry> entries = new ArrayList<>();
         for (String design : designs) {
-          String baseline = baselines.getOrDefault(design, design);
           double value = values.getOrDefault(design, Double.NaN);
-          double ratio = value / (baselines.isEmpty() ? best : values.getOrDefault(baseline, Double.NaN));
-          boolean isInDoubt = !doubts(view, point, design, metric).isEmpty() || !doubts(view, point, baseline, metric).isEmpty();
-          entries.add(new GridCard.Entry(Svg.design(view.style(design)),
+          double ratio = value / best;
+          boolean isInDoubt = !doubts(view, point, design, metric).isEmpty();
+          entries.add(new GridCard.Entry(Svg.design(view.style(design)), value,
               Double.isNaN(value) ? "–" : Text.number(value) + (isInDoubt ? "*" : ""), ratio, metric.isMoreBetter() ? 1 / ratio : ratio));
         }
         if (designs.stream().anyMatch(values::containsKey)) {
@@ -89,8 +101,8 @@ record AnswerCards(SequencedMap<Metric, AnswerPicture.Card> cards, List<Figures.
         }
       }
       if (!rows.isEmpty()) {
-        cards.put(metric, new GridCard(Headlines.title(metric),
-            unit(view, metric) + (baselines.isEmpty() ? " · × of the best" : " · × of the baseline"), columns, rows));
+        cards.put(metric,
+            new GridCard(Headlines.title(metric), unit(view, metric) + " · × of the best", designs, rows));
       }
     }
     return new AnswerCards(cards, List.of(), table);
@@ -167,7 +179,7 @@ record AnswerCards(SequencedMap<Metric, AnswerPicture.Card> cards, List<Figures.
         }
       }
       if (!pairs.isEmpty()) {
-        cards.put(metric, new PairCard(Headlines.title(metric), unit(view, metric), pairs));
+        cards.put(metric, new PairCard(Headlines.title(metric), unit(view, metric), names, pairs));
       }
     }
     List<Figures.Key> legend = List.of(new Figures.Key("bar " + PairCard.BEFORE, names.getFirst()),
@@ -177,17 +189,7 @@ record AnswerCards(SequencedMap<Metric, AnswerPicture.Card> cards, List<Figures.
 
   /// What distinguishes the points, in words.
   private static List<String> pointNames(View view) {
-    List<SortedMap<String, String>> points = view.points();
-    return points.stream().map(point -> point.entrySet().stream()
-        .filter(entry -> points.stream().anyMatch(other -> !entry.getValue().equals(other.get(entry.getKey()))))
-        .map(entry -> SweepSection.isNumber(entry.getValue())
-            ? Text.plain(entry.getKey()) + " " + entry.getValue()
-            : isWorkload(view, point, entry.getValue()) ? "workload " + entry.getValue() : entry.getValue())
-        .collect(Collectors.joining(", "))).toList();
-  }
-
-  private static boolean isWorkload(View view, SortedMap<String, String> point, String name) {
-    return view.at(point).getFirst().shown().workload().spec().equals(name);
+    return view.summaries().stream().map(CellSummary::pointName).distinct().toList();
   }
 
   private static Optional<CellSummary> at(View view, int point, String design) {
@@ -208,13 +210,13 @@ record AnswerCards(SequencedMap<Metric, AnswerPicture.Card> cards, List<Figures.
   /// A value in doubt is drawn hollow and gets an asterisk.
   private static BarCard.Bar bar(
       String name, String style, Optional<Estimate> estimate, List<MarkKind> doubts, boolean isFirst) {
-    return new BarCard.Bar(name, style + (doubts.isEmpty() ? "" : " doubtful"),
+    return new BarCard.Bar(name, style + (doubts.isEmpty() ? "" : " " + BarCard.DOUBTFUL),
         estimate.map(Estimate::median).orElse(Double.NaN),
         estimate.map(each -> Text.number(each.median())).orElse("–") + (doubts.isEmpty() ? "" : "*"),
         estimate.map(Estimate::low).orElse(null), estimate.map(Estimate::high).orElse(null), isFirst);
   }
 
-  private static String withEnds(Estimate estimate) {
+  static String withEnds(Estimate estimate) {
     String ends = SummarySection.interval(estimate);
     return Text.number(estimate.median()) + (ends.isEmpty() ? "" : " (" + ends + ")");
   }
@@ -223,7 +225,7 @@ record AnswerCards(SequencedMap<Metric, AnswerPicture.Card> cards, List<Figures.
     String key = view.run().experiment().sweepKeys().getFirst();
     SequencedMap<Metric, AnswerPicture.Card> cards = new LinkedHashMap<>();
     SequencedMap<String, Figures.Key> legend = new LinkedHashMap<>();
-    Table table = new Table("Median of the repeats", List.of("design", "metric", Text.plain(key), "median"));
+    Table table = new Table("Median of the repeats", List.of("design", "metric", Units.plain(key), "median"));
     for (Metric metric : metrics) {
       Optional<SweepCurve> curve = SweepCurve.of(view, key, metric);
       if (curve.isPresent() && cards.size() < MOST_CURVES && curve.get().series().size() <= MOST_LINES) {

@@ -24,7 +24,6 @@ final class AnswerSection {
   /// Name of the drawing of the whole screen.
   static final String SCREEN = "first screen";
   private static final double WIDTH = 1148;
-  private static final double CARD_WIDTH = 560;
   private static final double MARGIN = 24;
   private static final double GAP = 14;
   private static final int OVERVIEW_CARDS = 4;
@@ -52,17 +51,16 @@ final class AnswerSection {
     if (!figure.isEmpty()) {
       Chart chart = answer.chart() == null ? width -> Legend.above(picture(cards).draw(width), cards.legend()) : view.figures().last();
       Chart screen = width -> screen(view, heading, answer.sentence(),
-          Stream.of(answer.details(), String.join(" ", answer.warnings()), String.join(" ", notes)).toList(),
+          Stream.of(answer.details(), WarningLine.text(answer.warnings()), String.join(" ", notes)).toList(),
           below(ratios, chart.draw(width - 2 * MARGIN)));
       view.figures().keep(SCREEN, WIDTH, List.of(), screen);
       template = "<template id=\"screen\">" + screen.draw(WIDTH).file() + "</template>\n";
     }
     AnswerCards others = AnswerCards.of(view, finding.leaders(),
         Headlines.of(view.run()).stream().filter(metric -> !answer.metrics().contains(metric)).toList(), answer.comparison());
-    Stream.of(cards, others).forEach(each -> each.cards().forEach((metric, card) -> view.figures().keep("card " + metric.key(),
-        CARD_WIDTH, WarningLegend.append(each.legend(), view.summaries(), List.of(metric)),
-        new AnswerPicture(card.title(), List.of(card))::draw)));
-    ratios.ifPresent(each -> view.figures().keep("ratios", WIDTH, List.of(), each.picture()::draw));
+    Stream.of(cards, others).forEach(each -> each.cards().forEach((metric, card) -> view.figures().keep(
+        "card " + metric.key(), WarningLegend.append(each.legend(), view.summaries(), List.of(metric)), card)));
+    ratios.ifPresent(each -> each.picture().cards().forEach(card -> view.figures().keep(card.title(), List.of(), card)));
     return "<section id=\"answer\">\n" + text(answer)
         + ratios.map(each -> view.figures().plain(List.of(), each.picture()::draw, each.table())).orElse("")
         + figure + Page.paragraph("note", String.join(" ", notes)) + template

@@ -3,6 +3,7 @@ package org.rumbench.report;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.rumbench.analysis.Estimate;
@@ -21,6 +22,8 @@ import org.rumbench.result.RunRecord;
 
 /// The page of a comparison of two runs: the verdict, a grid of ratios for each point, and every change.
 public final class ComparisonPage {
+  private static final GridCard.Entry NO_ENTRY = new GridCard.Entry("", Double.NaN, "–", Double.NaN, Double.NaN);
+
   private ComparisonPage() {}
 
   /// Renders it.
@@ -50,14 +53,16 @@ public final class ComparisonPage {
         .map(metric -> new GridCard.Row(Headlines.title(metric) + (metric.unit().matches("×?") ? "" : ", " + metric.unit()),
             designs.stream().map(design -> changes.stream()
             .filter(each -> each.design().equals(design) && each.metric().equals(metric)).findFirst()
-            .map(ComparisonPage::entry).orElse(new GridCard.Entry("", "–", Double.NaN, Double.NaN))).toList())).toList();
+            .map(ComparisonPage::entry).orElse(NO_ENTRY)).toList())).toList();
     String point = Cell.pointName(changes.getFirst().sweep());
     return new GridCard(point.isEmpty() ? "Changes" : point, "the candidate's value · × of the base", designs, rows);
   }
 
   private static GridCard.Entry entry(FigureChange change) {
     double size = Double.isNaN(ratio(change)) ? Double.POSITIVE_INFINITY : Math.max(ratio(change), 1 / ratio(change));
-    return new GridCard.Entry("", median(change.candidate()) + (change.note().isEmpty() ? "" : "*"), ratio(change), switch (change.verdict()) {
+    String text = median(change.candidate()) + (change.note().isEmpty() ? "" : "*");
+    double value = Optional.ofNullable(change.candidate()).map(Estimate::median).orElse(Double.NaN);
+    return new GridCard.Entry("", value, text, ratio(change), switch (change.verdict()) {
       case REGRESSION -> size;
       case IMPROVEMENT -> 1 / size;
       default -> Double.NaN;

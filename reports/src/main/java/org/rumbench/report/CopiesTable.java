@@ -25,7 +25,7 @@ final class CopiesTable {
         "causes", "waits for slow replicas", "waited, s"));
     for (CellSummary summary : view.summaries()) {
       Cell cell = summary.shown();
-      Copies.of(cell).ifPresent(copies -> table.row(view.name(summary), values(cell, copies)));
+      Copies.of(cell).ifPresent(copies -> table.row(summary.name(), values(cell, copies)));
     }
     return table.isEmpty() ? "" : table.html();
   }

@@ -62,7 +62,7 @@ final class EnvironmentSection {
         double[] all = cells.stream()
             .flatMapToDouble(cell -> Metric.CPU_PER_OPERATION.of(cell, phase.name()).stream()).toArray();
         if (net.length > 0) {
-          table.row(view.name(summary),
+          table.row(summary.name(),
               List.of(phase.name(), Text.number(MedianInterval.median(all)), Text.number(MedianInterval.median(net))));
         }
       }

@@ -6,6 +6,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.rumbench.analysis.CellSummary;
 import org.rumbench.analysis.RunAnswer;
@@ -14,6 +15,8 @@ import org.rumbench.analysis.StudyView;
 import org.rumbench.report.draw.Figures;
 import org.rumbench.report.draw.Page;
 import org.rumbench.report.draw.Text;
+import org.rumbench.result.Provenance;
+import org.rumbench.result.RunArchive;
 import org.rumbench.result.RunRecord;
 import org.rumbench.result.RunStore;
 
@@ -40,12 +43,52 @@ public final class IndexPage {
     return Page.html("Rumbench: stored runs", body.append("</main>\n").toString());
   }
 
+  /// A run on a results page, under a heading that it may share with its neighbours.
+  public record Result(String heading, String directory, RunRecord run, List<StudyView> studies) {}
+
+  /// Renders a page for readers who do not know Rumbench, with the runs in the order given.
+  public static String results(List<Result> results) {
+    List<String> headings = results.stream().map(Result::heading).distinct().toList();
+    StringBuilder contents = new StringBuilder();
+    StringBuilder sections = new StringBuilder();
+    for (String heading : headings) {
+      String id = "result-" + (headings.indexOf(heading) + 1);
+      contents.append("<li><a href=\"#" + id + "\">").append(Text.escape(heading)).append("</a></li>\n");
+      sections.append("<section id=\"" + id + "\"><h2>").append(Text.escape(heading)).append("</h2>\n");
+      IntStream.range(0, results.size()).filter(i -> results.get(i).heading.equals(heading))
+          .forEach(i -> sections.append(result(results.get(i), "r" + i + "f")));
+      sections.append("</section>\n");
+    }
+    return Page.html("Rumbench: results", "<main class=\"overview\">\n<header><h1>Rumbench results</h1>"
+        + Page.paragraph("lead", "Rumbench is a benchmark for storage engines. It runs LSM trees, Bitcask, WiscKey "
+            + "and RocksDB under the same workload, memory and durability, alone or in a Dynamo-style cluster, and "
+            + "measures what each writes, reads and stores, and its tail latency.")
+        + "<ol>\n" + contents + "</ol></header>\n" + sections + "</main>\n");
+  }
+
+  private static String result(Result result, String idPrefix) {
+    RunRecord run = result.run;
+    View view = new View(run, List.of(), Map.of(), CellSummary.of(run), new Figures(false, idPrefix));
+    String question = run.experiment().question();
+    String place = "./" + Text.escape(EnvironmentSection.link(result.directory));
+    return (question.equals(result.heading) ? "" : "<h3>" + Text.escape(question) + "</h3>\n")
+        + AnswerSection.overview(view, RunAnswer.of(run, result.studies))
+        + "<p class=\"note\"><a href=\"" + place + "/" + RunStore.REPORT_FILE + "\">Full report</a> · <a href=\"" + place
+        + "/" + Text.escape(EnvironmentSection.link(result.directory)) + RunArchive.SUFFIX + "\">Raw data</a>"
+        + Text.escape(origin(run)) + "</p>\n";
+  }
+
+  private static String origin(RunRecord run) {
+    Provenance source = run.provenance();
+    return " · " + Text.moment(source.startTime()) + " · " + source.host() + " · " + source.cpu()
+        + String.format(Locale.ROOT, " · commit %.12s", source.commit())
+        + (source.isDirty() ? " with uncommitted changes" : "");
+  }
+
   private static String run(String directory, View view, List<StudyView> studies, Optional<EarlierRun> earlier) {
     RunRecord run = view.run();
     return "<section><h2>" + Text.escape(run.experiment().question()) + "</h2>\n<p class=\"note\">" + link(directory, run)
-        + Text.escape(" · " + Text.moment(run.provenance().startTime()) + " · " + run.provenance().host() + " · "
-            + run.provenance().cpu() + String.format(Locale.ROOT, " · commit %.12s", run.provenance().commit())
-            + (run.provenance().isDirty() ? " with uncommitted changes" : "")) + "</p>\n"
+        + Text.escape(origin(run)) + "</p>\n"
         + AnswerSection.overview(view, RunAnswer.of(run, studies)) + earlier.map(IndexPage::against).orElse("") + "</section>\n";
   }
 

@@ -40,7 +40,10 @@ final class LatencySection {
       for (SortedMap<String, String> point : view.points()) {
         for (String operation : view.operations(phase)) {
           for (LatencyKind kind : view.isLarge() ? KINDS.subList(0, 1) : KINDS) {
-            figure(view, choice, phase, point, operation, kind);
+            // In a closed loop no request waits for its start.
+            if (kind != LatencyKind.WAIT || !isClosedLoop(view, phase)) {
+              figure(view, choice, phase, point, operation, kind);
+            }
           }
         }
         for (String operation : List.of(Phase.REPLICA_READ, Phase.REPLICA_WRITE, Phase.REPLICA_SCAN)) {
@@ -49,6 +52,10 @@ final class LatencySection {
       }
     }
     return choice.html();
+  }
+
+  private static boolean isClosedLoop(View view, String phase) {
+    return view.run().cells().stream().flatMap(cell -> cell.phase(phase).stream()).allMatch(Phase::isClosedLoop);
   }
 
   private static void figure(

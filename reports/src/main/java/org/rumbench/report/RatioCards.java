@@ -32,6 +32,7 @@ record RatioCards(AnswerPicture picture, Table table) {
       cards.add(new RatioCard(Headlines.title(metric) + ", ratio",
           (shown.size() < pairs.size() ? shown.size() + " of " + pairs.size() + " pairs" : "99 % interval")
               + " · bold: decided · " + (metric.isMoreBetter() ? "higher" : "lower") + " is better",
+          "Whiskers are 99 % confidence intervals of the ratio, from designs that took turns.",
           shown.stream().map(RatioCards::row).toList()));
     });
     return cards.isEmpty()

@@ -11,6 +11,7 @@ import java.util.Objects;
 import java.util.SequencedMap;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.HdrHistogram.Histogram;
 import org.jspecify.annotations.Nullable;
@@ -19,6 +20,7 @@ import org.rumbench.analysis.MedianInterval;
 import org.rumbench.analysis.RunAnswer;
 import org.rumbench.analysis.StudyView;
 import org.rumbench.report.draw.ColumnWidth;
+import org.rumbench.report.draw.Figures;
 import org.rumbench.report.draw.Page;
 import org.rumbench.report.draw.Svg;
 import org.rumbench.report.draw.Text;
@@ -44,7 +46,15 @@ public final class ReportPage {
 
   /// Renders a stored run with a section for each study.
   public static String render(StoredRun run, List<StudyView> studies) throws IOException {
-    return render(View.of(run.record(), run.timeline(), histograms(run)), studies, DepartureSection.html(run));
+    View view = View.of(run.record(), run.timeline(), histograms(run));
+    return render(view, studies, DepartureSection.html(run), EnvironmentSection.files(view));
+  }
+
+  /// The same for a page that has its raw data in one archive beside it.
+  public static String renderBeside(String archive, StoredRun run, List<StudyView> studies) throws IOException {
+    String link = EnvironmentSection.link(archive);
+    return render(View.of(run.record(), run.timeline(), histograms(run), link), studies, DepartureSection.html(run),
+        "<p>Raw data: <a href=\"./" + Text.escape(link) + "\">" + Text.escape(archive) + "</a></p>\n");
   }
 
   private static Map<String, Histogram> histograms(StoredRun run) throws IOException {
@@ -71,7 +81,8 @@ public final class ReportPage {
   ///
   /// @param histograms histograms by the file name that latency summaries give; missing ones are left out of curves
   public static String render(RunRecord run, List<TimelineRow> timeline, Map<String, Histogram> histograms) {
-    return render(View.of(run, timeline, histograms), List.of(), "");
+    View view = View.of(run, timeline, histograms);
+    return render(view, List.of(), "", EnvironmentSection.files(view));
   }
 
   /// Draws every figure of a stored run as an SVG file of its own, by file name in the order of the page.
@@ -82,16 +93,38 @@ public final class ReportPage {
   /// As [#figures(StoredRun, List)], laid out for a printed column if one is given.
   public static SequencedMap<String, String> figures(
       StoredRun run, List<StudyView> studies, @Nullable ColumnWidth column) throws IOException {
-    View view = View.of(run.record(), run.timeline(), histograms(run));
-    String ignored = render(view, studies, "");
-    return view.figures().files(column);
+    return drawn(run, studies).files(column);
   }
 
-  private static String render(View view, List<StudyView> studies, String departures) {
+  /// Those files, and for each figure its values as CSV and its caption as text.
+  public static SequencedMap<String, String> figuresWithData(
+      StoredRun run, List<StudyView> studies, @Nullable ColumnWidth column) throws IOException {
+    Figures figures = drawn(run, studies);
+    SequencedMap<String, String> files = figures.files(column);
+    files.putAll(figures.companions(whiskers(run.record()), "Rumbench run " + run.record().id()
+        + (run.record().cells().stream().anyMatch(Cell::isSimulated) ? ", simulated." : ".")));
+    return files;
+  }
+
+  private static Figures drawn(StoredRun run, List<StudyView> studies) throws IOException {
+    View view = View.of(run.record(), run.timeline(), histograms(run));
+    String ignored = render(view, studies, "", "");
+    return view.figures();
+  }
+
+  private static String whiskers(RunRecord run) {
+    return "Values are medians of " + repeats(run) + " repeats. Whiskers are "
+        + (run.experiment().repeats() < MedianInterval.FEWEST
+            ? "their range."
+            : "a confidence interval of at least 95 %, or the range where fewer than " + MedianInterval.FEWEST + " count.");
+  }
+
+  private static String render(View view, List<StudyView> studies, String departures, String files) {
     RunRecord run = view.run();
     RunAnswer answer = RunAnswer.of(run, studies);
-    StringBuilder body = new StringBuilder(header(run)).append(AnswerSection.html(view, answer, headlines(run)))
-        .append(designs(view));
+    StringBuilder body = new StringBuilder(header(run)).append(AnswerSection.html(view, answer, headlines(run)));
+    boolean showsTimings = run.experiment().showsTimings();
+    body.append(showsTimings ? "" : amplification(view)).append(designs(view));
     studies.stream().filter(StudyView::isLead).forEach(study -> body.append(StudySection.html(view, study, answer)));
     body.append(CheckSection.html(run)).append(GoalSection.html(run));
     body.append(Page.section("summary", "Summary", SummarySection.html(view)));
@@ -101,23 +134,27 @@ public final class ReportPage {
       body.append(Page.section("sweep", "Sweep", false, SweepSection.html(view)
           + (view.points().size() > 1 ? TradeSection.html(view) : "")));
     }
-    String latency = LatencySection.html(view);
+    String latency = showsTimings ? LatencySection.html(view) : "";
     body.append(Page.section("latency", "Latency", latency.isEmpty() ? "" : Page.paragraph("note",
         "Logarithmic percentile axis. Curves come from merged histograms of the complete repeats "
             + "and end at the last percentile with ten samples beyond it; the data table has the maximum.")
         + latency));
-    body.append(Page.section("amplification", "Amplification", view.points().size() == 1, AmplificationSection.html(view)));
+    body.append(showsTimings ? amplification(view) : "");
     body.append(Page.section("time", "Over time", false, TimeSection.html(view)));
     body.append(FlameSection.html(run));
     body.append(Page.section("outcomes", "Errors", false, PhaseTables.html(view)));
-    body.append(Page.section("floor", "Floor", false, Page.paragraph("note",
+    body.append(Page.section("floor", "Floor", false, !showsTimings ? "" : Page.paragraph("note",
         "The harness's own overhead: driver, network and machine without an engine.")
         + EnvironmentSection.floor(view)));
     body.append(departures).append(Page.section("environment", "Set-up",
-        reading(run) + EnvironmentSection.environment(view) + EnvironmentSection.files(view)));
+        reading(run) + EnvironmentSection.environment(view) + files));
     body.append(Page.section("method", "Method", false, method()));
     return Page.html("Rumbench: " + run.experiment().name() + " on " + run.provenance().host(),
         Page.navigation(body.toString()) + "<main>\n" + body + "</main>\n");
+  }
+
+  private static String amplification(View view) {
+    return Page.section("amplification", "Amplification", view.points().size() == 1, AmplificationSection.html(view));
   }
 
   private static String header(RunRecord run) {
@@ -140,7 +177,15 @@ public final class ReportPage {
         ? List.of()
         : List.of(plan.stream().filter(line -> line.matches("(workload|records|target): .*"))
             .map(line -> line.substring(line.indexOf(": ") + 2).replaceAll("; records chosen [a-z-]+|, storage [a-z-]+|; [0-9,]+ .?B with keys", ""))
-            .collect(Collectors.joining(" · ")));
+            .map(ReportPage::inPlainWords).collect(Collectors.joining(" · ")));
+  }
+
+  private static String inPlainWords(String planLine) {
+    String named = Pattern.compile("^([a-f]): ([^;]*)").matcher(planLine)
+        .replaceFirst(found -> "YCSB " + found.group(1).toUpperCase(Locale.ROOT) + " ($2)");
+    return Pattern.compile("loaded, (\\d{1,9}) fields? of ([\\d,]{1,11}) bytes( each)?").matcher(named)
+        .replaceFirst(found -> String.format(Locale.ROOT, "records of %,d B",
+            Long.parseLong(found.group(1)) * Long.parseLong(found.group(2).replace(",", ""))));
   }
 
   /// Checkboxes for the designs that the charts show; hidden, because they only work with a script.

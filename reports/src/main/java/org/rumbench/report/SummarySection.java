@@ -19,6 +19,8 @@ import org.rumbench.analysis.Warnings;
 import org.rumbench.report.draw.Page;
 import org.rumbench.report.draw.Table;
 import org.rumbench.report.draw.Text;
+import org.rumbench.result.Cell;
+import org.rumbench.result.Mark;
 import org.rumbench.result.MarkKind;
 
 /// The answer first: one row per design and sweep point, the marks with their reasons, and what may be claimed.
@@ -57,8 +59,10 @@ final class SummarySection {
           Stream.concat(Stream.of(errors(summary)), values(summary, SPEED).stream()).toList());
       cost.rowOf(rowName(summary, costs), values(summary, costs));
     }
-    return cost.html() + scans(view) + speed.html() + replicas(view) + phases(view) + consistency(view) + marks(view)
-        + claims(view);
+    return view.run().experiment().showsTimings()
+        ? cost.html() + scans(view) + speed.html() + replicas(view) + phases(view) + consistency(view) + marks(view)
+            + claims(view)
+        : cost.html() + scans(view) + consistency(view) + marks(view);
   }
 
   private static String scans(View view) {
@@ -83,7 +87,7 @@ final class SummarySection {
   /// The design, with its point, the warnings that affect these metrics, and its repeats.
   private static Table.Value rowName(CellSummary summary, List<Metric> metrics) {
     List<MarkKind> warnings = metrics.stream().flatMap(metric -> summary.warnings(metric).stream()).toList();
-    return new Table.Value(summary.design(), Stream.of(View.name(summary.sweep()), Warnings.words(warnings),
+    return new Table.Value(summary.design(), Stream.of(summary.pointName(), Warnings.words(warnings),
         warnings.contains(MarkKind.NOT_APPLICABLE) ? "" : summary.kind())
         .filter(text -> !text.isEmpty()).collect(Collectors.joining("; ")), "");
   }
@@ -99,7 +103,7 @@ final class SummarySection {
         for (Metric metric : Metric.ofPhases()) {
           values.add(value(summary, metric.in(phase)));
         }
-        table.rowOf(Table.Value.of(view.name(summary)), values);
+        table.rowOf(Table.Value.of(summary.name()), values);
       }
     }
     return table.isEmpty() ? "" : table.html();
@@ -145,7 +149,7 @@ final class SummarySection {
       List<Optional<Double>> values = Stream.of(Metric.STALE_READS, Metric.LOST_UPDATES)
           .map(metric -> summary.estimate(metric).map(Estimate::median)).toList();
       hasAny |= values.stream().anyMatch(value -> value.orElse(0.0) > 0);
-      table.row(view.name(summary), values.stream().map(value -> value.map(Units::number).orElse("–")).toList());
+      table.row(summary.name(), values.stream().map(value -> value.map(Units::number).orElse("–")).toList());
     }
     return hasAny ? table.html() : "";
   }
@@ -195,10 +199,13 @@ final class SummarySection {
 
   private static String marks(View view) {
     Table table = new Table("Warnings", List.of("cell", "warning", "reason"));
-    view.run().cells().forEach(cell -> cell.marks().forEach(mark ->
-        table.row(cell.id(),
-            List.of(name(mark.kind()), mark.reason().replace("rate of phase ", "throughput of phase ")))));
-    long count = view.run().cells().stream().mapToLong(cell -> cell.marks().size()).sum();
+    int count = 0;
+    for (Cell cell : view.run().cells()) {
+      for (Mark mark : Warnings.shown(view.run(), cell)) {
+        table.row(cell.id(), List.of(name(mark.kind()), mark.reason().replace("rate of phase ", "throughput of phase ")));
+        count++;
+      }
+    }
     return count == 0
         ? Page.paragraph("note", "No warnings.")
         : Page.folded(count == 1 ? "1 warning" : count + " warnings", table.unfolded());

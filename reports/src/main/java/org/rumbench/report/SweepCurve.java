@@ -11,6 +11,7 @@ import org.rumbench.analysis.CellSummary;
 import org.rumbench.analysis.Estimate;
 import org.rumbench.analysis.Headlines;
 import org.rumbench.analysis.Metric;
+import org.rumbench.analysis.Units;
 import org.rumbench.report.draw.Figures;
 import org.rumbench.report.draw.LineChart;
 import org.rumbench.report.draw.Palette;
@@ -39,7 +40,7 @@ record SweepCurve(Metric metric, LineChart.Axis axis, List<LineChart.Series> ser
     Positions positions = Positions.of(values);
     List<LineChart.Series> series = new ArrayList<>();
     List<Figures.Key> legend = new ArrayList<>();
-    Table table = new Table(metric.spec().heading(), List.of("design", Text.plain(key), "median", "interval",
+    Table table = new Table(metric.spec().heading(), List.of("design", Units.plain(key), "median", "interval",
         "basis"));
     List<SortedMap<String, String>> variants = others(view, key);
     for (String design : view.designs()) {
@@ -82,7 +83,7 @@ record SweepCurve(Metric metric, LineChart.Axis axis, List<LineChart.Series> ser
     return series.isEmpty()
         ? Optional.empty()
         : Optional.of(new SweepCurve(metric,
-            new LineChart.Axis(Text.plain(key), positions.ticks, positions.isLog, points, "none"), series, legend, table));
+            new LineChart.Axis(Units.plain(key), positions.ticks, positions.isLog, points, "none"), series, legend, table));
   }
 
   private static void add(List<LineChart.Series> series, List<Figures.Key> legend, String name, String style,

@@ -5,8 +5,8 @@ import java.util.List;
 import java.util.Set;
 import org.rumbench.analysis.Metric;
 import org.rumbench.analysis.MetricCatalogue;
+import org.rumbench.analysis.Units;
 import org.rumbench.report.draw.Choice;
-import org.rumbench.report.draw.Text;
 
 /// Any metric over any swept option, those that the experiment asks for first.
 final class SweepSection {
@@ -19,7 +19,7 @@ final class SweepSection {
       Choice choice = new Choice("sweep" + number++, "Metric over " + key);
       for (Metric metric : metrics(view)) {
         SweepCurve.of(view, key, metric).ifPresent(curve -> choice.add(metric.title(), view.figures().wide(
-            metric.spec().heading() + ", over " + Text.plain(key) + "; whiskers: interval or range of the "
+            metric.spec().heading() + ", over " + Units.plain(key) + "; whiskers: interval or range of the "
                 + "repeats; latencies of overloaded phases are omitted",
             WarningLegend.append(curve.legend(), view.summaries(), List.of(metric)), curve.chart(), curve.table())));
       }

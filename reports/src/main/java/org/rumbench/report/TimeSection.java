@@ -51,21 +51,21 @@ final class TimeSection {
       if (rows.isEmpty()) {
         continue;
       }
-      TimeChart chart = new TimeChart("Throughput, latency and events over time of " + view.name(summary), rows,
+      TimeChart chart = new TimeChart("Throughput, latency and events over time of " + summary.name(), rows,
           cell.events(), whole(cell, rows),
           cell.phases().stream().collect(Collectors.toMap(Phase::name, Phase::beginSeconds)), axes);
       List<Figures.Key> legend = WarningLegend.append(
           cell.phase(Phase.WARM_UP).isPresent() ? LEGEND : LEGEND.subList(0, LEGEND.size() - 1),
           List.of(WarningLegend.shownRepeat(summary)), WarningLegend.timedMetrics(view));
-      html.append(view.figures().half(view.name(summary) + ", repeat " + cell.repeat(),
-          Svg.design(view.style(summary.design())), legend, chart::draw, view.isLarge() ? null : table(rows, cell)));
+      html.append(view.figures().half(summary.name() + ", repeat " + cell.repeat(),
+          Svg.design(view.style(summary.design())), legend, chart, view.isLarge() ? null : table(rows, cell)));
     }
     html.append("</div>\n");
     for (CellSummary summary : summaries) {
       Cell cell = summary.shown();
-      html.append(CompactionTable.html(view.name(summary) + ", repeat " + cell.repeat(), cell.eventTotals()));
+      html.append(CompactionTable.html(summary.name() + ", repeat " + cell.repeat(), cell.eventTotals()));
       if (cell.eventSums() != null) {
-        html.append(Page.paragraph("note", view.name(summary) + " has "
+        html.append(Page.paragraph("note", summary.name() + " has "
             + Text.count(cell.eventTotals().stream().mapToLong(EventSum::count).sum())
             + " events, too many to draw; events.csv lists them."));
       }

@@ -76,10 +76,14 @@ final class TradeSection {
     if (!isCurve && series.size() < 2) {
       return;
     }
-    LineChart chart = new LineChart(trade.name(), new LineChart.Axis(trade.x().title() + ", " + trade.x().unit(),
-        Scale.linear(largest, 0, 1).ticks(), false, LineChart.Points.EXACT, "value"), trade.y().spec().heading(), false, series);
+    LineChart chart = new LineChart(trade.name(), new LineChart.Axis(axisTitle(trade.x()),
+        Scale.linear(largest, 0, 1).ticks(), false, LineChart.Points.EXACT, "value"), axisTitle(trade.y()), false, series);
     choice.add(trade.name(), view.figures().wide(trade.name() + ", " + trade.y().unit()
         + (isCurve ? "; points in the order of the sweep" : ""),
         WarningLegend.append(legend, view.summaries(), List.of(trade.x(), trade.y())), chart, table));
+  }
+
+  private static String axisTitle(Metric metric) {
+    return Headlines.title(metric) + ", " + metric.unit();
   }
 }

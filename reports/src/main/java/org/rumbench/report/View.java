@@ -17,6 +17,7 @@ import org.rumbench.result.Cell;
 import org.rumbench.result.LatencyKind;
 import org.rumbench.result.Phase;
 import org.rumbench.result.RunRecord;
+import org.rumbench.result.RunStore;
 import org.rumbench.result.TimelineRow;
 
 /// What the sections of a page share: the run, its summaries and the colours of its designs.
@@ -34,8 +35,13 @@ record View(
   private static final int MANY = 24;
 
   static View of(RunRecord run, List<TimelineRow> timeline, Map<String, Histogram> histograms) {
+    return of(run, timeline, histograms, RunStore.TIMELINE_FILE);
+  }
+
+  /// The same; charts over time link to `timelineFile` for their data.
+  static View of(RunRecord run, List<TimelineRow> timeline, Map<String, Histogram> histograms, String timelineFile) {
     List<CellSummary> summaries = CellSummary.of(run);
-    return new View(run, timeline, histograms, summaries, new Figures(summaries.size() > MANY));
+    return new View(run, timeline, histograms, summaries, new Figures(summaries.size() > MANY, "f", timelineFile));
   }
 
   /// Style classes of a design, the same in every chart: one for its colour, and one for the design itself, by which
@@ -83,11 +89,6 @@ record View(
   static String name(SortedMap<String, String> point) {
     return point.entrySet().stream().map(entry -> entry.getKey() + " = " + entry.getValue())
         .collect(Collectors.joining(", "));
-  }
-
-  /// Name of a summary: design and sweep point.
-  String name(CellSummary summary) {
-    return summary.design() + (summary.sweep().isEmpty() ? "" : " (" + name(summary.sweep()) + ")");
   }
 
   /// Merges the histograms of all complete repeats of one phase, operation and kind; percentiles are never averaged.

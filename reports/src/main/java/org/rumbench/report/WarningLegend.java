@@ -36,7 +36,7 @@ final class WarningLegend {
 
   /// For a chart that draws one repeat, whose warnings alone apply.
   static CellSummary shownRepeat(CellSummary summary) {
-    return new CellSummary(summary.design(), summary.sweep(), List.of(summary.shown()));
+    return new CellSummary(summary.design(), summary.sweep(), List.of(summary.shown()), summary.pointName());
   }
 
   /// Throughput and latency in every measured phase.
@@ -55,7 +55,6 @@ final class WarningLegend {
     }
     return affected.size() > MAX_NAMED_POINTS
         ? " (" + affected.size() + " of " + all + " points)"
-        : affected.stream().map(each -> String.join(", ", each.sweep().values()))
-            .collect(Collectors.joining("; ", " (at ", ")"));
+        : affected.stream().map(CellSummary::pointName).collect(Collectors.joining("; ", " (", ")"));
   }
 }

@@ -14,14 +14,21 @@ final class WarningLine {
 
   /// The line keeps their order, so lost writes, which come first, stay visible on a narrow screen.
   static String html(List<String> warnings) {
-    String all = String.join(" ", warnings);
-    if (all.length() <= MAX_OPEN_LENGTH) {
-      return Page.paragraph("warnings", all);
+    String line = text(warnings);
+    if (line.equals(String.join(" ", warnings))) {
+      return Page.paragraph("warnings", line);
     }
-    String count = warnings.size() == 1 ? "Warning: " : warnings.size() + " warnings: ";
-    String topics = warnings.stream().map(WarningLine::topic).distinct().collect(Collectors.joining(" · "));
-    return "<details class=\"warnings\"><summary>" + Text.escape(count + topics) + "</summary>\n"
+    return "<details class=\"warnings\"><summary>" + Text.escape(line) + "</summary>\n"
         + warnings.stream().map(each -> Page.paragraph("", each)).collect(Collectors.joining()) + "</details>\n";
+  }
+
+  /// The line alone.
+  static String text(List<String> warnings) {
+    String all = String.join(" ", warnings);
+    return all.length() <= MAX_OPEN_LENGTH
+        ? all
+        : warnings.stream().map(WarningLine::topic).distinct()
+            .collect(Collectors.joining(" · ", warnings.size() == 1 ? "Warning: " : warnings.size() + " warnings: ", ""));
   }
 
   /// The first clause.

@@ -43,7 +43,7 @@ class MicroPageTest {
   @Test
   void standsAloneWithoutEither() {
     assertThat(MicroPage.render(run("now", put("leveled", 300, 10)), List.of()))
-        .contains("<th scope=\"row\">leveled<td>300<td>10.0<td>–").doesNotContain("× rocksdb");
+        .contains("<th scope=\"row\">leveled<td>300<td>10.0<").doesNotContain("× rocksdb");
   }
 
   @Test

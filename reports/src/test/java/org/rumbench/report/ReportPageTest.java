@@ -110,7 +110,7 @@ final class ReportPageTest {
   @Test
   void answersOnTheFirstScreen() {
     String screen = quickstart.split("<template", 2)[0];
-    assertThat(screen).containsPattern("In this run leveled wrote 3\\.[0-9] times as much as bitcask")
+    assertThat(screen).containsPattern("In this run bitcask.* wrote the least, .*tiered [0-9.]+ and leveled 3\\.\\d times")
         .contains("For a ranking: rumbench run quickstart --set run.repeats=7")
         .contains("Overloaded, the offered rate was not sustained: latency of tiered.");
     for (String title : List.of("Throughput", "Read latency p99", "Update latency p99", "Write amplification",
@@ -249,7 +249,7 @@ final class ReportPageTest {
   @Test
   void showsCopiesOfClientWritesAndRepairsApart() {
     assertThat(quickstart).contains("replica writes missed").contains("<td>3.0000")
-        .containsPattern("<td>3.0000<td>0.00[0-9]{2}<td>0<td>–");
+        .containsPattern("<td>3.0000<td>0.00[0-9]{2}<td>0<(?!td>–)");
   }
 
   @Test

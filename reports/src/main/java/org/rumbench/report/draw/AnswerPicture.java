@@ -31,6 +31,22 @@ public record AnswerPicture(String label, List<Card> cards) {
 
     /// Draws it into that room or a higher one.
     Svg draw(double width, double height);
+
+    /// Draws it alone for a paper: without a frame, and with its title and unit on an axis.
+    Svg drawForPrint(double width);
+
+    /// What it plots.
+    List<PlottedValue> values();
+
+    /// A sentence on its whiskers, unless they are the usual interval or range of the repeats.
+    default String whiskers() {
+      return "";
+    }
+
+    /// Its title and unit.
+    default String heading() {
+      return title() + ", " + unit();
+    }
   }
 
   /// Draws it at a width.
@@ -57,5 +73,18 @@ public record AnswerPicture(String label, List<Card> cards) {
       y += (i + 1) % columns == 0 ? cardHeight + GAP : 0;
     }
     return svg;
+  }
+
+  /// A card as a figure for export.
+  public record Alone(Card card) implements Chart {
+    @Override
+    public Svg draw(double width) {
+      return card.drawForPrint(width);
+    }
+
+    @Override
+    public List<PlottedValue> values() {
+      return card.values();
+    }
   }
 }

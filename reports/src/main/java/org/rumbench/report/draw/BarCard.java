@@ -1,6 +1,7 @@
 package org.rumbench.report.draw;
 
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Small bars of one figure, one per design.
@@ -14,7 +15,11 @@ public record BarCard(String title, String unit, double nameWidth, List<Bar> bar
   static final double BAR = 13;
   /// Room for the names of designs.
   public static final double DESIGN = 96;
+  /// Style of a value with a warning.
+  public static final String DOUBTFUL = "doubtful";
   private static final double VALUE = 52;
+  /// A bar with a warning is cut at this multiple of the longest one without.
+  private static final double MAX_DOUBTFUL_LENGTH = 1.5;
 
   /// One design.
   ///
@@ -24,7 +29,19 @@ public record BarCard(String title, String unit, double nameWidth, List<Bar> bar
   /// @param high    upper end
   /// @param isFirst whether it leads, as far as the repeats can tell
   public record Bar(String design, String style, double value, String text, @Nullable Double low,
-      @Nullable Double high, boolean isFirst) {}
+      @Nullable Double high, boolean isFirst) {
+    private double end() {
+      return high == null ? value : Math.max(value, high);
+    }
+
+    private boolean isSoundDesign() {
+      return !style.contains(DOUBTFUL) && !style.startsWith("floor");
+    }
+
+    Stream<PlottedValue> plotted(String series, String point) {
+      return Double.isNaN(value) ? Stream.empty() : Stream.of(new PlottedValue(series, point, value, low, high));
+    }
+  }
 
   @Override
   public double height() {
@@ -41,22 +58,42 @@ public record BarCard(String title, String unit, double nameWidth, List<Bar> bar
     return svg;
   }
 
+  @Override
+  public Svg drawForPrint(double width) {
+    return Room.of(width, nameWidth, bars).withAxis(draw(width, height()), heading());
+  }
+
+  @Override
+  public List<PlottedValue> values() {
+    return bars.stream().flatMap(bar -> bar.plotted(bar.design, "")).toList();
+  }
+
   /// What bars with one scale share.
   ///
   /// @param width   of the whole drawing
   /// @param names   room for names, left of the bars
   /// @param values  room for values, right of the bars
-  /// @param largest value of the longest bar
+  /// @param largest the value at the end of the scale
   record Room(double width, double names, double values, double largest) {
     public static Room of(double width, double nameWidth, List<Bar> bars) {
       double values = bars.stream().mapToDouble(bar -> 1.08 * Text.width(bar.text) + 4).reduce(VALUE, Math::max);
-      return new Room(width, Math.min(nameWidth, 0.55 * width), values, bars.stream()
-          .mapToDouble(bar -> bar.high == null ? bar.value : Math.max(bar.value, bar.high))
-          .filter(value -> !Double.isNaN(value)).max().orElse(1));
+      double longest = longest(bars.stream());
+      double sound = longest(bars.stream().filter(Bar::isSoundDesign));
+      return new Room(width, Math.min(nameWidth, 0.55 * width), values,
+          sound > 0 ? Math.min(longest, MAX_DOUBTFUL_LENGTH * sound) : longest);
+    }
+
+    private static double longest(Stream<Bar> bars) {
+      return bars.mapToDouble(Bar::end).filter(value -> !Double.isNaN(value)).max().orElse(0);
+    }
+
+    Svg withAxis(Svg bars, String title) {
+      Scale scale = Scale.between(0, largest, names, width - values);
+      return bars.aboveAxis(scale, scale.ticks(), title);
     }
 
     private double length(double value) {
-      return largest <= 0 ? 0 : (width - names - values) * value / largest;
+      return largest <= 0 ? 0 : (width - names - values) * Math.min(value, largest) / largest;
     }
   }
 
@@ -69,6 +106,9 @@ public record BarCard(String title, String unit, double nameWidth, List<Bar> bar
     if (!Double.isNaN(bar.value)) {
       svg.rectangle("small " + bar.style, names, top, Math.max(1, room.length(bar.value)), BAR,
           bar.design + ": " + bar.text);
+      if (bar.end() > room.largest) {
+        svg.label("value " + design, names + room.length(room.largest) - 2, top + BAR - 2, "end", "»");
+      }
       if (bar.low != null && bar.high != null && room.largest > 0) {
         double from = names + room.length(bar.low);
         double to = names + room.length(bar.high);

@@ -35,6 +35,13 @@ public record BarChart(String label, String unit, List<Bar> bars) implements Cha
     return draw(width, bars.stream().mapToInt(bar -> nameLines(bar, width).size()).max().orElse(1));
   }
 
+  @Override
+  public List<PlottedValue> values() {
+    return bars.stream()
+        .flatMap(bar -> bar.parts.stream().map(part -> new PlottedValue(bar.name, part.name, part.value)))
+        .toList();
+  }
+
   private static List<String> nameLines(Bar bar, double width) {
     return Text.lines(bar.name, (width - 8) / 1.08);
   }

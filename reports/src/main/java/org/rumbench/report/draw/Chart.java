@@ -1,5 +1,7 @@
 package org.rumbench.report.draw;
 
+import java.util.List;
+
 /// A drawing that can be laid out at any width.
 @FunctionalInterface
 public interface Chart {
@@ -9,5 +11,10 @@ public interface Chart {
   /// Draws it for a column of a paper.
   default Svg drawForPrint(double width) {
     return draw(width);
+  }
+
+  /// What it plots.
+  default List<PlottedValue> values() {
+    return List.of();
   }
 }

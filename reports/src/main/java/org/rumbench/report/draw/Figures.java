@@ -1,5 +1,6 @@
 package org.rumbench.report.draw;
 
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -18,6 +19,7 @@ public final class Figures {
   private final SequencedMap<String, Export> exports = new LinkedHashMap<>();
   private final boolean isLarge;
   private final String prefix;
+  private final String timelineFile;
   private int count;
 
   /// With `isLarge` the page has so many figures that narrow screens get the wide drawings, only smaller.
@@ -27,6 +29,12 @@ public final class Figures {
 
   /// The same for a page with several of these, each with another `prefix` for its ids.
   public Figures(boolean isLarge, String prefix) {
+    this(isLarge, prefix, RunStore.TIMELINE_FILE);
+  }
+
+  /// The same; charts over time link to `timelineFile` for their data.
+  public Figures(boolean isLarge, String prefix, String timelineFile) {
+    this.timelineFile = timelineFile;
     this.prefix = prefix;
     this.isLarge = isLarge;
   }
@@ -34,7 +42,7 @@ public final class Figures {
   /// An entry of a legend: a colour class and a name.
   public record Key(String style, String name) {}
 
-  private record Export(double width, List<Key> legend, Chart drawing) {}
+  private record Export(String caption, String whiskers, double width, List<Key> legend, Chart drawing) {}
 
   /// Returns a full-width figure.
   public String wide(String caption, List<Key> legend, Chart drawing, Table data) {
@@ -69,22 +77,31 @@ public final class Figures {
         + "</div>\n";
   }
 
-  private static String data(@Nullable Table data) {
+  private String data(@Nullable Table data) {
     return data == null
-        ? "<p class=\"note data\"><a href=\"./" + RunStore.TIMELINE_FILE + "\">Data of every second</a></p>\n"
+        ? "<p class=\"note data\"><a href=\"./" + Text.escape(timelineFile) + "\">Data of every second</a></p>\n"
         : "<details class=\"data\"><summary>Data table</summary>\n" + data.unfolded() + "</details>\n";
   }
 
   /// Registers a chart for export, under a file name made from its caption; `width` is its default in pixels.
   public void keep(String caption, double width, List<Key> legend, Chart drawing) {
-    String words = caption.split("[;.] ", 2)[0].toLowerCase(Locale.ROOT).replaceAll("[^a-z0-9.=]+", "-")
+    keep(caption, new Export(caption, "", width, legend, drawing));
+  }
+
+  /// Registers a card for export.
+  public void keep(String name, List<Key> legend, AnswerPicture.Card card) {
+    keep(name, new Export(card.heading(), card.whiskers(), HALF, legend, new AnswerPicture.Alone(card)));
+  }
+
+  private void keep(String title, Export export) {
+    String words = title.split("[;.] ", 2)[0].toLowerCase(Locale.ROOT).replaceAll("[^a-z0-9.=]+", "-")
         .replaceAll("^[-.]+|[-.]+$", "");
     String name = words.isEmpty() ? "figure" : words.substring(0, Math.min(LONGEST_NAME, words.length()));
     String free = name;
     for (int number = 2; exports.containsKey(free + ".svg"); number++) {
       free = name + "-" + number;
     }
-    exports.put(free + ".svg", new Export(width, legend, drawing));
+    exports.put(free + ".svg", export);
   }
 
   /// The chart that was registered last, with its legend.
@@ -99,6 +116,30 @@ public final class Figures {
     exports.forEach((name, export) -> files.put(name, column == null
         ? Legend.above(export.drawing.draw(export.width), export.legend).file()
         : Legend.above(export.drawing.drawForPrint(column.pixels()), export.legend).fileForPrint()));
+    return files;
+  }
+
+  /// For each chart that plots values, these as CSV and its caption as text, by file name.
+  ///
+  /// @param whiskers a sentence on the whiskers of a chart that does not explain its own
+  /// @param source   a sentence on the run
+  public SequencedMap<String, String> companions(String whiskers, String source) {
+    SequencedMap<String, String> files = new LinkedHashMap<>();
+    exports.forEach((name, export) -> {
+      List<PlottedValue> values = export.drawing.values();
+      if (values.isEmpty()) {
+        return;
+      }
+      List<String> sentences = new ArrayList<>(List.of(export.caption.replaceFirst("\\.?$", ".")));
+      if (values.stream().anyMatch(value -> value.low() != null)) {
+        sentences.add(export.whiskers.isEmpty() ? whiskers : export.whiskers);
+      }
+      export.legend.stream().filter(key -> key.style.equals(Legend.WARNING))
+          .forEach(key -> sentences.add(key.name + "."));
+      sentences.add(source);
+      files.put(name.replaceFirst("svg$", "csv"), PlottedValue.csv(values));
+      files.put(name.replaceFirst("svg$", "txt"), String.join(" ", sentences) + "\n");
+    });
     return files;
   }
 }

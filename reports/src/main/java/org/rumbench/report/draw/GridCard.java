@@ -1,6 +1,7 @@
 package org.rumbench.report.draw;
 
 import java.util.List;
+import java.util.stream.IntStream;
 
 /// A grid of ratios, shaded by how much better or worse than 1 they are.
 ///
@@ -20,10 +21,11 @@ public record GridCard(String title, String unit, List<String> columns, List<Row
   /// One value.
   ///
   /// @param design the style class by which readers hide it
+  /// @param value  NaN if there is none
   /// @param text   the value as it is written
   /// @param ratio  its ratio to the reference; not finite if there is none
   /// @param loss   above 1 where it is worse than the reference, below where better; NaN if that is not known
-  public record Entry(String design, String text, double ratio, double loss) {}
+  public record Entry(String design, double value, String text, double ratio, double loss) {}
 
   @Override
   public double leastWidth() {
@@ -64,5 +66,17 @@ public record GridCard(String title, String unit, List<String> columns, List<Row
       top += ROW;
     }
     return svg;
+  }
+
+  @Override
+  public Svg drawForPrint(double width) {
+    return Legend.above(draw(width, height() + 2), List.of(new Figures.Key(Legend.NOTE, heading())));
+  }
+
+  @Override
+  public List<PlottedValue> values() {
+    return rows.stream().flatMap(row -> IntStream.range(0, columns.size())
+        .filter(column -> !Double.isNaN(row.entries.get(column).value))
+        .mapToObj(column -> new PlottedValue(columns.get(column), row.name, row.entries.get(column).value))).toList();
   }
 }

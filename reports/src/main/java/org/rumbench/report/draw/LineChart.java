@@ -45,6 +45,14 @@ public record LineChart(String label, Axis x, String yTitle, boolean isLogY, Lis
   /// @param points  how points lie on it
   /// @param reading how a value is said, see [Svg#plot]
   public record Axis(String title, List<Scale.Tick> ticks, boolean isLog, Points points, String reading) {
+    /// A name or a percentile, where the axis shows those.
+    private Object valueAt(double place) {
+      if (points == Points.APART) {
+        return ticks.stream().filter(tick -> tick.value() == place).map(Scale.Tick::label).findFirst().orElse("");
+      }
+      return reading.equals("percentile") ? 100 * (1 - Math.pow(10, -place)) : place;
+    }
+
     private Scale scale(double from, double to) {
       double low = ticks.getFirst().value();
       double high = ticks.getLast().value();
@@ -78,6 +86,12 @@ public record LineChart(String label, Axis x, String yTitle, boolean isLogY, Lis
   @Override
   public Svg drawForPrint(double width) {
     return draw(width, Math.min(HEIGHT, 100 + 0.4 * width));
+  }
+
+  @Override
+  public List<PlottedValue> values() {
+    return series.stream().flatMap(each -> each.points.stream()
+        .map(point -> new PlottedValue(each.name, x.valueAt(point.x), point.y, point.low, point.high))).toList();
   }
 
   /// Draws the chart in a box.

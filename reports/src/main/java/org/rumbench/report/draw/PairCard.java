@@ -7,8 +7,10 @@ import java.util.stream.Stream;
 ///
 /// @param title what it is
 /// @param unit  its unit, and which way is better
+/// @param points the names of the two points
 /// @param pairs from top to bottom
-public record PairCard(String title, String unit, List<Pair> pairs) implements AnswerPicture.Card {
+public record PairCard(String title, String unit, List<String> points, List<Pair> pairs)
+    implements AnswerPicture.Card {
   /// Style of what belongs to the first point.
   public static final String BEFORE = "before";
   private static final double ROW = 17;
@@ -25,12 +27,27 @@ public record PairCard(String title, String unit, List<Pair> pairs) implements A
   @Override
   public Svg draw(double width, double height) {
     Svg svg = new Svg(width, height, title);
-    BarCard.Room room = BarCard.Room.of(width, BarCard.DESIGN,
-        pairs.stream().flatMap(pair -> Stream.of(pair.before, pair.after)).toList());
+    BarCard.Room room = room(width);
     for (int i = 0; i < pairs.size(); i++) {
       BarCard.draw(svg, pairs.get(i).before, room, PAIR * i);
       BarCard.draw(svg, pairs.get(i).after, room, PAIR * i + ROW);
     }
     return svg;
+  }
+
+  @Override
+  public Svg drawForPrint(double width) {
+    return room(width).withAxis(draw(width, height()), heading());
+  }
+
+  @Override
+  public List<PlottedValue> values() {
+    return pairs.stream().flatMap(pair -> Stream.concat(pair.before.plotted(pair.before.design(), points.getFirst()),
+        pair.after.plotted(pair.before.design(), points.getLast()))).toList();
+  }
+
+  private BarCard.Room room(double width) {
+    return BarCard.Room.of(
+        width, BarCard.DESIGN, pairs.stream().flatMap(pair -> Stream.of(pair.before, pair.after)).toList());
   }
 }

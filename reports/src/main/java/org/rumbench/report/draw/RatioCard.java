@@ -1,13 +1,15 @@
 package org.rumbench.report.draw;
 
 import java.util.List;
+import java.util.stream.DoubleStream;
 
 /// Ratios with their intervals on a logarithmic axis around 1, as in a forest plot.
 ///
 /// @param title what they are ratios of
 /// @param unit  which way is better
+/// @param whiskers a sentence on what the intervals are
 /// @param rows  from top to bottom; at least one
-public record RatioCard(String title, String unit, List<Row> rows) implements AnswerPicture.Card {
+public record RatioCard(String title, String unit, String whiskers, List<Row> rows) implements AnswerPicture.Card {
   private static final double LINE = 20;
   private static final double AXIS = 12;
   private static final double GAP = 10;
@@ -18,6 +20,7 @@ public record RatioCard(String title, String unit, List<Row> rows) implements An
 
   /// One ratio.
   ///
+  /// @param low       lower end of its interval; the ratio itself without one
   /// @param text      the three numbers as they are written
   /// @param isDecided whether it is drawn solid
   public record Row(String name, double ratio, double low, double high, String text, boolean isDecided) {}
@@ -42,14 +45,38 @@ public record RatioCard(String title, String unit, List<Row> rows) implements An
 
   @Override
   public Svg draw(double width, double height) {
-    boolean isStacked = rowHeight() > LINE;
-    double left = isStacked ? GAP : nameWidth() + GAP / 2;
+    return plot(width, height).label("unit", axis(width).x(1), height() - 2, "middle", "1");
+  }
+
+  @Override
+  public Svg drawForPrint(double width) {
+    Axis axis = axis(width);
+    List<Scale.Tick> ticks = DoubleStream.of(0.05, 0.1, 0.2, 0.5, 0.7, 0.9, 1, 1.2, 1.5, 2, 3, 5, 10, 20)
+        .filter(ratio -> ratio >= axis.least && ratio <= axis.most)
+        .filter(ratio -> ratio == 1 || Math.abs(axis.x(ratio) - axis.x(1)) > 2 * LINE)
+        .mapToObj(ratio -> new Scale.Tick(ratio, Double.toString(ratio).replaceFirst("\\.0$", ""))).toList();
+    return plot(width, height() - AXIS)
+        .aboveAxis(new Scale(axis.least, axis.most, axis.left, axis.right, true), ticks, heading());
+  }
+
+  @Override
+  public List<PlottedValue> values() {
+    return rows.stream().map(row -> row.low == row.high
+        ? new PlottedValue(row.name, "", row.ratio)
+        : new PlottedValue(row.name, "", row.ratio, row.low, row.high)).toList();
+  }
+
+  private Axis axis(double width) {
+    double left = rowHeight() > LINE ? GAP : nameWidth() + GAP / 2;
     double right = width - GAP - rows.stream().mapToDouble(row -> Text.width(row.text)).max().orElseThrow();
     double least = Math.max(1 / MAX_RATIO, rows.stream().mapToDouble(Row::low).reduce(1, Math::min));
-    double most = Math.min(MAX_RATIO, rows.stream().mapToDouble(Row::high).reduce(1, Math::max));
-    Axis axis = new Axis(left, right, least, most);
+    double most = Math.min(MAX_RATIO, rows.stream().mapToDouble(Row::high).reduce(1.01, Math::max));
+    return new Axis(left, right, least, most);
+  }
+
+  private Svg plot(double width, double height) {
+    Axis axis = axis(width);
     Svg svg = new Svg(width, height, title);
-    svg.label("unit", axis.x(1), rows.size() * rowHeight() + AXIS - 2, "middle", "1");
     for (int i = 0; i < rows.size(); i++) {
       Row row = rows.get(i);
       double y = (i + 1) * rowHeight() - LINE + 7;

@@ -190,6 +190,19 @@ public final class Svg {
     return label("axis", scale.to(), bottom + 34, "end", title);
   }
 
+  /// This drawing with an axis below it, whose title wraps.
+  Svg aboveAxis(Scale scale, List<Scale.Tick> ticks, String title) {
+    List<String> lines = Text.lines(title, width);
+    double bottom = height + 8;
+    Svg svg = new Svg(width, bottom + 26 + LINE * lines.size(), title).with(0, 2, this);
+    svg.scale(scale, ticks, bottom);
+    svg.labels(scale, ticks, bottom + 17);
+    for (int line = 0; line < lines.size(); line++) {
+      svg.label("axis", (scale.from() + scale.to()) / 2, bottom + 34 + LINE * line, "middle", lines.get(line));
+    }
+    return svg;
+  }
+
   /// As [#horizontalAxis], with the labels on two lines in turn, and so [#LINE] higher: names, of which none may be left
   /// out, need the room.
   Svg horizontalAxisOfNames(Scale scale, List<Scale.Tick> ticks, double bottom, String title) {

@@ -2,15 +2,19 @@ package org.rumbench.report.draw;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /// An HTML table under construction: first column names the row, the others hold figures. All text is escaped.
+/// A column without any value is left out.
 public final class Table {
   private static final int MOST_OPEN_ROWS = 12;
 
   private final String caption;
   private final List<String> header;
-  private final List<String> rows = new ArrayList<>();
-  private String groups = "";
+  private final List<List<Value>> rows = new ArrayList<>();
+  private List<String> groupNames = List.of();
+  private List<Integer> groupSpans = List.of();
   private boolean isLabelled;
   private boolean isAllZero = true;
 
@@ -38,20 +42,12 @@ public final class Table {
 
   /// Adds a row.
   public Table rowOf(Value name, List<Value> values) {
-    // Rows and cells end where the next begins: tables are most of a page, and their end tags would be a quarter of them.
-    StringBuilder html = new StringBuilder("<tr><th scope=\"row\">").append(content(name));
-    for (int i = 0; i < values.size(); i++) {
-      Value value = values.get(i);
-      isAllZero &= value.text.matches("0?( B)?|–");
-      html.append("<td").append(value.style.isEmpty() ? "" : " class=\"" + value.style + "\"")
-          .append(isLabelled ? " data-label=\"" + Text.escape(header.get(i + 1)) + "\"" : "")
-          .append('>').append(content(value));
-    }
-    rows.add(html.toString());
+    rows.add(Stream.concat(Stream.of(name), values.stream()).toList());
+    isAllZero &= values.stream().allMatch(value -> value.text.matches("0?( B)?|–"));
     return this;
   }
 
-  /// Gives each value of the rows to come the heading of its column, for screens so narrow that a row becomes a card.
+  /// Gives each value the heading of its column, for screens so narrow that a row becomes a card.
   public Table labelled() {
     isLabelled = true;
     return this;
@@ -59,12 +55,8 @@ public final class Table {
 
   /// Adds a heading above groups of columns: names with the number of columns each spans.
   public Table groups(List<String> names, List<Integer> spans) {
-    StringBuilder html = new StringBuilder("<tr class=\"groups\">");
-    for (int i = 0; i < names.size(); i++) {
-      html.append("<th scope=\"colgroup\" colspan=\"").append(spans.get(i)).append("\">")
-          .append(Text.escape(names.get(i))).append("</th>");
-    }
-    groups = html.append("</tr>\n").toString();
+    groupNames = List.copyOf(names);
+    groupSpans = List.copyOf(spans);
     return this;
   }
 
@@ -81,16 +73,47 @@ public final class Table {
 
   /// Returns the table within a scrolling box.
   public String unfolded() {
+    List<Integer> columns = IntStream.range(0, header.size()).filter(this::isShown).boxed().toList();
     StringBuilder html = new StringBuilder("<div class=\"scroll\" tabindex=\"0\" role=\"region\" aria-label=\"")
         .append(Text.escape(caption)).append("\"><table><caption>")
         .append(Text.escape(caption)).append("</caption>\n<thead>")
-        .append(groups).append("<tr>");
-    for (String name : header) {
-      html.append("<th scope=\"col\">").append(Text.escape(name)).append("</th>");
+        .append(groupRow(columns)).append("<tr>");
+    for (int column : columns) {
+      html.append("<th scope=\"col\">").append(Text.escape(header.get(column))).append("</th>");
     }
     html.append("</tr></thead>\n<tbody>\n");
-    rows.forEach(html::append);
+    rows.forEach(row -> appendRow(html, row, columns));
     return html.append("</tbody></table></div>\n").toString();
+  }
+
+  private boolean isShown(int column) {
+    return column == 0 || rows.isEmpty()
+        || rows.stream().anyMatch(row -> column >= row.size() || !content(row.get(column)).equals("–"));
+  }
+
+  private String groupRow(List<Integer> columns) {
+    StringBuilder html = new StringBuilder();
+    int first = 0;
+    for (int group = 0; group < groupNames.size(); group++) {
+      long span = IntStream.range(first, first + groupSpans.get(group)).filter(columns::contains).count();
+      if (span > 0) {
+        html.append("<th scope=\"colgroup\" colspan=\"").append(span).append("\">")
+            .append(Text.escape(groupNames.get(group))).append("</th>");
+      }
+      first += groupSpans.get(group);
+    }
+    return html.isEmpty() ? "" : "<tr class=\"groups\">" + html + "</tr>\n";
+  }
+
+  /// Rows and cells end where the next begins: tables are most of a page, and end tags would be a quarter of them.
+  private void appendRow(StringBuilder html, List<Value> row, List<Integer> columns) {
+    html.append("<tr><th scope=\"row\">").append(content(row.getFirst()));
+    columns.stream().filter(column -> column > 0 && column < row.size()).forEach(column -> {
+      Value value = row.get(column);
+      html.append("<td").append(value.style.isEmpty() ? "" : " class=\"" + value.style + "\"")
+          .append(isLabelled ? " data-label=\"" + Text.escape(header.get(column)) + "\"" : "")
+          .append('>').append(content(value));
+    });
   }
 
   private static String content(Value value) {

@@ -148,9 +148,4 @@ public final class Text {
   public static String moment(String time) {
     return time.replaceFirst("(:[0-9]{2})\\.[0-9]+", "$1").replace('T', ' ');
   }
-
-  /// A setting's key in plain words: `engine.leveled.sizeRatio` is `size ratio`.
-  public static String plain(String key) {
-    return key.substring(key.lastIndexOf('.') + 1).replaceAll("([a-z])([A-Z])", "$1 $2").toLowerCase(Locale.ROOT);
-  }
 }

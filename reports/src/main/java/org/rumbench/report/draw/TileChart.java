@@ -2,6 +2,7 @@ package org.rumbench.report.draw;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.IntStream;
 
 /// A grid of tinted tiles with texts, which wrap. The name of each row stands above it.
 ///
@@ -46,6 +47,14 @@ public record TileChart(String label, List<String> columns, List<Row> rows) impl
       top += heightOf(row, step) + GAP;
     }
     return svg;
+  }
+
+  @Override
+  public List<PlottedValue> values() {
+    return rows.stream().flatMap(row -> IntStream.range(0, columns.size()).mapToObj(column -> {
+      Tile tile = row.tiles.get(column);
+      return new PlottedValue(columns.get(column), row.name, (tile.text + " " + tile.detail).strip());
+    })).toList();
   }
 
   private static double heightOf(Row row, double step) {

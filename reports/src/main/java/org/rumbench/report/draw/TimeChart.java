@@ -7,6 +7,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.StringJoiner;
 import java.util.function.ToDoubleFunction;
+import java.util.stream.Stream;
 import org.rumbench.result.Compaction;
 import org.rumbench.result.Event;
 import org.rumbench.result.EventKind;
@@ -23,7 +24,8 @@ import org.rumbench.result.TimelineRow;
 /// @param begins when each phase began: its seconds count from there
 /// @param axes   the ends of the axes
 public record TimeChart(
-    String label, List<TimelineRow> rows, List<Event> events, List<TimelineRow> whole, Map<String, Double> begins, Axes axes) {
+    String label, List<TimelineRow> rows, List<Event> events, List<TimelineRow> whole, Map<String, Double> begins, Axes axes)
+    implements Chart {
   /// The ends of the axes, the same for charts that are compared by eye.
   ///
   /// @param peakRate       most operations in a second
@@ -49,7 +51,22 @@ public record TimeChart(
   private static final double LANE = 15;
   private static final String PAUSES = "warm-up, with pauses";
 
-  /// Draws the chart at a width.
+  @Override
+  public List<PlottedValue> values() {
+    List<PlottedValue> values = new ArrayList<>();
+    for (TimelineRow row : whole) {
+      values.add(new PlottedValue("throughput, op/s", middle(row), row.okOperations()));
+      Stream.of(Map.entry("p50, ms", millis(row, 0.5, row.p50Nanos())),
+              Map.entry("p99, ms", millis(row, 0.99, row.p99Nanos())), Map.entry("max, ms", row.maxNanos() / 1e6))
+          .filter(each -> each.getValue() > 0)
+          .forEach(each -> values.add(new PlottedValue(each.getKey(), middle(row), each.getValue())));
+    }
+    events.forEach(event -> values.add(
+        new PlottedValue(name(event.kind()) + ", s", event.beginSeconds(), event.endSeconds() - event.beginSeconds())));
+    return values;
+  }
+
+  @Override
   public Svg draw(double width) {
     List<EventKind> lanes = lanes();
     double lanesTop = TOP + PANEL + GAP + PANEL + 14;

@@ -9,12 +9,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.rumbench.result.Direction;
 import org.rumbench.result.RunRecord;
 
 /// States how a few metrics compare in a run, as measured: between designs, with baselines or along a sweep.
 final class AnswerSentence {
+  private static final int MAX_NAMED_POINTS = 3;
+
   private final RunRecord run;
   private final RunFinding finding;
   private final List<CellSummary> summaries;
@@ -39,7 +40,11 @@ final class AnswerSentence {
       case BASELINE -> againstBaselines(metric);
       case SWEEP -> isOfOneDesign ? extremes(metric) : firstToLast(metric).or(() -> everyPoint(metric));
     }).or(() -> finding.range(metric)).stream()).toList();
-    return clauses.isEmpty() ? "" : "In this run " + String.join("; ", clauses) + ".";
+    String text = String.join("; ", clauses);
+    List<String> designs = summaries.stream().map(CellSummary::design).distinct().toList();
+    boolean namesDesigns = kind == RunAnswer.Kind.DESIGNS && designs.size() <= RunFinding.MAX_NAMED
+        && !designs.stream().allMatch(text::contains);
+    return text.isEmpty() ? "" : "In this run " + (namesDesigns ? "of " + RunFinding.list(designs) + ", " : "") + text + ".";
   }
 
   /// The summaries with a value, by point.
@@ -86,15 +91,24 @@ final class AnswerSentence {
       String verdict = names.size() == point.size()
           ? "about equal for all designs"
           : (metric.isMoreBetter() ? "highest for " : "lowest for ") + RunFinding.list(names);
-      byBest.computeIfAbsent(verdict, _ -> new ArrayList<>()).add(name(point.getFirst()));
+      byBest.computeIfAbsent(verdict, _ -> new ArrayList<>()).add(point.getFirst().pointName());
     }
     List<String> parts = new ArrayList<>();
     byBest.entrySet().stream().sorted(Comparator.comparingInt(each -> -each.getValue().size())).forEachOrdered(each -> {
       boolean isRepeated = !parts.isEmpty() && !parts.getLast().startsWith("about");
-      parts.add((isRepeated ? each.getKey().replaceFirst("^\\w+est ", "") : each.getKey()) + " at " + (each.getValue().size() == points.size() ? "every point" : RunFinding.list(each.getValue())));
+      parts.add((isRepeated ? each.getKey().replaceFirst("^\\w+est ", "") : each.getKey())
+          + (each.getValue().size() == points.size() ? " " + everywhere(points) : " with " + RunFinding.list(each.getValue())));
     });
     return points.size() < 2 ? Optional.empty() : Optional.of(noun(metric) + " was " + String.join(", ", parts)
-        + (isNumber(quoted.getLast()) ? " (" + text(quoted.getLast(), metric) + " at " + name(quoted.getLast().getFirst()) + ")" : ""));
+        + (isNumber(quoted.getLast())
+            ? " (" + text(quoted.getLast(), metric) + " with " + quoted.getLast().getFirst().pointName() + ")"
+            : ""));
+  }
+
+  private static String everywhere(List<List<CellSummary>> points) {
+    return points.size() > MAX_NAMED_POINTS
+        ? "at every point"
+        : "with " + RunFinding.list(points.stream().map(point -> point.getFirst().pointName()).toList());
   }
 
   private Optional<String> againstBaselines(Metric metric) {
@@ -102,17 +116,28 @@ final class AnswerSentence {
     boolean hasSoundPair = hasSoundPair(metric);
     RunAnswer.baselines(run).forEach((design, baseline) -> {
       List<List<CellSummary>> all = pairs(design, baseline, metric);
-      List<List<CellSummary>> quoted = all.stream().filter(pair -> !hasSoundPair || isSound(pair, metric)).toList();
-      DoubleSummaryStatistics ratios = quoted.stream()
-          .mapToDouble(pair -> valueOf(pair, design, metric) / valueOf(pair, baseline, metric)).summaryStatistics();
-      if (ratios.getCount() > 0) {
-        parts.add(design + " had " + Stream.of(ratios.getMin(), ratios.getMax()).map(Units::number).distinct()
-            .collect(Collectors.joining(" to ", "", hasSoundPair ? "" : "*"))
-            + " times " + (parts.isEmpty() ? "the " + noun(metric) : "that") + " of " + baseline
-            + (quoted.size() == all.size() ? "" : " at " + RunFinding.list(quoted.stream().map(pair -> name(pair.getFirst())).toList())));
+      List<List<CellSummary>> quoted = all.stream().filter(pair -> !hasSoundPair || isSound(pair, metric))
+          .sorted(Comparator.comparingDouble(pair -> ratio(pair, design, metric))).toList();
+      if (quoted.isEmpty()) {
+        return;
       }
+      String least = Units.number(ratio(quoted.getFirst(), design, metric));
+      String most = Units.number(ratio(quoted.getLast(), design, metric));
+      String flag = hasSoundPair ? "" : "*";
+      String range = least.equals(most) ? least + flag : least + flag + " (" + quoted.getFirst().getFirst().pointName()
+          + ") to " + most + flag + " (" + quoted.getLast().getFirst().pointName() + ")";
+      boolean needsScope = least.equals(most) && quoted.size() < points(metric).size();
+      parts.add(design + " had " + range + " times " + (parts.isEmpty() ? "the " + noun(metric) : "that") + " of "
+          + baseline
+          + (needsScope ? " with " + RunFinding.list(quoted.stream().map(pair -> pair.getFirst().pointName()).toList()) : "")
+          + (needsScope || quoted.size() == all.size() ? "" : " at the " + quoted.size() + " points without a warning"));
     });
     return Optional.of(String.join(", and ", parts)).filter(text -> !text.isEmpty());
+  }
+
+  private static double ratio(List<CellSummary> pair, String design, Metric metric) {
+    List<CellSummary> ordered = pair.getFirst().design().equals(design) ? pair : pair.reversed();
+    return BaselineRatio.of(metric, ordered.getFirst(), ordered.getLast()).map(Estimate::median).orElse(Double.NaN);
   }
 
   /// The lowest and the highest value of a single design, each with all its points.
@@ -120,8 +145,8 @@ final class AnswerSentence {
     List<String> values = new ArrayList<>();
     points(metric).stream().map(List::getFirst).sorted(Comparator.comparingDouble(each -> value(each, metric)))
         .collect(Collectors.groupingBy(each -> text(List.of(each), metric),
-            LinkedHashMap::new, Collectors.mapping(this::name, Collectors.toList())))
-        .forEach((value, names) -> values.add(value + " at " + RunFinding.list(names)));
+            LinkedHashMap::new, Collectors.mapping(CellSummary::pointName, Collectors.toList())))
+        .forEach((value, names) -> values.add(value + " with " + RunFinding.list(names)));
     return values.size() < 2
         ? Optional.empty()
         : Optional.of(noun(metric) + " ranged from " + values.getFirst() + " to " + values.getLast());
@@ -130,9 +155,9 @@ final class AnswerSentence {
   /// The values of all designs at each point.
   private Optional<String> everyPoint(Metric metric) {
     Map<String, List<String>> byValue = points(metric).stream().collect(Collectors.groupingBy(point -> text(point, metric),
-        LinkedHashMap::new, Collectors.mapping(point -> name(point.getFirst()), Collectors.toList())));
+        LinkedHashMap::new, Collectors.mapping(point -> point.getFirst().pointName(), Collectors.toList())));
     return byValue.isEmpty() ? Optional.empty() : Optional.of(byValue.entrySet().stream()
-        .map(each -> each.getKey() + " at " + RunFinding.list(each.getValue()))
+        .map(each -> each.getKey() + " with " + RunFinding.list(each.getValue()))
         .collect(Collectors.joining(", ", noun(metric) + " was ", "")));
   }
 
@@ -165,18 +190,13 @@ final class AnswerSentence {
     }
     String least = Units.number(designs.firstKey());
     String most = Units.number(designs.lastKey());
-    return Optional.of(noun(metric) + " at " + name(points.getLast().getFirst()) + " was " + least
+    return Optional.of(noun(metric) + " with " + points.getLast().getFirst().pointName() + " was " + least
         + (least.equals(most) ? "" : " (" + designs.firstEntry().getValue() + ") to " + most + " (" + designs.lastEntry().getValue() + ")")
-        + " times that at " + name(points.getFirst().getFirst()));
+        + " times that with " + points.getFirst().getFirst().pointName());
   }
 
   private String noun(Metric metric) {
     return (metric.isTimed() && summaries.getFirst().shown().isSimulated() ? "modelled " : "") + Headlines.noun(metric);
-  }
-
-  /// A point, with only the last part of each key.
-  private String name(CellSummary summary) {
-    return summary.pointName().replaceAll("(?<=^|, )(?:[\\w*-]+\\.)+(?=\\w+=)", "");
   }
 
   private static double valueOf(List<CellSummary> point, String design, Metric metric) {

@@ -5,6 +5,7 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.SequencedMap;
@@ -25,7 +26,12 @@ import org.rumbench.result.RunRecord;
 /// @param design engine design
 /// @param sweep sweep point
 /// @param cells all repeats in order, whatever became of them
-public record CellSummary(String design, SortedMap<String, String> sweep, List<Cell> cells) {
+/// @param pointName the sweep point in words, which no other point of the run has; empty without a sweep
+public record CellSummary(String design, SortedMap<String, String> sweep, List<Cell> cells, String pointName) {
+  /// A summary whose point is named by its keys and values.
+  public CellSummary(String design, SortedMap<String, String> sweep, List<Cell> cells) {
+    this(design, sweep, cells, Cell.pointName(sweep));
+  }
 
   /// Copies the collections.
   public CellSummary {
@@ -38,17 +44,11 @@ public record CellSummary(String design, SortedMap<String, String> sweep, List<C
     for (Cell cell : run.cells()) {
       groups.computeIfAbsent(Cell.idOf(cell.design(), cell.sweep(), 0), key -> new ArrayList<>()).add(cell);
     }
-    return groups.values().stream().map(CellSummary::summarise).toList();
-  }
-
-  /// The sweep point; a named point by its name alone. Empty without a sweep.
-  public String pointName() {
-    return Cell.pointName(sweep);
-  }
-
-  /// The same without its keys.
-  String pointValues() {
-    return String.join(", ", sweep.values());
+    Map<SortedMap<String, String>, String> labels = PointLabels.of(run);
+    return groups.values().stream().map(cells -> {
+      Cell first = cells.getFirst();
+      return new CellSummary(first.design(), first.sweep(), cells, labels.getOrDefault(first.sweep(), ""));
+    }).toList();
   }
 
   /// Design and sweep point.
@@ -163,9 +163,5 @@ public record CellSummary(String design, SortedMap<String, String> sweep, List<C
         .filter(OptionalDouble::isPresent)
         .mapToDouble(OptionalDouble::getAsDouble)
         .toArray();
-  }
-
-  private static CellSummary summarise(List<Cell> cells) {
-    return new CellSummary(cells.getFirst().design(), cells.getFirst().sweep(), cells);
   }
 }

@@ -1,5 +1,7 @@
 package org.rumbench.analysis;
 
+import static org.rumbench.analysis.BaselineRatio.refusal;
+
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -17,7 +19,6 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.rumbench.result.Aggregation;
 import org.rumbench.result.Cell;
-import org.rumbench.result.Direction;
 import org.rumbench.result.Goal;
 import org.rumbench.result.MarkKind;
 import org.rumbench.result.Phase;
@@ -122,10 +123,9 @@ public record GoalRow(
         .forEach(cell -> refusal(cell, metric).ifPresentOrElse(leftOut::add, () -> counted.add(cell)));
     List<Double> own = new ArrayList<>();
     List<Double> other = new ArrayList<>();
-    List<Double> ratios = new ArrayList<>();
+    List<Cell> bases = new ArrayList<>();
     for (Cell cell : Repeats.withoutCopies(counted)) {
-      OptionalDouble value = metric.of(cell);
-      value.ifPresent(own::add);
+      metric.of(cell).ifPresent(own::add);
       Optional<Cell> base = run.cells().stream()
           .filter(each -> each.repeat() == cell.repeat() && isReference(each, cell, goal, reference))
           .findFirst();
@@ -136,13 +136,11 @@ public record GoalRow(
           .map(metric::of)
           .orElse(OptionalDouble.empty());
       held.ifPresent(other::add);
-      if (value.isPresent() && held.isPresent()) {
-        ratios.add(SamplePair.ratio(held.getAsDouble(), value.getAsDouble()));
-      }
+      base.ifPresent(bases::add);
     }
     return new GoalRow(goal, design, sweep, referenceName(goal, reference),
-        estimate(metric, own), estimate(metric, other), estimate(metric, ratios), leftOut,
-        Repeats.withoutCopies(counted).size() - own.size());
+        estimate(metric, own), estimate(metric, other), BaselineRatio.byRepeat(metric, counted, bases).orElse(null),
+        leftOut, Repeats.withoutCopies(counted).size() - own.size());
   }
 
   /// The row of a goal on the ratio of two that took turns. A disturbance meets both, so no repeat is left out for it.
@@ -156,24 +154,16 @@ public record GoalRow(
             .flatMap(other -> PairedRatio.of(metric, own, other).stream()))
         .findFirst();
     return paired.map(pair -> {
-      PairedInterval interval = pair.interval();
       List<MarkKind> leftOut = Stream.of(pair.subject(), pair.reference()).flatMap(each -> each.cells().stream())
           .flatMap(cell -> refusal(cell, metric).stream()).filter(kind -> kind != MarkKind.DISTURBED).toList();
       return new GoalRow(goal, design, sweep, referenceName(goal, reference),
           pair.subject().estimate(metric).orElse(null), pair.reference().estimate(metric).orElse(null),
-          new Estimate(interval.ratio(), interval.low(), interval.high(), interval.repeats(), true), leftOut, 0);
+          pair.estimate(), leftOut, 0);
     });
   }
 
   private static @Nullable String referenceName(Goal goal, @Nullable String reference) {
     return goal.againstPoint() == null ? reference : reference + " at " + goal.againstPoint();
-  }
-
-  /// No warning excuses a lost write: such a value counts wherever it was measured.
-  private static Optional<MarkKind> refusal(Cell cell, Metric metric) {
-    return metric.spec().direction() == Direction.ZERO && metric.of(cell).isPresent()
-        ? Optional.empty()
-        : Repeats.refusal(cell, metric);
   }
 
   private static boolean isReference(Cell other, Cell cell, Goal goal, @Nullable String reference) {

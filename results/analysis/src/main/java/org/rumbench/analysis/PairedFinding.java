@@ -65,7 +65,7 @@ public final class PairedFinding {
           .filter(summary -> paired.stream().anyMatch(each -> each.sweep().equals(summary.sweep()))).toList();
       String scope = atThesePoints.size() == summaries.size()
           ? ""
-          : " at " + RunFinding.list(atThesePoints.stream().map(CellSummary::pointValues).distinct().toList());
+          : " with " + RunFinding.list(atThesePoints.stream().map(CellSummary::pointName).distinct().toList());
       sentences.add(sentence(metric, scope, pairs));
       atThesePoints.stream().filter(summary -> paired.stream().noneMatch(each -> each.name().equals(summary.name())))
           .forEach(summary -> sentences.add("No verdict on " + summary.name() + ", which "
@@ -127,7 +127,7 @@ public final class PairedFinding {
   }
 
   private static String name(CellSummary summary) {
-    return summary.design() + (summary.sweep().isEmpty() ? "" : " at " + summary.pointValues());
+    return summary.design() + (summary.sweep().isEmpty() ? "" : " with " + summary.pointName());
   }
 
   /// How many rounds were dropped, and what that means; empty if none was.

@@ -97,6 +97,11 @@ public record PairedRatio(
     return Objects.requireNonNull(metric.spec().phase());
   }
 
+  /// The ratio with its interval.
+  public Estimate estimate() {
+    return new Estimate(interval.ratio(), interval.low(), interval.high(), interval.repeats(), true);
+  }
+
   /// The better of the two, if that is decided.
   public Optional<CellSummary> winner() {
     return Optional.of(interval.ratio() > 1 == metric.isMoreBetter() ? subject : reference)
@@ -112,7 +117,7 @@ public record PairedRatio(
   public String name() {
     return subject.sweep().equals(reference.sweep())
         ? subject.design() + " / " + reference.name()
-        : subject.design() + ": " + subject.pointValues() + " / " + reference.pointValues();
+        : subject.design() + ": " + subject.pointName() + " / " + reference.pointName();
   }
 
   /// The ratio and its interval, with an asterisk if a warning affects it: `1.48 (1.21–1.81)`.

@@ -28,6 +28,8 @@ public final class RunFinding {
   /// A single run's tail latencies are not contrasted below this ratio.
   private static final double NOTABLE_TAIL = 2;
   private static final int MOST_CONTRASTS = 2;
+  /// A sentence names every design, up to this many.
+  static final int MAX_NAMED = 5;
   private static final int LONGEST_LIST = 120;
   private static final List<Metric> STATED_FIRST = List.of(Metric.ENGINE_WRITE, Metric.MEMORY_PER_KEY);
 
@@ -37,21 +39,42 @@ public final class RunFinding {
   private final List<Metric> metrics;
   private final Leaders leaders;
 
-  /// The highest and the lowest of some designs or points in a metric.
-  private record Contrast(Metric metric, CellSummary high, CellSummary low) {
+  /// At least two designs or points, from the lowest in a metric to the highest.
+  private record Contrast(Metric metric, List<CellSummary> sorted) {
+    CellSummary low() {
+      return sorted.getFirst();
+    }
+
+    CellSummary high() {
+      return sorted.getLast();
+    }
+
     double ratio() {
-      return value(high, metric) / value(low, metric);
+      return value(high(), metric) / value(low(), metric);
     }
 
     boolean isFreeOfDoubt() {
-      return doubts(metric, List.of(high, low)).isEmpty();
+      return doubts(metric, List.of(high(), low())).isEmpty();
     }
 
     String words() {
       String times = String.format(Locale.ROOT, ratio() < 10 ? "%.1f times" : "%,.0f times", ratio());
-      return name(high, metric) + (metric.equals(Metric.ENGINE_WRITE)
-          ? " wrote " + times + " as much as "
-          : " had " + times + " the " + Headlines.noun(metric) + " of ") + name(low, metric);
+      boolean isOfWrites = metric.equals(Metric.ENGINE_WRITE);
+      if (sorted.size() == 2 || metric.isTimed() || metric.spec().direction() != Direction.LOWER) {
+        return name(high(), metric)
+            + (isOfWrites ? " wrote " + times + " as much as " : " had " + times + " the " + Headlines.noun(metric) + " of ")
+            + name(low(), metric);
+      }
+      List<String> least = sorted.stream()
+          .filter(each -> value(each, metric) <= (1 + FigureChange.LEAST) * value(low(), metric))
+          .map(each -> name(each, metric)).toList();
+      int first = isOfWrites && sorted.size() <= MAX_NAMED ? least.size() : sorted.size() - 1;
+      List<String> others = sorted.subList(first, sorted.size() - 1).stream()
+          .map(each -> String.format(Locale.ROOT, "%s %.1f", name(each, metric), value(each, metric) / value(low(), metric)))
+          .toList();
+      return list(least) + (isOfWrites ? " wrote the least, " : " had the lowest " + Headlines.noun(metric) + ", ")
+          + (others.isEmpty() ? "" : String.join(", ", others) + " ") + "and " + name(high(), metric) + " " + times
+          + " as much";
     }
   }
 
@@ -159,7 +182,7 @@ public final class RunFinding {
         warnings.add(designs.entrySet().stream().map(each -> {
           List<String> at = List.copyOf(affectedPoints.getOrDefault(each.getKey(), Set.of()));
           return each.getKey() + " of " + list(List.copyOf(each.getValue()))
-              + (at.isEmpty() || at.size() == points.size() ? "" : " at " + list(at));
+              + (at.isEmpty() || at.size() == points.size() ? "" : " with " + list(at));
         }).collect(Collectors.joining("; ", Warnings.explanation(kind) + ": ", ".")));
       }
     }
@@ -172,14 +195,16 @@ public final class RunFinding {
         // An external engine's peak omits preallocated space, which ours includes.
         .filter(metric -> !metric.equals(Metric.ENGINE_SPACE_PEAK) || !hasMark(MarkKind.OWN_COUNTERS))
         .filter(metric -> !metric.equals(Metric.MEMORY_PER_KEY) || !Footprint.hasFewKeys(run)).toList();
-    List<String> clauses = counts.stream().flatMap(metric -> contrast(metric).stream()).limit(MOST_CONTRASTS)
-        .map(Contrast::words).toList();
+    List<String> clauses = counts.stream().flatMap(metric -> contrast(metric).stream())
+        .sorted(Comparator.comparingDouble(each -> STATED_FIRST.contains(each.metric) ? -Double.MAX_VALUE
+            : each.metric.equals(Metric.ENGINE_SPACE_PEAK) ? 0 : -each.ratio()))
+        .limit(MOST_CONTRASTS).map(Contrast::words).toList();
     if (clauses.isEmpty()) {
       clauses = Stream.concat(counts.stream(), metrics.stream().filter(Metric::isTimed))
           .flatMap(metric -> range(metric).stream())
           .limit(summaries.size() == 1 ? MOST_CONTRASTS : 1).toList();
     }
-    return clauses.isEmpty() ? "" : "In this run " + String.join(", and ", clauses) + ".";
+    return clauses.isEmpty() ? "" : "In this run " + String.join("; ", clauses) + ".";
   }
 
   /// The first large contrast in a tail latency that no warning affects, if there are too few repeats for a ranking.
@@ -198,7 +223,7 @@ public final class RunFinding {
     Comparator<CellSummary> order = Comparator.comparingDouble(summary -> value(summary, metric));
     return points.stream()
         .map(group -> group.stream().filter(summary -> value(summary, metric) > 0).sorted(order).toList())
-        .filter(group -> group.size() > 1).map(group -> new Contrast(metric, group.getLast(), group.getFirst()))
+        .filter(group -> group.size() > 1).map(group -> new Contrast(metric, group))
         .max(Comparator.comparing(Contrast::isFreeOfDoubt).thenComparingDouble(Contrast::ratio))
         .filter(contrast -> contrast.ratio() >= NOTABLE);
   }
@@ -217,6 +242,10 @@ public final class RunFinding {
     String values = low.equals(high)
         ? " came to " + low + (sorted.size() < summaries.size() ? " for " + list(sorted.stream().map(CellSummary::name).toList()) : "")
             + doubts(metric, sorted)
+        : points.size() == 1 && sorted.size() > 2 && sorted.size() <= MAX_NAMED
+        ? " was " + list(sorted.stream()
+            .map(each -> Units.format(value(each, metric), metric.unit(), Units::number) + " for " + name(each, metric))
+            .toList())
         : " ranged from " + low + " for " + name(sorted.getFirst(), metric) + " to " + high + " for "
             + name(sorted.getLast(), metric);
     boolean isModelled = metric.isTimed() && sorted.getFirst().shown().isSimulated();

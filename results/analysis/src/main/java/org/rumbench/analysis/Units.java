@@ -77,4 +77,9 @@ public final class Units {
   public static String number(double value) {
     return String.format(Locale.ROOT, value == Math.rint(value) || Math.abs(value) >= 100 ? "%,.0f" : "%.3g", value);
   }
+
+  /// A setting's key in plain words: `engine.leveled.sizeRatio` is `size ratio`.
+  public static String plain(String key) {
+    return key.substring(key.lastIndexOf('.') + 1).replaceAll("([a-z])([A-Z])", "$1 $2").toLowerCase(Locale.ROOT);
+  }
 }

@@ -12,6 +12,7 @@ import org.rumbench.result.Cell;
 import org.rumbench.result.Mark;
 import org.rumbench.result.MarkKind;
 import org.rumbench.result.Phase;
+import org.rumbench.result.RunRecord;
 
 /// Decides which warnings of a cell affect a metric: a busy machine changes no byte count, and an overloaded phase
 /// changes no latency of another phase.
@@ -26,6 +27,9 @@ public final class Warnings {
       "false-positives", "parity.table-write", "parity.mean-space", "parity.write-per-flush", "frontier.write",
       "frontier.space");
 
+  private static final Set<MarkKind> ON_TIMINGS =
+      Set.of(MarkKind.DISTURBED, MarkKind.NOT_STEADY, MarkKind.TOO_SHORT, MarkKind.NO_BACKGROUND);
+
   private Warnings() {}
 
   /// The kinds of warning on a cell that affect a metric, each once.
@@ -36,6 +40,12 @@ public final class Warnings {
     return cell.marks().stream().filter(mark -> affects(mark.scoped(), metric, phase))
         .filter(mark -> inTurns.filter(each -> each.hasDroppedCauseOf(mark)).isEmpty())
         .map(Mark::kind).distinct().toList();
+  }
+
+  /// The warnings of a cell, without those on timings if the experiment shows none.
+  public static List<Mark> shown(RunRecord run, Cell cell) {
+    return cell.marks().stream().filter(mark -> run.experiment().showsTimings() || !ON_TIMINGS.contains(mark.kind()))
+        .toList();
   }
 
   /// Whether a warning casts doubt on a value; the others only say how it was obtained.

@@ -107,7 +107,7 @@ final class PairedFindingTest {
     assertThat(rows).extracting(GoalRow::words).containsExactly("met", "met?");
     assertThat(Objects.requireNonNull(rows.getFirst().ratio()).median()).isCloseTo(2, within(1e-9));
     assertThat(rows.getFirst().warnings(asked)).isEqualTo("disturbed");
-    assertThat(RunAnswer.of(asked, List.of()).details()).contains("higher for leveled at new than for leveled at old");
+    assertThat(RunAnswer.of(asked, List.of()).details()).contains("higher for leveled with new than for leveled with old");
   }
 
   @Test
@@ -127,7 +127,7 @@ final class PairedFindingTest {
         cell -> cell.sweep().containsValue("a") || cell.design().equals("bitcask") ? alone.cell(cell.id()) : cell);
 
     assertThat(new PairedFinding(run, List.of()).sentences())
-        .contains("No pair is decided in throughput at c:", "No verdict on bitcask (mix=c)");
+        .contains("No pair is decided in throughput with c:", "No verdict on bitcask (c)");
     assertThat(new RunFinding(run).advice()).isPresent();
   }
 

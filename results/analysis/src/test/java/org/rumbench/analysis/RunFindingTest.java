@@ -68,12 +68,13 @@ class RunFindingTest {
     AnswerSpec writes = new AnswerSpec(List.of("engine-write"), "");
     Predicate<Cell> oneBaseline = cell -> cell.design().equals("tiered") && cell.sweep().containsValue("1000");
 
-    assertThat(answer(designs, Goal.POINT, against, writes, oneBaseline).sentence()).endsWith(" of tiered at 100 and 4000.");
+    assertThat(answer(designs, Goal.POINT, against, writes, oneBaseline).sentence())
+        .contains("(100)", "(4000)").doesNotContain("1000").endsWith(" of tiered at the 2 points without a warning.");
     assertThat(answer(designs, Goal.POINT, Map.of(), writes, oneBaseline).sentence())
-        .contains("lowest for bitcask at 100 and 4000").doesNotContain("1000");
+        .contains("lowest for bitcask with 100 and 4000").doesNotContain("1000");
     assertThat(answer(designs, Goal.POINT, against, writes, cell -> cell.design().equals("bitcask")).sentence())
         .endsWith(" of tiered.").doesNotContain("*");
-    assertThat(answer(designs, Goal.POINT, against, writes, _ -> true).sentence()).contains("* times");
+    assertThat(answer(designs, Goal.POINT, against, writes, _ -> true).sentence()).containsPattern("had [0-9.]+\\* .* to [0-9.]+\\* ");
   }
 
   @Test
@@ -81,12 +82,14 @@ class RunFindingTest {
     List<String> designs = List.of("leveled", "tiered", "bitcask");
     String key = "workload.valueBytes";
     assertThat(answer(designs, key, Map.of("leveled", "tiered"), null).sentence())
-        .containsPattern("leveled had [0-9. to]+ times the write amplification of tiered").doesNotContain("bitcask");
+        .containsPattern("leveled had [0-9.]+ \\(value bytes 1,000\\) to .* times the write amplification of tiered")
+        .doesNotContain("bitcask");
     assertThat(answer(designs, key, Map.of(), null).sentence())
-        .containsPattern("^In this run write amplification at valueBytes=4000 was .* times that at valueBytes=100;");
-    assertThat(answer(designs, Goal.POINT, Map.of(), null).sentence()).contains("write amplification was lowest for bitcask at");
+        .containsPattern("^In this run write amplification with value bytes 4,000 was .* that with value bytes 100;");
+    assertThat(answer(designs, Goal.POINT, Map.of(), null).sentence())
+        .startsWith("In this run of leveled, tiered and bitcask, write amplification was lowest for bitcask with");
     RunAnswer named = answer(designs, key, Map.of("leveled", "tiered"), new AnswerSpec(List.of("max-throughput"), "designs"));
-    assertThat(named.sentence()).startsWith("In this run throughput was ").doesNotContain("amplification");
+    assertThat(named.sentence()).contains(" throughput was ").doesNotContain("amplification");
     assertThat(named.metrics()).containsExactly(Metric.MAX_THROUGHPUT);
   }
 

@@ -18,6 +18,8 @@ import org.jspecify.annotations.Nullable;
 /// @param goals goals that the figures are checked against; absent if there are none.
 /// @param figures metrics that a report draws first, by name; absent when the usual order will do.
 /// @param answer what the report's first sentence and chart are about; absent when the report chooses.
+/// @param labels words for points, by name, swept key or `key=value`; absent when there are none.
+/// @param timings false if its phases are too short for throughput and latency to be shown; otherwise absent.
 /// @param plan what the run was to do, as it was printed before it began, a line each; absent in older records.
 /// @param digest SHA-256 over this section without this field.
 public record Experiment(
@@ -31,8 +33,19 @@ public record Experiment(
     @Nullable List<Goal> goals,
     @Nullable List<String> figures,
     @Nullable AnswerSpec answer,
+    @Nullable SortedMap<String, String> labels,
+    @Nullable Boolean timings,
     @Nullable List<String> plan,
     String digest) {
+  /// An experiment without labels.
+  public Experiment(
+      String name, String question, String description, List<String> designs, List<String> sweepKeys, int repeats,
+      @Nullable SortedMap<String, String> against, @Nullable List<Goal> goals, @Nullable List<String> figures,
+      @Nullable AnswerSpec answer, @Nullable List<String> plan, String digest) {
+    this(name, question, description, designs, sweepKeys, repeats, against, goals, figures, answer, null, null, plan,
+        digest);
+  }
+
   /// An experiment that does not say what answers it.
   public Experiment(
       String name, String question, String description, List<String> designs, List<String> sweepKeys, int repeats,
@@ -49,6 +62,12 @@ public record Experiment(
     against = against == null ? null : Collections.unmodifiableSortedMap(new TreeMap<>(against));
     goals = goals == null ? null : List.copyOf(goals);
     figures = figures == null ? null : List.copyOf(figures);
+    labels = labels == null ? null : Collections.unmodifiableSortedMap(new TreeMap<>(labels));
     plan = plan == null ? null : List.copyOf(plan);
+  }
+
+  /// Whether summaries show throughput and latency.
+  public boolean showsTimings() {
+    return !Boolean.FALSE.equals(timings);
   }
 }

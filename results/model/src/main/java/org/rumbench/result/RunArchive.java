@@ -16,6 +16,9 @@ import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 import java.util.zip.CRC32;
 import java.util.zip.CheckedInputStream;
@@ -56,18 +59,25 @@ public final class RunArchive {
 
   /// The same; `mergesIntervals` stores each histogram log as one interval, which keeps the percentiles of every phase.
   public static void pack(Path run, Path archive, boolean mergesIntervals) throws IOException {
-    List<Path> files;
+    pack(run, archive, mergesIntervals, Map.of());
+  }
+
+  /// The same with `extras`, by their names in the archive. They replace files of the run that have these names.
+  public static void pack(Path run, Path archive, boolean mergesIntervals, Map<String, Path> extras) throws IOException {
+    SortedMap<String, Path> files = new TreeMap<>();
     try (Stream<Path> all = Files.walk(run)) {
-      files = all.filter(file -> Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS) && !isArchive(file)
+      all.filter(file -> Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS) && !isArchive(file)
           && Stream.of(RunStore.REPORT_FILE, RunStore.PERCENTILES_FILE, RunStore.EVENTS_FILE).noneMatch(file::endsWith))
-          .sorted().toList();
+          .forEach(file -> files.put(run.relativize(file).toString(), file));
     }
+    files.putAll(extras);
     Path draft = archive.resolveSibling("." + archive.getFileName() + ".draft");
     try {
       try (ZipOutputStream zip = new ZipOutputStream(new BufferedOutputStream(Files.newOutputStream(draft)))) {
         zip.setLevel(Deflater.BEST_COMPRESSION);
-        for (Path file : files) {
-          zip.putNextEntry(new ZipEntry(run.relativize(file).toString()));
+        for (Map.Entry<String, Path> entry : files.entrySet()) {
+          Path file = entry.getValue();
+          zip.putNextEntry(new ZipEntry(entry.getKey()));
           if (mergesIntervals && file.toString().endsWith(".hlog") && HistogramLog.forEach(file, _ -> {}) > 1) {
             HistogramLog.write(zip, archive, List.of(HistogramLog.read(file)));
           } else {

@@ -12,7 +12,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Objects;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import java.util.stream.Stream;
@@ -35,6 +35,7 @@ import org.rumbench.workload.system.TraceFiles;
 import org.rumbench.workload.trace.Trace;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /// `advise`: which design suits a workload at a given size.
@@ -109,19 +110,20 @@ final class AdviseCommand implements Callable<Integer> {
           + "alone; measure and write nothing. With --trace and no --data, on the trace's own keys.")
   private boolean isFromKeys;
 
-  @Option(names = "--plugins", paramLabel = "PATH", description = "A plugin jar, or a directory of them, to load.")
-  private @Nullable String plugins;
-
   @Option(names = "--check", arity = "2", paramLabel = "ADVICE RUN", hideParamSyntax = true,
       description = "Print the errors of the forecasts in directory ADVICE against RUN, a run of its check.yaml.")
   private List<String> check = new ArrayList<>();
+
+  @Mixin
+  @SuppressWarnings("UnusedVariable") // RumbenchCommand loads them
+  private PluginsOption plugins = new PluginsOption();
 
   @Override
   public Integer call() throws IOException {
     if (!check.isEmpty()) {
       return compare();
     }
-    Stream.of(plugins, set.get(Plugins.PATH)).filter(Objects::nonNull).forEach(Plugins::add);
+    Optional.ofNullable(set.get(Plugins.PATH)).ifPresent(Plugins::add);
     if (isFromKeys) {
       print(fromKeys());
       return 0;

@@ -25,6 +25,7 @@ import org.rumbench.simulation.story.Prompt;
 import org.rumbench.simulation.story.StoryCluster;
 import org.rumbench.workload.system.UserText;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -87,6 +88,10 @@ final class ClusterCommand implements Callable<Integer> {
   @Option(names = "--seed", paramLabel = "S", defaultValue = "1",
       description = "Random seed; the same seed and input give the same output (default: ${DEFAULT-VALUE}).")
   private long seed;
+
+  @Mixin
+  @SuppressWarnings("UnusedVariable") // RumbenchCommand loads them
+  private PluginsOption plugins = new PluginsOption();
 
   @Override
   public Integer call() {

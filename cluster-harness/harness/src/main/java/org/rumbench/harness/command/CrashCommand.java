@@ -26,6 +26,7 @@ import org.rumbench.testkit.crash.CrashSettings;
 import org.rumbench.testkit.crash.Cut;
 import org.rumbench.testkit.crash.Window;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
@@ -77,6 +78,10 @@ final class CrashCommand implements Callable<Integer> {
   @Option(names = "--set", paramLabel = "NAME=VALUE",
       description = "Overrides one of the scaled-down engine options; may be repeated.")
   private Map<String, String> set = new TreeMap<>();
+
+  @Mixin
+  @SuppressWarnings("UnusedVariable") // RumbenchCommand loads them
+  private PluginsOption plugins = new PluginsOption();
 
   @Override
   public Integer call() throws IOException, InterruptedException {

@@ -20,6 +20,7 @@ import org.rumbench.storage.ByteSource;
 import org.rumbench.storage.system.DirectFraming;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -47,6 +48,10 @@ final class DumpCommand implements Callable<Integer> {
   @CommandLine.Spec
   @SuppressWarnings("NullAway.Init") // picocli sets it before call
   private CommandLine.Model.CommandSpec spec;
+
+  @Mixin
+  @SuppressWarnings("UnusedVariable") // RumbenchCommand loads them
+  private PluginsOption plugins = new PluginsOption();
 
   @Override
   public Integer call() {

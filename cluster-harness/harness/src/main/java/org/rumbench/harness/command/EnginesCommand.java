@@ -5,12 +5,11 @@ import java.util.List;
 import java.util.TreeSet;
 import java.util.concurrent.Callable;
 import java.util.function.Function;
-import org.jspecify.annotations.Nullable;
 import org.rumbench.engine.Capability;
 import org.rumbench.engine.EngineFactory;
 import org.rumbench.harness.plan.Engines;
-import org.rumbench.harness.plan.Plugins;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
@@ -26,16 +25,12 @@ final class EnginesCommand implements Callable<Integer> {
   @Option(names = "--options", description = "Show every capability, and every option with its default.")
   private boolean isDetailed;
 
-  @Option(names = "--plugins", paramLabel = "PATH",
-      description = "Also load engines from these jars or directories, separated by ':'. For a run, use --set "
-          + "plugins.path=PATH.")
-  private @Nullable String plugins;
+  @Mixin
+  @SuppressWarnings("UnusedVariable") // RumbenchCommand loads them
+  private PluginsOption plugins = new PluginsOption();
 
   @Override
   public Integer call() {
-    if (plugins != null) {
-      Plugins.add(plugins);
-    }
     List<EngineFactory> engines = Engines.all();
     int width = engines.stream().mapToInt(engine -> engine.name().length()).max().orElse(0);
     PrintWriter out = spec.commandLine().getOut();

@@ -16,6 +16,7 @@ import org.rumbench.harness.UserException;
 import org.rumbench.harness.machine.Home;
 import org.rumbench.harness.machine.Redaction;
 import org.rumbench.harness.run.ExperimentRun;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /// The options, the progress line and the handling of Ctrl-C of the commands that run an experiment.
@@ -39,6 +40,9 @@ abstract class MeasuringCommand implements Callable<Integer> {
 
   @Option(names = "--details", description = "End with all tables and their legends, instead of a summary.")
   private boolean isDetailed;
+
+  @Mixin
+  private PluginsOption plugins = new PluginsOption();
 
   @Override
   public Integer call() throws IOException, InterruptedException {
@@ -82,7 +86,7 @@ abstract class MeasuringCommand implements Callable<Integer> {
   String line() {
     StringBuilder line = new StringBuilder("./rumbench ").append(invocation());
     set.forEach(each -> line.append(" --set ").append(typed(Redaction.assignment(each))));
-    return line.append(isProfiled ? " --profile" : "").toString();
+    return line.append(plugins.typed()).append(isProfiled ? " --profile" : "").toString();
   }
 
   /// One word for a shell: in quotes if it has blanks or characters that mean something there.

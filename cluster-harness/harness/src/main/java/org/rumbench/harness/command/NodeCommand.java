@@ -19,6 +19,7 @@ import org.rumbench.harness.node.StandaloneNode;
 import org.rumbench.harness.plan.Engines;
 import org.rumbench.harness.plan.NodeSettings;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -77,6 +78,10 @@ final class NodeCommand implements Callable<Integer> {
   void stop() {
     stopped.complete(null);
   }
+
+  @Mixin
+  @SuppressWarnings("UnusedVariable") // RumbenchCommand loads them
+  private PluginsOption plugins = new PluginsOption();
 
   @Override
   public Integer call() {

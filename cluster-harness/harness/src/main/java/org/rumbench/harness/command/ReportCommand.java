@@ -42,7 +42,7 @@ final class ReportCommand implements Callable<Integer> {
   private @Nullable Path output;
 
   @Option(names = "--figures", paramLabel = "DIR",
-      description = "Export one run's charts as SVG files to this directory instead.")
+      description = "Export one run's charts to this directory instead: SVG, CSV of the values, and a caption.")
   private @Nullable Path figures;
 
   @Option(names = "--width", paramLabel = "LENGTH",
@@ -50,8 +50,8 @@ final class ReportCommand implements Callable<Integer> {
   private @Nullable String width;
 
   @Option(names = "--site", paramLabel = "DIR",
-      description = "Write the published runs, or the given ones, with their reports and an index to this directory, for any "
-          + "static host.")
+      description = "Write the published runs, or the given ones, to this directory as a results page with reports and "
+          + "raw data, for any static host.")
   private @Nullable Path site;
 
   @Override
@@ -118,12 +118,14 @@ final class ReportCommand implements Callable<Integer> {
   }
 
   private static int draw(StoredRun run, Path directory, @Nullable ColumnWidth column) throws IOException {
-    Map<String, String> drawings = ReportPage.figures(run, Studies.views(run), column);
+    Map<String, String> drawings = ReportPage.figuresWithData(run, Studies.views(run), column);
     Files.createDirectories(directory);
     for (Map.Entry<String, String> drawing : drawings.entrySet()) {
       Files.writeString(directory.resolve(drawing.getKey()), drawing.getValue());
     }
-    System.out.println("figures " + directory + ": " + drawings.size() + " SVG files");
+    System.out.println("figures " + directory + ": "
+        + drawings.keySet().stream().filter(name -> name.endsWith(".svg")).count()
+        + " SVG files, with their values as CSV and their captions as text");
     return 0;
   }
 

@@ -4,8 +4,12 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
+import org.rumbench.harness.UserException;
+import org.rumbench.harness.plan.PackedPlugins;
 import org.rumbench.harness.run.ExperimentRun;
+import org.rumbench.result.RunStore;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /// `rerun`: a stored run once more, from its directory alone.
@@ -22,22 +26,40 @@ final class RerunCommand extends MeasuringCommand {
       description = "Your copy of the experiment file; needed only if its points, sweep or aliases set paths or hosts.")
   private @Nullable String experiment;
 
+  @Option(names = "--with-plugins",
+      description = "Load the plugin jars that the archive carries. They run with your rights, also with --plan.")
+  private boolean loadsPlugins;
+
   @Override
   String invocation() {
     // The record gets no machine path. A relative name stays whole, as `published/NAME` must.
     Path named = Path.of(earlier).normalize();
     Path name = named.isAbsolute() || named.toString().isEmpty() ? named.toAbsolutePath().getFileName() : named;
-    return "rerun " + typed(String.valueOf(name)) + (experiment == null ? "" : " " + typed(experiment));
+    return "rerun " + typed(String.valueOf(name)) + (experiment == null ? "" : " " + typed(experiment))
+        + (loadsPlugins ? " --with-plugins" : "");
   }
 
   @Override
   void printPlan(ExperimentRun run, Map<String, String> given) {
-    run.printRerunPlan(ResultsCommand.directory(earlier), experiment, given);
+    run.printRerunPlan(prepared(), experiment, given);
   }
 
   @Override
   int measure(ExperimentRun run, Map<String, String> given, @Nullable Path out)
       throws IOException, InterruptedException {
-    return run.rerun(ResultsCommand.directory(earlier), experiment, given, out);
+    return run.rerun(prepared(), experiment, given, out);
+  }
+
+  /// The run's directory, once its plugins are loaded if that was asked for.
+  private Path prepared() {
+    Path directory = ResultsCommand.directory(earlier);
+    if (loadsPlugins) {
+      try {
+        PackedPlugins.load(directory, RunStore.load(directory).record());
+      } catch (IOException e) {
+        throw new UserException(String.valueOf(e.getMessage()));
+      }
+    }
+    return directory;
   }
 }

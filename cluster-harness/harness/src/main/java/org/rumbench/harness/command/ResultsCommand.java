@@ -5,10 +5,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import org.rumbench.harness.UserException;
 import org.rumbench.harness.machine.Home;
+import org.rumbench.harness.plan.PackedPlugins;
 import org.rumbench.harness.run.RunText;
 import org.rumbench.result.MarkKind;
 import org.rumbench.result.RunArchive;
@@ -114,6 +116,14 @@ final class ResultsCommand implements Runnable {
         + "halves the size. Reports stay the same.")
     private boolean mergesIntervals;
 
+    @Option(names = "--with-plugins",
+        description = "Include the plugin jars that the run used. They must be in plugins, or named with --plugins.")
+    private boolean includesPlugins;
+
+    @CommandLine.Mixin
+    @SuppressWarnings("UnusedVariable") // RumbenchCommand loads them
+    private PluginsOption plugins = new PluginsOption();
+
     @Override
     public Integer call() throws IOException {
       Path directory = directory(run);
@@ -125,8 +135,9 @@ final class ResultsCommand implements Runnable {
         UserException.require(!mergesIntervals || RunStore.load(directory).record().cells().stream()
             .noneMatch(cell -> cell.hasMark(MarkKind.SHARE)), "--merge-intervals: " + run + " is the part of one driver, and "
             + "merge needs its intervals; merge the parts first");
+        Map<String, Path> jars = includesPlugins ? PackedPlugins.toPack(RunStore.load(directory).record()) : Map.of();
         Files.createDirectories(archive.toAbsolutePath().resolveSibling(""));
-        RunArchive.pack(directory.toRealPath(), archive, mergesIntervals);
+        RunArchive.pack(directory.toRealPath(), archive, mergesIntervals, jars);
         System.out.println("archive " + archive);
       }
       return status;

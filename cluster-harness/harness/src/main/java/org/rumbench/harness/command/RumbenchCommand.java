@@ -92,6 +92,11 @@ public final class RumbenchCommand implements Runnable {
         throw new CommandLine.ParameterException(
             verb.commandSpec().commandLine(), "a request takes no -h or -V; put -- before a key or value that starts with a hyphen");
       }
+      try {
+        PluginsOption.load(parsed);
+      } catch (UserException e) {
+        return fail(e, line.getErr());
+      }
       return new CommandLine.RunLast().execute(parsed);
     });
     return line.execute(

@@ -15,6 +15,7 @@ import org.rumbench.harness.plan.PhasePlan;
 import org.rumbench.harness.plan.Setting;
 import org.rumbench.harness.plan.Settings;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -49,6 +50,10 @@ final class SettingsCommand implements Runnable {
   @Spec
   @SuppressWarnings("NullAway.Init") // set by picocli
   private CommandSpec spec;
+
+  @Mixin
+  @SuppressWarnings("UnusedVariable") // RumbenchCommand loads them
+  private PluginsOption plugins = new PluginsOption();
 
   @Override
   public void run() {

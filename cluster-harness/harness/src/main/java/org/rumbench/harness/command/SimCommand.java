@@ -23,6 +23,7 @@ import org.rumbench.simulation.scenario.ScenarioKind;
 import org.rumbench.simulation.story.OutageStory;
 import org.rumbench.workload.system.UserText;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
@@ -76,6 +77,10 @@ final class SimCommand implements Callable<Integer> {
       description = "Trace one write, outage and recovery step by step, for one seed and one engine (default: "
           + "leveled).")
   private boolean isShown;
+
+  @Mixin
+  @SuppressWarnings("UnusedVariable") // RumbenchCommand loads them
+  private PluginsOption plugins = new PluginsOption();
 
   @Override
   public Integer call() {

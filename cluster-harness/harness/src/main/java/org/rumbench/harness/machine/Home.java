@@ -44,6 +44,11 @@ public record Home(Path directory) {
     return directory.resolve("results").resolve("published");
   }
 
+  /// The pages of the manual.
+  public Path manual() {
+    return directory.resolve(isCheckout() ? "docs" : "doc/docs");
+  }
+
   /// Where jars with further engines go. Need not exist.
   public Path plugins() {
     return directory.resolve("plugins");

@@ -112,6 +112,18 @@ public record ExperimentFile(
     return !document.get("listed").text().equalsIgnoreCase("false");
   }
 
+  /// Words for its points, by name, swept key or `key=value`.
+  public SortedMap<String, String> labels() {
+    SortedMap<String, String> labels = new TreeMap<>();
+    document.get("labels").map().forEach((name, label) -> labels.put(name, label.text()));
+    return labels;
+  }
+
+  /// Whether its summaries show throughput and latency.
+  public boolean showsTimings() {
+    return !document.get("timings").text().equalsIgnoreCase("false");
+  }
+
   /// What it leaves out and what to run next; may be empty.
   public String next() {
     return document.get("next").text();

@@ -5,6 +5,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -28,7 +29,7 @@ final class ExperimentReader {
   private static final List<String> FIELDS = List.of("name", "question", "description", "group", "listed", "next",
       "designs", "optional",
       "settings", "phases", "sweep", "points", "aliases", "repeats", "against", "goals", "figures", "answer",
-      "faults", "membership");
+      "labels", "timings", "faults", "membership");
   private static final List<String> PHASE_FIELDS =
       List.of("name", "arrival", "seconds", "inFlight", "rate", "rateShare", "commonShare", "mix", "overwrites");
   private static final List<String> POINT_FIELDS = List.of("designs", "phases", "settings", "maxRepeats");
@@ -54,9 +55,12 @@ final class ExperimentReader {
       throw root.error("an experiment is a map with the fields " + String.join(", ", FIELDS));
     }
     root.allowOnly(FIELDS);
-    if (!root.get("listed").textOr("true").matches("(?i)true|false")) {
-      throw root.get("listed").error("write true or false");
+    for (String field : List.of("listed", "timings")) {
+      if (!root.get(field).textOr("true").matches("(?i)true|false")) {
+        throw root.get(field).error("write true or false");
+      }
     }
+    checkLabels(root);
     List<Assignment> assignments = new ArrayList<>();
     List<PhasePlan> phases = phases(root.get("phases"), assignments);
     assignments.addAll(settings(root.get("settings"), Layer.SETTINGS));
@@ -82,6 +86,22 @@ final class ExperimentReader {
         GoalReader.read(root.get("goals"), metrics),
         root.get("figures").list().stream().map(each -> GoalReader.metric(each, metrics).key()).toList(),
         answer(root, metrics), notice, lines(root), root);
+  }
+
+  private static void checkLabels(YamlValue root) {
+    Set<String> known = new LinkedHashSet<>(root.get("points").map().keySet());
+    sweep(root.get("sweep")).forEach((key, values) -> {
+      known.add(key);
+      values.forEach(value -> known.add(key + "=" + value.text()));
+    });
+    root.get("labels").map().forEach((name, label) -> {
+      if (!known.contains(name)) {
+        throw label.error("a label is for a point, a swept key or key=value; known: " + String.join(", ", known));
+      }
+      if (label.text().isBlank()) {
+        throw label.error("write the words that stand for it");
+      }
+    });
   }
 
   private static @Nullable AnswerSpec answer(YamlValue root, List<Metric> metrics) {

@@ -53,12 +53,13 @@ public final class Plugins {
 
   /// Adds the jars of a folder that need not exist.
   public static void addFolder(Path folder) {
-    if (Files.isDirectory(folder)) {
-      addAll(jarsIn(folder));
-    }
+    addAll(jarsIn(folder));
   }
 
-  private static List<Path> jarsIn(Path folder) {
+  static List<Path> jarsIn(Path folder) {
+    if (!Files.isDirectory(folder)) {
+      return List.of();
+    }
     try (Stream<Path> files = Files.list(folder)) {
       return files.filter(file -> file.toString().endsWith(".jar")).sorted().toList();
     } catch (IOException e) {
@@ -66,7 +67,7 @@ public final class Plugins {
     }
   }
 
-  private static void addAll(List<Path> jars) {
+  static void addAll(List<Path> jars) {
     String classPath = System.getProperty(CLASS_PATH, "");
     List<String> present = Arrays.asList(classPath.split(File.pathSeparator, -1));
     List<Path> added = jars.stream().filter(jar -> !present.contains(jar.toString())).distinct().toList();
@@ -124,7 +125,15 @@ public final class Plugins {
 
   /// The jars that were added, each with its name and digest: what a run has to say of engines whose source nobody knows.
   public static List<String> used() {
-    return describe((url, _) -> Optional.of(pathOf(url).getFileName() + " sha256:" + digest(pathOf(url))));
+    return jars().stream().map(Plugins::identity).toList();
+  }
+
+  static List<Path> jars() {
+    return describe((url, _) -> Optional.of(pathOf(url)));
+  }
+
+  static String identity(Path jar) {
+    return jar.getFileName() + " sha256:" + digest(jar);
   }
 
   /// One line for each added jar with a dependency that ours replaces.
@@ -136,8 +145,8 @@ public final class Plugins {
     return Path.of(URI.create(url.toString()));
   }
 
-  private static List<String> describe(BiFunction<URL, ClassLoader, Optional<String>> words) {
-    List<String> used = new ArrayList<>();
+  private static <T> List<T> describe(BiFunction<URL, ClassLoader, Optional<T>> words) {
+    List<T> used = new ArrayList<>();
     for (ClassLoader loader = Thread.currentThread().getContextClassLoader(); loader instanceof URLClassLoader plugins;
         loader = loader.getParent()) {
       for (URL url : plugins.getURLs()) {

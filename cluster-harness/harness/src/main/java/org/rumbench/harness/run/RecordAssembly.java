@@ -96,6 +96,8 @@ final class RecordAssembly {
             plan.base().intOf("run.repeats"), plan.experiment().against().isEmpty() ? null : plan.experiment().against(),
             plan.goals().isEmpty() ? null : plan.goals(),
             plan.experiment().figures().isEmpty() ? null : plan.experiment().figures(), plan.experiment().answer(),
+            plan.experiment().labels().isEmpty() ? null : plan.experiment().labels(),
+            plan.experiment().showsTimings() ? null : Boolean.FALSE,
             Stream.of(PlanText.lines(plan), hosts, flow.chosenRates().lines(), notices).flatMap(List::stream).toList(), "");
     return RunRecord.sealed(id, provenance, experiment, floor(flow, initial), cellsAsRead(flow));
   }

@@ -72,7 +72,8 @@ record RunOrigin(RunRecord record, RunInputs inputs) {
     String jars = record.provenance().configuration().get(Plugins.FILES);
     return jars == null || jars.equals(String.join(", ", Plugins.used()))
         ? ""
-        : " (the run used " + jars.replaceAll(" sha256:\\w+", "") + "; load plugins with --set plugins.path=JAR)";
+        : " (the run used " + jars.replaceAll(" sha256:\\w+", "") + "; load plugins with --plugins JAR, or with "
+            + "rerun --with-plugins from an archive that carries them)";
   }
 
   /// What differs in a run that is about to start, each as `name recorded / now`.

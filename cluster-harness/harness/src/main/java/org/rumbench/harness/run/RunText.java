@@ -21,7 +21,7 @@ import org.rumbench.study.Studies;
 
 /// The results of a run for the terminal: what `run` prints at its end, and `results show` prints again.
 public final class RunText {
-  private static final int COLUMNS = 120;
+  static final int COLUMNS = 120;
 
   private RunText() {}
 

@@ -26,7 +26,7 @@ import org.rumbench.result.MarkKind;
 import org.rumbench.result.Phase;
 import org.rumbench.result.RunRecord;
 
-/// The core metrics of a run as tables for the terminal, one line per cell: speed, other phases, and cost. A column
+/// The core metrics of a run as tables for the terminal, one line per design and point: speed, other phases, and cost. A column
 /// that no cell has a value for is omitted.
 public final class SummaryTable {
   /// `meaning` may be empty.
@@ -70,13 +70,16 @@ public final class SummaryTable {
 
   private final RunRecord run;
   private final boolean isBrief;
+  private final List<CellSummary> summaries;
   private final List<List<String>> rows = new ArrayList<>();
   private final Map<MarkKind, Set<String>> cellsByWarning = new EnumMap<>(MarkKind.class);
   private final Set<String> notes = new LinkedHashSet<>();
+  private final Set<String> bases = new LinkedHashSet<>();
 
   private SummaryTable(RunRecord run, boolean isBrief) {
     this.run = run;
     this.isBrief = isBrief;
+    this.summaries = CellSummary.of(run);
   }
 
   /// The tables, each followed by its legend and the warnings that affect it.
@@ -87,6 +90,7 @@ public final class SummaryTable {
   /// If `isBrief`, without the replicas' latency and the legends.
   static String render(RunRecord run, boolean isBrief) {
     Supplier<SummaryTable> blank = () -> new SummaryTable(run, isBrief);
+    boolean showsTimings = run.experiment().showsTimings();
     SummaryTable cost = blank.get();
     cost.notes.add(run.cells().stream().anyMatch(cell -> cell.amplification(Layer.ENGINE, Phase.WARM_UP).isPresent())
         ? "over the warm-up, equal work for every design"
@@ -95,13 +99,15 @@ public final class SummaryTable {
         .ifPresent(space -> cost.notes.add(
             cell.id() + " ends without live records, so without a final space amplification; " + PlanText.bytes(space.allocatedBytes()) + " remain")));
     List<Column> costs = COST.stream().filter(column -> !column.metric.equals(Metric.ENGINE_SPACE)
-        || Headlines.shown(run, Metric.ENGINE_SPACE_MEAN).equals(Metric.ENGINE_SPACE)).toList();
+        || Headlines.shown(run, Metric.ENGINE_SPACE_MEAN).equals(Metric.ENGINE_SPACE))
+        .filter(column -> showsTimings || !isBrief || Headlines.of(run).contains(column.metric)).toList();
     // Studies and named phases have their own tables.
     List<Column> others = Headlines.of(run).stream().filter(Metric.core()::contains)
         .filter(metric -> Stream.of(SPEED, AT_REPLICA, costs).flatMap(List::stream).map(Column::metric)
             .noneMatch(metric::equals))
         .map(metric -> new Column(metric.key(), metric, metric.spec().heading())).toList();
-    return Stream.of(blank.get().cells(SPEED), isBrief ? "" : blank.get().cells(AT_REPLICA), blank.get().phases(),
+    return Stream.of(showsTimings ? blank.get().cells(SPEED) : "",
+            showsTimings && !isBrief ? blank.get().cells(AT_REPLICA) : "", showsTimings ? blank.get().phases() : "",
             cost.cells(costs), blank.get().cells(others))
         .filter(table -> !table.isEmpty()).collect(Collectors.joining("\n"));
   }
@@ -112,7 +118,7 @@ public final class SummaryTable {
     columns.stream().filter(column -> !column.meaning.isEmpty())
         .forEach(column -> notes.add(column.name + ": " + column.meaning));
     add(List.of("cell"), columns.stream().map(column -> column.name + " "));
-    run.cells().forEach(cell -> add(List.of(cell.id()), metrics.stream().map(metric -> value(cell, metric))));
+    summaries.forEach(summary -> add(List.of(name(summary)), metrics.stream().map(metric -> value(summary, metric))));
     if (metrics.contains(Metric.RUN_THROUGHPUT) || metrics.contains(Metric.REPLICA_READ_P50)) {
       floor(List.of(FLOOR), Phase.RUN, metrics);
     }
@@ -128,11 +134,14 @@ public final class SummaryTable {
   private String phases() {
     add(List.of("cell", "phase"), PHASE_HEADER.stream().map(name -> name + " "));
     Map<String, List<Metric>> phases = new LinkedHashMap<>();
-    CellSummary.of(run).stream().flatMap(summary -> summary.otherPhases().stream())
+    summaries.stream().flatMap(summary -> summary.otherPhases().stream())
         .forEach(phase -> phases.put(phase, Metric.ofPhases().stream().map(metric -> metric.in(phase)).toList()));
-    for (Cell cell : run.cells()) {
-      phases.forEach((phase, metrics) -> cell.phase(phase)
-          .ifPresent(_ -> add(List.of(cell.id(), phase), metrics.stream().map(metric -> value(cell, metric)))));
+    for (CellSummary summary : summaries) {
+      phases.forEach((phase, metrics) -> {
+        if (summary.otherPhases().contains(phase)) {
+          add(List.of(name(summary), phase), metrics.stream().map(metric -> value(summary, metric)));
+        }
+      });
     }
     phases.forEach((phase, metrics) -> floor(List.of(FLOOR, phase), phase, metrics));
     return phases.isEmpty() ? "" : text(2);
@@ -152,13 +161,34 @@ public final class SummaryTable {
     });
   }
 
-  private String value(Cell cell, Metric metric) {
-    return value(cell.id(), metric, metric.of(cell), Warnings.on(cell, metric));
+  private static String name(CellSummary summary) {
+    return summary.cells().size() == 1 ? summary.cells().getFirst().id() : summary.name();
+  }
+
+  /// Of several repeats, the median and its interval.
+  private String value(CellSummary summary, Metric metric) {
+    if (summary.cells().size() == 1) {
+      Cell cell = summary.cells().getFirst();
+      return value(cell.id(), metric, metric.of(cell), Warnings.on(cell, metric));
+    }
+    summary.cells().forEach(cell -> record(cell.id(), Warnings.on(cell, metric)));
+    return summary.estimate(metric).map(estimate -> {
+      Double low = estimate.low();
+      Double high = estimate.high();
+      bases.add(estimate.kind());
+      return format(metric, estimate.median())
+          + (low == null || high == null ? "" : " (" + format(metric, low) + " to " + format(metric, high) + ")")
+          + (summary.doubts(metric).isEmpty() ? " " : "*");
+    }).orElse("- ");
+  }
+
+  private void record(String cell, List<MarkKind> warnings) {
+    warnings.forEach(kind -> cellsByWarning.computeIfAbsent(kind, _ -> new LinkedHashSet<>()).add(cell));
   }
 
   /// The last character is a flag or a space, so that the digits line up.
   private String value(String cell, Metric metric, OptionalDouble value, List<MarkKind> warnings) {
-    warnings.forEach(kind -> cellsByWarning.computeIfAbsent(kind, _ -> new LinkedHashSet<>()).add(cell));
+    record(cell, warnings);
     if (metric.isLatency()) {
       notes.add("a percentile needs ten samples beyond it");
     }
@@ -189,7 +219,10 @@ public final class SummaryTable {
   }
 
   private String text(int nameColumns) {
-    StringBuilder text = new StringBuilder(TextTable.render(rows, nameColumns));
+    StringBuilder text = new StringBuilder(bases.isEmpty()
+        ? TextTable.render(rows, nameColumns)
+        : TextTable.renderWithin(RunText.COLUMNS, rows, nameColumns)
+            + RunText.wrap("medians, with the " + String.join(" or ", bases) + "; summary.csv has each repeat"));
     cellsByWarning.forEach((kind, cells) -> text.append(RunText.wrap(
         (Warnings.isDoubt(kind) && kind != MarkKind.OVERLOADED ? "* " : "") + kind + ": " + String.join(", ", cells))));
     return text + (isBrief ? "" : RunText.wrap(String.join("; ", notes)));

@@ -1,6 +1,8 @@
 package org.rumbench.harness.run;
 
+import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 /// Rows of texts as a table of columns for the terminal.
 public final class TextTable {
@@ -27,5 +29,28 @@ public final class TextTable {
       text.append(line.toString().stripTrailing()).append('\n');
     }
     return text.toString();
+  }
+
+  /// The same for rows whose last column is empty. Columns that do not fit continue in another table below.
+  static String renderWithin(int maxWidth, List<List<String>> rows, int nameColumns) {
+    int end = rows.getFirst().size() - 1;
+    List<String> tables = new ArrayList<>();
+    for (int first = nameColumns; first < end; ) {
+      int last = first + 1;
+      while (last < end
+          && part(rows, nameColumns, first, last + 1).lines().allMatch(line -> line.length() <= maxWidth)) {
+        last++;
+      }
+      tables.add(part(rows, nameColumns, first, last));
+      first = last;
+    }
+    return String.join("\n", tables);
+  }
+
+  private static String part(List<List<String>> rows, int nameColumns, int from, int to) {
+    return render(rows.stream()
+        .map(row -> Stream.of(row.subList(0, nameColumns), row.subList(from, to), List.of(""))
+            .flatMap(List::stream).toList())
+        .toList(), nameColumns);
   }
 }

@@ -79,7 +79,7 @@ record ReadCostView(List<String> designs, List<CellSummary> summaries) {
     summaries.forEach(each -> obstacle(each).ifPresent(
         why -> points.computeIfAbsent(each.design() + " " + why, _ -> new ArrayList<>()).add(each.pointName())));
     return points.entrySet().stream()
-        .map(each -> " " + each.getKey() + " at " + String.join(", ", each.getValue()) + ".")
+        .map(each -> " " + each.getKey() + " with " + String.join(", ", each.getValue()) + ".")
         .collect(Collectors.joining());
   }
 
@@ -91,7 +91,7 @@ record ReadCostView(List<String> designs, List<CellSummary> summaries) {
         .map(ranked -> new Spread(ranked.getFirst(), ranked.getLast()))
         .filter(spread -> reads(spread.most) >= MIN_READS && spread.factor() >= LARGE_FACTOR)
         .max(Comparator.comparingDouble(Spread::factor))
-        .map(spread -> "The designs differ most at " + spread.most.pointName() + ", where " + spread.most.design()
+        .map(spread -> "The designs differ most with " + spread.most.pointName() + ", where " + spread.most.design()
             + " makes " + Units.number(reads(spread.most)) + " file reads per request and " + spread.least.design()
             + " " + Units.number(reads(spread.least)) + ".")
         .orElse("Wherever a request needs half a file read or more, the designs differ by less than a factor of two.");

@@ -1,39 +1,32 @@
 package org.rumbench.harness.command;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.rumbench.analysis.Metric;
-import org.rumbench.engine.EngineFactory;
-import org.rumbench.engine.OptionSpec;
-import org.rumbench.harness.plan.Engines;
 import org.rumbench.harness.plan.PlanExtension;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.ArgSpec;
 import picocli.CommandLine.Model.CommandSpec;
 
 /// `docs/reference.md` is generated from the code; `-Drewrite` regenerates it.
-class ReferenceTest {
-  private static final Path PAGE = Path.of("../../docs/reference.md");
-
-  private final StringBuilder page = new StringBuilder("""
+class ReferenceTest extends ReferenceSections {
+  private static final String HEAD = """
       # Reference
 
       <!-- Generated. Do not edit: run ReferenceTest with -Drewrite. -->
 
       [Commands](#commands) · [Exit codes](#exit-codes) · [Experiments](#experiments) · [Settings](#settings) ·
-      [Engine options](#engine-options) · [Metrics](#metrics)
-      """);
+      [Engine options](#engine-options) · [Metrics](#metrics) · [External engines](#external-engines) ·
+      [Cassandra](#cassandra)
+      """;
 
   @Test
   void matchesTheCode() throws IOException {
+    page.append(HEAD);
     CommandLine root = RumbenchCommand.commandLine();
     paragraph("## Commands");
     root.getSubcommands().values().forEach(this::command);
@@ -43,12 +36,11 @@ class ReferenceTest {
     paragraph("`ycsb` has [separate rules](workloads.md#the-stock-ycsb-client).");
     experiments();
     settings();
-    engineOptions();
+    paragraph("## Engine options");
+    paragraph("The key is `engine.DESIGN.OPTION`. Sizes accept the suffixes `k`, `m` and `g`.");
+    engineOptions(engine -> !engine.isOutside());
     metrics();
-    if (System.getProperty("rewrite") != null) {
-      Files.writeString(PAGE, page);
-    }
-    assertThat(PAGE).as("run ReferenceTest with -Drewrite").usingCharset("UTF-8").hasContent(page.toString());
+    check("", "\n" + EXTERNAL_ENGINES + "\n");
   }
 
   private void command(CommandLine command) {
@@ -75,40 +67,20 @@ class ReferenceTest {
 
   private void experiments() {
     paragraph("## Experiments");
-    paragraph("Durations are estimates for two cores. Those marked n/a need a trace or an optional module;\n"
-        + "`./rumbench run NAME --plan` says which.");
+    paragraph("Durations are estimates for two cores. Where one is missing, it depends on a trace or an optional\n"
+        + "module, and `./rumbench run NAME --plan` gives it.");
     table("Name", "Duration", "Question");
     ExperimentsCommand.rows(Path.of("../../workloads/experiments"))
-        .forEach(each -> row(code(each.name()), each.duration(), escaped(each.question())));
+        .forEach(each -> row(code(each.name()), each.duration().replace("n/a", ""), escaped(each.question())));
   }
 
   private void settings() {
     paragraph("## Settings");
     paragraph("Every [phase](experiments.md#phases) has the settings shown for `max`. `./rumbench settings` also "
-        + "lists those of\noptional modules (Cassandra, external engines), test engines and plugins.");
+        + "lists those of\ntest engines and plugins.");
     SettingsCommand.groups(List.of()).forEach((group, settings) -> {
       paragraph("### " + group);
-      table("Key", "Default", "Meaning");
-      settings.forEach(each ->
-          row(code(each.key()), code(each.defaultValue()), escaped(SettingsCommand.description(each))));
-    });
-  }
-
-  /// An option that several designs share appears once.
-  private void engineOptions() {
-    paragraph("## Engine options");
-    paragraph("The key is `engine.DESIGN.OPTION`. Sizes accept the suffixes `k`, `m` and `g`.");
-    Map<OptionSpec, List<String>> owners = new LinkedHashMap<>();
-    for (EngineFactory engine : Engines.all()) {
-      if (!engine.isTestEngine() && !engine.isOutside()) {
-        engine.options().forEach(each -> owners.computeIfAbsent(each, key -> new ArrayList<>()).add(engine.name()));
-      }
-    }
-    owners.values().stream().distinct().forEach(designs -> {
-      paragraph("### " + String.join(", ", designs));
-      table("Option", "Default", "Meaning");
-      owners.keySet().stream().filter(each -> designs.equals(owners.get(each)))
-          .forEach(each -> row(code(each.name()), code(each.defaultValue()), escaped(each.description())));
+      settingsTable(settings);
     });
   }
 
@@ -121,34 +93,7 @@ class ReferenceTest {
     }
   }
 
-  private void paragraph(String text) {
-    if (!text.isEmpty()) {
-      page.append('\n').append(text).append('\n');
-    }
-  }
-
-  private void table(String... headings) {
-    page.append('\n');
-    row(headings);
-    page.append("|---".repeat(headings.length)).append("|\n");
-  }
-
-  private void row(String... cells) {
-    for (String cell : cells) {
-      page.append("| ").append(cell.replace("|", "\\|")).append(' ');
-    }
-    page.append("|\n");
-  }
-
   private static String help(String[] lines) {
     return escaped(String.join(" ", lines).replace("%n", " ").replace("%%", "%").replaceAll("\\s+", " ").strip());
-  }
-
-  private static String escaped(String text) {
-    return text.replace("<", "&lt;").replace("*", "\\*");
-  }
-
-  private static String code(String text) {
-    return text.isEmpty() ? "" : "`" + text + "`";
   }
 }

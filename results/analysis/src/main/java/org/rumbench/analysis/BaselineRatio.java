@@ -1,0 +1,49 @@
+package org.rumbench.analysis;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalDouble;
+import org.rumbench.result.Cell;
+import org.rumbench.result.Direction;
+import org.rumbench.result.MarkKind;
+
+/// The ratio of a design to its baseline, as goals, findings and charts all estimate it: from turns where the two took
+/// them, and otherwise repeat by repeat, so that what changes the machine between repeats changes both sides.
+public final class BaselineRatio {
+  private BaselineRatio() {}
+
+  /// Empty if either has no value. If no repeat of both is free of warnings, it is the ratio of their medians.
+  public static Optional<Estimate> of(Metric metric, CellSummary subject, CellSummary baseline) {
+    double ofMedians = RunFinding.value(subject, metric) / RunFinding.value(baseline, metric);
+    return PairedRatio.of(metric, subject, baseline).map(PairedRatio::estimate)
+        .or(() -> byRepeat(metric, subject.cells(), baseline.cells()))
+        .or(() -> Optional.of(new Estimate(ofMedians, null, null, 1)))
+        .filter(ratio -> Double.isFinite(ofMedians) && Double.isFinite(ratio.median()));
+  }
+
+  static Optional<Estimate> byRepeat(Metric metric, List<Cell> own, List<Cell> baseline) {
+    List<Cell> counted = own.stream().filter(cell -> refusal(cell, metric).isEmpty()).toList();
+    double[] ratios = Repeats.withoutCopies(counted).stream()
+        .flatMapToDouble(cell -> ratio(metric, cell, baseline).stream())
+        .toArray();
+    return ratios.length == 0 ? Optional.empty() : Optional.of(metric.aggregate(ratios));
+  }
+
+  private static OptionalDouble ratio(Metric metric, Cell cell, List<Cell> baseline) {
+    OptionalDouble value = metric.of(cell);
+    OptionalDouble held = baseline.stream().filter(each -> each.repeat() == cell.repeat()).findFirst()
+        .filter(each -> refusal(each, metric).isEmpty())
+        .map(metric::of)
+        .orElse(OptionalDouble.empty());
+    return value.isPresent() && held.isPresent()
+        ? OptionalDouble.of(SamplePair.ratio(held.getAsDouble(), value.getAsDouble()))
+        : OptionalDouble.empty();
+  }
+
+  /// Why a repeat does not count. No warning excuses a lost write: such a value counts wherever it was measured.
+  static Optional<MarkKind> refusal(Cell cell, Metric metric) {
+    return metric.spec().direction() == Direction.ZERO && metric.of(cell).isPresent()
+        ? Optional.empty()
+        : Repeats.refusal(cell, metric);
+  }
+}
