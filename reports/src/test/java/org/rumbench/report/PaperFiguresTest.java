@@ -11,6 +11,9 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.rumbench.analysis.CellSummary;
+import org.rumbench.analysis.Estimate;
+import org.rumbench.analysis.Metric;
 import org.rumbench.report.draw.ColumnWidth;
 import org.rumbench.report.draw.Figures;
 import org.rumbench.report.draw.Legend;
@@ -45,6 +48,21 @@ class PaperFiguresTest {
           assertThat(all("font-size: (\\d+)px", svg)).as(name).isNotEmpty()
               .allMatch(pixels -> Integer.parseInt(pixels) * pointsPerPixel >= 7);
         });
+  }
+
+  @Test
+  void aCardHasAnAxisItsValuesAndACaption() throws IOException {
+    StoredRun run = RunFixture.write(new RunStore(root),
+        new RunFixture.Plan("r", 7, List.of("leveled", "bitcask"), "", List.of(), 7, 4, 150, "", ""));
+    Map<String, String> files = ReportPage.figuresWithData(run, List.of(), ColumnWidth.parse("85mm"));
+    Estimate writes = CellSummary.of(run.record()).getFirst().estimate(Metric.ENGINE_WRITE).orElseThrow();
+
+    assertThat(files.get("card-engine-write.svg")).contains("class=\"tick\"").doesNotContain("class=\"card\"");
+    assertThat(files.get("card-engine-write.txt")).contains("medians of 7 repeats. Whiskers are a confidence interval");
+    assertThat(files.get("card-engine-write.csv"))
+        .startsWith("series,x,y,low,high\nleveled,," + writes.median() + "," + writes.low() + "," + writes.high() + "\n");
+    assertThat(files.keySet()).filteredOn(name -> name.endsWith(".svg") && !name.equals("first-screen.svg"))
+        .allSatisfy(name -> assertThat(files).containsKeys(name.replace(".svg", ".csv"), name.replace(".svg", ".txt")));
   }
 
   @Test

@@ -63,7 +63,7 @@ final class RunSchemaTest {
       section(text, entry.getKey(), entry.getValue());
     }
     return text.append("## timeline.csv\n\nOne row per cell, phase and second; the columns are described in ")
-        .append("[the manual](../docs/reports.md#timelinecsv), ")
+        .append("[the manual](../docs/internals/runs.md#timelinecsv), ")
         .append("with one column `writtenIssuedBytes.PURPOSE` per purpose. Rows of a phase sum to its totals.\n\n")
         .append("## *.hlog\n\nHdrHistogram logs in nanoseconds, three significant digits: one per cell, phase, ")
         .append("operation ")

@@ -94,7 +94,8 @@ class PagesTest {
         }
       }
     }
-    for (Path page : pages()) {
+    // The package's check runs the recipes, whose steps build on each other.
+    for (Path page : pages().stream().filter(each -> !each.endsWith("recipes.md")).toList()) {
       String text = Files.readString(page);
       Stream<String> inText = INLINE.matcher(text).results().map(found -> found.group(1).replace('\n', ' '));
       for (String line : Stream.concat(text.lines().filter(each -> each.startsWith("./rumbench ")), inText).toList()) {

@@ -51,6 +51,7 @@ class PublishedResultsTest {
   static void unpack() throws IOException {
     home = new Home(directory);
     Files.createFile(directory.resolve("pom.xml"));
+    Files.copy(DOCS.resolve("results.md"), Files.createDirectory(home.manual()).resolve("results.md"));
     Path superseded = Files.createDirectories(home.published().resolve("superseded"));
     for (Path archive : RunArchive.list(new Home(CHECKOUT).published().resolve("superseded"))) {
       Files.copy(archive, superseded.resolve(archive.getFileName()));
@@ -138,6 +139,9 @@ class PublishedResultsTest {
     succeeds("report", "--site", elsewhere.resolve("first").toString());
     Path site = Files.move(elsewhere.resolve("first"), elsewhere.resolve("moved"));
 
+    assertThat(Files.readString(site.resolve("index.html"))).containsSubsequence(
+        Pattern.compile("<!-- run (\\S+) -->").matcher(Files.readString(DOCS.resolve("results.md")).split("\n## ", 2)[1])
+            .results().map(found -> "./" + found.group(1) + "/report.html").distinct().toList());
     List<Path> pages = Stream.concat(Stream.of("index.html"), RUNS.keySet().stream().map(name -> name + "/report.html"))
         .map(site::resolve).toList();
     for (Path page : pages) {
@@ -151,13 +155,14 @@ class PublishedResultsTest {
   void aSiteNamesRunsAsGivenAndReplacesNoOtherIndex(@TempDir Path elsewhere) throws IOException {
     Path site = elsewhere.resolve("site");
     succeeds("report", "--site", site.toString(), "published/cassandra");
-    assertThat(site.resolve("cassandra/run.json")).isRegularFile();
+    assertThat(site.resolve("cassandra").toFile().list()).containsOnly("report.html", "cassandra.zip");
+    succeeds("verify", site.resolve("cassandra/cassandra.zip").toString());
 
     Path results = Files.createDirectory(elsewhere.resolve("runs"));
     Files.copy(site.resolve("index.html"), results.resolve("index.html"));
     StringWriter output = new StringWriter();
     assertThat(RumbenchCommand.execute(new PrintWriter(output, true), "report", "--site", results.toString(),
-        site.resolve("cassandra").toString())).isEqualTo(2);
+        site.resolve("cassandra/cassandra.zip").toString())).isEqualTo(2);
     assertThat(results.resolve("cassandra")).doesNotExist();
   }
 

@@ -1,0 +1,27 @@
+package org.rumbench.report.draw;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.Test;
+
+class BarCardTest {
+  private static String drawn(String styleOfLongest) {
+    return new BarCard("p99", "ms", BarCard.DESIGN, List.of(new BarCard.Bar("a", "s0", 4, "4", null, null, false),
+        new BarCard.Bar("b", styleOfLongest, 1_062, "1062", null, null, false))).draw(348, 40).file();
+  }
+
+  private static double firstBar(String svg) {
+    return Double.parseDouble(Pattern.compile("<rect class=\"small s0\"[^>]* width=\"([0-9.]+)").matcher(svg).results()
+        .findFirst().orElseThrow().group(1));
+  }
+
+  @Test
+  void aFlaggedValueDoesNotSetTheScale() {
+    assertThat(firstBar(drawn("s1 " + BarCard.DOUBTFUL))).isGreaterThan(100);
+    assertThat(drawn("s1 " + BarCard.DOUBTFUL)).contains(">»<", ">1062<");
+    assertThat(firstBar(drawn("s1"))).isLessThan(2);
+    assertThat(drawn("s1")).doesNotContain("»");
+  }
+}
