@@ -22,4 +22,9 @@ points:
   # Dynamic levels fill from level 6 upwards.
   per-level: {settings: {engine.leveled.bloomBitsPerLevel: "12:12:12:12:10:7:4"}}
   none-in-last: {settings: {engine.leveled.bloomBitsPerLevel: "12:12:12:12:10:7:0"}}
+labels:
+  uniform: equal bits
+  monkey: Monkey's allocation
+  per-level: bits by hand
+  none-in-last: no filter in the last level
 figures: [false-positives, memory-per-key]

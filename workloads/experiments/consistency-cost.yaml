@@ -23,6 +23,8 @@ settings:
 phases: [run]
 sweep:
   cluster.level: [one, read-one, write-one, quorum, all, strong]
+labels:
+  cluster.level: "level {}"
 figures: [read-p99, write-p99, stale-reads]
 goals:
   - {name: one reads faster than quorum, point: one, againstPoint: quorum, metric: read-p50, atMost: 1}

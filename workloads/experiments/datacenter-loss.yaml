@@ -28,6 +28,11 @@ points:
   each: {settings: {cluster.level: each-quorum}}
   quorum: {settings: {cluster.level: quorum}}
   quorum-3dc: {settings: {cluster.level: quorum, topology.datacenters: 3, topology.replicas: 2}}
+labels:
+  local: local-quorum
+  local-cut: local-quorum after a partition
+  each: each-quorum
+  quorum-3dc: quorum in three data centres
 figures: [datacenter.availability, datacenter.lost-writes]
 goals:
   - {name: a local write needs no round trip, point: local, metric: datacenter.write-p50-before, of: value, atMost: 40ms}

@@ -26,6 +26,14 @@ points:
   "100": {settings: {workload.ycsb: {readproportion: 0, updateproportion: 1}}}
   50-deletes-10: {settings: {workload.ycsb: {readproportion: 0.5, updateproportion: 0.4, deleteproportion: 0.1}}}
   100-deletes-20: {settings: {workload.ycsb: {readproportion: 0, updateproportion: 0.8, deleteproportion: 0.2}}}
+labels:
+  "5": 5 % updates
+  "25": 25 % updates
+  "50": 50 % updates
+  "75": 75 % updates
+  "100": 100 % updates
+  50-deletes-10: 40 % updates + 10 % deletes
+  100-deletes-20: 80 % updates + 20 % deletes
 figures: [engine-write, max-throughput, engine-space-mean]
 goals:
   - {name: the value log writes less, point: "100", designs: [wisckey], againstDesign: leveled, metric: engine-write, atMost: 1}

@@ -244,7 +244,7 @@ record AnswerCards(SequencedMap<Metric, AnswerPicture.Card> cards, List<Figures.
     return Objects.requireNonNullElse(metric.spec().phase(), Phase.RUN);
   }
 
-  private static String unit(View view, Metric metric) {
+  static String unit(View view, Metric metric) {
     String unit = switch (metric.key()) {
       case "engine-write", "table-write" -> "disk bytes per byte written" + perReplica(view);
       case "stale-reads" -> "% of reads";

@@ -8,16 +8,19 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.rumbench.analysis.BaselineRatio;
 import org.rumbench.analysis.CellSummary;
 import org.rumbench.analysis.Estimate;
 import org.rumbench.analysis.Headlines;
+import org.rumbench.analysis.Leaders;
 import org.rumbench.analysis.Metric;
 import org.rumbench.analysis.RunAnswer;
 import org.rumbench.report.draw.AnswerPicture;
 import org.rumbench.report.draw.RatioCard;
 import org.rumbench.report.draw.Table;
+import org.rumbench.report.draw.Text;
 
 /// The first screen's cards for designs that have baselines and several points: a ratio for each design and point.
 final class BaselineCards {
@@ -30,21 +33,20 @@ final class BaselineCards {
       List<RatioCard.Row> rows = new ArrayList<>();
       Set<String> bases = new LinkedHashSet<>();
       for (CellSummary own : view.summaries()) {
-        baselineOf(view, own).ifPresent(baseline -> BaselineRatio.of(metric, own, baseline).ifPresent(ratio -> {
-          boolean isInDoubt = Stream.of(own, baseline).anyMatch(each -> !each.doubts(metric).isEmpty());
-          RatioCard.Row row = row(own.pointName() + ": " + own.design() + " / " + baseline.design(), ratio, isInDoubt);
-          String basis = ratio.isPaired() ? ratio.name() : ratio.kind();
-          rows.add(row);
-          table.row(own.name(), List.of(baseline.design(), metric.spec().heading(), row.text(), basis));
-          if (ratio.hasEnds()) {
-            bases.add(basis);
-          }
-        }));
+        CellSummary baseline = baselineOf(view, own).orElse(null);
+        if (baseline == null || own.estimate(metric).isEmpty() || baseline.estimate(metric).isEmpty()) {
+          continue;
+        }
+        Optional<Estimate> ratio = BaselineRatio.of(metric, own, baseline);
+        RatioCard.Row row = row(metric, own, baseline, ratio);
+        String basis = ratio.map(each -> basis(each, own)).orElse("");
+        rows.add(row);
+        table.row(own.name(), List.of(baseline.design(), metric.spec().heading(), row.text(), basis));
+        ratio.filter(Estimate::hasEnds).ifPresent(_ -> bases.add(basis));
       }
       if (!rows.isEmpty()) {
-        boolean isModelled = metric.isTimed() && view.summaries().getFirst().shown().isSimulated();
-        cards.put(metric, new RatioCard(Headlines.title(metric),
-            (isModelled ? "modelled " : "") + "ratio · bold: decided" + (metric.isMoreBetter() ? " · higher is better" : ""),
+        cards.put(metric, new RatioCard(Headlines.title(metric) + ", ratio",
+            AnswerCards.unit(view, metric) + " · bold: decided",
             "Whiskers are the " + String.join(" or the ", bases) + ".", rows));
       }
     }
@@ -56,10 +58,25 @@ final class BaselineCards {
     return view.at(own.sweep()).stream().filter(each -> each.design().equals(baseline)).findFirst();
   }
 
-  private static RatioCard.Row row(String name, Estimate ratio, boolean isInDoubt) {
-    double low = Objects.requireNonNullElse(ratio.low(), ratio.median());
-    double high = Objects.requireNonNullElse(ratio.high(), ratio.median());
-    return new RatioCard.Row(name, ratio.median(), low, high, AnswerCards.withEnds(ratio) + (isInDoubt ? "*" : ""),
-        ratio.isInterval() && !isInDoubt && (low > 1 || high < 1));
+  private static String basis(Estimate ratio, CellSummary own) {
+    if (ratio.isPaired()) {
+      return ratio.name();
+    }
+    return ratio.hasEnds() || own.cells().size() == 1 ? ratio.kind() : "too few repeats without a warning";
+  }
+
+  /// Without a ratio, as against a baseline of 0, it has both values.
+  private static RatioCard.Row row(Metric metric, CellSummary own, CellSummary baseline, Optional<Estimate> ratio) {
+    String name = own.pointName() + ": " + own.design() + " / " + baseline.design();
+    String flag = Stream.of(own, baseline).anyMatch(each -> !each.doubts(metric).isEmpty()) ? "*" : "";
+    return ratio.map(each -> {
+      double low = Objects.requireNonNullElse(each.low(), each.median());
+      double high = Objects.requireNonNullElse(each.high(), each.median());
+      boolean isComparable = each.isPaired() || Leaders.obstacle(metric, List.of(own, baseline)).isEmpty();
+      return new RatioCard.Row(name, each.median(), low, high, AnswerCards.withEnds(each) + flag,
+          each.isInterval() && isComparable && flag.isEmpty() && (low > 1 || high < 1));
+    }).orElseGet(() -> new RatioCard.Row(name, Double.NaN, 1, 1, Stream.of(own, baseline)
+        .map(each -> Text.number(each.estimate(metric).orElseThrow().median()))
+        .collect(Collectors.joining(" against ", "", flag)), false));
   }
 }

@@ -85,7 +85,7 @@ final class LatencySection {
     String what = (kind == LatencyKind.PROBE
         ? operation.replace("REPLICA_", "") + " at the replica"
         : operation + ", " + kind.name().toLowerCase(Locale.ROOT) + " time") + ", phase " + phase
-        + (point.isEmpty() ? "" : ", " + View.name(point));
+        + (point.isEmpty() ? "" : ", " + view.label(point));
     LineChart chart = new LineChart("Percentile curves of " + what, new LineChart.Axis("percentile, %", nines(series), false,
         LineChart.Points.EXACT, "percentile"), what.split(", phase ", 2)[0] + ", ms (log)", true, series);
     choice.add(what, view.figures().wide("Percentiles of " + what, legend, chart, table));

@@ -140,7 +140,7 @@ public final class ReportPage {
             + "and end at the last percentile with ten samples beyond it; the data table has the maximum.")
         + latency));
     body.append(showsTimings ? amplification(view) : "");
-    body.append(Page.section("time", "Over time", false, TimeSection.html(view)));
+    body.append(Page.section("time", "Over time", false, showsTimings ? TimeSection.html(view) : ""));
     body.append(FlameSection.html(run));
     body.append(Page.section("outcomes", "Errors", false, PhaseTables.html(view)));
     body.append(Page.section("floor", "Floor", false, !showsTimings ? "" : Page.paragraph("note",

@@ -226,14 +226,14 @@ final class SummarySection {
       if (pairs.stream().allMatch(pair -> pair.verdict() == Comparison.Verdict.CANNOT_DECIDE)) {
         continue;
       }
-      Table table = new Table("Throughput in the max phase compared " + View.name(point),
+      Table table = new Table("Throughput in the max phase compared " + view.label(point),
           List.of("pair", "ratio of medians", "p, corrected", "verdict"));
       for (Comparison.Pair pair : pairs) {
         Double p = pair.correctedPValue();
         table.row(pair.second() + " over " + pair.first(),
             List.of(Text.number(pair.medianRatio()) + " ×", p == null ? "–" : Text.number(p), pair.words()));
       }
-      html.append(Page.folded("Pairwise comparison " + View.name(point), table.unfolded()));
+      html.append(Page.folded("Pairwise comparison " + view.label(point), table.unfolded()));
     }
     return html.toString();
   }

@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import org.rumbench.analysis.CellSummary;
 import org.rumbench.analysis.Estimate;
 import org.rumbench.analysis.Headlines;
@@ -18,6 +19,7 @@ import org.rumbench.report.draw.Palette;
 import org.rumbench.report.draw.Scale;
 import org.rumbench.report.draw.Table;
 import org.rumbench.report.draw.Text;
+import org.rumbench.result.Goal;
 import org.rumbench.result.MarkKind;
 
 /// One metric over one swept option: a line for each design and, if more options are swept, for each point of the
@@ -45,7 +47,7 @@ record SweepCurve(Metric metric, LineChart.Axis axis, List<LineChart.Series> ser
     List<SortedMap<String, String>> variants = others(view, key);
     for (String design : view.designs()) {
       for (SortedMap<String, String> others : variants) {
-        String name = design + (others.isEmpty() ? "" : " (" + View.name(others) + ")");
+        String name = design + (others.isEmpty() ? "" : " (" + words(others) + ")");
         List<LineChart.Point> points = new ArrayList<>();
         List<LineChart.Point> forecasts = new ArrayList<>();
         for (String value : values) {
@@ -84,6 +86,12 @@ record SweepCurve(Metric metric, LineChart.Axis axis, List<LineChart.Series> ser
         ? Optional.empty()
         : Optional.of(new SweepCurve(metric,
             new LineChart.Axis(Units.plain(key), positions.ticks, positions.isLog, points, "none"), series, legend, table));
+  }
+
+  private static String words(SortedMap<String, String> settings) {
+    return settings.entrySet().stream()
+        .map(each -> (each.getKey().equals(Goal.POINT) ? "" : Units.plain(each.getKey()) + " ") + each.getValue())
+        .collect(Collectors.joining(", "));
   }
 
   private static void add(List<LineChart.Series> series, List<Figures.Key> legend, String name, String style,

@@ -39,7 +39,7 @@ final class TimeSection {
     }
     TimeChart.Axes axes = TimeChart.Axes.of(wholes, events);
     Choice choice = new Choice("time", "Point");
-    view.points().forEach(point -> choice.add(View.name(point), html(view, view.at(point), axes)));
+    view.points().forEach(point -> choice.add(view.label(point), html(view, view.at(point), axes)));
     return choice.html();
   }
 
@@ -57,7 +57,8 @@ final class TimeSection {
       List<Figures.Key> legend = WarningLegend.append(
           cell.phase(Phase.WARM_UP).isPresent() ? LEGEND : LEGEND.subList(0, LEGEND.size() - 1),
           List.of(WarningLegend.shownRepeat(summary)), WarningLegend.timedMetrics(view));
-      html.append(view.figures().half(summary.name() + ", repeat " + cell.repeat(),
+      html.append(view.figures().half(
+          summary.name() + ", repeat " + cell.repeat() + ". Throughput, latency and background work over time",
           Svg.design(view.style(summary.design())), legend, chart, view.isLarge() ? null : table(rows, cell)));
     }
     html.append("</div>\n");

@@ -2,7 +2,6 @@ package org.rumbench.report;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.SortedMap;
 import org.rumbench.analysis.CellSummary;
@@ -21,7 +20,7 @@ import org.rumbench.result.Goal;
 final class TradeSection {
   private record Trade(Metric x, Metric y) {
     String name() {
-      return y.title() + " over " + x.title().toLowerCase(Locale.ROOT);
+      return Headlines.title(y) + " over " + Headlines.noun(x);
     }
   }
 
@@ -40,7 +39,9 @@ final class TradeSection {
     }
     Choice choice = new Choice("trade", "Trade-off");
     for (Trade trade : TRADES) {
-      figure(view, choice, new Trade(Headlines.shown(view.run(), trade.x()), trade.y()));
+      if (view.run().experiment().showsTimings() || !trade.y().isTimed()) {
+        figure(view, choice, new Trade(Headlines.shown(view.run(), trade.x()), trade.y()));
+      }
     }
     return choice.html();
   }
@@ -64,7 +65,7 @@ final class TradeSection {
           points.add(new LineChart.Point(x.get().median(), y.get().median(), y.get().low(), y.get().high(),
               String.join(", ", point.values())));
           largest = Math.max(largest, x.get().median());
-          table.row(design, List.of(View.name(point), Text.number(x.get().median()), Text.number(y.get().median())));
+          table.row(design, List.of(view.label(point), Text.number(x.get().median()), Text.number(y.get().median())));
         }
       }
       if (!points.isEmpty()) {
@@ -78,8 +79,7 @@ final class TradeSection {
     }
     LineChart chart = new LineChart(trade.name(), new LineChart.Axis(axisTitle(trade.x()),
         Scale.linear(largest, 0, 1).ticks(), false, LineChart.Points.EXACT, "value"), axisTitle(trade.y()), false, series);
-    choice.add(trade.name(), view.figures().wide(trade.name() + ", " + trade.y().unit()
-        + (isCurve ? "; points in the order of the sweep" : ""),
+    choice.add(trade.name(), view.figures().wide(trade.name() + (isCurve ? "; points in the order of the sweep" : ""),
         WarningLegend.append(legend, view.summaries(), List.of(trade.x(), trade.y())), chart, table));
   }
 

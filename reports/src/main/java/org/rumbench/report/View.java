@@ -85,7 +85,12 @@ record View(
     return summaries.stream().filter(summary -> summary.sweep().equals(point)).toList();
   }
 
-  /// Name of a sweep point; empty without a sweep.
+  /// A sweep point in words; empty without a sweep.
+  String label(SortedMap<String, String> point) {
+    return at(point).getFirst().pointName();
+  }
+
+  /// The settings of a sweep point; empty without a sweep.
   static String name(SortedMap<String, String> point) {
     return point.entrySet().stream().map(entry -> entry.getKey() + " = " + entry.getValue())
         .collect(Collectors.joining(", "));

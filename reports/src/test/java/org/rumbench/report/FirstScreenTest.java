@@ -39,7 +39,7 @@ class FirstScreenTest {
         new RunRecord(1, "tour", run.provenance(), tour, run.floor(), run.cells(), ""), stored.timeline(), Map.of());
 
     assertThat(Pattern.compile("<section id=\"([a-z]+)").matcher(page).results().map(found -> found.group(1)))
-        .startsWith("answer", "amplification").doesNotContain("latency", "floor");
-    assertThat(page).doesNotContain("Throughput and latency. Median");
+        .startsWith("answer", "amplification").doesNotContain("latency", "time", "floor");
+    assertThat(page).doesNotContain("Throughput and latency. Median", "Throughput over");
   }
 }

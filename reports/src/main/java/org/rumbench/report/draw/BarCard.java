@@ -60,7 +60,7 @@ public record BarCard(String title, String unit, double nameWidth, List<Bar> bar
 
   @Override
   public Svg drawForPrint(double width) {
-    return Room.of(width, nameWidth, bars).withAxis(draw(width, height()), heading());
+    return Room.of(width, nameWidth, bars).withAxis(draw(width, height()), heading(), bars);
   }
 
   @Override
@@ -87,9 +87,10 @@ public record BarCard(String title, String unit, double nameWidth, List<Bar> bar
       return bars.mapToDouble(Bar::end).filter(value -> !Double.isNaN(value)).max().orElse(0);
     }
 
-    Svg withAxis(Svg bars, String title) {
+    Svg withAxis(Svg drawn, String title, List<Bar> bars) {
       Scale scale = Scale.between(0, largest, names, width - values);
-      return bars.aboveAxis(scale, scale.ticks(), title);
+      String cut = longest(bars.stream()) > largest ? " · » is cut short" : "";
+      return drawn.aboveAxis(scale, scale.ticks(), title + cut);
     }
 
     private double length(double value) {

@@ -37,7 +37,7 @@ public record PairCard(String title, String unit, List<String> points, List<Pair
 
   @Override
   public Svg drawForPrint(double width) {
-    return room(width).withAxis(draw(width, height()), heading());
+    return room(width).withAxis(draw(width, height()), heading(), bars());
   }
 
   @Override
@@ -47,7 +47,10 @@ public record PairCard(String title, String unit, List<String> points, List<Pair
   }
 
   private BarCard.Room room(double width) {
-    return BarCard.Room.of(
-        width, BarCard.DESIGN, pairs.stream().flatMap(pair -> Stream.of(pair.before, pair.after)).toList());
+    return BarCard.Room.of(width, BarCard.DESIGN, bars());
+  }
+
+  private List<BarCard.Bar> bars() {
+    return pairs.stream().flatMap(pair -> Stream.of(pair.before, pair.after)).toList();
   }
 }

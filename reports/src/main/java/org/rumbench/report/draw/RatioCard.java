@@ -20,6 +20,7 @@ public record RatioCard(String title, String unit, String whiskers, List<Row> ro
 
   /// One ratio.
   ///
+  /// @param ratio     NaN if there is none
   /// @param low       lower end of its interval; the ratio itself without one
   /// @param text      the three numbers as they are written
   /// @param isDecided whether it is drawn solid
@@ -84,9 +85,11 @@ public record RatioCard(String title, String unit, String whiskers, List<Row> ro
       String style = row.isDecided ? "ratio decided" : "ratio";
       svg.label("name" + weight, 0, i * rowHeight() + 11, "start", Text.fitted(row.name, width))
           .line("base", axis.x(1), y - LINE / 2, axis.x(1), y + LINE / 2)
-          .line(style, axis.x(row.low), y, axis.x(row.high), y)
-          .circle(style, axis.x(row.ratio), y, 3.5, row.name + ": " + row.text)
           .label(row.isDecided ? "entry first" : "axis", width, y + 4, "end", row.text);
+      if (!Double.isNaN(row.ratio)) {
+        svg.line(style, axis.x(row.low), y, axis.x(row.high), y)
+            .circle(style, axis.x(row.ratio), y, 3.5, row.name + ": " + row.text);
+      }
     }
     return svg;
   }

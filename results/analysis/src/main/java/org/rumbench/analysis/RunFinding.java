@@ -39,8 +39,9 @@ public final class RunFinding {
   private final List<Metric> metrics;
   private final Leaders leaders;
 
-  /// At least two designs or points, from the lowest in a metric to the highest.
-  private record Contrast(Metric metric, List<CellSummary> sorted) {
+  /// At least two designs or points, from the lowest in a metric to the highest. Those with a value of 0 have no ratio,
+  /// and are left out; `hasAll` is then false.
+  private record Contrast(Metric metric, List<CellSummary> sorted, boolean hasAll) {
     CellSummary low() {
       return sorted.getFirst();
     }
@@ -60,7 +61,7 @@ public final class RunFinding {
     String words() {
       String times = String.format(Locale.ROOT, ratio() < 10 ? "%.1f times" : "%,.0f times", ratio());
       boolean isOfWrites = metric.equals(Metric.ENGINE_WRITE);
-      if (sorted.size() == 2 || metric.isTimed() || metric.spec().direction() != Direction.LOWER) {
+      if (!hasAll || sorted.size() == 2 || metric.isTimed() || metric.spec().direction() != Direction.LOWER) {
         return name(high(), metric)
             + (isOfWrites ? " wrote " + times + " as much as " : " had " + times + " the " + Headlines.noun(metric) + " of ")
             + name(low(), metric);
@@ -222,8 +223,10 @@ public final class RunFinding {
   private Optional<Contrast> contrast(Metric metric) {
     Comparator<CellSummary> order = Comparator.comparingDouble(summary -> value(summary, metric));
     return points.stream()
-        .map(group -> group.stream().filter(summary -> value(summary, metric) > 0).sorted(order).toList())
-        .filter(group -> group.size() > 1).map(group -> new Contrast(metric, group))
+        .map(group -> new Contrast(metric,
+            group.stream().filter(summary -> value(summary, metric) > 0).sorted(order).toList(),
+            group.stream().noneMatch(summary -> value(summary, metric) == 0)))
+        .filter(contrast -> contrast.sorted.size() > 1)
         .max(Comparator.comparing(Contrast::isFreeOfDoubt).thenComparingDouble(Contrast::ratio))
         .filter(contrast -> contrast.ratio() >= NOTABLE);
   }

@@ -36,6 +36,6 @@ class BaselineRatioTest {
 
     assertThat(Units.number(ofMedians)).as("the two estimators differ here").isNotEqualTo(Units.number(ofGoal.median()));
     assertThat(BaselineRatio.of(Metric.MAX_THROUGHPUT, both.getFirst(), both.getLast())).contains(ofGoal);
-    assertThat(RunAnswer.of(run, List.of()).sentence()).contains("had " + Units.number(ofGoal.median()) + " times");
+    assertThat(RunAnswer.of(run, List.of()).sentence()).contains("had " + Units.number(ofGoal.median()));
   }
 }

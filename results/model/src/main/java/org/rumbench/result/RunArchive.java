@@ -63,14 +63,31 @@ public final class RunArchive {
   }
 
   /// The same with `extras`, by their names in the archive. They replace files of the run that have these names.
-  public static void pack(Path run, Path archive, boolean mergesIntervals, Map<String, Path> extras) throws IOException {
+  public static void pack(Path run, Path archive, boolean mergesIntervals, Map<String, Path> extras)
+      throws IOException {
+    SortedMap<String, Path> files = filesOf(run);
+    files.putAll(extras);
+    write(files, archive, mergesIntervals);
+  }
+
+  /// Writes an archive for the public, without subdirectories and hidden files, which a run itself does not have.
+  public static void packTopLevel(Path run, Path archive) throws IOException {
+    SortedMap<String, Path> files = filesOf(run);
+    files.keySet().removeIf(name -> name.startsWith(".") || name.contains("/"));
+    write(files, archive, false);
+  }
+
+  private static SortedMap<String, Path> filesOf(Path run) throws IOException {
     SortedMap<String, Path> files = new TreeMap<>();
     try (Stream<Path> all = Files.walk(run)) {
       all.filter(file -> Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS) && !isArchive(file)
           && Stream.of(RunStore.REPORT_FILE, RunStore.PERCENTILES_FILE, RunStore.EVENTS_FILE).noneMatch(file::endsWith))
           .forEach(file -> files.put(run.relativize(file).toString(), file));
     }
-    files.putAll(extras);
+    return files;
+  }
+
+  private static void write(Map<String, Path> files, Path archive, boolean mergesIntervals) throws IOException {
     Path draft = archive.resolveSibling("." + archive.getFileName() + ".draft");
     try {
       try (ZipOutputStream zip = new ZipOutputStream(new BufferedOutputStream(Files.newOutputStream(draft)))) {

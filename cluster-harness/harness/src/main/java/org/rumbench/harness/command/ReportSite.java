@@ -110,7 +110,7 @@ final class ReportSite {
   }
 
   private static void writeRun(StoredRun run, List<StudyView> studies, Path archive) throws IOException {
-    RunArchive.pack(run.directory().toRealPath(), archive);
+    RunArchive.packTopLevel(run.directory().toRealPath(), archive);
     try (DirectoryStream<Path> flames = Files.newDirectoryStream(run.directory(), "*.flame.html")) {
       for (Path flame : flames) {
         if (Files.isRegularFile(flame, LinkOption.NOFOLLOW_LINKS)) {

@@ -14,6 +14,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.rumbench.analysis.CellSummary;
 import org.rumbench.analysis.Headlines;
+import org.rumbench.analysis.MedianInterval;
 import org.rumbench.analysis.Metric;
 import org.rumbench.analysis.Units;
 import org.rumbench.analysis.Warnings;
@@ -65,7 +66,8 @@ public final class SummaryTable {
       new Column("per key", Metric.MEMORY_PER_KEY, "indexes, filters and key directory"));
   private static final List<Metric> OMITTED_IF_ZERO = List.of(Metric.STALE_READS, Metric.READ_BEFORE_WRITE);
   private static final List<String> PHASE_HEADER =
-      List.of("op/s", "read p50", "p99", "p99.9", "max", "update p50", "p99", "p99.9", "max");
+      List.of("op/s", "read p50", "read p99", "read p99.9", "read max", "update p50", "update p99", "update p99.9",
+          "update max");
   private static final String FLOOR = "floor";
 
   private final RunRecord run;
@@ -175,9 +177,11 @@ public final class SummaryTable {
     return summary.estimate(metric).map(estimate -> {
       Double low = estimate.low();
       Double high = estimate.high();
-      bases.add(estimate.kind());
+      int repeats = summary.cells().size();
+      bases.add(estimate.hasEnds() ? estimate.name() : "");
       return format(metric, estimate.median())
           + (low == null || high == null ? "" : " (" + format(metric, low) + " to " + format(metric, high) + ")")
+          + (estimate.count() < repeats ? " [" + estimate.count() + " of " + repeats + "]" : "")
           + (summary.doubts(metric).isEmpty() ? " " : "*");
     }).orElse("- ");
   }
@@ -222,10 +226,18 @@ public final class SummaryTable {
     StringBuilder text = new StringBuilder(bases.isEmpty()
         ? TextTable.render(rows, nameColumns)
         : TextTable.renderWithin(RunText.COLUMNS, rows, nameColumns)
-            + RunText.wrap("medians, with the " + String.join(" or ", bases) + "; summary.csv has each repeat"));
+            + RunText.wrap(basis()));
     cellsByWarning.forEach((kind, cells) -> text.append(RunText.wrap(
-        (Warnings.isDoubt(kind) && kind != MarkKind.OVERLOADED ? "* " : "") + kind + ": " + String.join(", ", cells))));
+        (Warnings.isDoubt(kind) && (kind != MarkKind.OVERLOADED || !bases.isEmpty()) ? "* " : "") + kind + ": "
+            + String.join(", ", cells))));
     return text + (isBrief ? "" : RunText.wrap(String.join("; ", notes)));
+  }
+
+  private String basis() {
+    String ends = bases.stream().filter(each -> !each.isEmpty()).collect(Collectors.joining(" or "));
+    return "medians of the repeats" + (ends.isEmpty() ? "" : ", with their " + ends)
+        + (bases.contains("range") ? "; fewer than " + MedianInterval.FEWEST + " give only a range" : "")
+        + "; summary.csv has each repeat";
   }
 
   /// A response time with its unit.

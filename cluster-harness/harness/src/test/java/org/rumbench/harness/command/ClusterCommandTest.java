@@ -84,6 +84,7 @@ class ClusterCommandTest {
   /// Times apart, which may change with the bytes that are sent.
   @ParameterizedTest
   @CsvSource(delimiter = '|', textBlock = """
+      prompt.md | 3 nodes with engine leveled are up; N=3 R=2 W=2 | --nodes 3
       prompt.md | 5 nodes with engine leveled are up; N=3 R=2 W=2 |
       prompt.md | 3 nodes with engine leveled are up; N=3 R=1 W=1 | \
       --nodes 3 --read-quorum 1 --write-quorum 1 --versions dotted-version-vectors

@@ -6,6 +6,7 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Path;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -23,5 +24,12 @@ class PluginsOptionTest {
 
     assertThat(RumbenchCommand.execute(new PrintWriter(told, true), arguments)).isEqualTo(UserException.BAD_INPUT);
     assertThat(told.toString()).hasLineCount(1).contains(missing + " does not exist");
+  }
+
+  @Test
+  void anEmptyEntryIsNotTheWorkingDirectory() {
+    StringWriter told = new StringWriter();
+    assertThat(RumbenchCommand.execute(new PrintWriter(told, true), "engines", "--plugins", "")).isEqualTo(UserException.BAD_INPUT);
+    assertThat(told.toString()).contains("empty entry");
   }
 }

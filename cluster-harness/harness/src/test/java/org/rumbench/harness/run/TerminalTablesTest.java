@@ -50,7 +50,7 @@ class TerminalTablesTest {
   void repeatsAreOneRowWithItsInterval() throws IOException {
     String table = SummaryTable.render(run(7, false), true);
     assertThat(line(table, "leveled ")).containsPattern("[0-9,]+ \\([0-9,]+ to [0-9,]+\\)");
-    assertThat(table).contains("98.4 % interval of 7 repeats").doesNotContainPattern("(?m)^leveled_r");
+    assertThat(table).contains("with their 98.4 % interval").doesNotContainPattern("(?m)^leveled_r");
     assertThat(table.lines()).allMatch(line -> line.length() <= RunText.COLUMNS);
   }
 
