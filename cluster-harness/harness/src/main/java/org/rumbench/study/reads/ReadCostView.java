@@ -75,11 +75,18 @@ record ReadCostView(List<String> designs, List<CellSummary> summaries) {
   }
 
   private String obstacles() {
-    Map<String, List<String>> points = new LinkedHashMap<>();
-    summaries.forEach(each -> obstacle(each).ifPresent(
-        why -> points.computeIfAbsent(each.design() + " " + why, _ -> new ArrayList<>()).add(each.pointName())));
-    return points.entrySet().stream()
-        .map(each -> " " + each.getKey() + " with " + String.join(", ", each.getValue()) + ".")
+    Map<String, List<String>> affected = new LinkedHashMap<>();
+    for (String design : designs) {
+      Map<String, List<String>> points = new LinkedHashMap<>();
+      summaries.stream().filter(each -> each.design().equals(design)).forEach(each -> obstacle(each).ifPresent(
+          why -> points.computeIfAbsent(why, _ -> new ArrayList<>()).add(each.pointName())));
+      points.forEach((why, names) -> affected
+          .computeIfAbsent(" With " + String.join(" and ", names) + ", {} " + why + ".", _ -> new ArrayList<>())
+          .add(design));
+    }
+    return affected.entrySet().stream()
+        .map(each -> each.getKey().replace(
+            "{}", (each.getValue().size() > 1 ? "each of " : "") + String.join(", ", each.getValue())))
         .collect(Collectors.joining());
   }
 

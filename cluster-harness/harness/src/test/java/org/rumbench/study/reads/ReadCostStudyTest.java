@@ -39,7 +39,7 @@ final class ReadCostStudyTest {
         assertThat(Metric.SCAN_FILE_READS.of(cell).orElseThrow()).isBetween(80.0, 110.0);
       }
     }
-    assertThat(run.view().finding()).contains("differ most at scans-of-100, where wisckey makes");
+    assertThat(run.view().finding()).contains("differ most with scans of 100 rows, where wisckey makes");
     assertThat(run.blocks(StudyView.Grid.class).getFirst().rows().getFirst().tiles())
         .map(StudyView.Tile::design).containsExactly("leveled", "");
   }
