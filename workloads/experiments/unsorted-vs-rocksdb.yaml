@@ -11,8 +11,8 @@ description: >
   point overwrite defers GC. Lower paced.rate if either side falls behind. Loading involves no GC. RocksDB's bytes come
   from its tickers, Rumbench's from the ledger. The two cold scans differ only in prefetching. The in-memory store is
   compared with the memory-mapped Bitcask beneath it; at the last point its data are four times its memory. RocksDB's
-  throughput includes the cost of its Java binding, which docs/external.md quantifies, and of computing the CRC32C
-  of its WAL in software.
+  throughput includes the cost of its Java binding, which docs/internals/external.md quantifies, and of computing
+  the CRC32C of its WAL in software.
 answer: {metrics: [max-throughput]}
 designs: [bitcask, wisckey, memory, rocksdb-leveled, rocksdb-blobdb]
 against: {bitcask: rocksdb-leveled, wisckey: rocksdb-blobdb, memory: bitcask}

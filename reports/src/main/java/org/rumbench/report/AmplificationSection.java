@@ -122,7 +122,8 @@ final class AmplificationSection {
     String name = layer.name().toLowerCase(Locale.ROOT) + ", " + (point.equals(Phase.WARM_UP) ? "equal work" : point);
     BarChart chart = new BarChart("Write amplification by purpose, " + name, "bytes written per client byte accepted", bars);
     choice.add(name, view.figures().wide("Write amplification by purpose: " + name
-        + (view.run().experiment().repeats() > 1 ? ". First complete repeat of each cell." : ""), legend, chart, table));
+        + (view.run().experiment().repeats() > 1 ? ". First complete repeat of each cell." : ""), legend, chart,
+        table));
   }
 
   private static List<PurposeRatio> ordered(List<PurposeRatio> purposes) {

@@ -60,7 +60,8 @@ final class AnswerSection {
         Headlines.of(view.run()).stream().filter(metric -> !answer.metrics().contains(metric)).toList(), answer.comparison());
     Stream.of(cards, others).forEach(each -> each.cards().forEach((metric, card) -> view.figures().keep(
         "card " + metric.key(), WarningLegend.append(each.legend(), view.summaries(), List.of(metric)), card)));
-    ratios.ifPresent(each -> each.picture().cards().forEach(card -> view.figures().keep(card.title(), List.of(), card)));
+    ratios.ifPresent(each -> each.picture().cards()
+        .forEach(card -> view.figures().keep(card.title(), List.of(), card)));
     return "<section id=\"answer\">\n" + text(answer)
         + ratios.map(each -> view.figures().plain(List.of(), each.picture()::draw, each.table())).orElse("")
         + figure + Page.paragraph("note", String.join(" ", notes)) + template

@@ -73,7 +73,8 @@ public final class IndexPage {
     String place = "./" + Text.escape(EnvironmentSection.link(result.directory));
     return (question.equals(result.heading) ? "" : "<h3>" + Text.escape(question) + "</h3>\n")
         + AnswerSection.overview(view, RunAnswer.of(run, result.studies))
-        + "<p class=\"note\"><a href=\"" + place + "/" + RunStore.REPORT_FILE + "\">Full report</a> · <a href=\"" + place
+        + "<p class=\"note\"><a href=\"" + place + "/" + RunStore.REPORT_FILE + "\">Full report</a> · <a href=\""
+        + place
         + "/" + Text.escape(EnvironmentSection.link(result.directory)) + RunArchive.SUFFIX + "\">Raw data</a>"
         + Text.escape(origin(run)) + "</p>\n";
   }

@@ -116,7 +116,8 @@ public final class ReportPage {
     return "Values are medians of " + repeats(run) + " repeats. Whiskers are "
         + (run.experiment().repeats() < MedianInterval.FEWEST
             ? "their range."
-            : "a confidence interval of at least 95 %, or the range where fewer than " + MedianInterval.FEWEST + " count.");
+            : "a confidence interval of at least 95 %, or the range where fewer than " + MedianInterval.FEWEST
+                + " count.");
   }
 
   private static String render(View view, List<StudyView> studies, String departures, String files) {

@@ -202,7 +202,8 @@ final class SummarySection {
     int count = 0;
     for (Cell cell : view.run().cells()) {
       for (Mark mark : Warnings.shown(view.run(), cell)) {
-        table.row(cell.id(), List.of(name(mark.kind()), mark.reason().replace("rate of phase ", "throughput of phase ")));
+        table.row(cell.id(), List.of(name(mark.kind()),
+            mark.reason().replace("rate of phase ", "throughput of phase ")));
         count++;
       }
     }

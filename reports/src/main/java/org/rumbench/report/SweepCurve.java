@@ -85,7 +85,8 @@ record SweepCurve(Metric metric, LineChart.Axis axis, List<LineChart.Series> ser
     return series.isEmpty()
         ? Optional.empty()
         : Optional.of(new SweepCurve(metric,
-            new LineChart.Axis(Units.plain(key), positions.ticks, positions.isLog, points, "none"), series, legend, table));
+            new LineChart.Axis(Units.plain(key), positions.ticks, positions.isLog, points, "none"), series, legend,
+            table));
   }
 
   private static String words(SortedMap<String, String> settings) {

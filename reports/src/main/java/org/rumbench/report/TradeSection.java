@@ -78,7 +78,8 @@ final class TradeSection {
       return;
     }
     LineChart chart = new LineChart(trade.name(), new LineChart.Axis(axisTitle(trade.x()),
-        Scale.linear(largest, 0, 1).ticks(), false, LineChart.Points.EXACT, "value"), axisTitle(trade.y()), false, series);
+        Scale.linear(largest, 0, 1).ticks(), false, LineChart.Points.EXACT, "value"), axisTitle(trade.y()), false,
+        series);
     choice.add(trade.name(), view.figures().wide(trade.name() + (isCurve ? "; points in the order of the sweep" : ""),
         WarningLegend.append(legend, view.summaries(), List.of(trade.x(), trade.y())), chart, table));
   }

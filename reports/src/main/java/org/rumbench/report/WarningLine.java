@@ -28,7 +28,8 @@ final class WarningLine {
     return all.length() <= MAX_OPEN_LENGTH
         ? all
         : warnings.stream().map(WarningLine::topic).distinct()
-            .collect(Collectors.joining(" · ", warnings.size() == 1 ? "Warning: " : warnings.size() + " warnings: ", ""));
+            .collect(Collectors.joining(" · ", warnings.size() == 1 ? "Warning: " : warnings.size() + " warnings: ",
+                ""));
   }
 
   /// The first clause.

@@ -60,7 +60,8 @@ class PaperFiguresTest {
     assertThat(files.get("card-engine-write.svg")).contains("class=\"tick\"").doesNotContain("class=\"card\"");
     assertThat(files.get("card-engine-write.txt")).contains("medians of 7 repeats. Whiskers are a confidence interval");
     assertThat(files.get("card-engine-write.csv"))
-        .startsWith("series,x,y,low,high\nleveled,," + writes.median() + "," + writes.low() + "," + writes.high() + "\n");
+        .startsWith("series,x,y,low,high\nleveled,," + writes.median() + "," + writes.low() + "," + writes.high()
+            + "\n");
     assertThat(files.keySet()).filteredOn(name -> name.endsWith(".svg") && !name.equals("first-screen.svg"))
         .allSatisfy(name -> assertThat(files).containsKeys(name.replace(".svg", ".csv"), name.replace(".svg", ".txt")));
   }

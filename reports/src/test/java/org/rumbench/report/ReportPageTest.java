@@ -110,7 +110,8 @@ final class ReportPageTest {
   @Test
   void answersOnTheFirstScreen() {
     String screen = quickstart.split("<template", 2)[0];
-    assertThat(screen).containsPattern("In this run bitcask.* wrote the least, .*tiered [0-9.]+ and leveled 3\\.\\d times")
+    assertThat(screen).containsPattern(
+        "In this run bitcask.* wrote the least, .*tiered [0-9.]+ and leveled 3\\.\\d times")
         .contains("For a ranking: rumbench run quickstart --set run.repeats=7")
         .contains("Overloaded, the offered rate was not sustained: latency of tiered.");
     for (String title : List.of("Throughput", "Read latency p99", "Update latency p99", "Write amplification",

@@ -22,7 +22,7 @@ public final class Figures {
   private final String timelineFile;
   private int count;
 
-  /// With `isLarge` the page has so many figures that narrow screens get the wide drawings, only smaller.
+  /// With `isLarge` the page has so many figures that narrow screens get the wide drawings, except the first.
   public Figures(boolean isLarge) {
     this(isLarge, "f");
   }
@@ -67,7 +67,9 @@ public final class Figures {
     Svg wide = Legend.above(drawing.draw(width), legend);
     keep(caption, width, legend, drawing);
     return "<figure" + (style.isEmpty() ? "" : " class=\"" + style + "\"") + ">\n<figcaption>" + Text.escape(caption)
-        + "</figcaption>\n" + (isLarge ? wide.inline(prefix + count++) + "\n" : drawings(wide, Legend.above(drawing.draw(NARROW), legend)))
+        + "</figcaption>\n" + (isLarge && count > 0
+            ? wide.inline(prefix + count++) + "\n"
+            : drawings(wide, Legend.above(drawing.draw(NARROW), legend)))
         + data(data) + "</figure>\n";
   }
 

@@ -24,7 +24,8 @@ import org.rumbench.result.TimelineRow;
 /// @param begins when each phase began: its seconds count from there
 /// @param axes   the ends of the axes
 public record TimeChart(
-    String label, List<TimelineRow> rows, List<Event> events, List<TimelineRow> whole, Map<String, Double> begins, Axes axes)
+    String label, List<TimelineRow> rows, List<Event> events, List<TimelineRow> whole, Map<String, Double> begins,
+    Axes axes)
     implements Chart {
   /// The ends of the axes, the same for charts that are compared by eye.
   ///

@@ -44,7 +44,8 @@ final class AnswerSentence {
     List<String> designs = summaries.stream().map(CellSummary::design).distinct().toList();
     boolean namesDesigns = kind == RunAnswer.Kind.DESIGNS && designs.size() <= RunFinding.MAX_NAMED
         && !designs.stream().allMatch(text::contains);
-    return text.isEmpty() ? "" : "In this run " + (namesDesigns ? "of " + RunFinding.list(designs) + ", " : "") + text + ".";
+    return text.isEmpty() ? "" : "In this run " + (namesDesigns ? "of " + RunFinding.list(designs) + ", " : "") + text
+        + ".";
   }
 
   /// The summaries with a value, by point.
@@ -97,7 +98,8 @@ final class AnswerSentence {
     byBest.entrySet().stream().sorted(Comparator.comparingInt(each -> -each.getValue().size())).forEachOrdered(each -> {
       boolean isRepeated = !parts.isEmpty() && !parts.getLast().startsWith("about");
       parts.add((isRepeated ? each.getKey().replaceFirst("^\\w+est ", "") : each.getKey())
-          + (each.getValue().size() == points.size() ? " " + everywhere(points) : " with " + RunFinding.list(each.getValue())));
+          + (each.getValue().size() == points.size() ? " " + everywhere(points)
+              : " with " + RunFinding.list(each.getValue())));
     });
     return points.size() < 2 ? Optional.empty() : Optional.of(noun(metric) + " was " + String.join(", ", parts)
         + (isNumber(quoted.getLast())
@@ -129,8 +131,10 @@ final class AnswerSentence {
       boolean needsScope = least.equals(most) && quoted.size() < points(metric).size();
       parts.add(design + " had " + range + " times " + (parts.isEmpty() ? "the " + noun(metric) : "that") + " of "
           + baseline
-          + (needsScope ? " with " + RunFinding.list(quoted.stream().map(pair -> pair.getFirst().pointName()).toList()) : "")
-          + (needsScope || quoted.size() == all.size() ? "" : " at the " + quoted.size() + " points without a warning"));
+          + (needsScope ? " with " + RunFinding.list(quoted.stream().map(pair -> pair.getFirst().pointName())
+              .toList()) : "")
+          + (needsScope || quoted.size() == all.size() ? ""
+              : " at the " + quoted.size() + " points without a warning"));
     });
     return Optional.of(String.join(", and ", parts)).filter(text -> !text.isEmpty());
   }

@@ -14,14 +14,13 @@ import org.rumbench.result.Goal;
 import org.rumbench.result.RunRecord;
 
 /// The words by which findings and charts name the points of a run: the experiment's labels, or else plain words.
-final class PointLabels {
+public final class PointLabels {
   private static final String NUMBER = "-?[0-9][0-9.]*";
 
   private PointLabels() {}
 
   /// By point. If two would get the same words, all keep their keys and values.
   static Map<SortedMap<String, String>, String> of(RunRecord run) {
-    Map<String, String> labels = Objects.requireNonNullElse(run.experiment().labels(), Map.of());
     List<SortedMap<String, String>> points = run.cells().stream().map(Cell::sweep).distinct().toList();
     Set<String> varying = points.stream()
         .flatMap(point -> point.entrySet().stream())
@@ -32,7 +31,7 @@ final class PointLabels {
     points.forEach(point -> words.put(point, point.entrySet().stream()
         .filter(each -> varying.contains(each.getKey()))
         .sorted(Comparator.comparing(each -> !each.getKey().equals(Goal.POINT)))
-        .map(each -> label(labels, each.getKey(), each.getValue()))
+        .map(each -> label(run, each.getKey(), each.getValue()))
         .collect(Collectors.joining(", "))));
     if (Set.copyOf(words.values()).size() < points.size()) {
       words.replaceAll((point, _) -> Cell.pointName(point));
@@ -40,7 +39,9 @@ final class PointLabels {
     return words;
   }
 
-  private static String label(Map<String, String> labels, String key, String value) {
+  /// The words for one swept value.
+  public static String label(RunRecord run, String key, String value) {
+    Map<String, String> labels = Objects.requireNonNullElse(run.experiment().labels(), Map.of());
     if (key.equals(Goal.POINT)) {
       return labels.getOrDefault(value, value);
     }

@@ -28,7 +28,7 @@ public final class RunFinding {
   /// A single run's tail latencies are not contrasted below this ratio.
   private static final double NOTABLE_TAIL = 2;
   private static final int MOST_CONTRASTS = 2;
-  /// A sentence names every design, up to this many.
+  /// A sentence names every design or point, up to this many.
   static final int MAX_NAMED = 5;
   private static final int LONGEST_LIST = 120;
   private static final List<Metric> STATED_FIRST = List.of(Metric.ENGINE_WRITE, Metric.MEMORY_PER_KEY);
@@ -63,7 +63,8 @@ public final class RunFinding {
       boolean isOfWrites = metric.equals(Metric.ENGINE_WRITE);
       if (!hasAll || sorted.size() == 2 || metric.isTimed() || metric.spec().direction() != Direction.LOWER) {
         return name(high(), metric)
-            + (isOfWrites ? " wrote " + times + " as much as " : " had " + times + " the " + Headlines.noun(metric) + " of ")
+            + (isOfWrites ? " wrote " + times + " as much as "
+                : " had " + times + " the " + Headlines.noun(metric) + " of ")
             + name(low(), metric);
       }
       List<String> least = sorted.stream()
@@ -71,7 +72,8 @@ public final class RunFinding {
           .map(each -> name(each, metric)).toList();
       int first = isOfWrites && sorted.size() <= MAX_NAMED ? least.size() : sorted.size() - 1;
       List<String> others = sorted.subList(first, sorted.size() - 1).stream()
-          .map(each -> String.format(Locale.ROOT, "%s %.1f", name(each, metric), value(each, metric) / value(low(), metric)))
+          .map(each -> String.format(Locale.ROOT, "%s %.1f", name(each, metric),
+              value(each, metric) / value(low(), metric)))
           .toList();
       return list(least) + (isOfWrites ? " wrote the least, " : " had the lowest " + Headlines.noun(metric) + ", ")
           + (others.isEmpty() ? "" : String.join(", ", others) + " ") + "and " + name(high(), metric) + " " + times
@@ -183,7 +185,9 @@ public final class RunFinding {
         warnings.add(designs.entrySet().stream().map(each -> {
           List<String> at = List.copyOf(affectedPoints.getOrDefault(each.getKey(), Set.of()));
           return each.getKey() + " of " + list(List.copyOf(each.getValue()))
-              + (at.isEmpty() || at.size() == points.size() ? "" : " with " + list(at));
+              + (at.isEmpty() || at.size() == points.size() ? ""
+                  : at.size() > MAX_NAMED ? " at " + at.size() + " of " + points.size() + " points"
+                      : " with " + list(at));
         }).collect(Collectors.joining("; ", Warnings.explanation(kind) + ": ", ".")));
       }
     }

@@ -24,17 +24,21 @@ class BaselineRatioTest {
   void theFindingQuotesTheRatioOfTheGoal(@TempDir Path root) throws IOException {
     List<String> designs = List.of("leveled", "tiered");
     RunRecord plain =
-        RunFixture.write(new RunStore(root), new RunFixture.Plan("r", 5, designs, "", List.of(), 7, 4, 150, "", "")).record();
+        RunFixture.write(new RunStore(root), new RunFixture.Plan("r", 5, designs, "", List.of(), 7, 4, 150, "", ""))
+            .record();
     Goal goal = new Goal("fast", null, null, null, null, GoalFigure.RATE, Phase.MAX, null, true, 1.0, null);
     RunRecord run = new RunRecord(1, "r", plain.provenance(), new Experiment("r", "", "", designs, List.of(), 7,
-        new TreeMap<>(Map.of("leveled", "tiered")), List.of(goal), null, new AnswerSpec(List.of("max-throughput"), null),
+        new TreeMap<>(Map.of("leveled", "tiered")), List.of(goal), null,
+        new AnswerSpec(List.of("max-throughput"), null),
         null, ""), plain.floor(), plain.cells(), "");
     List<CellSummary> both = CellSummary.of(run);
     Estimate ofGoal = Objects.requireNonNull(GoalRow.of(run).getFirst().ratio());
     double ofMedians =
-        RunFinding.value(both.getFirst(), Metric.MAX_THROUGHPUT) / RunFinding.value(both.getLast(), Metric.MAX_THROUGHPUT);
+        RunFinding.value(both.getFirst(), Metric.MAX_THROUGHPUT) / RunFinding.value(both.getLast(),
+            Metric.MAX_THROUGHPUT);
 
-    assertThat(Units.number(ofMedians)).as("the two estimators differ here").isNotEqualTo(Units.number(ofGoal.median()));
+    assertThat(Units.number(ofMedians)).as("the two estimators differ here")
+        .isNotEqualTo(Units.number(ofGoal.median()));
     assertThat(BaselineRatio.of(Metric.MAX_THROUGHPUT, both.getFirst(), both.getLast())).contains(ofGoal);
     assertThat(RunAnswer.of(run, List.of()).sentence()).contains("had " + Units.number(ofGoal.median()));
   }

@@ -107,7 +107,8 @@ final class PairedFindingTest {
     assertThat(rows).extracting(GoalRow::words).containsExactly("met", "met?");
     assertThat(Objects.requireNonNull(rows.getFirst().ratio()).median()).isCloseTo(2, within(1e-9));
     assertThat(rows.getFirst().warnings(asked)).isEqualTo("disturbed");
-    assertThat(RunAnswer.of(asked, List.of()).details()).contains("higher for leveled with new than for leveled with old");
+    assertThat(RunAnswer.of(asked, List.of()).details())
+        .contains("higher for leveled with new than for leveled with old");
   }
 
   @Test

@@ -23,12 +23,14 @@ class PointLabelsTest {
     List<String> designs = List.of("leveled", "bitcask");
     RunRecord run = RunFixture.write(new RunStore(Files.createTempDirectory(root, "runs")),
         new RunFixture.Plan("r", 5, designs, key, values, 1, 4, 150, "", "")).record();
-    return new RunRecord(1, "r", run.provenance(), new Experiment("r", "", "", designs, List.of(key), 1, null, null, null,
+    return new RunRecord(1, "r", run.provenance(),
+        new Experiment("r", "", "", designs, List.of(key), 1, null, null, null,
         null, new TreeMap<>(labels), null, null, ""), run.floor(), run.cells(), "");
   }
 
   private List<String> names(String key, Map<String, String> labels) throws IOException {
-    return CellSummary.of(run(key, List.of("100", "4000"), labels)).stream().map(CellSummary::pointName).distinct().toList();
+    return CellSummary.of(run(key, List.of("100", "4000"), labels)).stream().map(CellSummary::pointName).distinct()
+        .toList();
   }
 
   @Test
@@ -46,6 +48,7 @@ class PointLabelsTest {
   @Test
   void aFindingHasNoKey() throws IOException {
     RunRecord run = run("workload.valueBytes", List.of("100", "4000"), Map.of("workload.valueBytes", "values of {} B"));
-    assertThat(RunAnswer.of(run, List.of()).sentence()).contains("with values of 4,000 B").doesNotContain("valueBytes", "=");
+    assertThat(RunAnswer.of(run, List.of()).sentence()).contains("with values of 4,000 B")
+        .doesNotContain("valueBytes", "=");
   }
 }

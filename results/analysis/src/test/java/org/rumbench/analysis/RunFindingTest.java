@@ -74,7 +74,8 @@ class RunFindingTest {
         .contains("lowest for bitcask with 100 and 4000").doesNotContain("1000");
     assertThat(answer(designs, Goal.POINT, against, writes, cell -> cell.design().equals("bitcask")).sentence())
         .endsWith(" of tiered.").doesNotContain("*");
-    assertThat(answer(designs, Goal.POINT, against, writes, _ -> true).sentence()).containsPattern("had [0-9.]+\\* .* to [0-9.]+\\* ");
+    assertThat(answer(designs, Goal.POINT, against, writes, _ -> true).sentence())
+        .containsPattern("had [0-9.]+\\* .* to [0-9.]+\\* ");
   }
 
   @Test

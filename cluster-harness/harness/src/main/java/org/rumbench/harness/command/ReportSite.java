@@ -81,7 +81,8 @@ final class ReportSite {
     Path page = Home.present().manual().resolve("results.md");
     SequencedMap<String, String> headings = new LinkedHashMap<>();
     String heading = "";
-    for (MatchResult found : HEADING_OR_RUN.matcher(Files.exists(page) ? Files.readString(page) : "").results().toList()) {
+    for (MatchResult found : HEADING_OR_RUN.matcher(Files.exists(page) ? Files.readString(page) : "").results()
+        .toList()) {
       if (found.group(1) != null) {
         heading = found.group(1).replace("`", "");
       } else if (!heading.isEmpty() && names.contains("published/" + found.group(2))) {

@@ -43,7 +43,8 @@ public final class Plugins {
   /// Adds jars, and the jars of folders, separated as on a class path. [UserException] for what is neither.
   public static void add(String path) {
     for (String each : path.split(File.pathSeparator, -1)) {
-      UserException.require(!each.isBlank(), "plugins: '" + path + "' has an empty entry; name a jar or a folder of jars");
+      UserException.require(!each.isBlank(),
+          "plugins: '" + path + "' has an empty entry; name a jar or a folder of jars");
       Path place = Path.of(each.strip()).toAbsolutePath().normalize();
       if (!Files.exists(place)) {
         throw new UserException("plugins: " + place + " does not exist; name a jar or a folder of jars");

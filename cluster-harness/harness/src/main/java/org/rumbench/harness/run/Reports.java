@@ -28,6 +28,16 @@ public final class Reports {
     if (run.hasHistograms()) {
       texts.put(RunStore.PERCENTILES_FILE, DetailCsv.percentiles(run));
     }
+    // A superseded run has neither histograms nor files of events.
+    if (run.hasHistograms() || run.record().cells().stream().allMatch(cell -> cell.eventSums() == null)) {
+      writeEvents(run, directory);
+    }
+    for (Map.Entry<String, String> file : texts.entrySet()) {
+      Files.writeString(directory.resolve(file.getKey()), file.getValue());
+    }
+  }
+
+  private static void writeEvents(StoredRun run, Path directory) throws IOException {
     Path draft = directory.resolve("." + RunStore.EVENTS_FILE + ".draft");
     try {
       try (Writer events = Files.newBufferedWriter(draft)) {
@@ -36,9 +46,6 @@ public final class Reports {
       Files.move(draft, directory.resolve(RunStore.EVENTS_FILE), StandardCopyOption.ATOMIC_MOVE);
     } finally {
       Files.deleteIfExists(draft);
-    }
-    for (Map.Entry<String, String> file : texts.entrySet()) {
-      Files.writeString(directory.resolve(file.getKey()), file.getValue());
     }
   }
 

@@ -27,8 +27,8 @@ import org.rumbench.result.MarkKind;
 import org.rumbench.result.Phase;
 import org.rumbench.result.RunRecord;
 
-/// The core metrics of a run as tables for the terminal, one line per design and point: speed, other phases, and cost. A column
-/// that no cell has a value for is omitted.
+/// The core metrics of a run as tables for the terminal, one line per design and point: speed, other phases, and cost.
+/// A column that no cell has a value for is omitted.
 public final class SummaryTable {
   /// `meaning` may be empty.
   private record Column(String name, Metric metric, String meaning) {}

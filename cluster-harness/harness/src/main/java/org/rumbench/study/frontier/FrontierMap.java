@@ -9,12 +9,14 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.rumbench.analysis.CellSummary;
+import org.rumbench.analysis.PointLabels;
 import org.rumbench.analysis.StudyView;
 import org.rumbench.harness.plan.SpaceLadders;
 import org.rumbench.result.Goal;
+import org.rumbench.result.RunRecord;
 
 /// Who writes the least, as a grid: a column for each named point, and a row for each bound and swept value.
-record FrontierMap(List<CellSummary> summaries, List<Double> bounds) {
+record FrontierMap(RunRecord run, List<CellSummary> summaries, List<Double> bounds) {
   private static final String NO_FIT = "none fits";
 
   StudyView view(SpaceBound chosen) {
@@ -29,15 +31,15 @@ record FrontierMap(List<CellSummary> summaries, List<Double> bounds) {
             + "a design that would win, but exceeds the bound by up to 3 %. Space is per uncompressed live byte.")));
   }
 
-  private static String point(CellSummary summary) {
-    return summary.sweep().getOrDefault(Goal.POINT, "");
+  private String point(CellSummary summary) {
+    return PointLabels.label(run, Goal.POINT, summary.sweep().getOrDefault(Goal.POINT, ""));
   }
 
   /// What is swept besides the steps.
-  private static String variant(CellSummary summary) {
+  private String variant(CellSummary summary) {
     return summary.sweep().entrySet().stream()
         .filter(each -> !List.of(Goal.POINT, SpaceLadders.KEY).contains(each.getKey()))
-        .map(each -> ", " + each.getKey() + " " + each.getValue()).collect(Collectors.joining());
+        .map(each -> ", " + PointLabels.label(run, each.getKey(), each.getValue())).collect(Collectors.joining());
   }
 
   private Map<String, List<CellSummary>> by(Function<CellSummary, String> name) {
@@ -45,9 +47,9 @@ record FrontierMap(List<CellSummary> summaries, List<Double> bounds) {
   }
 
   private StudyView.Grid grid(SpaceBound space) {
-    List<String> points = List.copyOf(by(FrontierMap::point).keySet());
+    List<String> points = List.copyOf(by(this::point).keySet());
     List<StudyView.GridRow> rows = new ArrayList<>();
-    by(FrontierMap::variant).forEach((variant, ofVariant) -> {
+    by(this::variant).forEach((variant, ofVariant) -> {
       for (double bound : bounds) {
         List<StudyView.Tile> tiles = points.stream()
             .map(point -> ofVariant.stream().filter(each -> point(each).equals(point)).toList())
@@ -92,7 +94,7 @@ record FrontierMap(List<CellSummary> summaries, List<Double> bounds) {
   private String leftOut() {
     Map<String, Long> reasons = summaries.stream()
         .flatMap(each -> FrontierView.obstacle(each).stream()
-            .map(why -> each.design() + " at " + point(each) + " " + why))
+            .map(why -> each.design() + " with " + point(each) + " " + why))
         .collect(Collectors.groupingBy(reason -> reason, LinkedHashMap::new, Collectors.counting()));
     return reasons.isEmpty() ? "" : reasons.entrySet().stream()
         .map(each -> each.getKey() + " (" + each.getValue() + (each.getValue() == 1 ? " step)" : " steps)"))

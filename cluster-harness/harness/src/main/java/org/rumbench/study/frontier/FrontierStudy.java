@@ -91,7 +91,7 @@ public final class FrontierStudy implements Study {
     List<Double> bounds = bounds(settings.getOrDefault(BOUNDS.name(), BOUNDS.defaultText()));
     SpaceBound space = "peak".equals(settings.get(BOUND_ON.name())) ? SpaceBound.PEAK : SpaceBound.MEAN;
     return Boolean.parseBoolean(settings.get(MAP.name()))
-        ? new FrontierMap(CellSummary.of(run.record()), bounds).view(space)
+        ? new FrontierMap(run.record(), CellSummary.of(run.record()), bounds).view(space)
         : new FrontierView(settings, run.record().experiment().designs(), summaries, space).view(bounds);
   }
 }

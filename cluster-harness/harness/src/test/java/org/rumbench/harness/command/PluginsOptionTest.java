@@ -20,7 +20,8 @@ class PluginsOptionTest {
     Path missing = directory.resolve("missing.jar");
     StringWriter told = new StringWriter();
     String[] arguments =
-        Stream.concat(Stream.of(command.split(" ", -1)), Stream.of("--plugins", missing.toString())).toArray(String[]::new);
+        Stream.concat(Stream.of(command.split(" ", -1)), Stream.of("--plugins", missing.toString()))
+            .toArray(String[]::new);
 
     assertThat(RumbenchCommand.execute(new PrintWriter(told, true), arguments)).isEqualTo(UserException.BAD_INPUT);
     assertThat(told.toString()).hasLineCount(1).contains(missing + " does not exist");
@@ -29,7 +30,8 @@ class PluginsOptionTest {
   @Test
   void anEmptyEntryIsNotTheWorkingDirectory() {
     StringWriter told = new StringWriter();
-    assertThat(RumbenchCommand.execute(new PrintWriter(told, true), "engines", "--plugins", "")).isEqualTo(UserException.BAD_INPUT);
+    assertThat(RumbenchCommand.execute(new PrintWriter(told, true), "engines", "--plugins", ""))
+        .isEqualTo(UserException.BAD_INPUT);
     assertThat(told.toString()).contains("empty entry");
   }
 }

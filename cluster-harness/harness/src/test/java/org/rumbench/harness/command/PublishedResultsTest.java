@@ -140,7 +140,8 @@ class PublishedResultsTest {
     Path site = Files.move(elsewhere.resolve("first"), elsewhere.resolve("moved"));
 
     assertThat(Files.readString(site.resolve("index.html"))).containsSubsequence(
-        Pattern.compile("<!-- run (\\S+) -->").matcher(Files.readString(DOCS.resolve("results.md")).split("\n## ", 2)[1])
+        Pattern.compile("<!-- run (\\S+) -->")
+            .matcher(Files.readString(DOCS.resolve("results.md")).split("\n## ", 2)[1])
             .results().map(found -> "./" + found.group(1) + "/report.html").distinct().toList());
     List<Path> pages = Stream.concat(Stream.of("index.html"), RUNS.keySet().stream().map(name -> name + "/report.html"))
         .map(site::resolve).toList();

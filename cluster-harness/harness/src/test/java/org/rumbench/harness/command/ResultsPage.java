@@ -15,43 +15,44 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.rumbench.analysis.BaselineRatio;
 import org.rumbench.analysis.CellSummary;
 import org.rumbench.analysis.CheckRow;
 import org.rumbench.analysis.Estimate;
-import org.rumbench.analysis.GoalRow;
-import org.rumbench.analysis.MedianInterval;
 import org.rumbench.analysis.Metric;
 import org.rumbench.analysis.MetricCatalogue;
-import org.rumbench.analysis.StudyView;
+import org.rumbench.analysis.PairedRatio;
+import org.rumbench.analysis.RunAnswer;
+import org.rumbench.result.MetricSpec;
 import org.rumbench.result.Provenance;
 import org.rumbench.result.RunRecord;
 import org.rumbench.result.StoredRun;
-import org.rumbench.study.Studies;
 
 /// Fills a Markdown page with the numbers of stored runs. Comments in the page say where each comes from:
 ///
 /// - `<!-- run NAME -->` selects the run for what follows.
 /// - `NUMBER<!-- POINT METRIC DESIGN -->` is a median. With `/ POINT METRIC DESIGN` it is the ratio of two. No warning
 ///   may affect it.
-/// - `NUMBER<!-- goal NAME -->` is the ratio of a goal, which must have an interval and no warning.
 /// - `| label<!-- row POINT METRIC --> |` continues with one cell per design, in the order of the run.
-/// - `| label<!-- least BOUND --> |` continues with each design's least write amplification within a bound of a frontier.
-/// - `<!-- checks -->` up to `<!-- end of checks -->` is the table of the run's checks, and likewise for `goals`.
+/// - `| label<!-- versus METRIC DESIGN --> |` continues with each design's ratio to that one in turns, bold if decided.
+/// - `| label<!-- against METRIC,... POINT DESIGN POINT DESIGN --> |` continues with a ratio of the two for
+///   each metric.
+/// - `| label<!-- forecast BYTES METRIC --> |` continues with each design's forecast for that size.
+/// - `<!-- checks -->` up to `<!-- end of checks -->` is the tally of the run's checks, and a table of the misses.
 /// - `Measured<!-- setup -->` (or `Simulated`) continues with the commit, the machine and the repeats.
 ///
 /// POINT is `-` in a run without points.
 final class ResultsPage {
-  private static final Pattern DIRECTIVE = Pattern.compile("<!-- run (\\S+) -->|<!-- (row|least|setup) ?(.*?) -->.*"
-      + "|\\d[\\d,.]*<!-- (.*?) -->|<!-- (checks|goals) -->(?s:.*?)<!-- end of \\5 -->");
+  private static final Pattern DIRECTIVE = Pattern.compile(
+      "<!-- run (\\S+) -->|<!-- (row|versus|against|forecast|setup) ?(.*?) -->.*"
+      + "|\\d[\\d,.]*<!-- (.*?) -->|<!-- (checks) -->(?s:.*?)<!-- end of \\5 -->");
 
   private final Map<String, StoredRun> runs;
-  private StoredRun stored;
   private RunRecord run;
 
   ResultsPage(Map<String, StoredRun> runs) {
     this.runs = runs;
-    this.stored = runs.values().iterator().next();
-    this.run = stored.record();
+    this.run = runs.values().iterator().next().record();
   }
 
   String filled(String page) {
@@ -65,25 +66,24 @@ final class ResultsPage {
 
   private String fill(MatchResult found) {
     if (found.group(1) != null) {
-      stored = requireNonNull(runs.get(found.group(1)), found.group());
-      run = stored.record();
+      run = requireNonNull(runs.get(found.group(1)), found.group()).record();
       return found.group();
     }
     if (found.group(5) != null) {
-      return found.group(5).equals("checks") ? checks() : goals();
-    }
-    if (found.group(4) != null && found.group(4).startsWith("goal ")) {
-      return rounded(goalRatio(found.group(4).substring("goal ".length())), 2) + "<!-- " + found.group(4) + " -->";
+      return checks();
     }
     if (found.group(4) != null) {
       String[] terms = found.group(4).split(" / ", 2);
       return (terms.length == 1 ? rounded(median(terms[0]), 3) : rounded(median(terms[0]) / median(terms[1]), 2))
           + "<!-- " + found.group(4) + " -->";
     }
-    String[] words = found.group(3).split(" ", 2);
+    String[] words = found.group(3).split(" ", -1);
     return found.group().substring(0, found.group().indexOf("-->")) + "--> " + switch (found.group(2)) {
       case "row" -> row(words[0], metric(words[1]));
-      case "least" -> least(words[0]);
+      case "versus" -> versus(metric(words[0]), words[1]);
+      case "against" -> against(words[0], summary(words[1], words[2]).orElseThrow(),
+          summary(words[3], words[4]).orElseThrow());
+      case "forecast" -> forecast(words[1] + MetricSpec.LABEL, Double.parseDouble(words[0]));
       default -> setup();
     };
   }
@@ -97,25 +97,29 @@ final class ResultsPage {
     return summary.estimate(metric).orElseThrow().median();
   }
 
-  private double goalRatio(String name) {
-    GoalRow row = GoalRow.of(run).stream().filter(each -> each.name().equals(name)).findFirst()
-        .orElseThrow(() -> new AssertionError(run.id() + " has no goal " + name));
-    Estimate ratio = requireNonNull(row.ratio(), name);
-    assertThat(row.warnings(run)).as("warnings on %s", name).isEmpty();
-    assertThat(ratio.count()).as("repeats of %s", name).isGreaterThanOrEqualTo(MedianInterval.FEWEST);
-    return ratio.median();
+  private String versus(Metric metric, String baseline) {
+    CellSummary reference = summary("-", baseline).orElseThrow();
+    return cells(run.experiment().designs().stream().filter(design -> !design.equals(baseline))
+        .map(design -> PairedRatio.of(metric, summary("-", design).orElseThrow(), reference).orElseThrow())
+        .map(pair -> (pair.interval().isDecided() ? "**%s**" : "%s").formatted(pair.text(" to ").replace("*", "†"))));
   }
 
-  private String goals() {
-    return GoalRow.of(run).stream().map(row -> {
-      Estimate ratio = row.ratio();
-      return "| %s | `%s` | %s | %d |\n".formatted(row.name(), row.design(),
-          ratio == null ? row.words() : withRange(ratio) + (row.warnings(run).isEmpty() ? "" : "†"), ratio == null ? 0 : ratio.count());
-    }).collect(Collectors.joining("", """
-        <!-- goals -->
-        | Throughput, unless named | Design | Ours / RocksDB's (lowest to highest) | Repeats used |
-        |---|---|--:|--:|
-        """, "\n<!-- end of goals -->"));
+  private String against(String keys, CellSummary own, CellSummary baseline) {
+    return cells(Stream.of(keys.split(",", -1)).map(this::metric).map(metric -> BaselineRatio.of(metric, own, baseline)
+        .map(ratio -> withRange(ratio) + (own.doubts(metric).isEmpty() && baseline.doubts(metric).isEmpty() ? "" : "†"))
+        .orElse("n/a")));
+  }
+
+  private String forecast(String prefix, double bytes) {
+    return cells(run.experiment().designs().stream().map(design -> summary("-", design).orElseThrow().shown()
+        .studyResults().values().stream().flatMap(study -> study.observations().entrySet().stream())
+        .filter(each -> each.getKey().startsWith(prefix)
+            && Math.abs(Double.parseDouble(each.getKey().substring(prefix.length())) / bytes - 1) < 0.01)
+        .map(each -> rounded(each.getValue(), 2)).findFirst().orElseThrow()));
+  }
+
+  private static String cells(Stream<String> texts) {
+    return texts.collect(Collectors.joining(" | ", "| ", " |"));
   }
 
   private String row(String point, Metric metric) {
@@ -124,28 +128,20 @@ final class ResultsPage {
             .map(value -> withRange(value) + (each.doubts(metric).isEmpty() ? "" : "†")))
         .orElse("n/a")).toList();
     assertThat(cells).as("%s at %s in %s", metric, point, run.id()).anyMatch(cell -> !cell.equals("n/a"));
-    return "| " + String.join(" | ", cells) + " |";
-  }
-
-  private String least(String bound) {
-    List<String> cells = Studies.views(stored).stream().flatMap(view -> view.blocks().stream())
-        .flatMap(block -> block instanceof StudyView.TextRows table ? table.rows().stream() : Stream.empty())
-        .filter(row -> row.getFirst().equals(bound)).map(row -> row.get(2) + " at " + row.get(3)).toList();
-    assertThat(cells).as("within %s in %s", bound, run.id()).hasSameSizeAs(run.experiment().designs())
-        .noneMatch(cell -> cell.contains("*"));
-    return "| " + String.join(" | ", cells) + " |";
+    return cells(cells.stream());
   }
 
   private String checks() {
-    return CheckRow.of(run).stream()
-        .map(row -> "| %s | %s | `%s` | %s | %s | %s | %s |\n".formatted(row.expectation().source(), row.name(),
-            row.design(), row.theirs(), row.ours(), row.tolerance(),
-            row.verdict() == CheckRow.Verdict.REPRODUCED ? "yes" : "**no**"))
+    return CheckRow.of(run).stream().filter(row -> row.verdict() != CheckRow.Verdict.REPRODUCED)
+        .map(row -> "| %s | %s | `%s` | %s | %s%s | %s |\n".formatted(row.expectation().source(), row.name(),
+            row.design(), row.theirs(), row.ours(), row.remark().isEmpty() ? "" : "†", row.tolerance()))
         .collect(Collectors.joining("", """
             <!-- checks -->
-            | Source | Check | Design | Theirs | Ours | Tolerance | Reproduced |
-            |---|---|---|--:|--:|--:|---|
-            """, "\n<!-- end of checks -->"));
+            %s These miss:
+
+            | Source | Check | Design | Theirs | Ours | Tolerance |
+            |---|---|---|--:|--:|--:|
+            """.formatted(RunAnswer.of(run, List.of()).sentence()), "\n<!-- end of checks -->"));
   }
 
   private String setup() {

@@ -25,8 +25,8 @@ class BacklogStudyTest {
     assertThat(points.getFirst().doubts(Metric.READ_P99)).isEmpty();
     assertThat(points.getLast().doubts(Metric.READ_P99)).contains(MarkKind.NOT_STEADY);
     assertThat(points.getLast().median(BacklogStudy.END)).isGreaterThan(points.getLast().median(BacklogStudy.START) + 2);
-    assertThat(run.view().finding()).containsPattern("never cleared and went from 0 to [0-9.]+ MiB \\(limit=1m\\)")
-        .contains("ms (limit=0)").doesNotContain("ms (limit=1m)");
+    assertThat(run.view().finding()).containsPattern("never cleared and went from 0 to [0-9.]+ MiB \\(1 MiB/s\\)")
+        .contains("ms (no rate limit)").doesNotContain("ms (1 MiB/s)");
     assertThat(RunAnswer.of(run.stored().record(), List.of()).warnings())
         .anyMatch(warning -> warning.startsWith("Not steady") && warning.contains("limit=1m"));
   }

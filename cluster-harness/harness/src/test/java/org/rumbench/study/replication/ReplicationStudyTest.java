@@ -30,7 +30,7 @@ class ReplicationStudyTest {
     BuiltInRun run = BuiltInRun.of(directory, "quorum-tail", "points=one-node,r3,ask-all", "run.seconds=8");
 
     assertThat(run.view().finding())
-        .matches("Against [0-9.]+ ms\\*? on one node, the modelled read p99 of leveled was .*higher with .*r3.*");
+        .matches("Against [0-9.]+ ms\\*? on one node, the modelled read p99 of leveled was .*higher with .*R=3.*");
     assertThat(CellSummary.of(run.stored().record())).map(each -> each.median(ReplicationStudy.EXTRA_READS))
         .containsExactly(0.0, 0.0, 1.0);
   }
