@@ -130,6 +130,7 @@
                 <include>**/TestNodes*</include>
                 <include>**/GoldenNodes.class</include>
                 <include>**/PinnedPlans.class</include>
+                <include>**/ReferenceSections.class</include>
                 <include>**/InProcessCell.class</include>
                 <include>**/JvmGuard.class</include>
                 <include>**/TestCellLauncher.class</include>
