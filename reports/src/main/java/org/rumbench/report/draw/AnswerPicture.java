@@ -12,6 +12,7 @@ public record AnswerPicture(String label, List<Card> cards) {
   private static final double GAP = 14;
   private static final double HEAD = 46;
   private static final double PAD = 12;
+  private static final double TITLE_SCALE = 1.15;
 
   /// What a card shows.
   public interface Card {
@@ -51,7 +52,9 @@ public record AnswerPicture(String label, List<Card> cards) {
 
   /// Draws it at a width.
   public Svg draw(double width) {
-    double least = cards.stream().mapToDouble(Card::leastWidth).reduce(LEAST_CARD, Math::max);
+    double least = cards.stream()
+        .mapToDouble(card -> Math.max(card.leastWidth(), TITLE_SCALE * Text.width(card.title()) + PAD + 1))
+        .reduce(LEAST_CARD, Math::max);
     int rows = Math.ceilDiv(cards.size(), Math.max(1, (int) ((width + GAP) / (least + GAP))));
     int columns = Math.ceilDiv(cards.size(), rows);
     double cardWidth = (width - GAP * (columns - 1)) / columns;
@@ -67,7 +70,7 @@ public record AnswerPicture(String label, List<Card> cards) {
       double room = rooms[i / columns];
       double cardHeight = HEAD + room + PAD;
       svg.rectangle("card", x, y, cardWidth, cardHeight, "")
-          .label("title", x + PAD, y + 20, "start", Text.fitted(card.title(), (cardWidth - PAD) / 1.15))
+          .label("title", x + PAD, y + 20, "start", Text.fitted(card.title(), (cardWidth - PAD) / TITLE_SCALE))
           .label("unit", x + PAD, y + 36, "start", Text.fitted(card.unit(), (cardWidth - PAD) * 1.2))
           .with(x + PAD, y + HEAD, card.draw(cardWidth - 2 * PAD, room));
       y += (i + 1) % columns == 0 ? cardHeight + GAP : 0;

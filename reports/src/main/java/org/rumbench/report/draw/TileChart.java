@@ -25,12 +25,16 @@ public record TileChart(String label, List<String> columns, List<Row> rows) impl
   @Override
   public Svg draw(double width) {
     double step = width / columns.size();
-    double height = HEADING + rows.stream().mapToDouble(row -> HEADING + heightOf(row, step) + GAP).sum();
+    List<List<String>> headings = columns.stream().map(name -> Text.lines(name, (step - GAP) / 1.15)).toList();
+    double top = HEADING + Svg.LINE * (headings.stream().mapToInt(List::size).max().orElse(1) - 1);
+    double height = top + rows.stream().mapToDouble(row -> HEADING + heightOf(row, step) + GAP).sum();
     Svg svg = new Svg(width, height, label);
     for (int column = 0; column < columns.size(); column++) {
-      svg.label("value", (column + 0.5) * step, 15, "middle", Text.fitted(columns.get(column), step));
+      for (int line = 0; line < headings.get(column).size(); line++) {
+        svg.label("value", (column + 0.5) * step, 15 + Svg.LINE * line, "middle",
+            Text.fitted(headings.get(column).get(line), step));
+      }
     }
-    double top = HEADING;
     for (Row row : rows) {
       svg.label("name", 0, top + 16, "start", Text.fitted(row.name, width));
       top += HEADING;

@@ -27,11 +27,14 @@ import org.rumbench.harness.machine.Home;
 import org.rumbench.report.ReportPage;
 import org.rumbench.report.draw.ColumnWidth;
 import org.rumbench.result.Cell;
+import org.rumbench.result.EventFile;
 import org.rumbench.result.Mark;
 import org.rumbench.result.MarkKind;
 import org.rumbench.result.RunArchive;
+import org.rumbench.result.RunChecks;
 import org.rumbench.result.RunStore;
 import org.rumbench.result.StoredRun;
+import org.rumbench.result.Violation;
 import org.rumbench.study.Studies;
 
 /// The runs in `results/published`, and the pages that quote them. `-Drewrite` regenerates their numbers and charts.
@@ -82,8 +85,8 @@ class PublishedResultsTest {
 
   @Test
   void everyRunIsVerifiedCompleteAndFromACleanCommit() throws IOException {
-    assertThat(RUNS).containsOnlyKeys("quickstart", "ycsb-suite", "frontier", "frontier-200mb", "data-size", "reproduce",
-        "real-engines", "engines-vs-rocksdb", "repair-cost", "cassandra", "production-size");
+    assertThat(RUNS).containsOnlyKeys("quickstart", "quorum-tail", "sibling-writes", "rebuild", "design-map",
+        "read-cost", "production-size", "engines-vs-rocksdb", "cassandra", "reproduce");
     try (Stream<Path> files = Files.walk(home.published())) {
       assertThat(files.mapToLong(each -> each.toFile().length()).sum()).isLessThanOrEqualTo(30_000_000);
     }
@@ -102,9 +105,17 @@ class PublishedResultsTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"larger-than-memory", "latency-over-load", "devices", "log-stacking"})
-  void aSupersededRunKeepsItsName(String name) {
-    succeeds("rerun", "published/" + name, "--plan");
+  @ValueSource(strings = {"larger-than-memory", "latency-over-load", "devices", "log-stacking", "data-size",
+      "frontier", "frontier-200mb", "real-engines", "repair-cost", "ycsb-suite"})
+  void aSupersededRunKeepsItsName(String name) throws IOException {
+    Path archive = home.published().resolve("superseded").resolve(name + RunArchive.SUFFIX);
+    assertThat(RunChecks.verify(RunArchive.unpack(archive, home.runs().resolve(".unpacked"))))
+        .as("all but its histograms and events").extracting(Violation::toString)
+        .allMatch(text -> text.contains(".hlog") || text.contains(EventFile.SUFFIX));
+    // RocksDB is no dependency of this module.
+    if (!name.equals("real-engines")) {
+      succeeds("rerun", "published/" + name, "--plan");
+    }
     succeeds("report", "published/" + name);
   }
 

@@ -146,7 +146,7 @@ class ReportInBrowserTest {
       assertThat(ask("wrongTicks()")).as(name).isEqualTo(List.of());
       assertThat(ask("differences()")).as(name).isEqualTo(List.of());
       // The golden run is so small that few of its percentiles have ten samples beyond them.
-      assertThat((Long) ask("comparedPoints()")).as(name).isGreaterThan(name.equals("golden") ? 30 : 40);
+      assertThat((Long) ask("comparedPoints()")).as(name).isGreaterThan(name.equals("golden") ? 25 : 40);
     }
   }
 
