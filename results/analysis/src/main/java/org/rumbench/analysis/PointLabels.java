@@ -52,6 +52,9 @@ public final class PointLabels {
     if (key.equals("workload.spec") && value.matches("[a-f]")) {
       return "YCSB " + value.toUpperCase(Locale.ROOT);
     }
+    if (key.equals("target") && value.equals("embedded")) {
+      return "Rumbench's embedded cluster";
+    }
     if (key.equals("workload.records")) {
       return grouped(value) + " records";
     }
