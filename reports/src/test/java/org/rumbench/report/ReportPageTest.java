@@ -340,7 +340,7 @@ final class ReportPageTest {
   @Test
   void showsWhatASweepTradesForWhat() {
     assertThat(sweep).contains("Trade-off")
-        .contains("<option value=\"0\">Write amplification over mean space amplification");
+        .contains("<option value=\"0\">Write amplification over final space amplification");
     assertThat(quickstart).contains("Trade-off", "class=\"key s0 d0 point\"");
   }
 

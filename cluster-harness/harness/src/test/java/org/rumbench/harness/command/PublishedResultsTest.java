@@ -174,8 +174,8 @@ class PublishedResultsTest {
     Files.copy(site.resolve("index.html"), results.resolve("index.html"));
     StringWriter output = new StringWriter();
     assertThat(RumbenchCommand.execute(new PrintWriter(output, true), "report", "--site", results.toString(),
-        site.resolve("cassandra/cassandra.zip").toString())).isEqualTo(2);
-    assertThat(results.resolve("cassandra")).doesNotExist();
+        requireNonNull(RUNS.get("cassandra")).directory().toString())).isEqualTo(2);
+    assertThat(results.toFile().list()).containsOnly("index.html");
   }
 
   @ParameterizedTest
