@@ -33,8 +33,10 @@ import org.rumbench.result.RunStore;
 import org.rumbench.runtime.Rotation;
 
 /// No thread of a cell or node dies in silence, and no cell hangs. The phase is far longer than a test's timeout.
-@Timeout(120)
+@Timeout(240)
 class CellAbortTest {
+  /// The start of a cell's JVM is no progress, and takes several seconds on a busy machine.
+  private static final int HANG_SECONDS = 15;
   private static final String EXPERIMENT = """
       designs: [faulty]
       settings:
@@ -94,7 +96,8 @@ class CellAbortTest {
   @Tag("deep")
   @Tag(JvmGuard.FORKS)
   void aCellThatHangsFails(String setting) throws Exception {
-    assertThat(failure(Fault.GET_HANGS, "run.hangSeconds=5", setting)).contains("5 s in phase run", "run.hangSeconds");
+    assertThat(failure(Fault.GET_HANGS, "run.hangSeconds=" + HANG_SECONDS, setting))
+        .contains(HANG_SECONDS + " s in phase run", "run.hangSeconds");
     assertThat(terminal.toString(UTF_8)).contains("FaultyEngine.get(");
   }
 
@@ -121,8 +124,8 @@ class CellAbortTest {
   @Tag(JvmGuard.FORKS)
   void aSimulatedCellThatFailsInTheSharedJvmFailsAlone(Fault fault) throws Exception {
     Rotation.assumeQuarter(fault.ordinal());
-    int status = run(fault, "target=simulated", "engines=leveled,faulty,bitcask", "run.seconds=2", "run.hangSeconds=3",
-        "jvm.compiler=c1");
+    int status = run(fault, "target=simulated", "engines=leveled,faulty,bitcask", "run.seconds=2",
+        "run.hangSeconds=" + HANG_SECONDS, "jvm.compiler=c1");
 
     assertThat(status).as("%s", terminal).isEqualTo(ExperimentRun.FAILED);
     assertThat(terminal.toString(UTF_8)).contains("runs again alone", "FaultyEngine.get(");
