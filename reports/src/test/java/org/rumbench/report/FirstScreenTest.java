@@ -6,10 +6,16 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.rumbench.analysis.Leaders;
+import org.rumbench.analysis.Metric;
+import org.rumbench.analysis.RunAnswer;
+import org.rumbench.report.draw.AnswerPicture;
 import org.rumbench.result.Experiment;
+import org.rumbench.result.Provenance;
 import org.rumbench.result.RunFixture;
 import org.rumbench.result.RunRecord;
 import org.rumbench.result.RunStore;
@@ -27,6 +33,28 @@ class FirstScreenTest {
   void cardsWithAWarningComeLast() throws IOException {
     assertThat(ReportPage.render(run("bitcask")))
         .matches(page -> page.indexOf(">Write amplification</text>") < page.indexOf(">Read latency p99</text>"));
+  }
+
+  @Test
+  void noCardRepeatsTheMemoryBudget() throws IOException {
+    RunRecord run = run("").record();
+    double peakMiB = Metric.MEMORY_PEAK_PER_NODE.of(run.cells().getFirst()).orElseThrow();
+
+    assertThat(cardsWithBudget(run, Math.round(peakMiB))).isEmpty();
+    assertThat(cardsWithBudget(run, Math.round(2 * peakMiB))).containsOnlyKeys(Metric.MEMORY_PEAK_PER_NODE);
+  }
+
+  private static Map<Metric, AnswerPicture.Card> cardsWithBudget(RunRecord run, long budgetMiB) {
+    Provenance of = run.provenance();
+    Provenance budgeted = new Provenance(of.commit(), of.isDirty(), of.seed(), of.host(), of.cpu(), of.cores(),
+        of.memoryBytes(), of.kernel(), of.filesystem(), of.javaVersion(), of.jvmFlags(),
+        new TreeMap<>(Map.of("memory.budgetMiB", Long.toString(budgetMiB))), of.startTime(), of.commandLine(),
+        of.cache(), of.cellOrder(), "");
+    View view = View.of(
+        new RunRecord(1, run.id(), budgeted, run.experiment(), run.floor(), run.cells(), ""), List.of(), Map.of());
+    List<Metric> metrics = List.of(Metric.MEMORY_PEAK_PER_NODE);
+    return AnswerCards.of(view, Leaders.of(metrics, List.of(view.summaries())), metrics, RunAnswer.Kind.DESIGNS)
+        .cards();
   }
 
   @Test

@@ -7,9 +7,13 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
 class BarCardTest {
-  private static String drawn(String styleOfLongest) {
+  private static BarCard card(String styleOfLongest) {
     return new BarCard("p99", "ms", BarCard.DESIGN, List.of(new BarCard.Bar("a", "s0", 4, "4", null, null, false),
-        new BarCard.Bar("b", styleOfLongest, 1_062, "1062", null, null, false))).draw(348, 40).file();
+        new BarCard.Bar("b", styleOfLongest, 1_062, "1062", null, null, false)));
+  }
+
+  private static String drawn(String styleOfLongest) {
+    return card(styleOfLongest).draw(348, 40).file();
   }
 
   private static double firstBar(String svg) {
@@ -23,5 +27,11 @@ class BarCardTest {
     assertThat(drawn("s1 " + BarCard.DOUBTFUL)).contains(">»<", ">1062<");
     assertThat(firstBar(drawn("s1"))).isLessThan(2);
     assertThat(drawn("s1")).doesNotContain("»");
+  }
+
+  @Test
+  void inPrintTheAxisExplainsACutBar() {
+    assertThat(card("s1 " + BarCard.DOUBTFUL).drawForPrint(348).file()).contains("» is cut short");
+    assertThat(card("s1").drawForPrint(348).file()).doesNotContain("cut short");
   }
 }

@@ -18,6 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.rumbench.result.Amplification;
 import org.rumbench.result.AnswerSpec;
 import org.rumbench.result.Cell;
+import org.rumbench.result.Direction;
 import org.rumbench.result.Event;
 import org.rumbench.result.EventKind;
 import org.rumbench.result.Experiment;
@@ -26,10 +27,14 @@ import org.rumbench.result.GoldenRun;
 import org.rumbench.result.Layer;
 import org.rumbench.result.Mark;
 import org.rumbench.result.MarkKind;
+import org.rumbench.result.MetricKind;
+import org.rumbench.result.MetricSpec;
+import org.rumbench.result.MetricValue;
 import org.rumbench.result.Phase;
 import org.rumbench.result.RunFixture;
 import org.rumbench.result.RunRecord;
 import org.rumbench.result.RunStore;
+import org.rumbench.result.StudyResult;
 
 class RunFindingTest {
   @TempDir private Path root;
@@ -92,6 +97,25 @@ class RunFindingTest {
     RunAnswer named = answer(designs, key, Map.of("leveled", "tiered"), new AnswerSpec(List.of("max-throughput"), "designs"));
     assertThat(named.sentence()).contains(" throughput was ").doesNotContain("amplification");
     assertThat(named.metrics()).containsExactly(Metric.MAX_THROUGHPUT);
+  }
+
+  @Test
+  void noDesignIsCalledTheLowestBesideAValueOfZero() throws IOException {
+    RunRecord run = run(1, "leveled", "tiered", "bitcask", "wisckey");
+    assertThat(stallsSentence(run, 1)).contains("leveled had the lowest stalls");
+    assertThat(stallsSentence(run, 0)).contains("wisckey had 4.0 times the stalls of tiered").doesNotContain("lowest");
+  }
+
+  private static String stallsSentence(RunRecord run, double ofLeveled) {
+    MetricSpec stalls = MetricSpec.of("test.stalls", "Stalls", "", Direction.LOWER, MetricKind.COUNT);
+    List<Double> values = List.of(ofLeveled, 2.0, 4.0, 8.0);
+    List<String> designs = run.experiment().designs();
+    List<Cell> cells = run.cells().stream()
+        .map(cell -> cell.withStudy("test", new StudyResult(1, new TreeMap<>(),
+            List.of(new MetricValue(stalls, values.get(designs.indexOf(cell.design())))))))
+        .toList();
+    Experiment asked = new Experiment("r", "", "", designs, List.of(), 1, null, null, List.of(stalls.key()), null, "");
+    return new RunFinding(new RunRecord(1, "r", run.provenance(), asked, run.floor(), cells, "")).measured();
   }
 
   @Test

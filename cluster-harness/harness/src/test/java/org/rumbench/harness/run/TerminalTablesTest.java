@@ -55,6 +55,19 @@ class TerminalTablesTest {
   }
 
   @Test
+  void aMedianOfFewerRepeatsSaysHowMany() throws IOException {
+    RunRecord run = run(7, false);
+    List<Mark> failed = List.of(new Mark(MarkKind.FAILED, "planted"));
+    List<Cell> cells =
+        run.cells().stream().map(cell -> cell.id().equals("leveled_r3") ? cell.withMarks(failed) : cell).toList();
+    String table = SummaryTable.render(
+        RunRecord.sealed(run.id(), run.provenance(), run.experiment(), run.floor(), cells), true);
+
+    assertThat(line(table, "leveled ")).contains("[6 of 7]");
+    assertThat(line(SummaryTable.render(run, true), "leveled ")).doesNotContain(" of 7]");
+  }
+
+  @Test
   void staleReadsHaveAColumnWhereThereAreAny() throws IOException {
     String table = SummaryTable.render(run(1));
     assertThat(line(table, "cell")).containsPattern("update p99 +stale reads");
