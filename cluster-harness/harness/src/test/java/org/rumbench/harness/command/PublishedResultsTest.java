@@ -85,8 +85,8 @@ class PublishedResultsTest {
 
   @Test
   void everyRunIsVerifiedCompleteAndFromACleanCommit() throws IOException {
-    assertThat(RUNS).containsOnlyKeys("quickstart", "quorum-tail", "sibling-writes", "rebuild", "design-map",
-        "read-cost", "production-size", "engines-vs-rocksdb", "cassandra", "reproduce");
+    assertThat(RUNS).containsOnlyKeys("quickstart", "quickstart-2", "quickstart-3", "quorum-tail", "sibling-writes",
+        "rebuild", "design-map", "read-cost", "production-size", "engines-vs-rocksdb", "cassandra", "reproduce");
     try (Stream<Path> files = Files.walk(home.published())) {
       assertThat(files.mapToLong(each -> each.toFile().length()).sum()).isLessThanOrEqualTo(30_000_000);
     }
