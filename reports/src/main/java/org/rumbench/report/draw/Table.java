@@ -8,7 +8,7 @@ import java.util.stream.Stream;
 /// An HTML table under construction: first column names the row, the others hold figures. All text is escaped.
 /// A column without any value is left out.
 public final class Table {
-  private static final int MOST_OPEN_ROWS = 12;
+  private static final int MOST_OPEN_ROWS = 10;
 
   private final String caption;
   private final List<String> header;
