@@ -9,14 +9,19 @@ import java.util.TreeMap;
 public final class TestCellLauncher implements CellLauncher {
   /// A JVM without JUnit is a `rumbench` that a test has started, to see real processes.
   private static volatile boolean isForking = true;
+  private static volatile boolean allowsNodeProcesses = true;
 
-  static void setForking(boolean isOn) {
-    isForking = isOn;
+  static void configure(boolean forksCells, boolean forksNodes) {
+    isForking = forksCells;
+    allowsNodeProcesses = forksNodes;
   }
 
   @Override
   public RunningCell start(CellRequest request) throws IOException {
     SortedMap<String, String> settings = new TreeMap<>(request.configuration());
+    if (!allowsNodeProcesses && "processes".equals(settings.get("target"))) {
+      throw new AssertionError("target=processes starts a JVM for each node; tag the test deep");
+    }
     settings.put("jvm.compiler", "c1");
     settings.put("jvm.gc", "serial");
     CellRequest cheap = new CellRequest(request.design(), request.sweep(), request.repeat(), request.role(), settings,
