@@ -29,6 +29,12 @@ public interface EngineFactory {
     return Map.of();
   }
 
+  /// Sets of options over [#miniature], for mechanisms that one miniature cannot reach together. `crash` gives each
+  /// seed one of them, in rotation.
+  default List<Map<String, String>> crashOptionSets() {
+    return List.of(Map.of());
+  }
+
   /// Options for an engine that has `budgetBytes` of memory (1 MiB or more), applied over the defaults. They should
   /// size the write buffers and keep the design's own cache of file contents small: what the engine leaves of the
   /// budget becomes a read cache ([org.rumbench.engine.budget.BudgetedFactory]). By default, the options that are

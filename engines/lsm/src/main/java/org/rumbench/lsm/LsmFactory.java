@@ -22,6 +22,7 @@ import org.rumbench.engine.cost.KeyModel;
 import org.rumbench.engine.cost.KeySimulation;
 import org.rumbench.lsm.compaction.CheckedPolicy;
 import org.rumbench.lsm.compaction.CompactionPolicy;
+import org.rumbench.lsm.core.RollingManifest;
 import org.rumbench.lsm.tree.LsmOpenJob;
 import org.rumbench.lsm.tree.LsmOptions;
 import org.rumbench.lsm.tree.LsmPorts;
@@ -94,6 +95,11 @@ public abstract class LsmFactory implements EngineFactory, KeyModel {
   @Override
   public Map<String, String> miniature() {
     return miniature;
+  }
+
+  @Override
+  public List<Map<String, String>> crashOptionSets() {
+    return List.of(RollingManifest.EAGER, Map.of());
   }
 
   @Override

@@ -6,6 +6,7 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import org.rumbench.engine.Capability;
 import org.rumbench.engine.EngineContext;
 import org.rumbench.engine.EngineFactory;
@@ -17,12 +18,15 @@ import org.rumbench.engine.cost.CostModel;
 import org.rumbench.engine.cost.Costs;
 import org.rumbench.engine.cost.Traffic;
 import org.rumbench.lsm.LeveledFactory;
+import org.rumbench.lsm.core.RollingManifest;
 import org.rumbench.lsm.tree.LsmOptions;
 
 /// The design `wisckey`: keys and pointers in a leveled tree, values in a log that is the commit log as well.
 public final class WisckeyFactory implements EngineFactory, CostModel {
   private static final Set<Capability> CAPABILITIES =
       Collections.unmodifiableSet(EnumSet.allOf(Capability.class));
+  private static final Set<String> GC_OPTIONS =
+      Set.of("relocateInCompaction", "collectDeadFraction", "collectDeadShare", "verifyDeadSegments");
 
   /// For the service loader.
   public WisckeyFactory() {}
@@ -62,6 +66,21 @@ public final class WisckeyFactory implements EngineFactory, CostModel {
         Map.entry("blockBytes", "128"),
         Map.entry("blockCacheBytes", "32k"),
         Map.entry("verifyDeadSegments", "true"));
+  }
+
+  /// The first set has the default GC, which the miniature replaces.
+  @Override
+  public List<Map<String, String>> crashOptionSets() {
+    Map<String, String> defaultGc = new TreeMap<>(RollingManifest.EAGER);
+    for (OptionSpec option : options()) {
+      if (GC_OPTIONS.contains(option.name())) {
+        defaultGc.put(option.name(), option.defaultValue());
+      }
+    }
+    // A short script leaves few dead values, so segments are smaller and compactions earlier.
+    defaultGc.put("segmentBytes", "512");
+    defaultGc.put("l0CompactionTrigger", "2");
+    return List.of(defaultGc, Map.of());
   }
 
   @Override

@@ -91,7 +91,7 @@ final class CrashCommand implements Callable<Integer> {
     if (factory.isOutside()) {
       return checkExternal(factory, range) ? 0 : 1;
     }
-    CrashMatrix matrix = new CrashMatrix(design(factory), settings());
+    CrashMatrix matrix = new CrashMatrix(designs(factory), settings());
     long began = System.nanoTime();
     long beganCpu = CPU.getCurrentThreadCpuTime();
     if (cut != null && outcome != null) {
@@ -140,9 +140,9 @@ final class CrashCommand implements Callable<Integer> {
     }
   }
 
-  private Design design(EngineFactory factory) {
+  private List<Design> designs(EngineFactory factory) {
     try {
-      return Design.miniature(factory).with(set);
+      return factory.crashOptionSets().stream().map(each -> Design.miniature(factory).with(each).with(set)).toList();
     } catch (IllegalArgumentException e) {
       throw new UserException("--set: " + e.getMessage());
     }

@@ -4,8 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.rumbench.harness.UserException;
 
@@ -31,6 +34,26 @@ class CrashCommandTest {
         "crash", "--engine", "bitcask", "--seeds", "1", "--outcomes", "1", "--operations", "30");
     assertThat(status).as(told.toString()).isZero();
     assertThat(told.toString()).contains("recovery", " distinct, 0 violations", "outcomes per CPU second");
+  }
+
+  /// Without the mechanism, the same script makes other storage calls.
+  @ParameterizedTest
+  @CsvSource({
+    "leveled, manifestBytes=4m", "two-component, manifestBytes=4m", "wisckey, manifestBytes=4m",
+    "wisckey, relocateInCompaction=false", "wisckey, verifyDeadSegments=true"
+  })
+  @Tag("deep")
+  void anEvenSeedReachesWhatTheMiniatureDoesNot(String engine, String without) {
+    String options = "crash --engine " + engine + " --seeds 6 --outcomes 1";
+
+    assertThat(counts(options)).isNotEqualTo(counts(options + " --set " + without));
+  }
+
+  private static List<String> counts(String command) {
+    StringWriter told = new StringWriter();
+    int status = RumbenchCommand.execute(new PrintWriter(told, true), command.split(" ", -1));
+    assertThat(status).as(told.toString()).isZero();
+    return told.toString().lines().filter(line -> !line.contains("CPU")).toList();
   }
 
   @Test

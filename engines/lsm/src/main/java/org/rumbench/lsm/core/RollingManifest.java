@@ -1,5 +1,6 @@
 package org.rumbench.lsm.core;
 
+import java.util.Map;
 import org.agrona.DirectBuffer;
 import org.jspecify.annotations.Nullable;
 import org.rumbench.engine.OptionSpec;
@@ -25,6 +26,9 @@ public final class RollingManifest {
   public static final OptionSpec OPTION = new OptionSpec("manifestBytes", OptionSpec.Kind.LONG, "4m",
       "manifest size from which it is rewritten, once it is four times its live content; smaller: a faster restart")
       .fixed();
+
+  /// The options with which even a miniature store replaces its manifest while it runs.
+  public static final Map<String, String> EAGER = Map.of(OPTION.name(), "0");
 
   private static final int GROWTH = 4;
 

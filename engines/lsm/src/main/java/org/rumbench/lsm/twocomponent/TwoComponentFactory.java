@@ -17,6 +17,7 @@ import org.rumbench.engine.Forecast;
 import org.rumbench.engine.OpenJob;
 import org.rumbench.engine.OptionSpec;
 import org.rumbench.engine.budget.BudgetOptions;
+import org.rumbench.lsm.core.RollingManifest;
 
 /// The design `two-component`: a memory tree merged into a B-tree on disk, subtree by subtree, after O'Neil et al.
 /// 1996.
@@ -56,6 +57,11 @@ public final class TwoComponentFactory implements EngineFactory {
   @Override
   public Map<String, String> miniature() {
     return MINIATURE;
+  }
+
+  @Override
+  public List<Map<String, String>> crashOptionSets() {
+    return List.of(RollingManifest.EAGER, Map.of());
   }
 
   @Override

@@ -1,5 +1,6 @@
 package org.rumbench.testkit.crash;
 
+import java.util.List;
 import org.rumbench.testkit.Design;
 import org.rumbench.testkit.script.Script;
 
@@ -13,13 +14,15 @@ import org.rumbench.testkit.script.Script;
 ///
 /// The same seed and settings give the same cuts and outcomes. One thread.
 public final class CrashMatrix {
-  private final Design design;
+  private static final int MOST_VIOLATIONS = 20;
+
+  private final List<Design> designs;
   private final CrashSettings settings;
   private final CrashCounts tally;
 
   /// A matrix of `design`, which tries nothing more after twenty violations.
   public CrashMatrix(Design design, CrashSettings settings) {
-    this(design, settings, 20);
+    this(design, settings, MOST_VIOLATIONS);
   }
 
   /// A matrix of `design`, which tries nothing more after that many violations.
@@ -29,9 +32,18 @@ public final class CrashMatrix {
 
   /// A matrix of `design`, which tries nothing more after that many violations or outcomes.
   public CrashMatrix(Design design, CrashSettings settings, int mostViolations, long mostOutcomes) {
-    this.design = design;
+    this(List.of(design), settings, new CrashCounts(mostViolations, mostOutcomes));
+  }
+
+  /// A matrix of one design under several sets of options, of which the seed chooses one.
+  public CrashMatrix(List<Design> designs, CrashSettings settings) {
+    this(designs, settings, new CrashCounts(MOST_VIOLATIONS, Long.MAX_VALUE));
+  }
+
+  private CrashMatrix(List<Design> designs, CrashSettings settings, CrashCounts tally) {
+    this.designs = List.copyOf(designs);
     this.settings = settings;
-    this.tally = new CrashCounts(mostViolations, mostOutcomes);
+    this.tally = tally;
   }
 
   /// Tries the script of a seed.
@@ -46,14 +58,15 @@ public final class CrashMatrix {
 
   /// Tries a script, less its own ends of lives.
   public void run(Script script) {
-    run(CrashScripts.ofOneLife(script), ReplayFilter.EVERYTHING);
+    run(designs.getFirst(), CrashScripts.ofOneLife(script), ReplayFilter.EVERYTHING);
   }
 
   private void run(long seed, ReplayFilter only) {
-    run(CrashScripts.of(seed, settings, design.factory().capabilities()), only);
+    Design design = designs.get(Math.floorMod(seed, designs.size()));
+    run(design, CrashScripts.of(seed, settings, design.factory().capabilities()), only);
   }
 
-  private void run(Script script, ReplayFilter only) {
+  private void run(Design design, Script script, ReplayFilter only) {
     tally.nextSeed();
     new SeedMatrix(design, settings, script, tally, only).run();
   }
