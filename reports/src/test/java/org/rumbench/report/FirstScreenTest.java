@@ -32,6 +32,7 @@ class FirstScreenTest {
   @Test
   void cardsWithAWarningComeLast() throws IOException {
     assertThat(ReportPage.render(run("bitcask")))
+        .contains(">Write amplification</text>")
         .matches(page -> page.indexOf(">Write amplification</text>") < page.indexOf(">Read latency p99</text>"));
   }
 

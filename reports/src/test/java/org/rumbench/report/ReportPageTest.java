@@ -255,7 +255,8 @@ final class ReportPageTest {
 
   @Test
   void overwrittenUpdatesAreExplainedAndAreNoErrors() {
-    assertThat(quickstart).contains("updates overwritten by a concurrent one").doesNotContain("updates lost");
+    assertThat(quickstart).containsPattern(
+        "(?s)anomalies, which are not errors((?!</table>).)*updates overwritten by a concurrent one");
   }
 
   @Test
