@@ -14,7 +14,7 @@ import org.rumbench.harness.node.GoldenNodes;
 class GoldenReplicasTest {
   @Test
   void everyOwnerHasItsRecordsAndNoDeletedOne(@TempDir Path directory) throws IOException {
-    assertThat(GoldenNodes.check("nodes-external-engines-v1", 3, directory))
+    assertThat(GoldenNodes.check("nodes-external-engines-v1", 3, true, directory))
         .containsExactly("rocksdb-leveled", "sqlite", "wisckey");
   }
 }

@@ -9,6 +9,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.rumbench.reference.mvstore.MvstoreFactory;
 import org.rumbench.reference.rocksdb.RocksdbLeveledFactory;
 import org.rumbench.reference.sqlite.SqliteFactory;
+import org.rumbench.reference.system.SyncedVersionFile;
 import org.rumbench.testkit.system.KeptStore;
 
 /// Stores of outside engines that earlier builds left open whole, whatever version of the engine reads them.
@@ -28,6 +29,14 @@ class KeptStoreTest {
   void rocksdbAsAReplica() {
     assertThat(KeptStore.read(new RocksdbLeveledFactory().forReplica(), "rocksdb-leveled-replica", directory))
         .isEqualTo(new KeptStore(200, 2_990_733_950L));
+  }
+
+  /// Killed after 300 puts, the last of them synced.
+  @Test
+  void rocksdbAsAReplicaWithItsSyncedVersion() {
+    assertThat(KeptStore.read(new RocksdbLeveledFactory().forReplica(), "rocksdb-leveled-synced", directory))
+        .isEqualTo(new KeptStore(300, 2_854_138_931L));
+    assertThat(SyncedVersionFile.read(directory.toString())).hasValue(300);
   }
 
   @Test

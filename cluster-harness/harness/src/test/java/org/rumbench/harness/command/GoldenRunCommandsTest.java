@@ -11,6 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.rumbench.result.GoldenRun;
 import org.rumbench.result.RunArchive;
 import org.rumbench.result.RunStore;
@@ -36,10 +37,11 @@ class GoldenRunCommandsTest {
     assertThat(run.resolve(RunStore.REPORT_FILE)).content().contains("Anti-entropy");
   }
 
-  @Test
+  @ParameterizedTest
+  @ValueSource(strings = {"packed-quickstart-v1.zip", "packed-turns-v1.zip"})
   @Tag("deep")
-  void aPackedQuickstartOpens(@TempDir Path directory) throws IOException {
-    Path run = RunArchive.unpack(Path.of("src/test/resources/golden/packed-quickstart-v1.zip"), directory);
+  void aPackedQuickstartOpens(String name, @TempDir Path directory) throws IOException {
+    Path run = RunArchive.unpack(Path.of("src/test/resources/golden", name), directory);
 
     assertSucceeds("verify", run);
     assertSucceeds("report", run);

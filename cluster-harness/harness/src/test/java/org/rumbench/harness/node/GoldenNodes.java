@@ -34,7 +34,7 @@ import org.rumbench.storage.IoPurpose;
 import org.rumbench.storage.Storage;
 
 /// Reads the directories of standalone nodes of an earlier release, without starting them. Of their 500 keys every
-/// fifth was deleted and purged, and every seventh has a TTL of 50 years.
+/// fifth was deleted, and every seventh has a TTL of 50 years.
 public final class GoldenNodes {
   private static final int KEYS = 500;
 
@@ -42,7 +42,7 @@ public final class GoldenNodes {
 
   /// Checks that every owner has its records and no deleted one, and returns the nodes' designs by their names.
   /// `name` is that of an archive in `src/test/resources/golden` of the module under test.
-  public static Set<String> check(String name, int nodes, Path directory) throws IOException {
+  public static Set<String> check(String name, int nodes, boolean isPurged, Path directory) throws IOException {
     try (ZipFile zip = new ZipFile("src/test/resources/golden/" + name + ".zip")) {
       for (ZipEntry entry : Collections.list(zip.entries())) {
         Path file = directory.resolve(entry.getName());
@@ -57,7 +57,8 @@ public final class GoldenNodes {
           SystemRuntime runtime = SystemRuntime.start(1)) {
         NodeFile file = node.read().orElseThrow();
         designs.add(file.settings().engine());
-        copies += check(id, nodes, StoreSetup.of(file.settings().engine(), file.settings().effective()), node.data(),
+        StoreSetup setup = StoreSetup.of(file.settings().engine(), file.settings().effective());
+        copies += check(id, nodes, isPurged, setup, node.data(),
             runtime.environmentWithOwnLoop("node", Entropy.of(1)));
       }
     }
@@ -66,11 +67,11 @@ public final class GoldenNodes {
     return designs;
   }
 
-  private static int check(int id, int nodes, StoreSetup setup, Path data, Environment environment) {
+  private static int check(int id, int nodes, boolean isPurged, StoreSetup setup, Path data, Environment environment) {
     try (Storage storage = setup.storage(data, environment)) {
       Layout layout = Objects.requireNonNull(ViewFile.layoutIn(storage));
       assertThat(layout.activeIds()).containsExactlyElementsOf(IntStream.range(0, nodes).boxed().toList());
-      assertThat(layout.fence().purges()).isPositive();
+      assertThat(layout.fence().purges() > 0).isEqualTo(isPurged);
       assertThat(layout.conflictWith(setup.cluster())).isEmpty();
       OpenJob opening = setup.factory()
           .open(new EngineContext(environment, storage.sub("engine"), setup.options(), EngineListener.NONE));

@@ -16,11 +16,22 @@ import org.rumbench.testkit.model.Seen;
 import org.rumbench.testkit.script.Edit;
 import org.rumbench.testkit.store.system.Backend;
 
-/// A library that was written against the first C header still loads and works.
+/// A library that was written against an earlier C header still loads and works.
 class GoldenLibraryTest {
   @Test
   void aLibraryOfTheFirstAbiKeepsItsRecords(@TempDir Path directory) throws InterruptedException {
-    Path library = LmdbFactory.build(Path.of("src/test/resources/golden/abi-1"), "abi1", "", "");
+    check(LmdbFactory.build(Path.of("src/test/resources/golden/abi-1"), "abi1", "", ""), directory);
+  }
+
+  @Test
+  void aLibraryThatOpensWithSettingsKeepsItsRecords(@TempDir Path directory) throws InterruptedException {
+    check(LmdbFactory.build(Path.of("src/test/resources/golden/abi-1-settings"), "abi1settings",
+        "rumbench_open(const char *directory, const char *options,",
+        "rumbench_open_with(const char *directory, const char *options, const rumbench_settings *settings,"),
+        directory);
+  }
+
+  private static void check(Path library, Path directory) throws InterruptedException {
     Design design = new Design(new NativeFactory(), new TreeMap<>(Map.of("library", library.toString())));
     try (RealStore store = RealStore.open(design, Backend.CHANNEL, directory)) {
       store.write(
