@@ -26,6 +26,9 @@ jobs:
     # Debian 12 packages Chromium with its driver, Java 17 for Cassandra, and Maven 3.8, the oldest that we support.
     container:
       image: debian:12
+      # Logs are not mapped on the container's overlayfs, so their tests need a volume.
+      volumes:
+        - /tmp
       # Tests kill processes and wait for their children to disappear, so orphans must be reaped. Others mount a
       # small file system and build a network, each in a namespace of its own, which a default container forbids.
       options: >-
