@@ -44,6 +44,7 @@
     <!-- The default test tier; see docs/internals/testing.md. Tags are excluded here and not in the tests, so that engines outside
          this build run the whole contract. -->
     <excludedTags>deep,optimised</excludedTags>
+    <surefire.excludesFile>${maven.multiModuleProjectDirectory}/.mvn/slow-tests.txt</surefire.excludesFile>
     <seeds>0.1</seeds>
     <!-- Tests are short: with C1 only they take 40 % less processor time. -DtestCompiler= turns C2 on for long runs with many
          seeds, where threads should also run its code. -->
@@ -384,7 +385,6 @@
           <compilerArgs>
             <!-- For a forked javac: a module is compiled before C2 has paid for itself. -->
             <arg>-J-XX:TieredStopAtLevel=1</arg>
-            <arg>-J-XX:+UseSerialGC</arg>
           </compilerArgs>
         </configuration>
       </plugin>
@@ -394,6 +394,8 @@
         <version>3.6.1</version>
         <configuration>
           <argLine>${rumbench.jvmFlags} ${testCompiler} -Xmx2g -XX:+UseSerialGC -XX:+EnableDynamicAgentLoading -ea</argLine>
+          <!-- They could choose a second collector, with which neither a test's JVM nor its children would start. -->
+          <excludedEnvironmentVariables>JAVA_TOOL_OPTIONS,JDK_JAVA_OPTIONS,_JAVA_OPTIONS</excludedEnvironmentVariables>
           <forkCount>${testForks}</forkCount>
           <trimStackTrace>true</trimStackTrace>
           <redirectTestOutputToFile>true</redirectTestOutputToFile>
@@ -535,6 +537,7 @@
       <id>deep</id>
       <properties>
         <excludedTags>optimised</excludedTags>
+        <surefire.excludesFile/>
         <seeds>1</seeds>
         <testTimeout>10m</testTimeout>
       </properties>
