@@ -49,8 +49,8 @@
     <!-- Tests are short: with C1 only they take 40 % less processor time. -DtestCompiler= turns C2 on for long runs with many
          seeds, where threads should also run its code. -->
     <testCompiler>-XX:TieredStopAtLevel=1</testCompiler>
-    <!-- Most tests run on one thread. -->
-    <testForks>2</testForks>
+    <!-- Maven builds two modules at a time, and each further JVM warms up again. The harness builds alone, and sets 2. -->
+    <testForks>1</testForks>
     <!-- Of each test and each of its set-up methods. -->
     <testTimeout>5m</testTimeout>
     <!-- The launcher needs the package, but no archive of it. -->
@@ -538,6 +538,7 @@
       <properties>
         <excludedTags>optimised</excludedTags>
         <surefire.excludesFile/>
+        <testForks>2</testForks>
         <seeds>1</seeds>
         <testTimeout>10m</testTimeout>
       </properties>

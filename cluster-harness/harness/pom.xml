@@ -11,6 +11,7 @@
   <name>cluster-harness/harness</name>
   <properties>
     <apiJars.phase>install</apiJars.phase>
+    <testForks>2</testForks>
   </properties>
 
   <dependencies>
