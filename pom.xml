@@ -44,7 +44,6 @@
     <!-- The default test tier; see docs/internals/testing.md. Tags are excluded here and not in the tests, so that engines outside
          this build run the whole contract. -->
     <excludedTags>deep,optimised</excludedTags>
-    <surefire.excludesFile>${maven.multiModuleProjectDirectory}/.mvn/slow-tests.txt</surefire.excludesFile>
     <seeds>0.1</seeds>
     <!-- Tests are short: with C1 only they take 40 % less processor time. -DtestCompiler= turns C2 on for long runs with many
          seeds, where threads should also run its code. -->
@@ -396,6 +395,7 @@
           <argLine>${rumbench.jvmFlags} ${testCompiler} -Xmx2g -XX:+UseSerialGC -XX:+EnableDynamicAgentLoading -ea</argLine>
           <!-- They could choose a second collector, with which neither a test's JVM nor its children would start. -->
           <excludedEnvironmentVariables>JAVA_TOOL_OPTIONS,JDK_JAVA_OPTIONS,_JAVA_OPTIONS</excludedEnvironmentVariables>
+          <excludesFile>${maven.multiModuleProjectDirectory}/.mvn/slow-tests.txt</excludesFile>
           <forkCount>${testForks}</forkCount>
           <trimStackTrace>true</trimStackTrace>
           <redirectTestOutputToFile>true</redirectTestOutputToFile>
@@ -537,7 +537,6 @@
       <id>deep</id>
       <properties>
         <excludedTags>optimised</excludedTags>
-        <surefire.excludesFile/>
         <testForks>2</testForks>
         <seeds>1</seeds>
         <testTimeout>10m</testTimeout>
@@ -575,6 +574,9 @@
           <plugin>
             <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-surefire-plugin</artifactId>
+            <configuration>
+              <excludesFile combine.self="override"/>
+            </configuration>
             <executions>
               <execution>
                 <!-- What holds of optimised code only, and threads that are to meet: they need the machine for themselves. -->

@@ -54,6 +54,8 @@
           <systemPropertyVariables>
             <rumbench.home>${project.basedir}/../..</rumbench.home>
           </systemPropertyVariables>
+          <!-- Surefire would also remove the variable that is set here. -->
+          <excludedEnvironmentVariables>JDK_JAVA_OPTIONS,_JAVA_OPTIONS</excludedEnvironmentVariables>
           <environmentVariables>
             <!-- For the nodes and drivers, whose lives are too short for C2. -->
             <JAVA_TOOL_OPTIONS>-XX:TieredStopAtLevel=1</JAVA_TOOL_OPTIONS>

@@ -141,8 +141,10 @@ final class CrashCommand implements Callable<Integer> {
   }
 
   private List<Design> designs(EngineFactory factory) {
+    List<Design> designs = factory.crashOptionSets().stream().map(Design.miniature(factory)::with).toList();
+    UserException.require(!designs.isEmpty(), engine + " has no crashOptionSets; return at least an empty set");
     try {
-      return factory.crashOptionSets().stream().map(each -> Design.miniature(factory).with(each).with(set)).toList();
+      return designs.stream().map(design -> design.with(set)).toList();
     } catch (IllegalArgumentException e) {
       throw new UserException("--set: " + e.getMessage());
     }

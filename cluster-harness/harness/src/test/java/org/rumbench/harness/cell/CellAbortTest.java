@@ -68,6 +68,7 @@ class CellAbortTest {
   }
 
   @Test
+  @Tag("deep")
   @Tag(JvmGuard.FORKS)
   void anErrorOnAReaderThreadFailsACellProcess() throws Exception {
     assertThat(failure(Fault.GET_THROWS, "readThreads=2"))

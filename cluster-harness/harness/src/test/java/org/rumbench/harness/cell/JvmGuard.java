@@ -14,9 +14,7 @@ public final class JvmGuard implements BeforeAllCallback, BeforeEachCallback {
   public static final String FORKS = "forks";
 
   /// The tests of the default tier whose cells may start JVMs. Keep it to three.
-  private static final Set<String> ALLOWED = Set.of(
-      "CellAbortTest.anErrorOnAReaderThreadFailsACellProcess",
-      "QuickstartTurnsTest.theQuickstartTakesTurns");
+  private static final Set<String> ALLOWED = Set.of("QuickstartTurnsTest.theQuickstartTakesTurns");
 
   /// Their tests are not in the default tier.
   private static final Set<String> SLOW_TAGS = Set.of("deep", "server");

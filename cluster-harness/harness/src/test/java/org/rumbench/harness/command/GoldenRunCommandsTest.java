@@ -6,7 +6,6 @@ import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Path;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -39,7 +38,6 @@ class GoldenRunCommandsTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"packed-quickstart-v1.zip", "packed-turns-v1.zip"})
-  @Tag("deep")
   void aPackedQuickstartOpens(String name, @TempDir Path directory) throws IOException {
     Path run = RunArchive.unpack(Path.of("src/test/resources/golden", name), directory);
 

@@ -20,19 +20,26 @@ import org.rumbench.testkit.store.system.Backend;
 class GoldenLibraryTest {
   @Test
   void aLibraryOfTheFirstAbiKeepsItsRecords(@TempDir Path directory) throws InterruptedException {
-    check(LmdbFactory.build(Path.of("src/test/resources/golden/abi-1"), "abi1", "", ""), directory);
+    Path library = LmdbFactory.build(Path.of("src/test/resources/golden/abi-1"), "abi1", "", "");
+
+    check(Map.of("library", library.toString()), directory);
   }
 
+  /// The library refuses to open unless it finds the settings where its header has them.
   @Test
   void aLibraryThatOpensWithSettingsKeepsItsRecords(@TempDir Path directory) throws InterruptedException {
-    check(LmdbFactory.build(Path.of("src/test/resources/golden/abi-1-settings"), "abi1settings",
-        "rumbench_open(const char *directory, const char *options,",
-        "rumbench_open_with(const char *directory, const char *options, const rumbench_settings *settings,"),
-        directory);
+    Path library = LmdbFactory.build(Path.of("src/test/resources/golden/abi-1-settings"), "abi1settings",
+        "rumbench_open(const char *directory, const char *options, void **opened) {", """
+        rumbench_open_with(const char *directory, const char *options, const rumbench_settings *given, void **opened) {
+          if (given->struct_bytes < sizeof *given || given->memory_budget_bytes != 7000000 || given->direct_reads != 1)
+            return RUMBENCH_CORRUPT;
+        """);
+
+    check(Map.of("library", library.toString(), "budgetBytes", "7000000", "directReads", "true"), directory);
   }
 
-  private static void check(Path library, Path directory) throws InterruptedException {
-    Design design = new Design(new NativeFactory(), new TreeMap<>(Map.of("library", library.toString())));
+  private static void check(Map<String, String> options, Path directory) throws InterruptedException {
+    Design design = new Design(new NativeFactory(), new TreeMap<>(options));
     try (RealStore store = RealStore.open(design, Backend.CHANNEL, directory)) {
       store.write(
           List.of(new Edit.Put("kept", 1, 20, 0), new Edit.Put("gone", 2, 20, 0)), Durability.BUFFERED, _ -> {});

@@ -1,13 +1,13 @@
-package org.rumbench.harness.run;
+package org.rumbench.harness.command;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.io.PrintStream;
-import java.nio.charset.StandardCharsets;
+import java.io.PrintWriter;
+import java.io.StringWriter;
 import java.nio.file.Path;
-import java.util.Map;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Objects;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -15,7 +15,7 @@ import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.rumbench.harness.cell.JvmGuard;
-import org.rumbench.harness.machine.Home;
+import org.rumbench.harness.run.ExperimentRun;
 import org.rumbench.result.Cell;
 import org.rumbench.result.Phase;
 import org.rumbench.result.RunChecks;
@@ -24,27 +24,22 @@ import org.rumbench.result.RunStore;
 
 /// The default tier's run in turns: a shortened quickstart, with a JVM for each design and for the floor.
 class QuickstartTurnsTest {
-  private static final Map<String, String> SHORT = Map.ofEntries(
-      Map.entry("engines", "leveled,bitcask"),
-      Map.entry("turns", "on"),
-      Map.entry("workload.records", "300"),
-      Map.entry("workload.overwrites", "0"),
-      Map.entry("cluster.timeoutMillis", "20000"),
-      Map.entry("jvm.heapMiB", "256"),
-      Map.entry("jvm.warmUpSeconds", "0"),
-      Map.entry("max.seconds", "1"),
-      Map.entry("run.seconds", "1"),
-      Map.entry("run.commonShare", "0.05"));
+  private static final List<String> SHORT = List.of(
+      "engines=leveled,bitcask", "turns=on", "workload.records=300", "workload.overwrites=0",
+      "cluster.timeoutMillis=20000", "jvm.heapMiB=256", "jvm.warmUpSeconds=0",
+      "max.seconds=1", "run.seconds=1", "run.commonShare=0.05");
 
   @Test
   @Tag(JvmGuard.FORKS)
   @EnabledOnOs(OS.LINUX)
-  void theQuickstartTakesTurns(@TempDir Path directory) throws IOException, InterruptedException {
-    ByteArrayOutputStream terminal = new ByteArrayOutputStream();
+  void theQuickstartTakesTurns(@TempDir Path directory) throws IOException {
+    StringWriter terminal = new StringWriter();
     Path out = directory.resolve("run");
+    List<String> command =
+        new ArrayList<>(List.of("run", "../../workloads/experiments/quickstart.yaml", "--out", out.toString()));
+    SHORT.forEach(setting -> command.addAll(List.of("--set", setting)));
 
-    int status = new ExperimentRun(new Home(directory), "run", new PrintStream(terminal, true, StandardCharsets.UTF_8))
-        .run("../../workloads/experiments/quickstart.yaml", SHORT, out);
+    int status = RumbenchCommand.execute(new PrintWriter(terminal, true), command.toArray(String[]::new));
 
     assertThat(status).as("%s", terminal).isIn(ExperimentRun.FINE, ExperimentRun.OVERLOADED);
     assertThat(RunChecks.verify(out)).isEmpty();
