@@ -7,6 +7,7 @@ import java.util.Locale;
 import java.util.Objects;
 import java.util.Set;
 import java.util.SortedMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.rumbench.analysis.CellSummary;
 import org.rumbench.analysis.MedianInterval;
@@ -44,7 +45,7 @@ final class EnvironmentSection {
           Text.percentile(each.count(), 0.999, each.p999Nanos()), Text.millis(each.maxNanos())));
     }
     StringBuilder html = new StringBuilder();
-    for (Table table : List.of(rates, netCpuTime(view), latencies)) {
+    for (Table table : List.of(rates, netCpuTime(view), compilerTime(view), latencies)) {
       html.append(table.isEmpty() ? "" : table.html());
     }
     return html.isEmpty() ? Page.paragraph("note", "The floor was not measured in this run.") : html.toString();
@@ -66,6 +67,21 @@ final class EnvironmentSection {
               List.of(phase.name(), Text.number(MedianInterval.median(all)), Text.number(MedianInterval.median(net))));
         }
       }
+    }
+    return table;
+  }
+
+  private static Table compilerTime(View view) {
+    List<String> phases = view.run().cells().stream()
+        .flatMap(cell -> cell.phases().stream().map(Phase::name)
+            .filter(phase -> Metric.JIT_CPU.of(cell, phase).isPresent()))
+        .distinct().toList();
+    Table table = new Table("CPU time of the JIT compiler by phase, s; medians of the repeats",
+        Stream.concat(Stream.of("design"), phases.stream()).toList());
+    for (CellSummary summary : phases.isEmpty() ? List.<CellSummary>of() : view.summaries()) {
+      table.row(summary.name(), phases.stream()
+          .map(phase -> summary.estimate(Metric.JIT_CPU.in(phase)).map(each -> Text.number(each.median())).orElse("–"))
+          .toList());
     }
     return table;
   }

@@ -37,7 +37,7 @@ final class StudySection {
 
   private StudySection() {}
 
-  /// The section, without what the first screen has. It is open if the study leads; else only its finding shows.
+  /// The section, without what the first screen has. Unless the study is open, only its finding shows.
   static String html(View view, StudyView study, RunAnswer answer) {
     List<StudyView.Block> blocks = study.blocks().stream().filter(block -> !block.equals(answer.chart())).toList();
     List<StudyView.Block> charts = blocks.stream().filter(block -> !title(block).isEmpty() && !isTable(block)).toList();
@@ -47,8 +47,9 @@ final class StudySection {
         + blocks.stream().filter(block -> title(block).isEmpty()).map(block -> block(view, block, metrics(view, study)))
             .collect(Collectors.joining());
     String finding = study.equals(answer.study()) ? "" : Page.paragraph("finding", study.finding());
+    boolean isOpen = study.isLead() || study.isOpen() || finding.isEmpty();
     return Page.section(id, study.title(), study.isLead() || !finding.isEmpty(),
-        finding + (study.isLead() || finding.isEmpty() ? content : Page.folded("Charts and tables", content)));
+        finding + (isOpen ? content : Page.folded("Charts and tables", content)));
   }
 
   /// One chart of a study, or of none.

@@ -164,7 +164,7 @@ public final class Studies {
       blocks.add(new StudyView.MetricTable("Metrics", summaries, remaining));
     }
     String finding = view.finding().isEmpty() ? "" : view.finding() + caveats(view.finding(), summaries, metrics);
-    return new StudyView(view.name(), view.title(), finding, view.isLead(), blocks);
+    return new StudyView(view.name(), view.title(), finding, view.isLead(), blocks, view.isOpen());
   }
 
   private static String caveats(String finding, List<CellSummary> summaries, List<Metric> metrics) {

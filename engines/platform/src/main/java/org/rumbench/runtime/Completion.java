@@ -20,6 +20,7 @@ public final class Completion {
   private final List<Listener> listeners = new ArrayList<>(1);
   private boolean isDone;
   private @Nullable RuntimeException failure;
+  private @Nullable Runnable workObserver;
 
   /// A completion that is already done.
   public static Completion done() {
@@ -60,7 +61,25 @@ public final class Completion {
       toRun = List.copyOf(listeners);
       listeners.clear();
     }
+    endWork();
     toRun.forEach(listener -> listener.onCompleted(cause));
+  }
+
+  /// For timing: runs `observer` once, at [#endWork] or else at the outcome. There is one observer at most.
+  public synchronized void onWorkEnded(Runnable observer) {
+    workObserver = observer;
+  }
+
+  /// Reports that the work has ended, although its outcome may still wait for an event loop.
+  public void endWork() {
+    Runnable observer;
+    synchronized (this) {
+      observer = workObserver;
+      workObserver = null;
+    }
+    if (observer != null) {
+      observer.run();
+    }
   }
 
   /// Whether there is an outcome.

@@ -117,6 +117,10 @@ final class CellValues {
         .map(NetCpuTime::perOperationMicros).orElse(null));
   }
 
+  static OptionalDouble compilerSeconds(Phase phase) {
+    return optional(phase.process() == null ? null : phase.process().compilerSeconds());
+  }
+
   /// Empty unless the phase is a closed loop, and the last one.
   static OptionalDouble drainedOperationsPerSecond(Cell cell, String phase) {
     Drain drain = cell.drain();

@@ -297,6 +297,9 @@ public final class Metric {
   public static final Metric SCAN_FILE_BYTES = core("scan-file-bytes",
       "Read amplification, engine: file bytes per scan", "B", LOWER, COUNT,
       cell -> FileReads.perScan(cell, LedgerRow::readRequestedBytes));
+  /// CPU time of the JIT compiler's threads.
+  public static final Metric JIT_CPU = core("jit-cpu",
+      "JIT compiler CPU time", "s", Direction.NONE, TIMED, Phase.RUN, CellValues::compilerSeconds);
 
   private final MetricSpec spec;
   private final Function<Cell, OptionalDouble> value;

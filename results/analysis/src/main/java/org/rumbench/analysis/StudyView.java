@@ -16,10 +16,16 @@ import org.rumbench.result.MetricSpec;
 /// @param finding the result in a sentence or two; may be empty
 /// @param isLead  whether it answers the experiment's question, and so precedes the core metrics
 /// @param blocks  what follows the finding
-public record StudyView(String name, String title, String finding, boolean isLead, List<Block> blocks) {
+/// @param isOpen  whether the report shows the blocks unfolded, as it always does for a study that leads
+public record StudyView(String name, String title, String finding, boolean isLead, List<Block> blocks, boolean isOpen) {
   /// Copies the list.
   public StudyView {
     blocks = List.copyOf(blocks);
+  }
+
+  /// A view that is open only if it leads.
+  public StudyView(String name, String title, String finding, boolean isLead, List<Block> blocks) {
+    this(name, title, finding, isLead, blocks, isLead);
   }
 
   /// A part of a view.

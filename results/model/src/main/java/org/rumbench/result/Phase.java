@@ -23,6 +23,7 @@ import org.jspecify.annotations.Nullable;
 /// @param process what the measured process used; absent in virtual time and in older runs.
 /// @param staleness reads that missed an acknowledged write; absent when no read could be judged, with several drivers, and in older runs.
 /// @param turns how it ran in turns with other cells; absent if it ran alone, or if the cell is incomplete.
+/// @param stalls its longest stalls; absent unless its requests were traced, and in older runs.
 public record Phase(
     String name,
     String arrival,
@@ -39,12 +40,25 @@ public record Phase(
     @Nullable Long answeredInWindow,
     @Nullable ProcessUse process,
     @Nullable Staleness staleness,
-    @Nullable PhaseTurns turns) {
+    @Nullable PhaseTurns turns,
+    @Nullable PhaseStalls stalls) {
 
   /// Copies the collections.
   public Phase {
     operations = List.copyOf(operations);
     latencies = List.copyOf(latencies);
+  }
+
+  /// A phase without a record of stalls.
+  public Phase(
+      String name, String arrival, double beginSeconds, double durationSeconds,
+      @Nullable Double targetOperationsPerSecond, double achievedOperationsPerSecond, long offeredOperations,
+      List<OperationCount> operations, List<LatencySummary> latencies, Background background, long updateReads,
+      @Nullable SteadyRate steadyRate, @Nullable Long answeredInWindow, @Nullable ProcessUse process,
+      @Nullable Staleness staleness, @Nullable PhaseTurns turns) {
+    this(name, arrival, beginSeconds, durationSeconds, targetOperationsPerSecond, achievedOperationsPerSecond,
+        offeredOperations, operations, latencies, background, updateReads, steadyRate, answeredInWindow, process,
+        staleness, turns, null);
   }
 
   /// A phase that did not run in turns.
@@ -137,14 +151,21 @@ public record Phase(
   public Phase withBackground(Background other) {
     return new Phase(name, arrival, beginSeconds, durationSeconds, targetOperationsPerSecond, achievedOperationsPerSecond,
         offeredOperations, operations, latencies, other, updateReads, steadyRate, answeredInWindow, process, staleness,
-        turns);
+        turns, stalls);
   }
 
   /// The same phase with the record of its turns.
   public Phase withTurns(PhaseTurns taken) {
     return new Phase(name, arrival, beginSeconds, durationSeconds, targetOperationsPerSecond,
         achievedOperationsPerSecond, offeredOperations, operations, latencies, background, updateReads, steadyRate,
-        answeredInWindow, process, staleness, taken);
+        answeredInWindow, process, staleness, taken, stalls);
+  }
+
+  /// The same phase with another record of its stalls, or none.
+  public Phase withStalls(@Nullable PhaseStalls recorded) {
+    return new Phase(name, arrival, beginSeconds, durationSeconds, targetOperationsPerSecond,
+        achievedOperationsPerSecond, offeredOperations, operations, latencies, background, updateReads, steadyRate,
+        answeredInWindow, process, staleness, turns, recorded);
   }
 
   /// Whether it ran in turns, of which some rounds were disturbed and dropped.

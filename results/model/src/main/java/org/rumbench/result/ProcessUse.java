@@ -17,10 +17,21 @@ import org.jspecify.annotations.Nullable;
 ///     without a quota.
 /// @param pausedSeconds sum of the pauses of 50 ms or more in which neither GC nor other threads kept an idle thread from waking:
 ///     the whole machine or container stood still. Absent where the system does not say, and in older runs.
+/// @param compilerSeconds CPU time of the JIT compiler's threads, a part of processorSeconds. Absent where the system
+///     does not say, with nodes on other hosts, and in older runs.
 public record ProcessUse(
     double processorSeconds, @Nullable Double otherProcessorSeconds, @Nullable Long residentBytes,
     @Nullable Long deviceReadBytes, @Nullable Long deviceWrittenBytes, @Nullable Double stolenSeconds,
-    @Nullable Double throttledSeconds, @Nullable Double pausedSeconds) {
+    @Nullable Double throttledSeconds, @Nullable Double pausedSeconds, @Nullable Double compilerSeconds) {
+  /// Without the JIT compiler's CPU time.
+  public ProcessUse(
+      double processorSeconds, @Nullable Double otherProcessorSeconds, @Nullable Long residentBytes,
+      @Nullable Long deviceReadBytes, @Nullable Long deviceWrittenBytes, @Nullable Double stolenSeconds,
+      @Nullable Double throttledSeconds, @Nullable Double pausedSeconds) {
+    this(processorSeconds, otherProcessorSeconds, residentBytes, deviceReadBytes, deviceWrittenBytes, stolenSeconds,
+        throttledSeconds, pausedSeconds, null);
+  }
+
   /// Without the faults of the machine.
   public ProcessUse(
       double processorSeconds, @Nullable Double otherProcessorSeconds, @Nullable Long residentBytes,

@@ -24,7 +24,7 @@ public enum LatencyCause {
   BACKPRESSURE,
   /// A stop-the-world pause of the JVM.
   GC_PAUSE,
-  /// Waiting while a modelled device served a compaction or a hash-log merge.
+  /// Waiting while a modelled device served a compaction or a hash-log merge, or a real disk had a slow call of one.
   BEHIND_COMPACTION,
   /// The same for a flush or a hint file.
   BEHIND_FLUSH,
@@ -42,7 +42,7 @@ public enum LatencyCause {
   /// The length of an array that is indexed by ordinal.
   public static final int COUNT = values().length;
 
-  /// Whether only a modelled device has this cause.
+  /// Whether only a real disk or a modelled device has this cause.
   public boolean needsDevice() {
     return compareTo(BEHIND_COMPACTION) >= 0 && compareTo(BEHIND_LOG) <= 0;
   }

@@ -32,6 +32,8 @@ public final class ThreadTimeline {
   private final long[] totals = new long[STATES];
   /// The writer's release publishes entries and block totals to a reader's acquire.
   private final AtomicLong count = new AtomicLong();
+  private final FileCall fileCall = new FileCall();
+  private final Runnable endFileCall = this::endFileCall;
   private int state = IDLE;
   /// The state of the running code. It is ahead of `state` while a simulated task has device waits to play.
   private int callState = IDLE;
@@ -44,6 +46,7 @@ public final class ThreadTimeline {
     originNanos = tracer.nanos();
     sinceNanos = originNanos;
     cpuReadNanos = originNanos - CPU_CHECK_NANOS;
+    fileCall.isOfRequest = true;
     append(originNanos, IDLE);
   }
 
@@ -82,6 +85,19 @@ public final class ThreadTimeline {
       change(device.stateAt(index) == IDLE ? own : device.stateAt(index), Math.max(fromNanos, device.nanosAt(index)));
     }
     change(own, toNanos);
+  }
+
+  /// The engine call blocks in a file call. Returns what ends that.
+  Runnable beginFileCall(FileCall.Kind kind, int node, String file, @Nullable IoPurpose purpose) {
+    fileCall.describe(kind, node, file, purpose);
+    fileCall.beginNanos = change(FileCall.ownCause(kind).ordinal());
+    return endFileCall;
+  }
+
+  private void endFileCall() {
+    if (change(COMPUTING) - fileCall.beginNanos >= FileCallLog.MIN_NANOS) {
+      tracer.calls.add(fileCall);
+    }
   }
 
   void switchTo(LatencyCause cause) {

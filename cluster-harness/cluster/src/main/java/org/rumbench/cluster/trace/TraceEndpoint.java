@@ -111,9 +111,9 @@ public final class TraceEndpoint {
     }
   }
 
-  /// The engine's storage, with the I/O of traced calls timed.
+  /// The engine's storage, with its calls timed.
   public Storage timed(Storage storage) {
-    return new TimedStorage(storage, tracer);
+    return new TimedStorage(storage, tracer, id);
   }
 
   /// The engine's environment, with the background work of traced calls timed.
@@ -133,6 +133,9 @@ public final class TraceEndpoint {
   /// The node has stopped, and so have its background jobs. Any thread; idempotent.
   public synchronized void close() {
     onBackgroundJobs(-backgroundJobs, tracer.nanos());
+    if (!isClosed) {
+      tracer.calls.abandon(id);
+    }
     isClosed = true;
   }
 }

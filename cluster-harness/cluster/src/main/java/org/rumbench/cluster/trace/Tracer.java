@@ -16,6 +16,7 @@ public final class Tracer {
   private static final ThreadLocal<@Nullable ThreadTimeline> CURRENT = new ThreadLocal<>();
 
   final @Nullable Consumer<LongConsumer> timestamps;
+  final FileCallLog calls;
   private final LongSupplier clock;
   private final LongSupplier threadCpuNanos;
   private final BackgroundHistory background = new BackgroundHistory();
@@ -32,6 +33,7 @@ public final class Tracer {
   /// observer the true time of the present point in the task, once that is known.
   public Tracer(LongSupplier clock, LongSupplier threadCpuNanos, @Nullable Consumer<LongConsumer> timestamps) {
     this.timestamps = timestamps;
+    this.calls = new FileCallLog(clock);
     this.clock = clock;
     this.threadCpuNanos = threadCpuNanos;
     this.client = new TraceEndpoint(this, CLIENT, null);
@@ -98,15 +100,20 @@ public final class Tracer {
     CURRENT.set(timeline);
   }
 
-  /// Charges this thread's time to `cause` until [#resume], if it is computing in a traced engine call. So I/O of
-  /// background threads is not timed, and I/O within a write stall stays part of the stall.
+  /// Charges this thread's time to `cause` until [#resume], if it is computing in a traced engine call.
   @Nullable ThreadTimeline suspend(LatencyCause cause) {
-    ThreadTimeline timeline = isEnabled ? CURRENT.get() : null;
-    if (timeline == null || !timeline.isComputing()) {
-      return null;
+    ThreadTimeline timeline = computingCaller();
+    if (timeline != null) {
+      timeline.switchTo(cause);
     }
-    timeline.switchTo(cause);
     return timeline;
+  }
+
+  /// This thread's timeline if it is computing in a traced engine call. So I/O within a write stall stays part of the
+  /// stall.
+  @Nullable ThreadTimeline computingCaller() {
+    ThreadTimeline timeline = isEnabled ? CURRENT.get() : null;
+    return timeline != null && timeline.isComputing() ? timeline : null;
   }
 
   /// This thread's timeline if it is in a storage call of a traced engine call.

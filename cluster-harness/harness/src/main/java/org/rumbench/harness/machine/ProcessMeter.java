@@ -26,7 +26,7 @@ public final class ProcessMeter {
   /// Interrupts are left out, because a cell's own sockets and disk cause them.
   static final List<Integer> BUSY = List.of(1, 2, 3);
   static final List<Integer> STOLEN = List.of(8);
-  private static final double TICKS_PER_SECOND = 100; // USER_HZ, the same on all Linux.
+  static final double TICKS_PER_SECOND = 100; // USER_HZ, the same on all Linux.
 
   private long processorNanos = processorNanos();
   private long busyTicks = busyTicks();
@@ -34,6 +34,7 @@ public final class ProcessMeter {
   private final Optional<CpuQuota> quota = CpuQuota.present();
   private long throttledNanos = throttledNanos();
   private Map<String, Long> io = fields(IO);
+  private final CompilerMeter compiler = new CompilerMeter();
 
   /// Counts from now on.
   public ProcessMeter() {}
@@ -69,7 +70,8 @@ public final class ProcessMeter {
     ProcessUse use = new ProcessUse(seconds, others, residentKib == null ? null : residentKib * 1024,
         difference(now, "read_bytes"), written(now),
         Double.isNaN(nowStolen) ? null : Double.valueOf(Math.max(0, nowStolen - stolenSeconds)),
-        quota.isEmpty() ? null : Double.valueOf(Math.max(0, nowThrottled - throttledNanos) / 1e9), pausedSeconds);
+        quota.isEmpty() ? null : Double.valueOf(Math.max(0, nowThrottled - throttledNanos) / 1e9), pausedSeconds,
+        compiler.takeSeconds());
     stolenSeconds = nowStolen;
     throttledNanos = nowThrottled;
     processorNanos = nowNanos;

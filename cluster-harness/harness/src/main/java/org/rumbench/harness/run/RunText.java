@@ -69,7 +69,7 @@ public final class RunText {
 
   private static String rows(StudyView.TextRows table) {
     List<List<String>> lines = Stream.concat(Stream.of(table.headings()), table.rows().stream()).toList();
-    return wrap(table.caption()) + TextTable.render(lines, table.headings().size());
+    return wrap(table.caption()) + TextTable.renderWrapped(COLUMNS, lines);
   }
 
   private static String study(StudyView study, boolean isBrief) {

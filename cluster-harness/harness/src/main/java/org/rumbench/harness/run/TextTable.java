@@ -1,11 +1,14 @@
 package org.rumbench.harness.run;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.stream.Stream;
 
 /// Rows of texts as a table of columns for the terminal.
 public final class TextTable {
+  private static final int MIN_WRAPPED_WIDTH = 40;
+
   private TextTable() {}
 
   /// The rows below each other, each as long as the first: the first `left` columns and the last one begin at the left,
@@ -31,7 +34,30 @@ public final class TextTable {
     return text.toString();
   }
 
-  /// The same for rows whose last column is empty. Columns that do not fit continue in another table below.
+  /// Left-aligned rows whose last column continues on further lines, unless that would make it too narrow to read.
+  static String renderWrapped(int maxWidth, List<List<String>> rows) {
+    int last = rows.getFirst().size() - 1;
+    int width = maxWidth;
+    for (int column = 0; column < last; column++) {
+      int index = column;
+      width -= rows.stream().mapToInt(row -> row.get(index).length()).max().orElse(0) + 2;
+    }
+    if (width < MIN_WRAPPED_WIDTH) {
+      return render(rows, last);
+    }
+    List<List<String>> lines = new ArrayList<>();
+    for (List<String> row : rows) {
+      List<String> before = row.subList(0, last);
+      for (String part : row.get(last).replaceAll("(.{1," + width + "}|\\S+)(?:\\s+|$)", "$1\n").split("\n", 0)) {
+        lines.add(Stream.concat(before.stream(), Stream.of(part)).toList());
+        before = Collections.nCopies(last, "");
+      }
+    }
+    return render(lines, last);
+  }
+
+  /// The same as [#render] for rows whose last column is empty. Columns that do not fit continue in another table
+  /// below.
   static String renderWithin(int maxWidth, List<List<String>> rows, int nameColumns) {
     int end = rows.getFirst().size() - 1;
     List<String> tables = new ArrayList<>();

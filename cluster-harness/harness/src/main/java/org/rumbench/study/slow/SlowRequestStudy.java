@@ -10,6 +10,7 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import org.rumbench.analysis.CellSummary;
 import org.rumbench.analysis.StudyView;
+import org.rumbench.cluster.trace.CallOverlaps;
 import org.rumbench.cluster.trace.LatencyCause;
 import org.rumbench.harness.plan.Configuration;
 import org.rumbench.harness.plan.DeviceSettings;
@@ -112,10 +113,12 @@ public final class SlowRequestStudy implements Study {
       return Optional.empty();
     }
     boolean isAll = SETTING.in(settings).equals("all");
+    boolean hasRealDisk = !settings.target().hasVirtualTime();
     SlowRequestProbe probe = new SlowRequestProbe(
         paths, phase -> isAll || !settings.text(phase + ".arrival").equals("closed"),
-        new GcWindows(paths.tracer()::nanos, context.time()::totalGcPauseNanos), context.target().account() == null,
-        DeviceSettings.isOn(settings));
+        new GcWindows(paths.tracer()::nanos, context.time()::totalGcPauseNanos),
+        new CallOverlaps(paths.tracer(), hasRealDisk), context.target().account() == null,
+        hasRealDisk || DeviceSettings.isOn(settings));
     context.driver().observe(probe);
     return Optional.of(probe);
   }
@@ -168,6 +171,6 @@ public final class SlowRequestStudy implements Study {
   @Override
   public StudyView present(StoredRun run, List<CellSummary> summaries) {
     boolean hasOwnDisks = !run.record().provenance().configuration().getOrDefault(NodeDirectories.KEY, "-").equals("-");
-    return SlowRequestView.of(summaries, hasOwnDisks);
+    return SlowRequestView.of(summaries, run.record().floor(), hasOwnDisks);
   }
 }

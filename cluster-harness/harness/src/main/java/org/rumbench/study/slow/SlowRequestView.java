@@ -16,18 +16,19 @@ import org.rumbench.analysis.StudyView;
 import org.rumbench.analysis.Warnings;
 import org.rumbench.cluster.trace.LatencyCause;
 import org.rumbench.result.Cell;
+import org.rumbench.result.Floor;
 import org.rumbench.result.MetricSpec;
 import org.rumbench.result.Phase;
 
-/// The study's section: for each phase a stacked bar per design, and for the last phase what the engines were
-/// doing and where the time went.
+/// The study's section: the longest stalls, for each phase a stacked bar per design, and for the last phase what the
+/// engines were doing and where the time went.
 final class SlowRequestView {
   /// With more bars, the finding counts them instead of naming each.
   private static final int MAX_NAMED_BARS = 12;
 
   private SlowRequestView() {}
 
-  static StudyView of(List<CellSummary> summaries, boolean hasOwnDisks) {
+  static StudyView of(List<CellSummary> summaries, Floor floor, boolean hasOwnDisks) {
     List<String> phases = summaries.stream().flatMap(summary -> summary.cells().stream())
         .flatMap(cell -> cell.phases().stream().map(Phase::name)
             .filter(phase -> Metric.stored(in(phase, SlowRequestStudy.REQUESTS)).of(cell).isPresent()))
@@ -54,6 +55,9 @@ final class SlowRequestView {
             Stream.of(LatencyCause.values()).map(SlowRequestStudy::metric)));
       }
     }
+    // After the first chart, and as the first table, which is the one that the report shows.
+    blocks.addAll(!blocks.isEmpty() && blocks.getFirst() instanceof StudyView.Stacks ? 1 : 0,
+        new StallTable(summaries, floor).blocks());
     boolean isSimulated = summaries.stream().anyMatch(summary -> summary.shown().isSimulated());
     blocks.add(new StudyView.Note("Storage is file reads and writes, fsync and write stalls, including those of "
         + "requests ahead in the queue. CPU wait and network is the driver queue, event loops and lane queues. "
@@ -65,7 +69,7 @@ final class SlowRequestView {
           + "serve no reads during the fsync of a large compaction's output, so the spikes of size-tiered "
           + "may be longer here than with a disk for each node (data.nodeDirs)."));
     }
-    return new StudyView(SlowRequestStudy.NAME, "Why was it slow?", finding, false, blocks);
+    return new StudyView(SlowRequestStudy.NAME, "Why was it slow?", finding, false, blocks, true);
   }
 
   private static boolean isSizeTieredOnSharedDisk(Cell cell) {

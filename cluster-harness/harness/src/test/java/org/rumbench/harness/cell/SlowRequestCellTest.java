@@ -131,7 +131,7 @@ class SlowRequestCellTest {
 
     assertThat(value(traced.cell(), "mean")).isPositive();
     assertThat(plain.cell().studyResults()).doesNotContainKey("slow");
-    assertThat(traced.cell().phases()).isEqualTo(plain.cell().phases());
+    assertThat(traced.cell().phases()).map(phase -> phase.withStalls(null)).isEqualTo(plain.cell().phases());
     assertThat(traced.timeline()).isEqualTo(plain.timeline());
   }
 
@@ -139,6 +139,33 @@ class SlowRequestCellTest {
   void splitsNeitherClosedLoopsNorTooFewRequests() throws IOException {
     assertThat(cell("run.arrival=closed,run.operations=100").studyResults()).doesNotContainKey("slow");
     assertThat(metrics(cell("run.operations=999"))).isEqualTo(Map.of("slow.requests", 9.0));
+  }
+
+  @Test
+  void listsTheSlowFsyncOfOneNodeWithItsFileAndThePlannedFault() throws IOException {
+    Cell cell = cell(BLIND_WRITES, "durability=synced,cluster.writeQuorum=3,cluster.storageThreads=1,run.rate=20",
+        "run.seconds=2,device=nvme,faults=slow-disk node=1 at=0.5 for=0.5 times=300");
+
+    assertThat(stallRows(cell)).anySatisfy(row -> assertThat(row).isEqualTo(
+            List.of("0.50 s", "bitcask", "", "", "harness: planned fault of node-1 until 1.00 s")))
+        .filteredOn(row -> !row.get(2).isEmpty()).isNotEmpty()
+        .allSatisfy(row -> assertThat(row.getLast()).matches("fsync .*: fsync of \\S+[.]log on node 1 .*data log"));
+  }
+
+  @Test
+  void listsAStallWhoseRequestsFailed() throws IOException {
+    Phase phase = cell("run.rate=50,run.seconds=6,faults=pause node=0 at=0.5 for=5;pause node=1 at=0.5 for=5")
+        .phases().getLast();
+
+    assertThat(phase.latency("READ", LatencyKind.RESPONSE).orElseThrow().maxNanos()).isLessThan(4_000_000_000L);
+    assertThat(Objects.requireNonNull(phase.stalls()).longest().getFirst().beginSeconds()).isBetween(0.49, 0.6);
+  }
+
+  private List<List<String>> stallRows(Cell cell) throws IOException {
+    StudyView view = new SlowRequestStudy().present(RunStore.load(GoldenRun.unpack("node-loss", directory)),
+        List.of(new CellSummary(cell.design(), cell.sweep(), List.of(cell))));
+    assertThat(view.isOpen()).isTrue();
+    return ((StudyView.TextRows) view.blocks().getFirst()).rows();
   }
 
   @Test

@@ -110,6 +110,7 @@ final class SyncQueue {
   /// outcome is reported; only then does the next sync start. So a caller that hears of a failure cannot mistake the
   /// success of a later sync for proof that its bytes are durable.
   private void end(List<Completion> served, @Nullable RuntimeException failure, boolean isAnnounced) {
+    served.forEach(Completion::endWork);
     List<Completion> waited = null;
     synchronized (this) {
       isInFlight = false;

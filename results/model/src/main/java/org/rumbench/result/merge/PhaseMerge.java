@@ -156,7 +156,7 @@ final class PhaseMerge {
         sum(uses, ProcessUse::otherProcessorSeconds, Double::doubleValue), whole(uses, ProcessUse::residentBytes),
         whole(uses, ProcessUse::deviceReadBytes), whole(uses, ProcessUse::deviceWrittenBytes),
         sumOfKnown(uses, ProcessUse::stolenSeconds), sumOfKnown(uses, ProcessUse::throttledSeconds),
-        sumOfKnown(uses, ProcessUse::pausedSeconds));
+        sumOfKnown(uses, ProcessUse::pausedSeconds), sum(uses, ProcessUse::compilerSeconds, Double::doubleValue));
   }
 
   /// A fault of one driver's machine counts even if the others have no such counter.

@@ -1,0 +1,49 @@
+package org.rumbench.study.slow;
+
+import java.util.Locale;
+import java.util.stream.Stream;
+import org.rumbench.cluster.trace.LatencyCause;
+import org.rumbench.result.RequestStall;
+import org.rumbench.result.StallCall;
+
+/// Says in one line during what a stall happened.
+final class StallText {
+  private StallText() {}
+
+  static String of(RequestStall stall, boolean isSimulated) {
+    String cause = Stream.of(LatencyCause.values())
+        .filter(known -> known.name().equals(stall.cause()))
+        .map(known -> cause(known, stall, isSimulated))
+        .findFirst()
+        .orElse(words(stall.cause()));
+    StallCall call = stall.call();
+    return cause + " (" + Math.round(100 * stall.causeRatio()) + " %)" + (call == null ? "" : ": " + call(call));
+  }
+
+  private static String cause(LatencyCause cause, RequestStall stall, boolean isSimulated) {
+    String title = SlowRequestStudy.metric(cause).title();
+    StallCall call = stall.call();
+    return switch (cause) {
+      case GC_PAUSE -> "JVM pause for GC";
+      case NETWORK -> isSimulated ? title : "wait for a CPU or the network";
+      case DRIVER_QUEUE -> isSimulated ? title : "wait for a CPU or in the driver queue";
+      // What a background call overlaps has another cause, so this read or write was slow by itself.
+      case STORAGE_READ, STORAGE_WRITE -> call != null && call.operation().matches("READ|WRITE")
+          ? "slow disk, no other call of ours"
+          : title;
+      default -> title;
+    };
+  }
+
+  private static String call(StallCall call) {
+    return words(call.operation()) + (call.file().isEmpty() ? "" : " of " + call.file())
+        + " on node " + call.node()
+        + " for " + StallTable.millis(call.overlapNanos()) + " ms"
+        + (call.purpose() == null ? "" : "; purpose: " + words(call.purpose()))
+        + (call.job() == null ? "" : "; job: " + call.job());
+  }
+
+  private static String words(String constant) {
+    return constant.toLowerCase(Locale.ROOT).replace('_', ' ');
+  }
+}
