@@ -68,7 +68,7 @@ final class BaselineCards {
   /// Without a ratio, as against a baseline of 0, it has both values.
   private static RatioCard.Row row(Metric metric, CellSummary own, CellSummary baseline, Optional<Estimate> ratio) {
     String name = own.pointName() + ": " + own.design() + " / " + baseline.design();
-    String flag = Stream.of(own, baseline).anyMatch(each -> !each.doubts(metric).isEmpty()) ? "*" : "";
+    String flag = BaselineRatio.isInDoubt(metric, own, baseline) ? "*" : "";
     return ratio.map(each -> {
       double low = Objects.requireNonNullElse(each.low(), each.median());
       double high = Objects.requireNonNullElse(each.high(), each.median());

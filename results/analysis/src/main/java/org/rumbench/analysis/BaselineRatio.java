@@ -21,6 +21,12 @@ public final class BaselineRatio {
         .filter(ratio -> Double.isFinite(ofMedians) && Double.isFinite(ratio.median()));
   }
 
+  /// Whether a warning affects the ratio. A drift that the two shared in turns does not.
+  public static boolean isInDoubt(Metric metric, CellSummary subject, CellSummary baseline) {
+    return !SharedDrift.doubts(metric, subject, baseline).isEmpty()
+        || !SharedDrift.doubts(metric, baseline, subject).isEmpty();
+  }
+
   static Optional<Estimate> byRepeat(Metric metric, List<Cell> own, List<Cell> baseline) {
     List<Cell> counted = own.stream().filter(cell -> refusal(cell, metric).isEmpty()).toList();
     double[] ratios = Repeats.withoutCopies(counted).stream()

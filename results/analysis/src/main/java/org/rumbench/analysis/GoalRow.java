@@ -240,11 +240,17 @@ public record GoalRow(
     Metric metric = MetricCatalogue.ofGoal(goal);
     String baseline = reference(goal, design, Objects.requireNonNullElse(run.experiment().against(), new TreeMap<>()));
     return Warnings.words(run.cells().stream().filter(cell -> isOf(cell, goal, design) && cell.sweep().equals(sweep))
-        .flatMap(cell -> Stream.concat(Stream.of(cell),
-            run.cells().stream().filter(each -> goal.isRatio() && isReference(each, cell, goal, baseline))))
+        .flatMap(cell -> withReferences(metric, cell,
+            run.cells().stream().filter(each -> goal.isRatio() && isReference(each, cell, goal, baseline))
+                .filter(each -> ratio == null || !ratio.isPaired() || each.repeat() == cell.repeat()).toList()))
         .filter(cell -> judged() != null && refusal(cell, metric)
             .filter(kind -> kind != MarkKind.DISTURBED || ratio == null || !ratio.isPaired()).isEmpty())
         .flatMap(cell -> Warnings.on(cell, metric).stream()).filter(Warnings::isDoubt).toList());
+  }
+
+  private static Stream<Cell> withReferences(Metric metric, Cell cell, List<Cell> references) {
+    return Stream.concat(Stream.of(SharedDrift.unmarked(metric, cell, references)),
+        references.stream().map(each -> SharedDrift.unmarked(metric, each, List.of(cell))));
   }
 
   /// For a goal on throughput, the median CPU time per operation of the design, then of its baseline: `3.1 / 4.5 µs`.

@@ -300,6 +300,12 @@ public final class Metric {
   /// CPU time of the JIT compiler's threads.
   public static final Metric JIT_CPU = core("jit-cpu",
       "JIT compiler CPU time", "s", Direction.NONE, TIMED, Phase.RUN, CellValues::compilerSeconds);
+  /// 95th percentile of the response of reads, where designs took turns.
+  public static final Metric READ_P95 =
+      percentile("read-p95", "Read response p95", OperationGroup.READS, PairedStatistic.P95);
+  /// 95th percentile of the response of updates, where designs took turns.
+  public static final Metric WRITE_P95 =
+      percentile("write-p95", "Update response p95", OperationGroup.WRITES, PairedStatistic.P95);
 
   private final MetricSpec spec;
   private final Function<Cell, OptionalDouble> value;

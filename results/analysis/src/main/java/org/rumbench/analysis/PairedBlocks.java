@@ -59,6 +59,15 @@ public final class PairedBlocks {
     return new PairedBlocks(weights -> 1.0 + values[indexOfPercentile(countsUpTo, weights, fraction)]);
   }
 
+  /// The largest fraction of one cell's samples above `nanos` that two adjacent blocks hold; 0 if there are none.
+  /// A stall may straddle the end of a block, and an even spread gives an eighth.
+  public static double burstFraction(List<Histogram> blocks, long nanos) {
+    long[] beyond = blocks.stream()
+        .mapToLong(block -> block.getTotalCount() - block.getCountBetweenValues(0, nanos)).toArray();
+    long most = IntStream.range(1, beyond.length).mapToLong(i -> beyond[i - 1] + beyond[i]).max().orElse(0);
+    return (double) most / Math.max(1, Arrays.stream(beyond).sum());
+  }
+
   private static int indexOfPercentile(long[][] countsUpTo, int[] weights, double fraction) {
     int low = 0;
     int high = countsUpTo.length - 1;

@@ -5,8 +5,13 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.SequencedMap;
+import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
+import org.rumbench.result.MarkCause;
 import org.rumbench.result.Phase;
 import org.rumbench.result.PhaseTurns;
 import org.rumbench.result.RunRecord;
@@ -22,14 +27,26 @@ public final class PairedFinding {
   private final List<CellSummary> summaries;
   private final SequencedMap<Metric, List<PairedRatio>> ratios = new LinkedHashMap<>();
 
-  /// In these metrics and the headline metrics, as far as they are paired.
+  /// In these metrics and the headline metrics, as far as they are paired. Each p99 brings its p95, which a short phase
+  /// can more often decide.
   public PairedFinding(RunRecord run, List<Metric> metrics) {
     this.run = run;
     this.summaries = CellSummary.of(run);
-    Stream.concat(metrics.stream(), Headlines.of(run).stream()).distinct()
+    Stream.concat(metrics.stream(), Headlines.of(run).stream()).flatMap(PairedFinding::withP95).distinct()
         .filter(metric -> run.cells().stream().anyMatch(cell -> metric.pairedValue(cell).isPresent()))
         .forEach(metric -> ratios.put(metric, pairs(metric)));
     ratios.values().removeIf(List::isEmpty);
+  }
+
+  private static Stream<Metric> withP95(Metric metric) {
+    String phase = Objects.requireNonNullElse(metric.spec().phase(), Phase.RUN);
+    UnaryOperator<Metric> inPhase = each -> phase.equals(Phase.RUN) ? each : each.in(phase);
+    if (metric.equals(inPhase.apply(Metric.READ_P99))) {
+      return Stream.of(inPhase.apply(Metric.READ_P95), metric);
+    }
+    return metric.equals(inPhase.apply(Metric.WRITE_P99))
+        ? Stream.of(inPhase.apply(Metric.WRITE_P95), metric)
+        : Stream.of(metric);
   }
 
   /// Each design against its baseline, or without baselines against every other; and each against itself at other points.
@@ -67,11 +84,31 @@ public final class PairedFinding {
           ? ""
           : " with " + RunFinding.list(atThesePoints.stream().map(CellSummary::pointName).distinct().toList());
       sentences.add(sentence(metric, scope, pairs));
+      List<String> stalled =
+          pairs.stream().flatMap(pair -> pair.stalled().stream()).map(PairedFinding::name).distinct().toList();
+      if (!stalled.isEmpty()) {
+        sentences.add("One stall decides the " + Headlines.noun(metric) + " of " + RunFinding.list(stalled) + ".");
+      }
       atThesePoints.stream().filter(summary -> paired.stream().noneMatch(each -> each.name().equals(summary.name())))
-          .forEach(summary -> sentences.add("No verdict on " + summary.name() + ", which "
-              + PairedRatio.obstacle(metric, summary).orElse("has no comparable turns") + "."));
+          .forEach(summary -> sentences.add("No verdict in " + Headlines.noun(metric) + " on " + summary.name()
+              + ", which " + PairedRatio.obstacle(metric, summary).orElse("has no comparable turns") + "."));
     });
-    if (ratios.values().stream().flatMap(List::stream).anyMatch(PairedRatio::isBusy)) {
+    sentences.addAll(caveats());
+    return String.join(" ", sentences);
+  }
+
+  private List<String> caveats() {
+    List<PairedRatio> all = ratios.values().stream().flatMap(List::stream).toList();
+    List<String> sentences = new ArrayList<>();
+    if (all.stream().map(PairedRatio::interval).anyMatch(each -> each.repeats() == 2 && !each.isDecided())) {
+      sentences.add("Two repeats say little about their spread, so their intervals are wide; set run.repeats=5.");
+    }
+    if (all.stream().anyMatch(PairedRatio::hasSharedDrift)) {
+      sentences.add("Where designs drifted alike, as they do when the machine drifts, their ratio has no warning.");
+    }
+    if (wasPaused(run, turns -> turns.isBusy() || (turns.values().isEmpty() && !turns.droppedRounds().isEmpty()))) {
+      sentences.add("The machine was paused, and too few rounds were undisturbed; repeat the run.");
+    } else if (all.stream().anyMatch(PairedRatio::isBusy)) {
       sentences.add("Other load disturbed too many rounds to drop them, so this holds for a busy machine.");
     }
     List<String> favoured = summaries.stream().filter(PairedFinding::hadFreeTime).map(CellSummary::name).toList();
@@ -79,7 +116,15 @@ public final class PairedFinding {
       sentences.add("The turns favour " + RunFinding.list(favoured) + ", whose I/O went on for over "
           + Math.round(100 * MAX_FREE_SHARE) + " % of the time with the clock stopped; compare with turns=off.");
     }
-    return String.join(" ", sentences);
+    return sentences;
+  }
+
+  /// Whether the machine was paused in a phase with such turns.
+  private static boolean wasPaused(RunRecord run, Predicate<PhaseTurns> isAffected) {
+    return run.cells().stream().anyMatch(cell -> cell.marks().stream()
+        .filter(mark -> mark.cause() == MarkCause.HOST_PAUSE)
+        .flatMap(mark -> Optional.ofNullable(mark.phase()).flatMap(cell::phase).map(Phase::turns).stream())
+        .anyMatch(isAffected));
   }
 
   private static boolean hadFreeTime(CellSummary summary) {
@@ -91,17 +136,30 @@ public final class PairedFinding {
 
   private static String sentence(Metric metric, String scope, List<PairedRatio> pairs) {
     List<PairedInterval> open = pairs.stream().map(PairedRatio::interval).filter(each -> !each.isDecided()).toList();
-    String within = within(open.stream().mapToDouble(PairedInterval::greatestDifference).max().orElse(0));
     if (open.size() == pairs.size()) {
-      return "No pair is decided in " + Headlines.noun(metric) + scope + ": " + (pairs.size() == 1 ? "the two" : "all")
-          + " are " + within + ".";
+      return "No pair is decided in " + Headlines.noun(metric) + scope + ": "
+          + bounds(open, pairs.size() == 1 ? "the two are " : "all are ") + ".";
     }
     List<String> clauses = clauses(metric, pairs);
     String decided = clauses.size() > MAX_CLAUSES
         ? " differs in " + (pairs.size() - open.size()) + " of " + pairs.size() + " pairs"
         : " is " + RunFinding.list(clauses);
-    String rest = open.isEmpty() ? "" : "; the other " + (open.size() == 1 ? "pair is " : "pairs are ") + within;
+    String rest =
+        open.isEmpty() ? "" : "; " + bounds(open, open.size() == 1 ? "the other pair is " : "the other pairs are ");
     return Headlines.title(metric) + scope + decided + rest + ".";
+  }
+
+  /// How close the undecided pairs are; `subject` begins a clause on all of them.
+  private static String bounds(List<PairedInterval> open, String subject) {
+    List<PairedInterval> bounded = open.stream().filter(each -> !each.isTooNoisy()).toList();
+    if (bounded.isEmpty()) {
+      return subject + "too noisy to rank";
+    }
+    String within = within(bounded.stream().mapToDouble(PairedInterval::greatestDifference).max().orElseThrow());
+    return bounded.size() == open.size()
+        ? subject + within
+        : (bounded.size() == 1 ? "1 pair is " : bounded.size() + " pairs are ") + within + ", and "
+            + (open.size() - bounded.size()) + " too noisy to rank";
   }
 
   /// Rounds up, so that the bound holds.
@@ -136,9 +194,12 @@ public final class PairedFinding {
         .flatMap(Stream::ofNullable).toList();
     int dropped = all.stream().mapToInt(turns -> turns.droppedRounds().size()).sum();
     int rounds = all.stream().mapToInt(PhaseTurns::rounds).sum();
+    String cause = wasPaused(run, turns -> !turns.droppedRounds().isEmpty())
+        ? "The machine was paused, and the run dropped "
+        : "Other load disturbed ";
     return dropped == 0
         ? ""
-        : "Other load disturbed " + Math.ceilDiv(100L * dropped, rounds) + " % of the rounds. The metrics of throughput "
+        : cause + Math.ceilDiv(100L * dropped, rounds) + " % of the rounds. The metrics of throughput "
             + "and percentiles omit them; timelines, histograms and tables of phases do not.";
   }
 }

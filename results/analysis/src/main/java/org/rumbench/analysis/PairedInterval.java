@@ -2,6 +2,7 @@ package org.rumbench.analysis;
 
 import java.util.List;
 import org.apache.commons.statistics.distribution.NormalDistribution;
+import org.apache.commons.statistics.distribution.TDistribution;
 import org.rumbench.result.PairedStatistic;
 
 /// The ratio of two designs that took turns, with its 99 % confidence interval.
@@ -14,11 +15,20 @@ import org.rumbench.result.PairedStatistic;
 public record PairedInterval(double ratio, double low, double high, int repeats, boolean isDecided) {
   /// Student's t for 99 % and the 15 degrees of freedom of 16 blocks.
   private static final double ERRORS = 2.95;
+  /// The probability above a 99 % interval.
+  private static final double UPPER_TAIL = 0.005;
+  /// An interval that reaches further than this factor to either side says nothing about the designs.
+  private static final double MAX_FACTOR = 3;
   private static final double MAX_SWAP_PROBABILITY = 0.01;
   private static final NormalDistribution NORMAL = NormalDistribution.of(0, 1);
 
   /// One repeat; see [PairedBlocks].
-  record Repeat(double logRatio, double logRatioError, double swapProbability) {}
+  record Repeat(double logRatio, double logRatioError, double swapProbability) {
+    /// Whether its blocks alone make an interval too wide.
+    boolean isTooNoisy() {
+      return ERRORS * logRatioError > Math.log(MAX_FACTOR);
+    }
+  }
 
   /// Combines one or more repeats, each of which had its own two processes.
   static PairedInterval of(PairedStatistic statistic, List<Repeat> repeats) {
@@ -26,8 +36,7 @@ public record PairedInterval(double ratio, double low, double high, int repeats,
     double mean = repeats.stream().mapToDouble(Repeat::logRatio).sum() / count;
     double spread = processSpread(statistic);
     double expected = repeats.stream().mapToDouble(each -> square(each.logRatioError) + 2 * square(spread)).sum() / count;
-    double observed = repeats.stream().mapToDouble(each -> square(each.logRatio - mean)).sum() / Math.max(1, count - 1);
-    double half = ERRORS * Math.sqrt(Math.max(expected, observed) / count);
+    double half = Math.max(ERRORS * Math.sqrt(expected / count), observedHalfWidth(repeats, mean));
     RatioInterval interval = new RatioInterval(Math.exp(mean - half), Math.exp(mean + half));
     if (swapProbability(repeats) > MAX_SWAP_PROBABILITY) {
       interval = interval.including(1);
@@ -36,13 +45,23 @@ public record PairedInterval(double ratio, double low, double high, int repeats,
     return new PairedInterval(Math.exp(mean), interval.low(), interval.high(), count, isDecided);
   }
 
+  /// Student's interval from the repeats' own variance, which holds however much the processes spread.
+  private static double observedHalfWidth(List<Repeat> repeats, double mean) {
+    int degrees = repeats.size() - 1;
+    if (degrees == 0) {
+      return 0;
+    }
+    double variance = repeats.stream().mapToDouble(each -> square(each.logRatio - mean)).sum() / degrees;
+    return TDistribution.of(degrees).inverseSurvivalProbability(UPPER_TAIL) * Math.sqrt(variance / repeats.size());
+  }
+
   /// The standard deviation of a statistic's logarithm between JVMs of one design, which no number of rounds shows:
   /// a process keeps its luck in JIT compilation and memory layout. `docs/internals/statistics.md` has the measurement.
   private static double processSpread(PairedStatistic statistic) {
     return switch (statistic) {
       case THROUGHPUT -> 0.04;
       case P50 -> 0.03;
-      case P99, P999 -> 0.05;
+      case P95, P99, P999 -> 0.05;
     };
   }
 
@@ -60,6 +79,11 @@ public record PairedInterval(double ratio, double low, double high, int repeats,
 
   private static double square(double value) {
     return value * value;
+  }
+
+  /// Whether it is undecided, and too wide to be worth printing.
+  public boolean isTooNoisy() {
+    return !isDecided && high / low > square(MAX_FACTOR);
   }
 
   /// By how much the larger value may exceed the smaller one: 0.2 for a fifth.

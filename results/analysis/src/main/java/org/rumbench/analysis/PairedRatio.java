@@ -11,6 +11,7 @@ import org.rumbench.result.MarkKind;
 import org.rumbench.result.PairedError;
 import org.rumbench.result.PairedFigure;
 import org.rumbench.result.PairedStatistic;
+import org.rumbench.result.PairedValue;
 import org.rumbench.result.Phase;
 
 /// A metric of one design over that of another with which it took turns, or of one design at two points.
@@ -20,10 +21,25 @@ import org.rumbench.result.Phase;
 /// @param reference the denominator
 /// @param interval  the ratio and what is known of it
 /// @param isBusy    whether other load disturbed too many rounds of a repeat to drop them
+/// @param stalled   those of the two in which one stall decides the percentile, and so leaves no useful interval
 public record PairedRatio(
-    Metric metric, CellSummary subject, CellSummary reference, PairedInterval interval, boolean isBusy) {
+    Metric metric, CellSummary subject, CellSummary reference, PairedInterval interval, boolean isBusy,
+    List<CellSummary> stalled) {
   /// Samples that must lie beyond a percentile. Slow requests come in bursts, so fewer may be a single episode.
   private static final int MIN_SAMPLES_BEYOND = 40;
+  /// A stall with this fraction of the samples beyond a percentile would set the percentile if it came twice.
+  private static final double MIN_STALL_FRACTION = 0.5;
+
+  /// Copies the list.
+  public PairedRatio {
+    stalled = List.copyOf(stalled);
+  }
+
+  /// A ratio that no stall decides.
+  public PairedRatio(
+      Metric metric, CellSummary subject, CellSummary reference, PairedInterval interval, boolean isBusy) {
+    this(metric, subject, reference, interval, isBusy, List.of());
+  }
 
   /// Empty if the two did not take turns with each other, or if they may not be compared in this metric.
   public static Optional<PairedRatio> of(Metric metric, CellSummary subject, CellSummary reference) {
@@ -33,6 +49,7 @@ public record PairedRatio(
       return Optional.empty();
     }
     List<PairedInterval.Repeat> repeats = new ArrayList<>();
+    List<Cell> noisy = new ArrayList<>();
     boolean isBusy = false;
     for (Cell own : counted(metric, subject)) {
       for (Cell other : counted(metric, reference)) {
@@ -40,13 +57,26 @@ public record PairedRatio(
         if (error.isPresent()) {
           double logRatio = Math.log(metric.of(own).orElseThrow() / metric.of(other).orElseThrow());
           repeats.add(new PairedInterval.Repeat(logRatio, error.get().logRatioError(), error.get().swapProbability()));
+          if (repeats.getLast().isTooNoisy()) {
+            noisy.addAll(List.of(own, other));
+          }
           isBusy |= own.phase(phaseOf(metric)).map(Phase::turns).orElseThrow().isBusy();
         }
       }
     }
-    return repeats.isEmpty()
-        ? Optional.empty()
-        : Optional.of(new PairedRatio(metric, subject, reference, PairedInterval.of(figure.statistic(), repeats), isBusy));
+    if (repeats.isEmpty()) {
+      return Optional.empty();
+    }
+    PairedInterval interval = PairedInterval.of(figure.statistic(), repeats);
+    List<String> stalledIds = noisy.stream().filter(cell -> hasStall(metric, cell)).map(Cell::id).toList();
+    List<CellSummary> stalled = Stream.of(subject, reference)
+        .filter(each -> interval.isTooNoisy() && each.cells().stream().map(Cell::id).anyMatch(stalledIds::contains))
+        .toList();
+    return Optional.of(new PairedRatio(metric, subject, reference, interval, isBusy, stalled));
+  }
+
+  private static boolean hasStall(Metric metric, Cell cell) {
+    return metric.pairedValue(cell).map(PairedValue::burstFraction).orElse(0.0) >= MIN_STALL_FRACTION;
   }
 
   private static List<Cell> counted(Metric metric, CellSummary summary) {
@@ -108,9 +138,14 @@ public record PairedRatio(
         .filter(_ -> interval.isDecided());
   }
 
-  /// Whether a warning affects one of the two values.
+  /// Whether a warning affects the ratio.
   public boolean isInDoubt() {
-    return Stream.of(subject, reference).anyMatch(each -> !each.doubts(metric).isEmpty());
+    return BaselineRatio.isInDoubt(metric, subject, reference);
+  }
+
+  /// Whether the only warning on the two values is a drift that they share.
+  boolean hasSharedDrift() {
+    return !isInDoubt() && Stream.of(subject, reference).anyMatch(each -> !each.doubts(metric).isEmpty());
   }
 
   /// The two, by what they differ in: `bitcask / leveled`.
@@ -120,9 +155,12 @@ public record PairedRatio(
         : subject.design() + ": " + subject.pointName() + " / " + reference.pointName();
   }
 
-  /// The ratio and its interval, with an asterisk if a warning affects it: `1.48 (1.21–1.81)`.
+  /// The ratio and its interval, with an asterisk if a warning affects it: `1.48 (1.21–1.81)`. A useless interval gives
+  /// way to its reason: `1.78 (one stall)`.
   public String text(String dash) {
-    return String.format(Locale.ROOT, "%.2f%s (%.2f%s%.2f)",
-        interval.ratio(), isInDoubt() ? "*" : "", interval.low(), dash, interval.high());
+    String ends = String.format(Locale.ROOT, "%.2f%s%.2f", interval.low(), dash, interval.high());
+    String reason = stalled.isEmpty() ? "too noisy" : "one stall";
+    return String.format(Locale.ROOT, "%.2f%s (%s)",
+        interval.ratio(), isInDoubt() ? "*" : "", interval.isTooNoisy() ? reason : ends);
   }
 }

@@ -56,6 +56,7 @@ public record RunAnswer(
     RunAnswer answer = chosen(run, studies);
     List<GoalRow> goals = GoalRow.of(run);
     String details = Stream.of(new PairedFinding(run, answer.metrics).sentences(), answer.details,
+        CpuContention.sentences(run, answer.metrics),
         goals.isEmpty() ? "" : GoalRow.tally(goals)).filter(each -> !each.isEmpty()).collect(Collectors.joining(" "));
     return new RunAnswer(answer.sentence, details.strip(),
         Stream.of(failures(run, answer), importWarnings(run), driverLimit(run, answer), answer.warnings.stream(),

@@ -188,7 +188,7 @@ public final class RunFinding {
               + (at.isEmpty() || at.size() == points.size() ? ""
                   : at.size() > MAX_NAMED ? " at " + at.size() + " of " + points.size() + " points"
                       : " with " + list(at));
-        }).collect(Collectors.joining("; ", Warnings.explanation(kind) + ": ", ".")));
+        }).collect(Collectors.joining("; ", Warnings.explanation(run, kind) + ": ", ".")));
       }
     }
     return warnings;

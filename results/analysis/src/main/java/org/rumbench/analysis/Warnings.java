@@ -10,6 +10,7 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.rumbench.result.Cell;
 import org.rumbench.result.Mark;
+import org.rumbench.result.MarkCause;
 import org.rumbench.result.MarkKind;
 import org.rumbench.result.Phase;
 import org.rumbench.result.RunRecord;
@@ -59,11 +60,11 @@ public final class Warnings {
         .collect(Collectors.joining(", "));
   }
 
-  /// A warning as the start of a sentence, for readers who do not know its name.
-  static String explanation(MarkKind kind) {
+  /// A warning of a run as the start of a sentence, for readers who do not know its name.
+  static String explanation(RunRecord run, MarkKind kind) {
     return switch (kind) {
       case OVERLOADED -> "Overloaded, the offered rate was not sustained";
-      case DISTURBED -> "Disturbed by other load on the machine";
+      case DISTURBED -> disturbance(run);
       case NOT_STEADY -> "Not steady, a longer run may differ";
       case UNSETTLED -> "Unsettled, more writes or a lower rate may change it";
       case TOO_SHORT -> "Too short, a longer phase may differ";
@@ -78,6 +79,20 @@ public final class Warnings {
       case FAILED -> "Failed";
       case NO_BACKGROUND, OWN_COUNTERS, PROFILED, SHARE, NOT_APPLICABLE -> "Warning, " + words(List.of(kind));
     };
+  }
+
+  private static String disturbance(RunRecord run) {
+    List<Mark> marks = run.cells().stream()
+        .flatMap(cell -> cell.marks().stream())
+        .filter(mark -> mark.kind() == MarkKind.DISTURBED)
+        .toList();
+    if (marks.stream().noneMatch(mark -> mark.scoped().cause() == MarkCause.HOST_PAUSE)) {
+      return "Disturbed by other load on the machine";
+    }
+    // A pause also makes every thread late, which is then no sign of other load.
+    boolean hasOtherCause = marks.stream().map(mark -> mark.scoped().cause())
+        .anyMatch(cause -> cause != MarkCause.HOST_PAUSE && cause != MarkCause.SCHEDULING_DELAY);
+    return (hasOtherCause ? "Paused, and disturbed by other load" : "Paused") + "; repeat the run";
   }
 
   private static boolean affects(Mark mark, Metric metric, @Nullable String phase) {

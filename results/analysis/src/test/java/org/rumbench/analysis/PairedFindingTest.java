@@ -4,12 +4,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
+import java.util.function.BiFunction;
 import java.util.function.ToDoubleFunction;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.rumbench.result.Cell;
@@ -19,10 +22,16 @@ import org.rumbench.result.GoalFigure;
 import org.rumbench.result.Mark;
 import org.rumbench.result.MarkCause;
 import org.rumbench.result.MarkKind;
+import org.rumbench.result.Marks;
+import org.rumbench.result.PairedError;
+import org.rumbench.result.PairedStatistic;
+import org.rumbench.result.PairedValue;
 import org.rumbench.result.Phase;
+import org.rumbench.result.PhaseTurns;
 import org.rumbench.result.RunFixture;
 import org.rumbench.result.RunRecord;
 import org.rumbench.result.RunStore;
+import org.rumbench.result.SteadyRate;
 import org.rumbench.result.TurnFixture;
 
 /// What one repeat in turns says in findings, rankings and goals.
@@ -38,7 +47,8 @@ final class PairedFindingTest {
   }
 
   private RunRecord run(RunFixture.Plan plan, ToDoubleFunction<Cell> speed) throws IOException {
-    return TurnFixture.inTurns(RunFixture.write(new RunStore(root), plan).record(), speed);
+    return TurnFixture.inTurns(RunFixture.write(new RunStore(Files.createTempDirectory(root, "runs")), plan).record(),
+        speed);
   }
 
   private static RunRecord disturbed(RunRecord run, MarkCause cause) {
@@ -55,6 +65,99 @@ final class PairedFindingTest {
         .doesNotContain("repeat");
     assertThat(new RunFinding(run).leaders().at(0, Metric.MAX_THROUGHPUT)).hasValue("bitcask");
     assertThat(new RunFinding(run).advice()).isEmpty();
+  }
+
+  @Test
+  void eachP99BringsItsP95() throws IOException {
+    RunRecord run = designs();
+
+    assertThat(new PairedFinding(run, List.of()).ratios().keySet())
+        .containsSubsequence(Metric.READ_P95, Metric.READ_P99, Metric.WRITE_P95, Metric.WRITE_P99);
+    assertThat(RunAnswer.of(run, List.of()).details()).contains("Read latency p95 is lower for bitcask");
+  }
+
+  @Test
+  void aP95NeedsNoDroppedRounds() throws IOException {
+    RunRecord run = withTurns(designs(), (_, turns) -> new PhaseTurns(20, List.of(), false, 0, null, turns.values()));
+
+    assertThat(Metric.READ_P95.of(run.cells().getFirst())).hasValue(0.001);
+  }
+
+  private static RunRecord withTurns(RunRecord run, BiFunction<Cell, PhaseTurns, PhaseTurns> change) {
+    return ChangedRuns.cells(run, cell -> cell.withPhases(cell.phases().stream()
+        .map(phase -> phase.turns() == null ? phase : phase.withTurns(change.apply(cell, phase.turns())))
+        .toList()));
+  }
+
+  /// Each ratio with `tiered` in a p99 has a huge error.
+  private RunRecord noisy(@Nullable Double burstFraction) throws IOException {
+    return withTurns(designs(), (cell, turns) -> new PhaseTurns(20, List.of(3), false, 0, null, turns.values().stream()
+        .map(value -> value.statistic() != PairedStatistic.P99 ? value : new PairedValue(
+            value.statistic(), value.operation(), value.value(), value.samples(),
+            value.errors().stream()
+                .map(error -> (cell.id() + error.cell()).contains("tiered")
+                    ? new PairedError(error.cell(), 1.4, 1)
+                    : error)
+                .toList(),
+            cell.design().equals("tiered") ? burstFraction : null))
+        .toList()));
+  }
+
+  @Test
+  void oneStallIsNamedInsteadOfAHugeInterval() throws IOException {
+    PairedFinding finding = new PairedFinding(noisy(0.8), List.of());
+
+    assertThat(finding.sentences()).contains("One stall decides the read latency p99 of tiered.")
+        .doesNotContain("factor");
+    assertThat(finding.ratios().get(Metric.READ_P99)).extracting(pair -> pair.text("..").replace("*", ""))
+        .containsExactly("0.98 (one stall)", "0.50 (0.41..0.62)", "0.51 (one stall)");
+  }
+
+  @Test
+  void aHugeIntervalWithoutAKnownStallIsTooNoisy() throws IOException {
+    for (RunRecord run : List.of(noisy(0.2), noisy(null))) {
+      assertThat(new PairedFinding(run, List.of()).sentences())
+          .contains("the other pairs are too noisy to rank").doesNotContain("stall", "factor");
+    }
+  }
+
+  private List<Boolean> doubtsWithDrifts(double leveled, double tiered, double bitcask) throws IOException {
+    Map<String, Double> drifts = Map.of("leveled", leveled, "tiered", tiered, "bitcask", bitcask);
+    RunRecord run = ChangedRuns.cells(designs(), cell -> drifting(cell, drifts.getOrDefault(cell.design(), 0.0)));
+    assertThat(CellSummary.of(run).getFirst().doubts(Metric.MAX_THROUGHPUT)).containsExactly(MarkKind.NOT_STEADY);
+    return new PairedFinding(run, List.of()).ratios().getOrDefault(Metric.MAX_THROUGHPUT, List.of()).stream()
+        .map(PairedRatio::isInDoubt).toList();
+  }
+
+  private static Cell drifting(Cell cell, double driftRatio) {
+    Cell changed = cell.withPhases(cell.phases().stream().map(phase -> !phase.name().equals(Phase.MAX) ? phase
+        : new Phase(phase.name(), phase.arrival(), phase.beginSeconds(), phase.durationSeconds(), null,
+            phase.achievedOperationsPerSecond(), phase.offeredOperations(), phase.operations(), phase.latencies(),
+            phase.background(), 0, new SteadyRate(0, 12, 1_000, driftRatio, 0.01, false), null, null, null,
+            phase.turns())).toList());
+    return changed.withMarks(Marks.of(changed).stream().filter(mark -> mark.kind() == MarkKind.NOT_STEADY).toList());
+  }
+
+  /// The pairs are tiered / leveled, bitcask / leveled and bitcask / tiered.
+  @Test
+  void onlyADriftThatIsNotSharedFlagsARatio() throws IOException {
+    assertThat(doubtsWithDrifts(0.39, 0.51, 0.45)).containsExactly(false, false, false);
+    assertThat(doubtsWithDrifts(0.21, 0.05, 0)).as("one design").containsExactly(true, true, false);
+    assertThat(doubtsWithDrifts(0.4, 0.7, -0.4)).as("other sizes and directions").containsExactly(true, true, true);
+  }
+
+  @Test
+  void aPauseIsNotBlamedOnOtherLoad() throws IOException {
+    RunRecord paused = ChangedRuns.cells(designs(), cell -> cell.withMarks(
+        List.of(new Mark(MarkKind.DISTURBED, MarkCause.HOST_PAUSE, "").inPhase(Phase.MAX))));
+    RunRecord busy = withTurns(paused, (_, turns) -> new PhaseTurns(20, List.of(), true, 0, null, turns.values()));
+    RunRecord empty = withTurns(paused, (_, _) -> new PhaseTurns(20, List.of(3), false, 0, null, List.of()));
+    RunAnswer answer = RunAnswer.of(busy, List.of());
+
+    assertThat(answer.details()).contains("paused", "repeat the run").doesNotContain("Other load");
+    assertThat(answer.warnings()).contains("Paused; repeat the run: throughput of leveled, tiered and bitcask.");
+    assertThat(RunAnswer.of(empty, List.of()).details()).contains("paused", "repeat the run");
+    assertThat(PairedFinding.droppedRounds(paused)).startsWith("The machine was paused");
   }
 
   @Test
@@ -128,7 +231,7 @@ final class PairedFindingTest {
         cell -> cell.sweep().containsValue("a") || cell.design().equals("bitcask") ? alone.cell(cell.id()) : cell);
 
     assertThat(new PairedFinding(run, List.of()).sentences())
-        .contains("No pair is decided in throughput with c:", "No verdict on bitcask (c)");
+        .contains("No pair is decided in throughput with c:", "No verdict in throughput on bitcask (c)");
     assertThat(new RunFinding(run).advice()).isPresent();
   }
 

@@ -1,15 +1,21 @@
 package org.rumbench.analysis;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.within;
 
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
+import java.util.Locale;
 import java.util.SplittableRandom;
+import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
 import org.HdrHistogram.Histogram;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.rumbench.result.PairedStatistic;
 import org.rumbench.runtime.Seeds;
 
@@ -35,6 +41,68 @@ final class PairedIntervalTest {
     long verdicts = IntStream.range(0, TRIALS).filter(_ -> tails(false).isDecided()).count();
 
     assertThat(verdicts).isLessThanOrEqualTo(TRIALS / 50);
+  }
+
+  /// Each repeat has two new processes. The blocks are calm, which is the worst case: they hide the processes' luck.
+  @ParameterizedTest
+  @ValueSource(doubles = {0, 0.04, 0.07, 0.1})
+  @Tag("deep")
+  void equalDesignsGetAtMostTwoVerdictsInAHundredWhateverTheirProcessesSpread(double spread) {
+    List<PairedInterval.Repeat> pool = IntStream.range(0, 4 * TRIALS)
+        .mapToObj(_ -> {
+          double[] drift = drift();
+          return repeat(PairedBlocks.ofRates(calmRates(drift, noise(spread)), calmRates(drift, noise(spread))));
+        })
+        .toList();
+    for (int count = 2; count <= 7; count++) {
+      for (PairedStatistic statistic : PairedStatistic.values()) {
+        double percent = percentDecided(statistic, pool, count);
+        System.out.printf(Locale.ROOT, "spread %.2f, %d repeats, %s: %.2f %%%n", spread, count, statistic, percent);
+
+        assertThat(percent).as("%s with %d repeats", statistic, count).isLessThanOrEqualTo(2);
+      }
+    }
+  }
+
+  private double percentDecided(PairedStatistic statistic, List<PairedInterval.Repeat> pool, int repeats) {
+    int runs = 5 * TRIALS;
+    long verdicts = IntStream.range(0, runs)
+        .mapToObj(_ -> random.ints(0, pool.size()).distinct().limit(repeats).mapToObj(pool::get).toList())
+        .filter(run -> PairedInterval.of(statistic, run).isDecided())
+        .count();
+    return 100.0 * verdicts / runs;
+  }
+
+  private List<PairedBlocks.Rate> calmRates(double[] drift, double luck) {
+    return Arrays.stream(drift)
+        .mapToObj(slowness -> new PairedBlocks.Rate(Math.round(8_000 * luck * noise(0.03) / slowness), 1_000 * MILLI))
+        .toList();
+  }
+
+  /// The logarithms have a standard deviation of 0.1, and Student's t for two degrees of freedom is 9.925.
+  @Test
+  void threeRepeatsHaveTwoDegreesOfFreedom() {
+    PairedInterval interval = PairedInterval.of(PairedStatistic.P99,
+        DoubleStream.of(0.9, 1, 1.1).mapToObj(log -> new PairedInterval.Repeat(log, 0.01, 0.001)).toList());
+
+    assertThat(Math.log(interval.high())).isCloseTo(1 + 9.925 * 0.1 / Math.sqrt(3), within(1e-3));
+  }
+
+  @Test
+  void aStallHoldsMostOfATailEvenAcrossTheEndOfABlock() {
+    List<Histogram> blocks = responses(drift(), true);
+    assertThat(burstFraction(blocks)).as("a stall in every block").isLessThan(0.5);
+
+    stall(blocks.get(7), 200);
+    stall(blocks.get(8), 200);
+
+    assertThat(burstFraction(blocks)).isGreaterThan(0.5);
+  }
+
+  private static double burstFraction(List<Histogram> blocks) {
+    Histogram all = new Histogram(1, 10_000 * MILLI, 2);
+    blocks.forEach(all::add);
+    return PairedBlocks.burstFraction(blocks, all.getValueAtPercentile(99));
   }
 
   @Test
@@ -79,8 +147,11 @@ final class PairedIntervalTest {
   }
 
   private static PairedInterval interval(PairedStatistic statistic, PairedBlocks blocks) {
-    return PairedInterval.of(statistic,
-        List.of(new PairedInterval.Repeat(blocks.logRatio(), blocks.logRatioError(), blocks.swapProbability())));
+    return PairedInterval.of(statistic, List.of(repeat(blocks)));
+  }
+
+  private static PairedInterval.Repeat repeat(PairedBlocks blocks) {
+    return new PairedInterval.Repeat(blocks.logRatio(), blocks.logRatioError(), blocks.swapProbability());
   }
 
   private PairedInterval throughputs(double factor) {

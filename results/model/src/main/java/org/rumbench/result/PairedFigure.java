@@ -3,6 +3,7 @@ package org.rumbench.result;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalDouble;
+import java.util.function.ToDoubleFunction;
 
 /// Names a throughput or percentile that any phase may have, with or without turns.
 ///
@@ -19,9 +20,12 @@ public record PairedFigure(PairedStatistic statistic, List<String> operations) {
 
   /// Its value without the dropped rounds, in operations per second or nanoseconds. Empty where the phase has none.
   public OptionalDouble in(Phase phase) {
+    if (statistic != PairedStatistic.THROUGHPUT && phase.response(operations, statistic.fraction()).isEmpty()) {
+      return OptionalDouble.empty();
+    }
     OptionalDouble ofAllRounds = ofAllRounds(phase);
-    Optional<PairedValue> kept = paired(phase).filter(_ -> phase.hasDroppedRounds());
-    if (kept.isEmpty() || ofAllRounds.isEmpty()) {
+    Optional<PairedValue> kept = paired(phase).filter(_ -> phase.hasDroppedRounds() || ofAllRounds.isEmpty());
+    if (kept.isEmpty()) {
       return ofAllRounds;
     }
     return statistic == PairedStatistic.THROUGHPUT || LatencySummary.supports(kept.get().samples(), statistic.fraction())
@@ -30,19 +34,17 @@ public record PairedFigure(PairedStatistic statistic, List<String> operations) {
   }
 
   private OptionalDouble ofAllRounds(Phase phase) {
-    if (statistic == PairedStatistic.THROUGHPUT) {
-      return OptionalDouble.of(phase.sustainedOperationsPerSecond());
-    }
-    return phase.response(operations, statistic.fraction()).stream().mapToDouble(this::nanosOf).findFirst();
+    return switch (statistic) {
+      case THROUGHPUT -> OptionalDouble.of(phase.sustainedOperationsPerSecond());
+      case P50 -> nanos(phase, LatencySummary::p50Nanos);
+      case P95 -> OptionalDouble.empty();
+      case P99 -> nanos(phase, LatencySummary::p99Nanos);
+      case P999 -> nanos(phase, LatencySummary::p999Nanos);
+    };
   }
 
-  private double nanosOf(LatencySummary latency) {
-    return switch (statistic) {
-      case P50 -> latency.p50Nanos();
-      case P99 -> latency.p99Nanos();
-      case P999 -> latency.p999Nanos();
-      case THROUGHPUT -> throw new IllegalStateException("a throughput is no percentile");
-    };
+  private OptionalDouble nanos(Phase phase, ToDoubleFunction<LatencySummary> percentile) {
+    return phase.response(operations, statistic.fraction()).stream().mapToDouble(percentile).findFirst();
   }
 
   /// What the turns of a phase measured of it.

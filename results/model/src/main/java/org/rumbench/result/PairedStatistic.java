@@ -6,6 +6,8 @@ public enum PairedStatistic {
   THROUGHPUT(0),
   /// Median response time of an open loop, in nanoseconds.
   P50(0.5),
+  /// Its 95th percentile, which only turns measure.
+  P95(0.95),
   /// Its 99th percentile.
   P99(0.99),
   /// Its 99.9th percentile.

@@ -11,11 +11,20 @@ import org.jspecify.annotations.Nullable;
 /// @param value operations per second, or nanoseconds to two significant digits.
 /// @param samples successful operations that it is taken from.
 /// @param errors one for each cell that has the same value from the same rounds.
+/// @param burstFraction largest fraction of the samples beyond the percentile that two adjacent blocks of the 16 hold;
+///     absent for the throughput and in older runs.
 public record PairedValue(
-    PairedStatistic statistic, @Nullable String operation, double value, long samples, List<PairedError> errors) {
+    PairedStatistic statistic, @Nullable String operation, double value, long samples, List<PairedError> errors,
+    @Nullable Double burstFraction) {
   /// Copies the list.
   public PairedValue {
     errors = List.copyOf(errors);
+  }
+
+  /// A value without a burst fraction.
+  public PairedValue(
+      PairedStatistic statistic, @Nullable String operation, double value, long samples, List<PairedError> errors) {
+    this(statistic, operation, value, samples, errors, null);
   }
 
   /// The error of its ratio to the value of another cell; empty if they did not take turns with each other.

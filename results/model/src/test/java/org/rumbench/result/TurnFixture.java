@@ -1,6 +1,7 @@
 package org.rumbench.result;
 
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.function.ToDoubleFunction;
 
@@ -38,7 +39,7 @@ public final class TurnFixture {
     }
     for (LatencySummary latency : phase.latencies()) {
       if (!phase.isClosedLoop() && latency.kind() == LatencyKind.RESPONSE) {
-        for (PairedStatistic statistic : List.of(PairedStatistic.P50, PairedStatistic.P99, PairedStatistic.P999)) {
+        for (PairedStatistic statistic : EnumSet.range(PairedStatistic.P50, PairedStatistic.P999)) {
           values.add(new PairedValue(statistic, latency.operation(), 1_000 / speed, latency.count(), errors));
         }
       }

@@ -23,7 +23,7 @@ import org.rumbench.result.PhaseTurns;
 /// compactions, which are the tail. A disturbance lasts until the cells that it delayed have caught up.
 final class PhaseRounds {
   private static final List<PairedStatistic> PERCENTILES =
-      List.of(PairedStatistic.P50, PairedStatistic.P99, PairedStatistic.P999);
+      List.of(PairedStatistic.P50, PairedStatistic.P95, PairedStatistic.P99, PairedStatistic.P999);
 
   private final boolean isOpenLoop;
   private final double baseRate;
@@ -178,8 +178,10 @@ final class PhaseRounds {
       Histogram all = TurnSample.newHistogram();
       histograms(own, operation).forEach(all::add);
       for (PairedStatistic statistic : PERCENTILES) {
-        values.add(new PairedValue(statistic, operation, (double) all.getValueAtPercentile(100 * statistic.fraction()),
-            all.getTotalCount(), errors(cell, own, rivals, statistic, operation)));
+        long nanos = all.getValueAtPercentile(100 * statistic.fraction());
+        values.add(new PairedValue(statistic, operation, (double) nanos, all.getTotalCount(),
+            errors(cell, own, rivals, statistic, operation),
+            PairedBlocks.burstFraction(histograms(own, operation), nanos)));
       }
     }
     return values;

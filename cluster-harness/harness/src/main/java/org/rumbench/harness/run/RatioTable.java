@@ -21,15 +21,15 @@ final class RatioTable {
     finding.ratios().values().stream().flatMap(List::stream).map(PairedRatio::name).distinct().forEach(name ->
         rows.add(row(name, finding.ratios().values().stream().map(pairs -> pairs.stream()
             .filter(pair -> pair.name().equals(name)).map(RatioTable::text).findFirst().orElse("-")))));
-    return TextTable.render(rows, rows.getFirst().size())
+    return TextTable.renderWithin(RunText.COLUMNS, rows, 1)
         + RunText.wrap("measured in turns, with 99 % confidence intervals; ?: undecided");
   }
 
   private static List<String> row(String name, Stream<String> values) {
-    return Stream.concat(Stream.of(name), values).toList();
+    return Stream.of(Stream.of(name), values, Stream.of("")).flatMap(each -> each).toList();
   }
 
   private static String text(PairedRatio pair) {
-    return pair.text("..") + (pair.interval().isDecided() ? "" : " ?");
+    return pair.text("..") + (pair.interval().isDecided() ? "  " : " ?");
   }
 }
