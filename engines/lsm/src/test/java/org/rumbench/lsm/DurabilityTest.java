@@ -4,10 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.rumbench.coding.RecordLogDescriptor;
 import org.rumbench.engine.Durability;
 import org.rumbench.engine.WriteStatus;
 import org.rumbench.runtime.RandomStream;
@@ -85,7 +89,7 @@ class DurabilityTest {
     String log = nameOf(whole, ".log");
     int last = -1;
     for (int length = 0; length <= bytesOf(whole, log).length; length++) {
-      TestStore reopened = over(whole.with(log, java.util.Arrays.copyOf(bytesOf(whole, log), length)), length).open();
+      TestStore reopened = over(whole.with(log, Arrays.copyOf(bytesOf(whole, log), length)), length).open();
       int found = reopened.entries().size();
       for (int i = 0; i < 12; i++) {
         assertThat(reopened.get("k" + i, 0, null).version()).isEqualTo(i < found ? i + 1 : 0);
@@ -97,6 +101,57 @@ class DurabilityTest {
       assertThat(reopened.open().get("new", 0, null).version()).isEqualTo(100);
     }
     assertThat(last).isEqualTo(12);
+  }
+
+  private static List<String> logsOf(TestStore store) {
+    return store.storage().list().stream().filter(name -> name.endsWith(".log")).sorted().toList();
+  }
+
+  /// Writes until the log is switched, while no job runs. Returns the number of records, of which the new log has one.
+  private static int putUntilSwitch(TestStore store) {
+    int count = 0;
+    while (logsOf(store).size() < 2) {
+      put(store, value(count++));
+    }
+    return count;
+  }
+
+  @Test
+  void aSwitchLeavesTheOldLogsReservationToTheFlush() {
+    TestStore store = new TestStore(DESIGN.with(Map.of("logReserveBytes", "1m")), new SimRuntime(9)).open();
+
+    putUntilSwitch(store);
+
+    assertThat(store.storage().ledger().snapshot().space().live().allocatedBytes()).isGreaterThan(2 << 20);
+
+    store.drive(store.engine().flush());
+
+    assertThat(logsOf(store)).hasSize(1);
+    assertThat(store.storage().ledger().snapshot().space().live().allocatedBytes()).isLessThan(1 << 20);
+  }
+
+  /// Both logs end in zeros, as preallocated or mapped files do after a crash.
+  @Test
+  @Tag("deep")
+  void anUntruncatedLogTornAtAnyByteBeforeANewerOneGivesAPrefix() {
+    TestStore store = new TestStore(DESIGN, new SimRuntime(10)).open();
+    int count = putUntilSwitch(store);
+    DiskImage whole = store.disk().image();
+    List<String> logs = whole.files().keySet().stream().filter(name -> name.endsWith(".log")).toList();
+    byte[] older = bytesOf(whole, logs.getFirst());
+    DiskImage image = whole.with(logs.getLast(), Arrays.copyOf(bytesOf(whole, logs.getLast()), 4_096));
+    int last = 0;
+    for (int length = RecordLogDescriptor.FILE_HEADER_LENGTH; length <= older.length; length++) {
+      byte[] torn = Arrays.copyOf(Arrays.copyOf(older, length), older.length + 300);
+      TestStore reopened = over(image.with(logs.getFirst(), torn), length).open();
+      int found = reopened.entries().size();
+      for (int i = 0; i < count; i++) {
+        assertThat(reopened.get("k" + i, 0, null).version()).isEqualTo(i < found ? i + 1 : 0);
+      }
+      assertThat(found).isGreaterThanOrEqualTo(last);
+      last = found;
+    }
+    assertThat(last).isEqualTo(count);
   }
 
   @Test

@@ -23,6 +23,9 @@ import org.rumbench.storage.StorageFile;
 ///
 /// A position is the number of a log file. A log that was followed by another ends with an END unit; one sync covers
 /// the present log and every older one that is not durable yet, so what is acknowledged is always a prefix.
+///
+/// A switch runs on a request's thread, so it does not seal the old file: that would truncate it, which can take
+/// milliseconds. The file keeps the rest of its reservation until the flush removes it.
 public final class RecordCommitLog implements CommitLog {
   /// Extension of log files.
   public static final String EXTENSION = "log";
@@ -46,7 +49,7 @@ public final class RecordCommitLog implements CommitLog {
     final long number;
     final StorageFile file;
     boolean isNameDurable;
-    boolean isSealed;
+    boolean isEnded;
 
     Log(long number, StorageFile file) {
       this.number = number;
@@ -128,9 +131,8 @@ public final class RecordCommitLog implements CommitLog {
       throw new IllegalStateException("the commit log was not started");
     }
     present.close(nextSequence);
-    present.file().seal();
     synchronized (logs) {
-      logs.getLast().isSealed = true;
+      logs.getLast().isEnded = true;
     }
     return open();
   }
@@ -209,7 +211,7 @@ public final class RecordCommitLog implements CommitLog {
     synchronized (logs) {
       while (!logs.isEmpty() && logs.getFirst().number < position) {
         Log log = logs.removeFirst();
-        Invariant.check(log.isSealed, "a log is released only behind the one in use");
+        Invariant.check(log.isEnded, "a log is released only behind the one in use");
         gone.add(log);
       }
     }

@@ -25,9 +25,13 @@ final class MappedLogBytes extends ChannelBytes {
   /// Mapped pages count as the process's resident memory.
   private static final long MAX_WINDOW_BYTES = 2 << 20;
   private static final long MIN_WINDOW_BYTES = 16 << 10;
+  /// A segment is switched after the record that outgrows its reservation, and an END unit. A window for these two
+  /// would have to be truncated by the request that switches.
+  private static final int UNMAPPED_APPENDS_BEYOND_RESERVATION = 2;
 
   private final DescriptorFile file;
   private boolean canMap = true;
+  private int unmappedAppendsLeft;
   private long address;
   private long windowStart;
   private long windowEnd;
@@ -61,9 +65,19 @@ final class MappedLogBytes extends ChannelBytes {
     return appendedUpTo(offsetBytes, length);
   }
 
+  @Override
+  public synchronized void reserve(long length) {
+    super.reserve(length);
+    unmappedAppendsLeft = UNMAPPED_APPENDS_BEYOND_RESERVATION;
+  }
+
   private boolean moveWindow(long offsetBytes, int length) {
     unmap();
     if (!canMap) {
+      return false;
+    }
+    if (offsetBytes + length > allocatedBytes() && unmappedAppendsLeft > 0) {
+      unmappedAppendsLeft--;
       return false;
     }
     long start = offsetBytes & -PAGE_BYTES;

@@ -54,6 +54,26 @@ final class MappedLogBytesTest {
     }
   }
 
+  @Test
+  void aSegmentThatEndsJustBeyondItsReservationHasNothingToTruncate() throws IOException {
+    try (Storage storage = open()) {
+      StorageFile file = storage.create("segment", IoPurpose.DATA_LOG);
+      file.reserve(100_000);
+      UnsafeBuffer record = new UnsafeBuffer(new byte[1_100]);
+      while (file.lengthBytes() < 100_000) {
+        file.append(record, 0, record.capacity());
+      }
+      file.append(record, 0, 10);
+
+      assertThat(Files.size(directory.resolve("segment"))).isEqualTo(file.lengthBytes());
+      assertThat(storage.ledger().snapshot().space().live().allocatedBytes()).isEqualTo(file.lengthBytes());
+
+      file.append(record, 0, 10);
+
+      assertThat(isMapped("segment")).as("a log that goes on").isTrue();
+    }
+  }
+
   /// Records of up to 3 MB, so that some exceed a window.
   @Test
   void everyByteIsInTheFileAndInTheLedgerAcrossWindowsReservationsAndTruncations() throws IOException {
