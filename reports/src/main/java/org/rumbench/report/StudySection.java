@@ -125,7 +125,7 @@ final class StudySection {
         Table table = new Table(rows.caption(), rows.headings());
         rows.rows().forEach(row -> table.rowOf(Table.Value.of(row.getFirst()), IntStream.range(1, row.size())
             .mapToObj(i -> new Table.Value(row.get(i), "", i == row.size() - 1 ? "prose" : "")).toList()));
-        yield table.html();
+        yield rows.isLog() ? "<div class=\"log\">" + table.unfolded() + "</div>\n" : table.html();
       }
       case StudyView.Stacks stacks -> stacks(view, stacks, metrics);
     };

@@ -131,8 +131,15 @@ public record StudyView(String name, String title, String finding, boolean isLea
     }
   }
 
-  /// A table of texts; the first column names the rows, and the last may be long.
-  public record TextRows(String caption, List<String> headings, List<List<String>> rows) implements Block {}
+  /// A table of texts; the first column names the rows, and the last may be long. The report never folds one that
+  /// `isLog`, and on a narrow screen gives its last column a line of its own.
+  public record TextRows(String caption, List<String> headings, List<List<String>> rows, boolean isLog)
+      implements Block {
+    /// A table that is folded if it is long.
+    public TextRows(String caption, List<String> headings, List<List<String>> rows) {
+      this(caption, headings, rows, false);
+    }
+  }
 
   /// Stacked bars; parts of the same name have the same colour.
   public record Stacks(String title, String unit, List<Bar> bars) implements Block {}

@@ -118,7 +118,7 @@ final class StallTable {
       texts.add(List.of(when, row.who, row.requests, row.millis, row.during));
     }
     return new StudyView.TextRows("The longest stalls" + (phases.size() > 1 ? "" : " in phase " + phases.getFirst()),
-        List.of("when", "design", "requests", "longest, ms", "during"), texts);
+        List.of("when", "design", "requests", "longest, ms", "during"), texts, true);
   }
 
   private static Row row(Track track, RequestStall stall) {

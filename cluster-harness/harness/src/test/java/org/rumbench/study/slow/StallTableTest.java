@@ -12,6 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.rumbench.analysis.CellSummary;
 import org.rumbench.analysis.StudyView;
+import org.rumbench.report.ReportPage;
 import org.rumbench.result.Cell;
 import org.rumbench.result.Floor;
 import org.rumbench.result.GoldenRun;
@@ -20,15 +21,18 @@ import org.rumbench.result.PhaseStalls;
 import org.rumbench.result.PhaseTurns;
 import org.rumbench.result.RequestStall;
 import org.rumbench.result.RunStore;
+import org.rumbench.result.StoredRun;
 
 class StallTableTest {
   private static final PhaseTurns TURNS = new PhaseTurns(40, List.of(8, 9, 20), false, 0, null, List.of());
 
+  private StoredRun run;
   private Cell older;
 
   @BeforeEach
   void loadAnOlderRun(@TempDir Path directory) throws IOException {
-    older = RunStore.load(GoldenRun.unpack("node-loss", directory)).record().cells().getFirst();
+    run = RunStore.load(GoldenRun.unpack("node-loss", directory));
+    older = run.record().cells().getFirst();
   }
 
   @Test
@@ -56,6 +60,15 @@ class StallTableTest {
 
     assertThat(rows(blocks)).filteredOn(row -> row.get(1).equals("leveled")).hasSize(30);
     assertThat(note(blocks)).contains("Left out: 470 of 500 stalls, with requests of up to 49 ms");
+  }
+
+  @Test
+  void theReportShowsALongTableUnfolded() throws IOException {
+    List<RequestStall> stalls = IntStream.range(0, 15).mapToObj(i -> stall(i, 60)).toList();
+    StudyView view = SlowRequestView.of(List.of(design("leveled", 15, stalls)), Floor.none(), false);
+
+    String section = ReportPage.render(run, List.of(view)).split("id=\"study-slow\"", 2)[1].split("</section>", 2)[0];
+    assertThat(section).contains("write stall (90 %)").containsOnlyOnce("<details").contains(" open>");
   }
 
   @Test
