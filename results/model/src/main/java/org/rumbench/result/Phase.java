@@ -175,7 +175,8 @@ public record Phase(
 
   /// Whether a warning tells of a disturbance for which rounds were dropped, so that the other rounds are free of it.
   public boolean hasDroppedCauseOf(Mark mark) {
-    return hasDroppedRounds() && (mark.cause() == MarkCause.OTHER_PROCESSES || mark.cause() == MarkCause.HOST_PAUSE);
+    return turns != null && !turns.isBusy() && hasDroppedRounds()
+        && (mark.cause() == MarkCause.OTHER_PROCESSES || mark.cause() == MarkCause.HOST_PAUSE);
   }
 
   /// Returns the response times of the first of these operation types that was measured, to read a percentile from, such

@@ -57,6 +57,13 @@ public record TimelineRow(
         null, gcPauseMillis);
   }
 
+  /// Returns the row of an engine whose stall time is unknown.
+  public TimelineRow withoutStallTime() {
+    return new TimelineRow(cell, phase, second, okOperations, notOkOperations, p50Nanos, p99Nanos, maxNanos,
+        writtenIssuedBytesByPurpose, readTransferredBytes, spaceAllocatedBytes, spaceMeanBytes, memoryBytes, debtBytes,
+        null, gcPauseMillis);
+  }
+
   /// Bytes issued for all purposes.
   public long writtenIssuedBytes() {
     return writtenIssuedBytesByPurpose.values().stream().mapToLong(Long::longValue).sum();

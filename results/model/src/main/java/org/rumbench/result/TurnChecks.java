@@ -19,8 +19,8 @@ final class TurnChecks {
         }
         String place = "cells " + cell.id() + " phases " + phase.name() + " turns";
         findings.check(turns.droppedRounds().stream().allMatch(round -> round < turns.rounds())
-                && 2 * turns.droppedRounds().size() <= turns.rounds(),
-            Relation.RANGE, place, "droppedRounds must be at most half of the rounds");
+                && turns.droppedRounds().size() < Math.max(1, turns.rounds()),
+            Relation.RANGE, place, "droppedRounds must be some of the rounds, but not all");
         for (PairedValue value : turns.values()) {
           String where = place + " " + value.statistic();
           findings.check(isPartOf(value, phase), Relation.RANGE, where, "a part is more than the whole");

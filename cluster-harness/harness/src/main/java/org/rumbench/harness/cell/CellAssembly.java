@@ -22,6 +22,7 @@ import org.rumbench.harness.plan.Levels;
 import org.rumbench.harness.plan.MemoryBudget;
 import org.rumbench.harness.plan.PhasePlan;
 import org.rumbench.harness.plan.Share;
+import org.rumbench.harness.plan.Turns;
 import org.rumbench.harness.plan.WarmUp;
 import org.rumbench.harness.targets.NodeSample;
 import org.rumbench.result.AcceptedOrigin;
@@ -69,6 +70,8 @@ final class CellAssembly {
   private final long startNanos;
   private final boolean isCluster;
   private final boolean isOutside;
+  /// An external engine times its stalls by the machine's clock, which in turns includes those of the other cells.
+  private final boolean hasWrongStallTime;
   private final int copies;
   private final PhaseRecords records;
   private final LedgerWindows windows;
@@ -116,6 +119,8 @@ final class CellAssembly {
     this.streamHash = Driver.streamHash(spec, entropy, StreamHash.coveredOperations(spec)).hex();
     this.isCluster = !settings.target().isBare();
     this.isOutside = settings.target().isExternal();
+    this.hasWrongStallTime = !isOutside && Turns.SETTING.in(settings).equals(Turns.ON)
+        && Engines.named(order.design(), settings).isOutside();
     this.records = new PhaseRecords(Path.of(order.output()), order.id(), spec.replay() != null, settings);
     this.studies = studies;
     this.windows = new LedgerWindows(isCluster);
@@ -303,6 +308,9 @@ final class CellAssembly {
       boolean isTold = !latest.isEmpty();
       timeline = timeline.stream().map(row -> row.ofTablesOnly(isTold)).toList();
     }
+    if (hasWrongStallTime) {
+      timeline = timeline.stream().map(TimelineRow::withoutStallTime).toList();
+    }
     CellEvents.Recorded events = log.record(sampler.pauses(), this::phaseAt);
     List<EventSum> totals = EventSum.ofAll(events.listed(), events.sums());
     List<Phase> counted =
@@ -394,7 +402,7 @@ final class CellAssembly {
         order.repeat(), settings.text("target"), settings.enumOf("durability"), isOutside ? Cell.OWN_STORAGE : settings.text("storage"),
         settings.target().hasVirtualTime(), List.copyOf(allMarks), workload(), counted, ledger,
         amplifications, null, space, memory, drain, shapes, events.listed(),
-        points.isEmpty() ? null : Overheads.stalls(loaded, points.getLast().samples),
+        points.isEmpty() || hasWrongStallTime ? null : Overheads.stalls(loaded, points.getLast().samples),
         isCluster && !isOutside && !results.isEmpty() ? MissedWrites.of(copies, latest, results, resentWrites) : null,
         null, sharedLoad == null ? null : List.of(sharedLoad.record(counted)), null, events.sums(), "");
   }

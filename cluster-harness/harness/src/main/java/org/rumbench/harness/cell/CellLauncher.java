@@ -21,6 +21,11 @@ public interface CellLauncher {
     return true;
   }
 
+  /// A new cooldown for the exits of its cells.
+  default Cooldown cooldown() {
+    return new Cooldown(System::currentTimeMillis, Cooldown.MAX_MILLIS);
+  }
+
   /// Whether the run first measures the machine's fsync time and timer delays, which takes over a second.
   default boolean probesMachine() {
     return true;

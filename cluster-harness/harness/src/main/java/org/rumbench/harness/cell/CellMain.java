@@ -12,6 +12,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.rumbench.harness.UserException;
+import org.rumbench.harness.machine.StopSignals;
 import org.rumbench.harness.plan.Engines;
 import org.rumbench.harness.plan.Turns;
 import org.rumbench.result.DraftLock;
@@ -47,6 +48,7 @@ public final class CellMain {
     CellRun run = new CellRun(order, line -> System.out.println(PROGRESS + line));
     ParentLink parent = new ParentLink();
     if (Turns.SETTING.in(order.settings()).equals(Turns.ON)) {
+      StopSignals.prepareThisProcess();
       run.takeTurns(parent::awaitTurn);
     }
     // It is never closed: a shutdown hook may hang, too.

@@ -3,6 +3,7 @@ package org.rumbench.harness.cell;
 import java.io.BufferedReader;
 import java.io.File;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -11,8 +12,12 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.rumbench.harness.machine.Home;
@@ -29,16 +34,24 @@ public final class CellProcess implements RunningCell {
 
   private static final int KEPT_LINES = 20;
   private static final long STOP_SECONDS = 20;
+  /// The exit status of a process that SIGKILL has ended.
+  private static final int KILLED = 137;
 
   private final Process process;
   private final Path orderFile;
+  private final Heartbeat heartbeat;
+  /// Its output; empty at the end.
+  private final BlockingQueue<Optional<String>> lines = new LinkedBlockingQueue<>();
+  private volatile boolean isAwaitingTurn;
+  private volatile boolean isStopping;
   private volatile @Nullable String crash;
   private volatile @Nullable String abortReason;
   private final Deque<String> lastLines = new ArrayDeque<>();
 
-  private CellProcess(Process process, Path orderFile) {
+  private CellProcess(Process process, Path orderFile, Heartbeat heartbeat) {
     this.process = process;
     this.orderFile = orderFile;
+    this.heartbeat = heartbeat;
   }
 
   /// The flags of a cell's JVM.
@@ -87,7 +100,7 @@ public final class CellProcess implements RunningCell {
         + System.getProperty("java.class.path");
     command.addAll(List.of("-cp", classPath, CellMain.class.getName(), file.toString()));
     ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true);
-    return new CellProcess(builder.start(), file);
+    return new CellProcess(builder.start(), file, new Heartbeat(order.settings()));
   }
 
   /// The start of a command, up to the class path.
@@ -97,6 +110,9 @@ public final class CellProcess implements RunningCell {
     command.addAll(jvmFlags(settings));
     command.add("-Drumbench.home=" + Home.present().directory());
     command.addAll(crashFlags(data));
+    // HotSpot's counters are in a mapped file otherwise, where a write during a safepoint can wait for the disk.
+    // This is not among the recorded flags, since runs with different flags are not compared.
+    command.add("-XX:+PerfDisableSharedMem");
     return command;
   }
 
@@ -108,47 +124,98 @@ public final class CellProcess implements RunningCell {
   /// The same for a cell that takes turns; `onTurnEnded` gets what it reports before it stops.
   public int run(Consumer<String> onProgress, Consumer<LiveFigures> onFigures, Consumer<TurnReport> onTurnEnded)
       throws IOException, InterruptedException {
-    try (BufferedReader reader = process.inputReader(StandardCharsets.UTF_8)) {
-      for (String line = reader.readLine(); line != null; line = reader.readLine()) {
+    Thread.ofPlatform().daemon().name("cell output").start(this::read);
+    try {
+      for (String line = nextLine(); line != null; line = nextLine()) {
         if (line.startsWith(CellMain.PROGRESS)) {
           onProgress.accept(line.substring(CellMain.PROGRESS.length()));
-          continue;
-        }
-        if (line.startsWith(CellMain.LIVE)) {
+        } else if (line.startsWith(CellMain.LIVE)) {
           onFigures.accept(LiveFigures.decode(line.substring(CellMain.LIVE.length())));
-          continue;
-        }
-        // An engine's own output need not end with a newline.
-        if (line.contains(CellMain.TURN)) {
-          onTurnEnded.accept(TurnReport.decode(line.substring(line.indexOf(CellMain.TURN) + CellMain.TURN.length())));
-          continue;
-        }
-        if (line.contains(CellMain.ABORT)) {
-          abortReason = line.substring(line.indexOf(CellMain.ABORT) + CellMain.ABORT.length());
-          continue;
-        }
-        if (line.endsWith("# Problematic frame:")) {
-          crash = "native code crashed in " + String.valueOf(reader.readLine()).replaceFirst("^[^#]*# +\\S+ +", "").strip();
-        }
-        if (OutsideOptions.isEcho(line)) {
-          continue;
-        }
-        synchronized (lastLines) {
-          lastLines.addLast(line);
-          if (lastLines.size() > KEPT_LINES) {
-            lastLines.removeFirst();
-          }
+        } else if (line.contains(CellMain.TURN)) {
+          onTurnEnded.accept(TurnReport.decode(after(CellMain.TURN, line)));
+        } else if (line.contains(CellMain.ABORT)) {
+          abortReason = after(CellMain.ABORT, line);
+        } else if (!OutsideOptions.isEcho(line)) {
+          keep(line);
         }
       }
+      while (!process.waitFor(1, TimeUnit.SECONDS)) {
+        countSilentSecond();
+      }
+      return process.exitValue();
+    } catch (TimeoutException e) {
+      if (!process.isAlive()) {
+        return process.exitValue(); // A process that an engine has left behind holds the pipe open.
+      }
+      // Its exit is not awaited: a process in uninterruptible I/O, or under a debugger, outlasts SIGKILL.
+      kill(heartbeat.reason());
+      return KILLED;
+    } finally {
+      // A process that ended before it read its request has left the file there.
+      Files.deleteIfExists(orderFile);
     }
-    int status = process.waitFor();
-    // A process that ended before it read its request has left the file there.
-    Files.deleteIfExists(orderFile);
-    return status;
+  }
+
+  private void read() {
+    try (BufferedReader reader = process.inputReader(StandardCharsets.UTF_8)) {
+      reader.lines().forEach(line -> lines.add(Optional.of(line)));
+    } catch (IOException | UncheckedIOException e) {
+      kill("cannot read the output of the measured process: " + e.getMessage());
+    } finally {
+      lines.add(Optional.empty());
+    }
+  }
+
+  /// Null at the end of the output.
+  private @Nullable String nextLine() throws InterruptedException, TimeoutException {
+    while (true) {
+      Optional<String> line = lines.poll(1, TimeUnit.SECONDS);
+      if (line != null) {
+        heartbeat.onOutput();
+        return line.orElse(null);
+      }
+      if (!isAwaitingTurn || isStopping || !process.isAlive()) {
+        countSilentSecond();
+      }
+    }
+  }
+
+  private void countSilentSecond() throws TimeoutException {
+    if (heartbeat.countSilentSecond()) {
+      throw new TimeoutException();
+    }
+  }
+
+  /// An engine's own output need not end with a newline, and so may precede a marker.
+  private static String after(String marker, String line) {
+    return line.substring(line.indexOf(marker) + marker.length());
+  }
+
+  private void keep(String line) {
+    synchronized (lastLines) {
+      if (!lastLines.isEmpty() && lastLines.getLast().endsWith("# Problematic frame:")) {
+        crash = "native code crashed in " + line.replaceFirst("^[^#]*# +\\S+ +", "").strip();
+      }
+      lastLines.addLast(line);
+      if (lastLines.size() > KEPT_LINES) {
+        lastLines.removeFirst();
+      }
+    }
+  }
+
+  private void kill(String reason) {
+    abortReason = Objects.requireNonNullElse(abortReason, reason);
+    handle().destroyForcibly();
+  }
+
+  /// All its threads have stopped at the end of a turn, so its [Heartbeat] is not expected until the next token.
+  public void onStopped() {
+    isAwaitingTurn = true;
   }
 
   /// Sends a token, unless the process has ended. Any thread.
   public synchronized void send(TurnToken token) {
+    isAwaitingTurn = false;
     try {
       process.getOutputStream().write((token.encode() + "\n").getBytes(StandardCharsets.UTF_8));
       process.getOutputStream().flush();
@@ -181,6 +248,7 @@ public final class CellProcess implements RunningCell {
 
   @Override
   public void stop() {
+    isStopping = true;
     stop(process);
   }
 

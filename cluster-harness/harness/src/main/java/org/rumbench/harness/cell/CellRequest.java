@@ -21,6 +21,7 @@ import tools.jackson.databind.json.JsonMapper;
 /// @param phases        measured phases in order
 /// @param output        existing directory for histogram logs, the cell's record and its timeline
 /// @param data          existing, empty directory for data files
+/// @param notBeforeMillis the end of the [Cooldown], by the wall clock; no measured phase begins earlier
 public record CellRequest(
     String design,
     SortedMap<String, String> sweep,
@@ -29,8 +30,16 @@ public record CellRequest(
     SortedMap<String, String> configuration,
     List<PhasePlan> phases,
     String output,
-    String data) {
+    String data,
+    long notBeforeMillis) {
   private static final JsonMapper MAPPER = JsonMapper.builder().build();
+
+  /// Without a cooldown.
+  public CellRequest(
+      String design, SortedMap<String, String> sweep, int repeat, PlannedCell.Role role,
+      SortedMap<String, String> configuration, List<PhasePlan> phases, String output, String data) {
+    this(design, sweep, repeat, role, configuration, phases, output, data, 0);
+  }
 
   /// The id under which the cell's files and record are stored; cells that measure the floor have ids of their own.
   public String id() {

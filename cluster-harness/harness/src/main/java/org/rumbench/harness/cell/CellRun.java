@@ -163,9 +163,13 @@ final class CellRun {
   private void measure(CellStage stage, Driver running, Sampler sampler, CellAssembly assembly) throws IOException {
     MeasuredTarget target = stage.target();
     CellTime time = stage.time();
+    if (ExperimentPlan.workload(settings).hasTtls()) {
+      awaitCooldown(time, sampler); // Later, records would expire during the wait.
+    }
     load(stage, running, sampler, assembly);
     running.observe(assembly.openSpace(sampler));
     warmUp(stage, running, sampler, assembly);
+    awaitCooldown(time, sampler);
     if (settings.text("cache").equals("cold")) {
       target.dropCache();
     }
@@ -183,6 +187,20 @@ final class CellRun {
     } else {
       measurePhases(stage, running, running, sampler, assembly);
     }
+  }
+
+  private void awaitCooldown(CellTime time, Sampler sampler) {
+    long waitNanos = Cooldown.remainingNanos(order.notBeforeMillis(), System.currentTimeMillis());
+    if (waitNanos == 0 || settings.target().hasVirtualTime()) {
+      return;
+    }
+    present.settle();
+    long endNanos = time.loop().nanos() + waitNanos;
+    time.runUntil(() -> {
+      activity.onActivity();
+      return isStopped || time.loop().nanos() - endNanos >= 0;
+    });
+    sampler.skipIdleTime();
   }
 
   /// `clients` issue the operations of `running`.
@@ -250,6 +268,7 @@ final class CellRun {
       tell(record);
       keep(stage, sampler, assembly);
     }
+    meetBefore(LedgerSection.DRAIN);
     if (isStopped && !probes.all().stream().allMatch(Probe::canSettleAfterInterrupt)) {
       return;
     }
@@ -262,6 +281,14 @@ final class CellRun {
     List<NodeSample> end = sampler.leave();
     assembly.atSettled(begin, end, (time.loop().nanos() - drainStart) / 1e9, sampler.closeSpace());
     probes.all().forEach(probe -> probe.afterSettle(end));
+    meetBefore("exit");
+  }
+
+  /// Keeps a cell that finishes early, as the floor does, from draining or exiting while others are measured.
+  private void meetBefore(String step) {
+    if (!isStopped) {
+      turns.ifPresent(taker -> taker.meetBefore(step));
+    }
   }
 
   /// The time of the opening, when the phase begins with one; else empty.

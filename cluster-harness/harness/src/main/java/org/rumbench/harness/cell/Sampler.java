@@ -97,6 +97,11 @@ final class Sampler implements AutoCloseable {
     return last;
   }
 
+  /// Leaves the time since the end of the last phase out of the next one's rows.
+  synchronized void skipIdleTime() {
+    lastSeconds = secondsNow();
+  }
+
   /// Ends the phase and returns the counters at its end.
   synchronized List<NodeSample> leave() {
     look(true);

@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -21,19 +22,22 @@ public final class SharedJvm implements AutoCloseable {
   /// An engine's own output may precede a line.
   private static final Pattern LINE = Pattern.compile(".*?" + SharedJvmMain.CELL + "(\\d+) (.*)");
   private static final String DIED = SharedJvmMain.EXIT + 1;
+  private static final long EXIT_SECONDS = 20;
 
   private final Process process;
   private final Writer requests;
   private final List<BlockingQueue<String>> linesByCell = new CopyOnWriteArrayList<>();
+  private final Heartbeat heartbeat;
   private volatile boolean hasEnded;
 
-  private SharedJvm(Process process) {
+  private SharedJvm(Process process, Heartbeat heartbeat) {
     this.process = process;
+    this.heartbeat = heartbeat;
     this.requests = process.outputWriter(StandardCharsets.UTF_8);
   }
 
-  /// Starts it with the JVM settings of `settings`, whose heap must hold `threads` cells. A report of a crash goes to
-  /// the directory `data`.
+  /// Starts it with the JVM settings of `settings`, whose memory must hold `threads` cells. A report of a crash goes
+  /// to the directory `data`.
   public static SharedJvm start(Configuration settings, int threads, Path data) throws IOException {
     List<String> command = CellProcess.java(settings, data);
     command.remove("-XX:+AlwaysPreTouch");
@@ -41,7 +45,8 @@ public final class SharedJvm implements AutoCloseable {
     command.add("-XX:+ExitOnOutOfMemoryError");
     command.addAll(List.of("-cp", System.getProperty("java.class.path"), SharedJvmMain.class.getName()));
     command.add(Integer.toString(threads));
-    SharedJvm jvm = new SharedJvm(new ProcessBuilder(command).redirectErrorStream(true).start());
+    Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
+    SharedJvm jvm = new SharedJvm(process, new Heartbeat(settings));
     Thread.ofPlatform().daemon().name("shared JVM").start(jvm::read);
     return jvm;
   }
@@ -49,6 +54,7 @@ public final class SharedJvm implements AutoCloseable {
   private void read() {
     try (BufferedReader reader = process.inputReader(StandardCharsets.UTF_8)) {
       for (String line = reader.readLine(); line != null; line = reader.readLine()) {
+        heartbeat.onOutput();
         Matcher matcher = LINE.matcher(line);
         if (matcher.matches()) {
           linesByCell.get(Integer.parseInt(matcher.group(1))).add(matcher.group(2));
@@ -57,9 +63,7 @@ public final class SharedJvm implements AutoCloseable {
     } catch (IOException _) {
       // As good as the end.
     } finally {
-      process.destroyForcibly().onExit().join();
-      hasEnded = true;
-      linesByCell.forEach(lines -> lines.add(DIED));
+      close();
     }
   }
 
@@ -93,8 +97,12 @@ public final class SharedJvm implements AutoCloseable {
     @Override
     public int run(Consumer<String> onProgress, Consumer<LiveFigures> onFigures) throws InterruptedException {
       while (true) {
-        String line = lines.take();
-        if (line.startsWith(SharedJvmMain.EXIT)) {
+        String line = lines.poll(1, TimeUnit.SECONDS);
+        if (line == null) {
+          if (heartbeat.countSilentSecond()) {
+            close();
+          }
+        } else if (line.startsWith(SharedJvmMain.EXIT)) {
           return Integer.parseInt(line.substring(SharedJvmMain.EXIT.length()));
         } else if (line.startsWith(CellMain.LIVE)) {
           onFigures.accept(LiveFigures.decode(line.substring(CellMain.LIVE.length())));
@@ -121,9 +129,11 @@ public final class SharedJvm implements AutoCloseable {
     }
   }
 
-  /// Kills it, with any cell that is still running, and returns when it has ended.
+  /// Kills it, with any cell that is still running, and waits for its exit.
   @Override
   public void close() {
-    process.destroyForcibly().onExit().join();
+    process.destroyForcibly().onExit().completeOnTimeout(process, EXIT_SECONDS, TimeUnit.SECONDS).join();
+    hasEnded = true;
+    linesByCell.forEach(lines -> lines.add(DIED));
   }
 }

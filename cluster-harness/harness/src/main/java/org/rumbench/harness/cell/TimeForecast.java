@@ -1,7 +1,10 @@
 package org.rumbench.harness.cell;
 
 import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.SequencedMap;
+import java.util.stream.Stream;
 import org.rumbench.engine.cost.Costs;
 import org.rumbench.harness.plan.Configuration;
 import org.rumbench.harness.plan.ExperimentPlan;
@@ -11,6 +14,7 @@ import org.rumbench.harness.plan.PlannedCell;
 import org.rumbench.harness.plan.Settings;
 import org.rumbench.harness.plan.StudyPlan;
 import org.rumbench.harness.plan.TargetKind;
+import org.rumbench.harness.plan.Turns;
 import org.rumbench.harness.plan.WarmUp;
 import org.rumbench.result.LedgerSection;
 import org.rumbench.result.Phase;
@@ -51,7 +55,29 @@ public final class TimeForecast {
     for (PlannedCell cell : plan.cells()) {
       seconds += seconds(cell);
     }
-    return text(seconds + FloorCell.of(plan).map(TimeForecast::floorSeconds).orElse(0.0));
+    return text(seconds + cooldownSeconds(plan) + FloorCell.of(plan).map(TimeForecast::floorSeconds).orElse(0.0));
+  }
+
+  /// The part of each [Cooldown] that is left when the next cells have loaded and warmed up.
+  static double cooldownSeconds(ExperimentPlan plan) {
+    double seconds = 0;
+    long freedMib = 0;
+    for (Turns.Group group : Turns.groups(plan.cells())) {
+      List<PlannedCell> cells = group.cells();
+      for (List<PlannedCell> together : group.isInTurns() ? List.of(cells) : cells.stream().map(List::of).toList()) {
+        if (!together.getFirst().configuration().target().hasVirtualTime()) {
+          double setupSeconds = together.stream().mapToDouble(TimeForecast::setupSeconds).sum();
+          seconds += Math.max(0, Cooldown.lengthMillis(freedMib) / 1e3 - setupSeconds);
+        }
+        freedMib = Cooldown.freedMib(together);
+      }
+    }
+    return seconds;
+  }
+
+  private static double setupSeconds(PlannedCell cell) {
+    Map<String, Double> phases = phases(cell);
+    return Stream.of(START, Phase.LOAD, Phase.WARM_UP).mapToDouble(name -> phases.getOrDefault(name, 0.0)).sum();
   }
 
   /// Without storage everything takes about half the time, except the open loops.

@@ -55,6 +55,11 @@ final class TurnTaker implements OperationObserver {
     return baseRate;
   }
 
+  /// Waits until all cells have ended their measured phases, and it is this one's turn to do a `step` that follows.
+  void meetBefore(String step) {
+    meet(step, false, baseRate);
+  }
+
   /// The driver starts the phase now.
   void onPhaseStart() {
     phaseStartNanos = time.loop().nanos();

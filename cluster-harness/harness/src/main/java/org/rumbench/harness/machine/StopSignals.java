@@ -1,6 +1,7 @@
 package org.rumbench.harness.machine;
 
 import static java.lang.foreign.ValueLayout.JAVA_INT;
+import static java.lang.foreign.ValueLayout.JAVA_LONG;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -13,17 +14,43 @@ import java.util.stream.Stream;
 
 /// SIGSTOP and SIGCONT on Linux, without the milliseconds that starting `kill` would take. Any thread.
 public final class StopSignals {
+  private static final int PR_SET_PDEATHSIG = 1;
+  private static final long SIGKILL = 9;
   private static final int SIGCONT = 18;
   private static final int SIGSTOP = 19;
   private static final MethodHandle RAISE = function("raise", FunctionDescriptor.of(JAVA_INT, JAVA_INT));
   private static final MethodHandle KILL = function("kill", FunctionDescriptor.of(JAVA_INT, JAVA_INT, JAVA_INT));
+  private static final MethodHandle SETPGID = function("setpgid", FunctionDescriptor.of(JAVA_INT, JAVA_INT, JAVA_INT));
+  private static final MethodHandle PRCTL =
+      function("prctl", FunctionDescriptor.of(JAVA_INT, JAVA_INT, JAVA_LONG), Linker.Option.firstVariadicArg(1));
+  /// In `/proc/PID/stat`: stopped, stopped under a tracer such as strace, zombie, dead.
+  private static final String STOPPED_STATES = "TtZX";
 
   private StopSignals() {}
 
   @SuppressWarnings("restricted")
-  private static MethodHandle function(String name, FunctionDescriptor descriptor) {
+  private static MethodHandle function(String name, FunctionDescriptor descriptor, Linker.Option... options) {
     Linker linker = Linker.nativeLinker();
-    return linker.downcallHandle(linker.defaultLookup().findOrThrow(name), descriptor);
+    return linker.downcallHandle(linker.defaultLookup().findOrThrow(name), descriptor, options);
+  }
+
+  /// Prepares this process for [#stopThisProcess]. Call it on a thread that lives as long as the process.
+  ///
+  /// The process leaves the shell's job: Ctrl-Z would stop it while its clock runs, and at logout the kernel sends
+  /// SIGHUP to a job that has a stopped member. A stopped process cannot notice that its parent is gone, so the kernel
+  /// is told to kill it when the thread that started it ends.
+  public static void prepareThisProcess() {
+    int status;
+    try {
+      status = (int) PRCTL.invokeExact(PR_SET_PDEATHSIG, SIGKILL);
+      // It fails only for a session leader, which belongs to no job.
+      int _ = (int) SETPGID.invokeExact(0, 0);
+    } catch (Throwable e) {
+      throw new AssertionError("a native call throws nothing", e);
+    }
+    if (status != 0) {
+      throw new IllegalStateException("this system refuses prctl(PR_SET_PDEATHSIG), which turns need; set turns=off");
+    }
   }
 
   /// Stops all threads of this process, and returns when it is continued.
@@ -57,6 +84,6 @@ public final class StopSignals {
 
   private static boolean isThreadStopped(Path thread) {
     String stat = String.join("", ProcessMeter.lines(thread.resolve("stat")));
-    return stat.isEmpty() || "TZX".indexOf(stat.charAt(stat.lastIndexOf(')') + 2)) >= 0;
+    return stat.isEmpty() || STOPPED_STATES.indexOf(stat.charAt(stat.lastIndexOf(')') + 2)) >= 0;
   }
 }

@@ -87,6 +87,20 @@ public final class JvmMemory {
         + Math.round(Math.max(budgetBytes, hasDirectory(design) ? directoryBytes(settings) : 0) / MIB);
   }
 
+  /// What all processes of a cell take of this machine's memory: its own JVM, and those of its local nodes.
+  public static long localMib(PlannedCell cell) {
+    Configuration settings = cell.configuration();
+    long heapMib = settings.longOf(HEAP);
+    if (NodeHosts.isOn(settings)) {
+      return heapMib;
+    }
+    // The floor stores nothing, so its caches stay empty.
+    long engineJvmMib = cell.role() == PlannedCell.Role.FLOOR ? heapMib : residentMib(cell.design(), settings);
+    return settings.target().hasNodeProcesses()
+        ? heapMib + settings.longOf("cluster.nodes") * engineJvmMib
+        : engineJvmMib;
+  }
+
   private static boolean hasDirectory(String design) {
     return design.equals("bitcask");
   }

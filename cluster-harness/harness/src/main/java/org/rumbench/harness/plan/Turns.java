@@ -141,20 +141,29 @@ public final class Turns {
         .filter(_ -> settings.text("storage").matches("channel|mapped"));
   }
 
-  /// The floor is one more JVM. Data that are not read directly must stay in memory, too, and an external engine
-  /// may cache them outside the heap.
   private static Optional<String> lackOfMemory(List<PlannedCell> cells) {
-    Configuration settings = cells.getFirst().configuration();
-    long copies = settings.target().isBare() ? 1 : settings.longOf("cluster.replicas");
-    double dataMib = copies * ExperimentPlan.workload(settings).loadedBytes() / (double) (1 << 20);
-    long caches = (settings.text("storage").startsWith("direct") ? 0 : cells.size())
-        + cells.stream().filter(Turns::isExternal).count();
-    long neededMib = Math.round((cells.size() + 1) * (settings.longOf("jvm.heapMiB") + OVERHEAD_MIB) + caches * dataMib);
+    long neededMib = neededMib(cells);
     long machineMib = ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class).getTotalMemorySize() >> 20;
     return neededMib <= MAX_MEMORY_FRACTION * machineMib
         ? Optional.empty()
         : Optional.of("together the cells need " + neededMib + " MiB, over 80 % of the machine's " + machineMib
-            + "; lower jvm.heapMiB");
+            + "; lower jvm.heapMiB or memory.budgetMiB");
+  }
+
+  /// The memory of cells that exist at once. The floor is one more JVM. Data that are not read directly must stay in
+  /// memory, too, and an external engine may cache them outside the heap.
+  static long neededMib(List<PlannedCell> cells) {
+    Configuration settings = cells.getFirst().configuration();
+    long heapMib = settings.longOf("jvm.heapMiB");
+    long copies = settings.target().isBare() ? 1 : settings.longOf("cluster.replicas");
+    long dataMib = Math.round(copies * ExperimentPlan.workload(settings).loadedBytes() / (double) (1 << 20));
+    long pageCacheMib = settings.text("storage").startsWith("direct") ? 0 : dataMib;
+    long neededMib = heapMib + OVERHEAD_MIB;
+    for (PlannedCell cell : cells) {
+      long jvmMib = Math.max(JvmMemory.localMib(cell), isExternal(cell) ? heapMib + dataMib : 0);
+      neededMib += jvmMib + OVERHEAD_MIB + pageCacheMib;
+    }
+    return neededMib;
   }
 
   private static boolean isExternal(PlannedCell cell) {

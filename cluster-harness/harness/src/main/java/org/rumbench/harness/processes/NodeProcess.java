@@ -65,7 +65,7 @@ final class NodeProcess {
     command.addAll(launcher);
     command.add(isLaunched ? "node-process" : Path.of(System.getProperty("java.home"), "bin", "java").toString());
     command.addAll(jvmFlags);
-    command.addAll(List.of("-XX:+ExitOnOutOfMemoryError", "-Dstdout.encoding=UTF-8"));
+    command.addAll(List.of("-XX:+ExitOnOutOfMemoryError", "-XX:+PerfDisableSharedMem", "-Dstdout.encoding=UTF-8"));
     if (!isLaunched) {
       command.addAll(List.of("-Drumbench.home=" + Home.present().directory(), "-cp", System.getProperty("java.class.path"),
           NodeProcessMain.class.getName()));

@@ -15,6 +15,7 @@ import org.rumbench.harness.cell.CellLauncher;
 import org.rumbench.harness.cell.CellProcess;
 import org.rumbench.harness.cell.CellRequest;
 import org.rumbench.harness.cell.CellResult;
+import org.rumbench.harness.cell.Cooldown;
 import org.rumbench.harness.cell.RunningCell;
 import org.rumbench.harness.plan.Configuration;
 import org.rumbench.harness.plan.PlannedCell;
@@ -36,6 +37,7 @@ final class CellRunner implements AutoCloseable {
   private final PrintStream terminal;
   private final RunProgress progress;
   private final List<String> failures = new ArrayList<>();
+  private final Cooldown cooldown;
   private boolean isGivenUp;
   private volatile boolean isInterrupted;
   private volatile @Nullable Runnable stopping;
@@ -45,6 +47,7 @@ final class CellRunner implements AutoCloseable {
       RunProgress progress) {
     this.simulated = new SimulatedCells(launcher.forks() ? cells : List.of());
     this.launcher = launcher;
+    this.cooldown = launcher.cooldown();
     this.directories = directories;
     this.terminal = terminal;
     this.progress = progress;
@@ -64,6 +67,9 @@ final class CellRunner implements AutoCloseable {
 
   /// Runs one cell to its end. One that fails in the shared JVM runs again alone, since a neighbour may be the cause.
   CellResult run(PlannedCell cell) throws IOException, InterruptedException {
+    if (!cell.configuration().target().hasVirtualTime()) {
+      cooldown.onExit(simulated.release());
+    }
     runAhead(cell);
     SimulatedCells.Submitted shared = simulated.take(cell);
     CellRequest request = shared == null ? request(cell, false) : shared.request();
@@ -77,7 +83,9 @@ final class CellRunner implements AutoCloseable {
         simulated.deleteFiles(request);
       }
       RunningCell process = launcher.start(request);
-      return collect(cell, request, process, await(process));
+      int status = await(process);
+      cooldown.onExit(Cooldown.freedMib(List.of(cell)));
+      return collect(cell, request, process, status);
     } finally {
       stopping = null;
       directories.dropData(Path.of(request.data()), cell.configuration());
@@ -104,7 +112,8 @@ final class CellRunner implements AutoCloseable {
   /// told of each before it starts. Returns their results in the same order; fewer after an interrupt.
   List<CellResult> runInTurns(List<PlannedCell> cells, Consumer<PlannedCell> onStart)
       throws IOException, InterruptedException {
-    TurnGroup turns = new TurnGroup(cells.getFirst().configuration().longOf("workload.seed"));
+    cooldown.onExit(simulated.release());
+    TurnGroup turns = new TurnGroup(cells.getFirst().configuration().longOf("workload.seed"), cooldown);
     List<Started> started = new ArrayList<>();
     stopping = turns::end;
     try {
@@ -125,6 +134,7 @@ final class CellRunner implements AutoCloseable {
         each.member.awaitExit();
         directories.dropData(Path.of(each.request.data()), each.cell.configuration());
       }
+      cooldown.onExit(Cooldown.freedMib(cells));
       stopping = null;
     }
     List<CellResult> results = new ArrayList<>();
@@ -144,12 +154,13 @@ final class CellRunner implements AutoCloseable {
     return new Started(cell, request, new TurnMember(process, onProgress, progress::onFigures));
   }
 
-  /// Creates the cell's data directory.
+  /// Creates the cell's data directory. A lone cell waits for the cooldown itself; in turns, the group does.
   private CellRequest request(PlannedCell cell, boolean isInTurns) throws IOException {
     String id = cell.role() == PlannedCell.Role.FLOOR ? "floor-" + cell.id() : cell.id();
     Configuration settings = cell.configuration().with(Map.of(Turns.SETTING.name(), isInTurns ? Turns.ON : Turns.OFF));
     return new CellRequest(cell.design(), cell.sweep(), cell.repeat(), cell.role(), settings.texts(), cell.phases(),
-        directories.pending().path().toString(), directories.dataOf(id, settings).toString());
+        directories.pending().path().toString(), directories.dataOf(id, settings).toString(),
+        isInTurns ? 0 : cooldown.endMillis());
   }
 
   /// The result of a cell that has ended.

@@ -47,10 +47,10 @@ record MachineLimits(long memoryMib, long maxOpenFiles) {
 
   private void checkMemory(PlannedCell cell) {
     Configuration settings = cell.configuration();
-    long neededMib = JvmMemory.residentMib(cell.design(), settings);
+    long neededMib = JvmMemory.localMib(cell);
     UserException.require(memoryMib == 0 || neededMib <= USABLE_MEMORY * memoryMib, String.format(Locale.ROOT,
-        "%s needs %,d MiB of memory, %,d of them heap, but the machine has %,d, and a tenth must stay free; "
-            + "lower workload.records or memory.budgetMiB",
+        "%s needs %,d MiB of memory, with a heap of %,d per JVM, but the machine has %,d, and a tenth must stay free; "
+            + "lower workload.records, memory.budgetMiB or jvm.heapMiB",
         cell.id(), neededMib, settings.longOf("jvm.heapMiB"), memoryMib));
   }
 

@@ -21,14 +21,23 @@ import org.rumbench.result.PhaseTurns;
 ///
 /// Only whole rounds are dropped, and only for a cause outside the cells. To drop a cell's own bad turns would remove its
 /// compactions, which are the tail. A disturbance lasts until the cells that it delayed have caught up.
+///
+/// A long pause of the machine runs on the clock of the cell that has the turn, which then skips many rounds. These
+/// are *lost*: they are always dropped, and count neither towards the length of the phase nor as a busy machine.
 final class PhaseRounds {
   private static final List<PairedStatistic> PERCENTILES =
       List.of(PairedStatistic.P50, PairedStatistic.P95, PairedStatistic.P99, PairedStatistic.P999);
+  /// A turn that had a pause and lasted this long begins lost rounds. A busy machine has many shorter pauses.
+  private static final long LONG_PAUSE_NANOS = 4 * Turns.TURN_NANOS;
+  /// The most rounds of a phase, the lost ones included, as a multiple of the planned ones.
+  private static final int MAX_LENGTH_FACTOR = 3;
 
   private final boolean isOpenLoop;
   private final double baseRate;
   private final Map<String, Track> tracks = new HashMap<>();
   private final BitSet disturbed = new BitSet();
+  /// A subset of the disturbed rounds.
+  private final BitSet lost = new BitSet();
   private int rounds;
 
   /// One cell's part.
@@ -42,6 +51,8 @@ final class PhaseRounds {
     boolean wasBehind;
     /// Whether it fell behind in a disturbed round, and has not caught up.
     boolean isRecovering;
+    /// Whether it had a long pause, and has not caught up.
+    boolean hadLongPause;
 
     Track(int plannedRounds) {
       this.plannedRounds = plannedRounds;
@@ -71,7 +82,11 @@ final class PhaseRounds {
     if (!sample.equals(TurnSample.NONE)) {
       track.hasBacklog = sample.hasBacklog();
     }
-    if (observed.wasPaused() || track.isRecovering) {
+    track.hadLongPause |= observed.wasPaused() && sample.nanos() >= LONG_PAUSE_NANOS;
+    if (track.hadLongPause) {
+      lost.set(rounds);
+    }
+    if (observed.wasPaused() || track.isRecovering || track.hadLongPause) {
       disturbed.set(rounds);
     }
   }
@@ -81,8 +96,10 @@ final class PhaseRounds {
       disturbed.set(rounds);
     }
     for (Track track : tracks.values()) {
-      boolean isBehind = track.hasBacklog || track.clockNanos >= (rounds + 2) * Turns.TURN_NANOS;
+      boolean skipsNextRound = track.clockNanos >= (rounds + 2) * Turns.TURN_NANOS;
+      boolean isBehind = track.hasBacklog || skipsNextRound;
       track.isRecovering = isBehind && (track.isRecovering || (!track.wasBehind && disturbed.get(rounds)));
+      track.hadLongPause &= track.isRecovering || skipsNextRound;
       track.wasBehind = isBehind;
     }
     rounds++;
@@ -101,8 +118,9 @@ final class PhaseRounds {
   /// the extra rounds could not make half of all rounds clean.
   boolean isComplete(String cell) {
     int planned = track(cell).plannedRounds;
-    return planned > 0 && (cleanRounds() >= planned || 2 * rounds >= 3 * planned
-        || (rounds == planned && 4 * cleanRounds() < planned));
+    int counted = rounds - lost.cardinality();
+    return planned > 0 && (cleanRounds() >= planned || 2 * counted >= 3 * planned
+        || (counted == planned && 4 * cleanRounds() < planned) || rounds >= MAX_LENGTH_FACTOR * planned);
   }
 
   /// The records of the cells that ran the phase to its end. Those in `compared` get the errors of their ratios.
@@ -116,9 +134,10 @@ final class PhaseRounds {
       Map<String, List<Block>> rivals = new TreeMap<>(blocks);
       rivals.keySet().removeIf(other -> !compared.contains(cell) || !compared.contains(other) || other.equals(cell)
           || track(other).turns.size() != track.turns.size());
-      records.put(cell, new PhaseTurns(track.turns.size(), dropped(track), isBusy(track), track.stopWaitNanos / 1e9,
+      List<Integer> dropped = dropped(track).stream().boxed().toList();
+      records.put(cell, new PhaseTurns(track.turns.size(), dropped, isBusy(track), track.stopWaitNanos / 1e9,
           baseRate > 0 ? Double.valueOf(baseRate) : null,
-          track.plannedRounds == 0 ? List.of() : values(cell, blocks.getOrDefault(cell, List.of()), rivals)));
+          hasValues(track) ? values(cell, blocks.getOrDefault(cell, List.of()), rivals) : List.of()));
     }
     return records;
   }
@@ -131,22 +150,31 @@ final class PhaseRounds {
     return track;
   }
 
-  /// The calmer half of a busy machine's rounds is no better than the other, so none is dropped then; nor if
-  /// too few would remain.
-  private boolean isBusy(Track track) {
-    int dirty = disturbed.get(0, track.turns.size()).cardinality();
-    return 2 * dirty > track.turns.size() || (dirty > 0 && track.turns.size() - dirty < PairedBlocks.BLOCKS);
+  /// False for a phase that is not paired, or that has lost too many rounds.
+  private boolean hasValues(Track track) {
+    int lostRounds = count(lost, track);
+    return track.plannedRounds > 0 && (lostRounds == 0 || track.turns.size() - lostRounds >= PairedBlocks.BLOCKS);
   }
 
-  private List<Integer> dropped(Track track) {
-    return track.plannedRounds == 0 || isBusy(track)
-        ? List.of()
-        : disturbed.get(0, track.turns.size()).stream().boxed().toList();
+  /// The calmer half of a busy machine's rounds is no better than the other, so only lost rounds are dropped then;
+  /// likewise if too few would remain.
+  private boolean isBusy(Track track) {
+    int counted = track.turns.size() - count(lost, track);
+    int dirty = count(disturbed, track) - count(lost, track);
+    return 2 * dirty > counted || (dirty > 0 && counted - dirty < PairedBlocks.BLOCKS);
+  }
+
+  private static int count(BitSet someRounds, Track track) {
+    return someRounds.get(0, track.turns.size()).cardinality();
+  }
+
+  private BitSet dropped(Track track) {
+    return hasValues(track) ? (isBusy(track) ? lost : disturbed).get(0, track.turns.size()) : new BitSet();
   }
 
   private List<TurnSample> kept(Track track) {
-    boolean dropsNone = dropped(track).isEmpty();
-    return IntStream.range(0, track.turns.size()).filter(round -> dropsNone || !disturbed.get(round))
+    BitSet dropped = dropped(track);
+    return IntStream.range(0, track.turns.size()).filter(round -> !dropped.get(round))
         .mapToObj(track.turns::get).toList();
   }
 

@@ -15,6 +15,7 @@ import org.rumbench.harness.cell.RunningCell;
 import org.rumbench.harness.cell.SharedJvm;
 import org.rumbench.harness.machine.Machine;
 import org.rumbench.harness.plan.Configuration;
+import org.rumbench.harness.plan.JvmMemory;
 import org.rumbench.harness.plan.PlannedCell;
 import org.rumbench.harness.plan.Settings;
 
@@ -29,7 +30,8 @@ final class SimulatedCells implements AutoCloseable {
 
   private final List<PlannedCell> planned;
   private final Set<String> ids;
-  private final long heapMib;
+  /// Of the largest cell.
+  private final long residentMib;
   private final int threads;
   private final Map<String, Submitted> submitted = new HashMap<>();
   private @Nullable SharedJvm jvm;
@@ -38,8 +40,8 @@ final class SimulatedCells implements AutoCloseable {
   SimulatedCells(List<PlannedCell> cells) {
     this.planned = sharing(cells);
     this.ids = cells.stream().map(PlannedCell::id).collect(Collectors.toSet());
-    this.heapMib = planned.stream().mapToLong(cell -> cell.configuration().longOf("jvm.heapMiB")).max().orElse(1);
-    long fitting = (long) (MAX_MEMORY_FRACTION * (Machine.physicalMemoryBytes() >> 20) / heapMib);
+    this.residentMib = planned.stream().mapToLong(JvmMemory::localMib).max().orElse(1);
+    long fitting = (long) (MAX_MEMORY_FRACTION * (Machine.physicalMemoryBytes() >> 20) / residentMib);
     this.threads = Math.clamp(Math.min(fitting, planned.size()), 1, Runtime.getRuntime().availableProcessors());
   }
 
@@ -67,10 +69,30 @@ final class SimulatedCells implements AutoCloseable {
 
   void submit(CellRequest request) throws IOException {
     if (jvm == null || !jvm.isAlive()) {
-      Configuration settings = request.settings().with(Map.of("jvm.heapMiB", Long.toString(heapMib * threads)));
+      Configuration settings = request.settings().with(memorySettings(planned, threads));
       jvm = SharedJvm.start(settings, threads, Path.of(request.data()).resolveSibling(""));
     }
     submitted.put(request.id(), new Submitted(request, jvm.submit(request)));
+  }
+
+  /// The heap and the direct memory in which any `threads` of the cells fit at once.
+  static Map<String, String> memorySettings(List<PlannedCell> cells, int threads) {
+    Map<String, String> settings = new HashMap<>();
+    for (String key : List.of("jvm.heapMiB", "jvm.directMiB")) {
+      long largestMib = cells.stream().mapToLong(cell -> cell.configuration().longOf(key)).max().orElseThrow();
+      settings.put(key, Long.toString(largestMib * threads));
+    }
+    return settings;
+  }
+
+  /// Ends the idle JVM, whose memory a cell on the real clock may need. Returns about how many MiB that frees.
+  long release() {
+    if (jvm == null) {
+      return 0;
+    }
+    jvm.close();
+    jvm = null;
+    return residentMib * threads;
   }
 
   /// Hands a cell over to the caller; null if it was not submitted.

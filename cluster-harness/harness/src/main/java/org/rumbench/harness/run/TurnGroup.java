@@ -8,7 +8,9 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Random;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.TimeUnit;
 import java.util.function.ObjDoubleConsumer;
+import org.rumbench.harness.cell.Cooldown;
 import org.rumbench.harness.cell.TurnReport;
 import org.rumbench.harness.cell.TurnSample;
 import org.rumbench.harness.cell.TurnToken;
@@ -25,15 +27,22 @@ import org.rumbench.result.PhaseTurns;
 /// In each round, every cell runs until its phase has lasted one more turn by its own clock, in a new random order. One
 /// that has overrun waits for the others, so equal seconds of two cells' timelines were measured at the same time.
 final class TurnGroup {
+  private static final long COOLDOWN_POLL_MILLIS = 50;
+
   private final List<Entry> entries = new CopyOnWriteArrayList<>();
   private final Map<String, PhaseRounds> roundsByPhase = new HashMap<>();
   private final Random random;
+  private final Cooldown cooldown;
   private volatile boolean isEnding;
   private double baseRate;
 
   private record Entry(PlannedCell cell, TurnMember member) {
     boolean isIn(PhasePlan phase) {
       return member.report().filter(report -> report.phase().equals(phase.name())).isPresent();
+    }
+
+    boolean isAlive() {
+      return member.report().isPresent();
     }
 
     boolean isDesign() {
@@ -46,13 +55,16 @@ final class TurnGroup {
     }
   }
 
-  TurnGroup(long seed) {
+  /// `cooldown` delays the next turn, and is told of a cell that exits early.
+  TurnGroup(long seed, Cooldown cooldown) {
     this.random = new Random(seed);
+    this.cooldown = cooldown;
   }
 
   /// Adds a cell that has just started, and returns when it has loaded its data and stopped.
   void add(PlannedCell cell, TurnMember member) throws InterruptedException {
     entries.add(new Entry(cell, member));
+    member.onExit(() -> cooldown.onExit(Cooldown.freedMib(List.of(cell))));
     if (isEnding) {
       member.end();
     }
@@ -78,6 +90,18 @@ final class TurnGroup {
         }
       }
     }
+    finish();
+  }
+
+  /// Lets the cells drain one after another, and then exit.
+  private void finish() throws InterruptedException {
+    while (!isEnding && entries.stream().anyMatch(Entry::isAlive)) {
+      for (Entry entry : entries) {
+        if (!isEnding && entry.isAlive()) {
+          entry.member.giveTurn(TurnToken.END_OF_PHASE);
+        }
+      }
+    }
   }
 
   /// The slowest design chooses, so that the common rate overloads none.
@@ -97,18 +121,28 @@ final class TurnGroup {
     TurnToken token = new TurnToken((rounds.rounds() + 1) * Turns.TURN_NANOS, baseRate);
     List<Entry> order = new ArrayList<>(in(phase));
     Collections.shuffle(order, random);
+    awaitCooldown();
     RoundProbe probe = new RoundProbe();
     for (Entry entry : order) {
       if (isEnding || entry.member.report().orElseThrow().phaseNanos() >= token.untilNanos()) {
         rounds.onTurn(entry.key(), TurnSample.NONE, TurnMember.Observed.NOTHING);
         continue;
       }
+      awaitCooldown(); // The previous cell may have failed.
       TurnMember.Observed observed = entry.member.giveTurn(token);
       probe.onTurnEnded();
       rounds.onTurn(entry.key(), entry.isIn(phase) ? entry.member.report().orElseThrow().sample() : TurnSample.NONE,
           observed);
     }
     rounds.onRoundEnded(probe.wasDisturbed(isOpenLoop));
+  }
+
+  /// All cells are stopped meanwhile, and so are their clocks.
+  private void awaitCooldown() throws InterruptedException {
+    long endNanos = System.nanoTime() + cooldown.remainingNanos();
+    while (!isEnding && System.nanoTime() - endNanos < 0) {
+      TimeUnit.MILLISECONDS.sleep(COOLDOWN_POLL_MILLIS);
+    }
   }
 
   private List<Entry> in(PhasePlan phase) {

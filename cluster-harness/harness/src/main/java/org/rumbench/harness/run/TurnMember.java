@@ -19,8 +19,6 @@ import org.rumbench.harness.machine.StopSignals;
 
 /// The process of a cell that takes turns, as its parent sees it. One owner; [#end] from any thread.
 final class TurnMember {
-  /// A stopped process cannot notice that its parent is gone. This shell can: its input then ends.
-  private static final String GUARD_SCRIPT = "trap '' INT QUIT TERM HUP; read line; kill -KILL $0";
   /// A cell stops again if its token is late, so SIGCONT is repeated.
   private static final int POLLS_PER_RESUME = 100;
   private static final long POLL_MILLIS = 10;
@@ -29,7 +27,6 @@ final class TurnMember {
   private static final long STOP_POLL_NANOS = 300_000;
 
   private final CellProcess process;
-  private final Process guard;
   /// Empty when the process has ended.
   private final BlockingQueue<Optional<TurnReport>> reports = new LinkedBlockingQueue<>();
   private final CompletableFuture<Integer> exit = new CompletableFuture<>();
@@ -44,11 +41,11 @@ final class TurnMember {
     static final Observed NOTHING = new Observed(false, 0);
   }
 
-  /// Takes over a process that has just started, and passes on its output.
-  TurnMember(CellProcess process, Consumer<String> onProgress, Consumer<LiveFigures> onFigures) throws IOException {
+  /// Takes over a process that has just started, and passes on its output. The thread that started the process must
+  /// outlive it; see [StopSignals#prepareThisProcess].
+  TurnMember(CellProcess process, Consumer<String> onProgress, Consumer<LiveFigures> onFigures) {
     this.process = process;
-    this.guard = new ProcessBuilder("/bin/sh", "-c", GUARD_SCRIPT, Long.toString(process.handle().pid())).start();
-    Thread.ofPlatform().daemon().name("cell output").start(() -> read(onProgress, onFigures));
+    Thread.ofPlatform().daemon().name("cell reports").start(() -> read(onProgress, onFigures));
   }
 
   private void read(Consumer<String> onProgress, Consumer<LiveFigures> onFigures) {
@@ -59,8 +56,6 @@ final class TurnMember {
       process.handle().destroyForcibly();
       exit.completeExceptionally(e);
     } finally {
-      // Through the handle, which leaves the guard's input open: its end would make the guard kill the cell's pid.
-      guard.toHandle().destroyForcibly();
       reports.add(Optional.empty());
     }
   }
@@ -78,6 +73,7 @@ final class TurnMember {
   }
 
   /// Returns when all its threads have stopped, so that none of its I/O reaches into another turn, or when it has ended.
+  /// [CellProcess#run] kills a process that neither reports nor stops, which ends this wait.
   Observed awaitStop() throws InterruptedException {
     boolean wasPaused = false;
     Optional<TurnReport> next = null;
@@ -92,10 +88,24 @@ final class TurnMember {
       wasPaused |= polledNanos - dueNanos >= MIN_PAUSE_NANOS;
     }
     report = next.orElse(null);
-    while (report != null && !isEnding && !StopSignals.isStopped(process.handle())) {
-      LockSupport.parkNanos(STOP_POLL_NANOS);
+    long stopWaitNanos = report == null ? 0 : awaitThreads();
+    return new Observed(wasPaused, stopWaitNanos);
+  }
+
+  /// Waits until all its threads have stopped. Returns how long that took, without the pauses of this process.
+  private long awaitThreads() {
+    long waitedNanos = 0;
+    boolean isStopped = false;
+    while (!isStopped && !isEnding && !exit.isDone()) {
+      long startNanos = System.nanoTime();
+      isStopped = StopSignals.isStopped(process.handle());
+      if (!isStopped) {
+        LockSupport.parkNanos(STOP_POLL_NANOS);
+      }
+      waitedNanos += Math.min(System.nanoTime() - startNanos, MIN_PAUSE_NANOS);
     }
-    return new Observed(wasPaused, System.nanoTime() - polledNanos);
+    process.onStopped();
+    return waitedNanos;
   }
 
   /// Has it end with what it has measured, without waiting for that. It is killed if it does not.
@@ -113,6 +123,11 @@ final class TurnMember {
         LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(100));
       }
     });
+  }
+
+  /// Runs `action` when it has exited, before [#giveTurn] or [#awaitStop] returns for that reason.
+  void onExit(Runnable action) {
+    var _ = exit.whenComplete((_, _) -> action.run());
   }
 
   /// Waits for its exit status.

@@ -35,6 +35,11 @@ public final class TestCellLauncher implements CellLauncher {
   }
 
   @Override
+  public Cooldown cooldown() {
+    return new Cooldown(System::currentTimeMillis, 0);
+  }
+
+  @Override
   public boolean probesMachine() {
     return isForking;
   }

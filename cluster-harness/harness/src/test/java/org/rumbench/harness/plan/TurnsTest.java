@@ -49,6 +49,16 @@ class TurnsTest {
     });
   }
 
+  @Test
+  void theReadCachesOfAllCellsCountUnderDirectReads() throws IOException {
+    List<PlannedCell> cells = new Plans(directory)
+        .of(EXPERIMENT, "workload.records=2000000", "memory.budgetMiB=1000", "jvm.heapMiB=1536").cells();
+
+    long heapsMib = 3 * 1536;
+    long cachesMib = 2 * 3 * 1000;
+    assertThat(Turns.neededMib(cells)).isBetween(heapsMib + cachesMib, heapsMib + cachesMib + 1000);
+  }
+
   @ParameterizedTest
   @CsvSource(delimiter = '|', value = {
       "storage=channel | storage=direct-reads",

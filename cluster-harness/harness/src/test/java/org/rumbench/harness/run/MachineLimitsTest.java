@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -56,6 +57,25 @@ final class MachineLimitsTest {
         .hasMessageContainingAll("the machine has 16,384", "lower workload.records");
     assertThatThrownBy(() -> new MachineLimits(64 << 10, 1024).check(plan))
         .hasMessageContainingAll("limit of 1,024", "ulimit -n", "engine.leveled.tableBytes");
+  }
+
+  @Test
+  void theHeapsOfNodeProcessesCount() {
+    ExperimentPlan plan = plan("workload.records=1000", "engines=leveled", "size.forecast=false", "target=processes",
+        "cluster.nodes=5");
+
+    new MachineLimits(8 << 10, 65_536).check(plan);
+    assertThatThrownBy(() -> new MachineLimits(6 << 10, 65_536).check(plan))
+        .hasMessageContainingAll("a heap of 1,024 per JVM", "the machine has 6,144");
+  }
+
+  @Test
+  void theSharedJvmHasTheHeapAndTheDirectMemoryOfTheLargestCellForEachThread() {
+    PlannedCell cell = plan("workload.records=1000").cells().getFirst();
+    List<PlannedCell> cells = List.of(cell, cell.with(Map.of("jvm.directMiB", "2000")));
+
+    assertThat(SimulatedCells.memorySettings(cells, 4))
+        .isEqualTo(Map.of("jvm.heapMiB", "4096", "jvm.directMiB", "8000"));
   }
 
   @Test

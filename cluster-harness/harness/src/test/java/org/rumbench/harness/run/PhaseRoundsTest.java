@@ -8,11 +8,13 @@ import java.util.Objects;
 import java.util.function.IntPredicate;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.rumbench.harness.cell.TurnSample;
 import org.rumbench.harness.plan.Turns;
 import org.rumbench.harness.run.TurnMember.Observed;
 import org.rumbench.result.PairedError;
+import org.rumbench.result.PairedValue;
 import org.rumbench.result.PhaseTurns;
 
 final class PhaseRoundsTest {
@@ -53,6 +55,42 @@ final class PhaseRoundsTest {
 
     assertThat(rounds.records(List.of("only"), List.of()).values()).singleElement()
         .extracting(PhaseTurns::droppedRounds).isEqualTo(wasPaused ? List.of(2, 3, 4, 5) : List.of());
+  }
+
+  /// Two equal cells in a closed loop; the machine pauses once, on the clock of `slow`.
+  private static PhaseTurns runWithPause(int pausedRound, int pauseSeconds) {
+    PhaseRounds rounds = new PhaseRounds(false, 0);
+    CELLS.forEach(cell -> rounds.join(cell, PLANNED));
+    int skipped = 4 * pauseSeconds;
+    for (int round = 0; !rounds.isComplete("slow"); round++) {
+      boolean isPaused = round == pausedRound;
+      boolean isSkipped = round > pausedRound && round <= pausedRound + skipped;
+      TurnSample sample = isSkipped ? TurnSample.NONE : turn(isPaused ? 1 + skipped : 1, 100, false);
+      rounds.onTurn("slow", sample, new Observed(isPaused, 0));
+      rounds.onTurn("fast", turn(1, 100, false), Observed.NOTHING);
+      rounds.onRoundEnded(false);
+    }
+    return Objects.requireNonNull(rounds.records(CELLS, CELLS).get("slow"));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"1, 32", "9, 32", "15, 32", "300, 20"})
+  void aLongPauseIsDroppedAndIsNoBusyMachine(int pauseSeconds, int keptRounds) {
+    PhaseTurns turns = runWithPause(20, pauseSeconds);
+
+    assertThat(turns.isBusy()).isFalse();
+    assertThat(turns.rounds()).isLessThanOrEqualTo(3 * PLANNED);
+    assertThat(turns.rounds() - turns.droppedRounds().size()).isEqualTo(keptRounds);
+    assertThat(turns.values()).singleElement().extracting(PairedValue::value).isEqualTo(400.0);
+  }
+
+  @Test
+  void aPauseThatLeavesTooFewRoundsLeavesNoValues() {
+    PhaseTurns turns = runWithPause(3, 300);
+
+    assertThat(turns.isBusy()).isFalse();
+    assertThat(turns.values()).isEmpty();
+    assertThat(turns.droppedRounds()).isEmpty();
   }
 
   @Test

@@ -74,7 +74,7 @@ final class SimulatedCellsTest {
         designs: [leveled, bitcask]
         settings: {floor: false, jvm: {heapMiB: 256, compiler: c1}, max.operations: 100, workload.records: 100}
         phases: [max]
-        sweep: {target: [engine, simulated]}
+        sweep: {target: [simulated, engine]}
         """);
     List<Long> processes = new ArrayList<>();
     long before = ProcessHandle.current().children().count();

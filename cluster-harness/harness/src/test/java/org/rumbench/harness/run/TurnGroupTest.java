@@ -28,6 +28,8 @@ import org.rumbench.harness.Main;
 import org.rumbench.harness.cell.CellProcess;
 import org.rumbench.harness.cell.CellRequest;
 import org.rumbench.harness.cell.CellResult;
+import org.rumbench.harness.cell.Cooldown;
+import org.rumbench.harness.cell.FloorCell;
 import org.rumbench.harness.cell.JvmGuard;
 import org.rumbench.harness.cell.TurnToken;
 import org.rumbench.harness.machine.Home;
@@ -152,7 +154,8 @@ class TurnGroupTest {
     try (BufferedReader lines = parent.inputReader(UTF_8)) {
       assertThat(lines.lines().filter(line -> line.strip().startsWith("max ")).limit(2)).hasSize(2);
       children = parent.children().toList();
-      assertThat(children).as("two cells and their guards").hasSize(4);
+      assertThat(children).as("two cells").hasSize(2)
+          .as("outside the shell's job").allMatch(child -> processGroup(child) == child.pid());
       List<ProcessHandle> watched = children;
       Waiting.until(() -> watched.stream().anyMatch(StopSignals::isStopped), "a cell to stop");
 
@@ -170,11 +173,88 @@ class TurnGroupTest {
     }
   }
 
-  private TurnMember start(PlannedCell cell) throws IOException, InterruptedException {
-    CellRequest request = new CellRequest(cell.design(), cell.sweep(), cell.repeat(), cell.role(),
+  /// The floor has fewer rounds than the design.
+  @Test
+  void theFloorsProcessOutlivesTheLastRound() throws Exception {
+    PlannedCell design = plan(Map.of("run.rate", "200", "max.operations", "1")).cells().getFirst();
+    PlannedCell floor = FloorCell.of(plan(Map.of("floor", "true", "max.operations", "1"))).orElseThrow();
+    TurnGroup group = new TurnGroup(1, new Cooldown(System::currentTimeMillis, 0));
+    List<Boolean> isFloorAlive = new ArrayList<>();
+    TurnMember floorMember = launch(floor.with(Map.of("run.seconds", "1", "rate.base", "10000")));
+    try {
+      group.add(floor, floorMember);
+      TurnMember designMember = launch(design);
+      group.add(design, designMember);
+
+      group.run(design, (_, _) -> isFloorAlive.add(floorMember.process().handle().isAlive()));
+
+      assertThat(isFloorAlive).hasSizeGreaterThan(4).containsOnly(true);
+      assertThat(List.of(floorMember.awaitExit(), designMember.awaitExit())).containsOnly(0);
+    } finally {
+      group.end();
+    }
+  }
+
+  @Test
+  void noTurnBeginsInTheCooldownAfterACellHasDied() throws Exception {
+    List<PlannedCell> cells =
+        plan(Map.of("run.rate", "200", "max.operations", "1", "jvm.heapMiB", "512")).cells();
+    Cooldown cooldown = new Cooldown(System::currentTimeMillis, 1_500);
+    TurnGroup group = new TurnGroup(1, cooldown);
+    List<Long> laterRoundMillis = new ArrayList<>();
+    TurnMember dying = launch(cells.getFirst());
+    try {
+      group.add(cells.getFirst(), dying);
+      TurnMember survivor = launch(cells.getLast());
+      group.add(cells.getLast(), survivor);
+      dying.process().handle().destroyForcibly();
+      Waiting.until(() -> cooldown.endMillis() > 0, "the exit to be noticed");
+      long endMillis = cooldown.endMillis();
+
+      group.run(cells.getLast(), (phase, _) -> {
+        if (phase.name().equals("run")) {
+          laterRoundMillis.add(System.currentTimeMillis());
+        }
+      });
+
+      assertThat(laterRoundMillis.getFirst()).isGreaterThanOrEqualTo(endMillis);
+      assertThat(survivor.awaitExit()).isZero();
+    } finally {
+      group.end();
+    }
+  }
+
+  /// Nobody continues the cell that has stopped for its first turn, and so it looks frozen to a parent without turns.
+  @Test
+  void aFrozenCellIsKilled() throws Exception {
+    CellProcess process = CellProcess.start(request(plan(Map.of("run.hangSeconds", "5")).cells().getFirst()));
+    try {
+      assertThat(process.run(_ -> {}, _ -> {})).isNotZero();
+
+      assertThat(process.abortReason().orElseThrow()).contains("did not respond", "run.hangSeconds");
+      Waiting.until(() -> !process.handle().isAlive(), "the cell to end");
+    } finally {
+      process.handle().destroyForcibly();
+    }
+  }
+
+  private static long processGroup(ProcessHandle process) {
+    String stat = ProcessMeter.lines(Path.of("/proc/" + process.pid() + "/stat")).getFirst();
+    return Long.parseLong(stat.substring(stat.lastIndexOf(')') + 2).split(" ", -1)[2]);
+  }
+
+  private CellRequest request(PlannedCell cell) throws IOException {
+    return new CellRequest(cell.design(), cell.sweep(), cell.repeat(), cell.role(),
         cell.configuration().texts(), cell.phases(), directory.toString(),
         Files.createDirectory(directory.resolve(cell.id())).toString());
-    TurnMember member = new TurnMember(CellProcess.start(request), _ -> {}, _ -> {});
+  }
+
+  private TurnMember launch(PlannedCell cell) throws IOException {
+    return new TurnMember(CellProcess.start(request(cell)), _ -> {}, _ -> {});
+  }
+
+  private TurnMember start(PlannedCell cell) throws IOException, InterruptedException {
+    TurnMember member = launch(cell);
     member.awaitStop();
     assertThat(member.report()).as("%s", member.process().lastLines()).isPresent();
     return member;

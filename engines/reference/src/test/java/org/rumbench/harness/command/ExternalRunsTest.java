@@ -102,6 +102,15 @@ class ExternalRunsTest {
   }
 
   @Test
+  void inTurnsRocksdbHasNoStallTimeBecauseItsClockRunsInTheTurnsOfOthers() throws Exception {
+    List<Cell> cells = run("turns", "designs: [leveled, rocksdb-leveled]\n", Map.of("turns", "on"));
+
+    assertThat(cells).map(cell -> Metric.STALL_TIME.of(cell).isPresent()).containsExactly(true, false);
+    assertThat(RunStore.load(directory.resolve("turns")).timeline()).isNotEmpty()
+        .allMatch(row -> (row.stallMillis() == null) == row.cell().equals(cells.getLast().id()));
+  }
+
+  @Test
   void thePlanRefusesALibraryThatDoesNotFit() throws IOException {
     Files.writeString(directory.resolve("x.yaml"), EXPERIMENT);
     String plan = "run ~/x.yaml --plan --set engines=mine --set target=embedded --set engine.mine.library=";
