@@ -147,6 +147,33 @@ final class PairedFindingTest {
   }
 
   @Test
+  void aSharedDriftIsNoWarningOnAGoal() throws IOException {
+    RunRecord run = run(
+        new RunFixture.Plan("versions", 7, List.of("leveled"), "version", List.of("old", "new"), 2, 4, 300, "", ""),
+        _ -> 1);
+
+    assertThat(goalWarnings(ChangedRuns.cells(run, cell -> drifting(cell, 0.4)))).isEmpty();
+    assertThat(goalWarnings(ChangedRuns.cells(run, cell -> drifting(cell, cell.id().contains("old") ? 0.4 : 0))))
+        .isEqualTo("not steady");
+  }
+
+  private static String goalWarnings(RunRecord run) {
+    List<Goal> goals = List.of(atLeast(1));
+    RunRecord asked = RunRecord.sealed(run.id(), run.provenance(),
+        new Experiment("r", "", "", List.of("leveled"), List.of("version"), 2, null, goals, null, null, ""),
+        run.floor(), run.cells());
+    return GoalRow.of(asked).getFirst().warnings(asked);
+  }
+
+  @Test
+  void twoRepeatsThatDisagreeAskForMore() throws IOException {
+    RunRecord run = run(new RunFixture.Plan("two", 7, List.of("leveled", "bitcask"), "", List.of(), 2, 4, 300, "", ""),
+        cell -> cell.design().equals("bitcask") ? 1 + 0.2 * cell.repeat() : 1);
+
+    assertThat(new PairedFinding(run, List.of()).sentences()).contains("too noisy to rank", "run.repeats=5");
+  }
+
+  @Test
   void aPauseIsNotBlamedOnOtherLoad() throws IOException {
     RunRecord paused = ChangedRuns.cells(designs(), cell -> cell.withMarks(
         List.of(new Mark(MarkKind.DISTURBED, MarkCause.HOST_PAUSE, "").inPhase(Phase.MAX))));
