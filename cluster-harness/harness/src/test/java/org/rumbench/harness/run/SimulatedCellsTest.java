@@ -71,10 +71,11 @@ final class SimulatedCellsTest {
   @Test
   void noSimulatedCellRunsBesideOneInRealTime() throws IOException, InterruptedException {
     Path file = Files.writeString(directory.resolve("mixed.yaml"), """
-        designs: [leveled, bitcask]
+        designs: [leveled]
+        repeats: 2
         settings: {floor: false, jvm: {heapMiB: 256, compiler: c1}, max.operations: 100, workload.records: 100}
         phases: [max]
-        sweep: {target: [simulated, engine]}
+        sweep: {target: [engine, simulated]}
         """);
     List<Long> processes = new ArrayList<>();
     long before = ProcessHandle.current().children().count();
@@ -89,6 +90,8 @@ final class SimulatedCellsTest {
 
     new ExperimentRun(new Home(directory), "test", counting).run(file.toString(), Map.of(), directory.resolve("run"));
 
+    assertThat(terminal.toString(StandardCharsets.UTF_8))
+        .containsSubsequence("engine_r1", "simulated_r1", "engine_r2", "simulated_r2");
     assertThat(processes).hasSize(4).allMatch(count -> count <= 1);
   }
 
