@@ -44,7 +44,7 @@ public final class CallOverlaps {
       int chosen = -1;
       for (int i = 0; i < size; i++) {
         FileCall call = calls[i];
-        if (call.isOfRequest || explainsUntilNanos(call) <= from) {
+        if ((call.isOfRequest && call.kind.isTransfer()) || explainsUntilNanos(call) <= from) {
           continue;
         }
         to = Math.min(to, call.beginNanos > from ? call.beginNanos : explainsUntilNanos(call));
@@ -53,7 +53,7 @@ public final class CallOverlaps {
         }
       }
       if (chosen >= 0) {
-        explainedNanos[chosen] += move(path, from, to, calls[chosen].behind(), partNanos);
+        explainedNanos[chosen] += move(path, from, to, calls[chosen], partNanos);
       }
       from = to;
     }
@@ -68,12 +68,16 @@ public final class CallOverlaps {
     return call.kind == other.kind ? call.beginNanos < other.beginNanos : call.kind.compareTo(other.kind) < 0;
   }
 
-  private long move(RequestPath path, long fromNanos, long toNanos, LatencyCause behind, long[] partNanos) {
+  private long move(RequestPath path, long fromNanos, long toNanos, FileCall call, long[] partNanos) {
+    LatencyCause behind = call.behind();
     path.split(fromNanos, toNanos, windowParts);
     long totalNanos = 0;
     for (LatencyCause wait : WAITS) {
-      // Writing the log is the fsync's own work.
-      if (wait != LatencyCause.FSYNC || behind != LatencyCause.BEHIND_LOG) {
+      // A request's call may be this request's own storage write, and writing the log is the fsync's own work.
+      boolean isBehind = call.isOfRequest
+          ? wait == LatencyCause.STORAGE_READ
+          : wait != LatencyCause.FSYNC || behind != LatencyCause.BEHIND_LOG;
+      if (isBehind) {
         long movedNanos = Math.min(windowParts[wait.ordinal()], partNanos[wait.ordinal()]);
         partNanos[wait.ordinal()] -= movedNanos;
         totalNanos += movedNanos;

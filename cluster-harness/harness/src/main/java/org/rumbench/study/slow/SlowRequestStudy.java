@@ -113,7 +113,7 @@ public final class SlowRequestStudy implements Study {
       return Optional.empty();
     }
     boolean isAll = SETTING.in(settings).equals("all");
-    boolean hasRealDisk = !settings.target().hasVirtualTime();
+    boolean hasRealDisk = !settings.target().hasVirtualTime() && !settings.text("storage").equals("memory");
     SlowRequestProbe probe = new SlowRequestProbe(
         paths, phase -> isAll || !settings.text(phase + ".arrival").equals("closed"),
         new GcWindows(paths.tracer()::nanos, context.time()::totalGcPauseNanos),

@@ -80,7 +80,7 @@ final class StallTable {
         + " The percentage is the cause's part of the longest request. An overlap with a file call is evidence, not "
         + "proof. Times are since the start of the phase"
         + (tracks.stream().allMatch(track -> track.phase.turns() != null)
-            ? "; designs in turns share them."
+            ? "; only designs that took turns in one group share them."
             : "; designs that took no turns ran one after another.");
     return List.of(table(all.subList(0, listed)), new StudyView.Note(note));
   }
@@ -122,9 +122,12 @@ final class StallTable {
   }
 
   private static Row row(Track track, RequestStall stall) {
-    String during = track.cell != null && track.cell.hasMark(MarkKind.OWN_COUNTERS)
+    Cell cell = track.cell;
+    boolean isSimulated = cell != null && cell.isSimulated();
+    boolean hasDisk = isSimulated || (cell != null && !cell.storage().equals("memory"));
+    String during = cell != null && cell.hasMark(MarkKind.OWN_COUNTERS)
         ? "unknown: an external engine is not traced"
-        : StallText.of(stall, track.cell != null && track.cell.isSimulated());
+        : StallText.of(stall, isSimulated, hasDisk);
     return new Row(track, stall.beginSeconds(), track.name, String.format(Locale.ROOT, "%,d", stall.requests()),
         millis(stall.longestNanos()), during);
   }

@@ -10,26 +10,26 @@ import org.rumbench.result.StallCall;
 final class StallText {
   private StallText() {}
 
-  static String of(RequestStall stall, boolean isSimulated) {
+  static String of(RequestStall stall, boolean isSimulated, boolean hasDisk) {
     String cause = Stream.of(LatencyCause.values())
         .filter(known -> known.name().equals(stall.cause()))
-        .map(known -> cause(known, stall, isSimulated))
+        .map(known -> cause(known, stall, isSimulated, hasDisk))
         .findFirst()
         .orElse(words(stall.cause()));
     StallCall call = stall.call();
     return cause + " (" + Math.round(100 * stall.causeRatio()) + " %)" + (call == null ? "" : ": " + call(call));
   }
 
-  private static String cause(LatencyCause cause, RequestStall stall, boolean isSimulated) {
+  private static String cause(LatencyCause cause, RequestStall stall, boolean isSimulated, boolean hasDisk) {
     String title = SlowRequestStudy.metric(cause).title();
     StallCall call = stall.call();
     return switch (cause) {
       case GC_PAUSE -> "JVM pause for GC";
       case NETWORK -> isSimulated ? title : "wait for a CPU or the network";
       case DRIVER_QUEUE -> isSimulated ? title : "wait for a CPU or in the driver queue";
-      // What a background call overlaps has another cause, so this read or write was slow by itself.
-      case STORAGE_READ, STORAGE_WRITE -> call != null && call.operation().matches("READ|WRITE")
-          ? "slow disk, no other call of ours"
+      // What another call explains has another cause.
+      case STORAGE_READ, STORAGE_WRITE -> hasDisk && call != null && call.operation().matches("READ|WRITE")
+          ? "slow disk, not explained by a call of ours"
           : title;
       default -> title;
     };

@@ -197,6 +197,7 @@ class SlowRequestCellTest {
 
     assertThat(List.of("driver-queue", "engine-cpu", "storage-write", "fsync"))
         .allSatisfy(cause -> assertThat(value(cell, cause)).as(cause).isPositive());
+    assertThat(metrics(cell).keySet()).as("no disk").noneMatch(key -> key.contains("behind"));
     assertThat(value(cell, "network") > 0).isEqualTo(target.contains("embedded"));
   }
 

@@ -76,7 +76,8 @@ class StallRecorderTest {
 
     assertThat(synced.isDone()).isFalse();
     assertThat(texts()).containsExactly(
-        "slow disk, no other call of ours (100 %): read of 7.table on node 0 for 200 ms; purpose: user read");
+        "slow disk, not explained by a call of ours (100 %): read of 7.table on node 0 for 200 ms; "
+            + "purpose: user read");
   }
 
   @Test
@@ -84,7 +85,8 @@ class StallRecorderTest {
     meanwhile = () -> read(() -> now += 200 * MS);
     output.read(0, oneByte, 0, 1, IoPurpose.COMPACTION_LEVEL_1);
 
-    assertThat(texts()).singleElement().asString().startsWith("slow disk, no other call of ours (95 %)");
+    assertThat(texts()).singleElement().asString()
+        .startsWith("slow disk, not explained by a call of ours (95 %)");
   }
 
   @Test
@@ -105,6 +107,27 @@ class StallRecorderTest {
     output.release();
 
     assertThat(texts()).singleElement().asString().contains("delete of 9.table on node 2 for 30 ms");
+  }
+
+  @Test
+  void namesTheDeletionThatARequestOfAnotherNodeMakes() {
+    otherStorage.remove("9.table");
+    read(() -> {
+      TaskTrace task = other.beginTask();
+      task.enterEngine();
+      meanwhile = () -> now += 30 * MS;
+      output.release();
+      task.leaveEngine();
+    });
+
+    assertThat(texts()).singleElement().asString().startsWith("behind compaction I/O (100 %): delete of 9.table");
+  }
+
+  @Test
+  void blamesNoDiskForStorageInMemory() {
+    read(() -> now += 50 * MS);
+
+    assertThat(StallText.of(recorder.finish(0).longest().getFirst(), false, false)).startsWith("storage reads");
   }
 
   @Test
@@ -209,7 +232,7 @@ class StallRecorderTest {
   }
 
   private List<String> texts() {
-    return recorder.finish(0).longest().stream().map(stall -> StallText.of(stall, false)).toList();
+    return recorder.finish(0).longest().stream().map(stall -> StallText.of(stall, false, true)).toList();
   }
 
   private Storage storageOf(String owner) {

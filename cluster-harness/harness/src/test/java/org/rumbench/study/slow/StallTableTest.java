@@ -50,7 +50,7 @@ class StallTableTest {
         "4.00 s|floor|||harness: the floor's phase ends",
         "5.00 s|all|||dropped until 5.25 s: the machine was disturbed",
         "6.00 s|leveled|3|12|write stall (90 %)");
-    assertThat(note(blocks)).contains("All stalls are listed.", "designs in turns share them");
+    assertThat(note(blocks)).contains("All stalls are listed.", "only designs that took turns in one group share them");
   }
 
   @Test
