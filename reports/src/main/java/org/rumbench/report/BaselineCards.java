@@ -16,6 +16,7 @@ import org.rumbench.analysis.Estimate;
 import org.rumbench.analysis.Headlines;
 import org.rumbench.analysis.Leaders;
 import org.rumbench.analysis.Metric;
+import org.rumbench.analysis.PairedRatio;
 import org.rumbench.analysis.RunAnswer;
 import org.rumbench.report.draw.AnswerPicture;
 import org.rumbench.report.draw.RatioCard;
@@ -73,7 +74,9 @@ final class BaselineCards {
       double low = Objects.requireNonNullElse(each.low(), each.median());
       double high = Objects.requireNonNullElse(each.high(), each.median());
       boolean isComparable = each.isPaired() || Leaders.obstacle(metric, List.of(own, baseline)).isEmpty();
-      return new RatioCard.Row(name, each.median(), low, high, AnswerCards.withEnds(each) + flag,
+      String text = PairedRatio.of(metric, own, baseline).filter(pair -> pair.interval().isTooNoisy())
+          .map(pair -> pair.text("–")).orElse(AnswerCards.withEnds(each) + flag);
+      return new RatioCard.Row(name, each.median(), low, high, text,
           each.isInterval() && isComparable && flag.isEmpty() && (low > 1 || high < 1));
     }).orElseGet(() -> new RatioCard.Row(name, Double.NaN, 1, 1, Stream.of(own, baseline)
         .map(each -> Text.number(each.estimate(metric).orElseThrow().median()))

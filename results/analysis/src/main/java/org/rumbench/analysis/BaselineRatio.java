@@ -21,7 +21,7 @@ public final class BaselineRatio {
         .filter(ratio -> Double.isFinite(ofMedians) && Double.isFinite(ratio.median()));
   }
 
-  /// Whether a warning affects the ratio. A drift that the two shared in turns does not.
+  /// Whether a warning affects the ratio. A drift that all shared in their turns does not.
   public static boolean isInDoubt(Metric metric, CellSummary subject, CellSummary baseline) {
     return !SharedDrift.doubts(metric, subject, baseline).isEmpty()
         || !SharedDrift.doubts(metric, baseline, subject).isEmpty();

@@ -27,7 +27,14 @@ import org.rumbench.result.RunRecord;
 /// @param sweep sweep point
 /// @param cells all repeats in order, whatever became of them
 /// @param pointName the sweep point in words, which no other point of the run has; empty without a sweep
-public record CellSummary(String design, SortedMap<String, String> sweep, List<Cell> cells, String pointName) {
+/// @param sharedDriftIds the cells of the run whose drift all the designs in their turns share
+public record CellSummary(
+    String design, SortedMap<String, String> sweep, List<Cell> cells, String pointName, Set<String> sharedDriftIds) {
+  /// A summary that knows no other cells of its run.
+  public CellSummary(String design, SortedMap<String, String> sweep, List<Cell> cells, String pointName) {
+    this(design, sweep, cells, pointName, Set.of());
+  }
+
   /// A summary whose point is named by its keys and values.
   public CellSummary(String design, SortedMap<String, String> sweep, List<Cell> cells) {
     this(design, sweep, cells, Cell.pointName(sweep));
@@ -45,9 +52,10 @@ public record CellSummary(String design, SortedMap<String, String> sweep, List<C
       groups.computeIfAbsent(Cell.idOf(cell.design(), cell.sweep(), 0), key -> new ArrayList<>()).add(cell);
     }
     Map<SortedMap<String, String>, String> labels = PointLabels.of(run);
+    Set<String> driftIds = SharedDrift.cellIds(run);
     return groups.values().stream().map(cells -> {
       Cell first = cells.getFirst();
-      return new CellSummary(first.design(), first.sweep(), cells, labels.getOrDefault(first.sweep(), ""));
+      return new CellSummary(first.design(), first.sweep(), cells, labels.getOrDefault(first.sweep(), ""), driftIds);
     }).toList();
   }
 

@@ -9,6 +9,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.rumbench.result.Cell;
+import org.rumbench.result.MarkCause;
 import org.rumbench.result.MarkKind;
 import org.rumbench.result.Phase;
 import org.rumbench.result.RunRecord;
@@ -16,12 +17,12 @@ import org.rumbench.result.StudyResult;
 
 /// Names the designs whose tail is mostly a wait for a CPU, by the causes that the study of slow requests observed.
 ///
-/// On loopback, the time in the queues of driver, event loops and lanes is such a wait, because the study has moved the
-/// time behind another request's I/O to storage. The messages themselves take time too, so a whole median response is
-/// subtracted.
+/// On loopback, the time in the queues of driver and event loops is such a wait, because the study has moved the time
+/// behind another request's I/O to storage, and that behind its engine call to the lane queue. The messages themselves
+/// take time too, so a whole median response is subtracted.
 final class CpuContention {
   private static final String STUDY = "slow";
-  private static final Set<String> WAITS = Set.of("DRIVER_QUEUE", "NETWORK", "LANE_QUEUE");
+  private static final Set<String> WAITS = Set.of("DRIVER_QUEUE", "NETWORK");
   /// Fewer slow requests are too few to split.
   private static final int MIN_SLOW_REQUESTS = 10;
 
@@ -64,12 +65,13 @@ final class CpuContention {
         .filter(_ -> !names.isEmpty());
   }
 
-  /// Empty where the queues also hold modelled delays, the backlog of an overload or a fault, or untraced I/O; and for
-  /// a bare engine, whose driver waits for its own timer and calls.
+  /// Empty where the queues also hold modelled delays, the backlog of an overload, a fault or a pause, or untraced I/O;
+  /// and for a bare engine, whose driver waits for its own timer and calls.
   private static OptionalDouble waitFraction(Cell cell, String tail, List<Metric> medians) {
     StudyResult study = cell.studyResults().get(STUDY);
     if (study == null || !cell.target().equals("embedded") || cell.faults() != null
         || cell.hasMark(MarkKind.OVERLOADED) || cell.hasMark(MarkKind.OWN_COUNTERS)
+        || cell.marks().stream().anyMatch(mark -> mark.scoped().cause() == MarkCause.HOST_PAUSE)
         || study.observations().getOrDefault(tail + ".slowRequests", 0.0) < MIN_SLOW_REQUESTS) {
       return OptionalDouble.empty();
     }

@@ -239,8 +239,9 @@ public record GoalRow(
   public String warnings(RunRecord run) {
     Metric metric = MetricCatalogue.ofGoal(goal);
     String baseline = reference(goal, design, Objects.requireNonNullElse(run.experiment().against(), new TreeMap<>()));
+    Set<String> driftIds = SharedDrift.cellIds(run);
     return Warnings.words(run.cells().stream().filter(cell -> isOf(cell, goal, design) && cell.sweep().equals(sweep))
-        .flatMap(cell -> withReferences(metric, cell,
+        .flatMap(cell -> withReferences(metric, cell, driftIds,
             run.cells().stream().filter(each -> goal.isRatio() && isReference(each, cell, goal, baseline))
                 .filter(each -> ratio == null || !ratio.isPaired() || each.repeat() == cell.repeat()).toList()))
         .filter(cell -> judged() != null && refusal(cell, metric)
@@ -248,9 +249,9 @@ public record GoalRow(
         .flatMap(cell -> Warnings.on(cell, metric).stream()).filter(Warnings::isDoubt).toList());
   }
 
-  private static Stream<Cell> withReferences(Metric metric, Cell cell, List<Cell> references) {
-    return Stream.concat(Stream.of(SharedDrift.unmarked(metric, cell, references)),
-        references.stream().map(each -> SharedDrift.unmarked(metric, each, List.of(cell))));
+  private static Stream<Cell> withReferences(Metric metric, Cell cell, Set<String> driftIds, List<Cell> references) {
+    return Stream.concat(Stream.of(SharedDrift.unmarked(metric, cell, references, driftIds)),
+        references.stream().map(each -> SharedDrift.unmarked(metric, each, List.of(cell), driftIds)));
   }
 
   /// For a goal on throughput, the median CPU time per operation of the design, then of its baseline: `3.1 / 4.5 µs`.

@@ -22,7 +22,8 @@ final class CpuContentionTest {
   @TempDir
   private Path root;
 
-  /// The slow updates of `leveled` wait in queues for 8 of 10 µs, and those of `bitcask` for 5.5. The median is 1 µs.
+  /// The slow updates of `leveled` wait in queues for 8 of 10 µs, and those of `bitcask` for 5.5. The rest is behind
+  /// another engine call, and the median is 1 µs.
   private String details(UnaryOperator<Cell> change) throws IOException {
     RunFixture.Plan plan = new RunFixture.Plan("r", 7, List.of("leveled", "bitcask"), "", List.of(), 1, 4, 300, "", "");
     RunRecord run = TurnFixture.inTurns(RunFixture.write(new RunStore(root), plan).record(), _ -> 1);
@@ -35,7 +36,7 @@ final class CpuContentionTest {
           "run.writes.slowRequests", 100.0,
           "run.writes.meanNanos.DRIVER_QUEUE", 2_000.0,
           "run.writes.meanNanos.NETWORK", networkNanos,
-          "run.writes.meanNanos.STORAGE_WRITE", 8_000 - networkNanos)), List.of())));
+          "run.writes.meanNanos.LANE_QUEUE", 8_000 - networkNanos)), List.of())));
     }), List.of()).details();
   }
 

@@ -143,6 +143,7 @@ final class PairedFindingTest {
   void onlyADriftThatIsNotSharedFlagsARatio() throws IOException {
     assertThat(doubtsWithDrifts(0.39, 0.51, 0.45)).containsExactly(false, false, false);
     assertThat(doubtsWithDrifts(0.21, 0.05, 0)).as("one design").containsExactly(true, true, false);
+    assertThat(doubtsWithDrifts(-0.35, -0.25, 0)).as("two of three").containsExactly(true, true, true);
     assertThat(doubtsWithDrifts(0.4, 0.7, -0.4)).as("other sizes and directions").containsExactly(true, true, true);
   }
 

@@ -34,10 +34,21 @@ public final class ProcessMeter {
   private final Optional<CpuQuota> quota = CpuQuota.present();
   private long throttledNanos = throttledNanos();
   private Map<String, Long> io = fields(IO);
-  private final CompilerMeter compiler = new CompilerMeter();
+  private final @Nullable CompilerMeter compiler;
 
   /// Counts from now on.
-  public ProcessMeter() {}
+  public ProcessMeter() {
+    this(new CompilerMeter());
+  }
+
+  private ProcessMeter(@Nullable CompilerMeter compiler) {
+    this.compiler = compiler;
+  }
+
+  /// A meter that is cheap enough for each round, because it does not read the JIT compiler's threads.
+  static ProcessMeter withoutCompiler() {
+    return new ProcessMeter(null);
+  }
 
   /// Notices for the plan: a CPU quota, and whether other load on this machine cannot be detected.
   public static List<String> notices() {
@@ -71,7 +82,7 @@ public final class ProcessMeter {
         difference(now, "read_bytes"), written(now),
         Double.isNaN(nowStolen) ? null : Double.valueOf(Math.max(0, nowStolen - stolenSeconds)),
         quota.isEmpty() ? null : Double.valueOf(Math.max(0, nowThrottled - throttledNanos) / 1e9), pausedSeconds,
-        compiler.takeSeconds());
+        compiler == null ? null : compiler.takeSeconds());
     stolenSeconds = nowStolen;
     throttledNanos = nowThrottled;
     processorNanos = nowNanos;

@@ -10,7 +10,7 @@ public final class RoundProbe {
   private static final double MAX_OTHERS_SHARE = 0.15;
   private static final double MAX_STOLEN_SHARE = 0.05;
 
-  private final ProcessMeter meter = new ProcessMeter();
+  private final ProcessMeter meter = ProcessMeter.withoutCompiler();
   private final List<Double> stolenShares = new ArrayList<>();
   private final long roundStartNanos = System.nanoTime();
   private long turnStartNanos = roundStartNanos;
