@@ -5,9 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.lang.management.ManagementFactory;
+import java.lang.management.ThreadMXBean;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.text.ParseException;
+import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
@@ -15,7 +19,10 @@ import java.util.stream.Stream;
 import java.util.zip.Deflater;
 import jdk.jfr.Configuration;
 import jdk.jfr.Recording;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 class FlameCommandTest {
@@ -50,33 +57,47 @@ class FlameCommandTest {
     assertThat(Files.readString(directory.resolve("own.jfr.html"))).contains(">own</h1>");
   }
 
-  /// Goal: time in native code is drawn, as RocksDB spends its there. Method: a JDK recording of CPU time,
-  /// while this thread compresses; processor time is sampled on Linux alone.
+  /// Goal: time in native code is drawn, as RocksDB spends its there. Method: a JDK recording of CPU time, which is
+  /// sampled on Linux alone. It needs a separate JVM, because async-profiler keeps SIGPROF once a test has used it.
   @Test
-  void nativeCodeIsDrawnUnderTheMethodThatCallsIt() throws IOException, ParseException {
+  @Tag("deep")
+  @EnabledOnOs(OS.LINUX)
+  void nativeCodeIsDrawnUnderTheMethodThatCallsIt() throws IOException, InterruptedException {
     Path file = directory.resolve("native.jfr");
-    Map<String, String> settings = new TreeMap<>(Configuration.getConfiguration("profile").getSettings());
-    settings.putAll(Map.of("jdk.CPUTimeSample#enabled", "true", "jdk.CPUTimeSample#throttle", "10ms",
-        "jdk.NativeMethodSample#enabled", "false"));
-    String page = "";
-    byte[] noise = new byte[1 << 20];
-    new Random(1).nextBytes(noise);
-    String wanted = System.getProperty("os.name").equals("Linux") ? "BytesBytes" : "</h1>";
-    try (Recording recording = new Recording(settings)) {
-      recording.start();
-      for (int i = 0; i < 100 && !page.contains(wanted); i++) {
-        for (int j = 0; j < 10; j++) {
+    List<String> command = TestNodes.java(RecordedCompression.class.getName());
+    command.add(file.toString());
+    Process jvm = new ProcessBuilder(command).redirectErrorStream(true).start();
+    String output = new String(jvm.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+    assertThat(jvm.waitFor()).as(output).isZero();
+
+    assertThat(flame(file.toString())).as(told).isZero();
+    assertThat(directory.resolve("native.jfr.html")).content().contains("BytesBytes");
+  }
+
+  /// Records a second of CPU time in zlib to the file that its argument names.
+  static final class RecordedCompression {
+    private RecordedCompression() {}
+
+    public static void main(String[] arguments) throws IOException, ParseException {
+      Map<String, String> settings = new TreeMap<>(Configuration.getConfiguration("profile").getSettings());
+      settings.putAll(Map.of("jdk.CPUTimeSample#enabled", "true", "jdk.CPUTimeSample#throttle", "10ms",
+          "jdk.NativeMethodSample#enabled", "false"));
+      byte[] noise = new byte[1 << 20];
+      new Random(1).nextBytes(noise);
+      ThreadMXBean threads = ManagementFactory.getThreadMXBean();
+      try (Recording recording = new Recording(settings)) {
+        recording.start();
+        long endNanos = threads.getCurrentThreadCpuTime() + 1_000_000_000;
+        while (threads.getCurrentThreadCpuTime() < endNanos) {
           try (Deflater deflater = new Deflater()) {
             deflater.setInput(noise);
             deflater.finish();
-            assertThat(deflater.deflate(new byte[1 << 21])).isPositive();
+            var _ = deflater.deflate(new byte[1 << 21]);
           }
         }
-        recording.dump(file);
-        page = flame(file.toString()) == 0 ? Files.readString(directory.resolve("native.jfr.html")) : "";
+        recording.dump(Path.of(arguments[0]));
       }
     }
-    assertThat(page).contains(wanted);
   }
 
   /// A recording without a sample is no picture of anything.
