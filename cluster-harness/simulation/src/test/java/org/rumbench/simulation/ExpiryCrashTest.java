@@ -47,8 +47,8 @@ class ExpiryCrashTest {
     Design design = Design.miniature(Designs.named(name)).with(Map.of(option, value));
 
     Seeds.of(Integer.getInteger("expirySeeds", 7)).forEach(seed -> run(design, seed));
-    // A short search may not have met the trigger.
-    for (long seed = 1; seed <= 7 && reasons.stream().noneMatch(each -> each.contains(reason)); seed++) {
+    // A short search may not have met the trigger: size-tiered drops a table in about one seed of seven.
+    for (long seed = 1; seed <= 100 && reasons.stream().noneMatch(each -> each.contains(reason)); seed++) {
       run(design, seed);
     }
 
