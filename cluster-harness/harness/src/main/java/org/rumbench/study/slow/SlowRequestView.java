@@ -56,8 +56,8 @@ final class SlowRequestView {
       }
     }
     // After the first chart, and as the first table, which is the one that the report shows.
-    blocks.addAll(!blocks.isEmpty() && blocks.getFirst() instanceof StudyView.Stacks ? 1 : 0,
-        new StallTable(summaries, floor).blocks());
+    List<StudyView.Block> stalls = new StallTable(summaries, floor).blocks();
+    blocks.addAll(!blocks.isEmpty() && blocks.getFirst() instanceof StudyView.Stacks ? 1 : 0, stalls);
     boolean isSimulated = summaries.stream().anyMatch(summary -> summary.shown().isSimulated());
     blocks.add(new StudyView.Note("Storage is file reads and writes, fsync and write stalls, including those of "
         + "requests ahead in the queue. CPU wait and network is the driver queue, event loops and lane queues. "
@@ -69,7 +69,9 @@ final class SlowRequestView {
           + "serve no reads during the fsync of a large compaction's output, so the spikes of size-tiered "
           + "may be longer here than with a disk for each node (data.nodeDirs)."));
     }
-    return new StudyView(SlowRequestStudy.NAME, "Why was it slow?", finding, false, blocks, true);
+    // A run that recorded no stalls would show only its bars, which in a large sweep fill several screens.
+    boolean isOpen = !stalls.isEmpty() || summaries.size() <= MAX_NAMED_BARS;
+    return new StudyView(SlowRequestStudy.NAME, "Why was it slow?", finding, false, blocks, isOpen);
   }
 
   private static boolean isSizeTieredOnSharedDisk(Cell cell) {
