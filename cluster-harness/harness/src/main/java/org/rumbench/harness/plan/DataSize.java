@@ -18,7 +18,8 @@ public final class DataSize {
           + "higher one; 0: off");
   static final Key<Boolean> FILL_TREE = Key.bool("workload.fillTree", false,
       "choose workload.records so that the data of each node are twice the base level and eight write buffers of every "
-          + "design, unless records or " + BYTES + " are set; the warm-up then overwrites them at any share of reads");
+          + "design at every point, unless records or " + BYTES + " are set; the warm-up then overwrites them at any "
+          + "share of reads");
   static final List<Key<?>> SETTINGS = List.of(BYTES, FILL_TREE);
 
   /// Then a slice of the usual warm-up fills a write buffer more than twice.
@@ -41,13 +42,13 @@ public final class DataSize {
     return settings.with(Map.of(WorkloadSettings.RECORDS, Long.toString(records)));
   }
 
-  static Configuration fillingTrees(Configuration settings, List<EngineFactory> designs) {
-    double nodeBytes = designs.stream()
+  /// The live bytes of a node that fill the tree of each design; 0 if none has a tree.
+  static double treeBytes(Configuration settings, List<EngineFactory> designs) {
+    return designs.stream()
         .map(design -> new EngineOptions(StoreSettings.effectiveOptions(design, settings).texts()))
         .mapToDouble(options -> Math.max(
             WRITE_BUFFERS * bytesOf(options, WRITE_BUFFER), BASE_LEVELS * bytesOf(options, "baseLevelBytes")))
         .max().orElse(0);
-    return nodeBytes == 0 ? settings : withBytes(settings, nodeBytes);
   }
 
   /// A warm-up is shorter for a workload that mostly reads, and would then fill no write buffer.

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.DoubleSummaryStatistics;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
@@ -70,7 +71,22 @@ final class Planner {
     return experiment.expanded(all);
   }
 
+  /// Points that fill their trees all get the size of the largest, because amplification grows with the data.
   ExperimentPlan plan() {
+    ExperimentPlan plan = expand();
+    DoubleSummaryStatistics treeBytes = plan.cells().stream()
+        .filter(cell -> cell.repeat() == 1 && DataSize.FILL_TREE.in(cell.configuration()))
+        .map(PlannedCell::configuration).distinct()
+        .mapToDouble(each -> DataSize.treeBytes(each, factories(plan.designs())))
+        .summaryStatistics();
+    if (treeBytes.getMin() >= treeBytes.getMax()) {
+      return plan;
+    }
+    precedence.setTreeBytes(treeBytes.getMax());
+    return expand();
+  }
+
+  private ExperimentPlan expand() {
     List<Assignment> common = assignments(List.of());
     Configuration base = located(common, () -> traces.effective(precedence.resolve(common), common, experiment.phases()))
         .with(experiment.aliasTexts()).with(experiment.pointTexts(Assignment.texts(given).keySet()))

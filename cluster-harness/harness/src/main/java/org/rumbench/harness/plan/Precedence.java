@@ -28,12 +28,18 @@ final class Precedence {
   private final Settings settings;
   private final WorkloadSettings workloads;
   private final Set<String> sweptKeys = new TreeSet<>();
+  private double treeBytes;
 
   Precedence(ExperimentFile experiment, Settings settings, WorkloadSettings workloads) {
     this.experiment = experiment;
     this.settings = settings;
     this.workloads = workloads;
     experiment.sweep().keySet().forEach(key -> sweptKeys.addAll(experiment.expanded(Map.of(key, "")).keySet()));
+  }
+
+  /// From now on, `workload.fillTree` gives every point these live bytes per node.
+  void setTreeBytes(double nodeBytes) {
+    treeBytes = nodeBytes;
   }
 
   Configuration resolve(List<Assignment> assignments) {
@@ -64,7 +70,8 @@ final class Precedence {
     merged = ExternalEngines.effective(merged, explicit.keySet(), designs(assignments));
     merged = MemoryBudget.effective(merged, explicit.keySet(), settings.designs());
     if (DataSize.FILL_TREE.in(merged) && !explicit.containsKey(WorkloadSettings.RECORDS)) {
-      merged = DataSize.fillingTrees(merged, designs(assignments));
+      double nodeBytes = treeBytes > 0 ? treeBytes : DataSize.treeBytes(merged, designs(assignments));
+      merged = nodeBytes == 0 ? merged : DataSize.withBytes(merged, nodeBytes);
     }
     if (DataSize.FILL_TREE.in(merged) && !explicit.containsKey(DataSize.OVERWRITES)) {
       merged = DataSize.withWholeWarmUp(merged);
