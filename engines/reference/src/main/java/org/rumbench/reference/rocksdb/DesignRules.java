@@ -2,6 +2,7 @@ package org.rumbench.reference.rocksdb;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Supplier;
 
 /// Keeps a user's options from losing data, from hiding bytes, and from being another design than its name says.
 final class DesignRules {
@@ -10,12 +11,17 @@ final class DesignRules {
   private static final String UNIVERSAL = "kCompactionStyleUniversal";
   private static final String BLOBS = "enable_blob_files";
   private static final String BLOB_GC = "enable_blob_garbage_collection";
+  private static final String BLOB_DESIGN = "rocksdb-blobdb";
+  private static final String BLOB_COMPRESSION = "blob_compression_type";
+  private static final String NO_COMPRESSION = "kNoCompression";
+  private static final String UNSET_COMPRESSION = "kDisableCompressionOption";
 
   private DesignRules() {}
 
-  private static String designOf(OptionsText text) {
+  /// The design that the options are for; empty if none.
+  static String designOf(OptionsText text) {
     return switch (text.get(STYLE, LEVELED)) {
-      case LEVELED -> text.get(BLOBS, "false").equals("true") ? "rocksdb-blobdb" : "rocksdb-leveled";
+      case LEVELED -> text.get(BLOBS, "false").equals("true") ? BLOB_DESIGN : "rocksdb-leveled";
       case UNIVERSAL -> "rocksdb-universal";
       default -> "";
     };
@@ -27,7 +33,7 @@ final class DesignRules {
     if (own.isEmpty() || own.equals(design)) {
       return;
     }
-    boolean hasBlobs = design.equals("rocksdb-blobdb");
+    boolean hasBlobs = design.equals(BLOB_DESIGN);
     List<String> replaced = new ArrayList<>();
     replace(editor, STYLE, LEVELED, design.equals("rocksdb-universal") ? UNIVERSAL : LEVELED, replaced);
     replace(editor, BLOBS, "false", Boolean.toString(hasBlobs), replaced);
@@ -35,6 +41,38 @@ final class DesignRules {
       replace(editor, BLOB_GC, "false", "true", replaced);
     }
     editor.changed(STYLE, "runs the file, which is for " + own + ", with " + String.join(", ", replaced));
+  }
+
+  /// Gives a converted file's values the compression that they have in its own design. Blob files ignore `compression`,
+  /// and tables ignore `blob_compression_type`. `written` are the options as RocksDB would run them now.
+  static void keepCompression(OptionsEditor editor, String own, String design, Supplier<OptionsText> written) {
+    if (own.isEmpty() || own.equals(BLOB_DESIGN) == design.equals(BLOB_DESIGN)) {
+      return;
+    }
+    OptionsText effective = written.get();
+    String ofTables = lastLevelCompression(effective);
+    String ofBlobs = effective.get(BLOB_COMPRESSION, NO_COMPRESSION);
+    boolean hasBlobs = design.equals(BLOB_DESIGN);
+    String name = hasBlobs ? BLOB_COMPRESSION : "compression";
+    String wanted = hasBlobs ? ofTables : ofBlobs;
+    if ((hasBlobs ? ofBlobs : ofTables).equals(NO_COMPRESSION) && !wanted.equals(NO_COMPRESSION)
+        && !editor.namesInExtra.contains(name)) {
+      editor.set(name, wanted);
+      editor.applied.remove(name);
+      editor.changed(name, "keeps the compression of the values, with " + name + "=" + wanted);
+    }
+  }
+
+  /// The last level holds most values.
+  private static String lastLevelCompression(OptionsText text) {
+    String bottommost = text.get("bottommost_compression", UNSET_COMPRESSION);
+    String perLevel = text.get("compression_per_level", "");
+    if (!bottommost.equals(UNSET_COMPRESSION)) {
+      return bottommost;
+    }
+    return perLevel.isEmpty()
+        ? text.get("compression", NO_COMPRESSION)
+        : perLevel.substring(perLevel.lastIndexOf(':') + 1);
   }
 
   private static void replace(OptionsEditor editor, String name, String usual, String value, List<String> replaced) {

@@ -20,6 +20,8 @@ final class OptionsEditor {
   final OptionsText text;
   /// The user's options that are in the text, by name.
   final SequencedMap<String, OptionEntry> applied = new LinkedHashMap<>();
+  /// In lower case.
+  final Set<String> namesInExtra = new TreeSet<>();
 
   private final OptionsText known;
   private final String version;
@@ -45,6 +47,7 @@ final class OptionsEditor {
 
   void addOfExtra(OptionEntry entry) {
     String name = entry.name().toLowerCase(Locale.ROOT);
+    namesInExtra.add(name);
     if (name.equals("use_direct_reads")) {
       throw entry.refused("which the storage decides; use storage=direct-reads or the option directReads");
     }

@@ -35,9 +35,11 @@ record ResolvedOptions(OptionsText text, OptionsText written, boolean hasUserCac
         overrides.optionsFile().isSet() ? new OptionsText() : OptionsText.of(namedFile), OptionsText.of(namedFile),
         RocksDB.rocksdbVersion().toString());
     List<String> notices = new ArrayList<>();
+    String designOfFile = design;
     if (overrides.optionsFile().isSet()) {
       OptionsFile file = overrides.file();
       file.entries().forEach(entry -> editor.addOfFile(entry, isNewerThanLoaded(file.version())));
+      designOfFile = DesignRules.designOf(editor.text);
       DesignRules.convert(editor, design);
       notices.add("runs the options of " + OptionEntry.quoted(overrides.optionsFile().name()));
       if (!file.otherFamilies().isEmpty()) {
@@ -55,6 +57,7 @@ record ResolvedOptions(OptionsText text, OptionsText written, boolean hasUserCac
       throw mapped.refused("but the storage has direct reads; leave it out, or set storage=channel");
     }
     DesignRules.check(editor, design);
+    DesignRules.keepCompression(editor, designOfFile, design, () -> written(editor));
 
     OptionsText written = written(editor);
     editor.applied.values().forEach(entry -> compare(entry, written, editor));

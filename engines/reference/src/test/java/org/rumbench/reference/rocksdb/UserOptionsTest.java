@@ -38,7 +38,11 @@ class UserOptionsTest {
   private Path directory;
 
   private String settingsWith(Map<String, String> options) {
-    Design design = new Design(new RocksdbLeveledFactory(), new TreeMap<>(options));
+    return settingsWith(new RocksdbLeveledFactory(), options);
+  }
+
+  private String settingsWith(EngineFactory factory, Map<String, String> options) {
+    Design design = new Design(factory, new TreeMap<>(options));
     try (RealStore store = RealStore.open(design, Backend.CHANNEL, directory.resolve("store"))) {
       return Objects.requireNonNull(store.engine().account()).settings();
     }
@@ -181,6 +185,30 @@ class UserOptionsTest {
         + "rocksdb-leveled, with enable_blob_files=true, enable_blob_garbage_collection=true");
     assertThat(effective(new RocksdbUniversalFactory(), options).notices())
         .anyMatch(notice -> notice.endsWith("with compaction_style=kCompactionStyleUniversal"));
+  }
+
+  @ParameterizedTest
+  @CsvSource(delimiter = '|', textBlock = """
+      compression=kLZ4Compression                                  | - | kLZ4Compression
+      compression=kLZ4Compression~bottommost_compression=kZSTD     | - | kZSTD
+      compression_per_level=kNoCompression:kZSTD                   | - | kZSTD
+      compression=kNoCompression                                   | - | kNoCompression
+      compression=kLZ4Compression~blob_compression_type=kZSTD      | - | kZSTD
+      compression=kNoCompression  | compression=kZSTD                    | kZSTD
+      compression=kLZ4Compression | blob_compression_type=kNoCompression | kNoCompression
+      """)
+  void blobsKeepTheCompressionOfAFileWithoutBlobs(String lines, String extra, String expected) throws IOException {
+    Map<String, String> options = new TreeMap<>(file(FAMILY + lines.replace('~', '\n')));
+    options.put("extra", extra);
+
+    assertThat(settingsWith(new RocksdbBlobFactory(), options)).contains("  blob_compression_type=" + expected);
+  }
+
+  @Test
+  void tablesKeepTheCompressionOfAFileWithBlobs() throws IOException {
+    assertThat(settingsWith(
+        file(FAMILY + "enable_blob_files=true\ncompression=kNoCompression\nblob_compression_type=kZSTD")))
+        .contains("  compression=kZSTD");
   }
 
   @ParameterizedTest
