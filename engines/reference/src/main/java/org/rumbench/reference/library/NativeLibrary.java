@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.rumbench.reference.library.NativeExports.Feature;
+import org.rumbench.reference.system.NativeLocale;
 import org.rumbench.reference.system.UserFile;
 import org.rumbench.storage.CorruptionException;
 import org.rumbench.storage.DeviceException;
@@ -60,6 +61,7 @@ final class NativeLibrary {
   NativeLibrary(UserFile file) {
     name = String.valueOf(file.checked().getFileName());
     comment = file.comment();
+    NativeLocale.reset();
     try {
       symbols = SymbolLookup.libraryLookup(file.checked(), Arena.global());
     } catch (IllegalArgumentException e) {

@@ -3,6 +3,7 @@ package org.rumbench.reference.rocksdb;
 import java.io.IOException;
 import org.rocksdb.NativeLibraryLoader;
 import org.rocksdb.RocksDB;
+import org.rumbench.reference.system.NativeLocale;
 import org.rumbench.reference.system.OwnFiles;
 import org.rumbench.storage.DeviceException;
 
@@ -14,6 +15,7 @@ final class RocksdbLoader {
   private RocksdbLoader() {}
 
   static synchronized void load() {
+    NativeLocale.reset();
     // With this variable, the user has chosen the directory.
     if (!isLoaded && System.getenv("ROCKSDB_SHAREDLIB_DIR") == null) {
       isLoaded = OwnFiles.temporarily(RocksdbLoader::loadIn);
