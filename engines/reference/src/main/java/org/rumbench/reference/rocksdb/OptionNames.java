@@ -17,7 +17,7 @@ final class OptionNames {
       "memtable_prefix_bloom_bits", "memtable_prefix_bloom_huge_page_tlb_size", "memtable_prefix_bloom_probes",
       "min_partial_merge_operands", "new_table_reader_for_compaction_inputs", "preserve_deletes",
       "purge_redundant_kvs_while_flush", "random_access_max_buffer_size", "rate_limit_delay_max_milliseconds",
-      "reserve_table_builder_memory", "reserve_table_reader_memory", "seq_per_batch",
+      "rate_limiter", "reserve_table_builder_memory", "reserve_table_reader_memory", "seq_per_batch",
       "skip_checking_sst_file_sizes_on_db_open", "skip_log_error_on_recovery", "skip_table_builder_flush",
       "snap_refresh_nanos", "soft_rate_limit", "source_compaction_factor", "table_cache_remove_scan_count_limit",
       "use_direct_writes", "verify_checksums_in_compaction");

@@ -13,6 +13,8 @@ final class OptionNumbers {
   private static final Pattern WHOLE = Pattern.compile("[+-]?\\d{1,20}");
   private static final Pattern DECIMAL =
       Pattern.compile("[+-]?(?:\\d{1,30}\\.?\\d{0,30}|\\.\\d{1,30})(?:[eE][+-]?\\d{1,2})?");
+  /// As RocksDB writes a fraction under such a locale: with six places, which no grouping of digits has.
+  private static final Pattern DECIMAL_COMMA = Pattern.compile("-?\\d{1,30},\\d{6}");
   private static final Pattern SIZE =
       Pattern.compile("(\\d{1,20}(?:\\.\\d{1,20})?) ?(?:([KMGT])(?:i?B)?|B)", Pattern.CASE_INSENSITIVE);
   /// For these `10m` would be 10 times 2^20.
@@ -30,6 +32,9 @@ final class OptionNumbers {
     }
     if (WHOLE.matcher(usual).matches()) {
       return whole(entry);
+    }
+    if (isNumber(usual) && DECIMAL_COMMA.matcher(entry.value()).matches()) {
+      return entry.value().replace(',', '.');
     }
     if (isNumber(usual) && !isNumber(entry.value())) {
       throw entry.refused("which is not a number; write one such as "
@@ -72,11 +77,12 @@ final class OptionNumbers {
         .setScale(0, RoundingMode.HALF_UP).toPlainString();
   }
 
-  /// Numbers between colons.
+  /// Numbers between colons. Versions 6.11 to 6.20 write them in braces.
   static String list(OptionEntry entry) {
-    if (!LIST.matcher(entry.value()).matches()) {
+    String numbers = entry.value().replaceAll("\\{(\\d{1,20})}", "$1");
+    if (!LIST.matcher(numbers).matches()) {
       throw entry.refused("which is not a list of numbers; write digits, separated by ':'");
     }
-    return entry.value();
+    return numbers;
   }
 }

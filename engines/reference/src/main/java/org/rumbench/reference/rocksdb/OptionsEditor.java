@@ -14,8 +14,13 @@ import java.util.stream.Stream;
 /// Puts a user's options into an [OptionsText]. Each is applied as written, skipped for a reason that a notice gives,
 /// or refused with an [IllegalArgumentException].
 final class OptionsEditor {
-  private static final String OLD_FILTER = "rocksdb.BuiltinBloomFilter";
-  private static final String USUAL_FILTER = "bloomfilter:10:false";
+  /// What runs for a filter that older versions, or the C API, write without its bits per key.
+  private static final Map<String, String> FILTERS_WITHOUT_BITS = Map.of(
+      "rocksdb.BuiltinBloomFilter", "bloomfilter:10:false",
+      "bloomfilter", "bloomfilter:10:false",
+      "rocksdb.BloomFilter", "bloomfilter:10:false",
+      "ribbonfilter", "ribbonfilter:10",
+      "rocksdb.RibbonFilter", "ribbonfilter:10");
 
   final OptionsText text;
   /// The user's options that are in the text, by name.
@@ -128,10 +133,11 @@ final class OptionsEditor {
     if (entry.value().matches("(?s).*[\\r\\n].*|[^{].*[;=].*")) {
       throw entry.refused("which is more than one value; give each option its own line, or put members in braces");
     }
-    if (entry.name().equals("filter_policy") && entry.value().equals(OLD_FILTER)) {
-      changes.put(entry.name(), "filter_policy=" + OLD_FILTER + " does not give the bits per key, so " + USUAL_FILTER
+    String filter = entry.name().equals("filter_policy") ? FILTERS_WITHOUT_BITS.get(entry.value()) : null;
+    if (filter != null) {
+      changes.put(entry.name(), "filter_policy=" + entry.value() + " does not give the bits per key, so " + filter
           + " runs; set yours in extra");
-      return USUAL_FILTER;
+      return filter;
     }
     if (entry.name().endsWith("compression_opts")) {
       return converted(entry.with(entry.name(), CompressionList.inBraces(entry)), usual, isNewer);

@@ -90,6 +90,18 @@ class UserOptionsTest {
         .contains(expected, "compression=kSnappyCompression");
   }
 
+  @ParameterizedTest
+  @CsvSource(delimiter = '|', textBlock = """
+      [TableOptions/BlockBasedTable]~filter_policy=bloomfilter          | filter_policy=bloomfilter:10:false
+      [TableOptions/BlockBasedTable]~filter_policy=rocksdb.RibbonFilter | filter_policy=ribbonfilter:10
+      max_bytes_for_level_multiplier_additional=1:{2}:{1}:{1}:{1}:{1}:{1} | multiplier_additional=1:2:1:1:1:1:1
+      memtable_prefix_bloom_size_ratio=0,150000                         | memtable_prefix_bloom_size_ratio=0.150000
+      ttl=77~[DBOptions]~rate_limiter=nullptr                           | ttl=77
+      """)
+  void linesAsOtherVersionsAndBindingsWriteThemRun(String lines, String expected) throws IOException {
+    assertThat(settingsWith(file(FAMILY + lines.replace('~', '\n')))).contains(expected);
+  }
+
   @Test
   void aFileKeepsRocksdbsDefaultCacheAndItsFilter() throws IOException {
     assertThat(settingsWith(
