@@ -36,7 +36,8 @@ final class RunCommand extends MeasuringCommand {
   @Option(names = "--data", paramLabel = "SIZE", description = "Live keys and values per node, such as 2GB.")
   private @Nullable String data;
 
-  @Option(names = "--require-goals", description = "Exit with code 1 unless every goal of the experiment is met.")
+  @Option(names = "--require-goals",
+      description = "Exit with code 1 unless every goal and check of the experiment is met, without a warning.")
   private boolean requiresGoals;
 
   @Override

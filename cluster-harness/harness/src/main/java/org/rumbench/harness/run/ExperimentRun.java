@@ -16,7 +16,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.HdrHistogram.Histogram;
 import org.jspecify.annotations.Nullable;
-import org.rumbench.analysis.GoalRow;
+import org.rumbench.analysis.GoalGate;
 import org.rumbench.analysis.RunComparison;
 import org.rumbench.harness.UserException;
 import org.rumbench.harness.cell.CellLauncher;
@@ -222,15 +222,10 @@ public final class ExperimentRun {
     return running.failures().isEmpty() && (!requiresGoals || meetsGoals(stored)) ? statusOf(stored.record()) : FAILED;
   }
 
-  /// A goal without a verdict is not met.
   private boolean meetsGoals(StoredRun stored) {
-    List<GoalRow> goals = GoalRow.of(Studies.complete(stored).record());
-    List<GoalRow> unmet = goals.stream().filter(goal -> goal.verdict() != GoalRow.Verdict.MET).toList();
-    unmet.forEach(goal -> terminal.println("FAILED goal " + goal.name() + ", " + goal.design() + ": " + goal.words()));
-    if (goals.isEmpty()) {
-      terminal.println("FAILED: no goal applies to the designs and points that ran");
-    }
-    return unmet.isEmpty() && !goals.isEmpty();
+    List<String> failures = GoalGate.failures(Studies.complete(stored).record());
+    failures.forEach(failure -> terminal.println("FAILED goal " + failure));
+    return failures.isEmpty();
   }
 
   private StoredRun published(PendingRun pending, @Nullable Checkpoint checkpoint) throws IOException {

@@ -20,8 +20,12 @@ import org.rumbench.result.RunStore;
 @Tag("deep")
 class RunGateTest {
   private static final String EXPERIMENT = """
-      designs: [bitcask]
-      settings: {target: simulated, floor: false, workload.overwrites: 1, run: {rate: 200, seconds: 2}}
+      designs: [bitcask, leveled]
+      settings:
+        target: simulated
+        floor: false
+        engine.bitcask: {segmentBytes: 4k, mergeMinimumDeadBytes: 1k, smallSegmentBytes: 512}
+        run: {rate: 200, seconds: 2}
       phases: [run]
       figures: [read-p999]
       """;
@@ -33,7 +37,8 @@ class RunGateTest {
   private int run(String goals, String... options) throws IOException {
     Path file = Files.writeString(directory.resolve("gate.yaml"), EXPERIMENT + goals);
     return RumbenchCommand.execute(new PrintWriter(new StringWriter()), Stream.concat(
-        Stream.of("run", file.toString(), "--data", "50kB", "--out", directory.resolve("run-" + ++runs).toString()),
+        Stream.of("run", file.toString(), "--data", "50kB", "--set", "engines=bitcask",
+            "--out", directory.resolve("run-" + ++runs).toString()),
         Stream.of(options)).toArray(String[]::new));
   }
 
@@ -47,6 +52,18 @@ class RunGateTest {
     assertThat(run(goal(1), "--require-goals")).isEqualTo(1);
     assertThat(run(goal(9), "--require-goals")).isZero();
     assertThat(run("", "--require-goals")).isEqualTo(2);
+  }
+
+  @Test
+  void aGoalPassesOnlyIfItWasMeasured() throws IOException {
+    String loose = "goals: [{name: loose, metric: engine-write, of: value, atMost: 60}, ";
+    String ofLeveled = loose + "{name: other, designs: [leveled], metric: engine-write, of: value, atMost: 60}]";
+    String check = loose + "{name: check, metric: engine-write, of: value, expected: 0.1, tolerance: 10%, "
+        + "source: our last release, kind: measured}]";
+
+    assertThat(run(goal(9), "--require-goals", "--set", "workload.overwrites=0")).as("unsettled").isEqualTo(1);
+    assertThat(run(ofLeveled, "--require-goals")).as("design left out").isEqualTo(1);
+    assertThat(run(check, "--require-goals")).as("missed check").isEqualTo(1);
   }
 
   @Test
