@@ -39,14 +39,15 @@ final class KeyScope {
 
   private @Nullable String ofEngine(Assignment value) {
     String design = value.key().split("\\.", -1)[1];
+    String option = value.key().split("\\.", 3)[2];
     if (settings.target().isExternal()) {
       return "target is " + target;
     }
     if (point.designs().contains(design)) {
-      EngineOptions options = new EngineOptions(settings.under(Settings.ENGINE_PREFIX + design + "."));
-      return when(catalogue.designs().stream().filter(each -> each.name().equals(design))
-          .anyMatch(each -> each.unusedOptions(options).contains(value.key().split("\\.", 3)[2])),
-          "the design's other options replace it");
+      return when(isReplaced(design, option), "the design's other options replace it");
+    }
+    if (design.equals("*") && point.designs().stream().allMatch(each -> isReplaced(each, option))) {
+      return "the other options of each design replace it";
     }
     return !design.equals("*") ? "the design is not run" : when(
         point.designs().stream().map(each -> value.key().replace("*", each))
@@ -54,6 +55,12 @@ final class KeyScope {
             .allMatch(own -> point.assignments().stream()
                 .anyMatch(other -> other.key().equals(own) && other.layer().compareTo(value.layer()) >= 0)),
         "each design lacks the option, or has a value of its own");
+  }
+
+  private boolean isReplaced(String design, String option) {
+    EngineOptions options = new EngineOptions(settings.under(Settings.ENGINE_PREFIX + design + "."));
+    return catalogue.designs().stream().filter(each -> each.name().equals(design))
+        .anyMatch(each -> each.unusedOptions(options).contains(option));
   }
 
   private @Nullable String ofWorkload(Assignment value, String group) {

@@ -149,6 +149,13 @@ class RocksdbInputsTest {
   }
 
   @Test
+  void aSharedOptionThatTheFileReplacesIsNamed() throws IOException {
+    assertThat(plan("4-production-sizes.ini", "engine.*.memtableBytes=1m"))
+        .contains("engine.*.memtableBytes has no effect");
+    assertThat(plan("small.yaml", "engine.*.memtableBytes=1m")).doesNotContain("no effect");
+  }
+
+  @Test
   void thePlanDescribesTheOptionsThatRun() throws IOException {
     assertThat(plan("4-production-sizes.ini", "engines=leveled,rocksdb-leveled"))
         .contains("memtableBytes 2m (leveled), 64m (rocksdb-leveled)", "tableBytes 2m (leveled), 64m (rocksdb-leveled)",
