@@ -93,7 +93,7 @@ class UserOptionsTest {
   @ParameterizedTest
   @CsvSource(delimiter = '|', textBlock = """
       [TableOptions/BlockBasedTable]~filter_policy=bloomfilter          | filter_policy=bloomfilter:10:false
-      [TableOptions/BlockBasedTable]~filter_policy=rocksdb.RibbonFilter | filter_policy=ribbonfilter:10
+      [TableOptions/BlockBasedTable]~filter_policy=rocksdb.RibbonFilter | id=ribbonfilter:10:0
       max_bytes_for_level_multiplier_additional=1:{2}:{1}:{1}:{1}:{1}:{1} | multiplier_additional=1:2:1:1:1:1:1
       memtable_prefix_bloom_size_ratio=0,150000                         | memtable_prefix_bloom_size_ratio=0.150000
       ttl=77~[DBOptions]~rate_limiter=nullptr                           | ttl=77
