@@ -117,7 +117,7 @@ record FigurePair(
   /// The ratio of two worst repeats can lie outside the interval of the typical ratio, which is then widened.
   private @Nullable RatioInterval interval() {
     RatioInterval interval = switch (basis) {
-      case INDEPENDENT -> samples.interval();
+      case INDEPENDENT -> samples.interval(Comparison.SIGNIFICANCE);
       case PAIRED -> {
         Estimate ratios = MedianInterval.estimate(samples.ratios());
         yield new RatioInterval(Objects.requireNonNullElse(ratios.low(), ratios.median()),

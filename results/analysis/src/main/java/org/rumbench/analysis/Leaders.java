@@ -51,6 +51,29 @@ public final class Leaders {
     this.duels = duels;
   }
 
+  /// The design that is decidedly better than each other one that has a value; empty if there is none, or no other.
+  public static Optional<CellSummary> best(Metric metric, List<CellSummary> designs) {
+    List<CellSummary> rivals = withValue(metric, designs);
+    return rivals.stream()
+        .filter(own -> rivals.size() > 1 && against(metric, own, rivals).allMatch(PairVerdict::isBetter))
+        .findFirst();
+  }
+
+  /// The designs with a value that no other one decidedly beats.
+  public static List<CellSummary> unbeaten(Metric metric, List<CellSummary> designs) {
+    List<CellSummary> rivals = withValue(metric, designs);
+    return rivals.stream().filter(own -> against(metric, own, rivals).noneMatch(PairVerdict::isWorse)).toList();
+  }
+
+  private static List<CellSummary> withValue(Metric metric, List<CellSummary> designs) {
+    return designs.stream().filter(each -> each.values(metric).length > 0).toList();
+  }
+
+  private static Stream<PairVerdict> against(Metric metric, CellSummary own, List<CellSummary> rivals) {
+    return rivals.stream().filter(each -> !each.name().equals(own.name()))
+        .map(each -> PairVerdict.of(metric, own, each));
+  }
+
   /// Compares all designs in all these figures; `points` has the summaries of each sweep point.
   public static Leaders of(List<Metric> metrics, List<List<CellSummary>> points) {
     List<Duel> duels = new ArrayList<>();

@@ -17,8 +17,6 @@ public record PairedInterval(double ratio, double low, double high, int repeats,
   private static final double ERRORS = 2.95;
   /// The probability above a 99 % interval.
   private static final double UPPER_TAIL = 0.005;
-  /// An interval that reaches further than this factor to either side says nothing about the designs.
-  private static final double MAX_FACTOR = 3;
   private static final double MAX_SWAP_PROBABILITY = 0.01;
   private static final NormalDistribution NORMAL = NormalDistribution.of(0, 1);
 
@@ -26,7 +24,7 @@ public record PairedInterval(double ratio, double low, double high, int repeats,
   record Repeat(double logRatio, double logRatioError, double swapProbability) {
     /// Whether its blocks alone make an interval too wide.
     boolean isTooNoisy() {
-      return ERRORS * logRatioError > Math.log(MAX_FACTOR);
+      return ERRORS * logRatioError > Math.log(RatioInterval.MAX_FACTOR);
     }
   }
 
@@ -83,7 +81,7 @@ public record PairedInterval(double ratio, double low, double high, int repeats,
 
   /// Whether it is undecided, and too wide to be worth printing.
   public boolean isTooNoisy() {
-    return !isDecided && high / low > square(MAX_FACTOR);
+    return !isDecided && new RatioInterval(low, high).isTooWide();
   }
 
   /// By how much the larger value may exceed the smaller one: 0.2 for a fifth.

@@ -91,13 +91,10 @@ public record PairedRatio(
         .toList();
   }
 
-  /// Why a design that took turns gets no verdict in a metric, as words that follow its name.
+  /// Why a design gets no verdict in a metric, as words that follow its name.
   static Optional<String> obstacle(Metric metric, CellSummary summary) {
     List<Cell> cells = inTurns(metric, summary);
-    if (cells.isEmpty()) {
-      return Optional.empty();
-    }
-    if (cells.stream().allMatch(cell -> Warnings.on(cell, metric).contains(MarkKind.OVERLOADED))) {
+    if (!cells.isEmpty() && cells.stream().allMatch(cell -> Warnings.on(cell, metric).contains(MarkKind.OVERLOADED))) {
       return Optional.of("was overloaded");
     }
     if (summary.warnings(metric).contains(MarkKind.OVER_BUDGET)) {
@@ -105,6 +102,9 @@ public record PairedRatio(
     }
     if (summary.warnings(metric).contains(MarkKind.CACHED_READS)) {
       return Optional.of("did not read from the device");
+    }
+    if (cells.isEmpty()) {
+      return Optional.empty();
     }
     String remedy = "; raise " + phaseOf(metric) + ".seconds";
     PairedStatistic statistic = metric.pairedFigure().orElseThrow().statistic();

@@ -1,6 +1,7 @@
 package org.rumbench.analysis;
 
 import java.util.Arrays;
+import org.apache.commons.statistics.distribution.NormalDistribution;
 import org.apache.commons.statistics.inference.MannWhitneyUTest;
 
 /// The two-sided rank-sum test of two samples (Mann-Whitney U), exact with ties as well.
@@ -43,11 +44,12 @@ final class RankSumTest {
   }
 
   /// Returns the largest `k` for which the `k`th smallest and `k`th largest of all pairwise ratios of two samples bound
-  /// a 95 % confidence interval (Hodges and Lehmann); 0 if the samples are too small.
-  static int intervalRank(int first, int second) {
+  /// a confidence interval (Hodges and Lehmann), of 95 % for a significance of 0.05; 0 if the samples are too small.
+  static int intervalRank(int first, int second, double significance) {
     int pairs = first * second;
     if (first + second > MOST_EXACT) {
-      return (int) Math.max(0, pairs / 2.0 - 1.96 * Math.sqrt(pairs * (first + second + 1.0) / 12));
+      double errors = NormalDistribution.of(0, 1).inverseSurvivalProbability(significance / 2);
+      return (int) Math.max(0, pairs / 2.0 - errors * Math.sqrt(pairs * (first + second + 1.0) / 12));
     }
     // The null distribution of U is given by the coefficients of a Gaussian binomial.
     long[] ways = new long[pairs + 1];
@@ -63,7 +65,7 @@ final class RankSumTest {
     for (int u = 1; u <= pairs; u++) {
       ways[u] += ways[u - 1];
     }
-    return (int) Arrays.stream(ways).filter(tail -> 2.0 * tail / ways[pairs] < Comparison.SIGNIFICANCE).count();
+    return (int) Arrays.stream(ways).filter(tail -> 2.0 * tail / ways[pairs] < significance).count();
   }
 
   /// Twice the rank of each pooled value, so that shared ranks are whole; those of the first sample come first.

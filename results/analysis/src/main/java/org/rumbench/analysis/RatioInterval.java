@@ -5,11 +5,23 @@ package org.rumbench.analysis;
 /// @param low  lower bound
 /// @param high upper bound; infinite if the base may be zero
 public record RatioInterval(double low, double high) {
+  /// An interval that reaches further than this factor to either side says nothing about the designs.
+  static final double MAX_FACTOR = 3;
+
   RatioInterval including(double ratio) {
     return new RatioInterval(Math.min(low, ratio), Math.max(high, ratio));
   }
 
   boolean excludesOne() {
     return low > 1 || high < 1;
+  }
+
+  /// Whether neither value can exceed the other by more than this fraction.
+  boolean isWithin(double margin) {
+    return Math.max(high, 1 / low) <= 1 + margin;
+  }
+
+  boolean isTooWide() {
+    return high / low > MAX_FACTOR * MAX_FACTOR;
   }
 }

@@ -53,9 +53,17 @@ final class SamplePair {
     return TTest.withDefaults().test(x, y).getPValue();
   }
 
-  /// The distribution-free 95 % confidence interval of the ratio of independent samples; null if they are too small.
-  @Nullable RatioInterval interval() {
-    int rank = RankSumTest.intervalRank(first.length, second.length);
+  /// The distribution-free confidence interval of the ratio of independent samples; null if they are too small.
+  @Nullable RatioInterval interval(double significance) {
+    return between(RankSumTest.intervalRank(first.length, second.length, significance));
+  }
+
+  /// The lowest and the highest ratio of any two values; null unless there are several.
+  @Nullable RatioInterval range() {
+    return between(first.length * second.length > 1 ? 1 : 0);
+  }
+
+  private @Nullable RatioInterval between(int rank) {
     double[] ratios =
         Arrays.stream(first).flatMap(base -> Arrays.stream(second).map(each -> ratio(base, each))).sorted().toArray();
     return rank == 0 ? null : new RatioInterval(ratios[rank - 1], ratios[ratios.length - rank]);

@@ -79,16 +79,16 @@ final class ComparisonStatisticsTest {
   /// The rank is one more than the tabulated two-sided 5 % critical value of U.
   @Test
   void intervalRanksMatchTheMannWhitneyTable() {
-    assertThat(IntStream.of(1, 3, 4, 5, 7, 10, 20, 30).map(n -> RankSumTest.intervalRank(n, n)))
+    assertThat(IntStream.of(1, 3, 4, 5, 7, 10, 20, 30).map(n -> RankSumTest.intervalRank(n, n, 0.05)))
         .containsExactly(0, 0, 1, 3, 9, 24, 128, 318);
-    assertThat(RankSumTest.intervalRank(5, 12)).isEqualTo(12);
-    assertThat(RankSumTest.intervalRank(40, 40)).isBetween(596, 597);
+    assertThat(RankSumTest.intervalRank(5, 12, 0.05)).isEqualTo(12);
+    assertThat(RankSumTest.intervalRank(40, 40, 0.05)).isBetween(596, 597);
   }
 
   @Test
   void theIntervalCoversTheTrueRatio() {
     assertThat(IntStream.range(0, 5 * TRIALS)
-        .mapToObj(_ -> Objects.requireNonNull(new SamplePair(sample(0.2, 1), sample(0.2, 0.8)).interval()))
+        .mapToObj(_ -> Objects.requireNonNull(new SamplePair(sample(0.2, 1), sample(0.2, 0.8)).interval(0.05)))
         .filter(each -> each.low() <= 0.8 && each.high() >= 0.8).count() / (5.0 * TRIALS)).isBetween(0.95, 0.975);
   }
 

@@ -1,0 +1,137 @@
+package org.rumbench.analysis;
+
+import java.util.Arrays;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.rumbench.analysis.PairVerdict.Basis;
+import org.rumbench.analysis.PairVerdict.Outcome;
+import org.rumbench.result.Aggregation;
+import org.rumbench.result.MarkKind;
+import org.rumbench.result.Phase;
+
+/// The rules that give a [PairVerdict]. `docs/internals/statistics.md` states them.
+record PairEvidence(Metric metric, CellSummary subject, CellSummary reference, boolean needsCommonRate) {
+  /// The share of equal pairs whose interval excludes 1, as for turns.
+  private static final double SIGNIFICANCE = 0.01;
+  /// The fewest repeats of each side with which the rank-sum test reaches that.
+  private static final int MIN_REPEATS = 5;
+
+  PairVerdict verdict() {
+    return PairedRatio.of(metric, subject, reference).map(this::ofTurns).orElseGet(this::ofRepeats);
+  }
+
+  private PairVerdict ofTurns(PairedRatio pair) {
+    PairedInterval paired = pair.interval();
+    RatioInterval interval = new RatioInterval(paired.low(), paired.high());
+    double margin = Margin.ofTests(metric).fraction();
+    Outcome outcome = outcome(paired.ratio(), paired.isDecided(), interval.isWithin(margin));
+    List<String> stalled = pair.stalled().stream().map(this::name).toList();
+    String obstacle = stalled.isEmpty() ? "" : "one stall decides the percentile of " + String.join(" and ", stalled);
+    return new PairVerdict(
+        metric, subject, reference, paired.ratio(), interval, Basis.TURNS, margin, outcome, warnings(), obstacle);
+  }
+
+  private PairVerdict ofRepeats() {
+    SamplePair values = new SamplePair(reference.values(metric), subject.values(metric));
+    Optional<Margin> ofSeeds = Margin.ofSeeds(metric, List.of(subject, reference));
+    Margin margin = ofSeeds.orElse(Margin.ofTests(metric));
+    RatioInterval tested = values.interval(SIGNIFICANCE);
+    double ratio = ratio(subject, reference);
+    RatioInterval ends = tested == null ? values.range() : tested;
+    RatioInterval interval = ends == null ? null : ends.including(ratio);
+    String obstacle = obstacle(ofSeeds.isPresent() || tested != null);
+    Outcome outcome = obstacle.isEmpty() ? outcome(ratio, interval, margin, ofSeeds.isPresent()) : Outcome.UNDECIDED;
+    Basis basis = tested == null && ofSeeds.isPresent() ? Basis.MARGIN : Basis.REPEATS;
+    return new PairVerdict(
+        metric, subject, reference, ratio, interval, basis, margin.fraction(), outcome, warnings(), obstacle);
+  }
+
+  /// A difference must exceed the margin, and the repeats must agree on its direction.
+  private Outcome outcome(double ratio, @Nullable RatioInterval interval, Margin margin, boolean isOfSeeds) {
+    if (isOfSeeds && Math.abs(value(subject) - value(reference)) < margin.leastDifference()) {
+      return Outcome.EQUAL;
+    }
+    boolean isBeyond = Math.max(ratio, ratio(reference, subject)) >= 1 + margin.fraction();
+    if (interval == null) {
+      return outcome(ratio, isBeyond, true);
+    }
+    boolean isEqual = isOfSeeds
+        ? !isBeyond && both().allMatch(each -> hasSpreadWithin(each, margin))
+        : interval.isWithin(margin.fraction());
+    return outcome(ratio, isBeyond && interval.excludesOne(), isEqual);
+  }
+
+  private static Outcome outcome(double ratio, boolean isDecided, boolean isEqual) {
+    if (isDecided) {
+      return ratio > 1 ? Outcome.HIGHER : Outcome.LOWER;
+    }
+    return isEqual ? Outcome.EQUAL : Outcome.UNDECIDED;
+  }
+
+  private boolean hasSpreadWithin(CellSummary summary, Margin margin) {
+    double[] values = Arrays.stream(summary.values(metric)).sorted().toArray();
+    return SamplePair.ratio(values[0], values[values.length - 1]) <= 1 + margin.fraction();
+  }
+
+  /// Repeat by repeat, as goals take it, so that what changes the machine between repeats changes both sides.
+  private double ratio(CellSummary numerator, CellSummary denominator) {
+    double ofValues = SamplePair.ratio(value(denominator), value(numerator));
+    return BaselineRatio.byRepeat(metric, numerator.cells(), denominator.cells())
+        .filter(_ -> metric.spec().aggregation() == Aggregation.MEDIAN && Double.isFinite(ofValues))
+        .map(Estimate::median)
+        .orElse(ofValues);
+  }
+
+  private double value(CellSummary summary) {
+    return summary.estimate(metric).map(Estimate::median).orElse(Double.NaN);
+  }
+
+  private String obstacle(boolean hasEnoughRepeats) {
+    Optional<String> ofOne = both()
+        .flatMap(each -> obstacleOf(each).map(words -> name(each) + " " + words).stream())
+        .findFirst();
+    if (ofOne.isPresent()) {
+      return ofOne.get();
+    }
+    if (metric.isTimed() && subject.shown().isSimulated() != reference.shown().isSimulated()) {
+      return "only one of the times is modelled";
+    }
+    String phase = Objects.requireNonNullElse(metric.spec().phase(), Phase.RUN);
+    if (needsCommonRate && metric.isLatency() && OfferedRate.common(List.of(subject, reference), phase).isEmpty()) {
+      return "the offered rates differ";
+    }
+    if (both().anyMatch(each -> each.warnings(metric).contains(MarkKind.DISTURBED))) {
+      return "the machine disturbed the run";
+    }
+    return hasEnoughRepeats ? "" : "it takes " + MIN_REPEATS + " repeats to tell a difference from noise";
+  }
+
+  /// Why one side gets no verdict, as words that follow its name.
+  private Optional<String> obstacleOf(CellSummary summary) {
+    List<MarkKind> warnings = summary.warnings(metric);
+    if (summary.values(metric).length == 0) {
+      return Optional.of(warnings.contains(MarkKind.OVERLOADED) ? "was overloaded" : "has no comparable value");
+    }
+    if (warnings.contains(MarkKind.UNCOUNTED_WRITES)) {
+      return Optional.of("did not count all that it wrote");
+    }
+    return PairedRatio.obstacle(metric, summary);
+  }
+
+  private String name(CellSummary summary) {
+    return subject.sweep().equals(reference.sweep()) ? summary.design() : summary.name();
+  }
+
+  /// A drift that both shared in their turns cancels in the ratio.
+  private List<MarkKind> warnings() {
+    return Stream.of(SharedDrift.doubts(metric, subject, reference), SharedDrift.doubts(metric, reference, subject))
+        .flatMap(List::stream).distinct().toList();
+  }
+
+  private Stream<CellSummary> both() {
+    return Stream.of(subject, reference);
+  }
+}
