@@ -1,9 +1,10 @@
 name: your-rocksdb
 group: RocksDB, Cassandra and the papers
-question: Would your RocksDB do better with universal compaction, or with BlobDB?
+question: Would your RocksDB do better with another compaction style, or with BlobDB?
 description: >
-  Give your OPTIONS file with --set file=OPTIONS-NNNNNN; without one, RocksDB's defaults run with a Bloom filter. One
-  database gets enough data to fill its tree, and three overwrites. --value-bytes, --reads and --data describe your load.
+  Give your OPTIONS file or database with --set file=PATH; without one, RocksDB's defaults run with a Bloom filter. Its
+  design is the baseline. One database gets enough data to fill its tree, and three overwrites. --value-bytes, --reads,
+  --compression and --data describe your load.
 answer: {metrics: [read-p99, engine-write, engine-space-mean]}
 designs: [rocksdb-leveled, rocksdb-universal, rocksdb-blobdb]
 against: {rocksdb-universal: rocksdb-leveled, rocksdb-blobdb: rocksdb-leveled}
@@ -14,7 +15,7 @@ settings:
   target: engine
   floor: false
   workload: {spec: a, update: whole-record, distribution: uniform, fillTree: true}
-  engine.*.blockCacheBytes: 32m
+  engine.*: {blockCacheBytes: 32m, fileIsBaseline: true}
   max: {seconds: 15, settle: true}
 phases:
   - max

@@ -71,7 +71,7 @@ public record ReplicaFactory(EngineFactory design) implements EngineFactory {
     if (design instanceof ReplicaTerms terms) {
       notices.addAll(terms.checkAsReplica(options));
     }
-    return new EffectiveOptions(bare.texts(), notices);
+    return new EffectiveOptions(bare.texts(), notices, bare.compresses(), bare.memtablesPerFlush(), bare.baseline());
   }
 
   @Override

@@ -84,7 +84,7 @@ final class AdviseCommand implements Callable<Integer> {
   private @Nullable Double rate;
 
   @Option(names = "--compression", paramLabel = "RATIO",
-      description = "How well values compress, 1 to 20, such as 2; designs that can then use zstd.")
+      description = WorkloadOptions.COMPRESSION + " Designs that can then use zstd.")
   private @Nullable Double compression;
 
   @Option(names = "--set", paramLabel = "KEY=VALUE",
@@ -210,8 +210,7 @@ final class AdviseCommand implements Callable<Integer> {
       given.put("workload.keyBytes", keyBytes.toString());
     }
     if (compression != null) {
-      UserException.require(compression >= 1 && compression <= 20, "--compression " + compression + ": write a ratio from 1 to 20");
-      given.put("workload.valueCompressibility", String.format(Locale.ROOT, "%.4f", 1 - 1 / compression));
+      given.putAll(WorkloadOptions.ofCompression(compression));
       given.put("engine.*.compression", "zstd");
       notes = Stream.concat(notes.stream(), Stream.of("Only SSTables are compressed, not the WAL, Bitcask's segments or "
           + "WiscKey's value log. CPU time is not forecast.")).toList();

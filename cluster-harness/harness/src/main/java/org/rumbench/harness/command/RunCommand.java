@@ -33,6 +33,10 @@ final class RunCommand extends MeasuringCommand {
   @Option(names = "--reads", paramLabel = "SHARE", description = WorkloadOptions.READS + " The rest are updates.")
   private @Nullable String reads;
 
+  @Option(names = "--compression", paramLabel = "RATIO",
+      description = WorkloadOptions.COMPRESSION + " Designs keep their own codecs.")
+  private @Nullable Double compression;
+
   @Option(names = "--data", paramLabel = "SIZE", description = "Live keys and values per node, such as 2GB.")
   private @Nullable String data;
 
@@ -45,6 +49,7 @@ final class RunCommand extends MeasuringCommand {
     return (resumed == null ? "run " + typed(experiment()) : "run --resume " + typed(resumed))
         + (valueBytes == null ? "" : " --value-bytes " + valueBytes)
         + (reads == null ? "" : " --reads " + typed(reads))
+        + (compression == null ? "" : " --compression " + compression)
         + (data == null ? "" : " --data " + typed(data));
   }
 
@@ -56,6 +61,9 @@ final class RunCommand extends MeasuringCommand {
     }
     if (reads != null) {
       settings.putAll(WorkloadOptions.ofReads(reads));
+    }
+    if (compression != null) {
+      settings.putAll(WorkloadOptions.ofCompression(compression));
     }
     if (data != null) {
       settings.put(DataSize.BYTES.name(), data);

@@ -1,6 +1,7 @@
 package org.rumbench.harness.command;
 
 import java.math.BigDecimal;
+import java.util.Locale;
 import java.util.Map;
 import org.rumbench.harness.UserException;
 
@@ -8,6 +9,7 @@ import org.rumbench.harness.UserException;
 final class WorkloadOptions {
   static final String READS = "Fraction of reads, such as 0.8, or a percentage.";
   static final String VALUE_BYTES = "Size of a value; updates replace it blindly.";
+  static final String COMPRESSION = "How well values compress: a ratio up to 20, such as 2, or its reciprocal.";
   private static final String YCSB = "workload.ycsb.";
 
   private WorkloadOptions() {}
@@ -15,6 +17,14 @@ final class WorkloadOptions {
   static Map<String, String> ofValueBytes(int valueBytes) {
     return Map.of(YCSB + "fieldcount", "1", YCSB + "fieldlength", Integer.toString(valueBytes),
         YCSB + "fieldlengthdistribution", "constant", "workload.update", "whole-record");
+  }
+
+  /// Cassandra prints the ratio as compressed over plain size.
+  static Map<String, String> ofCompression(double ratio) {
+    double stored = Math.min(ratio, 1 / ratio);
+    UserException.require(stored >= 0.05,
+        "--compression " + ratio + ": write a ratio from 1 to 20, or its reciprocal from 0.05 to 1");
+    return Map.of("workload.valueCompressibility", String.format(Locale.ROOT, "%.4f", 1 - stored));
   }
 
   /// Updates are the rest.

@@ -3,8 +3,10 @@ package org.rumbench.harness.plan;
 import java.math.BigDecimal;
 import java.util.List;
 import java.util.Map;
+import org.rumbench.engine.EffectiveOptions;
 import org.rumbench.engine.EngineFactory;
 import org.rumbench.engine.EngineOptions;
+import org.rumbench.harness.UserException;
 import org.rumbench.workload.WorkloadSpec;
 
 /// Chooses the number of records from a size, or from the sizes of the designs' trees.
@@ -26,6 +28,8 @@ public final class DataSize {
   private static final int WRITE_BUFFERS = 8;
   /// Then a tree has two levels below level 0.
   private static final int BASE_LEVELS = 2;
+  /// RocksDB runs a write buffer without a limit as one of 64 GiB.
+  private static final double UNLIMITED_TREE_BYTES = WRITE_BUFFERS * 0x1p36;
 
   private DataSize() {}
 
@@ -42,13 +46,24 @@ public final class DataSize {
     return settings.with(Map.of(WorkloadSettings.RECORDS, Long.toString(records)));
   }
 
-  /// The live bytes of a node that fill the tree of each design; 0 if none has a tree.
+  /// The live bytes of a node that fill the tree of each design; 0 if none has a tree. Refuses sizes without a limit.
   static double treeBytes(Configuration settings, List<EngineFactory> designs) {
-    return designs.stream()
-        .map(design -> new EngineOptions(StoreSettings.effectiveOptions(design, settings).texts()))
-        .mapToDouble(options -> Math.max(
-            WRITE_BUFFERS * bytesOf(options, WRITE_BUFFER), BASE_LEVELS * bytesOf(options, "baseLevelBytes")))
+    double treeBytes = uncheckedTreeBytes(settings, designs);
+    UserException.require(treeBytes < UNLIMITED_TREE_BYTES,
+        FILL_TREE + " cannot fill a write buffer or base level this large; give the size, such as --data 2GB");
+    return treeBytes;
+  }
+
+  static double uncheckedTreeBytes(Configuration settings, List<EngineFactory> designs) {
+    return designs.stream().map(design -> StoreSettings.effectiveOptions(design, settings))
+        .mapToDouble(options -> Math.max(WRITE_BUFFERS * flushBytes(options),
+            BASE_LEVELS * bytesOf(new EngineOptions(options.texts()), "baseLevelBytes")))
         .max().orElse(0);
+  }
+
+  /// The size of the write buffers that one flush waits for; 0 if the design has none.
+  public static double flushBytes(EffectiveOptions options) {
+    return options.memtablesPerFlush() * bytesOf(new EngineOptions(options.texts()), WRITE_BUFFER);
   }
 
   /// A warm-up is shorter for a workload that mostly reads, and would then fill no write buffer.
@@ -59,6 +74,11 @@ public final class DataSize {
 
   /// 0 if the design has no such option.
   public static double bytesOf(EngineOptions options, String name) {
-    return options.texts().containsKey(name) ? (double) options.longOf(name) : 0;
+    try {
+      return options.texts().containsKey(name) ? (double) options.longOf(name) : 0;
+    } catch (NumberFormatException | ArithmeticException beyondLong) {
+      // RocksDB's sizes are unsigned, and the highest stands for no limit.
+      return (double) Long.MAX_VALUE;
+    }
   }
 }

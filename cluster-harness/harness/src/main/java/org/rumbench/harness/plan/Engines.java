@@ -94,11 +94,12 @@ public final class Engines {
   /// The same.
   public static EngineFactory named(String name, Map<String, String> settings) {
     List<EngineFactory> all = all(settings);
+    List<String> known = all.stream().map(EngineFactory::name).toList();
     return all.stream()
         .filter(factory -> factory.name().equals(name))
         .findFirst()
         .orElseThrow(() -> new UserException(
             "unknown engine '" + name + "'; known: "
-                + String.join(", ", all.stream().map(EngineFactory::name).toList())));
+                + String.join(", ", known) + ExternalEngines.missingModule(name, known)));
   }
 }

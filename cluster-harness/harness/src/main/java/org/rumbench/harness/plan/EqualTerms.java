@@ -13,6 +13,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.rumbench.engine.EngineFactory;
 import org.rumbench.engine.EngineOptions;
 import org.rumbench.engine.OptionSpec;
@@ -86,10 +87,13 @@ public final class EqualTerms {
         notices.add("the points change nothing for " + design.name() + ": they set none of its options");
       }
       own.forEach(point -> addUnset(experiment, design, point, notices));
-      own.stream().flatMap(point -> StoreSettings.effectiveOptions(design, point.configuration()).notices().stream())
+      own.stream().map(PlannedPoint::configuration)
+          .flatMap(settings -> Stream.concat(StoreSettings.effectiveOptions(design, settings).notices().stream(),
+              IdleMechanisms.notices(design, settings).stream()))
           .forEach(notice -> designsByNotice.computeIfAbsent(notice, _ -> new LinkedHashSet<>()).add(design.name()));
     }
     designsByNotice.forEach((notice, designs) -> notices.add(String.join(", ", designs) + ": " + notice));
+    notices.addAll(IdleMechanisms.ofRun(factories, points));
     return List.copyOf(notices);
   }
 

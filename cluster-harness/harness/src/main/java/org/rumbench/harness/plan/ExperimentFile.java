@@ -129,6 +129,11 @@ public record ExperimentFile(
     return document.get("next").text();
   }
 
+  ExperimentFile withAgainst(SortedMap<String, String> baselines) {
+    return new ExperimentFile(path, name, question, description, designs, assignments, phases, sweep, aliases, points,
+        baselines, goals, figures, answer, notice, lines, document);
+  }
+
   /// The designs that are skipped if they are not installed.
   List<String> optionalDesigns() {
     return document.get("optional").texts();

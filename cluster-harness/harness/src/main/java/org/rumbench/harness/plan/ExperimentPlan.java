@@ -41,7 +41,9 @@ public record ExperimentPlan(
       ExperimentFile experiment, Map<String, String> given, List<EngineFactory> factories,
       Function<String, WorkloadFiles.Content> reader) {
     try {
-      return new Planner(experiment, given, factories, reader).plan();
+      ExperimentPlan plan = new Planner(experiment, given, factories, reader).plan();
+      return OwnBaseline.of(plan, factories).map(rebased -> new Planner(rebased, given, factories, reader).plan())
+          .orElse(plan);
     } catch (UserException e) {
       throw e.onOneLine();
     }

@@ -1,5 +1,6 @@
 package org.rumbench.harness.plan;
 
+import java.io.File;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -8,6 +9,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.rumbench.engine.EngineFactory;
 
 /// What the plan and a cell's JVM have to know of designs that do their own I/O.
@@ -29,14 +31,31 @@ public final class ExternalEngines {
 
   static String located(Path experiment, String file) {
     Path beside = experiment.resolveSibling(file);
-    return !Files.exists(Path.of(file)) && Files.isRegularFile(beside) ? beside.toString() : file;
+    return !Files.exists(Path.of(file)) && Files.exists(beside) ? beside.toString() : file;
   }
 
   /// The name and digest of each such file of the cells, so that a resumed run notices a change.
   public static String files(List<PlannedCell> cells) {
     return cells.stream().flatMap(cell -> cell.configuration().texts().entrySet().stream())
-        .filter(each -> namesFile(each.getKey())).map(each -> Path.of(each.getValue())).distinct().filter(Files::isRegularFile)
+        .filter(each -> namesFile(each.getKey())).map(each -> Path.of(each.getValue())).distinct()
+        .flatMap(ExternalEngines::optionsFilesOrItself).filter(Files::isRegularFile)
         .map(file -> file.getFileName() + " sha256:" + Plugins.digest(file)).sorted().collect(Collectors.joining(", "));
+  }
+
+  /// A database's directory stands for its OPTIONS files.
+  private static Stream<Path> optionsFilesOrItself(Path path) {
+    File[] files = path.toFile().listFiles((_, name) -> name.matches("OPTIONS-\\d+"));
+    return files == null ? Stream.of(path) : Stream.of(files).map(File::toPath);
+  }
+
+  /// For an unknown design or key: the clause that names their module if they are of external engines; else empty.
+  static String missingModule(String name, List<String> installed) {
+    boolean isExternal = name.matches("(engine\\.)?(rocksdb-(leveled|universal|blobdb)|sqlite|mvstore|native)(\\..*)?")
+        || namesFile(name) || name.matches("engine\\.\\*\\.(extra|columnFamily|fileIsBaseline)");
+    return isExternal && !installed.contains("rocksdb-leveled")
+        ? "; the external engines are not installed: in a checkout build engines/reference, next to a package unpack "
+            + "rumbench-external-engines-VERSION.tar.gz"
+        : "";
   }
 
   /// The jar that has to come first on the class path of a design's cell.

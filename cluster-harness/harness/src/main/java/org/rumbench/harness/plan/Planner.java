@@ -77,7 +77,7 @@ final class Planner {
     DoubleSummaryStatistics treeBytes = plan.cells().stream()
         .filter(cell -> cell.repeat() == 1 && DataSize.FILL_TREE.in(cell.configuration()))
         .map(PlannedCell::configuration).distinct()
-        .mapToDouble(each -> DataSize.treeBytes(each, factories(plan.designs())))
+        .mapToDouble(each -> DataSize.uncheckedTreeBytes(each, factories(plan.designs())))
         .summaryStatistics();
     if (treeBytes.getMin() >= treeBytes.getMax()) {
       return plan;
@@ -172,7 +172,8 @@ final class Planner {
     String origin = origin("engines", "designs");
     for (String design : designs) {
       if (!known.contains(design)) {
-        throw new UserException(origin + ": unknown engine '" + design + "'; known: " + String.join(", ", known));
+        throw new UserException(origin + ": unknown engine '" + design + "'; known: " + String.join(", ", known)
+            + ExternalEngines.missingModule(design, known));
       }
     }
     if (Set.copyOf(designs).size() < designs.size()) {

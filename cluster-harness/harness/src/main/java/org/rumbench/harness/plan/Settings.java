@@ -232,6 +232,8 @@ public final class Settings {
       PlanExtension.ALL.stream().flatMap(each -> each.missingModule(key).stream()).findFirst().ifPresent(module -> {
         throw new UserException(origin + ": " + key + " needs " + module);
       });
+      String module = ExternalEngines.missingModule(key, designs().stream().map(EngineFactory::name).toList());
+      UserException.require(module.isEmpty(), origin + ": unknown key " + key + module);
       Set<String> keys = key.startsWith(SHARED_PREFIX) ? sharedOptions : byKey.keySet();
       String hint = Likely.of(key, keys, Math.max(3, key.length() / 3))
           .map(known -> "; did you mean " + known + "?").orElse("");

@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import org.rumbench.analysis.Units;
+import org.rumbench.engine.EffectiveOptions;
 import org.rumbench.engine.EngineFactory;
 import org.rumbench.engine.EngineOptions;
 import org.rumbench.harness.plan.Configuration;
@@ -45,13 +46,14 @@ final class WriteBuffers {
   private static Optional<String> notice(EngineFactory design, PlannedCell cell) {
     Configuration settings = cell.configuration();
     WorkloadSpec spec = ExperimentPlan.workload(settings);
-    EngineOptions options = new EngineOptions(StoreSettings.effectiveOptions(design, settings).texts());
+    EffectiveOptions effective = StoreSettings.effectiveOptions(design, settings);
+    EngineOptions options = new EngineOptions(effective.texts());
     double recordBytes = spec.loadedBytes() / (double) Math.max(1, spec.insertCount());
     double separationBytes = DataSize.bytesOf(options, "separationThresholdBytes");
     boolean hasValueLog = separationBytes > 0 && separationBytes < recordBytes;
     double sliceBytes = WarmUp.writesPerSlice(settings, cell.phases(), spec) * recordBytes
         / MemoryBudget.nodesPerCopy(settings);
-    double bufferBytes = DataSize.bytesOf(options, DataSize.WRITE_BUFFER);
+    double bufferBytes = DataSize.flushBytes(effective);
     if (sliceBytes == 0 || sliceBytes >= bufferBytes || hasValueLog || spec.replay() != null) {
       return Optional.empty();
     }

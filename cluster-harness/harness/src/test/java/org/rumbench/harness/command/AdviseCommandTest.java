@@ -157,7 +157,7 @@ class AdviseCommandTest {
         "1GiB --set workload.overwrites=0", "must be above 0",
         "1GiB --set engines=universal", "universal has no cost model",
         "1GiB --set engine.leveled.tablePick=oldest", "needs tablePick=least-overlap",
-        "1GiB --compression 0.5", "a ratio from 1 to 20",
+        "1GiB --compression 0.01", "a ratio from 1 to 20",
         "1GiB --check a b", "takes no other option")
         .forEach((arguments, message) -> assertThat(output(2, QUESTION + arguments)).contains(message).hasLineCount(1));
   }

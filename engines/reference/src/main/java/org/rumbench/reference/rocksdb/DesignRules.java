@@ -3,6 +3,7 @@ package org.rumbench.reference.rocksdb;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /// Keeps a user's options from losing data, from hiding bytes, and from being another design than its name says.
 final class DesignRules {
@@ -25,6 +26,19 @@ final class DesignRules {
       case UNIVERSAL -> "rocksdb-universal";
       default -> "";
     };
+  }
+
+  /// Whether [#designOf] depends on it.
+  static boolean choosesDesign(OptionEntry entry) {
+    return entry.name().equalsIgnoreCase(STYLE) || entry.name().equalsIgnoreCase(BLOBS);
+  }
+
+  /// Whether any level, or the blob files, are compressed.
+  static boolean compresses(OptionsText written) {
+    String ofLevels = written.get("compression_per_level", written.get("compression", NO_COMPRESSION));
+    String ofBlobs = written.get(BLOBS, "false").equals("true") ? written.get(BLOB_COMPRESSION, "") : "";
+    return Stream.of(String.join(":", ofLevels, lastLevelCompression(written), ofBlobs).split(":", -1))
+        .anyMatch(each -> !each.isEmpty() && !each.equals(NO_COMPRESSION));
   }
 
   /// Turns the options of a file for one design into those of another, so that the two can be compared.

@@ -45,6 +45,10 @@ final class NativeOptions implements AutoCloseable {
     cacheBytes = wanted.blockCacheBytes();
     try {
       Options named = named(wanted, shape);
+      if (shape instanceof RocksdbShape.Blobs && !NamedOptions.replacedBy(overrides.extra()).contains("compression")) {
+        // Blob files ignore the compression of tables.
+        named.setBlobCompressionType(wanted.compression());
+      }
       ResolvedOptions texts = overrides.needsText() ? ResolvedOptions.of(named, cacheBytes, overrides, design) : null;
       resolved = texts;
       hasCache = texts == null ? cacheBytes > 0 : texts.written().get("no_block_cache", "false").equals("false");

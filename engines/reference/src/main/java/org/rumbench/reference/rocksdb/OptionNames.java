@@ -49,4 +49,18 @@ final class OptionNames {
       "file_checksum_gen_factory");
 
   private OptionNames() {}
+
+  /// Whether two names differ in one place only, by at most two characters; by one if they are short.
+  static boolean isMisspelling(String name, String known) {
+    int shorter = Math.min(name.length(), known.length());
+    int head = 0;
+    while (head < shorter && name.charAt(head) == known.charAt(head)) {
+      head++;
+    }
+    int tail = 0;
+    while (head + tail < shorter && name.charAt(name.length() - 1 - tail) == known.charAt(known.length() - 1 - tail)) {
+      tail++;
+    }
+    return Math.max(name.length(), known.length()) - head - tail <= (shorter < 6 ? 1 : 2);
+  }
 }

@@ -1,6 +1,7 @@
 package org.rumbench.reference.rocksdb;
 
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -9,11 +10,17 @@ import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// Puts a user's options into an [OptionsText]. Each is applied as written, skipped for a reason that a notice gives,
 /// or refused with an [IllegalArgumentException].
 final class OptionsEditor {
+  static final String NEEDS_CODE = "need code of your program";
+  /// RocksDB writes an object as its class, which has a capital, unlike the short names that users type.
+  private static final Pattern CLASS_NAME = Pattern.compile("(?!nullptr).*[A-Z].*");
+  private static final Pattern OWN_FILTER = Pattern.compile("(?i)(\\{(.*;)?id=)?(rocksdb\\.|bloom|ribbon).*");
   /// What runs for a filter that older versions, or the C API, write without its bits per key.
   private static final Map<String, String> FILTERS_WITHOUT_BITS = Map.of(
       "rocksdb.BuiltinBloomFilter", "bloomfilter:10:false",
@@ -30,6 +37,7 @@ final class OptionsEditor {
 
   private final OptionsText known;
   private final String version;
+  private final Set<String> generatedOrigins = new HashSet<>();
   private final Map<String, Set<String>> skippedByReason = new LinkedHashMap<>();
   private final Map<String, String> changes = new LinkedHashMap<>();
 
@@ -40,14 +48,30 @@ final class OptionsEditor {
     this.version = version;
   }
 
-  /// An option of a file, which another program wrote for its own disks, maybe with a newer RocksDB.
-  void addOfFile(OptionEntry entry, boolean isNewer) {
+  /// An option of a file, which another program wrote for its own disks, maybe with a newer RocksDB or a fork.
+  void addOfFile(OptionEntry entry, boolean isGenerated) {
     String name = entry.name().toLowerCase(Locale.ROOT);
-    if (!OptionNames.OF_STORAGE.contains(name) && !OptionNames.OF_HARNESS.contains(name)) {
-      add(entry, isNewer);
+    if (isGenerated) {
+      generatedOrigins.add(entry.origin());
+    }
+    if (name.equals("comparator") && namesClassOfWriter(entry) && !entry.value().matches(".*(\\.Bytewise|u64ts).*")) {
+      // The keys are the workload's, and their order changes no cost. Timestamps do.
+      skip(name + "=" + entry.value(), "order the keys of your program");
+    } else if (name.equals("filter_policy") && namesClassOfWriter(entry)
+        && !OWN_FILTER.matcher(entry.value()).matches()) {
+      add(entry.with(name, "bloomfilter"), true);
+      changes.put(name, "RocksDB does not have filter_policy=" + entry.value()
+          + ", so a Bloom filter of 10 bits per key runs; set another in extra");
+    } else if (!OptionNames.OF_STORAGE.contains(name) && !OptionNames.OF_HARNESS.contains(name)) {
+      add(entry, isGenerated);
     } else if (OptionNames.OF_STORAGE.contains(name) && !isOff(entry.value())) {
       skip(name, "the run's storage decides");
     }
+  }
+
+  /// Whether it is a line of a generated file that names a class, which only the writing program may have.
+  boolean namesClassOfWriter(OptionEntry entry) {
+    return generatedOrigins.contains(entry.origin()) && CLASS_NAME.matcher(entry.value()).matches();
   }
 
   void addOfExtra(OptionEntry entry) {
@@ -69,17 +93,17 @@ final class OptionsEditor {
     return value.matches("(?i)|false|0|nullptr|\\{}");
   }
 
-  private void add(OptionEntry given, boolean isNewer) {
+  private void add(OptionEntry given, boolean isGenerated) {
     String lower = given.name().toLowerCase(Locale.ROOT);
     String name = known.spelling(lower).orElse(OptionNames.ALIASES.getOrDefault(lower, lower));
     OptionEntry entry = given.with(name, given.value());
     Optional<OptionSection> section = sectionOf(name);
     if (section.isEmpty()) {
-      skipOrRefuse(entry, isNewer);
+      skipOrRefuse(entry, isGenerated, Stream.concat(known.names(), OptionNames.UNWRITTEN.keySet().stream().sorted()));
       return;
     }
     changes.remove(name);
-    String value = converted(entry, known.get(name, ""), isNewer);
+    String value = converted(entry, known.get(name, ""), isGenerated);
     if (name.equals("rate_limiter_bytes_per_sec") && !value.matches("[1-9]\\d{0,17}")) {
       // Other programs take 0 for no limit; RocksDB divides by it.
       if (!value.equals("0")) {
@@ -116,19 +140,23 @@ final class OptionsEditor {
     return OptionString.hasMembers(usual) && !usual.matches(".*[{;]id=.*");
   }
 
-  private void skipOrRefuse(OptionEntry entry, boolean isNewer) {
-    if (OptionNames.REMOVED.contains(entry.name().toLowerCase(Locale.ROOT))) {
+  /// `names` are those that RocksDB has in the entry's place.
+  private void skipOrRefuse(OptionEntry entry, boolean isGenerated, Stream<String> names) {
+    String name = entry.name().toLowerCase(Locale.ROOT);
+    Optional<String> meant = names.filter(each -> OptionNames.isMisspelling(name, each)).findFirst();
+    if (OptionNames.REMOVED.contains(name)) {
       skip(entry.name(), "RocksDB has removed");
-    } else if (isNewer && entry.name().matches("[\\w.]{1,200}")) {
-      skip(entry.name(), "RocksDB " + version + " does not have yet");
+    } else if (isGenerated && meant.isEmpty() && name.matches("[\\w.]{1,200}")) {
+      skip(entry.name(), "RocksDB " + version + " does not have");
     } else {
-      throw entry.refused("but no OPTIONS file of RocksDB " + version + " has that option; correct or remove it");
+      throw entry.refused("but no OPTIONS file of RocksDB " + version + " has that option; "
+          + meant.map(each -> "write " + each + ",").orElse("correct") + " or remove it");
     }
   }
 
-  private String converted(OptionEntry entry, String usual, boolean isNewer) {
+  private String converted(OptionEntry entry, String usual, boolean isGenerated) {
     if (OptionString.hasMembers(entry.value())) {
-      return OptionString.inBraces(members(entry, usual, isNewer));
+      return OptionString.inBraces(members(entry, usual, isGenerated));
     }
     if (entry.value().matches("(?s).*[\\r\\n].*|[^{].*[;=].*")) {
       throw entry.refused("which is more than one value; give each option its own line, or put members in braces");
@@ -140,24 +168,25 @@ final class OptionsEditor {
       return filter;
     }
     if (entry.name().endsWith("compression_opts")) {
-      return converted(entry.with(entry.name(), CompressionList.inBraces(entry)), usual, isNewer);
+      return converted(entry.with(entry.name(), CompressionList.inBraces(entry)), usual, isGenerated);
     }
     boolean isUnwritten = known.sectionOf(entry.name()).isEmpty() && usual.isEmpty();
     return isUnwritten ? OptionNumbers.converted(entry) : OptionNumbers.converted(entry, usual);
   }
 
-  private List<OptionEntry> members(OptionEntry entry, String usual, boolean isNewer) {
+  private List<OptionEntry> members(OptionEntry entry, String usual, boolean isGenerated) {
     List<OptionEntry> usuals = isStruct(usual) ? OptionString.members(entry.with(entry.name(), usual)) : List.of();
     List<OptionEntry> members = new ArrayList<>();
     for (OptionEntry member : OptionString.members(entry)) {
       Optional<OptionEntry> same =
           usuals.stream().filter(each -> each.name().equalsIgnoreCase(member.name())).findFirst();
       if (same.isEmpty() && !usuals.isEmpty()) {
-        skipOrRefuse(member.with(entry.name() + "." + member.name(), member.value()), isNewer);
+        skipOrRefuse(member.with(entry.name() + "." + member.name(), member.value()), isGenerated,
+            usuals.stream().map(each -> entry.name() + "." + each.name()));
         continue;
       }
       OptionEntry named = member.with(same.map(OptionEntry::name).orElse(member.name()), member.value());
-      members.add(named.with(named.name(), converted(named, same.map(OptionEntry::value).orElse(""), isNewer)));
+      members.add(named.with(named.name(), converted(named, same.map(OptionEntry::value).orElse(""), isGenerated)));
     }
     return members;
   }
@@ -172,7 +201,12 @@ final class OptionsEditor {
   }
 
   List<String> notices() {
-    return Stream.concat(changes.values().stream(), skippedByReason.entrySet().stream()
-        .map(each -> "skips options that " + each.getKey() + ": " + String.join(", ", each.getValue()))).toList();
+    List<String> notices = new ArrayList<>(changes.values());
+    if (!skippedByReason.isEmpty()) {
+      notices.add(skippedByReason.entrySet().stream()
+          .map(each -> "that " + each.getKey() + ": " + String.join(", ", each.getValue()))
+          .collect(Collectors.joining("; ", "skips options ", "")));
+    }
+    return notices;
   }
 }

@@ -33,7 +33,7 @@ final class OptionsFile {
   private final Map<OptionSection, List<OptionEntry>> entries = new EnumMap<>(OptionSection.class);
   private final Map<String, OptionEntry> byName = new HashMap<>();
   private final SequencedSet<String> families = new LinkedHashSet<>();
-  private String version = "";
+  private boolean isGenerated;
   /// Of the line that is being read; null in a section that does not count.
   private @Nullable OptionSection section;
   private boolean hasHeading;
@@ -115,8 +115,8 @@ final class OptionsFile {
       throw entry.refused("before the first section; put it below one, or give an option string as extra");
     }
     if (isInVersion && entry.name().equalsIgnoreCase("rocksdb_version")) {
-      version = entry.value();
-    } else if (isInVersion && !entry.name().equalsIgnoreCase("options_file_version")) {
+      isGenerated = true;
+    } else if (isInVersion && !entry.name().matches("(?i)\\w+_version")) { // A fork may add its own.
       throw entry.refused("in [Version]; move it to its own section");
     }
     if (section == null) {
@@ -176,9 +176,9 @@ final class OptionsFile {
         .toList();
   }
 
-  /// The RocksDB that wrote it, such as `9.8.4`; empty if it does not say.
-  String version() {
-    return version;
+  /// Whether it names the version of RocksDB that wrote it.
+  boolean isGenerated() {
+    return isGenerated;
   }
 
   /// The families that do not run, for a notice; empty if there are none.

@@ -49,8 +49,11 @@ final class OptionsText {
 
   /// An option's name as it is written here, whatever the letter case of `name`.
   Optional<String> spelling(String name) {
-    return sections.values().stream().flatMap(section -> section.keySet().stream()).filter(name::equalsIgnoreCase)
-        .findFirst();
+    return names().filter(name::equalsIgnoreCase).findFirst();
+  }
+
+  Stream<String> names() {
+    return sections.values().stream().flatMap(section -> section.keySet().stream());
   }
 
   Optional<OptionSection> sectionOf(String name) {

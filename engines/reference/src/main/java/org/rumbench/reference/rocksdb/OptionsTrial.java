@@ -18,6 +18,9 @@ import org.rumbench.reference.system.LibraryJvm;
 final class OptionsTrial {
   private static final String DESIGN = "#design";
   private static final String NOTICES = "#notices";
+  private static final String COMPRESSES = "#compresses";
+  private static final String MEMTABLES_PER_FLUSH = "#memtablesPerFlush";
+  private static final String BASELINE = "#baseline";
   private static final String REFUSAL = "#refusal";
   /// By the options and the digests of their files.
   private static final Map<List<Object>, EffectiveOptions> RESULTS = new ConcurrentHashMap<>();
@@ -37,8 +40,11 @@ final class OptionsTrial {
       try (NativeOptions chosen = new NativeOptions(
           design.name(), RocksdbOptions.of(options), design.shape(options), RocksdbOverrides.of(options))) {
         ResolvedOptions resolved = chosen.resolved;
-        return new EffectiveOptions(
-            resolved == null ? options.texts() : NamedOptions.inEffect(options, resolved), chosen.notices);
+        if (resolved == null) {
+          return new EffectiveOptions(options.texts(), chosen.notices);
+        }
+        return new EffectiveOptions(NamedOptions.inEffect(options, resolved), chosen.notices,
+            DesignRules.compresses(resolved.written()), resolved.memtablesPerFlush(), resolved.baseline());
       }
     } catch (LinkageError e) {
       throw RocksdbFailures.unlinked(e);
@@ -54,7 +60,10 @@ final class OptionsTrial {
       throw new IllegalArgumentException(response.get(REFUSAL));
     }
     List<String> notices = Objects.requireNonNull(response.remove(NOTICES)).lines().toList();
-    return new EffectiveOptions(response, notices);
+    boolean compresses = Boolean.parseBoolean(response.remove(COMPRESSES));
+    int memtablesPerFlush = Integer.parseInt(Objects.requireNonNull(response.remove(MEMTABLES_PER_FLUSH)));
+    String baseline = Objects.requireNonNull(response.remove(BASELINE));
+    return new EffectiveOptions(response, notices, compresses, memtablesPerFlush, baseline);
   }
 
   /// The other JVM.
@@ -74,6 +83,9 @@ final class OptionsTrial {
       EffectiveOptions effective = here(design, options);
       Map<String, String> response = new HashMap<>(effective.texts());
       response.put(NOTICES, String.join("\n", effective.notices()));
+      response.put(COMPRESSES, Boolean.toString(effective.compresses()));
+      response.put(MEMTABLES_PER_FLUSH, Integer.toString(effective.memtablesPerFlush()));
+      response.put(BASELINE, effective.baseline());
       return response;
     } catch (IllegalArgumentException refusal) {
       return Map.of(REFUSAL, String.valueOf(refusal.getMessage()));

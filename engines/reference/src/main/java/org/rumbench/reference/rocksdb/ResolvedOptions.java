@@ -5,8 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.rocksdb.Options;
 import org.rocksdb.RocksDB;
@@ -19,8 +18,9 @@ import org.rumbench.storage.StorageException;
 /// @param written      what it makes of that
 /// @param hasUserCache whether the user's own options describe the block cache
 /// @param notices      what is skipped or changed
-record ResolvedOptions(OptionsText text, OptionsText written, boolean hasUserCache, List<String> notices) {
-  private static final Pattern VERSION = Pattern.compile("(\\d{1,4})\\.(\\d{1,3}).*");
+/// @param baseline     the design that the user's options describe, if it is to be the baseline; or empty
+record ResolvedOptions(
+    OptionsText text, OptionsText written, boolean hasUserCache, List<String> notices, String baseline) {
   /// From this on, as at 0 and below, a value asks RocksDB to choose.
   private static final BigDecimal SENTINEL = BigDecimal.valueOf(1L << 62);
   private static final String WITHOUT_SENTINEL =
@@ -36,9 +36,12 @@ record ResolvedOptions(OptionsText text, OptionsText written, boolean hasUserCac
         RocksDB.rocksdbVersion().toString());
     List<String> notices = new ArrayList<>();
     String designOfFile = design;
+    boolean isBaseline = overrides.isBaseline() && overrides.optionsFile().isSet();
+    Predicate<OptionEntry> isConverted = entry -> isBaseline && DesignRules.choosesDesign(entry);
     if (overrides.optionsFile().isSet()) {
       OptionsFile file = overrides.file();
-      file.entries().forEach(entry -> editor.addOfFile(entry, isNewerThanLoaded(file.version())));
+      file.entries().forEach(entry -> editor.addOfFile(entry, file.isGenerated()));
+      overrides.extra().stream().filter(isConverted).forEach(editor::addOfExtra);
       designOfFile = DesignRules.designOf(editor.text);
       DesignRules.convert(editor, design);
       notices.add("runs the options of " + OptionEntry.quoted(overrides.optionsFile().name()));
@@ -48,7 +51,7 @@ record ResolvedOptions(OptionsText text, OptionsText written, boolean hasUserCac
       }
     }
     addCaches(editor, blockCacheBytes, overrides);
-    overrides.extra().forEach(editor::addOfExtra);
+    overrides.extra().stream().filter(isConverted.negate()).forEach(editor::addOfExtra);
     if (editor.applied.containsKey("block_cache") && !editor.applied.containsKey("no_block_cache")) {
       editor.set("no_block_cache", "false");
     }
@@ -62,13 +65,12 @@ record ResolvedOptions(OptionsText text, OptionsText written, boolean hasUserCac
     OptionsText written = written(editor);
     editor.applied.values().forEach(entry -> compare(entry, written, editor));
     notices.addAll(0, editor.notices());
-    return new ResolvedOptions(editor.text, written, editor.applied.containsKey("block_cache"), List.copyOf(notices));
+    return new ResolvedOptions(editor.text, written, editor.applied.containsKey("block_cache"), List.copyOf(notices),
+        isBaseline ? designOfFile : "");
   }
 
-  /// Only major and minor versions add options.
-  private static boolean isNewerThanLoaded(String version) {
-    Matcher parts = VERSION.matcher(version);
-    return parts.matches() && !isLoadedAtLeast(Integer.parseInt(parts.group(1)), Integer.parseInt(parts.group(2)));
+  int memtablesPerFlush() {
+    return Integer.parseInt(written.get("min_write_buffer_number_to_merge", "1"));
   }
 
   static boolean isLoadedAtLeast(int major, int minor) {
@@ -142,9 +144,11 @@ record ResolvedOptions(OptionsText text, OptionsText written, boolean hasUserCac
         "flush_block_policy_factory", ".*FlushBlockBySize.*|nullptr").getOrDefault(name, "nullptr|");
     if (!value.matches(absent) && actual.matches(absent)) {
       if (OptionNames.CALLBACKS.contains(name)) {
-        editor.skip(name + "=" + value, "need code of your program");
+        editor.skip(name + "=" + value, OptionsEditor.NEEDS_CODE);
       } else if (value.matches("(?i).*(prefix_hash|hash_linkedlist|Hash\\w+ListRep).*")) {
         editor.changed(name, "RocksDB changes " + name + " to a skip list, because there is no prefix_extractor");
+      } else if (editor.namesClassOfWriter(entry)) {
+        editor.skip(name + "=" + value, OptionsEditor.NEEDS_CODE);
       } else {
         throw entry.refused("which RocksDB cannot create; set one of its own, or nullptr, in extra");
       }

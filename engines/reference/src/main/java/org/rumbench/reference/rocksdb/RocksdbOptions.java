@@ -19,7 +19,7 @@ import org.rumbench.engine.OptionSpec.Kind;
 /// @param bloomBitsPerKey       of the full filter; 0: none
 /// @param blockCacheBytes       capacity of the cache for data blocks; indexes and filters are kept outside it, as
 ///                              ours are; 0: no cache
-/// @param compression           of blocks
+/// @param compression           of blocks and blobs
 /// @param checksum              of blocks; verified at each read from a file
 /// @param backgroundJobs        `max_background_jobs`: flushes and compactions together
 /// @param l0CompactionTrigger   `level0_file_num_compaction_trigger`
@@ -101,7 +101,7 @@ record RocksdbOptions(
         spec("blockCacheBytes", Kind.LONG, "16m",
             "cache of data blocks; indexes and filters are kept outside it unless indexesInCache; 0 for none"),
         spec("compression", Kind.TEXT, "none",
-            "block compression: none, lz4, snappy or zstd; fewer bytes, more CPU time"),
+            "compression of blocks and blobs: none, lz4, snappy or zstd; fewer bytes, more CPU time"),
         spec("checksum", Kind.TEXT, "xxh3",
             "block checksum, verified on every file read: xxh3 or crc32c; the WAL always uses CRC32C"),
         spec("backgroundJobs", Kind.LONG, "2", "max_background_jobs: concurrent flushes and compactions"),

@@ -16,19 +16,22 @@ import org.rumbench.reference.system.UserFile;
 /// @param optionsFile    replaces the named options, except for the caches
 /// @param columnFamily   whose options the file gives
 /// @param extra          RocksDB's own options, applied last
+/// @param isBaseline     whether the design that the file and `extra` describe is the baseline of the others
 /// @param indexesInCache whether indexes and filters are pinned in the block cache
 /// @param blobCacheBytes capacity of the blob cache; 0 for none
 /// @param directReads    whether reads bypass the page cache
 record RocksdbOverrides(
-    UserFile library, UserFile optionsFile, String columnFamily, List<OptionEntry> extra, boolean indexesInCache,
-    long blobCacheBytes, boolean directReads) {
+    UserFile library, UserFile optionsFile, String columnFamily, List<OptionEntry> extra, boolean isBaseline,
+    boolean indexesInCache, long blobCacheBytes, boolean directReads) {
   static final List<OptionSpec> SPECS = List.of(
       spec("optionsFile", Kind.TEXT, UserFile.NONE,
-          "an OPTIONS file as RocksDB writes it, in place of the named options; "
+          "an OPTIONS file as RocksDB writes it, or a database for its newest, in place of the named options; "
               + "its paths are ignored, and caches that it lacks are set here"),
       spec("columnFamily", Kind.TEXT, "default", "the column family of optionsFile whose options are used"),
       spec("extra", Kind.TEXT, UserFile.NONE,
           "RocksDB's own options, applied last, such as 'write_buffer_size=64M;max_subcompactions=2'"),
+      spec("fileIsBaseline", Kind.BOOLEAN, "false",
+          "the design that optionsFile describes, after extra, becomes the baseline of the experiment"),
       spec("library", Kind.TEXT, UserFile.NONE, "a rocksdbjni jar to run in place of the bundled one"),
       spec("indexesInCache", Kind.BOOLEAN, "false", "pin indexes and filters in the block cache, whose size then bounds them"),
       spec("blobCacheBytes", Kind.LONG, "0", "LRU cache of blobs; 0 for none"),
@@ -38,9 +41,10 @@ record RocksdbOverrides(
     String extra = options.text("extra");
     atLeast("blobCacheBytes", options.longOf("blobCacheBytes"), 0);
     return new RocksdbOverrides(new UserFile("library", options.text("library")),
-        new UserFile("optionsFile", options.text("optionsFile")), options.text("columnFamily"),
+        new UserFile("optionsFile", options.text("optionsFile")).orNewestIn("OPTIONS-"), options.text("columnFamily"),
         OptionString.parse(extra.equals(UserFile.NONE) ? "" : extra, "extra").stream()
             .flatMap(entry -> OptionString.undotted(entry).stream()).toList(),
+        options.booleanOf("fileIsBaseline"),
         options.booleanOf("indexesInCache"), options.longOf("blobCacheBytes"), options.booleanOf("directReads"));
   }
 

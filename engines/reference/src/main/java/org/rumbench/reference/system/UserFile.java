@@ -13,7 +13,10 @@ import java.nio.file.Path;
 import java.security.DigestInputStream;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
+import java.util.Comparator;
 import java.util.HexFormat;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /// A file that the user names in an option, from the working directory. Failures are [IllegalArgumentException]s.
 ///
@@ -30,12 +33,26 @@ public record UserFile(String option, String path) {
     return !path.equals(NONE);
   }
 
+  /// Itself, or for a directory its file whose name is `prefix` and the highest number.
+  public UserFile orNewestIn(String prefix) {
+    if (!isSet() || !Files.isDirectory(Path.of(path))) {
+      return this;
+    }
+    try (Stream<Path> files = Files.list(Path.of(path))) {
+      String newest = files.map(file -> String.valueOf(file.getFileName()))
+          .filter(name -> name.matches(Pattern.quote(prefix) + "\\d{1,18}"))
+          .max(Comparator.comparingLong(name -> Long.parseLong(name.substring(prefix.length()))))
+          .orElseThrow(() -> new IllegalArgumentException(
+              option + " is " + path + ", a directory without " + prefix + "NNNNNN; name a database, or such a file"));
+      return new UserFile(option, Path.of(path, newest).toString());
+    } catch (IOException e) {
+      throw new IllegalArgumentException(option + " is " + path + ", which cannot be read: " + e.getMessage(), e);
+    }
+  }
+
   /// Its absolute path, which must be that of a readable file.
   public Path checked() {
     Path file = Path.of(path).toAbsolutePath().normalize();
-    if (Files.isRegularFile(file.resolve("CURRENT"))) {
-      throw new IllegalArgumentException(option + " is " + path + ", a database; name the newest OPTIONS-NNNNNN in it");
-    }
     if (!Files.isRegularFile(file) || !Files.isReadable(file)) {
       throw new IllegalArgumentException(option + " is " + path + ", which is not a readable file");
     }

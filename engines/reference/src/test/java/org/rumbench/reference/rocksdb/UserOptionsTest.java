@@ -180,13 +180,57 @@ class UserOptionsTest {
         [CFOptions "data"]
         """)).notices();
 
+    assertThat(notices).filteredOn(notice -> notice.startsWith("skips")).singleElement().asString().contains(
+        "the run's storage decides: use_direct_reads;",
+        "RocksDB has removed: compaction_options_fifo.ttl, preserve_deletes;",
+        "does not have: compaction_options_fifo.member_of_the_future, option_of_the_future;",
+        "code of your program: merge_operator=TheirOperator");
     assertThat(String.join("\n", notices)).contains(
-        "the run's storage decides: use_direct_reads\n",
-        "RocksDB has removed: compaction_options_fifo.ttl, preserve_deletes\n",
-        "does not have yet: compaction_options_fifo.member_of_the_future, option_of_the_future\n",
-        "code of your program: merge_operator=TheirOperator\n",
         "changes write_buffer_size from 1000 to 65536", "changes level0_slowdown_writes_trigger from -1 to 4",
         "changes memtable_factory to a skip list", "the others: 'data'");
+  }
+
+  @Test
+  void theClassesOfAForkAreSkippedOrReplaced() throws IOException {
+    Map<String, String> options = file("""
+        [Version]
+        rocksdb_version=8.6.7
+        fork_version=2.8.0
+        [CFOptions "default"]
+        comparator=TheirComparator_v3
+        memtable_factory=fork.HashRepFactory
+        prefix_extractor=TheirTransform
+        [TableOptions/BlockBasedTable "default"]
+        filter_policy=fork.PairedBloomFilter:23.2
+        pinning_policy={id=fork.Scoped;capacity=1}
+        """);
+
+    assertThat(String.join("\n", effective(new RocksdbLeveledFactory(), options).notices())).contains(
+        "comparator=TheirComparator_v3", "memtable_factory=fork.HashRepFactory", "prefix_extractor=TheirTransform",
+        "fork.PairedBloomFilter:23.2, so a Bloom filter", "does not have: pinning_policy");
+    assertThat(settingsWith(options)).contains("filter_policy=bloomfilter:10:false", "leveldb.BytewiseComparator");
+  }
+
+  @ParameterizedTest
+  @CsvSource(delimiter = '|', textBlock = """
+      write_bufer_size=5                              | write write_buffer_size, or remove it
+      wrtie_buffer_size=5                             | write write_buffer_size, or remove it
+      block_cahce=1M                                  | write block_cache, or remove it
+      compaction_options_universal={size_ration=5}    | write compaction_options_universal.size_ratio, or
+      memtable_factory=vectr                          | cannot create
+      comparator=leveldb.BytewiseComparator.u64ts     | byte order
+      compaction_style=kCompactionStyleFIFO           | keep all data
+      """)
+  void aGeneratedFileIsRefusedForAMistakeOrLostData(String line, String reason) throws IOException {
+    Map<String, String> options = file("[Version]\nrocksdb_version=9.8.4\n" + FAMILY + line);
+
+    assertThatThrownBy(() -> effective(new RocksdbLeveledFactory(), options)).hasMessageContaining(reason);
+  }
+
+  @Test
+  void theNamedCompressionReachesTheBlobs() {
+    assertThat(settingsWith(new RocksdbBlobFactory(), Map.of("compression", "zstd")))
+        .contains("  blob_compression_type=kZSTD");
   }
 
   @Test

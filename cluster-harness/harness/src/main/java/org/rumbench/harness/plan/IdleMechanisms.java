@@ -1,0 +1,50 @@
+package org.rumbench.harness.plan;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import org.rumbench.engine.EffectiveOptions;
+import org.rumbench.engine.EngineFactory;
+import org.rumbench.engine.EngineOptions;
+import org.rumbench.workload.WorkloadSpec;
+
+/// Finds compression and key-value separation that the workload's values leave without effect.
+final class IdleMechanisms {
+  private static final List<String> SEPARATION_THRESHOLDS = List.of("minBlobBytes", "separationThresholdBytes");
+  /// At most what an external replica adds to a value.
+  private static final int REPLICA_HEADER_BYTES = 32;
+
+  private IdleMechanisms() {}
+
+  /// One clause each, about the design.
+  static List<String> notices(EngineFactory design, Configuration settings) {
+    EffectiveOptions effective = StoreSettings.effectiveOptions(design, settings);
+    WorkloadSpec spec = ExperimentPlan.workload(settings);
+    List<String> notices = new ArrayList<>();
+    if (effective.compresses() && spec.shape().compressibility() == 0) {
+      notices.add("compresses, but the values are random bytes; give their ratio, such as --compression 2");
+    }
+    long valueBytes = spec.shape().greatestBytes();
+    long storedBytes = valueBytes + (design.isOutside() && !settings.target().isBare() ? REPLICA_HEADER_BYTES : 0);
+    for (String threshold : SEPARATION_THRESHOLDS) {
+      double thresholdBytes = DataSize.bytesOf(new EngineOptions(effective.texts()), threshold);
+      if (spec.replay() == null && storedBytes < thresholdBytes) {
+        notices.add(String.format(Locale.ROOT, "separates no value of %,d B, because %s is %,.0f B", valueBytes,
+            design.isOutside() ? "min_blob_size" : threshold, thresholdBytes));
+      }
+    }
+    return notices;
+  }
+
+  /// Says so if compressible values meet no design that compresses.
+  static List<String> ofRun(List<EngineFactory> factories, List<PlannedPoint> points) {
+    List<PlannedPoint> compressible = points.stream().filter(point -> !point.configuration().target().isExternal())
+        .filter(point -> ExperimentPlan.workload(point.configuration()).shape().compressibility() > 0).toList();
+    boolean isCompressed = compressible.stream().anyMatch(point -> factories.stream()
+        .filter(design -> point.designs().contains(design.name()))
+        .anyMatch(design -> StoreSettings.effectiveOptions(design, point.configuration()).compresses()));
+    return compressible.isEmpty() || isCompressed
+        ? List.of()
+        : List.of("the values can be compressed, but no design's options turn compression on");
+  }
+}

@@ -1,0 +1,145 @@
+package org.rumbench.harness.command;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.withinPercentage;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.rumbench.engine.EngineFactory;
+import org.rumbench.harness.UserException;
+import org.rumbench.harness.plan.Engines;
+import org.rumbench.harness.plan.ExperimentFile;
+import org.rumbench.harness.plan.ExperimentPlan;
+import org.rumbench.harness.plan.ExternalEngines;
+import org.rumbench.harness.plan.StoreSettings;
+import org.rumbench.harness.run.PlanText;
+
+/// The plans of the RocksDB recipe, for files as programs write them.
+class YourRocksdbTest {
+  private static final Path INPUTS = Path.of("src/test/resources/options/recipe");
+  private static final Path EXPERIMENTS = Path.of("../../workloads/experiments");
+
+  @TempDir
+  private Path directory;
+
+  /// `input` is an experiment, or the file of `your-rocksdb`.
+  private static ExperimentPlan plan(String input, String... settings) {
+    Map<String, String> given = new HashMap<>();
+    Stream.of(settings).map(each -> each.split("=", 2)).forEach(each -> given.put(each[0], each[1]));
+    String path = INPUTS.resolve(input).toString();
+    if (!input.endsWith(".yaml")) {
+      given.put("file", path);
+    }
+    return ExperimentPlan.of(
+        ExperimentFile.find(input.endsWith(".yaml") ? path : "your-rocksdb", EXPERIMENTS), given, Engines.all());
+  }
+
+  private static String text(ExperimentPlan plan) {
+    return String.join("\n", PlanText.lines(plan));
+  }
+
+  private static long loadedBytes(ExperimentPlan plan) {
+    return ExperimentPlan.workload(plan.base()).loadedBytes();
+  }
+
+  @ParameterizedTest
+  @CsvSource(delimiter = '|', textBlock = """
+      c-api-filter.ini   | so bloomfilter:10:false runs
+      list-in-braces.ini | runs the options of 'list-in-braces.ini'
+      decimal-commas.ini | runs the options of 'decimal-commas.ini'
+      rate-limiter.ini   | skips options that RocksDB has removed: rate_limiter
+      fork.ini           | does not have: refresh_options_sec, use_dynamic_delay, use_spdb_writes
+      blobs-from-4k.ini  | rocksdb-blobdb: separates no value of 1,000 B, because min_blob_size is 4,096 B
+      zstd-sweep.yaml    | rocksdb-leveled: compresses, but the values are random bytes
+      """)
+  void thePlanSaysWhatBecomesOfAFile(String input, String notice) {
+    assertThat(text(plan(input))).contains(notice);
+  }
+
+  @Test
+  void valuesThatAreSeparatedAndCompressedNeedNoNotice() {
+    assertThat(text(plan("blobs-from-4k.ini", "workload.ycsb.fieldlength=500", "workload.valueCompressibility=0.5")))
+        .doesNotContain("separates no value", "random bytes", "turn compression on");
+    assertThat(text(plan("universal.ini"))).doesNotContain("random bytes");
+    assertThat(text(plan("universal.ini", "workload.valueCompressibility=0.5"))).contains("turn compression on");
+  }
+
+  @ParameterizedTest
+  @CsvSource(delimiter = '|', textBlock = """
+      plain.ini         | -                                          | rocksdb-leveled
+      universal.ini     | -                                          | rocksdb-universal
+      blobs-from-4k.ini | -                                          | rocksdb-blobdb
+      plain.ini         | compaction_style=kCompactionStyleLevel     | rocksdb-leveled
+      plain.ini         | compaction_style=kCompactionStyleUniversal | rocksdb-universal
+      blobs-from-4k.ini | enable_blob_files=false                    | rocksdb-leveled
+      """)
+  void theDesignOfTheOptionsIsTheBaseline(String input, String extra, String baseline) {
+    Map<String, String> against = plan(input, "engine.*.extra=" + extra).experiment().against();
+
+    assertThat(against).hasSize(2).doesNotContainKey(baseline);
+    assertThat(against.values()).containsOnly(baseline);
+  }
+
+  @Test
+  void aDatabaseStandsForItsNewestFile() throws IOException {
+    assertThatThrownBy(() -> plan(directory.toString())).hasMessageContaining("a directory without OPTIONS-NNNNNN");
+    Files.copy(INPUTS.resolve("plain.ini"), directory.resolve("OPTIONS-999999"));
+    Files.copy(INPUTS.resolve("universal.ini"), directory.resolve("OPTIONS-1000002"));
+    Files.writeString(directory.resolve("OPTIONS-1000004.dbtmp"), "[Vers");
+    ExperimentPlan plan = plan(directory.toString());
+
+    assertThat(text(plan)).contains("runs the options of 'OPTIONS-1000002'");
+    assertThat(ExternalEngines.files(plan.cells())).contains("OPTIONS-1000002 sha256:");
+  }
+
+  @Test
+  void mergedWriteBuffersNeedMoreData() {
+    assertThat(loadedBytes(plan("merged-buffers.ini")))
+        .isCloseTo(6 * loadedBytes(plan("plain.ini")), withinPercentage(1));
+  }
+
+  @Test
+  void aSweepOfTheWriteBufferHasOneDataSize() {
+    ExperimentPlan plan = plan("buffer.yaml");
+
+    assertThat(plan.cells()).map(cell -> ExperimentPlan.workload(cell.configuration()).loadedBytes()).hasSize(2)
+        .containsOnly(loadedBytes(plan));
+    assertThat(loadedBytes(plan)).isCloseTo(32L << 20, withinPercentage(1));
+    assertThat(plan.cells())
+        .map(cell -> StoreSettings.effectiveOptions(Engines.named(cell.design()), cell.configuration()))
+        .map(options -> options.texts().get("memtableBytes")).containsExactly("1m", "4m");
+  }
+
+  @Test
+  void sizesWithoutALimitNeedADataSize() {
+    assertThatThrownBy(() -> plan("no-limit.ini")).isInstanceOf(UserException.class).hasMessageContaining("--data");
+    assertThat(text(plan("no-limit.ini", "workload.dataBytes=2MB"))).contains("never fills");
+  }
+
+  @Test
+  void withoutTheExternalEnginesTheirArchiveIsNamed() {
+    List<EngineFactory> own = Engines.all().stream().filter(design -> !design.isOutside()).toList();
+
+    assertThatThrownBy(() -> ExperimentPlan.of(ExperimentFile.find("your-rocksdb", EXPERIMENTS), Map.of(), own))
+        .hasMessageContaining("unpack rumbench-external-engines-VERSION.tar.gz");
+    assertThatThrownBy(
+        () -> ExperimentPlan.of(ExperimentFile.find("tour", EXPERIMENTS), Map.of("engines", "sqlite"), own))
+        .hasMessageContaining("unpack rumbench-external-engines-VERSION.tar.gz");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"2, 0.5000", "0.13, 0.8700", "1, 0.0000", "20, 0.9500", "0.05, 0.9500"})
+  void compressionIsARatioOrItsReciprocal(double ratio, String compressibility) {
+    assertThat(WorkloadOptions.ofCompression(ratio)).containsValue(compressibility);
+  }
+}
