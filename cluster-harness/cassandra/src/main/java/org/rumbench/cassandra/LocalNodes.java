@@ -15,6 +15,7 @@ import org.rumbench.harness.UserException;
 import org.rumbench.harness.machine.Home;
 import org.rumbench.harness.machine.OutsideOptions;
 import org.rumbench.harness.plan.Configuration;
+import org.rumbench.storage.system.TemporaryDirectory;
 
 /// Nodes on 127.0.0.1, 127.0.0.2 and so on, each in a JVM of its own, which end with this process however it ends. One
 /// owner.
@@ -148,7 +149,7 @@ final class LocalNodes implements AutoCloseable {
     List<String> command =
         new ArrayList<>(List.of("/bin/sh", "-c", "trap '' INT; exec \"$@\"", "node", java().toString()));
     String heap = settings.text(CassandraSettings.HEAP) + "m";
-    command.addAll(List.of("-Xms" + heap, "-Xmx" + heap));
+    command.addAll(List.of("-Xms" + heap, "-Xmx" + heap, TemporaryDirectory.present().jvmFlag()));
     command.addAll(FLAGS);
     EXPORTS.forEach(each -> command.add("--add-exports=" + each + "=ALL-UNNAMED"));
     OPENS.forEach(each -> command.add("--add-opens=" + each + "=ALL-UNNAMED"));

@@ -10,6 +10,7 @@ import java.util.Properties;
 import org.rumbench.harness.TypedArguments;
 import org.rumbench.harness.UserException;
 import org.rumbench.storage.StorageException;
+import org.rumbench.storage.system.TemporaryDirectory;
 import site.ycsb.Client;
 
 /// The program behind `./rumbench ycsb`: opens the store, runs the stock client, and closes the store. The client's
@@ -36,7 +37,7 @@ public final class YcsbMain {
 
   private static void run(Properties properties) throws IOException {
     // A file, because the client prints its arguments, and properties may be credentials.
-    Path file = Files.createTempFile("rumbench-", ".properties");
+    Path file = TemporaryDirectory.present().newFile("rumbench-", ".properties");
     file.toFile().deleteOnExit();
     try (OutputStream out = Files.newOutputStream(file)) {
       properties.store(out, null);

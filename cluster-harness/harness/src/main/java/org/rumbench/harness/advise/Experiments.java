@@ -14,6 +14,7 @@ import org.rumbench.harness.plan.Engines;
 import org.rumbench.harness.plan.ExperimentFile;
 import org.rumbench.harness.plan.ExperimentPlan;
 import org.rumbench.harness.plan.MemoryBudget;
+import org.rumbench.storage.system.TemporaryDirectory;
 import org.rumbench.workload.system.WorkloadFiles;
 
 /// The experiment files of an advice: the scale model and the check differ only in size.
@@ -33,7 +34,7 @@ final class Experiments {
 
   /// The plan for these settings, which are read like `--set` arguments.
   static ExperimentPlan resolve(Map<String, String> settings) throws IOException {
-    Path file = Files.createTempFile("rumbench-advise", ".yaml");
+    Path file = TemporaryDirectory.present().newFile("rumbench-advise", ".yaml");
     try {
       return plan(Files.writeString(file, text("advise", "Which design?", DESIGNS, DEFAULTS)), settings);
     } finally {

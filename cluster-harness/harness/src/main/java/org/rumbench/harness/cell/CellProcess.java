@@ -25,6 +25,7 @@ import org.rumbench.harness.machine.OutsideOptions;
 import org.rumbench.harness.plan.Configuration;
 import org.rumbench.harness.plan.ExternalEngines;
 import org.rumbench.runtime.system.JvmFlags;
+import org.rumbench.storage.system.TemporaryDirectory;
 
 /// The JVM of one cell, as seen by its parent, which starts it, reads its output and stops it. One owner; [#stop] from
 /// any thread.
@@ -109,6 +110,7 @@ public final class CellProcess implements RunningCell {
     command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
     command.addAll(jvmFlags(settings));
     command.add("-Drumbench.home=" + Home.present().directory());
+    command.add(TemporaryDirectory.present().jvmFlag());
     command.addAll(crashFlags(data));
     // HotSpot's counters are in a mapped file otherwise, where a write during a safepoint can wait for the disk.
     // This is not among the recorded flags, since runs with different flags are not compared.

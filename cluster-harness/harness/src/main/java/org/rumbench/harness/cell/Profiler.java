@@ -12,6 +12,7 @@ import java.util.Optional;
 import one.profiler.AsyncProfiler;
 import org.jspecify.annotations.Nullable;
 import org.rumbench.harness.UserException;
+import org.rumbench.storage.system.TemporaryDirectory;
 
 /// Samples the CPU time of this process with async-profiler, native threads included. One owner per process.
 public final class Profiler {
@@ -46,7 +47,7 @@ public final class Profiler {
   /// out of the profiler's command, where `,` and `%` are syntax.
   public void start() {
     try {
-      chunk = Files.createTempFile("rumbench-", ".jfr");
+      chunk = TemporaryDirectory.present().newFile("rumbench-", ".jfr");
       chunk.toFile().deleteOnExit();
       sampler.execute(START + chunk);
     } catch (IOException e) {

@@ -19,6 +19,7 @@ import org.rumbench.harness.UserException;
 import org.rumbench.harness.plan.Engines;
 import org.rumbench.result.Directories;
 import org.rumbench.storage.fault.DiskImage;
+import org.rumbench.storage.system.TemporaryDirectory;
 import org.rumbench.testkit.Design;
 import org.rumbench.testkit.crash.CrashMatrix;
 import org.rumbench.testkit.crash.CrashReport;
@@ -130,7 +131,8 @@ final class CrashCommand implements Callable<Integer> {
           option + " needs a simulated disk, which " + engine + " cannot use; leave it out");
     }
     ConformanceRun run = new ConformanceRun(factory, set, spec.commandLine().getOut());
-    Path directory = keep == null ? Files.createTempDirectory("rumbench-") : Files.createDirectories(keep);
+    Path directory =
+        keep == null ? TemporaryDirectory.present().newDirectory("rumbench-") : Files.createDirectories(keep);
     try {
       return run.run(range, directory, "./rumbench crash --engine " + engine + setOptions());
     } finally {

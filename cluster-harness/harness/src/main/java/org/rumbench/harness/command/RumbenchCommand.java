@@ -3,6 +3,7 @@ package org.rumbench.harness.command;
 import java.io.PrintWriter;
 import java.util.stream.Stream;
 import org.rumbench.harness.UserException;
+import org.rumbench.storage.system.TemporaryDirectory;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 
@@ -118,6 +119,10 @@ public final class RumbenchCommand implements Runnable {
     if (failure instanceof UserException mistake) {
       err.println("rumbench: " + mistake.getMessage());
       return mistake.exitStatus();
+    }
+    if (failure instanceof TemporaryDirectory.UnusableException) {
+      err.println("rumbench: " + failure.getMessage());
+      return UserException.BAD_INPUT;
     }
     err.println("rumbench: " + failure);
     failure.printStackTrace(err);

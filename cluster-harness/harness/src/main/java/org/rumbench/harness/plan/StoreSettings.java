@@ -18,6 +18,7 @@ import org.rumbench.engine.EffectiveOptions;
 import org.rumbench.engine.EngineFactory;
 import org.rumbench.engine.EngineOptions;
 import org.rumbench.harness.UserException;
+import org.rumbench.storage.system.TemporaryDirectory;
 
 /// The one check of a store's settings, for `run`, `node` and `ycsb`, and what follows from them.
 public final class StoreSettings {
@@ -69,6 +70,9 @@ public final class StoreSettings {
     try {
       EngineOptions options = EngineOptions.of(design.options(), settings.under(prefix + "."));
       design.checkOptions(options);
+      if (!design.isOutside() && "zstd".equals(options.texts().get("compression"))) {
+        TemporaryDirectory.present().requireExecutable("zstd");
+      }
       if (StoreKeys.JITTER.isOn(settings) && !settings.target().isBare() && !design.isTestEngine()) {
         checkJitter(design, options, jitter(settings));
       }

@@ -24,6 +24,7 @@ import org.rumbench.cluster.net.system.TcpLoop;
 import org.rumbench.harness.UserException;
 import org.rumbench.harness.machine.Home;
 import org.rumbench.harness.machine.OutsideOptions;
+import org.rumbench.storage.system.TemporaryDirectory;
 import tools.jackson.core.JacksonException;
 
 /// One JVM that runs [NodeProcessMain], as its parent sees it. Any thread, but signals from one at a time.
@@ -67,6 +68,7 @@ final class NodeProcess {
     command.addAll(jvmFlags);
     command.addAll(List.of("-XX:+ExitOnOutOfMemoryError", "-XX:+PerfDisableSharedMem", "-Dstdout.encoding=UTF-8"));
     if (!isLaunched) {
+      command.add(TemporaryDirectory.present().jvmFlag());
       command.addAll(List.of("-Drumbench.home=" + Home.present().directory(), "-cp", System.getProperty("java.class.path"),
           NodeProcessMain.class.getName()));
     }

@@ -39,7 +39,8 @@ final class NodeSite {
     Path parent = !place.parent().isEmpty() ? Path.of(place.parent()).toAbsolutePath()
         : DirectReads.temporaryParent().filter(_ -> place.needsDirectIo()).orElse(Path.of(System.getProperty("java.io.tmpdir")));
     UserException.require(Files.isDirectory(parent) && Files.isWritable(parent),
-        parent + " is no directory that can be written; create it, or set " + NodeHosts.DIRECTORY);
+        parent + " is no directory that can be written; create it, or set " + NodeHosts.DIRECTORY
+            + (place.parent().isEmpty() ? " or that host's TMPDIR" : ""));
     Path own = parent.resolve(place.name());
     directory = place.isAgain() && Files.isDirectory(own) ? own : Files.createDirectory(own);
     Optional<String> obstacle = place.needsDirectIo() ? DirectReadStorage.obstacle(own) : Optional.empty();

@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
@@ -17,6 +16,7 @@ import org.rumbench.harness.UserException;
 import org.rumbench.harness.plan.Configuration;
 import org.rumbench.harness.plan.NodeHosts;
 import org.rumbench.result.Directories;
+import org.rumbench.storage.system.TemporaryDirectory;
 
 /// The TLS of a cell's nodes and client. It travels through the pipe only, and is never stored.
 ///
@@ -37,7 +37,7 @@ record RunCredentials(String directory, byte[] certificate, byte[] key) {
       return NONE;
     }
     try {
-      Path scratch = Files.createTempDirectory("rumbench-tls-");
+      Path scratch = TemporaryDirectory.present().newDirectory("rumbench-tls-");
       try {
         return generated(scratch.resolve("store"), addresses);
       } finally {

@@ -27,6 +27,7 @@ import org.rumbench.result.Directories;
 import org.rumbench.result.PendingRun;
 import org.rumbench.result.RunStore;
 import org.rumbench.storage.system.DirectReadStorage;
+import org.rumbench.storage.system.TemporaryDirectory;
 
 /// The two places that a run writes to: its unpublished run directory, and the directory for data files. One owner.
 final class RunDirectories implements AutoCloseable {
@@ -132,7 +133,7 @@ final class RunDirectories implements AutoCloseable {
     try {
       Path data;
       if (isTemporary) {
-        data = Files.createTempDirectory(temporaryParent(plan), "rumbench-data-");
+        data = new TemporaryDirectory(temporaryParent(plan)).newDirectory("rumbench-data-");
         made.add(data);
       } else {
         data = Path.of(text).toAbsolutePath().normalize();
@@ -152,6 +153,8 @@ final class RunDirectories implements AutoCloseable {
       Path first = plan.cells().stream().limit(1).flatMap(cell -> NodeDirectories.roots(cell.configuration()).stream())
           .findFirst().orElse(data);
       return new RunDirectories(pending, data, first, isTemporary, configuration.booleanOf("data.keep"), made);
+    } catch (TemporaryDirectory.UnusableException e) {
+      throw new UserException(e.getMessage() + ", or set data.dir");
     } catch (FileAlreadyExistsException e) {
       throw new UserException(origin + ": " + e.getFile() + " is a file, not a directory");
     } catch (IOException e) {

@@ -65,6 +65,16 @@ class LauncherTest {
   }
 
   @Test
+  void givesTmpdirToTheJvm() throws Exception {
+    String chosen = root.toString();
+    assertThat(started(root, Map.of("TMPDIR", chosen))).contains("-Djava.io.tmpdir=" + chosen + " ");
+    assertThat(started(root, Map.of("TMPDIR", chosen, "JAVA_TOOL_OPTIONS", "-Djava.io.tmpdir=other")))
+        .doesNotContain("tmpdir");
+    assertThat(started(root, Map.of("TMPDIR", chosen + "/absent"))).contains("does not exist; set TMPDIR")
+        .hasLineCount(1);
+  }
+
+  @Test
   void aCopyOfABuiltCheckoutRunsItsOwnClasses() throws Exception {
     Path copy = directory.toRealPath().resolve("copy");
     assertThat(new ProcessBuilder("cp", "-a", root.toString(), copy.toString()).start().waitFor()).isZero();

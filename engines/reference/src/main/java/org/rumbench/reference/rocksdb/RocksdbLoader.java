@@ -6,6 +6,7 @@ import org.rocksdb.RocksDB;
 import org.rumbench.reference.system.NativeLocale;
 import org.rumbench.reference.system.OwnFiles;
 import org.rumbench.storage.DeviceException;
+import org.rumbench.storage.system.TemporaryDirectory;
 
 /// Loads RocksDB's native library and removes its unpacked copy at once. RocksDB leaves that to the end of the JVM,
 /// which a killed or halted process never reaches.
@@ -18,6 +19,7 @@ final class RocksdbLoader {
     NativeLocale.reset();
     // With this variable, the user has chosen the directory.
     if (!isLoaded && System.getenv("ROCKSDB_SHAREDLIB_DIR") == null) {
+      TemporaryDirectory.present().requireExecutable("RocksDB");
       isLoaded = OwnFiles.temporarily(RocksdbLoader::loadIn);
     }
     RocksDB.loadLibrary();

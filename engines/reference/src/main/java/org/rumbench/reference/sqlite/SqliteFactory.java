@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.rumbench.engine.Capability;
+import org.rumbench.engine.EffectiveOptions;
 import org.rumbench.engine.EngineContext;
 import org.rumbench.engine.EngineFactory;
 import org.rumbench.engine.EngineOptions;
@@ -13,6 +14,7 @@ import org.rumbench.engine.OpenJob;
 import org.rumbench.engine.OptionSpec;
 import org.rumbench.reference.OutsideOpenJob;
 import org.rumbench.reference.ReplicaFactory;
+import org.rumbench.storage.system.TemporaryDirectory;
 
 /// The design `sqlite`.
 public final class SqliteFactory implements EngineFactory {
@@ -70,6 +72,15 @@ public final class SqliteFactory implements EngineFactory {
   @Override
   public void checkOptions(EngineOptions options) {
     var _ = SqliteOptions.of(options);
+  }
+
+  @Override
+  public EffectiveOptions effectiveOptions(EngineOptions options) {
+    // With this property, the user has chosen where the driver unpacks its library.
+    if (System.getProperty("org.sqlite.tmpdir") == null) {
+      TemporaryDirectory.present().requireExecutable("SQLite");
+    }
+    return new EffectiveOptions(options.texts(), List.of());
   }
 
   @Override

@@ -12,6 +12,7 @@ import java.util.Properties;
 import java.util.concurrent.TimeUnit;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
+import org.rumbench.storage.system.TemporaryDirectory;
 
 /// One request to a JVM that has a user's jar first on its class path. Failures are [IllegalArgumentException]s.
 public final class LibraryJvm {
@@ -44,7 +45,7 @@ public final class LibraryJvm {
     Process process = new ProcessBuilder(
         Path.of(System.getProperty("java.home"), "bin", "java").toString(), "--enable-native-access=ALL-UNNAMED",
         "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-XX:ErrorFile=" + files.file("crash"),
-        "-XX:-CreateCoredumpOnCrash",
+        "-XX:-CreateCoredumpOnCrash", TemporaryDirectory.present().jvmFlag(),
         "-D" + DIRECTORY + "=" + files.path(),
         "-cp", library.checked() + File.pathSeparator + System.getProperty("java.class.path"), main.getName())
         .redirectErrorStream(true).redirectOutput(new File(files.file("output"))).start();

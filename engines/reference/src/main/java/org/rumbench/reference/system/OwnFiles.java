@@ -14,6 +14,7 @@ import java.util.function.ToLongBiFunction;
 import org.rumbench.storage.DeviceException;
 import org.rumbench.storage.LedgerSnapshot.Lengths;
 import org.rumbench.storage.LedgerSnapshot.Space;
+import org.rumbench.storage.system.TemporaryDirectory;
 
 /// The directory that an external engine has to itself. Any thread.
 ///
@@ -42,7 +43,7 @@ public record OwnFiles(String path) {
   /// Applies `use` to an empty temporary directory, and then removes that and the files in it.
   public static <T> T temporarily(Function<OwnFiles, T> use) {
     try {
-      Path path = Files.createTempDirectory("rumbench-");
+      Path path = TemporaryDirectory.present().newDirectory("rumbench-");
       try {
         return use.apply(new OwnFiles(path.toString()));
       } finally {

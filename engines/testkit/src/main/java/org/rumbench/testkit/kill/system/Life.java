@@ -16,6 +16,7 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import org.rumbench.engine.Durability;
+import org.rumbench.storage.system.TemporaryDirectory;
 import org.rumbench.testkit.Violation;
 
 /// One process from its start to its end by SIGKILL, listened to and killed from outside. Used once, by one thread.
@@ -59,6 +60,7 @@ final class Life {
     command.addAll(FLAGS);
     command.add("-XX:ErrorFile=" + order.directory().resolveSibling("crash-%p.log"));
     command.add("-XX:-CreateCoredumpOnCrash");
+    command.add(TemporaryDirectory.present().jvmFlag());
     // What the libraries need of a JVM, as this one has it.
     ManagementFactory.getRuntimeMXBean().getInputArguments().stream()
         .filter(flag -> flag.startsWith("--"))
