@@ -136,7 +136,9 @@ final class CassandraTarget implements OutsideTarget {
 
   static String tableOptions(Strategy strategy, Configuration settings) {
     return "compaction = " + CassandraSettings.compaction(strategy, settings) + " AND compression = {'enabled': 'false'} AND read_repair = '"
-        + (settings.text("cluster.readRepair").equals("off") ? "NONE" : "BLOCKING") + "'";
+        + (settings.text("cluster.readRepair").equals("off") ? "NONE" : "BLOCKING")
+        // The record names the read policy ask-r; by default, Cassandra retries at p99.
+        + "' AND speculative_retry = 'NONE'";
   }
 
   private static void createKeyspace(

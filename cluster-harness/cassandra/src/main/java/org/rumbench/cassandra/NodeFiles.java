@@ -25,6 +25,8 @@ record NodeFiles(Path directory, String address, int storagePort, int cqlPort) {
         "cluster_name: rumbench",
         "partitioner: org.apache.cassandra.dht.Murmur3Partitioner",
         "endpoint_snitch: SimpleSnitch",
+        // As under the read policy ask-r, which does not avoid slow replicas.
+        "dynamic_snitch: false",
         "seed_provider:",
         "  - class_name: org.apache.cassandra.locator.SimpleSeedProvider",
         "    parameters:",

@@ -26,7 +26,8 @@ final class NodeFilesTest {
         "listen_address: 127.0.0.2", "rpc_address: 127.0.0.2", "storage_port: 7001", "native_transport_port: 9043",
         "      - seeds: '127.0.0.1:7001'", "data_file_directories: ['" + quoted + "/data']",
         "commitlog_directory: '" + quoted + "/commitlog'", "hints_directory: '" + quoted + "/hints'",
-        "commitlog_sync: periodic", "write_request_timeout: 1500ms", "hinted_handoff_enabled: false");
+        "commitlog_sync: periodic", "write_request_timeout: 1500ms", "hinted_handoff_enabled: false",
+        "dynamic_snitch: false");
     assertThat(Files.readString(files.logbackFile())).contains("it's &amp; mine/node.log</file>").contains("%msg%n");
   }
 

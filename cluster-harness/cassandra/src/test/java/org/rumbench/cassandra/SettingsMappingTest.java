@@ -137,7 +137,7 @@ final class SettingsMappingTest {
     assertThat(Strategy.of("bitcask")).isEmpty();
     assertThat(CassandraTarget.tableOptions(Strategy.LEVELED, settings(Map.of("cluster.readRepair", "off"))))
         .isEqualTo("compaction = {'class': 'LeveledCompactionStrategy'} AND compression = {'enabled': 'false'} "
-            + "AND read_repair = 'NONE'");
+            + "AND read_repair = 'NONE' AND speculative_retry = 'NONE'");
   }
 
   @Test

@@ -114,7 +114,7 @@ public final class Metric {
       cell -> write(cell, cell.comparable(Layer.ENGINE)));
   /// What synced writes cost storage, by the kernel's count.
   public static final Metric STORAGE_WRITE = core("storage-write",
-      "Write amplification, storage, synced writes", "×", LOWER, COUNT, SyncedWrites::perClientByte);
+      "Write amplification, storage, synced writes, upper bound", "×", LOWER, COUNT, SyncedWrites::perClientByte);
   /// Write amplification of the engines while loading, background work until settled included.
   public static final Metric ENGINE_WRITE_LOAD = core("engine-write-load",
       "Write amplification, engine, loading", "×", LOWER, COUNT,

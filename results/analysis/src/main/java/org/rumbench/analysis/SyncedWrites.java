@@ -13,7 +13,8 @@ import org.rumbench.result.WriteAmplification;
 public final class SyncedWrites {
   private SyncedWrites() {}
 
-  /// Bytes that the kernel sent towards storage per byte of client writes that the engines accepted, over the warm-up;
+  /// An upper bound, because the kernel counts a whole folio for each that is dirtied:
+  /// bytes that the kernel sent towards storage per byte of client writes that the engines accepted, over the warm-up;
   /// empty without one, where writes are not synced, where the engine writes whole pages itself
   /// (storage=direct), and where the system does not say.
   public static OptionalDouble perClientByte(Cell cell) {

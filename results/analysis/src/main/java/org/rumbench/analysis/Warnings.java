@@ -73,7 +73,7 @@ public final class Warnings {
       case EMPTY_STORE -> "Measured on a nearly empty store";
       case MISSED_WRITES -> "Missed writes, so less work was done";
       case COPIES_DIFFER -> "Replicas differed at the end";
-      case UNCOUNTED_WRITES -> "Too low, the engine did not count all that it wrote";
+      case UNCOUNTED_WRITES -> "May be too low, the engine counted less than the kernel saw";
       case CACHED_READS -> "Cached, reads did not reach the device";
       case PARTIAL -> "Interrupted";
       case FAILED -> "Failed";

@@ -70,7 +70,7 @@ final class UncountedWrites {
     return kernelBytes <= MAX_RATIO * countedBytes + SLACK_BYTES
         ? Optional.empty()
         : Optional.of(new Mark(MarkKind.UNCOUNTED_WRITES, String.format(Locale.ROOT,
-            "the engine counted %,d written bytes and the kernel %,d, so its write amplification is too low",
+            "the engine counted %,d written bytes and the kernel %,d, so its write amplification may be too low",
             countedBytes, kernelBytes)));
   }
 }

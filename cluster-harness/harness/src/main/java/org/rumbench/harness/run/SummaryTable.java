@@ -53,7 +53,7 @@ public final class SummaryTable {
       new Column("replica scan p99", Metric.REPLICA_SCAN_P99, ""));
   private static final List<Column> COST = List.of(
       new Column("write amp", Metric.ENGINE_WRITE, "bytes written per byte that an engine accepted"),
-      new Column("device", Metric.STORAGE_WRITE, "the same by the kernel's count, where an fsync costs a whole page"),
+      new Column("device", Metric.STORAGE_WRITE, "upper bound by the kernel's count, where an fsync costs whole pages"),
       new Column("cluster", Metric.CLUSTER_WRITE, "all replicas, per client byte"),
       new Column("without WAL", Metric.TABLE_WRITE, "flushes and compactions only, not comparable with write amp"),
       new Column("read amp", Metric.FILE_READS, "file reads per get"),

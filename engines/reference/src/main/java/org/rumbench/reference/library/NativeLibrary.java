@@ -65,8 +65,7 @@ final class NativeLibrary {
     try {
       symbols = SymbolLookup.libraryLookup(file.checked(), Arena.global());
     } catch (IllegalArgumentException e) {
-      throw new IllegalArgumentException(name + " cannot be loaded; it must be a shared library for this machine, and "
-          + "ldd must find all that it needs", e);
+      throw new IllegalArgumentException(name + " cannot be loaded; " + loadAdvice(file), e);
     }
     int abi = call(required("abi", 0));
     if (abi != ABI) {
@@ -91,6 +90,22 @@ final class NativeLibrary {
     counters = optional("counters", 2);
     MethodHandle inline = optional("has_inline_io", 0);
     hasInlineIo = inline != null && call(inline) != 0;
+  }
+
+  /// Only `System.load` passes on the reason that the loader gives.
+  private static String loadAdvice(UserFile file) {
+    try {
+      System.load(file.checked().toString());
+    } catch (UnsatisfiedLinkError e) {
+      if (String.valueOf(e.getMessage()).contains("static TLS")) {
+        return "its static TLS block is too large for a running process, as jemalloc's is by default; build jemalloc "
+            + "with --disable-initial-exec-tls, or set GLIBC_TUNABLES=glibc.rtld.optional_static_tls=65536";
+      }
+      if (String.valueOf(e.getMessage()).contains("failed to map segment")) {
+        return "its file system may be mounted noexec; move it to another";
+      }
+    }
+    return "it must be a shared library for this machine, and ldd must find all that it needs";
   }
 
   List<Feature> features() {
