@@ -77,6 +77,7 @@ public final class EqualTerms {
   static List<String> notices(ExperimentFile experiment, List<EngineFactory> factories, List<PlannedPoint> points) {
     Set<String> notices = new LinkedHashSet<>();
     Map<String, Set<String>> designsByNotice = new LinkedHashMap<>();
+    boolean areAllValuesRandom = points.stream().noneMatch(IdleMechanisms::hasCompressibleValues);
     for (EngineFactory design : factories) {
       List<PlannedPoint> own = points.stream()
           .filter(point -> point.designs().contains(design.name()) && !point.configuration().target().isExternal()).toList();
@@ -89,7 +90,7 @@ public final class EqualTerms {
       own.forEach(point -> addUnset(experiment, design, point, notices));
       own.stream().map(PlannedPoint::configuration)
           .flatMap(settings -> Stream.concat(StoreSettings.effectiveOptions(design, settings).notices().stream(),
-              IdleMechanisms.notices(design, settings).stream()))
+              IdleMechanisms.notices(design, settings, areAllValuesRandom).stream()))
           .forEach(notice -> designsByNotice.computeIfAbsent(notice, _ -> new LinkedHashSet<>()).add(design.name()));
     }
     designsByNotice.forEach((notice, designs) -> notices.add(String.join(", ", designs) + ": " + notice));

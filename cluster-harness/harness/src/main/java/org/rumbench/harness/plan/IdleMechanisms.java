@@ -16,12 +16,12 @@ final class IdleMechanisms {
 
   private IdleMechanisms() {}
 
-  /// One clause each, about the design.
-  static List<String> notices(EngineFactory design, Configuration settings) {
+  /// One clause each, about the design. Random values are intended if other points have compressible ones.
+  static List<String> notices(EngineFactory design, Configuration settings, boolean areAllValuesRandom) {
     EffectiveOptions effective = StoreSettings.effectiveOptions(design, settings);
     WorkloadSpec spec = ExperimentPlan.workload(settings);
     List<String> notices = new ArrayList<>();
-    if (effective.compresses() && spec.shape().compressibility() == 0) {
+    if (effective.compresses() && areAllValuesRandom) {
       notices.add("compresses, but the values are random bytes; give their ratio, such as --compression 2");
     }
     long valueBytes = spec.shape().greatestBytes();
@@ -36,10 +36,14 @@ final class IdleMechanisms {
     return notices;
   }
 
+  static boolean hasCompressibleValues(PlannedPoint point) {
+    return point.configuration().doubleOf("workload.valueCompressibility") > 0;
+  }
+
   /// Says so if compressible values meet no design that compresses.
   static List<String> ofRun(List<EngineFactory> factories, List<PlannedPoint> points) {
     List<PlannedPoint> compressible = points.stream().filter(point -> !point.configuration().target().isExternal())
-        .filter(point -> ExperimentPlan.workload(point.configuration()).shape().compressibility() > 0).toList();
+        .filter(IdleMechanisms::hasCompressibleValues).toList();
     boolean isCompressed = compressible.stream().anyMatch(point -> factories.stream()
         .filter(design -> point.designs().contains(design.name()))
         .anyMatch(design -> StoreSettings.effectiveOptions(design, point.configuration()).compresses()));
