@@ -51,7 +51,7 @@ const button = (text, action) => {
 };
 const screen = document.getElementById("screen")?.content.querySelector("svg");
 if (screen) {
-  document.querySelector("#answer details.data").before(button("Save this screen as a picture", () => {
+  document.querySelector("#answer .conditions").before(button("Save this screen as a picture", () => {
     const image = new Image();
     image.onload = () => {
       const canvas = document.createElement("canvas");

@@ -108,11 +108,6 @@ record AnswerCards(SequencedMap<Metric, AnswerPicture.Card> cards, List<Figures.
     return new AnswerCards(cards, List.of(), table);
   }
 
-  boolean hasFloor() {
-    return cards.values().stream().anyMatch(card -> card instanceof BarCard each
-        && each.bars().stream().anyMatch(bar -> bar.style().startsWith(View.FLOOR)));
-  }
-
   /// A bar per design, or for a single design per point.
   private static AnswerCards bars(View view, Leaders leaders, List<Metric> metrics) {
     Table table = new Table("Median of the repeats", List.of("design", "metric", "median", "warnings"));

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.rumbench.analysis.Headlines;
 import org.rumbench.analysis.Metric;
@@ -18,56 +19,73 @@ import org.rumbench.report.draw.Page;
 import org.rumbench.report.draw.Svg;
 import org.rumbench.report.draw.Text;
 
-/// The first screen: the answer in a sentence, its warnings and its chart. The whole screen is also one
-/// drawing, to be saved and passed on.
+/// The first screen: the answer, its warnings and its table, and the chart of a sweep or a study. The whole screen is
+/// also one drawing, to be saved and passed on.
 final class AnswerSection {
   /// Name of the drawing of the whole screen.
   static final String SCREEN = "first screen";
   private static final double WIDTH = 1148;
   private static final double MARGIN = 24;
-  private static final double GAP = 14;
   private static final int OVERVIEW_CARDS = 4;
+  /// A longer table is folded, below the chart.
+  private static final int MAX_OPEN_ROWS = 13;
 
   private record Line(String style, String text, double height) {}
 
   private AnswerSection() {}
 
-  /// The answer, and a section with the headline metrics that it leaves out. `heading` is what ran, a line each.
+  /// The answer, and folded sections with its pairs and with a chart of each headline metric. `heading` is what ran, a
+  /// line each.
   static String html(View view, RunAnswer answer, List<String> heading) {
     if (view.summaries().isEmpty()) {
       return Page.paragraph("answer", "Nothing was measured.");
     }
     RunFinding finding = new RunFinding(view.run());
-    AnswerCards cards = AnswerCards.of(view, finding.leaders(), answer.metrics(), answer.comparison());
-    String figure = figure(view, answer, cards);
-    List<String> notes = new ArrayList<>(finding.conditions());
-    if (!cards.cards().isEmpty()) {
-      notes.add("Lower is better unless stated, and each card has its own scale; * and hollow bars have a warning."
-          + (cards.hasFloor() ? " The floor is the harness's own overhead, with an engine that stores nothing." : ""));
-    }
-    finding.advice().filter(_ -> answer.study() == null && answer.metrics().stream().anyMatch(Metric::isTimed)).ifPresent(notes::add);
+    boolean hasChart = view.points().size() > 1 || answer.chart() != null;
+    List<Metric> charted = hasChart ? answer.metrics() : List.of();
+    List<Metric> rest = Stream.concat(answer.metrics().stream(), Headlines.of(view.run()).stream()).distinct()
+        .filter(metric -> !charted.contains(metric)).toList();
+    AnswerCards cards = AnswerCards.of(view, finding.leaders(), charted, answer.comparison());
+    AnswerCards others = AnswerCards.of(view, finding.leaders(), rest, answer.comparison());
     Optional<RatioCards> ratios = RatioCards.of(new PairedFinding(view.run(), answer.metrics()));
+
+    String chart = figure(view, answer, cards);
+    BarTable table = new BarTable(view, answer.table());
+    boolean isTableFirst = !table.isEmpty()
+        && (chart.isEmpty() || (answer.chart() == null && answer.table().rows().size() <= MAX_OPEN_ROWS));
     String template = "";
-    if (!figure.isEmpty()) {
-      Chart chart = answer.chart() == null ? width -> Legend.above(picture(cards).draw(width), cards.legend()) : view.figures().last();
-      Chart screen = width -> screen(view, heading, answer.sentence(),
-          Stream.of(answer.details(), WarningLine.text(answer.warnings()), String.join(" ", notes)).toList(),
-          below(ratios, chart.draw(width - 2 * MARGIN)));
-      view.figures().keep(SCREEN, WIDTH, List.of(), screen);
-      template = "<template id=\"screen\">" + screen.draw(WIDTH).file() + "</template>\n";
+    if (isTableFirst) {
+      template = keepScreen(view, heading, answer, table::draw, table.legend());
+    } else if (!chart.isEmpty()) {
+      template = keepScreen(view, heading, answer, answer.chart() == null
+          ? width -> Legend.above(picture(cards).draw(width), cards.legend())
+          : view.figures().last(), String.join(" ", finding.conditions()));
     }
-    AnswerCards others = AnswerCards.of(view, finding.leaders(),
-        Headlines.of(view.run()).stream().filter(metric -> !answer.metrics().contains(metric)).toList(), answer.comparison());
     Stream.of(cards, others).forEach(each -> each.cards().forEach((metric, card) -> view.figures().keep(
         "card " + metric.key(), WarningLegend.append(each.legend(), view.summaries(), List.of(metric)), card)));
     ratios.ifPresent(each -> each.picture().cards()
         .forEach(card -> view.figures().keep(card.title(), List.of(), card)));
+
+    String conditions = Stream.concat(finding.conditions().stream(), finding.advice().stream())
+        .map(each -> Page.paragraph("note", each)).collect(Collectors.joining());
     return "<section id=\"answer\">\n" + text(answer)
-        + ratios.map(each -> view.figures().plain(List.of(), each.picture()::draw, each.table())).orElse("")
-        + figure + Page.paragraph("note", String.join(" ", notes)) + template
-        + "</section>\n" + Page.section("metrics", "Other metrics", answer.chart() == null && answer.study() == null,
-            WarningLine.html(new RunFinding(view.run(), List.copyOf(others.cards().keySet())).warnings())
-                + figure(view, others));
+        + (isTableFirst ? table.html() + chart : chart + Page.folded("Table", table.html()))
+        + "<details class=\"data conditions\"><summary>Conditions</summary>\n" + conditions + "</details>\n"
+        + template + "</section>\n"
+        + Page.section("pairs", "Pairs", false,
+            ratios.map(each -> view.figures().plain(List.of(), each.picture()::draw, each.table())).orElse(""))
+        + Page.section("metrics", "Charts by metric", false, others.cards().isEmpty() ? ""
+            : WarningLine.html(new RunFinding(view.run(), rest).warnings()) + figure(view, others)
+                + Page.paragraph("note", "Lower is better unless stated, and each card has its own scale; * and "
+                    + "hollow bars have a warning."));
+  }
+
+  /// Registers the drawing of the whole screen for export, and returns it as a template for the page's script.
+  private static String keepScreen(View view, List<String> heading, RunAnswer answer, Chart chart, String note) {
+    List<String> notes = List.of(answer.details(), WarningLine.text(answer.warnings()), note);
+    Chart screen = width -> screen(view, heading, answer.sentence(), notes, chart.draw(width - 2 * MARGIN));
+    view.figures().keep(SCREEN, WIDTH, List.of(), screen);
+    return "<template id=\"screen\">" + screen.draw(WIDTH).file() + "</template>\n";
   }
 
   /// The answer for a list of runs, with a row of cards at most.
@@ -96,14 +114,6 @@ final class AnswerSection {
 
   private static AnswerPicture picture(AnswerCards cards) {
     return new AnswerPicture("Headline metrics of each design", List.copyOf(cards.cards().values()));
-  }
-
-  /// The chart below the ratios, if there are any.
-  private static Svg below(Optional<RatioCards> ratios, Svg chart) {
-    return ratios.map(each -> each.picture().draw(chart.width()))
-        .map(top -> new Svg(chart.width(), top.height() + GAP + chart.height(), chart.label())
-            .with(0, 0, top).with(0, top.height() + GAP, chart))
-        .orElse(chart);
   }
 
   private static Svg screen(View view, List<String> heading, String lead, List<String> notes, Svg picture) {

@@ -59,7 +59,7 @@ class FirstScreenTest {
   }
 
   @Test
-  void withoutTimingsTheBytesByPurposeFollowTheCards() throws IOException {
+  void withoutTimingsTheBytesByPurposeFollowTheAnswer() throws IOException {
     StoredRun stored = run("");
     RunRecord run = stored.record();
     Experiment tour = new Experiment("tour", "", "", run.experiment().designs(), List.of(), 1, null, null,
@@ -68,7 +68,7 @@ class FirstScreenTest {
         new RunRecord(1, "tour", run.provenance(), tour, run.floor(), run.cells(), ""), stored.timeline(), Map.of());
 
     assertThat(Pattern.compile("<section id=\"([a-z]+)").matcher(page).results().map(found -> found.group(1)))
-        .startsWith("answer", "amplification").doesNotContain("latency", "time", "floor");
+        .startsWith("answer", "metrics", "amplification").doesNotContain("latency", "time", "floor");
     assertThat(page).doesNotContain("Throughput and latency. Median", "Throughput over");
   }
 }

@@ -16,14 +16,14 @@ import org.rumbench.result.TurnFixture;
 
 final class RatioCardsTest {
   @Test
-  void theFirstScreenShowsTheRatiosOfTurns(@TempDir Path root) throws IOException {
+  void theSectionOfPairsShowsTheRatiosOfTurns(@TempDir Path root) throws IOException {
     StoredRun stored = RunFixture.write(new RunStore(root),
         new RunFixture.Plan("versions", 7, List.of("leveled"), "version", List.of("<old>", "new"), 1, 4, 300, "", ""));
     RunRecord run = TurnFixture.inTurns(stored.record(), cell -> cell.sweep().containsValue("new") ? 2 : 1);
 
     String page = ReportPage.render(run, stored.timeline(), Map.of());
 
-    assertThat(page.substring(page.indexOf("<section id=\"answer\">"), page.indexOf("</section>")))
+    assertThat(page.split("<section id=\"pairs\">", 2)[1].split("</section>", 2)[0])
         .contains("leveled: new / &lt;old&gt;", "class=\"ratio decided\"")
         .containsPattern("2\\.00\\*? \\(1\\.\\d\\d–2\\.\\d\\d\\)")
         .doesNotContain("<old>", "NaN");

@@ -110,14 +110,12 @@ final class ReportPageTest {
   @Test
   void answersOnTheFirstScreen() {
     String screen = quickstart.split("<template", 2)[0];
-    assertThat(screen).containsPattern(
-        "In this run bitcask.* wrote the least, .*tiered [0-9.]+ and leveled 3\\.\\d times")
+    assertThat(screen).containsPattern("Write amplification is lowe[a-z]+ for bitcask[^:]*: [0-9.]+")
         .contains("For a ranking: rumbench run quickstart --set run.repeats=7")
         .contains("Overloaded, the offered rate was not sustained: latency of tiered.");
-    for (String title : List.of("Throughput", "Read latency p99", "Update latency p99", "Write amplification",
-        "Read amplification", "Final space amplification", "Peak space amplification", "Peak memory",
-        "Memory per key")) {
-      assertThat(screen).contains(">" + title + "</text>");
+    for (String column : List.of("update p99", "read p99", "throughput", "write amp", "read amp", "final space",
+        "memory/key")) {
+      assertThat(screen).contains(">" + column + "<small>");
     }
     assertThat(sweep.split("<template", 2)[0]).as("a sweep answers with what it asks for")
         .contains(">Final space amplification</text>").doesNotContain(">Write amplification</text>");
@@ -136,7 +134,7 @@ final class ReportPageTest {
     double after = record.cells().stream().filter(cell -> cell.sweep().containsValue("merging")).findFirst()
         .map(Metric.ENGINE_SPACE::of).orElseThrow().orElseThrow();
     assertThat(screen).contains(">blind</text>").contains(">merging, × of the bar above</text>")
-        .contains(">" + Text.number(after / before) + " ×</text>").contains("In this run ");
+        .contains(">" + Text.number(after / before) + " ×</text>").contains("With merging instead of blind, ");
     assertThat(page).contains("the engine that stores nothing, at version.mode = blind");
   }
 
@@ -145,7 +143,7 @@ final class ReportPageTest {
   void namesLeadersOnceRepeatsCarryThem(@TempDir Path root) throws IOException {
     String page = ReportPage.render(RunFixture.write(new RunStore(root),
         new RunFixture.Plan("ranked", 7, DESIGNS, "", List.of(), 8, 4, 200, "", "")));
-    assertThat(page).containsPattern("<p class=\"note\">[^<]+ is best in ").doesNotContain("Too uncertain");
+    assertThat(page).contains("<td><b>").doesNotContain("For a ranking");
   }
 
   @Test
@@ -156,8 +154,8 @@ final class ReportPageTest {
         .map(cell -> cell.withMarks(List.of(new Mark(MarkKind.PROFILED, "see it")))).toList();
     String page = ReportPage.render(
         new RunRecord(1, run.id(), run.provenance(), run.experiment(), run.floor(), cells, ""), List.of(), Map.of());
-    assertThat(page).contains("A profiler slowed these runs down").doesNotContain("In this run ").doesNotContain("For a ranking")
-        .doesNotContain("class=\"value first");
+    assertThat(page).contains("A profiler slowed these runs down").doesNotContain("<td><b>")
+        .doesNotContain("For a ranking").doesNotContain("class=\"value first");
   }
 
   @Test
@@ -182,7 +180,7 @@ final class ReportPageTest {
     String page = ReportPage.render(
         new RunRecord(1, run.id(), run.provenance(), run.experiment(), run.floor(), cells, ""), List.of(), Map.of());
     assertThat(page).contains("the part of one of several drivers").contains("2 of 4").contains("&lt;load-2&gt;")
-        .doesNotContain("In this run ").doesNotContain("class=\"value first");
+        .doesNotContain("<td><b>").doesNotContain("class=\"value first");
   }
 
   /// Each drawing is a file that any program opens: whole XML, its colours written out, nothing from elsewhere.
@@ -333,7 +331,7 @@ final class ReportPageTest {
   @Test
   void claimsNoMoreThanTheRepeatsCarry() {
     assertThat(sweep).contains("range of 5 repeats").doesNotContain("% interval");
-    assertThat(quickstart).contains("Too uncertain to rank: one repeat")
+    assertThat(quickstart).contains("No difference is decided in update latency p99")
         .doesNotContain("Pairwise comparison").contains("<small>1 repeat</small>")
         .contains("<td class=\"grey\">–<small>overloaded</small>");
   }

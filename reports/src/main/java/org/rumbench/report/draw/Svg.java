@@ -81,7 +81,7 @@ public final class Svg {
     return this;
   }
 
-  Svg line(String style, double x1, double y1, double x2, double y2) {
+  public Svg line(String style, double x1, double y1, double x2, double y2) {
     text.append("<line class=\"").append(style).append("\" x1=\"").append(Text.coordinate(x1)).append("\" y1=\"")
         .append(Text.coordinate(y1)).append("\" x2=\"").append(Text.coordinate(x2)).append("\" y2=\"")
         .append(Text.coordinate(y2)).append("\"/>\n");

@@ -117,7 +117,7 @@ public final class Text {
   }
 
   /// The text as far as there is room for it.
-  static String fitted(String text, double room) {
+  public static String fitted(String text, double room) {
     if (width(text) <= room) {
       return text;
     }

@@ -1,214 +1,248 @@
 package org.rumbench.analysis;
 
+import static org.rumbench.analysis.RunFinding.list;
+import static org.rumbench.analysis.RunFinding.value;
+
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.DoubleSummaryStatistics;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.stream.Collectors;
-import org.rumbench.result.Direction;
+import java.util.stream.Stream;
+import org.rumbench.analysis.PairVerdict.Outcome;
 import org.rumbench.result.RunRecord;
 
-/// States how a few metrics compare in a run, as measured: between designs, with baselines or along a sweep.
+/// The sentences of the first screen: one for each metric with a decided pair, and one for the undecided metrics. Each
+/// template puts [PairVerdict]s into words, and has no rule of its own.
 final class AnswerSentence {
-  private static final int MAX_NAMED_POINTS = 3;
+  private static final int MAX_SENTENCES = 3;
+  /// More names or values than this are counted, or given as a range.
+  private static final int MAX_LISTED = 3;
 
-  private final RunRecord run;
-  private final RunFinding finding;
-  private final List<CellSummary> summaries;
+  private final RunAnswer.Kind kind;
+  private final Rivals rivals;
 
-  AnswerSentence(RunRecord run, RunFinding finding) {
-    this.run = run;
-    this.finding = finding;
-    this.summaries = CellSummary.of(run);
+  AnswerSentence(RunRecord run, RunAnswer.Kind kind) {
+    this.kind = kind;
+    this.rivals = new Rivals(run, kind);
   }
 
-  /// Empty if nothing was measured. Designs are compared only in the metrics and at the points without a warning, if there are any.
-  String of(List<Metric> metrics, RunAnswer.Kind kind) {
-    boolean isOfOneDesign = summaries.stream().map(CellSummary::design).distinct().count() == 1;
-    List<Metric> sound = metrics.stream().filter(metric -> !isOfLoss(metric) && switch (kind) {
-      case DESIGNS -> points(metric).stream().anyMatch(point -> point.size() > 1 && isSound(point, metric));
-      case BASELINE -> hasSoundPair(metric);
-      case SWEEP -> false;
-    }).toList();
-    List<Metric> quoted = metrics.stream().filter(metric -> sound.isEmpty() || sound.contains(metric) || isOfLoss(metric)).toList();
-    List<String> clauses = quoted.stream().flatMap(metric -> (switch (kind) {
-      case DESIGNS -> bestByPoint(metric);
-      case BASELINE -> againstBaselines(metric);
-      case SWEEP -> isOfOneDesign ? extremes(metric) : firstToLast(metric).or(() -> everyPoint(metric));
-    }).or(() -> finding.range(metric)).stream()).toList();
-    String text = String.join("; ", clauses);
-    List<String> designs = summaries.stream().map(CellSummary::design).distinct().toList();
-    boolean namesDesigns = kind == RunAnswer.Kind.DESIGNS && designs.size() <= RunFinding.MAX_NAMED
-        && !designs.stream().allMatch(text::contains);
-    return text.isEmpty() ? "" : "In this run " + (namesDesigns ? "of " + RunFinding.list(designs) + ", " : "") + text
-        + ".";
-  }
-
-  /// The summaries with a value, by point.
-  private List<List<CellSummary>> points(Metric metric) {
-    return List.copyOf(summaries.stream().filter(each -> each.values(metric).length > 0)
-        .collect(Collectors.groupingBy(CellSummary::sweep, LinkedHashMap::new, Collectors.toList())).values());
-  }
-
-  /// Lost writes and the like are quoted whatever else went wrong.
-  private static boolean isOfLoss(Metric metric) {
-    return metric.spec().direction() == Direction.ZERO;
-  }
-
-  private static boolean isSound(List<CellSummary> some, Metric metric) {
-    return isOfLoss(metric) || isFreeOfDoubt(some, metric);
-  }
-
-  private static boolean isFreeOfDoubt(List<CellSummary> some, Metric metric) {
-    return some.stream().allMatch(each -> each.doubts(metric).isEmpty());
-  }
-
-  /// A design and its baseline at each point where both have a value.
-  private List<List<CellSummary>> pairs(String design, String baseline, Metric metric) {
-    return points(metric).stream().filter(point -> Double.isFinite(valueOf(point, design, metric) / valueOf(point, baseline, metric)))
-        .map(point -> point.stream().filter(each -> each.design().equals(design) || each.design().equals(baseline)).toList()).toList();
-  }
-
-  private boolean hasSoundPair(Metric metric) {
-    return RunAnswer.baselines(run).entrySet().stream().flatMap(each -> pairs(each.getKey(), each.getValue(), metric).stream())
-        .anyMatch(pair -> isSound(pair, metric));
-  }
-
-  /// Designs within 5 % of the best count as best too.
-  private Optional<String> bestByPoint(Metric metric) {
-    List<List<CellSummary>> points = points(metric).stream().filter(point -> point.size() > 1).toList();
-    List<List<CellSummary>> sound = points.stream().filter(point -> isSound(point, metric)).toList();
-    List<List<CellSummary>> quoted = sound.isEmpty() ? points : sound;
-    Map<String, List<String>> byBest = new LinkedHashMap<>();
-    for (List<CellSummary> point : quoted) {
-      DoubleSummaryStatistics all = point.stream().mapToDouble(each -> value(each, metric)).summaryStatistics();
-      double best = metric.isMoreBetter() ? all.getMax() : all.getMin();
-      List<String> names = point.stream().filter(each -> Math.abs(value(each, metric) - best) <= FigureChange.LEAST * best)
-          .map(CellSummary::design).toList();
-      String verdict = names.size() == point.size()
-          ? "about equal for all designs"
-          : (metric.isMoreBetter() ? "highest for " : "lowest for ") + RunFinding.list(names);
-      byBest.computeIfAbsent(verdict, _ -> new ArrayList<>()).add(point.getFirst().pointName());
-    }
-    List<String> parts = new ArrayList<>();
-    byBest.entrySet().stream().sorted(Comparator.comparingInt(each -> -each.getValue().size())).forEachOrdered(each -> {
-      boolean isRepeated = !parts.isEmpty() && !parts.getLast().startsWith("about");
-      parts.add((isRepeated ? each.getKey().replaceFirst("^\\w+est ", "") : each.getKey())
-          + (each.getValue().size() == points.size() ? " " + everywhere(points)
-              : " with " + RunFinding.list(each.getValue())));
-    });
-    return points.size() < 2 ? Optional.empty() : Optional.of(noun(metric) + " was " + String.join(", ", parts)
-        + (isNumber(quoted.getLast())
-            ? " (" + text(quoted.getLast(), metric) + " with " + quoted.getLast().getFirst().pointName() + ")"
-            : ""));
-  }
-
-  private static String everywhere(List<List<CellSummary>> points) {
-    return points.size() > MAX_NAMED_POINTS
-        ? "at every point"
-        : "with " + RunFinding.list(points.stream().map(point -> point.getFirst().pointName()).toList());
-  }
-
-  private Optional<String> againstBaselines(Metric metric) {
-    List<String> parts = new ArrayList<>();
-    boolean hasSoundPair = hasSoundPair(metric);
-    RunAnswer.baselines(run).forEach((design, baseline) -> {
-      List<List<CellSummary>> all = pairs(design, baseline, metric);
-      List<List<CellSummary>> quoted = all.stream().filter(pair -> !hasSoundPair || isSound(pair, metric))
-          .sorted(Comparator.comparingDouble(pair -> ratio(pair, design, metric))).toList();
-      if (quoted.isEmpty()) {
-        return;
-      }
-      String least = Units.number(ratio(quoted.getFirst(), design, metric));
-      String most = Units.number(ratio(quoted.getLast(), design, metric));
-      String flag = hasSoundPair ? "" : "*";
-      String range = least.equals(most) ? least + flag : least + flag + " (" + quoted.getFirst().getFirst().pointName()
-          + ") to " + most + flag + " (" + quoted.getLast().getFirst().pointName() + ")";
-      boolean needsScope = least.equals(most) && quoted.size() < points(metric).size();
-      parts.add(design + " had " + range + " times " + (parts.isEmpty() ? "the " + noun(metric) : "that") + " of "
-          + baseline
-          + (needsScope ? " with " + RunFinding.list(quoted.stream().map(pair -> pair.getFirst().pointName())
-              .toList()) : "")
-          + (needsScope || quoted.size() == all.size() ? ""
-              : " at the " + quoted.size() + " points without a warning"));
-    });
-    return Optional.of(String.join(", and ", parts)).filter(text -> !text.isEmpty());
-  }
-
-  private static double ratio(List<CellSummary> pair, String design, Metric metric) {
-    List<CellSummary> ordered = pair.getFirst().design().equals(design) ? pair : pair.reversed();
-    return BaselineRatio.of(metric, ordered.getFirst(), ordered.getLast()).map(Estimate::median).orElse(Double.NaN);
-  }
-
-  /// The lowest and the highest value of a single design, each with all its points.
-  private Optional<String> extremes(Metric metric) {
+  /// In the order of the metrics, but differences first; empty if nothing was measured.
+  String of(List<Metric> metrics) {
+    List<String> differences = new ArrayList<>();
     List<String> values = new ArrayList<>();
-    points(metric).stream().map(List::getFirst).sorted(Comparator.comparingDouble(each -> value(each, metric)))
-        .collect(Collectors.groupingBy(each -> text(List.of(each), metric),
-            LinkedHashMap::new, Collectors.mapping(CellSummary::pointName, Collectors.toList())))
-        .forEach((value, names) -> values.add(value + " with " + RunFinding.list(names)));
-    return values.size() < 2
-        ? Optional.empty()
-        : Optional.of(noun(metric) + " ranged from " + values.getFirst() + " to " + values.getLast());
-  }
-
-  /// The values of all designs at each point.
-  private Optional<String> everyPoint(Metric metric) {
-    Map<String, List<String>> byValue = points(metric).stream().collect(Collectors.groupingBy(point -> text(point, metric),
-        LinkedHashMap::new, Collectors.mapping(point -> point.getFirst().pointName(), Collectors.toList())));
-    return byValue.isEmpty() ? Optional.empty() : Optional.of(byValue.entrySet().stream()
-        .map(each -> each.getKey() + " with " + RunFinding.list(each.getValue()))
-        .collect(Collectors.joining(", ", noun(metric) + " was ", "")));
-  }
-
-  /// The lowest and highest value, with an asterisk if a warning affects any.
-  private static String text(List<CellSummary> some, Metric metric) {
-    DoubleSummaryStatistics all = some.stream().mapToDouble(each -> value(each, metric)).summaryStatistics();
-    String high = Units.format(all.getMax(), metric.unit(), Units::number);
-    return (Units.number(all.getMin()).equals(Units.number(all.getMax())) ? "" : Units.number(all.getMin()) + " to ") + high
-        + (isFreeOfDoubt(some, metric) ? "" : "*");
-  }
-
-  private static boolean isNumber(List<CellSummary> point) {
-    return point.getFirst().sweep().values().stream().allMatch(text -> text.matches("[0-9.]+"));
-  }
-
-  /// The designs that change least and most from the first point to the last; empty unless that covers all of them, and
-  /// the points have an order.
-  private Optional<String> firstToLast(Metric metric) {
-    List<List<CellSummary>> points = points(metric);
-    if (points.size() < 2 || (points.size() > 2 && !points.stream().allMatch(AnswerSentence::isNumber))) {
-      return Optional.empty();
-    }
-    TreeMap<Double, String> designs = new TreeMap<>();
-    for (CellSummary first : points.getFirst()) {
-      double ratio = valueOf(points.getLast(), first.design(), metric) / value(first, metric);
-      if (!Double.isFinite(ratio) || points.getFirst().size() != points.getLast().size()) {
-        return Optional.empty();
+    List<PairVerdict> undecided = new ArrayList<>();
+    for (Metric metric : metrics.stream().filter(each -> !measured(each).isEmpty()).toList()) {
+      List<PairVerdict> verdicts = verdicts(metric);
+      if (kind == RunAnswer.Kind.SWEEP && !verdicts.isEmpty()) {
+        differences.add(alongSweep(metric, verdicts));
+      } else if (verdicts.stream().anyMatch(PairVerdict::isDecided)) {
+        differences.addAll(differences(metric, verdicts));
+      } else if (verdicts.stream().allMatch(each -> each.outcome() == Outcome.EQUAL)) {
+        values.add((verdicts.isEmpty() ? "%s is %s." : "%s shows no difference beyond the margin: %s.")
+            .formatted(noun(metric), range(metric, measured(metric))));
+      } else {
+        undecided.addAll(verdicts);
       }
-      designs.put(ratio, first.design());
     }
-    String least = Units.number(designs.firstKey());
-    String most = Units.number(designs.lastKey());
-    return Optional.of(noun(metric) + " with " + points.getLast().getFirst().pointName() + " was " + least
-        + (least.equals(most) ? "" : " (" + designs.firstEntry().getValue() + ") to " + most + " (" + designs.lastEntry().getValue() + ")")
-        + " times that with " + points.getFirst().getFirst().pointName());
+    List<String> last = undecided.isEmpty() ? List.of() : List.of(undecided(undecided));
+    Stream<String> first = Stream.concat(differences.stream(), values.stream()).limit(MAX_SENTENCES - last.size());
+    return Stream.concat(first, last.stream())
+        .map(each -> Character.toUpperCase(each.charAt(0)) + each.substring(1)).collect(Collectors.joining(" "));
+  }
+
+  private List<PairVerdict> verdicts(Metric metric) {
+    return kind == RunAnswer.Kind.SWEEP
+        ? steps(metric)
+        : measured(metric).stream().flatMap(own -> rivals.verdicts(metric, own).stream()).toList();
+  }
+
+  /// Each design at the last point against the first. Unordered points, and those of a single design, are first
+  /// sorted by their mean value.
+  private List<PairVerdict> steps(Metric metric) {
+    List<List<CellSummary>> points = new ArrayList<>(grouped(measured(metric), CellSummary::pointName).values());
+    if (points.size() > 2 && (rivals.isOfOneDesign() || !measured(metric).stream().allMatch(this::isAtNumber))) {
+      points.sort(Comparator.comparingDouble(point -> statistics(metric, point).getAverage()));
+    }
+    return points.size() < 2 ? List.of() : points.getLast().stream()
+        .flatMap(last -> points.getFirst().stream().filter(first -> first.design().equals(last.design()))
+            .map(first -> PairVerdict.of(metric, last, first)))
+        .toList();
+  }
+
+  private boolean isAtNumber(CellSummary summary) {
+    return summary.sweep().values().stream().allMatch(text -> text.matches("[0-9.]+"));
+  }
+
+  private List<String> differences(Metric metric, List<PairVerdict> verdicts) {
+    boolean isOfOnePoint = rivals.points().size() == 1;
+    if (kind != RunAnswer.Kind.BASELINE) {
+      return List.of(isOfOnePoint ? betweenDesigns(metric, verdicts) : byPoint(metric, verdicts));
+    }
+    return isOfOnePoint
+        ? grouped(verdicts, each -> each.reference().design()).values().stream()
+            .map(some -> againstBaseline(metric, some)).toList()
+        : grouped(verdicts, each -> each.subject().design()).values().stream()
+            .map(some -> againstBaselineByPoint(metric, some)).toList();
+  }
+
+  /// "Write amplification is lowest for wisckey: 2.04 against 2.42, 3.87 and 6.61." It names the design with the most
+  /// decided pairs in its favour, and those that beat the same others.
+  private String betweenDesigns(Metric metric, List<PairVerdict> verdicts) {
+    Map<List<String>, List<CellSummary>> winnersByLosers = new LinkedHashMap<>();
+    grouped(wins(metric, verdicts), each -> each.subject().design()).values().forEach(wins -> winnersByLosers
+        .computeIfAbsent(wins.stream().map(each -> each.reference().name()).toList(), _ -> new ArrayList<>())
+        .add(wins.getFirst().subject()));
+    List<String> beaten = winnersByLosers.keySet().stream().max(Comparator.comparingInt(List::size)).orElseThrow();
+    List<CellSummary> winners = winnersByLosers.getOrDefault(beaten, List.of());
+    List<CellSummary> losers = measured(metric).stream().filter(each -> beaten.contains(each.name()))
+        .sorted(Comparator.comparingDouble(each -> value(each, metric))).toList();
+    String values = numbers(metric, winners) + unit(metric) + " against " + numbers(metric, losers);
+    return losers.size() > 1 && winsAll(metric, winners.getFirst())
+        ? "%s is %s for %s: %s.".formatted(noun(metric), superlative(metric), designs(winners), values)
+        : "%s is %s for %s than for %s: %s.".formatted(
+            noun(metric), metric.isMoreBetter() ? "higher" : "lower", designs(winners), designs(losers), values);
+  }
+
+  private static String designs(List<CellSummary> some) {
+    return list(some.stream().map(CellSummary::design).toList());
+  }
+
+  /// "Throughput is highest for bitcask with A and B, and for leveled with C: 900 op/s against 700 with A."
+  private String byPoint(Metric metric, List<PairVerdict> verdicts) {
+    List<CellSummary> leaders = measured(metric).stream().filter(each -> winsAll(metric, each)).toList();
+    if (leaders.isEmpty()) {
+      String point = wins(metric, verdicts).getFirst().subject().pointName();
+      return "with %s, %s".formatted(point,
+          betweenDesigns(metric, grouped(verdicts, each -> each.subject().pointName()).getOrDefault(point, List.of())));
+    }
+    String places = grouped(leaders, CellSummary::design).entrySet().stream()
+        .map(each -> "for " + each.getKey() + " " + where(each.getValue())).collect(Collectors.joining(", and "));
+    CellSummary example = leaders.getFirst();
+    List<CellSummary> others = rivals.verdicts(metric, example).stream().map(PairVerdict::reference).toList();
+    return "%s is %s %s: %s against %s for the rest with %s.".formatted(noun(metric), superlative(metric), places,
+        range(metric, List.of(example)), bareRange(metric, others), example.pointName());
+  }
+
+  /// "Against 6.00 for leveled, write amplification is lower for universal (4.20), and undecided for blobdb (5.10)."
+  private String againstBaseline(Metric metric, List<PairVerdict> verdicts) {
+    CellSummary baseline = verdicts.getFirst().reference();
+    return "against %s for %s, %s is %s.".formatted(range(metric, List.of(baseline)), baseline.design(), noun(metric),
+        outcomes(verdicts, some -> "for " + list(some.stream()
+            .map(each -> each.subject().design() + " (" + bareRange(metric, List.of(each.subject())) + ")").toList())));
+  }
+
+  /// "Against rocksdb, the throughput of leveled is higher with A and undecided with B: 900 op/s against 700 with A."
+  private String againstBaselineByPoint(Metric metric, List<PairVerdict> verdicts) {
+    PairVerdict example = verdicts.stream()
+        .max(Comparator.comparing(PairVerdict::isDecided).thenComparing(each -> each.warnings().isEmpty()))
+        .orElseThrow();
+    return "against %s, the %s of %s is %s; with %s it is %s.".formatted(example.reference().design(), noun(metric),
+        example.subject().design(), outcomes(verdicts, some -> where(some.stream().map(PairVerdict::subject).toList())),
+        example.subject().pointName(), values(example));
+  }
+
+  /// "With B instead of A, write amplification is lower for leveled (4.10 against 6.60)."
+  private String alongSweep(Metric metric, List<PairVerdict> verdicts) {
+    PairVerdict first = verdicts.getFirst();
+    return "with %s instead of %s, %s is %s.".formatted(first.subject().pointName(), first.reference().pointName(),
+        noun(metric), outcomes(verdicts, some -> some.size() > MAX_LISTED
+            ? "for %d designs (%s for %s)".formatted(
+                some.size(), values(some.getFirst()), some.getFirst().subject().design())
+            : "for " + list(some.stream().map(each -> each.subject().design() + " (" + values(each) + ")").toList())));
+  }
+
+  /// "No difference is decided in read latency p99 (4.49 to 9.63 ms): the values are too noisy."
+  private String undecided(List<PairVerdict> verdicts) {
+    List<String> metrics = verdicts.stream().map(PairVerdict::metric).distinct()
+        .map(metric -> noun(metric) + (rivals.points().size() > 1 ? "" : " (" + range(metric, measured(metric)) + ")"))
+        .limit(MAX_LISTED).toList();
+    List<String> reasons = verdicts.stream().filter(each -> each.outcome() == Outcome.UNDECIDED)
+        .map(each -> each.obstacle().isEmpty() ? "the values are too noisy" : each.obstacle())
+        .distinct().limit(2).toList();
+    return "no difference is decided in %s: %s.".formatted(list(metrics), String.join(", or ", reasons));
+  }
+
+  /// A clause for each outcome that occurs, the decided ones first.
+  private static String outcomes(List<PairVerdict> verdicts, Function<List<PairVerdict>, String> scope) {
+    return grouped(verdicts.stream().sorted(Comparator.comparing(PairVerdict::outcome)).toList(), AnswerSentence::word)
+        .entrySet().stream().map(each -> each.getKey() + " " + scope.apply(each.getValue()))
+        .collect(Collectors.joining(", and "));
+  }
+
+  /// A metric without a direction is stated from its lower side.
+  private static List<PairVerdict> wins(Metric metric, List<PairVerdict> verdicts) {
+    Outcome winning = metric.isMoreBetter() ? Outcome.HIGHER : Outcome.LOWER;
+    return verdicts.stream().filter(each -> each.outcome() == winning).toList();
+  }
+
+  private boolean winsAll(Metric metric, CellSummary own) {
+    List<PairVerdict> verdicts = rivals.verdicts(metric, own);
+    return !verdicts.isEmpty() && wins(metric, verdicts).size() == verdicts.size();
+  }
+
+  private static String word(PairVerdict verdict) {
+    return switch (verdict.outcome()) {
+      case HIGHER -> "higher";
+      case LOWER -> "lower";
+      case EQUAL -> "about equal";
+      case UNDECIDED -> "undecided";
+    };
+  }
+
+  private static String superlative(Metric metric) {
+    return metric.isMoreBetter() ? "highest" : "lowest";
+  }
+
+  private String where(List<CellSummary> some) {
+    return some.size() > MAX_LISTED
+        ? "at %d of %d points".formatted(some.size(), rivals.points().size())
+        : "with " + list(some.stream().map(CellSummary::pointName).toList());
   }
 
   private String noun(Metric metric) {
-    return (metric.isTimed() && summaries.getFirst().shown().isSimulated() ? "modelled " : "") + Headlines.noun(metric);
+    boolean isModelled = metric.isTimed() && measured(metric).stream().allMatch(each -> each.shown().isSimulated());
+    return (isModelled ? "modelled " : "") + Headlines.noun(metric);
   }
 
-  private static double valueOf(List<CellSummary> point, String design, Metric metric) {
-    return point.stream().filter(each -> each.design().equals(design)).mapToDouble(each -> value(each, metric)).findFirst()
-        .orElse(Double.NaN);
+  private List<CellSummary> measured(Metric metric) {
+    return rivals.summaries().stream().filter(each -> each.estimate(metric).isPresent()).toList();
   }
 
-  private static double value(CellSummary summary, Metric metric) {
-    return RunFinding.value(summary, metric);
+  private static String values(PairVerdict verdict) {
+    return range(verdict.metric(), List.of(verdict.subject())) + " against "
+        + bareRange(verdict.metric(), List.of(verdict.reference()));
+  }
+
+  private static String numbers(Metric metric, List<CellSummary> some) {
+    return some.size() > MAX_LISTED
+        ? bareRange(metric, some)
+        : list(some.stream().map(each -> bareRange(metric, List.of(each))).toList());
+  }
+
+  private static String range(Metric metric, List<CellSummary> some) {
+    return bareRange(metric, some) + unit(metric);
+  }
+
+  private static String unit(Metric metric) {
+    return metric.unit().matches("×?") ? "" : " " + metric.unit();
+  }
+
+  /// The lowest and the highest value without a unit, and an asterisk if a warning affects any.
+  private static String bareRange(Metric metric, List<CellSummary> some) {
+    DoubleSummaryStatistics all = statistics(metric, some);
+    return Stream.of(all.getMin(), all.getMax()).map(Units::number).distinct().collect(Collectors.joining(" to "))
+        + (some.stream().allMatch(each -> each.doubts(metric).isEmpty()) ? "" : "*");
+  }
+
+  private static DoubleSummaryStatistics statistics(Metric metric, List<CellSummary> some) {
+    return some.stream().mapToDouble(each -> value(each, metric)).summaryStatistics();
+  }
+
+  private static <T> Map<String, List<T>> grouped(List<T> all, Function<T, String> key) {
+    return all.stream().collect(Collectors.groupingBy(key, LinkedHashMap::new, Collectors.toList()));
   }
 }

@@ -3,7 +3,6 @@ package org.rumbench.analysis;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -18,8 +17,6 @@ import org.rumbench.result.RunRecord;
 
 /// The ratios of a run whose cells took turns, and what they say in words.
 public final class PairedFinding {
-  /// With more, the sentence only counts the pairs.
-  private static final int MAX_CLAUSES = 5;
   /// The least difference in throughput that counts.
   private static final double MAX_FREE_SHARE = 0.05;
 
@@ -73,42 +70,28 @@ public final class PairedFinding {
     return ratios;
   }
 
-  /// A sentence for each metric: the pairs that are decided, and how close the others are.
-  String sentences() {
+  /// Sentences on how to read the intervals.
+  List<String> remarks() {
     List<String> sentences = new ArrayList<>();
-    ratios.forEach((metric, pairs) -> {
-      List<CellSummary> paired = pairs.stream().flatMap(pair -> Stream.of(pair.subject(), pair.reference())).toList();
-      List<CellSummary> atThesePoints = summaries.stream()
-          .filter(summary -> paired.stream().anyMatch(each -> each.sweep().equals(summary.sweep()))).toList();
-      String scope = atThesePoints.size() == summaries.size()
-          ? ""
-          : " with " + RunFinding.list(atThesePoints.stream().map(CellSummary::pointName).distinct().toList());
-      sentences.add(sentence(metric, scope, pairs));
-      List<String> stalled =
-          pairs.stream().flatMap(pair -> pair.stalled().stream()).map(PairedFinding::name).distinct().toList();
-      if (!stalled.isEmpty()) {
-        sentences.add("One stall decides the " + Headlines.noun(metric) + " of " + RunFinding.list(stalled) + ".");
-      }
-      atThesePoints.stream().filter(summary -> paired.stream().noneMatch(each -> each.name().equals(summary.name())))
-          .forEach(summary -> sentences.add("No verdict in " + Headlines.noun(metric) + " on " + summary.name()
-              + ", which " + PairedRatio.obstacle(metric, summary).orElse("has no comparable turns") + "."));
-    });
-    sentences.addAll(caveats());
-    return String.join(" ", sentences);
-  }
-
-  private List<String> caveats() {
-    List<PairedRatio> all = ratios.values().stream().flatMap(List::stream).toList();
-    List<String> sentences = new ArrayList<>();
-    if (all.stream().map(PairedRatio::interval).anyMatch(each -> each.repeats() == 2 && !each.isDecided())) {
+    if (all().map(PairedRatio::interval).anyMatch(each -> each.repeats() == 2 && !each.isDecided())) {
       sentences.add("Two repeats say little about their spread, so their intervals are wide; set run.repeats=5.");
     }
-    if (all.stream().anyMatch(PairedRatio::hasSharedDrift)) {
+    if (all().anyMatch(PairedRatio::hasSharedDrift)) {
       sentences.add("Where designs drifted alike, as they do when the machine drifts, their ratio has no warning.");
     }
+    return sentences;
+  }
+
+  private Stream<PairedRatio> all() {
+    return ratios.values().stream().flatMap(List::stream);
+  }
+
+  /// Sentences on what casts doubt on the turns.
+  List<String> warnings() {
+    List<String> sentences = new ArrayList<>();
     if (wasPaused(run, turns -> turns.isBusy() || (turns.values().isEmpty() && !turns.droppedRounds().isEmpty()))) {
       sentences.add("The machine was paused, and too few rounds were undisturbed; repeat the run.");
-    } else if (all.stream().anyMatch(PairedRatio::isBusy)) {
+    } else if (all().anyMatch(PairedRatio::isBusy)) {
       sentences.add("Other load disturbed too many rounds to drop them, so this holds for a busy machine.");
     }
     List<String> favoured = summaries.stream().filter(PairedFinding::hadFreeTime).map(CellSummary::name).toList();
@@ -132,60 +115,6 @@ public final class PairedFinding {
       PhaseTurns turns = phase.turns();
       return turns != null && !turns.isBusy() && turns.stopWaitSeconds() > MAX_FREE_SHARE * phase.durationSeconds();
     });
-  }
-
-  private static String sentence(Metric metric, String scope, List<PairedRatio> pairs) {
-    List<PairedInterval> open = pairs.stream().map(PairedRatio::interval).filter(each -> !each.isDecided()).toList();
-    if (open.size() == pairs.size()) {
-      return "No pair is decided in " + Headlines.noun(metric) + scope + ": "
-          + bounds(open, pairs.size() == 1 ? "the two are " : "all are ") + ".";
-    }
-    List<String> clauses = clauses(metric, pairs);
-    String decided = clauses.size() > MAX_CLAUSES
-        ? " differs in " + (pairs.size() - open.size()) + " of " + pairs.size() + " pairs"
-        : " is " + RunFinding.list(clauses);
-    String rest =
-        open.isEmpty() ? "" : "; " + bounds(open, open.size() == 1 ? "the other pair is " : "the other pairs are ");
-    return Headlines.title(metric) + scope + decided + rest + ".";
-  }
-
-  /// How close the undecided pairs are; `subject` begins a clause on all of them.
-  private static String bounds(List<PairedInterval> open, String subject) {
-    List<PairedInterval> bounded = open.stream().filter(each -> !each.isTooNoisy()).toList();
-    if (bounded.isEmpty()) {
-      return subject + "too noisy to rank";
-    }
-    String within = within(bounded.stream().mapToDouble(PairedInterval::greatestDifference).max().orElseThrow());
-    return bounded.size() == open.size()
-        ? subject + within
-        : (bounded.size() == 1 ? "1 pair is " : bounded.size() + " pairs are ") + within + ", and "
-            + (open.size() - bounded.size()) + " too noisy to rank";
-  }
-
-  /// Rounds up, so that the bound holds.
-  static String within(double difference) {
-    return difference < 1
-        ? String.format(Locale.ROOT, "within %.0f %%", Math.ceil(100 * difference))
-        : String.format(Locale.ROOT, "within a factor of %.1f", Math.ceil(10 * (1 + difference)) / 10);
-  }
-
-  /// Winners that beat the same others share a clause.
-  private static List<String> clauses(Metric metric, List<PairedRatio> pairs) {
-    Map<String, List<String>> losersByWinner = new LinkedHashMap<>();
-    for (PairedRatio pair : pairs) {
-      pair.winner().ifPresent(winner -> losersByWinner.computeIfAbsent(name(winner), _ -> new ArrayList<>())
-          .add(name(winner.name().equals(pair.subject().name()) ? pair.reference() : pair.subject())));
-    }
-    Map<List<String>, List<String>> winnersByLosers = new LinkedHashMap<>();
-    losersByWinner.forEach((winner, losers) -> winnersByLosers.computeIfAbsent(losers, _ -> new ArrayList<>()).add(winner));
-    return winnersByLosers.entrySet().stream()
-        .map(each -> (metric.isMoreBetter() ? "higher for " : "lower for ") + RunFinding.list(each.getValue())
-            + " than for " + RunFinding.list(each.getKey()))
-        .toList();
-  }
-
-  private static String name(CellSummary summary) {
-    return summary.design() + (summary.sweep().isEmpty() ? "" : " with " + summary.pointName());
   }
 
   /// How many rounds were dropped, and what that means; empty if none was.

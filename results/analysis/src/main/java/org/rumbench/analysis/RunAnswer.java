@@ -23,23 +23,27 @@ import org.rumbench.result.Goal;
 import org.rumbench.result.Layer;
 import org.rumbench.result.RunRecord;
 
-/// The answer to an experiment's question: one sentence, and what its chart shows. It follows the experiment's `answer`,
-/// else its checks, else its leading study, else its shape.
+/// The answer to an experiment's question: a few sentences, a table, and what its chart shows. It follows the
+/// experiment's `answer`, else its checks, else its leading study, else its shape.
 ///
-/// @param sentence   empty if nothing was measured
-/// @param details    the rest of a study's finding, or what is known of the ranking; may be empty
+/// @param sentence   up to three sentences; empty if nothing was measured
+/// @param details    the rest of a study's finding, and the tally of goals; may be empty
+/// @param table      without columns if checks, or a study without metrics, give the answer
 /// @param warnings   sentences on what casts doubt on it
 /// @param metrics    what to draw, unless there is a `chart`
 /// @param comparison what is compared in these metrics
 /// @param chart      a chart of a study or of the checks
 /// @param study      the study that gave it, if one did
 public record RunAnswer(
-    String sentence, String details, List<String> warnings, List<Metric> metrics, Kind comparison,
-    StudyView.@Nullable Block chart, @Nullable StudyView study) {
+    String sentence, String details, AnswerTable table, List<String> warnings, List<Metric> metrics,
+    Kind comparison, StudyView.@Nullable Block chart, @Nullable StudyView study) {
   /// Names the line of a plan on what the import of its trace could not follow.
   public static final String IMPORT_WARNING = "warning of the import";
 
   private static final int MOST_METRICS = 2;
+  /// The columns of the table, unless the experiment names metrics: tails, throughput, amplifications and memory.
+  private static final List<Metric> OVERVIEW = List.of(Metric.WRITE_P99, Metric.READ_P99, Metric.MAX_THROUGHPUT,
+      Metric.ENGINE_WRITE, Metric.FILE_READS, Metric.ENGINE_SPACE_MEAN, Metric.MEMORY_PER_KEY);
 
   /// What is compared.
   public enum Kind {
@@ -55,11 +59,11 @@ public record RunAnswer(
   public static RunAnswer of(RunRecord run, List<StudyView> studies) {
     RunAnswer answer = chosen(run, studies);
     List<GoalRow> goals = GoalRow.of(run);
-    String details = Stream.of(new PairedFinding(run, answer.metrics).sentences(), answer.details,
-        CpuContention.sentences(run, answer.metrics),
-        goals.isEmpty() ? "" : GoalRow.tally(goals)).filter(each -> !each.isEmpty()).collect(Collectors.joining(" "));
-    return new RunAnswer(answer.sentence, details.strip(),
-        Stream.of(failures(run, answer), importWarnings(run), driverLimit(run, answer), answer.warnings.stream(),
+    String details = answer.details + (goals.isEmpty() ? "" : " " + GoalRow.tally(goals));
+    Stream<String> contention = Stream.of(CpuContention.sentences(run, answer.metrics)).filter(each -> !each.isEmpty());
+    return new RunAnswer(answer.sentence, details.strip(), answer.table,
+        Stream.of(failures(run, answer), importWarnings(run), driverLimit(run, answer),
+            new PairedFinding(run, answer.metrics).warnings().stream(), answer.warnings.stream(), contention,
             scarcePercentiles(run)).flatMap(each -> each).distinct().toList(),
         answer.metrics, answer.comparison, answer.chart, answer.study);
   }
@@ -121,7 +125,8 @@ public record RunAnswer(
     Kind kind = kind(run, summaries);
     Optional<String> refusal = new RunFinding(run).refusal();
     if (refusal.isPresent()) {
-      return new RunAnswer(refusal.get(), "", List.of(), Headlines.of(run), kind, null, null);
+      return new RunAnswer(refusal.get(), "", AnswerTable.of(run, columns(run), kind).withoutVerdicts(), List.of(),
+          Headlines.of(run), kind, null, null);
     }
     List<CheckRow> checks = CheckRow.of(run);
     if (named.isEmpty() && !checks.isEmpty()) {
@@ -135,10 +140,25 @@ public record RunAnswer(
     List<Metric> metrics = isOverview ? Headlines.of(run)
         : named.isEmpty() ? counts(Headlines.of(run).stream().filter(isPresent).toList(), kind) : named;
     RunFinding finding = new RunFinding(run, metrics);
-    return new RunAnswer(isOverview ? finding.measured() : new AnswerSentence(run, finding).of(metrics, kind),
-        kind == Kind.SWEEP ? "" : (finding.tail().filter(_ -> isOverview).orElse("") + " " + finding.rankings()).strip(),
+    AnswerTable table = AnswerTable.of(run, Stream.concat(named.stream(), columns(run).stream()).toList(), kind);
+    // An overview is about the tails and the costs; its table has the rest.
+    List<Metric> stated = !isOverview ? metrics
+        : columns(run).stream()
+            .sorted(Comparator.comparing(each -> each.isMoreBetter() || each.equals(Metric.FILE_READS)))
+            .filter(each -> !each.equals(Metric.MEMORY_PER_KEY) || !Footprint.hasFewKeys(run)).toList();
+    return new RunAnswer(new AnswerSentence(run, kind).of(stated), "", table,
         Stream.concat(finding.warnings().stream(), Stream.of(finding.shortPhases())).filter(each -> !each.isEmpty()).toList(),
         metrics, kind, null, null);
+  }
+
+  /// The metrics that the experiment asks for, or else those of the overview, with the latencies of each phase.
+  private static List<Metric> columns(RunRecord run) {
+    List<Metric> headlines = Headlines.of(run);
+    if (!MetricCatalogue.requested(run).isEmpty()) {
+      return headlines;
+    }
+    Stream<Metric> ofPhases = headlines.stream().filter(each -> each.isLatency() && !OVERVIEW.contains(each));
+    return Stream.concat(ofPhases, OVERVIEW.stream().map(each -> Headlines.shown(run, each))).toList();
   }
 
   /// Counts come first, because they need no repeats; but a design is also held against its baseline for speed.
@@ -182,7 +202,7 @@ public record RunAnswer(
         .collect(Collectors.joining("; "));
     long doubtful = checks.stream().filter(row -> !row.remark().isEmpty()).count();
     return new RunAnswer(CheckRow.tallyByKind(checks),
-        missed.isEmpty() ? "" : "Not reproduced: " + missed + ".",
+        missed.isEmpty() ? "" : "Not reproduced: " + missed + ".", AnswerTable.NONE,
         doubtful == 0 ? List.of() : List.of("Checks with a warning or a remark, which their tables give: " + doubtful + "."),
         List.of(), Kind.DESIGNS, new StudyView.Stacks("Checks by source", "checks", bars), null);
   }
@@ -197,7 +217,9 @@ public record RunAnswer(
         .findFirst().orElse(new StudyView.Headline(tabulated.stream().limit(MOST_METRICS).toList()));
     List<Metric> metrics = first instanceof StudyView.Headline headline ? headline.metrics() : List.of();
     List<Metric> doubted = !metrics.isEmpty() ? metrics : tabulated.isEmpty() ? Headlines.of(run) : tabulated;
-    return new RunAnswer(parts[0], parts.length > 1 ? parts[1] : "", new RunFinding(run, doubted).warnings(), metrics,
-        Kind.DESIGNS, first instanceof StudyView.Headline ? null : first, study);
+    AnswerTable table = AnswerTable.of(run, metrics.isEmpty() ? tabulated : metrics, Kind.DESIGNS);
+    return new RunAnswer(parts[0], parts.length > 1 ? parts[1] : "", table,
+        new RunFinding(run, doubted).warnings(), metrics, Kind.DESIGNS,
+        first instanceof StudyView.Headline ? null : first, study);
   }
 }

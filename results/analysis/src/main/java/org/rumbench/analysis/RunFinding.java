@@ -1,85 +1,32 @@
 package org.rumbench.analysis;
 
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.rumbench.result.Cell;
-import org.rumbench.result.Direction;
 import org.rumbench.result.MarkKind;
 import org.rumbench.result.Phase;
 import org.rumbench.result.RunRecord;
 
-/// What a run found, in words. Byte counts vary little between repeats, so their ratios are stated as measured; a
-/// design is called best only where [Leaders] finds it so.
+/// What qualifies the metrics of a run: its conditions and its warnings, in words.
 public final class RunFinding {
-  /// Smaller ratios are not worth the lead sentence.
-  private static final double NOTABLE = 1.1;
-  /// A single run's tail latencies are not contrasted below this ratio.
-  private static final double NOTABLE_TAIL = 2;
-  private static final int MOST_CONTRASTS = 2;
   /// A sentence names every design or point, up to this many.
   static final int MAX_NAMED = 5;
   private static final int LONGEST_LIST = 120;
-  private static final List<Metric> STATED_FIRST = List.of(Metric.ENGINE_WRITE, Metric.MEMORY_PER_KEY);
 
   private final RunRecord run;
   private final List<CellSummary> summaries;
   private final List<List<CellSummary>> points;
   private final List<Metric> metrics;
   private final Leaders leaders;
-
-  /// At least two designs or points, from the lowest in a metric to the highest. Those with a value of 0 have no ratio,
-  /// and are left out; `hasAll` is then false.
-  private record Contrast(Metric metric, List<CellSummary> sorted, boolean hasAll) {
-    CellSummary low() {
-      return sorted.getFirst();
-    }
-
-    CellSummary high() {
-      return sorted.getLast();
-    }
-
-    double ratio() {
-      return value(high(), metric) / value(low(), metric);
-    }
-
-    boolean isFreeOfDoubt() {
-      return doubts(metric, List.of(high(), low())).isEmpty();
-    }
-
-    String words() {
-      String times = String.format(Locale.ROOT, ratio() < 10 ? "%.1f times" : "%,.0f times", ratio());
-      boolean isOfWrites = metric.equals(Metric.ENGINE_WRITE);
-      if (!hasAll || sorted.size() == 2 || metric.isTimed() || metric.spec().direction() != Direction.LOWER) {
-        return name(high(), metric)
-            + (isOfWrites ? " wrote " + times + " as much as "
-                : " had " + times + " the " + Headlines.noun(metric) + " of ")
-            + name(low(), metric);
-      }
-      List<String> least = sorted.stream()
-          .filter(each -> value(each, metric) <= (1 + FigureChange.LEAST) * value(low(), metric))
-          .map(each -> name(each, metric)).toList();
-      int first = isOfWrites && sorted.size() <= MAX_NAMED ? least.size() : sorted.size() - 1;
-      List<String> others = sorted.subList(first, sorted.size() - 1).stream()
-          .map(each -> String.format(Locale.ROOT, "%s %.1f", name(each, metric),
-              value(each, metric) / value(low(), metric)))
-          .toList();
-      return list(least) + (isOfWrites ? " wrote the least, " : " had the lowest " + Headlines.noun(metric) + ", ")
-          + (others.isEmpty() ? "" : String.join(", ", others) + " ") + "and " + name(high(), metric) + " " + times
-          + " as much";
-    }
-  }
 
   /// Analyses the headline metrics of a run.
   public RunFinding(RunRecord run) {
@@ -109,20 +56,10 @@ public final class RunFinding {
             .filter(_ -> hasMark(MarkKind.SHARE));
   }
 
-  /// Which design is best, or why that is not known.
-  String rankings() {
-    List<String> sentences = new ArrayList<>();
-    Map<String, List<Metric>> byVerdict = new LinkedHashMap<>();
-    metrics.forEach(metric -> verdict(metric)
-        .map(verdict -> isPairedAnywhere(metric) ? "Where the designs took no turns: " + verdict : verdict)
-        .ifPresent(verdict -> byVerdict.computeIfAbsent(verdict, _ -> new ArrayList<>()).add(metric)));
-    byVerdict.forEach((verdict, those) -> sentences.add(verdict.replace("{}", nouns(those))));
-    return String.join(" ", sentences);
-  }
-
   /// The conditions under which the metrics hold.
   public List<String> conditions() {
     return Stream.of(Footprint.describe(run), PairedFinding.droppedRounds(run),
+        String.join(" ", new PairedFinding(run, metrics).remarks()),
         Footprint.hasFewKeys(run)
             ? "With so few keys, fixed allocations inflate the memory per key, and preallocated files the peak space."
             : "",
@@ -151,9 +88,9 @@ public final class RunFinding {
 
   /// The command that would give enough repeats for a ranking, if this run has too few.
   public Optional<String> advice() {
-    boolean hasTurns = metrics.stream().anyMatch(this::isPairedAnywhere);
-    return metrics.stream().anyMatch(metric -> (metric.isTimed() || !hasTurns) && !contested(metric).isEmpty())
-        && run.experiment().repeats() < MedianInterval.FEWEST
+    return run.experiment().repeats() < MedianInterval.FEWEST && metrics.stream()
+        .flatMap(metric -> PairVerdict.asked(run, metric).stream())
+        .anyMatch(each -> each.basis() == PairVerdict.Basis.REPEATS && !each.isDecided())
         ? Optional.of("For a ranking: " + run.provenance().commandLine() + " --set run.repeats=" + MedianInterval.FEWEST)
         : Optional.empty();
   }
@@ -194,108 +131,6 @@ public final class RunFinding {
     return warnings;
   }
 
-  String measured() {
-    List<Metric> counts = Stream.concat(STATED_FIRST.stream().filter(metrics::contains), metrics.stream())
-        .distinct().filter(metric -> !metric.isTimed())
-        // An external engine's peak omits preallocated space, which ours includes.
-        .filter(metric -> !metric.equals(Metric.ENGINE_SPACE_PEAK) || !hasMark(MarkKind.OWN_COUNTERS))
-        .filter(metric -> !metric.equals(Metric.MEMORY_PER_KEY) || !Footprint.hasFewKeys(run)).toList();
-    List<String> clauses = counts.stream().flatMap(metric -> contrast(metric).stream())
-        .sorted(Comparator.comparingDouble(each -> STATED_FIRST.contains(each.metric) ? -Double.MAX_VALUE
-            : each.metric.equals(Metric.ENGINE_SPACE_PEAK) ? 0 : -each.ratio()))
-        .limit(MOST_CONTRASTS).map(Contrast::words).toList();
-    if (clauses.isEmpty()) {
-      clauses = Stream.concat(counts.stream(), metrics.stream().filter(Metric::isTimed))
-          .flatMap(metric -> range(metric).stream())
-          .limit(summaries.size() == 1 ? MOST_CONTRASTS : 1).toList();
-    }
-    return clauses.isEmpty() ? "" : "In this run " + String.join("; ", clauses) + ".";
-  }
-
-  /// The first large contrast in a tail latency that no warning affects, if there are too few repeats for a ranking.
-  Optional<String> tail() {
-    return metrics.stream()
-        .filter(metric -> metric.isLatency() && metric.key().matches(".*p999?") && !contested(metric).isEmpty()
-            && run.experiment().repeats() < MedianInterval.FEWEST
-            && points.stream().allMatch(point -> Leaders.obstacle(metric, point).isEmpty()))
-        .flatMap(metric -> contrast(metric).stream())
-        .filter(contrast -> contrast.isFreeOfDoubt() && contrast.ratio() >= NOTABLE_TAIL).findFirst()
-        .map(contrast -> "In the same run " + contrast.words() + ".");
-  }
-
-  /// The largest ratio between designs, preferably without warnings.
-  private Optional<Contrast> contrast(Metric metric) {
-    Comparator<CellSummary> order = Comparator.comparingDouble(summary -> value(summary, metric));
-    return points.stream()
-        .map(group -> new Contrast(metric,
-            group.stream().filter(summary -> value(summary, metric) > 0).sorted(order).toList(),
-            group.stream().noneMatch(summary -> value(summary, metric) == 0)))
-        .filter(contrast -> contrast.sorted.size() > 1)
-        .max(Comparator.comparing(Contrast::isFreeOfDoubt).thenComparingDouble(Contrast::ratio))
-        .filter(contrast -> contrast.ratio() >= NOTABLE);
-  }
-
-  Optional<String> range(Metric metric) {
-    List<CellSummary> present = summaries.stream().filter(summary -> summary.values(metric).length > 0).toList();
-    // A timing under a warning would often be the best, because work was deferred or left out.
-    List<CellSummary> sound = present.stream().filter(each -> !metric.isTimed() || each.doubts(metric).isEmpty()).toList();
-    List<CellSummary> sorted = (sound.size() > 1 ? sound : present).stream()
-        .sorted(Comparator.comparingDouble(summary -> value(summary, metric))).toList();
-    if (sorted.isEmpty()) {
-      return Optional.empty();
-    }
-    String low = Units.format(value(sorted.getFirst(), metric), metric.unit(), Units::number);
-    String high = Units.format(value(sorted.getLast(), metric), metric.unit(), Units::number);
-    String values = low.equals(high)
-        ? " came to " + low + (sorted.size() < summaries.size() ? " for " + list(sorted.stream().map(CellSummary::name).toList()) : "")
-            + doubts(metric, sorted)
-        : points.size() == 1 && sorted.size() > 2 && sorted.size() <= MAX_NAMED
-        ? " was " + list(sorted.stream()
-            .map(each -> Units.format(value(each, metric), metric.unit(), Units::number) + " for " + name(each, metric))
-            .toList())
-        : " ranged from " + low + " for " + name(sorted.getFirst(), metric) + " to " + high + " for "
-            + name(sorted.getLast(), metric);
-    boolean isModelled = metric.isTimed() && sorted.getFirst().shown().isSimulated();
-    return Optional.of((isModelled ? "modelled " : "") + Headlines.noun(metric) + values);
-  }
-
-  /// A sentence on the ranking in a metric, with `{}` in place of the metric.
-  private Optional<String> verdict(Metric metric) {
-    List<Integer> contested = contested(metric);
-    List<String> best = contested.stream().flatMap(point -> leaders.at(point, metric).stream()).toList();
-    if (!best.isEmpty() && best.size() == contested.size()) {
-      return Optional.of(Set.copyOf(best).size() > 1
-          ? "The best design in {} depends on the point."
-          : best.getFirst() + " is best in {}" + (best.size() > 1 ? " at every point." : "."));
-    }
-    if (contested.isEmpty() || !metric.isTimed()) {
-      return Optional.empty();
-    }
-    if (leaders.separates(metric)) {
-      return Optional.of("Some designs differ in {}, but none is best throughout.");
-    }
-    int repeats = summaries.stream().mapToInt(summary -> summary.values(metric).length).max().orElse(0);
-    return contested.stream().flatMap(point -> Leaders.obstacle(metric, points.get(point)).stream()).findFirst()
-        .map(obstacle -> "No ranking in {}: " + obstacle + ".")
-        .or(() -> Optional.of("No ranking in {}: there are too many comparisons; run fewer designs or points.")
-            .filter(_ -> repeats >= MedianInterval.FEWEST && repeats < leaders.neededRepeats()))
-        .or(() -> Optional.of(repeats < MedianInterval.FEWEST
-            ? "Too uncertain to rank: " + (repeats == 1 ? "one repeat does" : repeats + " repeats do")
-                + " not separate the designs in {}."
-            : "The designs do not separate in {} over " + repeats + " repeats."));
-  }
-
-  /// The indexes of the points at which at least two designs have comparable values, and only repeats can rank them.
-  private List<Integer> contested(Metric metric) {
-    return IntStream.range(0, points.size()).filter(point -> metric.spec().direction() != Direction.NONE
-        && !leaders.isPaired(point, metric)
-        && points.get(point).stream().filter(each -> each.values(metric).length > 0).count() > 1).boxed().toList();
-  }
-
-  private boolean isPairedAnywhere(Metric metric) {
-    return IntStream.range(0, points.size()).anyMatch(point -> leaders.isPaired(point, metric));
-  }
-
   private boolean hasMark(MarkKind kind) {
     return run.cells().stream().anyMatch(cell -> cell.hasMark(kind));
   }
@@ -319,17 +154,7 @@ public final class RunFinding {
         : String.join(", ", names.subList(0, names.size() - 1)) + " and " + names.getLast();
   }
 
-  private static String name(CellSummary summary, Metric metric) {
-    return summary.name() + doubts(metric, List.of(summary));
-  }
-
-  private static String doubts(Metric metric, List<CellSummary> summaries) {
-    String words = Warnings.words(summaries.stream().flatMap(summary -> summary.doubts(metric).stream()).toList());
-    return words.isEmpty() ? "" : " (" + words + ")";
-  }
-
   static double value(CellSummary summary, Metric metric) {
-    double[] values = summary.values(metric);
-    return values.length == 0 ? Double.NaN : metric.aggregate(values).median();
+    return summary.estimate(metric).map(Estimate::median).orElse(Double.NaN);
   }
 }

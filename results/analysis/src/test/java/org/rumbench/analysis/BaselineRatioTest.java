@@ -21,7 +21,7 @@ import org.rumbench.result.RunStore;
 
 class BaselineRatioTest {
   @Test
-  void theFindingQuotesTheRatioOfTheGoal(@TempDir Path root) throws IOException {
+  void theVerdictHasTheRatioOfTheGoal(@TempDir Path root) throws IOException {
     List<String> designs = List.of("leveled", "tiered");
     RunRecord plain =
         RunFixture.write(new RunStore(root), new RunFixture.Plan("r", 5, designs, "", List.of(), 7, 4, 150, "", ""))
@@ -40,6 +40,7 @@ class BaselineRatioTest {
     assertThat(Units.number(ofMedians)).as("the two estimators differ here")
         .isNotEqualTo(Units.number(ofGoal.median()));
     assertThat(BaselineRatio.of(Metric.MAX_THROUGHPUT, both.getFirst(), both.getLast())).contains(ofGoal);
-    assertThat(RunAnswer.of(run, List.of()).sentence()).contains("had " + Units.number(ofGoal.median()));
+    assertThat(PairVerdict.of(Metric.MAX_THROUGHPUT, both.getFirst(), both.getLast()).ratio())
+        .isEqualTo(ofGoal.median());
   }
 }

@@ -24,7 +24,7 @@ final class CpuContentionTest {
 
   /// The slow updates of `leveled` wait in queues for 8 of 10 µs, and those of `bitcask` for 5.5. The rest is behind
   /// another engine call, and the median is 1 µs.
-  private String details(UnaryOperator<Cell> change) throws IOException {
+  private String warnings(UnaryOperator<Cell> change) throws IOException {
     RunFixture.Plan plan = new RunFixture.Plan("r", 7, List.of("leveled", "bitcask"), "", List.of(), 1, 4, 300, "", "");
     RunRecord run = TurnFixture.inTurns(RunFixture.write(new RunStore(root), plan).record(), _ -> 1);
     return RunAnswer.of(ChangedRuns.cells(run, cell -> {
@@ -37,17 +37,17 @@ final class CpuContentionTest {
           "run.writes.meanNanos.DRIVER_QUEUE", 2_000.0,
           "run.writes.meanNanos.NETWORK", networkNanos,
           "run.writes.meanNanos.LANE_QUEUE", 8_000 - networkNanos)), List.of())));
-    }), List.of()).details();
+    }), List.of()).warnings().toString();
   }
 
   @Test
   void namesTheTailsThatAreMostlyAWaitForACpu() throws IOException {
-    assertThat(details(cell -> cell))
+    assertThat(warnings(cell -> cell))
         .contains("a wait for a CPU is most of the time of the slowest 1 % of updates for leveled (70 %). ");
   }
 
   @Test
   void theQueuesOfAnOverloadAreNoContention() throws IOException {
-    assertThat(details(cell -> ChangedRuns.marked(cell, MarkKind.OVERLOADED))).doesNotContain("CPU");
+    assertThat(warnings(cell -> ChangedRuns.marked(cell, MarkKind.OVERLOADED))).doesNotContain("CPU");
   }
 }

@@ -56,14 +56,11 @@ final class PairedFindingTest {
   }
 
   @Test
-  void namesTheDecidedPairsAndBoundsTheOthers() throws IOException {
+  void namesTheDecidedPairs() throws IOException {
     RunRecord run = designs();
 
-    assertThat(RunAnswer.of(run, List.of()).details())
-        .containsPattern("Throughput is higher for bitcask than for leveled and tiered; the other pair is within \\d\\d %")
-        .contains("Read latency p99 is lower for bitcask")
-        .doesNotContain("repeat");
-    assertThat(new RunFinding(run).leaders().at(0, Metric.MAX_THROUGHPUT)).hasValue("bitcask");
+    assertThat(RunAnswer.of(run, List.of()).sentence()).startsWith("Update latency p99 is lowest for bitcask: ")
+        .contains("Read latency p99 is lowest for bitcask").doesNotContain("repeat");
     assertThat(new RunFinding(run).advice()).isEmpty();
   }
 
@@ -73,7 +70,6 @@ final class PairedFindingTest {
 
     assertThat(new PairedFinding(run, List.of()).ratios().keySet())
         .containsSubsequence(Metric.READ_P95, Metric.READ_P99, Metric.WRITE_P95, Metric.WRITE_P99);
-    assertThat(RunAnswer.of(run, List.of()).details()).contains("Read latency p95 is lower for bitcask");
   }
 
   @Test
@@ -107,17 +103,15 @@ final class PairedFindingTest {
   void oneStallIsNamedInsteadOfAHugeInterval() throws IOException {
     PairedFinding finding = new PairedFinding(noisy(0.8), List.of());
 
-    assertThat(finding.sentences()).contains("One stall decides the read latency p99 of tiered.")
-        .doesNotContain("factor");
     assertThat(finding.ratios().get(Metric.READ_P99)).extracting(pair -> pair.text("..").replace("*", ""))
         .containsExactly("0.98 (one stall)", "0.50 (0.41..0.62)", "0.51 (one stall)");
   }
 
   @Test
-  void aHugeIntervalWithoutAKnownStallIsTooNoisy() throws IOException {
+  void aNoisyDesignIsLeftOutOfTheSentence() throws IOException {
     for (RunRecord run : List.of(noisy(0.2), noisy(null))) {
-      assertThat(new PairedFinding(run, List.of()).sentences())
-          .contains("the other pairs are too noisy to rank").doesNotContain("stall", "factor");
+      assertThat(RunAnswer.of(run, List.of()).sentence())
+          .contains("Read latency p99 is lower for bitcask than for leveled: ").doesNotContain("stall", "factor");
     }
   }
 
@@ -171,7 +165,7 @@ final class PairedFindingTest {
     RunRecord run = run(new RunFixture.Plan("two", 7, List.of("leveled", "bitcask"), "", List.of(), 2, 4, 300, "", ""),
         cell -> cell.design().equals("bitcask") ? 1 + 0.2 * cell.repeat() : 1);
 
-    assertThat(new PairedFinding(run, List.of()).sentences()).contains("too noisy to rank", "run.repeats=5");
+    assertThat(new RunFinding(run).conditions()).anyMatch(each -> each.contains("run.repeats=5"));
   }
 
   @Test
@@ -182,9 +176,9 @@ final class PairedFindingTest {
     RunRecord empty = withTurns(paused, (_, _) -> new PhaseTurns(20, List.of(3), false, 0, null, List.of()));
     RunAnswer answer = RunAnswer.of(busy, List.of());
 
-    assertThat(answer.details()).contains("paused", "repeat the run").doesNotContain("Other load");
+    assertThat(answer.warnings().toString()).contains("was paused", "repeat the run").doesNotContain("Other load");
     assertThat(answer.warnings()).contains("Paused; repeat the run: throughput of leveled, tiered and bitcask.");
-    assertThat(RunAnswer.of(empty, List.of()).details()).contains("paused", "repeat the run");
+    assertThat(RunAnswer.of(empty, List.of()).warnings().toString()).contains("was paused", "repeat the run");
     assertThat(PairedFinding.droppedRounds(paused)).startsWith("The machine was paused");
   }
 
@@ -220,7 +214,6 @@ final class PairedFindingTest {
     PairedFinding finding = new PairedFinding(run, List.of());
 
     assertThat(finding.ratios().get(Metric.READ_P99)).extracting(PairedRatio::name).containsExactly("tiered / leveled");
-    assertThat(finding.sentences()).contains("bitcask, which was overloaded");
   }
 
   @Test
@@ -238,8 +231,7 @@ final class PairedFindingTest {
     assertThat(rows).extracting(GoalRow::words).containsExactly("met", "met?");
     assertThat(Objects.requireNonNull(rows.getFirst().ratio()).median()).isCloseTo(2, within(1e-9));
     assertThat(rows.getFirst().warnings(asked)).isEqualTo("disturbed");
-    assertThat(RunAnswer.of(asked, List.of()).details())
-        .contains("higher for leveled with new than for leveled with old");
+    assertThat(RunAnswer.of(asked, List.of()).details()).isEqualTo(GoalRow.tally(rows));
   }
 
   @Test
@@ -251,25 +243,17 @@ final class PairedFindingTest {
   }
 
   @Test
-  void saysWhichPointsAndDesignsTookNoTurns() throws IOException {
+  void designsThatTookNoTurnsNeedRepeats() throws IOException {
     RunFixture.Plan plan =
         new RunFixture.Plan("some", 7, List.of("leveled", "tiered", "bitcask"), "mix", List.of("a", "c"), 1, 4, 300, "", "");
     RunRecord alone = RunFixture.write(new RunStore(root), plan).record();
     RunRecord run = ChangedRuns.cells(TurnFixture.inTurns(alone, _ -> 1),
         cell -> cell.sweep().containsValue("a") || cell.design().equals("bitcask") ? alone.cell(cell.id()) : cell);
 
-    assertThat(new PairedFinding(run, List.of()).sentences())
-        .contains("No pair is decided in throughput with c:", "No verdict in throughput on bitcask (c)");
     assertThat(new RunFinding(run).advice()).isPresent();
   }
 
   private static Goal atLeast(double ratio) {
     return new Goal("faster", "new", List.of("leveled"), null, "old", GoalFigure.RATE, Phase.MAX, null, true, ratio, null);
-  }
-
-  @Test
-  void aWideBoundIsAFactor() {
-    assertThat(PairedFinding.within(0.431)).isEqualTo("within 44 %");
-    assertThat(PairedFinding.within(22.12)).isEqualTo("within a factor of 23.2");
   }
 }

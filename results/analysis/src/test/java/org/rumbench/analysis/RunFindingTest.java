@@ -2,13 +2,15 @@ package org.rumbench.analysis;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
+import static org.rumbench.analysis.AnswerTable.Standing.BEATEN;
+import static org.rumbench.analysis.AnswerTable.Standing.BEST;
+import static org.rumbench.analysis.AnswerTable.Standing.EQUAL;
 
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Predicate;
@@ -41,7 +43,7 @@ class RunFindingTest {
 
   /// The fixture draws all designs that it does not know from one distribution.
   private RunRecord run(int repeats, String... designs) throws IOException {
-    return RunFixture.write(new RunStore(root),
+    return RunFixture.write(new RunStore(Files.createTempDirectory(root, "runs")),
         new RunFixture.Plan("r", 5, List.of(designs), "", List.of(), repeats, 4, 1_100, "", "")).record();
   }
 
@@ -67,20 +69,15 @@ class RunFindingTest {
   }
 
   @Test
-  void theSentenceQuotesNoValueWithAWarningWhileThereAreOthers() throws IOException {
+  void aPointOverBudgetDecidesNothing() throws IOException {
     List<String> designs = List.of("leveled", "tiered", "bitcask");
     Map<String, String> against = Map.of("leveled", "tiered");
     AnswerSpec writes = new AnswerSpec(List.of("engine-write"), "");
-    Predicate<Cell> oneBaseline = cell -> cell.design().equals("tiered") && cell.sweep().containsValue("1000");
 
-    assertThat(answer(designs, Goal.POINT, against, writes, oneBaseline).sentence())
-        .contains("(100)", "(4000)").doesNotContain("1000").endsWith(" of tiered at the 2 points without a warning.");
-    assertThat(answer(designs, Goal.POINT, Map.of(), writes, oneBaseline).sentence())
-        .contains("lowest for bitcask with 100 and 4000").doesNotContain("1000");
-    assertThat(answer(designs, Goal.POINT, against, writes, cell -> cell.design().equals("bitcask")).sentence())
-        .endsWith(" of tiered.").doesNotContain("*");
+    assertThat(answer(designs, Goal.POINT, against, writes, cell -> cell.sweep().containsValue("100")).sentence())
+        .contains("; with 1000 it is ").doesNotContain("*");
     assertThat(answer(designs, Goal.POINT, against, writes, _ -> true).sentence())
-        .containsPattern("had [0-9.]+\\* .* to [0-9.]+\\* ");
+        .isEqualTo("No difference is decided in write amplification: leveled exceeded its memory budget.");
   }
 
   @Test
@@ -88,45 +85,57 @@ class RunFindingTest {
     List<String> designs = List.of("leveled", "tiered", "bitcask");
     String key = "workload.valueBytes";
     assertThat(answer(designs, key, Map.of("leveled", "tiered"), null).sentence())
-        .containsPattern("leveled had [0-9.]+ \\(value bytes 1,000\\) to .* times the write amplification of tiered")
-        .doesNotContain("bitcask");
+        .startsWith("Against tiered, the write amplification of leveled is higher").doesNotContain("bitcask");
     assertThat(answer(designs, key, Map.of(), null).sentence())
-        .containsPattern("^In this run write amplification with value bytes 4,000 was .* that with value bytes 100;");
+        .startsWith("With value bytes 4,000 instead of value bytes 100, write amplification is ");
     assertThat(answer(designs, Goal.POINT, Map.of(), null).sentence())
-        .startsWith("In this run of leveled, tiered and bitcask, write amplification was lowest for bitcask with");
+        .startsWith("Write amplification is lowest for bitcask with 100, 1000 and 4000: ");
     RunAnswer named = answer(designs, key, Map.of("leveled", "tiered"), new AnswerSpec(List.of("max-throughput"), "designs"));
-    assertThat(named.sentence()).contains(" throughput was ").doesNotContain("amplification");
-    assertThat(named.metrics()).containsExactly(Metric.MAX_THROUGHPUT);
+    assertThat(named.sentence()).contains(" throughput").doesNotContain("amplification");
+    assertThat(named.table().columns().getFirst().metric()).isEqualTo(Metric.MAX_THROUGHPUT);
   }
 
   @Test
-  void noDesignIsCalledTheLowestBesideAValueOfZero() throws IOException {
-    RunRecord run = run(1, "leveled", "tiered", "bitcask", "wisckey");
-    assertThat(stallsSentence(run, 1)).contains("leveled had the lowest stalls");
-    assertThat(stallsSentence(run, 0)).contains("wisckey had 4.0 times the stalls of tiered").doesNotContain("lowest");
+  void theTableMarksWhatIsDecided() throws IOException {
+    RunAnswer answer = stalls(0, 2, 4, 8);
+    assertThat(answer.sentence()).isEqualTo("Stalls is lowest for leveled: 0 against 2, 4 and 8.");
+    assertThat(standings(answer)).containsExactly(BEST, BEATEN, BEATEN, BEATEN);
+
+    answer = stalls(100, 101, 400, 800);
+    assertThat(answer.sentence())
+        .contains("for leveled and tiered than for bitcask and wisckey: 100 and 101 against 400");
+    assertThat(standings(answer)).containsExactly(BEST, BEST, BEATEN, BEATEN);
+
+    answer = stalls(100, 101, 102, 100);
+    assertThat(answer.sentence()).contains("no difference beyond the margin: 100 to 102.");
+    assertThat(standings(answer)).containsOnly(EQUAL);
   }
 
-  private static String stallsSentence(RunRecord run, double ofLeveled) {
+  private static List<AnswerTable.Standing> standings(RunAnswer answer) {
+    return answer.table().rows().stream().map(row -> row.entries().getFirst().standing()).toList();
+  }
+
+  private RunAnswer stalls(double... values) throws IOException {
+    RunRecord run = run(1, "leveled", "tiered", "bitcask", "wisckey");
     MetricSpec stalls = MetricSpec.of("test.stalls", "Stalls", "", Direction.LOWER, MetricKind.COUNT);
-    List<Double> values = List.of(ofLeveled, 2.0, 4.0, 8.0);
     List<String> designs = run.experiment().designs();
     List<Cell> cells = run.cells().stream()
         .map(cell -> cell.withStudy("test", new StudyResult(1, new TreeMap<>(),
-            List.of(new MetricValue(stalls, values.get(designs.indexOf(cell.design())))))))
+            List.of(new MetricValue(stalls, values[designs.indexOf(cell.design())])))))
         .toList();
     Experiment asked = new Experiment("r", "", "", designs, List.of(), 1, null, null, List.of(stalls.key()), null, "");
-    return new RunFinding(new RunRecord(1, "r", run.provenance(), asked, run.floor(), cells, "")).measured();
+    return RunAnswer.of(new RunRecord(1, "r", run.provenance(), asked, run.floor(), cells, ""), List.of());
   }
 
   @Test
   void oneRepeatStatesCountsAndRanksNoTime() throws IOException {
     RunRecord run = run(1, "leveled", "bitcask");
-    double ratio = Metric.ENGINE_WRITE.of(run.cells().getFirst()).orElseThrow()
-        / Metric.ENGINE_WRITE.of(run.cells().getLast()).orElseThrow();
+    List<String> writes = run.cells().stream()
+        .map(cell -> Units.number(Metric.ENGINE_WRITE.of(cell).orElseThrow())).toList();
     assertThat(lead(run))
-        .startsWith(String.format(Locale.ROOT, "In this run leveled wrote %.1f times as much as bitcask", ratio))
-        .contains("one repeat does not separate the designs in throughput.",
-            "No ranking in latency: the offered rates differ.");
+        .startsWith("Write amplification is lower for bitcask than for leveled: %s against %s."
+            .formatted(writes.getLast(), writes.getFirst()))
+        .contains("No difference is decided in update latency p99 (", "the offered rates differ");
   }
 
   private static RunRecord withTails(RunRecord run, long firstMillis, long otherMillis) {
@@ -135,13 +144,10 @@ class RunFindingTest {
   }
 
   @Test
-  void oneRepeatStatesOnlyALargeAndUndisturbedContrastOfTails() throws IOException {
-    RunRecord run = run(1, "leveled", "bitcask");
-    assertThat(lead(withTails(run, 12, 3)))
-        .contains("In the same run leveled had 4.0 times the read latency p99 of bitcask.", "Too uncertain to rank");
-    assertThat(lead(withTails(run, 5, 3))).doesNotContain("p99 of");
-    assertThat(lead(ChangedRuns.cells(withTails(run, 12, 3), cell -> ChangedRuns.marked(cell, MarkKind.DISTURBED))))
-        .doesNotContain("p99 of");
+  void oneRepeatGivesEvenALargeContrastOfTailsNoWinner() throws IOException {
+    RunRecord run = withTails(run(1, "leveled", "bitcask"), 12, 3);
+    assertThat(lead(run)).contains("read latency p99 (3 to 12 ms)", "5 repeats").doesNotContain("p99 is");
+    assertThat(new RunFinding(run).advice()).isPresent();
   }
 
   @Test
@@ -165,9 +171,10 @@ class RunFindingTest {
 
   @Test
   void saysWhenDesignsDoNotSeparate() throws IOException {
-    RunFinding finding = new RunFinding(run(7, "one", "another"));
-    assertThat(finding.rankings()).contains("The designs do not separate in throughput and latency over 7 repeats.");
-    assertThat(finding.advice()).isEmpty();
+    RunRecord run = run(7, "one", "another");
+    assertThat(lead(run)).doesNotContain("lower", "higher");
+    assertThat(standings(RunAnswer.of(run, List.of()))).doesNotContain(BEST, BEATEN);
+    assertThat(new RunFinding(run).advice()).isEmpty();
   }
 
   /// Five nodes hold three copies of 2,000 keys.
@@ -191,19 +198,17 @@ class RunFindingTest {
   }
 
   @Test
-  void aWarningFollowsTheNameOfItsOwnDesign() throws IOException {
+  void aWarningFollowsTheValueOfItsOwnDesign() throws IOException {
     RunRecord run = ChangedRuns.cells(run(1, "leveled", "bitcask"), cell -> cell.design().equals("leveled")
         ? cell.withMarks(List.of(new Mark(MarkKind.NOT_STEADY, "amplification: few overwrites"))) : cell);
-    assertThat(lead(run)).contains("leveled (not steady) wrote").doesNotContain("bitcask (");
+    assertThat(lead(run)).containsPattern("for bitcask than for leveled: [0-9.]+ against [0-9.]+\\*");
   }
 
   @Test
-  void memoryPerKeyIsQuotedOnlyWithEnoughKeys() throws IOException {
+  void fewKeysAreSaidToInflateTheMemoryPerKey() throws IOException {
     RunFinding small = new RunFinding(RunStore.load(GoldenRun.unpack("node-loss", root)).record());
     RunFinding large = new RunFinding(run(1, "leveled"));
-    assertThat(small.measured()).doesNotContain("memory per key");
     assertThat(small.conditions()).anyMatch(text -> text.contains("few keys"));
-    assertThat(large.measured()).contains("memory per key");
     assertThat(large.conditions()).noneMatch(text -> text.contains("few keys"));
   }
 

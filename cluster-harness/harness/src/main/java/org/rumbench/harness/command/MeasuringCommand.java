@@ -38,7 +38,7 @@ abstract class MeasuringCommand implements Callable<Integer> {
   @Option(names = "--plan", description = "Print the plan without running it.")
   private boolean isPlan;
 
-  @Option(names = "--details", description = "End with all tables and their legends, instead of a summary.")
+  @Option(names = "--details", description = "Print the whole plan, and end with all tables and their legends.")
   private boolean isDetailed;
 
   @Mixin

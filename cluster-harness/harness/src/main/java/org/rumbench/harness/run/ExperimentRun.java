@@ -70,7 +70,7 @@ public final class ExperimentRun {
     this.terminal = terminal;
   }
 
-  /// Whether the summary at the end is to fit a screen.
+  /// Whether a run prints only the outline of its plan, and the first screen of its results.
   public void setBrief(boolean isOn) {
     isBrief = isOn;
   }
@@ -162,8 +162,9 @@ public final class ExperimentRun {
       RecordAssembly assembly = new RecordAssembly(start.planned(), target.getFileName().toString(),
           Machine.look(home, directories.data()), start.startTime(), start.commandLine(), start.notices(), hosts);
       List<String> setup = start.compareSetup(assembly.provenance(Map.of(), List.of()));
-      printLines(start);
-      Stream.concat(hosts.stream(), setup.stream()).forEach(terminal::println);
+      List<String> planned = PlanText.lines(plan);
+      Stream.of(isBrief ? PlanText.outline(planned) : planned, start.notices(), hosts, setup)
+          .flatMap(List::stream).forEach(terminal::println);
       if (checkpoint == null) {
         Leftovers.mention(target, terminal);
       }
@@ -262,7 +263,7 @@ public final class ExperimentRun {
 
   private void tell(StoredRun stored, RunFlow running) {
     terminal.println();
-    terminal.print(RunText.render(stored, isBrief));
+    terminal.print(isBrief ? RunText.firstScreen(stored) : RunText.render(stored));
     running.failures().forEach(line -> terminal.println("FAILED " + line));
     if (running.isInterrupted()) {
       terminal.println("interrupted: the results hold what was measured until then, marked PARTIAL");

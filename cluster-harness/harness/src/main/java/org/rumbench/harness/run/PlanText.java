@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeSet;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.rumbench.analysis.RunAnswer;
@@ -49,10 +50,18 @@ import org.rumbench.workload.OperationType;
 import org.rumbench.workload.RecordShape;
 import org.rumbench.workload.WorkloadSpec;
 
-/// What a run is going to do, in words: printed by `--plan`, before each run and in its report. The same plan gives the
+/// What a run is going to do, in words: printed by `--plan` and in its report. The same plan gives the
 /// same lines wherever it is made; they name no directories.
 public final class PlanText {
+  private static final Pattern OUTLINE = Pattern.compile(
+      "(experiment|designs|workload|records|target|cells|time): |notice|warning|assumptions|no turns");
+
   private PlanText() {}
+
+  /// Those of the [#lines] that precede a run: what is measured, for how long, and every notice and warning.
+  static List<String> outline(List<String> lines) {
+    return lines.stream().filter(line -> OUTLINE.matcher(line).lookingAt()).toList();
+  }
 
   /// The lines, each a name, a colon and a text.
   public static List<String> lines(ExperimentPlan plan) {

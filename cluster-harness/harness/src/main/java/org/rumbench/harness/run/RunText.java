@@ -4,8 +4,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.rumbench.analysis.AnswerTable;
 import org.rumbench.analysis.CellSummary;
 import org.rumbench.analysis.Metric;
 import org.rumbench.analysis.MetricCatalogue;
@@ -22,31 +24,79 @@ import org.rumbench.study.Studies;
 /// The results of a run for the terminal: what `run` prints at its end, and `results show` prints again.
 public final class RunText {
   static final int COLUMNS = 120;
+  private static final int HEADING_WIDTH = 13;
 
   private RunText() {}
 
-  /// The goals, the studies that answer the experiment's question, the finding, the summary and the other studies.
-  /// Checks come last, where they stay on the screen.
+  /// The first screen, then the goals, the conditions and all tables. Checks come last, where they stay on the screen.
   public static String render(StoredRun stored) {
-    return render(stored, false);
+    StoredRun run = Studies.complete(stored);
+    RunRecord record = run.record();
+    List<StudyView> studies = Studies.views(run);
+    RunAnswer answer = RunAnswer.of(record, studies);
+    List<String> parts = new ArrayList<>(answer(answer));
+    parts.add(GoalTable.render(record));
+    studies.stream().filter(StudyView::isLead).forEach(study -> parts.add(study(study, answer)));
+    parts.add(wrap(String.join(" ", new RunFinding(record).conditions())));
+    parts.add(RatioTable.render(new PairedFinding(record, answer.metrics())));
+    parts.add(SummaryTable.render(record));
+    studies.stream().filter(study -> !study.isLead()).forEach(study -> parts.add(study(study, answer)));
+    parts.add(CheckTable.render(record));
+    return paragraphs(parts);
   }
 
-  /// If `isBrief`, what fits a screen: of the studies, only the finding and the first table of the leading ones.
-  static String render(StoredRun stored, boolean isBrief) {
+  /// The answer, the findings of the leading studies, and the goals and checks.
+  static String firstScreen(StoredRun stored) {
     StoredRun run = Studies.complete(stored);
-    RunFinding finding = new RunFinding(run.record());
     List<StudyView> studies = Studies.views(run);
-    List<String> parts = new ArrayList<>(List.of(GoalTable.render(run.record())));
-    studies.stream().filter(StudyView::isLead).forEach(study -> parts.add(study(study, isBrief)));
     RunAnswer answer = RunAnswer.of(run.record(), studies);
-    parts.add((answer.study() == null ? wrap((answer.sentence() + " " + answer.details()).strip()) : "")
-        + wrap(String.join(" ", answer.warnings())) + wrap(String.join(" ", finding.conditions())));
-    parts.add(RatioTable.render(new PairedFinding(run.record(), answer.metrics())));
-    parts.add(SummaryTable.render(run.record(), isBrief));
-    studies.stream().filter(study -> !study.isLead() && !isBrief).forEach(study -> parts.add(study(study, false)));
+    List<String> parts = new ArrayList<>(answer(answer));
+    StudyView answering = answer.study();
+    if (answering != null && answer.table().columns().isEmpty()) {
+      answering.blocks().stream().filter(block -> !(block instanceof StudyView.Note)).map(RunText::block)
+          .filter(text -> !text.isEmpty()).findFirst().ifPresent(parts::add);
+    }
+    studies.stream().filter(study -> study.isLead() && !study.equals(answering))
+        .forEach(study -> parts.add(wrap(study.finding())));
+    parts.add(GoalTable.render(run.record()));
     parts.add(CheckTable.render(run.record()));
-    parts.removeIf(String::isEmpty);
-    return String.join("\n", parts);
+    return paragraphs(parts);
+  }
+
+  private static List<String> answer(RunAnswer answer) {
+    return List.of(wrap((answer.sentence() + " " + answer.details()).strip()), table(answer.table()),
+        wrap(String.join(" ", answer.warnings())));
+  }
+
+  private static String paragraphs(List<String> parts) {
+    return String.join("\n", parts.stream().filter(part -> !part.isEmpty()).toList());
+  }
+
+  private static String table(AnswerTable table) {
+    if (table.columns().isEmpty()) {
+      return "";
+    }
+    List<List<String>> lines = new ArrayList<>();
+    List<List<String>> headings = table.columns().stream().map(column ->
+        (wrap(column.name(), HEADING_WIDTH) + column.unit().replace('×', 'x') + "\n").lines().toList()).toList();
+    for (int left = headings.stream().mapToInt(List::size).max().orElse(0); left > 0; left--) {
+      int below = left;
+      lines.add(line("",
+          headings.stream().map(each -> each.size() < below ? "" : each.get(each.size() - below) + "  ")));
+    }
+    table.rows().forEach(row -> lines.add(line(row.fullName(), row.entries().stream().map(RunText::entry))));
+    return TextTable.renderWithin(COLUMNS, lines, 1) + wrap(table.legend("[ ]"));
+  }
+
+  private static List<String> line(String name, Stream<String> values) {
+    return Stream.of(Stream.of(name), values, Stream.of("")).flatMap(each -> each).toList();
+  }
+
+  /// Two characters follow the number, so that the digits line up.
+  private static String entry(AnswerTable.Entry entry) {
+    return entry.standing() == AnswerTable.Standing.BEST
+        ? "[%s]%-1s".formatted(entry.number(), entry.flags())
+        : "%s%-2s".formatted(entry.number(), entry.flags());
   }
 
   /// Every metric that the run has, by key.
@@ -72,21 +122,21 @@ public final class RunText {
     return wrap(table.caption()) + TextTable.renderWrapped(COLUMNS, lines);
   }
 
-  private static String study(StudyView study, boolean isBrief) {
-    StringBuilder text = new StringBuilder(study.title()).append('\n').append(wrap(study.finding()));
-    List<StudyView.Block> firstTable = study.blocks().stream()
-        .filter(block -> block instanceof StudyView.MetricTable || block instanceof StudyView.TextRows
-            || block instanceof StudyView.Grid).limit(1).toList();
-    for (StudyView.Block block : isBrief ? firstTable : study.blocks()) {
-      text.append(switch (block) {
-        case StudyView.MetricTable table -> table(table, table::heading);
-        case StudyView.Note note -> wrap(note.text());
-        case StudyView.TextRows rows -> rows(rows);
-        case StudyView.Grid grid -> rows(grid.asRows());
-        case StudyView.Headline _, StudyView.Details _, StudyView.Curves _, StudyView.Stacks _, StudyView.Frontier _ -> "";
-      });
-    }
-    return text.toString();
+  /// Without the finding if the answer has stated it.
+  private static String study(StudyView study, RunAnswer answer) {
+    return study.title() + "\n" + (study.equals(answer.study()) ? "" : wrap(study.finding()))
+        + study.blocks().stream().map(RunText::block).collect(Collectors.joining());
+  }
+
+  private static String block(StudyView.Block block) {
+    return switch (block) {
+      case StudyView.MetricTable table -> table(table, table::heading);
+      case StudyView.Note note -> wrap(note.text());
+      case StudyView.TextRows rows -> rows(rows);
+      case StudyView.Grid grid -> rows(grid.asRows());
+      case StudyView.Headline _, StudyView.Details _, StudyView.Curves _, StudyView.Stacks _, StudyView.Frontier _ ->
+          "";
+    };
   }
 
   /// Columns that do not fit continue in another table below.
@@ -134,6 +184,10 @@ public final class RunText {
 
   /// A paragraph in lines that fit the terminal.
   static String wrap(String paragraph) {
-    return paragraph.replaceAll("(.{1," + COLUMNS + "}|\\S+)(?:\\s+|$)", "$1\n");
+    return wrap(paragraph, COLUMNS);
+  }
+
+  private static String wrap(String paragraph, int width) {
+    return paragraph.replaceAll("(.{1," + width + "}|\\S+)(?:\\s+|$)", "$1\n");
   }
 }

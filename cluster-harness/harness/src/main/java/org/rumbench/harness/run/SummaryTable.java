@@ -71,27 +71,20 @@ public final class SummaryTable {
   private static final String FLOOR = "floor";
 
   private final RunRecord run;
-  private final boolean isBrief;
   private final List<CellSummary> summaries;
   private final List<List<String>> rows = new ArrayList<>();
   private final Map<MarkKind, Set<String>> cellsByWarning = new EnumMap<>(MarkKind.class);
   private final Set<String> notes = new LinkedHashSet<>();
   private final Set<String> bases = new LinkedHashSet<>();
 
-  private SummaryTable(RunRecord run, boolean isBrief) {
+  private SummaryTable(RunRecord run) {
     this.run = run;
-    this.isBrief = isBrief;
     this.summaries = CellSummary.of(run);
   }
 
   /// The tables, each followed by its legend and the warnings that affect it.
   public static String render(RunRecord run) {
-    return render(run, false);
-  }
-
-  /// If `isBrief`, without the replicas' latency and the legends.
-  static String render(RunRecord run, boolean isBrief) {
-    Supplier<SummaryTable> blank = () -> new SummaryTable(run, isBrief);
+    Supplier<SummaryTable> blank = () -> new SummaryTable(run);
     boolean showsTimings = run.experiment().showsTimings();
     SummaryTable cost = blank.get();
     cost.notes.add(run.cells().stream().anyMatch(cell -> cell.amplification(Layer.ENGINE, Phase.WARM_UP).isPresent())
@@ -101,15 +94,14 @@ public final class SummaryTable {
         .ifPresent(space -> cost.notes.add(
             cell.id() + " ends without live records, so without a final space amplification; " + PlanText.bytes(space.allocatedBytes()) + " remain")));
     List<Column> costs = COST.stream().filter(column -> !column.metric.equals(Metric.ENGINE_SPACE)
-        || Headlines.shown(run, Metric.ENGINE_SPACE_MEAN).equals(Metric.ENGINE_SPACE))
-        .filter(column -> showsTimings || !isBrief || Headlines.of(run).contains(column.metric)).toList();
+        || Headlines.shown(run, Metric.ENGINE_SPACE_MEAN).equals(Metric.ENGINE_SPACE)).toList();
     // Studies and named phases have their own tables.
     List<Column> others = Headlines.of(run).stream().filter(Metric.core()::contains)
         .filter(metric -> Stream.of(SPEED, AT_REPLICA, costs).flatMap(List::stream).map(Column::metric)
             .noneMatch(metric::equals))
         .map(metric -> new Column(metric.key(), metric, metric.spec().heading())).toList();
     return Stream.of(showsTimings ? blank.get().cells(SPEED) : "",
-            showsTimings && !isBrief ? blank.get().cells(AT_REPLICA) : "", showsTimings ? blank.get().phases() : "",
+            showsTimings ? blank.get().cells(AT_REPLICA) : "", showsTimings ? blank.get().phases() : "",
             cost.cells(costs), blank.get().cells(others))
         .filter(table -> !table.isEmpty()).collect(Collectors.joining("\n"));
   }
@@ -230,7 +222,7 @@ public final class SummaryTable {
     cellsByWarning.forEach((kind, cells) -> text.append(RunText.wrap(
         (Warnings.isDoubt(kind) && (kind != MarkKind.OVERLOADED || !bases.isEmpty()) ? "* " : "") + kind + ": "
             + String.join(", ", cells))));
-    return text + (isBrief ? "" : RunText.wrap(String.join("; ", notes)));
+    return text + RunText.wrap(String.join("; ", notes));
   }
 
   private String basis() {

@@ -161,17 +161,34 @@ class ReportInBrowserTest {
   @Test
   void theFirstScreenHoldsTheAnswer() {
     browser.open(PAGES.get("quickstart"), WIDE, HIGH);
-    assertThat(ask("document.querySelector('.answer').textContent")).asString().startsWith("In this run ");
+    assertThat(ask("document.querySelector('.answer').textContent")).asString()
+        .contains("rite amplification is lower for bitcask");
     SoftAssertions.assertSoftly(softly -> PAGES.forEach((name, page) -> {
       if (!name.matches("index.*|hostile")) {
         browser.open(page, WIDE, HIGH);
         long height = (Long) ask("document.documentElement.scrollHeight");
         System.out.printf("%s: %.1f screens%n", name, height / (double) HIGH);
         softly.assertThat(height).as(name).isLessThanOrEqualTo(8L * HIGH);
-        softly.assertThat(((Number) ask("document.querySelector('#answer figure svg').getBoundingClientRect().top")).doubleValue())
+        String first = "document.querySelector('#answer .scroll:not(details *), #answer figure svg, #checks')";
+        softly.assertThat(((Number) ask(first + ".getBoundingClientRect().top")).doubleValue())
             .as(name).isBetween(1.0, 0.6 * HIGH);
       }
     }));
+  }
+
+  @Test
+  void theQuickstartsTableIsOnTheFirstScreen() {
+    for (String name : List.of("published quickstart.zip", "published quickstart-2.zip", "quickstart")) {
+      browser.open(PAGES.get(name), WIDE, HIGH);
+      assertThat(bottomOf("#answer .bars")).as(name).isBetween(1.0, (double) HIGH);
+      assertThat(ask("document.querySelector('#answer .scroll').scrollWidth <= " + WIDE)).isEqualTo(true);
+      browser.open(PAGES.get(name), NARROW, HIGH);
+      assertThat(bottomOf("#answer .bars tbody tr")).as(name).isBetween(1.0, (double) HIGH);
+    }
+  }
+
+  private static double bottomOf(String selector) {
+    return ((Number) ask("document.querySelector('" + selector + "').getBoundingClientRect().bottom")).doubleValue();
   }
 
   @Test

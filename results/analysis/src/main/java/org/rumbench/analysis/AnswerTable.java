@@ -1,0 +1,182 @@
+package org.rumbench.analysis;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.OptionalDouble;
+import java.util.stream.Stream;
+import org.rumbench.analysis.PairVerdict.Outcome;
+import org.rumbench.result.Cell;
+import org.rumbench.result.Direction;
+import org.rumbench.result.Mark;
+import org.rumbench.result.Phase;
+import org.rumbench.result.RunRecord;
+
+/// The table of the first screen, which terminal and report both show: a row per design and point, and the floor.
+///
+/// @param columns     empty if there is no table
+/// @param rows        by point
+/// @param isOfBaselines whether each design is held against its baseline, not against all others
+/// @param notes       sentences on how to read the values
+public record AnswerTable(List<Column> columns, List<Row> rows, boolean isOfBaselines, List<String> notes) {
+  /// The design of the floor's row.
+  public static final String FLOOR = "floor";
+
+  static final AnswerTable NONE = new AnswerTable(List.of(), List.of(), false, List.of());
+
+  private static final int MAX_COLUMNS = 8;
+  private static final Map<Metric, String> SHORT_NAMES = Map.of(Metric.ENGINE_WRITE, "write amp",
+      Metric.FILE_READS, "read amp", Metric.ENGINE_SPACE_MEAN, "space amp", Metric.ENGINE_SPACE_PEAK, "peak space",
+      Metric.ENGINE_SPACE, "final space", Metric.MEMORY_PER_KEY, "memory/key");
+  private static final Entry ABSENT = new Entry(Double.NaN, Standing.NONE, false);
+
+  /// A metric with its heading.
+  public record Column(Metric metric, String name, String unit) {}
+
+  /// A design at a point, or the floor.
+  ///
+  /// @param point  groups the rows of several designs in a sweep; else empty
+  /// @param name   the design, or the point of a single design
+  public record Row(String point, String name, String design, List<Entry> entries) {
+    /// Point and name.
+    public String fullName() {
+      return point.isEmpty() ? name : point + ": " + name;
+    }
+  }
+
+  /// The median of the repeats; NaN if there is none.
+  public record Entry(double value, Standing standing, boolean hasWarning) {
+    /// The value alone.
+    public String number() {
+      return Double.isNaN(value) ? "-" : Units.number(value);
+    }
+
+    /// The signs that follow it.
+    public String flags() {
+      return (standing == Standing.UNDECIDED ? "?" : standing == Standing.EQUAL ? "=" : "") + (hasWarning ? "*" : "");
+    }
+  }
+
+  /// What the verdicts against its rivals say of a value.
+  public enum Standing {
+    /// It beats a rival, and none beats it.
+    BEST,
+    /// A rival beats it.
+    BEATEN,
+    /// It equals all rivals within the margin.
+    EQUAL,
+    /// No pair is decided, and some may differ.
+    UNDECIDED,
+    /// It has no rival, or the metric has no direction.
+    NONE;
+
+    static Standing of(List<PairVerdict> verdicts) {
+      if (verdicts.isEmpty() || verdicts.getFirst().metric().spec().direction() == Direction.NONE) {
+        return NONE;
+      }
+      if (verdicts.stream().anyMatch(PairVerdict::isDecided)) {
+        return verdicts.stream().anyMatch(PairVerdict::isWorse) ? BEATEN : BEST;
+      }
+      return verdicts.stream().allMatch(each -> each.outcome() == Outcome.EQUAL) ? EQUAL : UNDECIDED;
+    }
+  }
+
+  /// A column for each of the first metrics that have a value.
+  static AnswerTable of(RunRecord run, List<Metric> wanted, RunAnswer.Kind kind) {
+    Rivals rivals = new Rivals(run, kind);
+    List<CellSummary> summaries = rivals.summaries();
+    List<Metric> metrics = wanted.stream().distinct()
+        .filter(metric -> summaries.stream().anyMatch(each -> each.estimate(metric).isPresent()))
+        .limit(MAX_COLUMNS).toList();
+    List<Row> rows = new ArrayList<>();
+    for (List<CellSummary> point : rivals.points()) {
+      String group = rivals.points().size() > 1 && !rivals.isOfOneDesign() ? point.getFirst().pointName() : "";
+      point.forEach(summary -> rows.add(new Row(group, name(rivals, summary), summary.design(),
+          metrics.stream().map(metric -> entry(rivals, summary, metric)).toList())));
+      List<Entry> floor = metrics.stream().map(metric -> floor(run, point, metric)).toList();
+      if (!floor.stream().allMatch(ABSENT::equals)) {
+        rows.add(new Row(group, FLOOR, FLOOR, floor));
+      }
+    }
+    return new AnswerTable(metrics.stream().map(AnswerTable::column).toList(), List.copyOf(rows),
+        kind == RunAnswer.Kind.BASELINE, notes(run, metrics, rows));
+  }
+
+  /// The same values, for a run whose metrics must not be compared.
+  AnswerTable withoutVerdicts() {
+    return new AnswerTable(columns, rows.stream().map(row -> new Row(row.point, row.name, row.design,
+        row.entries.stream().map(each -> new Entry(each.value, Standing.NONE, each.hasWarning)).toList())).toList(),
+        isOfBaselines, notes);
+  }
+
+  private static String name(Rivals rivals, CellSummary summary) {
+    if (rivals.isOfOneDesign() && rivals.points().size() > 1) {
+      return summary.pointName();
+    }
+    return summary.design() + (rivals.isBaseline(summary) ? " (baseline)" : "");
+  }
+
+  private static Column column(Metric metric) {
+    String name = SHORT_NAMES.getOrDefault(metric, Headlines.noun(metric).replace(" latency ", " "));
+    return new Column(metric, name, metric.equals(Metric.FILE_READS) ? "reads/get" : metric.unit());
+  }
+
+  private static Entry entry(Rivals rivals, CellSummary summary, Metric metric) {
+    return new Entry(summary.estimate(metric).map(Estimate::median).orElse(Double.NaN),
+        Standing.of(rivals.verdicts(metric, summary)), !summary.doubts(metric).isEmpty());
+  }
+
+  private static Entry floor(RunRecord run, List<CellSummary> point, Metric metric) {
+    OptionalDouble value = OfferedRate.floor(run.floor(), point, phase(metric)).filter(_ -> metric.isLatency())
+        .map(metric::ofPhase).orElse(OptionalDouble.empty());
+    boolean hasWarning = run.floor().warnings(phase(metric)).stream().map(Mark::kind).anyMatch(Warnings::isDoubt);
+    return value.isEmpty() ? ABSENT : new Entry(value.getAsDouble(), Standing.NONE, hasWarning);
+  }
+
+  private static String phase(Metric metric) {
+    return Objects.requireNonNullElse(metric.spec().phase(), Phase.RUN);
+  }
+
+  private static List<String> notes(RunRecord run, List<Metric> metrics, List<Row> rows) {
+    List<String> notes = new ArrayList<>();
+    List<String> phases = metrics.stream().filter(Metric::isLatency).map(AnswerTable::phase).distinct().toList();
+    if (phases.size() == 1) {
+      OfferedRate.common(CellSummary.of(run), phases.getFirst())
+          .ifPresent(rate -> notes.add(String.format(Locale.ROOT, "Latency is at %,.0f op/s.", rate)));
+    }
+    if (metrics.stream().anyMatch(Metric::isTimed) && run.cells().stream().anyMatch(Cell::isSimulated)) {
+      notes.add("Simulated times are modelled, not measured.");
+    }
+    if (rows.stream().anyMatch(row -> row.design.equals(FLOOR))) {
+      notes.add("The floor is an engine that stores nothing.");
+    }
+    if (metrics.contains(Metric.MEMORY_PER_KEY) && Footprint.hasFewKeys(run)) {
+      notes.add("So few keys inflate the memory per key.");
+    }
+    return List.copyOf(notes);
+  }
+
+  /// Explains the signs that occur, and adds the notes. `bestSign` says how [Standing#BEST] is shown.
+  public String legend(String bestSign) {
+    List<String> signs = Stream.of(
+            sign(Standing.BEST,
+                bestSign + " decidedly better than " + (isOfBaselines ? "the baseline" : "some, and worse than none")),
+            sign(Standing.BEATEN, "unmarked: decidedly worse than " + (isOfBaselines ? "the baseline" : "some")),
+            sign(Standing.UNDECIDED, "? undecided"),
+            sign(Standing.EQUAL, "= about equal"),
+            Optional.of("* warning").filter(_ -> entries().anyMatch(Entry::hasWarning)))
+        .flatMap(Optional::stream).toList();
+    return ((signs.isEmpty() ? "" : String.join("; ", signs) + ". ") + String.join(" ", notes)).strip();
+  }
+
+  private Optional<String> sign(Standing standing, String words) {
+    return Optional.of(words).filter(_ -> entries().anyMatch(entry -> entry.standing == standing));
+  }
+
+  private Stream<Entry> entries() {
+    return rows.stream().flatMap(row -> row.entries.stream());
+  }
+}
