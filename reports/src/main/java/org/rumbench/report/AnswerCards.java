@@ -166,9 +166,9 @@ record AnswerCards(SequencedMap<Metric, AnswerPicture.Card> cards, List<Figures.
         if (before.isPresent() || after.isPresent()) {
           String ratio = ratio(before, after);
           String style = view.style(design);
-          pairs.add(new PairCard.Pair(
-              bar(design, style + " " + PairCard.BEFORE, before, doubts(view, 0, design, metric), false),
-              bar(ratio, style, after, doubts(view, 1, design, metric), false)));
+          pairs.add(new PairCard.Pair(design,
+              bar(names.getFirst(), style + " " + PairCard.BEFORE, before, doubts(view, 0, design, metric), false),
+              bar(names.getLast(), style, after, doubts(view, 1, design, metric), false)));
           table.row(design, List.of(metric.spec().heading(), before.map(AnswerCards::withEnds).orElse("–"),
               after.map(AnswerCards::withEnds).orElse("–"), ratio.isEmpty() ? "–" : ratio));
         }
@@ -177,9 +177,7 @@ record AnswerCards(SequencedMap<Metric, AnswerPicture.Card> cards, List<Figures.
         cards.put(metric, new PairCard(Headlines.title(metric), unit(view, metric), names, pairs));
       }
     }
-    List<Figures.Key> legend = List.of(new Figures.Key("bar " + PairCard.BEFORE, names.getFirst()),
-        new Figures.Key("bar after", names.getLast() + ", × of the bar above"));
-    return new AnswerCards(cards, legend, table);
+    return new AnswerCards(cards, List.of(), table);
   }
 
   /// What distinguishes the points, in words.

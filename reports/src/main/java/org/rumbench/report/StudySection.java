@@ -2,8 +2,9 @@ package org.rumbench.report;
 
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
+import java.util.SequencedMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Gatherers;
@@ -32,7 +33,6 @@ import org.rumbench.result.Direction;
 final class StudySection {
   private static final int MOST_COLUMNS = 8;
   private static final int MOST_MARKERS = 12;
-  private static final Map<String, Integer> VERDICT_COLOURS = Map.of("reproduced", 4, "not reproduced", 0, "not measured", 1, "skipped", 3);
   private static final double LEAST_GOOD_PERCENT = 50;
 
   private StudySection() {}
@@ -172,6 +172,7 @@ final class StudySection {
     boolean hasMarkers = curves.lines().stream().allMatch(line -> line.isForecast() || line.points().size() <= MOST_MARKERS);
     List<String> designs = curves.lines().stream().filter(line -> !line.isForecast()).map(StudyView.Line::design).toList();
     List<LineChart.Series> series = new ArrayList<>();
+    SequencedMap<String, LineChart.End> ends = new LinkedHashMap<>();
     for (StudyView.Line line : curves.lines()) {
       List<LineChart.Point> points = new ArrayList<>();
       line.points().forEach((x, y) -> {
@@ -184,18 +185,30 @@ final class StudySection {
         String style =
             line.isForecast() ? view.style(line.design()) + " forecast" : style(view, designs, curves.lines().indexOf(line));
         series.add(new LineChart.Series(line.name(), style, hasMarkers && !line.isForecast(), points));
+        if (line.isForecast()) {
+          ends.put(line.design(), new LineChart.End(line.design(), series.getLast()));
+        }
       }
     }
     List<Scale.Tick> ticks =
         curves.xTicks().entrySet().stream().map(tick -> new Scale.Tick(tick.getKey(), tick.getValue())).toList();
+    boolean ticksHaveUnits = ticks.stream().allMatch(tick -> tick.label().matches("[\\d.]+ \\p{L}+"));
+    String xTitle = ticksHaveUnits ? curves.xTitle().replaceFirst(", [^,]*$", "") : curves.xTitle();
     LineChart chart = new LineChart(curves.title(),
-        new LineChart.Axis(curves.xTitle(), ticks, curves.isLogX(), LineChart.Points.EXACT, "value"),
-        axis(curves.title(), curves.yUnit()) + (curves.isLogY() ? " (log)" : ""), curves.isLogY(), series);
-    List<Figures.Key> legend = series.stream().map(each -> each.style().endsWith(" forecast")
-        ? new Figures.Key("ends forecast", "forecast")
-        : new Figures.Key(each.style(), each.name())).distinct().toList();
+        new LineChart.Axis(xTitle, ticks, curves.isLogX(), LineChart.Points.EXACT, "value"),
+        axis(curves.title(), curves.yUnit()) + (curves.isLogY() ? " (log)" : ""), curves.isLogY(), series,
+        List.copyOf(ends.values()));
+    List<Figures.Key> legend = series.stream().map(StudySection::key).distinct().toList();
     return series.isEmpty() ? "" : view.figures().half(curves.title(), "",
         WarningLegend.append(legend, view.summaries(), metrics), chart, data);
+  }
+
+  /// A single point has no line, so neither has its key.
+  private static Figures.Key key(LineChart.Series series) {
+    if (series.style().endsWith(" forecast")) {
+      return new Figures.Key("ends forecast", "forecast");
+    }
+    return new Figures.Key(series.style() + (series.points().size() == 1 ? " point" : ""), series.name());
   }
 
   /// The style of a line, given the design of each line.
@@ -210,7 +223,7 @@ final class StudySection {
 
   private static String stacks(View view, StudyView.Stacks stacks, List<Metric> metrics) {
     List<String> parts = stacks.bars().stream().flatMap(bar -> bar.parts().keySet().stream()).distinct().toList();
-    Function<String, String> style = part -> "solid " + Palette.spare(VERDICT_COLOURS.getOrDefault(part, parts.indexOf(part)));
+    Function<String, String> style = part -> "solid " + Palette.spare(parts.indexOf(part));
     Table data =
         new Table(stacks.title() + ", " + stacks.unit(), Stream.concat(Stream.of("design"), parts.stream()).toList());
     List<BarChart.Bar> bars = new ArrayList<>();

@@ -133,8 +133,8 @@ final class ReportPageTest {
     double before = Metric.ENGINE_SPACE.of(record.cells().getFirst()).orElseThrow();
     double after = record.cells().stream().filter(cell -> cell.sweep().containsValue("merging")).findFirst()
         .map(Metric.ENGINE_SPACE::of).orElseThrow().orElseThrow();
-    assertThat(screen).contains(">blind</text>").contains(">merging, × of the bar above</text>")
-        .contains(">" + Text.number(after / before) + " ×</text>").contains("With merging instead of blind, ");
+    assertThat(screen).contains(">blind</text>").contains(">merging</text>").doesNotContainPattern("\\d ×</text>")
+        .contains(">" + Text.number(after / before) + " ×<").contains("With merging instead of blind, ");
     assertThat(page).contains("the engine that stores nothing, at version.mode = blind");
   }
 

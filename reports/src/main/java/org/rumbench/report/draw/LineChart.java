@@ -1,6 +1,7 @@
 package org.rumbench.report.draw;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -12,7 +13,8 @@ import org.jspecify.annotations.Nullable;
 /// @param yTitle name and unit of the vertical axis
 /// @param isLogY whether the vertical axis is logarithmic
 /// @param series lines
-public record LineChart(String label, Axis x, String yTitle, boolean isLogY, List<Series> series)
+/// @param ends   labels to the right of the lines
+public record LineChart(String label, Axis x, String yTitle, boolean isLogY, List<Series> series, List<End> ends)
     implements Chart {
   /// The label of a point that is drawn as a ring around it.
   public static final String RING = "○";
@@ -26,6 +28,20 @@ public record LineChart(String label, Axis x, String yTitle, boolean isLogY, Lis
   /// Distance between marks of different lines at one value.
   private static final double APART = 6;
   private static final double LETTER = 12;
+  /// Length of the stroke from the end of a line to its label.
+  private static final double LEADER = 14;
+
+  /// A chart without labels at the ends of its lines.
+  public LineChart(String label, Axis x, String yTitle, boolean isLogY, List<Series> series) {
+    this(label, x, yTitle, isLogY, series, List.of());
+  }
+
+  /// The label at the end of a line.
+  public record End(String text, Series line) {
+    private Point point() {
+      return line.points.getLast();
+    }
+  }
 
   /// How the points of a line lie to each other and to those of the other lines.
   public enum Points {
@@ -96,11 +112,13 @@ public record LineChart(String label, Axis x, String yTitle, boolean isLogY, Lis
 
   /// Draws the chart in a box.
   public Svg draw(double width, double height) {
-    Scale across = x.scale(LEFT, width - RIGHT);
+    double right = ends.stream().mapToDouble(end -> LEADER + 4 + Text.width(end.text)).reduce(RIGHT, Math::max);
+    Scale across = x.scale(LEFT, width - Math.min(right, width / 3));
     boolean areLong = x.points == Points.APART && !Svg.fits(across, x.ticks);
     double bottom = height - BOTTOM - (areLong ? Svg.LINE : 0);
     Scale up = vertical(bottom);
-    Svg svg = new Svg(width, height, label).verticalAxis(up, LEFT, width - RIGHT, yTitle);
+    Svg svg = new Svg(width, height, label).verticalAxis(up, LEFT, across.to(), yTitle);
+    drawEnds(svg, across, up);
     if (areLong) {
       svg.horizontalAxisOfNames(across, x.ticks, bottom, x.title);
     } else {
@@ -121,6 +139,18 @@ public record LineChart(String label, Axis x, String yTitle, boolean isLogY, Lis
       draw(svg, each, across, up, shift, labels);
     }
     return svg.endPlot();
+  }
+
+  /// Labels that would overlap move up, and a stroke ties each to its line.
+  private void drawEnds(Svg svg, Scale across, Scale up) {
+    double lowestFree = up.from();
+    double left = across.to() + LEADER;
+    for (End end : ends.stream().sorted(Comparator.comparingDouble(each -> each.point().y)).toList()) {
+      double y = Math.min(up.at(end.point().y), lowestFree);
+      svg.line("leader " + end.line.style, across.at(end.point().x) + 3, up.at(end.point().y), left - 2, y);
+      svg.label("entry " + Svg.design(end.line.style), left, y + 4, "start", Text.fitted(end.text, svg.width() - left));
+      lowestFree = y - Svg.LINE;
+    }
   }
 
   /// Marks a few points of each dense line, staggered so that lines that coincide all show.

@@ -255,6 +255,11 @@ public final class Svg {
     }
   }
 
+  /// The drawing as part of a page, which has the style.
+  String inline() {
+    return element("", "", text);
+  }
+
   /// The drawing as part of a page, which has the style; what it shares is named after `id`.
   String inline(String id) {
     StringBuilder parts = new StringBuilder();

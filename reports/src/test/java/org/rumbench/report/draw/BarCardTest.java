@@ -34,4 +34,14 @@ class BarCardTest {
     assertThat(card("s1 " + BarCard.DOUBTFUL).drawForPrint(348).file()).contains("» is cut short");
     assertThat(card("s1").drawForPrint(348).file()).doesNotContain("cut short");
   }
+
+  @Test
+  void aNarrowPairKeepsWhatTellsItsPointsApart() {
+    List<String> points = List.of("write buffer size in bytes 1M", "write buffer size in bytes 4M");
+    PairCard.Pair pair = new PairCard.Pair("leveled",
+        new BarCard.Bar(points.getFirst(), "s0", 7, "7", null, null, false),
+        new BarCard.Bar(points.getLast(), "s0", 5, "5", null, null, false));
+    assertThat(new PairCard("writes", "×", points, List.of(pair)).draw(290, 60).inline())
+        .contains(">leveled, write buffer size in bytes</text>", ">1M</text>", ">4M</text>");
+  }
 }

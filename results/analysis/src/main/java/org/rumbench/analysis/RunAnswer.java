@@ -1,14 +1,11 @@
 package org.rumbench.analysis;
 
-import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.SequencedMap;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -32,7 +29,7 @@ import org.rumbench.result.RunRecord;
 /// @param warnings   sentences on what casts doubt on it
 /// @param metrics    what to draw, unless there is a `chart`
 /// @param comparison what is compared in these metrics
-/// @param chart      a chart of a study or of the checks
+/// @param chart      a chart of a study
 /// @param study      the study that gave it, if one did
 public record RunAnswer(
     String sentence, String details, AnswerTable table, List<String> warnings, List<Metric> metrics,
@@ -191,12 +188,6 @@ public record RunAnswer(
   }
 
   private static RunAnswer ofChecks(List<CheckRow> checks) {
-    List<StudyView.Bar> bars = new ArrayList<>();
-    CheckRow.byCitation(checks).forEach((_, rows) -> {
-      SequencedMap<String, Double> counts = new LinkedHashMap<>();
-      rows.stream().map(CheckRow::verdict).sorted().forEach(verdict -> counts.merge(verdict.words(), 1.0, Double::sum));
-      bars.add(new StudyView.Bar(rows.getFirst().expectation().source(), "", counts));
-    });
     String missed = checks.stream().filter(row -> row.verdict() == CheckRow.Verdict.NOT_REPRODUCED)
         .map(row -> row.name() + " (" + row.design() + ": " + row.ours() + " against " + row.theirs() + ")")
         .collect(Collectors.joining("; "));
@@ -204,7 +195,7 @@ public record RunAnswer(
     return new RunAnswer(CheckRow.tallyByKind(checks),
         missed.isEmpty() ? "" : "Not reproduced: " + missed + ".", AnswerTable.NONE,
         doubtful == 0 ? List.of() : List.of("Checks with a warning or a remark, which their tables give: " + doubtful + "."),
-        List.of(), Kind.DESIGNS, new StudyView.Stacks("Checks by source", "checks", bars), null);
+        List.of(), Kind.DESIGNS, null, null);
   }
 
   private static RunAnswer ofStudy(RunRecord run, StudyView study) {
