@@ -1,7 +1,6 @@
 package org.rumbench.report;
 
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -26,7 +25,6 @@ final class AnswerSection {
   static final String SCREEN = "first screen";
   private static final double WIDTH = 1148;
   private static final double MARGIN = 24;
-  private static final int OVERVIEW_CARDS = 4;
   /// A longer table is folded, below the chart.
   private static final int MAX_OPEN_ROWS = 13;
 
@@ -86,16 +84,6 @@ final class AnswerSection {
     Chart screen = width -> screen(view, heading, answer.sentence(), notes, chart.draw(width - 2 * MARGIN));
     view.figures().keep(SCREEN, WIDTH, List.of(), screen);
     return "<template id=\"screen\">" + screen.draw(WIDTH).file() + "</template>\n";
-  }
-
-  /// The answer for a list of runs, with a row of cards at most.
-  static String overview(View view, RunAnswer answer) {
-    List<Metric> metrics = answer.metrics().stream()
-        .filter(metric -> view.summaries().stream().anyMatch(each -> each.estimate(metric).isPresent()))
-        .sorted(Comparator.comparing(Metric::isTimed)).limit(OVERVIEW_CARDS).toList();
-    return view.summaries().isEmpty()
-        ? Page.paragraph("answer", "Nothing was measured.")
-        : text(answer) + figure(view, answer, AnswerCards.of(view, new RunFinding(view.run()).leaders(), metrics, answer.comparison()));
   }
 
   private static String text(RunAnswer answer) {

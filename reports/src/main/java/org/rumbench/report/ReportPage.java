@@ -9,6 +9,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.SequencedMap;
+import java.util.function.Predicate;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
@@ -104,6 +105,12 @@ public final class ReportPage {
     files.putAll(figures.companions(whiskers(run.record()), "Rumbench run " + run.record().id()
         + (run.record().cells().stream().anyMatch(Cell::isSimulated) ? ", simulated." : ".")));
     return files;
+  }
+
+  /// The wanted figures as HTML for a [ManualPage], by file name.
+  public static SequencedMap<String, String> embeddedFigures(
+      StoredRun run, List<StudyView> studies, Predicate<String> isWanted) throws IOException {
+    return drawn(run, studies).embedded(isWanted);
   }
 
   private static Figures drawn(StoredRun run, List<StudyView> studies) throws IOException {

@@ -41,7 +41,7 @@ record View(
   /// The same; charts over time link to `timelineFile` for their data.
   static View of(RunRecord run, List<TimelineRow> timeline, Map<String, Histogram> histograms, String timelineFile) {
     List<CellSummary> summaries = CellSummary.of(run);
-    return new View(run, timeline, histograms, summaries, new Figures(summaries.size() > MANY, "f", timelineFile));
+    return new View(run, timeline, histograms, summaries, new Figures(summaries.size() > MANY, timelineFile));
   }
 
   /// Style classes of a design, the same in every chart: one for its colour, and one for the design itself, by which

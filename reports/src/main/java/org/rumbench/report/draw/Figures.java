@@ -5,6 +5,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.SequencedMap;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.rumbench.result.RunStore;
 
@@ -12,30 +13,24 @@ import org.rumbench.result.RunStore;
 /// table. Each can be exported as a file.
 public final class Figures {
   private static final double WIDE = 1100;
+  private static final double TEXT = 760;
   private static final double HALF = 560;
   private static final double NARROW = 370;
   private static final int LONGEST_NAME = 90;
 
   private final SequencedMap<String, Export> exports = new LinkedHashMap<>();
   private final boolean isLarge;
-  private final String prefix;
   private final String timelineFile;
   private int count;
 
   /// With `isLarge` the page has so many figures that narrow screens get the wide drawings, except the first.
   public Figures(boolean isLarge) {
-    this(isLarge, "f");
-  }
-
-  /// The same for a page with several of these, each with another `prefix` for its ids.
-  public Figures(boolean isLarge, String prefix) {
-    this(isLarge, prefix, RunStore.TIMELINE_FILE);
+    this(isLarge, RunStore.TIMELINE_FILE);
   }
 
   /// The same; charts over time link to `timelineFile` for their data.
-  public Figures(boolean isLarge, String prefix, String timelineFile) {
+  public Figures(boolean isLarge, String timelineFile) {
     this.timelineFile = timelineFile;
-    this.prefix = prefix;
     this.isLarge = isLarge;
   }
 
@@ -68,13 +63,13 @@ public final class Figures {
     keep(caption, width, legend, drawing);
     return "<figure" + (style.isEmpty() ? "" : " class=\"" + style + "\"") + ">\n<figcaption>" + Text.escape(caption)
         + "</figcaption>\n" + (isLarge && count > 0
-            ? wide.inline(prefix + count++) + "\n"
+            ? wide.inline("f" + count++) + "\n"
             : drawings(wide, Legend.above(drawing.draw(NARROW), legend)))
         + data(data) + "</figure>\n";
   }
 
   private String drawings(Svg wide, Svg narrow) {
-    String id = prefix + count++;
+    String id = "f" + count++;
     return "<div class=\"wide\">" + wide.inline(id) + "</div>\n<div class=\"narrow\">" + narrow.inlineLike(wide, id)
         + "</div>\n";
   }
@@ -119,6 +114,22 @@ public final class Figures {
         ? Legend.above(export.drawing.draw(export.width), export.legend).file()
         : Legend.above(export.drawing.drawForPrint(column.pixels()), export.legend).fileForPrint()));
     return files;
+  }
+
+  /// The wanted charts in their layout for print, by file name: as HTML for wide and narrow screens.
+  public SequencedMap<String, String> embedded(Predicate<String> isWanted) {
+    SequencedMap<String, String> charts = new LinkedHashMap<>();
+    exports.forEach((name, export) -> {
+      if (isWanted.test(name)) {
+        charts.put(name, embedded(export, "wide", TEXT) + embedded(export, "narrow", NARROW));
+      }
+    });
+    return charts;
+  }
+
+  private static String embedded(Export export, String screen, double width) {
+    Svg chart = Legend.above(export.drawing.drawForPrint(width), export.legend);
+    return "<div class=\"" + screen + "\">" + chart.inline() + "</div>\n";
   }
 
   /// For each chart that plots values, these as CSV and its caption as text, by file name.

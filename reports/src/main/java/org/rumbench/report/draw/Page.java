@@ -16,12 +16,21 @@ public final class Page {
 
   /// Returns a page with a title and a body of finished HTML.
   public static String html(String title, String body) {
+    return html(title, "", body);
+  }
+
+  /// The same with the style of running text.
+  public static String manual(String title, String body) {
+    return html(title, resource("manual.css"), body);
+  }
+
+  private static String html(String title, String style, String body) {
     return "<!doctype html>\n<html lang=\"en\">\n<head>\n<meta charset=\"utf-8\">\n"
         + "<meta name=\"viewport\" content=\"width=device-width, initial-scale=1\">\n"
         + "<meta name=\"color-scheme\" content=\"light dark\">\n"
         + "<meta http-equiv=\"Content-Security-Policy\" content=\"default-src 'none'; style-src 'unsafe-inline'; "
         + "script-src 'unsafe-inline'; img-src data:\">\n<title>" + Text.escape(title) + "</title>\n<style>\n"
-        + ChartStyle.PAGE + resource("report.css") + "</style>\n</head>\n<body>\n" + body + "<script>\n"
+        + ChartStyle.PAGE + resource("report.css") + style + "</style>\n</head>\n<body>\n" + body + "<script>\n"
         + resource("report.js") + "</script>\n</body>\n</html>\n";
   }
 

@@ -2,49 +2,48 @@ package org.rumbench.harness.command;
 
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
+import java.nio.file.FileVisitOption;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SequencedMap;
 import java.util.Set;
-import java.util.regex.MatchResult;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.rumbench.analysis.StudyView;
 import org.rumbench.harness.UserException;
 import org.rumbench.harness.machine.Home;
 import org.rumbench.report.IndexPage;
+import org.rumbench.report.ManualPage;
 import org.rumbench.report.ReportPage;
 import org.rumbench.result.RunArchive;
+import org.rumbench.result.RunRecord;
 import org.rumbench.result.RunStore;
 import org.rumbench.result.StoredRun;
 import org.rumbench.study.Studies;
 
-/// A directory for a static host: `index.html`, and for each run its report and an archive of its data. All links are
-/// relative.
+/// A directory for a static host: `index.html`, and for each run its report and an archive of its data. For the
+/// published runs, the index is the manual's page of results, and the other pages of the manual are beside it.
+/// All links are relative.
 final class ReportSite {
   private static final String INDEX = "index.html";
+  private static final Path RESULTS = Path.of("results.md");
   /// What a branch for GitHub Pages has before its first site.
   private static final Set<String> HOSTING_FILES = Set.of(".git", ".nojekyll", "CNAME");
   /// Marks a directory whose files may be replaced.
   private static final String MARKER = ".rumbench-site";
 
-  private static final Pattern HEADING_OR_RUN = Pattern.compile("(?m)^## (.*)|<!-- run (\\S+) -->");
-
   private ReportSite() {}
 
   /// Writes the named runs, or else the published ones, and returns the index. It removes nothing from an earlier site.
   static Path write(Path site, List<String> names) throws IOException {
-    SequencedMap<String, String> headings = names.isEmpty() ? published() : new LinkedHashMap<>();
+    Map<Path, String> manual = names.isEmpty() ? manual() : Map.of();
     SequencedMap<String, Path> runs = new LinkedHashMap<>();
-    Map<String, String> headingsByPlace = new HashMap<>();
-    for (String name : names.isEmpty() ? headings.keySet() : names) {
+    for (String name : names.isEmpty() ? published() : names) {
       Path run = ResultsCommand.directory(name);
       Path source = Files.isDirectory(Path.of(name)) ? Path.of(name).toRealPath() : Path.of(name);
       String place = String.valueOf(source.getFileName()).replace(RunArchive.SUFFIX, "");
@@ -52,45 +51,78 @@ final class ReportSite {
       UserException.require(runs.put(place, run) == null, "two runs are named " + place + "; give each once");
       UserException.require(!Files.exists(site.resolve(place)) || !Files.isSameFile(site.resolve(place), run),
           "--site " + site + " holds the run " + place + " itself; name another directory");
-      headingsByPlace.put(place, headings.getOrDefault(name, ""));
     }
     UserException.require(!runs.isEmpty(), "there are no published runs; name the runs for the site");
     Path index = site.resolve(INDEX);
     UserException.require(isEmpty(site) || Files.exists(site.resolve(MARKER)),
         "--site " + site + " is neither an empty directory nor an earlier site; name another one");
-    List<IndexPage.Result> results = new ArrayList<>();
+    SequencedMap<String, RunRecord> records = new LinkedHashMap<>();
+    Map<String, List<StudyView>> views = new HashMap<>();
+    Map<String, String> charts = new HashMap<>();
     for (Map.Entry<String, Path> each : runs.entrySet()) {
       String place = each.getKey();
-      System.out.println("run " + (results.size() + 1) + " of " + runs.size() + ": " + place);
+      System.out.println("run " + (records.size() + 1) + " of " + runs.size() + ": " + place);
       StoredRun run = load(each.getValue());
       List<StudyView> studies = Studies.views(run);
       Files.writeString(Files.createDirectories(site).resolve(MARKER), "");
       writeRun(run, studies, Files.createDirectories(site.resolve(place)).resolve(place + RunArchive.SUFFIX));
-      String heading = headingsByPlace.getOrDefault(place, "");
-      results.add(new IndexPage.Result(
-          heading.isEmpty() ? run.record().experiment().question() : heading, place, run.record(), studies));
+      records.put(place, run.record());
+      views.put(place, studies);
+      String prefix = place + ".";
+      if (showsChart(manual, prefix)) {
+        ReportPage.embeddedFigures(run, studies, name -> showsChart(manual, prefix + name))
+            .forEach((name, chart) -> charts.put(prefix + name, chart));
+      }
     }
-    Files.writeString(index, IndexPage.results(results));
+    if (manual.containsKey(RESULTS)) {
+      writeManual(site, manual, charts, runs.keySet());
+    } else {
+      Files.writeString(index, IndexPage.site(records, views));
+    }
     return index;
   }
 
-  /// The published runs with their headings, in the order of the manual's page of results. Any others come last.
-  private static SequencedMap<String, String> published() throws IOException {
-    List<String> names = RunArchive.list(Home.present().published()).stream()
+  private static List<String> published() throws IOException {
+    return RunArchive.list(Home.present().published()).stream()
         .map(archive -> "published/" + archive.getFileName().toString().replace(RunArchive.SUFFIX, "")).toList();
-    Path page = Home.present().manual().resolve("results.md");
-    SequencedMap<String, String> headings = new LinkedHashMap<>();
-    String heading = "";
-    for (MatchResult found : HEADING_OR_RUN.matcher(Files.exists(page) ? Files.readString(page) : "").results()
-        .toList()) {
-      if (found.group(1) != null) {
-        heading = found.group(1).replace("`", "");
-      } else if (!heading.isEmpty() && names.contains("published/" + found.group(2))) {
-        headings.putIfAbsent("published/" + found.group(2), heading);
+  }
+
+  /// The Markdown of each page, by its path in the manual. Empty if the manual is not installed.
+  private static Map<Path, String> manual() throws IOException {
+    Path root = Home.present().manual();
+    Map<Path, String> pages = new HashMap<>();
+    if (Files.isDirectory(root)) {
+      try (Stream<Path> files = Files.walk(root, FileVisitOption.FOLLOW_LINKS)) {
+        for (Path file : files.filter(each -> each.toString().endsWith(".md")).toList()) {
+          pages.put(root.relativize(file), Files.readString(file));
+        }
       }
     }
-    names.forEach(name -> headings.putIfAbsent(name, ""));
-    return headings;
+    return pages;
+  }
+
+  /// The manual names a chart `charts/RUN.FIGURE`.
+  private static boolean showsChart(Map<Path, String> manual, String nameStart) {
+    return manual.values().stream().anyMatch(page -> page.contains("charts/" + nameStart));
+  }
+
+  private static void writeManual(Path site, Map<Path, String> manual, Map<String, String> charts, Set<String> runs)
+      throws IOException {
+    for (Map.Entry<Path, String> page : manual.entrySet()) {
+      Path folder = page.getKey().resolveSibling("");
+      Map<String, String> links = new HashMap<>();
+      for (Path other : manual.keySet()) {
+        links.put(folder.relativize(other).toString(), "./" + folder.relativize(address(other)));
+      }
+      String root = "./" + "../".repeat(page.getKey().getNameCount() - 1);
+      Files.createDirectories(site.resolve(folder));
+      Files.writeString(site.resolve(address(page.getKey())),
+          ManualPage.render(page.getValue(), new ManualPage.Targets(root, links, charts, runs)));
+    }
+  }
+
+  private static Path address(Path page) {
+    return Path.of(page.equals(RESULTS) ? INDEX : page.toString().replaceFirst("md$", "html"));
   }
 
   private static StoredRun load(Path directory) {

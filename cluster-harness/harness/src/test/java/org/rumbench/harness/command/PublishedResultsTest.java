@@ -11,6 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
@@ -54,7 +55,11 @@ class PublishedResultsTest {
   static void unpack() throws IOException {
     home = new Home(directory);
     Files.createFile(directory.resolve("pom.xml"));
-    Files.copy(DOCS.resolve("results.md"), Files.createDirectory(home.manual()).resolve("results.md"));
+    try (Stream<Path> files = Files.walk(DOCS)) {
+      for (Path file : files.toList()) {
+        Files.copy(file, home.manual().resolve(DOCS.relativize(file)));
+      }
+    }
     Path superseded = Files.createDirectories(home.published().resolve("superseded"));
     for (Path archive : RunArchive.list(new Home(CHECKOUT).published().resolve("superseded"))) {
       Files.copy(archive, superseded.resolve(archive.getFileName()));
@@ -144,23 +149,42 @@ class PublishedResultsTest {
   }
 
   @Test
-  void everyLinkOfTheSiteStaysInsideIt(@TempDir Path elsewhere) throws IOException {
+  void theSiteIsThePageOfResultsAndNoLinkIsBroken(@TempDir Path elsewhere) throws IOException {
     Files.createDirectories(elsewhere.resolve("first/.git"));
     succeeds("report", "--site", elsewhere.resolve("first").toString(), "published/cassandra");
     succeeds("report", "--site", elsewhere.resolve("first").toString());
     Path site = Files.move(elsewhere.resolve("first"), elsewhere.resolve("moved"));
 
-    assertThat(Files.readString(site.resolve("index.html"))).containsSubsequence(
-        Pattern.compile("<!-- run (\\S+) -->")
-            .matcher(Files.readString(DOCS.resolve("results.md")).split("\n## ", 2)[1])
-            .results().map(found -> "./" + found.group(1) + "/report.html").distinct().toList());
-    List<Path> pages = Stream.concat(Stream.of("index.html"), RUNS.keySet().stream().map(name -> name + "/report.html"))
-        .map(site::resolve).toList();
-    for (Path page : pages) {
-      List<Path> links = Pattern.compile("href=\"(?!#|https://|data:)([^\"#]+)").matcher(Files.readString(page)).results()
-          .map(link -> page.resolveSibling(link.group(1)).normalize()).toList();
-      assertThat(links).as("%s", page).isNotEmpty().allSatisfy(link -> assertThat(link).startsWith(site).isRegularFile());
+    String markdown = Files.readString(DOCS.resolve("results.md"));
+    String index = Files.readString(site.resolve("index.html"));
+    assertThat(index).containsSubsequence(matches("(?m)^##+ (.*)", markdown.replace("`", "")))
+        .contains("Choose it when", "href=\"./metrics.html#warnings\"").doesNotContain("<!--");
+    assertThat(matches("href=\"./([^/]+)/report.html", index)).containsAll(RUNS.keySet());
+    assertThat(matches("(<figure>)", index)).hasSameSizeAs(matches("(!\\[)", markdown));
+    assertThat(matches("(<a href=\"[^\"]*)(?<!report)\\.html[#\"](?![^<]*>Rumbench<)", index))
+        .hasSameSizeAs(matches("(\\.md)[#)]", markdown));
+    try (Stream<Path> files = Files.walk(site)) {
+      for (Path page : files.filter(file -> file.toString().endsWith(".html")).toList()) {
+        assertLinksResolve(site, page);
+      }
     }
+  }
+
+  private static void assertLinksResolve(Path site, Path page) throws IOException {
+    List<String> links = matches("<a href=\"(?!https?://|#\")([^\"]+)", Files.readString(page));
+    assertThat(links).as("%s", page).isNotEmpty();
+    for (String link : Set.copyOf(links)) {
+      String[] parts = link.split("#", 2);
+      Path target = parts[0].isEmpty() ? page : page.resolveSibling(parts[0]).normalize();
+      assertThat(target).as("%s in %s", link, page).startsWith(site).isRegularFile();
+      assertThat(parts.length == 1 || Files.readString(target).contains("id=\"" + parts[1] + "\""))
+          .as("%s in %s", link, page).isTrue();
+    }
+  }
+
+  /// The first group of each match.
+  private static List<String> matches(String pattern, String text) {
+    return Pattern.compile(pattern).matcher(text).results().map(found -> found.group(1)).toList();
   }
 
   @Test
@@ -168,6 +192,8 @@ class PublishedResultsTest {
     Path site = elsewhere.resolve("site");
     succeeds("report", "--site", site.toString(), "published/cassandra");
     assertThat(site.resolve("cassandra").toFile().list()).containsOnly("report.html", "cassandra.zip");
+    assertThat(site.toFile().list()).containsOnly("index.html", "cassandra", ".rumbench-site");
+    assertLinksResolve(site, site.resolve("index.html"));
     succeeds("verify", site.resolve("cassandra/cassandra.zip").toString());
 
     Path results = Files.createDirectory(elsewhere.resolve("runs"));

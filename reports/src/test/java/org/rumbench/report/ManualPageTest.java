@@ -1,0 +1,73 @@
+package org.rumbench.report;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.SplittableRandom;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.Test;
+import org.rumbench.runtime.Seeds;
+
+final class ManualPageTest {
+  private static final ManualPage.Targets TARGETS = new ManualPage.Targets("../", Map.of("metrics.md", "metrics.html"),
+      Map.of("tour.writes.svg", "<svg></svg>"), Set.of("tour", "rebuild"));
+  private static final List<String> FRAGMENTS = List.of("<script>x</script>", "<img src=x onerror=y>", "<div>", "<!--",
+      "-->", "<!-- run \"><b> -->", "<!-- run tour -->", "[", "![", "]", "](javascript:x)", "](JaVa&#83;cript:x)",
+      "](data:text/html,x)", "](//host/x)", "](metrics.md#\"><b>)", "](charts/tour.writes.svg)", "<javascript:x>",
+      "](https://host/ \"\\\"><b>\")", "[r]: vbscript:x", "[r]", "\n", "\n\n", "# ", "- ", "> ", "`", "```", "*", " ",
+      "word", "\n|a|b|\n|-|-|\n|", "|");
+
+  private static String body(String markdown) {
+    String page = ManualPage.render(markdown, TARGETS);
+    return page.substring(page.indexOf("</p>", page.indexOf("<main>")), page.lastIndexOf("</main>"));
+  }
+
+  private static List<String> matches(String pattern, String html) {
+    return Pattern.compile(pattern).matcher(html).results().map(found -> found.group(1)).toList();
+  }
+
+  @Test
+  void aSectionEndsWithTheReportsOfItsRuns() {
+    String html = body("""
+        ## First
+        <!-- run tour -->
+        It is 6.7<!-- run tour --><!-- run absent -->.
+        ## Second
+        <!-- run rebuild -->
+        Last.
+        """);
+    assertThat(html).containsSubsequence("<h2 id=\"first\">", "<p>It is 6.7.</p>", "../tour/report.html",
+        "<h2 id=\"second\">", "Last.", "../rebuild/report.html");
+    assertThat(matches("href=\"([^\"]*)", html)).containsExactly(
+        "../tour/report.html", "../tour/tour.zip", "../rebuild/report.html", "../rebuild/rebuild.zip");
+  }
+
+  @Test
+  void aLinkThatWouldBeBrokenBecomesItsText() {
+    assertThat(body("[turns](metrics.md#turns), [`Ring`](../Ring.java), [web](https://host/)")).contains(
+        "<a href=\"metrics.html#turns\">turns</a>, <code>Ring</code>, <a href=\"https://host/\">web</a>");
+  }
+
+  @Test
+  void onlyChartsAreShownAsImages() {
+    assertThat(body("![Writes](charts/tour.writes.svg)\n\n![Photo](https://host/photo.png)"))
+        .contains("<figure>\n<p>Writes</p>\n<svg></svg></figure>\n<p>Photo</p>");
+  }
+
+  @Test
+  void noRawHtmlOrUnsafeAddressPasses() {
+    Seeds.of(1_000).forEach(seed -> {
+      String markdown = new SplittableRandom(seed).ints(12, 0, FRAGMENTS.size()).mapToObj(FRAGMENTS::get)
+          .collect(Collectors.joining());
+      String html = body(markdown);
+      assertThat(matches("</?([^ >]*)", html)).as("seed %d: %s", seed, markdown).isSubsetOf("p", "a", "h1", "h2", "ul",
+          "li", "blockquote", "code", "pre", "em", "strong", "hr", "br", "div", "table", "thead", "tbody", "tr", "th",
+          "td", "figure", "svg");
+      assertThat(matches("href=\"([^\"]*)", html)).as("seed %d: %s", seed, markdown)
+          .allMatch(address -> address.matches("(https://|metrics\\.html|\\.\\./tour/).*"));
+    });
+  }
+}
