@@ -104,7 +104,8 @@ public record WorkloadSpec(
     }
     if (keyBytes != 0 && (keyBytes < MIN_KEY_BYTES || keyBytes > MAX_KEY_BYTES)) {
       throw new IllegalArgumentException(
-          "workload.keyBytes " + keyBytes + " is neither 0 nor " + MIN_KEY_BYTES + ".." + MAX_KEY_BYTES);
+          "workload.keyBytes " + keyBytes + " is neither 0 nor " + MIN_KEY_BYTES + ".." + MAX_KEY_BYTES
+              + (keyBytes < MIN_KEY_BYTES ? "; for shorter keys, take the difference off the value" : ""));
     }
     if (!(absentShare >= 0 && absentShare <= 1)) {
       throw new IllegalArgumentException("workload.absentShare " + absentShare + " outside 0..1");

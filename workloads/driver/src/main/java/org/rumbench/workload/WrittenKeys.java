@@ -22,7 +22,14 @@ public sealed interface WrittenKeys {
   /// Those of the generator that a driver with this root of the run's seed has. Throws
   /// [IllegalArgumentException] for ordered keys of several lengths.
   static WrittenKeys of(WorkloadSpec spec, Entropy entropy) {
-    return new Generated(spec, entropy);
+    return of(spec, spec.mix(), entropy);
+  }
+
+  /// The same after [Driver#setMix].
+  static WrittenKeys of(WorkloadSpec spec, OperationMix mix, Entropy entropy) {
+    Generated keys = new Generated(spec, entropy);
+    keys.workload.setMix(mix);
+    return keys;
   }
 
   /// Those of a trace, after its preloaded keys.

@@ -14,6 +14,7 @@ import org.rumbench.harness.plan.ExperimentPlan;
 import org.rumbench.harness.plan.Settings;
 import org.rumbench.harness.plan.WarmUp;
 import org.rumbench.runtime.Entropy;
+import org.rumbench.workload.OperationMix;
 import org.rumbench.workload.OperationType;
 import org.rumbench.workload.WorkloadSpec;
 import org.rumbench.workload.WrittenKeys;
@@ -42,12 +43,16 @@ public record KeyForecast(double loadWrite, double write, double space) {
     checkDeletes(workload.share(OperationType.DELETE), 1 - workload.share(OperationType.READ)
         - workload.share(OperationType.SCAN));
     long operations = WarmUp.operations(overwrites, spec.mix(), spec.records());
-    long keys = spec.records() + Math.round(operations * workload.share(OperationType.INSERT));
+    long keys = spec.records() + Math.round(operations * WarmUp.meanMix(spec.mix()).shareOf(OperationType.INSERT));
     if (keys > WorkloadSpec.MAX_RECORDS) {
       throw new IllegalArgumentException("the workload has over 2^30 keys; lower the size of the data");
     }
+    List<WarmUp.Slice> slices = WarmUp.slices(spec.mix(), operations);
+    OperationMix mix = slices.isEmpty() ? spec.mix() : slices.getFirst().mix();
+    // The last slice of a read-heavy warm-up has another mix, and hardly writes.
+    List<Long> lengths = slices.stream().filter(each -> each.mix().equals(mix)).map(WarmUp.Slice::operations).toList();
     return run(design, settings, new DataProfile(keys, workload.keyBytes(), workload.valueBytes(), 0),
-        WrittenKeys.of(spec, entropy(settings)), WarmUp.slices(operations), onProgress);
+        WrittenKeys.of(spec, mix, entropy(settings)), lengths, onProgress);
   }
 
   /// For a whole trace, with the engine options of these settings.

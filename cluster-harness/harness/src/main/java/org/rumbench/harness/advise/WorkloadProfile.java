@@ -11,6 +11,7 @@ import org.rumbench.engine.cost.Costs;
 import org.rumbench.engine.cost.Popularity;
 import org.rumbench.engine.cost.Traffic;
 import org.rumbench.harness.plan.WarmUp;
+import org.rumbench.workload.OperationMix;
 import org.rumbench.workload.OperationType;
 import org.rumbench.workload.RecordShape;
 import org.rumbench.workload.WorkloadSpec;
@@ -26,6 +27,9 @@ record WorkloadProfile(WorkloadSpec spec, double overwrites, boolean isLongRun) 
 
   Traffic traffic(long records, double memoryBytes) {
     double operations = (double) WarmUp.operations(overwrites, spec.mix(), loadedRecords(records));
+    if (writeShare() > 0) {
+      operations *= WarmUp.writeShare(WarmUp.meanMix(spec.mix())) / writeShare();
+    }
     if (isLongRun) {
       // Inserts leave no garbage, so they do not age the store.
       double writes = (double) records * MAX_OVERWRITES * overwriteShare() / writeShare();
@@ -60,8 +64,9 @@ record WorkloadProfile(WorkloadSpec spec, double overwrites, boolean isLongRun) 
 
   /// The records to load so that the inserts of the warm-up bring them to `records`.
   long loadedRecords(long records) {
+    OperationMix mix = WarmUp.meanMix(spec.mix());
     double inserted = WarmUp.operations(overwrites, spec.mix(), records)
-        * Math.max(0, share(OperationType.INSERT) - share(OperationType.DELETE));
+        * Math.max(0, mix.shareOf(OperationType.INSERT) - mix.shareOf(OperationType.DELETE));
     return Math.round(records / (1 + inserted / records));
   }
 

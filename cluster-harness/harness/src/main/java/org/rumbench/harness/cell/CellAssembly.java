@@ -381,9 +381,9 @@ final class CellAssembly {
 
   /// How often the window of the amplification waits for background work.
   private long waits() {
-    long operations = WarmUp.operations(settings, order.phases(), spec);
-    return operations > 0
-        ? WarmUp.slices(operations).size()
+    int slices = WarmUp.slices(settings, order.phases(), spec).size();
+    return slices > 0
+        ? slices
         : 1 + order.phases().stream().filter(phase -> settings.booleanOf(phase.name() + PhasePlan.SETTLE)).count();
   }
 

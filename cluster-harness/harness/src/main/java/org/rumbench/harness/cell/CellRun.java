@@ -8,6 +8,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.IntConsumer;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.HdrHistogram.Histogram;
@@ -303,17 +304,22 @@ final class CellRun {
 
   /// Writes the same over the data for every design, and has it pay what it owes.
   private void warmUp(CellStage stage, Driver running, Sampler sampler, CellAssembly assembly) throws IOException {
-    long operations = WarmUp.operations(settings, order.phases(), ExperimentPlan.workload(settings));
-    if (operations == 0 || isStopped) {
+    List<WarmUp.Slice> slices = WarmUp.slices(settings, order.phases(), ExperimentPlan.workload(settings));
+    if (slices.isEmpty() || isStopped) {
       return;
     }
     String name = Phase.WARM_UP;
-    present.begin(name, (double) operations, PresentPhase.UNBOUNDED);
-    List<DrivenPhase> slices = new ArrayList<>();
-    for (long each : WarmUp.slices(operations)) {
-      slices.add(DrivenPhase.Max.forOperations(name, settings.intOf("load.inFlight"), each));
+    present.begin(name, slices.stream().mapToDouble(WarmUp.Slice::operations).sum(), PresentPhase.UNBOUNDED);
+    List<DrivenPhase> phases = new ArrayList<>();
+    for (WarmUp.Slice each : slices) {
+      phases.add(DrivenPhase.Max.forOperations(name, settings.intOf("load.inFlight"), each.operations()));
     }
-    List<NodeSample> end = settled(stage, running, sampler, assembly, slices);
+    boolean hasSeveralMixes = !slices.getFirst().mix().equals(slices.getLast().mix());
+    List<NodeSample> end = settled(stage, running, sampler, assembly, phases, index -> {
+      if (hasSeveralMixes) {
+        running.setMix(slices.get(index).mix());
+      }
+    });
     if (!isStopped) {
       assembly.atWarmedUp(end, sampler.closeSpace());
     }
@@ -323,7 +329,7 @@ final class CellRun {
     String name = Phase.LOAD;
     present.begin(name, (double) ExperimentPlan.workload(settings).insertCount(), PresentPhase.UNBOUNDED);
     DrivenPhase phase = new DrivenPhase.Load(name, settings.intOf("load.inFlight"));
-    List<NodeSample> end = settled(stage, running, sampler, assembly, List.of(phase));
+    List<NodeSample> end = settled(stage, running, sampler, assembly, List.of(phase), _ -> {});
     if (share.isPart() && !isStopped) {
       if (assembly.lostInserts() > 0) {
         throw new UserException("driver " + share + " could not load " + assembly.lostInserts() + " records, which the others will "
@@ -336,8 +342,8 @@ final class CellRun {
 
   /// Runs a phase in slices, after each of which no background work is owed; returns the counters at its end.
   private List<NodeSample> settled(
-      CellStage stage, Driver running, Sampler sampler, CellAssembly assembly, List<DrivenPhase> slices)
-      throws IOException {
+      CellStage stage, Driver running, Sampler sampler, CellAssembly assembly, List<DrivenPhase> slices,
+      IntConsumer beforeSlice) throws IOException {
     MeasuredTarget target = stage.target();
     CellTime time = stage.time();
     List<NodeSample> begin = sampler.enter(slices.getFirst().name());
@@ -346,8 +352,10 @@ final class CellRun {
     long beginMillis = time.stampMillis();
     List<PhaseResult> results = new ArrayList<>();
     WarmUpPacer pacer = pacer(target);
-    for (DrivenPhase slice : slices) {
+    for (int index = 0; index < slices.size(); index++) {
+      DrivenPhase slice = slices.get(index);
       if (!isStopped) {
+        beforeSlice.accept(index);
         target.meet("the start of phase " + slice.name(), () -> isStopped);
         sampler.sampleSpace();
         results.addAll(slice instanceof DrivenPhase.Max closed

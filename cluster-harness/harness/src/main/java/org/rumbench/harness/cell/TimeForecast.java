@@ -115,7 +115,7 @@ public final class TimeForecast {
     double writeSeconds = PlanExtension.costsOf(cell).map(Costs::bytesPerWrite).orElse(0.0) * copies / FILE_BYTES;
     phases.put(Phase.LOAD, spec.insertCount() * Math.max(1 / rate, writeSeconds));
     phases.put(Phase.WARM_UP, WarmUp.operations(settings, cell.phases(), spec)
-        * Math.max(1 / rate, WarmUp.writeShare(spec.mix()) * writeSeconds));
+        * Math.max(1 / rate, WarmUp.writeShare(WarmUp.meanMix(spec.mix())) * writeSeconds));
     for (PhasePlan phase : cell.phases()) {
       long bound = settings.longOf(phase.name() + ".operations");
       double most = mostSeconds(settings, phase.name());

@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.rumbench.analysis.Units;
@@ -189,12 +190,13 @@ final class AdviseCommand implements Callable<Integer> {
     }
     Map<String, String> given = new TreeMap<>();
     List<String> notes = List.of();
+    Map<String, String> fitted = Map.of();
     if (trace != null) {
       if (workload != null || reads != null) {
         throw new UserException("--trace determines the workload; leave out --workload and --reads");
       }
       TraceFit fit = TraceFit.of(open(trace));
-      given.putAll(fit.settings());
+      fitted = fit.settings();
       notes = fit.notes();
     }
     if (workload != null) {
@@ -216,6 +218,10 @@ final class AdviseCommand implements Callable<Integer> {
           + "WiscKey's value log. CPU time is not forecast.")).toList();
     }
     UserException.require(rate == null || (rate > 0 && rate <= 1e9), "--rate " + rate + ": write requests per second, above 0");
+    // A design may use another codec than the one that --compression assumes.
+    WorkloadOptions.checkAgreement(given, set.entrySet().stream().filter(each -> !each.getKey().startsWith("engine."))
+        .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue)));
+    fitted.forEach(given::putIfAbsent);
     set.forEach((key, text) -> given.put(key.strip(), text.strip()));
     double dataBytes = size("--data", dataSize, MIN_DATA, MAX_DATA);
     double memoryBytes = size("--memory", memory, "1MiB", "64TiB");

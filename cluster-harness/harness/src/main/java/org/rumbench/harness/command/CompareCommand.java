@@ -6,6 +6,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
@@ -95,9 +97,20 @@ final class CompareCommand implements Callable<Integer> {
     String regex = Stream.of(pattern.split("\\*", -1)).map(Pattern::quote).collect(Collectors.joining("[^.]+"));
     List<String> keys = Stream.of(first, second).flatMap(run -> run.provenance().configuration().keySet().stream())
         .filter(key -> key.matches(regex)).toList();
-    UserException.require(!keys.isEmpty(),
-        "--vary " + pattern + ": neither run has this setting; see ./rumbench settings");
+    if (keys.isEmpty()) {
+      throw new UserException("--vary " + pattern + ": neither run has this setting; " + hint(pattern, first, second));
+    }
     return keys;
+  }
+
+  /// An alias or the last part of a key is not recorded, so this names a changed key that ends like it.
+  private static String hint(String pattern, RunRecord first, RunRecord second) {
+    Map<String, String> before = first.provenance().configuration();
+    return second.provenance().configuration().entrySet().stream()
+        .filter(each -> !each.getValue().equals(before.get(each.getKey()))).map(Map.Entry::getKey)
+        .filter(key -> key.toLowerCase(Locale.ROOT).endsWith(pattern.toLowerCase(Locale.ROOT))).findFirst()
+        .map(key -> "did you mean " + key.replaceFirst("^engine\\.[^.]+", "engine.*") + "?")
+        .orElse("see ./rumbench settings");
   }
 
   private static RunRecord load(String run) {

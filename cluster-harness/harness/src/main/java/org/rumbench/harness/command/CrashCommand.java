@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.rumbench.engine.EngineFactory;
@@ -87,8 +88,8 @@ final class CrashCommand implements Callable<Integer> {
   @Override
   public Integer call() throws IOException, InterruptedException {
     SeedRange range = SeedRange.parse(seeds);
-    EngineFactory named = Engines.named(engine);
-    EngineFactory factory = named.withLibrary(engine, set.getOrDefault("library", "-")).orElse(named);
+    EngineFactory named = Engines.named(engine, set);
+    EngineFactory factory = named.withLibrary(engine, options().getOrDefault("library", "-")).orElse(named);
     if (factory.isOutside()) {
       return checkExternal(factory, range) ? 0 : 1;
     }
@@ -111,6 +112,14 @@ final class CrashCommand implements Callable<Integer> {
     return report.violations().isEmpty() && isWide ? 0 : 1;
   }
 
+  /// An option may also be written as `run` takes it.
+  private Map<String, String> options() {
+    Map<String, String> options = new TreeMap<>();
+    String prefix = "^engine\\.(\\*|" + Pattern.quote(engine) + ")\\.";
+    set.forEach((key, text) -> options.put(key.replaceFirst(prefix, ""), text));
+    return options;
+  }
+
   private void runAll(CrashMatrix matrix, SeedRange range) {
     for (long seed = range.first(); ; seed++) {
       long cuts = matrix.report().cuts();
@@ -130,7 +139,7 @@ final class CrashCommand implements Callable<Integer> {
       UserException.require(!spec.commandLine().getParseResult().hasMatchedOption(option),
           option + " needs a simulated disk, which " + engine + " cannot use; leave it out");
     }
-    ConformanceRun run = new ConformanceRun(factory, set, spec.commandLine().getOut());
+    ConformanceRun run = new ConformanceRun(factory, options(), spec.commandLine().getOut());
     Path directory =
         keep == null ? TemporaryDirectory.present().newDirectory("rumbench-") : Files.createDirectories(keep);
     try {
@@ -146,7 +155,7 @@ final class CrashCommand implements Callable<Integer> {
     List<Design> designs = factory.crashOptionSets().stream().map(Design.miniature(factory)::with).toList();
     UserException.require(!designs.isEmpty(), engine + " has no crashOptionSets; return at least an empty set");
     try {
-      return designs.stream().map(design -> design.with(set)).toList();
+      return designs.stream().map(design -> design.with(options())).toList();
     } catch (IllegalArgumentException e) {
       throw new UserException("--set: " + e.getMessage());
     }

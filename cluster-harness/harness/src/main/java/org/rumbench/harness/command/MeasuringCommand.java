@@ -54,8 +54,7 @@ abstract class MeasuringCommand implements Callable<Integer> {
       }
       given.put(each.substring(0, equals).strip(), each.substring(equals + 1).strip());
     }
-    implied().forEach((key, text) -> UserException.require(given.getOrDefault(key, text).equals(text),
-        "--set " + key + " contradicts another option, which sets it to " + text + "; leave one out"));
+    WorkloadOptions.checkAgreement(implied(), given);
     given.putAll(implied());
     if (isProfiled) {
       given.put("jvm.recording", "true");

@@ -4,6 +4,7 @@ import java.math.BigDecimal;
 import java.util.Locale;
 import java.util.Map;
 import org.rumbench.harness.UserException;
+import org.rumbench.harness.plan.Setting;
 
 /// The settings behind the options that `advise` and `run` share.
 final class WorkloadOptions {
@@ -25,6 +26,13 @@ final class WorkloadOptions {
     UserException.require(stored >= 0.05,
         "--compression " + ratio + ": write a ratio from 1 to 20, or its reciprocal from 0.05 to 1");
     return Map.of("workload.valueCompressibility", String.format(Locale.ROOT, "%.4f", 1 - stored));
+  }
+
+  /// Refuses a `--set` that gives another value to a setting that an option implies.
+  static void checkAgreement(Map<String, String> implied, Map<String, String> set) {
+    set.forEach((key, text) -> implied.forEach((impliedKey, impliedText) -> UserException.require(
+        !impliedKey.equalsIgnoreCase(key.strip()) || Setting.isEqual(impliedText, text.strip()),
+        "--set " + key + " contradicts another option, which sets it to " + impliedText + "; leave one out")));
   }
 
   /// Updates are the rest.

@@ -1,6 +1,5 @@
 package org.rumbench.harness.plan;
 
-import java.math.BigDecimal;
 import java.util.List;
 import java.util.Map;
 import org.rumbench.engine.EffectiveOptions;
@@ -20,8 +19,7 @@ public final class DataSize {
           + "higher one; 0: off");
   static final Key<Boolean> FILL_TREE = Key.bool("workload.fillTree", false,
       "choose workload.records so that the data of each node are twice the base level and eight write buffers of every "
-          + "design at every point, unless records or " + BYTES + " are set; the warm-up then overwrites them at any "
-          + "share of reads");
+          + "design at every point, unless records or " + BYTES + " are set");
   static final List<Key<?>> SETTINGS = List.of(BYTES, FILL_TREE);
 
   /// Then a slice of the usual warm-up fills a write buffer more than twice.
@@ -64,12 +62,6 @@ public final class DataSize {
   /// The size of the write buffers that one flush waits for; 0 if the design has none.
   public static double flushBytes(EffectiveOptions options) {
     return options.memtablesPerFlush() * bytesOf(new EngineOptions(options.texts()), WRITE_BUFFER);
-  }
-
-  /// A warm-up is shorter for a workload that mostly reads, and would then fill no write buffer.
-  static Configuration withWholeWarmUp(Configuration settings) {
-    double overwrites = WarmUp.overwritesFor(settings.doubleOf(OVERWRITES), ExperimentPlan.workload(settings).mix());
-    return settings.with(Map.of(OVERWRITES, BigDecimal.valueOf(overwrites).stripTrailingZeros().toPlainString()));
   }
 
   /// 0 if the design has no such option.

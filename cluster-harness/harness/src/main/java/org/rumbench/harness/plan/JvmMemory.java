@@ -132,7 +132,7 @@ public final class JvmMemory {
   /// With those that the warm-up inserts.
   private static double records(Configuration settings) {
     WorkloadSpec spec = ExperimentPlan.workload(settings);
-    return spec.records() + (spec.replay() != null ? 0 : spec.mix().shareOf(OperationType.INSERT)
+    return spec.records() + (spec.replay() != null ? 0 : WarmUp.meanMix(spec.mix()).shareOf(OperationType.INSERT)
         * WarmUp.operations(settings.doubleOf(DataSize.OVERWRITES), spec.mix(), spec.records()));
   }
 

@@ -1,6 +1,5 @@
 package org.rumbench.harness.plan;
 
-import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -77,6 +76,16 @@ final class KeyEffects {
     return List.copyOf(notices);
   }
 
+  /// Whether `given` takes the place of `value`, with another effect.
+  static boolean replaces(Assignment given, Assignment value) {
+    if (value.key().equals(WorkloadSettings.SPEC) && isProportion(given)) {
+      return true;
+    }
+    boolean isInOtherUnit = given.key().equals(DataSize.BYTES.name()) != value.key().equals(DataSize.BYTES.name());
+    return (sets(given, settingOf(value)) || sets(value, settingOf(given)))
+        && (isInOtherUnit || !Setting.isEqual(given.text(), value.text()));
+  }
+
   /// Whether a proportion that reads as a fraction runs as another one. A value above 1 is evidently a weight.
   private static boolean isRescaled(Assignment value, PlannedPoint point) {
     OperationMix mix = point.workload().mix();
@@ -109,11 +118,12 @@ final class KeyEffects {
     }
     String setting = settingOf(value);
     String actual = point.configuration().text(key.equals(WorkloadSettings.RECORD_COUNT) ? setting : key);
-    boolean isShadowed =
-        key.equals(WorkloadSettings.REQUEST_DISTRIBUTION) && !point.configuration().text(setting).equals("file");
+    boolean isShadowed = key.equals(DataSize.BYTES.name())
+        ? DataSize.BYTES.isOn(point.configuration()) && Precedence.hasRecordsAboveBytes(point.assignments())
+        : key.equals(WorkloadSettings.REQUEST_DISTRIBUTION) && !point.configuration().text(setting).equals("file");
     // The workload has its own notice for the properties that it ignores.
     boolean isIgnored = point.workload().ignored().stream().anyMatch(name -> key.equals(Settings.YCSB_PREFIX + name));
-    if (isIgnored || (!isShadowed && isEqual(actual, value.text()))
+    if (isIgnored || (!isShadowed && Setting.isEqual(actual, value.text()))
         || (value.layer() == Layer.COMMAND_LINE && isProportion(value))) {
       return null;
     }
@@ -155,8 +165,11 @@ final class KeyEffects {
     return settingOf(value).equals(setting) || value.key().equals(Settings.sharedKeyOf(setting));
   }
 
-  /// The key, or our name for it if it is a YCSB synonym.
+  /// The key, or the one that it stands for if it is a YCSB synonym or the size of the data.
   private static String settingOf(Assignment value) {
+    if (value.key().equals(DataSize.BYTES.name()) && !Key.isOff(value.text())) {
+      return WorkloadSettings.RECORDS;
+    }
     return switch (value.key()) {
       case WorkloadSettings.RECORD_COUNT -> WorkloadSettings.RECORDS;
       case WorkloadSettings.REQUEST_DISTRIBUTION -> WorkloadSettings.DISTRIBUTION;
@@ -166,14 +179,6 @@ final class KeyEffects {
 
   private static boolean isProportion(Assignment value) {
     return WorkloadSettings.operationOf(value.key()).isPresent();
-  }
-
-  private static boolean isEqual(String a, String b) {
-    try {
-      return a.equals(b) || new BigDecimal(a).compareTo(new BigDecimal(b)) == 0;
-    } catch (NumberFormatException e) {
-      return false;
-    }
   }
 
   private static String nameOf(Layer layer) {

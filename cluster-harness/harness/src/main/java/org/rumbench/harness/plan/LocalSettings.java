@@ -96,7 +96,7 @@ final class LocalSettings {
     return rewrite((key, text) -> restored(key, text, given, recorded), (key, text, _) -> {
       if (isLocal(key, text)) {
         throw new UserException("a point, sweep or alias of the run sets " + key + " to a path or host, which is never "
-            + "taken from a record; name the experiment file after the run");
+            + "taken from a record; name the experiment too, as in: rerun RUN " + experiment.name() + " --set ...");
       }
       return text;
     });

@@ -104,6 +104,7 @@ final class Planner {
         absentDesigns.stream().map(design -> design + " is skipped: its module or plugin is not installed").toList(),
         KeyEffects.check(experiment, settings, base, points), EqualTerms.notices(experiment, factories, points))
         .flatMap(List::stream).toList();
+    LabelChecks.check(experiment, points);
     List<PlannedCell> cells = new ArrayList<>();
     for (int repeat = 1; repeat <= repeats; repeat++) {
       for (int index = 0; index < points.size(); index++) {

@@ -62,7 +62,7 @@ final class Precedence {
     merged = Levels.effective(merged, written, required.keySet(), varied);
     merged = DeviceSettings.effective(merged, explicit.keySet());
     settings.checkRanges(merged);
-    if (DataSize.BYTES.isOn(merged) && !isSetLater(assignments, WorkloadSettings.RECORDS, DataSize.BYTES.name())) {
+    if (DataSize.BYTES.isOn(merged) && !hasRecordsAboveBytes(assignments)) {
       merged = DataSize.withBytes(merged, (double) DataSize.BYTES.in(merged));
       explicit.put(WorkloadSettings.RECORDS, merged.text(WorkloadSettings.RECORDS));
     }
@@ -72,9 +72,6 @@ final class Precedence {
     if (DataSize.FILL_TREE.in(merged) && !explicit.containsKey(WorkloadSettings.RECORDS)) {
       double nodeBytes = treeBytes > 0 ? treeBytes : DataSize.treeBytes(merged, designs(assignments));
       merged = nodeBytes == 0 ? merged : DataSize.withBytes(merged, nodeBytes);
-    }
-    if (DataSize.FILL_TREE.in(merged) && !explicit.containsKey(DataSize.OVERWRITES)) {
-      merged = DataSize.withWholeWarmUp(merged);
     }
     merged = SpaceLadders.effective(merged, designs(assignments));
     merged = PhaseWork.effective(merged, Assignment.texts(assignments).keySet(), experiment.phases());
@@ -91,11 +88,12 @@ final class Precedence {
     return merged;
   }
 
-  /// Whether `key` is set in the layer of `other`, or in a higher one.
-  private boolean isSetLater(List<Assignment> assignments, String key, String other) {
-    Layer layer = assignments.stream().filter(each -> each.key().equals(other)).map(Assignment::layer)
+  /// Whether the number of records is set in the layer of `workload.dataBytes`, or in a higher one.
+  static boolean hasRecordsAboveBytes(List<Assignment> assignments) {
+    Layer layer = assignments.stream().filter(each -> each.key().equals(DataSize.BYTES.name())).map(Assignment::layer)
         .max(Comparator.naturalOrder()).orElseThrow();
-    return layers(assignments, layer, Layer.COMMAND_LINE).containsKey(key);
+    return assignments.stream().filter(each -> each.layer().compareTo(layer) >= 0).map(Assignment::key)
+        .anyMatch(Set.of(WorkloadSettings.RECORDS, WorkloadSettings.RECORD_COUNT)::contains);
   }
 
   /// The designs of the run; all, if neither `engines` nor the experiment names any.

@@ -58,6 +58,15 @@ public record Setting(String key, Kind kind, String defaultValue, List<String> c
     }
   }
 
+  /// Whether two texts are the same, or the same number.
+  public static boolean isEqual(String a, String b) {
+    try {
+      return a.equals(b) || new BigDecimal(a).compareTo(new BigDecimal(b)) == 0;
+    } catch (NumberFormatException e) {
+      return false;
+    }
+  }
+
   private String whole(String text, long least, String origin) {
     long value = Long.parseLong(SettingUnits.convert(key, text));
     require(value >= least, text, origin, "a whole number of at least " + least);
@@ -65,7 +74,8 @@ public record Setting(String key, Kind kind, String defaultValue, List<String> c
   }
 
   private String chosen(List<String> known, String text, String origin, String wanted) {
-    return known.stream().filter(text::equalsIgnoreCase).findFirst().orElseThrow(() -> refusal(text, origin, wanted));
+    return known.stream().filter(choice -> choice.replace('_', '-').equalsIgnoreCase(text.replace('_', '-')))
+        .findFirst().orElseThrow(() -> refusal(text, origin, wanted));
   }
 
   private void require(boolean holds, String text, String origin, String wanted) {

@@ -4,6 +4,8 @@ import java.math.BigDecimal;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.rumbench.analysis.Units;
 
 /// Converts durations and sizes to the unit that ends the name of their setting: `2min` for `run.seconds` is 120.
@@ -12,6 +14,9 @@ final class SettingUnits {
       Map.entry("micros", "us"), Map.entry("nanos", "ns"), Map.entry("minutes", "min"), Map.entry("kib", "KiB"), Map.entry("mib", "MiB"),
       Map.entry("bytes", "B"), Map.entry("bytespersecond", "B"), Map.entry("fieldlength", "B"), Map.entry("maxexecutiontime", "s"),
       Map.entry(".rate", "op/s"));
+  private static final Pattern PERCENT = Pattern.compile("([0-9.]+) ?%");
+  /// Cassandra's forms too.
+  private static final Pattern PERCENTILE = Pattern.compile("(?i)p?([0-9.]+) ?(%|p|percentile)?");
 
   private SettingUnits() {}
 
@@ -24,6 +29,10 @@ final class SettingUnits {
 
   /// A quantity with a unit as a bare number. Any other text is returned unchanged, for the caller to validate.
   static String convert(String key, String text) {
+    Matcher percentage = (key.endsWith("Percentile") ? PERCENTILE : PERCENT).matcher(text);
+    if (key.matches(".*[pP]ercent(ile)?") && percentage.matches()) {
+      return percentage.group(1);
+    }
     Optional<String> unit = of(key);
     if (unit.isEmpty() || text.isEmpty() || !Character.isLetter(text.charAt(text.length() - 1))) {
       return text;

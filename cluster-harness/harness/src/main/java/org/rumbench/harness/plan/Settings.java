@@ -235,7 +235,9 @@ public final class Settings {
       String module = ExternalEngines.missingModule(key, designs().stream().map(EngineFactory::name).toList());
       UserException.require(module.isEmpty(), origin + ": unknown key " + key + module);
       Set<String> keys = key.startsWith(SHARED_PREFIX) ? sharedOptions : byKey.keySet();
-      String hint = Likely.of(key, keys, Math.max(3, key.length() / 3))
+      String hint = Stream.concat(sharedOptions.stream().sorted(), byKey.keySet().stream())
+          .filter(known -> known.endsWith("." + key)).findFirst()
+          .or(() -> Likely.of(key, keys, Math.max(3, key.length() / 3)))
           .map(known -> "; did you mean " + known + "?").orElse("");
       throw new UserException(origin + ": unknown key " + key + hint + " (./rumbench settings --all lists all)");
     }

@@ -8,16 +8,21 @@ import org.rumbench.workload.WorkloadSpec;
 
 /// The amount of work between loading and the measured phases: the same for every design, so that their amplifications
 /// are comparable, and enough for the virtual machine to have compiled the code paths.
+///
+/// A read-heavy workload would read for very long before it has written enough. The first half of its warm-up therefore
+/// omits the reads. The second half has the workload's own mix, so read amplification is measured under that mix.
 public final class WarmUp {
-  /// A workload with a smaller share of writes would have to read for very long; it is warmed up as if half of its
-  /// operations were writes.
-  private static final double LEAST_WRITE_SHARE = 0.1;
+  /// A workload with a smaller share of writes is read-heavy.
+  private static final double MIN_WRITE_SHARE = 0.1;
   /// Random draws may yield slightly fewer writes than their share.
   private static final double ALLOWANCE = 1.02;
 
   /// The warm-up waits for background work this many times: otherwise a fast design would fall behind, merge later, and
   /// so copy less.
   private static final int SLICES = 10;
+
+  /// The operations between one wait for background work and the next.
+  public record Slice(OperationMix mix, long operations) {}
 
   private WarmUp() {}
 
@@ -33,19 +38,13 @@ public final class WarmUp {
   /// Operations of a warm-up that is to write `overwrites` times the records.
   public static long operations(double overwrites, OperationMix mix, long records) {
     double writeShare = writeShare(mix);
-    double perRecord = overwrites / (writeShare < LEAST_WRITE_SHARE ? 0.5 : writeShare);
+    double perRecord = overwrites / (writeShare < MIN_WRITE_SHARE ? 0.5 : writeShare);
     return (long) Math.ceil(ALLOWANCE * perRecord * records);
   }
 
   /// About how many records are written between one wait for background work and the next.
   public static double writesPerSlice(Configuration settings, List<PhasePlan> phases, WorkloadSpec spec) {
-    return operations(settings, phases, spec) * writeShare(spec.mix()) / SLICES;
-  }
-
-  /// The value of `workload.overwrites` with which a workload that mostly reads still writes its data so many times.
-  static double overwritesFor(double times, OperationMix mix) {
-    double writeShare = writeShare(mix);
-    return writeShare == 0 || writeShare >= LEAST_WRITE_SHARE ? times : Math.ceil(times * 0.5 / writeShare);
+    return operations(settings, phases, spec) * writeShare(meanMix(spec.mix())) / SLICES;
   }
 
   /// The fraction of the operations that write a record.
@@ -54,12 +53,47 @@ public final class WarmUp {
         + mix.shareOf(OperationType.READ_MODIFY_WRITE);
   }
 
-  /// The operations between one wait for background work and the next.
-  public static List<Long> slices(long operations) {
-    List<Long> slices = new ArrayList<>();
-    for (long done = 0; done < operations; done += slices.getLast()) {
-      slices.add(Math.min(operations - done, operations / SLICES + 1));
+  /// The mix of a whole warm-up for a workload with this one.
+  public static OperationMix meanMix(OperationMix mix) {
+    if (!isReadHeavy(mix)) {
+      return mix;
+    }
+    double nonReadShare = 1 - mix.shareOf(OperationType.READ) - mix.shareOf(OperationType.SCAN);
+    double readScale = nonReadShare / (1 + nonReadShare);
+    return withReads(mix, readScale);
+  }
+
+  /// The slices of a cell's warm-up. Drivers that share a load cannot change its mix.
+  public static List<Slice> slices(Configuration settings, List<PhasePlan> phases, WorkloadSpec spec) {
+    long operations = operations(settings, phases, spec);
+    return Share.of(settings).isPart() ? equalSlices(spec.mix(), operations) : slices(spec.mix(), operations);
+  }
+
+  /// The slices of a warm-up of this length.
+  public static List<Slice> slices(OperationMix mix, long operations) {
+    if (operations == 0 || !isReadHeavy(mix)) {
+      return equalSlices(mix, operations);
+    }
+    List<Slice> slices = equalSlices(withReads(mix, 0), operations / 2);
+    slices.add(new Slice(mix, operations - operations / 2));
+    return slices;
+  }
+
+  private static List<Slice> equalSlices(OperationMix mix, long operations) {
+    List<Slice> slices = new ArrayList<>();
+    for (long done = 0; done < operations; done += slices.getLast().operations()) {
+      slices.add(new Slice(mix, Math.min(operations - done, operations / SLICES + 1)));
     }
     return slices;
+  }
+
+  /// Where deletes outnumber the writes, omitting the reads would only empty the store sooner.
+  private static boolean isReadHeavy(OperationMix mix) {
+    return writeShare(mix) < MIN_WRITE_SHARE && writeShare(mix) > mix.shareOf(OperationType.DELETE);
+  }
+
+  private static OperationMix withReads(OperationMix mix, double scale) {
+    return new OperationMix(scale * mix.read(), mix.update(), mix.insert(), scale * mix.scan(), mix.readModifyWrite(),
+        mix.delete(), mix.isDeleteOldest());
   }
 }

@@ -214,6 +214,8 @@ public final class PlanText {
             ? ", " + counted(configuration.longOf(TopologySettings.DATA_CENTRES), "data centre") : "")
         + (Levels.isPerDataCentre(configuration) ? ", " + configuration.text(Levels.KEY) : "")
         + (Levels.isStrong(configuration) ? ", linearizable" : "")
+        + (StoreKeys.READ_POLICY.in(configuration).equals(StoreKeys.READ_POLICY.defaultText())
+            ? "" : ", read policy " + StoreKeys.READ_POLICY.in(configuration))
         + (configuration.booleanOf("cluster.session") ? ", in a session" : "");
   }
 

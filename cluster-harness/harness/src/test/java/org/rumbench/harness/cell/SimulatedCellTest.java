@@ -35,6 +35,7 @@ import org.rumbench.result.Layer;
 import org.rumbench.result.Mark;
 import org.rumbench.result.MarkCause;
 import org.rumbench.result.MarkKind;
+import org.rumbench.result.OperationCount;
 import org.rumbench.result.Phase;
 import org.rumbench.result.ReadAmplification;
 import org.rumbench.result.RunChecks;
@@ -98,6 +99,18 @@ class SimulatedCellTest {
     assertThat(copies.perClientByte()).isEqualTo(3);
     assertThat(overwritten.marks()).extracting(Mark::kind)
         .doesNotContain(MarkKind.MISSED_WRITES, MarkKind.COPIES_DIFFER);
+  }
+
+  @Test
+  void aReadHeavyWarmUpWritesEnoughAndLeavesTheWorkloadsMix() throws IOException {
+    CellResult result = cell(Map.of("workload.ycsb.readproportion", "0.999", "max.inFlight", "1"));
+    Phase run = phase(result, "run");
+
+    assertThat(result.cell().marks()).extracting(Mark::kind).doesNotContain(MarkKind.FAILED, MarkKind.UNSETTLED);
+    assertThat(phase(result, Phase.WARM_UP).okOperations()).isLessThan(7 * 300);
+    assertThat(run.operations().stream().mapToLong(OperationCount::ok).max().orElseThrow())
+        .isGreaterThan(run.okOperations() * 99 / 100);
+    assertThat(Objects.requireNonNull(run.staleness()).judgedReads()).isGreaterThan(900);
   }
 
   @Test

@@ -1,10 +1,12 @@
 package org.rumbench.harness.cell;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.within;
 
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
@@ -15,6 +17,7 @@ import org.rumbench.harness.plan.ExperimentFile;
 import org.rumbench.harness.plan.ExperimentPlan;
 import org.rumbench.harness.plan.WarmUp;
 import org.rumbench.workload.DrivenPhase;
+import org.rumbench.workload.OperationMix;
 
 /// The warm-up writes over the data as often as asked, whatever the workload's mix, and gives way to equal work that the
 /// experiment brings along.
@@ -35,10 +38,26 @@ class WarmUpTest {
   @Test
   void writesThreeTimesTheData() throws IOException {
     assertThat(operations(Map.of("workload.spec", "a"))).as("half of them are updates").isBetween(60_000L, 62_000L);
-    assertThat(operations(Map.of("workload.spec", "b"))).as("one in twenty is, which would take very long")
+    assertThat(operations(Map.of("workload.spec", "b"))).as("half of them omit the reads")
         .isBetween(60_000L, 62_000L);
     assertThat(operations(Map.of("workload.spec", "a", "workload.overwrites", "1"))).isBetween(20_000L, 21_000L);
     assertThat(operations(Map.of("workload.overwrites", "0"))).isZero();
+  }
+
+  @Test
+  void writesAsMuchAtAnyShareOfReadsAndEndsWithTheWorkloadsMix() {
+    for (double reads : List.of(0.95, 0.99, 0.999)) {
+      OperationMix mix = new OperationMix(reads, 1 - reads, 0, 0, 0, 0, false);
+      long operations = WarmUp.operations(3, mix, RECORDS);
+      List<WarmUp.Slice> slices = WarmUp.slices(mix, operations);
+      double writes = slices.stream().mapToDouble(each -> each.operations() * WarmUp.writeShare(each.mix())).sum();
+
+      assertThat(operations).isLessThan(7 * RECORDS);
+      assertThat(writes).isBetween(3.0 * RECORDS, 3.3 * RECORDS)
+          .isCloseTo(operations * WarmUp.writeShare(WarmUp.meanMix(mix)), within(2.0));
+      assertThat(slices).filteredOn(each -> each.mix().read() > 0).containsExactly(slices.getLast());
+      assertThat(slices.getLast().mix()).isEqualTo(mix);
+    }
   }
 
   /// The seconds that are paced while a compiler works for `busySeconds`, at 1,000 op/s in the closed loop.

@@ -39,6 +39,17 @@ class AdviseCommandTest {
   }
 
   @Test
+  void aWriteCostsTheSameAtAnyShareOfReads() {
+    String question = "advise --keys --data 20MB --memory 4MiB --value-bytes 200 --reads ";
+    String half = output(0, question + "50%");
+    String nearlyAll = output(0, question + "99.9%");
+
+    for (String design : List.of("leveled", "size-tiered")) {
+      assertThat(column(nearlyAll, design, 0) / column(half, design, 0)).as(design).isBetween(0.95, 1.05);
+    }
+  }
+
+  @Test
   void keysAloneRefuseWhatTheyDoNotCover() {
     String question = "advise --keys --memory 16MiB --data ";
 

@@ -46,7 +46,7 @@ class CrashCommandTest {
   void anEvenSeedReachesWhatTheMiniatureDoesNot(String engine, String without) {
     String options = "crash --engine " + engine + " --seeds 6 --outcomes 1";
 
-    assertThat(counts(options)).isNotEqualTo(counts(options + " --set " + without));
+    assertThat(counts(options)).isNotEqualTo(counts(options + " --set engine." + engine + "." + without));
   }
 
   private static List<String> counts(String command) {

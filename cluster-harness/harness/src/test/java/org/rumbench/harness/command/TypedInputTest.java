@@ -86,6 +86,14 @@ class TypedInputTest {
   }
 
   @Test
+  void adviceRefusesASettingThatContradictsAnOption() {
+    String advise = "advise --plan --data 500GB --memory 64GiB --reads 80% --set workload.ycsb.readproportion=";
+
+    nodes.thread(advise + "0.5").expectOneLine(2, "contradicts another option");
+    assertThat(nodes.thread(advise + "0.8").expect(0)).contains("80 % read");
+  }
+
+  @Test
   void aWarningOfTheImportReachesTheAdviceAndTheFinding() throws IOException {
     Files.writeString(directory.resolve("monitor"), IntStream.range(0, 200)
         .mapToObj(i -> "1.%06d [0 lua] \"%s\" \"k%d\" \"v\"\n".formatted(i, i == 7 ? "LPUSH" : "SET", i)).collect(Collectors.joining()));

@@ -146,12 +146,21 @@ class ExperimentReaderTest {
   @CsvSource({"run.seconds, 2min, 120", "max.extraSeconds, 0.5 h, 1800", "cluster.timeoutMillis, 1.5s, 1500",
       "cluster.hintMinutes, 2h, 120", "jvm.heapMiB, 2GiB, 2048", "cluster.maxRecordBytes, 20kB, 20000",
       "engine.leveled.memtableBytes, 4MiB, 4194304", "engine.leveled.memtableBytes, 4m, 4m", "run.rate, 50/s, 50",
-      "engine.leveled.flushPeriodMillis, 2s, 2000", "workload.ycsb.fieldlength, 0.5KiB, 512"})
+      "engine.leveled.flushPeriodMillis, 2s, 2000", "workload.ycsb.fieldlength, 0.5KiB, 512",
+      "cluster.level, LOCAL_QUORUM, local-quorum", "cluster.jitterPercent, 10%, 10",
+      "cluster.speculativePercentile, 99p, 99", "cluster.speculativePercentile, p99.9, 99.9",
+      "cluster.speculativePercentile, 95%, 95", "cluster.speculativePercentile, 95PERCENTILE, 95"})
   void unitsWorkInEveryPlace(String key, String text, String stored) throws IOException {
     for (ExperimentPlan plan : List.of(plans.of(leveled("settings: {" + key + ": " + text + "}")),
         plans.of(leveled("sweep: {" + key + ": [" + text + "]}")), plans.of(leveled(""), key + "=" + text))) {
       assertThat(Plans.values(plan, key)).containsExactly(stored);
     }
+  }
+
+  @Test
+  void theLastPartOfAKeyLeadsToTheKey() {
+    plans.assertRefused(leveled(""), "did you mean engine.*.memtableBytes?", "memtableBytes=1m");
+    plans.assertRefused(leveled(""), "did you mean cluster.readPolicy?", "readPolicy=fastest");
   }
 
   @Test

@@ -212,7 +212,7 @@ class KeyEffectsTest {
               : "points: {12: {settings: {" + name + ": 12}}, 13: {settings: {" + name + ": 13}, phases: ["
                   + pick(random, "max", "max, run") + "]}}");
       String[] arguments = given.stream().map(key -> key.name() + "=14").toArray(String[]::new);
-      if (isSweep && given.contains(varied)) {
+      if (given.contains(varied)) {
         plans.assertRefused(yaml, name, arguments);
         continue;
       }

@@ -74,7 +74,7 @@ class RunInputsTest {
     PlannedRun run = planned(SMALL + "sweep: {data.nodeDirs: [%1$s/a, %1$s/b]}".formatted(directory), Map.of());
     RunInputs inputs = stored(run);
 
-    assertThatThrownBy(() -> inputs.plan(Map.of(), Map.of(), null)).hasMessageContaining("name the experiment file");
+    assertThatThrownBy(() -> inputs.plan(Map.of(), Map.of(), null)).hasMessageContaining("name the experiment too");
     PlannedRun again = inputs.plan(Map.of(), Map.of(), run.plan().experiment());
     assertThat(again.plan().cells()).isEqualTo(run.plan().cells());
     assertThat(inputs.hasFilesOf(again)).isTrue();

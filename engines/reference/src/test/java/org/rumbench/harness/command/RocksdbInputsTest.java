@@ -227,7 +227,7 @@ class RocksdbInputsTest {
     assertThat(command("compare", base, candidate, "--vary", "engine.*.extra"))
         .contains("varied: engine.rocksdb-leveled.extra compression=kZSTD / -")
         .doesNotContain("not the same experiment");
-    assertThat(command("compare", base, candidate, "--vary", "extra")).contains("neither run has this setting");
+    assertThat(command("compare", base, candidate, "--vary", "extra")).contains("did you mean engine.*.extra?");
   }
 
   @Test
