@@ -81,13 +81,13 @@ final class AnswerSection {
   /// Registers the drawing of the whole screen for export, and returns it as a template for the page's script.
   private static String keepScreen(View view, List<String> heading, RunAnswer answer, Chart chart, String note) {
     List<String> notes = List.of(answer.details(), WarningLine.text(answer.warnings()), note);
-    Chart screen = width -> screen(view, heading, answer.sentence(), notes, chart.draw(width - 2 * MARGIN));
+    Chart screen = width -> screen(view, heading, answer.lines(), notes, chart.draw(width - 2 * MARGIN));
     view.figures().keep(SCREEN, WIDTH, List.of(), screen);
     return "<template id=\"screen\">" + screen.draw(WIDTH).file() + "</template>\n";
   }
 
   private static String text(RunAnswer answer) {
-    return Page.paragraph("answer", answer.sentence()) + Page.paragraph("note", answer.details())
+    return Page.paragraph("answer", answer.lines()) + Page.paragraph("note", answer.details())
         + WarningLine.html(answer.warnings());
   }
 
@@ -110,7 +110,7 @@ final class AnswerSection {
     add(lines, "axis", "Rumbench · " + view.run().id() + " · " + Text.moment(view.run().provenance().startTime()), width, 24);
     add(lines, "question", view.run().experiment().question(), width / 1.8, 27);
     heading.forEach(each -> add(lines, "axis", each, width, 18));
-    add(lines, "answer", lead, width / 1.35, 24);
+    lead.lines().forEach(each -> add(lines, "answer", each, width / 1.35, 24));
     notes.forEach(each -> add(lines, "axis", each, width, 18));
     double height = MARGIN + lines.stream().mapToDouble(Line::height).sum() + 12;
     Svg screen = new Svg(width + 2 * MARGIN, height + picture.height() + MARGIN, "Rumbench: " + view.run().experiment().question());

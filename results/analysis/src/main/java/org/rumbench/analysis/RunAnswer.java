@@ -65,6 +65,11 @@ public record RunAnswer(
         answer.metrics, answer.comparison, answer.chart, answer.study);
   }
 
+  /// The sentences, a line each.
+  public String lines() {
+    return sentence.replaceAll("\\. (?=[A-Z])", ".\n");
+  }
+
   private static Stream<String> scarcePercentiles(RunRecord run) {
     Stream<Metric> named = Optional.ofNullable(run.experiment().answer()).stream()
         .flatMap(each -> each.metrics().stream())

@@ -64,8 +64,8 @@ public final class RunText {
   }
 
   private static List<String> answer(RunAnswer answer) {
-    return List.of(wrap((answer.sentence() + " " + answer.details()).strip()), table(answer.table()),
-        wrap(String.join(" ", answer.warnings())));
+    return List.of(answer.lines().lines().map(RunText::wrap).collect(Collectors.joining()) + wrap(answer.details()),
+        table(answer.table()), wrap(String.join(" ", answer.warnings())));
   }
 
   private static String paragraphs(List<String> parts) {
