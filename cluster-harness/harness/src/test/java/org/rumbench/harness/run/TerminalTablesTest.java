@@ -48,7 +48,7 @@ class TerminalTablesTest {
 
   @Test
   void repeatsAreOneRowWithItsInterval() throws IOException {
-    String table = SummaryTable.render(run(7, false), true);
+    String table = SummaryTable.render(run(7, false));
     assertThat(line(table, "leveled ")).containsPattern("[0-9,]+ \\([0-9,]+ to [0-9,]+\\)");
     assertThat(table).contains("with their 98.4 % interval").doesNotContainPattern("(?m)^leveled_r");
     assertThat(table.lines()).allMatch(line -> line.length() <= RunText.COLUMNS);
@@ -61,10 +61,10 @@ class TerminalTablesTest {
     List<Cell> cells =
         run.cells().stream().map(cell -> cell.id().equals("leveled_r3") ? cell.withMarks(failed) : cell).toList();
     String table = SummaryTable.render(
-        RunRecord.sealed(run.id(), run.provenance(), run.experiment(), run.floor(), cells), true);
+        RunRecord.sealed(run.id(), run.provenance(), run.experiment(), run.floor(), cells));
 
     assertThat(line(table, "leveled ")).contains("[6 of 7]");
-    assertThat(line(SummaryTable.render(run, true), "leveled ")).doesNotContain(" of 7]");
+    assertThat(line(SummaryTable.render(run), "leveled ")).doesNotContain(" of 7]");
   }
 
   @Test
@@ -102,7 +102,7 @@ class TerminalTablesTest {
     String text = RunText.render(new StoredRun(root,
         RunRecord.sealed(run.id(), run.provenance(), run.experiment(), run.floor(), cells), List.of()));
     assertThat(text.lines()).allSatisfy(line -> assertThat(line).hasSizeLessThanOrEqualTo(120));
-    assertThat(text).startsWith("Goals: 2 met").contains("memory: peak of a node", "per key", "Data: ")
+    assertThat(text).contains("\nGoals: 2 met").contains("memory: peak of a node", "per key", "Data: ")
         .containsOnlyOnce("* DISTURBED: leveled_r1, tiered_r1");
     assertThat(line(text, "leveled_r1")).matches("leveled_r1 +[0-9,]+\\* +[0-9]+ us\\*[^*]+");
   }
