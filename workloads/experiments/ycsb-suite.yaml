@@ -3,7 +3,7 @@ group: Start here
 question: What does each design cost under each of the YCSB workloads A to F?
 description: >
   Three replicas, with one offered rate per workload for all designs. Bitcask has no ordered scans, so it skips E.
-  C writes nothing. B, D and E write too little to reach a steady state, so the ten flushes that the warm-up forces
+  C writes nothing. D and E insert too little to reach a steady state, so the flushes that the warm-up forces
   inflate their write amplification, most of all for E. The data fit in memory.
 designs: [leveled, size-tiered, bitcask, wisckey]
 settings:
@@ -20,9 +20,9 @@ points:
   a: {settings: {workload.spec: a}}
   b: {settings: {workload.spec: b}}
   c: {settings: {workload.spec: c}}
-  d: {settings: {workload.spec: d}}
-  # A scan returns 50 records on average, so its warm-up has fewer operations.
-  e: {settings: {workload.spec: e, workload.overwrites: 0.3}}
+  # D and E write by inserting, so a whole warm-up would give them four times the data.
+  d: {settings: {workload.spec: d, workload.overwrites: 0.3}}
+  e: {settings: {workload.spec: e, workload.overwrites: 0.1}}
   f: {settings: {workload.spec: f}}
 labels:
   a: YCSB A

@@ -24,7 +24,7 @@ public final class GoalGate {
       for (GoalRow row : rows) {
         String name = row.name() + ", " + row.design() + ": ";
         String warnings = row.warnings(run);
-        if (row.verdict() != GoalRow.Verdict.MET) {
+        if (row.verdict() != GoalRow.Verdict.MET || row.mayLackWorstRepeats()) {
           failures.add(name + row.words());
         } else if (!warnings.isEmpty()) {
           failures.add(name + "its value has a warning (" + warnings + "); the finding says how to remove it");

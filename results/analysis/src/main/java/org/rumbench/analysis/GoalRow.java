@@ -235,6 +235,11 @@ public record GoalRow(
         + (leftOut.isEmpty() ? "" : " (" + leftOut.size() + " left out: " + reasons + ")");
   }
 
+  /// Whether a repeat has no value, or was left out for a reason that lies with the design.
+  boolean mayLackWorstRepeats() {
+    return gaps > 0 || leftOut.stream().anyMatch(TELLING::contains);
+  }
+
   /// The warnings that affect the goal's metric in the repeats that the verdict rests on; empty if there are none.
   public String warnings(RunRecord run) {
     Metric metric = MetricCatalogue.ofGoal(goal);

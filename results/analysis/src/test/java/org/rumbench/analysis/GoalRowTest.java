@@ -234,6 +234,9 @@ final class GoalRowTest {
         .containsExactly("not measured: overloaded", "met?");
     assertThat(words(marked(run, MarkKind.OVERLOADED, cell -> cell.design().equals("tiered") && cell.repeat() == 2)))
         .as("one overloaded reference").containsExactly("met? (1 left out: overloaded)", "met?");
+    assertThat(GoalGate.failures(
+        marked(run, MarkKind.OVERLOADED, cell -> cell.design().equals("tiered") && cell.repeat() == 2)))
+        .contains("slow, leveled: met? (1 left out: overloaded)");
     assertThat(words(marked(run, MarkKind.DISTURBED, cell -> true)))
         .containsExactly("not measured: disturbed", "not measured: disturbed");
     assertThat(words(marked(run, MarkKind.PARTIAL, cell -> cell.repeat() == 3)))

@@ -73,6 +73,7 @@ final class RunCommand extends MeasuringCommand {
 
   @Override
   void printPlan(ExperimentRun run, Map<String, String> given) throws IOException {
+    run.setRequiresGoals(requiresGoals);
     if (resumed == null) {
       run.printPlan(experiment(), given);
     } else {

@@ -1,11 +1,16 @@
 package org.rumbench.harness.plan;
 
+import java.util.DoubleSummaryStatistics;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import org.rumbench.engine.EffectiveOptions;
 import org.rumbench.engine.EngineFactory;
 import org.rumbench.engine.EngineOptions;
 import org.rumbench.harness.UserException;
+import org.rumbench.workload.OperationType;
 import org.rumbench.workload.WorkloadSpec;
 
 /// Chooses the number of records from a size, or from the sizes of the designs' trees.
@@ -28,6 +33,9 @@ public final class DataSize {
   private static final int BASE_LEVELS = 2;
   /// RocksDB runs a write buffer without a limit as one of 64 GiB.
   private static final double UNLIMITED_TREE_BYTES = WRITE_BUFFERS * 0x1p36;
+
+  /// Data sizes that differ by more are worth a notice.
+  private static final double MAX_SIZE_RATIO = 1.5;
 
   private DataSize() {}
 
@@ -62,6 +70,30 @@ public final class DataSize {
   /// The size of the write buffers that one flush waits for; 0 if the design has none.
   public static double flushBytes(EffectiveOptions options) {
     return options.memtablesPerFlush() * bytesOf(new EngineOptions(options.texts()), WRITE_BUFFER);
+  }
+
+  /// Says where the data grow or differ unasked, because amplification grows with them.
+  static List<String> notices(ExperimentFile experiment, List<PlannedPoint> points) {
+    Set<String> notices = new LinkedHashSet<>();
+    for (PlannedPoint point : points) {
+      WorkloadSpec spec = point.workload();
+      double growth = WarmUp.slices(point.configuration(), point.phases(), spec).stream()
+          .mapToDouble(slice -> (double) slice.operations()
+              * (slice.mix().shareOf(OperationType.INSERT) - slice.mix().shareOf(OperationType.DELETE)))
+          .sum() / (double) spec.insertCount();
+      if (1 + growth > MAX_SIZE_RATIO && !spec.hasTtls()) {
+        notices.add(String.format(Locale.ROOT,
+            "the warm-up's inserts grow the data to %.1f times the loaded size; %s lowers that", 1 + growth, OVERWRITES));
+      }
+    }
+    DoubleSummaryStatistics bytes = points.stream().mapToDouble(point -> point.workload().loadedBytes())
+        .summaryStatistics();
+    boolean isOfValues = experiment.sweep().keySet().stream().anyMatch(key -> key.matches(".*field(length|count)"));
+    if (isOfValues && points.stream().map(point -> point.workload().records()).distinct().count() == 1
+        && bytes.getMax() > MAX_SIZE_RATIO * bytes.getMin()) {
+      notices.add("the sweep of the value size also changes the size of the data; --data keeps that equal");
+    }
+    return List.copyOf(notices);
   }
 
   /// 0 if the design has no such option.

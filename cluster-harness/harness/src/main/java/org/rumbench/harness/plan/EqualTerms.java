@@ -81,7 +81,7 @@ public final class EqualTerms {
     for (EngineFactory design : factories) {
       List<PlannedPoint> own = points.stream()
           .filter(point -> point.designs().contains(design.name()) && !point.configuration().target().isExternal()).toList();
-      experiment.sweep().keySet().stream().filter(key -> isIdle(experiment, key, design.name(), own)).forEach(key ->
+      experiment.sweep().keySet().stream().filter(key -> isIdle(experiment, key, design, own)).forEach(key ->
           notices.add("the sweep of " + key + " changes nothing for " + design.name() + ": it sets none of its options"));
       if (experiment.sweep().isEmpty() && own.size() > 1
           && own.stream().map(point -> seenBy(design.name(), point)).distinct().count() == 1) {
@@ -95,6 +95,8 @@ public final class EqualTerms {
     }
     designsByNotice.forEach((notice, designs) -> notices.add(String.join(", ", designs) + ": " + notice));
     notices.addAll(IdleMechanisms.ofRun(factories, points));
+    notices.addAll(DataSize.notices(experiment, points));
+    OwnBaseline.notice(experiment, factories, points).ifPresent(notices::add);
     return List.copyOf(notices);
   }
 
@@ -106,7 +108,8 @@ public final class EqualTerms {
   }
 
   /// Whether a sweep of engine options gives a design the same options at all its values.
-  private static boolean isIdle(ExperimentFile experiment, String key, String design, List<PlannedPoint> points) {
+  private static boolean isIdle(
+      ExperimentFile experiment, String key, EngineFactory design, List<PlannedPoint> points) {
     if (!experiment.expanded(Map.of(key, "")).keySet().stream().allMatch(set -> set.startsWith(Settings.ENGINE_PREFIX))) {
       return false;
     }
@@ -116,7 +119,9 @@ public final class EqualTerms {
       Map<String, String> others = new TreeMap<>(point.label());
       others.remove(key);
       otherLabels.add(others);
-      variants.add(List.of(others, optionsOf(design, point.configuration())));
+      Map<String, String> options = new TreeMap<>(optionsOf(design.name(), point.configuration()));
+      options.keySet().removeAll(design.unusedOptions(new EngineOptions(new TreeMap<>(options))));
+      variants.add(List.of(others, options));
     }
     return variants.size() == otherLabels.size() && variants.size() < points.size();
   }

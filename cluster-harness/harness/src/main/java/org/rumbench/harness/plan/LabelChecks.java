@@ -20,6 +20,8 @@ import org.rumbench.workload.WorkloadSpec;
 final class LabelChecks {
   private static final String SIZE_UNIT = " ?([kmgt]i?)?b\\b";
   private static final Pattern SIZE = Pattern.compile("(?i)(?<![\\w.])\\d{1,9}(\\.\\d+)?" + SIZE_UNIT);
+  private static final List<String> DIGITS =
+      List.of("zero", "one", "two", "three", "four", "five", "six", "seven", "eight", "nine");
   /// Labels round sizes, and may count a key with its value.
   private static final double SIZE_TOLERANCE = 0.05;
 
@@ -90,9 +92,11 @@ final class LabelChecks {
         .toList();
   }
 
-  /// A number with a unit of size is no such word.
+  /// A number may be spelled out or have letters after it, as in `3dc`, but no unit of size.
   private static boolean hasWord(String text, String word) {
-    String regex = "(?i)(?<![\\w.])" + Pattern.quote(word) + "(?![\\w.]|" + SIZE_UNIT + ")";
+    String spelled = word.matches("\\d") ? "|" + DIGITS.get(Integer.parseInt(word)) + "\\b" : "";
+    String end = word.matches("[\\d.]+") ? "(?![\\d.]|" + SIZE_UNIT + ")" : "(?![\\w.])";
+    String regex = "(?i)(?<![\\w.])(" + Pattern.quote(word) + end + spelled + ")";
     return Pattern.compile(regex).matcher(text).find();
   }
 

@@ -44,7 +44,8 @@ public final class WarmUp {
 
   /// About how many records are written between one wait for background work and the next.
   public static double writesPerSlice(Configuration settings, List<PhasePlan> phases, WorkloadSpec spec) {
-    return operations(settings, phases, spec) * writeShare(meanMix(spec.mix())) / SLICES;
+    return slices(settings, phases, spec).stream()
+        .mapToDouble(slice -> (double) slice.operations() * writeShare(slice.mix())).sum() / SLICES;
   }
 
   /// The fraction of the operations that write a record.

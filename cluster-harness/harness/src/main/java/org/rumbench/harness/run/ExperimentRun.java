@@ -82,6 +82,7 @@ public final class ExperimentRun {
 
   private void printPlan(RunStart start) {
     CellObstacles.checkAnyApplies(start.plan());
+    checkHasGoals(start.plan());
     RunDirectories.checkSpace(start.plan());
     MachineLimits.ofThisMachine().check(start.plan());
     printLines(start);
@@ -145,12 +146,16 @@ public final class ExperimentRun {
     requiresGoals = isRequired;
   }
 
+  private void checkHasGoals(ExperimentPlan plan) {
+    UserException.require(!requiresGoals || !plan.experiment().goals().isEmpty(),
+        "--require-goals: " + plan.experiment().name() + " has no goals; add some to its file");
+  }
+
   private int execute(RunStart start, @Nullable Path out) throws IOException, InterruptedException {
     ExperimentPlan plan = start.plan();
     Checkpoint checkpoint = start.checkpoint();
     CellObstacles.checkAnyApplies(plan);
-    UserException.require(!requiresGoals || !plan.experiment().goals().isEmpty(),
-        "--require-goals: " + plan.experiment().name() + " has no goals; add some to its file");
+    checkHasGoals(plan);
     next = plan.experiment().next();
     RunDirectories.checkSpace(plan);
     MachineLimits.ofThisMachine().check(plan);

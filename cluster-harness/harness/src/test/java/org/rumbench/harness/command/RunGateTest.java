@@ -52,6 +52,7 @@ class RunGateTest {
     assertThat(run(goal(1), "--require-goals")).isEqualTo(1);
     assertThat(run(goal(9), "--require-goals")).isZero();
     assertThat(run("", "--require-goals")).isEqualTo(2);
+    assertThat(run("", "--require-goals", "--plan")).isEqualTo(2);
   }
 
   @Test
@@ -64,13 +65,15 @@ class RunGateTest {
     assertThat(run(goal(9), "--require-goals", "--set", "workload.overwrites=0")).as("unsettled").isEqualTo(1);
     assertThat(run(ofLeveled, "--require-goals")).as("design left out").isEqualTo(1);
     assertThat(run(check, "--require-goals")).as("missed check").isEqualTo(1);
+    assertThat(run(check.replace("0.1, tolerance: 10%", "3, tolerance: 90%"), "--require-goals")).isZero();
   }
 
   @Test
   void theWordsOfAdviseDescribeTheLoadAndAScarcePercentileSaysWhatItNeeds() throws IOException {
-    assertThat(run("", "--value-bytes", "200", "--reads", "70%")).isZero();
+    assertThat(run("", "--value-bytes", "200", "--reads", "70%", "--compression", "2")).isZero();
     RunRecord run = RunStore.load(directory.resolve("run-1")).record();
 
+    assertThat(run.provenance().configuration()).containsEntry("workload.valueCompressibility", "0.5000");
     assertThat(run.experiment().plan()).anyMatch(line -> line.contains("70 % read, 30 % update"))
         .anyMatch(line -> line.matches("records: .* 1 field of 200 bytes each; 5[01] kB with keys"));
     assertThat(RunAnswer.of(run, List.of()).warnings())

@@ -35,7 +35,7 @@ class TrueLabelsTest {
   private static final String RECORDS = "workload.records";
   private static final String DATA = "workload.dataBytes";
 
-  private static ExperimentPlan plan(String experiment, Map<String, String> given) {
+  static ExperimentPlan plan(String experiment, Map<String, String> given) {
     return ExperimentPlan.of(ExperimentFile.find(experiment, EXPERIMENTS), given, ENGINES);
   }
 
@@ -105,6 +105,7 @@ class TrueLabelsTest {
       read-cost        | memory.budgetMiB=4 points=gets-in-1-mib            | 'gets in 1 MiB of memory' stands for
       quorum-tail      | cluster.readQuorum=2 points=r1                     | 'R=1' stands for
       quorum-tail      | cluster.jitterPercent=10 points=r2,jitter          | r2 and jitter would then run the same
+      datacenter-loss  | topology.datacenters=2                             | in three data centres' stands for
       data-size        | workload.dataBytes=3MB                             | would have no effect
       """)
   void aFalseLabelIsRefused(String experiment, String arguments, String message) {
@@ -120,6 +121,14 @@ class TrueLabelsTest {
         .contains("workload.records has no effect: a point's value is overridden by --set");
     assertThat(plan("value-size-sweep", Map.of("points", "256", "workload.ycsb.fieldlength", "256")).cells())
         .isNotEmpty();
+  }
+
+  @Test
+  void dataThatGrowOrDifferUnaskedAreNamed() {
+    assertThat(plan("tour", Map.of("workload.spec", "d")).notices()).anyMatch(line -> line.contains("to 4.2 times"));
+    assertThat(plan("ycsb-suite", Map.of()).notices()).noneMatch(line -> line.contains("grow the data"));
+    assertThat(plan("block-alignment", Map.of(RECORDS, "5000")).notices())
+        .anyMatch(line -> line.contains("also changes the size of the data"));
   }
 
   @Test

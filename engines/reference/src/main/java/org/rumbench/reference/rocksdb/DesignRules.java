@@ -22,7 +22,7 @@ final class DesignRules {
   /// The design that the options are for; empty if none.
   static String designOf(OptionsText text) {
     return switch (text.get(STYLE, LEVELED)) {
-      case LEVELED -> text.get(BLOBS, "false").equals("true") ? BLOB_DESIGN : "rocksdb-leveled";
+      case LEVELED -> hasBlobs(text) ? BLOB_DESIGN : "rocksdb-leveled";
       case UNIVERSAL -> "rocksdb-universal";
       default -> "";
     };
@@ -36,7 +36,7 @@ final class DesignRules {
   /// Whether any level, or the blob files, are compressed.
   static boolean compresses(OptionsText written) {
     String ofLevels = written.get("compression_per_level", written.get("compression", NO_COMPRESSION));
-    String ofBlobs = written.get(BLOBS, "false").equals("true") ? written.get(BLOB_COMPRESSION, "") : "";
+    String ofBlobs = hasBlobs(written) ? written.get(BLOB_COMPRESSION, "") : "";
     return Stream.of(String.join(":", ofLevels, lastLevelCompression(written), ofBlobs).split(":", -1))
         .anyMatch(each -> !each.isEmpty() && !each.equals(NO_COMPRESSION));
   }
@@ -57,23 +57,33 @@ final class DesignRules {
     editor.changed(STYLE, "runs the file, which is for " + own + ", with " + String.join(", ", replaced));
   }
 
-  /// Gives a converted file's values the compression that they have in its own design. Blob files ignore `compression`,
-  /// and tables ignore `blob_compression_type`. `written` are the options as RocksDB would run them now.
-  static void keepCompression(OptionsEditor editor, String own, String design, Supplier<OptionsText> written) {
-    if (own.isEmpty() || own.equals(BLOB_DESIGN) == design.equals(BLOB_DESIGN)) {
+  static boolean hasBlobs(OptionsText text) {
+    return text.get(BLOBS, "false").equals("true");
+  }
+
+  /// Gives a converted file's values the compression that they have in its own design, or says that they have another.
+  /// Blob files ignore `compression`, and tables ignore `blob_compression_type`. `written` are the options as RocksDB
+  /// would run them now.
+  static void keepCompression(OptionsEditor editor, boolean hadBlobs, Supplier<OptionsText> written) {
+    if (hadBlobs == hasBlobs(editor.text)) {
       return;
     }
     OptionsText effective = written.get();
     String ofTables = lastLevelCompression(effective);
     String ofBlobs = effective.get(BLOB_COMPRESSION, NO_COMPRESSION);
-    boolean hasBlobs = design.equals(BLOB_DESIGN);
-    String name = hasBlobs ? BLOB_COMPRESSION : "compression";
-    String wanted = hasBlobs ? ofTables : ofBlobs;
-    if ((hasBlobs ? ofBlobs : ofTables).equals(NO_COMPRESSION) && !wanted.equals(NO_COMPRESSION)
-        && !editor.namesInExtra.contains(name)) {
-      editor.set(name, wanted);
+    String name = hadBlobs ? "compression" : BLOB_COMPRESSION;
+    String before = hadBlobs ? ofBlobs : ofTables;
+    String now = hadBlobs ? ofTables : ofBlobs;
+    if (now.equals(NO_COMPRESSION) && !before.equals(NO_COMPRESSION) && !editor.namesInExtra.contains(name)) {
+      editor.set(name, before);
       editor.applied.remove(name);
-      editor.changed(name, "keeps the compression of the values, with " + name + "=" + wanted);
+      now = hadBlobs ? lastLevelCompression(written.get()) : before;
+      editor.changed(name, "keeps the compression of the values, with " + name + "=" + before);
+    }
+    if (!now.equals(before)) {
+      editor.changed(name, "stores the values with " + now + ", but the file's own design with " + before
+          + ", so part of any difference is due to compression; to compare the designs alone, make compression and "
+          + BLOB_COMPRESSION + " equal in extra");
     }
   }
 
@@ -112,7 +122,7 @@ final class DesignRules {
     if (!fitting.equals(design)) {
       throw new IllegalArgumentException("with extra, these options are those of " + fitting + "; run that design");
     }
-    if (editor.text.get(BLOBS, "false").equals("true") && editor.text.get(BLOB_GC, "false").equals("false")) {
+    if (hasBlobs(editor.text) && editor.text.get(BLOB_GC, "false").equals("false")) {
       editor.changed(BLOB_GC, BLOB_GC + " is false, so RocksDB pays no writes for the garbage in its blob files");
     }
   }

@@ -1,7 +1,9 @@
 package org.rumbench.reference.rocksdb;
 
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.IntStream;
 
 /// What the OPTIONS file that a RocksDB writes does not tell about its options. Names are in lower case.
 final class OptionNames {
@@ -50,8 +52,16 @@ final class OptionNames {
 
   private OptionNames() {}
 
-  /// Whether two names differ in one place only, by at most two characters; by one if they are short.
+  /// Whether a name is a known one with a slip in it or in each of its words, or with `_type` after it.
   static boolean isMisspelling(String name, String known) {
+    List<String> words = List.of(name.split("_", -1));
+    List<String> knownWords = List.of(known.split("_", -1));
+    return name.equals(known + "_type") || differInOnePlace(name, known) || (words.size() == knownWords.size()
+        && IntStream.range(0, words.size()).allMatch(i -> differInOnePlace(words.get(i), knownWords.get(i))));
+  }
+
+  /// By at most two characters; by one if they are short.
+  private static boolean differInOnePlace(String name, String known) {
     int shorter = Math.min(name.length(), known.length());
     int head = 0;
     while (head < shorter && name.charAt(head) == known.charAt(head)) {

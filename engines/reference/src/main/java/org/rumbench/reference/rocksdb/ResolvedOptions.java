@@ -36,6 +36,7 @@ record ResolvedOptions(
         RocksDB.rocksdbVersion().toString());
     List<String> notices = new ArrayList<>();
     String designOfFile = design;
+    boolean hadBlobs = DesignRules.hasBlobs(editor.text);
     boolean isBaseline = overrides.isBaseline() && overrides.optionsFile().isSet();
     Predicate<OptionEntry> isConverted = entry -> isBaseline && DesignRules.choosesDesign(entry);
     if (overrides.optionsFile().isSet()) {
@@ -43,6 +44,7 @@ record ResolvedOptions(
       file.entries().forEach(entry -> editor.addOfFile(entry, file.isGenerated()));
       overrides.extra().stream().filter(isConverted).forEach(editor::addOfExtra);
       designOfFile = DesignRules.designOf(editor.text);
+      hadBlobs = DesignRules.hasBlobs(editor.text);
       DesignRules.convert(editor, design);
       notices.add("runs the options of " + OptionEntry.quoted(overrides.optionsFile().name()));
       if (!file.otherFamilies().isEmpty()) {
@@ -60,10 +62,18 @@ record ResolvedOptions(
       throw mapped.refused("but the storage has direct reads; leave it out, or set storage=channel");
     }
     DesignRules.check(editor, design);
-    DesignRules.keepCompression(editor, designOfFile, design, () -> written(editor));
+    if (!designOfFile.isEmpty() && !designOfFile.equals(design)) {
+      DesignRules.keepCompression(editor, hadBlobs, () -> written(editor));
+    }
 
     OptionsText written = written(editor);
     editor.applied.values().forEach(entry -> compare(entry, written, editor));
+    if (written.get("whole_key_filtering", "true").equals("false")
+        && written.get("prefix_extractor", "nullptr").equals("nullptr")
+        && !written.get("filter_policy", "nullptr").equals("nullptr")) {
+      notices.add("no filter serves its reads, because whole_key_filtering is false and no prefix_extractor runs; set "
+          + "one of them in extra");
+    }
     notices.addAll(0, editor.notices());
     return new ResolvedOptions(editor.text, written, editor.applied.containsKey("block_cache"), List.copyOf(notices),
         isBaseline ? designOfFile : "");

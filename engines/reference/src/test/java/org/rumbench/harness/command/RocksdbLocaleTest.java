@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -37,10 +38,16 @@ class RocksdbLocaleTest {
 
     Cell cell = RunStore.load(run).record().cells().getFirst();
     assertThat(run.resolve(cell.id() + RunStore.SETTINGS_SUFFIX)).content()
-        .contains("blob_garbage_collection_age_cutoff=0.250000");
+        .contains("blob_garbage_collection_age_cutoff=0.250000").doesNotContainPattern("\\d,\\d{6}");
     assertThat(RunChecks.verify(run)).isEmpty();
-    List<String> summary = Files.readAllLines(run.resolve("summary.csv"));
-    assertThat(summary.get(1).split(",", -1)).hasSameSizeAs(summary.getFirst().split(",", -1));
+    try (Stream<Path> files = Files.list(run)) {
+      assertThat(files.filter(file -> file.toString().endsWith(".csv"))).isNotEmpty().allSatisfy(file ->
+          assertThat(Files.readAllLines(file).stream().map(RocksdbLocaleTest::fieldCount).distinct()).hasSize(1));
+    }
+  }
+
+  private static int fieldCount(String line) {
+    return line.replaceAll("\"[^\"]*\"", "").split(",", -1).length;
   }
 
   private static void succeeds(ProcessBuilder builder) throws IOException, InterruptedException {

@@ -91,6 +91,47 @@ class YourRocksdbTest {
   }
 
   @Test
+  void anotherBaselineIsNamed() {
+    assertThat(text(plan("universal.ini", "engines=rocksdb-leveled,rocksdb-blobdb")))
+        .contains("your options are those of rocksdb-universal, but the ratios are to rocksdb-leveled");
+    assertThat(text(plan("universal.ini"))).doesNotContain("but the ratios are to");
+  }
+
+  @ParameterizedTest
+  @CsvSource(delimiter = '|', textBlock = """
+      enable_blob_files=true~compression=kLZ4Compression | with kLZ4Compression, but the file's own design with kNoCompression
+      compaction_style=kCompactionStyleUniversal~enable_blob_files=true~compression=kNoCompression~blob_compression_type=kZSTD | with compression=kZSTD
+      """)
+  void aConversionKeepsOrNamesTheCompressionOfBlobs(String lines, String notice) throws IOException {
+    Path file = Files.writeString(directory.resolve("x.ini"), "[CFOptions \"default\"]\n" + lines.replace('~', '\n'));
+
+    assertThat(text(plan(file.toString()))).contains(notice);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"max_backround_job=8, max_background_jobs", "compression_type=kZSTD, compression"})
+  void aMistakeIsRefusedInAGeneratedFileToo(String line, String meant) throws IOException {
+    Path file = Files.writeString(directory.resolve("x.ini"), Files.readString(INPUTS.resolve("fork.ini")) + line);
+
+    assertThatThrownBy(() -> plan(file.toString())).hasMessageContaining("write " + meant + ",");
+  }
+
+  @Test
+  void aSweepThatAFileReplacesIsNamedBesideAnotherDesign() {
+    assertThat(text(plan("memtable-sweep.yaml", "engines=leveled,rocksdb-leveled")))
+        .contains("the sweep of engine.*.memtableBytes changes nothing for rocksdb-leveled");
+    assertThat(text(plan("memtable-sweep.yaml"))).contains("engine.*.memtableBytes has no effect");
+  }
+
+  @Test
+  void aReadHeavyLoadTakesNoLonger() {
+    assertThat(text(plan("plain.ini", "workload.ycsb.readproportion=0.999")).lines())
+        .filteredOn(line -> line.startsWith("warm-up"))
+        .containsExactlyElementsOf(text(plan("plain.ini")).lines().filter(line -> line.startsWith("warm-up")).toList())
+        .isNotEmpty();
+  }
+
+  @Test
   void aDatabaseStandsForItsNewestFile() throws IOException {
     assertThatThrownBy(() -> plan(directory.toString())).hasMessageContaining("a directory without OPTIONS-NNNNNN");
     Files.copy(INPUTS.resolve("plain.ini"), directory.resolve("OPTIONS-999999"));

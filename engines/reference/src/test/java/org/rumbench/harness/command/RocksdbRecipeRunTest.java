@@ -1,0 +1,65 @@
+package org.rumbench.harness.command;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.rumbench.analysis.MetricCatalogue;
+import org.rumbench.result.Cell;
+import org.rumbench.result.RunStore;
+
+/// The answers of the RocksDB recipe, from byte counts of small runs.
+@Tag("deep")
+class RocksdbRecipeRunTest {
+  private static final String INPUTS = "src/test/resources/options/recipe/";
+  private static final List<String> QUICK = List.of(
+      "floor=false", "max.seconds=1", "max.extraSeconds=0", "jvm.compiler=c1", "jvm.warmUpSeconds=0");
+
+  @TempDir
+  private Path directory;
+
+  private List<Cell> run(String command, String... settings) throws IOException {
+    Path out = directory.resolve("run");
+    StringWriter told = new StringWriter();
+    String[] arguments = Stream.of(Stream.of(command.split(" ", -1)), Stream.of("--out", out.toString()),
+        Stream.concat(QUICK.stream(), Stream.of(settings)).map(each -> "--set=" + each))
+        .flatMap(each -> each).toArray(String[]::new);
+    assertThat(RumbenchCommand.execute(new PrintWriter(told, true), arguments)).as(told.toString()).isIn(0, 3);
+    return RunStore.load(out).record().cells();
+  }
+
+  private static double ratio(String metric, List<Cell> cells) {
+    return value(metric, cells.getLast()) / value(metric, cells.getFirst());
+  }
+
+  private static double value(String metric, Cell cell) {
+    return MetricCatalogue.find(MetricCatalogue.of(List.of("max"), List.of()), metric).orElseThrow()
+        .of(cell).orElseThrow();
+  }
+
+  @Test
+  void aLargerWriteBufferWritesLess() throws IOException {
+    List<Cell> cells = run("run " + INPUTS + "buffer.yaml --value-bytes 400 --reads 0%");
+
+    assertThat(cells).map(cell -> cell.sweep().get("buffer")).containsExactly("1M", "4M");
+    assertThat(ratio("engine-write", cells)).isBetween(0.65, 0.9);
+  }
+
+  @Test
+  void compressedBlobsWriteLessInAboutTheSameSpace() throws IOException {
+    List<Cell> cells = run("run ../../workloads/experiments/your-rocksdb.yaml --compression 2.5",
+        "file=" + INPUTS + "OPTIONS-000007",
+        "engines=rocksdb-leveled,rocksdb-blobdb", "run.seconds=1", "run.rate=200");
+
+    assertThat(cells).map(Cell::design).containsExactly("rocksdb-leveled", "rocksdb-blobdb");
+    assertThat(ratio("engine-write", cells)).isLessThan(0.9);
+    assertThat(ratio("engine-space-mean", cells)).isBetween(0.85, 1.3);
+  }
+}
