@@ -75,8 +75,8 @@ record BarTable(View view, AnswerTable table) {
     for (int column = 0; column < table.columns().size(); column++) {
       double x = names + GAP + step * column;
       Column heading = table.columns().get(column);
-      svg.label("value", x, 16, "start", Text.fitted(heading.name(), (step - GAP) / 1.1))
-          .label("unit", x, 32, "start", Text.fitted(unit(heading), step));
+      svg.label("entry", x, 16, "start", Text.fitted(heading.name(), step))
+          .label("unit", x, 32, "start", Text.fitted(heading.unit(), step));
       for (int i = 0; i < rows.size(); i++) {
         Entry entry = rows.get(i).entries().get(column);
         double y = HEAD + ROW * i;
