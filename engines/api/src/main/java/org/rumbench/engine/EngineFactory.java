@@ -51,6 +51,15 @@ public interface EngineFactory {
     return List.of(Map.of());
   }
 
+  /// The changes that a practitioner would try first, at most [DesignVariant#MAX_PER_DESIGN], for `run --what-if`. A
+  /// variant that changes nothing is dropped, and one that [#checkOptions] refuses is skipped with a notice.
+  ///
+  /// @param options     as the experiment has them, after [#optionsForBudget] and the user's settings
+  /// @param budgetBytes the memory budget, which a variant shares with its default; 0 for none
+  default List<DesignVariant> variants(EngineOptions options, long budgetBytes) {
+    return List.of();
+  }
+
   /// Whether it is a real design (shown and run by default) or a test engine.
   default boolean isTestEngine() {
     return false;

@@ -8,6 +8,7 @@ import java.util.function.LongUnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.rumbench.engine.Capability;
 import org.rumbench.engine.DataProfile;
+import org.rumbench.engine.DesignVariant;
 import org.rumbench.engine.EngineContext;
 import org.rumbench.engine.EngineFactory;
 import org.rumbench.engine.EngineOptions;
@@ -85,6 +86,11 @@ public record BudgetedFactory(EngineFactory design, long budgetBytes, @Nullable 
   @Override
   public List<Map<String, String>> spaceLadder() {
     return design.spaceLadder();
+  }
+
+  @Override
+  public List<DesignVariant> variants(EngineOptions options, long bytes) {
+    return design.variants(options, bytes);
   }
 
   @Override
