@@ -45,13 +45,13 @@ record AnswerCards(SequencedMap<Metric, AnswerPicture.Card> cards, List<Figures.
   private static final double BUDGET_TOLERANCE = 0.05;
 
   /// Cards without a warning come first.
-  static AnswerCards of(View view, Leaders leaders, List<Metric> asked, RunAnswer.Kind comparison) {
+  static AnswerCards of(View view, List<Metric> asked, RunAnswer.Kind comparison) {
     List<Metric> metrics = asked.stream().filter(metric -> !repeatsBudget(view, metric))
         .sorted(Comparator.comparing(
             metric -> view.summaries().stream().anyMatch(summary -> !summary.doubts(metric).isEmpty())))
         .toList();
     if (view.points().size() > 1 && comparison == RunAnswer.Kind.BASELINE) {
-      return BaselineCards.of(view, metrics);
+      return RatioCards.ofBaselines(view, metrics);
     }
     if (view.points().size() == 2 && view.designs().size() > 1) {
       return pairs(view, metrics);
@@ -60,7 +60,7 @@ record AnswerCards(SequencedMap<Metric, AnswerPicture.Card> cards, List<Figures.
     boolean areNamed = view.points().stream().flatMap(point -> point.values().stream())
         .anyMatch(value -> !SweepSection.isNumber(value));
     if (view.points().size() == 1 || (areNamed && view.designs().size() == 1)) {
-      return bars(view, leaders, metrics);
+      return bars(view, metrics);
     }
     return areNamed ? grids(view, metrics) : curves(view, metrics);
   }
@@ -109,7 +109,7 @@ record AnswerCards(SequencedMap<Metric, AnswerPicture.Card> cards, List<Figures.
   }
 
   /// A bar per design, or for a single design per point.
-  private static AnswerCards bars(View view, Leaders leaders, List<Metric> metrics) {
+  private static AnswerCards bars(View view, List<Metric> metrics) {
     Table table = new Table("Median of the repeats", List.of("design", "metric", "median", "warnings"));
     SequencedMap<Metric, AnswerPicture.Card> cards = new LinkedHashMap<>();
     boolean isByPoint = view.points().size() > 1;
@@ -122,10 +122,11 @@ record AnswerCards(SequencedMap<Metric, AnswerPicture.Card> cards, List<Figures.
         if (designs.stream().allMatch(summary -> summary.estimate(metric).isEmpty())) {
           continue;
         }
+        Optional<CellSummary> best = Leaders.best(metric, designs);
         for (CellSummary summary : designs) {
           bars.add(bar(isByPoint ? pointNames(view).get(point) : summary.design(), view.style(summary.design()),
               summary.estimate(metric), summary.doubts(metric),
-              leaders.at(point, metric).filter(summary.design()::equals).isPresent()));
+              best.filter(summary::equals).isPresent()));
           table.row(summary.name(), List.of(metric.spec().heading(),
               summary.estimate(metric).map(AnswerCards::withEnds).orElse("–"), Warnings.words(summary.doubts(metric))));
         }

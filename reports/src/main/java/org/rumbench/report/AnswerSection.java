@@ -2,12 +2,10 @@ package org.rumbench.report;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.rumbench.analysis.Headlines;
 import org.rumbench.analysis.Metric;
-import org.rumbench.analysis.PairedFinding;
 import org.rumbench.analysis.RunAnswer;
 import org.rumbench.analysis.RunFinding;
 import org.rumbench.analysis.StudyView;
@@ -43,9 +41,9 @@ final class AnswerSection {
     List<Metric> charted = hasChart ? answer.metrics() : List.of();
     List<Metric> rest = Stream.concat(answer.metrics().stream(), Headlines.of(view.run()).stream()).distinct()
         .filter(metric -> !charted.contains(metric)).toList();
-    AnswerCards cards = AnswerCards.of(view, finding.leaders(), charted, answer.comparison());
-    AnswerCards others = AnswerCards.of(view, finding.leaders(), rest, answer.comparison());
-    Optional<RatioCards> ratios = RatioCards.of(new PairedFinding(view.run(), answer.metrics()));
+    AnswerCards cards = AnswerCards.of(view, charted, answer.comparison());
+    AnswerCards others = AnswerCards.of(view, rest, answer.comparison());
+    AnswerCards ratios = RatioCards.ofTurns(view, answer.metrics());
 
     String chart = figure(view, answer, cards);
     BarTable table = new BarTable(view, answer.table());
@@ -61,8 +59,7 @@ final class AnswerSection {
     }
     Stream.of(cards, others).forEach(each -> each.cards().forEach((metric, card) -> view.figures().keep(
         "card " + metric.key(), WarningLegend.append(each.legend(), view.summaries(), List.of(metric)), card)));
-    ratios.ifPresent(each -> each.picture().cards()
-        .forEach(card -> view.figures().keep(card.title(), List.of(), card)));
+    ratios.cards().values().forEach(card -> view.figures().keep(card.title(), List.of(), card));
 
     String conditions = Stream.concat(finding.conditions().stream(), finding.advice().stream())
         .map(each -> Page.paragraph("note", each)).collect(Collectors.joining());
@@ -70,8 +67,7 @@ final class AnswerSection {
         + (isTableFirst ? table.html() + chart : chart + Page.folded("Table", table.html()))
         + "<details class=\"data conditions\"><summary>Conditions</summary>\n" + conditions + "</details>\n"
         + template + "</section>\n"
-        + Page.section("pairs", "Pairs", false,
-            ratios.map(each -> view.figures().plain(List.of(), each.picture()::draw, each.table())).orElse(""))
+        + Page.section("pairs", "Pairs", false, figure(view, ratios))
         + Page.section("metrics", "Charts by metric", false, others.cards().isEmpty() ? ""
             : WarningLine.html(new RunFinding(view.run(), rest).warnings()) + figure(view, others)
                 + Page.paragraph("note", "Lower is better unless stated, and each card has its own scale; * and "

@@ -1,48 +1,85 @@
 package org.rumbench.report;
 
-import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Optional;
+import java.util.Objects;
+import java.util.SequencedMap;
+import java.util.function.Function;
+import java.util.stream.Collectors;
 import org.rumbench.analysis.Headlines;
+import org.rumbench.analysis.Metric;
+import org.rumbench.analysis.PairVerdict;
 import org.rumbench.analysis.PairedFinding;
-import org.rumbench.analysis.PairedInterval;
-import org.rumbench.analysis.PairedRatio;
+import org.rumbench.analysis.RatioInterval;
 import org.rumbench.report.draw.AnswerPicture;
 import org.rumbench.report.draw.RatioCard;
 import org.rumbench.report.draw.Table;
 
-/// The ratios of designs that took turns, for the first screen.
-///
-/// @param picture a card per metric
-/// @param table   all pairs, including those for which the cards have no room
-record RatioCards(AnswerPicture picture, Table table) {
-  private static final int MAX_ROWS = 10;
+/// Verdicts on pairs as a card per metric, and as a table.
+final class RatioCards {
+  private static final int MAX_ROWS_OF_TURNS = 10;
 
-  /// Empty without turns.
-  static Optional<RatioCards> of(PairedFinding finding) {
-    Table table = new Table("Ratios measured in turns, with 99 % confidence intervals",
-        List.of("pair", "metric", "ratio", "verdict"));
-    List<AnswerPicture.Card> cards = new ArrayList<>();
-    finding.ratios().forEach((metric, pairs) -> {
-      pairs.forEach(pair -> table.row(pair.name(), List.of(Headlines.noun(metric), pair.text("–"),
-          pair.winner().map(winner -> winner.name() + " is better").orElse("undecided"))));
-      List<PairedRatio> shown = pairs.size() <= MAX_ROWS ? pairs : pairs.stream()
-          .sorted(Comparator.comparing(pair -> !pair.interval().isDecided())).limit(MAX_ROWS).toList();
-      cards.add(new RatioCard(Headlines.title(metric) + ", ratio",
-          (shown.size() < pairs.size() ? shown.size() + " of " + pairs.size() + " pairs" : "99 % interval")
-              + " · bold: decided · " + (metric.isMoreBetter() ? "higher" : "lower") + " is better",
-          "Whiskers are 99 % confidence intervals of the ratio, from designs that took turns.",
-          shown.stream().map(RatioCards::row).toList()));
-    });
-    return cards.isEmpty()
-        ? Optional.empty()
-        : Optional.of(new RatioCards(new AnswerPicture("Ratios of the designs, measured in turns", cards), table));
+  private RatioCards() {}
+
+  /// The pairs that took turns, in these metrics and the headline metrics. No cards without turns.
+  static AnswerCards ofTurns(View view, List<Metric> metrics) {
+    List<PairVerdict> verdicts =
+        new PairedFinding(view.run(), metrics).ratios().values().stream().flatMap(List::stream).toList();
+    return of("Ratios measured in turns", verdicts, MAX_ROWS_OF_TURNS,
+        metric -> "99 % interval · " + (metric.isMoreBetter() ? "higher" : "lower") + " is better");
   }
 
-  private static RatioCard.Row row(PairedRatio pair) {
-    PairedInterval interval = pair.interval();
-    return new RatioCard.Row(
-        pair.name(), interval.ratio(), interval.low(), interval.high(), pair.text("–"), interval.isDecided());
+  /// Each design against its baseline, at each point.
+  static AnswerCards ofBaselines(View view, List<Metric> metrics) {
+    List<PairVerdict> verdicts = metrics.stream()
+        .flatMap(metric -> PairVerdict.asked(view.run(), metric).stream())
+        .filter(each -> each.subject().sweep().equals(each.reference().sweep()))
+        .toList();
+    return of("Ratio to the baseline", verdicts, Integer.MAX_VALUE, metric -> AnswerCards.unit(view, metric));
+  }
+
+  private static AnswerCards of(
+      String caption, List<PairVerdict> verdicts, int maxRows, Function<Metric, String> subtitle) {
+    SequencedMap<Metric, AnswerPicture.Card> cards = new LinkedHashMap<>();
+    verdicts.stream().collect(Collectors.groupingBy(PairVerdict::metric, LinkedHashMap::new, Collectors.toList()))
+        .forEach((metric, pairs) -> cards.put(metric, card(metric, subtitle.apply(metric), pairs, maxRows)));
+    return new AnswerCards(cards, List.of(), table(caption, verdicts));
+  }
+
+  /// If there are too many pairs, the decided ones come first.
+  private static RatioCard card(Metric metric, String subtitle, List<PairVerdict> pairs, int maxRows) {
+    List<PairVerdict> shown = pairs.size() <= maxRows
+        ? pairs
+        : pairs.stream().sorted(Comparator.comparing(each -> !each.isDecided())).limit(maxRows).toList();
+    String ends = shown.stream().filter(each -> each.interval() != null).map(RatioCards::basis).distinct()
+        .collect(Collectors.joining(" or the "));
+    return new RatioCard(Headlines.title(metric) + ", ratio",
+        (shown.size() < pairs.size() ? shown.size() + " of " + pairs.size() + " pairs" : subtitle) + " · bold: decided",
+        ends.isEmpty() ? "" : "Whiskers are the " + ends + ".",
+        shown.stream().map(RatioCards::row).toList());
+  }
+
+  private static RatioCard.Row row(PairVerdict pair) {
+    if (!Double.isFinite(pair.ratio())) {
+      return new RatioCard.Row(pair.name(), Double.NaN, 1, 1, pair.text("–"), pair.isDecided());
+    }
+    RatioInterval ends = Objects.requireNonNullElse(pair.interval(), new RatioInterval(pair.ratio(), pair.ratio()));
+    return new RatioCard.Row(pair.name(), pair.ratio(), ends.low(), ends.high(), pair.text("–"), pair.isDecided());
+  }
+
+  static Table table(String caption, List<PairVerdict> verdicts) {
+    Table table = new Table(caption, List.of("pair", "metric", "ratio", "basis", "verdict"));
+    verdicts.forEach(each ->
+        table.row(each.name(), List.of(Headlines.noun(each.metric()), each.text("–"), basis(each), each.words())));
+    return table;
+  }
+
+  private static String basis(PairVerdict pair) {
+    return switch (pair.basis()) {
+      case TURNS -> "99 % paired interval";
+      case REPEATS -> "99 % interval of the repeats";
+      case MARGIN -> pair.interval() == null ? "one repeat" : "range of the repeats";
+    };
   }
 }

@@ -1,19 +1,15 @@
 package org.rumbench.report;
 
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
-import java.util.SequencedMap;
-import java.util.SortedMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.rumbench.analysis.CellSummary;
-import org.rumbench.analysis.Comparison;
 import org.rumbench.analysis.Estimate;
 import org.rumbench.analysis.Headlines;
-import org.rumbench.analysis.Leaders;
 import org.rumbench.analysis.Metric;
+import org.rumbench.analysis.PairVerdict;
 import org.rumbench.analysis.Units;
 import org.rumbench.analysis.Warnings;
 import org.rumbench.report.draw.Page;
@@ -36,6 +32,7 @@ final class SummarySection {
       Metric.ENGINE_WRITE, Metric.CLUSTER_WRITE, Metric.FILE_READS, Metric.FILE_BYTES, Metric.ENGINE_SPACE_MEAN,
       Metric.ENGINE_SPACE_PEAK, Metric.ENGINE_SPACE_RESERVED, Metric.MEMORY_PEAK_PER_NODE, Metric.MEMORY_PER_KEY,
       Metric.DEBT);
+  private static final int MAX_PAIRS = 400;
 
   private SummarySection() {}
 
@@ -61,8 +58,8 @@ final class SummarySection {
     }
     return view.run().experiment().showsTimings()
         ? cost.html() + scans(view) + speed.html() + replicas(view) + phases(view) + consistency(view) + marks(view)
-            + claims(view)
-        : cost.html() + scans(view) + consistency(view) + marks(view);
+            + pairs(view)
+        : cost.html() + scans(view) + consistency(view) + marks(view) + pairs(view);
   }
 
   private static String scans(View view) {
@@ -212,30 +209,13 @@ final class SummarySection {
         : Page.folded(count == 1 ? "1 warning" : count + " warnings", table.unfolded());
   }
 
-  /// Differences in throughput, point by point, where the test could find any.
-  private static String claims(View view) {
-    StringBuilder html = new StringBuilder();
-    for (SortedMap<String, String> point : view.points()) {
-      if (Leaders.obstacle(Metric.MAX_THROUGHPUT, view.at(point)).isPresent()) {
-        continue;
-      }
-      SequencedMap<String, double[]> values = new LinkedHashMap<>();
-      for (CellSummary summary : view.at(point)) {
-        values.put(summary.design(), summary.values(Metric.MAX_THROUGHPUT));
-      }
-      List<Comparison.Pair> pairs = Comparison.pairs(values);
-      if (pairs.stream().allMatch(pair -> pair.verdict() == Comparison.Verdict.CANNOT_DECIDE)) {
-        continue;
-      }
-      Table table = new Table("Throughput in the max phase compared " + view.label(point),
-          List.of("pair", "ratio of medians", "p, corrected", "verdict"));
-      for (Comparison.Pair pair : pairs) {
-        Double p = pair.correctedPValue();
-        table.row(pair.second() + " over " + pair.first(),
-            List.of(Text.number(pair.medianRatio()) + " ×", p == null ? "–" : Text.number(p), pair.words()));
-      }
-      html.append(Page.folded("Pairwise comparison " + view.label(point), table.unfolded()));
-    }
-    return html.toString();
+  /// The verdict on each pair in each headline metric.
+  private static String pairs(View view) {
+    List<PairVerdict> all = Headlines.of(view.run()).stream()
+        .flatMap(metric -> PairVerdict.asked(view.run(), metric).stream())
+        .toList();
+    String caption = "Verdicts" + (all.size() > MAX_PAIRS ? ", the first " + MAX_PAIRS + " of " + all.size() : "");
+    Table table = RatioCards.table(caption, all.stream().limit(MAX_PAIRS).toList());
+    return all.isEmpty() ? "" : Page.folded("Pairwise comparison", table.unfolded());
   }
 }

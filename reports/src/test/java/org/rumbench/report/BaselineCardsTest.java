@@ -42,21 +42,21 @@ class BaselineCardsTest {
     Experiment asked = new Experiment("r", "", "", DESIGNS, List.of(), 7, new TreeMap<>(Map.of("leveled", "bitcask")),
         null, null, null, "");
     View view = View.of(new RunRecord(1, "r", run.provenance(), asked, run.floor(), cells, ""), List.of(), Map.of());
-    AnswerCards cards = BaselineCards.of(view, MetricCatalogue.ofStudies(cells));
+    AnswerCards cards = RatioCards.ofBaselines(view, MetricCatalogue.ofStudies(cells));
     return ((RatioCard) List.copyOf(cards.cards().values()).getFirst()).rows().getFirst();
   }
 
   @Test
   void againstZeroTheRowHasBothValues() throws IOException {
     RatioCard.Row row = row(STALLS, 3, 0);
-    assertThat(row.text()).isEqualTo("12.0 against 0");
-    assertThat(row.isDecided()).isFalse();
+    assertThat(row.text()).isEqualTo("12 against 0");
+    assertThat(row.isDecided()).isTrue();
   }
 
   @Test
   void latenciesAtUnequalRatesAreNotDecided() throws IOException {
     MetricSpec tail = MetricSpec.of("test.tail", "Tail", "ms", Direction.LOWER, MetricKind.LATENCY);
-    assertThat(row(STALLS, 3, 1).isDecided()).isTrue();
-    assertThat(row(tail, 3, 1).isDecided()).isFalse();
+    assertThat(row(STALLS, 9, 1).isDecided()).isTrue();
+    assertThat(row(tail, 9, 1).isDecided()).isFalse();
   }
 }

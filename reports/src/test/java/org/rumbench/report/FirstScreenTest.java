@@ -10,7 +10,6 @@ import java.util.TreeMap;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.rumbench.analysis.Leaders;
 import org.rumbench.analysis.Metric;
 import org.rumbench.analysis.RunAnswer;
 import org.rumbench.report.draw.AnswerPicture;
@@ -54,7 +53,7 @@ class FirstScreenTest {
     View view = View.of(
         new RunRecord(1, run.id(), budgeted, run.experiment(), run.floor(), run.cells(), ""), List.of(), Map.of());
     List<Metric> metrics = List.of(Metric.MEMORY_PEAK_PER_NODE);
-    return AnswerCards.of(view, Leaders.of(metrics, List.of(view.summaries())), metrics, RunAnswer.Kind.DESIGNS)
+    return AnswerCards.of(view, metrics, RunAnswer.Kind.DESIGNS)
         .cards();
   }
 

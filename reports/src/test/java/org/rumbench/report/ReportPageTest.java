@@ -327,12 +327,12 @@ final class ReportPageTest {
     assertThat(sweep).contains("repeats 5<");
   }
 
-  /// Below six repeats there is a range, and below what a test needs there is none.
+  /// Below six repeats a median has a range, and one repeat decides no timing.
   @Test
   void claimsNoMoreThanTheRepeatsCarry() {
-    assertThat(sweep).contains("range of 5 repeats").doesNotContain("% interval");
+    assertThat(sweep).contains("range of 5 repeats").doesNotContain("% interval of 5");
     assertThat(quickstart).contains("No difference is decided in update latency p99")
-        .doesNotContain("Pairwise comparison").contains("<small>1 repeat</small>")
+        .contains("undecided: it takes 5 repeats", "<small>1 repeat</small>")
         .contains("<td class=\"grey\">–<small>overloaded</small>");
   }
 

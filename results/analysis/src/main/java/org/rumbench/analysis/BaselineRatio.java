@@ -7,25 +7,10 @@ import org.rumbench.result.Cell;
 import org.rumbench.result.Direction;
 import org.rumbench.result.MarkKind;
 
-/// The ratio of a design to its baseline, as goals, findings and charts all estimate it: from turns where the two took
-/// them, and otherwise repeat by repeat, so that what changes the machine between repeats changes both sides.
-public final class BaselineRatio {
+/// The ratio of a design to its baseline without turns, as goals and verdicts both estimate it: repeat by repeat, so
+/// that what changes the machine between repeats changes both sides.
+final class BaselineRatio {
   private BaselineRatio() {}
-
-  /// Empty if either has no value. If no repeat of both is free of warnings, it is the ratio of their medians.
-  public static Optional<Estimate> of(Metric metric, CellSummary subject, CellSummary baseline) {
-    double ofMedians = RunFinding.value(subject, metric) / RunFinding.value(baseline, metric);
-    return PairedRatio.of(metric, subject, baseline).map(PairedRatio::estimate)
-        .or(() -> byRepeat(metric, subject.cells(), baseline.cells()))
-        .or(() -> Optional.of(new Estimate(ofMedians, null, null, 1)))
-        .filter(ratio -> Double.isFinite(ofMedians) && Double.isFinite(ratio.median()));
-  }
-
-  /// Whether a warning affects the ratio. A drift that all shared in their turns does not.
-  public static boolean isInDoubt(Metric metric, CellSummary subject, CellSummary baseline) {
-    return !SharedDrift.doubts(metric, subject, baseline).isEmpty()
-        || !SharedDrift.doubts(metric, baseline, subject).isEmpty();
-  }
 
   static Optional<Estimate> byRepeat(Metric metric, List<Cell> own, List<Cell> baseline) {
     List<Cell> counted = own.stream().filter(cell -> refusal(cell, metric).isEmpty()).toList();

@@ -1,24 +1,107 @@
 package org.rumbench.analysis;
 
+import java.util.Arrays;
 import java.util.List;
-import java.util.Optional;
+import java.util.Objects;
+import org.rumbench.result.Direction;
+import org.rumbench.result.LatencySummary;
+import org.rumbench.result.PairedFigure;
 
-/// The least difference between two values of a metric that counts.
+/// The least difference between two values of a metric that counts. `docs/internals/statistics.md` has the measured
+/// spread between seeds from which the margins follow.
 ///
-/// @param fraction        by how much the larger value must exceed the smaller one
-/// @param leastDifference in the metric's unit, since any ratio is possible close to 0
-record Margin(double fraction, double leastDifference) {
+/// @param fraction   by how much the larger value must exceed the smaller one; infinite if no ratio suffices
+/// @param negligible a difference in the metric's unit that never counts, since any ratio is possible close to 0
+record Margin(double fraction, double negligible) {
+  /// For differences that a test has shown: in a throughput or a count, and in other timings.
+  static final double OF_THROUGHPUT = 0.05;
+  static final double OF_OTHERS = 0.1;
+
+  /// A wider margin decides a large difference, but values within it cannot be called equal.
+  private static final double MAX_FOR_EQUALITY = 0.3;
+  /// On the real clock, counts also depend on when background work happens to run.
+  private static final double MIN_ON_REAL_CLOCK = 0.15;
+  private static final double NONE = Double.POSITIVE_INFINITY;
+
   /// For a difference that a test has shown.
   static Margin ofTests(Metric metric) {
-    return new Margin(metric.unit().equals("op/s") ? 0.05 : 0.1, 0);
+    boolean isSteady = !metric.isTimed() || metric.unit().equals("op/s");
+    return new Margin(isSteady ? OF_THROUGHPUT : OF_OTHERS, negligible(metric));
   }
 
-  /// A margin that exceeds the spread between seeds, so that one repeat decides; empty if only a test can.
-  static Optional<Margin> ofSeeds(Metric metric, List<CellSummary> pair) {
+  /// A margin that exceeds the spread between seeds, so that one repeat decides.
+  static Margin ofSeeds(Metric metric, List<CellSummary> pair) {
     boolean isSimulated = pair.stream().allMatch(each -> each.shown().isSimulated());
     if (metric.isTimed()) {
-      return Optional.of(new Margin(metric.isLatency() ? 0.25 : 0.1, 0)).filter(_ -> isSimulated);
+      return new Margin(isSimulated ? ofSimulatedTime(metric, pair) : NONE, 0);
     }
-    return Optional.of(new Margin(isSimulated ? 0.05 : 0.1, metric.unit().equals("per read") ? 0.05 : 0));
+    return new Margin(Math.max(ofCount(metric, pair), isSimulated ? 0 : MIN_ON_REAL_CLOCK), negligible(metric));
+  }
+
+  private static double ofCount(Metric metric, List<CellSummary> pair) {
+    return switch (metric.key()) {
+      case "file-reads", "file-bytes", "read-sources", "read-blocks", "read-bytes", "scan-file-reads",
+          "scan-file-bytes", "read-before-write", "engine-space-mean", "memory-peak", "memory-peak-per-node" -> 0.05;
+      case "engine-write", "engine-write-burst", "engine-write-load", "cluster-write", "storage-write", "table-write",
+          "memory-per-key", "reads.per-request", "reads.bytes-per-request", "parity.table-write", "parity.mean-space",
+          "frontier.write", "frontier.space" -> 0.15;
+      case "engine-space-peak", "filters-probed" -> 0.25;
+      case "engine-space", "cluster-space", "background-read" -> 0.5;
+      default -> ofUnlisted(metric, pair);
+    };
+  }
+
+  private static double ofSimulatedTime(Metric metric, List<CellSummary> pair) {
+    PairedFigure figure = metric.pairedFigure().orElse(null);
+    if (figure == null) {
+      return switch (metric.key()) {
+        case "load-throughput", "run-throughput" -> 0.1;
+        case "drained-throughput" -> 0.5;
+        default -> ofUnlisted(metric, pair);
+      };
+    }
+    return switch (figure.statistic()) {
+      case THROUGHPUT -> 0.25;
+      case P50 -> 0.1;
+      case P95, P99, P999 -> ofTail(samplesBeyond(metric, figure, pair));
+    };
+  }
+
+  /// A factor of 3 for a study's metric. A seed may add its only event, so a value of 0 decides only where any other is
+  /// a loss. The other core metrics, such as the backlog, vary by far more.
+  private static double ofUnlisted(Metric metric, List<CellSummary> pair) {
+    boolean hasZero = pair.stream().flatMapToDouble(each -> Arrays.stream(each.values(metric))).anyMatch(v -> v == 0);
+    return Metric.core().contains(metric) || (hasZero && metric.spec().direction() != Direction.ZERO) ? NONE : 2;
+  }
+
+  private static double ofTail(double samplesBeyond) {
+    if (samplesBeyond < PairedRatio.MIN_SAMPLES_BEYOND) {
+      return NONE;
+    }
+    return samplesBeyond < 100 ? 1 : 0.5;
+  }
+
+  /// In the repeat that has the fewest.
+  private static double samplesBeyond(Metric metric, PairedFigure figure, List<CellSummary> pair) {
+    long samples = pair.stream().flatMap(each -> each.measured().stream())
+        .flatMap(cell -> cell.phase(Objects.requireNonNull(metric.spec().phase())).stream())
+        .flatMap(phase -> phase.response(figure.operations(), 0).stream())
+        .mapToLong(LatencySummary::count).min().orElse(0);
+    return samples * (1 - figure.statistic().fraction());
+  }
+
+  private static double negligible(Metric metric) {
+    return switch (metric.key()) {
+      case "file-reads", "scan-file-reads", "reads.per-request" -> 0.02;
+      case "file-bytes", "scan-file-bytes", "reads.bytes-per-request", "read-before-write" -> 80;
+      case "read-bytes", "background-read" -> 0.1;
+      case "memory-per-key" -> 1;
+      default -> 0;
+    };
+  }
+
+  /// Whether values within it are equal for all practical purposes.
+  boolean isNarrow() {
+    return fraction <= MAX_FOR_EQUALITY;
   }
 }

@@ -1,6 +1,7 @@
 package org.rumbench.analysis;
 
 import java.util.Arrays;
+import java.util.DoubleSummaryStatistics;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -36,32 +37,32 @@ record PairEvidence(Metric metric, CellSummary subject, CellSummary reference, b
 
   private PairVerdict ofRepeats() {
     SamplePair values = new SamplePair(reference.values(metric), subject.values(metric));
-    Optional<Margin> ofSeeds = Margin.ofSeeds(metric, List.of(subject, reference));
-    Margin margin = ofSeeds.orElse(Margin.ofTests(metric));
     RatioInterval tested = values.interval(SIGNIFICANCE);
+    Basis basis = tested == null ? Basis.MARGIN : Basis.REPEATS;
+    Margin margin = tested == null ? Margin.ofSeeds(metric, List.of(subject, reference)) : Margin.ofTests(metric);
     double ratio = ratio(subject, reference);
     RatioInterval ends = tested == null ? values.range() : tested;
     RatioInterval interval = ends == null ? null : ends.including(ratio);
-    String obstacle = obstacle(ofSeeds.isPresent() || tested != null);
-    Outcome outcome = obstacle.isEmpty() ? outcome(ratio, interval, margin, ofSeeds.isPresent()) : Outcome.UNDECIDED;
-    Basis basis = tested == null && ofSeeds.isPresent() ? Basis.MARGIN : Basis.REPEATS;
+    String obstacle = obstacle();
+    Outcome outcome = obstacle.isEmpty() ? outcome(ratio, interval, basis, margin) : Outcome.UNDECIDED;
+    if (obstacle.isEmpty() && outcome == Outcome.UNDECIDED && basis == Basis.MARGIN) {
+      obstacle = "it takes " + MIN_REPEATS + " repeats to tell a difference from noise";
+    }
     return new PairVerdict(
         metric, subject, reference, ratio, interval, basis, margin.fraction(), outcome, warnings(), obstacle);
   }
 
   /// A difference must exceed the margin, and the repeats must agree on its direction.
-  private Outcome outcome(double ratio, @Nullable RatioInterval interval, Margin margin, boolean isOfSeeds) {
-    if (isOfSeeds && Math.abs(value(subject) - value(reference)) < margin.leastDifference()) {
+  private Outcome outcome(double ratio, @Nullable RatioInterval interval, Basis basis, Margin margin) {
+    if (!metric.isTimed() && greatestDifference() <= margin.negligible()) {
       return Outcome.EQUAL;
     }
-    boolean isBeyond = Math.max(ratio, ratio(reference, subject)) >= 1 + margin.fraction();
-    if (interval == null) {
-      return outcome(ratio, isBeyond, true);
-    }
-    boolean isEqual = isOfSeeds
-        ? !isBeyond && both().allMatch(each -> hasSpreadWithin(each, margin))
-        : interval.isWithin(margin.fraction());
-    return outcome(ratio, isBeyond && interval.excludesOne(), isEqual);
+    boolean isBeyond = Math.max(ratio, ratio(reference, subject)) > 1 + margin.fraction()
+        && Math.abs(value(subject) - value(reference)) > margin.negligible();
+    boolean isEqual = (basis == Basis.REPEATS && interval != null)
+        ? interval.isWithin(margin.fraction())
+        : margin.isNarrow() && !isBeyond && both().allMatch(each -> hasSpreadWithin(each, margin));
+    return outcome(ratio, isBeyond && (interval == null || interval.excludesOne()), isEqual);
   }
 
   private static Outcome outcome(double ratio, boolean isDecided, boolean isEqual) {
@@ -69,6 +70,12 @@ record PairEvidence(Metric metric, CellSummary subject, CellSummary reference, b
       return ratio > 1 ? Outcome.HIGHER : Outcome.LOWER;
     }
     return isEqual ? Outcome.EQUAL : Outcome.UNDECIDED;
+  }
+
+  private double greatestDifference() {
+    DoubleSummaryStatistics all =
+        both().flatMapToDouble(each -> Arrays.stream(each.values(metric))).summaryStatistics();
+    return all.getMax() - all.getMin();
   }
 
   private boolean hasSpreadWithin(CellSummary summary, Margin margin) {
@@ -89,7 +96,7 @@ record PairEvidence(Metric metric, CellSummary subject, CellSummary reference, b
     return summary.estimate(metric).map(Estimate::median).orElse(Double.NaN);
   }
 
-  private String obstacle(boolean hasEnoughRepeats) {
+  private String obstacle() {
     Optional<String> ofOne = both()
         .flatMap(each -> obstacleOf(each).map(words -> name(each) + " " + words).stream())
         .findFirst();
@@ -99,26 +106,27 @@ record PairEvidence(Metric metric, CellSummary subject, CellSummary reference, b
     if (metric.isTimed() && subject.shown().isSimulated() != reference.shown().isSimulated()) {
       return "only one of the times is modelled";
     }
+    if (metric.equals(Metric.ENGINE_SPACE_PEAK)
+        && both().filter(each -> each.marks().contains(MarkKind.OWN_COUNTERS)).count() == 1) {
+      return "an external engine's peak omits preallocated space";
+    }
     String phase = Objects.requireNonNullElse(metric.spec().phase(), Phase.RUN);
     if (needsCommonRate && metric.isLatency() && OfferedRate.common(List.of(subject, reference), phase).isEmpty()) {
       return "the offered rates differ";
     }
-    if (both().anyMatch(each -> each.warnings(metric).contains(MarkKind.DISTURBED))) {
-      return "the machine disturbed the run";
-    }
-    return hasEnoughRepeats ? "" : "it takes " + MIN_REPEATS + " repeats to tell a difference from noise";
+    boolean isDisturbed = both().anyMatch(each -> each.warnings(metric).contains(MarkKind.DISTURBED));
+    return isDisturbed ? "the machine disturbed the run" : "";
   }
 
   /// Why one side gets no verdict, as words that follow its name.
   private Optional<String> obstacleOf(CellSummary summary) {
     List<MarkKind> warnings = summary.warnings(metric);
-    if (summary.values(metric).length == 0) {
-      return Optional.of(warnings.contains(MarkKind.OVERLOADED) ? "was overloaded" : "has no comparable value");
-    }
     if (warnings.contains(MarkKind.UNCOUNTED_WRITES)) {
       return Optional.of("did not count all that it wrote");
     }
-    return PairedRatio.obstacle(metric, summary);
+    String missing = warnings.contains(MarkKind.OVERLOADED) ? "was overloaded" : "has no comparable value";
+    return PairedRatio.obstacle(metric, summary)
+        .or(() -> Optional.of(missing).filter(_ -> summary.values(metric).length == 0));
   }
 
   private String name(CellSummary summary) {

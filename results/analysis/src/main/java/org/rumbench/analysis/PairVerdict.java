@@ -19,7 +19,8 @@ import org.rumbench.result.RunRecord;
 /// @param ratio     NaN if either has no value, infinite if only the reference is 0
 /// @param interval  the plausible ratios; null for one repeat without turns
 /// @param basis     the evidence
-/// @param margin    by how much the larger value must exceed the smaller one: 0.05 for 5 %
+/// @param margin    by how much the larger value must exceed the smaller one: 0.05 for 5 %; infinite if no ratio
+///                  would decide with so few repeats
 /// @param outcome   the subject's value against the reference's
 /// @param warnings  those that cast doubt on the ratio; they do not change the outcome unless they are the obstacle
 /// @param obstacle  a clause on why the pair cannot be judged, such as `bitcask was overloaded`; else empty
@@ -45,7 +46,8 @@ public record PairVerdict(
     TURNS,
     /// The rank-sum test of the repeats, with its 99 % interval.
     REPEATS,
-    /// A count or a simulated time, whose margin exceeds its spread between seeds. The interval is the repeats' range.
+    /// Too few repeats for that test; the interval is their range. This decides only a count or a simulated time, whose
+    /// margin exceeds its spread between seeds.
     MARGIN
   }
 
@@ -120,7 +122,8 @@ public record PairVerdict(
   /// The two, by what they differ in: `bitcask / leveled`.
   public String name() {
     if (subject.sweep().equals(reference.sweep())) {
-      return subject.design() + " / " + reference.name();
+      return (subject.sweep().isEmpty() ? "" : subject.pointName() + ": ") + subject.design() + " / "
+          + reference.design();
     }
     return subject.design().equals(reference.design())
         ? subject.design() + ": " + subject.pointName() + " / " + reference.pointName()
@@ -137,7 +140,8 @@ public record PairVerdict(
     if (interval == null) {
       return number(ratio) + flag;
     }
-    String ends = isTooWide() ? "too noisy" : number(interval.low()) + dash + number(interval.high());
+    String reason = basis == Basis.TURNS && !obstacle.isEmpty() ? "one stall" : "too noisy";
+    String ends = isTooWide() ? reason : number(interval.low()) + dash + number(interval.high());
     return number(ratio) + flag + " (" + ends + ")";
   }
 
@@ -154,7 +158,9 @@ public record PairVerdict(
     return switch (outcome) {
       case HIGHER, LOWER -> winner().map(each -> each.name() + " is better")
           .orElse(subject.name() + " is " + outcome.name().toLowerCase(Locale.ROOT));
-      case EQUAL -> "equal within " + Math.round(100 * margin) + " %";
+      case EQUAL -> Math.max(ratio, 1 / ratio) <= 1 + margin && Double.isFinite(margin)
+          ? "equal within " + Math.round(100 * margin) + " %"
+          : "about equal";
       case UNDECIDED -> obstacle.isEmpty() ? "undecided" : "undecided: " + obstacle;
     };
   }

@@ -3,7 +3,6 @@ package org.rumbench.analysis;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.SequencedMap;
@@ -22,7 +21,7 @@ public final class PairedFinding {
 
   private final RunRecord run;
   private final List<CellSummary> summaries;
-  private final SequencedMap<Metric, List<PairedRatio>> ratios = new LinkedHashMap<>();
+  private final SequencedMap<Metric, List<PairVerdict>> ratios = new LinkedHashMap<>();
 
   /// In these metrics and the headline metrics, as far as they are paired. Each p99 brings its p95, which a short phase
   /// can more often decide.
@@ -46,27 +45,12 @@ public final class PairedFinding {
         : Stream.of(metric);
   }
 
-  /// Each design against its baseline, or without baselines against every other; and each against itself at other points.
-  private List<PairedRatio> pairs(Metric metric) {
-    Map<String, String> baselines = RunAnswer.baselines(run);
-    List<PairedRatio> pairs = new ArrayList<>();
-    for (int i = 0; i < summaries.size(); i++) {
-      for (int j = 0; j < summaries.size(); j++) {
-        CellSummary reference = summaries.get(i);
-        CellSummary subject = summaries.get(j);
-        boolean isAsked = subject.sweep().equals(reference.sweep())
-            ? (baselines.isEmpty() ? i < j : reference.design().equals(baselines.get(subject.design())))
-            : i < j && subject.design().equals(reference.design());
-        if (isAsked) {
-          PairedRatio.of(metric, subject, reference).ifPresent(pairs::add);
-        }
-      }
-    }
-    return pairs;
+  private List<PairVerdict> pairs(Metric metric) {
+    return PairVerdict.asked(run, metric).stream().filter(each -> each.basis() == PairVerdict.Basis.TURNS).toList();
   }
 
   /// By metric; empty if no cells took turns.
-  public SequencedMap<Metric, List<PairedRatio>> ratios() {
+  public SequencedMap<Metric, List<PairVerdict>> ratios() {
     return ratios;
   }
 
@@ -83,7 +67,8 @@ public final class PairedFinding {
   }
 
   private Stream<PairedRatio> all() {
-    return ratios.values().stream().flatMap(List::stream);
+    return ratios.values().stream().flatMap(List::stream)
+        .flatMap(each -> PairedRatio.of(each.metric(), each.subject(), each.reference()).stream());
   }
 
   /// Sentences on what casts doubt on the turns.

@@ -39,7 +39,8 @@ public record PairedInterval(double ratio, double low, double high, int repeats,
     if (swapProbability(repeats) > MAX_SWAP_PROBABILITY) {
       interval = interval.including(1);
     }
-    boolean isDecided = interval.excludesOne() && Math.exp(Math.abs(mean)) >= leastRatio(statistic);
+    double margin = statistic == PairedStatistic.THROUGHPUT ? Margin.OF_THROUGHPUT : Margin.OF_OTHERS;
+    boolean isDecided = interval.excludesOne() && Math.exp(Math.abs(mean)) >= 1 + margin;
     return new PairedInterval(Math.exp(mean), interval.low(), interval.high(), count, isDecided);
   }
 
@@ -63,10 +64,6 @@ public record PairedInterval(double ratio, double low, double high, int repeats,
     };
   }
 
-  private static double leastRatio(PairedStatistic statistic) {
-    return statistic == PairedStatistic.THROUGHPUT ? 1.05 : 1.1;
-  }
-
   /// Stouffer's method, in which repeats with opposite directions cancel.
   private static double swapProbability(List<Repeat> repeats) {
     double sum = repeats.stream()
@@ -82,10 +79,5 @@ public record PairedInterval(double ratio, double low, double high, int repeats,
   /// Whether it is undecided, and too wide to be worth printing.
   public boolean isTooNoisy() {
     return !isDecided && new RatioInterval(low, high).isTooWide();
-  }
-
-  /// By how much the larger value may exceed the smaller one: 0.2 for a fifth.
-  public double greatestDifference() {
-    return Math.max(high, 1 / low) - 1;
   }
 }

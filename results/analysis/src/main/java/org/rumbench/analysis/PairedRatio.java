@@ -2,7 +2,6 @@ package org.rumbench.analysis;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -26,7 +25,7 @@ public record PairedRatio(
     Metric metric, CellSummary subject, CellSummary reference, PairedInterval interval, boolean isBusy,
     List<CellSummary> stalled) {
   /// Samples that must lie beyond a percentile. Slow requests come in bursts, so fewer may be a single episode.
-  private static final int MIN_SAMPLES_BEYOND = 40;
+  static final int MIN_SAMPLES_BEYOND = 40;
   /// A stall with this fraction of the samples beyond a percentile would set the percentile if it came twice.
   private static final double MIN_STALL_FRACTION = 0.5;
 
@@ -132,35 +131,10 @@ public record PairedRatio(
     return new Estimate(interval.ratio(), interval.low(), interval.high(), interval.repeats(), true);
   }
 
-  /// The better of the two, if that is decided.
-  public Optional<CellSummary> winner() {
-    return Optional.of(interval.ratio() > 1 == metric.isMoreBetter() ? subject : reference)
-        .filter(_ -> interval.isDecided());
-  }
-
-  /// Whether a warning affects the ratio.
-  public boolean isInDoubt() {
-    return BaselineRatio.isInDoubt(metric, subject, reference);
-  }
-
   /// Whether the only warning on the two values is a drift that they share.
   boolean hasSharedDrift() {
-    return !isInDoubt() && Stream.of(subject, reference).anyMatch(each -> !each.doubts(metric).isEmpty());
-  }
-
-  /// The two, by what they differ in: `bitcask / leveled`.
-  public String name() {
-    return subject.sweep().equals(reference.sweep())
-        ? subject.design() + " / " + reference.name()
-        : subject.design() + ": " + subject.pointName() + " / " + reference.pointName();
-  }
-
-  /// The ratio and its interval, with an asterisk if a warning affects it: `1.48 (1.21–1.81)`. A useless interval gives
-  /// way to its reason: `1.78 (one stall)`.
-  public String text(String dash) {
-    String ends = String.format(Locale.ROOT, "%.2f%s%.2f", interval.low(), dash, interval.high());
-    String reason = stalled.isEmpty() ? "too noisy" : "one stall";
-    return String.format(Locale.ROOT, "%.2f%s (%s)",
-        interval.ratio(), isInDoubt() ? "*" : "", interval.isTooNoisy() ? reason : ends);
+    return SharedDrift.doubts(metric, subject, reference).isEmpty()
+        && SharedDrift.doubts(metric, reference, subject).isEmpty()
+        && Stream.of(subject, reference).anyMatch(each -> !each.doubts(metric).isEmpty());
   }
 }

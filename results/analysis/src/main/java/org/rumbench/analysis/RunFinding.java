@@ -26,7 +26,6 @@ public final class RunFinding {
   private final List<CellSummary> summaries;
   private final List<List<CellSummary>> points;
   private final List<Metric> metrics;
-  private final Leaders leaders;
 
   /// Analyses the headline metrics of a run.
   public RunFinding(RunRecord run) {
@@ -40,12 +39,6 @@ public final class RunFinding {
     summaries = CellSummary.of(run);
     points = List.copyOf(summaries.stream()
         .collect(Collectors.groupingBy(CellSummary::sweep, LinkedHashMap::new, Collectors.toList())).values());
-    leaders = Leaders.of(Stream.concat(Headlines.of(run).stream(), metrics.stream()).distinct().toList(), points);
-  }
-
-  /// The designs that are significantly best.
-  public Leaders leaders() {
-    return leaders;
   }
 
   /// Why nothing may be concluded from the run.
@@ -90,7 +83,8 @@ public final class RunFinding {
   public Optional<String> advice() {
     return run.experiment().repeats() < MedianInterval.FEWEST && metrics.stream()
         .flatMap(metric -> PairVerdict.asked(run, metric).stream())
-        .anyMatch(each -> each.basis() == PairVerdict.Basis.REPEATS && !each.isDecided())
+        .anyMatch(each -> each.metric().isTimed() && each.basis() != PairVerdict.Basis.TURNS
+            && each.outcome() == PairVerdict.Outcome.UNDECIDED)
         ? Optional.of("For a ranking: " + run.provenance().commandLine() + " --set run.repeats=" + MedianInterval.FEWEST)
         : Optional.empty();
   }

@@ -74,11 +74,6 @@ final class SamplePair {
     return RankSumTest.leastPValue(first.length, second.length);
   }
 
-  /// Median of the second over median of the first.
-  double medianRatio() {
-    return ratio(MedianInterval.median(first), MedianInterval.median(second));
-  }
-
   /// Each value of the second over that of the first with the same index.
   double[] ratios() {
     return IntStream.range(0, first.length).mapToDouble(i -> ratio(first[i], second[i])).toArray();

@@ -39,7 +39,6 @@ class BaselineRatioTest {
 
     assertThat(Units.number(ofMedians)).as("the two estimators differ here")
         .isNotEqualTo(Units.number(ofGoal.median()));
-    assertThat(BaselineRatio.of(Metric.MAX_THROUGHPUT, both.getFirst(), both.getLast())).contains(ofGoal);
     assertThat(PairVerdict.of(Metric.MAX_THROUGHPUT, both.getFirst(), both.getLast()).ratio())
         .isEqualTo(ofGoal.median());
   }

@@ -60,7 +60,7 @@ final class PairedFindingTest {
     RunRecord run = designs();
 
     assertThat(RunAnswer.of(run, List.of()).sentence()).startsWith("Update latency p99 is lowest for bitcask: ")
-        .contains("Read latency p99 is lowest for bitcask").doesNotContain("repeat");
+        .contains("Read latency p99 is lowest for bitcask");
     assertThat(new RunFinding(run).advice()).isEmpty();
   }
 
@@ -120,7 +120,7 @@ final class PairedFindingTest {
     RunRecord run = ChangedRuns.cells(designs(), cell -> drifting(cell, drifts.getOrDefault(cell.design(), 0.0)));
     assertThat(CellSummary.of(run).getFirst().doubts(Metric.MAX_THROUGHPUT)).containsExactly(MarkKind.NOT_STEADY);
     return new PairedFinding(run, List.of()).ratios().getOrDefault(Metric.MAX_THROUGHPUT, List.of()).stream()
-        .map(PairedRatio::isInDoubt).toList();
+        .map(pair -> !pair.warnings().isEmpty()).toList();
   }
 
   private static Cell drifting(Cell cell, double driftRatio) {
@@ -196,7 +196,7 @@ final class PairedFindingTest {
     RunRecord run = disturbed(designs(), MarkCause.CPU_QUOTA);
 
     assertThat(new PairedFinding(run, List.of()).ratios().get(Metric.MAX_THROUGHPUT))
-        .hasSize(3).allMatch(PairedRatio::isInDoubt);
+        .hasSize(3).allMatch(pair -> !pair.warnings().isEmpty());
   }
 
   @Test
@@ -204,7 +204,9 @@ final class PairedFindingTest {
     RunRecord run = designs();
 
     assertThat(new PairedFinding(run, List.of(Metric.READ_P999)).ratios()).doesNotContainKey(Metric.READ_P999);
-    assertThat(Leaders.obstacle(Metric.READ_P999, CellSummary.of(run)).orElseThrow()).contains("40", "run.seconds");
+    List<CellSummary> all = CellSummary.of(run);
+    assertThat(PairVerdict.of(Metric.READ_P999, all.getLast(), all.getFirst()).obstacle())
+        .contains("40", "run.seconds");
   }
 
   @Test
@@ -213,7 +215,7 @@ final class PairedFindingTest {
         cell -> cell.design().equals("bitcask") ? ChangedRuns.marked(cell, MarkKind.OVERLOADED) : cell);
     PairedFinding finding = new PairedFinding(run, List.of());
 
-    assertThat(finding.ratios().get(Metric.READ_P99)).extracting(PairedRatio::name).containsExactly("tiered / leveled");
+    assertThat(finding.ratios().get(Metric.READ_P99)).extracting(PairVerdict::name).containsExactly("tiered / leveled");
   }
 
   @Test

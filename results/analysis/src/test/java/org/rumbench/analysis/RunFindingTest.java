@@ -97,16 +97,16 @@ class RunFindingTest {
 
   @Test
   void theTableMarksWhatIsDecided() throws IOException {
-    RunAnswer answer = stalls(0, 2, 4, 8);
-    assertThat(answer.sentence()).isEqualTo("Stalls is lowest for leveled: 0 against 2, 4 and 8.");
+    RunAnswer answer = readCost(1, 4, 8, 9);
+    assertThat(answer.sentence()).isEqualTo("Read cost is lowest for leveled: 1 against 4, 8 and 9.");
     assertThat(standings(answer)).containsExactly(BEST, BEATEN, BEATEN, BEATEN);
 
-    answer = stalls(100, 101, 400, 800);
+    answer = readCost(100, 101, 400, 800);
     assertThat(answer.sentence())
         .contains("for leveled and tiered than for bitcask and wisckey: 100 and 101 against 400");
     assertThat(standings(answer)).containsExactly(BEST, BEST, BEATEN, BEATEN);
 
-    answer = stalls(100, 101, 102, 100);
+    answer = readCost(100, 101, 102, 100);
     assertThat(answer.sentence()).contains("no difference beyond the margin: 100 to 102.");
     assertThat(standings(answer)).containsOnly(EQUAL);
   }
@@ -115,15 +115,16 @@ class RunFindingTest {
     return answer.table().rows().stream().map(row -> row.entries().getFirst().standing()).toList();
   }
 
-  private RunAnswer stalls(double... values) throws IOException {
+  private RunAnswer readCost(double... values) throws IOException {
     RunRecord run = run(1, "leveled", "tiered", "bitcask", "wisckey");
-    MetricSpec stalls = MetricSpec.of("test.stalls", "Stalls", "", Direction.LOWER, MetricKind.COUNT);
+    MetricSpec readCost = MetricSpec.of("reads.per-request", "Read cost", "", Direction.LOWER, MetricKind.COUNT);
     List<String> designs = run.experiment().designs();
     List<Cell> cells = run.cells().stream()
         .map(cell -> cell.withStudy("test", new StudyResult(1, new TreeMap<>(),
-            List.of(new MetricValue(stalls, values[designs.indexOf(cell.design())])))))
+            List.of(new MetricValue(readCost, values[designs.indexOf(cell.design())])))))
         .toList();
-    Experiment asked = new Experiment("r", "", "", designs, List.of(), 1, null, null, List.of(stalls.key()), null, "");
+    Experiment asked =
+        new Experiment("r", "", "", designs, List.of(), 1, null, null, List.of(readCost.key()), null, "");
     return RunAnswer.of(new RunRecord(1, "r", run.provenance(), asked, run.floor(), cells, ""), List.of());
   }
 

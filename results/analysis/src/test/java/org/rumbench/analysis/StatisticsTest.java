@@ -5,10 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.within;
 
 import java.util.Arrays;
-import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Objects;
-import java.util.SequencedMap;
 import java.util.SplittableRandom;
 import java.util.stream.IntStream;
 import org.apache.commons.statistics.inference.MannWhitneyUTest;
@@ -17,8 +14,6 @@ import org.junit.jupiter.api.Test;
 import org.rumbench.runtime.Seeds;
 
 final class StatisticsTest {
-  private static final List<String> DESIGNS = List.of("a", "b", "c", "d", "e");
-
   @Test
   void takesTheMiddleOrTheMeanOfBothMiddleValues() {
     assertThat(MedianInterval.median(new double[] {9, 1, 5})).isEqualTo(5);
@@ -130,73 +125,5 @@ final class StatisticsTest {
       }
     }
     return Math.abs(wins);
-  }
-
-  /// Five against five without overlap: the exact two-sided p is 2 / C(10, 5) = 2/252.
-  @Test
-  void findsADifferenceOfFiveRepeatsWithoutOverlap() {
-    List<Comparison.Pair> pairs = Comparison.pairs(apart(2, 5));
-    assertThat(pairs).hasSize(1);
-    assertThat(pairs.getFirst().correctedPValue()).isCloseTo(2.0 / 252, within(1e-12));
-    assertThat(pairs.getFirst().words()).isEqualTo("different");
-    assertThat(pairs.getFirst().medianRatio()).isCloseTo(102.0 / 2, within(1e-12));
-  }
-
-  /// Ten pairs of five designs: with 5 repeats the least corrected p is 0.079, however far apart the designs are.
-  @Test
-  void saysHowManyRepeatsATestNeeds() {
-    assertThat(Comparison.pairs(apart(5, 5))).hasSize(10)
-        .allMatch(pair -> pair.verdict() == Comparison.Verdict.CANNOT_DECIDE && pair.neededRepeats() == 6);
-    assertThat(Comparison.pairs(apart(5, 6))).allMatch(pair -> pair.verdict() == Comparison.Verdict.DIFFERENT);
-    assertThat(Comparison.pairs(apart(2, 3)).getFirst().neededRepeats()).isEqualTo(4);
-    assertThat(Comparison.pairs(apart(2, 4)).getFirst().words()).isEqualTo("different");
-    assertThat(Comparison.pairs(apart(4, 5)).getFirst().words()).isEqualTo("different");
-  }
-
-  /// Goal: the number is the right one for every number of designs. Method: designs far apart with one repeat fewer.
-  @Test
-  void needsNoMoreRepeatsThanItSays() {
-    for (int designs = 2; designs <= DESIGNS.size(); designs++) {
-      int needed = Comparison.neededRepeats(designs * (designs - 1) / 2);
-      assertThat(Comparison.pairs(apart(designs, needed)))
-          .allMatch(pair -> pair.verdict() == Comparison.Verdict.DIFFERENT);
-      assertThat(Comparison.pairs(apart(designs, needed - 1)))
-          .allMatch(pair -> pair.verdict() == Comparison.Verdict.CANNOT_DECIDE);
-    }
-  }
-
-  /// A design that lost its repeats takes nothing from the others.
-  @Test
-  void aDesignWithOneRepeatCostsTheOthersNothing() {
-    SequencedMap<String, double[]> values = apart(3, 4);
-    values.put("c", new double[] {7});
-    values.put("d", new double[0]);
-    List<Comparison.Pair> pairs = Comparison.pairs(values);
-    assertThat(pairs.stream().map(Comparison.Pair::words)).containsExactly("different",
-        "cannot decide: too few repeats", "cannot decide: too few repeats");
-  }
-
-  /// Goal: equal designs are rarely called different. Method: four of them, 6 repeats each; 5 % and 3 standard errors.
-  @Test
-  void namesNoWinnerOfEqualDesigns() {
-    SplittableRandom random = new SplittableRandom(3);
-    int named = 0;
-    for (int trial = 0; trial < 1_000; trial++) {
-      SequencedMap<String, double[]> values = new LinkedHashMap<>();
-      DESIGNS.subList(0, 4).forEach(design -> values.put(design, random.doubles(6).toArray()));
-      named += Comparison.pairs(values).stream().anyMatch(pair -> pair.verdict() == Comparison.Verdict.DIFFERENT)
-          ? 1 : 0;
-    }
-    assertThat(named).isLessThan(71);
-  }
-
-  /// Designs whose values do not overlap.
-  private static SequencedMap<String, double[]> apart(int designs, int repeats) {
-    SequencedMap<String, double[]> values = new LinkedHashMap<>();
-    for (int i = 0; i < designs; i++) {
-      int from = 100 * i;
-      values.put(DESIGNS.get(i), IntStream.range(0, repeats).mapToDouble(each -> from + each).toArray());
-    }
-    return values;
   }
 }

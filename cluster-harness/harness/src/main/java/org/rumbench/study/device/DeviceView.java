@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.rumbench.analysis.CellSummary;
+import org.rumbench.analysis.Leaders;
 import org.rumbench.analysis.Metric;
 import org.rumbench.analysis.StudyView;
 import org.rumbench.result.MarkKind;
@@ -18,8 +19,6 @@ import org.rumbench.result.Phase;
 final class DeviceView {
   private static final List<Metric> LATENCIES =
       List.of(Metric.READ_P50, Metric.READ_P99, Metric.READ_P999, Metric.WRITE_P99);
-  /// A smaller difference between two designs can change with the seed.
-  private static final double MIN_RATIO = 1.1;
 
   private DeviceView() {}
 
@@ -50,7 +49,7 @@ final class DeviceView {
         .map(each -> each.getKey() + (each.getValue().contains("") ? "" : " on " + String.join(", ", each.getValue()))).toList();
     String finding = findings.isEmpty()
         ? ""
-        : "Lowest modelled read p99, or within 10 % of it: " + String.join("; ", findings) + ".";
+        : "Lowest modelled read p99, or not decidedly above it: " + String.join("; ", findings) + ".";
     return new StudyView(DeviceStudy.NAME, "Modelled devices", finding, isVaried, blocks);
   }
 
@@ -73,13 +72,8 @@ final class DeviceView {
     if (columns.size() < 2 || rates > 1 || valid.isEmpty()) {
       return Optional.empty();
     }
-    double lowest = valid.stream().mapToDouble(DeviceView::p99).min().orElseThrow();
-    List<String> best = valid.stream().filter(each -> p99(each) <= MIN_RATIO * lowest)
+    List<String> best = Leaders.unbeaten(Metric.READ_P99, valid).stream()
         .map(each -> each.design() + (each.marks().contains(MarkKind.OVER_BUDGET) ? " (over budget)" : "")).toList();
     return Optional.of(best.size() == columns.size() ? "all designs" : String.join(" and ", best));
-  }
-
-  private static double p99(CellSummary summary) {
-    return summary.estimate(Metric.READ_P99).orElseThrow().median();
   }
 }

@@ -8,7 +8,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import org.rumbench.analysis.CellSummary;
+import org.rumbench.analysis.Leaders;
 import org.rumbench.analysis.Metric;
+import org.rumbench.analysis.PairVerdict;
 import org.rumbench.analysis.StudyView;
 import org.rumbench.analysis.Units;
 import org.rumbench.result.MarkKind;
@@ -20,7 +22,6 @@ record ReadCostView(List<String> designs, List<CellSummary> summaries) {
   private static final double LARGE_FACTOR = 2;
   /// A ratio of costs that are both negligible says nothing.
   private static final double MIN_READS = 0.5;
-  private static final double TIE = 1.1;
   private static final String UNMEASURED = "has no value";
 
   /// The cheapest and the dearest design at a point.
@@ -69,7 +70,7 @@ record ReadCostView(List<String> designs, List<CellSummary> summaries) {
     if (summary == null || obstacle.isPresent()) {
       return new StudyView.Tile("", "–", obstacle.orElseThrow());
     }
-    boolean isLeast = ranked(point).size() > 1 && reads(summary) <= TIE * reads(ranked(point).getFirst());
+    boolean isLeast = ranked(point).size() > 1 && Leaders.unbeaten(READS, ranked(point)).contains(summary);
     return new StudyView.Tile(isLeast ? design : "", Units.number(reads(summary)),
         Units.format(summary.median(ReadCostStudy.BYTES), "B", Units::number));
   }
@@ -97,6 +98,7 @@ record ReadCostView(List<String> designs, List<CellSummary> summaries) {
     return points.stream().map(this::ranked).filter(ranked -> ranked.size() > 1)
         .map(ranked -> new Spread(ranked.getFirst(), ranked.getLast()))
         .filter(spread -> reads(spread.most) >= MIN_READS && spread.factor() >= LARGE_FACTOR)
+        .filter(spread -> PairVerdict.of(READS, spread.least, spread.most).isDecided())
         .max(Comparator.comparingDouble(Spread::factor))
         .map(spread -> "The designs differ most with " + spread.most.pointName() + ", where " + spread.most.design()
             + " makes " + Units.number(reads(spread.most)) + " file reads per request and " + spread.least.design()

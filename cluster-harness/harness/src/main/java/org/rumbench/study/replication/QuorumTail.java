@@ -6,21 +6,17 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.DoublePredicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.rumbench.analysis.CellSummary;
 import org.rumbench.analysis.Metric;
+import org.rumbench.analysis.PairVerdict;
 import org.rumbench.analysis.StudyView;
 import org.rumbench.analysis.Units;
 import org.rumbench.result.StudyResult;
 
 /// The clients' read tail of one design in clusters, against the same design on one node.
 record QuorumTail(CellSummary oneNode, List<CellSummary> clusters) {
-  /// A smaller difference in a p99 is within what another seed changes.
-  private static final int MARGIN_PERCENT = 10;
-  private static final double MARGIN = MARGIN_PERCENT / 100.0;
-
   /// One for each design that has a p99 at exactly one point with one node, and at some with more.
   static List<QuorumTail> of(List<CellSummary> summaries) {
     return summaries.stream()
@@ -52,25 +48,31 @@ record QuorumTail(CellSummary oneNode, List<CellSummary> clusters) {
   }
 
   String sentence() {
-    List<String> clauses = new ArrayList<>();
-    clause("lower", ratio -> ratio < 1 - MARGIN).ifPresent(clauses::add);
-    clause("within " + MARGIN_PERCENT + " %", ratio -> Math.abs(ratio - 1) <= MARGIN).ifPresent(clauses::add);
-    clause("higher", ratio -> ratio > 1 + MARGIN).ifPresent(clauses::add);
+    Map<String, List<CellSummary>> byOutcome = new LinkedHashMap<>();
+    for (CellSummary cluster : clusters) {
+      PairVerdict verdict = PairVerdict.atOwnRates(Metric.READ_P99, cluster, oneNode);
+      byOutcome.computeIfAbsent(words(verdict), _ -> new ArrayList<>()).add(cluster);
+    }
+    List<String> clauses = byOutcome.entrySet().stream().map(each -> clause(each.getKey(), each.getValue())).toList();
     return "Against " + Units.number(p99Millis(oneNode)) + " ms" + mark(List.of(oneNode)) + " on one node, the "
         + (oneNode.shown().isSimulated() ? "modelled " : "") + "read p99 of " + oneNode.design() + " was "
         + String.join("; ", clauses) + ".";
   }
 
-  private Optional<String> clause(String verdict, DoublePredicate hasRatio) {
-    List<CellSummary> points =
-        clusters.stream().filter(each -> hasRatio.test(p99Millis(each) / p99Millis(oneNode))).toList();
-    if (points.isEmpty()) {
-      return Optional.empty();
-    }
+  private static String words(PairVerdict verdict) {
+    return switch (verdict.outcome()) {
+      case LOWER -> "lower";
+      case HIGHER -> "higher";
+      case EQUAL -> verdict.words();
+      case UNDECIDED -> "undecided";
+    };
+  }
+
+  private static String clause(String outcome, List<CellSummary> points) {
     String names = points.stream().map(CellSummary::pointName).collect(Collectors.joining(", "));
     String range = Stream.of(points.getFirst(), points.getLast()).map(each -> Units.number(p99Millis(each)))
         .distinct().collect(Collectors.joining(" to "));
-    return Optional.of(verdict + " with " + names + " (" + range + " ms" + mark(points) + ")");
+    return outcome + " with " + names + " (" + range + " ms" + mark(points) + ")";
   }
 
   StudyView.Block chart() {

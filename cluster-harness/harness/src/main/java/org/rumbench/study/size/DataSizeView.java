@@ -6,7 +6,7 @@ import java.util.ArrayList;
 import java.util.DoubleSummaryStatistics;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
+import java.util.Objects;
 import java.util.OptionalDouble;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -16,6 +16,7 @@ import org.rumbench.analysis.CellSummary;
 import org.rumbench.analysis.Estimate;
 import org.rumbench.analysis.Headlines;
 import org.rumbench.analysis.Metric;
+import org.rumbench.analysis.PairVerdict;
 import org.rumbench.analysis.StudyView;
 import org.rumbench.result.MetricSpec;
 
@@ -23,12 +24,16 @@ import org.rumbench.result.MetricSpec;
 ///
 /// @param summaries from the smallest size to the largest
 record DataSizeView(List<CellSummary> summaries) {
-  /// One design leads another only by this factor, and by [#NEGLIGIBLE].
-  private static final double LEAD = 1.05;
+  /// In a forecast, one design leads another only by this factor, and by [#NEGLIGIBLE].
   private static final double FORECAST_LEAD = 1.2;
   private static final double NEGLIGIBLE = 0.02;
   private static final List<Metric> METRICS =
       List.of(Metric.ENGINE_WRITE, Metric.FILE_READS, Metric.ENGINE_SPACE_MEAN, Metric.MEMORY_PER_KEY);
+
+  /// Tells whether two lines differ at a size that both have.
+  interface Lead {
+    boolean isAt(StudyView.Line one, StudyView.Line other, double megabytes);
+  }
 
   StudyView view() {
     List<StudyView.Block> blocks = new ArrayList<>();
@@ -41,13 +46,14 @@ record DataSizeView(List<CellSummary> summaries) {
       List<StudyView.Line> lines = Stream.concat(measured.stream(), forecast.stream()).toList();
       blocks.add(
           new StudyView.Curves(Headlines.title(metric), "loaded data, MB", ticks(lines), metric.unit(), false, lines, true));
-      List<String> changes = changes(measured, LEAD);
+      List<String> changes = changes(measured, (one, other, megabytes) ->
+          PairVerdict.of(metric, at(one, megabytes), at(other, megabytes)).isDecided());
       if (!changes.isEmpty()) {
         changed.add(Headlines.noun(metric));
         sentences.add(Headlines.title(metric) + ": " + String.join("; ", changes) + ".");
       }
       changes.forEach(change -> rows.add(List.of(Headlines.title(metric), "measured", change)));
-      changes(forecast.stream().map(this::beyondMeasured).toList(), FORECAST_LEAD)
+      changes(forecast.stream().map(this::beyondMeasured).toList(), DataSizeView::isForecastLead)
           .forEach(change -> rows.add(List.of(Headlines.title(metric), "forecast", change)));
     }
     blocks.addAll(1, fromKeys());
@@ -62,7 +68,7 @@ record DataSizeView(List<CellSummary> summaries) {
     blocks.add(new StudyView.Note("The other dotted lines are forecasts of the cost models alone,"
         + " for the same work per record and "
         + "the same options, with the largest measured ratio of memory to data. A real node of 1 TB has larger write "
-        + "buffers, and so a shallower tree; ./rumbench advise sizes them. A lead counts from 5 %, or 20 % in a forecast. "
+        + "buffers, and so a shallower tree; ./rumbench advise sizes them. A forecast lead counts from 20 %. "
         + "Where the least memory exceeds its ratio to the data, reads are mostly cached."));
     if (position(summaries.getFirst()) == position(summaries.getLast())) {
       return new StudyView(DataSizeStudy.NAME, "Over the data size", "", false, blocks);
@@ -137,8 +143,22 @@ record DataSizeView(List<CellSummary> summaries) {
     return new StudyView.Line(line.name(), line.design(), line.points().tailMap(position(summaries.getLast())));
   }
 
+  private CellSummary at(StudyView.Line line, double megabytes) {
+    return of(line.design()).filter(each -> Double.compare(position(each), megabytes) == 0).toList().getLast();
+  }
+
+  static boolean isForecastLead(StudyView.Line one, StudyView.Line other, double megabytes) {
+    double a = median(one, megabytes);
+    double b = median(other, megabytes);
+    return Math.max(a, b) > FORECAST_LEAD * Math.min(a, b) && Math.abs(a - b) > NEGLIGIBLE;
+  }
+
+  private static double median(StudyView.Line line, double megabytes) {
+    return Objects.requireNonNull(line.points().get(megabytes)).median();
+  }
+
   /// For each pair of designs, the sizes between which the lead passes from one to the other.
-  static List<String> changes(List<StudyView.Line> lines, double lead) {
+  static List<String> changes(List<StudyView.Line> lines, Lead lead) {
     List<String> changes = new ArrayList<>();
     for (int i = 0; i < lines.size(); i++) {
       for (StudyView.Line other : lines.subList(i + 1, lines.size())) {
@@ -148,19 +168,17 @@ record DataSizeView(List<CellSummary> summaries) {
     return changes;
   }
 
-  private static void addChanges(StudyView.Line one, StudyView.Line other, double lead, List<String> changes) {
+  private static void addChanges(StudyView.Line one, StudyView.Line other, Lead lead, List<String> changes) {
     String leader = "";
     double ledAt = 0;
-    for (Map.Entry<Double, Estimate> point : one.points().entrySet()) {
-      double a = point.getValue().median();
-      double b = other.points().getOrDefault(point.getKey(), point.getValue()).median();
-      if (Math.max(a, b) > lead * Math.min(a, b) && Math.abs(a - b) > NEGLIGIBLE) {
-        String lower = (a < b ? one : other).design();
+    for (double megabytes : one.points().keySet()) {
+      if (other.points().containsKey(megabytes) && lead.isAt(one, other, megabytes)) {
+        String lower = (median(one, megabytes) < median(other, megabytes) ? one : other).design();
         if (!leader.isEmpty() && !leader.equals(lower)) {
-          changes.add(lower + " falls below " + leader + " between " + label(ledAt) + " and " + label(point.getKey()));
+          changes.add(lower + " falls below " + leader + " between " + label(ledAt) + " and " + label(megabytes));
         }
         leader = lower;
-        ledAt = point.getKey();
+        ledAt = megabytes;
       }
     }
   }

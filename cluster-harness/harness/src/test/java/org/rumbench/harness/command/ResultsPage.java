@@ -15,13 +15,13 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.rumbench.analysis.BaselineRatio;
 import org.rumbench.analysis.CellSummary;
 import org.rumbench.analysis.CheckRow;
 import org.rumbench.analysis.Estimate;
 import org.rumbench.analysis.Metric;
 import org.rumbench.analysis.MetricCatalogue;
-import org.rumbench.analysis.PairedRatio;
+import org.rumbench.analysis.PairVerdict;
+import org.rumbench.analysis.RatioInterval;
 import org.rumbench.analysis.RunAnswer;
 import org.rumbench.result.MetricSpec;
 import org.rumbench.result.Provenance;
@@ -100,14 +100,20 @@ final class ResultsPage {
   private String versus(Metric metric, String baseline) {
     CellSummary reference = summary("-", baseline).orElseThrow();
     return cells(run.experiment().designs().stream().filter(design -> !design.equals(baseline))
-        .map(design -> PairedRatio.of(metric, summary("-", design).orElseThrow(), reference).orElseThrow())
-        .map(pair -> (pair.interval().isDecided() ? "**%s**" : "%s").formatted(pair.text(" to ").replace("*", "†"))));
+        .map(design -> PairVerdict.of(metric, summary("-", design).orElseThrow(), reference))
+        .map(pair -> (pair.isDecided() ? "**%s**" : "%s").formatted(pair.text(" to ").replace("*", "†"))));
   }
 
   private String against(String keys, CellSummary own, CellSummary baseline) {
-    return cells(Stream.of(keys.split(",", -1)).map(this::metric).map(metric -> BaselineRatio.of(metric, own, baseline)
-        .map(ratio -> withRange(ratio) + (own.doubts(metric).isEmpty() && baseline.doubts(metric).isEmpty() ? "" : "†"))
-        .orElse("n/a")));
+    return cells(Stream.of(keys.split(",", -1)).map(key -> PairVerdict.of(metric(key), own, baseline))
+        .map(pair -> Double.isFinite(pair.ratio()) ? withInterval(pair) : "n/a"));
+  }
+
+  private static String withInterval(PairVerdict pair) {
+    RatioInterval ends = requireNonNullElse(pair.interval(), new RatioInterval(pair.ratio(), pair.ratio()));
+    boolean isInDoubt =
+        Stream.of(pair.subject(), pair.reference()).anyMatch(each -> !each.doubts(pair.metric()).isEmpty());
+    return withRange(new Estimate(pair.ratio(), ends.low(), ends.high(), 1)) + (isInDoubt ? "†" : "");
   }
 
   private String forecast(String prefix, double bytes) {

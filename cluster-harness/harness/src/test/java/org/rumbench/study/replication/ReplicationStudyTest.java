@@ -26,11 +26,13 @@ class ReplicationStudyTest {
   }
 
   @Test
+  @Tag("deep")
   void theFindingPlacesEachClusterAgainstOneNode() throws IOException, InterruptedException {
-    BuiltInRun run = BuiltInRun.of(directory, "quorum-tail", "points=one-node,r3,ask-all", "run.seconds=8");
+    BuiltInRun run = BuiltInRun.of(directory, "quorum-tail", "points=one-node,r3,jitter-ask-all");
 
     assertThat(run.view().finding())
-        .matches("Against [0-9.]+ ms\\*? on one node, the modelled read p99 of leveled was .*higher with .*R=3.*");
+        .matches("Against [0-9.]+ ms\\*? on one node, the modelled read p99 of leveled was lower with jitter.*")
+        .contains("; undecided with R=3");
     assertThat(CellSummary.of(run.stored().record())).map(each -> each.median(ReplicationStudy.EXTRA_READS))
         .containsExactly(0.0, 0.0, 1.0);
   }

@@ -28,9 +28,10 @@ class DataSizeStudyTest {
 
   @Test
   void theOrderChangesOnlyBetweenClearLeads() {
-    assertThat(DataSizeView.changes(List.of(line("a", 2, 3, 4), line("b", 3, 3.1, 3), line("c", 9, 9, 4.1)), 1.05))
+    DataSizeView.Lead lead = DataSizeView::isForecastLead;
+    assertThat(DataSizeView.changes(List.of(line("a", 2, 3, 4), line("b", 3, 3.1, 3), line("c", 9, 9, 4.1)), lead))
         .containsExactly("b falls below a between 10 MB and 1 GB");
-    assertThat(DataSizeView.changes(List.of(line("a", 0.001, 1), line("b", 0.002, 0.5)), 1.05)).isEmpty();
+    assertThat(DataSizeView.changes(List.of(line("a", 0.001, 1), line("b", 0.002, 0.5)), lead)).isEmpty();
   }
 
   @Test

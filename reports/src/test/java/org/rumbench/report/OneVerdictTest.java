@@ -1,0 +1,164 @@
+package org.rumbench.report;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.SplittableRandom;
+import java.util.TreeMap;
+import java.util.function.ToDoubleFunction;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.rumbench.analysis.AnswerTable;
+import org.rumbench.analysis.Metric;
+import org.rumbench.analysis.RunAnswer;
+import org.rumbench.report.draw.RatioCard;
+import org.rumbench.result.AnswerSpec;
+import org.rumbench.result.Cell;
+import org.rumbench.result.Experiment;
+import org.rumbench.result.Mark;
+import org.rumbench.result.MarkCause;
+import org.rumbench.result.MarkKind;
+import org.rumbench.result.RunFixture;
+import org.rumbench.result.RunRecord;
+import org.rumbench.result.RunStore;
+import org.rumbench.result.TurnFixture;
+
+/// Goal: all parts of a report say the same of a pair. Method: invented runs of two designs; the sentence, the first
+/// table, the pairwise table and the cards are each read as a reader would.
+final class OneVerdictTest {
+  private static final List<String> DESIGNS = List.of("leveled", "bitcask");
+  private static final List<String> TWO_POINTS = List.of("100", "1000");
+  private static final Metric THROUGHPUT = Metric.MAX_THROUGHPUT;
+  private static final Mark QUOTA = new Mark(MarkKind.DISTURBED, MarkCause.CPU_QUOTA, "");
+  private static final String NOBODY = "";
+
+  @TempDir
+  private Path root;
+
+  @Test
+  void twoPercentInSevenRepeatsAreUndecidedEverywhere() throws IOException {
+    RunRecord run = TurnFixture.inTurns(plain(7, List.of()), cell -> speed(cell, 1.02) + cell.repeat() / 1000.0);
+
+    assertThat(agreedWinner(asking(run, THROUGHPUT, false, List.of()), THROUGHPUT)).isEqualTo(NOBODY);
+  }
+
+  @Test
+  void eightPercentInOneRepeatAreNotCalledHighest() throws IOException {
+    RunRecord run = TurnFixture.inTurns(plain(1, TWO_POINTS), cell -> speed(cell, 1.08));
+
+    assertThat(agreedWinner(asking(run, THROUGHPUT, false, List.of()), THROUGHPUT)).isEqualTo(NOBODY);
+  }
+
+  @Test
+  void aRatioWithAWarningIsBoldOnBothCards() throws IOException {
+    RunRecord run = TurnFixture.inTurns(plain(1, TWO_POINTS), cell -> speed(cell, 2));
+
+    assertThat(agreedWinner(asking(run, THROUGHPUT, true, List.of(QUOTA)), THROUGHPUT)).isEqualTo("bitcask");
+  }
+
+  @Test
+  void sentenceTablesAndCardsAgreeInGeneratedRuns() throws IOException {
+    SplittableRandom random = new SplittableRandom(90);
+    List<RunRecord> runs = List.of(plain(1, List.of()), plain(3, List.of()), plain(7, List.of()));
+    List<Metric> metrics = List.of(THROUGHPUT, Metric.READ_P99, Metric.ENGINE_WRITE, Metric.FILE_READS);
+    Map<String, Integer> winners = new HashMap<>();
+    for (int trial = 0; trial < 80; trial++) {
+      double factor = Math.exp(0.25 * random.nextGaussian());
+      double noise = random.nextDouble(0.1);
+      ToDoubleFunction<Cell> speed = cell -> speed(cell, factor) * Math.exp(noise * random.nextGaussian());
+      RunRecord plain = runs.get(random.nextInt(runs.size()));
+      RunRecord run = random.nextInt(3) == 0 ? plain : TurnFixture.inTurns(plain, speed);
+      Metric metric = metrics.get(random.nextInt(metrics.size()));
+      List<Mark> marks = switch (random.nextInt(6)) {
+        case 0 -> List.of(QUOTA);
+        case 1 -> List.of(new Mark(MarkKind.OVER_BUDGET, ""));
+        default -> List.of();
+      };
+      winners.merge(agreedWinner(asking(run, metric, random.nextBoolean(), marks), metric), 1, Integer::sum);
+    }
+    assertThat(winners).containsOnlyKeys("leveled", "bitcask", NOBODY);
+  }
+
+  /// The better design at the first point, after checking that every part names the same one.
+  private static String agreedWinner(RunRecord run, Metric metric) {
+    View view = View.of(run, List.of(), Map.of());
+    RunAnswer answer = RunAnswer.of(run, List.of());
+    String winner = ofSentence(answer.sentence(), metric);
+    assertThat(ofFirstTable(answer.table(), metric)).as("first table, under: %s", answer.sentence()).isEqualTo(winner);
+    assertThat(ofPairwiseTable(view)).as("pairwise table, under: %s", answer.sentence()).isEqualTo(winner);
+    for (AnswerCards cards : List.of(
+        RatioCards.ofTurns(view, List.of(metric)), RatioCards.ofBaselines(view, List.of(metric)))) {
+      if (cards.cards().get(metric) instanceof RatioCard card) {
+        assertThat(ofCard(card, metric)).as("card, under: %s", answer.sentence()).isEqualTo(winner);
+      }
+    }
+    return winner;
+  }
+
+  private static String ofSentence(String sentence, Metric metric) {
+    Matcher claim = Pattern.compile("(?:of (\\w+) )?is (high|low)(?:er|est)(?: for (\\w+))?").matcher(sentence);
+    if (!claim.find()) {
+      return NOBODY;
+    }
+    String named = claim.group(1) == null ? claim.group(3) : claim.group(1);
+    return claim.group(2).equals("high") == metric.isMoreBetter() ? named : other(named);
+  }
+
+  private static String ofFirstTable(AnswerTable table, Metric metric) {
+    int column = table.columns().stream().map(AnswerTable.Column::metric).toList().indexOf(metric);
+    AnswerTable.Row row =
+        table.rows().stream().filter(each -> each.design().equals("bitcask")).findFirst().orElseThrow();
+    return switch (row.entries().get(column).standing()) {
+      case BEST -> "bitcask";
+      case BEATEN -> "leveled";
+      case EQUAL, UNDECIDED, NONE -> NOBODY;
+    };
+  }
+
+  private static String ofPairwiseTable(View view) {
+    String html = SummarySection.html(view);
+    String row = Stream.of(html.substring(html.indexOf("Pairwise comparison")).split("<tr>", -1))
+        .filter(each -> each.contains("bitcask / leveled")).findFirst().orElseThrow();
+    Matcher claim = Pattern.compile(">(\\w+)[^<>]* is better").matcher(row);
+    return claim.find() ? claim.group(1) : NOBODY;
+  }
+
+  private static String ofCard(RatioCard card, Metric metric) {
+    RatioCard.Row row = card.rows().stream().filter(each -> each.name().endsWith("bitcask / leveled")).findFirst()
+        .orElseThrow();
+    if (!row.isDecided()) {
+      return NOBODY;
+    }
+    return row.ratio() > 1 == metric.isMoreBetter() ? "bitcask" : "leveled";
+  }
+
+  private static String other(String design) {
+    return DESIGNS.get(1 - DESIGNS.indexOf(design));
+  }
+
+  private static double speed(Cell cell, double ofBitcask) {
+    return cell.design().equals("bitcask") ? ofBitcask : 1;
+  }
+
+  private RunRecord plain(int repeats, List<String> points) throws IOException {
+    return RunFixture.write(new RunStore(root), new RunFixture.Plan(
+        "r" + repeats, 7, DESIGNS, points.isEmpty() ? "" : "workload.valueBytes", points, repeats, 8, 2_000, "", ""))
+        .record();
+  }
+
+  /// The run with one headline metric, and these warnings on every cell.
+  private static RunRecord asking(RunRecord run, Metric metric, boolean hasBaseline, List<Mark> marks) {
+    Experiment experiment = new Experiment("r", "", "", DESIGNS, run.experiment().sweepKeys(),
+        run.experiment().repeats(), hasBaseline ? new TreeMap<>(Map.of("bitcask", "leveled")) : null, null,
+        List.of(metric.key()), new AnswerSpec(List.of(metric.key()), hasBaseline ? "baseline" : "designs"), null, "");
+    List<Cell> cells = run.cells().stream().map(cell -> cell.withMarks(marks)).toList();
+    return new RunRecord(1, "r", run.provenance(), experiment, run.floor(), cells, "");
+  }
+}
