@@ -43,7 +43,7 @@ record PairEvidence(Metric metric, CellSummary subject, CellSummary reference, b
     double ratio = ratio(subject, reference);
     RatioInterval ends = tested == null ? values.range() : tested;
     RatioInterval interval = ends == null ? null : ends.including(ratio);
-    String obstacle = obstacle();
+    String obstacle = obstacle(margin);
     Outcome outcome = obstacle.isEmpty() ? outcome(ratio, interval, basis, margin) : Outcome.UNDECIDED;
     if (obstacle.isEmpty() && outcome == Outcome.UNDECIDED && basis == Basis.MARGIN) {
       obstacle = "it takes " + MIN_REPEATS + " repeats to tell a difference from noise";
@@ -96,7 +96,7 @@ record PairEvidence(Metric metric, CellSummary subject, CellSummary reference, b
     return summary.estimate(metric).map(Estimate::median).orElse(Double.NaN);
   }
 
-  private String obstacle() {
+  private String obstacle(Margin margin) {
     Optional<String> ofOne = both()
         .flatMap(each -> obstacleOf(each).map(words -> name(each) + " " + words).stream())
         .findFirst();
@@ -115,7 +115,8 @@ record PairEvidence(Metric metric, CellSummary subject, CellSummary reference, b
       return "the offered rates differ";
     }
     boolean isDisturbed = both().anyMatch(each -> each.warnings(metric).contains(MarkKind.DISTURBED));
-    return isDisturbed ? "the machine disturbed the run" : "";
+    // Where no ratio would decide, the missing repeats are the obstacle, on a quiet machine too.
+    return isDisturbed && Double.isFinite(margin.fraction()) ? "the machine disturbed the run" : "";
   }
 
   /// Why one side gets no verdict, as words that follow its name.
