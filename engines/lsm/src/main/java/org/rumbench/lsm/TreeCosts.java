@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.rumbench.engine.DataProfile;
+import org.rumbench.engine.cost.BackgroundReads;
 import org.rumbench.engine.cost.CacheModel;
 import org.rumbench.engine.cost.Costs;
 import org.rumbench.engine.cost.Traffic;
@@ -69,10 +70,18 @@ public final class TreeCosts {
     double fileReads = CacheModel.fileReadsPerGet(traffic, Stream.concat(zones().stream(), logZones.stream()).toList(),
         bufferBytes + model.meanEntries() * indexBytesPerEntry,
         (model.runs() - 1 + traffic.absentShare()) * load.falsePositives());
-    return new Costs(logBytesPerWrite + insertsPerWrite * model.writtenPerWrite() * load.entryBytes(), fileReads,
+    // In steady state, a compaction reads each byte of a table once.
+    double tableBytesPerWrite = insertsPerWrite * model.writtenPerWrite() * load.entryBytes();
+    return new Costs(logBytesPerWrite + tableBytesPerWrite, fileReads,
         meanLogBytes + model.meanEntries() * load.entryBytes(), peakLogBytes + model.peakEntries() * load.entryBytes(),
         model.finalEntries() * indexBytesPerEntry,
-        bufferBytes + options.blockCacheBytes() + model.peakEntries() * indexBytesPerEntry, "");
+        bufferBytes + options.blockCacheBytes() + model.peakEntries() * indexBytesPerEntry, "",
+        new BackgroundReads(tableBytesPerWrite, 0));
+  }
+
+  /// The size of all tables, on average.
+  public double meanTableBytes() {
+    return model.meanEntries() * load.entryBytes();
   }
 
   private List<CacheModel.Zone> zones() {

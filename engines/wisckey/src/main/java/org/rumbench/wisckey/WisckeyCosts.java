@@ -3,6 +3,7 @@ package org.rumbench.wisckey;
 import java.util.List;
 import org.rumbench.engine.DataProfile;
 import org.rumbench.engine.EngineOptions;
+import org.rumbench.engine.cost.BackgroundReads;
 import org.rumbench.engine.cost.Costs;
 import org.rumbench.engine.cost.LogModel;
 import org.rumbench.engine.cost.Traffic;
@@ -40,8 +41,14 @@ final class WisckeyCosts {
     double storedBytes = (appendBytes + copies * copyBytes) / (1 + copies);
     // A collection logs each new pointer and inserts it into the tree; a compaction does neither.
     double pointerBytes = RECORD_HEADER_BYTES + data.keyBytes() + ValuePointerDescriptor.LENGTH;
-    return tree.costsWithLog(1 + log.collected(), appendBytes + copies * copyBytes + log.collected() * pointerBytes,
+    Costs costs = tree.costsWithLog(1 + log.collected(),
+        appendBytes + copies * copyBytes + log.collected() * pointerBytes,
         log.meanRecords() * storedBytes + segmentBytes, log.peakRecords() * storedBytes + 2 * segmentBytes,
         log.zones(traffic, storedBytes));
+    // A collection looks up every value of its segments. A compaction reads each value that it relocates by itself.
+    double scanned = log.scanned(options.collectDeadFraction());
+    double cacheBytes = traffic.memoryBytes() - costs.peakMemoryBytes() + LsmOptions.of(treeOptions).blockCacheBytes();
+    double lookupMisses = Math.clamp(1 - cacheBytes / tree.meanTableBytes(), 0, 1);
+    return costs.plus(new BackgroundReads(scanned * storedBytes, log.relocated() + scanned * lookupMisses));
   }
 }

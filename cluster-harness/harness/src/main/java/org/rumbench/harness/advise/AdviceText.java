@@ -54,10 +54,11 @@ final class AdviceText {
   static String forecasts(Scale real, List<Candidate> candidates, Set<String> corrected, String correction) {
     WorkloadProfile workload = real.workload();
     List<List<String>> rows = new ArrayList<>();
-    rows.add(row("design", Quantity::title, "memory", "disk", "I/O, KiB/op", ""));
+    rows.add(row("design", Quantity::title, "memory", "disk", "reads/write", "I/O, KiB/op", ""));
     for (Candidate each : candidates) {
       rows.add(row(each.design(), quantity -> number(each.forecast().get(quantity)), memory(each.memoryBytes()),
           disk(each.diskBytes()),
+          workload.writeShare() == 0 ? "-" : String.format(Locale.ROOT, "%.3f", each.background().requests()),
           number(each.ioKibibytes(workload.getShare(), workload.writeShare(), workload.recordBytes())),
           (each.fits() ? "" : "ruled out")
               + (corrected.isEmpty() || corrected.contains(each.design()) ? "" : " (uncorrected)")));
@@ -66,7 +67,8 @@ final class AdviceText {
     Stream.of(real.question().notes(), workload.caveats(), real.question().plan().notices()).flatMap(List::stream)
         .forEach(note -> lines.add("Note: " + note));
     return "\nFORECAST for " + size(real) + ", from cost models"
-        + (corrected.isEmpty() ? " alone\n" : correction + "\n") + TextTable.render(rows, 1) + "\n"
+        + (corrected.isEmpty() ? " alone\n" : correction + "\n") + TextTable.render(rows, 1)
+        + "reads/write: read requests of compaction and garbage collection\n\n"
         + deviceLoad(real, candidates)
         + lines.stream().map(AdviceText::wrapped).collect(Collectors.joining());
   }
@@ -85,12 +87,13 @@ final class AdviceText {
     for (Candidate each : candidates) {
       double bytesPerSecond = rate * workload.writeShare() * workload.recordBytes() * each.value(Quantity.WRITE);
       rows.add(List.of(each.design(),
-          workload.getShare() == 0 ? "-" : Units.number(rate * workload.getShare() * each.value(Quantity.READ)),
+          Units.number(rate * (workload.getShare() * each.value(Quantity.READ)
+              + workload.writeShare() * each.background().requests())),
           Units.number(bytesPerSecond / 1e6),
           Units.number(bytesPerSecond * DAY_SECONDS / driveBytes)));
     }
     return wrapped("At " + Units.number(rate) + " op/s, on a drive of " + disk(driveBytes)
-        + ". IOPS are those of gets, without scans and compaction; the drive adds its own write amplification.")
+        + ". IOPS are those of gets and background work, without scans; the drive adds its own write amplification.")
         + TextTable.render(rows, 1) + "\n";
   }
 

@@ -7,6 +7,7 @@ import java.util.Map;
 import org.rumbench.analysis.Units;
 import org.rumbench.engine.Capability;
 import org.rumbench.engine.EngineFactory;
+import org.rumbench.engine.cost.BackgroundReads;
 import org.rumbench.engine.cost.CacheModel;
 import org.rumbench.engine.cost.Costs;
 import org.rumbench.harness.plan.SpaceLadders;
@@ -20,9 +21,10 @@ import org.rumbench.workload.OperationType;
 /// @param obstacles   why it is ruled out; empty if it fits
 /// @param isCapable   whether any limits would let it run the workload
 /// @param step        the options of its space ladder that it has; empty for none
+/// @param background  what its background work reads for each write
 record Candidate(
     String design, Map<Quantity, Double> forecast, double memoryBytes, double diskBytes, List<String> obstacles,
-    boolean isCapable, Map<String, String> step) {
+    boolean isCapable, Map<String, String> step, BackgroundReads background) {
   static Candidate of(
       EngineFactory design, Map<String, String> step, Scale real, Costs costs, Map<Quantity, Double> forecast) {
     Question question = real.question();
@@ -48,7 +50,8 @@ record Candidate(
           + "it needs up to " + AdviceText.disk(diskBytes) + " of disk, above the limit of "
           + AdviceText.disk(question.diskBytes()));
     }
-    return new Candidate(design.name(), forecast, costs.peakMemoryBytes(), diskBytes, obstacles, isCapable, step);
+    return new Candidate(design.name(), forecast, costs.peakMemoryBytes(), diskBytes, obstacles, isCapable, step,
+        costs.backgroundReads());
   }
 
   boolean fits() {
@@ -60,9 +63,11 @@ record Candidate(
     return forecast.getOrDefault(quantity, 0.0);
   }
 
-  /// Pages that gets read, plus bytes that writes cause to be written, in KiB per operation.
+  /// What gets read, plus what writes cause to be written and read, in KiB per operation. A random read costs a page.
   double ioKibibytes(double getShare, double writeShare, int recordBytes) {
     int pageBytes = Math.max(CacheModel.PAGE_BYTES, recordBytes);
-    return (getShare * value(Quantity.READ) * pageBytes + writeShare * value(Quantity.WRITE) * recordBytes) / 1024;
+    double bytesPerWrite =
+        value(Quantity.WRITE) * recordBytes + background.sequentialBytes() + background.randomReads() * pageBytes;
+    return (getShare * value(Quantity.READ) * pageBytes + writeShare * bytesPerWrite) / 1024;
   }
 }

@@ -102,8 +102,27 @@ class AdviseCommandTest {
     String load = text.substring(text.indexOf("read IOPS"));
 
     assertThat(text).containsPattern("The price of size-tiered: [0-9,]+ GB of disk \\(2.[0-9] times the [0-9]+ GB of leveled");
-    assertThat(column(load, "leveled", 0)).isCloseTo(8_000 * column(text, "leveled", 1), withinPercentage(2));
+    assertThat(column(load, "leveled", 0))
+        .isCloseTo(8_000 * column(text, "leveled", 1) + 2_000 * backgroundReads(text, "leveled"), withinPercentage(2));
     assertThat(column(load, "leveled", 2)).isCloseTo(2_000 * 223 * writeAmplification * 86_400 / 2e12, withinPercentage(2));
+  }
+
+  /// The expected values are the ledger's in `results/published/production-size.zip`.
+  @Test
+  void backgroundReadsTellWisckeyFromBitcask() {
+    String question = "advise --plan --value-bytes 1000 --data 10GB --memory 2GB --set engine.wisckey.relocateInCompaction=true";
+    String published = output(0, question + " --set workload.overwrites=3");
+
+    assertThat(backgroundReads(published, "leveled")).isCloseTo(0.0232, withinPercentage(15));
+    assertThat(backgroundReads(published, "size-tiered")).isCloseTo(0.0102, withinPercentage(15));
+    assertThat(backgroundReads(published, "bitcask")).isCloseTo(0.0080, withinPercentage(15));
+    assertThat(backgroundReads(published, "wisckey")).isBetween(0.75 / 2.5, 0.75 * 2.5);
+    assertThat(output(0, question + " --reads 5%")).contains("Advice: bitcask, which has the least I/O");
+  }
+
+  /// The memory and the disk before it have a unit each.
+  private static double backgroundReads(String text, String design) {
+    return column(text, design, 9);
   }
 
   @Test

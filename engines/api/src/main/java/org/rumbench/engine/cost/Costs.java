@@ -9,6 +9,21 @@ package org.rumbench.engine.cost;
 /// @param indexBytes      memory of indexes, filters and the key directory at the end
 /// @param peakMemoryBytes their largest size plus full write buffers; without the read cache
 /// @param obstacle        the limit of the implementation that this size exceeds; empty for none
+/// @param backgroundReads what background work reads for each write
 public record Costs(
     double bytesPerWrite, double fileReadsPerGet, double meanDiskBytes, double peakDiskBytes, double indexBytes,
-    double peakMemoryBytes, String obstacle) {}
+    double peakMemoryBytes, String obstacle, BackgroundReads backgroundReads) {
+  /// Without background reads.
+  public Costs(
+      double bytesPerWrite, double fileReadsPerGet, double meanDiskBytes, double peakDiskBytes, double indexBytes,
+      double peakMemoryBytes, String obstacle) {
+    this(bytesPerWrite, fileReadsPerGet, meanDiskBytes, peakDiskBytes, indexBytes, peakMemoryBytes, obstacle,
+        BackgroundReads.NONE);
+  }
+
+  /// These costs with further background reads.
+  public Costs plus(BackgroundReads more) {
+    return new Costs(bytesPerWrite, fileReadsPerGet, meanDiskBytes, peakDiskBytes, indexBytes, peakMemoryBytes,
+        obstacle, backgroundReads.plus(more));
+  }
+}

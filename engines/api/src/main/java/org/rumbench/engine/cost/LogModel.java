@@ -32,6 +32,11 @@ public final class LogModel {
 
   /// Records copied per write by collections and by compactions, and the size of the log.
   public record Result(double collected, double relocated, double meanRecords, double peakRecords) {
+    /// Records per write in the segments that collections read whole, if at most `deadFraction` of these is dead.
+    public double scanned(double deadFraction) {
+      return Math.min(1 + collected + relocated, collected / Math.max(0.01, 1 - deadFraction));
+    }
+
     /// The log as a read cache sees it.
     public List<CacheModel.Zone> zones(Traffic traffic, double recordBytes) {
       List<CacheModel.Zone> zones = new ArrayList<>();

@@ -8,6 +8,7 @@ import org.rumbench.coding.RecordLogDescriptor;
 import org.rumbench.engine.DataProfile;
 import org.rumbench.engine.Forecast;
 import org.rumbench.engine.RecordDescriptor;
+import org.rumbench.engine.cost.BackgroundReads;
 import org.rumbench.engine.cost.CacheModel;
 import org.rumbench.engine.cost.Costs;
 import org.rumbench.engine.cost.LogModel;
@@ -83,7 +84,8 @@ public final class BitcaskForecast {
         CacheModel.fileReadsPerGet(traffic, log.zones(traffic, fileBytes), memoryBytes, 0),
         log.meanRecords() * storedBytes() + options.segmentBytes() / 2.0,
         log.peakRecords() * storedBytes() + options.segmentBytes() + mergeOutputBytes, directoryBytes, memoryBytes,
-        directoryBytes > KeyDirectory.MAX_BYTES ? "its key directory cannot address more than 64 GiB" : "");
+        directoryBytes > KeyDirectory.MAX_BYTES ? "its key directory cannot address more than 64 GiB" : "",
+        new BackgroundReads(log.scanned(options.mergeDeadFraction()) * fileBytes, 0));
   }
 
   /// Size of a record as the segment counters have it.
