@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.rumbench.engine.Capability;
+import org.rumbench.engine.DesignVariant;
 import org.rumbench.engine.EffectiveOptions;
 import org.rumbench.engine.EngineContext;
 import org.rumbench.engine.EngineFactory;
@@ -52,6 +53,11 @@ public record ReplicaFactory(EngineFactory design) implements EngineFactory {
   @Override
   public Map<String, String> optionsForBudget(long budgetBytes) {
     return design.optionsForBudget(budgetBytes);
+  }
+
+  @Override
+  public List<DesignVariant> variants(EngineOptions options, long budgetBytes) {
+    return design.variants(options, budgetBytes);
   }
 
   @Override

@@ -110,7 +110,8 @@ class AdviseCommandTest {
   /// The expected values are the ledger's in `results/published/production-size.zip`.
   @Test
   void backgroundReadsTellWisckeyFromBitcask() {
-    String question = "advise --plan --value-bytes 1000 --data 10GB --memory 2GB --set engine.wisckey.relocateInCompaction=true";
+    String question = "advise --plan --value-bytes 1000 --data 10GB --memory 2GB "
+        + "--set engine.wisckey.relocateInCompaction=true";
     String published = output(0, question + " --set workload.overwrites=3");
 
     assertThat(backgroundReads(published, "leveled")).isCloseTo(0.0232, withinPercentage(15));

@@ -7,14 +7,14 @@ import java.util.stream.Stream;
 
 /// Keeps a user's options from losing data, from hiding bytes, and from being another design than its name says.
 final class DesignRules {
-  private static final String STYLE = "compaction_style";
-  private static final String LEVELED = "kCompactionStyleLevel";
-  private static final String UNIVERSAL = "kCompactionStyleUniversal";
+  static final String STYLE = "compaction_style";
+  static final String LEVELED = "kCompactionStyleLevel";
+  static final String UNIVERSAL = "kCompactionStyleUniversal";
   private static final String BLOBS = "enable_blob_files";
   private static final String BLOB_GC = "enable_blob_garbage_collection";
   private static final String BLOB_DESIGN = "rocksdb-blobdb";
   private static final String BLOB_COMPRESSION = "blob_compression_type";
-  private static final String NO_COMPRESSION = "kNoCompression";
+  static final String NO_COMPRESSION = "kNoCompression";
   private static final String UNSET_COMPRESSION = "kDisableCompressionOption";
 
   private DesignRules() {}
@@ -88,7 +88,7 @@ final class DesignRules {
   }
 
   /// The last level holds most values.
-  private static String lastLevelCompression(OptionsText text) {
+  static String lastLevelCompression(OptionsText text) {
     String bottommost = text.get("bottommost_compression", UNSET_COMPRESSION);
     String perLevel = text.get("compression_per_level", "");
     if (!bottommost.equals(UNSET_COMPRESSION)) {

@@ -15,43 +15,51 @@ import org.rumbench.reference.system.LibraryJvm;
 
 /// Tries a design's options on an empty database, for the plan. One JVM can load one RocksDB, so a user's library gets
 /// another.
-final class OptionsTrial {
+///
+/// @param effective what the plan shows
+/// @param file      the OPTIONS file that RocksDB wrote
+record OptionsTrial(EffectiveOptions effective, String file) {
   private static final String DESIGN = "#design";
   private static final String NOTICES = "#notices";
   private static final String COMPRESSES = "#compresses";
   private static final String MEMTABLES_PER_FLUSH = "#memtablesPerFlush";
   private static final String BASELINE = "#baseline";
+  private static final String FILE = "#file";
   private static final String REFUSAL = "#refusal";
   /// By the options and the digests of their files.
-  private static final Map<List<Object>, EffectiveOptions> RESULTS = new ConcurrentHashMap<>();
+  private static final Map<List<Object>, OptionsTrial> RESULTS = new ConcurrentHashMap<>();
 
-  private OptionsTrial() {}
+  OptionsText written() {
+    return OptionsText.of(file);
+  }
 
-  static EffectiveOptions of(RocksdbFactory design, EngineOptions options) {
+  static OptionsTrial of(RocksdbFactory design, EngineOptions options) {
     RocksdbOverrides overrides = RocksdbOverrides.of(options);
     boolean isLoaded = !overrides.library().isSet() || overrides.library().isSourceOf(RocksDB.class);
     return RESULTS.computeIfAbsent(List.of(design.name(), options.texts(), overrides.fileComments()),
         _ -> isLoaded ? here(design, options) : inLibrary(design, options, overrides));
   }
 
-  private static EffectiveOptions here(RocksdbFactory design, EngineOptions options) {
+  private static OptionsTrial here(RocksdbFactory design, EngineOptions options) {
     try {
       RocksdbLoader.load();
       try (NativeOptions chosen = new NativeOptions(
           design.name(), RocksdbOptions.of(options), design.shape(options), RocksdbOverrides.of(options))) {
         ResolvedOptions resolved = chosen.resolved;
         if (resolved == null) {
-          return new EffectiveOptions(options.texts(), chosen.notices);
+          return new OptionsTrial(
+              new EffectiveOptions(options.texts(), chosen.notices), RocksdbDefaults.optionsFileOf(chosen.options));
         }
-        return new EffectiveOptions(NamedOptions.inEffect(options, resolved), chosen.notices,
+        EffectiveOptions effective = new EffectiveOptions(NamedOptions.inEffect(options, resolved), chosen.notices,
             DesignRules.compresses(resolved.written()), resolved.memtablesPerFlush(), resolved.baseline());
+        return new OptionsTrial(effective, resolved.written().toString());
       }
     } catch (LinkageError e) {
       throw RocksdbFailures.unlinked(e);
     }
   }
 
-  private static EffectiveOptions inLibrary(RocksdbFactory design, EngineOptions options, RocksdbOverrides overrides) {
+  private static OptionsTrial inLibrary(RocksdbFactory design, EngineOptions options, RocksdbOverrides overrides) {
     Map<String, String> request = new HashMap<>(options.texts());
     request.put(DESIGN, design.name());
     SortedMap<String, String> response =
@@ -63,7 +71,8 @@ final class OptionsTrial {
     boolean compresses = Boolean.parseBoolean(response.remove(COMPRESSES));
     int memtablesPerFlush = Integer.parseInt(Objects.requireNonNull(response.remove(MEMTABLES_PER_FLUSH)));
     String baseline = Objects.requireNonNull(response.remove(BASELINE));
-    return new EffectiveOptions(response, notices, compresses, memtablesPerFlush, baseline);
+    String file = Objects.requireNonNull(response.remove(FILE));
+    return new OptionsTrial(new EffectiveOptions(response, notices, compresses, memtablesPerFlush, baseline), file);
   }
 
   /// The other JVM.
@@ -80,8 +89,10 @@ final class OptionsTrial {
     try {
       EngineOptions options = new EngineOptions(texts);
       RocksdbOverrides.of(options).checkLoaded();
-      EffectiveOptions effective = here(design, options);
+      OptionsTrial trial = here(design, options);
+      EffectiveOptions effective = trial.effective();
       Map<String, String> response = new HashMap<>(effective.texts());
+      response.put(FILE, trial.file());
       response.put(NOTICES, String.join("\n", effective.notices()));
       response.put(COMPRESSES, Boolean.toString(effective.compresses()));
       response.put(MEMTABLES_PER_FLUSH, Integer.toString(effective.memtablesPerFlush()));

@@ -65,6 +65,8 @@ record ResolvedOptions(
     if (!designOfFile.isEmpty() && !designOfFile.equals(design)) {
       DesignRules.keepCompression(editor, hadBlobs, () -> written(editor));
     }
+    overrides.changes().forEach(editor::addOfExtra);
+    DesignRules.check(editor, DesignRules.designOf(editor.text));
 
     OptionsText written = written(editor);
     editor.applied.values().forEach(entry -> compare(entry, written, editor));

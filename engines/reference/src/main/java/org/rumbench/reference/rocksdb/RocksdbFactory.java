@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import org.rumbench.engine.Capability;
+import org.rumbench.engine.DesignVariant;
 import org.rumbench.engine.EffectiveOptions;
 import org.rumbench.engine.EngineContext;
 import org.rumbench.engine.EngineFactory;
@@ -56,13 +57,27 @@ abstract sealed class RocksdbFactory implements ReplicaTerms
         BudgetOptions.scaled(options(), budgetBytes, "memtableBytes", "tableBytes", "baseLevelBytes", "blobFileBytes"));
     EngineOptions scaled = EngineOptions.of(options(), texts);
     long memtableBytes = scaled.longOf("memtableBytes");
-    // A memtable ends with a whole block of its arena, an eighth of its size.
     long cacheBytes = Math.max(64 << 10,
-        budgetBytes - ReplicaFactory.MEMORY_BYTES - (scaled.longOf("maxImmutableMemtables") + 1) * memtableBytes * 5 / 4);
+        budgetBytes - ReplicaFactory.MEMORY_BYTES
+            - peakMemtableBytes(memtableBytes, scaled.longOf("maxImmutableMemtables") + 1));
     long blobCacheBytes = this instanceof RocksdbBlobFactory ? cacheBytes / 2 : 0;
     texts.putAll(Map.of("indexesInCache", "true", "blockCacheBytes", Long.toString(cacheBytes - blobCacheBytes),
         "blobCacheBytes", Long.toString(blobCacheBytes)));
     return texts;
+  }
+
+  /// A memtable ends with a whole block of its arena, an eighth of its size.
+  static long peakMemtableBytes(long memtableBytes, long count) {
+    return count * memtableBytes * 5 / 4;
+  }
+
+  @Override
+  public final List<DesignVariant> variants(EngineOptions options, long budgetBytes) {
+    long cacheBytes = budgetBytes == 0 ? 0 : options.longOf("blockCacheBytes");
+    // A variant would replace the user's own changes.
+    return RocksdbOverrides.of(options).changes().isEmpty()
+        ? RocksdbVariants.of(OptionsTrial.of(this, options).written(), cacheBytes)
+        : List.of();
   }
 
   @Override
@@ -83,7 +98,8 @@ abstract sealed class RocksdbFactory implements ReplicaTerms
   public final EffectiveOptions effectiveOptions(EngineOptions options) {
     RocksdbOverrides overrides = RocksdbOverrides.of(options);
     return overrides.optionsFile().isSet() || overrides.library().isSet() || !overrides.extra().isEmpty()
-        ? OptionsTrial.of(this, options)
+            || !overrides.changes().isEmpty()
+        ? OptionsTrial.of(this, options).effective()
         : ReplicaTerms.super.effectiveOptions(options);
   }
 

@@ -16,13 +16,15 @@ import org.rumbench.reference.system.UserFile;
 /// @param optionsFile    replaces the named options, except for the caches
 /// @param columnFamily   whose options the file gives
 /// @param extra          RocksDB's own options, applied last
+/// @param changes        applied even later, and free to change the design
 /// @param isBaseline     whether the design that the file and `extra` describe is the baseline of the others
 /// @param indexesInCache whether indexes and filters are pinned in the block cache
 /// @param blobCacheBytes capacity of the blob cache; 0 for none
 /// @param directReads    whether reads bypass the page cache
 record RocksdbOverrides(
-    UserFile library, UserFile optionsFile, String columnFamily, List<OptionEntry> extra, boolean isBaseline,
-    boolean indexesInCache, long blobCacheBytes, boolean directReads) {
+    UserFile library, UserFile optionsFile, String columnFamily, List<OptionEntry> extra, List<OptionEntry> changes,
+    boolean isBaseline, boolean indexesInCache, long blobCacheBytes, boolean directReads) {
+  static final String CHANGES = "changes";
   static final List<OptionSpec> SPECS = List.of(
       spec("optionsFile", Kind.TEXT, UserFile.NONE,
           "an OPTIONS file as RocksDB writes it, or a database for its newest, in place of the named options; "
@@ -30,6 +32,8 @@ record RocksdbOverrides(
       spec("columnFamily", Kind.TEXT, "default", "the column family of optionsFile whose options are used"),
       spec("extra", Kind.TEXT, UserFile.NONE,
           "RocksDB's own options, applied last, such as 'write_buffer_size=64M;max_subcompactions=2'"),
+      spec(CHANGES, Kind.TEXT, UserFile.NONE,
+          "like extra and after it, but may also change the compaction style or add blob files; --what-if sets it"),
       spec("fileIsBaseline", Kind.BOOLEAN, "false",
           "the design that optionsFile describes, after extra, becomes the baseline of the experiment"),
       spec("library", Kind.TEXT, UserFile.NONE, "a rocksdbjni jar to run in place of the bundled one"),
@@ -38,14 +42,17 @@ record RocksdbOverrides(
       spec("directReads", Kind.BOOLEAN, "false", "use_direct_reads; storage=direct-reads turns it on"));
 
   static RocksdbOverrides of(EngineOptions options) {
-    String extra = options.text("extra");
     atLeast("blobCacheBytes", options.longOf("blobCacheBytes"), 0);
     return new RocksdbOverrides(new UserFile("library", options.text("library")),
         new UserFile("optionsFile", options.text("optionsFile")).orNewestIn("OPTIONS-"), options.text("columnFamily"),
-        OptionString.parse(extra.equals(UserFile.NONE) ? "" : extra, "extra").stream()
-            .flatMap(entry -> OptionString.undotted(entry).stream()).toList(),
-        options.booleanOf("fileIsBaseline"),
+        entries(options, "extra"), entries(options, CHANGES), options.booleanOf("fileIsBaseline"),
         options.booleanOf("indexesInCache"), options.longOf("blobCacheBytes"), options.booleanOf("directReads"));
+  }
+
+  private static List<OptionEntry> entries(EngineOptions options, String name) {
+    String text = options.text(name);
+    return OptionString.parse(text.equals(UserFile.NONE) ? "" : text, name).stream()
+        .flatMap(entry -> OptionString.undotted(entry).stream()).toList();
   }
 
   /// What can be checked without loading RocksDB.
@@ -67,7 +74,7 @@ record RocksdbOverrides(
   }
 
   boolean needsText() {
-    return optionsFile.isSet() || !extra.isEmpty() || indexesInCache || blobCacheBytes > 0;
+    return optionsFile.isSet() || !extra.isEmpty() || !changes.isEmpty() || indexesInCache || blobCacheBytes > 0;
   }
 
   OptionsFile file() {
