@@ -13,6 +13,7 @@ import org.rumbench.report.draw.Page;
 import org.rumbench.report.draw.Table;
 import org.rumbench.result.Cell;
 import org.rumbench.result.StoredRun;
+import org.rumbench.result.VariantCells;
 
 /// The options of external engines that differ from those engines' own defaults, from the cells' stored settings.
 final class DepartureSection {
@@ -24,7 +25,7 @@ final class DepartureSection {
   /// Empty when no cell has stored any.
   static String html(StoredRun run) throws IOException {
     Map<String, Map<String, Map<Option, String>>> byDesignAndPoint = new TreeMap<>();
-    for (Cell cell : run.record().cells()) {
+    for (Cell cell : VariantCells.defaults(run.record()).cells()) {
       Map<Option, String> departures = parse(run.settings(cell));
       if (!departures.isEmpty()) {
         byDesignAndPoint.computeIfAbsent(cell.design(), _ -> new TreeMap<>()).put(View.name(cell.sweep()), departures);

@@ -19,10 +19,11 @@ import org.rumbench.result.Phase;
 import org.rumbench.result.RunRecord;
 import org.rumbench.result.RunStore;
 import org.rumbench.result.TimelineRow;
+import org.rumbench.result.VariantCells;
 
 /// What the sections of a page share: the run, its summaries and the colours of its designs.
 ///
-/// @param run the record
+/// @param run the record, without variants
 /// @param timeline rows of all cells
 /// @param histograms histograms by file name
 /// @param summaries one per design and sweep point
@@ -39,7 +40,8 @@ record View(
   }
 
   /// The same; charts over time link to `timelineFile` for their data.
-  static View of(RunRecord run, List<TimelineRow> timeline, Map<String, Histogram> histograms, String timelineFile) {
+  static View of(RunRecord whole, List<TimelineRow> timeline, Map<String, Histogram> histograms, String timelineFile) {
+    RunRecord run = VariantCells.defaults(whole);
     List<CellSummary> summaries = CellSummary.of(run);
     return new View(run, timeline, histograms, summaries, new Figures(summaries.size() > MANY, timelineFile));
   }

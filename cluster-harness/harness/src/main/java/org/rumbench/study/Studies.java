@@ -28,6 +28,7 @@ import org.rumbench.result.Relation;
 import org.rumbench.result.RunRecord;
 import org.rumbench.result.StoredRun;
 import org.rumbench.result.StudyResult;
+import org.rumbench.result.VariantCells;
 import org.rumbench.result.Violation;
 
 /// Finds the installed studies and applies them to run records.
@@ -124,8 +125,9 @@ public final class Studies {
     return violations;
   }
 
-  /// A view for each study that has metrics in the run, installed or not; leading ones first.
-  public static List<StudyView> views(StoredRun run) {
+  /// A view for each study that has metrics in the run, installed or not; leading ones first. Studies see no variants.
+  public static List<StudyView> views(StoredRun whole) {
+    StoredRun run = VariantCells.defaults(whole);
     List<Study> installed = all();
     List<CellSummary> all = CellSummary.of(run.record());
     Set<String> names = new TreeSet<>();

@@ -23,6 +23,7 @@ import org.rumbench.result.Goal;
 import org.rumbench.result.MarkKind;
 import org.rumbench.result.Phase;
 import org.rumbench.result.RunRecord;
+import org.rumbench.result.VariantCells;
 
 /// What became of one goal for one design at one point: the figure of each, their ratio, and whether it lies within the
 /// bounds.
@@ -70,7 +71,9 @@ public record GoalRow(
         .filter(goal -> goal.expectation() == null).flatMap(goal -> of(run, goal).stream()).toList();
   }
 
-  static List<GoalRow> of(RunRecord run, Goal goal) {
+  /// A goal is judged on the defaults, never on their variants.
+  static List<GoalRow> of(RunRecord whole, Goal goal) {
+    RunRecord run = VariantCells.defaults(whole);
     SortedMap<String, String> against = Objects.requireNonNullElse(run.experiment().against(), new TreeMap<>());
     return asked(run, goal, against).stream().flatMap(design -> points(run, goal, design).stream()
         .map(point -> pairedRow(run, goal, design, point, reference(goal, design, against))

@@ -19,6 +19,7 @@ import org.rumbench.result.Direction;
 import org.rumbench.result.Goal;
 import org.rumbench.result.Layer;
 import org.rumbench.result.RunRecord;
+import org.rumbench.result.VariantCells;
 
 /// The answer to an experiment's question: a few sentences, a table, and what its chart shows. It follows the
 /// experiment's `answer`, else its checks, else its leading study, else its shape.
@@ -53,7 +54,8 @@ public record RunAnswer(
   }
 
   /// The answer of a run with these views of its studies.
-  public static RunAnswer of(RunRecord run, List<StudyView> studies) {
+  public static RunAnswer of(RunRecord whole, List<StudyView> studies) {
+    RunRecord run = VariantCells.defaults(whole);
     RunAnswer answer = chosen(run, studies);
     List<GoalRow> goals = GoalRow.of(run);
     String details = answer.details + (goals.isEmpty() ? "" : " " + GoalRow.tally(goals));

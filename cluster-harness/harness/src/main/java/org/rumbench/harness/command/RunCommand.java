@@ -7,6 +7,7 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import org.rumbench.harness.UserException;
 import org.rumbench.harness.plan.DataSize;
+import org.rumbench.harness.plan.Variants;
 import org.rumbench.harness.run.ExperimentRun;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -40,6 +41,11 @@ final class RunCommand extends MeasuringCommand {
   @Option(names = "--data", paramLabel = "SIZE", description = "Live keys and values per node, such as 2GB.")
   private @Nullable String data;
 
+  @Option(names = "--what-if",
+      description = "Also measure the variants of each design, and say which dominate its default or reverse a "
+          + "ranking. Narrow it with --set engines=NAMES or --set points=NAMES.")
+  private boolean measuresVariants;
+
   @Option(names = "--require-goals",
       description = "Exit with code 1 unless every goal and check of the experiment is met, without a warning.")
   private boolean requiresGoals;
@@ -50,7 +56,8 @@ final class RunCommand extends MeasuringCommand {
         + (valueBytes == null ? "" : " --value-bytes " + valueBytes)
         + (reads == null ? "" : " --reads " + typed(reads))
         + (compression == null ? "" : " --compression " + compression)
-        + (data == null ? "" : " --data " + typed(data));
+        + (data == null ? "" : " --data " + typed(data))
+        + (measuresVariants ? " --what-if" : "");
   }
 
   @Override
@@ -67,6 +74,9 @@ final class RunCommand extends MeasuringCommand {
     }
     if (data != null) {
       settings.put(DataSize.BYTES.name(), data);
+    }
+    if (measuresVariants) {
+      settings.put(Variants.SETTING.name(), "true");
     }
     return settings;
   }

@@ -65,7 +65,7 @@ public final class EqualTerms {
   }
 
   /// Equal for `1m` and `1024k`, and for `2` and `2.0`.
-  private static Object valueOf(EngineOptions options, String name) {
+  static Object valueOf(EngineOptions options, String name) {
     String text = options.text(name);
     try {
       return text.contains(".") ? Double.parseDouble(text) : (double) options.longOf(name);

@@ -58,6 +58,12 @@ public record ExperimentPlan(
         .toList();
   }
 
+  /// The plan without the cells of variants.
+  public ExperimentPlan defaults() {
+    return new ExperimentPlan(
+        experiment, base, designs, phases, cells.stream().filter(cell -> !cell.isVariant()).toList(), notices);
+  }
+
   /// The workload that a configuration describes. A workload file is not read again.
   public static WorkloadSpec workload(Configuration configuration) {
     return WorkloadSettings.workload(configuration);

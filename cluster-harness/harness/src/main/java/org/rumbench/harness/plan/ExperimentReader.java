@@ -29,7 +29,7 @@ final class ExperimentReader {
   private static final List<String> FIELDS = List.of("name", "question", "description", "group", "listed", "next",
       "designs", "optional",
       "settings", "phases", "sweep", "points", "aliases", "repeats", "against", "goals", "figures", "answer",
-      "labels", "timings", "faults", "membership");
+      "labels", "timings", "faults", "membership", "variants");
   private static final List<String> PHASE_FIELDS =
       List.of("name", "arrival", "seconds", "inFlight", "rate", "rateShare", "commonShare", "mix", "overwrites");
   private static final List<String> POINT_FIELDS = List.of("designs", "phases", "settings", "maxRepeats");
@@ -61,6 +61,7 @@ final class ExperimentReader {
       }
     }
     checkLabels(root);
+    var _ = variants(root);
     List<Assignment> assignments = new ArrayList<>();
     List<PhasePlan> phases = phases(root.get("phases"), assignments);
     assignments.addAll(settings(root.get("settings"), Layer.SETTINGS));
@@ -206,6 +207,19 @@ final class ExperimentReader {
           settings(point.get("settings"), Layer.POINT), Integer.parseInt(maxRepeats)));
     });
     return points;
+  }
+
+  /// The settings of the file's variants, by label.
+  static Map<String, List<Assignment>> variants(YamlValue root) {
+    Map<String, List<Assignment>> variants = new LinkedHashMap<>();
+    root.get("variants").map().forEach((label, variant) -> {
+      List<Assignment> settings = settings(variant, Layer.POINT);
+      if (settings.isEmpty()) {
+        throw variant.error("a variant needs settings, such as {engine.leveled.blockBytes: 16k}");
+      }
+      variants.put(label, settings);
+    });
+    return variants;
   }
 
   private static List<String> subset(YamlValue node, String noun, List<String> known) {

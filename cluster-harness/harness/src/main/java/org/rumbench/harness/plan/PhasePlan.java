@@ -84,8 +84,13 @@ public record PhasePlan(
 
   /// Whether a configuration has it run at a rate that another design's closed phase gives.
   public boolean isAtRateOfReference(Configuration configuration) {
+    return takesShare(configuration) && configuration.text(name + ".rateOf").equals(REFERENCE);
+  }
+
+  /// Whether a configuration has it run at a share of a closed loop's throughput, the cell's own or a baseline's.
+  public boolean takesShare(Configuration configuration) {
     return !isClosed(configuration) && !isRecorded(configuration) && configuration.doubleOf(name + ".rate") == 0
-        && !CommonRate.applies(configuration, this) && configuration.text(name + ".rateOf").equals(REFERENCE);
+        && !CommonRate.applies(configuration, this);
   }
 
   /// The offered rate that `rateShare` gives for a closed loop's throughput.

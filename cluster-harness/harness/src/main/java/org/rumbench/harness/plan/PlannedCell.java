@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import org.rumbench.result.Cell;
+import org.rumbench.result.VariantCells;
 
 /// One design at one sweep point, one repeat: runs in a JVM of its own.
 ///
@@ -24,6 +25,21 @@ public record PlannedCell(
   /// Its id in the record.
   public String id() {
     return Cell.idOf(design, sweep, repeat);
+  }
+
+  /// Whether it is a variant of `--what-if`.
+  public boolean isVariant() {
+    return VariantCells.isVariant(sweep);
+  }
+
+  /// Its sweep point; for a variant, that of its default.
+  public SortedMap<String, String> point() {
+    return VariantCells.defaultPoint(sweep);
+  }
+
+  /// Whether it is a variant with an offered rate that is known only when its default has run.
+  public boolean takesRateOfDefault() {
+    return isVariant() && phases.stream().anyMatch(phase -> phase.takesShare(configuration));
   }
 
   /// It with other values for some keys.

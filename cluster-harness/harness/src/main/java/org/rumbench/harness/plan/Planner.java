@@ -30,7 +30,7 @@ import org.rumbench.workload.system.WorkloadFiles;
 final class Planner {
   private static final int MAX_CELLS = 10_000;
   private static final int LARGE_SWEEP_POINTS = 100;
-  private static final String SEED = "workload.seed";
+  private static final String SEED = Variants.SEED;
 
   private final ExperimentFile experiment;
   private final List<EngineFactory> factories;
@@ -93,14 +93,16 @@ final class Planner {
         .with(absentDesigns.isEmpty() ? Map.of() : Map.of(CheckRow.ABSENT_DESIGNS, String.join(",", absentDesigns)));
     List<String> designs = designs(base);
     int repeats = base.intOf("run.repeats");
-    checkCellCount(designs, repeats);
+    checkCellCount(designs, repeats, 0);
     List<ExperimentPoint> chosen = chosenPoints(base);
     List<PlannedPoint> swept = experiment.points().isEmpty()
         ? sweptPoints(Map.of(), designs, experiment.phases(), List.of())
         : List.of();
     Comparisons.check(experiment, designs, swept);
     List<PlannedPoint> points = chosen.isEmpty() ? swept : namedPoints(chosen, designs);
-    List<String> notices = Stream.of(
+    Variants variants = Variants.plan(variantsOfFile(), base, points, factories(designs));
+    checkCellCount(designs, repeats, variants.recipes().size());
+    List<String> notices = Stream.of(variants.notices(),
         absentDesigns.stream().map(design -> design + " is skipped: its module or plugin is not installed").toList(),
         KeyEffects.check(experiment, settings, base, points), EqualTerms.notices(experiment, factories, points))
         .flatMap(List::stream).toList();
@@ -109,15 +111,27 @@ final class Planner {
     for (int repeat = 1; repeat <= repeats; repeat++) {
       for (int index = 0; index < points.size(); index++) {
         if (!base.text(Settings.POINTS).isBlank() || repeat <= maxRepeats(points.get(index))) {
-          cells.addAll(cells(points.get(index), repeat, index + repeat - 1));
+          for (PlannedCell cell : cells(points.get(index), repeat, index + repeat - 1)) {
+            cells.add(cell);
+            for (PlannedPoint variant : variants.of(cell)) {
+              cells.addAll(cells(variant, repeat, 0));
+            }
+          }
         }
       }
     }
     cells.forEach(cell -> NodeHosts.check(cell.design(), cell.configuration(), typedLaunch));
     boolean hasSteps = experiment.sweep().containsKey(SpaceLadders.KEY) || base.longOf(SpaceLadders.KEY) != 0;
     Configuration recorded = base.with(hasSteps ? SpaceLadders.recorded(factories(designs)) : Map.of())
-        .with(isSet(JvmMemory.HEAP) || isSet(JvmMemory.DIRECT) ? Map.of() : JvmMemory.largest(points));
+        .with(isSet(JvmMemory.HEAP) || isSet(JvmMemory.DIRECT) ? Map.of() : JvmMemory.largest(points))
+        .with(variants.recipes());
     return new ExperimentPlan(experiment, recorded, designs, experiment.phases(), List.copyOf(cells), notices);
+  }
+
+  private Map<String, List<Assignment>> variantsOfFile() {
+    Map<String, List<Assignment>> variants = ExperimentReader.variants(experiment.document());
+    variants.replaceAll((_, assignments) -> validated(assignments));
+    return variants;
   }
 
   private int maxRepeats(PlannedPoint point) {
@@ -203,11 +217,12 @@ final class Planner {
     return commaSeparated.isBlank() ? List.of() : Arrays.stream(commaSeparated.split(",", -1)).map(String::strip).toList();
   }
 
-  private void checkCellCount(List<String> designs, int repeats) {
+  private void checkCellCount(List<String> designs, int repeats, int variantCount) {
     int unswept = experiment.points().isEmpty()
         ? designs.size()
         : experiment.points().stream().mapToInt(point -> designsOf(point, designs).size()).sum();
-    double perRepeat = experiment.sweep().values().stream().mapToDouble(List::size).reduce(unswept, (a, b) -> a * b);
+    double perRepeat = variantCount
+        + experiment.sweep().values().stream().mapToDouble(List::size).reduce(unswept, (a, b) -> a * b);
     if (perRepeat * repeats > MAX_CELLS) {
       throw new UserException(String.format(Locale.ROOT,
           "%s: %,.0f cells (designs × points × repeats), above the limit of %,d; shorten the sweep or split the file",

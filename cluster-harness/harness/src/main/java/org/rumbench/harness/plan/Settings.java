@@ -167,7 +167,7 @@ public final class Settings {
     Stream.of(FIXED, StoreKeys.ALL, TraceSettings.SETTINGS, MemoryBudget.SETTINGS, DeviceSettings.SETTINGS,
         TopologySettings.SETTINGS, NodeHosts.SETTINGS, DataSize.SETTINGS).forEach(keys -> keys.forEach(add));
     List.of(AutoMemory.SETTING, NodeDirectories.SETTING, SpaceLadders.SETTING, Turns.SETTING,
-        ClientThreadSettings.COUNT).forEach(add);
+        ClientThreadSettings.COUNT, Variants.SETTING).forEach(add);
     PlanExtension.ALL.forEach(extension -> extension.keys().forEach(add));
     phases.forEach(phase -> phase.keys().forEach(add));
     for (EngineFactory design : designs) {

@@ -35,17 +35,21 @@ public final class Turns {
 
   /// Cells of one repeat that run in turns, or else one after another.
   ///
-  /// @param obstacle why they do not take turns; empty if they do, or if nobody would expect it
+  /// @param obstacle why they take no turns, or none with the rest of their point; empty if nobody would expect it
   public record Group(List<PlannedCell> cells, boolean isInTurns, String obstacle) {}
 
   private Turns() {}
 
   /// The cells by point and repeat, in the plan's order. Points that differ only in engine options share their turns.
   public static List<Group> groups(List<PlannedCell> cells) {
-    List<List<PlannedCell>> points = List.copyOf(grouped(cells, cell -> List.of(cell.sweep(), cell.repeat())));
+    List<List<PlannedCell>> points = List.copyOf(grouped(cells, cell -> List.of(cell.point(), cell.repeat())));
     List<Group> groups = new ArrayList<>();
     for (List<List<PlannedCell>> alike : grouped(points, point -> withoutEngineOptions(point.getFirst()))) {
-      groups.addAll(togetherOrApart(alike));
+      if (alike.stream().flatMap(List::stream).anyMatch(PlannedCell::isVariant)) {
+        alike.forEach(point -> groups.addAll(withVariants(point)));
+      } else {
+        groups.addAll(togetherOrApart(alike));
+      }
     }
     Map<String, Integer> order = new HashMap<>();
     cells.forEach(cell -> order.put(cell.id(), order.size()));
@@ -60,6 +64,25 @@ public final class Turns {
     }
     String obstacle = all.isInTurns ? "the sweep has over " + MAX_CELLS_OF_SEVERAL_POINTS + " cells" : all.obstacle;
     return points.stream().map(point -> point.size() > 1 ? group(point) : new Group(point, false, obstacle)).toList();
+  }
+
+  /// All cells of a point if possible; else each default with its variants; else the defaults alone.
+  private static List<Group> withVariants(List<PlannedCell> point) {
+    Group all = group(point);
+    if (all.isInTurns) {
+      return List.of(all);
+    }
+    List<Group> byDesign = grouped(point, PlannedCell::design).stream().map(Turns::group).toList();
+    if (byDesign.stream().anyMatch(Group::isInTurns)) {
+      return byDesign.stream()
+          .map(each -> each.isInTurns ? new Group(each.cells, true, "between designs, " + all.obstacle) : each)
+          .toList();
+    }
+    Group defaults = group(point.stream().filter(cell -> !cell.isVariant()).toList());
+    List<PlannedCell> variants = point.stream().filter(PlannedCell::isVariant).toList();
+    return defaults.isInTurns
+        ? List.of(defaults, new Group(variants, false, "for variants, " + all.obstacle))
+        : List.of(all);
   }
 
   private static <T> Collection<List<T>> grouped(List<T> all, Function<T, Object> key) {
@@ -78,6 +101,8 @@ public final class Turns {
       return new Group(cells, false, "");
     }
     Optional<String> obstacle = impossibility(settings, cells.getFirst().phases())
+        .or(() -> Optional.of("a variant's rate depends on the finished cell of its default")
+            .filter(_ -> cells.stream().anyMatch(PlannedCell::takesRateOfDefault)))
         .or(() -> SETTING.in(settings).equals(ON) ? Optional.empty() : objection(cells))
         .or(() -> lackOfMemory(cells));
     return new Group(cells, obstacle.isEmpty(), obstacle.orElse(""));

@@ -35,7 +35,7 @@ final class ChosenRates {
 
   /// The cell with its recorded rates, and with the base rate of its point if that is chosen already.
   PlannedCell apply(PlannedCell cell) {
-    String base = baseByPoint.get(cell.sweep());
+    String base = baseByPoint.get(cell.point());
     return recorded.apply(base == null ? cell : cell.with(Map.of(CommonRate.BASE, base)));
   }
 
@@ -55,18 +55,18 @@ final class ChosenRates {
     Optional<Double> shared = cell.phase(common.getFirst().name()).map(Phase::turns).map(PhaseTurns::baseOperationsPerSecond);
     double base = isFirst ? shared.orElse(CommonRate.baseOf(throughput)) : configuration.doubleOf(CommonRate.BASE);
     String text = BigDecimal.valueOf(base).stripTrailingZeros().toPlainString();
-    baseByPoint.put(planned.sweep(), text);
+    baseByPoint.put(planned.point(), text);
     double rate = common.stream().mapToDouble(phase -> CommonRate.of(configuration, phase, base)).min().orElseThrow();
     // Each of several drivers chooses its own part of the rate, and none of them knows the total.
     if (share.isPart()) {
       return Optional.empty();
     }
-    if (planned.sweep().isEmpty() && base != planned.configuration().doubleOf(CommonRate.BASE)) {
+    if (planned.point().isEmpty() && base != planned.configuration().doubleOf(CommonRate.BASE)) {
       settings.put(CommonRate.BASE, text);
     }
     if (isFirst) {
       // With several points, --set would give them all this one's rate.
-      String hint = planned.sweep().isEmpty() ? "repeat it with --set" : "this point has";
+      String hint = planned.point().isEmpty() ? "repeat it with --set" : "this point has";
       return note(String.format(Locale.ROOT, "offered rate: %,.0f op/s%s for all designs, chosen from %s; %s %s=%s",
           rate, common.size() > 1 ? " and up" : "", shared.isPresent() ? "the slowest" : cell.id(), hint,
           CommonRate.BASE, text));

@@ -37,6 +37,7 @@ import org.rumbench.result.PendingRun;
 import org.rumbench.result.RunRecord;
 import org.rumbench.result.RunStore;
 import org.rumbench.result.StoredRun;
+import org.rumbench.result.VariantCells;
 import org.rumbench.study.Studies;
 
 /// One invocation of an experiment: from its file to a published run directory. One owner; [#interrupt] and
@@ -288,7 +289,7 @@ public final class ExperimentRun {
   }
 
   private static int statusOf(RunRecord record) {
-    return record.cells().stream().filter(cell -> cell.hasMark(MarkKind.OVERLOADED))
+    return VariantCells.defaults(record).cells().stream().filter(cell -> cell.hasMark(MarkKind.OVERLOADED))
         .allMatch(cell -> Studies.all().stream().anyMatch(study -> study.expectsOverload(cell))) ? FINE : OVERLOADED;
   }
 

@@ -8,6 +8,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.SequencedMap;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeSet;
@@ -45,6 +46,7 @@ import org.rumbench.harness.plan.TraceSettings;
 import org.rumbench.harness.plan.Turns;
 import org.rumbench.harness.plan.WarmUp;
 import org.rumbench.result.Steadiness;
+import org.rumbench.result.VariantCells;
 import org.rumbench.workload.OperationMix;
 import org.rumbench.workload.OperationType;
 import org.rumbench.workload.RecordShape;
@@ -64,7 +66,8 @@ public final class PlanText {
   }
 
   /// The lines, each a name, a colon and a text.
-  public static List<String> lines(ExperimentPlan plan) {
+  public static List<String> lines(ExperimentPlan whole) {
+    ExperimentPlan plan = whole.defaults();
     List<String> lines = new ArrayList<>();
     lines.add("experiment: " + plan.experiment().name()
         + (plan.experiment().question().isEmpty() ? "" : ". " + plan.experiment().question()));
@@ -99,16 +102,20 @@ public final class PlanText {
         .forEach(name -> add(lines, plan, name, cell -> StudyPlan.all(cell.configuration())
             .map(study -> study.lines().getOrDefault(name, "")).collect(Collectors.joining())));
     long points = plan.cells().stream().map(PlannedCell::sweep).distinct().count();
-    List<Turns.Group> groups = Turns.groups(plan.cells());
-    lines.add(String.format(Locale.ROOT, "cells: %d, %s: %s, %s, %s", plan.cells().size(), order(plan, groups),
-        counted(plan.designs().size(), "design"), counted(points, "point"),
+    SequencedMap<String, Set<String>> variants = variants(whole);
+    variants.forEach((design, labels) -> lines.add("variants of " + design + ": " + String.join("; ", labels)));
+    List<Turns.Group> groups = Turns.groups(whole.cells());
+    lines.add(String.format(Locale.ROOT, "cells: %d, %s: %s%s, %s, %s", whole.cells().size(), order(whole, groups),
+        counted(plan.designs().size(), "design"),
+        variants.isEmpty() ? "" : " and " + counted(variants.values().stream().mapToInt(Set::size).sum(), "variant"),
+        counted(points, "point"),
         (isEven(plan, points) ? "" : "up to ") + counted(plan.base().longOf("run.repeats"), "repeat")));
     if (groups.stream().anyMatch(Turns.Group::isInTurns)) {
       lines.add("turns: disturbed rounds are replaced, which may make a phase up to 1.5 times as long");
     }
     groups.stream().map(Turns.Group::obstacle).filter(obstacle -> !obstacle.isEmpty()).distinct()
         .forEach(obstacle -> lines.add("no turns: " + obstacle));
-    lines.add("time: about " + TimeForecast.of(plan));
+    lines.add("time: about " + TimeForecast.of(whole));
     if (!plan.experiment().next().isEmpty()) {
       lines.add("notice: " + plan.experiment().next().replace('\n', ' '));
     }
@@ -116,6 +123,16 @@ public final class PlanText {
     add(lines, plan, "notice: not applicable", cell -> obstacles.of(cell).orElse(""));
     notices(plan).forEach(notice -> lines.add("notice: " + notice));
     return lines;
+  }
+
+  /// The labels of the variants, by design.
+  private static SequencedMap<String, Set<String>> variants(ExperimentPlan plan) {
+    SequencedMap<String, Set<String>> labels = new LinkedHashMap<>();
+    plan.cells().stream().filter(PlannedCell::isVariant)
+        .sorted(Comparator.comparingInt(cell -> plan.designs().indexOf(cell.design())))
+        .forEach(cell -> labels.computeIfAbsent(cell.design(), _ -> new LinkedHashSet<>())
+            .add(cell.sweep().get(VariantCells.KEY)));
+    return labels;
   }
 
   private static String order(ExperimentPlan plan, List<Turns.Group> groups) {

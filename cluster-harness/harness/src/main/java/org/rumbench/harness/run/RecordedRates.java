@@ -37,26 +37,30 @@ record RecordedRates(Map<String, String> texts) {
       if (settings.doubleOf(CommonRate.BASE) != cell.configuration().doubleOf(CommonRate.BASE)) {
         all.put(baseKey(cell), settings.text(CommonRate.BASE));
       }
-      Optional<Cell> baseline = Optional.ofNullable(plan.experiment().against().get(cell.design()))
-          .map(design -> complete.get(Cell.idOf(design, cell.sweep(), cell.repeat())));
-      Optional<Phase> closed = Optional.empty();
-      for (PhasePlan phase : cell.phases()) {
-        if (phase.isClosed(settings)) {
-          closed = Optional.ofNullable(complete.get(cell.id())).flatMap(own -> own.phase(phase.name()));
-        } else if (takesShare(settings, phase)) {
-          Optional<Phase> basis =
-              phase.isAtRateOfReference(settings) && baseline.isPresent() ? baseline.get().closedLoop() : closed;
-          basis.ifPresent(each -> all.put(rateKey(cell, phase),
-              Double.toString(phase.rateAtShareOf(settings, each.sustainedOperationsPerSecond()))));
-        }
-      }
+      ofShares(plan, cell, complete).forEach((phase, rate) -> all.put(rateKey(cell, phase), rate));
     }
     return new RecordedRates(all);
   }
 
-  private static boolean takesShare(Configuration settings, PhasePlan phase) {
-    return !CommonRate.applies(settings, phase) && settings.doubleOf(phase.name() + ".rate") == 0
-        && !settings.text(phase.name() + ".arrival").equals("recorded");
+  /// The rates of a cell's phases that are shares of a throughput in `complete`, by id. A variant has its default's.
+  static Map<PhasePlan, String> ofShares(ExperimentPlan plan, PlannedCell cell, Map<String, Cell> complete) {
+    Configuration settings = cell.configuration();
+    Optional<Cell> own = Optional.ofNullable(complete.get(Cell.idOf(cell.design(), cell.point(), cell.repeat())));
+    Optional<Cell> baseline = Optional.ofNullable(plan.experiment().against().get(cell.design()))
+        .map(design -> complete.get(Cell.idOf(design, cell.point(), cell.repeat())));
+    Map<PhasePlan, String> rates = new HashMap<>();
+    Optional<Phase> closed = Optional.empty();
+    for (PhasePlan phase : cell.phases()) {
+      if (phase.isClosed(settings)) {
+        closed = own.flatMap(each -> each.phase(phase.name()));
+      } else if (phase.takesShare(settings)) {
+        Optional<Phase> basis =
+            phase.isAtRateOfReference(settings) && baseline.isPresent() ? baseline.get().closedLoop() : closed;
+        basis.ifPresent(each ->
+            rates.put(phase, Double.toString(phase.rateAtShareOf(settings, each.sustainedOperationsPerSecond()))));
+      }
+    }
+    return rates;
   }
 
   /// The cell with the rates that are recorded for it.
@@ -70,7 +74,7 @@ record RecordedRates(Map<String, String> texts) {
   }
 
   private static String baseKey(PlannedCell cell) {
-    return Cell.idOf(CommonRate.BASE, cell.sweep(), 1).replaceFirst("_r1$", "");
+    return Cell.idOf(CommonRate.BASE, cell.point(), 1).replaceFirst("_r1$", "");
   }
 
   private static String rateKey(PlannedCell cell, PhasePlan phase) {

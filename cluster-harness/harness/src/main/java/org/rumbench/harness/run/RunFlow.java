@@ -168,8 +168,8 @@ final class RunFlow {
         continue;
       }
       PlannedCell cell = chosenRates.apply(next);
-      boolean isFirstOfPoint = earlierPoints.add(cell.sweep());
-      if (cell.phases().stream().noneMatch(phase -> phase.isAtRateOfReference(cell.configuration())
+      boolean isFirstOfPoint = earlierPoints.add(cell.point());
+      if (!cell.takesRateOfDefault() && cell.phases().stream().noneMatch(phase -> phase.isAtRateOfReference(cell.configuration())
           || (!isFirstOfPoint && CommonRate.isPending(cell.configuration(), phase)))) {
         runner.runAhead(cell);
       }
@@ -215,6 +215,9 @@ final class RunFlow {
 
   /// Runs a cell, with the rates that come from the design it is held against.
   private CellResult runAtRate(PlannedCell cell) throws IOException, InterruptedException {
+    if (cell.takesRateOfDefault()) {
+      return runAtRateOfDefault(cell);
+    }
     String reference = plan.experiment().against().get(cell.design());
     Map<String, String> rates = new TreeMap<>();
     for (PhasePlan phase : cell.phases()) {
@@ -231,6 +234,17 @@ final class RunFlow {
           Double.toString(phase.rateAtShareOf(cell.configuration(), closed.get().sustainedOperationsPerSecond())));
     }
     return runner.run(cell.with(rates));
+  }
+
+  private CellResult runAtRateOfDefault(PlannedCell variant) throws IOException, InterruptedException {
+    Map<String, Cell> complete = new HashMap<>(cells);
+    complete.values().removeIf(cell -> !cell.isComplete());
+    Map<String, String> rates = new TreeMap<>();
+    RecordedRates.ofShares(plan, variant, complete).forEach((phase, rate) -> rates.put(phase.name() + ".rate", rate));
+    PlannedCell atRate = variant.with(rates);
+    return atRate.takesRateOfDefault()
+        ? runner.refuse(variant, "no offered rate: the default of " + variant.design() + " was not measured")
+        : runner.run(atRate);
   }
 
   /// Measures the harness's own overhead: the closed loop, and those open loops that a design has completed.

@@ -19,6 +19,7 @@ import org.rumbench.analysis.Units;
 import org.rumbench.analysis.Warnings;
 import org.rumbench.result.RunRecord;
 import org.rumbench.result.StoredRun;
+import org.rumbench.result.VariantCells;
 import org.rumbench.study.Studies;
 
 /// The results of a run for the terminal: what `run` prints at its end, and `results show` prints again.
@@ -31,10 +32,11 @@ public final class RunText {
   /// The first screen, then the goals, the conditions and all tables. Checks come last, where they stay on the screen.
   public static String render(StoredRun stored) {
     StoredRun run = Studies.complete(stored);
-    RunRecord record = run.record();
+    RunRecord record = VariantCells.defaults(run.record());
     List<StudyView> studies = Studies.views(run);
     RunAnswer answer = RunAnswer.of(record, studies);
     List<String> parts = new ArrayList<>(answer(answer));
+    parts.add(WhatIfText.render(run.record()));
     parts.add(GoalTable.render(record));
     studies.stream().filter(StudyView::isLead).forEach(study -> parts.add(study(study, answer)));
     parts.add(wrap(String.join(" ", new RunFinding(record).conditions())));
@@ -58,6 +60,7 @@ public final class RunText {
     }
     studies.stream().filter(study -> study.isLead() && !study.equals(answering))
         .forEach(study -> parts.add(wrap(study.finding())));
+    parts.add(WhatIfText.firstScreen(run.record()));
     parts.add(GoalTable.render(run.record()));
     parts.add(CheckTable.render(run.record()));
     return paragraphs(parts);
@@ -187,7 +190,7 @@ public final class RunText {
     return wrap(paragraph, COLUMNS);
   }
 
-  private static String wrap(String paragraph, int width) {
+  static String wrap(String paragraph, int width) {
     return paragraph.replaceAll("(.{1," + width + "}|\\S+)(?:\\s+|$)", "$1\n");
   }
 }

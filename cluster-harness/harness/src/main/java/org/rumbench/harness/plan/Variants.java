@@ -1,0 +1,185 @@
+package org.rumbench.harness.plan;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import org.rumbench.engine.DesignVariant;
+import org.rumbench.engine.EngineFactory;
+import org.rumbench.engine.EngineOptions;
+import org.rumbench.harness.UserException;
+import org.rumbench.result.VariantCells;
+
+/// Plans the variants of `run --what-if`: those of the experiment file for a design, or else [EngineFactory#variants].
+///
+/// A variant is applied to the effective settings of its point, so nothing that was derived from them changes: not the
+/// number of records, nor the memory budget.
+public final class Variants {
+  /// The setting behind `--what-if`.
+  public static final Key<Boolean> SETTING = Key.bool("whatIf", false,
+      "also measure the variants of each design, and say which dominate its default or reverse a ranking")
+      .perRun("move it to settings").with(Key.Trait.SWITCH);
+
+  static final String SEED = "workload.seed";
+
+  /// A label is part of file names.
+  private static final int MAX_LABEL_LENGTH = 60;
+  /// The option of an external engine that holds lines of its own options file, separated by `;`.
+  private static final String OWN_LINES = "changes";
+
+  private final Map<String, List<Assignment>> ofFile;
+  /// By the design and the sweep point of their default.
+  private final Map<List<Object>, List<PlannedPoint>> byDefault = new HashMap<>();
+  private final Set<String> notices = new LinkedHashSet<>();
+  private final Map<String, String> recipes = new TreeMap<>();
+
+  private Variants(Map<String, List<Assignment>> ofFile) {
+    this.ofFile = ofFile;
+  }
+
+  /// The variants of all points; none unless [#SETTING] is on. `ofFile` has the file's, checked and by label.
+  static Variants plan(
+      Map<String, List<Assignment>> ofFile, Configuration base, List<PlannedPoint> points,
+      List<EngineFactory> designs) {
+    ofFile.values().stream().flatMap(List::stream).forEach(each -> UserException.require(
+        each.key().startsWith(Settings.ENGINE_PREFIX) || each.key().equals(SEED),
+        each.origin() + ": a variant sets engine options or " + SEED + "; vary " + each.key() + " in points"));
+    Variants variants = new Variants(ofFile);
+    if (!SETTING.in(base)) {
+      if (!ofFile.isEmpty()) {
+        variants.notices.add("the variants run only with --what-if");
+      }
+      return variants;
+    }
+    for (PlannedPoint point : points) {
+      designs.stream()
+          .filter(design -> point.designs().contains(design.name()) && !point.configuration().target().isExternal())
+          .forEach(design -> variants.byDefault.put(List.of(design.name(), point.label()), variants.at(point, design)));
+    }
+    UserException.require(!variants.recipes.isEmpty(), "--what-if: " + variants.notices.stream().findFirst()
+        .orElse("no design of this run has a variant; list some under variants in the experiment file"));
+    return variants;
+  }
+
+  /// A point for each variant of a cell, with its design alone.
+  List<PlannedPoint> of(PlannedCell cell) {
+    return byDefault.getOrDefault(List.of(cell.design(), cell.sweep()), List.of());
+  }
+
+  private List<PlannedPoint> at(PlannedPoint point, EngineFactory design) {
+    List<Variant> candidates = fromFile(design);
+    boolean isDeclared = candidates.isEmpty();
+    candidates = isDeclared ? declared(design, point.configuration()) : candidates;
+    checkLabels(design, candidates);
+    List<PlannedPoint> points = new ArrayList<>();
+    for (Variant variant : candidates) {
+      try {
+        SortedMap<String, String> changes = changes(design, point.configuration(), variant.settings);
+        if (!changes.isEmpty()) {
+          points.add(planned(point, design, variant.label, changes));
+        }
+      } catch (UserException e) {
+        String problem = "the variant '" + variant.label + "' of " + design.name();
+        UserException.require(isDeclared, variant.origin + ": " + problem + " cannot run: " + e.getMessage());
+        notices.add(problem + " is skipped: " + e.getMessage());
+      }
+    }
+    return points;
+  }
+
+  /// Why variants do not run.
+  List<String> notices() {
+    return List.copyOf(notices);
+  }
+
+  /// What applies each planned variant, for the configuration of the run.
+  Map<String, String> recipes() {
+    return recipes;
+  }
+
+  private record Variant(String label, Map<String, String> settings, String origin) {}
+
+  private List<Variant> fromFile(EngineFactory design) {
+    Set<String> keys = design.options().stream().map(option -> prefix(design) + option.name())
+        .collect(Collectors.toSet());
+    List<Variant> variants = new ArrayList<>();
+    ofFile.forEach((label, assignments) -> {
+      // Sorted by key, so that a design's own option follows the shared one and replaces it.
+      Map<String, String> settings = new TreeMap<>();
+      Assignment.texts(assignments).forEach((key, text) -> settings.put(key.replace("*", design.name()), text));
+      settings.keySet().removeIf(key -> !keys.contains(key) && !key.equals(SEED));
+      if (!settings.isEmpty()) {
+        variants.add(new Variant(label, settings, assignments.getFirst().origin()));
+      }
+    });
+    return variants;
+  }
+
+  private static List<Variant> declared(EngineFactory design, Configuration settings) {
+    EngineFactory factory = settings.target().isBare() ? design : design.forReplica();
+    return factory.variants(StoreSettings.options(design, settings), MemoryBudget.bytes(settings)).stream()
+        .map(variant -> new Variant(variant.label(), variant.options().entrySet().stream()
+            .collect(Collectors.toMap(each -> prefix(design) + each.getKey(), Map.Entry::getValue)), design.name()))
+        .toList();
+  }
+
+  private static void checkLabels(EngineFactory design, List<Variant> variants) {
+    Set<String> keys = new HashSet<>();
+    for (Variant variant : variants) {
+      UserException.require(keys.size() < DesignVariant.MAX_PER_DESIGN, variant.origin + ": " + design.name() + " has "
+          + variants.size() + " variants; keep at most " + DesignVariant.MAX_PER_DESIGN);
+      UserException.require(variant.label.matches("\\S\\P{Cc}{0," + (MAX_LABEL_LENGTH - 1) + "}"),
+          variant.origin + ": the label of a variant is one line of 1 to " + MAX_LABEL_LENGTH + " characters");
+      String key = VariantCells.recipeKey(design.name(), new TreeMap<>(Map.of(VariantCells.KEY, variant.label)));
+      UserException.require(keys.add(key), variant.origin + ": another variant has the same letters and digits as '"
+          + variant.label + "'; rename one");
+    }
+  }
+
+  /// Those of a variant's settings that take effect.
+  private static SortedMap<String, String> changes(
+      EngineFactory design, Configuration settings, Map<String, String> wanted) {
+    EngineOptions before = StoreSettings.options(design, settings);
+    EngineOptions after = StoreSettings.options(design, settings.with(wanted));
+    Set<String> unused = design.unusedOptions(after);
+    SortedMap<String, String> changes = new TreeMap<>(wanted);
+    changes.remove(SEED, settings.text(SEED));
+    after.texts().keySet().stream()
+        .filter(name -> unused.contains(name) || EqualTerms.valueOf(before, name).equals(EqualTerms.valueOf(after, name)))
+        .forEach(name -> changes.remove(prefix(design) + name));
+    return changes;
+  }
+
+  private PlannedPoint planned(PlannedPoint point, EngineFactory design, String label, Map<String, String> changes) {
+    Configuration settings = JvmMemory.effective(
+        point.configuration().with(changes), Assignment.texts(point.assignments()).keySet(), List.of(design));
+    var _ = StoreSettings.effectiveOptions(design, settings);
+    SortedMap<String, String> sweep = new TreeMap<>(point.label());
+    sweep.put(VariantCells.KEY, label);
+    recipes.put(VariantCells.recipeKey(design.name(), sweep), recipe(design, changes));
+    return new PlannedPoint(sweep, List.of(design.name()), point.phases(), point.assignments(), settings,
+        WorkloadSettings.workload(settings));
+  }
+
+  private static String recipe(EngineFactory design, Map<String, String> changes) {
+    String lines = changes.get(prefix(design) + OWN_LINES);
+    if (design.isOutside() && lines != null && changes.size() == 1) {
+      return lines.replaceAll(";\\s*", "; ");
+    }
+    return changes.entrySet().stream().map(each -> "--set " + quoted(each.toString())).collect(Collectors.joining(" "));
+  }
+
+  private static String quoted(String word) {
+    return word.matches("[\\w.=,:/+-]+") ? word : "'" + word.replace("'", "'\\''") + "'";
+  }
+
+  private static String prefix(EngineFactory design) {
+    return Settings.ENGINE_PREFIX + design.name() + ".";
+  }
+}

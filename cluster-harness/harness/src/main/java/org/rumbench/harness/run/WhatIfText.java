@@ -1,0 +1,79 @@
+package org.rumbench.harness.run;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.rumbench.analysis.Headlines;
+import org.rumbench.analysis.Metric;
+import org.rumbench.analysis.whatif.Ranking;
+import org.rumbench.analysis.whatif.VariantRow;
+import org.rumbench.analysis.whatif.VariantTable;
+import org.rumbench.analysis.whatif.WhatIf;
+import org.rumbench.result.RunRecord;
+
+/// The answer of `--what-if` for the terminal.
+final class WhatIfText {
+  /// With more tables, the first screen has only their notable rows.
+  private static final int MAX_WHOLE_TABLES = 4;
+  private static final int HEADING_WIDTH = 10;
+
+  private WhatIfText() {}
+
+  /// Everything; empty for a run without variants.
+  static String render(RunRecord run) {
+    return WhatIf.of(run).map(answer -> render(answer, _ -> true, _ -> true, _ -> true, "")).orElse("");
+  }
+
+  /// Without the recipes of variants that gain nothing. Of many tables, only what dominates or is reversed.
+  static String firstScreen(RunRecord run) {
+    return WhatIf.of(run).map(answer -> answer.tables().size() <= MAX_WHOLE_TABLES
+        ? render(answer, _ -> true, _ -> true, row -> row.isCandidate() || answer.isNotable(row), "")
+        : render(answer, ranking -> ranking.outcome() == Ranking.Outcome.REVERSED, answer::isNotable, _ -> true,
+            " Only variants that dominate or reverse a ranking are shown; the details and the report have all."))
+        .orElse("");
+  }
+
+  private static String render(
+      WhatIf answer, Predicate<Ranking> showsRanking, Predicate<VariantRow> showsRow, Predicate<VariantRow> showsRecipe,
+      String omission) {
+    List<String> parts = new ArrayList<>();
+    parts.add("What if\n" + answer.finding().stream().map(RunText::wrap).collect(Collectors.joining()));
+    parts.add(answer.rankings().stream().filter(showsRanking).map(WhatIfText::ranking).collect(Collectors.joining()));
+    answer.tables().forEach(table -> parts.add(table(table, table.rows().stream().filter(showsRow).toList(), showsRecipe)));
+    parts.add(RunText.wrap(WhatIf.LEGEND + omission) + RunText.wrap(String.join(" ", answer.notes())));
+    return parts.stream().filter(part -> !part.isEmpty()).collect(Collectors.joining("\n"));
+  }
+
+  private static String ranking(Ranking ranking) {
+    return RunText.wrap(ranking.name() + ": " + ranking.order()) + ranking.sentences().stream()
+        .map(sentence -> RunText.wrap(sentence, RunText.COLUMNS - 2).indent(2)).collect(Collectors.joining());
+  }
+
+  private static String table(VariantTable table, List<VariantRow> rows, Predicate<VariantRow> showsRecipe) {
+    if (rows.isEmpty()) {
+      return "";
+    }
+    List<List<String>> headings = table.columns().stream().map(WhatIfText::heading).toList();
+    List<List<String>> lines = new ArrayList<>();
+    for (int left = headings.stream().mapToInt(List::size).max().orElse(0); left > 0; left--) {
+      int below = left;
+      lines.add(line("", "", headings.stream().map(each -> each.size() < below ? "" : each.get(each.size() - below))));
+    }
+    lines.add(line("default", table.baseWords(), table.columns().stream().map(table::baseValue)));
+    rows.forEach(row -> lines.add(line(row.label(), row.words(), table.columns().stream().map(row::entry))));
+    String recipes = rows.stream().filter(showsRecipe).map(row -> "  " + row.label() + ": " + row.howToApply() + "\n")
+        .collect(Collectors.joining());
+    return "Variants of " + table.base().name() + "\n" + TextTable.renderWithin(RunText.COLUMNS, lines, 2) + recipes;
+  }
+
+  private static List<String> heading(Metric metric) {
+    String title = Headlines.title(metric).replace("amplification", "amp.");
+    return RunText.wrap(title + (metric.unit().equals("×") ? "" : " " + metric.unit()), HEADING_WIDTH).lines().toList();
+  }
+
+  private static List<String> line(String label, String standing, Stream<String> values) {
+    return Stream.of(Stream.of(label, standing), values, Stream.of("")).flatMap(each -> each).toList();
+  }
+}

@@ -1,0 +1,201 @@
+package org.rumbench.analysis.whatif;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import org.rumbench.analysis.CellSummary;
+import org.rumbench.analysis.Estimate;
+import org.rumbench.analysis.Headlines;
+import org.rumbench.analysis.Metric;
+import org.rumbench.analysis.PairVerdict;
+import org.rumbench.analysis.Units;
+import org.rumbench.analysis.whatif.VariantRow.Standing;
+
+/// The order of the defaults in one metric at one point, and what the variants do to it. It consists of the pairs that
+/// the verdict decides. A variant of the worse design reverses a pair if it beats the default of the better one.
+///
+/// @param name      the metric, and the point if there is one
+/// @param order     the defaults with their values, the best first
+/// @param outcome   what the variants do to it
+/// @param sentences the same in words
+/// @param reversers the variants that the sentences name as reversing it
+public record Ranking(String name, String order, Outcome outcome, List<String> sentences, List<VariantRow> reversers) {
+  /// What the variants do to a ranking.
+  public enum Outcome {
+    /// A variant reverses a pair.
+    REVERSED,
+    /// None does, but one makes a pair equal.
+    TIED,
+    /// Neither is shown, but one may.
+    UNDECIDED,
+    /// Every variant of a worse design is decidedly worse, too.
+    HOLDS
+  }
+
+  /// Copies the lists.
+  public Ranking {
+    sentences = List.copyOf(sentences);
+    reversers = List.copyOf(reversers);
+  }
+
+  /// A variant against the defaults that beat its own.
+  private record Challenge(VariantRow row, List<PairVerdict> verdicts) {
+    List<String> rivals(Predicate<PairVerdict> isSo) {
+      return verdicts.stream().filter(isSo).map(verdict -> verdict.reference().design()).toList();
+    }
+
+    String name() {
+      return row.base().design() + " with '" + row.label() + "'";
+    }
+  }
+
+  /// Empty if no pair is decided. `pairs` are those of the defaults at `point`, and `variants` are by design.
+  static Optional<Ranking> of(
+      Metric metric, List<CellSummary> point, List<PairVerdict> pairs, Map<String, List<VariantRow>> variants,
+      boolean isComplete) {
+    if (pairs.stream().noneMatch(PairVerdict::isDecided)) {
+      return Optional.empty();
+    }
+    List<CellSummary> designs = point.stream()
+        .filter(each -> each.estimate(metric).isPresent() && !VariantRow.isOverBudget(each))
+        .sorted(bestFirst(metric))
+        .toList();
+    List<String> sentences = new ArrayList<>();
+    List<VariantRow> reversers = new ArrayList<>();
+    List<Outcome> outcomes = new ArrayList<>(List.of(isComplete ? Outcome.HOLDS : Outcome.UNDECIDED));
+    List<String> untested = new ArrayList<>();
+    for (CellSummary design : designs) {
+      List<CellSummary> ahead = designs.stream().filter(other -> isAhead(other, design, pairs)).toList();
+      List<VariantRow> own = variants.getOrDefault(design.design(), List.of());
+      if (!ahead.isEmpty() && own.isEmpty()) {
+        untested.add(design.design());
+      }
+      strongest(metric, own, ahead).ifPresent(challenge -> {
+        Outcome outcome = effect(challenge);
+        outcomes.add(outcome);
+        sentence(challenge, metric, variants).ifPresent(sentences::add);
+        if (outcome == Outcome.REVERSED) {
+          reversers.add(challenge.row);
+        }
+      });
+    }
+    if (sentences.isEmpty()) {
+      sentences.add(isComplete ? "Holds against all variants." : "Undecided: not all variants were measured.");
+    }
+    if (!untested.isEmpty() && isComplete) {
+      sentences.add("There are no variants of " + WhatIf.list(untested) + ".");
+    }
+    String order = designs.stream().map(each -> each.design() + " " + Units.number(value(each, metric)))
+        .collect(Collectors.joining(", "));
+    return Optional.of(new Ranking(name(Headlines.title(metric), designs.getFirst()), order,
+        outcomes.stream().min(Comparator.naturalOrder()).orElseThrow(), sentences, reversers));
+  }
+
+  /// Which of the defaults at one point fit the memory budget; empty if all do, or none.
+  static Optional<Ranking> ofBudget(
+      List<CellSummary> designs, Map<String, List<VariantRow>> variants, boolean isComplete) {
+    List<CellSummary> over = designs.stream().filter(VariantRow::isOverBudget).toList();
+    List<String> within = designs.stream().filter(each -> !over.contains(each) && !each.measured().isEmpty())
+        .map(CellSummary::design).toList();
+    if (over.isEmpty() || within.isEmpty()) {
+      return Optional.empty();
+    }
+    List<VariantRow> rows = over.stream().flatMap(each -> variants.getOrDefault(each.design(), List.of()).stream()).toList();
+    List<VariantRow> fitting = rows.stream().filter(row -> row.standing() == Standing.FITS).toList();
+    List<String> sentences = fitting.stream().map(row -> row.base().design()).distinct()
+        .map(design -> "Reversed: " + design + " fits with " + fitting.stream()
+            .filter(row -> row.base().design().equals(design)).map(row -> "'" + row.label() + "'")
+            .collect(Collectors.joining(" or ")) + ".")
+        .toList();
+    String name = name("Memory budget", designs.getFirst());
+    String order = "only " + WhatIf.list(within) + (within.size() == 1 ? " fits" : " fit");
+    if (!fitting.isEmpty()) {
+      return Optional.of(new Ranking(name, order, Outcome.REVERSED, sentences, fitting));
+    }
+    return Optional.of(isComplete && rows.stream().noneMatch(row -> row.standing() == Standing.FAILED)
+        ? new Ranking(name, order, Outcome.HOLDS, List.of("Holds against all variants."), List.of())
+        : new Ranking(name, order, Outcome.UNDECIDED, List.of("Undecided: not all variants were measured."), List.of()));
+  }
+
+  private static String name(String title, CellSummary summary) {
+    return summary.sweep().isEmpty() ? title : title + " (" + summary.pointName() + ")";
+  }
+
+  private static boolean isAhead(CellSummary one, CellSummary other, List<PairVerdict> pairs) {
+    return pairs.stream().anyMatch(pair -> pair.winner().filter(one::equals).isPresent()
+        && (pair.subject().equals(other) || pair.reference().equals(other)) && !one.equals(other));
+  }
+
+  /// The variant that does most to the ranking; of those that do the same, the one with the fewest losses.
+  private static Optional<Challenge> strongest(Metric metric, List<VariantRow> rows, List<CellSummary> ahead) {
+    return rows.stream().filter(row -> !ahead.isEmpty() && row.standing() != Standing.OVER_BUDGET)
+        .map(row -> new Challenge(
+            row, ahead.stream().map(rival -> PairVerdict.of(metric, row.summary(), rival)).toList()))
+        .min(Comparator.comparing(Ranking::effect)
+            .thenComparingInt(each -> -each.rivals(PairVerdict::isBetter).size())
+            .thenComparingLong(each -> effect(each) == Outcome.REVERSED ? each.row.losses().count() : 0)
+            .thenComparing(each -> each.row.summary(), bestFirst(metric)));
+  }
+
+  private static Outcome effect(Challenge challenge) {
+    if (challenge.row.standing() == Standing.FAILED) {
+      return Outcome.UNDECIDED;
+    }
+    if (challenge.verdicts.stream().anyMatch(PairVerdict::isBetter)) {
+      return Outcome.REVERSED;
+    }
+    // A pair that is barely decided also becomes equal through noise, so the variant must have gained.
+    if (challenge.verdicts.stream().anyMatch(verdict -> isEqual(verdict)
+        && challenge.row.verdict(verdict.metric()).filter(PairVerdict::isBetter).isPresent())) {
+      return Outcome.TIED;
+    }
+    return challenge.verdicts.stream().allMatch(PairVerdict::isWorse) ? Outcome.HOLDS : Outcome.UNDECIDED;
+  }
+
+  private static boolean isEqual(PairVerdict verdict) {
+    return verdict.outcome() == PairVerdict.Outcome.EQUAL;
+  }
+
+  private static Optional<String> sentence(
+      Challenge challenge, Metric metric, Map<String, List<VariantRow>> variants) {
+    if (challenge.row.standing() == Standing.FAILED) {
+      return Optional.of("Undecided: " + challenge.name() + " failed.");
+    }
+    String subject = challenge.name() + challenge.row.summary().estimate(metric)
+        .map(each -> " (" + Units.number(each.median()) + ")").orElse("");
+    return switch (effect(challenge)) {
+      case REVERSED -> Optional.of("Reversed: " + subject + " beats "
+          + WhatIf.list(challenge.rivals(PairVerdict::isBetter)) + ". " + challenge.row.price()
+          + comeback(challenge, metric, variants));
+      case TIED -> Optional.of("Tied: " + subject + " equals " + WhatIf.list(challenge.rivals(Ranking::isEqual)) + ". "
+          + challenge.row.price());
+      case UNDECIDED -> Optional.of("Undecided: " + subject + " cannot be told from "
+          + WhatIf.list(challenge.rivals(verdict -> !verdict.isWorse())) + ".");
+      case HOLDS -> Optional.empty();
+    };
+  }
+
+  /// Says so if a design that was beaten has a variant that beats the challenger in turn.
+  private static String comeback(Challenge challenge, Metric metric, Map<String, List<VariantRow>> variants) {
+    return challenge.verdicts.stream().filter(PairVerdict::isBetter)
+        .flatMap(verdict -> variants.getOrDefault(verdict.reference().design(), List.of()).stream())
+        .filter(row -> row.standing() != Standing.FAILED)
+        .filter(row -> PairVerdict.of(metric, row.summary(), challenge.row.summary()).isBetter())
+        .min(Comparator.comparing(VariantRow::summary, bestFirst(metric)))
+        .map(row -> " With '" + row.label() + "', " + row.base().design() + " leads again.")
+        .orElse("");
+  }
+
+  /// Those without a value come last.
+  private static Comparator<CellSummary> bestFirst(Metric metric) {
+    return Comparator.comparingDouble(each -> (metric.isMoreBetter() ? -1 : 1) * value(each, metric));
+  }
+
+  private static double value(CellSummary summary, Metric metric) {
+    return summary.estimate(metric).map(Estimate::median).orElse(Double.NaN);
+  }
+}

@@ -1,0 +1,192 @@
+package org.rumbench.analysis.whatif;
+
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.rumbench.analysis.CellSummary;
+import org.rumbench.analysis.Headlines;
+import org.rumbench.analysis.Metric;
+import org.rumbench.analysis.PairVerdict;
+import org.rumbench.analysis.Units;
+import org.rumbench.result.Cell;
+import org.rumbench.result.MarkKind;
+import org.rumbench.result.VariantCells;
+
+/// One variant against its default.
+///
+/// @param summary  the variant's repeats
+/// @param base     the default's
+/// @param recipe   what applies it: arguments of `run`, or lines of the engine's own options file
+/// @param verdicts one for each judged metric of which either has a value
+/// @param gains    those in which it is better, of the metrics that count in its favour
+public record VariantRow(
+    CellSummary summary, CellSummary base, String recipe, List<PairVerdict> verdicts, List<PairVerdict> gains) {
+  /// Background reads vary so much between seeds that few repeats never show them equal. Where they are no headline,
+  /// they leave a variant open only if they rose by more than the margin of write amplification.
+  private static final double MAX_BACKGROUND_READ_RATIO = 1.15;
+
+  /// The best first: by standing, then by the largest gain, then by the smallest loss.
+  static final Comparator<VariantRow> ORDER = Comparator.comparingInt((VariantRow row) -> row.standing().rank)
+      .thenComparingDouble(row -> -largest(row.gains.stream()))
+      .thenComparingDouble(row -> largest(row.losses()))
+      .thenComparing(VariantRow::label);
+
+  /// What a variant is, compared with its default.
+  public enum Standing {
+    /// Better in one metric, and shown to be worse in none.
+    DOMINATES(0, "dominates"),
+    /// Within the memory budget, unlike the default.
+    FITS(0, "fits the budget"),
+    /// Better in one metric and worse in another.
+    TRADE_OFF(1, "trade-off"),
+    /// Better in one metric, while another is too noisy to judge.
+    BETTER_WHERE_JUDGED(1, "better where judged"),
+    /// No gain and no loss, while a metric is too noisy to judge.
+    UNDECIDED(2, "undecided"),
+    /// No gain and no loss.
+    EQUAL(2, "no gain"),
+    /// A loss without a gain.
+    WORSE(3, "worse"),
+    /// It needed more memory than the budget.
+    OVER_BUDGET(4, "over budget"),
+    /// A repeat did not finish, or it had errors where the default had none.
+    FAILED(5, "failed");
+
+    private final int rank;
+    private final String words;
+
+    Standing(int rank, String words) {
+      this.rank = rank;
+      this.words = words;
+    }
+  }
+
+  /// Copies the lists.
+  public VariantRow {
+    verdicts = List.copyOf(verdicts);
+    gains = List.copyOf(gains);
+  }
+
+  static VariantRow of(CellSummary summary, CellSummary base, String recipe, JudgedMetrics metrics) {
+    List<PairVerdict> verdicts = metrics.all().stream()
+        .filter(metric -> summary.estimate(metric).isPresent() || base.estimate(metric).isPresent())
+        .map(metric -> PairVerdict.of(metric, summary, base))
+        .filter(verdict -> metrics.gains().contains(verdict.metric()) || !isHarmless(verdict))
+        .toList();
+    return new VariantRow(summary, base, recipe, verdicts,
+        verdicts.stream().filter(verdict -> verdict.isBetter() && metrics.gains().contains(verdict.metric())).toList());
+  }
+
+  private static boolean isHarmless(PairVerdict verdict) {
+    return verdict.metric().equals(Metric.BACKGROUND_READ) && verdict.outcome() == PairVerdict.Outcome.UNDECIDED
+        && verdict.ratio() <= MAX_BACKGROUND_READ_RATIO;
+  }
+
+  /// The variant's name.
+  public String label() {
+    return summary.sweep().getOrDefault(VariantCells.KEY, "");
+  }
+
+  /// How it compares with its default.
+  public Standing standing() {
+    if (!summary.cells().stream().allMatch(Cell::isComplete) || (summary.errors() > 0 && base.errors() == 0)) {
+      return Standing.FAILED;
+    }
+    if (isOverBudget(summary)) {
+      return Standing.OVER_BUDGET;
+    }
+    if (isOverBudget(base)) {
+      return Standing.FITS;
+    }
+    if (losses().findAny().isPresent()) {
+      return gains.isEmpty() ? Standing.WORSE : Standing.TRADE_OFF;
+    }
+    if (undecided().findAny().isPresent()) {
+      return gains.isEmpty() ? Standing.UNDECIDED : Standing.BETTER_WHERE_JUDGED;
+    }
+    return gains.isEmpty() ? Standing.EQUAL : Standing.DOMINATES;
+  }
+
+  /// The standing for a table.
+  public String words() {
+    return standing().words;
+  }
+
+  /// Whether it dominates its default, or fits a budget that the default exceeds.
+  public boolean isMarked() {
+    return standing().rank == 0;
+  }
+
+  /// Whether a reader may want to apply it.
+  public boolean isCandidate() {
+    return standing().rank <= 1;
+  }
+
+  /// The recipe, with words before it if it is no argument.
+  public String howToApply() {
+    return recipe.isEmpty() || recipe.startsWith("--") ? recipe : "OPTIONS lines: " + recipe;
+  }
+
+  /// Its verdict in a metric, if it is judged by it.
+  public Optional<PairVerdict> verdict(Metric metric) {
+    return verdicts.stream().filter(each -> each.metric().equals(metric)).findFirst();
+  }
+
+  /// The change in a metric for a table: in brackets if it is within the margin, with `?` if it is undecided, and with
+  /// `*` if a warning affects it.
+  public String entry(Metric metric) {
+    if (summary.estimate(metric).isEmpty()) {
+      return "-";
+    }
+    PairVerdict verdict = PairVerdict.of(metric, summary, base);
+    String change = change(verdict);
+    return switch (verdict.outcome()) {
+      case HIGHER, LOWER -> change;
+      case EQUAL -> "(" + change + ")";
+      case UNDECIDED -> change + "?";
+    } + (verdict.warnings().isEmpty() ? "" : "*");
+  }
+
+  static boolean isOverBudget(CellSummary summary) {
+    return summary.marks().contains(MarkKind.OVER_BUDGET);
+  }
+
+  Stream<PairVerdict> losses() {
+    return verdicts.stream().filter(PairVerdict::isWorse);
+  }
+
+  Stream<PairVerdict> undecided() {
+    return verdicts.stream().filter(verdict -> verdict.outcome() == PairVerdict.Outcome.UNDECIDED);
+  }
+
+  /// What it loses against its default, as a sentence.
+  String price() {
+    String losses = changes(losses());
+    if (!losses.isEmpty()) {
+      return "Price: " + losses + ".";
+    }
+    return undecided().findAny().isPresent() ? "Price: none where judged." : "Price: none.";
+  }
+
+  /// Metrics with their changes: `write amplification -35 %, ...`.
+  static String changes(Stream<PairVerdict> verdicts) {
+    return verdicts.map(each -> Headlines.noun(each.metric()) + " " + change(each)
+        + (each.warnings().isEmpty() ? "" : "*")).collect(Collectors.joining(", "));
+  }
+
+  /// From a default without a value, or of 0, the new value.
+  private static String change(PairVerdict verdict) {
+    if (!Double.isFinite(verdict.ratio())) {
+      return "to " + verdict.subject().estimate(verdict.metric()).map(each -> Units.number(each.median())).orElse("-");
+    }
+    long percent = Math.round(100 * (verdict.ratio() - 1));
+    return percent == 0 ? "0 %" : String.format(Locale.ROOT, "%+,d %%", percent);
+  }
+
+  private static double largest(Stream<PairVerdict> verdicts) {
+    return verdicts.mapToDouble(verdict -> Math.abs(Math.log(verdict.ratio()))).max().orElse(0);
+  }
+}

@@ -1,0 +1,163 @@
+package org.rumbench.analysis.whatif;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.rumbench.analysis.CellSummary;
+import org.rumbench.analysis.Headlines;
+import org.rumbench.analysis.Metric;
+import org.rumbench.analysis.PairVerdict;
+import org.rumbench.analysis.Warnings;
+import org.rumbench.result.MarkKind;
+import org.rumbench.result.RunRecord;
+import org.rumbench.result.VariantCells;
+
+/// What the variants of a run say about its defaults and its rankings.
+///
+/// @param tables   one for each design and point that has variants
+/// @param rankings by point and headline metric; none for a single design
+/// @param notes    sentences on what was not judged, and on warnings
+public record WhatIf(List<VariantTable> tables, List<Ranking> rankings, List<String> notes) {
+  /// How to read a [VariantTable].
+  public static final String LEGEND = "Changes are against the default: ( ) within the margin, ? undecided. A variant "
+      + "dominates if it is better in one metric and worse in none.";
+
+  private static final int MAX_NAMED_VARIANTS = 3;
+
+  /// Copies the lists.
+  public WhatIf {
+    tables = List.copyOf(tables);
+    rankings = List.copyOf(rankings);
+    notes = List.copyOf(notes);
+  }
+
+  /// Empty for a run without variants.
+  public static Optional<WhatIf> of(RunRecord run) {
+    if (run.cells().stream().noneMatch(cell -> VariantCells.isVariant(cell.sweep()))) {
+      return Optional.empty();
+    }
+    RunRecord defaults = VariantCells.defaults(run);
+    List<CellSummary> bases = CellSummary.of(defaults);
+    List<CellSummary> variants =
+        CellSummary.of(run).stream().filter(each -> VariantCells.isVariant(each.sweep())).toList();
+    List<VariantTable> tables = new ArrayList<>();
+    for (CellSummary base : bases) {
+      List<CellSummary> own = variants.stream().filter(each -> each.design().equals(base.design())
+          && VariantCells.defaultPoint(each.sweep()).equals(base.sweep())).toList();
+      if (!own.isEmpty() && !base.marks().contains(MarkKind.NOT_APPLICABLE)) {
+        tables.add(VariantTable.of(run, base, own, JudgedMetrics.of(defaults, base)));
+      }
+    }
+    long planned =
+        run.provenance().configuration().keySet().stream().filter(key -> key.startsWith(VariantCells.KEY + ".")).count();
+    boolean isComplete = variants.size() >= planned;
+    return Optional.of(new WhatIf(tables, rankings(defaults, bases, tables, isComplete), notes(run, tables, isComplete)));
+  }
+
+  private static List<Ranking> rankings(
+      RunRecord defaults, List<CellSummary> bases, List<VariantTable> tables, boolean isComplete) {
+    Map<Metric, List<PairVerdict>> asked = new LinkedHashMap<>();
+    List<Ranking> rankings = new ArrayList<>();
+    for (List<CellSummary> point : points(bases)) {
+      Map<String, List<VariantRow>> variants = tables.stream().filter(table -> point.contains(table.base()))
+          .collect(Collectors.toMap(table -> table.base().design(), VariantTable::rows));
+      Ranking.ofBudget(point, variants, isComplete).ifPresent(rankings::add);
+      for (Metric metric : JudgedMetrics.of(defaults, point.getFirst()).headlines()) {
+        List<PairVerdict> pairs = asked.computeIfAbsent(metric, _ -> PairVerdict.asked(defaults, metric)).stream()
+            .filter(pair -> point.contains(pair.subject()) && point.contains(pair.reference())).toList();
+        Ranking.of(metric, point, pairs, variants, isComplete).ifPresent(rankings::add);
+      }
+    }
+    return rankings;
+  }
+
+  private static Collection<List<CellSummary>> points(List<CellSummary> summaries) {
+    return summaries.stream()
+        .collect(Collectors.groupingBy(CellSummary::sweep, LinkedHashMap::new, Collectors.toList())).values();
+  }
+
+  private static List<String> notes(RunRecord run, List<VariantTable> tables, boolean isComplete) {
+    List<String> notes = new ArrayList<>();
+    if (!isComplete) {
+      notes.add("Some variants were not measured.");
+    }
+    if (!run.experiment().showsTimings()) {
+      notes.add("This experiment shows no timings, so a variant may cost throughput or latency.");
+    }
+    List<String> noisy = tables.stream().flatMap(table -> table.undecided().stream())
+        .map(verdict -> Headlines.noun(verdict.metric())).distinct().toList();
+    if (!noisy.isEmpty()) {
+      notes.add("Too noisy to judge for some variants: " + String.join("; ", noisy) + ". "
+          + (run.experiment().repeats() < 5 ? "With --set run.repeats=5 a test decides." : "More repeats may decide."));
+    }
+    String warnings = Warnings.words(tables.stream().flatMap(table -> table.rows().stream()
+        .flatMap(row -> table.columns().stream().flatMap(metric -> row.verdict(metric).stream())))
+        .flatMap(verdict -> verdict.warnings().stream()).toList());
+    if (!warnings.isEmpty()) {
+      notes.add("* A warning affects the change: " + warnings + ".");
+    }
+    return notes;
+  }
+
+  /// The answer, a sentence each: what dominates a default, and how the rankings fare.
+  public List<String> finding() {
+    List<VariantRow> dominant = rows(VariantRow.Standing.DOMINATES);
+    List<String> sentences = new ArrayList<>();
+    dominant.stream().limit(MAX_NAMED_VARIANTS).forEach(row -> sentences.add("The variant '" + row.label()
+        + "' dominates the default of " + row.base().name() + ": " + VariantRow.changes(row.gains().stream()) + "."));
+    if (dominant.size() > MAX_NAMED_VARIANTS) {
+      sentences.add("The tables mark " + (dominant.size() - MAX_NAMED_VARIANTS) + " more.");
+    }
+    if (dominant.isEmpty()) {
+      List<VariantRow> open = rows(VariantRow.Standing.BETTER_WHERE_JUDGED);
+      sentences.add("No variant is shown to dominate its default.");
+      open.stream().findFirst().ifPresent(row -> sentences.add("The variant '" + row.label() + "' of "
+          + row.base().name() + " may, but a metric is too noisy to judge: "
+          + VariantRow.changes(row.gains().stream()) + "."));
+    }
+    if (!rankings.isEmpty()) {
+      sentences.add(tally());
+    }
+    return sentences;
+  }
+
+  private List<VariantRow> rows(VariantRow.Standing standing) {
+    return tables.stream().flatMap(table -> table.rows().stream()).filter(row -> row.standing() == standing)
+        .sorted(VariantRow.ORDER).toList();
+  }
+
+  private String tally() {
+    return Stream.of(Ranking.Outcome.values())
+        .flatMap(outcome -> {
+          long count = rankings.stream().filter(ranking -> ranking.outcome() == outcome).count();
+          return Stream.of(count + " " + words(outcome, count)).filter(_ -> count > 0);
+        })
+        .collect(Collectors.joining(", ", "Rankings of the defaults: ", "."));
+  }
+
+  private static String words(Ranking.Outcome outcome, long count) {
+    return switch (outcome) {
+      case REVERSED -> "reversed by a variant";
+      case TIED -> "tied by a variant";
+      case UNDECIDED -> "undecided";
+      case HOLDS -> (count == 1 ? "holds" : "hold") + " against all variants";
+    };
+  }
+
+  /// Whether a variant dominates, fits the budget unlike its default, or reverses a ranking.
+  public boolean isNotable(VariantRow row) {
+    return row.isMarked() || rankings.stream().flatMap(each -> each.reversers().stream()).anyMatch(row::equals);
+  }
+
+  /// `a, b and c`.
+  static String list(List<String> names) {
+    return names.size() == 1
+        ? names.getFirst()
+        : String.join(", ", names.subList(0, names.size() - 1)) + " and " + names.getLast();
+  }
+}

@@ -1,0 +1,7 @@
+/// The answer of `run --what-if`: how each variant differs from its default, and which rankings it reverses.
+///
+/// A run record enters, and tables and sentences leave. Every comparison is a [org.rumbench.analysis.PairVerdict].
+@NullMarked
+package org.rumbench.analysis.whatif;
+
+import org.jspecify.annotations.NullMarked;
