@@ -4,8 +4,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import org.rumbench.analysis.Headlines;
+import org.rumbench.analysis.PairVerdict;
 import org.rumbench.analysis.PairedFinding;
-import org.rumbench.analysis.PairedRatio;
 
 /// The ratios of designs that took turns, as a table for the terminal.
 final class RatioTable {
@@ -18,7 +18,7 @@ final class RatioTable {
     }
     List<List<String>> rows = new ArrayList<>();
     rows.add(row("ratio", finding.ratios().keySet().stream().map(Headlines::noun)));
-    finding.ratios().values().stream().flatMap(List::stream).map(PairedRatio::name).distinct().forEach(name ->
+    finding.ratios().values().stream().flatMap(List::stream).map(PairVerdict::name).distinct().forEach(name ->
         rows.add(row(name, finding.ratios().values().stream().map(pairs -> pairs.stream()
             .filter(pair -> pair.name().equals(name)).map(RatioTable::text).findFirst().orElse("-")))));
     return TextTable.renderWithin(RunText.COLUMNS, rows, 1)
@@ -29,7 +29,7 @@ final class RatioTable {
     return Stream.of(Stream.of(name), values, Stream.of("")).flatMap(each -> each).toList();
   }
 
-  private static String text(PairedRatio pair) {
-    return pair.text("..") + (pair.interval().isDecided() ? "  " : " ?");
+  private static String text(PairVerdict pair) {
+    return pair.text("..") + (pair.isDecided() ? "  " : " ?");
   }
 }
