@@ -16,6 +16,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.rumbench.engine.EngineFactory;
 import org.rumbench.engine.EngineOptions;
 import org.rumbench.engine.Forecast;
+import org.rumbench.engine.cost.BackgroundReads;
 import org.rumbench.engine.cost.Costs;
 import org.rumbench.harness.cell.CellProcess;
 import org.rumbench.harness.plan.Configuration;
@@ -90,7 +91,7 @@ class ScaleTest {
   }
 
   private static List<Candidate> candidates(String design) {
-    return List.of(new Candidate(design, Map.of(), 0, 0, List.of(), true, Map.of()));
+    return List.of(new Candidate(design, Map.of(), 0, 0, List.of(), true, Map.of(), BackgroundReads.NONE));
   }
 
   private static Scale scale(double realBytes, double dataBytes, Map<String, String> given) throws IOException {
