@@ -42,8 +42,11 @@ public record ExperimentPlan(
       Function<String, WorkloadFiles.Content> reader) {
     try {
       ExperimentPlan plan = new Planner(experiment, given, factories, reader).plan();
-      return OwnBaseline.of(plan, factories).map(rebased -> new Planner(rebased, given, factories, reader).plan())
-          .orElse(plan);
+      ExperimentFile rebased = OwnBaseline.of(plan, factories).orElse(experiment);
+      Map<String, String> narrowed = OwnBaseline.arguments(plan, given, factories);
+      return rebased.equals(experiment) && narrowed.equals(given)
+          ? plan
+          : new Planner(rebased, narrowed, factories, reader).plan();
     } catch (UserException e) {
       throw e.onOneLine();
     }

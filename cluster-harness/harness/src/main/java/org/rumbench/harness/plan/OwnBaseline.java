@@ -1,6 +1,7 @@
 package org.rumbench.harness.plan;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
@@ -25,12 +26,7 @@ final class OwnBaseline {
 
   /// The plan's experiment with that baseline; empty if it has it, or if the cells name no single one that runs.
   static Optional<ExperimentFile> of(ExperimentPlan plan, List<EngineFactory> factories) {
-    Set<String> named = plan.cells().stream()
-        .filter(cell -> cell.repeat() == 1 && !cell.configuration().target().isExternal())
-        .flatMap(cell -> factories.stream().filter(design -> design.isOutside() && design.name().equals(cell.design()))
-            .map(design -> StoreSettings.effectiveOptions(design, cell.configuration()).baseline()))
-        .filter(baseline -> !baseline.isEmpty())
-        .collect(Collectors.toSet());
+    Set<String> named = named(plan, factories);
     ExperimentFile experiment = plan.experiment();
     List<String> known = experiment.designs().isEmpty() ? plan.designs() : experiment.designs();
     if (named.size() != 1 || !plan.designs().containsAll(named) || !known.containsAll(named)) {
@@ -40,5 +36,24 @@ final class OwnBaseline {
     SortedMap<String, String> against = new TreeMap<>();
     known.stream().filter(design -> !design.equals(baseline)).forEach(design -> against.put(design, baseline));
     return against.equals(experiment.against()) ? Optional.empty() : Optional.of(experiment.withAgainst(against));
+  }
+
+  /// The arguments of `--set`. With `--what-if` they choose the user's design alone, whose variants include the others.
+  static Map<String, String> arguments(ExperimentPlan plan, Map<String, String> given, List<EngineFactory> factories) {
+    Set<String> named = named(plan, factories);
+    Map<String, String> arguments = new TreeMap<>(given);
+    if (Variants.SETTING.in(plan.base()) && named.size() == 1 && plan.designs().containsAll(named)) {
+      arguments.putIfAbsent("engines", named.iterator().next());
+    }
+    return arguments;
+  }
+
+  private static Set<String> named(ExperimentPlan plan, List<EngineFactory> factories) {
+    return plan.cells().stream()
+        .filter(cell -> cell.repeat() == 1 && !cell.configuration().target().isExternal())
+        .flatMap(cell -> factories.stream().filter(design -> design.isOutside() && design.name().equals(cell.design()))
+            .map(design -> StoreSettings.effectiveOptions(design, cell.configuration()).baseline()))
+        .filter(baseline -> !baseline.isEmpty())
+        .collect(Collectors.toSet());
   }
 }

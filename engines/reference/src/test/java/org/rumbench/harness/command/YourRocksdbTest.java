@@ -91,6 +91,16 @@ class YourRocksdbTest {
   }
 
   @Test
+  void whatIfRunsTheUsersDesignAloneWithOneDataSize() {
+    ExperimentPlan plan = plan("universal.ini", "whatIf=true");
+
+    assertThat(plan.designs()).containsExactly("rocksdb-universal");
+    assertThat(text(plan)).contains("twice the write buffer", "BlobDB").doesNotContain("but the ratios are to");
+    assertThat(plan.cells()).map(cell -> ExperimentPlan.workload(cell.configuration()).loadedBytes())
+        .hasSizeGreaterThan(3).containsOnly(loadedBytes(plan));
+  }
+
+  @Test
   void anotherBaselineIsNamed() {
     assertThat(text(plan("universal.ini", "engines=rocksdb-leveled,rocksdb-blobdb")))
         .contains("your options are those of rocksdb-universal, but the ratios are to rocksdb-leveled");
