@@ -119,7 +119,8 @@ public record AnswerTable(List<Column> columns, List<Row> rows, boolean isOfBase
     return summary.design() + (rivals.isBaseline(summary) ? " (baseline)" : "");
   }
 
-  private static Column column(Metric metric) {
+  /// The heading of a metric.
+  public static Column column(Metric metric) {
     String name = SHORT_NAMES.getOrDefault(metric, Headlines.noun(metric).replace(" latency ", " "));
     return new Column(metric, name, metric.equals(Metric.FILE_READS) ? "reads/get" : metric.unit());
   }

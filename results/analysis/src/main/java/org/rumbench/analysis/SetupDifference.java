@@ -16,6 +16,7 @@ import org.rumbench.result.MarkKind;
 import org.rumbench.result.Phase;
 import org.rumbench.result.Provenance;
 import org.rumbench.result.RunRecord;
+import org.rumbench.result.VariantCells;
 
 /// A difference in the settings, machine or work of two runs. Unless it is a changed default, it makes them different
 /// experiments.
@@ -43,7 +44,8 @@ public record SetupDifference(String name, @Nullable String base, @Nullable Stri
   private static final Set<String> WITHOUT_EFFECT =
       Set.of("cluster.basePort", "data.dir", "data.keep", "engines", "engines.files", "floor", "nodes.dir", "nodes.machines", "plugins.files",
           "plugins.path", "run.hangSeconds", "run.maxEvents", "run.repeats",
-          "points", CheckRow.ABSENT_DESIGNS, "workload.trace", "workload.traceFile"); // A trace is identified by its digest.
+          "points", "whatIf", CheckRow.ABSENT_DESIGNS,
+          "workload.trace", "workload.traceFile"); // A trace is identified by its digest.
 
   /// Settings of the cluster that also affect a bare engine.
   private static final Set<String> OF_BARE_ENGINES = Set.of("cluster.backgroundThreads");
@@ -70,6 +72,8 @@ public record SetupDifference(String name, @Nullable String base, @Nullable Stri
     keys.removeIf(key -> isSwept(base, key) && isSwept(candidate, key));
     keys.removeIf(key -> key.startsWith(ENGINE) && engines.stream().noneMatch(key::startsWith));
     keys.removeIf(key -> key.startsWith(CLUSTER) && isBare && !OF_BARE_ENGINES.contains(key));
+    keys.removeIf(key -> VariantCells.isRecipeKey(key)
+        && !Stream.of(base, candidate).allMatch(run -> run.provenance().configuration().containsKey(key)));
     keys.removeIf(key -> key.startsWith(JVM) && isSimulated);
     keys.removeIf(key -> isOfSource(base, candidate, key) || isOfSource(candidate, base, key));
     keys.removeIf(key -> key.equals("rate.base") || isChosenRate(base, key) || isChosenRate(candidate, key));

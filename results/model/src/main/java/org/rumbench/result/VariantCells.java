@@ -33,6 +33,11 @@ public final class VariantCells {
     return KEY + "." + Cell.idOf(design, sweep, 1).replaceFirst("_r1$", "");
   }
 
+  /// Whether a key of the configuration is a [#recipeKey].
+  public static boolean isRecipeKey(String key) {
+    return key.startsWith(KEY + ".");
+  }
+
   /// The run without its variants. For display only: the digest of the returned record is not valid.
   public static RunRecord defaults(RunRecord run) {
     List<Cell> cells = run.cells().stream().filter(cell -> !isVariant(cell.sweep())).toList();

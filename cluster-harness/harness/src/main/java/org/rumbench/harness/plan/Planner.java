@@ -74,7 +74,7 @@ final class Planner {
   /// Points that fill their trees all get the size of the largest, because amplification grows with the data.
   ExperimentPlan plan() {
     ExperimentPlan plan = expand();
-    DoubleSummaryStatistics treeBytes = plan.cells().stream()
+    DoubleSummaryStatistics treeBytes = plan.defaults().cells().stream()
         .filter(cell -> cell.repeat() == 1 && DataSize.FILL_TREE.in(cell.configuration()))
         .map(PlannedCell::configuration).distinct()
         .mapToDouble(each -> DataSize.uncheckedTreeBytes(each, factories(plan.designs())))

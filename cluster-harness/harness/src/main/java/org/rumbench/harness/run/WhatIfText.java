@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.rumbench.analysis.Headlines;
+import org.rumbench.analysis.AnswerTable;
 import org.rumbench.analysis.Metric;
 import org.rumbench.analysis.whatif.Ranking;
 import org.rumbench.analysis.whatif.VariantRow;
@@ -17,7 +17,7 @@ import org.rumbench.result.RunRecord;
 final class WhatIfText {
   /// With more tables, the first screen has only their notable rows.
   private static final int MAX_WHOLE_TABLES = 4;
-  private static final int HEADING_WIDTH = 10;
+  private static final int HEADING_WIDTH = 9;
 
   private WhatIfText() {}
 
@@ -41,13 +41,19 @@ final class WhatIfText {
     List<String> parts = new ArrayList<>();
     parts.add("What if\n" + answer.finding().stream().map(RunText::wrap).collect(Collectors.joining()));
     parts.add(answer.rankings().stream().filter(showsRanking).map(WhatIfText::ranking).collect(Collectors.joining()));
-    answer.tables().forEach(table -> parts.add(table(table, table.rows().stream().filter(showsRow).toList(), showsRecipe)));
+    for (VariantTable table : answer.tables()) {
+      parts.add(table(table, table.rows().stream().filter(showsRow).toList(), showsRecipe));
+    }
     parts.add(RunText.wrap(WhatIf.LEGEND + omission) + RunText.wrap(String.join(" ", answer.notes())));
     return parts.stream().filter(part -> !part.isEmpty()).collect(Collectors.joining("\n"));
   }
 
   private static String ranking(Ranking ranking) {
-    return RunText.wrap(ranking.name() + ": " + ranking.order()) + ranking.sentences().stream()
+    String order = ranking.name() + ": " + ranking.order() + ".";
+    if (ranking.outcome() == Ranking.Outcome.HOLDS) {
+      return RunText.wrap(order + " " + String.join(" ", ranking.sentences()));
+    }
+    return RunText.wrap(order) + ranking.sentences().stream()
         .map(sentence -> RunText.wrap(sentence, RunText.COLUMNS - 2).indent(2)).collect(Collectors.joining());
   }
 
@@ -65,15 +71,23 @@ final class WhatIfText {
     rows.forEach(row -> lines.add(line(row.label(), row.words(), table.columns().stream().map(row::entry))));
     String recipes = rows.stream().filter(showsRecipe).map(row -> "  " + row.label() + ": " + row.howToApply() + "\n")
         .collect(Collectors.joining());
-    return "Variants of " + table.base().name() + "\n" + TextTable.renderWithin(RunText.COLUMNS, lines, 2) + recipes;
+    return "Variants of " + table.base().name() + "\n"
+        + TextTable.renderWithin(RunText.COLUMNS, lines, 2).replaceAll("\n{2,}", "\n") + recipes;
   }
 
   private static List<String> heading(Metric metric) {
-    String title = Headlines.title(metric).replace("amplification", "amp.");
-    return RunText.wrap(title + (metric.unit().equals("×") ? "" : " " + metric.unit()), HEADING_WIDTH).lines().toList();
+    AnswerTable.Column column = AnswerTable.column(metric);
+    return RunText.wrap(column.name().replace("amplification", "amp") + " " + column.unit().replace("×", ""),
+        HEADING_WIDTH).lines().toList();
   }
 
   private static List<String> line(String label, String standing, Stream<String> values) {
-    return Stream.of(Stream.of(label, standing), values, Stream.of("")).flatMap(each -> each).toList();
+    // The signs after a value take two characters, so that the digits line up.
+    Stream<String> aligned = values.map(value -> value + " ".repeat(2 - signs(value)));
+    return Stream.of(Stream.of(label, standing), aligned, Stream.of("")).flatMap(each -> each).toList();
+  }
+
+  private static int signs(String value) {
+    return value.length() - value.replaceFirst("[=?]?\\*?$", "").length();
   }
 }

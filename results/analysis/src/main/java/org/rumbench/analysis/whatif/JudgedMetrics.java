@@ -2,6 +2,7 @@ package org.rumbench.analysis.whatif;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.rumbench.analysis.CellSummary;
 import org.rumbench.analysis.Headlines;
@@ -28,7 +29,8 @@ record JudgedMetrics(List<Metric> headlines, List<Metric> gains, List<Metric> al
 
   static JudgedMetrics of(RunRecord run, CellSummary base) {
     List<Metric> catalogue = MetricCatalogue.of(run);
-    List<Metric> named = Stream.ofNullable(run.experiment().answer()).flatMap(answer -> answer.metrics().stream())
+    List<Metric> named = Optional.ofNullable(run.experiment().answer()).stream()
+        .flatMap(answer -> answer.metrics().stream())
         .flatMap(key -> MetricCatalogue.find(catalogue, key).stream()).toList();
     List<Metric> requested = MetricCatalogue.requested(run);
     boolean hasBudget = MetricCatalogue.find(catalogue, "memory.budget").flatMap(base::estimate).isPresent();
@@ -42,7 +44,10 @@ record JudgedMetrics(List<Metric> headlines, List<Metric> gains, List<Metric> al
     // Lost writes and the like; a variant over its budget is set apart already.
     Stream<Metric> failures =
         catalogue.stream().filter(metric -> metric.spec().direction() == Direction.ZERO && !isMemory(metric));
-    return new JudgedMetrics(headlines, gains, with(gains, Stream.concat(OTHER_COSTS.stream(), failures)));
+    // A closed loop also gains throughput by leaving its compactions for later.
+    Stream<Metric> drained = Stream.of(Metric.DRAINED_THROUGHPUT).filter(_ -> gains.contains(Metric.MAX_THROUGHPUT));
+    return new JudgedMetrics(
+        headlines, gains, with(gains, Stream.of(OTHER_COSTS.stream(), drained, failures).flatMap(each -> each)));
   }
 
   private static boolean isMemory(Metric metric) {

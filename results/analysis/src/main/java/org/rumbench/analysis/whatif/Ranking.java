@@ -24,6 +24,9 @@ import org.rumbench.analysis.whatif.VariantRow.Standing;
 /// @param sentences the same in words
 /// @param reversers the variants that the sentences name as reversing it
 public record Ranking(String name, String order, Outcome outcome, List<String> sentences, List<VariantRow> reversers) {
+  private static final String HOLDS = "Holds against all variants.";
+  private static final String INCOMPLETE = "Undecided: not all variants were measured.";
+
   /// What the variants do to a ranking.
   public enum Outcome {
     /// A variant reverses a pair.
@@ -84,12 +87,12 @@ public record Ranking(String name, String order, Outcome outcome, List<String> s
       });
     }
     if (sentences.isEmpty()) {
-      sentences.add(isComplete ? "Holds against all variants." : "Undecided: not all variants were measured.");
+      sentences.add(isComplete ? HOLDS : INCOMPLETE);
     }
     if (!untested.isEmpty() && isComplete) {
       sentences.add("There are no variants of " + WhatIf.list(untested) + ".");
     }
-    String order = designs.stream().map(each -> each.design() + " " + Units.number(value(each, metric)))
+    String order = designs.stream().map(each -> each.design() + " " + valueText(each, metric))
         .collect(Collectors.joining(", "));
     return Optional.of(new Ranking(name(Headlines.title(metric), designs.getFirst()), order,
         outcomes.stream().min(Comparator.naturalOrder()).orElseThrow(), sentences, reversers));
@@ -117,8 +120,8 @@ public record Ranking(String name, String order, Outcome outcome, List<String> s
       return Optional.of(new Ranking(name, order, Outcome.REVERSED, sentences, fitting));
     }
     return Optional.of(isComplete && rows.stream().noneMatch(row -> row.standing() == Standing.FAILED)
-        ? new Ranking(name, order, Outcome.HOLDS, List.of("Holds against all variants."), List.of())
-        : new Ranking(name, order, Outcome.UNDECIDED, List.of("Undecided: not all variants were measured."), List.of()));
+        ? new Ranking(name, order, Outcome.HOLDS, List.of(HOLDS), List.of())
+        : new Ranking(name, order, Outcome.UNDECIDED, List.of(INCOMPLETE), List.of()));
   }
 
   private static String name(String title, CellSummary summary) {
@@ -165,8 +168,7 @@ public record Ranking(String name, String order, Outcome outcome, List<String> s
     if (challenge.row.standing() == Standing.FAILED) {
       return Optional.of("Undecided: " + challenge.name() + " failed.");
     }
-    String subject = challenge.name() + challenge.row.summary().estimate(metric)
-        .map(each -> " (" + Units.number(each.median()) + ")").orElse("");
+    String subject = challenge.name() + " (" + valueText(challenge.row.summary(), metric) + ")";
     return switch (effect(challenge)) {
       case REVERSED -> Optional.of("Reversed: " + subject + " beats "
           + WhatIf.list(challenge.rivals(PairVerdict::isBetter)) + ". " + challenge.row.price()
@@ -193,6 +195,11 @@ public record Ranking(String name, String order, Outcome outcome, List<String> s
   /// Those without a value come last.
   private static Comparator<CellSummary> bestFirst(Metric metric) {
     return Comparator.comparingDouble(each -> (metric.isMoreBetter() ? -1 : 1) * value(each, metric));
+  }
+
+  private static String valueText(CellSummary summary, Metric metric) {
+    return summary.estimate(metric)
+        .map(each -> Units.number(each.median()) + (summary.doubts(metric).isEmpty() ? "" : "*")).orElse("no value");
   }
 
   private static double value(CellSummary summary, Metric metric) {

@@ -4,6 +4,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.rumbench.analysis.CellSummary;
@@ -24,9 +25,11 @@ import org.rumbench.result.VariantCells;
 /// @param gains    those in which it is better, of the metrics that count in its favour
 public record VariantRow(
     CellSummary summary, CellSummary base, String recipe, List<PairVerdict> verdicts, List<PairVerdict> gains) {
-  /// Background reads vary so much between seeds that few repeats never show them equal. Where they are no headline,
-  /// they leave a variant open only if they rose by more than the margin of write amplification.
-  private static final double MAX_BACKGROUND_READ_RATIO = 1.15;
+  /// These vary so much between seeds that few repeats never show them equal. Where they are no headline, an undecided
+  /// change in them counts only if it is for the worse, by more than [#MAX_HARMLESS_RATIO].
+  private static final Set<Metric> NOISY_COSTS = Set.of(Metric.BACKGROUND_READ, Metric.DRAINED_THROUGHPUT);
+  /// The margin of write amplification, with which they go.
+  private static final double MAX_HARMLESS_RATIO = 1.15;
 
   /// The best first: by standing, then by the largest gain, then by the smallest loss.
   static final Comparator<VariantRow> ORDER = Comparator.comparingInt((VariantRow row) -> row.standing().rank)
@@ -43,7 +46,7 @@ public record VariantRow(
     /// Better in one metric and worse in another.
     TRADE_OFF(1, "trade-off"),
     /// Better in one metric, while another is too noisy to judge.
-    BETTER_WHERE_JUDGED(1, "better where judged"),
+    MAY_DOMINATE(1, "may dominate"),
     /// No gain and no loss, while a metric is too noisy to judge.
     UNDECIDED(2, "undecided"),
     /// No gain and no loss.
@@ -81,8 +84,8 @@ public record VariantRow(
   }
 
   private static boolean isHarmless(PairVerdict verdict) {
-    return verdict.metric().equals(Metric.BACKGROUND_READ) && verdict.outcome() == PairVerdict.Outcome.UNDECIDED
-        && verdict.ratio() <= MAX_BACKGROUND_READ_RATIO;
+    return NOISY_COSTS.contains(verdict.metric()) && verdict.outcome() == PairVerdict.Outcome.UNDECIDED
+        && (verdict.metric().isMoreBetter() ? 1 / verdict.ratio() : verdict.ratio()) <= MAX_HARMLESS_RATIO;
   }
 
   /// The variant's name.
@@ -105,7 +108,7 @@ public record VariantRow(
       return gains.isEmpty() ? Standing.WORSE : Standing.TRADE_OFF;
     }
     if (undecided().findAny().isPresent()) {
-      return gains.isEmpty() ? Standing.UNDECIDED : Standing.BETTER_WHERE_JUDGED;
+      return gains.isEmpty() ? Standing.UNDECIDED : Standing.MAY_DOMINATE;
     }
     return gains.isEmpty() ? Standing.EQUAL : Standing.DOMINATES;
   }
@@ -135,7 +138,7 @@ public record VariantRow(
     return verdicts.stream().filter(each -> each.metric().equals(metric)).findFirst();
   }
 
-  /// The change in a metric for a table: in brackets if it is within the margin, with `?` if it is undecided, and with
+  /// The change in a metric for a table: with `=` if it is within the margin, with `?` if it is undecided, and with
   /// `*` if a warning affects it.
   public String entry(Metric metric) {
     if (summary.estimate(metric).isEmpty()) {
@@ -145,7 +148,7 @@ public record VariantRow(
     String change = change(verdict);
     return switch (verdict.outcome()) {
       case HIGHER, LOWER -> change;
-      case EQUAL -> "(" + change + ")";
+      case EQUAL -> change + "=";
       case UNDECIDED -> change + "?";
     } + (verdict.warnings().isEmpty() ? "" : "*");
   }
@@ -165,10 +168,11 @@ public record VariantRow(
   /// What it loses against its default, as a sentence.
   String price() {
     String losses = changes(losses());
+    List<String> open = undecided().map(verdict -> Headlines.noun(verdict.metric())).toList();
     if (!losses.isEmpty()) {
       return "Price: " + losses + ".";
     }
-    return undecided().findAny().isPresent() ? "Price: none where judged." : "Price: none.";
+    return open.isEmpty() ? "Price: none." : "Price: none, unless in " + String.join(" or ", open) + ".";
   }
 
   /// Metrics with their changes: `write amplification -35 %, ...`.

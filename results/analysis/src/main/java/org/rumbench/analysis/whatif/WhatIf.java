@@ -13,6 +13,7 @@ import org.rumbench.analysis.Headlines;
 import org.rumbench.analysis.Metric;
 import org.rumbench.analysis.PairVerdict;
 import org.rumbench.analysis.Warnings;
+import org.rumbench.result.Cell;
 import org.rumbench.result.MarkKind;
 import org.rumbench.result.RunRecord;
 import org.rumbench.result.VariantCells;
@@ -24,7 +25,7 @@ import org.rumbench.result.VariantCells;
 /// @param notes    sentences on what was not judged, and on warnings
 public record WhatIf(List<VariantTable> tables, List<Ranking> rankings, List<String> notes) {
   /// How to read a [VariantTable].
-  public static final String LEGEND = "Changes are against the default: ( ) within the margin, ? undecided. A variant "
+  public static final String LEGEND = "Changes are against the default; = about equal; ? undecided. A variant "
       + "dominates if it is better in one metric and worse in none.";
 
   private static final int MAX_NAMED_VARIANTS = 3;
@@ -53,10 +54,10 @@ public record WhatIf(List<VariantTable> tables, List<Ranking> rankings, List<Str
         tables.add(VariantTable.of(run, base, own, JudgedMetrics.of(defaults, base)));
       }
     }
-    long planned =
-        run.provenance().configuration().keySet().stream().filter(key -> key.startsWith(VariantCells.KEY + ".")).count();
+    long planned = run.provenance().configuration().keySet().stream().filter(VariantCells::isRecipeKey).count();
     boolean isComplete = variants.size() >= planned;
-    return Optional.of(new WhatIf(tables, rankings(defaults, bases, tables, isComplete), notes(run, tables, isComplete)));
+    return Optional.of(
+        new WhatIf(tables, rankings(defaults, bases, tables, isComplete), notes(run, tables, isComplete)));
   }
 
   private static List<Ranking> rankings(
@@ -89,12 +90,10 @@ public record WhatIf(List<VariantTable> tables, List<Ranking> rankings, List<Str
     if (!run.experiment().showsTimings()) {
       notes.add("This experiment shows no timings, so a variant may cost throughput or latency.");
     }
-    List<String> noisy = tables.stream().flatMap(table -> table.undecided().stream())
-        .map(verdict -> Headlines.noun(verdict.metric())).distinct().toList();
-    if (!noisy.isEmpty()) {
-      notes.add("Too noisy to judge for some variants: " + String.join("; ", noisy) + ". "
-          + (run.experiment().repeats() < 5 ? "With --set run.repeats=5 a test decides." : "More repeats may decide."));
+    if (run.cells().stream().anyMatch(Cell::isSimulated) && run.experiment().showsTimings()) {
+      notes.add("Times are modelled.");
     }
+    notes.addAll(obstacles(tables));
     String warnings = Warnings.words(tables.stream().flatMap(table -> table.rows().stream()
         .flatMap(row -> table.columns().stream().flatMap(metric -> row.verdict(metric).stream())))
         .flatMap(verdict -> verdict.warnings().stream()).toList());
@@ -104,9 +103,22 @@ public record WhatIf(List<VariantTable> tables, List<Ranking> rankings, List<Str
     return notes;
   }
 
+  /// Why metrics are undecided; of each metric, the first reason.
+  private static List<String> obstacles(List<VariantTable> tables) {
+    Map<String, String> byMetric = new LinkedHashMap<>();
+    tables.stream().flatMap(table -> table.undecided().stream()).forEach(verdict -> byMetric.putIfAbsent(
+        Headlines.noun(verdict.metric()), verdict.obstacle().isEmpty() ? "it is too noisy" : verdict.obstacle()));
+    return byMetric.values().stream().distinct()
+        .map(obstacle -> "Some changes in "
+            + list(byMetric.keySet().stream().filter(noun -> obstacle.equals(byMetric.get(noun))).toList())
+            + " are undecided: " + obstacle + ".")
+        .toList();
+  }
+
   /// The answer, a sentence each: what dominates a default, and how the rankings fare.
   public List<String> finding() {
-    List<VariantRow> dominant = rows(VariantRow.Standing.DOMINATES);
+    List<VariantRow> rows = tables.stream().flatMap(table -> table.rows().stream()).sorted(VariantRow.ORDER).toList();
+    List<VariantRow> dominant = rows.stream().filter(row -> row.standing() == VariantRow.Standing.DOMINATES).toList();
     List<String> sentences = new ArrayList<>();
     dominant.stream().limit(MAX_NAMED_VARIANTS).forEach(row -> sentences.add("The variant '" + row.label()
         + "' dominates the default of " + row.base().name() + ": " + VariantRow.changes(row.gains().stream()) + "."));
@@ -114,21 +126,15 @@ public record WhatIf(List<VariantTable> tables, List<Ranking> rankings, List<Str
       sentences.add("The tables mark " + (dominant.size() - MAX_NAMED_VARIANTS) + " more.");
     }
     if (dominant.isEmpty()) {
-      List<VariantRow> open = rows(VariantRow.Standing.BETTER_WHERE_JUDGED);
       sentences.add("No variant is shown to dominate its default.");
-      open.stream().findFirst().ifPresent(row -> sentences.add("The variant '" + row.label() + "' of "
-          + row.base().name() + " may, but a metric is too noisy to judge: "
-          + VariantRow.changes(row.gains().stream()) + "."));
+      rows.stream().filter(row -> row.isCandidate() && !row.isMarked()).findFirst()
+          .ifPresent(row -> sentences.add("The largest gain is for " + row.base().name() + " with '" + row.label()
+              + "': " + VariantRow.changes(row.gains().stream()) + ". " + row.price()));
     }
     if (!rankings.isEmpty()) {
       sentences.add(tally());
     }
     return sentences;
-  }
-
-  private List<VariantRow> rows(VariantRow.Standing standing) {
-    return tables.stream().flatMap(table -> table.rows().stream()).filter(row -> row.standing() == standing)
-        .sorted(VariantRow.ORDER).toList();
   }
 
   private String tally() {

@@ -1,0 +1,155 @@
+package org.rumbench.analysis;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.rumbench.analysis.whatif.Ranking;
+import org.rumbench.analysis.whatif.VariantRow;
+import org.rumbench.analysis.whatif.WhatIf;
+import org.rumbench.result.Cell;
+import org.rumbench.result.Direction;
+import org.rumbench.result.Experiment;
+import org.rumbench.result.MarkKind;
+import org.rumbench.result.MetricKind;
+import org.rumbench.result.MetricSpec;
+import org.rumbench.result.MetricValue;
+import org.rumbench.result.RunFixture;
+import org.rumbench.result.RunRecord;
+import org.rumbench.result.RunStore;
+import org.rumbench.result.StudyResult;
+import org.rumbench.result.VariantCells;
+
+/// Goal: only what the verdicts show dominates or holds. Method: copies of one invented cell with chosen values.
+class WhatIfTest {
+  /// The headline; it has a margin of 15 %.
+  private static final MetricSpec WRITES =
+      MetricSpec.of("frontier.write", "Writes", "×", Direction.LOWER, MetricKind.COUNT);
+
+  private static RunRecord fixture;
+
+  @BeforeAll
+  static void write(@TempDir Path root) throws IOException {
+    fixture = RunFixture.write(new RunStore(root),
+        new RunFixture.Plan("r", 5, List.of("leveled"), "", List.of(), 1, 3, 60, "", "")).record();
+  }
+
+  /// An empty label is the default.
+  private static Cell cell(String design, String label, double writes, double space) {
+    Cell of = ChangedRuns.meanSpace(fixture.cells().getFirst(), space);
+    SortedMap<String, String> sweep = new TreeMap<>(label.isEmpty() ? Map.of() : Map.of(VariantCells.KEY, label));
+    return new Cell(Cell.idOf(design, sweep, 1), design, sweep, 1, of.target(), of.durability(), of.storage(), false,
+        List.of(), of.workload(), of.phases(), of.ledger(), of.amplifications(), null, of.space(), of.memory(),
+        of.drain(), of.shapes(), of.events(), of.stalls(), of.replicaWrites(), null, "")
+        .withStudy("frontier", new StudyResult(1, new TreeMap<>(), List.of(new MetricValue(WRITES, writes))));
+  }
+
+  private static RunRecord run(boolean showsTimings, Cell... cells) {
+    List<String> designs = Stream.of(cells).map(Cell::design).distinct().toList();
+    Experiment experiment = new Experiment("x", "", "", designs, List.of(), 1, null, null,
+        List.of(WRITES.key(), "max-throughput"), null, null, showsTimings, null, "");
+    return new RunRecord(1, "r", fixture.provenance(), experiment, fixture.floor(), List.of(cells), "");
+  }
+
+  private static WhatIf answer(Cell... cells) {
+    return WhatIf.of(run(false, cells)).orElseThrow();
+  }
+
+  /// The ranking of `leveled` with 4 and `wisckey` with 8, and of these variants.
+  private static Ranking ranking(Cell... variants) {
+    Cell[] cells = Stream.concat(
+        Stream.of(cell("leveled", "", 4, 1.5), cell("wisckey", "", 8, 1.5)), Stream.of(variants)).toArray(Cell[]::new);
+    assertThat(answer(cells).rankings()).hasSize(1);
+    return answer(cells).rankings().getFirst();
+  }
+
+  @Test
+  void variantsAreSortedAndOnlyAGainWithoutALossDominates() {
+    WhatIf answer = answer(cell("leveled", "", 8, 1.5),
+        ChangedRuns.marked(cell("leveled", "crashes", 1, 1.5), MarkKind.FAILED),
+        ChangedRuns.marked(cell("leveled", "takes memory", 1, 1.5), MarkKind.OVER_BUDGET),
+        cell("leveled", "harms", 12, 1.5), cell("leveled", "within the margin", 7.5, 1.55),
+        cell("leveled", "takes space", 1, 2), cell("leveled", "helps", 6, 1.5), cell("leveled", "helps more", 4, 1.5));
+
+    assertThat(answer.tables().getFirst().rows()).extracting(VariantRow::label, VariantRow::words).containsExactly(
+        tuple("helps more", "dominates"), tuple("helps", "dominates"), tuple("takes space", "trade-off"),
+        tuple("within the margin", "no gain"), tuple("harms", "worse"), tuple("takes memory", "over budget"),
+        tuple("crashes", "failed"));
+    assertThat(answer.finding().getFirst())
+        .isEqualTo("The variant 'helps more' dominates the default of leveled: writes -50 %.");
+  }
+
+  @Test
+  void aNoisyMetricPreventsDominance() {
+    WhatIf answer = WhatIf.of(run(true, cell("leveled", "", 8, 1.5), cell("leveled", "helps", 4, 1.5))).orElseThrow();
+
+    assertThat(answer.tables().getFirst().rows().getFirst().words()).isEqualTo("may dominate");
+    assertThat(answer.finding()).containsExactly("No variant is shown to dominate its default.",
+        "The largest gain is for leveled with 'helps': writes -50 %. Price: none, unless in throughput.");
+    assertThat(answer.notes()).anyMatch(note -> note.startsWith("Some changes in throughput are undecided: "));
+  }
+
+  @Test
+  void aReversalNamesItsVariantItsPriceAndTheComeback() {
+    Ranking ranking = ranking(cell("wisckey", "lazy", 3, 3), cell("wisckey", "eager", 9, 1.5),
+        cell("leveled", "tiered", 2, 1.5));
+
+    assertThat(ranking.order()).isEqualTo("leveled 4, wisckey 8");
+    assertThat(ranking.sentences()).containsExactly("Reversed: wisckey with 'lazy' (3) beats leveled. "
+        + "Price: mean space amplification +100 %. With 'tiered', leveled leads again.");
+  }
+
+  @Test
+  void aRankingHoldsOnlyIfEveryVariantOfTheWorseDesignIsShownWorse() {
+    Cell slower = cell("wisckey", "a", 6, 1.5);
+    Cell fast = cell("wisckey", "b", 1, 1.5);
+
+    assertThat(ranking(slower, cell("leveled", "harms", 20, 1.5)).sentences())
+        .containsExactly("Holds against all variants.");
+    assertThat(ranking(slower, ChangedRuns.marked(fast, MarkKind.OVER_BUDGET)).outcome())
+        .isEqualTo(Ranking.Outcome.HOLDS);
+    assertThat(ranking(slower, cell("wisckey", "b", 4.2, 1.5)).outcome()).isEqualTo(Ranking.Outcome.TIED);
+    assertThat(ranking(slower, ChangedRuns.marked(fast, MarkKind.FAILED)).sentences())
+        .containsExactly("Undecided: wisckey with 'b' failed.");
+    assertThat(ranking(slower, ChangedRuns.marked(fast, MarkKind.MISSED_WRITES)).outcome())
+        .isEqualTo(Ranking.Outcome.UNDECIDED);
+  }
+
+  @Test
+  void noRankingHoldsWhileAPlannedVariantHasNotRun() {
+    RunRecord run = run(false, cell("leveled", "", 4, 1.5), cell("wisckey", "", 8, 1.5), cell("wisckey", "a", 6, 1.5));
+    RunRecord interrupted = ChangedRuns.settings(
+        run, Map.of("what-if.wisckey_what-if=a", "--set a=1", "what-if.wisckey_what-if=b", "--set b=1"), "");
+
+    assertThat(WhatIf.of(interrupted).orElseThrow().rankings().getFirst().sentences())
+        .containsExactly("Undecided: not all variants were measured.");
+  }
+
+  @Test
+  void aVariantThatFitsReversesWhoFitsTheBudget() {
+    WhatIf answer = answer(ChangedRuns.marked(cell("leveled", "", 4, 1.5), MarkKind.OVER_BUDGET),
+        cell("leveled", "paged index", 4, 1.5), cell("wisckey", "", 8, 1.5));
+
+    assertThat(answer.rankings()).extracting(Ranking::order, Ranking::sentences)
+        .containsExactly(tuple("only wisckey fits", List.of("Reversed: leveled fits with 'paged index'.")));
+  }
+
+  @Test
+  void theAnswerOfTheRunIsThatOfItsDefaults() {
+    Cell leveled = cell("leveled", "", 4, 1.5);
+    Cell wisckey = cell("wisckey", "", 8, 1.5);
+
+    assertThat(RunAnswer.of(run(false, leveled, wisckey, cell("wisckey", "lazy", 1, 1.5)), List.of()))
+        .isEqualTo(RunAnswer.of(run(false, leveled, wisckey), List.of()));
+    assertThat(WhatIf.of(run(false, leveled, wisckey))).isEmpty();
+  }
+}
