@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.rumbench.analysis.Headlines;
+import org.rumbench.analysis.AnswerTable;
 import org.rumbench.analysis.Metric;
 import org.rumbench.analysis.PairVerdict;
 import org.rumbench.analysis.whatif.Ranking;
@@ -41,15 +41,18 @@ final class WhatIfSection {
 
   private static String table(WhatIf answer, VariantTable variants) {
     String caption = "Variants of " + variants.base().name();
-    Table table = new Table(caption, Stream.of(Stream.of("variant", "verdict"),
-        variants.columns().stream().map(WhatIfSection::heading), Stream.of("to apply it")).flatMap(each -> each).toList());
+    List<String> headings = new ArrayList<>(List.of("variant", "verdict"));
+    variants.columns().forEach(metric -> headings.add(heading(metric)));
+    headings.add(variants.rows().stream().anyMatch(VariantRow::hasOwnLines) ? "OPTIONS lines" : "to apply it");
+    Table table = new Table(caption, headings);
     table.row("default", Stream.of(Stream.of(variants.baseWords()),
         variants.columns().stream().map(variants::baseValue), Stream.of("")).flatMap(each -> each).toList());
     for (VariantRow row : variants.rows()) {
-      List<Table.Value> values = new ArrayList<>(List.of(new Table.Value(row.words(), "", row.isMarked() ? "gain" : "")));
+      List<Table.Value> values = new ArrayList<>();
+      values.add(new Table.Value(row.words(), "", row.isMarked() ? "gain" : ""));
       variants.columns().forEach(metric -> values.add(
           new Table.Value(row.entry(metric), "", row.verdict(metric).map(WhatIfSection::style).orElse("grey"))));
-      values.add(new Table.Value(row.howToApply(), "", "recipe"));
+      values.add(new Table.Value(recipe(row), "", "recipe"));
       table.rowOf(Table.Value.of(row.label()), values);
     }
     boolean isOpen = answer.tables().size() <= MAX_OPEN_TABLES || variants.rows().stream().anyMatch(answer::isNotable);
@@ -57,7 +60,13 @@ final class WhatIfSection {
   }
 
   private static String heading(Metric metric) {
-    return Headlines.title(metric) + (metric.unit().isEmpty() ? "" : ", " + metric.unit());
+    AnswerTable.Column column = AnswerTable.column(metric);
+    return column.name().replace("amplification", "amp") + (column.unit().matches("×?") ? "" : ", " + column.unit());
+  }
+
+  /// An option a line, in a form that can be pasted.
+  private static String recipe(VariantRow row) {
+    return row.hasOwnLines() ? row.recipe().replace("; ", "\n") : row.recipe().replace(" --set ", " \\\n--set ");
   }
 
   private static String style(PairVerdict verdict) {

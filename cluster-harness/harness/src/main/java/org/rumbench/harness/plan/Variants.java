@@ -151,7 +151,8 @@ public final class Variants {
     SortedMap<String, String> changes = new TreeMap<>(wanted);
     changes.remove(SEED, settings.text(SEED));
     after.texts().keySet().stream()
-        .filter(name -> unused.contains(name) || EqualTerms.valueOf(before, name).equals(EqualTerms.valueOf(after, name)))
+        .filter(name -> unused.contains(name)
+            || EqualTerms.valueOf(before, name).equals(EqualTerms.valueOf(after, name)))
         .forEach(name -> changes.remove(prefix(design) + name));
     return changes;
   }

@@ -169,8 +169,9 @@ final class RunFlow {
       }
       PlannedCell cell = chosenRates.apply(next);
       boolean isFirstOfPoint = earlierPoints.add(cell.point());
-      if (!cell.takesRateOfDefault() && cell.phases().stream().noneMatch(phase -> phase.isAtRateOfReference(cell.configuration())
-          || (!isFirstOfPoint && CommonRate.isPending(cell.configuration(), phase)))) {
+      boolean awaitsRate = cell.phases().stream().anyMatch(phase -> phase.isAtRateOfReference(cell.configuration())
+          || (!isFirstOfPoint && CommonRate.isPending(cell.configuration(), phase)));
+      if (!awaitsRate && !cell.takesRateOfDefault()) {
         runner.runAhead(cell);
       }
     }

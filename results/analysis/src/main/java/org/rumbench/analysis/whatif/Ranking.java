@@ -107,7 +107,8 @@ public record Ranking(String name, String order, Outcome outcome, List<String> s
     if (over.isEmpty() || within.isEmpty()) {
       return Optional.empty();
     }
-    List<VariantRow> rows = over.stream().flatMap(each -> variants.getOrDefault(each.design(), List.of()).stream()).toList();
+    List<VariantRow> rows =
+        over.stream().flatMap(each -> variants.getOrDefault(each.design(), List.of()).stream()).toList();
     List<VariantRow> fitting = rows.stream().filter(row -> row.standing() == Standing.FITS).toList();
     List<String> sentences = fitting.stream().map(row -> row.base().design()).distinct()
         .map(design -> "Reversed: " + design + " fits with " + fitting.stream()

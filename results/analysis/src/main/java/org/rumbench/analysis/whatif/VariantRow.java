@@ -128,9 +128,9 @@ public record VariantRow(
     return standing().rank <= 1;
   }
 
-  /// The recipe, with words before it if it is no argument.
-  public String howToApply() {
-    return recipe.isEmpty() || recipe.startsWith("--") ? recipe : "OPTIONS lines: " + recipe;
+  /// Whether the recipe consists of lines of the engine's own options file.
+  public boolean hasOwnLines() {
+    return !recipe.isEmpty() && !recipe.startsWith("--");
   }
 
   /// Its verdict in a metric, if it is judged by it.
