@@ -11,6 +11,7 @@ import java.util.stream.Stream;
 import org.rumbench.analysis.RunAnswer;
 import org.rumbench.analysis.RunComparison;
 import org.rumbench.analysis.StudyView;
+import org.rumbench.analysis.whatif.WhatIf;
 import org.rumbench.report.draw.Page;
 import org.rumbench.report.draw.Text;
 import org.rumbench.result.Provenance;
@@ -62,7 +63,7 @@ public final class IndexPage {
   }
 
   private static String section(RunRecord run, List<StudyView> studies, String links, String comparison) {
-    RunAnswer answer = RunAnswer.of(run, studies);
+    RunAnswer answer = WhatIf.answer(run, studies);
     return "<section><h2>" + Text.escape(run.experiment().question()) + "</h2>\n"
         + "<p class=\"note\">" + links + Text.escape(origin(run)) + "</p>\n"
         + Page.paragraph("answer", answer.sentence().isEmpty() ? "Nothing was measured." : answer.sentence())

@@ -9,9 +9,9 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.SequencedMap;
-import java.util.function.Predicate;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.HdrHistogram.Histogram;
@@ -20,6 +20,7 @@ import org.rumbench.analysis.CellSummary;
 import org.rumbench.analysis.MedianInterval;
 import org.rumbench.analysis.RunAnswer;
 import org.rumbench.analysis.StudyView;
+import org.rumbench.analysis.whatif.WhatIf;
 import org.rumbench.report.draw.ColumnWidth;
 import org.rumbench.report.draw.Figures;
 import org.rumbench.report.draw.Page;
@@ -48,15 +49,14 @@ public final class ReportPage {
   /// Renders a stored run with a section for each study.
   public static String render(StoredRun run, List<StudyView> studies) throws IOException {
     View view = View.of(run.record(), run.timeline(), histograms(run));
-    return render(view, studies, WhatIfSection.html(run.record()), DepartureSection.html(run),
-        EnvironmentSection.files(view));
+    return render(run.record(), view, studies, DepartureSection.html(run), EnvironmentSection.files(view));
   }
 
   /// The same for a page that has its raw data in one archive beside it.
   public static String renderBeside(String archive, StoredRun run, List<StudyView> studies) throws IOException {
     String link = EnvironmentSection.link(archive);
-    return render(View.of(run.record(), run.timeline(), histograms(run), link), studies,
-        WhatIfSection.html(run.record()), DepartureSection.html(run),
+    return render(run.record(), View.of(run.record(), run.timeline(), histograms(run), link), studies,
+        DepartureSection.html(run),
         "<p>Raw data: <a href=\"./" + Text.escape(link) + "\">" + Text.escape(archive) + "</a></p>\n");
   }
 
@@ -85,7 +85,7 @@ public final class ReportPage {
   /// @param histograms histograms by the file name that latency summaries give; missing ones are left out of curves
   public static String render(RunRecord run, List<TimelineRow> timeline, Map<String, Histogram> histograms) {
     View view = View.of(run, timeline, histograms);
-    return render(view, List.of(), WhatIfSection.html(run), "", EnvironmentSection.files(view));
+    return render(run, view, List.of(), "", EnvironmentSection.files(view));
   }
 
   /// Draws every figure of a stored run as an SVG file of its own, by file name in the order of the page.
@@ -117,7 +117,7 @@ public final class ReportPage {
 
   private static Figures drawn(StoredRun run, List<StudyView> studies) throws IOException {
     View view = View.of(run.record(), run.timeline(), histograms(run));
-    String ignored = render(view, studies, "", "", "");
+    String ignored = render(run.record(), view, studies, "", "");
     return view.figures();
   }
 
@@ -129,11 +129,12 @@ public final class ReportPage {
                 + " count.");
   }
 
-  private static String render(View view, List<StudyView> studies, String whatIf, String departures, String files) {
+  /// `whole` has the variants too, which `view` leaves out.
+  private static String render(RunRecord whole, View view, List<StudyView> studies, String departures, String files) {
     RunRecord run = view.run();
-    RunAnswer answer = RunAnswer.of(run, studies);
+    RunAnswer answer = WhatIf.answer(whole, studies);
     StringBuilder body = new StringBuilder(header(run)).append(AnswerSection.html(view, answer, headlines(run)));
-    body.append(whatIf);
+    body.append(WhatIfSection.html(whole));
     boolean showsTimings = run.experiment().showsTimings();
     body.append(showsTimings ? "" : amplification(view)).append(designs(view));
     studies.stream().filter(StudyView::isLead).forEach(study -> body.append(StudySection.html(view, study, answer)));

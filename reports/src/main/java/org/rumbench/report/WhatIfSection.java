@@ -16,7 +16,7 @@ import org.rumbench.report.draw.Table;
 import org.rumbench.report.draw.Text;
 import org.rumbench.result.RunRecord;
 
-/// What the variants say about the defaults and their rankings.
+/// The rankings and the tables of `--what-if`. Its finding is the answer of the run.
 final class WhatIfSection {
   /// With more tables, those without a notable row are folded.
   private static final int MAX_OPEN_TABLES = 4;
@@ -26,8 +26,7 @@ final class WhatIfSection {
   /// Empty for a run without variants.
   static String html(RunRecord run) {
     return WhatIf.of(run).map(answer -> Page.section("what-if", "What if",
-        answer.finding().stream().map(sentence -> Page.paragraph("finding", sentence)).collect(Collectors.joining())
-            + rankings(answer.rankings())
+        rankings(answer.rankings())
             + Page.paragraph("note", WhatIf.LEGEND + " " + String.join(" ", answer.notes()))
             + answer.tables().stream().map(table -> table(answer, table)).collect(Collectors.joining()))).orElse("");
   }

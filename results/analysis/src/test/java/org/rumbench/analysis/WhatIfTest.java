@@ -93,8 +93,8 @@ class WhatIfTest {
     WhatIf answer = WhatIf.of(run(true, cell("leveled", "", 8, 1.5), cell("leveled", "helps", 4, 1.5))).orElseThrow();
 
     assertThat(answer.tables().getFirst().rows().getFirst().words()).isEqualTo("may dominate");
-    assertThat(answer.finding()).containsExactly("No variant is shown to dominate its default.",
-        "The largest gain is for leveled with 'helps': writes -50 %. Price: none, unless in throughput.");
+    assertThat(answer.finding()).containsExactly("With 'helps', leveled has writes -50 %, and no decided loss.",
+        "Dominance is undecided: throughput is too noisy to judge.");
     assertThat(answer.notes()).anyMatch(note -> note.startsWith("Some changes in throughput are undecided: "));
   }
 
@@ -144,12 +144,16 @@ class WhatIfTest {
   }
 
   @Test
-  void theAnswerOfTheRunIsThatOfItsDefaults() {
+  void theFindingLeadsAndTheRestOfTheAnswerIsThatOfTheDefaults() {
     Cell leveled = cell("leveled", "", 4, 1.5);
     Cell wisckey = cell("wisckey", "", 8, 1.5);
 
-    assertThat(RunAnswer.of(run(false, leveled, wisckey, cell("wisckey", "lazy", 1, 1.5)), List.of()))
-        .isEqualTo(RunAnswer.of(run(false, leveled, wisckey), List.of()));
-    assertThat(WhatIf.of(run(false, leveled, wisckey))).isEmpty();
+    RunAnswer plain = WhatIf.answer(run(false, leveled, wisckey), List.of());
+    RunAnswer answer = WhatIf.answer(run(false, leveled, wisckey, cell("wisckey", "lazy", 1, 3)), List.of());
+
+    assertThat(answer.sentence()).isEqualTo("No variant dominates its default. Rankings of the defaults: 1 reversed "
+        + "by a variant. Writes: the order is reversed by wisckey with 'lazy'.");
+    assertThat(answer.details()).isEqualTo("The defaults follow. " + plain.sentence());
+    assertThat(answer.table()).isEqualTo(plain.table());
   }
 }

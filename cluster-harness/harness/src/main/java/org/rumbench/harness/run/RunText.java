@@ -17,6 +17,7 @@ import org.rumbench.analysis.RunFinding;
 import org.rumbench.analysis.StudyView;
 import org.rumbench.analysis.Units;
 import org.rumbench.analysis.Warnings;
+import org.rumbench.analysis.whatif.WhatIf;
 import org.rumbench.result.RunRecord;
 import org.rumbench.result.StoredRun;
 import org.rumbench.result.VariantCells;
@@ -34,7 +35,7 @@ public final class RunText {
     StoredRun run = Studies.complete(stored);
     RunRecord record = VariantCells.defaults(run.record());
     List<StudyView> studies = Studies.views(run);
-    RunAnswer answer = RunAnswer.of(record, studies);
+    RunAnswer answer = WhatIf.answer(run.record(), studies);
     List<String> parts = new ArrayList<>(answer(answer));
     parts.add(WhatIfText.render(run.record()));
     parts.add(GoalTable.render(record));
@@ -51,7 +52,7 @@ public final class RunText {
   static String firstScreen(StoredRun stored) {
     StoredRun run = Studies.complete(stored);
     List<StudyView> studies = Studies.views(run);
-    RunAnswer answer = RunAnswer.of(run.record(), studies);
+    RunAnswer answer = WhatIf.answer(run.record(), studies);
     List<String> parts = new ArrayList<>(answer(answer));
     StudyView answering = answer.study();
     if (answering != null && answer.table().columns().isEmpty()) {

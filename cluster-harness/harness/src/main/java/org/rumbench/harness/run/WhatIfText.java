@@ -2,7 +2,6 @@ package org.rumbench.harness.run;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.rumbench.analysis.AnswerTable;
@@ -13,38 +12,35 @@ import org.rumbench.analysis.whatif.VariantTable;
 import org.rumbench.analysis.whatif.WhatIf;
 import org.rumbench.result.RunRecord;
 
-/// The answer of `--what-if` for the terminal.
+/// The rankings and the tables of `--what-if` for the terminal.
 final class WhatIfText {
   /// With more tables, the first screen has only their notable rows.
   private static final int MAX_WHOLE_TABLES = 4;
   private static final int HEADING_WIDTH = 9;
+  private static final String OMISSION =
+      " Only variants that dominate or reverse a ranking are shown; the details and the report have all.";
 
   private WhatIfText() {}
 
   /// Everything; empty for a run without variants.
   static String render(RunRecord run) {
-    return WhatIf.of(run).map(answer -> render(answer, _ -> true, _ -> true, _ -> true, "")).orElse("");
+    return WhatIf.of(run).map(answer -> render(answer, false)).orElse("");
   }
 
-  /// Without the recipes of variants that gain nothing. Of many tables, only what dominates or is reversed.
+  /// Of many tables, only what dominates or is reversed.
   static String firstScreen(RunRecord run) {
-    return WhatIf.of(run).map(answer -> answer.tables().size() <= MAX_WHOLE_TABLES
-        ? render(answer, _ -> true, _ -> true, row -> row.isCandidate() || answer.isNotable(row), "")
-        : render(answer, ranking -> ranking.outcome() == Ranking.Outcome.REVERSED, answer::isNotable, _ -> true,
-            " Only variants that dominate or reverse a ranking are shown; the details and the report have all."))
-        .orElse("");
+    return WhatIf.of(run).map(answer -> render(answer, answer.tables().size() > MAX_WHOLE_TABLES)).orElse("");
   }
 
-  private static String render(
-      WhatIf answer, Predicate<Ranking> showsRanking, Predicate<VariantRow> showsRow, Predicate<VariantRow> showsRecipe,
-      String omission) {
+  private static String render(WhatIf answer, boolean isAbridged) {
     List<String> parts = new ArrayList<>();
-    parts.add("What if\n" + answer.finding().stream().map(RunText::wrap).collect(Collectors.joining()));
-    parts.add(answer.rankings().stream().filter(showsRanking).map(WhatIfText::ranking).collect(Collectors.joining()));
+    parts.add(answer.rankings().stream().filter(each -> !isAbridged || each.outcome() == Ranking.Outcome.REVERSED)
+        .map(WhatIfText::ranking).collect(Collectors.joining()));
     for (VariantTable table : answer.tables()) {
-      parts.add(table(table, table.rows().stream().filter(showsRow).toList(), showsRecipe));
+      parts.add(table(table, table.rows().stream().filter(row -> !isAbridged || answer.isNotable(row)).toList()));
     }
-    parts.add(RunText.wrap(WhatIf.LEGEND + omission) + RunText.wrap(String.join(" ", answer.notes())));
+    parts.add(RunText.wrap(WhatIf.LEGEND + (isAbridged ? OMISSION : ""))
+        + RunText.wrap(String.join(" ", answer.notes())));
     return parts.stream().filter(part -> !part.isEmpty()).collect(Collectors.joining("\n"));
   }
 
@@ -57,7 +53,7 @@ final class WhatIfText {
         .map(sentence -> RunText.wrap(sentence, RunText.COLUMNS - 2).indent(2)).collect(Collectors.joining());
   }
 
-  private static String table(VariantTable table, List<VariantRow> rows, Predicate<VariantRow> showsRecipe) {
+  private static String table(VariantTable table, List<VariantRow> rows) {
     if (rows.isEmpty()) {
       return "";
     }
@@ -69,7 +65,7 @@ final class WhatIfText {
     }
     lines.add(line("default", table.baseWords(), table.columns().stream().map(table::baseValue)));
     rows.forEach(row -> lines.add(line(row.label(), row.words(), table.columns().stream().map(row::entry))));
-    String recipes = rows.stream().filter(showsRecipe)
+    String recipes = rows.stream()
         .map(row -> "  " + row.label() + (row.hasOwnLines() ? ", as OPTIONS lines: " : ": ") + row.recipe() + "\n")
         .collect(Collectors.joining());
     return "Variants of " + table.base().name() + "\n"

@@ -123,11 +123,6 @@ public record VariantRow(
     return standing().rank == 0;
   }
 
-  /// Whether a reader may want to apply it.
-  public boolean isCandidate() {
-    return standing().rank <= 1;
-  }
-
   /// Whether the recipe consists of lines of the engine's own options file.
   public boolean hasOwnLines() {
     return !recipe.isEmpty() && !recipe.startsWith("--");

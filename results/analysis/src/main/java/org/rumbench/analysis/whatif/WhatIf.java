@@ -12,7 +12,10 @@ import org.rumbench.analysis.CellSummary;
 import org.rumbench.analysis.Headlines;
 import org.rumbench.analysis.Metric;
 import org.rumbench.analysis.PairVerdict;
+import org.rumbench.analysis.RunAnswer;
+import org.rumbench.analysis.StudyView;
 import org.rumbench.analysis.Warnings;
+import org.rumbench.analysis.whatif.VariantRow.Standing;
 import org.rumbench.result.Cell;
 import org.rumbench.result.MarkKind;
 import org.rumbench.result.RunRecord;
@@ -28,7 +31,7 @@ public record WhatIf(List<VariantTable> tables, List<Ranking> rankings, List<Str
   public static final String LEGEND = "Changes are against the default; = about equal; ? undecided. A variant "
       + "dominates if it is better in one metric and worse in none.";
 
-  private static final int MAX_NAMED_VARIANTS = 3;
+  private static final int MAX_NAMED_VARIANTS = 2;
 
   /// Copies the lists.
   public WhatIf {
@@ -115,10 +118,18 @@ public record WhatIf(List<VariantTable> tables, List<Ranking> rankings, List<Str
         .toList();
   }
 
-  /// The answer, a sentence each: what dominates a default, and how the rankings fare.
+  /// The answer of any run. If it has variants, their [#finding] leads, and the answer for the defaults follows.
+  public static RunAnswer answer(RunRecord run, List<StudyView> studies) {
+    RunAnswer plain = RunAnswer.of(run, studies);
+    return of(run).map(whatIf -> new RunAnswer(String.join(" ", whatIf.finding()),
+        ("The defaults follow. " + plain.sentence() + " " + plain.details()).strip(), plain.table(), plain.warnings(),
+        plain.metrics(), plain.comparison(), plain.chart(), plain.study())).orElse(plain);
+  }
+
+  /// What dominates a default, or else gains most, and how the rankings fare; a sentence each.
   public List<String> finding() {
     List<VariantRow> rows = tables.stream().flatMap(table -> table.rows().stream()).sorted(VariantRow.ORDER).toList();
-    List<VariantRow> dominant = rows.stream().filter(row -> row.standing() == VariantRow.Standing.DOMINATES).toList();
+    List<VariantRow> dominant = rows.stream().filter(row -> row.standing() == Standing.DOMINATES).toList();
     List<String> sentences = new ArrayList<>();
     dominant.stream().limit(MAX_NAMED_VARIANTS).forEach(row -> sentences.add("The variant '" + row.label()
         + "' dominates the default of " + row.base().name() + ": " + VariantRow.changes(row.gains().stream()) + "."));
@@ -126,15 +137,29 @@ public record WhatIf(List<VariantTable> tables, List<Ranking> rankings, List<Str
       sentences.add("The tables mark " + (dominant.size() - MAX_NAMED_VARIANTS) + " more.");
     }
     if (dominant.isEmpty()) {
-      sentences.add("No variant is shown to dominate its default.");
-      rows.stream().filter(row -> row.isCandidate() && !row.isMarked()).findFirst()
-          .ifPresent(row -> sentences.add("The largest gain is for " + row.base().name() + " with '" + row.label()
-              + "': " + VariantRow.changes(row.gains().stream()) + ". " + row.price()));
+      // Among several designs there is always a trade-off, and the rankings say which one matters.
+      rows.stream().filter(row -> row.standing() == Standing.MAY_DOMINATE
+              || (row.standing() == Standing.TRADE_OFF && rankings.isEmpty()))
+          .limit(MAX_NAMED_VARIANTS).forEach(row -> sentences.add(gain(row)));
+      List<String> open = rows.stream().filter(row -> row.standing() == Standing.MAY_DOMINATE)
+          .flatMap(VariantRow::undecided).map(verdict -> Headlines.noun(verdict.metric())).distinct().toList();
+      sentences.add(open.isEmpty()
+          ? "No variant dominates its default."
+          : "Dominance is undecided: " + list(open) + (open.size() == 1 ? " is" : " are") + " too noisy to judge.");
     }
     if (!rankings.isEmpty()) {
       sentences.add(tally());
     }
+    rankings.stream().filter(ranking -> ranking.outcome() == Ranking.Outcome.REVERSED).findFirst()
+        .ifPresent(ranking -> sentences.add(ranking.name() + ": the order is reversed by " + list(ranking.reversers().stream()
+            .map(row -> row.base().design() + " with '" + row.label() + "'").toList()) + "."));
     return sentences;
+  }
+
+  private static String gain(VariantRow row) {
+    String losses = VariantRow.changes(row.losses());
+    return "With '" + row.label() + "', " + row.base().name() + " has " + VariantRow.changes(row.gains().stream())
+        + (losses.isEmpty() ? ", and no decided loss." : ", for " + losses + ".");
   }
 
   private String tally() {
