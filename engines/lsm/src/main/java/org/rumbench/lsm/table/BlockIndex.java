@@ -2,17 +2,20 @@ package org.rumbench.lsm.table;
 
 import org.agrona.DirectBuffer;
 
-/// The last key of every data block, in memory. Immutable; any thread.
+/// The separator of every data block, in memory. Immutable; any thread.
+///
+/// A separator is at or after its block's last key, and before the next block's first key unless those two are equal.
+/// It need not be the key of a record.
 public final class BlockIndex implements TableIndex {
   private final BlockPlaces places;
-  private final SortedKeys lastKeys;
+  private final SortedKeys separators;
 
-  BlockIndex(BlockPlaces places, SortedKeys lastKeys) {
+  BlockIndex(BlockPlaces places, SortedKeys separators) {
     this.places = places;
-    this.lastKeys = lastKeys;
+    this.separators = separators;
   }
 
-  /// Reads the last keys.
+  /// Reads the separators.
   static BlockIndex decode(Fields fields, BlockPlaces places) {
     return new BlockIndex(places, SortedKeys.decode(fields, places.count()));
   }
@@ -38,13 +41,13 @@ public final class BlockIndex implements TableIndex {
     return new BlockIndex(BlockPlaces.of(offsets), keys.build());
   }
 
-  /// The first block whose last key is at or after the key; the number of blocks when there is none. O(log blocks).
+  /// The first block whose separator is at or after the key; the number of blocks when there is none. O(log blocks).
   public int find(DirectBuffer key, int offset, int length) {
-    return lastKeys.find(key, offset, length);
+    return separators.find(key, offset, length);
   }
 
-  SortedKeys lastKeys() {
-    return lastKeys;
+  SortedKeys separators() {
+    return separators;
   }
 
   @Override
@@ -54,7 +57,7 @@ public final class BlockIndex implements TableIndex {
 
   @Override
   public long memoryBytes() {
-    return places.memoryBytes() + lastKeys.memoryBytes();
+    return places.memoryBytes() + separators.memoryBytes();
   }
 
   @Override

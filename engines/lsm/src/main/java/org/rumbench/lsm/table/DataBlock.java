@@ -21,7 +21,7 @@ final class DataBlock {
     SETTLED_HIT,
     /// Proof that the table has no visible record of the key.
     SETTLED_MISS,
-    /// The block ended within the key's records or before them.
+    /// The block ended within the key's records.
     GO_ON
   }
 
@@ -225,6 +225,7 @@ final class DataBlock {
       return Found.SETTLED_MISS;
     }
     int matched = 0;
+    boolean hasKey = false;
     while (next()) {
       if (shared == 0) {
         // A restart stores the whole key, whatever it could share.
@@ -259,8 +260,10 @@ final class DataBlock {
         }
         return Found.SETTLED_HIT;
       }
+      hasKey = true;
     }
-    return Found.GO_ON;
+    // A key between the block's last key and its separator is in no later block.
+    return hasKey ? Found.GO_ON : Found.SETTLED_MISS;
   }
 
   /// Whether the last [#lookup] handed its pin to the candidate.

@@ -2,7 +2,7 @@ package org.rumbench.lsm.table;
 
 import org.agrona.DirectBuffer;
 
-/// A hash table in memory from every key to the data block with its first record, together with the last keys of the
+/// A hash table in memory from every key to the data block with its first record, together with the separators of the
 /// blocks. Immutable; any thread.
 ///
 /// Open addressing with linear probing, three quarters full; a slot holds a block and eight bits of the hash, so an
@@ -34,7 +34,7 @@ final class HashIndex implements TableIndex {
     return (byte) (hash >>> 32);
   }
 
-  /// Reads the last keys, then the slots: their count, then for each the block plus one (0: empty), then for each the
+  /// Reads the separators, then the slots: their count, then for each the block plus one (0: empty), then for each the
   /// tag.
   static HashIndex decode(Fields fields, BlockPlaces places) {
     BlockIndex sorted = BlockIndex.decode(fields, places);
@@ -86,15 +86,15 @@ final class HashIndex implements TableIndex {
     return blocks[slot] - 1;
   }
 
-  /// Whether the first record of the key may be in that block, judging by the last key of the previous block and its
+  /// Whether the first record of the key may be in that block, judging by the separator of the previous block and its
   /// own.
   boolean mayBeFirstOf(int block, DirectBuffer key, int offset, int length) {
-    SortedKeys lastKeys = sorted.lastKeys();
-    return (block == 0 || lastKeys.compare(block - 1, key, offset, length) < 0)
-        && lastKeys.compare(block, key, offset, length) >= 0;
+    SortedKeys separators = sorted.separators();
+    return (block == 0 || separators.compare(block - 1, key, offset, length) < 0)
+        && separators.compare(block, key, offset, length) >= 0;
   }
 
-  /// The last keys of the blocks: for ranges that start at a key that does not exist.
+  /// The separators of the blocks: for ranges that start at a key that does not exist.
   BlockIndex sorted() {
     return sorted;
   }

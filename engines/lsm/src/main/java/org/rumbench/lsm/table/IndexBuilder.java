@@ -2,6 +2,9 @@ package org.rumbench.lsm.table;
 
 import java.util.Arrays;
 import org.agrona.DirectBuffer;
+import org.agrona.concurrent.UnsafeBuffer;
+import org.jspecify.annotations.Nullable;
+import org.rumbench.lsm.record.RecordCursor;
 
 /// Collects what the index of a table being written needs. One owner.
 final class IndexBuilder {
@@ -13,6 +16,7 @@ final class IndexBuilder {
   private final GrowingBuffer partitionEnds = new GrowingBuffer(256);
   private final GrowingBuffer partitions = new GrowingBuffer(1024);
   private final GrowingBuffer finishedPartitions = new GrowingBuffer(64);
+  private final GrowingBuffer separator = new GrowingBuffer(64);
   private int[] blockOfKey = new int[0];
   private int keyCount;
   private int blockCount;
@@ -33,34 +37,57 @@ final class IndexBuilder {
     }
   }
 
-  /// A block has ended with that key.
-  void onBlock(GrowingBuffer lastKey, int payloadLength) {
+  /// A block has ended with `lastKey`. The next block begins with `next`, which is null after the last.
+  void onBlock(GrowingBuffer lastKey, @Nullable RecordCursor next, int payloadLength) {
+    separator.clear();
+    separator.putBytes(lastKey.buffer(), 0, lastKey.length());
+    if (next != null) {
+      shortenSeparator(next);
+    }
     lengths.putVarint(payloadLength);
     blockCount++;
     if (kind == IndexKind.TWO_LEVEL) {
-      partition.putBytes(lastKey.buffer(), 0, lastKey.length());
+      partition.putBytes(separator.buffer(), 0, separator.length());
       partitionEnds.putInt(partition.length());
       if (partition.length() + partitionEnds.length() >= partitionBytes) {
-        endPartition(lastKey.buffer(), lastKey.length());
+        endPartition();
       }
     } else {
-      putKey(keys, lastKey.buffer(), lastKey.length());
+      putSeparator();
     }
   }
 
-  private static void putKey(GrowingBuffer target, DirectBuffer key, int length) {
-    target.putVarint(length);
-    target.putBytes(key, 0, length);
+  /// Cuts the separator after the first byte in which it differs from the next key, and rounds it up in one more byte.
+  /// That byte keeps it close to the block's last key: a seek between the two reads the block in vain.
+  private void shortenSeparator(RecordCursor next) {
+    UnsafeBuffer key = separator.buffer();
+    int common = Math.min(separator.length(), next.keyLength());
+    int shared = 0;
+    while (shared < common && key.getByte(shared) == next.keyBuffer().getByte(next.keyOffset() + shared)) {
+      shared++;
+    }
+    for (int at = shared + 1; at < separator.length() - 1; at++) {
+      if (key.getByte(at) != (byte) 0xff) {
+        key.putByte(at, (byte) (key.getByte(at) + 1));
+        separator.cutTo(at + 1);
+        return;
+      }
+    }
   }
 
-  private void endPartition(DirectBuffer lastKey, int length) {
+  private void putSeparator() {
+    keys.putVarint(separator.length());
+    keys.putBytes(separator.buffer(), 0, separator.length());
+  }
+
+  private void endPartition() {
     int count = partitionEnds.length() / Integer.BYTES;
     partition.putBytes(partitionEnds.buffer(), 0, partitionEnds.length());
     partition.putInt(count);
     finishedPartitions.putVarint(count);
     finishedPartitions.putVarint(partition.length());
     partitionCount++;
-    putKey(keys, lastKey, length);
+    putSeparator();
     partitions.putBytes(partition.buffer(), 0, partition.length());
     partition.clear();
     partitionEnds.clear();
@@ -73,9 +100,9 @@ final class IndexBuilder {
   }
 
   /// Called when all blocks have ended: writes the partitions.
-  void finishPartitions(GrowingBuffer lastKey, PartitionSink sink) {
+  void finishPartitions(PartitionSink sink) {
     if (partitionEnds.length() > 0) {
-      endPartition(lastKey.buffer(), lastKey.length());
+      endPartition();
     }
     Fields fields = new Fields("", 0, finishedPartitions.buffer(), 0, finishedPartitions.length());
     int at = 0;

@@ -2,11 +2,11 @@ package org.rumbench.lsm.table;
 
 /// Which index new tables get.
 public enum IndexKind {
-  /// The last key of every block, sorted, in memory: a binary search.
+  /// The separator of every block, sorted, in memory: a binary search.
   BLOCK,
-  /// The same in partitions that are read through the block cache; only the last key of each partition stays in memory.
+  /// The same in partitions that are read through the block cache; only the last of each partition stays in memory.
   TWO_LEVEL,
-  /// A hash table from keys to blocks in memory, together with the last keys of the blocks for ranges.
+  /// A hash table from keys to blocks in memory, together with the separators of the blocks for ranges.
   HASH;
 
   /// The kind with that name (`two-level`); [IllegalArgumentException] for another.

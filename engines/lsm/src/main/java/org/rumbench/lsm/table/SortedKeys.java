@@ -7,10 +7,11 @@ import org.agrona.concurrent.UnsafeBuffer;
 import org.rumbench.coding.KeyOrder;
 import org.rumbench.lsm.record.KeyBytes;
 
-/// Ascending keys in memory that can be searched: the last keys of blocks, of index partitions or of a run's tables.
-/// Immutable; any thread.
+/// Ascending keys in memory that can be searched: the separators of blocks or of index partitions, or the last keys of
+/// a run's tables. Immutable; any thread.
 ///
-/// A search compares the eight bytes that follow what all keys share, and reads a whole key only if those are equal.
+/// What all keys share is stored once. A search compares the eight bytes that follow it, and reads the rest of a key
+/// only if those are equal.
 public final class SortedKeys {
   private final int count;
   private final UnsafeBuffer keys;
@@ -18,19 +19,14 @@ public final class SortedKeys {
   private final int sharedBytes;
   private final long[] prefixes;
 
-  private SortedKeys(int count, UnsafeBuffer keys, int[] keyEnds) {
-    this.count = count;
+  /// `keys` holds the shared bytes, then the rest of each key.
+  private SortedKeys(UnsafeBuffer keys, int[] keyEnds, int sharedBytes) {
+    this.count = keyEnds.length;
     this.keys = keys;
     this.keyEnds = keyEnds;
-    int shared = count == 0 ? 0 : keyEnds[0];
-    for (int i = 1; i < count; i++) {
-      int length = Math.min(shared, keyEnds[i] - start(i));
-      int mismatch = Arrays.mismatch(keys.byteArray(), 0, length, keys.byteArray(), start(i), start(i) + length);
-      shared = mismatch < 0 ? length : mismatch;
-    }
-    this.sharedBytes = shared;
+    this.sharedBytes = sharedBytes;
     this.prefixes = new long[count];
-    Arrays.setAll(prefixes, i -> KeyOrder.prefixOf(keys, start(i) + sharedBytes, keyEnds[i] - start(i) - sharedBytes));
+    Arrays.setAll(prefixes, i -> KeyOrder.prefixOf(keys, start(i), keyEnds[i] - start(i)));
   }
 
   /// Of keys that are in ascending order.
@@ -58,9 +54,30 @@ public final class SortedKeys {
     }
 
     SortedKeys build() {
-      byte[] exact = new byte[keys.length()];
-      keys.buffer().getBytes(0, exact);
-      return new SortedKeys(count, new UnsafeBuffer(exact), keyEnds);
+      int shared = sharedBytes();
+      byte[] packed = new byte[keys.length() - (count - 1) * shared];
+      keys.buffer().getBytes(0, packed, 0, shared);
+      int[] packedEnds = new int[count];
+      int end = shared;
+      for (int i = 0; i < count; i++) {
+        int rest = (i == 0 ? 0 : keyEnds[i - 1]) + shared;
+        keys.buffer().getBytes(rest, packed, end, keyEnds[i] - rest);
+        end += keyEnds[i] - rest;
+        packedEnds[i] = end;
+      }
+      return new SortedKeys(new UnsafeBuffer(packed), packedEnds, shared);
+    }
+
+    private int sharedBytes() {
+      byte[] all = keys.buffer().byteArray();
+      int shared = count == 0 ? 0 : keyEnds[0];
+      for (int i = 1; i < count; i++) {
+        int start = keyEnds[i - 1];
+        int length = Math.min(shared, keyEnds[i] - start);
+        int mismatch = Arrays.mismatch(all, 0, length, all, start, start + length);
+        shared = mismatch < 0 ? length : mismatch;
+      }
+      return shared;
     }
   }
 
@@ -83,7 +100,7 @@ public final class SortedKeys {
 
   /// The first key at or after the given one; [#count] when there is none. O(log count).
   public int find(DirectBuffer key, int offset, int length) {
-    int side = KeyOrder.compare(keys, 0, sharedBytes, key, offset, Math.min(length, sharedBytes));
+    int side = compareShared(key, offset, length);
     if (side != 0) {
       return side > 0 ? 0 : count;
     }
@@ -94,7 +111,7 @@ public final class SortedKeys {
       int middle = (low + high) >>> 1;
       int order = Long.compareUnsigned(prefixes[middle], prefix);
       if (order == 0) {
-        order = compare(middle, key, offset, length);
+        order = compareRest(middle, key, offset, length);
       }
       if (order < 0) {
         low = middle + 1;
@@ -107,17 +124,28 @@ public final class SortedKeys {
 
   /// How key `which` compares with the given one.
   int compare(int which, DirectBuffer key, int offset, int length) {
-    return KeyOrder.compare(keys, start(which), keyEnds[which] - start(which), key, offset, length);
+    int side = compareShared(key, offset, length);
+    return side != 0 ? side : compareRest(which, key, offset, length);
+  }
+
+  private int compareShared(DirectBuffer key, int offset, int length) {
+    return KeyOrder.compare(keys, 0, sharedBytes, key, offset, Math.min(length, sharedBytes));
+  }
+
+  private int compareRest(int which, DirectBuffer key, int offset, int length) {
+    return KeyOrder.compare(
+        keys, start(which), keyEnds[which] - start(which), key, offset + sharedBytes, length - sharedBytes);
   }
 
   private int start(int which) {
-    return which == 0 ? 0 : keyEnds[which - 1];
+    return which == 0 ? sharedBytes : keyEnds[which - 1];
   }
 
   byte[] key(int which) {
-    int begin = start(which);
-    byte[] key = new byte[keyEnds[which] - begin];
-    keys.getBytes(begin, key);
+    int restBytes = keyEnds[which] - start(which);
+    byte[] key = new byte[sharedBytes + restBytes];
+    keys.getBytes(0, key, 0, sharedBytes);
+    keys.getBytes(start(which), key, sharedBytes, restBytes);
     return key;
   }
 

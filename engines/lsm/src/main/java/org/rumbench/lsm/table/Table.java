@@ -155,7 +155,7 @@ public final class Table {
     }
   }
 
-  /// The block that contains the first record at or after the key; the number of blocks when there is none.
+  /// The first block that may hold a record at or after the key; the number of blocks when there is none.
   int firstBlock(DirectBuffer key, int keyOffset, int keyLength, IoPurpose purpose, ReadScratch scratch) {
     return switch (index) {
       case BlockIndex sorted -> sorted.find(key, keyOffset, keyLength);
@@ -232,14 +232,14 @@ public final class Table {
 
   /// Throws `cause` unless the owner takes the loss. A key's records may begin in the block before.
   synchronized void skip(int block, CorruptionException cause) {
-    SortedKeys lastKeys = switch (index) {
-      case BlockIndex sorted -> sorted.lastKeys();
-      case HashIndex hashed -> hashed.sorted().lastKeys();
+    SortedKeys separators = switch (index) {
+      case BlockIndex sorted -> sorted.separators();
+      case HashIndex hashed -> hashed.sorted().separators();
       case TwoLevelIndex _ -> null;
     };
     if (!corruptBlocks.skip(file.name(), index.places().offset(block),
-        lastKeys == null || block == 0 ? metadata.smallest().toArray() : lastKeys.key(block - 1),
-        lastKeys == null ? metadata.largest().toArray() : lastKeys.key(block))) {
+        separators == null || block == 0 ? metadata.smallest().toArray() : separators.key(block - 1),
+        separators == null ? metadata.largest().toArray() : separators.key(block))) {
       throw cause;
     }
     skipped = corruptBlocks.skipped(file.name());

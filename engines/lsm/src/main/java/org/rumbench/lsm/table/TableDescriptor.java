@@ -38,7 +38,7 @@ public final class TableDescriptor {
   /// Magic of tables: `RBST`.
   public static final int MAGIC = 0x54534252;
   /// The format version written.
-  public static final int FORMAT_VERSION = 2;
+  public static final int FORMAT_VERSION = 3;
   /// The oldest format version read: no compression, one kind of filter and index, fewer properties.
   public static final int FIRST_FORMAT_VERSION = 1;
 
@@ -66,11 +66,11 @@ public final class TableDescriptor {
   /// Kind of a filter: probes anywhere.
   public static final int FILTER_CLASSIC = 2;
 
-  /// Kind of an index: the last key of every block.
+  /// Kind of an index: the separator of every block.
   public static final int INDEX_BLOCK = 0;
-  /// Kind of an index: the last key of every partition, which have those of the blocks.
+  /// Kind of an index: the separator of every partition, which have those of the blocks.
   public static final int INDEX_TWO_LEVEL = 1;
-  /// Kind of an index: the last key of every block, then a hash table of all keys.
+  /// Kind of an index: the separator of every block, then a hash table of all keys.
   public static final int INDEX_HASH = 2;
 
   /// Set in a data block's number of restarts when buckets stand before it.

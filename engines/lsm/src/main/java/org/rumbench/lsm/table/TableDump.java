@@ -311,8 +311,8 @@ public final class TableDump {
       return;
     }
     long hash = KeyHash.of(key.buffer(), 0, key.length());
-    SortedKeys lastKeys = tail.lastKeys();
-    if (lastKeys != null && lastKeys.find(key.buffer(), 0, key.length()) > block) {
+    SortedKeys separators = tail.separators();
+    if (separators != null && separators.find(key.buffer(), 0, key.length()) > block) {
       sink.damage(offset, "a key that the index has in a later block");
     }
     if (isNewKey && tail.index() instanceof HashIndex hashed && !hasSlot(hashed, hash, block)) {

@@ -30,7 +30,7 @@ final class TableTail {
   private @Nullable RangeTombstones ranges;
   private @Nullable KeyFilter filter;
   private @Nullable TableIndex index;
-  private @Nullable SortedKeys lastKeys;
+  private @Nullable SortedKeys separators;
   private final List<String> partitionReasons = new ArrayList<>();
   private @Nullable TableMetadata properties;
 
@@ -71,14 +71,14 @@ final class TableTail {
     }
     TableIndex present = index;
     if (present != null) {
-      lastKeys = lastKeysOf(present);
+      separators = separatorsOf(present);
     }
   }
 
-  private @Nullable SortedKeys lastKeysOf(TableIndex present) {
+  private @Nullable SortedKeys separatorsOf(TableIndex present) {
     return switch (present) {
-      case BlockIndex sorted -> sorted.lastKeys();
-      case HashIndex hashed -> hashed.sorted().lastKeys();
+      case BlockIndex sorted -> sorted.separators();
+      case HashIndex hashed -> hashed.sorted().separators();
       case TwoLevelIndex partitioned -> keysOf(partitioned);
     };
   }
@@ -161,9 +161,9 @@ final class TableTail {
     return index;
   }
 
-  /// The last keys of all data blocks; null when they are not known.
-  @Nullable SortedKeys lastKeys() {
-    return lastKeys;
+  /// The separators of all data blocks; null when they are not known.
+  @Nullable SortedKeys separators() {
+    return separators;
   }
 
   @Nullable TableMetadata properties() {

@@ -84,7 +84,7 @@ public final class TableWalk implements RecordSource, AutoCloseable {
   }
 
   /// The block by the key's hash. When the key is not there (or may be elsewhere by its hash) the answer is -1, and a
-  /// binary search over the last keys of the blocks finds where a range from it begins.
+  /// binary search over the separators of the blocks finds where a range from it begins.
   private static int hashedBlock(HashIndex hashed, DirectBuffer target, int offset, int length) {
     long hash = KeyHash.of(target, offset, length);
     for (int slot = hashed.first(hash); slot >= 0; slot = hashed.next(slot, hash)) {

@@ -58,7 +58,7 @@ public final class TableWriter {
         || !sameAsLargest(record);
     if (!block.isEmpty() && block.lengthWith(record, valueLength) > roomBytes()
         && block.finishedLengthBound() >= options.blockMinFill() * options.blockBytes()) {
-      endBlock();
+      endBlock(record);
     }
     if (isNewKey) {
       noteKey(record);
@@ -106,7 +106,7 @@ public final class TableWriter {
     return fileOffset + pending.length() + block.finishedLengthBound();
   }
 
-  private void endBlock() {
+  private void endBlock(@Nullable RecordCursor next) {
     int paddingBytes = options.isAligned()
         ? Math.floorMod(-pageBytesTaken() - block.finishedLengthBound(), TableOptions.PAGE_BYTES)
         : 0;
@@ -115,7 +115,7 @@ public final class TableWriter {
     Compression kind = options.compression();
     boolean isCompressed = kind != Compression.NONE && codecs.compress(kind, plain, compressed);
     GrowingBuffer payload = isCompressed ? compressed : plain;
-    index.onBlock(block.lastKey(), payload.length());
+    index.onBlock(block.lastKey(), next, payload.length());
     append(isCompressed ? kind.blockType() : TableDescriptor.TYPE_PLAIN, payload.buffer(), 0, payload.length());
     block.clear();
     if (pending.length() >= APPEND_BYTES) {
@@ -145,14 +145,13 @@ public final class TableWriter {
   /// `newestMillis` is the wall time by which every record had arrived.
   public TableMetadata finish(RangeTombstones rangeTombstones, KeyBytes anchor, long newestMillis) {
     if (!block.isEmpty()) {
-      endBlock();
+      endBlock(null);
     }
     for (RangeTombstone one : rangeTombstones.asList()) {
       totals.add(one);
     }
     Invariant.check(!totals.isEmpty(), "a table has records or range tombstones");
-    index.finishPartitions(
-        largest, (payload, offset, length) -> append(TableDescriptor.TYPE_PLAIN, payload, offset, length));
+    index.finishPartitions((payload, offset, length) -> append(TableDescriptor.TYPE_PLAIN, payload, offset, length));
     GrowingBuffer footer = new GrowingBuffer(TableDescriptor.FOOTER_LENGTH);
     GrowingBuffer part = new GrowingBuffer(1024);
     encode(rangeTombstones, part);

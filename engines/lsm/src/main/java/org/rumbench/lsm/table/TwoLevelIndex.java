@@ -5,7 +5,7 @@ import org.agrona.DirectBuffer;
 import org.rumbench.coding.KeyOrder;
 import org.rumbench.storage.IoPurpose;
 
-/// The last keys of the data blocks in partitions on disk, and in memory the last key of each partition: for tables
+/// The separators of the data blocks in partitions on disk, and in memory the separator of each partition: for tables
 /// whose index would take a lot of memory. Immutable; any thread.
 ///
 /// A partition's payload consists of the keys back to back, the end offset of each (4 bytes), and their number (4
@@ -23,7 +23,7 @@ final class TwoLevelIndex implements TableIndex {
     this.firstBlocks = firstBlocks;
   }
 
-  /// Reads the top level: a count; per partition its blocks and payload length; then the last keys.
+  /// Reads the top level: a count; per partition its blocks and payload length; then the separators.
   static TwoLevelIndex decode(Fields fields, BlockPlaces places) {
     int count = fields.nextLength();
     if (count > fields.remaining()) {
@@ -42,7 +42,7 @@ final class TwoLevelIndex implements TableIndex {
     return new TwoLevelIndex(places, SortedKeys.decode(fields, count), offsets, firstBlocks);
   }
 
-  /// The first block whose last key is at or after the key; the number of blocks when there is none. Reads one
+  /// The first block whose separator is at or after the key; the number of blocks when there is none. Reads one
   /// partition, through the cache.
   int find(
       DirectBuffer key, int offset, int length, BlockReader reader, IoPurpose purpose, ReadScratch scratch) {

@@ -21,10 +21,18 @@ final class SortedKeysTest {
       List<KeyBytes> keys = Stream.generate(() -> variant(stem, stem.length, random)).limit(random.nextInt(12)).sorted().toList();
       SortedKeys sorted = SortedKeys.of(keys);
 
+      for (int i = 0; i < keys.size(); i++) {
+        assertThat(sorted.key(i)).as("seed %d", seed).isEqualTo(keys.get(i).toArray());
+      }
       Stream<KeyBytes> others = Stream.generate(() -> variant(stem, random.nextInt(stem.length + 1), random)).limit(50);
-      Stream.concat(keys.stream(), others).forEach(sought ->
-          assertThat(sorted.find(sought.asBuffer(), 0, sought.length())).as("seed %d, key %s", seed, sought.text())
-              .isEqualTo(keys.stream().filter(key -> key.compareTo(sought) < 0).count()));
+      Stream.concat(keys.stream(), others).forEach(sought -> {
+        assertThat(sorted.find(sought.asBuffer(), 0, sought.length())).as("seed %d, key %s", seed, sought.text())
+            .isEqualTo(keys.stream().filter(key -> key.compareTo(sought) < 0).count());
+        for (int i = 0; i < keys.size(); i++) {
+          assertThat(Integer.signum(sorted.compare(i, sought.asBuffer(), 0, sought.length())))
+              .isEqualTo(Integer.signum(keys.get(i).compareTo(sought)));
+        }
+      });
     });
   }
 

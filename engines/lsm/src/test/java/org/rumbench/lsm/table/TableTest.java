@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
@@ -24,6 +25,8 @@ import org.rumbench.storage.sim.MemoryMedium;
 
 /// Tables against the memtable they were written from.
 class TableTest {
+  private static final int LONG_KEYS = 1_000;
+
   private final Storage storage = new MemoryMedium().open(new SimRuntime(1).environment("table"));
   private final BlockCache cache = new BlockCache(32 * 1024);
   private final BlockCodecs codecs = new BlockCodecs();
@@ -146,6 +149,57 @@ class TableTest {
         }
       }
     }
+  }
+
+  /// One record a block, with keys of 44 bytes that differ in their first nine.
+  private Table ofLongKeys(TableOptions options) {
+    Memtable memtable = new Memtable(new ArenaPool(1 << 20, 1), 0, new RandomStream(1));
+    RecordView view = new RecordView();
+    for (int i = 1; i <= LONG_KEYS; i++) {
+      KeyBytes key = longKey(i, '4');
+      WriteBatch batch = new WriteBatch();
+      batch.put(key.asBuffer(), 0, key.length(), 1, 0, key.asBuffer(), 0, key.length());
+      UnsafeBuffer source = new UnsafeBuffer(batch.buffer(), 0, batch.lengthBytes());
+      view.wrap(source, 0, batch.lengthBytes());
+      memtable.announce(1, 1);
+      memtable.add(view, source, i);
+    }
+    return written(memtable, 1, options);
+  }
+
+  private static KeyBytes longKey(int number, char last) {
+    return KeyBytes.of("user" + (10_000 + number) + "4".repeat(34) + last);
+  }
+
+  @Test
+  void theIndexHoldsLessThanTheKeys() {
+    assertThat(ofLongKeys(TableOptions.of(64, 10)).indexBytes()).isLessThan(22L * LONG_KEYS);
+  }
+
+  @Test
+  void aKeyBetweenABlockAndItsSeparatorReadsOneBlock() {
+    Table table = ofLongKeys(TableOptions.of(64, 10).with(FilterKind.NONE, 0));
+    KeyBytes absent = longKey(7, '5');
+    ReadScratch scratch = new ReadScratch();
+    long hash = KeyHash.of(absent.asBuffer(), 0, absent.length());
+
+    table.lookup(absent.asBuffer(), 0, absent.length(), hash, Long.MAX_VALUE, IoPurpose.USER_READ, scratch);
+
+    assertThat(scratch.candidate().isFound()).isFalse();
+    assertThat(scratch.counters().blocksTouched - scratch.counters().cacheHits).as("cache misses").isEqualTo(1);
+  }
+
+  @Test
+  void blocksBeyondFourGibibytesKeepTheirPlaces() {
+    long[] offsets = new long[20];
+    Arrays.setAll(offsets, i -> (long) i << 30);
+    BlockPlaces places = BlockPlaces.of(offsets);
+
+    for (int block = 0; block < places.count(); block++) {
+      assertThat(places.offset(block)).isEqualTo(offsets[block]);
+      assertThat(places.length(block)).isEqualTo((1 << 30) - TableDescriptor.TRAILER_LENGTH);
+    }
+    assertThat(places.end()).isEqualTo(19L << 30);
   }
 
   @Test
