@@ -80,7 +80,9 @@ settings:
       segmentBytes: 8m
       collectPayBytes: 32m
       collectStallBytes: 128m
+      relocateInCompaction: true
       relocateDeadFraction: 0.6
+      collectDeadFraction: 0.8
       collectDeadShare: 0.5
     rocksdb-blobdb: {memtableBytes: 8m, blobFileBytes: 8m, blockCacheBytes: 512m}
 phases:

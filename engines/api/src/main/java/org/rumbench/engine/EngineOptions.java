@@ -70,6 +70,13 @@ public record EngineOptions(SortedMap<String, String> texts) {
     return (int) value;
   }
 
+  /// The text of a LONG option times `factor`, for a [DesignVariant]: 512k times 2 is `1m`.
+  public String times(String name, double factor) {
+    long value = Math.round(longOf(name) * factor);
+    int unit = value == 0 ? 0 : Math.min(3, Long.numberOfTrailingZeros(value) / 10);
+    return (value >> (10 * unit)) + List.of("", "k", "m", "g").get(unit);
+  }
+
   /// A DOUBLE option.
   public double doubleOf(String name) {
     return Double.parseDouble(text(name));

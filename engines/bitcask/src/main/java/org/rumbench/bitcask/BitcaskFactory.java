@@ -8,6 +8,7 @@ import org.rumbench.bitcask.policy.BitcaskForecast;
 import org.rumbench.bitcask.policy.BitcaskOptions;
 import org.rumbench.engine.Capability;
 import org.rumbench.engine.DataProfile;
+import org.rumbench.engine.DesignVariant;
 import org.rumbench.engine.EngineContext;
 import org.rumbench.engine.EngineFactory;
 import org.rumbench.engine.EngineOptions;
@@ -45,6 +46,20 @@ public final class BitcaskFactory implements EngineFactory, CostModel {
     return List.of(
         Map.of("mergeDeadFraction", "0.1"), Map.of("mergeDeadFraction", "0.2"), Map.of("mergeDeadFraction", "0.3"), Map.of(),
         Map.of("mergeDeadFraction", "0.55"), Map.of("mergeDeadFraction", "0.7"));
+  }
+
+  @Override
+  public List<DesignVariant> variants(EngineOptions options, long budgetBytes) {
+    double deadFraction = options.doubleOf("mergeDeadFraction");
+    return List.of(
+        new DesignVariant("later merges", mergeAt(deadFraction + (1 - deadFraction) / 3)),
+        new DesignVariant("earlier merges", mergeAt(deadFraction * 2 / 3)),
+        new DesignVariant("larger segments", Map.of("segmentBytes", options.times("segmentBytes", 2))),
+        new DesignVariant("smaller segments", Map.of("segmentBytes", options.times("segmentBytes", 0.5))));
+  }
+
+  private static Map<String, String> mergeAt(double deadFraction) {
+    return Map.of("mergeDeadFraction", Double.toString(Math.round(100 * deadFraction) / 100.0));
   }
 
   @Override

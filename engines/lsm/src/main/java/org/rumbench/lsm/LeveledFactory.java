@@ -1,7 +1,9 @@
 package org.rumbench.lsm;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import org.rumbench.engine.DesignVariant;
 import org.rumbench.engine.EngineOptions;
 import org.rumbench.engine.OptionSpec;
 import org.rumbench.engine.OptionSpec.Kind;
@@ -58,6 +60,20 @@ public final class LeveledFactory extends LsmFactory implements CostModel {
         Map.of("l0CompactionTrigger", "8", LEVEL_ZERO_BYTES, "1024g", "l0SlowdownTrigger", "16", "l0StopTrigger", "24"),
         Map.of("l0CompactionTrigger", "20", LEVEL_ZERO_BYTES, "1024g", "l0SlowdownTrigger", "40", "l0StopTrigger", "60",
             "levelMultiplier", "4"));
+  }
+
+  @Override
+  public List<DesignVariant> variants(EngineOptions options, long budgetBytes) {
+    String levelZeroBytes = options.longOf(LEVEL_ZERO_BYTES) == 0 ? "baseLevelBytes" : LEVEL_ZERO_BYTES;
+    List<DesignVariant> variants = new ArrayList<>(super.variants(options, budgetBytes));
+    variants.add(new DesignVariant("later level-0 trigger", Map.of(
+        "l0CompactionTrigger", options.times("l0CompactionTrigger", 2),
+        LEVEL_ZERO_BYTES, options.times(levelZeroBytes, 2),
+        "l0SlowdownTrigger", options.times("l0SlowdownTrigger", 2),
+        "l0StopTrigger", options.times("l0StopTrigger", 2))));
+    variants.add(new DesignVariant("smaller level multiplier",
+        Map.of("levelMultiplier", Double.toString(Math.max(2, options.doubleOf("levelMultiplier") / 2)))));
+    return variants;
   }
 
   @Override

@@ -11,6 +11,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import org.rumbench.engine.Capability;
 import org.rumbench.engine.DataProfile;
+import org.rumbench.engine.DesignVariant;
 import org.rumbench.engine.EngineContext;
 import org.rumbench.engine.EngineFactory;
 import org.rumbench.engine.EngineOptions;
@@ -97,9 +98,12 @@ public abstract class LsmFactory implements EngineFactory, KeyModel {
     return miniature;
   }
 
+  /// In the first set, memory is so short that some tables get a two-level index.
   @Override
   public List<Map<String, String>> crashOptionSets() {
-    return List.of(RollingManifest.EAGER, Map.of());
+    Map<String, String> tight = new TreeMap<>(RollingManifest.EAGER);
+    tight.put(BudgetOptions.MEMORY_TARGET, "53500");
+    return List.of(tight, Map.of());
   }
 
   @Override
@@ -118,6 +122,12 @@ public abstract class LsmFactory implements EngineFactory, KeyModel {
     return BudgetOptions.scaled(options(), budgetBytes,
         "memtableBytes", "logReserveBytes", "baseLevelBytes", "tableBytes", "minTableBytes", "targetTableBytes",
         "minShardBytes");
+  }
+
+  /// Five variants of the tree's options, which leaves three for those of the policy.
+  @Override
+  public List<DesignVariant> variants(EngineOptions options, long budgetBytes) {
+    return TreeVariants.of(options);
   }
 
   @Override

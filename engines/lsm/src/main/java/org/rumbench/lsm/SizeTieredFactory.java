@@ -1,8 +1,10 @@
 package org.rumbench.lsm;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.rumbench.engine.DesignVariant;
 import org.rumbench.engine.EngineOptions;
 import org.rumbench.engine.OptionSpec;
 import org.rumbench.engine.OptionSpec.Kind;
@@ -52,6 +54,15 @@ public final class SizeTieredFactory extends LsmFactory implements CostModel {
     return List.of(
         Map.of("maxDeadShare", "0.1"), Map.of("maxDeadShare", "0.25"), Map.of("maxDeadShare", "0.5"), Map.of(),
         Map.of("maxDeadShare", "2", "minThreshold", "8"));
+  }
+
+  @Override
+  public List<DesignVariant> variants(EngineOptions options, long budgetBytes) {
+    List<DesignVariant> variants = new ArrayList<>(super.variants(options, budgetBytes));
+    variants.add(new DesignVariant("wider compactions", Map.of("minThreshold", options.times("minThreshold", 2))));
+    variants.add(new DesignVariant("earlier full compaction",
+        Map.of("maxDeadShare", Double.toString(options.doubleOf("maxDeadShare") / 2))));
+    return variants;
   }
 
   @Override

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.rumbench.engine.DataProfile;
+import org.rumbench.engine.budget.BudgetOptions;
 import org.rumbench.engine.cost.BackgroundReads;
 import org.rumbench.engine.cost.CacheModel;
 import org.rumbench.engine.cost.Costs;
@@ -14,22 +15,24 @@ import org.rumbench.lsm.cost.TreeModel;
 import org.rumbench.lsm.table.Compression;
 import org.rumbench.lsm.table.IndexKind;
 import org.rumbench.lsm.tree.LsmOptions;
+import org.rumbench.lsm.tree.MemoryTarget;
 
 /// Converts the entries of a [TreeModel] to bytes on disk and in memory.
 public final class TreeCosts {
-  /// Per data block, besides its last key: the key's offset and prefix, and the block's offset.
-  private static final int INDEX_ENTRY_BYTES = 20;
+  /// What a two-level index keeps in memory per data block: its offset.
+  private static final int PAGED_INDEX_ENTRY_BYTES = 4;
 
   private final LsmOptions options;
   private final Traffic traffic;
   private final TreeForecast sizes;
   private final TreeLoad load;
   private final TreeModel model;
+  private final MemoryTarget memory;
 
   /// A tree whose entries have values of `valueBytes`: the user's values, or pointers to them.
   public TreeCosts(LsmOptions options, Traffic traffic, int valueBytes, Function<TreeLoad, TreeModel> compaction) {
     if (options.tables().index() != IndexKind.BLOCK) {
-      throw new IllegalArgumentException("the cost model needs index=block");
+      throw new IllegalArgumentException("the cost model needs index=auto or block");
     }
     if (!options.hasModelledTables() || options.periodicCompactionMillis() > 0 || options.compactionBytesPerSecond() > 0) {
       throw new IllegalArgumentException(
@@ -38,6 +41,7 @@ public final class TreeCosts {
     DataProfile data = traffic.data();
     this.options = options;
     this.traffic = traffic;
+    this.memory = new MemoryTarget(options);
     this.sizes =
         new TreeForecast(options, new DataProfile(data.records(), data.keyBytes(), valueBytes, data.overwrites()));
     TreeLoad plain = sizes.load();
@@ -64,24 +68,61 @@ public final class TreeCosts {
   public Costs costsWithLog(
       double insertsPerWrite, double logBytesPerWrite, double meanLogBytes, double peakLogBytes,
       List<CacheModel.Zone> logZones) {
-    double indexBytesPerEntry =
-        (INDEX_ENTRY_BYTES + traffic.data().keyBytes()) / sizes.blockEntries() + sizes.filterBits() / Byte.SIZE;
-    double bufferBytes = (options.maxImmutableMemtables() + 2.0) * options.memtableBytes();
-    double fileReads = CacheModel.fileReadsPerGet(traffic, Stream.concat(zones().stream(), logZones.stream()).toList(),
-        bufferBytes + model.meanEntries() * indexBytesPerEntry,
-        (model.runs() - 1 + traffic.absentShare()) * load.falsePositives());
     // In steady state, a compaction reads each byte of a table once.
     double tableBytesPerWrite = insertsPerWrite * model.writtenPerWrite() * load.entryBytes();
-    return new Costs(logBytesPerWrite + tableBytesPerWrite, fileReads,
+    return new Costs(logBytesPerWrite + tableBytesPerWrite, fileReadsPerGet(logZones),
         meanLogBytes + model.meanEntries() * load.entryBytes(), peakLogBytes + model.peakEntries() * load.entryBytes(),
-        model.finalEntries() * indexBytesPerEntry,
-        bufferBytes + options.blockCacheBytes() + model.peakEntries() * indexBytesPerEntry, "",
+        residentBytes(model.finalEntries()),
+        memory.memtableBytes() + memory.minCacheBytes() + residentBytes(model.peakEntries()), "",
         new BackgroundReads(tableBytesPerWrite, 0));
   }
 
-  /// The size of all tables, on average.
-  public double meanTableBytes() {
+  private double fileReadsPerGet(List<CacheModel.Zone> logZones) {
+    double falsePositives = (model.runs() - 1 + traffic.absentShare()) * load.falsePositives();
+    double usedBytes = memory.memtableBytes() + residentBytes(model.meanEntries());
+    if (logZones.isEmpty() || blockCacheBytes() <= BudgetOptions.MIN_BLOCK_CACHE_BYTES) {
+      List<CacheModel.Zone> zones = Stream.concat(zones().stream(), logZones.stream()).toList();
+      // A paged index misses about as often as the data block behind it.
+      double indexReads = pagedShare() * CacheModel.fileReadsPerGet(traffic, zones(), usedBytes, falsePositives);
+      return indexReads + CacheModel.fileReadsPerGet(traffic, zones, usedBytes, falsePositives);
+    }
+    // The tree has the block cache, and the log the memory that is left.
+    double treeReads =
+        CacheModel.fileReadsPerGet(traffic, zones(), traffic.memoryBytes() - blockCacheBytes(), falsePositives);
+    return treeReads
+        + CacheModel.fileReadsPerGet(traffic, logZones, usedBytes + Math.min(blockCacheBytes(), meanTableBytes()), 0);
+  }
+
+  /// The share of the tree's blocks that are in no cache, if nothing but the tree is read.
+  public double uncachedShare() {
+    double freeBytes = traffic.memoryBytes() - memory.memtableBytes() - residentBytes(model.meanEntries());
+    return Math.clamp(1 - freeBytes / meanTableBytes(), 0, 1);
+  }
+
+  private double blockCacheBytes() {
+    return (double) memory.cacheBytes((long) residentBytes(model.meanEntries()));
+  }
+
+  private double meanTableBytes() {
     return model.meanEntries() * load.entryBytes();
+  }
+
+  /// The indexes and filters in memory.
+  private double residentBytes(double entries) {
+    return Math.clamp((double) memory.maxResidentBytes(),
+        bytesWith(PAGED_INDEX_ENTRY_BYTES, entries), bytesWith(MemoryTarget.BLOCK_INDEX_ENTRY_BYTES, entries));
+  }
+
+  /// The share of the blocks that have a two-level index.
+  private double pagedShare() {
+    double entries = model.meanEntries();
+    double wholeBytes = bytesWith(MemoryTarget.BLOCK_INDEX_ENTRY_BYTES, entries);
+    double pageableBytes = wholeBytes - bytesWith(PAGED_INDEX_ENTRY_BYTES, entries);
+    return (wholeBytes - residentBytes(entries)) / Math.max(1, pageableBytes);
+  }
+
+  private double bytesWith(int indexEntryBytes, double entries) {
+    return entries * (indexEntryBytes / sizes.blockEntries() + sizes.filterBits() / Byte.SIZE);
   }
 
   private List<CacheModel.Zone> zones() {

@@ -25,6 +25,7 @@ final class TreeForecast {
   private static final int ENTRY_BYTES = 14;
   private static final double RESTART_BYTES = 4.0 / 16;
   private static final int BLOCK_BYTES = 13;
+  private static final int SEPARATOR_BYTES = 12;
   private static final int BLOCK_BOUND_BYTES = 48;
   private static final int TABLE_BYTES = 230;
   private static final int EDIT_BYTES = 90;
@@ -91,7 +92,8 @@ final class TreeForecast {
 
   /// The sizes that the simulation reckons with.
   TreeLoad load() {
-    double share = (BLOCK_BYTES + data.keyBytes()) / blockEntries() + filterBits() / Byte.SIZE;
+    double share = (BLOCK_BYTES + Math.min(SEPARATOR_BYTES, data.keyBytes())) / blockEntries()
+        + filterBits() / Byte.SIZE;
     double table = TABLE_BYTES + 2.0 * data.keyBytes();
     return new TreeLoad(data.records(), entryBytes() + share, table, memtableEntries(), falsePositives());
   }

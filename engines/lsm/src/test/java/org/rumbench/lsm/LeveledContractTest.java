@@ -35,6 +35,7 @@ final class LeveledContractTest extends EngineContract {
         Map.of("alignBlocks", "true", "blockBytes", "4k", "bloomBitsPerLevel", "14:10:0", "tablePick", "oldest"),
         Map.of("compactionBytesPerSecond", "200k", "tablePick", "most-tombstones", "dropExpired", "true",
             "periodicCompactionMillis", "100"),
+        Map.of("memoryTargetBytes", "53500", "indexPartitionBytes", "64"),
         Map.of("tableBytes", "1m", "baseLevelBytes", "1m", "compactionJobs", "1"));
   }
 

@@ -47,8 +47,6 @@ final class WisckeyCosts {
         log.zones(traffic, storedBytes));
     // A collection looks up every value of its segments. A compaction reads each value that it relocates by itself.
     double scanned = log.scanned(options.collectDeadFraction());
-    double cacheBytes = traffic.memoryBytes() - costs.peakMemoryBytes() + LsmOptions.of(treeOptions).blockCacheBytes();
-    double lookupMisses = Math.clamp(1 - cacheBytes / tree.meanTableBytes(), 0, 1);
-    return costs.plus(new BackgroundReads(scanned * storedBytes, log.relocated() + scanned * lookupMisses));
+    return costs.plus(new BackgroundReads(scanned * storedBytes, log.relocated() + scanned * tree.uncachedShare()));
   }
 }

@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import org.rumbench.engine.Capability;
+import org.rumbench.engine.DesignVariant;
 import org.rumbench.engine.EngineContext;
 import org.rumbench.engine.EngineFactory;
 import org.rumbench.engine.EngineOptions;
@@ -25,8 +26,6 @@ import org.rumbench.lsm.tree.LsmOptions;
 public final class WisckeyFactory implements EngineFactory, CostModel {
   private static final Set<Capability> CAPABILITIES =
       Collections.unmodifiableSet(EnumSet.allOf(Capability.class));
-  private static final Set<String> GC_OPTIONS =
-      Set.of("relocateInCompaction", "collectDeadFraction", "collectDeadShare", "verifyDeadSegments");
 
   /// For the service loader.
   public WisckeyFactory() {}
@@ -51,12 +50,9 @@ public final class WisckeyFactory implements EngineFactory, CostModel {
     return WisckeyOptions.specs();
   }
 
-  /// Values are moved by collections alone, which come often, so that each of the two ways is tested by itself too.
   @Override
   public Map<String, String> miniature() {
     return Map.ofEntries(
-        Map.entry("relocateInCompaction", "false"),
-        Map.entry("collectDeadFraction", "0.6"),
         Map.entry("collectDeadShare", "0.2"),
         Map.entry("separationThresholdBytes", "24"),
         Map.entry("segmentBytes", "2k"),
@@ -68,34 +64,45 @@ public final class WisckeyFactory implements EngineFactory, CostModel {
         Map.entry("verifyDeadSegments", "true"));
   }
 
-  /// The first set has the default GC, which the miniature replaces.
+  /// The first set has relocation, and deletes dead segments unread as the defaults do.
   @Override
   public List<Map<String, String>> crashOptionSets() {
-    Map<String, String> defaultGc = new TreeMap<>(RollingManifest.EAGER);
-    for (OptionSpec option : options()) {
-      if (GC_OPTIONS.contains(option.name())) {
-        defaultGc.put(option.name(), option.defaultValue());
-      }
-    }
+    Map<String, String> relocating = new TreeMap<>(RollingManifest.EAGER);
+    relocating.putAll(WisckeyVariants.RELOCATION);
+    relocating.put("collectDeadShare", "0.25");
+    relocating.put("verifyDeadSegments", "false");
     // A short script leaves few dead values, so segments are smaller and compactions earlier.
-    defaultGc.put("segmentBytes", "512");
-    defaultGc.put("l0CompactionTrigger", "2");
-    return List.of(defaultGc, Map.of());
+    relocating.put("segmentBytes", "512");
+    relocating.put("l0CompactionTrigger", "2");
+    return List.of(relocating, Map.of());
   }
 
   @Override
   public List<Map<String, String>> spaceLadder() {
     return List.of(
-        Map.of("collectDeadShare", "0.05", "relocateDeadFraction", "0.1"),
-        Map.of("collectDeadShare", "0.1", "relocateDeadFraction", "0.17"),
-        Map.of("collectDeadShare", "0.17", "relocateDeadFraction", "0.25"), Map.of(),
-        Map.of("collectDeadShare", "0.4", "relocateDeadFraction", "0.55"),
-        Map.of("collectDeadShare", "0.55", "relocateDeadFraction", "0.7"));
+        Map.of("collectDeadShare", "0.05"), Map.of("collectDeadShare", "0.1"), Map.of("collectDeadShare", "0.17"),
+        Map.of(),
+        Map.of("collectDeadShare", "0.4", "collectDeadFraction", "0.8"),
+        Map.of("collectDeadShare", "0.55", "collectDeadFraction", "0.9"));
   }
 
   @Override
+  public List<DesignVariant> variants(EngineOptions options, long budgetBytes) {
+    return WisckeyVariants.of(options, budgetBytes);
+  }
+
+  /// The tree may take most of the budget: every get and every lookup of GC needs its blocks, which values would push
+  /// out of a shared cache. The block cache holds no more than the tree, and shrinks to fit the memory target.
+  @Override
   public Map<String, String> optionsForBudget(long budgetBytes) {
-    return BudgetOptions.scaled(options(), budgetBytes);
+    Map<String, String> options = new TreeMap<>(BudgetOptions.scaled(options(), budgetBytes));
+    options.put("blockCacheBytes", (budgetBytes >> 10) * 3 / 4 + "k");
+    return options;
+  }
+
+  @Override
+  public Set<String> unusedOptions(EngineOptions options) {
+    return options.booleanOf("relocateInCompaction") ? Set.of() : Set.of("relocateDeadFraction", "relocateAgeCutoff");
   }
 
   @Override

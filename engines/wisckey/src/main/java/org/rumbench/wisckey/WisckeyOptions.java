@@ -97,7 +97,7 @@ public record WisckeyOptions(
             + "value-log reads"));
     specs.add(new OptionSpec("segmentBytes", Kind.LONG, "4m",
         "value-log segment size, 64 to 1g; larger: fewer files, more dead bytes kept").scaledWithBudget());
-    specs.add(new OptionSpec("collectDeadFraction", Kind.DOUBLE, "0.8",
+    specs.add(new OptionSpec("collectDeadFraction", Kind.DOUBLE, "0.6",
         "dead fraction (0.01 to 1) of a sealed segment that triggers its GC; larger: less write amplification, "
             + "more space"));
     specs.add(new OptionSpec("collectDeadShare", Kind.DOUBLE, "0.25",
@@ -109,9 +109,9 @@ public record WisckeyOptions(
         "value-log GC backlog at which writers start to help with GC").scaledWithBudget());
     specs.add(new OptionSpec("collectStallBytes", Kind.LONG, "512m",
         "value-log GC backlog at which writes stall; limits space").scaledWithBudget());
-    specs.add(new OptionSpec("relocateInCompaction", Kind.BOOLEAN, "true",
+    specs.add(new OptionSpec("relocateInCompaction", Kind.BOOLEAN, "false",
         "let compactions relocate values out of mostly dead segments, which leaves less for value-log GC: fewer tree "
-            + "writes at equal space; without it, collectDeadFraction 0.6 gives about the same space"));
+            + "writes, but one random read per value; with it, collectDeadFraction 0.8 gives about the same space"));
     specs.add(new OptionSpec("relocateDeadFraction", Kind.DOUBLE, "0.35",
         "dead fraction (0.01 to 1) at which compactions relocate a sealed segment's values; larger: less write "
             + "amplification, more space"));

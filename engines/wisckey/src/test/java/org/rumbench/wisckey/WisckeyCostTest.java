@@ -111,13 +111,13 @@ final class WisckeyCostTest {
   }
 
   /// Goal: compactions that move values write less at no more space than collections alone. Method: uniform overwriting,
-  /// three times over, on a tree of two levels, with the shipped thresholds beside those that give collections alone the
+  /// three times over, on a tree of two levels, with the shipped thresholds beside those that give relocation the
   /// same space; every byte moved is counted as collection, either way.
   @Test
   @Tag("deep")
   void movingValuesInCompactionsWritesLessAtEqualSpace() {
-    Cost together = overwritten(Map.of());
-    Cost alone = overwritten(Map.of("relocateInCompaction", "false", "collectDeadFraction", "0.6"));
+    Cost together = overwritten(WisckeyVariants.RELOCATION);
+    Cost alone = overwritten(Map.of());
     System.out.printf("3 times overwritten: %s with compactions moving values, %s without%n", together, alone);
     assertThat(together.writeAmplification()).isLessThan(2.1);
     assertThat(together.spaceAmplification()).isLessThan(1.6);

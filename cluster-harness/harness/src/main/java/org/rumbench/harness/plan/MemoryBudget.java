@@ -5,6 +5,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import org.rumbench.engine.EngineFactory;
+import org.rumbench.engine.budget.BudgetOptions;
 import org.rumbench.harness.UserException;
 
 /// The memory budget of a node, and the settings that follow from it.
@@ -46,9 +47,10 @@ public final class MemoryBudget {
       return settings;
     }
     settings.target().require(kind -> !kind.isExternal(), KEY);
+    long sizesBytes = settings.longOf(SIZES) > 0 ? settings.longOf(SIZES) << 20 : bytes(settings);
     Map<String, String> derived = new TreeMap<>();
     for (EngineFactory design : designs) {
-      design.optionsForBudget(settings.longOf(SIZES) > 0 ? settings.longOf(SIZES) << 20 : bytes(settings))
+      BudgetOptions.withSizes(design, bytes(settings), sizesBytes)
           .forEach((name, text) -> derived.put(Settings.ENGINE_PREFIX + design.name() + "." + name, text));
     }
     derived.keySet().removeAll(explicit);

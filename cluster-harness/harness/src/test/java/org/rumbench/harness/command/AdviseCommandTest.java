@@ -111,7 +111,8 @@ class AdviseCommandTest {
   @Test
   void backgroundReadsTellWisckeyFromBitcask() {
     String question = "advise --plan --value-bytes 1000 --data 10GB --memory 2GB "
-        + "--set engine.wisckey.relocateInCompaction=true";
+        + "--set engine.wisckey.relocateInCompaction=true --set engine.wisckey.collectDeadFraction=0.8 "
+        + "--set engine.wisckey.blockCacheBytes=160k";
     String published = output(0, question + " --set workload.overwrites=3");
 
     assertThat(backgroundReads(published, "leveled")).isCloseTo(0.0232, withinPercentage(15));

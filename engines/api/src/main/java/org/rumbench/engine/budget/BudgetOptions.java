@@ -4,12 +4,18 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import org.rumbench.engine.EngineFactory;
 import org.rumbench.engine.EngineOptions;
 import org.rumbench.engine.OptionSpec;
 
 /// The rule by which the built-in designs fit their options to a memory budget: each keeps the proportions of its
 /// defaults, so that none is tuned more than another.
 public final class BudgetOptions {
+  /// A block cache that just recycles the buffers of reads in progress.
+  public static final long MIN_BLOCK_CACHE_BYTES = 160 << 10;
+  /// The option by which a design learns its budget, to divide it by itself.
+  public static final String MEMORY_TARGET = "memoryTargetBytes";
+
   private static final String BLOCK_CACHE = "blockCacheBytes";
   private static final String IMMUTABLES = "maxImmutableMemtables";
 
@@ -26,12 +32,26 @@ public final class BudgetOptions {
             || (spec.scaling() == OptionSpec.Scaling.UNDECLARED && List.of(sizes).contains(spec.name())))
         .forEach(spec -> options.put(spec.name(), spec.scaledDefault(budgetBytes)));
     if (defaults.texts().containsKey(BLOCK_CACHE)) {
-      options.put(BLOCK_CACHE, "160k");
+      options.put(BLOCK_CACHE, (MIN_BLOCK_CACHE_BYTES >> 10) + "k");
+    }
+    if (defaults.texts().containsKey(MEMORY_TARGET)) {
+      options.put(MEMORY_TARGET, (budgetBytes >> 10) + "k");
     }
     // Arenas are kept for reuse, so one burst of writes would otherwise take half the budget permanently.
     if (defaults.texts().containsKey(IMMUTABLES)) {
       options.put(IMMUTABLES, Long.toString(Math.min(2, defaults.longOf(IMMUTABLES))));
     }
     return Collections.unmodifiableMap(options);
+  }
+
+  /// The design's options for a budget of `sizesBytes`. One with a memory target gets that, and its block cache, for
+  /// the budget that it really has.
+  public static Map<String, String> withSizes(EngineFactory design, long budgetBytes, long sizesBytes) {
+    Map<String, String> options = new TreeMap<>(design.optionsForBudget(sizesBytes));
+    if (options.containsKey(MEMORY_TARGET)) {
+      Map<String, String> real = design.optionsForBudget(budgetBytes);
+      List.of(MEMORY_TARGET, BLOCK_CACHE).forEach(name -> options.computeIfPresent(name, (_, _) -> real.get(name)));
+    }
+    return options;
   }
 }

@@ -44,6 +44,13 @@ public final class BlockCache implements AutoCloseable {
     }
   }
 
+  /// Sets another capacity. Pinned blocks beyond it stay until a later read or resize evicts them.
+  public void resize(long capacityBytes) {
+    for (Shard shard : shards) {
+      shard.resize(capacityBytes / SHARDS);
+    }
+  }
+
   /// A block in memory; its bytes start at index 0. Pinned for the caller that obtained it until [#unpin]. One object
   /// per block: a young collection has to copy no more than that for a block that enters the cache.
   public static final class Entry extends UnsafeBuffer implements Candidate.Pin {
@@ -180,7 +187,7 @@ public final class BlockCache implements AutoCloseable {
   }
 
   static final class Shard {
-    private final long capacityBytes;
+    private long capacityBytes;
     private final Long2ObjectHashMap<Entry> entries = new Long2ObjectHashMap<>();
     private final List<Entry> ring = new ArrayList<>();
     private int hand;
@@ -194,6 +201,18 @@ public final class BlockCache implements AutoCloseable {
       this.capacityBytes = capacityBytes;
       this.memory = memory;
       this.overflowBytes = overflowBytes;
+    }
+
+    synchronized void resize(long bytes) {
+      capacityBytes = bytes;
+      while (pooledBytes > capacityBytes) {
+        Entry victim = takeVictim();
+        if (victim == null) {
+          return;
+        }
+        pooledBytes -= victim.chargeBytes();
+        memory.free(victim);
+      }
     }
 
     synchronized @Nullable Entry acquire(long key) {

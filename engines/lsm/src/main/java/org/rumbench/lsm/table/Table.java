@@ -263,6 +263,11 @@ public final class Table {
     return rangeTombstones;
   }
 
+  /// The number of its data blocks.
+  public int blockCount() {
+    return index.places().count();
+  }
+
   /// Bytes of its block index in memory.
   public long indexBytes() {
     return index.memoryBytes();

@@ -2,6 +2,7 @@ package org.rumbench.lsm.tree;
 
 import static org.rumbench.engine.OptionCheck.atLeast;
 import static org.rumbench.engine.OptionCheck.within;
+import static org.rumbench.engine.budget.BudgetOptions.MEMORY_TARGET;
 
 import java.util.Arrays;
 import java.util.List;
@@ -26,6 +27,8 @@ import org.rumbench.lsm.table.TableOptions;
 /// @param flushPeriodMillis     longest time a record waits in a memtable before its flush begins; 0: without end
 /// @param maxImmutableMemtables memtables that may wait for their flush before writes stall
 /// @param tables                how tables are written
+/// @param isIndexAuto           whether tables get a two-level index instead of that of `tables` if memory is short
+/// @param memoryTargetBytes     see [MemoryTarget]; 0 for none
 /// @param filterAllocation      how filter bits are divided among the runs
 /// @param blockCacheBytes       block cache
 /// @param logReserveBytes       room reserved for each log file
@@ -48,6 +51,8 @@ public record LsmOptions(
     long flushPeriodMillis,
     int maxImmutableMemtables,
     TableOptions tables,
+    boolean isIndexAuto,
+    long memoryTargetBytes,
     FilterAllocation filterAllocation,
     long blockCacheBytes,
     long logReserveBytes,
@@ -66,6 +71,7 @@ public record LsmOptions(
   /// The options that a policy with its own notion of age does not offer.
   public static final Set<String> OF_AGEING = Set.of("dropExpired", "periodicCompactionMillis");
 
+  private static final String AUTO_INDEX = "auto";
   private static final double MAX_BACKLOG_SHARE = 1_000_000;
 
   /// Checks the ranges.
@@ -82,6 +88,7 @@ public record LsmOptions(
     atLeast("debtStopBytes", debtStopBytes, 1);
     atLeast("maxImmutableMemtables", maxImmutableMemtables, 1);
     atLeast("blockCacheBytes", blockCacheBytes, 0);
+    atLeast(MEMORY_TARGET, memoryTargetBytes, 0);
     atLeast("manifestBytes", manifestBytes, 0);
     atLeast("logReserveBytes", logReserveBytes, 0);
     if (!BlockLogDescriptor.isBlockLength(logBlockBytes)) {
@@ -109,6 +116,8 @@ public record LsmOptions(
         options.longOf("flushPeriodMillis"),
         options.intOf("maxImmutableMemtables"),
         tablesOf(options),
+        options.text("index").equals(AUTO_INDEX),
+        options.longOf(MEMORY_TARGET),
         FilterAllocation.named(options.text("filterAllocation")),
         options.longOf("blockCacheBytes"),
         options.longOf("logReserveBytes"),
@@ -150,10 +159,18 @@ public record LsmOptions(
         FilterKind.named(options.text("filter")),
         options.doubleOf("bloomBitsPerKey"),
         options.intOf("bloomHashes"),
-        IndexKind.named(options.text("index")),
+        indexOf(options.text("index")),
         options.intOf("indexPartitionBytes"),
         options.doubleOf("dataBlockHashRatio"),
         options.booleanOf("alignBlocks"));
+  }
+
+  private static IndexKind indexOf(String text) {
+    try {
+      return text.equals(AUTO_INDEX) ? IndexKind.BLOCK : IndexKind.named(text);
+    } catch (IllegalArgumentException _) {
+      throw new IllegalArgumentException("index is '" + text + "', not one of [auto, block, two-level, hash]");
+    }
   }
 
   /// The specifications of these options; the two triggers differ by policy.
@@ -191,12 +208,16 @@ public record LsmOptions(
         new OptionSpec("filterAllocation", Kind.TEXT, "uniform",
             "Bloom filter bits across sorted runs: uniform, or monkey (more per key for smaller runs: fewer false "
                 + "positives overall)"),
-        new OptionSpec("index", Kind.TEXT, "block",
-            "SSTable index: block (sorted, in memory), two-level (partitioned, in the block cache) or hash"),
+        new OptionSpec("index", Kind.TEXT, AUTO_INDEX,
+            "SSTable index: block (sorted, in memory), two-level (partitioned, in the block cache), hash, or auto "
+                + "(block as far as memoryTargetBytes allows, then two-level)"),
         new OptionSpec("indexPartitionBytes", Kind.LONG, "4096", "partition size of a two-level index"),
         new OptionSpec("dataBlockHashRatio", Kind.DOUBLE, "0",
             "keys per bucket of a hash index inside each data block, such as 0.75; 0 for none"),
         new OptionSpec("blockCacheBytes", Kind.LONG, "16m", "block cache capacity, a strict limit; 0 for none"),
+        new OptionSpec(MEMORY_TARGET, Kind.LONG, "0",
+            "memory for memtables, filters, indexes and block cache together, 0 for no limit; beyond it the block "
+                + "cache shrinks to 160k, and then index=auto pages indexes; a memory budget sets it"),
         new OptionSpec("logReserveBytes", Kind.LONG, "2m",
             "space preallocated for each WAL file on its first write, so that fsync allocates nothing")
             .scaledWithBudget(),

@@ -25,6 +25,7 @@ final class LsmParts extends TreeParts<TableSet> {
   private final PurgeGuards guards = new PurgeGuards();
   private final Turn turn = new Turn();
   private final CompactionRateLimit rateLimit;
+  private final MemoryTarget memoryTarget;
 
   LsmParts(
       RecoveredParts recovered, LsmOptions options, TableSet tables, CompactionPolicy policy, LsmPorts ports,
@@ -40,6 +41,8 @@ final class LsmParts extends TreeParts<TableSet> {
         new CompactionRateLimit(options.compactionBytesPerSecond(), frame().context().environment().clock());
     rateLimit.liftWhile(
         () -> states().peek().disk().levelZeroCount() >= options.slowdownTables() || frame().stalls().isStalled());
+    this.memoryTarget = new MemoryTarget(options);
+    fitCache();
   }
 
   @Override
@@ -65,6 +68,15 @@ final class LsmParts extends TreeParts<TableSet> {
 
   CompactionRateLimit rateLimit() {
     return rateLimit;
+  }
+
+  MemoryTarget memoryTarget() {
+    return memoryTarget;
+  }
+
+  /// Gives the block cache what the present indexes and filters leave it.
+  void fitCache() {
+    cache().resize(memoryTarget.cacheBytes(states().peek().disk().residentBytes()));
   }
 
   /// The right to append to the manifest and install.

@@ -44,7 +44,9 @@ final class MergeJob extends TreeMerge {
     super(plan.name(), tree.frame(), priority);
     this.tree = tree;
     this.plan = plan;
-    this.outputOptions = FilterBudget.optionsFor(tree.options(), plan, tree.states().peek().disk());
+    TableSet tables = tree.states().peek().disk();
+    this.outputOptions =
+        tree.memoryTarget().withIndex(FilterBudget.optionsFor(tree.options(), plan, tables), plan, tables);
     this.observer = tree.ports().separation().beginMerge(isFlush() ? 0 : Math.max(1, plan.outputLevel()));
   }
 
@@ -146,6 +148,7 @@ final class MergeJob extends TreeMerge {
     // They are the tree's from here on, even if something fails after they were put in.
     opened.clear();
     plan.install(outputs);
+    tree.fitCache();
     return Step.DONE;
   }
 

@@ -41,6 +41,7 @@ final class TableSet implements DiskComponent {
   private final TableRun[] runs;
   private final int levelZeroRuns;
   private final long fileBytes;
+  private final long residentBytes;
   private final RangeTombstones rangeTombstones;
   private final AtomicInteger references = new AtomicInteger(1);
 
@@ -49,15 +50,23 @@ final class TableSet implements DiskComponent {
     this.levelZeroRuns = (int) Arrays.stream(runs).filter(run -> run.level() == 0).count();
     List<RangeTombstone> ranges = new ArrayList<>();
     long sum = 0;
+    long resident = 0;
     for (TableRun run : runs) {
       for (Table table : run.tables()) {
         table.retain();
+        resident += table.indexBytes() + table.filterBytes();
         sum += table.metadata().fileBytes();
         ranges.addAll(table.rangeTombstones().asList());
       }
     }
     this.rangeTombstones = ranges.isEmpty() ? RangeTombstones.NONE : RangeTombstones.of(ranges);
     this.fileBytes = sum;
+    this.residentBytes = resident;
+  }
+
+  /// The memory of its indexes and filters.
+  long residentBytes() {
+    return residentBytes;
   }
 
   /// A set with `removed` taken out and `added` put into a run of `level`, a new one or one that is there; holds its

@@ -39,6 +39,22 @@ class BlockCacheTest {
   }
 
   @Test
+  void shrinksAroundAPinnedBlockAndGrowsAgain() {
+    BlockCache cache = new BlockCache(CAPACITY_BYTES);
+    BlockCache.Entry pinned = read(cache, 0, 1_000);
+    Runnable fill = () -> IntStream.range(1, 1_000).forEach(i -> read(cache, i * 5_000L, 1_000).unpin());
+    fill.run();
+
+    cache.resize(CAPACITY_BYTES / 4);
+    assertThat(cache.usedBytes()).isBetween(CAPACITY_BYTES / 8, CAPACITY_BYTES / 4);
+    assertThat(cache.acquire(1, 0)).isSameAs(pinned);
+
+    cache.resize(CAPACITY_BYTES);
+    fill.run();
+    assertThat(cache.usedBytes()).isBetween(CAPACITY_BYTES / 2, CAPACITY_BYTES);
+  }
+
+  @Test
   void staysWithinItsCapacityAndFindsWhatItHolds() {
     BlockCache small = new BlockCache(8 * 16 * 1024);
     for (int i = 0; i < 2_000; i++) {
