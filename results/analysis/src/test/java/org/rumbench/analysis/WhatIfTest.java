@@ -88,6 +88,16 @@ class WhatIfTest {
         .isEqualTo("The variant 'helps more' dominates the default of leveled: writes -50 %.");
   }
 
+  /// Another seed has changed the mean space of `size-tiered` by as much.
+  @Test
+  void aNarrowGainOfOneRepeatNeitherDominatesNorReverses() {
+    WhatIf answer =
+        answer(cell("leveled", "", 4, 1.5), cell("wisckey", "", 4.7, 1.83), cell("wisckey", "luck", 4, 1.55));
+
+    assertThat(answer.tables().getFirst().rows()).extracting(VariantRow::words).containsExactly("narrow gain");
+    assertThat(answer.rankings()).extracting(Ranking::outcome).containsExactly(Ranking.Outcome.UNDECIDED);
+  }
+
   @Test
   void aNoisyMetricPreventsDominance() {
     WhatIf answer = WhatIf.of(run(true, cell("leveled", "", 8, 1.5), cell("leveled", "helps", 4, 1.5))).orElseThrow();
@@ -151,8 +161,8 @@ class WhatIfTest {
     RunAnswer plain = WhatIf.answer(run(false, leveled, wisckey), List.of());
     RunAnswer answer = WhatIf.answer(run(false, leveled, wisckey, cell("wisckey", "lazy", 1, 3)), List.of());
 
-    assertThat(answer.sentence()).isEqualTo("No variant dominates its default. Rankings of the defaults: 1 reversed "
-        + "by a variant. Writes: the order is reversed by wisckey with 'lazy'.");
+    assertThat(answer.sentence()).isEqualTo("No variant is shown to dominate its default. "
+        + "Rankings of the defaults: 1 reversed by a variant. Writes: the order is reversed by wisckey with 'lazy'.");
     assertThat(answer.details()).isEqualTo("The defaults follow. " + plain.sentence());
     assertThat(answer.table()).isEqualTo(plain.table());
   }

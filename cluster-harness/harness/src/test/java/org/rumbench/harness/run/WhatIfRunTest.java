@@ -16,6 +16,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.rumbench.analysis.GoalRow;
+import org.rumbench.analysis.whatif.VariantRow;
 import org.rumbench.analysis.whatif.WhatIf;
 import org.rumbench.engine.EngineFactory;
 import org.rumbench.harness.machine.Home;
@@ -99,7 +100,7 @@ class WhatIfRunTest {
     assertThat(run.cells()).extracting(cell -> cell.workload().seed())
         .containsExactlyInAnyOrder(1L, 1L, 2L, 2L, 3L, 3L);
     assertThat(answer.tables().stream().flatMap(table -> table.rows().stream())).hasSize(4)
-        .allMatch(row -> row.gains().isEmpty() && !answer.isNotable(row));
+        .allMatch(row -> !answer.isNotable(row) && row.standing() != VariantRow.Standing.MAY_DOMINATE);
     assertThat(answer.rankings()).isNotEmpty();
   }
 

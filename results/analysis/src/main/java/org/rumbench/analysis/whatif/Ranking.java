@@ -149,13 +149,14 @@ public record Ranking(String name, String order, Outcome outcome, List<String> s
     if (challenge.row.standing() == Standing.FAILED) {
       return Outcome.UNDECIDED;
     }
-    if (challenge.verdicts.stream().anyMatch(PairVerdict::isBetter)) {
-      return Outcome.REVERSED;
-    }
-    // A pair that is barely decided also becomes equal through noise, so the variant must have gained.
-    if (challenge.verdicts.stream().anyMatch(verdict -> isEqual(verdict)
-        && challenge.row.verdict(verdict.metric()).filter(PairVerdict::isBetter).isPresent())) {
-      return Outcome.TIED;
+    // A pair that is barely decided also changes by chance, so the variant must have gained.
+    if (challenge.row.hasClearGain(challenge.verdicts.getFirst().metric())) {
+      if (challenge.verdicts.stream().anyMatch(PairVerdict::isBetter)) {
+        return Outcome.REVERSED;
+      }
+      if (challenge.verdicts.stream().anyMatch(Ranking::isEqual)) {
+        return Outcome.TIED;
+      }
     }
     return challenge.verdicts.stream().allMatch(PairVerdict::isWorse) ? Outcome.HOLDS : Outcome.UNDECIDED;
   }
@@ -176,7 +177,7 @@ public record Ranking(String name, String order, Outcome outcome, List<String> s
           + comeback(challenge, metric, variants));
       case TIED -> Optional.of("Tied: " + subject + " equals " + WhatIf.list(challenge.rivals(Ranking::isEqual)) + ". "
           + challenge.row.price());
-      case UNDECIDED -> Optional.of("Undecided: " + subject + " cannot be told from "
+      case UNDECIDED -> Optional.of("Undecided: " + subject + " is not shown to stay behind "
           + WhatIf.list(challenge.rivals(verdict -> !verdict.isWorse())) + ".");
       case HOLDS -> Optional.empty();
     };

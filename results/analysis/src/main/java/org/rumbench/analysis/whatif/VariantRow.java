@@ -31,6 +31,10 @@ public record VariantRow(
   /// The margin of write amplification, with which they go.
   private static final double MAX_HARMLESS_RATIO = 1.15;
 
+  /// A run makes dozens of comparisons and names the best, so one of them may pass a margin by chance. Unless turns or
+  /// repeats were tested, only a gain beyond this ratio marks a variant.
+  private static final double MIN_UNTESTED_GAIN_RATIO = 1.3;
+
   /// The best first: by standing, then by the largest gain, then by the smallest loss.
   static final Comparator<VariantRow> ORDER = Comparator.comparingInt((VariantRow row) -> row.standing().rank)
       .thenComparingDouble(row -> -largest(row.gains.stream()))
@@ -47,6 +51,8 @@ public record VariantRow(
     TRADE_OFF(1, "trade-off"),
     /// Better in one metric, while another is too noisy to judge.
     MAY_DOMINATE(1, "may dominate"),
+    /// No loss, and gains so small that only a test of repeats could tell them from chance.
+    NARROW_GAIN(1, "narrow gain"),
     /// No gain and no loss, while a metric is too noisy to judge.
     UNDECIDED(2, "undecided"),
     /// No gain and no loss.
@@ -107,6 +113,9 @@ public record VariantRow(
     if (losses().findAny().isPresent()) {
       return gains.isEmpty() ? Standing.WORSE : Standing.TRADE_OFF;
     }
+    if (!gains.isEmpty() && gains.stream().noneMatch(VariantRow::isClear)) {
+      return Standing.NARROW_GAIN;
+    }
     if (undecided().findAny().isPresent()) {
       return gains.isEmpty() ? Standing.UNDECIDED : Standing.MAY_DOMINATE;
     }
@@ -150,6 +159,16 @@ public record VariantRow(
 
   static boolean isOverBudget(CellSummary summary) {
     return summary.marks().contains(MarkKind.OVER_BUDGET);
+  }
+
+  /// Whether it is better than its default in a metric, by more than chance would make it.
+  boolean hasClearGain(Metric metric) {
+    return verdict(metric).filter(verdict -> verdict.isBetter() && isClear(verdict)).isPresent();
+  }
+
+  private static boolean isClear(PairVerdict gain) {
+    return gain.basis() != PairVerdict.Basis.MARGIN
+        || Math.max(gain.ratio(), 1 / gain.ratio()) > MIN_UNTESTED_GAIN_RATIO;
   }
 
   Stream<PairVerdict> losses() {

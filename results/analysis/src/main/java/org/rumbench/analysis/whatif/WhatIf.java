@@ -96,6 +96,10 @@ public record WhatIf(List<VariantTable> tables, List<Ranking> rankings, List<Str
     if (run.cells().stream().anyMatch(Cell::isSimulated) && run.experiment().showsTimings()) {
       notes.add("Times are modelled.");
     }
+    if (tables.stream().flatMap(table -> table.rows().stream())
+        .anyMatch(row -> row.standing() == Standing.NARROW_GAIN)) {
+      notes.add("A narrow gain may be chance; --set run.repeats=5 decides it.");
+    }
     notes.addAll(obstacles(tables));
     String warnings = Warnings.words(tables.stream().flatMap(table -> table.rows().stream()
         .flatMap(row -> table.columns().stream().flatMap(metric -> row.verdict(metric).stream())))
@@ -144,7 +148,7 @@ public record WhatIf(List<VariantTable> tables, List<Ranking> rankings, List<Str
       List<String> open = rows.stream().filter(row -> row.standing() == Standing.MAY_DOMINATE)
           .flatMap(VariantRow::undecided).map(verdict -> Headlines.noun(verdict.metric())).distinct().toList();
       sentences.add(open.isEmpty()
-          ? "No variant dominates its default."
+          ? "No variant is shown to dominate its default."
           : "Dominance is undecided: " + list(open) + (open.size() == 1 ? " is" : " are") + " too noisy to judge.");
     }
     if (!rankings.isEmpty()) {
