@@ -1,20 +1,22 @@
 package org.rumbench.report;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.SequencedMap;
+import java.util.function.ToDoubleFunction;
 import org.rumbench.analysis.CellSummary;
 import org.rumbench.analysis.Estimate;
 import org.rumbench.analysis.Headlines;
-import org.rumbench.analysis.Leaders;
 import org.rumbench.analysis.Metric;
 import org.rumbench.analysis.OfferedRate;
+import org.rumbench.analysis.PairVerdict;
+import org.rumbench.analysis.Rivals;
 import org.rumbench.analysis.RunAnswer;
 import org.rumbench.analysis.Units;
 import org.rumbench.analysis.Warnings;
@@ -60,7 +62,7 @@ record AnswerCards(SequencedMap<Metric, AnswerPicture.Card> cards, List<Figures.
     boolean areNamed = view.points().stream().flatMap(point -> point.values().stream())
         .anyMatch(value -> !SweepSection.isNumber(value));
     if (view.points().size() == 1 || (areNamed && view.designs().size() == 1)) {
-      return bars(view, metrics);
+      return bars(view, metrics, new Rivals(view.run(), comparison));
     }
     return areNamed ? grids(view, metrics) : curves(view, metrics);
   }
@@ -73,7 +75,7 @@ record AnswerCards(SequencedMap<Metric, AnswerPicture.Card> cards, List<Figures.
             .allMatch(peak -> Math.abs(peak.median() / Double.parseDouble(budget) - 1) <= BUDGET_TOLERANCE);
   }
 
-  /// Designs by points, with the ratio to the best at that point.
+  /// Designs by points, with each decided ratio to the best value at that point.
   private static AnswerCards grids(View view, List<Metric> metrics) {
     List<String> designs = view.designs();
     Table table = new Table("Median of the repeats", List.of("design", "metric", "median", "warnings"));
@@ -81,35 +83,43 @@ record AnswerCards(SequencedMap<Metric, AnswerPicture.Card> cards, List<Figures.
     for (Metric metric : metrics) {
       List<GridCard.Row> rows = new ArrayList<>();
       for (int point = 0; point < view.points().size(); point++) {
-        Map<String, Double> values = new LinkedHashMap<>();
-        view.at(view.points().get(point)).forEach(summary -> summary.estimate(metric).ifPresent(estimate -> {
-          values.put(summary.design(), estimate.median());
-          table.row(summary.name(), List.of(metric.spec().heading(), withEnds(estimate), Warnings.words(summary.doubts(metric))));
-        }));
-        double best = metric.spec().direction() == Direction.NONE ? Double.NaN
-            : values.values().stream().reduce(metric.isMoreBetter() ? Math::max : Math::min).orElse(Double.NaN);
-        List<GridCard.Entry> entries = new ArrayList<>();
-        for (String design : designs) {
-          double value = values.getOrDefault(design, Double.NaN);
-          double ratio = value / best;
-          boolean isInDoubt = !doubts(view, point, design, metric).isEmpty();
-          entries.add(new GridCard.Entry(Svg.design(view.style(design)), value,
-              Double.isNaN(value) ? "–" : Text.number(value) + (isInDoubt ? "*" : ""), ratio, metric.isMoreBetter() ? 1 / ratio : ratio));
-        }
-        if (designs.stream().anyMatch(values::containsKey)) {
-          rows.add(new GridCard.Row(pointNames(view).get(point), entries));
+        List<CellSummary> measured =
+            view.at(view.points().get(point)).stream().filter(each -> each.estimate(metric).isPresent()).toList();
+        measured.forEach(summary -> table.row(summary.name(), List.of(metric.spec().heading(),
+            withEnds(summary.estimate(metric).orElseThrow()), Warnings.words(summary.doubts(metric)))));
+        if (!measured.isEmpty()) {
+          rows.add(new GridCard.Row(pointNames(view).get(point),
+              designs.stream().map(design -> gridEntry(view, metric, design, measured)).toList()));
         }
       }
       if (!rows.isEmpty()) {
         cards.put(metric,
-            new GridCard(Headlines.title(metric), unit(view, metric) + " · × of the best", designs, rows));
+            new GridCard(Headlines.title(metric), unit(view, metric) + " · × of the best, if decided", designs, rows));
       }
     }
     return new AnswerCards(cards, List.of(), table);
   }
 
+  private static GridCard.Entry gridEntry(View view, Metric metric, String design, List<CellSummary> point) {
+    String style = Svg.design(view.style(design));
+    CellSummary own = point.stream().filter(each -> each.design().equals(design)).findFirst().orElse(null);
+    if (own == null) {
+      return new GridCard.Entry(style, Double.NaN, "–", Double.NaN, Double.NaN);
+    }
+    ToDoubleFunction<CellSummary> value = each -> each.estimate(metric).orElseThrow().median();
+    Comparator<CellSummary> rising = Comparator.comparingDouble(value);
+    CellSummary best = Collections.min(point, metric.isMoreBetter() ? rising.reversed() : rising);
+    PairVerdict verdict = PairVerdict.of(metric, own, best);
+    boolean isOpen = !verdict.isDecided() && !own.equals(best) && metric.spec().direction() != Direction.NONE;
+    String flag = verdict.outcome() == PairVerdict.Outcome.EQUAL ? "=" : "?";
+    String text =
+        Text.number(value.applyAsDouble(own)) + (isOpen ? flag : "") + (own.doubts(metric).isEmpty() ? "" : "*");
+    double ratio = verdict.isWorse() ? verdict.ratio() : Double.NaN;
+    return new GridCard.Entry(style, value.applyAsDouble(own), text, ratio, metric.isMoreBetter() ? 1 / ratio : ratio);
+  }
+
   /// A bar per design, or for a single design per point.
-  private static AnswerCards bars(View view, List<Metric> metrics) {
+  private static AnswerCards bars(View view, List<Metric> metrics, Rivals rivals) {
     Table table = new Table("Median of the repeats", List.of("design", "metric", "median", "warnings"));
     SequencedMap<Metric, AnswerPicture.Card> cards = new LinkedHashMap<>();
     boolean isByPoint = view.points().size() > 1;
@@ -122,11 +132,9 @@ record AnswerCards(SequencedMap<Metric, AnswerPicture.Card> cards, List<Figures.
         if (designs.stream().allMatch(summary -> summary.estimate(metric).isEmpty())) {
           continue;
         }
-        Optional<CellSummary> best = Leaders.best(metric, designs);
         for (CellSummary summary : designs) {
           bars.add(bar(isByPoint ? pointNames(view).get(point) : summary.design(), view.style(summary.design()),
-              summary.estimate(metric), summary.doubts(metric),
-              best.filter(summary::equals).isPresent()));
+              summary.estimate(metric), summary.doubts(metric), rivals.isBest(metric, summary)));
           table.row(summary.name(), List.of(metric.spec().heading(),
               summary.estimate(metric).map(AnswerCards::withEnds).orElse("–"), Warnings.words(summary.doubts(metric))));
         }
@@ -156,7 +164,7 @@ record AnswerCards(SequencedMap<Metric, AnswerPicture.Card> cards, List<Figures.
   /// Two points side by side, with their ratio: what the step from one to the other costs each design.
   private static AnswerCards pairs(View view, List<Metric> metrics) {
     List<String> names = pointNames(view);
-    Table table = new Table("Median of the repeats, and the ratio of these medians",
+    Table table = new Table("Median of the repeats, and the verdict on their ratio",
         List.of("design", "metric", names.getFirst(), names.getLast(), "ratio"));
     SequencedMap<Metric, AnswerPicture.Card> cards = new LinkedHashMap<>();
     for (Metric metric : metrics) {
@@ -165,13 +173,13 @@ record AnswerCards(SequencedMap<Metric, AnswerPicture.Card> cards, List<Figures.
         Optional<Estimate> before = at(view, 0, design).flatMap(summary -> summary.estimate(metric));
         Optional<Estimate> after = at(view, 1, design).flatMap(summary -> summary.estimate(metric));
         if (before.isPresent() || after.isPresent()) {
-          String ratio = ratio(before, after);
+          String ratio = before.isEmpty() || after.isEmpty() ? "–" : ratio(view, metric, design);
           String style = view.style(design);
           pairs.add(new PairCard.Pair(design,
               bar(names.getFirst(), style + " " + PairCard.BEFORE, before, doubts(view, 0, design, metric), false),
               bar(names.getLast(), style, after, doubts(view, 1, design, metric), false)));
           table.row(design, List.of(metric.spec().heading(), before.map(AnswerCards::withEnds).orElse("–"),
-              after.map(AnswerCards::withEnds).orElse("–"), ratio.isEmpty() ? "–" : ratio));
+              after.map(AnswerCards::withEnds).orElse("–"), ratio));
         }
       }
       if (!pairs.isEmpty()) {
@@ -190,11 +198,9 @@ record AnswerCards(SequencedMap<Metric, AnswerPicture.Card> cards, List<Figures.
     return view.at(view.points().get(point)).stream().filter(summary -> summary.design().equals(design)).findFirst();
   }
 
-  /// Empty where there is nothing to divide by.
-  private static String ratio(Optional<Estimate> before, Optional<Estimate> after) {
-    return before.isEmpty() || after.isEmpty() || before.get().median() == 0
-        ? ""
-        : Text.number(after.get().median() / before.get().median()) + " ×";
+  private static String ratio(View view, Metric metric, String design) {
+    PairVerdict verdict = PairVerdict.of(metric, at(view, 1, design).orElseThrow(), at(view, 0, design).orElseThrow());
+    return verdict.text("–") + (verdict.isDecided() ? "" : ", " + verdict.words());
   }
 
   private static List<MarkKind> doubts(View view, int point, String design, Metric metric) {

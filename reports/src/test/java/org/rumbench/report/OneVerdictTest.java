@@ -4,9 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.function.ToDoubleFunction;
@@ -16,12 +19,17 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.rumbench.analysis.AnswerTable;
+import org.rumbench.analysis.AnswerTable.Standing;
 import org.rumbench.analysis.Metric;
 import org.rumbench.analysis.RunAnswer;
+import org.rumbench.report.draw.AnswerPicture;
+import org.rumbench.report.draw.BarCard;
+import org.rumbench.report.draw.GridCard;
 import org.rumbench.report.draw.RatioCard;
 import org.rumbench.result.AnswerSpec;
 import org.rumbench.result.Cell;
 import org.rumbench.result.Experiment;
+import org.rumbench.result.Goal;
 import org.rumbench.result.Mark;
 import org.rumbench.result.MarkCause;
 import org.rumbench.result.MarkKind;
@@ -30,7 +38,7 @@ import org.rumbench.result.RunRecord;
 import org.rumbench.result.RunStore;
 import org.rumbench.result.TurnFixture;
 
-/// Goal: all parts of a report say the same of a pair. Method: invented runs of two designs; the sentence, the first
+/// Goal: all parts of a report say the same of a pair. Method: invented runs; the sentence, the first
 /// table, the pairwise table and the cards are each read as a reader would.
 final class OneVerdictTest {
   private static final List<String> DESIGNS = List.of("leveled", "bitcask");
@@ -84,6 +92,56 @@ final class OneVerdictTest {
       winners.merge(agreedWinner(asking(run, metric, random.nextBoolean(), marks), metric), 1, Integer::sum);
     }
     assertThat(winners).containsOnlyKeys("leveled", "bitcask", NOBODY);
+  }
+
+  @Test
+  void severalDesignsHaveOneBestAtEachPoint() throws IOException {
+    SplittableRandom random = new SplittableRandom(91);
+    List<String> designs = List.of("leveled", "bitcask", "tiered", "wisckey");
+    List<RunRecord> runs = List.of(plain(1, designs, "", List.of()),
+        plain(1, designs.subList(0, 3), Goal.POINT, List.of("small", "medium", "large")));
+    Set<Standing> seen = EnumSet.noneOf(Standing.class);
+    for (int trial = 0; trial < 40; trial++) {
+      Metric metric = List.of(THROUGHPUT, THROUGHPUT, Metric.READ_P99, Metric.ENGINE_WRITE).get(random.nextInt(4));
+      RunRecord turns = TurnFixture.inTurns(runs.get(trial % 2), _ -> Math.exp(0.12 * random.nextGaussian()));
+      RunRecord run = asking(turns, metric, false, List.of());
+      RunAnswer answer = RunAnswer.of(run, List.of());
+      AnswerPicture.Card card =
+          AnswerCards.of(View.of(run, List.of(), Map.of()), List.of(metric), answer.comparison()).cards().get(metric);
+      List<AnswerTable.Row> rows =
+          answer.table().rows().stream().filter(row -> !row.design().equals(AnswerTable.FLOOR)).toList();
+      for (int i = 0; i < rows.size(); i++) {
+        AnswerTable.Row row = rows.get(i);
+        AnswerTable.Entry entry = row.entries().getFirst();
+        Standing standing = entry.standing();
+        seen.add(standing);
+        double sign = metric.isMoreBetter() ? 1 : -1;
+        boolean hasBetter = rows.stream().anyMatch(other -> other.point().equals(row.point())
+            && sign * other.entries().getFirst().value() > sign * entry.value());
+        assertThat(standing == Standing.BEST && hasBetter).as("best beside a better value").isFalse();
+        if (card instanceof GridCard grid) {
+          GridCard.Entry tile = grid.rows().get(i / 3).entries().get(i % 3);
+          assertThat(Double.isFinite(tile.ratio())).as(tile.text()).isEqualTo(standing == Standing.BEATEN);
+          assertThat(answer.sentence()).contains(standing == Standing.BEST ? row.point() : "");
+        } else {
+          assertThat(((BarCard) Objects.requireNonNull(card)).bars().get(i).isFirst())
+              .isEqualTo(standing == Standing.BEST);
+        }
+        String at = row.point().isEmpty() ? "^" : "ith " + row.point() + ", ";
+        Pattern claim = Pattern.compile(at + "[^;:]* is (high|low)est for " + row.design() + ":");
+        if (claim.matcher(answer.sentence()).find()) {
+          assertThat(standing).as(answer.sentence()).isEqualTo(Standing.BEST);
+        }
+      }
+    }
+    assertThat(seen).contains(Standing.BEST, Standing.BEATEN, Standing.UNDECIDED);
+  }
+
+  @Test
+  void pairedBarsSayThatTheirRatioIsUndecided() throws IOException {
+    View view = View.of(asking(plain(1, TWO_POINTS), THROUGHPUT, false, List.of()), List.of(), Map.of());
+
+    assertThat(AnswerCards.of(view, List.of(THROUGHPUT), RunAnswer.Kind.SWEEP).table().html()).contains(", undecided");
   }
 
   /// The better design at the first point, after checking that every part names the same one.
@@ -148,14 +206,18 @@ final class OneVerdictTest {
   }
 
   private RunRecord plain(int repeats, List<String> points) throws IOException {
-    return RunFixture.write(new RunStore(root), new RunFixture.Plan(
-        "r" + repeats, 7, DESIGNS, points.isEmpty() ? "" : "workload.valueBytes", points, repeats, 8, 2_000, "", ""))
+    return plain(repeats, DESIGNS, points.isEmpty() ? "" : "workload.valueBytes", points);
+  }
+
+  private RunRecord plain(int repeats, List<String> designs, String key, List<String> points) throws IOException {
+    return RunFixture.write(new RunStore(root),
+        new RunFixture.Plan("r" + repeats + points.size(), 7, designs, key, points, repeats, 8, 2_000, "", ""))
         .record();
   }
 
   /// The run with one headline metric, and these warnings on every cell.
   private static RunRecord asking(RunRecord run, Metric metric, boolean hasBaseline, List<Mark> marks) {
-    Experiment experiment = new Experiment("r", "", "", DESIGNS, run.experiment().sweepKeys(),
+    Experiment experiment = new Experiment("r", "", "", run.experiment().designs(), run.experiment().sweepKeys(),
         run.experiment().repeats(), hasBaseline ? new TreeMap<>(Map.of("bitcask", "leveled")) : null, null,
         List.of(metric.key()), new AnswerSpec(List.of(metric.key()), hasBaseline ? "baseline" : "designs"), null, "");
     List<Cell> cells = run.cells().stream().map(cell -> cell.withMarks(marks)).toList();

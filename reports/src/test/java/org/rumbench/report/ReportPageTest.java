@@ -111,7 +111,7 @@ final class ReportPageTest {
   void answersOnTheFirstScreen() {
     String screen = quickstart.split("<template", 2)[0];
     assertThat(screen).containsPattern("Write amplification is lowe[a-z]+ for bitcask[^:]*: [0-9.]+")
-        .contains("For a ranking: rumbench run quickstart --set run.repeats=7")
+        .contains("For a ranking: rumbench run quickstart --set run.repeats=5")
         .contains("Overloaded, the offered rate was not sustained: latency of tiered.");
     for (String column : List.of("update p99", "read p99", "throughput", "write amp", "read amp", "final space",
         "memory/key")) {
@@ -134,7 +134,8 @@ final class ReportPageTest {
     double after = record.cells().stream().filter(cell -> cell.sweep().containsValue("merging")).findFirst()
         .map(Metric.ENGINE_SPACE::of).orElseThrow().orElseThrow();
     assertThat(screen).contains(">blind</text>").contains(">merging</text>").doesNotContainPattern("\\d ×</text>")
-        .contains(">" + Text.number(after / before) + " ×<").contains("With merging instead of blind, ");
+        .contains(">" + Text.number(after / before) + ", within the margin")
+        .contains("With merging instead of blind, ");
     assertThat(page).contains("the engine that stores nothing, at version.mode = blind");
   }
 
@@ -270,9 +271,9 @@ final class ReportPageTest {
     Function<Mark, String> screen = mark -> ReportPage.render(new RunRecord(1, run.id(), run.provenance(),
         run.experiment(), run.floor(), run.cells().stream().map(cell -> cell.withMarks(List.of(mark))).toList(), ""),
         List.of(), Map.of()).split("<template", 2)[0];
-    assertThat(screen.apply(new Mark(MarkKind.DISTURBED, "phase run: busy"))).doesNotContain("* · ")
+    assertThat(screen.apply(new Mark(MarkKind.DISTURBED, "phase run: busy"))).doesNotContain("?*</text>")
         .contains(points.stream().map(point -> ">" + point + "</text>").toList());
-    assertThat(screen.apply(new Mark(MarkKind.NOT_STEADY, "amplification: little"))).contains("* · ");
+    assertThat(screen.apply(new Mark(MarkKind.NOT_STEADY, "amplification: little"))).contains("?*</text>");
   }
 
   @Test

@@ -35,20 +35,25 @@ final class AnswerSentence {
     List<String> differences = new ArrayList<>();
     List<String> values = new ArrayList<>();
     List<PairVerdict> undecided = new ArrayList<>();
+    int upToThroughput = 0;
     for (Metric metric : metrics.stream().filter(each -> !measured(each).isEmpty()).toList()) {
       List<PairVerdict> verdicts = verdicts(metric);
       if (kind == RunAnswer.Kind.SWEEP && !verdicts.isEmpty()) {
         differences.add(alongSweep(metric, verdicts));
       } else if (verdicts.stream().anyMatch(PairVerdict::isDecided)) {
         differences.addAll(differences(metric, verdicts));
+        upToThroughput = metric.equals(Metric.MAX_THROUGHPUT) ? differences.size() : upToThroughput;
       } else if (verdicts.stream().allMatch(each -> each.outcome() == Outcome.EQUAL)) {
-        values.add((verdicts.isEmpty() ? "%s is %s." : "%s shows no difference beyond the margin: %s.")
-            .formatted(noun(metric), range(metric, measured(metric))));
+        String equality = verdicts.isEmpty() ? "" : PairVerdict.withinMargin(verdicts) + ": ";
+        values.add("%s is %s%s.".formatted(noun(metric), equality, range(metric, measured(metric))));
       } else {
         undecided.addAll(verdicts);
       }
     }
-    List<String> last = undecided.isEmpty() ? List.of() : List.of(undecided(undecided));
+    // A decided throughput takes the last place from what is undecided.
+    List<String> last = undecided.isEmpty() || upToThroughput == MAX_SENTENCES
+        ? List.of()
+        : List.of(undecided(undecided));
     Stream<String> first = Stream.concat(differences.stream(), values.stream()).limit(MAX_SENTENCES - last.size());
     return Stream.concat(first, last.stream())
         .map(each -> Character.toUpperCase(each.charAt(0)) + each.substring(1)).collect(Collectors.joining(" "));
@@ -80,31 +85,46 @@ final class AnswerSentence {
   private List<String> differences(Metric metric, List<PairVerdict> verdicts) {
     boolean isOfOnePoint = rivals.points().size() == 1;
     if (kind != RunAnswer.Kind.BASELINE) {
-      return List.of(isOfOnePoint ? betweenDesigns(metric, verdicts) : byPoint(metric, verdicts));
+      return List.of(isOfOnePoint ? betweenDesigns(metric, noun(metric), verdicts) + "." : byPoint(metric, verdicts));
     }
     return isOfOnePoint
         ? grouped(verdicts, each -> each.reference().design()).values().stream()
             .map(some -> againstBaseline(metric, some)).toList()
         : grouped(verdicts, each -> each.subject().design()).values().stream()
+            .filter(some -> some.stream().anyMatch(PairVerdict::isDecided))
             .map(some -> againstBaselineByPoint(metric, some)).toList();
   }
 
-  /// "Write amplification is lowest for wisckey: 2.04 against 2.42, 3.87 and 6.61." It names the design with the most
-  /// decided pairs in its favour, and those that beat the same others.
-  private String betweenDesigns(Metric metric, List<PairVerdict> verdicts) {
+  /// "Write amplification is lowest for wisckey: 2.04 against 2.42 for bitcask and 6.61 for leveled". It names the
+  /// design with the most decided pairs in its favour, and those that beat the same others.
+  private String betweenDesigns(Metric metric, String noun, List<PairVerdict> verdicts) {
     Map<List<String>, List<CellSummary>> winnersByLosers = new LinkedHashMap<>();
     grouped(wins(metric, verdicts), each -> each.subject().design()).values().forEach(wins -> winnersByLosers
         .computeIfAbsent(wins.stream().map(each -> each.reference().name()).toList(), _ -> new ArrayList<>())
         .add(wins.getFirst().subject()));
     List<String> beaten = winnersByLosers.keySet().stream().max(Comparator.comparingInt(List::size)).orElseThrow();
     List<CellSummary> winners = winnersByLosers.getOrDefault(beaten, List.of());
-    List<CellSummary> losers = measured(metric).stream().filter(each -> beaten.contains(each.name()))
-        .sorted(Comparator.comparingDouble(each -> value(each, metric))).toList();
-    String values = numbers(metric, winners) + unit(metric) + " against " + numbers(metric, losers);
+    List<CellSummary> losers = measured(metric).stream().filter(each -> beaten.contains(each.name())).toList();
+    // A sentence that names only some rivals leaves out those with a warning, if it can.
+    List<CellSummary> clean = losers.stream().filter(each -> each.doubts(metric).isEmpty()).toList();
+    List<CellSummary> some = clean.isEmpty() ? losers : clean;
+    String own = numbers(metric, winners) + unit(metric);
     return losers.size() > 1 && winsAll(metric, winners.getFirst())
-        ? "%s is %s for %s: %s.".formatted(noun(metric), superlative(metric), designs(winners), values)
-        : "%s is %s for %s than for %s: %s.".formatted(
-            noun(metric), metric.isMoreBetter() ? "higher" : "lower", designs(winners), designs(losers), values);
+        ? "%s is %s for %s: %s against %s".formatted(
+            noun, superlative(metric), designs(winners), own, named(metric, losers))
+        : "%s is %s for %s than for %s: %s against %s".formatted(noun, metric.isMoreBetter() ? "higher" : "lower",
+            designs(winners), designs(some), own, numbers(metric, some));
+  }
+
+  /// Each value with its design, the best first; of many, the best and the range of the rest.
+  private static String named(Metric metric, List<CellSummary> some) {
+    List<CellSummary> sorted = some.stream()
+        .sorted(Comparator.comparingDouble(each -> (metric.isMoreBetter() ? -1 : 1) * value(each, metric))).toList();
+    List<String> named =
+        sorted.stream().map(each -> bareRange(metric, List.of(each)) + " for " + each.design()).toList();
+    return some.size() > MAX_LISTED
+        ? named.getFirst() + " and " + bareRange(metric, sorted.subList(1, sorted.size())) + " for the rest"
+        : list(named);
   }
 
   private static String designs(List<CellSummary> some) {
@@ -114,17 +134,30 @@ final class AnswerSentence {
   /// "Throughput is highest for bitcask with A and B, and for leveled with C: 900 op/s against 700 with A."
   private String byPoint(Metric metric, List<PairVerdict> verdicts) {
     List<CellSummary> leaders = measured(metric).stream().filter(each -> winsAll(metric, each)).toList();
+    Map<String, List<PairVerdict>> points = grouped(verdicts, each -> each.subject().pointName());
+    if (leaders.size() < points.size() && points.size() <= MAX_LISTED) {
+      List<String> clauses = new ArrayList<>();
+      points.values().forEach(some -> clauses.add(atPoint(metric, clauses.isEmpty() ? noun(metric) : "it", some)));
+      return String.join("; ", clauses) + ".";
+    }
     if (leaders.isEmpty()) {
       String point = wins(metric, verdicts).getFirst().subject().pointName();
-      return "with %s, %s".formatted(point,
-          betweenDesigns(metric, grouped(verdicts, each -> each.subject().pointName()).getOrDefault(point, List.of())));
+      return atPoint(metric, noun(metric), points.getOrDefault(point, List.of())) + ".";
     }
     String places = grouped(leaders, CellSummary::design).entrySet().stream()
         .map(each -> "for " + each.getKey() + " " + where(each.getValue())).collect(Collectors.joining(", and "));
     CellSummary example = leaders.getFirst();
     List<CellSummary> others = rivals.verdicts(metric, example).stream().map(PairVerdict::reference).toList();
-    return "%s is %s %s: %s against %s for the rest with %s.".formatted(noun(metric), superlative(metric), places,
-        range(metric, List.of(example)), bareRange(metric, others), example.pointName());
+    return "%s is %s %s: %s against %s with %s.".formatted(noun(metric), superlative(metric), places,
+        range(metric, List.of(example)), named(metric, others), example.pointName());
+  }
+
+  private String atPoint(Metric metric, String noun, List<PairVerdict> verdicts) {
+    boolean isEqual = verdicts.stream().allMatch(each -> each.outcome() == Outcome.EQUAL);
+    return "with %s, %s".formatted(verdicts.getFirst().subject().pointName(), wins(metric, verdicts).isEmpty()
+        ? "%s is %s (%s)".formatted(noun, isEqual ? PairVerdict.withinMargin(verdicts) : "undecided",
+            range(metric, verdicts.stream().map(PairVerdict::subject).toList()))
+        : betweenDesigns(metric, noun, verdicts));
   }
 
   /// "Against 6.00 for leveled, write amplification is lower for universal (4.20), and undecided for blobdb (5.10)."
@@ -188,7 +221,7 @@ final class AnswerSentence {
     return switch (verdict.outcome()) {
       case HIGHER -> "higher";
       case LOWER -> "lower";
-      case EQUAL -> "about equal";
+      case EQUAL -> verdict.words();
       case UNDECIDED -> "undecided";
     };
   }
@@ -223,12 +256,13 @@ final class AnswerSentence {
         : list(some.stream().map(each -> bareRange(metric, List.of(each))).toList());
   }
 
-  private static String range(Metric metric, List<CellSummary> some) {
+  static String range(Metric metric, List<CellSummary> some) {
     return bareRange(metric, some) + unit(metric);
   }
 
   private static String unit(Metric metric) {
-    return metric.unit().matches("×?") ? "" : " " + metric.unit();
+    String unit = metric.equals(Metric.FILE_READS) ? "file reads per get" : metric.unit();
+    return unit.matches("×?") ? "" : " " + unit;
   }
 
   /// The lowest and the highest value without a unit, and an asterisk if a warning affects any.

@@ -31,7 +31,7 @@ public record AnswerTable(List<Column> columns, List<Row> rows, boolean isOfBase
   private static final Map<Metric, String> SHORT_NAMES = Map.of(Metric.ENGINE_WRITE, "write amp",
       Metric.FILE_READS, "read amp", Metric.ENGINE_SPACE_MEAN, "space amp", Metric.ENGINE_SPACE_PEAK, "peak space",
       Metric.ENGINE_SPACE, "final space", Metric.MEMORY_PER_KEY, "memory/key");
-  private static final Entry ABSENT = new Entry(Double.NaN, Standing.NONE, false);
+  private static final Entry ABSENT = new Entry(Double.NaN, Standing.NONE, false, List.of());
 
   /// A metric with its heading.
   public record Column(Metric metric, String name, String unit) {}
@@ -47,8 +47,8 @@ public record AnswerTable(List<Column> columns, List<Row> rows, boolean isOfBase
     }
   }
 
-  /// The median of the repeats; NaN if there is none.
-  public record Entry(double value, Standing standing, boolean hasWarning) {
+  /// The median of the repeats; NaN if there is none. The verdicts are those against its rivals.
+  public record Entry(double value, Standing standing, boolean hasWarning, List<PairVerdict> verdicts) {
     /// The value alone.
     public String number() {
       return Double.isNaN(value) ? "-" : Units.number(value);
@@ -62,13 +62,13 @@ public record AnswerTable(List<Column> columns, List<Row> rows, boolean isOfBase
 
   /// What the verdicts against its rivals say of a value.
   public enum Standing {
-    /// It beats a rival, and none beats it.
+    /// It beats a rival, and none has a better value.
     BEST,
     /// A rival beats it.
     BEATEN,
-    /// It equals all rivals within the margin.
+    /// It is within the margin of all rivals that it does not beat.
     EQUAL,
-    /// No pair is decided, and some may differ.
+    /// No rival beats it, but some may.
     UNDECIDED,
     /// It has no rival, or the metric has no direction.
     NONE;
@@ -77,16 +77,23 @@ public record AnswerTable(List<Column> columns, List<Row> rows, boolean isOfBase
       if (verdicts.isEmpty() || verdicts.getFirst().metric().spec().direction() == Direction.NONE) {
         return NONE;
       }
-      if (verdicts.stream().anyMatch(PairVerdict::isDecided)) {
-        return verdicts.stream().anyMatch(PairVerdict::isWorse) ? BEATEN : BEST;
+      if (verdicts.stream().anyMatch(PairVerdict::isWorse)) {
+        return BEATEN;
       }
-      return verdicts.stream().allMatch(each -> each.outcome() == Outcome.EQUAL) ? EQUAL : UNDECIDED;
+      if (verdicts.stream().anyMatch(PairVerdict::isBetter) && verdicts.stream().noneMatch(Standing::trails)) {
+        return BEST;
+      }
+      return verdicts.stream().anyMatch(each -> each.outcome() == Outcome.UNDECIDED) ? UNDECIDED : EQUAL;
+    }
+
+    private static boolean trails(PairVerdict pair) {
+      double lead = RunFinding.value(pair.subject(), pair.metric()) - RunFinding.value(pair.reference(), pair.metric());
+      return !pair.isBetter() && (pair.metric().isMoreBetter() ? lead < 0 : lead > 0);
     }
   }
 
   /// A column for each of the first metrics that have a value.
-  static AnswerTable of(RunRecord run, List<Metric> wanted, RunAnswer.Kind kind) {
-    Rivals rivals = new Rivals(run, kind);
+  static AnswerTable of(RunRecord run, List<Metric> wanted, Rivals rivals) {
     List<CellSummary> summaries = rivals.summaries();
     List<Metric> metrics = wanted.stream().distinct()
         .filter(metric -> summaries.stream().anyMatch(each -> each.estimate(metric).isPresent()))
@@ -102,21 +109,19 @@ public record AnswerTable(List<Column> columns, List<Row> rows, boolean isOfBase
       }
     }
     return new AnswerTable(metrics.stream().map(AnswerTable::column).toList(), List.copyOf(rows),
-        kind == RunAnswer.Kind.BASELINE, notes(run, metrics, rows));
+        summaries.stream().anyMatch(rivals::isBaseline), notes(run, metrics, rows));
   }
 
   /// The same values, for a run whose metrics must not be compared.
   AnswerTable withoutVerdicts() {
     return new AnswerTable(columns, rows.stream().map(row -> new Row(row.point, row.name, row.design,
-        row.entries.stream().map(each -> new Entry(each.value, Standing.NONE, each.hasWarning)).toList())).toList(),
-        isOfBaselines, notes);
+        row.entries.stream().map(each -> new Entry(each.value, Standing.NONE, each.hasWarning, List.of())).toList()))
+        .toList(), isOfBaselines, notes);
   }
 
   private static String name(Rivals rivals, CellSummary summary) {
-    if (rivals.isOfOneDesign() && rivals.points().size() > 1) {
-      return summary.pointName();
-    }
-    return summary.design() + (rivals.isBaseline(summary) ? " (baseline)" : "");
+    return (rivals.isOfOneDesign() && rivals.points().size() > 1 ? summary.pointName() : summary.design())
+        + (rivals.isBaseline(summary) ? " (baseline)" : "");
   }
 
   /// The heading of a metric.
@@ -126,15 +131,16 @@ public record AnswerTable(List<Column> columns, List<Row> rows, boolean isOfBase
   }
 
   private static Entry entry(Rivals rivals, CellSummary summary, Metric metric) {
-    return new Entry(summary.estimate(metric).map(Estimate::median).orElse(Double.NaN),
-        Standing.of(rivals.verdicts(metric, summary)), !summary.doubts(metric).isEmpty());
+    List<PairVerdict> verdicts = rivals.verdicts(metric, summary);
+    return new Entry(
+        RunFinding.value(summary, metric), Standing.of(verdicts), !summary.doubts(metric).isEmpty(), verdicts);
   }
 
   private static Entry floor(RunRecord run, List<CellSummary> point, Metric metric) {
     OptionalDouble value = OfferedRate.floor(run.floor(), point, phase(metric)).filter(_ -> metric.isLatency())
         .map(metric::ofPhase).orElse(OptionalDouble.empty());
     boolean hasWarning = run.floor().warnings(phase(metric)).stream().map(Mark::kind).anyMatch(Warnings::isDoubt);
-    return value.isEmpty() ? ABSENT : new Entry(value.getAsDouble(), Standing.NONE, hasWarning);
+    return value.isEmpty() ? ABSENT : new Entry(value.getAsDouble(), Standing.NONE, hasWarning, List.of());
   }
 
   private static String phase(Metric metric) {
@@ -151,6 +157,9 @@ public record AnswerTable(List<Column> columns, List<Row> rows, boolean isOfBase
     if (metrics.stream().anyMatch(Metric::isTimed) && run.cells().stream().anyMatch(Cell::isSimulated)) {
       notes.add("Simulated times are modelled, not measured.");
     }
+    if (metrics.stream().anyMatch(Metric::isTimed) && Footprint.isCached(run)) {
+      notes.add(Footprint.CACHED);
+    }
     if (rows.stream().anyMatch(row -> row.design.equals(FLOOR))) {
       notes.add("The floor is an engine that stores nothing.");
     }
@@ -164,10 +173,11 @@ public record AnswerTable(List<Column> columns, List<Row> rows, boolean isOfBase
   public String legend(String bestSign) {
     List<String> signs = Stream.of(
             sign(Standing.BEST,
-                bestSign + " decidedly better than " + (isOfBaselines ? "the baseline" : "some, and worse than none")),
+                bestSign + (isOfBaselines ? " decidedly better than the baseline" : " best, and decidedly beats some")),
             sign(Standing.BEATEN, "unmarked: decidedly worse than " + (isOfBaselines ? "the baseline" : "some")),
             sign(Standing.UNDECIDED, "? undecided"),
-            sign(Standing.EQUAL, "= about equal"),
+            sign(Standing.EQUAL, "= " + PairVerdict.withinMargin(entries()
+                .filter(entry -> entry.standing == Standing.EQUAL).flatMap(entry -> entry.verdicts.stream()).toList())),
             Optional.of("* warning").filter(_ -> entries().anyMatch(Entry::hasWarning)))
         .flatMap(Optional::stream).toList();
     return ((signs.isEmpty() ? "" : String.join("; ", signs) + ". ") + String.join(" ", notes)).strip();

@@ -36,7 +36,7 @@ record FigurePair(
 
   /// Whether it counts in the multiplicity correction.
   boolean isTested() {
-    return basis == Basis.INDEPENDENT && samples.leastPValue() < Comparison.SIGNIFICANCE;
+    return basis == Basis.INDEPENDENT && samples.leastPValue() < RunComparison.SIGNIFICANCE;
   }
 
   /// The uncorrected p-value of a change in the observed direction. The smaller of two two-sided p-values is twice the
@@ -117,7 +117,7 @@ record FigurePair(
   /// The ratio of two worst repeats can lie outside the interval of the typical ratio, which is then widened.
   private @Nullable RatioInterval interval() {
     RatioInterval interval = switch (basis) {
-      case INDEPENDENT -> samples.interval(Comparison.SIGNIFICANCE);
+      case INDEPENDENT -> samples.interval(RunComparison.SIGNIFICANCE);
       case PAIRED -> {
         Estimate ratios = MedianInterval.estimate(samples.ratios());
         yield new RatioInterval(Objects.requireNonNullElse(ratios.low(), ratios.median()),

@@ -29,6 +29,7 @@ public final class Footprint {
   /// With fewer keys per node, Bitcask's first slabs add more than a tenth to its memory per key.
   private static final int MIN_KEYS = 25_000;
   private static final int PAGE_BYTES = 4096;
+  static final String CACHED = "Reads went through the page cache, so latency and throughput leave out the disk.";
 
   private Footprint() {}
 
@@ -111,13 +112,19 @@ public final class Footprint {
     String host = cells.stream().allMatch(Cell::isSimulated)
         ? "the disks are simulated."
         : "this host has " + Units.number(run.provenance().memoryBytes() / MIB / 1024) + " GiB. " + deviceReads(cells);
-    // The experiment asked for equal memory and direct reads, and may not have got them.
-    Map<String, String> settings = run.provenance().configuration();
-    boolean isAutomatic = !settings.getOrDefault("memory.autoRatio", "0").matches("0(\\.0*)?");
-    boolean lacksBudget = isAutomatic && "0".equals(settings.get("memory.budgetMiB"));
-    boolean isCached = isAutomatic && cells.stream().allMatch(cell -> cell.storage().matches("channel|mapped"));
+    boolean lacksBudget = isAutomatic(run) && "0".equals(run.provenance().configuration().get("memory.budgetMiB"));
     return "Data: " + data + memory + (lacksBudget ? ", with no common memory budget; " : "; ") + host
-        + (isCached ? " Reads went through the page cache, so latency and throughput leave out the disk." : "");
+        + (isCached(run) ? " " + CACHED : "");
+  }
+
+  /// Whether the experiment asked for equal memory and direct reads, which it may not have got.
+  private static boolean isAutomatic(RunRecord run) {
+    return !run.provenance().configuration().getOrDefault("memory.autoRatio", "0").matches("0(\\.0*)?");
+  }
+
+  static boolean isCached(RunRecord run) {
+    return isAutomatic(run)
+        && run.cells().stream().allMatch(cell -> cell.phases().isEmpty() || cell.storage().matches("channel|mapped"));
   }
 
   private static OptionalDouble loadedMebibytes(Cell cell) {

@@ -12,10 +12,13 @@ import org.rumbench.result.PairedFigure;
 ///
 /// @param fraction   by how much the larger value must exceed the smaller one; infinite if no ratio suffices
 /// @param negligible a difference in the metric's unit that never counts, since any ratio is possible close to 0
-record Margin(double fraction, double negligible) {
+public record Margin(double fraction, double negligible) {
   /// For differences that a test has shown: in a throughput or a count, and in other timings.
   static final double OF_THROUGHPUT = 0.05;
   static final double OF_OTHERS = 0.1;
+
+  /// For write amplification from one repeat.
+  public static final double OF_WRITES = 0.15;
 
   /// A wider margin decides a large difference, but values within it cannot be called equal.
   private static final double MAX_FOR_EQUALITY = 0.3;
@@ -44,7 +47,7 @@ record Margin(double fraction, double negligible) {
           "scan-file-bytes", "read-before-write", "engine-space-mean", "memory-peak", "memory-peak-per-node" -> 0.05;
       case "engine-write", "engine-write-burst", "engine-write-load", "cluster-write", "storage-write", "table-write",
           "memory-per-key", "reads.per-request", "reads.bytes-per-request", "parity.table-write", "parity.mean-space",
-          "frontier.write", "frontier.space" -> 0.15;
+          "frontier.write", "frontier.space" -> OF_WRITES;
       case "engine-space-peak", "filters-probed" -> 0.25;
       case "engine-space", "cluster-space", "background-read" -> 0.5;
       default -> ofUnlisted(metric, pair);

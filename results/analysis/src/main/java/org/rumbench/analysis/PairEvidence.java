@@ -18,10 +18,17 @@ record PairEvidence(Metric metric, CellSummary subject, CellSummary reference, b
   /// The share of equal pairs whose interval excludes 1, as for turns.
   private static final double SIGNIFICANCE = 0.01;
   /// The fewest repeats of each side with which the rank-sum test reaches that.
-  private static final int MIN_REPEATS = 5;
+  static final int MIN_REPEATS = 5;
 
   PairVerdict verdict() {
-    return PairedRatio.of(metric, subject, reference).map(this::ofTurns).orElseGet(this::ofRepeats);
+    Metric inTurns = both().allMatch(this::drainedNothing) ? Metric.MAX_THROUGHPUT : metric;
+    return PairedRatio.of(inTurns, subject, reference).map(this::ofTurns).orElseGet(this::ofRepeats);
+  }
+
+  /// Without a backlog, the drained throughput is that of the closed loop, which turns measure.
+  private boolean drainedNothing(CellSummary summary) {
+    return metric.equals(Metric.DRAINED_THROUGHPUT) && summary.measured().stream()
+        .allMatch(cell -> metric.of(cell).isPresent() && Metric.DEBT.of(cell).orElse(1) == 0);
   }
 
   private PairVerdict ofTurns(PairedRatio pair) {

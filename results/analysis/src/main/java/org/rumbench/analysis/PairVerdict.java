@@ -153,15 +153,28 @@ public record PairVerdict(
     return ratio >= 0.1 && ratio < 10 ? String.format(Locale.ROOT, "%.2f", ratio) : Units.number(ratio);
   }
 
-  /// The outcome for a table: `bitcask is better`, `equal within 5 %`, or `undecided` with the reason.
+  /// The outcome for a table: `bitcask is better`, `within the margin of 5 %`, or `undecided` with the reason.
   public String words() {
     return switch (outcome) {
       case HIGHER, LOWER -> winner().map(each -> each.name() + " is better")
           .orElse(subject.name() + " is " + outcome.name().toLowerCase(Locale.ROOT));
-      case EQUAL -> Math.max(ratio, 1 / ratio) <= 1 + margin && Double.isFinite(margin)
-          ? "equal within " + Math.round(100 * margin) + " %"
-          : "about equal";
+      case EQUAL -> withinMargin(List.of(this));
       case UNDECIDED -> obstacle.isEmpty() ? "undecided" : "undecided: " + obstacle;
     };
+  }
+
+  /// What the equal ones of these pairs have in common: `within the margin of 5 to 15 %`. Values close to 0 are equal
+  /// at any ratio.
+  static String withinMargin(List<PairVerdict> verdicts) {
+    List<PairVerdict> equal = verdicts.stream().filter(each -> each.outcome == Outcome.EQUAL).toList();
+    List<Long> percents = equal.stream()
+        .filter(each -> Double.isFinite(each.margin) && Math.max(each.ratio, 1 / each.ratio) <= 1 + each.margin)
+        .map(each -> Math.round(100 * each.margin)).sorted().toList();
+    if (percents.isEmpty()) {
+      return "within the margin";
+    }
+    String from = percents.getFirst().equals(percents.getLast()) ? "" : percents.getFirst() + " to ";
+    return "within the margin of " + from + percents.getLast() + " %"
+        + (percents.size() < equal.size() ? " or close to 0" : "");
   }
 }

@@ -34,12 +34,6 @@ public record PairedRatio(
     stalled = List.copyOf(stalled);
   }
 
-  /// A ratio that no stall decides.
-  public PairedRatio(
-      Metric metric, CellSummary subject, CellSummary reference, PairedInterval interval, boolean isBusy) {
-    this(metric, subject, reference, interval, isBusy, List.of());
-  }
-
   /// Empty if the two did not take turns with each other, or if they may not be compared in this metric.
   public static Optional<PairedRatio> of(Metric metric, CellSummary subject, CellSummary reference) {
     PairedFigure figure = metric.pairedFigure().orElse(null);

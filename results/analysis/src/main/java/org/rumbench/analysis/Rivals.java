@@ -7,14 +7,21 @@ import java.util.stream.Collectors;
 import org.rumbench.result.RunRecord;
 
 /// Whom the first screen holds each design against: its baseline, or else the other designs at its point. The points
-/// of a single design are each other's rivals.
-final class Rivals {
+/// of a single design are each other's rivals, unless a study holds each design against itself at a reference point.
+public final class Rivals {
   private final List<CellSummary> summaries;
   private final List<List<CellSummary>> points;
   private final Map<String, String> baselines;
   private final boolean isOfOneDesign;
+  private final String referencePoint;
 
-  Rivals(RunRecord run, RunAnswer.Kind kind) {
+  /// The rivals in this kind of comparison.
+  public Rivals(RunRecord run, RunAnswer.Kind kind) {
+    this(run, kind, "");
+  }
+
+  Rivals(RunRecord run, RunAnswer.Kind kind, String referencePoint) {
+    this.referencePoint = referencePoint;
     summaries = CellSummary.of(run);
     points = List.copyOf(summaries.stream()
         .collect(Collectors.groupingBy(CellSummary::sweep, LinkedHashMap::new, Collectors.toList())).values());
@@ -35,18 +42,28 @@ final class Rivals {
   }
 
   boolean isBaseline(CellSummary summary) {
-    return baselines.containsValue(summary.design());
+    return referencePoint.isEmpty()
+        ? baselines.containsValue(summary.design())
+        : summary.pointName().equals(referencePoint);
+  }
+
+  /// Whether tables and cards show the value in bold.
+  public boolean isBest(Metric metric, CellSummary own) {
+    return AnswerTable.Standing.of(verdicts(metric, own)) == AnswerTable.Standing.BEST;
   }
 
   /// The verdicts with `own` as their subject, as far as both sides have a value.
   List<PairVerdict> verdicts(Metric metric, CellSummary own) {
     return summaries.stream()
         .filter(other -> isRival(own, other) && own.estimate(metric).isPresent() && other.estimate(metric).isPresent())
-        .map(other -> PairVerdict.of(metric, own, other)).toList();
+        .map(other -> new PairEvidence(metric, own, other, referencePoint.isEmpty()).verdict()).toList();
   }
 
   private boolean isRival(CellSummary own, CellSummary other) {
     boolean isAtSamePoint = own.sweep().equals(other.sweep());
+    if (!referencePoint.isEmpty()) {
+      return !isAtSamePoint && isBaseline(other) && other.design().equals(own.design());
+    }
     if (isOfOneDesign) {
       return !isAtSamePoint;
     }

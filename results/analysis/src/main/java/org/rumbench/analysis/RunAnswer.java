@@ -42,6 +42,8 @@ public record RunAnswer(
   /// The columns of the table, unless the experiment names metrics: tails, throughput, amplifications and memory.
   private static final List<Metric> OVERVIEW = List.of(Metric.WRITE_P99, Metric.READ_P99, Metric.MAX_THROUGHPUT,
       Metric.ENGINE_WRITE, Metric.FILE_READS, Metric.ENGINE_SPACE_MEAN, Metric.MEMORY_PER_KEY);
+  private static final List<Metric> STATED_LAST = List.of(Metric.ENGINE_SPACE_MEAN, Metric.ENGINE_SPACE,
+      Metric.ENGINE_SPACE_PEAK, Metric.MEMORY_PER_KEY, Metric.FILE_READS);
 
   /// What is compared.
   public enum Kind {
@@ -114,10 +116,17 @@ public record RunAnswer(
         .flatMap(key -> MetricCatalogue.find(catalogue, key).stream()).filter(metric -> !answer.metrics.contains(metric)).toList();
     return Stream.concat(catalogue.stream()
         .filter(metric -> metric.spec().direction() == Direction.ZERO && !answer.metrics.contains(metric))
-        .map(metric -> summaries.stream().filter(each -> each.estimate(metric).map(Estimate::median).orElse(0.0) > 0)
-            .map(each -> Units.number(each.estimate(metric).orElseThrow().median()) + " for " + each.name())
-            .collect(Collectors.joining(", ", metric.title() + ": ", ".")))
-        .filter(line -> !line.endsWith(": .")), missing.isEmpty() ? Stream.empty() : new RunFinding(run, missing).warnings().stream());
+        .flatMap(metric -> failure(metric, summaries).stream()),
+        missing.isEmpty() ? Stream.empty() : new RunFinding(run, missing).warnings().stream());
+  }
+
+  private static Optional<String> failure(Metric metric, List<CellSummary> summaries) {
+    List<CellSummary> failed = summaries.stream().filter(each -> RunFinding.value(each, metric) > 0).toList();
+    String values = failed.size() > RunFinding.MAX_NAMED
+        ? "%s in %d of %d cases".formatted(AnswerSentence.range(metric, failed), failed.size(), summaries.size())
+        : failed.stream().map(each -> AnswerSentence.range(metric, List.of(each)) + " for " + each.name())
+            .collect(Collectors.joining(", "));
+    return Optional.of(metric.title() + ": " + values + ".").filter(_ -> !failed.isEmpty());
   }
 
   private static RunAnswer chosen(RunRecord run, List<StudyView> studies) {
@@ -127,9 +136,10 @@ public record RunAnswer(
     List<Metric> named = declared == null ? List.of() : declared.metrics().stream()
         .flatMap(key -> MetricCatalogue.find(MetricCatalogue.of(run), key).stream()).filter(isPresent).toList();
     Kind kind = kind(run, summaries);
+    Rivals rivals = new Rivals(run, kind);
     Optional<String> refusal = new RunFinding(run).refusal();
     if (refusal.isPresent()) {
-      return new RunAnswer(refusal.get(), "", AnswerTable.of(run, columns(run), kind).withoutVerdicts(), List.of(),
+      return new RunAnswer(refusal.get(), "", AnswerTable.of(run, columns(run), rivals).withoutVerdicts(), List.of(),
           Headlines.of(run), kind, null, null);
     }
     List<CheckRow> checks = CheckRow.of(run);
@@ -144,11 +154,11 @@ public record RunAnswer(
     List<Metric> metrics = isOverview ? Headlines.of(run)
         : named.isEmpty() ? counts(Headlines.of(run).stream().filter(isPresent).toList(), kind) : named;
     RunFinding finding = new RunFinding(run, metrics);
-    AnswerTable table = AnswerTable.of(run, Stream.concat(named.stream(), columns(run).stream()).toList(), kind);
+    AnswerTable table = AnswerTable.of(run, Stream.concat(named.stream(), columns(run).stream()).toList(), rivals);
     // An overview is about the tails and the costs; its table has the rest.
     List<Metric> stated = !isOverview ? metrics
         : columns(run).stream()
-            .sorted(Comparator.comparing(each -> each.isMoreBetter() || each.equals(Metric.FILE_READS)))
+            .sorted(Comparator.<Metric>comparingInt(STATED_LAST::indexOf).thenComparing(Metric::isMoreBetter))
             .filter(each -> !each.equals(Metric.MEMORY_PER_KEY) || !Footprint.hasFewKeys(run)).toList();
     return new RunAnswer(new AnswerSentence(run, kind).of(stated), "", table,
         Stream.concat(finding.warnings().stream(), Stream.of(finding.shortPhases())).filter(each -> !each.isEmpty()).toList(),
@@ -215,7 +225,11 @@ public record RunAnswer(
         .findFirst().orElse(new StudyView.Headline(tabulated.stream().limit(MOST_METRICS).toList()));
     List<Metric> metrics = first instanceof StudyView.Headline headline ? headline.metrics() : List.of();
     List<Metric> doubted = !metrics.isEmpty() ? metrics : tabulated.isEmpty() ? Headlines.of(run) : tabulated;
-    AnswerTable table = AnswerTable.of(run, metrics.isEmpty() ? tabulated : metrics, Kind.DESIGNS);
+    String reference = study.blocks().stream()
+        .map(block -> block instanceof StudyView.MetricTable table ? table.referencePoint() : "")
+        .filter(point -> !point.isEmpty()).findFirst().orElse("");
+    AnswerTable table =
+        AnswerTable.of(run, metrics.isEmpty() ? tabulated : metrics, new Rivals(run, Kind.DESIGNS, reference));
     return new RunAnswer(parts[0], parts.length > 1 ? parts[1] : "", table,
         new RunFinding(run, doubted).warnings(), metrics, Kind.DESIGNS,
         first instanceof StudyView.Headline ? null : first, study);

@@ -1,6 +1,7 @@
 package org.rumbench.analysis;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -19,6 +20,8 @@ import org.rumbench.result.RunRecord;
 public record RunComparison(
     List<SetupDifference> differences, List<SetupDifference> changedDefaults, List<String> losses, List<String> missing,
     List<String> added, List<FigureChange> changes) {
+  /// Corrected p-value below which a difference counts.
+  static final double SIGNIFICANCE = 0.05;
   /// Differences that the summary names.
   private static final int MOST_NAMED = 8;
 
@@ -63,14 +66,30 @@ public record RunComparison(
 
   /// Judges all metrics together, with Holm's correction over those that are tested.
   static List<FigureChange> judged(List<FigurePair> pairs) {
-    double[] pValues =
-        Comparison.holm(pairs.stream().filter(FigurePair::isTested).mapToDouble(FigurePair::pValue).toArray());
+    double[] pValues = holm(pairs.stream().filter(FigurePair::isTested).mapToDouble(FigurePair::pValue).toArray());
     List<FigureChange> changes = new ArrayList<>();
     int next = 0;
     for (FigurePair pair : pairs) {
-      changes.add(pair.judged(pair.isTested() && pValues[next++] < Comparison.SIGNIFICANCE));
+      changes.add(pair.judged(pair.isTested() && pValues[next++] < SIGNIFICANCE));
     }
     return changes;
+  }
+
+  /// Returns p-values after Holm's step-down correction, in the order given.
+  static double[] holm(double[] pValues) {
+    List<Integer> order = new ArrayList<>();
+    for (int i = 0; i < pValues.length; i++) {
+      order.add(i);
+    }
+    order.sort(Comparator.comparingDouble(i -> pValues[i]));
+    double[] corrected = new double[pValues.length];
+    double running = 0;
+    for (int rank = 0; rank < pValues.length; rank++) {
+      int index = order.get(rank);
+      running = Math.max(running, Math.min(1, pValues[index] * (pValues.length - rank)));
+      corrected[index] = running;
+    }
+    return corrected;
   }
 
   /// The metrics that regressed.

@@ -81,11 +81,12 @@ public final class RunFinding {
 
   /// The command that would give enough repeats for a ranking, if this run has too few.
   public Optional<String> advice() {
-    return run.experiment().repeats() < MedianInterval.FEWEST && metrics.stream()
+    return run.experiment().repeats() < PairEvidence.MIN_REPEATS && metrics.stream()
         .flatMap(metric -> PairVerdict.asked(run, metric).stream())
         .anyMatch(each -> each.metric().isTimed() && each.basis() != PairVerdict.Basis.TURNS
             && each.outcome() == PairVerdict.Outcome.UNDECIDED)
-        ? Optional.of("For a ranking: " + run.provenance().commandLine() + " --set run.repeats=" + MedianInterval.FEWEST)
+        ? Optional.of("For a ranking: " + run.provenance().commandLine().replaceAll(" --set run\\.repeats=\\d+", "")
+            + " --set run.repeats=" + PairEvidence.MIN_REPEATS)
         : Optional.empty();
   }
 

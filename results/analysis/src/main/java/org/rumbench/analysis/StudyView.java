@@ -41,7 +41,15 @@ public record StudyView(String name, String title, String finding, boolean isLea
   public record Details(String title, Block content) implements Block {}
 
   /// A row per metric and a column per design and point.
-  public record MetricTable(String caption, List<CellSummary> columns, List<Metric> rows) implements Block {
+  ///
+  /// @param referencePoint the point against which the first screen holds the others; empty if there is none
+  public record MetricTable(String caption, List<CellSummary> columns, List<Metric> rows, String referencePoint)
+      implements Block {
+    /// A table without a reference point.
+    public MetricTable(String caption, List<CellSummary> columns, List<Metric> rows) {
+      this(caption, columns, rows, "");
+    }
+
     /// Drops the metrics that no column has.
     public MetricTable {
       rows = rows.stream()

@@ -25,7 +25,8 @@ class LeadersTest {
   }
 
   private static Optional<String> best(RunRecord run, Metric metric) {
-    return Leaders.best(metric, CellSummary.of(run)).map(CellSummary::design);
+    Rivals rivals = new Rivals(run, RunAnswer.Kind.DESIGNS);
+    return CellSummary.of(run).stream().filter(each -> rivals.isBest(metric, each)).map(CellSummary::design).findAny();
   }
 
   @Test

@@ -90,7 +90,7 @@ class PairVerdictTest {
   @Test
   void repeatsTellEqualFromTooNoisy() {
     assertThat(timing(values(100, 101, 102, 101, 100), values(103, 104, 105, 104, 103)).words())
-        .isEqualTo("equal within 10 %");
+        .isEqualTo("within the margin of 10 %");
     assertThat(timing(values(50, 80, 100, 120, 200), values(100, 100, 100, 100, 100)).words()).isEqualTo("undecided");
   }
 

@@ -37,6 +37,7 @@ import org.rumbench.result.RunFixture;
 import org.rumbench.result.RunRecord;
 import org.rumbench.result.RunStore;
 import org.rumbench.result.StudyResult;
+import org.rumbench.result.TurnFixture;
 
 class RunFindingTest {
   @TempDir private Path root;
@@ -98,16 +99,18 @@ class RunFindingTest {
   @Test
   void theTableMarksWhatIsDecided() throws IOException {
     RunAnswer answer = readCost(1, 4, 8, 9);
-    assertThat(answer.sentence()).isEqualTo("Read cost is lowest for leveled: 1 against 4, 8 and 9.");
+    assertThat(answer.sentence())
+        .isEqualTo("Read cost is lowest for leveled: 1 against 4 for tiered, 8 for bitcask and 9 for wisckey.");
     assertThat(standings(answer)).containsExactly(BEST, BEATEN, BEATEN, BEATEN);
 
     answer = readCost(100, 101, 400, 800);
     assertThat(answer.sentence())
         .contains("for leveled and tiered than for bitcask and wisckey: 100 and 101 against 400");
-    assertThat(standings(answer)).containsExactly(BEST, BEST, BEATEN, BEATEN);
+    assertThat(standings(answer)).containsExactly(BEST, EQUAL, BEATEN, BEATEN);
 
     answer = readCost(100, 101, 102, 100);
-    assertThat(answer.sentence()).contains("no difference beyond the margin: 100 to 102.");
+    assertThat(answer.sentence()).contains("is within the margin of 15 %: 100 to 102.");
+    assertThat(answer.table().legend("bold:")).startsWith("= within the margin of 15 %.");
     assertThat(standings(answer)).containsOnly(EQUAL);
   }
 
@@ -148,7 +151,16 @@ class RunFindingTest {
   void oneRepeatGivesEvenALargeContrastOfTailsNoWinner() throws IOException {
     RunRecord run = withTails(run(1, "leveled", "bitcask"), 12, 3);
     assertThat(lead(run)).contains("read latency p99 (3 to 12 ms)", "5 repeats").doesNotContain("p99 is");
-    assertThat(new RunFinding(run).advice()).isPresent();
+    assertThat(new RunFinding(ChangedRuns.settings(run, Map.of(), "rumbench run x --set run.repeats=1")).advice())
+        .contains("For a ranking: rumbench run x --set run.repeats=5");
+  }
+
+  @Test
+  void aDecidedThroughputComesBeforeASecondAmplificationAndAnUndecidedTail() throws IOException {
+    RunRecord run =
+        TurnFixture.inTurns(run(1, "leveled", "bitcask"), cell -> cell.design().equals("leveled") ? 1 : 2);
+    assertThat(RunAnswer.of(run, List.of()).lines().lines()).hasSize(3)
+        .satisfies(lines -> assertThat(lines.get(1)).startsWith("Throughput is higher for bitcask"));
   }
 
   @Test

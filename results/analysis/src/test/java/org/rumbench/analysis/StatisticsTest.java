@@ -76,7 +76,7 @@ final class StatisticsTest {
   /// Values of R: p.adjust(c(0.01, 0.04, 0.03, 0.005), "holm").
   @Test
   void correctsAsHolmDoes() {
-    assertThat(Comparison.holm(new double[] {0.01, 0.04, 0.03, 0.005}))
+    assertThat(RunComparison.holm(new double[] {0.01, 0.04, 0.03, 0.005}))
         .containsExactly(new double[] {0.03, 0.06, 0.06, 0.02}, within(1e-12));
   }
 

@@ -1,6 +1,7 @@
 package org.rumbench.harness.run;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
@@ -34,7 +35,15 @@ public final class GoalTable {
         rows.get(i).add(HEADER.indexOf("ratio"), i == 0 ? "CPU per op" : cpu.get(i - 1));
       }
     }
-    return GoalRow.tally(goals) + "\n" + TextTable.render(rows, 3)
+    int verdictWidth = rows.stream().mapToInt(row -> row.getLast().length()).max().orElseThrow();
+    boolean isSplit = TextTable.render(rows, 2).lines().anyMatch(line -> line.length() > RunText.COLUMNS);
+    for (List<String> row : rows) {
+      row.add(("%-" + verdictWidth + "s").formatted(row.removeLast()));
+      // Bound and verdict belong in the first part of a split table.
+      Collections.rotate(row.subList(2, row.size()), isSplit ? 2 : 0);
+      row.add("");
+    }
+    return TextTable.renderWithin(RunText.COLUMNS, rows, 2)
         + RunText.wrap("medians of the repeats; ratios are paired by repeat; interval: of the bounded value, or its "
             + "range with fewer than " + MedianInterval.FEWEST + " repeats; ?: the verdict is uncertain");
   }

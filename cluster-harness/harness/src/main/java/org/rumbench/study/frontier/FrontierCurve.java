@@ -5,11 +5,12 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import org.rumbench.analysis.Margin;
 
 /// The measured steps of one design under one workload, which give its write amplification within any bound on space.
 record FrontierCurve(String design, List<Step> steps) {
-  /// Write amplifications within this factor tie: between steps, they are not known more closely.
-  static final double TIE = 1.1;
+  /// Write amplifications within this factor tie.
+  static final double TIE = 1 + Margin.OF_WRITES;
   /// A step that exceeds a bound by less may meet it with another seed.
   private static final double NEAR_MISS = 1.03;
 

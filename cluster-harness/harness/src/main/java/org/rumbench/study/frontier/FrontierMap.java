@@ -27,7 +27,7 @@ record FrontierMap(RunRecord run, List<CellSummary> summaries, List<Double> boun
         new StudyView.Details("The same by " + other.words(), grid(other)),
         new StudyView.Details("Every setting", FrontierView.everySetting(summaries)),
         new StudyView.Note("A tile gives the lowest write amplification, and how many times as much the next design "
-            + "writes. Values are interpolated between each design's steps, and those within 10 % tie. So does "
+            + "writes. Values are interpolated between each design's steps, and those within 15 % tie. So does "
             + "a design that would win, but exceeds the bound by up to 3 %. Space is per uncompressed live byte.")));
   }
 

@@ -41,7 +41,7 @@ record FrontierView(Map<String, String> settings, List<String> designs, List<Cel
     blocks.add(new StudyView.Details("Every setting", everySetting(summaries)));
     blocks.add(new StudyView.Note("Writes and mean space cover the last phase, logs included; the other values cover all "
         + "phases, and the peak includes preallocated space. Arguments come on top of the run's own, which the rings also have. "
-        + "The finding interpolates between steps, and values within 10 % tie. A design may do better with other "
+        + "The finding interpolates between steps, and values within 15 % tie. A design may do better with other "
         + "options. Set " + FrontierStudy.NAME + ".spaceBounds for other bounds. *: a warning affects the value."));
     String leftOut = summaries.stream().flatMap(each -> obstacle(each).stream().map(why -> each.name() + " " + why))
         .collect(Collectors.joining(", "));

@@ -14,6 +14,7 @@ import java.util.stream.Stream;
 import org.rumbench.analysis.CellSummary;
 import org.rumbench.analysis.Estimate;
 import org.rumbench.analysis.Metric;
+import org.rumbench.analysis.PairVerdict;
 import org.rumbench.analysis.StudyView;
 import org.rumbench.analysis.Units;
 import org.rumbench.result.Floor;
@@ -64,12 +65,15 @@ final class LadderView {
   }
 
   private static String finding(List<CellSummary> point) {
+    boolean isOpen = point.size() > 1 && point.stream().noneMatch(own -> point.stream()
+        .anyMatch(other -> PairVerdict.of(Metric.stored(LadderStudy.RATE_AT_TARGET), own, other).isDecided()));
     return point.stream()
         .map(summary -> summary.name() + " " + summary.estimate(LadderStudy.RATE_AT_TARGET)
             .map(rate -> rate.median() == 0 ? "none" : Units.number(rate.median()) + " op/s")
             .orElse("unknown (too few samples)"))
         .collect(Collectors.joining(", ",
-            "Highest offered rate with a " + ladders(point.getFirst()).findFirst().orElseThrow().target() + ": ", "."));
+            "Highest offered rate with a " + ladders(point.getFirst()).findFirst().orElseThrow().target() + ": ",
+            isOpen ? "; no difference between them is decided." : "."));
   }
 
   private static String caveats(List<CellSummary> summaries) {

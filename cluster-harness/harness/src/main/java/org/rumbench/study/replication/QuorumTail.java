@@ -1,6 +1,5 @@
 package org.rumbench.study.replication;
 
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -17,6 +16,9 @@ import org.rumbench.result.StudyResult;
 
 /// The clients' read tail of one design in clusters, against the same design on one node.
 record QuorumTail(CellSummary oneNode, List<CellSummary> clusters) {
+  /// The point that the experiment asks about, which the sentence begins with.
+  private static final String PLAIN_QUORUM = "R=2";
+
   /// One for each design that has a p99 at exactly one point with one node, and at some with more.
   static List<QuorumTail> of(List<CellSummary> summaries) {
     return summaries.stream()
@@ -48,18 +50,19 @@ record QuorumTail(CellSummary oneNode, List<CellSummary> clusters) {
   }
 
   String sentence() {
-    Map<String, List<CellSummary>> byOutcome = new LinkedHashMap<>();
-    for (CellSummary cluster : clusters) {
-      PairVerdict verdict = PairVerdict.atOwnRates(Metric.READ_P99, cluster, oneNode);
-      byOutcome.computeIfAbsent(words(verdict), _ -> new ArrayList<>()).add(cluster);
-    }
-    List<String> clauses = byOutcome.entrySet().stream().map(each -> clause(each.getKey(), each.getValue())).toList();
+    Map<Boolean, List<CellSummary>> byLead =
+        clusters.stream().collect(Collectors.partitioningBy(each -> each.pointName().equals(PLAIN_QUORUM)));
+    List<String> clauses = Stream.of(true, false)
+        .flatMap(isLead -> byLead.getOrDefault(isLead, List.of()).stream()
+            .collect(Collectors.groupingBy(this::words, LinkedHashMap::new, Collectors.toList())).entrySet().stream())
+        .map(each -> clause(each.getKey(), each.getValue())).toList();
     return "Against " + Units.number(p99Millis(oneNode)) + " ms" + mark(List.of(oneNode)) + " on one node, the "
         + (oneNode.shown().isSimulated() ? "modelled " : "") + "read p99 of " + oneNode.design() + " was "
         + String.join("; ", clauses) + ".";
   }
 
-  private static String words(PairVerdict verdict) {
+  private String words(CellSummary cluster) {
+    PairVerdict verdict = PairVerdict.atOwnRates(Metric.READ_P99, cluster, oneNode);
     return switch (verdict.outcome()) {
       case LOWER -> "lower";
       case HIGHER -> "higher";

@@ -90,7 +90,7 @@ public final class ReplicationStudy implements Study {
     List<StudyView.Block> blocks = new ArrayList<>(tails.stream().map(QuorumTail::chart).toList());
     blocks.add(new StudyView.MetricTable("Read tail, extra reads and background work", summaries, List.of(
         Metric.READ_P99, Metric.REPLICA_READ_P99, Metric.stored(EXTRA_READS), Metric.stored(BUSY),
-        Metric.stored(OVERLAP))));
+        Metric.stored(OVERLAP)), tails.isEmpty() ? "" : tails.getFirst().oneNode().pointName()));
     blocks.add(new StudyView.Note(NOTE));
     String finding = tails.stream().map(QuorumTail::sentence).collect(Collectors.joining(" "));
     return new StudyView(NAME, "Replication", finding, !tails.isEmpty(), blocks);

@@ -11,6 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.MatchResult;
@@ -25,6 +26,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.rumbench.analysis.RunAnswer;
 import org.rumbench.harness.machine.Home;
+import org.rumbench.harness.run.GoalTable;
+import org.rumbench.harness.run.RunText;
 import org.rumbench.report.ReportPage;
 import org.rumbench.report.draw.ColumnWidth;
 import org.rumbench.result.Cell;
@@ -101,6 +104,24 @@ class PublishedResultsTest {
       assertThat(run.record().cells()).as(name).flatExtracting(Cell::marks).extracting(Mark::kind)
           .doesNotContain(MarkKind.FAILED, MarkKind.PARTIAL);
     });
+  }
+
+  private static String shown(String name) {
+    return RunText.render(Objects.requireNonNull(RUNS.get(name)));
+  }
+
+  @Test
+  void theFirstScreensSayWhatIsDecided() {
+    assertThat(shown("engines-vs-rocksdb"))
+        .startsWith("Against rocksdb-leveled, the drained throughput of leveled is higher");
+    assertThat(shown("sibling-writes").replace('\n', ' '))
+        .containsPattern("^With last-write-wins, [^;]+; with siblings, it is ");
+    assertThat(shown("quorum-tail").replace('\n', ' '))
+        .contains("leveled was undecided with R=2 (4.22 ms); lower with", "one node (baseline)", "[1.73]")
+        .doesNotContain("[2.55]", "[0.0578]");
+    assertThat(shown("design-map")).contains("Over budget by: 0.0212 to 3.61 MiB in 14 of ");
+    assertThat(GoalTable.render(Objects.requireNonNull(RUNS.get("engines-vs-rocksdb")).record()).lines())
+        .allSatisfy(line -> assertThat(line).hasSizeLessThanOrEqualTo(120));
   }
 
   @Test

@@ -87,10 +87,10 @@ class TerminalTablesTest {
   @Test
   void goalsSayWhatTheyRestOn() throws IOException {
     String few = GoalTable.render(run(6));
-    assertThat(line(few, "read tail  leveled")).contains(" range ").endsWith("met?");
-    assertThat(line(few, "read tail  tiered")).endsWith("not measured: overloaded");
-    assertThat(few).doesNotContain("95 %");
-    assertThat(line(GoalTable.render(run(7)), "read tail  leveled")).contains(" 98.4 % interval ").endsWith(" met");
+    assertThat(line(few, "read tail  leveled")).contains(" met? ");
+    assertThat(line(few, "read tail  tiered")).contains("not measured: overloaded");
+    assertThat(few).containsPattern("read tail  leveled +range ").doesNotContain("95 %");
+    assertThat(GoalTable.render(run(7))).contains(" 98.4 % interval ").containsPattern("read tail  leveled .* met\\s");
   }
 
   @Test
@@ -102,7 +102,7 @@ class TerminalTablesTest {
     String text = RunText.render(new StoredRun(root,
         RunRecord.sealed(run.id(), run.provenance(), run.experiment(), run.floor(), cells), List.of()));
     assertThat(text.lines()).allSatisfy(line -> assertThat(line).hasSizeLessThanOrEqualTo(120));
-    assertThat(text).contains("\nGoals: 2 met").contains("memory: peak of a node", "per key", "Data: ")
+    assertThat(text).containsOnlyOnce("\nGoals: 2 met").contains("memory: peak of a node", "per key", "Data: ")
         .containsOnlyOnce("* DISTURBED: leveled_r1, tiered_r1");
     assertThat(line(text, "leveled_r1")).matches("leveled_r1 +[0-9,]+\\* +[0-9]+ us\\*[^*]+");
   }

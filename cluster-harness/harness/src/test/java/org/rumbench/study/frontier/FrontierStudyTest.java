@@ -55,6 +55,12 @@ class FrontierStudyTest {
   }
 
   @Test
+  void writesWithinTheMarginTie() {
+    assertThat(FrontierCurve.leaders(List.of(new FrontierCurve.Cost("bitcask", 2, false),
+        new FrontierCurve.Cost("wisckey", 2.28, false), new FrontierCurve.Cost("leveled", 2.32, false)))).hasSize(2);
+  }
+
+  @Test
   void aStepJustBeyondTheBoundCounts() {
     FrontierCurve wisckey = new FrontierCurve("wisckey", List.of(new FrontierCurve.Step(1.16, 10.34),
         new FrontierCurve.Step(1.253, 5.63), new FrontierCurve.Step(1.251, 11), new FrontierCurve.Step(1.5, 2.86)));

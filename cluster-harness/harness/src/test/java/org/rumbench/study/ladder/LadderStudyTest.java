@@ -34,7 +34,7 @@ import org.rumbench.study.Studies;
 class LadderStudyTest {
   /// With one operation in flight, the simulated links limit the throughput to less than 2,000 op/s.
   private static final String EXPERIMENT = """
-      designs: [bitcask]
+      designs: [bitcask, leveled]
       settings:
         target: simulated
         workload: {records: 200, overwrites: 0}
@@ -104,7 +104,7 @@ class LadderStudyTest {
         .run(Files.writeString(directory.resolve("ladder.yaml"), EXPERIMENT).toString(), Map.of(), out);
 
     assertThat(terminal.toString(StandardCharsets.UTF_8)).contains("p50 of at most 50 ms: bitcask 200 op/s")
-        .containsPattern("fast +bitcask .* met");
+        .contains("op/s; no difference between them").containsPattern("fast +bitcask .* met");
     assertThat(status).isZero();
     assertThat(RunChecks.verify(out)).isEmpty();
     StoredRun run = RunStore.load(out);
