@@ -18,6 +18,7 @@ import org.rumbench.engine.budget.BudgetOptions;
 import org.rumbench.reference.OutsideOpenJob;
 import org.rumbench.reference.ReplicaFactory;
 import org.rumbench.reference.ReplicaTerms;
+import org.rumbench.reference.system.UserFile;
 
 /// What the three RocksDB designs have in common.
 abstract sealed class RocksdbFactory implements ReplicaTerms
@@ -73,11 +74,10 @@ abstract sealed class RocksdbFactory implements ReplicaTerms
 
   @Override
   public final List<DesignVariant> variants(EngineOptions options, long budgetBytes) {
-    long cacheBytes = budgetBytes == 0 ? 0 : options.longOf("blockCacheBytes");
-    // A variant would replace the user's own changes.
-    return RocksdbOverrides.of(options).changes().isEmpty()
-        ? RocksdbVariants.of(OptionsTrial.of(this, options).written(), cacheBytes)
-        : List.of();
+    OptionsTrial trial = OptionsTrial.of(this, options);
+    long cacheBytes = budgetBytes == 0 ? 0 : new EngineOptions(trial.effective().texts()).longOf("blockCacheBytes");
+    String earlier = options.text(RocksdbOverrides.CHANGES);
+    return RocksdbVariants.of(trial.written(), cacheBytes, earlier.equals(UserFile.NONE) ? "" : earlier + ";");
   }
 
   @Override

@@ -14,16 +14,18 @@ final class RocksdbVariants {
   private static final long MIN_CACHE_BYTES = 64 << 10;
 
   private final OptionsText written;
+  private final String earlierChanges;
   private final List<DesignVariant> variants = new ArrayList<>();
 
-  private RocksdbVariants(OptionsText written) {
+  private RocksdbVariants(OptionsText written, String earlierChanges) {
     this.written = written;
+    this.earlierChanges = earlierChanges;
   }
 
   /// `written` are the options as RocksDB runs them. `budgetedCacheBytes` is the block cache within a memory budget,
-  /// which pays for a larger write buffer; 0 without a budget.
-  static List<DesignVariant> of(OptionsText written, long budgetedCacheBytes) {
-    RocksdbVariants all = new RocksdbVariants(written);
+  /// which pays for a larger write buffer; 0 without a budget. `earlierChanges` precede the lines of each variant.
+  static List<DesignVariant> of(OptionsText written, long budgetedCacheBytes, String earlierChanges) {
+    RocksdbVariants all = new RocksdbVariants(written, earlierChanges);
     boolean isLeveled = written.get(DesignRules.STYLE, DesignRules.LEVELED).equals(DesignRules.LEVELED);
     if (written.get("filter_policy", "nullptr").equals("nullptr")) {
       all.add("Bloom filter", List.of("filter_policy=bloomfilter:10:false", "whole_key_filtering=true"));
@@ -55,7 +57,8 @@ final class RocksdbVariants {
       return !written.get(nameAndValue[0], "").equals(nameAndValue[1]);
     }).toList();
     if (!changing.isEmpty()) {
-      variants.add(new DesignVariant(label, Map.of(RocksdbOverrides.CHANGES, String.join(";", changing))));
+      String changes = earlierChanges + String.join(";", changing);
+      variants.add(new DesignVariant(label, Map.of(RocksdbOverrides.CHANGES, changes)));
     }
   }
 

@@ -85,6 +85,17 @@ class RocksdbVariantsTest {
   }
 
   @Test
+  void aVariantStartsFromTheOptionsInEffect() {
+    Map<String, String> options = Map.of("maxImmutableMemtables", "1", "blockCacheBytes", "30m",
+        "extra", "block_cache=12M", RocksdbOverrides.CHANGES, "write_buffer_size=4M");
+    String changes = changes(variants(LEVELED, options, 40 << 20), "twice the write buffer");
+
+    assertThat(changes).isEqualTo("write_buffer_size=4M;write_buffer_size=" + (8 << 20) + ";block_cache=" + (2 << 20));
+    assertThat(LEVELED.effectiveOptions(EngineOptions.of(LEVELED.options(), Map.of(RocksdbOverrides.CHANGES, changes)))
+        .texts()).containsEntry("memtableBytes", "8m");
+  }
+
+  @Test
   void changesCannotLoseData() {
     EngineOptions fifo =
         EngineOptions.of(LEVELED.options(), Map.of(RocksdbOverrides.CHANGES, "compaction_style=kCompactionStyleFIFO"));
