@@ -24,6 +24,9 @@ public record Margin(double fraction, double negligible) {
   private static final double MAX_FOR_EQUALITY = 0.3;
   /// On the real clock, counts also depend on when background work happens to run.
   private static final double MIN_ON_REAL_CLOCK = 0.15;
+  /// In a store with less live data per node, a few compactions decide the counts and the throughput.
+  private static final double SMALL_STORE_MIB = 5;
+  private static final double MIN_IN_SMALL_STORE = 0.3;
   private static final double NONE = Double.POSITIVE_INFINITY;
 
   /// For a difference that a test has shown.
@@ -38,7 +41,13 @@ public record Margin(double fraction, double negligible) {
     if (metric.isTimed()) {
       return new Margin(isSimulated ? ofSimulatedTime(metric, pair) : NONE, 0);
     }
-    return new Margin(Math.max(ofCount(metric, pair), isSimulated ? 0 : MIN_ON_REAL_CLOCK), negligible(metric));
+    double least = isSmall(pair) ? MIN_IN_SMALL_STORE : isSimulated ? 0 : MIN_ON_REAL_CLOCK;
+    return new Margin(Math.max(ofCount(metric, pair), least), negligible(metric));
+  }
+
+  private static boolean isSmall(List<CellSummary> pair) {
+    return pair.stream().flatMapToDouble(each -> Footprint.dataMebibytes(each.shown()).stream())
+        .anyMatch(mib -> mib < SMALL_STORE_MIB);
   }
 
   private static double ofCount(Metric metric, List<CellSummary> pair) {
@@ -64,7 +73,7 @@ public record Margin(double fraction, double negligible) {
       };
     }
     return switch (figure.statistic()) {
-      case THROUGHPUT -> 0.25;
+      case THROUGHPUT -> isSmall(pair) ? 0.5 : 0.25;
       case P50 -> 0.1;
       case P95, P99, P999 -> ofTail(samplesBeyond(metric, figure, pair));
     };

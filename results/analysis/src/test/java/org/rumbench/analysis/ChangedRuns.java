@@ -3,14 +3,18 @@ package org.rumbench.analysis;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.IntToDoubleFunction;
 import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
+import org.rumbench.result.Amplification;
 import org.rumbench.result.Cell;
 import org.rumbench.result.LatencySummary;
 import org.rumbench.result.Mark;
 import org.rumbench.result.MarkKind;
+import org.rumbench.result.MemoryUse;
 import org.rumbench.result.MetricSpec;
 import org.rumbench.result.MetricValue;
 import org.rumbench.result.Phase;
@@ -18,6 +22,7 @@ import org.rumbench.result.ProcessUse;
 import org.rumbench.result.Provenance;
 import org.rumbench.result.RunRecord;
 import org.rumbench.result.SampledSpace;
+import org.rumbench.result.SpaceAmplification;
 import org.rumbench.result.StudyResult;
 import org.rumbench.result.Workload;
 
@@ -64,10 +69,27 @@ final class ChangedRuns {
 
   static Cell meanSpace(Cell cell, double ratio) {
     SampledSpace space = new SampledSpace(200, ratio * 1e6, 0, 1e6);
+    return with(cell, each -> each.withSampled(space), cell.memory());
+  }
+
+  /// The cell with so much live data on all its nodes together.
+  static Cell liveMebibytes(Cell cell, long mebibytes) {
+    return with(cell, each -> new Amplification(each.layer(), each.point(), each.write(), each.read(),
+        new SpaceAmplification(mebibytes << 20, mebibytes << 20, 0, 1.0, each.space().sampled()), each.memory(),
+        each.tableWrites(), each.tableReads()), cell.memory());
+  }
+
+  static Cell memory(Cell cell, double factor) {
+    long bytes = Math.round(factor * Objects.requireNonNull(cell.memory()).peakBytes());
+    return with(cell, each -> each, new MemoryUse(bytes, bytes));
+  }
+
+  private static Cell with(Cell cell, UnaryOperator<Amplification> change, @Nullable MemoryUse memory) {
     return new Cell(cell.id(), cell.design(), cell.sweep(), cell.repeat(), cell.target(), cell.durability(),
         cell.storage(), cell.isSimulated(), cell.marks(), cell.workload(), cell.phases(), cell.ledger(),
-        cell.amplifications().stream().map(each -> each.withSampled(space)).toList(), cell.forecasts(), cell.space(),
-        cell.memory(), cell.drain(), cell.shapes(), cell.events(), cell.stalls(), cell.replicaWrites(), cell.faults(), "");
+        cell.amplifications().stream().map(change).toList(), cell.forecasts(), cell.space(), memory, cell.drain(),
+        cell.shapes(), cell.events(), cell.stalls(), cell.replicaWrites(), cell.faults(), cell.drivers(),
+        cell.studies(), "");
   }
 
   static Cell withoutPhase(Cell cell, String name) {

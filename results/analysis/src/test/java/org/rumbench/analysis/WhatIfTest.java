@@ -23,6 +23,8 @@ import org.rumbench.result.MarkKind;
 import org.rumbench.result.MetricKind;
 import org.rumbench.result.MetricSpec;
 import org.rumbench.result.MetricValue;
+import org.rumbench.result.OperationCount;
+import org.rumbench.result.Phase;
 import org.rumbench.result.RunFixture;
 import org.rumbench.result.RunRecord;
 import org.rumbench.result.RunStore;
@@ -45,7 +47,7 @@ class WhatIfTest {
 
   /// An empty label is the default.
   private static Cell cell(String design, String label, double writes, double space) {
-    Cell of = ChangedRuns.meanSpace(fixture.cells().getFirst(), space);
+    Cell of = ChangedRuns.meanSpace(ChangedRuns.liveMebibytes(fixture.cells().getFirst(), 100), space);
     SortedMap<String, String> sweep = new TreeMap<>(label.isEmpty() ? Map.of() : Map.of(VariantCells.KEY, label));
     return new Cell(Cell.idOf(design, sweep, 1), design, sweep, 1, of.target(), of.durability(), of.storage(), false,
         List.of(), of.workload(), of.phases(), of.ledger(), of.amplifications(), null, of.space(), of.memory(),
@@ -62,6 +64,18 @@ class WhatIfTest {
 
   private static WhatIf answer(Cell... cells) {
     return WhatIf.of(run(false, cells)).orElseThrow();
+  }
+
+  private static List<String> standings(Cell... cells) {
+    return answer(cells).tables().getFirst().rows().stream().map(VariantRow::words).toList();
+  }
+
+  private static Cell withTimeouts(Cell cell, long count) {
+    return cell.withPhases(cell.phases().stream().map(phase -> new Phase(phase.name(), phase.arrival(),
+        phase.beginSeconds(), phase.durationSeconds(), phase.targetOperationsPerSecond(),
+        phase.achievedOperationsPerSecond(), phase.offeredOperations(),
+        List.of(new OperationCount("READ", phase.offeredOperations() - count, 0, 0, count, 0, 0, 0, null, null)),
+        phase.latencies(), phase.background(), 0, null, null, null, null)).toList());
   }
 
   /// The ranking of `leveled` with 4 and `wisckey` with 8, and of these variants.
@@ -88,14 +102,21 @@ class WhatIfTest {
         .isEqualTo("The variant 'helps more' dominates the default of leveled: writes -50 %.");
   }
 
-  /// Another seed has changed the mean space of `size-tiered` by as much.
+  /// Another seed has changed the mean space of `size-tiered` by as much, in a store of 3 MB.
   @Test
-  void aNarrowGainOfOneRepeatNeitherDominatesNorReverses() {
-    WhatIf answer =
-        answer(cell("leveled", "", 4, 1.5), cell("wisckey", "", 4.7, 1.83), cell("wisckey", "luck", 4, 1.55));
+  void aSmallStoreNeedsALargerGain() {
+    Cell base = cell("leveled", "", 4, 1.83);
+    Cell variant = cell("leveled", "luck", 4, 1.55);
 
-    assertThat(answer.tables().getFirst().rows()).extracting(VariantRow::words).containsExactly("narrow gain");
-    assertThat(answer.rankings()).extracting(Ranking::outcome).containsExactly(Ranking.Outcome.UNDECIDED);
+    assertThat(standings(base, variant)).containsExactly("dominates");
+    assertThat(standings(ChangedRuns.liveMebibytes(base, 3), ChangedRuns.liveMebibytes(variant, 3)))
+        .containsExactly("no gain");
+  }
+
+  @Test
+  void aVariantWithMoreErrorsThanItsDefaultNeverWins() {
+    assertThat(standings(withTimeouts(cell("leveled", "", 8, 1.5), 1), withTimeouts(cell("leveled", "a", 4, 1.5), 1),
+        withTimeouts(cell("leveled", "b", 2, 1.5), 50))).containsExactly("dominates", "failed");
   }
 
   @Test
@@ -135,22 +156,42 @@ class WhatIfTest {
   }
 
   @Test
-  void noRankingHoldsWhileAPlannedVariantHasNotRun() {
+  void noRankingHoldsWhileVariantsAreMissing() {
     RunRecord run = run(false, cell("leveled", "", 4, 1.5), cell("wisckey", "", 8, 1.5), cell("wisckey", "a", 6, 1.5));
     RunRecord interrupted = ChangedRuns.settings(
         run, Map.of("what-if.wisckey_what-if=a", "--set a=1", "what-if.wisckey_what-if=b", "--set b=1"), "");
 
     assertThat(WhatIf.of(interrupted).orElseThrow().rankings().getFirst().sentences())
-        .containsExactly("Undecided: not all variants were measured.");
+        .containsExactly("Undecided: variants of wisckey are missing.");
+    assertThat(ranking(cell("leveled", "a", 4, 1.5)).outcome()).as("the worse design has none")
+        .isEqualTo(Ranking.Outcome.UNDECIDED);
   }
 
   @Test
-  void aVariantThatFitsReversesWhoFitsTheBudget() {
-    WhatIf answer = answer(ChangedRuns.marked(cell("leveled", "", 4, 1.5), MarkKind.OVER_BUDGET),
-        cell("leveled", "paged index", 4, 1.5), cell("wisckey", "", 8, 1.5));
+  void aVariantThatFitsWithLessMemoryReversesWhoFitsAndMayLead() {
+    Cell leveled = ChangedRuns.marked(cell("leveled", "", 2, 1.5), MarkKind.OVER_BUDGET);
+    Cell variant = cell("leveled", "paged", 2, 1.5);
+    Cell wisckey = cell("wisckey", "", 8, 1.5);
 
-    assertThat(answer.rankings()).extracting(Ranking::order, Ranking::sentences)
-        .containsExactly(tuple("only wisckey fits", List.of("Reversed: leveled fits with 'paged index'.")));
+    assertThat(answer(leveled, variant, wisckey).rankings()).extracting(Ranking::order, Ranking::sentences)
+        .containsExactly(tuple("only wisckey fits", List.of("Undecided: leveled with 'paged' may fit.")));
+    assertThat(answer(leveled, ChangedRuns.memory(variant, 0.5), wisckey, cell("bitcask", "", 4, 1.5),
+        cell("wisckey", "a", 9, 1.5)).rankings()).flatExtracting(Ranking::sentences).containsExactly(
+            "Reversed: leveled fits with 'paged'.",
+            "Reversed: leveled with 'paged' (2) beats bitcask. Its default exceeds the budget.");
+  }
+
+  @Test
+  void designsWithOneBaselineAreAlsoJudgedAgainstEachOther() {
+    RunRecord run = run(false, cell("leveled", "", 1, 1.5), cell("bitcask", "", 4, 1.5), cell("bitcask", "a", 4, 1.5),
+        cell("wisckey", "", 8, 1.5), cell("wisckey", "a", 2, 1.5));
+    Experiment experiment = new Experiment("x", "", "", run.experiment().designs(), List.of(), 1,
+        new TreeMap<>(Map.of("bitcask", "leveled", "wisckey", "leveled")), null, List.of(WRITES.key()), null, null,
+        false, null, "");
+
+    assertThat(WhatIf.of(new RunRecord(1, "r", run.provenance(), experiment, run.floor(), run.cells(), ""))
+        .orElseThrow().rankings()).flatExtracting(Ranking::sentences)
+        .containsExactly("Reversed: wisckey with 'a' (2) beats bitcask. Price: none.");
   }
 
   @Test

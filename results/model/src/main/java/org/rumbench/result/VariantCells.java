@@ -28,9 +28,20 @@ public final class VariantCells {
   }
 
   /// The key of the configuration that holds what applies a variant: arguments of `run`, or lines of an engine's own
-  /// options file, separated by `; `.
+  /// options file, separated by `; `. It holds `skipped` for a variant that cannot run.
   public static String recipeKey(String design, SortedMap<String, String> sweep) {
     return KEY + "." + Cell.idOf(design, sweep, 1).replaceFirst("_r1$", "");
+  }
+
+  /// How many variants the plan had for a default, with those that it skipped.
+  public static long plannedCount(RunRecord run, String design, SortedMap<String, String> point) {
+    SortedMap<String, String> sweep = new TreeMap<>(point);
+    sweep.put(KEY, "");
+    String key = recipeKey(design, sweep);
+    int labelIndex = key.lastIndexOf("_" + KEY + "=") + KEY.length() + 2;
+    return run.provenance().configuration().keySet().stream()
+        .filter(each -> each.startsWith(key.substring(0, labelIndex)) && each.endsWith(key.substring(labelIndex)))
+        .count();
   }
 
   /// Whether a key of the configuration is a [#recipeKey].

@@ -101,7 +101,7 @@ final class Planner {
     Comparisons.check(experiment, designs, swept);
     List<PlannedPoint> points = chosen.isEmpty() ? swept : namedPoints(chosen, designs);
     Variants variants = Variants.plan(variantsOfFile(), base, points, factories(designs));
-    checkCellCount(designs, repeats, variants.recipes().size());
+    checkCellCount(designs, repeats, variants.count());
     List<String> notices = Stream.of(variants.notices(),
         absentDesigns.stream().map(design -> design + " is skipped: its module or plugin is not installed").toList(),
         KeyEffects.check(experiment, settings, base, points), EqualTerms.notices(experiment, factories, points))

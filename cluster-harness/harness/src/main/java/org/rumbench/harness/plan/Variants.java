@@ -62,7 +62,7 @@ public final class Variants {
           .filter(design -> point.designs().contains(design.name()) && !point.configuration().target().isExternal())
           .forEach(design -> variants.byDefault.put(List.of(design.name(), point.label()), variants.at(point, design)));
     }
-    UserException.require(!variants.recipes.isEmpty(), "--what-if: " + variants.notices.stream().findFirst()
+    UserException.require(variants.count() > 0, "--what-if: " + variants.notices.stream().findFirst()
         .orElse("no design of this run has a variant; list some under variants in the experiment file"));
     return variants;
   }
@@ -88,9 +88,15 @@ public final class Variants {
         String problem = "the variant '" + variant.label + "' of " + design.name();
         UserException.require(isDeclared, variant.origin + ": " + problem + " cannot run: " + e.getMessage());
         notices.add(problem + " is skipped: " + e.getMessage());
+        recipes.put(VariantCells.recipeKey(design.name(), sweep(point, variant.label)), "skipped");
       }
     }
     return points;
+  }
+
+  /// How many run in each repeat.
+  int count() {
+    return byDefault.values().stream().mapToInt(List::size).sum();
   }
 
   /// Why variants do not run.
@@ -98,7 +104,7 @@ public final class Variants {
     return List.copyOf(notices);
   }
 
-  /// What applies each planned variant, for the configuration of the run.
+  /// What applies each variant, for the configuration of the run.
   Map<String, String> recipes() {
     return recipes;
   }
@@ -158,14 +164,25 @@ public final class Variants {
   }
 
   private PlannedPoint planned(PlannedPoint point, EngineFactory design, String label, Map<String, String> changes) {
+    for (Assignment each : point.assignments()) {
+      boolean isChanged = changes.keySet().stream()
+          .anyMatch(key -> each.key().equals(key) || each.key().equals(Settings.sharedKeyOf(key)));
+      UserException.require(each.layer() != Assignment.Layer.SWEEP || !isChanged,
+          "the experiment sweeps " + each.key());
+    }
     Configuration settings = JvmMemory.effective(
         point.configuration().with(changes), Assignment.texts(point.assignments()).keySet(), List.of(design));
     var _ = StoreSettings.effectiveOptions(design, settings);
-    SortedMap<String, String> sweep = new TreeMap<>(point.label());
-    sweep.put(VariantCells.KEY, label);
+    SortedMap<String, String> sweep = sweep(point, label);
     recipes.put(VariantCells.recipeKey(design.name(), sweep), recipe(design, changes));
     return new PlannedPoint(sweep, List.of(design.name()), point.phases(), point.assignments(), settings,
         WorkloadSettings.workload(settings));
+  }
+
+  private static SortedMap<String, String> sweep(PlannedPoint point, String label) {
+    SortedMap<String, String> sweep = new TreeMap<>(point.label());
+    sweep.put(VariantCells.KEY, label);
+    return sweep;
   }
 
   private static String recipe(EngineFactory design, Map<String, String> changes) {

@@ -87,6 +87,15 @@ class VariantsTest {
     assertThat(apart.getFirst().cells()).noneMatch(PlannedCell::isVariant);
   }
 
+  @Test
+  void aDeclaredVariantOfASweptOptionIsSkippedAndRecordedAsSuch() throws IOException {
+    ExperimentPlan plan = plan(Plans.leveled("sweep: {engine.*.blockBytes: [1k, 2k]}"), ON);
+
+    assertThat(plan.notices()).anyMatch(each -> each.endsWith("is skipped: the experiment sweeps engine.*.blockBytes"));
+    assertThat(Plans.values(plan, "engine.leveled.blockBytes")).containsOnly("1k", "2k");
+    assertThat(plan.base().under("what-if.")).containsValue("skipped");
+  }
+
   @ParameterizedTest
   @CsvSource(delimiter = '|', quoteCharacter = '"', value = {
       "{a: {workload.records: 5}} | line 2: a variant sets engine options",

@@ -16,7 +16,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.rumbench.analysis.GoalRow;
-import org.rumbench.analysis.whatif.VariantRow;
 import org.rumbench.analysis.whatif.WhatIf;
 import org.rumbench.engine.EngineFactory;
 import org.rumbench.harness.machine.Home;
@@ -90,7 +89,7 @@ class WhatIfRunTest {
   @Test
   void anotherSeedIsNeverMarked() throws IOException, InterruptedException {
     RunRecord run = run("""
-        designs: [leveled, wisckey]
+        designs: [size-tiered, wisckey]
         phases: [{name: run, arrival: uniform, rate: 100, seconds: 1}]
         timings: false
         variants: {seed 2: {workload.seed: 2}, seed 3: {workload.seed: 3}}
@@ -100,7 +99,7 @@ class WhatIfRunTest {
     assertThat(run.cells()).extracting(cell -> cell.workload().seed())
         .containsExactlyInAnyOrder(1L, 1L, 2L, 2L, 3L, 3L);
     assertThat(answer.tables().stream().flatMap(table -> table.rows().stream())).hasSize(4)
-        .allMatch(row -> !answer.isNotable(row) && row.standing() != VariantRow.Standing.MAY_DOMINATE);
+        .allMatch(row -> row.gains().isEmpty() && !answer.isNotable(row));
     assertThat(answer.rankings()).isNotEmpty();
   }
 

@@ -1,15 +1,18 @@
 package org.rumbench.analysis.whatif;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.rumbench.analysis.CellSummary;
 import org.rumbench.analysis.Estimate;
 import org.rumbench.analysis.Headlines;
+import org.rumbench.analysis.Leaders;
 import org.rumbench.analysis.Metric;
 import org.rumbench.analysis.PairVerdict;
 import org.rumbench.analysis.Units;
@@ -25,7 +28,6 @@ import org.rumbench.analysis.whatif.VariantRow.Standing;
 /// @param reversers the variants that the sentences name as reversing it
 public record Ranking(String name, String order, Outcome outcome, List<String> sentences, List<VariantRow> reversers) {
   private static final String HOLDS = "Holds against all variants.";
-  private static final String INCOMPLETE = "Undecided: not all variants were measured.";
 
   /// What the variants do to a ranking.
   public enum Outcome {
@@ -56,59 +58,54 @@ public record Ranking(String name, String order, Outcome outcome, List<String> s
     }
   }
 
-  /// Empty if no pair is decided. `pairs` are those of the defaults at `point`, and `variants` are by design.
-  static Optional<Ranking> of(
-      Metric metric, List<CellSummary> point, List<PairVerdict> pairs, Map<String, List<VariantRow>> variants,
-      boolean isComplete) {
-    if (pairs.stream().noneMatch(PairVerdict::isDecided)) {
-      return Optional.empty();
-    }
-    List<CellSummary> designs = point.stream()
+  /// Empty if no pair of the defaults at `point` is decided. `tables` are by design.
+  static Optional<Ranking> of(Metric metric, List<CellSummary> point, Map<String, VariantTable> tables) {
+    List<CellSummary> ranked = point.stream()
         .filter(each -> each.estimate(metric).isPresent() && !VariantRow.isOverBudget(each))
         .sorted(bestFirst(metric))
         .toList();
+    if (ranked.stream().allMatch(design -> ahead(metric, design, ranked).isEmpty())) {
+      return Optional.empty();
+    }
     List<String> sentences = new ArrayList<>();
     List<VariantRow> reversers = new ArrayList<>();
-    List<Outcome> outcomes = new ArrayList<>(List.of(isComplete ? Outcome.HOLDS : Outcome.UNDECIDED));
-    List<String> untested = new ArrayList<>();
-    for (CellSummary design : designs) {
-      List<CellSummary> ahead = designs.stream().filter(other -> isAhead(other, design, pairs)).toList();
-      List<VariantRow> own = variants.getOrDefault(design.design(), List.of());
-      if (!ahead.isEmpty() && own.isEmpty()) {
-        untested.add(design.design());
+    List<Outcome> outcomes = new ArrayList<>();
+    List<CellSummary> behind = new ArrayList<>();
+    Stream<CellSummary> overBudget = point.stream().filter(VariantRow::isOverBudget);
+    for (CellSummary design : Stream.concat(ranked.stream(), overBudget).toList()) {
+      // A default over its budget has no rank, but a variant that fits may take the lead.
+      List<CellSummary> rivals =
+          VariantRow.isOverBudget(design) ? Leaders.unbeaten(metric, ranked) : ahead(metric, design, ranked);
+      if (!rivals.isEmpty()) {
+        behind.add(design);
       }
-      strongest(metric, own, ahead).ifPresent(challenge -> {
+      strongest(metric, rows(design, tables), rivals).ifPresent(challenge -> {
         Outcome outcome = effect(challenge);
         outcomes.add(outcome);
-        sentence(challenge, metric, variants).ifPresent(sentences::add);
+        sentence(challenge, metric, tables).ifPresent(sentences::add);
         if (outcome == Outcome.REVERSED) {
           reversers.add(challenge.row);
         }
       });
     }
-    if (sentences.isEmpty()) {
-      sentences.add(isComplete ? HOLDS : INCOMPLETE);
-    }
-    if (!untested.isEmpty() && isComplete) {
-      sentences.add("There are no variants of " + WhatIf.list(untested) + ".");
-    }
-    String order = designs.stream().map(each -> each.design() + " " + valueText(each, metric))
+    Optional<String> gap = gap(behind, tables);
+    gap.ifPresent(sentences::add);
+    outcomes.add(gap.isPresent() ? Outcome.UNDECIDED : Outcome.HOLDS);
+    String order = ranked.stream().map(each -> each.design() + " " + valueText(each, metric))
         .collect(Collectors.joining(", "));
-    return Optional.of(new Ranking(name(Headlines.title(metric), designs.getFirst()), order,
-        outcomes.stream().min(Comparator.naturalOrder()).orElseThrow(), sentences, reversers));
+    return Optional.of(new Ranking(name(Headlines.title(metric), ranked.getFirst()), order, Collections.min(outcomes),
+        sentences.isEmpty() ? List.of(HOLDS) : sentences, reversers));
   }
 
   /// Which of the defaults at one point fit the memory budget; empty if all do, or none.
-  static Optional<Ranking> ofBudget(
-      List<CellSummary> designs, Map<String, List<VariantRow>> variants, boolean isComplete) {
+  static Optional<Ranking> ofBudget(List<CellSummary> designs, Map<String, VariantTable> tables) {
     List<CellSummary> over = designs.stream().filter(VariantRow::isOverBudget).toList();
     List<String> within = designs.stream().filter(each -> !over.contains(each) && !each.measured().isEmpty())
         .map(CellSummary::design).toList();
     if (over.isEmpty() || within.isEmpty()) {
       return Optional.empty();
     }
-    List<VariantRow> rows =
-        over.stream().flatMap(each -> variants.getOrDefault(each.design(), List.of()).stream()).toList();
+    List<VariantRow> rows = over.stream().flatMap(each -> rows(each, tables).stream()).toList();
     List<VariantRow> fitting = rows.stream().filter(row -> row.standing() == Standing.FITS).toList();
     List<String> sentences = fitting.stream().map(row -> row.base().design()).distinct()
         .map(design -> "Reversed: " + design + " fits with " + fitting.stream()
@@ -120,18 +117,36 @@ public record Ranking(String name, String order, Outcome outcome, List<String> s
     if (!fitting.isEmpty()) {
       return Optional.of(new Ranking(name, order, Outcome.REVERSED, sentences, fitting));
     }
-    return Optional.of(isComplete && rows.stream().noneMatch(row -> row.standing() == Standing.FAILED)
-        ? new Ranking(name, order, Outcome.HOLDS, List.of(HOLDS), List.of())
-        : new Ranking(name, order, Outcome.UNDECIDED, List.of(INCOMPLETE), List.of()));
+    Optional<String> doubt = rows.stream().filter(row -> row.standing() != Standing.OVER_BUDGET).findFirst()
+        .map(row -> "Undecided: " + row.base().design() + " with '" + row.label() + "' may fit.")
+        .or(() -> gap(over, tables));
+    return Optional.of(new Ranking(
+        name, order, doubt.isPresent() ? Outcome.UNDECIDED : Outcome.HOLDS, List.of(doubt.orElse(HOLDS)), List.of()));
+  }
+
+  /// Says so if one of these designs has no variants, or one that was not measured.
+  private static Optional<String> gap(List<CellSummary> designs, Map<String, VariantTable> tables) {
+    List<String> untested = designs.stream().map(CellSummary::design)
+        .filter(design -> Optional.ofNullable(tables.get(design)).filter(VariantTable::isComplete).isEmpty())
+        .toList();
+    return untested.isEmpty()
+        ? Optional.empty()
+        : Optional.of("Undecided: variants of " + WhatIf.list(untested) + " are missing.");
+  }
+
+  private static List<VariantRow> rows(CellSummary design, Map<String, VariantTable> tables) {
+    VariantTable table = tables.get(design.design());
+    return table == null ? List.of() : table.rows();
   }
 
   private static String name(String title, CellSummary summary) {
     return summary.sweep().isEmpty() ? title : title + " (" + summary.pointName() + ")";
   }
 
-  private static boolean isAhead(CellSummary one, CellSummary other, List<PairVerdict> pairs) {
-    return pairs.stream().anyMatch(pair -> pair.winner().filter(one::equals).isPresent()
-        && (pair.subject().equals(other) || pair.reference().equals(other)) && !one.equals(other));
+  /// The designs that decidedly beat `own`.
+  private static List<CellSummary> ahead(Metric metric, CellSummary own, List<CellSummary> designs) {
+    return designs.stream().filter(other -> !other.equals(own) && PairVerdict.of(metric, other, own).isBetter())
+        .toList();
   }
 
   /// The variant that does most to the ranking; of those that do the same, the one with the fewest losses.
@@ -149,14 +164,13 @@ public record Ranking(String name, String order, Outcome outcome, List<String> s
     if (challenge.row.standing() == Standing.FAILED) {
       return Outcome.UNDECIDED;
     }
-    // A pair that is barely decided also changes by chance, so the variant must have gained.
-    if (challenge.row.hasClearGain(challenge.verdicts.getFirst().metric())) {
-      if (challenge.verdicts.stream().anyMatch(PairVerdict::isBetter)) {
-        return Outcome.REVERSED;
-      }
-      if (challenge.verdicts.stream().anyMatch(Ranking::isEqual)) {
-        return Outcome.TIED;
-      }
+    if (challenge.verdicts.stream().anyMatch(PairVerdict::isBetter)) {
+      return Outcome.REVERSED;
+    }
+    // A pair that is barely decided also becomes equal by chance, so the variant must have gained.
+    if (challenge.verdicts.stream().anyMatch(verdict -> isEqual(verdict)
+        && challenge.row.verdict(verdict.metric()).filter(PairVerdict::isBetter).isPresent())) {
+      return Outcome.TIED;
     }
     return challenge.verdicts.stream().allMatch(PairVerdict::isWorse) ? Outcome.HOLDS : Outcome.UNDECIDED;
   }
@@ -166,7 +180,7 @@ public record Ranking(String name, String order, Outcome outcome, List<String> s
   }
 
   private static Optional<String> sentence(
-      Challenge challenge, Metric metric, Map<String, List<VariantRow>> variants) {
+      Challenge challenge, Metric metric, Map<String, VariantTable> tables) {
     if (challenge.row.standing() == Standing.FAILED) {
       return Optional.of("Undecided: " + challenge.name() + " failed.");
     }
@@ -174,7 +188,7 @@ public record Ranking(String name, String order, Outcome outcome, List<String> s
     return switch (effect(challenge)) {
       case REVERSED -> Optional.of("Reversed: " + subject + " beats "
           + WhatIf.list(challenge.rivals(PairVerdict::isBetter)) + ". " + challenge.row.price()
-          + comeback(challenge, metric, variants));
+          + comeback(challenge, metric, tables));
       case TIED -> Optional.of("Tied: " + subject + " equals " + WhatIf.list(challenge.rivals(Ranking::isEqual)) + ". "
           + challenge.row.price());
       case UNDECIDED -> Optional.of("Undecided: " + subject + " is not shown to stay behind "
@@ -184,9 +198,9 @@ public record Ranking(String name, String order, Outcome outcome, List<String> s
   }
 
   /// Says so if a design that was beaten has a variant that beats the challenger in turn.
-  private static String comeback(Challenge challenge, Metric metric, Map<String, List<VariantRow>> variants) {
+  private static String comeback(Challenge challenge, Metric metric, Map<String, VariantTable> tables) {
     return challenge.verdicts.stream().filter(PairVerdict::isBetter)
-        .flatMap(verdict -> variants.getOrDefault(verdict.reference().design(), List.of()).stream())
+        .flatMap(verdict -> rows(verdict.reference(), tables).stream())
         .filter(row -> row.standing() != Standing.FAILED)
         .filter(row -> PairVerdict.of(metric, row.summary(), challenge.row.summary()).isBetter())
         .min(Comparator.comparing(VariantRow::summary, bestFirst(metric)))

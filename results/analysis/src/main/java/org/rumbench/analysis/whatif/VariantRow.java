@@ -14,6 +14,7 @@ import org.rumbench.analysis.PairVerdict;
 import org.rumbench.analysis.Units;
 import org.rumbench.result.Cell;
 import org.rumbench.result.MarkKind;
+import org.rumbench.result.Phase;
 import org.rumbench.result.VariantCells;
 
 /// One variant against its default.
@@ -31,10 +32,6 @@ public record VariantRow(
   /// The margin of write amplification, with which they go.
   private static final double MAX_HARMLESS_RATIO = 1.15;
 
-  /// A run makes dozens of comparisons and names the best, so one of them may pass a margin by chance. Unless turns or
-  /// repeats were tested, only a gain beyond this ratio marks a variant.
-  private static final double MIN_UNTESTED_GAIN_RATIO = 1.3;
-
   /// The best first: by standing, then by the largest gain, then by the smallest loss.
   static final Comparator<VariantRow> ORDER = Comparator.comparingInt((VariantRow row) -> row.standing().rank)
       .thenComparingDouble(row -> -largest(row.gains.stream()))
@@ -45,14 +42,12 @@ public record VariantRow(
   public enum Standing {
     /// Better in one metric, and shown to be worse in none.
     DOMINATES(0, "dominates"),
-    /// Within the memory budget, unlike the default.
+    /// Within the memory budget, unlike the default, and with decidedly less memory.
     FITS(0, "fits the budget"),
     /// Better in one metric and worse in another.
     TRADE_OFF(1, "trade-off"),
     /// Better in one metric, while another is too noisy to judge.
     MAY_DOMINATE(1, "may dominate"),
-    /// No loss, and gains so small that only a test of repeats could tell them from chance.
-    NARROW_GAIN(1, "narrow gain"),
     /// No gain and no loss, while a metric is too noisy to judge.
     UNDECIDED(2, "undecided"),
     /// No gain and no loss.
@@ -61,7 +56,7 @@ public record VariantRow(
     WORSE(3, "worse"),
     /// It needed more memory than the budget.
     OVER_BUDGET(4, "over budget"),
-    /// A repeat did not finish, or it had errors where the default had none.
+    /// A repeat did not finish, or a larger share of its operations failed than of the default's.
     FAILED(5, "failed");
 
     private final int rank;
@@ -101,20 +96,17 @@ public record VariantRow(
 
   /// How it compares with its default.
   public Standing standing() {
-    if (!summary.cells().stream().allMatch(Cell::isComplete) || (summary.errors() > 0 && base.errors() == 0)) {
+    if (!summary.cells().stream().allMatch(Cell::isComplete) || errorShare(summary) > errorShare(base)) {
       return Standing.FAILED;
     }
     if (isOverBudget(summary)) {
       return Standing.OVER_BUDGET;
     }
     if (isOverBudget(base)) {
-      return Standing.FITS;
+      return PairVerdict.of(Metric.MEMORY_PEAK_PER_NODE, summary, base).isBetter() ? Standing.FITS : Standing.UNDECIDED;
     }
     if (losses().findAny().isPresent()) {
       return gains.isEmpty() ? Standing.WORSE : Standing.TRADE_OFF;
-    }
-    if (!gains.isEmpty() && gains.stream().noneMatch(VariantRow::isClear)) {
-      return Standing.NARROW_GAIN;
     }
     if (undecided().findAny().isPresent()) {
       return gains.isEmpty() ? Standing.UNDECIDED : Standing.MAY_DOMINATE;
@@ -157,18 +149,14 @@ public record VariantRow(
     } + (verdict.warnings().isEmpty() ? "" : "*");
   }
 
+  private static double errorShare(CellSummary summary) {
+    long offered = summary.cells().stream().flatMap(cell -> cell.phases().stream()).filter(Phase::isMeasured)
+        .mapToLong(Phase::offeredOperations).sum();
+    return summary.errors() / (double) Math.max(1, offered);
+  }
+
   static boolean isOverBudget(CellSummary summary) {
     return summary.marks().contains(MarkKind.OVER_BUDGET);
-  }
-
-  /// Whether it is better than its default in a metric, by more than chance would make it.
-  boolean hasClearGain(Metric metric) {
-    return verdict(metric).filter(verdict -> verdict.isBetter() && isClear(verdict)).isPresent();
-  }
-
-  private static boolean isClear(PairVerdict gain) {
-    return gain.basis() != PairVerdict.Basis.MARGIN
-        || Math.max(gain.ratio(), 1 / gain.ratio()) > MIN_UNTESTED_GAIN_RATIO;
   }
 
   Stream<PairVerdict> losses() {
@@ -181,6 +169,9 @@ public record VariantRow(
 
   /// What it loses against its default, as a sentence.
   String price() {
+    if (isOverBudget(base)) {
+      return "Its default exceeds the budget.";
+    }
     String losses = changes(losses());
     List<String> open = undecided().map(verdict -> Headlines.noun(verdict.metric())).toList();
     if (!losses.isEmpty()) {

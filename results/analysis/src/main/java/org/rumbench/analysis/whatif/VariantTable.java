@@ -10,10 +10,11 @@ import org.rumbench.result.VariantCells;
 
 /// The variants of one design at one point.
 ///
-/// @param base    the default
-/// @param columns the headline metrics and the main costs, and other costs that a variant may have raised
-/// @param rows    the best first
-public record VariantTable(CellSummary base, List<Metric> columns, List<VariantRow> rows) {
+/// @param base       the default
+/// @param columns    the headline metrics and the main costs, and other costs that a variant may have raised
+/// @param rows       the best first
+/// @param isComplete whether no variant was skipped, or is yet to run
+public record VariantTable(CellSummary base, List<Metric> columns, List<VariantRow> rows, boolean isComplete) {
   /// Copies the lists.
   public VariantTable {
     columns = List.copyOf(columns);
@@ -30,7 +31,8 @@ public record VariantTable(CellSummary base, List<Metric> columns, List<VariantR
             .filter(verdict -> metrics.gains().contains(metric) || (isComparable(row) && mayBeWorse(verdict)))
             .isPresent()))
         .toList();
-    return new VariantTable(base, columns, rows);
+    return new VariantTable(
+        base, columns, rows, rows.size() >= VariantCells.plannedCount(run, base.design(), base.sweep()));
   }
 
   private static String recipe(RunRecord run, CellSummary variant) {

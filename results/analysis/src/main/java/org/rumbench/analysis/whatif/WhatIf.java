@@ -11,7 +11,6 @@ import java.util.stream.Stream;
 import org.rumbench.analysis.CellSummary;
 import org.rumbench.analysis.Headlines;
 import org.rumbench.analysis.Metric;
-import org.rumbench.analysis.PairVerdict;
 import org.rumbench.analysis.RunAnswer;
 import org.rumbench.analysis.StudyView;
 import org.rumbench.analysis.Warnings;
@@ -28,8 +27,8 @@ import org.rumbench.result.VariantCells;
 /// @param notes    sentences on what was not judged, and on warnings
 public record WhatIf(List<VariantTable> tables, List<Ranking> rankings, List<String> notes) {
   /// How to read a [VariantTable].
-  public static final String LEGEND = "Changes are against the default; = about equal; ? undecided. A variant "
-      + "dominates if it is better in one metric and worse in none.";
+  public static final String LEGEND = "Changes are against the default; = within the margin; ? undecided. "
+      + "A variant dominates if it is better in one metric and worse in none.";
 
   private static final int MAX_NAMED_VARIANTS = 2;
 
@@ -58,23 +57,18 @@ public record WhatIf(List<VariantTable> tables, List<Ranking> rankings, List<Str
       }
     }
     long planned = run.provenance().configuration().keySet().stream().filter(VariantCells::isRecipeKey).count();
-    boolean isComplete = variants.size() >= planned;
     return Optional.of(
-        new WhatIf(tables, rankings(defaults, bases, tables, isComplete), notes(run, tables, isComplete)));
+        new WhatIf(tables, rankings(defaults, bases, tables), notes(run, tables, variants.size() >= planned)));
   }
 
-  private static List<Ranking> rankings(
-      RunRecord defaults, List<CellSummary> bases, List<VariantTable> tables, boolean isComplete) {
-    Map<Metric, List<PairVerdict>> asked = new LinkedHashMap<>();
+  private static List<Ranking> rankings(RunRecord defaults, List<CellSummary> bases, List<VariantTable> tables) {
     List<Ranking> rankings = new ArrayList<>();
     for (List<CellSummary> point : points(bases)) {
-      Map<String, List<VariantRow>> variants = tables.stream().filter(table -> point.contains(table.base()))
-          .collect(Collectors.toMap(table -> table.base().design(), VariantTable::rows));
-      Ranking.ofBudget(point, variants, isComplete).ifPresent(rankings::add);
+      Map<String, VariantTable> byDesign = tables.stream().filter(table -> point.contains(table.base()))
+          .collect(Collectors.toMap(table -> table.base().design(), table -> table));
+      Ranking.ofBudget(point, byDesign).ifPresent(rankings::add);
       for (Metric metric : JudgedMetrics.of(defaults, point.getFirst()).headlines()) {
-        List<PairVerdict> pairs = asked.computeIfAbsent(metric, _ -> PairVerdict.asked(defaults, metric)).stream()
-            .filter(pair -> point.contains(pair.subject()) && point.contains(pair.reference())).toList();
-        Ranking.of(metric, point, pairs, variants, isComplete).ifPresent(rankings::add);
+        Ranking.of(metric, point, byDesign).ifPresent(rankings::add);
       }
     }
     return rankings;
@@ -88,17 +82,13 @@ public record WhatIf(List<VariantTable> tables, List<Ranking> rankings, List<Str
   private static List<String> notes(RunRecord run, List<VariantTable> tables, boolean isComplete) {
     List<String> notes = new ArrayList<>();
     if (!isComplete) {
-      notes.add("Some variants were not measured.");
+      notes.add("Some variants were skipped, or are yet to run.");
     }
     if (!run.experiment().showsTimings()) {
       notes.add("This experiment shows no timings, so a variant may cost throughput or latency.");
     }
     if (run.cells().stream().anyMatch(Cell::isSimulated) && run.experiment().showsTimings()) {
       notes.add("Times are modelled.");
-    }
-    if (tables.stream().flatMap(table -> table.rows().stream())
-        .anyMatch(row -> row.standing() == Standing.NARROW_GAIN)) {
-      notes.add("A narrow gain may be chance; --set run.repeats=5 decides it.");
     }
     notes.addAll(obstacles(tables));
     String warnings = Warnings.words(tables.stream().flatMap(table -> table.rows().stream()
@@ -155,8 +145,9 @@ public record WhatIf(List<VariantTable> tables, List<Ranking> rankings, List<Str
       sentences.add(tally());
     }
     rankings.stream().filter(ranking -> ranking.outcome() == Ranking.Outcome.REVERSED).findFirst()
-        .ifPresent(ranking -> sentences.add(ranking.name() + ": the order is reversed by " + list(ranking.reversers().stream()
-            .map(row -> row.base().design() + " with '" + row.label() + "'").toList()) + "."));
+        .ifPresent(ranking -> sentences.add(ranking.name() + ": the order is reversed by "
+            + list(ranking.reversers().stream().map(row -> row.base().design() + " with '" + row.label() + "'")
+                .toList()) + "."));
     return sentences;
   }
 
