@@ -3,7 +3,7 @@ group: Compare designs
 question: What do gets and scans read in each design, at equal memory?
 description: >
   One simulated node holds 80 MB of 1 KB records, with 8 MiB of memory. Two overwrites of the data age the store. Then one
-  request in twenty is an update. The last point has 1 MiB, which is less than the indexes and filters of an LSM tree.
+  request in twenty is an update. The last point has 1 MiB, in which an LSM tree has to page its indexes.
 designs: [leveled, size-tiered, bitcask, wisckey]
 settings:
   target: simulated

@@ -102,7 +102,7 @@ public abstract class LsmFactory implements EngineFactory, KeyModel {
   @Override
   public List<Map<String, String>> crashOptionSets() {
     Map<String, String> tight = new TreeMap<>(RollingManifest.EAGER);
-    tight.put(BudgetOptions.MEMORY_TARGET, "53500");
+    tight.put(BudgetOptions.MEMORY_TARGET, "53350");
     return List.of(tight, Map.of());
   }
 

@@ -2,6 +2,8 @@ package org.rumbench.lsm;
 
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.rumbench.engine.DesignVariant;
 import org.rumbench.engine.EngineOptions;
 
@@ -17,9 +19,11 @@ public final class TreeVariants {
         compression(options));
   }
 
-  /// Twice the memtable.
+  /// Twice the memtable, and twice the sizes that trigger a compaction of level 0, so that it holds as many tables.
   public static DesignVariant largerMemtable(EngineOptions options) {
-    return new DesignVariant("larger memtable", Map.of("memtableBytes", options.times("memtableBytes", 2)));
+    return new DesignVariant("larger memtable", Stream.of("memtableBytes", "baseLevelBytes", "l0CompactionBytes")
+        .filter(name -> options.texts().containsKey(name) && options.longOf(name) > 0)
+        .collect(Collectors.toMap(name -> name, name -> options.times(name, 2))));
   }
 
   /// Four times the block size.

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.rumbench.engine.Durability;
 import org.rumbench.engine.EngineMetrics;
 import org.rumbench.runtime.sim.SimRuntime;
@@ -55,6 +57,29 @@ class ReadCountsTest {
     assertThat(unfiltered.blocksTouched()).isPositive();
     assertThat(none.engine().metrics().memory().filterBytes()).isZero();
     none.close();
+  }
+
+  /// The miniature's memtables take 20 KiB when all are full, and its block cache 32 KiB.
+  @ParameterizedTest
+  @CsvSource({"0, false", "20k, false", "53249, true", "1m, false"})
+  void anIndexIsPagedOnlyWhereThatCanKeepTheMemoryTarget(String target, boolean isPaged) {
+    TestStore store = twoRuns(Map.of("memoryTargetBytes", target, "filter", "none"));
+
+    // A get touches the index in memory, its partition if it has any, and a data block.
+    assertThat(readsOf(store, "m").blocksTouched()).isEqualTo(19L * (isPaged ? 3 : 2));
+    store.close();
+  }
+
+  @Test
+  void theOptionsOfEvenCrashSeedsPageAThirdSmallTable() {
+    TestStore store = twoRuns(new SizeTieredFactory().crashOptionSets().getFirst());
+    store.write(List.of(new Edit.Put("z", 1, 8, 0)), Durability.BUFFERED, failure -> {});
+    store.drive(store.engine().flush());
+
+    store.get("z", 0, null);
+
+    assertThat(store.engine().metrics().reads().blocksTouched()).isEqualTo(3);
+    store.close();
   }
 
   /// Goal: a small run beside a large one gets more filter bits, in about the memory of the uniform allocation.

@@ -102,7 +102,7 @@ public final class WisckeyFactory implements EngineFactory, CostModel {
 
   @Override
   public Set<String> unusedOptions(EngineOptions options) {
-    return options.booleanOf("relocateInCompaction") ? Set.of() : Set.of("relocateDeadFraction", "relocateAgeCutoff");
+    return options.text("relocateInCompaction").equals("false") ? WisckeyOptions.OF_RELOCATION : Set.of();
   }
 
   @Override
@@ -126,10 +126,12 @@ public final class WisckeyFactory implements EngineFactory, CostModel {
     }
     List<String> remarks = new ArrayList<>();
     if (own.collectDeadShare() < 0.1) {
-      remarks.add("may write more: at collectDeadShare=0.05, the cost model was 28 % below the measurement.");
+      remarks.add("may write more: at collectDeadShare=0.05 and with relocation, the cost model was 28 % below the "
+          + "measurement.");
     }
     if (traffic.gets() > 0) {
-      remarks.add("may read less: the uncorrected cost model was 18 to 26 % above its measured reads per get.");
+      remarks.add("may read less: the uncorrected cost model was 18 to 26 % above its measured reads per get, "
+          + "with relocation and a minimal block cache.");
     }
     return remarks;
   }

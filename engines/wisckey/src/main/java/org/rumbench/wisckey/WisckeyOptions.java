@@ -43,6 +43,9 @@ public record WisckeyOptions(
 
   /// Segments that one collection may take.
   static final int MAX_VICTIMS = 8;
+  /// The thresholds of relocation.
+  static final Set<String> OF_RELOCATION = Set.of("relocateDeadFraction", "relocateAgeCutoff");
+  private static final String AUTO = "auto";
   private static final int MAX_SCAN_PREFETCH = 1024;
   private static final Set<String> OF_THE_COMMIT_LOG = Set.of("logReserveBytes", "logBlockBytes");
 
@@ -73,11 +76,30 @@ public record WisckeyOptions(
         options.doubleOf("compactDeadFraction"),
         options.longOf("collectPayBytes"),
         options.longOf("collectStallBytes"),
-        options.booleanOf("relocateInCompaction"),
-        options.doubleOf("relocateDeadFraction"),
-        options.doubleOf("relocateAgeCutoff"),
+        relocates(options),
+        fractionOr(options, "relocateDeadFraction", 0.35),
+        fractionOr(options, "relocateAgeCutoff", 1),
         options.intOf("scanPrefetch"),
         options.booleanOf("verifyDeadSegments"));
+  }
+
+  /// Whether compactions relocate values. With `auto`, setting one of the thresholds asks for it.
+  static boolean relocates(EngineOptions options) {
+    String text = options.text("relocateInCompaction");
+    return switch (text) {
+      case "true" -> true;
+      case "false" -> false;
+      case AUTO -> OF_RELOCATION.stream().anyMatch(name -> !options.text(name).equals(AUTO));
+      default -> throw new IllegalArgumentException("relocateInCompaction is '" + text + "', not true, false or auto");
+    };
+  }
+
+  private static double fractionOr(EngineOptions options, String name, double automatic) {
+    try {
+      return options.text(name).equals(AUTO) ? automatic : options.doubleOf(name);
+    } catch (NumberFormatException _) {
+      throw new IllegalArgumentException(name + " is '" + options.text(name) + "', not a number or auto");
+    }
   }
 
   CollectionPolicy policy() {
@@ -109,15 +131,16 @@ public record WisckeyOptions(
         "value-log GC backlog at which writers start to help with GC").scaledWithBudget());
     specs.add(new OptionSpec("collectStallBytes", Kind.LONG, "512m",
         "value-log GC backlog at which writes stall; limits space").scaledWithBudget());
-    specs.add(new OptionSpec("relocateInCompaction", Kind.BOOLEAN, "false",
+    specs.add(new OptionSpec("relocateInCompaction", Kind.TEXT, AUTO,
         "let compactions relocate values out of mostly dead segments, which leaves less for value-log GC: fewer tree "
-            + "writes, but one random read per value; with it, collectDeadFraction 0.8 gives about the same space"));
-    specs.add(new OptionSpec("relocateDeadFraction", Kind.DOUBLE, "0.35",
+            + "writes, but one random read per value; with it, collectDeadFraction 0.8 gives about the same space; "
+            + "true, false, or auto: only if relocateDeadFraction or relocateAgeCutoff is set"));
+    specs.add(new OptionSpec("relocateDeadFraction", Kind.TEXT, AUTO,
         "dead fraction (0.01 to 1) at which compactions relocate a sealed segment's values; larger: less write "
-            + "amplification, more space"));
-    specs.add(new OptionSpec("relocateAgeCutoff", Kind.DOUBLE, "1",
+            + "amplification, more space; auto: 0.35"));
+    specs.add(new OptionSpec("relocateAgeCutoff", Kind.TEXT, AUTO,
         "fraction (0 to 1) of sealed segments, oldest first, eligible for relocation; smaller: fewer short-lived "
-            + "values moved, more space"));
+            + "values moved, more space; auto: 1"));
     specs.add(new OptionSpec("scanPrefetch", Kind.LONG, "16",
         "values (0 to 1024, up to 4 MiB) that a scan prefetches; larger: a deeper device queue, more wasted reads past "
             + "the end of a scan; 0: no prefetch"));

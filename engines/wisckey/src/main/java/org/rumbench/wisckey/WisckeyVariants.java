@@ -24,7 +24,7 @@ final class WisckeyVariants {
     // The memory target takes from a cache of the whole budget what the rest of the tree needs.
     String largerCache = budgetBytes == 0 ? options.times(CACHE, 4) : (budgetBytes >> 10) + "k";
     List<DesignVariant> variants = new ArrayList<>();
-    if (options.booleanOf("relocateInCompaction")) {
+    if (WisckeyOptions.relocates(options)) {
       Map<String, String> cached = new TreeMap<>(GC_ALONE);
       cached.put(CACHE, largerCache);
       variants.add(new DesignVariant("no relocation", GC_ALONE));

@@ -40,7 +40,6 @@ class CrashCommandTest {
   @ParameterizedTest
   @CsvSource({
     "leveled, manifestBytes=4m", "two-component, manifestBytes=4m", "wisckey, manifestBytes=4m",
-    "leveled, index=block",
     "wisckey, relocateInCompaction=false", "wisckey, verifyDeadSegments=true"
   })
   @Tag("deep")

@@ -30,9 +30,11 @@ public final class MemoryTarget {
         : Math.clamp(leftBytes() - residentBytes, minCacheBytes(), options.blockCacheBytes());
   }
 
-  /// The size of indexes and filters beyond which indexes are paged.
+  /// The size of indexes and filters beyond which indexes are paged. They are not if full memtables alone exceed the
+  /// target: paging would cost reads, and still miss it.
   public long maxResidentBytes() {
-    return options.memoryTargetBytes() > 0 && options.isIndexAuto() ? leftBytes() - minCacheBytes() : Long.MAX_VALUE;
+    long roomBytes = leftBytes() - minCacheBytes();
+    return options.isIndexAuto() && roomBytes > 0 ? roomBytes : Long.MAX_VALUE;
   }
 
   /// The capacity below which the block cache does not shrink.
