@@ -60,7 +60,7 @@ class DataCentreCellTest {
   @Tag("deep")
   void anEmbeddedClientFailsOverAcrossTheDelayedLink() throws IOException {
     Map<String, Double> seen = observations("local-cut", Map.of("target", "embedded", "run.seconds", "8",
-        "run.rate", "100", "datacenter.lossAtSeconds", "3", "datacenter.partitionSeconds", "3"));
+        "run.rate", "100", "datacenter.lossAtSeconds", "3", "datacenter.partitionSeconds", "3", "points", "local-cut"));
     assertThat(seen.get("datacenter.lost-writes")).isPositive();
     assertThat(seen.get("datacenter.write-p50-after")).isGreaterThanOrEqualTo(80);
   }
