@@ -1,6 +1,7 @@
 package org.rumbench.analysis;
 
 import java.util.Arrays;
+import java.util.DoubleSummaryStatistics;
 import java.util.List;
 import java.util.Objects;
 import org.rumbench.result.Direction;
@@ -80,10 +81,13 @@ public record Margin(double fraction, double negligible) {
   }
 
   /// A factor of 3 for a study's metric. A seed may add its only event, so a value of 0 decides only where any other is
-  /// a loss. The other core metrics, such as the backlog, vary by far more.
+  /// a loss, or against half of all requests. The other core metrics, such as the backlog, vary by far more.
   private static double ofUnlisted(Metric metric, List<CellSummary> pair) {
-    boolean hasZero = pair.stream().flatMapToDouble(each -> Arrays.stream(each.values(metric))).anyMatch(v -> v == 0);
-    return Metric.core().contains(metric) || (hasZero && metric.spec().direction() != Direction.ZERO) ? NONE : 2;
+    DoubleSummaryStatistics values =
+        pair.stream().flatMapToDouble(each -> Arrays.stream(each.values(metric))).summaryStatistics();
+    boolean mayBeOneEvent = values.getMin() == 0 && metric.spec().direction() != Direction.ZERO
+        && !(metric.unit().equals("%") && values.getMax() >= 50);
+    return Metric.core().contains(metric) || mayBeOneEvent ? NONE : 2;
   }
 
   private static double ofTail(double samplesBeyond) {

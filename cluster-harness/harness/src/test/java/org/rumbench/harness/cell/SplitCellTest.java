@@ -182,8 +182,8 @@ class SplitCellTest {
     assertThat(report).contains("on both sides (newest-wins, siblings)", "on neither side (write-all)",
         "on the side of node-0 and node-1 alone (majority)", "acknowledged writes lost", "keys with siblings");
     assertThat(report).contains("All replicas converged.");
-    assertThat(report).containsSubsequence("id=\"answer\"", "100 % with newest-wins and siblings",
-        "lost writes ranged from 0 ",
+    assertThat(report).containsSubsequence("id=\"answer\"", "is higher for bitcask (100 % against 0)",
+        "With newest-wins instead of write-all, lost writes is higher",
         "id=\"study-partition\"", "on both sides (newest-wins");
     assertThat(printed.toString(StandardCharsets.UTF_8)).contains("Main side: node-0 and node-1", "written on both");
   }
