@@ -33,11 +33,12 @@ record RecordedRates(Map<String, String> texts) {
     run.cells().stream().filter(Cell::isComplete).forEach(cell -> complete.put(cell.id(), cell));
     Map<String, String> all = new TreeMap<>(texts);
     for (PlannedCell cell : plan.cells()) {
-      Configuration settings = chosen.apply(cell).configuration();
+      PlannedCell asRun = chosen.apply(cell);
+      Configuration settings = asRun.configuration();
       if (settings.doubleOf(CommonRate.BASE) != cell.configuration().doubleOf(CommonRate.BASE)) {
         all.put(baseKey(cell), settings.text(CommonRate.BASE));
       }
-      ofShares(plan, cell, complete).forEach((phase, rate) -> all.put(rateKey(cell, phase), rate));
+      ofShares(plan, asRun, complete).forEach((phase, rate) -> all.put(rateKey(cell, phase), rate));
     }
     return new RecordedRates(all);
   }
