@@ -63,7 +63,7 @@ class ReclaimStudiesTest {
 
     assertThat(seen.get("live@deleted")).isBetween(0.48, 0.54).isEqualTo(seen.get("live@compacted"));
     assertThat(seen.get("disk@deleted")).isGreaterThan(seen.get("disk@before")).isBetween(1.0, 1.2);
-    assertThat(seen.get("disk@compacted")).isBetween(0.5, 0.6);
+    assertThat(seen.get("disk@compacted")).isBetween(seen.get("live@compacted"), 0.6);
     assertThat(seen).containsEntry("written@before", 0.0).containsKeys("scan@before", "scan@1");
     assertThat(terminal.toString(StandardCharsets.UTF_8))
         .containsIgnoringWhitespaces("Disk space still in use", "After purging").doesNotContain("nearly empty");
