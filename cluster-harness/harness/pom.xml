@@ -131,6 +131,7 @@
                 <include>**/TestNodes*</include>
                 <include>**/GoldenNodes.class</include>
                 <include>**/PinnedPlans.class</include>
+                <include>**/TrueLabelsTest.class</include>
                 <include>**/ReferenceSections.class</include>
                 <include>**/InProcessCell.class</include>
                 <include>**/JvmGuard.class</include>
