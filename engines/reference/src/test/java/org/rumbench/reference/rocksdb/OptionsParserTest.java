@@ -108,6 +108,7 @@ class OptionsParserTest {
       }
       assertThat(entries).as("seed %d", seed).hasSize((int) damaged.toString().lines()
           .filter(line -> line.matches("[^#]*=.*") && !line.matches("(?i)\\s*(rocksdb|options_file)_version\\s*=.*"))
+          .filter(line -> !line.matches("\\s*\\w+_version=\\d+\\.[\\d.]+")) // A fork's version is no option.
           .count());
     });
   }
