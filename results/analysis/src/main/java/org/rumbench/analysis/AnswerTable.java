@@ -19,7 +19,7 @@ import org.rumbench.result.RunRecord;
 ///
 /// @param columns     empty if there is no table
 /// @param rows        by point
-/// @param isOfBaselines whether each design is held against its baseline, not against all others
+/// @param isOfBaselines whether each design is compared with its baseline, not with all others
 /// @param notes       sentences on how to read the values
 public record AnswerTable(List<Column> columns, List<Row> rows, boolean isOfBaselines, List<String> notes) {
   /// The design of the floor's row.
