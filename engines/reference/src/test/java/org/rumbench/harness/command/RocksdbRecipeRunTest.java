@@ -11,8 +11,13 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.rumbench.analysis.GoalGate;
 import org.rumbench.analysis.MetricCatalogue;
 import org.rumbench.result.Cell;
+import org.rumbench.result.Mark;
+import org.rumbench.result.MarkKind;
 import org.rumbench.result.RunStore;
 
 /// The answers of the RocksDB recipe, from byte counts of small runs.
@@ -61,5 +66,36 @@ class RocksdbRecipeRunTest {
     assertThat(cells).map(Cell::design).containsExactly("rocksdb-leveled", "rocksdb-blobdb");
     assertThat(ratio("engine-write", cells)).isLessThan(0.9);
     assertThat(ratio("engine-space-mean", cells)).isBetween(0.85, 1.3);
+  }
+
+  @Test
+  void blobsWriteLessThanAUniversalFile() throws IOException {
+    List<Cell> cells = run("run ../../workloads/experiments/your-rocksdb.yaml", "file=" + INPUTS + "universal.ini",
+        "engines=rocksdb-universal,rocksdb-blobdb", "run.seconds=1", "run.rate=200");
+
+    assertThat(cells).map(Cell::design).containsExactly("rocksdb-universal", "rocksdb-blobdb");
+    assertThat(ratio("engine-write", cells)).isBetween(0.45, 0.8);
+  }
+
+  @Test
+  void mergedWriteBuffersGetEnoughDataToSettle() throws IOException {
+    List<Cell> cells = run("run ../../workloads/experiments/your-rocksdb.yaml", "file=" + INPUTS + "merged-buffers.ini",
+        "engines=rocksdb-leveled", "run.seconds=1", "run.rate=200");
+
+    assertThat(cells.getFirst().marks()).map(Mark::kind).doesNotContain(MarkKind.UNSETTLED, MarkKind.FAILED);
+  }
+
+  @ParameterizedTest
+  @CsvSource(delimiter = '|', textBlock = """
+      gate.yaml --data 3MB --reads 99%     | write budget, leveled: missed
+      two-goals.yaml --set engines=leveled | impossible, bitcask: not measured
+      missed-check.yaml                    | impossible, bitcask: missed
+      """)
+  void theGateFails(String arguments, String reason) throws IOException {
+    Path out = directory.resolve("run");
+    String command = "run " + INPUTS + arguments + " --require-goals --out " + out;
+
+    assertThat(RumbenchCommand.execute(new PrintWriter(new StringWriter()), command.split(" ", -1))).isEqualTo(1);
+    assertThat(GoalGate.failures(RunStore.load(out).record())).anyMatch(line -> line.startsWith(reason));
   }
 }
