@@ -5,6 +5,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.rumbench.engine.EngineFactory;
 import org.rumbench.engine.EngineOptions;
+import org.rumbench.engine.OptionSpec;
 import org.rumbench.engine.cost.CostModel;
 import org.rumbench.engine.cost.Costs;
 import org.rumbench.engine.cost.Traffic;
@@ -27,7 +28,10 @@ record Scale(Question question, WorkloadProfile workload, double dataBytes) {
 
   /// The options that depend on the size.
   Map<String, String> sizes(EngineFactory design) {
-    Map<String, String> smallest = design.optionsForBudget(MIN_BUDGET_BYTES);
+    Map<String, String> smallest = new TreeMap<>(design.optionsForBudget(MIN_BUDGET_BYTES));
+    // A design may have other proportions in a small budget, but a miniature must keep those of the real size.
+    design.options().stream().filter(spec -> spec.scaling() == OptionSpec.Scaling.WITH_BUDGET)
+        .forEach(spec -> smallest.computeIfPresent(spec.name(), (_, _) -> spec.scaledDefault(MIN_BUDGET_BYTES)));
     EngineOptions floor = EngineOptions.of(design.options(), smallest);
     EngineOptions real = options(design, Map.of());
     Map<String, String> sizes = new TreeMap<>();

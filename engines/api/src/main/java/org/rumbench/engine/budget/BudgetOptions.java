@@ -9,13 +9,15 @@ import org.rumbench.engine.EngineOptions;
 import org.rumbench.engine.OptionSpec;
 
 /// The rule by which the built-in designs fit their options to a memory budget: each keeps the proportions of its
-/// defaults, so that none is tuned more than another.
+/// defaults, unless a variant dominated them.
 public final class BudgetOptions {
   /// A block cache that just recycles the buffers of reads in progress.
   public static final long MIN_BLOCK_CACHE_BYTES = 160 << 10;
   /// The option by which a design learns its budget, to divide it by itself.
   public static final String MEMORY_TARGET = "memoryTargetBytes";
 
+  /// The budget at which [OptionSpec#scaledDefault] gives the defaults.
+  private static final long DEFAULTS_BUDGET_BYTES = 16L << 20;
   private static final String BLOCK_CACHE = "blockCacheBytes";
   private static final String IMMUTABLES = "maxImmutableMemtables";
 
@@ -42,6 +44,19 @@ public final class BudgetOptions {
       options.put(IMMUTABLES, Long.toString(Math.min(2, defaults.longOf(IMMUTABLES))));
     }
     return Collections.unmodifiableMap(options);
+  }
+
+  /// What a leveled tree changes in a small budget: it keeps its default memtable and base level as long as the
+  /// memtable is at most a quarter of the budget, and has one immutable memtable instead of two. That saves a quarter
+  /// of its writes, for a few per cent more reads.
+  public static Map<String, String> ofSmallLeveledTree(List<OptionSpec> specs, long budgetBytes) {
+    Map<String, String> options = new TreeMap<>();
+    if (budgetBytes < DEFAULTS_BUDGET_BYTES) {
+      specs.stream().filter(spec -> List.of("memtableBytes", "baseLevelBytes").contains(spec.name())).forEach(
+          spec -> options.put(spec.name(), spec.scaledDefault(Math.min(2 * budgetBytes, DEFAULTS_BUDGET_BYTES))));
+      options.put(IMMUTABLES, "1");
+    }
+    return options;
   }
 
   /// The design's options for a budget of `sizesBytes`. One with a memory target gets that, and its block cache, for
