@@ -20,8 +20,9 @@ import org.rumbench.result.RunRecord;
 record JudgedMetrics(List<Metric> headlines, List<Metric> gains, List<Metric> all) {
   private static final List<Metric> MAIN_COSTS = List.of(Metric.ENGINE_WRITE, Metric.FILE_READS,
       Metric.SCAN_FILE_READS, Metric.ENGINE_SPACE_MEAN, Metric.MEMORY_PEAK_PER_NODE);
-  private static final List<Metric> OTHER_COSTS =
-      List.of(Metric.FILE_BYTES, Metric.SCAN_FILE_BYTES, Metric.BACKGROUND_READ, Metric.ENGINE_SPACE_PEAK);
+  /// Filters probed stand for the sorted runs, which Bloom filters hide from a get but not from a scan.
+  private static final List<Metric> OTHER_COSTS = List.of(Metric.FILE_BYTES, Metric.SCAN_FILE_BYTES,
+      Metric.BACKGROUND_READ, Metric.ENGINE_SPACE_PEAK, Metric.FILTERS_PROBED);
   /// The key of a study's metric that counts the same as a cost.
   private static final Map<Metric, String> SYNONYMS = Map.of(
       Metric.FILE_READS, "reads.per-request", Metric.SCAN_FILE_READS, "reads.per-request",

@@ -85,6 +85,9 @@ public record VariantRow(
   }
 
   private static boolean isHarmless(PairVerdict verdict) {
+    if (verdict.metric().equals(Metric.FILTERS_PROBED)) {
+      return Double.isNaN(verdict.ratio()); // Without filters on both sides, they say nothing about the sorted runs.
+    }
     return NOISY_COSTS.contains(verdict.metric()) && verdict.outcome() == PairVerdict.Outcome.UNDECIDED
         && (verdict.metric().isMoreBetter() ? 1 / verdict.ratio() : verdict.ratio()) <= MAX_HARMLESS_RATIO;
   }
