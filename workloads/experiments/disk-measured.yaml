@@ -3,8 +3,8 @@ group: Disks and flash
 listed: false
 question: What do gets cost on this disk, on a bare engine with data larger than memory?
 description: >
-  The point engine-1000 of larger-than-memory at fixed loads: first one get at a time, then half gets and half updates
-  at one rate. It is the reference for disk-modelled.
+  The point engine-1000 of larger-than-memory at fixed loads: first one get at a time, then only gets at a fixed rate,
+  then half gets and half updates at that rate. It is the reference for disk-modelled.
 answer: {metrics: [read.read-p50, read.read-p99]}
 designs: [leveled, size-tiered, bitcask, wisckey]
 settings:
@@ -15,6 +15,7 @@ settings:
   workload: {spec: a, keyBytes: 16, update: whole-record, distribution: uniform}
   workload.ycsb: {fieldcount: 1, fieldlength: 1000}
   read: {arrival: closed, inFlight: 1, seconds: 3}
+  gets: {seconds: 6, rate: 2000, mix: read=1}
   run: {seconds: 12, rate: 2000}
-phases: [read, run]
-figures: [read.read-p50, read.read-p99, read-p50, read-p99]
+phases: [read, gets, run]
+figures: [read.read-p50, read.read-p99, gets.read-p50, gets.read-p99, read-p50, read-p99]

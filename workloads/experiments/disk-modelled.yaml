@@ -19,6 +19,7 @@ settings:
   workload: {spec: a, keyBytes: 16, update: whole-record, distribution: uniform}
   workload.ycsb: {fieldcount: 1, fieldlength: 1000}
   read: {arrival: closed, inFlight: 1, seconds: 3}
+  gets: {seconds: 6, rate: 2000, mix: read=1}
   run: {seconds: 12, rate: 2000}
-phases: [read, run]
-figures: [read.read-p50, read.read-p99, read-p50, read-p99]
+phases: [read, gets, run]
+figures: [read.read-p50, read.read-p99, gets.read-p50, gets.read-p99, read-p50, read-p99]

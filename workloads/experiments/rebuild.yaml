@@ -3,9 +3,9 @@ group: Replication and faults
 listed: false
 question: Which design rebuilds a lost node fastest when the data exceed memory?
 description: >
-  Four nodes with N=3 on cloud volumes hold six times their memory, after one overwrite of each record on average. One
-  loses its disk and is replaced under load. Times are modelled; for real disks add --set target=embedded
-  --set device=none.
+  Four nodes with N=3 hold six times their memory, after one overwrite of each record on average. One loses its disk and
+  is replaced under load. The base case has values of 1 KB on cloud volumes; larger values and a faster device each
+  change the order. Times are modelled; for real disks add --set target=embedded --set device=none.
 answer: {metrics: [membership.change-time, membership.read-p99-moving], compare: designs}
 designs: [leveled, size-tiered, bitcask, wisckey]
 settings:
@@ -22,4 +22,12 @@ phases: [run]
 membership:
   - {kind: lose-disk, node: 3, at: 4}
   - {kind: replace, node: 3, at: 6}
+points:
+  base: {}
+  large-values: {optional: true, settings: {workload.ycsb.fieldlength: 8000, run.rate: 400}}
+  nvme: {optional: true, settings: {device: nvme}}
+labels:
+  base: base case
+  large-values: 8 KB values
+  nvme: NVMe
 figures: [membership.change-time, membership.read-p99-moving, membership.read, membership.read-requests]

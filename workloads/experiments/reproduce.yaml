@@ -6,8 +6,9 @@ description: >
   only counts, over a fixed number of operations during which writes wait for compaction, so a busy machine hardly
   changes them. Timings in this report mean nothing. Write amplification includes the WAL unless stated.
   Points that overwrite the data less than three times, as their source does, have the warning UNSETTLED.
-designs: [leveled, size-tiered, universal, bitcask, wisckey, rocksdb-leveled, rocksdb-blobdb]
-optional: [rocksdb-leveled, rocksdb-blobdb]
+designs: [leveled, size-tiered, universal, bitcask, wisckey, rocksdb-leveled, rocksdb-universal, rocksdb-blobdb]
+optional: [rocksdb-leveled, rocksdb-universal, rocksdb-blobdb]
+against: {leveled: rocksdb-leveled, universal: rocksdb-universal}
 settings:
   target: engine
   floor: false
@@ -111,8 +112,9 @@ points:
   value-1024: {designs: [wisckey], settings: {<<: *value, workload.ycsb.fieldlength: 1024}}
 
   rocksdb-paper:
-    designs: [leveled, universal]
+    designs: &with-rocksdb [leveled, universal, rocksdb-leveled, rocksdb-universal]
     settings: &dong
+      storage: channel
       workload.records: 500000
       jvm.compiler: tiered
       workload.ycsb: {fieldlength: 100, readproportion: 0.1, updateproportion: 0.9}
@@ -123,14 +125,20 @@ points:
         tableBytes: 64k
         baseLevelBytes: 256k
       engine.universal: {<<: *paper, runTrigger: 12, maxRuns: 12, minMergeWidth: 2, busyMergeWidth: 2, maxSpaceShare: 2}
+      engine.rocksdb-leveled: {memtableBytes: 64k, blockCacheBytes: 5800000, tableBytes: 64k, baseLevelBytes: 256k}
+      engine.rocksdb-universal:
+        {memtableBytes: 64k, blockCacheBytes: 5800000, maxImmutableMemtables: 1, tableBytes: 64m,
+         l0CompactionTrigger: 12, l0SlowdownTrigger: 13, l0StopTrigger: 13}
   rocksdb-paper-reads:
-    designs: [leveled, universal]
+    designs: *with-rocksdb
     settings:
       <<: *dong
       workload.ycsb:
         {fieldlength: 100, readproportion: 0.05, scanproportion: 0.05, maxscanlength: 1, updateproportion: 0.9}
       engine.leveled.bloomBitsPerKey: 0
       engine.universal.bloomBitsPerKey: 0
+      engine.rocksdb-leveled.bloomBitsPerKey: 0
+      engine.rocksdb-universal.bloomBitsPerKey: 0
 
   blobdb:
     designs: [rocksdb-blobdb]

@@ -2,33 +2,44 @@ name: ycsb-suite
 group: Start here
 question: What does each design cost under each of the YCSB workloads A to F?
 description: >
-  Three replicas, with one offered rate per workload for all designs. Bitcask has no ordered scans, so it skips E.
-  C writes nothing. D and E insert too little to reach a steady state, so the flushes that the warm-up forces
-  inflate their write amplification, most of all for E. The data fit in memory.
-designs: [leveled, size-tiered, bitcask, wisckey]
+  Three replicas hold four times their memory. The same overwrites age every store before its workload begins. All
+  designs get one offered rate per workload, and updates are blind writes. Only A and F write enough for a write
+  amplification; the mean space of the others includes the ageing. For a modelled device, add --set target=simulated
+  --set device=cloud.
+answer:
+  metrics: [read-p99, write-p99, max-throughput, request-file-reads, engine-write, engine-space-mean]
+designs: [leveled, size-tiered, bitcask, wisckey, rocksdb-leveled]
+optional: [rocksdb-leveled]
 settings:
   target: embedded
-  workload.records: 50000
-  cluster: {nodes: 3, replicas: 3, readQuorum: 2, writeQuorum: 2}
+  workload: {records: 16000, update: whole-record, ageing: 3}
+  memory.autoRatio: 4
+  device.directReads: true
+  cluster: {nodes: 3, replicas: 3, readQuorum: 2, writeQuorum: 2, ownBackgroundThreads: true, timeoutMillis: 10000}
   durability: buffered
   floor: false
+  # Five JVMs of this size take turns on a machine with 8 GB.
+  jvm: {heapMiB: 768, warmUpSeconds: 10}
   max.settle: true
 phases:
   - max
-  - {name: run, seconds: 15, commonShare: 0.125}
+  - {name: run, seconds: 18, commonShare: 0.2}
 points:
   a: {settings: {workload.spec: a}}
+  a-synced: {optional: true, settings: {workload.spec: a, durability: synced}}
   b: {settings: {workload.spec: b}}
   c: {settings: {workload.spec: c}}
-  # D and E write by inserting, so a whole warm-up would give them four times the data.
-  d: {settings: {workload.spec: d, workload.overwrites: 0.3}}
-  e: {settings: {workload.spec: e, workload.overwrites: 0.1}}
+  # The inserts of a whole warm-up would give D a third more data.
+  d: {settings: {workload.spec: d, workload.overwrites: 2}}
+  # A scan returns about 50 records, so E has fewer operations, and needs longer for a p99.
+  e: {slowest: wisckey, settings: {workload.spec: e, workload.overwrites: 0.1, run: {seconds: 45, commonShare: 0.4}}}
   f: {settings: {workload.spec: f}}
 labels:
   a: YCSB A
+  a-synced: A, synced
   b: YCSB B
   c: YCSB C
   d: YCSB D
   e: YCSB E
   f: YCSB F
-figures: [max-throughput, engine-write, read-bytes, engine-space-mean, read-p99, write-p99]
+figures: [read-p99, write-p99, max-throughput, request-file-reads, engine-write, engine-space-mean]

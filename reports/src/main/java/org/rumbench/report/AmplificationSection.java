@@ -97,7 +97,7 @@ final class AmplificationSection {
     for (CellSummary summary : view.summaries()) {
       Amplification amplification = first(summary).amplification(layer, point).orElse(null);
       WriteAmplification write = amplification == null ? null : amplification.write();
-      if (write == null || write.perClientByte() == null || first(summary).lacksWrites()) {
+      if (write == null || write.perClientByte() == null || first(summary).lacksWriteAmplification()) {
         continue;
       }
       Map<WriteCause, Double> ratios = new EnumMap<>(WriteCause.class);

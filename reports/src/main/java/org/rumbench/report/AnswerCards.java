@@ -1,7 +1,6 @@
 package org.rumbench.report;
 
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -9,7 +8,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.SequencedMap;
-import java.util.function.ToDoubleFunction;
 import org.rumbench.analysis.CellSummary;
 import org.rumbench.analysis.Estimate;
 import org.rumbench.analysis.Headlines;
@@ -24,13 +22,10 @@ import org.rumbench.report.draw.AnswerPicture;
 import org.rumbench.report.draw.BarCard;
 import org.rumbench.report.draw.CurveCard;
 import org.rumbench.report.draw.Figures;
-import org.rumbench.report.draw.GridCard;
 import org.rumbench.report.draw.PairCard;
-import org.rumbench.report.draw.Svg;
 import org.rumbench.report.draw.Table;
 import org.rumbench.report.draw.Text;
 import org.rumbench.result.Cell;
-import org.rumbench.result.Direction;
 import org.rumbench.result.Floor;
 import org.rumbench.result.Mark;
 import org.rumbench.result.MarkKind;
@@ -64,7 +59,7 @@ record AnswerCards(SequencedMap<Metric, AnswerPicture.Card> cards, List<Figures.
     if (view.points().size() == 1 || (areNamed && view.designs().size() == 1)) {
       return bars(view, metrics, new Rivals(view.run(), comparison));
     }
-    return areNamed ? grids(view, metrics) : curves(view, metrics);
+    return areNamed ? GridCards.of(view, asked.stream().filter(metrics::contains).toList()) : curves(view, metrics);
   }
 
   /// Whether it is the peak memory, and every design filled the budget.
@@ -73,49 +68,6 @@ record AnswerCards(SequencedMap<Metric, AnswerPicture.Card> cards, List<Figures.
     return metric.equals(Metric.MEMORY_PEAK_PER_NODE) && SweepSection.isNumber(budget)
         && view.summaries().stream().flatMap(summary -> summary.estimate(metric).stream())
             .allMatch(peak -> Math.abs(peak.median() / Double.parseDouble(budget) - 1) <= BUDGET_TOLERANCE);
-  }
-
-  /// Designs by points, with each decided ratio to the best value at that point.
-  private static AnswerCards grids(View view, List<Metric> metrics) {
-    List<String> designs = view.designs();
-    Table table = new Table("Median of the repeats", List.of("design", "metric", "median", "warnings"));
-    SequencedMap<Metric, AnswerPicture.Card> cards = new LinkedHashMap<>();
-    for (Metric metric : metrics) {
-      List<GridCard.Row> rows = new ArrayList<>();
-      for (int point = 0; point < view.points().size(); point++) {
-        List<CellSummary> measured =
-            view.at(view.points().get(point)).stream().filter(each -> each.estimate(metric).isPresent()).toList();
-        measured.forEach(summary -> table.row(summary.name(), List.of(metric.spec().heading(),
-            withEnds(summary.estimate(metric).orElseThrow()), Warnings.words(summary.doubts(metric)))));
-        if (!measured.isEmpty()) {
-          rows.add(new GridCard.Row(pointNames(view).get(point),
-              designs.stream().map(design -> gridEntry(view, metric, design, measured)).toList()));
-        }
-      }
-      if (!rows.isEmpty()) {
-        cards.put(metric,
-            new GridCard(Headlines.title(metric), unit(view, metric) + " · × of the best, if decided", designs, rows));
-      }
-    }
-    return new AnswerCards(cards, List.of(), table);
-  }
-
-  private static GridCard.Entry gridEntry(View view, Metric metric, String design, List<CellSummary> point) {
-    String style = Svg.design(view.style(design));
-    CellSummary own = point.stream().filter(each -> each.design().equals(design)).findFirst().orElse(null);
-    if (own == null) {
-      return new GridCard.Entry(style, Double.NaN, "–", Double.NaN, Double.NaN);
-    }
-    ToDoubleFunction<CellSummary> value = each -> each.estimate(metric).orElseThrow().median();
-    Comparator<CellSummary> rising = Comparator.comparingDouble(value);
-    CellSummary best = Collections.min(point, metric.isMoreBetter() ? rising.reversed() : rising);
-    PairVerdict verdict = PairVerdict.of(metric, own, best);
-    boolean isOpen = !verdict.isDecided() && !own.equals(best) && metric.spec().direction() != Direction.NONE;
-    String flag = verdict.outcome() == PairVerdict.Outcome.EQUAL ? "=" : "?";
-    String text =
-        Text.number(value.applyAsDouble(own)) + (isOpen ? flag : "") + (own.doubts(metric).isEmpty() ? "" : "*");
-    double ratio = verdict.isWorse() ? verdict.ratio() : Double.NaN;
-    return new GridCard.Entry(style, value.applyAsDouble(own), text, ratio, metric.isMoreBetter() ? 1 / ratio : ratio);
   }
 
   /// A bar per design, or for a single design per point.
@@ -249,6 +201,7 @@ record AnswerCards(SequencedMap<Metric, AnswerPicture.Card> cards, List<Figures.
       case "engine-write", "table-write" -> "disk bytes per byte written" + perReplica(view);
       case "stale-reads" -> "% of reads";
       case "file-reads" -> "file reads per get";
+      case "request-file-reads" -> "file reads per get at a replica, or per scan";
       case "read-bytes" -> "file bytes per byte returned";
       case "read-before-write" -> "file bytes per write" + perReplica(view);
       case "engine-space" -> "disk bytes per live byte" + perReplica(view);

@@ -11,6 +11,7 @@ import org.rumbench.analysis.RunFinding;
 import org.rumbench.analysis.StudyView;
 import org.rumbench.report.draw.AnswerPicture;
 import org.rumbench.report.draw.Chart;
+import org.rumbench.report.draw.GridCard;
 import org.rumbench.report.draw.Legend;
 import org.rumbench.report.draw.Page;
 import org.rumbench.report.draw.Svg;
@@ -22,6 +23,8 @@ final class AnswerSection {
   /// Name of the drawing of the whole screen.
   static final String SCREEN = "first screen";
   private static final double WIDTH = 1148;
+  /// That of a README.
+  private static final double COLUMN_WIDTH = 830;
   private static final double MARGIN = 24;
   /// A longer table is folded, below the chart.
   private static final int MAX_OPEN_ROWS = 13;
@@ -59,6 +62,9 @@ final class AnswerSection {
     }
     Stream.of(cards, others).forEach(each -> each.cards().forEach((metric, card) -> view.figures().keep(
         "card " + metric.key(), WarningLegend.append(each.legend(), view.summaries(), List.of(metric)), card)));
+    if (cards.cards().size() > 1 && cards.legend().contains(GridCard.LEGEND)) {
+      view.figures().keep("scoreboard", COLUMN_WIDTH, cards.legend(), picture(cards)::draw);
+    }
     ratios.cards().values().forEach(card -> view.figures().keep(card.title(), List.of(), card));
 
     String conditions = Stream.concat(finding.conditions().stream(), finding.advice().stream())

@@ -25,7 +25,7 @@ final class CheckSection {
     CheckRow.byCitation(rows).forEach((citation, group) -> {
       Table table = new Table(citation, HEADER).labelled();
       group.forEach(row -> table.rowOf(new Table.Value(row.name(), row.missReason(), ""), List.of(
-          new Table.Value(row.verdict().words(), row.remark(), style(row.verdict())), Table.Value.of(row.design()),
+          new Table.Value(row.verdict().words(), row.comment(), style(row.verdict())), Table.Value.of(row.design()),
           Table.Value.of(row.theirs()), Table.Value.of(row.ours()), Table.Value.of(row.difference()),
           Table.Value.of(row.tolerance()))));
       choice.add(citation, table.unfolded() + group.stream().map(row -> row.expectation().method())

@@ -22,7 +22,7 @@ import org.rumbench.result.RunRecord;
 
 /// The page of a comparison of two runs: the verdict, a grid of ratios for each point, and every change.
 public final class ComparisonPage {
-  private static final GridCard.Entry NO_ENTRY = new GridCard.Entry("", Double.NaN, "–", Double.NaN, Double.NaN);
+  private static final GridCard.Entry NO_ENTRY = GridCard.Entry.missing("", "–");
 
   private ComparisonPage() {}
 
@@ -55,7 +55,8 @@ public final class ComparisonPage {
             .filter(each -> each.design().equals(design) && each.metric().equals(metric)).findFirst()
             .map(ComparisonPage::entry).orElse(NO_ENTRY)).toList())).toList();
     String point = Cell.pointName(changes.getFirst().sweep());
-    return new GridCard(point.isEmpty() ? "Changes" : point, "the candidate's value · × of the base", designs, rows);
+    return new GridCard(point.isEmpty() ? "Changes" : point, "the candidate's value · × of the base", designs, rows,
+        true);
   }
 
   private static GridCard.Entry entry(FigureChange change) {

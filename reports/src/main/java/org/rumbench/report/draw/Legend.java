@@ -7,7 +7,7 @@ public final class Legend {
   /// The style of a warning, which is text without a sample.
   public static final String WARNING = "warning";
   /// The style of other such text.
-  static final String NOTE = "axis";
+  public static final String NOTE = "axis";
   private static final double ROW = 19;
   private static final double SAMPLE = 36;
   private static final double GAP = 18;

@@ -30,7 +30,7 @@ public record AnswerTable(List<Column> columns, List<Row> rows, boolean isOfBase
   private static final int MAX_COLUMNS = 8;
   private static final Map<Metric, String> SHORT_NAMES = Map.of(Metric.ENGINE_WRITE, "write amp",
       Metric.FILE_READS, "read amp", Metric.ENGINE_SPACE_MEAN, "space amp", Metric.ENGINE_SPACE_PEAK, "peak space",
-      Metric.ENGINE_SPACE, "final space", Metric.MEMORY_PER_KEY, "memory/key");
+      Metric.ENGINE_SPACE, "final space", Metric.MEMORY_PER_KEY, "memory/key", Metric.REQUEST_FILE_READS, "read amp");
   private static final Entry ABSENT = new Entry(Double.NaN, Standing.NONE, false, List.of());
 
   /// A metric with its heading.
@@ -56,7 +56,7 @@ public record AnswerTable(List<Column> columns, List<Row> rows, boolean isOfBase
 
     /// The signs that follow it.
     public String flags() {
-      return (standing == Standing.UNDECIDED ? "?" : standing == Standing.EQUAL ? "=" : "") + (hasWarning ? "*" : "");
+      return standing.sign() + (hasWarning ? "*" : "");
     }
   }
 
@@ -72,6 +72,11 @@ public record AnswerTable(List<Column> columns, List<Row> rows, boolean isOfBase
     UNDECIDED,
     /// It has no rival, or the metric has no direction.
     NONE;
+
+    /// What follows a value.
+    public String sign() {
+      return this == UNDECIDED ? "?" : this == EQUAL ? "=" : "";
+    }
 
     static Standing of(List<PairVerdict> verdicts) {
       if (verdicts.isEmpty() || verdicts.getFirst().metric().spec().direction() == Direction.NONE) {

@@ -70,7 +70,8 @@ final class CellValues {
   }
 
   static OptionalDouble write(Cell cell, Optional<Amplification> amplification) {
-    return optional(cell.lacksWrites() ? null : amplification.map(Amplification::writtenPerClientByte).orElse(null));
+    return optional(amplification.filter(_ -> !cell.lacksWriteAmplification())
+        .map(Amplification::writtenPerClientByte).orElse(null));
   }
 
   static OptionalDouble engine(Cell cell, Function<Amplification, @Nullable Double> figure) {

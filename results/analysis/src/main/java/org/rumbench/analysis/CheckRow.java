@@ -24,9 +24,10 @@ import org.rumbench.result.SourceKind;
 /// @param tolerance   the bounds, relative to the source's value if it has one
 /// @param verdict     the verdict
 /// @param remark      why there is no value, or what makes it doubtful; may be empty
+/// @param baseline    for a missed value, that of the design's baseline: `rocksdb-leveled has 12.6 %`; else empty
 public record CheckRow(
     Expectation expectation, String name, String design, String theirs, String ours, String difference,
-    String tolerance, Verdict verdict, String remark) {
+    String tolerance, Verdict verdict, String remark, String baseline) {
 
   /// The key in a run's configuration that lists the optional designs that were not installed.
   public static final String ABSENT_DESIGNS = "engines.absent";
@@ -73,12 +74,13 @@ public record CheckRow(
 
   private static CheckRow skipped(Goal goal, Expectation expectation, String design, String absentDesign) {
     return new CheckRow(expectation, goal.name(), design, format(goal, expectation.value()), NONE, NONE,
-        tolerance(goal, expectation.value()), Verdict.SKIPPED, absentDesign + " is not installed");
+        tolerance(goal, expectation.value()), Verdict.SKIPPED, absentDesign + " is not installed", "");
   }
 
   private static CheckRow judged(GoalRow row, Expectation expectation, String warnings) {
     Goal goal = row.goal();
     Estimate estimate = row.judged();
+    Estimate other = row.other();
     Double ours = estimate == null ? null : estimate.median();
     Double theirs = expectation.value();
     Verdict verdict = switch (row.verdict()) {
@@ -93,7 +95,10 @@ public record CheckRow(
     return new CheckRow(expectation, row.name(), row.design(), format(goal, theirs), format(goal, ours),
         ours == null || theirs == null ? NONE : String.format(Locale.ROOT, "%+.1f %%", 100 * (ours / theirs - 1)),
         tolerance(goal, theirs), verdict,
-        remarks.stream().filter(each -> !each.isEmpty()).collect(Collectors.joining(", ")));
+        remarks.stream().filter(each -> !each.isEmpty()).collect(Collectors.joining(", ")),
+        other == null || goal.isRatio() || verdict != Verdict.NOT_REPRODUCED
+            ? ""
+            : row.reference() + " has " + format(goal, other.median()));
   }
 
   private static String format(Goal goal, @Nullable Double value) {
@@ -120,6 +125,11 @@ public record CheckRow(
 
   private static String percent(double fraction) {
     return String.format(Locale.ROOT, "%.1f", 100 * fraction).replace(".0", "");
+  }
+
+  /// What follows the verdict: the baseline's value and the remark.
+  public String comment() {
+    return baseline.isEmpty() || remark.isEmpty() ? baseline + remark : baseline + "; " + remark;
   }
 
   /// Why the check is not reproduced; empty for other verdicts.

@@ -5,6 +5,7 @@ import java.util.OptionalDouble;
 import java.util.OptionalLong;
 import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
+import org.rumbench.result.AgedStore;
 import org.rumbench.result.Amplification;
 import org.rumbench.result.Cell;
 import org.rumbench.result.Layer;
@@ -59,7 +60,7 @@ public final class FileReads {
   static OptionalDouble inBackground(Cell cell) {
     Amplification amplification = cell.comparable(Layer.ENGINE).orElse(null);
     WriteAmplification write = amplification == null ? null : amplification.write();
-    if (amplification == null || write == null) {
+    if (amplification == null || write == null || AgedStore.hasFewWrites(cell)) {
       return OptionalDouble.empty();
     }
     OptionalLong bytes =

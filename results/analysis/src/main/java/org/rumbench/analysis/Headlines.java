@@ -52,7 +52,7 @@ public final class Headlines {
       case "engine-write-load" -> "Write amplification, load";
       case "table-write" -> "Write amp. without WAL";
       case "table-read" -> "SSTables per read";
-      case "file-reads" -> "Read amplification";
+      case "file-reads", "request-file-reads" -> "Read amplification";
       case "read-bytes" -> "Read amplification in bytes";
       case "file-bytes" -> "File bytes per get";
       case "read-sources" -> "Sources per read";

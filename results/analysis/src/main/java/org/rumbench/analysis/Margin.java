@@ -57,7 +57,7 @@ public record Margin(double fraction, double negligible) {
           "scan-file-bytes", "read-before-write", "engine-space-mean", "memory-peak", "memory-peak-per-node" -> 0.05;
       case "engine-write", "engine-write-burst", "engine-write-load", "cluster-write", "storage-write", "table-write",
           "memory-per-key", "reads.per-request", "reads.bytes-per-request", "parity.table-write", "parity.mean-space",
-          "frontier.write", "frontier.space" -> OF_WRITES;
+          "frontier.write", "frontier.space", "request-file-reads" -> OF_WRITES;
       case "engine-space-peak", "filters-probed" -> 0.25;
       case "engine-space", "cluster-space", "background-read" -> 0.5;
       default -> ofUnlisted(metric, pair);
@@ -108,7 +108,7 @@ public record Margin(double fraction, double negligible) {
 
   private static double negligible(Metric metric) {
     return switch (metric.key()) {
-      case "file-reads", "scan-file-reads", "reads.per-request" -> 0.02;
+      case "file-reads", "scan-file-reads", "request-file-reads", "reads.per-request" -> 0.02;
       case "file-bytes", "scan-file-bytes", "reads.bytes-per-request", "read-before-write" -> 80;
       case "read-bytes", "background-read" -> 0.1;
       case "memory-per-key" -> 1;

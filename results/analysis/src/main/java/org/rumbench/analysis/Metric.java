@@ -126,8 +126,8 @@ public final class Metric {
   /// What each replica of a store flushed and compacted, of stores whose commit log nobody counts.
   public static final Metric TABLE_WRITE = core("table-write",
       "Write amplification without WAL, engine", "×", LOWER, COUNT,
-      cell -> optional(cell.comparable(Layer.ENGINE).map(Amplification::tableWrites).map(TableWrites::writtenOverClientRatio)
-          .orElse(null)));
+      cell -> optional(cell.comparable(Layer.ENGINE).filter(_ -> !cell.lacksWriteAmplification())
+          .map(Amplification::tableWrites).map(TableWrites::writtenOverClientRatio).orElse(null)));
   /// Tables that a replica looks into for a point read, of the same stores.
   public static final Metric TABLE_READ = core("table-read",
       "Read amplification without memtables, engine: SSTables per read", "per read", LOWER, COUNT,
@@ -306,6 +306,10 @@ public final class Metric {
   /// 95th percentile of the response of updates, where designs took turns.
   public static final Metric WRITE_P95 =
       percentile("write-p95", "Update response p95", OperationGroup.WRITES, PairedStatistic.P95);
+  /// [#FILE_READS], or without gets [#SCAN_FILE_READS], so that workloads of both kinds share a chart.
+  public static final Metric REQUEST_FILE_READS = core("request-file-reads",
+      "Read amplification, engine: file reads per get, or else per scan", "per read", LOWER, COUNT,
+      cell -> FILE_READS.of(cell).isPresent() ? FILE_READS.of(cell) : SCAN_FILE_READS.of(cell));
 
   private final MetricSpec spec;
   private final Function<Cell, OptionalDouble> value;

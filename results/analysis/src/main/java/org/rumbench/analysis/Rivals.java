@@ -49,7 +49,12 @@ public final class Rivals {
 
   /// Whether tables and cards show the value in bold.
   public boolean isBest(Metric metric, CellSummary own) {
-    return AnswerTable.Standing.of(verdicts(metric, own)) == AnswerTable.Standing.BEST;
+    return standing(metric, own) == AnswerTable.Standing.BEST;
+  }
+
+  /// What the verdicts against its rivals say of a value.
+  public AnswerTable.Standing standing(Metric metric, CellSummary own) {
+    return AnswerTable.Standing.of(verdicts(metric, own));
   }
 
   /// The verdicts with `own` as their subject, as far as both sides have a value.

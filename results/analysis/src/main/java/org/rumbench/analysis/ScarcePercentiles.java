@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.function.ToLongFunction;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.rumbench.result.Cell;
 import org.rumbench.result.LatencySummary;
 import org.rumbench.result.OperationGroup;
 import org.rumbench.result.Phase;
@@ -28,10 +29,8 @@ final class ScarcePercentiles {
       return Optional.empty();
     }
     String name = Objects.requireNonNullElse(metric.spec().phase(), Phase.RUN);
-    OperationGroup group = key.group(1).equals("read") ? OperationGroup.READS : OperationGroup.WRITES;
     long needed = key.group(2).equals("99") ? 1_000 : 10_000;
-    ToLongFunction<Phase> samples =
-        phase -> phase.response(group.operations(), 0).map(LatencySummary::count).orElse(0L);
+    ToLongFunction<Phase> samples = phase -> samples(key, phase);
     return summaries.stream().filter(each -> each.values(metric).length == 0)
         .flatMap(each -> each.measured().stream()).flatMap(cell -> cell.phase(name).stream())
         .filter(phase -> samples.applyAsLong(phase) > 0 && samples.applyAsLong(phase) < needed)
@@ -39,5 +38,18 @@ final class ScarcePercentiles {
         .map(phase -> String.format(Locale.ROOT, "%s needs %,d samples and had %,d; raise %s.seconds to %.0f.",
             Headlines.title(metric), needed, samples.applyAsLong(phase), name,
             Math.ceil(ALLOWANCE * phase.durationSeconds() * needed / samples.applyAsLong(phase))));
+  }
+
+  /// In two words, why a complete cell has no value; empty if the metric is no percentile of one of its phases.
+  static Optional<String> reason(Metric metric, Cell cell) {
+    Matcher key = KEY.matcher(metric.key());
+    return cell.phase(Objects.requireNonNullElse(metric.spec().phase(), Phase.RUN))
+        .filter(phase -> key.matches() && !phase.isClosedLoop())
+        .map(phase -> samples(key, phase) == 0 ? "no " + key.group(1) + "s" : "few samples");
+  }
+
+  private static long samples(Matcher key, Phase phase) {
+    OperationGroup group = key.group(1).equals("read") ? OperationGroup.READS : OperationGroup.WRITES;
+    return phase.response(group.operations(), 0).map(LatencySummary::count).orElse(0L);
   }
 }

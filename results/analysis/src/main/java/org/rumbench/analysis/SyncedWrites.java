@@ -1,6 +1,7 @@
 package org.rumbench.analysis;
 
 import java.util.OptionalDouble;
+import org.rumbench.result.AgedStore;
 import org.rumbench.result.Amplification;
 import org.rumbench.result.Cell;
 import org.rumbench.result.Layer;
@@ -18,7 +19,7 @@ public final class SyncedWrites {
   /// empty without one, where writes are not synced, where the engine writes whole pages itself
   /// (storage=direct), and where the system does not say.
   public static OptionalDouble perClientByte(Cell cell) {
-    Amplification amplification = cell.comparable(Layer.ENGINE).orElse(null);
+    Amplification amplification = cell.comparable(Layer.ENGINE).filter(_ -> !AgedStore.hasFewWrites(cell)).orElse(null);
     WriteAmplification write = amplification == null ? null : amplification.write();
     if (amplification == null || write == null || !cell.durability().equals("SYNCED") || cell.storage().equals("direct")) {
       return OptionalDouble.empty();

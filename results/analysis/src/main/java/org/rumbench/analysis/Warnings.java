@@ -26,7 +26,7 @@ public final class Warnings {
       "read-bytes", "engine-space", "engine-space-peak", "cluster-space", "write-over-forecast",
       "write-over-cleaning-cost", "memory-per-key", "engine-space-mean", "background-read", "filters-probed",
       "false-positives", "parity.table-write", "parity.mean-space", "parity.write-per-flush", "frontier.write",
-      "frontier.space");
+      "frontier.space", "request-file-reads");
 
   private static final Set<MarkKind> ON_TIMINGS =
       Set.of(MarkKind.DISTURBED, MarkKind.NOT_STEADY, MarkKind.TOO_SHORT, MarkKind.NO_BACKGROUND);
@@ -98,6 +98,9 @@ public final class Warnings {
   private static boolean affects(Mark mark, Metric metric, @Nullable String phase) {
     if (mark.study() != null) {
       return metric.key().startsWith(mark.study() + ".");
+    }
+    if (mark.cause() == MarkCause.FALLING_THROUGHPUT) {
+      return metric.equals(Metric.DRAINED_THROUGHPUT);
     }
     boolean isOfLoad = Phase.LOAD.equals(phase);
     boolean isInScope = phase == null || mark.phase() == null || phase.equals(mark.phase());

@@ -263,6 +263,11 @@ public record Cell(
     return marks.stream().anyMatch(mark -> mark.cause() == MarkCause.BYPASSED_COUNTER);
   }
 
+  /// Whether its ledger gives no write amplification after the load: it [#lacksWrites], or has too few of them.
+  public boolean lacksWriteAmplification() {
+    return lacksWrites() || AgedStore.hasFewWrites(this);
+  }
+
   /// Whether a declared fault hit a node in a phase.
   boolean hasFaultIn(Phase phase) {
     return faults != null && faults.outages().stream().anyMatch(outage -> outage.phase().equals(phase.name()));

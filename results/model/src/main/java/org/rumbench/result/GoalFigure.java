@@ -78,9 +78,9 @@ public enum GoalFigure {
           .map(latency -> (double) latency.maxNanos())
           .orElse(null);
       case LOAD_WRITE_AMPLIFICATION -> cell.lacksWrites() ? null : loadWrites(cell);
-      case WRITE_OVER_FORECAST -> writeOverForecast(cell);
-      case WRITE_OVER_CLEANING_COST -> writeOverCleaningCost(cell);
-      case WRITE_AMPLIFICATION -> cell.comparable(Layer.ENGINE).filter(_ -> !cell.lacksWrites())
+      case WRITE_OVER_FORECAST -> AgedStore.hasFewWrites(cell) ? null : writeOverForecast(cell);
+      case WRITE_OVER_CLEANING_COST -> AgedStore.hasFewWrites(cell) ? null : writeOverCleaningCost(cell);
+      case WRITE_AMPLIFICATION -> cell.comparable(Layer.ENGINE).filter(_ -> !cell.lacksWriteAmplification())
           .map(Amplification::writtenPerClientByte).orElse(null);
       case SETTLED_SPACE -> cell.comparable(Layer.ENGINE).map(each -> each.space().allocatedOverLiveRatio()).orElse(null);
       case PEAK_SPACE -> peakSpace(cell);

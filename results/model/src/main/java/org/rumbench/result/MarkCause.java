@@ -25,5 +25,7 @@ public enum MarkCause {
   /// The driver or an idle thread was scheduled late.
   SCHEDULING_DELAY,
   /// An external engine wrote in a way that is not counted at all, such as through a memory mapping.
-  BYPASSED_COUNTER
+  BYPASSED_COUNTER,
+  /// A closed loop ended far below its drained throughput, and was still slowing down.
+  FALLING_THROUGHPUT
 }

@@ -123,6 +123,12 @@ public final class Driver implements PhaseDriver {
     changeStream(operations -> operations.setMix(mix));
   }
 
+  /// Makes the coming phases issue blind overwrites of the loaded records with YCSB's Zipfian distribution, whatever
+  /// the workload; or restores the workload. Call it between two phases.
+  public void setAgeing(boolean isAgeing) {
+    changeStream(operations -> operations.setAgeing(isAgeing));
+  }
+
   private void changeStream(Consumer<OperationStream> change) {
     generator().beginChange(ahead != null);
     change.accept(generator());

@@ -85,13 +85,19 @@ final class OperationSink extends DB {
   }
 
   void update(long keyNumber, long field) {
-    name(OperationType.UPDATE, isUpdateReading ? Request.GET : Request.PUT, keyNumber);
     if (isUpdateReading) {
+      name(OperationType.UPDATE, Request.GET, keyNumber);
       drawField((int) field);
     } else {
-      drawRecord();
-      presentRecord();
+      overwrite(keyNumber);
     }
+  }
+
+  /// An update of the whole record, without a read.
+  void overwrite(long keyNumber) {
+    name(OperationType.UPDATE, Request.PUT, keyNumber);
+    drawRecord();
+    presentRecord();
   }
 
   void readModifyWrite(long keyNumber, long field) {

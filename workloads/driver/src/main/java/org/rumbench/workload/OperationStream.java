@@ -26,6 +26,7 @@ final class OperationStream extends OperationSource {
   private long inserts;
   private long deletes;
   private boolean isReadOnly;
+  private boolean isAgeing;
 
   /// Driver `shard` of `shards`, from 0; `entropy` is the run's own root and the same for all of them.
   OperationStream(WorkloadSpec spec, Entropy entropy, int shard, int shards) {
@@ -100,7 +101,9 @@ final class OperationStream extends OperationSource {
     countUpTo(index);
     cursor.moveTo(index, inserts, deletes);
     sink.aimAt(operation);
-    if (isReadOnly && spec.mix().scan() > 0) {
+    if (isAgeing) {
+      sink.overwrite(workload.recordToAge());
+    } else if (isReadOnly && spec.mix().scan() > 0) {
       workload.doTransactionScan(sink);
     } else if (isReadOnly) {
       workload.doTransactionRead(sink);
@@ -131,6 +134,11 @@ final class OperationStream extends OperationSource {
     isReadOnly = readOnly;
   }
 
+  /// Replaces the coming operations by overwrites that are the same for every workload, or ends that.
+  void setAgeing(boolean ageing) {
+    isAgeing = ageing;
+  }
+
   void setMix(OperationMix mix) {
     workload.setMix(mix);
   }
@@ -141,7 +149,7 @@ final class OperationStream extends OperationSource {
     }
     for (; counted < index; counted++) {
       cursor.moveTo(counted, inserts, deletes);
-      OperationType type = isReadOnly ? OperationType.READ : workload.drawType();
+      OperationType type = isReadOnly || isAgeing ? OperationType.READ : workload.drawType();
       if (type == OperationType.INSERT) {
         inserts++;
       } else if (type == OperationType.DELETE) {

@@ -40,6 +40,7 @@ final class SeededCoreWorkload extends CoreWorkload {
   private final SeededNumber scanLengths;
   private final SeededNumber fieldLengths;
   private final SeededNumber loadKeys;
+  private final SeededNumber ageingKeys;
 
   SeededCoreWorkload(WorkloadSpec spec, StreamCursor cursor) {
     // CoreWorkload's constructor asks the static Measurements for its instance, which needs properties to exist.
@@ -53,6 +54,7 @@ final class SeededCoreWorkload extends CoreWorkload {
     this.scanLengths = lengths(spec.minScanLength(), spec.maxScanLength(), spec.isScanZipfian());
     this.fieldLengths = fieldLengths();
     this.loadKeys = new LoadSequence(cursor, spec.insertStart());
+    this.ageingKeys = new SeededScrambledZipfian(cursor, spec.insertStart(), spec.insertStart() + spec.insertCount());
     try {
       super.init(checkedProperties());
     } catch (WorkloadException e) {
@@ -227,6 +229,15 @@ final class SeededCoreWorkload extends CoreWorkload {
       case UPDATE, READ_MODIFY_WRITE -> existingRecord();
       case DELETE -> recordToDelete();
     };
+  }
+
+  /// A loaded record, drawn as YCSB's workload A draws it.
+  long recordToAge() {
+    long record;
+    do {
+      record = ageingKeys.nextLong();
+    } while (record == spec.insertStart() + spec.insertCount());
+    return record;
   }
 
   private long recordToDelete() {

@@ -16,6 +16,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.rumbench.engine.EngineFactory;
 import org.rumbench.engine.OwnAccount;
+import org.rumbench.harness.plan.Ageing;
 import org.rumbench.harness.plan.Configuration;
 import org.rumbench.harness.plan.Engines;
 import org.rumbench.harness.plan.Levels;
@@ -27,6 +28,7 @@ import org.rumbench.harness.plan.WarmUp;
 import org.rumbench.harness.targets.NodeSample;
 import org.rumbench.result.AcceptedOrigin;
 import org.rumbench.result.AcceptedRow;
+import org.rumbench.result.AgedStore;
 import org.rumbench.result.Amplification;
 import org.rumbench.result.Background;
 import org.rumbench.result.Cell;
@@ -347,11 +349,8 @@ final class CellAssembly {
     }
     if (!points.isEmpty()) {
       Cell measured = cell(counted, ledger, amplifications, space, memory, events, all);
-      // A warm-up waits for compaction as it goes, so only a window that ends with the drain can have a backlog.
-      EnoughWrites.mark(results, spec).or(() -> Optional.ofNullable(points.getLast().metered)
-          .filter(_ -> points.getLast().name.equals(Amplification.SETTLED)).flatMap(EnoughWrites::backlog))
-          .or(() -> ForcedFlushes.mark(measured, waits()))
-          .ifPresent(all::add);
+      unsettled(measured).ifPresent(all::add);
+      FallingThroughput.mark(measured, results.getLast()).ifPresent(all::add);
       if (measured.hasMark(MarkKind.OWN_COUNTERS) && !isOutside) {
         uncountedWrites(counted, ledger).ifPresent(all::add);
       }
@@ -361,6 +360,17 @@ final class CellAssembly {
     hasFailed |= cell.hasMark(MarkKind.FAILED);
     return new CellResult(
         cell.withMarks(Stream.concat(cell.marks().stream(), Marks.of(cell).stream()).toList()), timeline);
+  }
+
+  private Optional<Mark> unsettled(Cell measured) {
+    if (AgedStore.hasFewWrites(measured)) {
+      // It has no write amplification, and its reads and space are those that the ageing left.
+      return ForcedFlushes.mark(measured, Phase.LOAD, 1L + Ageing.slices(settings).size());
+    }
+    // A warm-up waits for compaction as it goes, so only a window that ends with the drain can have a backlog.
+    return EnoughWrites.mark(results, spec).or(() -> Optional.ofNullable(points.getLast().metered)
+        .filter(_ -> points.getLast().name.equals(Amplification.SETTLED)).flatMap(EnoughWrites::backlog))
+        .or(() -> ForcedFlushes.mark(measured, waits()));
   }
 
   private Optional<Mark> uncountedWrites(List<Phase> counted, List<LedgerSection> ledger) {

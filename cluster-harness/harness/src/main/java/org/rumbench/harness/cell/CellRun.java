@@ -4,12 +4,9 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.function.IntConsumer;
-import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.HdrHistogram.Histogram;
 import org.jspecify.annotations.Nullable;
@@ -30,7 +27,6 @@ import org.rumbench.harness.plan.PhaseWork;
 import org.rumbench.harness.plan.PlannedCell;
 import org.rumbench.harness.plan.Share;
 import org.rumbench.harness.plan.Turns;
-import org.rumbench.harness.plan.WarmUp;
 import org.rumbench.harness.processes.ProcessTarget;
 import org.rumbench.harness.targets.CellTime;
 import org.rumbench.harness.targets.EngineTarget;
@@ -40,22 +36,18 @@ import org.rumbench.harness.targets.WallTime;
 import org.rumbench.result.HistogramLog;
 import org.rumbench.result.LedgerSection;
 import org.rumbench.result.MarkKind;
-import org.rumbench.result.OperationCount;
 import org.rumbench.result.Phase;
 import org.rumbench.result.Steadiness;
-import org.rumbench.runtime.Completion;
 import org.rumbench.runtime.Entropy;
 import org.rumbench.study.Probe;
 import org.rumbench.study.Probes;
 import org.rumbench.study.StudyContext;
 import org.rumbench.workload.Arrivals;
 import org.rumbench.workload.DrivenPhase;
-import org.rumbench.workload.DrivenSecond;
 import org.rumbench.workload.Driver;
 import org.rumbench.workload.DriverSettings;
 import org.rumbench.workload.LiveBytes;
 import org.rumbench.workload.PhaseDriver;
-import org.rumbench.workload.PhaseListener;
 import org.rumbench.workload.PhaseResult;
 import org.rumbench.workload.WorkloadSpec;
 import org.rumbench.workload.system.ClientThreads;
@@ -74,7 +66,6 @@ final class CellRun {
   private final Probes probes = new Probes();
   private final CellActivity activity = new CellActivity();
   private volatile boolean isStopped;
-  private Supplier<Optional<String>> loss = Optional::empty;
   private volatile boolean hasFailed;
   private volatile boolean isGivenUp;
   private volatile @Nullable Runnable stopping;
@@ -107,7 +98,6 @@ final class CellRun {
       LiveBytes liveBytes = new LiveBytes(spec.records(), spec.hasTtls(), time.loop()::nanos);
       Driver running = new Driver(spec, entropy, target.port(), time.loop(), driverSettings(), liveBytes);
       stopping = () -> time.fromOutside(running::stop);
-      loss = target::loss;
       running.observe(activity);
       long startNanos = time.loop().nanos();
       probes.open(new StudyContext(
@@ -167,9 +157,9 @@ final class CellRun {
     if (ExperimentPlan.workload(settings).hasTtls()) {
       awaitCooldown(time, sampler); // Later, records would expire during the wait.
     }
-    load(stage, running, sampler, assembly);
-    running.observe(assembly.openSpace(sampler));
-    warmUp(stage, running, sampler, assembly);
+    PhaseRunner runner =
+        new PhaseRunner(order, stage, sampler, assembly, present, probes, activity, () -> isStopped, progress);
+    new StorePreparation(runner, running).run();
     awaitCooldown(time, sampler);
     if (settings.text("cache").equals("cold")) {
       target.dropCache();
@@ -183,10 +173,10 @@ final class CellRun {
       int count = ClientThreadSettings.COUNT.in(settings).intValue();
       try (ClientThreads clients = new ClientThreads(running, time.loop()::execute, count, engine::portOn)) {
         stopping = clients::stop;
-        measurePhases(stage, running, clients, sampler, assembly);
+        measurePhases(runner, running, clients);
       }
     } else {
-      measurePhases(stage, running, running, sampler, assembly);
+      measurePhases(runner, running, running);
     }
   }
 
@@ -205,8 +195,10 @@ final class CellRun {
   }
 
   /// `clients` issue the operations of `running`.
-  private void measurePhases(
-      CellStage stage, Driver running, PhaseDriver clients, Sampler sampler, CellAssembly assembly) throws IOException {
+  private void measurePhases(PhaseRunner runner, Driver running, PhaseDriver clients) throws IOException {
+    CellStage stage = runner.stage();
+    Sampler sampler = runner.sampler();
+    CellAssembly assembly = runner.assembly();
     MeasuredTarget target = stage.target();
     CellTime time = stage.time();
     double closedRate = 0;
@@ -241,7 +233,7 @@ final class CellRun {
       Histogram opening = reopening(target, name);
       probes.all().forEach(probe -> probe.beforePhase(name));
       turns.ifPresent(TurnTaker::onPhaseStart);
-      PhaseResult result = drive(time, clients, phase(running, plan, arrival, rate),
+      PhaseResult result = runner.drive(clients, phase(running, plan, arrival, rate),
           arrival.equals("closed") ? secondsBeforeEnd(name) : 0,
           () -> probes.all().forEach(probe -> probe.onPhaseStart(name)));
       turns.ifPresent(TurnTaker::onPhaseEnd);
@@ -253,7 +245,7 @@ final class CellRun {
       histograms.addAll(target.takeReplicaLatencies());
       PhaseProbes machine = new PhaseProbes(histograms, stage.target().withNodes(time.takeProcessUse()));
       if (settings.booleanOf(name + PhasePlan.SETTLE)) {
-        settleAfter(name, target);
+        runner.settleAfter(name);
       }
       List<NodeSample> end = sampler.leave();
       Phase record =
@@ -266,8 +258,7 @@ final class CellRun {
           baseRate = CommonRate.baseOf(closedRate);
         }
       }
-      tell(record);
-      keep(stage, sampler, assembly);
+      runner.store(record);
     }
     meetBefore(LedgerSection.DRAIN);
     if (isStopped && !probes.all().stream().allMatch(Probe::canSettleAfterInterrupt)) {
@@ -300,118 +291,6 @@ final class CellRun {
       histogram.recordValue(target.reopen(settings.text("cache").equals("cold")));
     }
     return histogram;
-  }
-
-  /// Writes the same over the data for every design, and has it pay what it owes.
-  private void warmUp(CellStage stage, Driver running, Sampler sampler, CellAssembly assembly) throws IOException {
-    List<WarmUp.Slice> slices = WarmUp.slices(settings, order.phases(), ExperimentPlan.workload(settings));
-    if (slices.isEmpty() || isStopped) {
-      return;
-    }
-    String name = Phase.WARM_UP;
-    present.begin(name, slices.stream().mapToDouble(WarmUp.Slice::operations).sum(), PresentPhase.UNBOUNDED);
-    List<DrivenPhase> phases = new ArrayList<>();
-    for (WarmUp.Slice each : slices) {
-      phases.add(DrivenPhase.Max.forOperations(name, settings.intOf("load.inFlight"), each.operations()));
-    }
-    boolean hasSeveralMixes = !slices.getFirst().mix().equals(slices.getLast().mix());
-    List<NodeSample> end = settled(stage, running, sampler, assembly, phases, index -> {
-      if (hasSeveralMixes) {
-        running.setMix(slices.get(index).mix());
-      }
-    });
-    if (!isStopped) {
-      assembly.atWarmedUp(end, sampler.closeSpace());
-    }
-  }
-
-  private void load(CellStage stage, Driver running, Sampler sampler, CellAssembly assembly) throws IOException {
-    String name = Phase.LOAD;
-    present.begin(name, (double) ExperimentPlan.workload(settings).insertCount(), PresentPhase.UNBOUNDED);
-    DrivenPhase phase = new DrivenPhase.Load(name, settings.intOf("load.inFlight"));
-    List<NodeSample> end = settled(stage, running, sampler, assembly, List.of(phase), _ -> {});
-    if (share.isPart() && !isStopped) {
-      if (assembly.lostInserts() > 0) {
-        throw new UserException("driver " + share + " could not load " + assembly.lostInserts() + " records, which the others will "
-            + "read; start again when the cluster is less busy");
-      }
-      running.onAllLoaded();
-    }
-    assembly.atLoaded(end);
-  }
-
-  /// Runs a phase in slices, after each of which no background work is owed; returns the counters at its end.
-  private List<NodeSample> settled(
-      CellStage stage, Driver running, Sampler sampler, CellAssembly assembly, List<DrivenPhase> slices,
-      IntConsumer beforeSlice) throws IOException {
-    MeasuredTarget target = stage.target();
-    CellTime time = stage.time();
-    List<NodeSample> begin = sampler.enter(slices.getFirst().name());
-    time.takeHiccups();
-    stage.target().withNodes(time.takeProcessUse());
-    long beginMillis = time.stampMillis();
-    List<PhaseResult> results = new ArrayList<>();
-    WarmUpPacer pacer = pacer(target);
-    for (int index = 0; index < slices.size(); index++) {
-      DrivenPhase slice = slices.get(index);
-      if (!isStopped) {
-        beforeSlice.accept(index);
-        target.meet("the start of phase " + slice.name(), () -> isStopped);
-        sampler.sampleSpace();
-        results.addAll(slice instanceof DrivenPhase.Max closed
-            ? drivePaced(time, running, closed, pacer)
-            : List.of(drive(time, running, slice, 0, () -> {})));
-        sampler.sampleSpace();
-      }
-      settleAfter(slice.name(), target);
-      if (!isStopped) {
-        probes.all().forEach(probe -> probe.afterSlice(slice.name()));
-      }
-    }
-    List<NodeSample> end = sampler.leave();
-    if (results.isEmpty()) {
-      return end; // Stopped before it began.
-    }
-    PhaseProbes machine = new PhaseProbes(List.of(time.takeHiccups()), stage.target().withNodes(time.takeProcessUse()));
-    PhaseResult result = PhaseResult.sequence(results);
-    tell(assembly.addPhase(result, "closed", -1, begin, end, machine, beginMillis));
-    keep(stage, sampler, assembly);
-    return end;
-  }
-
-  private List<PhaseResult> drivePaced(CellTime time, Driver running, DrivenPhase.Max slice, WarmUpPacer pacer) {
-    List<PhaseResult> results = new ArrayList<>();
-    for (long left = slice.operations(); left > 0 && !isStopped; ) {
-      DrivenPhase stretch = pacer.next(DrivenPhase.Max.forOperations(slice.name(), slice.inFlight(), left));
-      results.add(drive(time, running, stretch, 0, () -> {}));
-      PhaseResult.Totals totals = results.getLast().totals();
-      pacer.onEnded(stretch, totals.started(), Math.max(1, totals.endNanos() - totals.startNanos()) / 1e9);
-      left = stretch instanceof DrivenPhase.Run paced ? left - paced.operations() : 0;
-    }
-    return results;
-  }
-
-  /// A simulation has no JIT compiler to warm, and drivers that share a load must split it alike.
-  private WarmUpPacer pacer(MeasuredTarget target) {
-    boolean isPaced = !settings.target().hasVirtualTime() && !share.isPart()
-        && order.phases().stream().anyMatch(phase -> !phase.isClosed(settings));
-    return new WarmUpPacer(isPaced ? settings.doubleOf("jvm.warmUpSeconds") : 0,
-        WarmUp.operations(settings, order.phases(), ExperimentPlan.workload(settings)),
-        () -> WarmUpPacer.compilerMillis() + target.nodeCompilerMillis());
-  }
-
-  private void settleAfter(String phase, MeasuredTarget target) {
-    if (!isStopped) {
-      target.meet("the end of phase " + phase, () -> isStopped);
-      present.settle();
-      target.settle();
-    }
-  }
-
-  /// Writes what there is so far, for the case that this process is killed; the parent then marks it as failed.
-  private void keep(CellStage stage, Sampler sampler, CellAssembly assembly) throws IOException {
-    assembly.resent(stage.target().resentWrites());
-    assembly.result(sampler, true).write(Path.of(order.output()), order.id());
   }
 
   private DrivenPhase phase(Driver running, PhasePlan plan, String arrival, double rate) {
@@ -464,59 +343,6 @@ final class CellRun {
   private DriverSettings driverSettings() {
     return DriverSettings.defaults().withVerifying(order.role() != PlannedCell.Role.FLOOR)
         .withShard(share.driver() - 1, share.drivers());
-  }
-
-  /// Runs a phase to its end, or until its rate is steady after `leastSeconds`, unless that is 0. `onBegun` runs when it
-  /// has begun.
-  private PhaseResult drive(
-      CellTime time, PhaseDriver running, DrivenPhase phase, int leastSeconds, Runnable onBegun) {
-    PhaseResult[] result = new PhaseResult[1];
-    List<Long> okPerSecond = new ArrayList<>();
-    PhaseListener listener = new PhaseListener() {
-      @Override
-      public void onSecond(DrivenSecond row) {
-        present.onSecond(row);
-        if (row.inFlight() == 0) {
-          activity.onActivity(); // A driver that waits for the next arrival does not hang.
-        }
-        probes.all().forEach(probe -> probe.onSecond(row));
-        okPerSecond.add(row.okCount());
-        if (loss.get().isPresent() || (leastSeconds > 0 && okPerSecond.size() >= leastSeconds && SteadyRates.isSteady(okPerSecond))) {
-          running.stop();
-        }
-      }
-
-      @Override
-      public void onEnded(PhaseResult ending) {
-        result[0] = ending;
-      }
-    };
-    Completion ended = running.start(phase, listener);
-    onBegun.run();
-    if (isStopped) {
-      running.stop();
-    }
-    time.await(ended);
-    loss.get().ifPresent(reason -> {
-      throw new UserException(reason);
-    });
-    return result[0];
-  }
-
-  private void tell(Phase phase) {
-    progress.accept(
-        String.format(Locale.ROOT, "%-6s %5.1f s  %,9.0f op/s%s", phase.name(), phase.durationSeconds(),
-            phase.sustainedOperationsPerSecond(),
-            remarks(phase)));
-  }
-
-  private static String remarks(Phase phase) {
-    long errors = phase.operations().stream().mapToLong(OperationCount::errors).sum();
-    long missing = phase.notOkOperations() - errors;
-    long absent = phase.operations().stream().mapToLong(OperationCount::absent).sum() - missing;
-    return (errors == 0 ? "" : "  " + errors + " failed")
-        + (missing == 0 ? "" : "  " + missing + " unexpectedly not found")
-        + (absent == 0 ? "" : "  " + absent + " not found (deleted, expired or not yet inserted)");
   }
 
   /// What it is doing now. Any thread.

@@ -3,18 +3,21 @@ package org.rumbench.harness.cell;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import org.rumbench.result.AgedStore;
 import org.rumbench.result.Mark;
 import org.rumbench.result.MarkCause;
 import org.rumbench.result.MarkKind;
 import org.rumbench.result.Phase;
 import org.rumbench.workload.DrivenPhase;
+import org.rumbench.workload.OperationOutcome;
+import org.rumbench.workload.OperationType;
 import org.rumbench.workload.PhaseResult;
 import org.rumbench.workload.WorkloadSpec;
 
 /// Judges whether what was written after loading is enough for an amplification, the same for every design, and slow
 /// enough for compaction to keep up.
 final class EnoughWrites {
-  private static final int ENOUGH_TIMES = 3;
+  private static final int ENOUGH_TIMES = AgedStore.SETTLED_OVERWRITES;
   /// Share of the writes that may come from phases that ended by time: a faster design writes more in them.
   private static final double MOST_TIMED_SHARE = 0.1;
   /// A store that keeps up can owe one full compaction, which reads over twice its data and writes them once.
@@ -32,7 +35,7 @@ final class EnoughWrites {
     boolean isWarmedUp = !warmUp.isEmpty();
     long written = bytes(isWarmedUp ? warmUp : after);
     boolean isTrace = spec.replay() != null;
-    double times = written / (double) Math.max(1, isTrace ? spec.loadedBytes() : bytes(results.subList(0, 1)));
+    double times = written / (double) Math.max(1, isTrace ? spec.loadedBytes() : insertedBytes(results.getFirst()));
     if (times < ENOUGH_TIMES) {
       String what = String.format(Locale.ROOT, "amplification: %s wrote %.1f times the data, fewer than %d; ",
           isWarmedUp ? "the warm-up" : "the phases", times, ENOUGH_TIMES);
@@ -75,6 +78,12 @@ final class EnoughWrites {
       case DrivenPhase.Run run -> run.operations();
     };
     return result.totals().offered() >= bound;
+  }
+
+  /// A load may end with overwrites of the same size.
+  private static long insertedBytes(PhaseResult load) {
+    long overwrites = load.count(OperationType.UPDATE, OperationOutcome.OK);
+    return Math.round(bytes(List.of(load)) * (1 - overwrites / (double) Math.max(1, load.totals().acceptedWrites())));
   }
 
   private static long bytes(List<PhaseResult> results) {

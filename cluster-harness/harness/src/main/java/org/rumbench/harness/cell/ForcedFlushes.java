@@ -26,10 +26,14 @@ final class ForcedFlushes {
 
   /// `waits` is how often the window of the cell's amplification waited for background work.
   static Optional<Mark> mark(Cell cell, long waits) {
-    String window = cell.comparable(Layer.ENGINE).map(Amplification::point).orElse("");
+    return mark(cell, cell.comparable(Layer.ENGINE).map(Amplification::point).orElse(""), waits);
+  }
+
+  /// The same for any window of the ledger.
+  static Optional<Mark> mark(Cell cell, String window, long waits) {
     List<EventSum> flushes = cell.eventTotals().stream().filter(event -> event.kind() == EventKind.FLUSH)
-        .filter(event -> window.equals(Phase.WARM_UP)
-            ? event.phase().equals(window) : !event.phase().equals(Phase.LOAD))
+        .filter(event -> window.equals(Amplification.SETTLED)
+            ? !event.phase().equals(Phase.LOAD) : event.phase().equals(window))
         .toList();
     long count = flushes.stream().mapToLong(EventSum::count).sum();
     long forced = Math.min(count, waits * flushes.stream().map(EventSum::node).distinct().count());

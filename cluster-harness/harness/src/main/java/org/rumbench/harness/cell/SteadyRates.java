@@ -23,17 +23,26 @@ final class SteadyRates {
   /// The rate of a phase that began at `beginSeconds` of its cell: over all its whole seconds, or only the last ones if
   /// it could be extended until they were steady.
   static SteadyRate of(PhaseResult result, double beginSeconds, boolean isExtensible) {
-    PhaseResult.Totals totals = result.totals();
-    List<DrivenSecond> whole = result.timeline().stream()
-        .filter(row -> row.lengthNanos() >= SECOND)
-        .filter(row -> row.startNanos() + row.lengthNanos() <= totals.windowEndNanos()) // Later, operations only end.
-        .toList();
+    List<DrivenSecond> whole = wholeRows(result);
     if (whole.isEmpty()) {
       return new SteadyRate((long) beginSeconds, 0, result.donePerSecond(), 0, 0, false);
     }
-    double[] all = whole.stream().mapToDouble(DrivenSecond::okCount).toArray();
+    double[] all = wholeSeconds(result);
     double[] counted = isExtensible ? Steadiness.latest(all, LEAST_SECONDS) : all;
     long beginNanos = Math.round(beginSeconds * SECOND) + (whole.getLast().second() + 1 - counted.length) * SECOND;
     return SteadyRate.of(beginNanos / SECOND, counted);
+  }
+
+  /// The successful operations of each whole second.
+  static double[] wholeSeconds(PhaseResult result) {
+    return wholeRows(result).stream().mapToDouble(DrivenSecond::okCount).toArray();
+  }
+
+  private static List<DrivenSecond> wholeRows(PhaseResult result) {
+    PhaseResult.Totals totals = result.totals();
+    return result.timeline().stream()
+        .filter(row -> row.lengthNanos() >= SECOND)
+        .filter(row -> row.startNanos() + row.lengthNanos() <= totals.windowEndNanos()) // Later, operations only end.
+        .toList();
   }
 }

@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.SequencedMap;
 import java.util.stream.Stream;
 import org.rumbench.engine.cost.Costs;
+import org.rumbench.harness.plan.Ageing;
 import org.rumbench.harness.plan.Configuration;
 import org.rumbench.harness.plan.ExperimentPlan;
 import org.rumbench.harness.plan.PhasePlan;
@@ -113,7 +114,7 @@ public final class TimeForecast {
     phases.put(START, target.isExternal() ? OUTSIDE_START_SECONDS * settings.longOf("cluster.nodes") : START_SECONDS);
     double copies = target.isBare() ? 1 : settings.doubleOf("cluster.replicas");
     double writeSeconds = PlanExtension.costsOf(cell).map(Costs::bytesPerWrite).orElse(0.0) * copies / FILE_BYTES;
-    phases.put(Phase.LOAD, spec.insertCount() * Math.max(1 / rate, writeSeconds));
+    phases.put(Phase.LOAD, (spec.insertCount() + Ageing.operations(settings)) * Math.max(1 / rate, writeSeconds));
     phases.put(Phase.WARM_UP, WarmUp.operations(settings, cell.phases(), spec)
         * Math.max(1 / rate, WarmUp.writeShare(WarmUp.meanMix(spec.mix())) * writeSeconds));
     for (PhasePlan phase : cell.phases()) {

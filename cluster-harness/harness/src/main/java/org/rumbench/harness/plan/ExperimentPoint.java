@@ -10,8 +10,11 @@ import java.util.SortedMap;
 /// @param phases      names of the phases that it runs, in order; empty: all of the experiment
 /// @param assignments its settings
 /// @param maxRepeats  it takes part in no more of the run's repeats than these, unless the setting `points` names it
+/// @param isOptional  whether it is skipped if the command line replaces one of its settings
+/// @param slowest     the design that runs first, and so gives the base rate without turns; empty: they rotate
 public record ExperimentPoint(
-    String name, List<String> designs, List<String> phases, List<Assignment> assignments, int maxRepeats) {
+    String name, List<String> designs, List<String> phases, List<Assignment> assignments, int maxRepeats,
+    boolean isOptional, String slowest) {
   /// Copies the collections.
   public ExperimentPoint {
     designs = List.copyOf(designs);

@@ -32,7 +32,8 @@ final class ExperimentReader {
       "labels", "timings", "faults", "membership", "variants");
   private static final List<String> PHASE_FIELDS =
       List.of("name", "arrival", "seconds", "inFlight", "rate", "rateShare", "commonShare", "mix", "overwrites");
-  private static final List<String> POINT_FIELDS = List.of("designs", "phases", "settings", "maxRepeats");
+  private static final List<String> POINT_FIELDS =
+      List.of("designs", "phases", "settings", "maxRepeats", "optional", "slowest");
   private static final Pattern GROUP =
       Pattern.compile("(?!(target|engines|points|storage|durability|cache|floor)$)[a-z0-9-]+|engine\\.[^.]+|workload\\.ycsb");
   private static final int MAX_PHASES = 1_000;
@@ -56,9 +57,7 @@ final class ExperimentReader {
     }
     root.allowOnly(FIELDS);
     for (String field : List.of("listed", "timings")) {
-      if (!root.get(field).textOr("true").matches("(?i)true|false")) {
-        throw root.get(field).error("write true or false");
-      }
+      var _ = root.get(field).booleanOr(true);
     }
     checkLabels(root);
     var _ = variants(root);
@@ -112,8 +111,8 @@ final class ExperimentReader {
     }
     node.allowOnly(List.of("metrics", "compare"));
     List<String> keys = node.get("metrics").list().stream().map(each -> GoalReader.metric(each, metrics).key()).toList();
-    if (keys.isEmpty() || keys.size() > 3) {
-      throw node.error("name one to three metrics, as in {metrics: [engine-write]}");
+    if (keys.isEmpty() || keys.size() > 6) {
+      throw node.error("name one to six metrics, as in {metrics: [engine-write]}");
     }
     String compare = node.get("compare").text().toLowerCase(Locale.ROOT);
     if (!compare.isEmpty() && !AnswerSpec.COMPARISONS.contains(compare)) {
@@ -203,8 +202,13 @@ final class ExperimentReader {
       if (!maxRepeats.matches("[0-9]{1,3}|1000")) {
         throw point.get("maxRepeats").error("'" + maxRepeats + "' is not a number of repeats; write one from 0 to 1000");
       }
+      boolean isOptional = point.get("optional").booleanOr(false);
+      String slowest = point.get("slowest").text();
+      if (!slowest.isEmpty() && !designs.isEmpty() && !designs.contains(slowest)) {
+        throw point.get("slowest").error("no design " + slowest + "; known: " + String.join(", ", designs));
+      }
       points.add(new ExperimentPoint(name, subset(point.get("designs"), "design", designs), own,
-          settings(point.get("settings"), Layer.POINT), Integer.parseInt(maxRepeats)));
+          settings(point.get("settings"), Layer.POINT), Integer.parseInt(maxRepeats), isOptional, slowest));
     });
     return points;
   }

@@ -19,6 +19,9 @@ public final class ExternalEngines {
 
   /// The option by which such a design reads past the page cache.
   private static final String DIRECT_READS = "directReads";
+  /// The option by which it starts the writeback of its files, and the interval of our own designs.
+  private static final String WRITEBACK = "writebackBytes";
+  private static final String OWN_WRITEBACK = "128k";
   private static final String STORAGE_THREADS = "cluster.storageThreads";
   private static final String LIBRARY = "library";
 
@@ -69,23 +72,31 @@ public final class ExternalEngines {
     return settings.target().isRealCluster() && !settings.target().isExternal() && settings.longOf(STORAGE_THREADS) == 0;
   }
 
-  /// With storage threads where they are needed, and with direct reads where the storage has them.
+  /// With storage threads where they are needed, and with direct reads and early writeback where the storage has them.
   public static Configuration effective(Configuration settings, Set<String> explicit, List<EngineFactory> designs) {
     Map<String, String> derived = new TreeMap<>();
     for (EngineFactory design : designs.stream().filter(EngineFactory::isOutside).toList()) {
       if (wouldBlockLoop(settings)) {
         derived.put(STORAGE_THREADS, Integer.toString(AutoMemory.STORAGE_THREADS));
       }
-      if (settings.text("storage").equals(DirectReads.STORAGE) && readsDirectly(design)) {
-        derived.put(Settings.ENGINE_PREFIX + design.name() + "." + DIRECT_READS, "true");
-      }
+      Map.of(DIRECT_READS, "true", WRITEBACK, OWN_WRITEBACK).forEach((option, text) -> {
+        if (settings.text("storage").equals(DirectReads.STORAGE) && hasOption(design, option)) {
+          derived.put(Settings.ENGINE_PREFIX + design.name() + "." + option, text);
+        }
+      });
     }
     derived.keySet().removeAll(explicit);
     return settings.with(derived);
   }
 
-  private static boolean readsDirectly(EngineFactory design) {
-    return design.options().stream().anyMatch(option -> option.name().equals(DIRECT_READS));
+  private static boolean hasOption(EngineFactory design, String name) {
+    return design.options().stream().anyMatch(option -> option.name().equals(name));
+  }
+
+  /// Whether such a design starts the writeback of what it writes, and so pays for it in its own turn.
+  static boolean startsWriteback(PlannedCell cell) {
+    return !Key.isOff(
+        cell.configuration().texts().getOrDefault(Settings.ENGINE_PREFIX + cell.design() + "." + WRITEBACK, "0"));
   }
 
   /// Says so if a design reads through the page cache although its rivals do not.

@@ -28,6 +28,9 @@ final class KeyScope {
   /// Why no cell of the point reads this value; null if one does.
   @Nullable String whyUnused(Assignment value) {
     String key = value.key();
+    if (key.equals("device.directReads") && value.layer() == Layer.SETTINGS) {
+      return null; // It is there for whichever device the experiment is run with.
+    }
     String group = key.substring(0, Math.max(0, key.indexOf('.')));
     Optional<PhasePlan> phase = experiment.phase(group)
         .filter(each -> each.settings().stream().anyMatch(setting -> setting.key().equals(key)));

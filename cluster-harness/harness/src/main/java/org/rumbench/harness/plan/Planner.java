@@ -9,6 +9,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.SplittableRandom;
@@ -94,7 +95,8 @@ final class Planner {
     List<String> designs = designs(base);
     int repeats = base.intOf("run.repeats");
     checkCellCount(designs, repeats, 0);
-    List<ExperimentPoint> chosen = chosenPoints(base);
+    List<ExperimentPoint> chosen = new ArrayList<>(chosenPoints(base));
+    List<String> skippedPoints = skipReplacedPoints(chosen, base);
     List<PlannedPoint> swept = experiment.points().isEmpty()
         ? sweptPoints(Map.of(), designs, experiment.phases(), List.of())
         : List.of();
@@ -102,7 +104,8 @@ final class Planner {
     List<PlannedPoint> points = chosen.isEmpty() ? swept : namedPoints(chosen, designs);
     Variants variants = Variants.plan(variantsOfFile(), base, points, factories(designs));
     checkCellCount(designs, repeats, variants.count());
-    List<String> notices = Stream.of(variants.notices(),
+    List<String> notices = Stream.of(variants.notices(), skippedPoints,
+        unsimulatedDesigns(base).stream().map(design -> design + " is skipped: it cannot be simulated").toList(),
         absentDesigns.stream().map(design -> design + " is skipped: its module or plugin is not installed").toList(),
         KeyEffects.check(experiment, settings, base, points), EqualTerms.notices(experiment, factories, points))
         .flatMap(List::stream).toList();
@@ -135,8 +138,11 @@ final class Planner {
   }
 
   private int maxRepeats(PlannedPoint point) {
-    return experiment.points().stream().filter(named -> named.name().equals(point.label().get(Goal.POINT)))
-        .mapToInt(ExperimentPoint::maxRepeats).findFirst().orElse(Integer.MAX_VALUE);
+    return named(point).map(ExperimentPoint::maxRepeats).orElse(Integer.MAX_VALUE);
+  }
+
+  private Optional<ExperimentPoint> named(PlannedPoint point) {
+    return experiment.points().stream().filter(each -> each.name().equals(point.label().get(Goal.POINT))).findFirst();
   }
 
   /// Whether a point, a sweep or the whole run sets it.
@@ -175,7 +181,8 @@ final class Planner {
     List<String> known = factories.stream().map(EngineFactory::name).sorted().toList();
     List<String> designs = names(base.text("engines"));
     if (designs.isEmpty()) {
-      designs = experiment.designs().stream().filter(design -> !absentDesigns.contains(design)).toList();
+      designs = experiment.designs().stream()
+          .filter(design -> !absentDesigns.contains(design) && !unsimulatedDesigns(base).contains(design)).toList();
     }
     if (designs.isEmpty() && !absentDesigns.isEmpty()) {
       throw new UserException(experiment.where("designs") + ": none is installed; ./rumbench engines lists those that are");
@@ -195,6 +202,30 @@ final class Planner {
       throw new UserException(origin + ": an engine is named twice: " + String.join(", ", designs));
     }
     return designs;
+  }
+
+  /// The optional external engines of a simulated run that also has other designs, unless `engines` selects.
+  private List<String> unsimulatedDesigns(Configuration base) {
+    List<String> external = factories(experiment.optionalDesigns()).stream()
+        .filter(design -> design.isOutside() && base.target().hasVirtualTime() && base.text("engines").isBlank())
+        .map(EngineFactory::name).toList();
+    return external.size() + absentDesigns.size() < experiment.designs().size() ? external : List.of();
+  }
+
+  /// Removes the optional points whose settings the command line replaces, unless they are named or no other point
+  /// would remain. Returns the notices.
+  private List<String> skipReplacedPoints(List<ExperimentPoint> chosen, Configuration base) {
+    List<ExperimentPoint> replaced = chosen.stream()
+        .filter(point -> point.isOptional() && base.text(Settings.POINTS).isBlank())
+        .filter(point -> validated(point.assignments()).stream()
+            .anyMatch(own -> given.stream().anyMatch(each -> each.key().equals(own.key()))))
+        .toList();
+    if (replaced.isEmpty() || replaced.size() == chosen.size()) {
+      return List.of();
+    }
+    chosen.removeAll(replaced);
+    return List.of("skipped, because the command line sets what they vary: "
+        + String.join(", ", replaced.stream().map(ExperimentPoint::name).toList()));
   }
 
   private List<ExperimentPoint> chosenPoints(Configuration base) {
@@ -305,6 +336,8 @@ final class Planner {
         repeat == 1 ? first : first.with(Map.of(SEED, Long.toString(RepeatSeed.of(first.longOf(SEED), repeat))));
     List<String> order = new ArrayList<>(point.designs());
     Collections.rotate(order, -rotation);
+    named(point).filter(_ -> repeat == 1)
+        .ifPresent(each -> order.sort(Comparator.comparing(design -> !design.equals(each.slowest()))));
     if (point.phases().stream().anyMatch(phase -> phase.isAtRateOfReference(first))) {
       order.sort(Comparator.comparing(design -> experiment.against().containsKey(design)));
     }

@@ -141,6 +141,7 @@ public final class Settings {
           "warm-up writes, as a multiple of the data set; equal for every "
               + "design, and the basis of amplification; 0: no warm-up. Skipped if the first phase is "
               + "limited by operations"),
+      Ageing.OVERWRITES,
       text(PlannedChanges.KEY, PlannedFaults.NONE,
           "membership events, separated by ';', such as 'join at=5; leave node=1 at=20', in seconds of the last phase "
               + "or of phase=NAME; kinds: join (like=NODE), leave, replace, lose-disk"));

@@ -159,7 +159,7 @@ public final class Turns {
       return Optional.empty();
     }
     String reason = "the kernel would write one design's pages back in another's turn; set ";
-    if (cells.stream().anyMatch(Turns::isExternal)) {
+    if (cells.stream().anyMatch(cell -> isExternal(cell) && !ExternalEngines.startsWriteback(cell))) {
       return Optional.of(reason + "turns=on to accept that");
     }
     return Optional.of(reason + "storage=" + DirectReads.STORAGE + ", or turns=on to accept that")

@@ -11,6 +11,7 @@ import org.rumbench.workload.WorkloadSpec;
 ///
 /// A read-heavy workload would read for very long before it has written enough. The first half of its warm-up therefore
 /// omits the reads. The second half has the workload's own mix, so read amplification is measured under that mix.
+/// After [Ageing], all of it has that mix.
 public final class WarmUp {
   /// A workload with a smaller share of writes is read-heavy.
   private static final double MIN_WRITE_SHARE = 0.1;
@@ -44,7 +45,7 @@ public final class WarmUp {
 
   /// About how many records are written between one wait for background work and the next.
   public static double writesPerSlice(Configuration settings, List<PhasePlan> phases, WorkloadSpec spec) {
-    return slices(settings, phases, spec).stream()
+    return (Ageing.replacesWrites(settings) ? Ageing.slices(settings) : slices(settings, phases, spec)).stream()
         .mapToDouble(slice -> (double) slice.operations() * writeShare(slice.mix())).sum() / SLICES;
   }
 
@@ -67,6 +68,11 @@ public final class WarmUp {
   /// The slices of a cell's warm-up. Drivers that share a load cannot change its mix.
   public static List<Slice> slices(Configuration settings, List<PhasePlan> phases, WorkloadSpec spec) {
     long operations = operations(settings, phases, spec);
+    if (operations >= SLICES && Ageing.replacesWrites(settings)) {
+      // Each wait would flush a nearly empty memtable. The first slice gives the rate at which the rest is paced.
+      long first = operations / SLICES;
+      return List.of(new Slice(spec.mix(), first), new Slice(spec.mix(), operations - first));
+    }
     return Share.of(settings).isPart() ? equalSlices(spec.mix(), operations) : slices(spec.mix(), operations);
   }
 
@@ -88,9 +94,13 @@ public final class WarmUp {
     return slices;
   }
 
+  static boolean hasFewWrites(OperationMix mix) {
+    return writeShare(mix) < MIN_WRITE_SHARE;
+  }
+
   /// Where deletes outnumber the writes, omitting the reads would only empty the store sooner.
   private static boolean isReadHeavy(OperationMix mix) {
-    return writeShare(mix) < MIN_WRITE_SHARE && writeShare(mix) > mix.shareOf(OperationType.DELETE);
+    return hasFewWrites(mix) && writeShare(mix) > mix.shareOf(OperationType.DELETE);
   }
 
   private static OperationMix withReads(OperationMix mix, double scale) {

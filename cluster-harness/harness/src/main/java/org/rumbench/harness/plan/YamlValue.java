@@ -40,6 +40,14 @@ record YamlValue(
     return text().isEmpty() ? fallback : text();
   }
 
+  boolean booleanOr(boolean fallback) {
+    String text = textOr(Boolean.toString(fallback));
+    if (!text.matches("(?i)true|false")) {
+      throw error("write true or false");
+    }
+    return Boolean.parseBoolean(text);
+  }
+
   /// The value of a setting, where a list is probably meant as a sweep. A mix may be a map, and hosts a list.
   String settingText() {
     if (entries != null && isMix()) {

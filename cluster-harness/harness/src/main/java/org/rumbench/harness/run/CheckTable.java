@@ -24,7 +24,7 @@ final class CheckTable {
     List<List<String>> rows = new ArrayList<>(List.of(HEADER));
     groups.values().forEach(group -> group.forEach(row -> rows.add(List.of("  " + row.name().replaceAll("\\R", " "),
         row.design(), row.theirs(), row.ours(), row.difference(), row.tolerance(),
-        row.verdict().words() + (row.remark().isEmpty() ? "" : ": " + row.remark())))));
+        row.verdict().words() + (row.comment().isEmpty() ? "" : ": " + row.comment())))));
     Iterator<String> lines = TextTable.render(rows, 2).lines().iterator();
     StringBuilder text = new StringBuilder(CheckRow.tally(checks)).append('\n').append(lines.next()).append('\n');
     groups.forEach((citation, group) -> {

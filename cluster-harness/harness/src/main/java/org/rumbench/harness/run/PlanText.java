@@ -20,6 +20,7 @@ import org.rumbench.harness.cell.EmptyStore;
 import org.rumbench.harness.cell.TimeForecast;
 import org.rumbench.harness.machine.OutsideOptions;
 import org.rumbench.harness.machine.ProcessMeter;
+import org.rumbench.harness.plan.Ageing;
 import org.rumbench.harness.plan.AutoMemory;
 import org.rumbench.harness.plan.ClientThreadSettings;
 import org.rumbench.harness.plan.CommonRate;
@@ -91,6 +92,7 @@ public final class PlanText {
     Map<Object, String> differences = new HashMap<>();
     add(lines, plan, "unequal options", cell -> cell.configuration().target().isExternal() ? "" : differences.computeIfAbsent(
         cell.sweep(), point -> EqualTerms.differences(cell.configuration(), designs.getOrDefault(point, List.of()))));
+    add(lines, plan, "ageing", PlanText::ageing);
     add(lines, plan, "warm-up", PlanText::warmUp);
     add(lines, plan, "phases", PlanText::phases);
     add(lines, plan, "base rate", PlanText::baseRate);
@@ -234,6 +236,11 @@ public final class PlanText {
         + (StoreKeys.READ_POLICY.in(configuration).equals(StoreKeys.READ_POLICY.defaultText())
             ? "" : ", read policy " + StoreKeys.READ_POLICY.in(configuration))
         + (configuration.booleanOf("cluster.session") ? ", in a session" : "");
+  }
+
+  private static String ageing(PlannedCell cell) {
+    long operations = Ageing.operations(cell.configuration());
+    return operations == 0 ? "" : counted(operations, "overwrite") + " after the load, the same for every workload";
   }
 
   private static String warmUp(PlannedCell cell) {

@@ -60,7 +60,8 @@ final class ParityProbe implements Probe {
     List<NodeSample> nodes = context.target().sample();
     if (name.equals(Phase.LOAD)) {
       loaded = nodes;
-      if (isReported && ParityStudy.TABLE_SPACE.in(context.settings()) && TableSpace.isTree(nodes)) {
+      if (isReported && tables == null && ParityStudy.TABLE_SPACE.in(context.settings())
+          && TableSpace.isTree(nodes)) {
         sampleTables();
       }
       return;

@@ -9,6 +9,7 @@ import org.rumbench.analysis.CellSummary;
 import org.rumbench.analysis.Metric;
 import org.rumbench.analysis.StudyView;
 import org.rumbench.harness.plan.Configuration;
+import org.rumbench.harness.plan.DeviceSettings;
 import org.rumbench.harness.plan.Key;
 import org.rumbench.harness.plan.StoreKeys;
 import org.rumbench.result.Cell;
@@ -86,13 +87,26 @@ public final class ReplicationStudy implements Study {
 
   @Override
   public StudyView present(StoredRun run, List<CellSummary> summaries) {
+    String device = run.record().provenance().configuration().getOrDefault(DeviceSettings.KEY, "none");
+    List<ReplicaOverlapView> devices = ReplicaOverlapView.of(device.equals("none") ? "these nodes" : device, summaries);
+    boolean hasSeveralDesigns = summaries.stream().map(CellSummary::design).distinct().count() > 1;
+    if (devices.size() > 1 || (devices.size() == 1 && hasSeveralDesigns)) {
+      return new StudyView(NAME, "Replication",
+          devices.stream().map(ReplicaOverlapView::sentence).collect(Collectors.joining(" ")), true,
+          List.of(ReplicaOverlapView.grid(devices), new StudyView.Details("Every value", table(summaries, "")),
+              new StudyView.Note(NOTE)));
+    }
     List<QuorumTail> tails = QuorumTail.of(summaries);
     List<StudyView.Block> blocks = new ArrayList<>(tails.stream().map(QuorumTail::chart).toList());
-    blocks.add(new StudyView.MetricTable("Read tail, extra reads and background work", summaries, List.of(
-        Metric.READ_P99, Metric.REPLICA_READ_P99, Metric.stored(EXTRA_READS), Metric.stored(BUSY),
-        Metric.stored(OVERLAP)), tails.isEmpty() ? "" : tails.getFirst().oneNode().pointName()));
+    blocks.add(table(summaries, tails.isEmpty() ? "" : tails.getFirst().oneNode().pointName()));
     blocks.add(new StudyView.Note(NOTE));
     String finding = tails.stream().map(QuorumTail::sentence).collect(Collectors.joining(" "));
     return new StudyView(NAME, "Replication", finding, !tails.isEmpty(), blocks);
+  }
+
+  private static StudyView.MetricTable table(List<CellSummary> summaries, String referencePoint) {
+    return new StudyView.MetricTable("Read tail, extra reads and background work", summaries, List.of(
+        Metric.READ_P99, Metric.REPLICA_READ_P99, Metric.stored(EXTRA_READS), Metric.stored(BUSY),
+        Metric.stored(OVERLAP)), referencePoint);
   }
 }

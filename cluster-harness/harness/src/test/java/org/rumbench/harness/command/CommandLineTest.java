@@ -89,7 +89,8 @@ class CommandLineTest {
 
   @Test
   void anAnswerThatCannotBeGivenIsRefused() throws IOException {
-    Map<String, String> reasons = Map.of("{metrics: [opening]}", "unknown metric 'opening'", "{compare: designs}", "one to three metrics",
+    Map<String, String> reasons = Map.of("{metrics: [opening]}", "unknown metric 'opening'",
+        "{compare: designs}", "one to six metrics",
         "{metrics: [engine-write], compare: baseline}", "add the field against", "{metrics: [engine-write], compare: best}", "none of");
     for (Map.Entry<String, String> each : reasons.entrySet()) {
       refused(each.getValue(), "run", Files.writeString(directory.resolve("odd.yaml"), "question: q\nanswer: " + each.getKey()).toString());

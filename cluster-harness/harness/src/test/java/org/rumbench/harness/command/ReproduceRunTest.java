@@ -99,4 +99,21 @@ class ReproduceRunTest {
             "<section id=\"checks\"", "&lt;b&gt;log (formula)", "It has no WAL.", "one append",
             "Notice: mine is skipped");
   }
+
+  @Test
+  @Tag("deep")
+  void aMissedValueHasItsBaselineBesideIt() throws IOException {
+    Path file = Files.writeString(directory.resolve("own.yaml"), """
+        designs: [leveled, bitcask]
+        against: {leveled: bitcask}
+        settings: {target: simulated, floor: false, workload.records: 200}
+        phases: [{name: idle, rate: 10, seconds: 1}]
+        goals:
+          - {name: writes, metric: engine-write-load, of: value, expected: 9, tolerance: 5%, source: log, kind: formula}
+        """);
+    Path run = directory.resolve("run");
+    command(0, "run", file.toString(), "--out", run.toString());
+
+    assertThat(RunText.render(RunStore.load(run))).containsPattern("not reproduced: bitcask has 1\\.\\d\\d");
+  }
 }

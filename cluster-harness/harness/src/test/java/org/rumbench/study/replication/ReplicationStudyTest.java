@@ -13,6 +13,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.rumbench.analysis.CellSummary;
+import org.rumbench.analysis.StudyView;
 import org.rumbench.harness.cell.JvmGuard;
 import org.rumbench.study.BuiltInRun;
 
@@ -28,13 +29,24 @@ class ReplicationStudyTest {
   @Test
   @Tag("deep")
   void theFindingPlacesEachClusterAgainstOneNode() throws IOException, InterruptedException {
-    BuiltInRun run = BuiltInRun.of(directory, "quorum-tail", "points=one-node,r3,jitter-ask-all");
+    BuiltInRun run = BuiltInRun.of(directory, "quorum-tail", "points=one-node,r3,jitter-ask-all", "engines=leveled",
+        "workload.overwrites=0", "run.seconds=24");
 
     assertThat(run.view().finding())
         .matches("Against [0-9.]+ ms\\*? on one node, the modelled read p99 of leveled was lower with jitter.*")
         .contains("; undecided with R=3");
     assertThat(CellSummary.of(run.stored().record())).map(each -> each.median(ReplicationStudy.EXTRA_READS))
         .containsExactly(0.0, 0.0, 1.0);
+  }
+
+  @Test
+  void severalDesignsGetAGridOfOverlapsAndGains() throws IOException, InterruptedException {
+    BuiltInRun run = BuiltInRun.of(directory, "quorum-tail", "engines=leveled,bitcask", "device=sata",
+        "memory.budgetMiB=1", "workload.overwrites=1", "run.seconds=6");
+
+    assertThat(run.view().finding()).startsWith("On sata, the background work of two replicas overlaps ");
+    assertThat(run.blocks(StudyView.Grid.class).getFirst().rows()).hasSize(4)
+        .allSatisfy(row -> assertThat(row.tiles()).hasSize(2).noneMatch(tile -> tile.text().equals("–")));
   }
 
   @ParameterizedTest

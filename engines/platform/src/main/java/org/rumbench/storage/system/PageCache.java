@@ -73,6 +73,17 @@ public final class PageCache {
     }
   }
 
+  /// Starts the writeback of a file's dirty pages without waiting for it; does nothing if the file is gone. Unlike
+  /// [#drop] it opens the file in this process, so the file must have no lock.
+  public static void startWriteback(Path file) {
+    MemorySegment errno = Posix.newErrno();
+    int descriptor = Posix.open(errno, file, Posix.O_RDONLY);
+    if (descriptor >= 0) {
+      Posix.syncFileRange(errno, descriptor, 0, 0, Posix.SYNC_FILE_RANGE_WRITE);
+      Posix.close(errno, descriptor);
+    }
+  }
+
   /// The process started by [#drop]: takes the directory and prints the share.
   public static void main(String[] arguments) throws IOException, InterruptedException {
     PageCache cache = new PageCache();

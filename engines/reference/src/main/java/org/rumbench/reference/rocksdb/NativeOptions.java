@@ -62,6 +62,9 @@ final class NativeOptions implements AutoCloseable {
     if (overrides.directReads()) {
       options.setUseDirectReads(true);
     }
+    if (options.bytesPerSync() == 0) {
+      options.setBytesPerSync(overrides.writebackBytes());
+    }
   }
 
   private <T extends AutoCloseable> T own(T resource) {

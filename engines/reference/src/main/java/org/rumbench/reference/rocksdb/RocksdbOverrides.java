@@ -21,9 +21,10 @@ import org.rumbench.reference.system.UserFile;
 /// @param indexesInCache whether indexes and filters are pinned in the block cache
 /// @param blobCacheBytes capacity of the blob cache; 0 for none
 /// @param directReads    whether reads bypass the page cache
+/// @param writebackBytes bytes of a file after which its writeback starts; 0 leaves that to the kernel
 record RocksdbOverrides(
     UserFile library, UserFile optionsFile, String columnFamily, List<OptionEntry> extra, List<OptionEntry> changes,
-    boolean isBaseline, boolean indexesInCache, long blobCacheBytes, boolean directReads) {
+    boolean isBaseline, boolean indexesInCache, long blobCacheBytes, boolean directReads, long writebackBytes) {
   static final String CHANGES = "changes";
   static final List<OptionSpec> SPECS = List.of(
       spec("optionsFile", Kind.TEXT, UserFile.NONE,
@@ -39,14 +40,19 @@ record RocksdbOverrides(
       spec("library", Kind.TEXT, UserFile.NONE, "a rocksdbjni jar to run in place of the bundled one"),
       spec("indexesInCache", Kind.BOOLEAN, "false", "pin indexes and filters in the block cache, whose size then bounds them"),
       spec("blobCacheBytes", Kind.LONG, "0", "LRU cache of blobs; 0 for none"),
-      spec("directReads", Kind.BOOLEAN, "false", "use_direct_reads; storage=direct-reads turns it on"));
+      spec("directReads", Kind.BOOLEAN, "false", "use_direct_reads; storage=direct-reads turns it on"),
+      spec("writebackBytes", Kind.LONG, "0",
+          "start the WAL's writeback after so many bytes, and use it as bytes_per_sync unless that is set; "
+              + "storage=direct-reads sets the 128k of our designs; 0: off"));
 
   static RocksdbOverrides of(EngineOptions options) {
     atLeast("blobCacheBytes", options.longOf("blobCacheBytes"), 0);
+    atLeast("writebackBytes", options.longOf("writebackBytes"), 0);
     return new RocksdbOverrides(new UserFile("library", options.text("library")),
         new UserFile("optionsFile", options.text("optionsFile")).orNewestIn("OPTIONS-"), options.text("columnFamily"),
         entries(options, "extra"), entries(options, CHANGES), options.booleanOf("fileIsBaseline"),
-        options.booleanOf("indexesInCache"), options.longOf("blobCacheBytes"), options.booleanOf("directReads"));
+        options.booleanOf("indexesInCache"), options.longOf("blobCacheBytes"), options.booleanOf("directReads"),
+        options.longOf("writebackBytes"));
   }
 
   private static List<OptionEntry> entries(EngineOptions options, String name) {

@@ -36,6 +36,7 @@ final class RocksdbStore implements OutsideStore {
   private final RocksdbFigures figures;
   private final WriteBatch batch = new WriteBatch();
   private final OwnFiles files;
+  private final WalWriteback writeback;
   private final Object blobCompaction = new Object();
   /// The last thread that wrote, whose PerfContext is off.
   private @Nullable Thread writer;
@@ -53,10 +54,11 @@ final class RocksdbStore implements OutsideStore {
     }
   }
 
-  private RocksdbStore(RocksdbConfiguration configuration, RocksDB database, OwnFiles files) {
+  private RocksdbStore(RocksdbConfiguration configuration, RocksDB database, OwnFiles files, long writebackBytes) {
     this.configuration = configuration;
     this.database = database;
     this.files = files;
+    this.writeback = new WalWriteback(files, writebackBytes);
     this.reads = new SampledReads(configuration.chosen.hasFilters);
     this.figures = new RocksdbFigures(database, configuration, reads, files, new AtomicLong());
   }
@@ -76,7 +78,7 @@ final class RocksdbStore implements OutsideStore {
     try {
       RocksDB database = RocksDB.open(configuration.options, files.path());
       isOpen = true;
-      return new RocksdbStore(configuration, database, files);
+      return new RocksdbStore(configuration, database, files, overrides.writebackBytes());
     } catch (RocksDBException e) {
       throw RocksdbFailures.of("open " + files.path(), e);
     } finally {
@@ -99,10 +101,16 @@ final class RocksdbStore implements OutsideStore {
   @Override
   public boolean put(Lane lane, boolean isSynced) {
     stopCounting();
+    ByteBuffer key = lane.keyBytes();
+    ByteBuffer value = lane.valueBytes();
+    long bytes = (long) key.remaining() + value.remaining();
     try {
-      database.put(configuration.writing, lane.keyBytes(), lane.valueBytes());
+      database.put(configuration.writing, key, value);
     } catch (RocksDBException e) {
       throw RocksdbFailures.of("put", e);
+    }
+    if (writeback.isOn()) {
+      writeback.onWritten(bytes);
     }
     return !isSynced;
   }
@@ -155,6 +163,9 @@ final class RocksdbStore implements OutsideStore {
       database.write(configuration.writing, batch);
     } catch (RocksDBException e) {
       throw RocksdbFailures.of("write", e);
+    }
+    if (writeback.isOn()) {
+      writeback.onWritten(batch.getDataSize());
     }
     return !isSynced;
   }

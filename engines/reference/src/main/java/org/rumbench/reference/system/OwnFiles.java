@@ -9,11 +9,13 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.SimpleFileVisitor;
 import java.nio.file.attribute.BasicFileAttributes;
+import java.util.Comparator;
 import java.util.function.Function;
 import java.util.function.ToLongBiFunction;
 import org.rumbench.storage.DeviceException;
 import org.rumbench.storage.LedgerSnapshot.Lengths;
 import org.rumbench.storage.LedgerSnapshot.Space;
+import org.rumbench.storage.system.PageCache;
 import org.rumbench.storage.system.TemporaryDirectory;
 
 /// The directory that an external engine has to itself. Any thread.
@@ -121,12 +123,31 @@ public record OwnFiles(String path) {
     return new Space(live, Lengths.ZERO, live, Lengths.ZERO, Lengths.ZERO, (int) sums[1]);
   }
 
+  /// The name with the highest number among the files that are numbered and have this suffix; empty if there is none.
+  public String newestName(String suffix) {
+    try (var files = Files.list(Path.of(path))) {
+      return files.map(file -> String.valueOf(file.getFileName()))
+          .filter(name -> name.endsWith(suffix))
+          .max(Comparator.comparingInt(String::length).thenComparing(Comparator.naturalOrder()))
+          .orElse("");
+    } catch (IOException e) {
+      throw new DeviceException("list " + path, e);
+    }
+  }
+
+  /// Starts the writeback of a file that has no lock, where the system can.
+  public void startWriteback(String name) {
+    if (PageCache.isControllable()) {
+      PageCache.startWriteback(Path.of(file(name)));
+    }
+  }
+
   /// The newest file whose name begins with `prefix`, as text; empty when there is none.
   public String newestText(String prefix) {
     try (var files = Files.list(Path.of(path))) {
       return files
           .filter(file -> String.valueOf(file.getFileName()).startsWith(prefix))
-          .max(java.util.Comparator.comparing(file -> String.valueOf(file.getFileName())))
+          .max(Comparator.comparing(file -> String.valueOf(file.getFileName())))
           .map(OwnFiles::text)
           .orElse("");
     } catch (IOException e) {

@@ -1,0 +1,90 @@
+package org.rumbench.harness.cell;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import org.rumbench.harness.UserException;
+import org.rumbench.result.OperationCount;
+import org.rumbench.result.Phase;
+import org.rumbench.runtime.Completion;
+import org.rumbench.study.Probes;
+import org.rumbench.workload.DrivenPhase;
+import org.rumbench.workload.DrivenSecond;
+import org.rumbench.workload.PhaseDriver;
+import org.rumbench.workload.PhaseListener;
+import org.rumbench.workload.PhaseResult;
+
+/// The steps that all phases of an open cell share: drive one, wait for its backlog, and store it. One owner.
+record PhaseRunner(
+    CellRequest order, CellStage stage, Sampler sampler, CellAssembly assembly, PresentPhase present, Probes probes,
+    CellActivity activity, BooleanSupplier stopSignal, Consumer<String> progress) {
+  boolean isStopped() {
+    return stopSignal.getAsBoolean();
+  }
+
+  /// Runs a phase to its end, or until its rate is steady after `leastSeconds`, unless that is 0. `onBegun` runs when it
+  /// has begun.
+  PhaseResult drive(PhaseDriver running, DrivenPhase phase, int leastSeconds, Runnable onBegun) {
+    PhaseResult[] result = new PhaseResult[1];
+    List<Long> okPerSecond = new ArrayList<>();
+    PhaseListener listener = new PhaseListener() {
+      @Override
+      public void onSecond(DrivenSecond row) {
+        present.onSecond(row);
+        if (row.inFlight() == 0) {
+          activity.onActivity(); // A driver that waits for the next arrival does not hang.
+        }
+        probes.all().forEach(probe -> probe.onSecond(row));
+        okPerSecond.add(row.okCount());
+        boolean isSteady = leastSeconds > 0 && okPerSecond.size() >= leastSeconds && SteadyRates.isSteady(okPerSecond);
+        if (stage.target().loss().isPresent() || isSteady) {
+          running.stop();
+        }
+      }
+
+      @Override
+      public void onEnded(PhaseResult ending) {
+        result[0] = ending;
+      }
+    };
+    Completion ended = running.start(phase, listener);
+    onBegun.run();
+    if (isStopped()) {
+      running.stop();
+    }
+    stage.time().await(ended);
+    stage.target().loss().ifPresent(reason -> {
+      throw new UserException(reason);
+    });
+    return result[0];
+  }
+
+  void settleAfter(String phase) {
+    if (!isStopped()) {
+      stage.target().meet("the end of phase " + phase, stopSignal);
+      present.settle();
+      stage.target().settle();
+    }
+  }
+
+  /// Reports a finished phase, and writes the cell so far in case this process is killed.
+  void store(Phase phase) throws IOException {
+    progress.accept(String.format(Locale.ROOT, "%-6s %5.1f s  %,9.0f op/s%s", phase.name(), phase.durationSeconds(),
+        phase.sustainedOperationsPerSecond(), remarks(phase)));
+    assembly.resent(stage.target().resentWrites());
+    assembly.result(sampler, true).write(Path.of(order.output()), order.id());
+  }
+
+  private static String remarks(Phase phase) {
+    long errors = phase.operations().stream().mapToLong(OperationCount::errors).sum();
+    long missing = phase.notOkOperations() - errors;
+    long absent = phase.operations().stream().mapToLong(OperationCount::absent).sum() - missing;
+    return (errors == 0 ? "" : "  " + errors + " failed")
+        + (missing == 0 ? "" : "  " + missing + " unexpectedly not found")
+        + (absent == 0 ? "" : "  " + absent + " not found (deleted, expired or not yet inserted)");
+  }
+}

@@ -1,0 +1,110 @@
+package org.rumbench.harness.cell;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.withinPercentage;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.rumbench.analysis.Metric;
+import org.rumbench.analysis.Warnings;
+import org.rumbench.harness.plan.Engines;
+import org.rumbench.harness.plan.ExperimentFile;
+import org.rumbench.harness.plan.ExperimentPlan;
+import org.rumbench.harness.plan.PlannedCell;
+import org.rumbench.result.Cell;
+import org.rumbench.result.Layer;
+import org.rumbench.result.LedgerSection;
+import org.rumbench.result.MarkKind;
+import org.rumbench.result.Phase;
+import org.rumbench.result.RollUp;
+
+/// The overwrites that end the load, on one simulated node with small files.
+class AgeingTest {
+  private static final String EXPERIMENT = """
+      settings:
+        target: simulated
+        floor: false
+        cluster: {nodes: 1, replicas: 1, readQuorum: 1, writeQuorum: 1}
+        workload: {records: 800, ageing: 3, overwrites: 0.2}
+        workload.ycsb: {fieldcount: 1, fieldlength: 1000, maxscanlength: 5}
+        run: {seconds: 1, rate: 100}
+        engine:
+          leveled: {memtableBytes: 64k, logReserveBytes: 64k, tableBytes: 64k, baseLevelBytes: 256k}
+          bitcask: {segmentBytes: 128k, mergeMinimumDeadBytes: 128k, smallSegmentBytes: 32k}
+          wisckey: {segmentBytes: 128k, memtableBytes: 16k, tableBytes: 16k, baseLevelBytes: 32k}
+      phases: [run]
+      """;
+
+  @TempDir private Path directory;
+
+  @Test
+  void everyWorkloadStartsFromTheSameStore() throws IOException {
+    LedgerSection ofA = ledger(run("leveled", Map.of("workload.spec", "a")), Phase.LOAD);
+
+    for (String workload : List.of("c", "d", "e")) {
+      assertThat(ledger(run("leveled", Map.of("workload.spec", workload)), Phase.LOAD)).as(workload).isEqualTo(ofA);
+    }
+    assertThat(ofA.acceptedBytes()).isCloseTo(4 * 800 * 1024, withinPercentage(5));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"leveled", "bitcask", "wisckey"})
+  void readsInheritItsGarbageButNoBackgroundWork(String design) throws IOException {
+    Cell cell = run(design, Map.of("workload.spec", "c"));
+
+    assertThat(ledger(cell, "settled").rows()).allMatch(row -> row.rollUp() == RollUp.READ);
+    assertThat(Metric.ENGINE_SPACE_MEAN.of(cell).orElseThrow()).isGreaterThan(1.2);
+    assertThat(cell.hasMark(MarkKind.UNSETTLED)).isFalse();
+  }
+
+  @Test
+  void writeAmplificationNeedsEnoughWritesOfTheWorkloadItself() throws IOException {
+    Cell few = run("leveled", Map.of("workload.spec", "b"));
+    Cell enough = run("leveled", Map.of("workload.spec", "a", "workload.overwrites", "3"));
+
+    for (Metric metric : List.of(Metric.ENGINE_WRITE, Metric.CLUSTER_WRITE, Metric.BACKGROUND_READ)) {
+      assertThat(metric.of(few)).as(metric.key()).isEmpty();
+      assertThat(metric.of(enough)).as(metric.key()).isPresent();
+      assertThat(Warnings.on(enough, metric)).isEmpty();
+    }
+    assertThat(Metric.REQUEST_FILE_READS.of(few)).isPresent();
+  }
+
+  @Test
+  void aShortAgeingSettlesNothing() throws IOException {
+    Cell cell = run("leveled", Map.of("workload.spec", "b", "workload.ageing", "2"));
+
+    assertThat(Warnings.on(cell, Metric.ENGINE_WRITE)).containsExactly(MarkKind.UNSETTLED);
+    assertThat(Warnings.on(cell, Metric.REQUEST_FILE_READS)).containsExactly(MarkKind.UNSETTLED);
+  }
+
+  @Test
+  void norDoesOneWhoseFlushesWereAllForced() throws IOException {
+    Cell cell = run("leveled", Map.of("workload.spec", "b", "engine.leveled.memtableBytes", "2m"));
+
+    assertThat(Warnings.on(cell, Metric.ENGINE_SPACE_MEAN)).containsExactly(MarkKind.UNSETTLED);
+  }
+
+  private static LedgerSection ledger(Cell cell, String window) {
+    return cell.ledger().stream().filter(each -> each.layer() == Layer.ENGINE && each.window().equals(window))
+        .findFirst().orElseThrow();
+  }
+
+  private Cell run(String design, Map<String, String> given) throws IOException {
+    Path file = Files.writeString(directory.resolve("aged.yaml"), "designs: [" + design + "]\n" + EXPERIMENT);
+    ExperimentPlan plan =
+        ExperimentPlan.of(ExperimentFile.find(file.toString(), directory), new TreeMap<>(given), Engines.all());
+    PlannedCell cell = plan.cells().getFirst();
+    return new CellRun(new CellRequest(cell.design(), cell.sweep(), cell.repeat(), cell.role(),
+        cell.configuration().texts(), plan.phases(), Files.createTempDirectory(directory, "output").toString(),
+        directory.toString()), _ -> {}).run().cell();
+  }
+}

@@ -1,0 +1,41 @@
+package org.rumbench.reference.rocksdb;
+
+import org.rumbench.reference.system.OwnFiles;
+
+/// Starts the writeback of RocksDB's WAL at a fixed interval. Its own `wal_bytes_per_sync` spares the last MiB of a
+/// file, which is the whole WAL of a small memtable. One writer at a time.
+final class WalWriteback {
+  private static final String SUFFIX = ".log";
+
+  private final OwnFiles files;
+  private final long intervalBytes;
+  private long dirtyBytes;
+  private String wal = "";
+  private long walBytes;
+
+  /// An interval of 0 turns it off.
+  WalWriteback(OwnFiles files, long intervalBytes) {
+    this.files = files;
+    this.intervalBytes = intervalBytes;
+  }
+
+  boolean isOn() {
+    return intervalBytes > 0;
+  }
+
+  void onWritten(long bytes) {
+    dirtyBytes += bytes;
+    if (dirtyBytes < intervalBytes) {
+      return;
+    }
+    // A WAL that grew by less than was written has been replaced. Only then is the directory listed.
+    if (wal.isEmpty() || files.lengthBytes(wal) - walBytes < dirtyBytes) {
+      wal = files.newestName(SUFFIX);
+    }
+    dirtyBytes = 0;
+    if (!wal.isEmpty()) {
+      walBytes = files.lengthBytes(wal);
+      files.startWriteback(wal);
+    }
+  }
+}

@@ -1,0 +1,53 @@
+package org.rumbench.harness.command;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+import org.rumbench.harness.plan.Engines;
+import org.rumbench.harness.plan.ExperimentFile;
+import org.rumbench.harness.plan.ExperimentPlan;
+import org.rumbench.harness.plan.Turns;
+
+/// The terms on which RocksDB joins `ycsb-suite`.
+@EnabledOnOs(OS.LINUX)
+class RocksdbColumnTest {
+  private static final String DESIGN = "rocksdb-leveled";
+
+  private static ExperimentPlan plan(Map<String, String> given) {
+    return ExperimentPlan.of(
+        ExperimentFile.find("ycsb-suite", Path.of("../../workloads/experiments")), given, Engines.all());
+  }
+
+  private static List<Turns.Group> groups(String key, String value) {
+    return Turns.groups(plan(
+        Map.of("storage", "direct-reads", "engines", "leveled," + DESIGN, "points", "a", key, value)).cells());
+  }
+
+  @Test
+  void itTakesTurnsOnlyWhileItStartsItsWriteback() {
+    assertThat(groups("jvm.heapMiB", "256")).singleElement().matches(Turns.Group::isInTurns);
+    assertThat(groups("engine." + DESIGN + ".writebackBytes", "0").getFirst().obstacle()).contains("another's turn");
+  }
+
+  @Test
+  void itHasTheSizesOfOurLeveledTree() {
+    Map<String, String> settings = plan(Map.of()).cells().getFirst().configuration().texts();
+
+    for (String option : List.of("memtableBytes", "maxImmutableMemtables", "baseLevelBytes", "tableBytes")) {
+      assertThat(settings).containsEntry("engine." + DESIGN + "." + option, settings.get("engine.leveled." + option));
+    }
+  }
+
+  @Test
+  void aSimulationOmitsItWithANotice() {
+    ExperimentPlan plan = plan(Map.of("target", "simulated", "device", "nvme"));
+
+    assertThat(plan.designs()).hasSize(4).doesNotContain(DESIGN);
+    assertThat(plan.notices()).contains(DESIGN + " is skipped: it cannot be simulated");
+  }
+}
