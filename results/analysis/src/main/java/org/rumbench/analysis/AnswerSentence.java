@@ -142,7 +142,9 @@ final class AnswerSentence {
     }
     if (leaders.isEmpty()) {
       String point = wins(metric, verdicts).getFirst().subject().pointName();
-      return atPoint(metric, noun(metric), points.getOrDefault(point, List.of())) + ".";
+      long decided = points.values().stream().filter(some -> !wins(metric, some).isEmpty()).count();
+      return "%s differs decidedly at %d of %d points; %s.".formatted(
+          noun(metric), decided, points.size(), atPoint(metric, "it", points.getOrDefault(point, List.of())));
     }
     String places = grouped(leaders, CellSummary::design).entrySet().stream()
         .map(each -> "for " + each.getKey() + " " + where(each.getValue())).collect(Collectors.joining(", and "));
