@@ -18,8 +18,7 @@ settings:
   cluster: {nodes: 3, replicas: 3, readQuorum: 2, writeQuorum: 2, ownBackgroundThreads: true, timeoutMillis: 10000}
   durability: buffered
   floor: false
-  # Five JVMs of this size take turns on a machine with 8 GB.
-  jvm: {heapMiB: 768, warmUpSeconds: 10}
+  jvm.warmUpSeconds: 10
   max.settle: true
 phases:
   - max

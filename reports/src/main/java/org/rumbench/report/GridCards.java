@@ -24,12 +24,13 @@ import org.rumbench.report.draw.Svg;
 import org.rumbench.report.draw.Table;
 import org.rumbench.report.draw.Text;
 import org.rumbench.result.AgedStore;
+import org.rumbench.result.MarkKind;
 
 /// The scoreboard of a run with named points: for each metric a grid of points by designs.
 final class GridCards {
   private static final String NO_REASON = "–";
   private static final Figures.Key AGEING = new Figures.Key(Legend.NOTE,
-      "A workload with too few writes has the mean space of the overwrites that aged its store.");
+      "A workload that hardly writes has the mean space of the overwrites that aged its store.");
   /// It only chooses the shade.
   private static final double LOSS_OF_BEST = 0.5;
 
@@ -56,7 +57,8 @@ final class GridCards {
       }
     }
     boolean hasSpaceOfAgeing = cards.containsKey(Metric.ENGINE_SPACE_MEAN)
-        && view.run().cells().stream().anyMatch(AgedStore::hasFewWrites);
+        && view.run().cells().stream()
+            .anyMatch(cell -> AgedStore.hasFewWrites(cell) && !cell.hasMark(MarkKind.UNSETTLED));
     List<Figures.Key> legend = hasSpaceOfAgeing ? List.of(GridCard.LEGEND, AGEING) : List.of(GridCard.LEGEND);
     return new AnswerCards(cards, legend, table);
   }

@@ -11,7 +11,7 @@ import java.util.Map;
 /// @param description  what it does, its range, and its effect on read, write and space amplification
 /// @param scaling      whether its default follows a memory budget
 public record OptionSpec(String name, Kind kind, String defaultValue, String description, Scaling scaling) {
-  /// The budget at which sizes are the defaults: an LSM tree's memtable is an eighth of it.
+  /// The budget at which sizes are the defaults: an LSM tree's memtable is then an eighth of it.
   private static final long REFERENCE_BYTES = 16L << 20;
   /// Sizes stop growing at this budget, with memtables of 64 MiB.
   private static final long MAX_SCALED_BYTES = 512L << 20;

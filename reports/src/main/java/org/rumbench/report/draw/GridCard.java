@@ -21,7 +21,7 @@ public record GridCard(String title, String unit, List<String> columns, List<Row
   private static final double MIN_COLUMN = 52;
   private static final double FULL_COLUMN = 96;
   /// The small letters of headings and reasons, against those that [Text#width] assumes.
-  private static final double SMALL_SCALE = 0.85;
+  private static final double SMALL_SCALE = 0.92;
   /// The ratios from which each darker shade begins.
   private static final List<Double> SHADES = List.of(1.0, 1.5, 3.0);
 

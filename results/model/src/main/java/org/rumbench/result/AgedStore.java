@@ -12,8 +12,7 @@ public final class AgedStore {
 
   private AgedStore() {}
 
-  /// Whether the ageing has settled the store, but the workload then wrote too little for a write amplification. Its
-  /// reads and space are valid.
+  /// Whether the ageing has settled the store, but the workload then wrote too little for a write amplification.
   public static boolean hasFewWrites(Cell cell) {
     long enough = SETTLED_OVERWRITES * successful(cell.phase(Phase.LOAD).stream(), Set.of("INSERT"));
     if (enough == 0 || successful(cell.phase(Phase.LOAD).stream(), Set.of("UPDATE")) < enough) {

@@ -363,7 +363,7 @@ final class CellAssembly {
   }
 
   private Optional<Mark> unsettled(Cell measured) {
-    if (AgedStore.hasFewWrites(measured)) {
+    if (Ageing.replacesWrites(settings) && AgedStore.hasFewWrites(measured)) {
       // It has no write amplification, and its reads and space are those that the ageing left.
       return ForcedFlushes.mark(measured, Phase.LOAD, 1L + Ageing.slices(settings).size());
     }

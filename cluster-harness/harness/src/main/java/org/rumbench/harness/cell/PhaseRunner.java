@@ -26,8 +26,8 @@ record PhaseRunner(
     return stopSignal.getAsBoolean();
   }
 
-  /// Runs a phase to its end, or until its rate is steady after `leastSeconds`, unless that is 0. `onBegun` runs when it
-  /// has begun.
+  /// Runs a phase to its end, or until its rate is steady after `leastSeconds`, unless that is 0. `onBegun` runs when
+  /// it has begun.
   PhaseResult drive(PhaseDriver running, DrivenPhase phase, int leastSeconds, Runnable onBegun) {
     PhaseResult[] result = new PhaseResult[1];
     List<Long> okPerSecond = new ArrayList<>();

@@ -7,8 +7,8 @@ import org.rumbench.workload.OperationMix;
 /// of long use, which a workload that mostly reads would never produce.
 public final class Ageing {
   static final Key<Double> OVERWRITES = Key.decimal("workload.ageing", "0",
-          "overwrites that end the load, as a multiple of the records: blind, Zipfian, and the same for every workload; "
-              + "their I/O counts towards the load")
+          "overwrites that end the load, as a multiple of the records: blind, Zipfian, and the same for every "
+              + "workload; their I/O counts towards the load")
       .within(0, 1_000_000)
       .onlyIf(Ageing::isPossible, "a trace and several drivers cannot age a store");
 

@@ -204,8 +204,12 @@ final class Planner {
     return designs;
   }
 
-  /// The optional external engines of a simulated run that also has other designs, unless `engines` selects.
+  /// The optional external engines of a wholly simulated run that has other designs, unless `engines` selects.
   private List<String> unsimulatedDesigns(Configuration base) {
+    if (experiment.sweep().containsKey(Settings.TARGET)
+        || experiment.points().stream().anyMatch(point -> point.settings().containsKey(Settings.TARGET))) {
+      return List.of();
+    }
     List<String> external = factories(experiment.optionalDesigns()).stream()
         .filter(design -> design.isOutside() && base.target().hasVirtualTime() && base.text("engines").isBlank())
         .map(EngineFactory::name).toList();

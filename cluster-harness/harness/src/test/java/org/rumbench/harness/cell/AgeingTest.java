@@ -87,6 +87,13 @@ class AgeingTest {
   }
 
   @Test
+  void norDoesAShortWarmUpOfAWorkloadThatWrites() throws IOException {
+    Cell cell = run("leveled", Map.of("workload.spec", "a"));
+
+    assertThat(Warnings.on(cell, Metric.ENGINE_SPACE_MEAN)).containsExactly(MarkKind.UNSETTLED);
+  }
+
+  @Test
   void norDoesOneWhoseFlushesWereAllForced() throws IOException {
     Cell cell = run("leveled", Map.of("workload.spec", "b", "engine.leveled.memtableBytes", "2m"));
 

@@ -83,18 +83,18 @@ class EqualTermsTest {
 
   @Test
   void aSizeScalesWithTheBudgetIfItSaysSoAndGetsANoticeIfItSaysNothing() {
-    Map<String, String> given = Map.of("engines", "tiering,leveled", "target", "engine", "memory.budgetMiB", "4");
+    Map<String, String> given = Map.of("engines", "tiering,leveled", "target", "engine", "memory.budgetMiB", "32");
     ExperimentPlan scaled = plan("quickstart", LEVEL.scaledWithBudget(), given);
     ExperimentPlan fixed = plan("quickstart", LEVEL.fixed(), given);
     ExperimentPlan old = plan("quickstart", LEVEL, given);
 
     assertThat(scaled.base().text("engine.tiering.level1Bytes"))
-        .isEqualTo(scaled.base().text("engine.leveled.baseLevelBytes")).isEqualTo("2048k");
+        .isEqualTo(scaled.base().text("engine.leveled.baseLevelBytes")).isEqualTo("16384k");
     assertThat(List.of(fixed, old)).allMatch(plan -> plan.base().text("engine.tiering.level1Bytes").equals("8m"));
     assertThat(List.of(scaled, fixed)).flatExtracting(ExperimentPlan::notices).noneMatch(line -> line.contains("scale"));
     assertThat(old.notices()).anyMatch(line -> line.startsWith("tiering does not scale level1Bytes with the memory budget"));
     assertThat(plan("quickstart", new OptionSpec("tableBytes", OptionSpec.Kind.LONG, "2m", ""), given).base()
-        .text("engine.tiering.tableBytes")).as("an older plugin's size that scaled by its name").isEqualTo("512k");
+        .text("engine.tiering.tableBytes")).as("an older plugin's size that scaled by its name").isEqualTo("4096k");
   }
 
   @Test

@@ -16,6 +16,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.rumbench.analysis.GoalRow;
+import org.rumbench.analysis.Metric;
+import org.rumbench.analysis.whatif.VariantRow;
 import org.rumbench.analysis.whatif.WhatIf;
 import org.rumbench.engine.EngineFactory;
 import org.rumbench.harness.machine.Home;
@@ -84,6 +86,22 @@ class WhatIfRunTest {
         .contains("with a <filter>: --set engine.filterless.bloomBitsPerKey=10\n");
     assertThat(directory.resolve("run/report.html")).content()
         .contains("with a &lt;filter&gt;", "--set engine.filterless.bloomBitsPerKey=10").doesNotContain("<filter>");
+  }
+
+  @Test
+  void moreSortedRunsAreThePriceOfFewerWrites() throws IOException, InterruptedException {
+    RunRecord run = run("""
+        designs: [leveled]
+        phases: [{name: run, arrival: uniform, rate: 100, seconds: 1}]
+        timings: false
+        variants:
+          late:
+            engine.leveled: {l0CompactionTrigger: 8, l0CompactionBytes: 1g, l0SlowdownTrigger: 16, l0StopTrigger: 24}
+        """, Map.of("workload.records", "8000"));
+
+    VariantRow row = WhatIf.of(run).orElseThrow().tables().getFirst().rows().getFirst();
+    assertThat(row.verdict(Metric.FILTERS_PROBED).orElseThrow().isWorse()).isTrue();
+    assertThat(row.standing()).isEqualTo(VariantRow.Standing.TRADE_OFF);
   }
 
   @Test

@@ -52,8 +52,9 @@ public final class BudgetOptions {
   public static Map<String, String> ofSmallLeveledTree(List<OptionSpec> specs, long budgetBytes) {
     Map<String, String> options = new TreeMap<>();
     if (budgetBytes < DEFAULTS_BUDGET_BYTES) {
-      specs.stream().filter(spec -> List.of("memtableBytes", "baseLevelBytes").contains(spec.name())).forEach(
-          spec -> options.put(spec.name(), spec.scaledDefault(Math.min(2 * budgetBytes, DEFAULTS_BUDGET_BYTES))));
+      long sizesBytes = Math.min(2 * budgetBytes, DEFAULTS_BUDGET_BYTES);
+      specs.stream().filter(spec -> List.of("memtableBytes", "logReserveBytes", "baseLevelBytes").contains(spec.name()))
+          .forEach(spec -> options.put(spec.name(), spec.scaledDefault(sizesBytes)));
       options.put(IMMUTABLES, "1");
     }
     return options;

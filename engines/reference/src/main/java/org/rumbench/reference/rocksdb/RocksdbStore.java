@@ -58,7 +58,7 @@ final class RocksdbStore implements OutsideStore {
     this.configuration = configuration;
     this.database = database;
     this.files = files;
-    this.writeback = new WalWriteback(files, writebackBytes);
+    this.writeback = new WalWriteback(files, writebackBytes, files::startWriteback);
     this.reads = new SampledReads(configuration.chosen.hasFilters);
     this.figures = new RocksdbFigures(database, configuration, reads, files, new AtomicLong());
   }

@@ -1,5 +1,6 @@
 package org.rumbench.reference.rocksdb;
 
+import java.util.function.Consumer;
 import org.rumbench.reference.system.OwnFiles;
 
 /// Starts the writeback of RocksDB's WAL at a fixed interval. Its own `wal_bytes_per_sync` spares the last MiB of a
@@ -9,12 +10,14 @@ final class WalWriteback {
 
   private final OwnFiles files;
   private final long intervalBytes;
+  private final Consumer<String> start;
   private long dirtyBytes;
   private String wal = "";
   private long walBytes;
 
-  /// An interval of 0 turns it off.
-  WalWriteback(OwnFiles files, long intervalBytes) {
+  /// An interval of 0 turns it off. `start` starts the writeback of the file that it is given by name.
+  WalWriteback(OwnFiles files, long intervalBytes, Consumer<String> start) {
+    this.start = start;
     this.files = files;
     this.intervalBytes = intervalBytes;
   }
@@ -35,7 +38,7 @@ final class WalWriteback {
     dirtyBytes = 0;
     if (!wal.isEmpty()) {
       walBytes = files.lengthBytes(wal);
-      files.startWriteback(wal);
+      start.accept(wal);
     }
   }
 }
