@@ -24,7 +24,7 @@ membership:
   - {kind: replace, node: 3, at: 6}
 points:
   base: {}
-  large-values: {optional: true, settings: {workload.ycsb.fieldlength: 8000, run.rate: 400}}
+  large-values: {optional: true, settings: {workload.ycsb.fieldlength: 8000}}
   nvme: {optional: true, settings: {device: nvme}}
 labels:
   base: base case

@@ -4,8 +4,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import org.rumbench.analysis.CellSummary;
+import org.rumbench.analysis.MetricCatalogue;
 import org.rumbench.analysis.StudyView;
 import org.rumbench.harness.plan.DeviceSettings;
 import org.rumbench.result.Cell;
@@ -76,6 +78,10 @@ public final class DeviceStudy implements Study {
 
   @Override
   public StudyView present(StoredRun run, List<CellSummary> summaries) {
-    return DeviceView.of(summaries, metrics());
+    Set<String> studies = summaries.getFirst().shown().studyResults().keySet();
+    boolean asksAnotherStudy = MetricCatalogue.requested(run.record()).stream()
+        .map(metric -> metric.key().split("\\.", 2)[0])
+        .anyMatch(name -> !name.equals(NAME) && studies.contains(name));
+    return DeviceView.of(summaries, metrics(), !asksAnotherStudy);
   }
 }

@@ -22,7 +22,8 @@ final class DeviceView {
 
   private DeviceView() {}
 
-  static StudyView of(List<CellSummary> summaries, List<MetricSpec> metrics) {
+  /// With `mayLead` it answers the experiment's question if the points differ in their assumptions.
+  static StudyView of(List<CellSummary> summaries, List<MetricSpec> metrics, boolean mayLead) {
     List<String> designs = summaries.stream().map(CellSummary::design).distinct().toList();
     Map<String, List<CellSummary>> byPoint = new LinkedHashMap<>();
     List<String> common = new ArrayList<>(Assumptions.texts(summaries.getFirst().shown()));
@@ -50,7 +51,7 @@ final class DeviceView {
     String finding = findings.isEmpty()
         ? ""
         : "Lowest modelled read p99, or not decidedly above it: " + String.join("; ", findings) + ".";
-    return new StudyView(DeviceStudy.NAME, "Modelled devices", finding, isVaried, blocks);
+    return new StudyView(DeviceStudy.NAME, "Modelled devices", finding, isVaried && mayLead, blocks);
   }
 
   private static List<StudyView.MetricTable> tables(String point, List<CellSummary> columns, List<MetricSpec> metrics) {

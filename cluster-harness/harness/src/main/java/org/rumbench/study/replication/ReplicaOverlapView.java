@@ -108,10 +108,12 @@ record ReplicaOverlapView(String device, String prefix, List<CellSummary> summar
 
   String sentence() {
     String tail = (summaries.getFirst().shown().isSimulated() ? "modelled " : "") + "read p99";
-    return "On %s, the background work of two replicas overlaps %s of the time, and %s with jitter; asking all "
+    String plain = gainers(ASK_ALL, QUORUM);
+    String jittered = gainers(JITTER_ASK_ALL, JITTER);
+    return "On %s, the background work of two replicas overlaps %s of the time, and %s with jitter; "
         .formatted(device, overlapRange(QUORUM), overlapRange(JITTER))
-        + "decidedly lowers the %s of %s, and with jitter that of %s."
-        .formatted(tail, gainers(ASK_ALL, QUORUM), gainers(JITTER_ASK_ALL, JITTER));
+        + "asking all decidedly lowers the %s of %s, ".formatted(tail, plain)
+        + (plain.equals(jittered) ? "with or without jitter." : "and with jitter that of " + jittered + ".");
   }
 
   private String overlapRange(String point) {
@@ -126,6 +128,9 @@ record ReplicaOverlapView(String device, String prefix, List<CellSummary> summar
   private String gainers(String point, String reference) {
     List<String> names = new ArrayList<>(designs());
     names.removeIf(design -> verdict(point, reference, design).filter(PairVerdict::isBetter).isEmpty());
+    if (names.size() > 1 && names.equals(designs())) {
+      return "every design";
+    }
     return names.isEmpty() ? "no design" : String.join(", ", names);
   }
 }

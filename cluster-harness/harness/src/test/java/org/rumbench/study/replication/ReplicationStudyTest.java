@@ -41,11 +41,12 @@ class ReplicationStudyTest {
 
   @Test
   void severalDesignsGetAGridOfOverlapsAndGains() throws IOException, InterruptedException {
-    BuiltInRun run = BuiltInRun.of(directory, "quorum-tail", "engines=leveled,bitcask", "device=sata",
+    BuiltInRun run = BuiltInRun.of(directory, "quorum-tail", "engines=leveled,bitcask",
         "memory.budgetMiB=1", "workload.overwrites=1", "run.seconds=6");
 
-    assertThat(run.view().finding()).startsWith("On sata, the background work of two replicas overlaps ");
-    assertThat(run.blocks(StudyView.Grid.class).getFirst().rows()).hasSize(4)
+    assertThat(run.view().finding()).startsWith("On cloud, the background work of two replicas overlaps ")
+        .contains(" On nvme, ");
+    assertThat(run.blocks(StudyView.Grid.class).getFirst().rows()).hasSize(8)
         .allSatisfy(row -> assertThat(row.tiles()).hasSize(2).noneMatch(tile -> tile.text().equals("–")));
   }
 
