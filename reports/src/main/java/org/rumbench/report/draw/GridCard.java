@@ -13,8 +13,8 @@ import java.util.stream.IntStream;
 public record GridCard(String title, String unit, List<String> columns, List<Row> rows, boolean keepsRatios)
     implements AnswerPicture.Card {
   /// Explains the shades and signs of a grid that compares with the best of each row.
-  public static final Figures.Key LEGEND = new Figures.Key(Legend.NOTE, "Blue: best, or = tied with it. Orange: "
-      + "decidedly worse, and darker from 1.5 and from 3 times the best. ? undecided. * warning.");
+  public static final Figures.Key LEGEND = new Figures.Key(Legend.NOTE, "Blue: best and decidedly beats some, or = "
+      + "tied. Orange: decidedly worse, darker from 1.5 and 3 times the best. ? undecided. * warning.");
 
   private static final double ROW = 26;
   private static final double LINE = 12;

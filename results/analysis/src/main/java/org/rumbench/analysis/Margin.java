@@ -4,6 +4,7 @@ import java.util.Arrays;
 import java.util.DoubleSummaryStatistics;
 import java.util.List;
 import java.util.Objects;
+import org.rumbench.result.AgedStore;
 import org.rumbench.result.Direction;
 import org.rumbench.result.LatencySummary;
 import org.rumbench.result.PairedFigure;
@@ -51,7 +52,16 @@ public record Margin(double fraction, double negligible) {
         .anyMatch(mib -> mib < SMALL_STORE_MIB);
   }
 
+  /// A scan reads every sorted run, and a store that is hardly written keeps those that its ageing happened to leave.
+  private static boolean isOfOneTreeShape(Metric metric, List<CellSummary> pair) {
+    return metric.key().matches("scan-file-.*|request-file-reads") && pair.stream().map(CellSummary::shown)
+        .anyMatch(cell -> AgedStore.hasFewWrites(cell) && Metric.SCAN_FILE_READS.of(cell).isPresent());
+  }
+
   private static double ofCount(Metric metric, List<CellSummary> pair) {
+    if (isOfOneTreeShape(metric, pair)) {
+      return 1;
+    }
     return switch (metric.key()) {
       case "file-reads", "file-bytes", "read-sources", "read-blocks", "read-bytes", "scan-file-reads",
           "scan-file-bytes", "read-before-write", "engine-space-mean", "memory-peak", "memory-peak-per-node" -> 0.05;

@@ -13,7 +13,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.rumbench.analysis.CellSummary;
 import org.rumbench.analysis.Metric;
+import org.rumbench.analysis.PairVerdict;
 import org.rumbench.analysis.Warnings;
 import org.rumbench.harness.plan.Engines;
 import org.rumbench.harness.plan.ExperimentFile;
@@ -76,6 +78,14 @@ class AgeingTest {
       assertThat(Warnings.on(enough, metric)).isEmpty();
     }
     assertThat(Metric.REQUEST_FILE_READS.of(few)).isPresent();
+  }
+
+  @Test
+  void theScansOfOneTreeShapeNeedAFactorOfTwo() throws IOException {
+    Cell cell = run("leveled", Map.of("workload.spec", "e"));
+    CellSummary summary = new CellSummary(cell.design(), cell.sweep(), List.of(cell));
+
+    assertThat(PairVerdict.of(Metric.REQUEST_FILE_READS, summary, summary).margin()).isEqualTo(1);
   }
 
   @Test
