@@ -11,11 +11,12 @@ description: >
   operation, so it understates ratios; with two client threads it does not check for stale reads. Buffered writes
   alternate in short repeats, because in turns the kernel would write one design's pages back in the other's turn. Drained
   throughput includes the backlog. Point put has so few records that compaction keeps up. At blob, BlobDB has its default
-  GC; WiscKey has a smaller memtable, as it holds only keys, and triggers that are tuned to take no more space.
+  GC; WiscKey has a smaller memtable, as it holds only keys, and triggers that are tuned to take no more space. Point tail
+  offers both sides 20,000 op/s: first half gets and half puts, then puts alone.
 next: >
   Points absent, scan, open, ordered and mixed do not run. Name points to run them with all repeats: --set points=scan,open.
   LMDB joins the cached gets with --set engine.lmdb.library=engines/example-native/target/liblmdb_engine.so.
-answer: {metrics: [drained-throughput]}
+answer: {metrics: [drained-throughput, write-p99, write-p999, gets.read-p99]}
 figures: [drained-throughput, cpu-per-operation, engine-write, engine-space-mean]
 designs: [leveled, rocksdb-leveled, universal, rocksdb-universal, wisckey, rocksdb-blobdb, lmdb]
 optional: [lmdb]
@@ -89,6 +90,7 @@ phases:
   - {name: warm, arrival: closed}
   - {name: overwrite, arrival: closed}
   - max
+  - {name: gets, arrival: uniform}
   - run
   - {name: paced, arrival: uniform}
 points:
@@ -152,6 +154,14 @@ points:
       warm.seconds: 4
       workload.ycsb: {readproportion: 0, updateproportion: 1}
       engine.rocksdb-leveled.extra: allow_concurrent_memtable_write=false;recycle_log_file_num=4;optimize_filters_for_hits=true
+  tail:
+    designs: [leveled, rocksdb-leveled]
+    phases: [gets, run]
+    maxRepeats: 5
+    settings:
+      workload: {spec: a, records: 20000, overwrites: 8}
+      gets: {rate: 20000, seconds: 5}
+      run: {arrival: uniform, rate: 20000, seconds: 8, mix: update=1}
   put-synced:
     designs: [leveled, rocksdb-leveled]
     phases: [warm, max]
@@ -242,6 +252,7 @@ labels:
   direct: direct reads
   put: buffered puts
   put-tuned: buffered puts, tuned
+  tail: puts at a fixed rate
   put-synced: synced puts
   overwrite: overwrites
   blob: overwrites of 4 KB
@@ -263,15 +274,19 @@ goals:
   - {name: "cached get, two threads against one", point: two-threads, designs: [leveled], againstPoint: one-thread,
     metric: max-throughput, atLeast: 1.6}
   - {name: direct get at depth 16, point: direct, metric: max-throughput, atLeast: 1.0}
-  - {name: "buffered put, 1,000 B", point: put, metric: max-throughput, atLeast: 2.2}
+  - {name: "buffered put, 1,000 B", point: put, metric: max-throughput, atLeast: 2.4}
   - {name: "buffered put, 1,000 B, RocksDB tuned", point: put, designs: [leveled], againstDesign: rocksdb-leveled,
     againstPoint: put-tuned, metric: max-throughput, atLeast: 2.0}
+  - {name: put p99, point: tail, metric: write-p99, atMost: 1.0}
+  - {name: put p99.9, point: tail, metric: write-p999, atMost: 1.0}
+  - {name: "get p99, beside puts", point: tail, phase: gets, metric: read-p99, atMost: 1.0}
+  - {name: "get p99.9, beside puts", point: tail, phase: gets, metric: read-p999, atMost: 1.0}
   - {name: "synced puts / the device's commit rate", point: put-synced, designs: [leveled, rocksdb-leveled],
     metric: commit.share, of: value, atLeast: 0.9}
   - {name: "overwrites, drain included", point: overwrite, metric: drained-throughput, atLeast: 2.0}
   - {name: "4 KB overwrites, drain included", point: blob, metric: drained-throughput, atLeast: 1.3}
   - {name: "4 KB overwrites, mean space", point: blob, metric: engine-space-mean, atMost: 1.0}
-  - {name: YCSB A on three nodes, point: cluster, metric: max-throughput, atLeast: 1.6}
+  - {name: YCSB A on three nodes, point: cluster, metric: max-throughput, atLeast: 1.7}
   - {name: write amplification, point: paced, metric: engine-write, atMost: 1.0}
   - {name: mean space, point: paced, metric: engine-space-mean, atMost: 1.1}
   - {name: "write amplification, ours tuned", point: equal-space, designs: [leveled], againstDesign: rocksdb-leveled,

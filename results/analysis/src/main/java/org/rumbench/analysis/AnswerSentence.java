@@ -175,8 +175,12 @@ final class AnswerSentence {
     PairVerdict example = verdicts.stream()
         .max(Comparator.comparing(PairVerdict::isDecided).thenComparing(each -> each.warnings().isEmpty()))
         .orElseThrow();
-    return "against %s, the %s of %s is %s; with %s it is %s.".formatted(example.reference().design(), noun(metric),
-        example.subject().design(), outcomes(verdicts, some -> where(some.stream().map(PairVerdict::subject).toList())),
+    // Some points may only read, and so have nothing to drain.
+    String subject = metric.equals(Metric.DRAINED_THROUGHPUT)
+        ? "%s of %s, including any drain,".formatted(noun(metric).replace("drained ", ""), example.subject().design())
+        : noun(metric) + " of " + example.subject().design();
+    return "against %s, the %s is %s; with %s it is %s.".formatted(example.reference().design(), subject,
+        outcomes(verdicts, some -> where(some.stream().map(PairVerdict::subject).toList())),
         example.subject().pointName(), values(example));
   }
 

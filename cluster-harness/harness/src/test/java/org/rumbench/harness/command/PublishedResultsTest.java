@@ -113,7 +113,7 @@ class PublishedResultsTest {
   @Test
   void theFirstScreensSayWhatIsDecided() {
     assertThat(shown("engines-vs-rocksdb"))
-        .startsWith("Against rocksdb-leveled, the drained throughput of leveled is higher");
+        .startsWith("Against rocksdb-leveled, the throughput of leveled, including any drain, is higher");
     assertThat(shown("sibling-writes").replace('\n', ' '))
         .containsPattern("^With last-write-wins, [^;]+; with siblings, it is ");
     assertThat(shown("quorum-tail").replace('\n', ' '))
