@@ -458,7 +458,9 @@ public final class Driver implements PhaseDriver {
     run.recorder().returnedValues++;
     run.recorder().returnedBytes += operation.keyLength + (long) operation.valueLength;
     boolean isRight = !settings.isVerifying() || check.checkValue(operation);
-    if (isRight && settings.isVerifying()) {
+    if (!settings.isVerifying()) {
+      check.rehearse(operation);
+    } else if (isRight) {
       staleReads.onValue(operation);
     }
     if (!isReadingFirst(operation)) {

@@ -1,6 +1,8 @@
 package org.rumbench.workload;
 
 import org.agrona.DirectBuffer;
+import org.agrona.concurrent.UnsafeBuffer;
+import org.jspecify.annotations.Nullable;
 
 /// Checks that what reads return was written by this workload under that very key; counts what was not.
 ///
@@ -11,6 +13,10 @@ final class RecordCheck implements RowVisitor {
   private final FieldContent content;
   private long checkedValues;
   private long wrongValues;
+  private @Nullable Sample sample;
+
+  /// An intact record with its key.
+  private record Sample(DirectBuffer key, DirectBuffer value) {}
 
   RecordCheck(RecordCodec codec, FieldContent content) {
     this.codec = codec;
@@ -36,6 +42,33 @@ final class RecordCheck implements RowVisitor {
   /// Checks the answer of a GET; returns whether it is right.
   boolean checkValue(Operation operation) {
     return check(operation.key(), 0, operation.keyLength, operation.value(), 0, operation.valueLength, true);
+  }
+
+  /// Does the work of [#checkValue] on an intact record, in place of the filler that the floor's engine has answered.
+  /// Counts nothing.
+  void rehearse(Operation operation) {
+    Sample record = sample;
+    if (record == null) {
+      record = sampleLike(operation);
+      sample = record;
+    }
+    if (!isIntact(record.key, 0, record.key.capacity(), record.value, 0, record.value.capacity())) {
+      throw new IllegalStateException("the sample record fails its check");
+    }
+  }
+
+  private Sample sampleLike(Operation operation) {
+    UnsafeBuffer key = new UnsafeBuffer(new byte[operation.keyLength]);
+    long keyHash = content.keyHash(key, 0, key.capacity());
+    int fieldBytes = codec.maxFieldBytes(operation.valueLength);
+    UnsafeBuffer value = new UnsafeBuffer(new byte[codec.headerBytes() + codec.fieldCount() * fieldBytes]);
+    int position = codec.begin(value);
+    for (int field = 0; field < codec.fieldCount(); field++) {
+      content.write(value, position, fieldBytes, keyHash, codec.tagOf(field, fieldBytes), 1);
+      codec.noteLength(value, field, fieldBytes);
+      position += fieldBytes;
+    }
+    return new Sample(key, value);
   }
 
   @Override

@@ -51,6 +51,11 @@ final class RecordCodec {
     return headerBytes() + fieldCount * fieldBytes;
   }
 
+  /// Most bytes a field can take in a record of this length.
+  int maxFieldBytes(int recordBytes) {
+    return fieldBytes == ANY_LENGTH ? recordBytes : fieldBytes;
+  }
+
   /// Bytes before the first field.
   int headerBytes() {
     return isConstant ? 0 : COUNT_BYTES + LENGTH_BYTES * fieldCount;

@@ -32,6 +32,21 @@ class RecordCodecTest {
   }
 
   @Test
+  void aRehearsalPassesForEveryShapeAndCountsNothing() {
+    Operation filler = new Operation(0, 16, 100, (_, _, _, _, _, _, _) -> {});
+    filler.setValueLength(100);
+    for (RecordCodec codec : List.of(RecordCodec.unframed(),
+        new RecordCodec(new RecordShape(1, 1_000, 1, FieldLengths.CONSTANT, 0, List.of(), 0, false)),
+        new RecordCodec(new RecordShape(10, 7, 1, FieldLengths.UNIFORM, 0, List.of(), 0, false)))) {
+      RecordCheck check = new RecordCheck(codec, new FieldContent(Seeds.one(5), 0.5));
+      check.rehearse(filler);
+      check.rehearse(filler);
+      assertThat(check.checkedValues()).isZero();
+      assertThat(check.checkValue(filler)).isFalse();
+    }
+  }
+
+  @Test
   void replacesOneFieldAndLeavesTheOthers() {
     WorkloadSpec spec =
         WorkloadFiles.load(
