@@ -2,17 +2,17 @@ name: engines-vs-rocksdb
 group: RocksDB, Cassandra and the papers
 question: How do our engines compare with RocksDB's under equal options?
 description: >
-  Both sides have the same memtable sizes, Bloom filter bits, blocks and block cache, no compression, verified checksums,
-  and one compaction at a time. Our memtables are B+trees. We append buffered writes through a mapping, and RocksDB with a
-  system call; both survive kill -9. At the slowdown trigger RocksDB delays the writer, whereas ours helps to compact.
-  Synced puts share one fsync of the WAL on both sides, without RocksDB's write groups; only our WAL is preallocated in
-  full. RocksDB runs through its Java binding, with tickers on and a software CRC32C. Tuned, it has a hash index in its
-  blocks for gets, and recycled logs and a memtable for one writer for puts. The driver adds about 1 µs to each
-  operation, so it understates ratios; with two client threads it does not check for stale reads. Buffered writes
-  alternate in short repeats, because in turns the kernel would write one design's pages back in the other's turn. Drained
-  throughput includes the backlog. Point put has so few records that compaction keeps up. At blob, BlobDB has its default
-  GC; WiscKey has a smaller memtable, as it holds only keys, and triggers that are tuned to take no more space. Point tail
-  offers both sides 20,000 op/s: first half gets and half puts, then puts alone.
+  Both sides have the same memtable sizes, Bloom filter bits, blocks and block cache, no compression, verified
+  checksums, and one compaction at a time. Our memtables are B+trees. We append buffered writes through a mapping, and
+  RocksDB with a system call; both survive kill -9. At the slowdown trigger RocksDB delays the writer, whereas ours
+  helps to compact. Synced puts share one fsync of the WAL on both sides, without RocksDB's write groups; only our WAL
+  is preallocated in full. RocksDB runs through its Java binding, with tickers on and a software CRC32C. Tuned, it has a
+  hash index in its blocks for gets, and recycled logs and a memtable for one writer for puts. The driver's own time,
+  which the report states for gets and puts, understates ratios; with two client threads it does not check for stale
+  reads. Buffered writes alternate in short repeats, because in turns the kernel would write one design's pages back in
+  the other's turn. Drained throughput includes the backlog. Point put has so few records that compaction keeps up. At
+  blob, BlobDB has its default GC; WiscKey has a smaller memtable, as it holds only keys, and triggers that are tuned to
+  take no more space. Point tail offers both sides 20,000 op/s: first half gets and half puts, then puts alone.
 next: >
   Points absent, scan, open, ordered and mixed do not run. Name points to run them with all repeats: --set points=scan,open.
   LMDB joins the cached gets with --set engine.lmdb.library=engines/example-native/target/liblmdb_engine.so.
@@ -24,6 +24,7 @@ against: {leveled: rocksdb-leveled, universal: rocksdb-universal, wisckey: rocks
 repeats: 7
 settings:
   target: engine
+  run.replaceSeconds: 1800
   workload.overwrites: 0
   workload.records: 100000
   workload.keyBytes: 16
@@ -108,7 +109,7 @@ points:
     designs: [leveled, rocksdb-leveled, lmdb]
     phases: [warm, max]
     maxRepeats: 1
-    settings: {workload.spec: c, workload.ycsb.fieldlength: 100, max.seconds: 8}
+    settings: {workload.spec: c, workload.ycsb.fieldlength: 100, max.seconds: 8, driverCost: true}
   read-100-tuned:
     designs: [rocksdb-leveled]
     phases: [warm, max]
@@ -122,7 +123,7 @@ points:
     designs: [leveled, rocksdb-leveled, lmdb]
     phases: [warm, max]
     maxRepeats: 1
-    settings: {workload.spec: c, max.seconds: 8}
+    settings: {workload.spec: c, max.seconds: 8, driverCost: true}
   one-thread:
     designs: [leveled]
     phases: [warm, max]
@@ -145,7 +146,11 @@ points:
   put:
     designs: [leveled, rocksdb-leveled]
     phases: [warm, max]
-    settings: {workload.records: 20000, warm.seconds: 4, workload.ycsb: {readproportion: 0, updateproportion: 1}}
+    settings:
+      workload.records: 20000
+      warm.seconds: 4
+      workload.ycsb: {readproportion: 0, updateproportion: 1}
+      driverCost: true
   put-tuned:
     designs: [rocksdb-leveled]
     phases: [warm, max]

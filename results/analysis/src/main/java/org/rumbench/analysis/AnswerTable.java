@@ -165,6 +165,9 @@ public record AnswerTable(List<Column> columns, List<Row> rows, boolean isOfBase
     if (metrics.stream().anyMatch(Metric::isTimed) && Footprint.isCached(run)) {
       notes.add(Footprint.CACHED);
     }
+    if (metrics.stream().anyMatch(metric -> metric.unit().equals("op/s"))) {
+      DriverTime.sentence(run).ifPresent(notes::add);
+    }
     if (rows.stream().anyMatch(row -> row.design.equals(FLOOR))) {
       notes.add("The floor is an engine that stores nothing.");
     }

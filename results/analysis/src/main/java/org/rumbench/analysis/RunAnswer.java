@@ -25,7 +25,7 @@ import org.rumbench.result.VariantCells;
 /// experiment's `answer`, else its checks, else its leading study, else its shape.
 ///
 /// @param sentence   up to three sentences; empty if nothing was measured
-/// @param details    the rest of a study's finding, and the tally of goals; may be empty
+/// @param details    the rest of a study's finding, the tally of goals, and the replaced repeats; may be empty
 /// @param table      without columns if checks, or a study without metrics, give the answer
 /// @param warnings   sentences on what casts doubt on it
 /// @param metrics    what to draw, unless there is a `chart`
@@ -60,7 +60,8 @@ public record RunAnswer(
     RunRecord run = VariantCells.defaults(whole);
     RunAnswer answer = chosen(run, studies);
     List<GoalRow> goals = GoalRow.of(run);
-    String details = answer.details + (goals.isEmpty() ? "" : " " + GoalRow.tally(goals));
+    String details = answer.details + (goals.isEmpty() ? "" : " " + GoalRow.tally(goals))
+        + " " + ReplacedRepeats.sentence(whole);
     Stream<String> contention = Stream.of(CpuContention.sentences(run, answer.metrics)).filter(each -> !each.isEmpty());
     return new RunAnswer(answer.sentence, details.strip(), answer.table,
         Stream.of(failures(run, answer), importWarnings(run), driverLimit(run, answer),
@@ -91,7 +92,7 @@ public record RunAnswer(
   /// Where no bare exchange shows the harness's share: a bare engine should stay below a fifth of the driver's rate, and a
   /// cluster on other hosts below four fifths.
   private static Stream<String> driverLimit(RunRecord run, RunAnswer answer) {
-    Double floor = run.floor().noopOperationsPerSecond();
+    Double floor = DriverTime.operationsPerSecond(run).orElse(run.floor().noopOperationsPerSecond());
     if (floor == null || run.floor().bareExchangeOperationsPerSecond() != null
         || (answer.metrics.stream().noneMatch(Metric::isTimed) && !run.provenance().configuration().containsKey("nodes.machines"))) {
       return Stream.empty();

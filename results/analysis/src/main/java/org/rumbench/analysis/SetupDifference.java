@@ -43,7 +43,7 @@ public record SetupDifference(String name, @Nullable String base, @Nullable Stri
   /// Settings that change no metric.
   private static final Set<String> WITHOUT_EFFECT =
       Set.of("cluster.basePort", "data.dir", "data.keep", "engines", "engines.files", "floor", "nodes.dir", "nodes.machines", "plugins.files",
-          "plugins.path", "run.hangSeconds", "run.maxEvents", "run.repeats",
+          "plugins.path", "run.hangSeconds", "run.maxEvents", "run.repeats", "run.replaceSeconds", "driverCost",
           "points", "whatIf", CheckRow.ABSENT_DESIGNS,
           "workload.trace", "workload.traceFile"); // A trace is identified by its digest.
 

@@ -21,6 +21,7 @@ import org.jspecify.annotations.Nullable;
 /// @param labels words for points, by name, swept key or `key=value`; absent when there are none.
 /// @param timings false if its phases are too short for throughput and latency to be shown; otherwise absent.
 /// @param plan what the run was to do, as it was printed before it began, a line each; absent in older records.
+/// @param replacements the discarded measurements of disturbed repeats, in order; absent if there were none.
 /// @param digest SHA-256 over this section without this field.
 public record Experiment(
     String name,
@@ -36,7 +37,18 @@ public record Experiment(
     @Nullable SortedMap<String, String> labels,
     @Nullable Boolean timings,
     @Nullable List<String> plan,
+    @Nullable List<Replacement> replacements,
     String digest) {
+  /// An experiment without replacements.
+  public Experiment(
+      String name, String question, String description, List<String> designs, List<String> sweepKeys, int repeats,
+      @Nullable SortedMap<String, String> against, @Nullable List<Goal> goals, @Nullable List<String> figures,
+      @Nullable AnswerSpec answer, @Nullable SortedMap<String, String> labels, @Nullable Boolean timings,
+      @Nullable List<String> plan, String digest) {
+    this(name, question, description, designs, sweepKeys, repeats, against, goals, figures, answer, labels, timings,
+        plan, null, digest);
+  }
+
   /// An experiment without labels.
   public Experiment(
       String name, String question, String description, List<String> designs, List<String> sweepKeys, int repeats,
@@ -64,6 +76,7 @@ public record Experiment(
     figures = figures == null ? null : List.copyOf(figures);
     labels = labels == null ? null : Collections.unmodifiableSortedMap(new TreeMap<>(labels));
     plan = plan == null ? null : List.copyOf(plan);
+    replacements = replacements == null || replacements.isEmpty() ? null : List.copyOf(replacements);
   }
 
   /// Whether summaries show throughput and latency.

@@ -22,6 +22,7 @@ import org.jspecify.annotations.Nullable;
 /// @param phases open-loop phases of the same cluster at the designs' common offered rates; absent if none ran.
 /// @param marks overload and disturbance warnings about those phases; absent if none ran.
 /// @param noopProcessorMicros CPU time per operation in that closed loop; absent when not measured, and in older runs.
+/// @param driverCosts of the points with a bare engine at which it was measured; absent if there is none.
 /// @param digest SHA-256 over this section without this field.
 public record Floor(
     @Nullable Double noopOperationsPerSecond,
@@ -33,6 +34,7 @@ public record Floor(
     @Nullable List<Phase> phases,
     @Nullable List<Mark> marks,
     @Nullable Double noopProcessorMicros,
+    @Nullable List<DriverCost> driverCosts,
     String digest) {
 
   /// Copies the collections.
@@ -42,6 +44,23 @@ public record Floor(
     predictions = List.copyOf(predictions);
     phases = phases == null ? null : List.copyOf(phases);
     marks = marks == null ? null : List.copyOf(marks);
+    driverCosts = driverCosts == null || driverCosts.isEmpty() ? null : List.copyOf(driverCosts);
+  }
+
+  /// A floor without the driver's costs.
+  public Floor(
+      @Nullable Double noopOperationsPerSecond, @Nullable Double bareExchangeOperationsPerSecond,
+      @Nullable Double noopShareOfBareExchangeRatio, @Nullable SortedMap<String, String> sweep,
+      List<LatencySummary> latencies, List<Prediction> predictions, @Nullable List<Phase> phases,
+      @Nullable List<Mark> marks, @Nullable Double noopProcessorMicros, String digest) {
+    this(noopOperationsPerSecond, bareExchangeOperationsPerSecond, noopShareOfBareExchangeRatio, sweep, latencies,
+        predictions, phases, marks, noopProcessorMicros, null, digest);
+  }
+
+  /// Returns this floor with the driver's costs; its digest is left to sealing.
+  public Floor withDriverCosts(List<DriverCost> costs) {
+    return new Floor(noopOperationsPerSecond, bareExchangeOperationsPerSecond, noopShareOfBareExchangeRatio, sweep,
+        latencies, predictions, phases, marks, noopProcessorMicros, costs, "");
   }
 
   /// A floor without the CPU time of its closed loop.
@@ -57,7 +76,7 @@ public record Floor(
   /// Returns this floor with the CPU time of its closed loop; its digest is left to sealing.
   public Floor withProcessorMicros(@Nullable Double micros) {
     return new Floor(noopOperationsPerSecond, bareExchangeOperationsPerSecond, noopShareOfBareExchangeRatio, sweep,
-        latencies, predictions, phases, marks, micros, "");
+        latencies, predictions, phases, marks, micros, driverCosts, "");
   }
 
   /// A floor without open-loop phases.
@@ -78,7 +97,7 @@ public record Floor(
     List<Mark> warnings =
         noop.marks().stream().filter(mark -> open.stream().anyMatch(phase -> concerns(mark, phase.name()))).toList();
     return new Floor(noopOperationsPerSecond, bareExchangeOperationsPerSecond, noopShareOfBareExchangeRatio, sweep,
-        latencies, predictions, open, warnings, noopProcessorMicros, "");
+        latencies, predictions, open, warnings, noopProcessorMicros, driverCosts, "");
   }
 
   /// An open-loop phase by name; empty if it did not run or was overloaded.
@@ -106,7 +125,7 @@ public record Floor(
   /// Returns this floor as that of the cluster at a sweep point; its digest is left to sealing.
   public Floor at(SortedMap<String, String> point) {
     return new Floor(noopOperationsPerSecond, bareExchangeOperationsPerSecond, noopShareOfBareExchangeRatio,
-        point.isEmpty() ? null : point, latencies, predictions, phases, marks, noopProcessorMicros, "");
+        point.isEmpty() ? null : point, latencies, predictions, phases, marks, noopProcessorMicros, driverCosts, "");
   }
 
   /// Returns a floor with its share computed and its digest left to sealing.

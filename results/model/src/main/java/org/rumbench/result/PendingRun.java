@@ -64,6 +64,13 @@ public final class PendingRun implements AutoCloseable {
     Files.copy(StoredRun.file(from.directory(), name), StoredRun.file(draft, name));
   }
 
+  /// Deletes a file that the saved record no longer refers to.
+  public void delete(String name) throws IOException {
+    Path file = StoredRun.file(draft, name);
+    syncedLogs.remove(file);
+    Files.delete(file);
+  }
+
   /// Writes a histogram in nanoseconds and returns its figures for the record.
   public LatencySummary write(
       String cell, String phase, String operation, LatencyKind kind, List<Histogram> intervals) throws IOException {

@@ -26,6 +26,11 @@ public interface CellLauncher {
     return new Cooldown(System::currentTimeMillis, Cooldown.MAX_MILLIS);
   }
 
+  /// The clock by which its cells take time.
+  default long nanos() {
+    return System.nanoTime();
+  }
+
   /// Whether the run first measures the machine's fsync time and timer delays, which takes over a second.
   default boolean probesMachine() {
     return true;

@@ -7,6 +7,7 @@ import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.rumbench.analysis.Units;
+import org.rumbench.result.Cell;
 import org.rumbench.result.LatencyKind;
 import org.rumbench.result.LatencySummary;
 import org.rumbench.result.Mark;
@@ -16,15 +17,17 @@ import org.rumbench.result.Phase;
 import org.rumbench.result.ProcessUse;
 
 /// Judges whether the machine, and not the engine, made the rate and the latencies of a phase.
-final class Disturbance {
+public final class Disturbance {
   /// Share of all processors that others may use: the kernel's own threads write back what the cell writes.
   private static final double MOST_OTHERS_SHARE = 0.15;
   /// Share of all processors that a hypervisor may take; it needs some to serve the guest's own I/O and wake-ups.
   private static final double MOST_STOLEN_SHARE = 0.05;
-  /// A virtual disk is served by the host's CPUs, so a closed loop that reads this much causes steal time itself.
-  private static final double MIN_READ_BYTES_PER_SECOND = 5e6;
-  /// Such loops cause up to 15 %.
-  private static final double MAX_OWN_STOLEN_SHARE = 0.25;
+  /// A virtual disk is served by the host's CPUs, so a closed loop with this much I/O causes steal time itself.
+  private static final double MIN_DEVICE_BYTES_PER_SECOND = 5e6;
+  /// Loops that read cause up to 15 %.
+  private static final double MAX_STOLEN_SHARE_OF_READS = 0.25;
+  /// Loops that only write cause up to 9 %.
+  private static final double MAX_STOLEN_SHARE_OF_WRITES = 0.15;
   /// Lateness below this is no disturbance.
   private static final long LEAST_LATE_NANOS = 10_000_000;
   /// Share of a response that may be lateness.
@@ -32,8 +35,27 @@ final class Disturbance {
   /// Share of operations that may have found the bound of operations in flight reached. With more, the waits of the
   /// slowest hundredth are the store's.
   private static final double MOST_HELD_SHARE = 0.005;
+  /// A generous bound on the CPU time of the kernel's threads for writing back a cell's pages: 2 s per GB.
+  private static final double WRITEBACK_SECONDS_PER_BYTE = 2e-9;
 
   private Disturbance() {}
+
+  /// Whether a warning of a cell has its cause outside the design. Scheduling delay and a CPU quota depend on the
+  /// design's own CPU use, and the kernel's writeback of its pages counts among the other processes.
+  public static boolean isFromOutside(Cell cell, Mark mark) {
+    if (mark.cause() != MarkCause.OTHER_PROCESSES) {
+      return mark.cause() == MarkCause.STEAL_TIME || mark.cause() == MarkCause.HOST_PAUSE;
+    }
+    return Optional.ofNullable(mark.phase()).flatMap(cell::phase).filter(Disturbance::exceedsWriteback).isPresent();
+  }
+
+  private static boolean exceedsWriteback(Phase phase) {
+    ProcessUse use = phase.process();
+    Double otherSeconds = use == null ? null : use.otherProcessorSeconds();
+    Long writtenBytes = use == null ? null : use.deviceWrittenBytes();
+    return otherSeconds != null && writtenBytes != null
+        && shareOfCpus(phase, otherSeconds - WRITEBACK_SECONDS_PER_BYTE * writtenBytes) > MOST_OTHERS_SHARE;
+  }
 
   /// The marks of a measured phase. `isCluster` is false where the engine runs on the driver's own thread, so that a slow
   /// engine makes the driver late; `held` operations found the bound of operations in flight reached.
@@ -75,9 +97,7 @@ final class Disturbance {
           + Units.number(throttledSeconds) + " s; raise the quota, or pin the container to CPUs instead"));
     }
     double stolenShare = shareOfCpus(phase, use.stolenSeconds());
-    long readBytes = Objects.requireNonNullElse(use.deviceReadBytes(), 0L);
-    boolean isOwnCause = phase.isClosedLoop() && readBytes > MIN_READ_BYTES_PER_SECOND * phase.durationSeconds();
-    if (stolenShare > (isOwnCause ? MAX_OWN_STOLEN_SHARE : MOST_STOLEN_SHARE)) {
+    if (stolenShare > allowedStolenShare(phase, use)) {
       marks.add(mark(phase, MarkCause.STEAL_TIME, String.format(Locale.ROOT,
           "steal time was %.0f %% of the CPUs; use a machine with dedicated CPUs", 100 * stolenShare)));
     }
@@ -87,6 +107,17 @@ final class Disturbance {
           "the whole machine, container or JVM paused for %,.0f ms; repeat the run", 1e3 * pausedSeconds)));
     }
     return marks;
+  }
+
+  private static double allowedStolenShare(Phase phase, ProcessUse use) {
+    if (loadsDevice(phase, use.deviceReadBytes())) {
+      return MAX_STOLEN_SHARE_OF_READS;
+    }
+    return loadsDevice(phase, use.deviceWrittenBytes()) ? MAX_STOLEN_SHARE_OF_WRITES : MOST_STOLEN_SHARE;
+  }
+
+  private static boolean loadsDevice(Phase phase, @Nullable Long bytes) {
+    return phase.isClosedLoop() && bytes != null && bytes > MIN_DEVICE_BYTES_PER_SECOND * phase.durationSeconds();
   }
 
   private static double shareOfCpus(Phase phase, @Nullable Double seconds) {

@@ -2,11 +2,13 @@ package org.rumbench.harness.cell;
 
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import org.rumbench.cluster.version.StoredValue;
+import org.rumbench.harness.plan.ClientThreadSettings;
 import org.rumbench.harness.plan.CommonRate;
 import org.rumbench.harness.plan.Configuration;
 import org.rumbench.harness.plan.ExperimentPlan;
@@ -15,9 +17,12 @@ import org.rumbench.harness.plan.PhaseWork;
 import org.rumbench.harness.plan.PlannedCell;
 import org.rumbench.harness.plan.PlannedChanges;
 import org.rumbench.harness.plan.PlannedFaults;
+import org.rumbench.harness.plan.Settings;
 import org.rumbench.harness.plan.StudyPlan;
 import org.rumbench.harness.plan.StudyPlan.Need;
+import org.rumbench.result.DriverCost;
 import org.rumbench.result.Phase;
+import org.rumbench.result.TimelineRow;
 import org.rumbench.workload.RecordShape;
 
 /// Plans the floor: the target of the first sweep point on the engine that stores nothing.
@@ -34,7 +39,40 @@ public final class FloorCell {
         || plan.cells().isEmpty()) {
       return Optional.empty();
     }
-    PlannedCell first = plan.cells().getFirst();
+    return like(plan, plan.cells().getFirst());
+  }
+
+  /// The closed loops of the floors of those later points that ask for the driver's cost.
+  public static List<PlannedCell> ofLaterPoints(ExperimentPlan plan) {
+    Map<Object, PlannedCell> firstByPoint = new LinkedHashMap<>();
+    plan.cells().forEach(cell -> firstByPoint.putIfAbsent(cell.point(), cell));
+    return firstByPoint.values().stream().skip(1)
+        .filter(cell -> Settings.DRIVER_COST.in(cell.configuration()) && cell.configuration().booleanOf("floor"))
+        .filter(cell -> hasOneDriverThread(cell.configuration()))
+        .flatMap(cell -> like(plan, cell).stream())
+        .map(floor -> new PlannedCell(floor.design(), floor.sweep(), 1, floor.configuration(),
+            List.of(floor.phases().getFirst()), floor.role()))
+        .toList();
+  }
+
+  /// Only then is the driver's time per operation the inverse of the floor's throughput.
+  private static boolean hasOneDriverThread(Configuration settings) {
+    return settings.target().isBare() && !ClientThreadSettings.areOn(settings) && settings.longOf("readThreads") == 0;
+  }
+
+  /// The driver's time per operation in the fastest second of a floor's closed loop, since the JIT compiler is busy in
+  /// the first ones. Empty if the loop was too short for that.
+  public static Optional<DriverCost> driverCost(PlannedCell floor, List<TimelineRow> timeline) {
+    List<TimelineRow> rows =
+        timeline.stream().filter(row -> row.phase().equals(floor.phases().getFirst().name())).toList();
+    if (!hasOneDriverThread(floor.configuration()) || rows.size() < MAX_CLOSED_SECONDS) {
+      return Optional.empty();
+    }
+    long rate = rows.stream().mapToLong(TimelineRow::okOperations).max().orElseThrow();
+    return rate > 0 ? Optional.of(new DriverCost(floor.sweep(), 1e6 / rate)) : Optional.empty();
+  }
+
+  private static Optional<PlannedCell> like(ExperimentPlan plan, PlannedCell first) {
     Configuration settings = first.configuration();
     if (PhaseWork.hasScans(settings, first.phases())) {
       return Optional.empty(); // The engine that stores nothing has no ordered scan, so the cell would fail.

@@ -56,6 +56,7 @@ public final class TimeForecast {
     for (PlannedCell cell : plan.cells()) {
       seconds += seconds(cell);
     }
+    seconds += FloorCell.ofLaterPoints(plan).stream().mapToDouble(TimeForecast::floorSeconds).sum();
     return text(seconds + cooldownSeconds(plan) + FloorCell.of(plan).map(TimeForecast::floorSeconds).orElse(0.0));
   }
 

@@ -60,6 +60,19 @@ public final class Settings {
       "a cell that completes no operation and no background work for this long fails; 0: never")
       .onlyOn(kind -> !kind.isExternal()).with(SWITCH);
 
+  /// The time budget for replacing disturbed repeats.
+  public static final Key<Long> REPLACE_SECONDS = count("run.replaceSeconds", 0,
+      "time at the end of a run for measuring again, for all designs, the repeats that were disturbed from outside "
+          + "and took no turns; 0: none is replaced").atMost(MAX_VALUE).perRun(Settings.MOVE)
+      .onlyOn(kind -> !kind.isExternal() && !kind.hasVirtualTime())
+      .onlyIf(settings -> !Share.of(settings).isPart(), "several drivers share the load")
+      .onlyIf(settings -> !settings.booleanOf("data.keep"), "data.keep is true").with(SWITCH);
+
+  /// Whether a point has a separate floor, for the driver's own time.
+  public static final Key<Boolean> DRIVER_COST = bool("driverCost", false,
+      "measure the driver's own time per operation at this point too; the floor does so at the first point")
+      .onlyOn(TargetKind::isBare).onlyIf(settings -> settings.booleanOf("floor"), "floor is false").with(SWITCH);
+
   /// The most events that the record of a cell lists.
   public static final Key<Long> MAX_EVENTS = count("run.maxEvents", 40_000,
       "a cell with more events has only their sums in run.json and the report; events.csv has them all")
@@ -129,6 +142,8 @@ public final class Settings {
               + "of the slowest, rounded"),
       positive("run.repeats", 1, "times each design is measured, in rotated order")
           .atMost(1_000).perRun("use repeats"),
+      REPLACE_SECONDS,
+      DRIVER_COST,
       HANG_SECONDS,
       MAX_EVENTS,
       SHARED_JVM,

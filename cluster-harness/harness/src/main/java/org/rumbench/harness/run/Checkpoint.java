@@ -171,7 +171,7 @@ record Checkpoint(Path target, StoredRun run, @Nullable RunRecord published, Lis
   }
 
   /// A file's name is its cell's id and a dot, then anything. Ids may contain dots.
-  private static boolean belongsTo(Set<String> ids, String name) {
+  static boolean belongsTo(Set<String> ids, String name) {
     return IntStream.range(0, name.length()).anyMatch(i -> name.charAt(i) == '.' && ids.contains(name.substring(0, i)));
   }
 

@@ -41,6 +41,11 @@ final class ChosenRates {
 
   /// Takes note of a finished cell, and returns what to tell the user about its rates.
   Optional<String> onMeasured(PlannedCell planned, Cell cell) {
+    return onMeasured(planned, cell, false);
+  }
+
+  /// If repeats were replaced, the cell that chose the rate may be gone; then the rate that was offered tells it.
+  private Optional<String> onMeasured(PlannedCell planned, Cell cell, boolean mayLackChooser) {
     Configuration configuration = apply(planned).configuration();
     List<PhasePlan> common =
         planned.phases().stream().filter(phase -> CommonRate.applies(configuration, phase)).toList();
@@ -53,7 +58,8 @@ final class ChosenRates {
     double throughput = closed.get().sustainedOperationsPerSecond() * share.drivers();
     boolean isFirst = common.stream().anyMatch(phase -> CommonRate.isPending(configuration, phase));
     Optional<Double> shared = cell.phase(common.getFirst().name()).map(Phase::turns).map(PhaseTurns::baseOperationsPerSecond);
-    double base = isFirst ? shared.orElse(CommonRate.baseOf(throughput)) : configuration.doubleOf(CommonRate.BASE);
+    double chosenFrom = mayLackChooser ? offeredBase(configuration, common, cell).orElse(throughput) : throughput;
+    double base = isFirst ? shared.orElse(CommonRate.baseOf(chosenFrom)) : configuration.doubleOf(CommonRate.BASE);
     String text = BigDecimal.valueOf(base).stripTrailingZeros().toPlainString();
     baseByPoint.put(planned.point(), text);
     double rate = common.stream().mapToDouble(phase -> CommonRate.of(configuration, phase, base)).min().orElseThrow();
@@ -78,6 +84,13 @@ final class ChosenRates {
             rate, 100 * rate / Math.max(1, throughput), cell.id(), common.getFirst().name()));
   }
 
+  private static Optional<Double> offeredBase(Configuration configuration, List<PhasePlan> common, Cell cell) {
+    return common.stream().filter(phase -> CommonRate.isPending(configuration, phase))
+        .flatMap(phase -> cell.phase(phase.name()).map(Phase::targetOperationsPerSecond)
+            .map(rate -> rate / configuration.doubleOf(phase.name() + CommonRate.SHARE)).stream())
+        .findFirst();
+  }
+
   /// Takes note of the cells of a stored run, in the order in which they ran, and so makes the same choices.
   /// They are matched by point, because the plan may omit the design or repeat that chose.
   void replay(ExperimentPlan plan, RunRecord run) {
@@ -87,7 +100,7 @@ final class ChosenRates {
       Cell measured = run.cell(id);
       PlannedCell cell = planned.get(measured.sweep());
       if (cell != null) {
-        onMeasured(cell, measured);
+        onMeasured(cell, measured, run.experiment().replacements() != null);
       }
     }
   }

@@ -56,7 +56,7 @@ public final class ExperimentRun {
   private final String commandLine;
   private final PrintStream terminal;
   private final RunProgress progress = new RunProgress(System::nanoTime);
-  private final CellLauncher launcher = CellLauncher.find();
+  private final CellLauncher launcher;
   private boolean requiresGoals;
   private boolean isBrief;
   private String next = "";
@@ -66,6 +66,11 @@ public final class ExperimentRun {
 
   /// `commandLine` is what the user typed.
   public ExperimentRun(Home home, String commandLine, PrintStream terminal) {
+    this(home, commandLine, terminal, CellLauncher.find());
+  }
+
+  ExperimentRun(Home home, String commandLine, PrintStream terminal, CellLauncher launcher) {
+    this.launcher = launcher;
     this.home = home;
     this.commandLine = commandLine;
     this.terminal = terminal;

@@ -38,6 +38,7 @@ import org.rumbench.harness.plan.PlannedCell;
 import org.rumbench.harness.plan.PlannedChanges;
 import org.rumbench.harness.plan.PlannedFaults;
 import org.rumbench.harness.plan.Plugins;
+import org.rumbench.harness.plan.Settings;
 import org.rumbench.harness.plan.Share;
 import org.rumbench.harness.plan.StoreKeys;
 import org.rumbench.harness.plan.StudyPlan;
@@ -117,7 +118,10 @@ public final class PlanText {
     }
     groups.stream().map(Turns.Group::obstacle).filter(obstacle -> !obstacle.isEmpty()).distinct()
         .forEach(obstacle -> lines.add("no turns: " + obstacle));
-    lines.add("time: about " + TimeForecast.of(whole));
+    lines.add("time: about " + TimeForecast.of(whole) + (DisturbedRepeats.isOn(whole)
+        ? ", and about " + TimeForecast.text(Settings.REPLACE_SECONDS.in(whole.base()).doubleValue())
+            + " more at most to replace disturbed repeats (" + Settings.REPLACE_SECONDS + ")"
+        : ""));
     if (!plan.experiment().next().isEmpty()) {
       lines.add("notice: " + plan.experiment().next().replace('\n', ' '));
     }

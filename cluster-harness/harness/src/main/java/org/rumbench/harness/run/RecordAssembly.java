@@ -98,8 +98,10 @@ final class RecordAssembly {
             plan.experiment().figures().isEmpty() ? null : plan.experiment().figures(), plan.experiment().answer(),
             plan.experiment().labels().isEmpty() ? null : plan.experiment().labels(),
             plan.experiment().showsTimings() ? null : Boolean.FALSE,
-            Stream.of(PlanText.lines(plan), hosts, flow.chosenRates().lines(), notices).flatMap(List::stream).toList(), "");
-    return RunRecord.sealed(id, provenance, experiment, floor(flow, initial), cellsAsRead(flow));
+            Stream.of(PlanText.lines(plan), hosts, flow.chosenRates().lines(), notices).flatMap(List::stream).toList(),
+            flow.replacements(), "");
+    Floor floor = floor(flow, initial).withDriverCosts(flow.driverCosts());
+    return RunRecord.sealed(id, provenance, experiment, floor, cellsAsRead(flow));
   }
 
   /// Those of the settings, and what every JVM here is given from outside.

@@ -2,6 +2,8 @@ package org.rumbench.harness.run;
 
 import java.io.IOException;
 import java.io.PrintStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -26,9 +28,12 @@ import org.rumbench.harness.plan.PhasePlan;
 import org.rumbench.harness.plan.PlannedCell;
 import org.rumbench.harness.plan.Turns;
 import org.rumbench.result.Cell;
+import org.rumbench.result.DriverCost;
 import org.rumbench.result.Mark;
 import org.rumbench.result.MarkKind;
+import org.rumbench.result.PendingRun;
 import org.rumbench.result.Phase;
+import org.rumbench.result.Replacement;
 import org.rumbench.result.TimelineRow;
 
 /// Decides the order and the rates of a plan's cells, and keeps their results. The cells after an interrupt are left out.
@@ -37,6 +42,7 @@ final class RunFlow {
   private final ExperimentPlan plan;
   private final CellRunner runner;
   private final RunEvents events;
+  private final PendingRun pending;
   private final PrintStream terminal;
   private final RunProgress progress;
   private final Saving saving;
@@ -45,6 +51,8 @@ final class RunFlow {
   private final List<TimelineRow> timeline = new ArrayList<>();
   private final CellObstacles obstacles = new CellObstacles();
   private final ChosenRates chosenRates;
+  private final DisturbedRepeats disturbed;
+  private final List<DriverCost> driverCosts = new ArrayList<>();
   /// The cells that [#runCells] has yet to come to, in order.
   private final Deque<PlannedCell> coming = new ArrayDeque<>();
   private @Nullable Cell floorCell;
@@ -62,6 +70,8 @@ final class RunFlow {
       RunProgress progress, Saving saving) {
     this.chosenRates = new ChosenRates(rates);
     this.saving = saving;
+    this.pending = directories.pending();
+    this.disturbed = new DisturbedRepeats(plan, launcher::nanos);
     plan.cells().forEach(cell -> numbers.put(cell.id(), numbers.size() + 1));
     this.plan = plan;
     this.runner = new CellRunner(plan.cells(), launcher, directories, terminal, progress);
@@ -77,12 +87,16 @@ final class RunFlow {
     checkpoint.run().timeline().stream().filter(row -> cells.containsKey(row.cell())).forEach(timeline::add);
     chosenRates.replay(plan, checkpoint.run().record());
     hasEarlierFloor = checkpoint.hasFloor();
+    disturbed.continueFrom(checkpoint.run().record());
+    Optional.ofNullable(checkpoint.run().record().floor().driverCosts()).ifPresent(driverCosts::addAll);
   }
 
   /// Runs everything that is not finished.
   void run() throws IOException, InterruptedException {
     try (runner) {
       runGroups();
+      measureDriverCosts();
+      replaceDisturbedRepeats();
     }
   }
 
@@ -102,14 +116,78 @@ final class RunFlow {
       runFloor(floor, 0);
     }
     for (int i = 0; i < groups.size() && !runner.isInterrupted() && !runner.isGivenUp(); i++) {
-      List<PlannedCell> together = inTurns(groups.get(i));
-      if (together.size() > 1) {
-        runInTurns(together, isFloorInTurns && i == 0 ? floor : null);
-      }
-      runCells(groups.get(i).cells());
+      runGroup(groups.get(i), isFloorInTurns && i == 0 ? floor : null);
     }
     if (floor != null && isFloorLast && !runner.isInterrupted()) {
       runFloor(floor, plan.cells().size() + 1);
+    }
+  }
+
+  private void runGroup(Turns.Group group, @Nullable PlannedCell floor) throws IOException, InterruptedException {
+    List<PlannedCell> together = inTurns(group);
+    if (together.size() > 1) {
+      runInTurns(together, floor);
+    }
+    runCells(group.cells());
+  }
+
+  private void measureDriverCosts() throws IOException, InterruptedException {
+    for (PlannedCell floor : FloorCell.ofLaterPoints(plan)) {
+      if (!runner.isInterrupted() && driverCosts.stream().noneMatch(cost -> cost.sweep().equals(floor.sweep()))) {
+        terminal.println("[floor] the driver alone, at " + Cell.pointName(floor.sweep()));
+        progress.onWork("[floor]");
+        addDriverCost(floor, runner.run(floor));
+        deleteFiles(Set.of("floor-" + floor.id()));
+      }
+    }
+  }
+
+  private void addDriverCost(PlannedCell floor, CellResult result) {
+    Optional<DriverCost> cost = FloorCell.driverCost(floor, result.timeline()).filter(_ -> result.cell().isComplete());
+    if (cost.isPresent() && result.cell().hasMark(MarkKind.DISTURBED)) {
+      terminal.println("      the floor was disturbed, so the driver's own time is not stated");
+    } else {
+      cost.ifPresent(driverCosts::add);
+    }
+  }
+
+  private void replaceDisturbedRepeats() throws IOException, InterruptedException {
+    disturbed.start();
+    while (DisturbedRepeats.isOn(plan) && !runner.isInterrupted()) {
+      saving.save(this);
+      Optional<Replacement> next = disturbed.next(pending.saved().record());
+      if (next.isEmpty()) {
+        return;
+      }
+      replace(next.get());
+    }
+  }
+
+  /// Discards the cells of a repeat and measures them again. The record forgets them before their files go, so a run
+  /// that is killed meanwhile can be resumed.
+  private void replace(Replacement repeat) throws IOException, InterruptedException {
+    terminal.println("[again] " + repeat.disturbances().getFirst().reason().replaceFirst(";.*", ""));
+    List<PlannedCell> again = plan.cells().stream().filter(cell -> DisturbedRepeats.covers(repeat, cell)).toList();
+    numbers.clear();
+    again.forEach(cell -> numbers.put(cell.id(), numbers.size() + 1));
+    progress.onPlan(again);
+    cells.keySet().removeAll(numbers.keySet());
+    timeline.removeIf(row -> numbers.containsKey(row.cell()));
+    saving.save(this);
+    deleteFiles(numbers.keySet());
+    for (Turns.Group group : Turns.groups(again)) {
+      coming.addAll(group.cells());
+      runGroup(group, null);
+    }
+  }
+
+  private void deleteFiles(Set<String> cellIds) throws IOException {
+    try (Stream<Path> files = Files.list(pending.path())) {
+      for (String name : files.map(file -> file.getFileName().toString()).toList()) {
+        if (Checkpoint.belongsTo(cellIds, name)) {
+          pending.delete(name);
+        }
+      }
     }
   }
 
@@ -186,7 +264,7 @@ final class RunFlow {
       terminal.println("[floor] the same target without storage"
           + (cell.sweep().isEmpty() ? "" : ", with the settings of the first point"));
     } else {
-      terminal.printf("[%d/%d] %s%n", numberOf(cell), plan.cells().size(), cell.id());
+      terminal.printf("[%d/%d] %s%n", numberOf(cell), numbers.size(), cell.id());
     }
   }
 
@@ -206,7 +284,7 @@ final class RunFlow {
     });
     for (int i = 0; i < results.size(); i++) {
       if (all.get(i).role() == PlannedCell.Role.FLOOR) {
-        onFloor(results.get(i).cell());
+        onFloor(all.get(i), results.get(i));
       } else {
         add(all.get(i), results.get(i));
       }
@@ -260,11 +338,12 @@ final class RunFlow {
     PlannedCell floor = chosenRates.apply(
         new PlannedCell(planned.design(), planned.sweep(), 1, planned.configuration(), phases, planned.role()));
     progress.onCell(number, floor);
-    onFloor(runner.run(floor).cell());
+    onFloor(floor, runner.run(floor));
   }
 
-  private void onFloor(Cell measured) {
-    floorCell = measured.isComplete() ? measured : null;
+  private void onFloor(PlannedCell floor, CellResult result) {
+    floorCell = result.cell().isComplete() ? result.cell() : null;
+    addDriverCost(floor, result);
   }
 
   /// Ends the present cells with what they have measured; no further one starts.
@@ -290,6 +369,16 @@ final class RunFlow {
   /// The common offered rates so far.
   ChosenRates chosenRates() {
     return chosenRates;
+  }
+
+  /// The repeats that were discarded and measured again.
+  List<Replacement> replacements() {
+    return disturbed.replacements();
+  }
+
+  /// The driver's own time at the points where it was measured.
+  List<DriverCost> driverCosts() {
+    return driverCosts;
   }
 
   /// The floor cell, when it was measured.

@@ -7,12 +7,14 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import org.HdrHistogram.Histogram;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.rumbench.result.Background;
+import org.rumbench.result.Cell;
 import org.rumbench.result.LatencyKind;
 import org.rumbench.result.LatencySummary;
 import org.rumbench.result.Mark;
@@ -24,6 +26,7 @@ import org.rumbench.result.ProcessUse;
 import org.rumbench.result.RunArchive;
 import org.rumbench.result.RunRecord;
 import org.rumbench.result.RunStore;
+import org.rumbench.result.Workload;
 
 /// The machine gets the blame for what it did, and not for a slow store.
 class DisturbanceTest {
@@ -53,6 +56,24 @@ class DisturbanceTest {
   }
 
   @Test
+  void theWritebackOfACellsOwnPagesIsNoDisturbanceFromOutside() {
+    double otherSeconds = 0.3 * Runtime.getRuntime().availableProcessors();
+    assertThat(areFromOutside(new ProcessUse(1, otherSeconds, null, 0L, 0L))).containsExactly(true);
+    assertThat(areFromOutside(new ProcessUse(1, otherSeconds, null, 0L, (long) (otherSeconds * 0.5e9))))
+        .containsExactly(false);
+    assertThat(areFromOutside(new ProcessUse(1, otherSeconds, null, null, null))).containsExactly(false);
+  }
+
+  private static List<Boolean> areFromOutside(ProcessUse use) {
+    Phase phase = new Phase(Phase.MAX, "closed", 0, 1, null, 1_000, 1_000, List.of(), List.of(),
+        new Background(0, 0, 0, 0, 0, 0), 0, null, null, use, null);
+    Cell cell = new Cell("x", "x", new TreeMap<>(), 1, "engine", "BUFFERED", "channel", false, List.of(),
+        new Workload("a", "", "", 0, 0, 0, 0, 0, 0L), List.of(phase), List.of(), List.of(), null, null, null, null,
+        List.of(), List.of(), null, null, null, "");
+    return Disturbance.marks(phase, false, 0).stream().map(mark -> Disturbance.isFromOutside(cell, mark)).toList();
+  }
+
+  @Test
   void processorTimeOfOthersMarksEveryMeasuredPhase() {
     int processors = Runtime.getRuntime().availableProcessors();
     for (Double rate : new Double[] {1_000.0, null}) {
@@ -76,6 +97,15 @@ class DisturbanceTest {
         });
     ProcessUse calm = new ProcessUse(1, 0.0, null, null, null, 0.01 * processors, 0.0, 0.0);
     assertThat(Disturbance.marks(with(phase(Phase.MAX, null, 1, 0), calm), true, 0)).isEmpty();
+  }
+
+  @Test
+  void stealTimeFromAClosedLoopsOwnWritesIsNoDisturbance() {
+    int processors = Runtime.getRuntime().availableProcessors();
+    assertThat(areFromOutside(new ProcessUse(1, 0.0, null, 0L, 150_000_000L, 0.08 * processors, 0.0, 0.0))).isEmpty();
+    assertThat(areFromOutside(new ProcessUse(1, 0.0, null, 0L, 150_000_000L, 0.2 * processors, 0.0, 0.0)))
+        .containsExactly(true);
+    assertThat(areFromOutside(new ProcessUse(1, 0.0, null, 0L, 0L, 0.08 * processors, 0.0, 0.0))).containsExactly(true);
   }
 
   @Test
