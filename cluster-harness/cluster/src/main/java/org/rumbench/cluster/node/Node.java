@@ -78,6 +78,7 @@ public final class Node implements FrameHandler {
   private final MessageReader reader = new MessageReader();
   private final RoutedPeers peers;
   private final Completion started = new Completion();
+  private StrangerListener strangers = (_, _, _, _) -> {};
   private NodeState state = NodeState.NEW;
   private @Nullable Listening listening;
   private @Nullable RuntimeException failure;
@@ -118,6 +119,11 @@ public final class Node implements FrameHandler {
     PurgeMember member = new PurgeMember(
         host, membership.store, replica, coordinator.hints(), cleanup, environment.clock(), versions);
     this.purges = new Purges(config.purge(), host, topology, member, antiEntropy, membership.changes::propose);
+  }
+
+  /// Sets a listener for the frames that this node refuses before a handshake.
+  public void onStranger(StrangerListener listener) {
+    strangers = listener;
   }
 
   /// Sets a listener for what this node's coordinator and replicas say to each other.
@@ -362,6 +368,9 @@ public final class Node implements FrameHandler {
         : onPeerMessage(link, message));
     if (!isAllowed) {
       links.counts().refusedFrames++;
+      if (!link.isGreeted) {
+        strangers.onRefused(connection, buffer, offset, length);
+      }
       connection.close();
     }
   }

@@ -91,7 +91,8 @@ public final class ControlClient {
         if (reply != null && reply.kind() == ControlFrame.Kind.DONE) {
           result.complete(reply);
         } else if (reply != null) {
-          result.completeExceptionally(new ClusterException(reply.text(), false));
+          result.completeExceptionally(new ClusterException(
+              request.kind() == ControlFrame.Kind.DESCRIBE ? address + ": " + reply.text() : reply.text(), false));
         }
         connection.close();
       }

@@ -3,9 +3,12 @@ package org.rumbench.cluster.node.system;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import org.agrona.concurrent.UnsafeBuffer;
 import org.jspecify.annotations.Nullable;
 import org.rumbench.cluster.ClusterConfig;
+import org.rumbench.cluster.control.ControlFrame;
 import org.rumbench.cluster.membership.ClusterView;
+import org.rumbench.cluster.net.Connection;
 import org.rumbench.cluster.net.Network;
 import org.rumbench.cluster.net.system.TcpLoop;
 import org.rumbench.cluster.net.system.Waiting;
@@ -47,10 +50,19 @@ public final class NodeHost implements AutoCloseable {
           ? Lanes.inline()
           : new ThreadLanes(owner, config.threads().storageThreads(), environment.scheduler());
       node = loop.call(() -> new Node(id, config, view, environment, network, files, spec.engine(), lanes));
+      run(created -> created.onStranger(NodeHost::refuseControlRequest));
     } catch (RuntimeException e) {
       try (ownRuntime; Storage _ = opened) {
         throw e;
       }
+    }
+  }
+
+  /// A control request gets this far only if the node has no control port, which standalone nodes have.
+  private static void refuseControlRequest(Connection connection, UnsafeBuffer buffer, int offset, int length) {
+    if (ControlFrame.decode(buffer, offset, length) != null) {
+      ControlFrame.of(ControlFrame.Kind.REFUSED, "this node serves only the program that started it; start nodes with "
+          + "./rumbench node, or use Store.startCluster").sendTo(connection);
     }
   }
 

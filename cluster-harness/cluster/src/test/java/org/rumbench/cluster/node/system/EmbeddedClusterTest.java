@@ -2,6 +2,7 @@ package org.rumbench.cluster.node.system;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -16,6 +17,8 @@ import org.rumbench.cluster.TestEngine;
 import org.rumbench.cluster.client.ClientOperation;
 import org.rumbench.cluster.client.ClusterClient;
 import org.rumbench.cluster.client.OperationListener;
+import org.rumbench.cluster.client.system.ClusterException;
+import org.rumbench.cluster.client.system.RemoteCluster;
 import org.rumbench.cluster.membership.NodeAddress;
 import org.rumbench.cluster.message.Outcome;
 import org.rumbench.cluster.message.WriteOrigin;
@@ -191,6 +194,19 @@ class EmbeddedClusterTest {
       assertThat(load.done.join()).isBetween(100, 101);
       cluster.restart(1);
       assertThat(cluster.metrics().get(1).incarnation()).isEqualTo(2);
+    }
+  }
+
+  @Test
+  void aRemoteClientIsToldThatTheNodesCannotServeIt() {
+    try (SystemRuntime runtime = SystemRuntime.start(1);
+        EmbeddedCluster cluster =
+            EmbeddedCluster.start(ClusterConfig.defaults(), specs(3), runtime, Entropy.of(1), 0)) {
+      NodeAddress address = cluster.view().member(0).address();
+
+      assertThatThrownBy(() -> RemoteCluster.connect(List.of(address), null)).isInstanceOf(ClusterException.class)
+          .hasMessageContaining(address + ": this node serves only the program that started it")
+          .hasMessageNotContaining("TLS");
     }
   }
 
