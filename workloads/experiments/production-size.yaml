@@ -1,6 +1,5 @@
 name: production-size
 group: Compare designs
-listed: false
 question: What do the designs cost at the sizes of a real node?
 description: >
   A bare engine with memtables, SSTables and segments of 64 MiB. Its 1 KB records are overwritten three times, beside as

@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.openjdk.jmh.results.RunResult;
@@ -18,6 +19,7 @@ import org.openjdk.jmh.runner.options.Options;
 import org.openjdk.jmh.runner.options.OptionsBuilder;
 import org.openjdk.jmh.runner.options.TimeValue;
 import org.rumbench.engine.EngineFactory;
+import org.rumbench.engine.EngineOptions;
 import org.rumbench.harness.UserException;
 import org.rumbench.harness.cell.Profiler;
 import org.rumbench.harness.machine.Redaction;
@@ -134,8 +136,8 @@ public final class Main {
     }
     options.jvmArgsAppend(appended.toArray(String[]::new));
     if (!given.getParameter(DESIGN).hasValue()) {
-      options.param(DESIGN, Engines.all().stream().filter(factory -> !factory.isTestEngine()).map(EngineFactory::name)
-          .toArray(String[]::new));
+      options.param(DESIGN, Engines.all().stream().filter(factory -> !factory.isTestEngine() && hasDefaults(factory))
+          .map(EngineFactory::name).toArray(String[]::new));
     }
     if (isQuick) {
       options.forks(1).warmupIterations(2).warmupTime(TimeValue.milliseconds(300)).measurementIterations(3)
@@ -145,6 +147,16 @@ public final class Main {
       }
     }
     return options.build();
+  }
+
+  /// False for a design that cannot open without options, such as `native` without a library.
+  private static boolean hasDefaults(EngineFactory design) {
+    try {
+      design.checkOptions(EngineOptions.of(design.options(), Map.of()));
+      return true;
+    } catch (IllegalArgumentException e) {
+      return false;
+    }
   }
 
   private static int refuse(String why) {

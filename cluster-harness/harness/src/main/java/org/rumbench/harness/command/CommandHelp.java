@@ -23,14 +23,15 @@ final class CommandHelp {
       new Group("Bring your traffic, disk or cluster", List.of("trace import monitor.txt -o app.trace", "calibrate /mnt/ssd",
           "ycsb -load -P workloads/specs/a.properties -p rumbench.data.dir=DIR",
           "drive quickstart --shard 1/2 --set target=cassandra --set cassandra.contactPoints=HOST", "merge part-1 part-2")),
-      new Group("Run and study a cluster", List.of("node nodes/0 --listen 7000 --new 7000", "client -c 7000 put portugal Lisbon",
+      new Group("Run a cluster", List.of("node nodes/0 --listen 7000 --new 7000", "client -c 7000 put portugal Lisbon",
           "ring 5", "staleness --fit disk --write-quorum 1")),
       new Group("Test and profile an engine", List.of("crash --engine leveled --seeds 1..200", "sim --scenario any --seeds 1..100",
-          "dump DIR/000001.manifest", "micro Ledger --quick", "flame FILE.jfr")),
+          "dump DIR/000001.manifest", "micro EngineBenchmark -p design=leveled,bitcask --quick", "flame FILE.jfr")),
       new Group("Help", List.of("help run", "completion > ~/.rumbench-completion")));
 
   /// Only named, since the messages and pages that need them explain them.
-  private static final List<String> RARE = List.of("drive", "merge", "flame", "leftovers");
+  private static final List<String> RARE =
+      List.of("drive", "merge", "flame", "leftovers", "ring", "staleness", "sim", "dump");
   private static final int INDENT = 15;
 
   private CommandHelp() {}

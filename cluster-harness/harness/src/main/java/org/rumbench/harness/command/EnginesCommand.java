@@ -22,7 +22,7 @@ final class EnginesCommand implements Callable<Integer> {
   @SuppressWarnings("NullAway.Init") // set by picocli
   private CommandSpec spec;
 
-  @Option(names = "--options", description = "Show every capability, and every option with its default.")
+  @Option(names = "--options", description = "Show every capability and option, and the test engines.")
   private boolean isDetailed;
 
   @Mixin
@@ -31,7 +31,7 @@ final class EnginesCommand implements Callable<Integer> {
 
   @Override
   public Integer call() {
-    List<EngineFactory> engines = Engines.all();
+    List<EngineFactory> engines = Engines.all().stream().filter(each -> isDetailed || !each.isTestEngine()).toList();
     int width = engines.stream().mapToInt(engine -> engine.name().length()).max().orElse(0);
     PrintWriter out = spec.commandLine().getOut();
     String row = "%-" + width + "s  %-5s  %-7s  %-3s  %s%n";
@@ -46,7 +46,7 @@ final class EnginesCommand implements Callable<Integer> {
             option.defaultValue(), option.description()));
       }
     }
-    out.println(isDetailed ? "" : "\n./rumbench engines --options adds all capabilities and options.");
+    out.println(isDetailed ? "" : "\n./rumbench engines --options adds all capabilities, options and test engines.");
     return 0;
   }
 }

@@ -104,6 +104,13 @@ class ListingsTest {
   }
 
   @Test
+  void whatServesOurOwnTestsIsOnlyNamed() {
+    assertThat(execute(0, "engines")).doesNotContain("noop");
+    assertThat(execute(0, "engines", "--options")).contains("noop");
+    assertThat(execute(0, "help")).doesNotContain("\n  sim ", "\n  dump ").containsPattern("Also: .*sim, dump");
+  }
+
+  @Test
   void completionKnowsCommandsAndOptions() {
     assertThat(execute(0, "completion")).contains("complete -F _complete_rumbench", "advise", "--plan");
   }
