@@ -61,7 +61,8 @@ public class BareReadBenchmark {
   /// Writes both stores and reads both once.
   @Setup(Level.Trial)
   public void open() throws IOException {
-    engine = new OpenedEngine("bitcask", Map.of("segmentBytes", "64m"), storage.equals("mapped"), VALUE_BYTES);
+    engine = new OpenedEngine(
+        "bitcask", Map.of("engine.bitcask.segmentBytes", "64m", "storage", storage, "mappedLog", "false"), VALUE_BYTES);
     engine.load(records);
     least = new StaticStore(records, VALUE_BYTES, storage);
     index = arena.allocate((long) records * Long.BYTES, Long.BYTES);

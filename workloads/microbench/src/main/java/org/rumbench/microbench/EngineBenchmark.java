@@ -45,7 +45,7 @@ public class EngineBenchmark {
   /// Loads the records and does all background work.
   @Setup(Level.Trial)
   public void open() throws IOException {
-    engine = new OpenedEngine(design, Map.of(), false, VALUE_BYTES);
+    engine = new OpenedEngine(design, Map.of("mappedLog", "false"), VALUE_BYTES);
     engine.load(RECORDS);
   }
 

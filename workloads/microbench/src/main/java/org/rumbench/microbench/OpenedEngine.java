@@ -2,26 +2,22 @@ package org.rumbench.microbench;
 
 import java.io.IOException;
 import java.nio.ByteOrder;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.Map;
-import java.util.ServiceLoader;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.rumbench.engine.Durability;
-import org.rumbench.engine.EngineContext;
-import org.rumbench.engine.EngineFactory;
-import org.rumbench.engine.EngineListener;
-import org.rumbench.engine.EngineOptions;
-import org.rumbench.engine.OpenJob;
 import org.rumbench.engine.ReadOutcome;
 import org.rumbench.engine.ReadResult;
 import org.rumbench.engine.StorageEngine;
 import org.rumbench.engine.WriteBatch;
 import org.rumbench.engine.WriteStatus;
-import org.rumbench.runtime.JobHandle;
-import org.rumbench.runtime.Priority;
 import org.rumbench.storage.IoPurpose;
+import org.rumbench.store.EngineStore;
+import org.rumbench.store.Store;
 
 /// A design on real files, in a directory that goes with it, with numbered records: keys of 16 B that scatter, values of
-/// one length. One thread.
+/// one length. One thread. It calls the engine itself, since the store's lock and copies are not to be measured.
 final class OpenedEngine implements AutoCloseable {
   static final int KEY_BYTES = 16;
 
@@ -29,22 +25,17 @@ final class OpenedEngine implements AutoCloseable {
   private final UnsafeBuffer value;
   private final WriteBatch batch = new WriteBatch();
   private final ReadResult result;
-  private final OpenedStorage opened;
+  private final Path directory = Files.createTempDirectory("rumbench");
+  private final EngineStore store;
   private final StorageEngine engine;
   private long version;
 
-  /// Opens `design` with the options given, over mapped files or over channels.
-  OpenedEngine(String design, Map<String, String> options, boolean isMapped, int valueBytes) throws IOException {
-    this.opened = new OpenedStorage(isMapped ? "mapped" : "channel");
+  /// Opens `design` with the settings of a [Store].
+  OpenedEngine(String design, Map<String, String> settings, int valueBytes) throws IOException {
     this.value = new UnsafeBuffer(new byte[valueBytes]);
     this.result = new ReadResult(new UnsafeBuffer(new byte[valueBytes]));
-    EngineFactory factory =
-        ServiceLoader.load(EngineFactory.class).stream().map(ServiceLoader.Provider::get)
-            .filter(each -> each.name().equals(design)).findFirst().orElseThrow();
-    EngineOptions asked = EngineOptions.of(factory.options(), options);
-    OpenJob opening = factory.open(new EngineContext(opened.environment, opened.storage, asked, EngineListener.NONE));
-    drive(opened.environment.scheduler().submit(opening, Priority.OPEN));
-    this.engine = opening.engine();
+    this.store = (EngineStore) Store.open(design, directory, settings);
+    this.engine = store.engine();
   }
 
   /// Writes the records 0 to `count`, exclusively, and does all background work.
@@ -52,15 +43,7 @@ final class OpenedEngine implements AutoCloseable {
     for (int i = 0; i < count; i++) {
       put(i);
     }
-    drive(engine.flush());
-    drive(engine.settle());
-  }
-
-  private void drive(JobHandle job) {
-    while (!opened.environment.scheduler().runOrJoin(job)) {
-      // Each round runs or awaits one slice.
-    }
-    job.completion().throwIfFailed();
+    store.settle();
   }
 
   /// Makes `key`, of zeros but for its last eight bytes, that of a record.
@@ -95,7 +78,7 @@ final class OpenedEngine implements AutoCloseable {
 
   @Override
   public void close() throws IOException {
-    engine.close();
-    opened.close();
+    store.close();
+    OpenedStorage.delete(directory);
   }
 }

@@ -36,6 +36,10 @@ final class OpenedStorage implements AutoCloseable {
   public void close() throws IOException {
     storage.close();
     runtime.close();
+    delete(directory);
+  }
+
+  static void delete(Path directory) throws IOException {
     try (Stream<Path> files = Files.walk(directory)) {
       for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
         Files.delete(file);

@@ -16,6 +16,8 @@ import org.rumbench.harness.plan.Engines;
 import org.rumbench.harness.plan.Levels;
 import org.rumbench.harness.plan.NodeSettings;
 import org.rumbench.harness.plan.Settings;
+import org.rumbench.store.ClusterStore;
+import org.rumbench.store.Store;
 
 /// The store of a client whose properties name running nodes. Every mistake is a [UserException].
 final class ContactPoints {
@@ -49,7 +51,7 @@ final class ContactPoints {
     }
     try {
       NodeSettings merged = new NodeSettings(cluster.contact().settings()).with(given);
-      return new ClusterStore(cluster.client(), Levels.effective(merged.effective(), given.keySet()), cluster::close);
+      return ClusterStore.of(cluster, Levels.effective(merged.effective(), given.keySet()));
     } catch (RuntimeException e) {
       cluster.close();
       throw e;

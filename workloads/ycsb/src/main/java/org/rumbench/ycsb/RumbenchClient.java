@@ -12,6 +12,7 @@ import org.jspecify.annotations.Nullable;
 import org.rumbench.harness.UserException;
 import org.rumbench.runtime.system.JvmFlags;
 import org.rumbench.storage.StorageException;
+import org.rumbench.store.Store;
 import site.ycsb.ByteIterator;
 import site.ycsb.DB;
 import site.ycsb.DBException;
@@ -36,8 +37,8 @@ public final class RumbenchClient extends DB {
   /// What has been explained in this process.
   private static final Set<Status> EXPLAINED = ConcurrentHashMap.newKeySet();
 
-  private static final Answer DAMAGED =
-      Answer.failed(Status.UNEXPECTED_STATE, "a value is corrupt, or was not written by this client");
+  private static final Failure CORRUPT =
+      new Failure(Status.UNEXPECTED_STATE, "a value is corrupt, or was not written by this client");
 
   private @Nullable Store store;
   private String table = "";
@@ -81,10 +82,15 @@ public final class RumbenchClient extends DB {
   @Override
   public Status read(
       String asked, String key, @Nullable Set<String> fields, Map<String, ByteIterator> result) {
-    return answer(asked, open -> {
-      Answer found = open.get(bytes(key));
-      return found.status().isOk() && !NamedFields.decode(found.values().getFirst(), fields, result) ? DAMAGED : found;
-    });
+    return answer(asked, open -> read(open, key, fields, result));
+  }
+
+  private static Status read(Store open, String key, @Nullable Set<String> fields, Map<String, ByteIterator> result) {
+    byte[] value = open.get(bytes(key)).orElse(null);
+    if (value == null) {
+      return Status.NOT_FOUND;
+    }
+    return NamedFields.decode(value, fields, result) ? Status.OK : explained(CORRUPT);
   }
 
   @Override
@@ -93,21 +99,23 @@ public final class RumbenchClient extends DB {
       String asked, String key, int count, @Nullable Set<String> fields,
       Vector<HashMap<String, ByteIterator>> result) {
     return answer(asked, open -> {
-      Answer found = open.scan(bytes(key), count);
-      for (byte[] value : found.values()) {
+      for (Map.Entry<byte[], byte[]> entry : open.scan(bytes(key), count)) {
         HashMap<String, ByteIterator> row = new HashMap<>();
-        if (!NamedFields.decode(value, fields, row)) {
-          return DAMAGED;
+        if (!NamedFields.decode(entry.getValue(), fields, row)) {
+          return explained(CORRUPT);
         }
         result.add(row);
       }
-      return found;
+      return Status.OK;
     });
   }
 
   @Override
   public Status insert(String asked, String key, Map<String, ByteIterator> values) {
-    return answer(asked, open -> open.put(bytes(key), NamedFields.encode(values)));
+    return answer(asked, open -> {
+      open.put(bytes(key), NamedFields.encode(values));
+      return Status.OK;
+    });
   }
 
   @Override
@@ -116,46 +124,47 @@ public final class RumbenchClient extends DB {
       return insert(asked, key, values);
     }
     return answer(asked, open -> {
-      Answer found = open.get(bytes(key));
-      if (!found.status().isOk()) {
-        return found;
-      }
       Map<String, ByteIterator> fields = new LinkedHashMap<>();
-      if (!NamedFields.decode(found.values().getFirst(), null, fields)) {
-        return DAMAGED;
+      Status found = read(open, key, null, fields);
+      if (found.isOk()) {
+        fields.putAll(values);
+        open.put(bytes(key), NamedFields.encode(fields));
       }
-      fields.putAll(values);
-      return open.put(bytes(key), NamedFields.encode(fields));
+      return found;
     });
   }
 
   @Override
   public Status delete(String asked, String key) {
-    return answer(asked, open -> open.delete(bytes(key)));
+    return answer(asked, open -> {
+      open.delete(bytes(key));
+      return Status.OK;
+    });
   }
 
   private static byte[] bytes(String key) {
     return key.getBytes(StandardCharsets.UTF_8);
   }
 
-  private Status answer(String asked, Function<Store, Answer> request) {
+  private Status answer(String asked, Function<Store, Status> request) {
     Store open = store;
     if (open == null) {
       throw new IllegalStateException("no store is open; init() comes first");
     }
-    Answer answer;
+    if (!asked.equals(table)) {
+      return explained(new Failure(Status.BAD_REQUEST, "there is one table, " + table + ", and not " + asked));
+    }
     try {
-      answer = asked.equals(table)
-          ? request.apply(open)
-          : Answer.failed(Status.BAD_REQUEST, "there is one table, " + table + ", and not " + asked);
-    } catch (IllegalArgumentException e) {
-      answer = Answer.failed(Status.BAD_REQUEST, String.valueOf(e.getMessage()));
+      return request.apply(open);
     } catch (RuntimeException e) {
-      answer = Answer.failed(e);
+      return explained(Failure.of(e));
     }
-    if (!answer.cause().isEmpty() && EXPLAINED.add(answer.status())) {
-      System.err.println("rumbench: the first " + answer.status().getName() + " is: " + answer.cause());
+  }
+
+  private static Status explained(Failure failure) {
+    if (EXPLAINED.add(failure.status())) {
+      System.err.println("rumbench: the first " + failure.status().getName() + " is: " + failure.cause());
     }
-    return answer.status();
+    return failure.status();
   }
 }

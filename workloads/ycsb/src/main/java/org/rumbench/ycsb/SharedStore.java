@@ -1,9 +1,10 @@
 package org.rumbench.ycsb;
 
-import java.nio.file.Path;
 import java.util.Properties;
 import org.jspecify.annotations.Nullable;
 import org.rumbench.harness.targets.StoreSetup;
+import org.rumbench.store.Store;
+import org.rumbench.store.Stores;
 
 /// The one open store of this process. YCSB makes a `DB` for each of its threads: the first to come opens the store,
 /// the last to leave closes it. Any thread; those that come while it opens or closes wait.
@@ -26,9 +27,8 @@ final class SharedStore {
 
   private static Store openHere(Properties properties) {
     StoreSetup setup = StoreProperties.setup(properties);
-    Path directory = DataDirectory.of(setup, ClientArguments.isLoading(properties));
-    return setup.settings().target().isBare() ? EngineStore.open(setup, directory)
-        : ClusterStore.open(setup, NodeDirectories.of(setup, directory, ClientArguments.isLoading(properties)));
+    boolean isLoading = ClientArguments.isLoading(properties);
+    return Stores.open(setup, DataDirectory.of(setup, isLoading), isLoading);
   }
 
   /// Leaves them, once for each [#join].

@@ -9,13 +9,11 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import org.rumbench.harness.UserException;
-import org.rumbench.harness.plan.Configuration;
 import org.rumbench.harness.plan.Engines;
 import org.rumbench.harness.plan.Key;
-import org.rumbench.harness.plan.Levels;
 import org.rumbench.harness.plan.Settings;
-import org.rumbench.harness.plan.StoreSettings;
 import org.rumbench.harness.targets.StoreSetup;
+import org.rumbench.store.Stores;
 import org.rumbench.workload.Likely;
 
 /// What the client's properties say about the store: `rumbench.` and the name of a setting of `./rumbench`, and
@@ -40,30 +38,11 @@ final class StoreProperties {
     }
     String design = Objects.requireNonNullElse(given.remove(ENGINE), USUAL_DESIGN);
     given.put(TARGET, target(given.getOrDefault(TARGET, CLUSTER)));
-    given.replaceAll((key, text) -> catalogue.checked(key, text, PREFIX + key));
     // So many operations the client has in flight.
     given.put("load.inFlight", properties.getProperty("threadcount", "1"));
-    Configuration settings = new Configuration(catalogue.effective(List.of(given)));
-    try {
-      settings = Levels.effective(settings, given.keySet());
-      StoreSettings.checkNodeLimit(settings);
-      StoreSettings.check(settings);
-    } catch (UserException e) {
-      throw new UserException(PREFIX + e.getMessage());
-    }
-    StoreSetup setup = StoreSetup.of(design, settings);
-    // Refuses a library that does not fit the target.
-    var _ = StoreSettings.effectiveOptions(setup.factory(), setup.settings());
-    setup.obstacle().ifPresent(obstacle -> {
-      throw new UserException(PREFIX + ENGINE + ": " + obstacle);
-    });
-    catalogue.having(Key.Trait.YCSB).forEach((name, key) -> {
-      boolean isOfOtherDesign = name.startsWith(Settings.ENGINE_PREFIX) && !name.startsWith("engine." + design + ".");
-      String reason = isOfOtherDesign ? "the design is not run" : key.whyUnused(setup.settings());
-      if (given.containsKey(name) && reason != null) {
-        System.err.println("rumbench: notice: " + PREFIX + name + " has no effect: " + reason);
-      }
-    });
+    StoreSetup setup = Stores.setup(design, catalogue, given, PREFIX);
+    Stores.unused(catalogue, given, setup).forEach(
+        (key, reason) -> System.err.println("rumbench: notice: " + PREFIX + key + " has no effect: " + reason));
     return setup;
   }
 

@@ -8,14 +8,10 @@ import org.rumbench.cluster.version.StoredValue;
 import org.rumbench.cluster.version.VersionMode;
 import org.rumbench.engine.Cursor;
 import org.rumbench.engine.KeyPredicate;
-import org.rumbench.engine.StorageEngine;
 import org.rumbench.harness.targets.StoreSetup;
-import org.rumbench.runtime.Entropy;
-import org.rumbench.runtime.Environment;
-import org.rumbench.runtime.system.SystemRuntime;
 import org.rumbench.storage.CorruptionException;
 import org.rumbench.storage.IoPurpose;
-import org.rumbench.storage.Storage;
+import org.rumbench.store.EngineStore;
 
 /// The version mode of a data directory whose `ycsb.properties` names none, read from the headers of its values.
 ///
@@ -35,15 +31,11 @@ final class StoredMode {
       if (!Files.isDirectory(node.resolve("engine"))) {
         continue;
       }
-      try (SystemRuntime runtime = SystemRuntime.start(1)) {
-        Environment environment = runtime.environmentWithOwnLoop("engine", Entropy.of(1));
-        try (Storage storage = setup.storage(node, environment);
-            StorageEngine engine = EngineStore.opened(setup, environment, storage);
-            Cursor cursor = engine.entries(KeyPredicate.ALL, IoPurpose.SCAN)) {
-          sample(cursor, found);
-        } catch (CorruptionException e) {
-          // The next replica can tell. The node reports the damage when it starts or reads the record.
-        }
+      try (EngineStore store = EngineStore.inspect(setup, node);
+          Cursor cursor = store.engine().entries(KeyPredicate.ALL, IoPurpose.SCAN)) {
+        sample(cursor, found);
+      } catch (CorruptionException e) {
+        // The next replica can tell. The node reports the damage when it starts or reads the record.
       }
     }
     return found.isEmpty() || found.contains(requested) ? requested : found.iterator().next();

@@ -16,6 +16,11 @@ class ClientApiTest {
   }
 
   @Test
+  void store() throws IOException {
+    PublicApi.check("store", "store/(Store|ByteCounts)");
+  }
+
+  @Test
   void targetSpi() throws IOException {
     PublicApi.check("target", "harness/(outside/.*|UserException|plan/(Configuration|Setting))"
         + "|workload/(KeyValueTarget|DriverLoop|WorkloadSpec|RowVisitor|Operation(|Completion|Outcome|Type|Mix))");

@@ -23,6 +23,7 @@ import org.rumbench.engine.EngineListener;
 import org.rumbench.harness.targets.StoreSetup;
 import org.rumbench.runtime.Entropy;
 import org.rumbench.runtime.system.SystemRuntime;
+import org.rumbench.store.NodeDirectories;
 import site.ycsb.StringByteIterator;
 
 /// Writes the data directory of five nodes that were shut down during an outage of one, and knows what it must hold.

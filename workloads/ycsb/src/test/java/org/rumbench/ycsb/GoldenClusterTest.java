@@ -44,6 +44,7 @@ import org.rumbench.runtime.Clock;
 import org.rumbench.runtime.Entropy;
 import org.rumbench.runtime.Environment;
 import org.rumbench.runtime.system.SystemRuntime;
+import org.rumbench.store.NodeDirectories;
 import site.ycsb.ByteIterator;
 import site.ycsb.DBException;
 import site.ycsb.Status;
@@ -253,7 +254,7 @@ class GoldenClusterTest {
         cluster.on(id, node -> {
           try (Cursor cursor = node.replica().entries(isOwned)) {
             while (cursor.next()) {
-              String key = new String(Answer.value(cursor.keyBuffer(), cursor.keyOffset(), cursor.keyLength()), UTF_8);
+              String key = new String(copy(cursor.keyBuffer(), cursor.keyOffset(), cursor.keyLength()), UTF_8);
               replicas.computeIfAbsent(key, absent -> new ArrayList<>()).add(siblings(cursor, mode));
             }
           }
@@ -279,8 +280,14 @@ class GoldenClusterTest {
 
   private static String field(DirectBuffer buffer, int offset, int length) {
     Map<String, ByteIterator> fields = new HashMap<>();
-    assertThat(NamedFields.decode(Answer.value(buffer, offset, length), null, fields)).isTrue();
+    assertThat(NamedFields.decode(copy(buffer, offset, length), null, fields)).isTrue();
     return String.valueOf(fields.get(GoldenCluster.FIELD));
+  }
+
+  private static byte[] copy(DirectBuffer buffer, int offset, int length) {
+    byte[] bytes = new byte[length];
+    buffer.getBytes(offset, bytes);
+    return bytes;
   }
 
   private static final class LaterClocks implements Surroundings {

@@ -233,7 +233,7 @@ class RumbenchClientTest {
   @EnumSource(Outcome.class)
   void onlyAnAnswerInTimeIsOk(Outcome outcome) {
     for (boolean isIndeterminate : new boolean[] {false, true}) {
-      Status status = ClusterStore.statusOf(outcome, isIndeterminate);
+      Status status = Failure.statusOf(outcome, isIndeterminate);
 
       assertThat(status.isOk()).isEqualTo(outcome == Outcome.OK);
       assertThat(status).isNotEqualTo(Status.NOT_FOUND);

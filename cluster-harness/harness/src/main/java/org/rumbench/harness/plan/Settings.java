@@ -297,7 +297,7 @@ public final class Settings {
   }
 
   /// Replaces each shared option by that option of those `designs` that have it, unless `texts` set it for the design.
-  Map<String, String> withoutShared(Map<String, String> texts, List<String> designNames) {
+  public Map<String, String> withoutShared(Map<String, String> texts, List<String> designNames) {
     Map<String, String> result = new TreeMap<>(texts);
     texts.forEach((key, text) -> {
       if (key.startsWith(SHARED_PREFIX)) {

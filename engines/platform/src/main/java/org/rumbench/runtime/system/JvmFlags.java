@@ -14,6 +14,10 @@ public final class JvmFlags {
           "--enable-native-access=ALL-UNNAMED",
           "--sun-misc-unsafe-memory-access=allow");
 
+  /// Enough for every storage but `mapped`. Agrona needs the export; the other flag only silences a warning.
+  public static final List<String> MINIMAL =
+      List.of("--add-exports=java.base/jdk.internal.misc=ALL-UNNAMED", "--enable-native-access=ALL-UNNAMED");
+
   private JvmFlags() {}
 
   /// Throws [IllegalStateException], in one line with the flags, if this JVM was started without them.
@@ -22,8 +26,28 @@ public final class JvmFlags {
     Module own = JvmFlags.class.getModule();
     if (!base.isExported("jdk.internal.misc", own) || !base.isExported("jdk.internal.ref", own)
         || !base.isOpen("java.lang.reflect", own) || !base.isOpen("sun.nio.ch", own)) {
-      throw new IllegalStateException("start this JVM with " + String.join(" ", REQUIRED)
-          + " (tests of Maven: argLine of maven-surefire-plugin)");
+      throw missing(REQUIRED);
     }
+  }
+
+  /// As [#check], but only for what one value of the setting `storage` needs.
+  public static void checkFor(String storage) {
+    if (storage.equals("mapped")) {
+      check();
+    } else {
+      checkMinimal();
+    }
+  }
+
+  /// As [#check], but only for [#MINIMAL].
+  public static void checkMinimal() {
+    if (!Object.class.getModule().isExported("jdk.internal.misc", JvmFlags.class.getModule())) {
+      throw missing(MINIMAL);
+    }
+  }
+
+  private static IllegalStateException missing(List<String> flags) {
+    return new IllegalStateException(
+        "start this JVM with " + String.join(" ", flags) + " (tests of Maven: argLine of maven-surefire-plugin)");
   }
 }

@@ -1,14 +1,11 @@
 package org.rumbench.cluster.client.system;
 
 import java.security.SecureRandom;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
-import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.jspecify.annotations.Nullable;
 import org.rumbench.cluster.ConsistencyLevel;
@@ -18,7 +15,6 @@ import org.rumbench.cluster.control.NodeReport;
 import org.rumbench.cluster.control.TagClaim;
 import org.rumbench.cluster.membership.NodeAddress;
 import org.rumbench.cluster.message.Outcome;
-import org.rumbench.cluster.message.PageReader;
 import org.rumbench.cluster.net.system.MutualTls;
 import org.rumbench.cluster.net.system.TcpLoop;
 import org.rumbench.cluster.net.system.TcpOptions;
@@ -31,7 +27,8 @@ import org.rumbench.runtime.system.JvmFlags;
 import org.rumbench.runtime.system.SystemRuntime;
 
 /// A blocking client of a running cluster. It learns the members and settings from a contact point, and follows
-/// membership changes. Thread-safe; close it when no call is in progress.
+/// membership changes. Thread-safe; close it when no call is in progress. The nodes must be standalone: those of an
+/// embedded cluster or of an experiment refuse it.
 ///
 /// A request that fails throws [ClusterException]; one that is too large or not supported, [IllegalArgumentException].
 /// Where keys have siblings, a get returns the newest and a write replaces all older ones; [#execute] gives access to
@@ -66,7 +63,7 @@ public final class RemoteCluster implements AutoCloseable {
 
   /// Connects to all running nodes, through whichever contact point answers first.
   public static RemoteCluster connect(List<NodeAddress> contactPoints, @Nullable MutualTls tls) {
-    JvmFlags.check();
+    JvmFlags.checkMinimal();
     return new RemoteCluster(contactPoints, tls, new SecureRandom().nextInt(TAGS));
   }
 
@@ -109,9 +106,7 @@ public final class RemoteCluster implements AutoCloseable {
 
   /// The value of a key; empty if it has none.
   public Optional<byte[]> get(byte[] key, ConsistencyLevel level) {
-    return execute(new ClientOperation().get(new UnsafeBuffer(key), 0, key.length).at(level), done -> done.isFound()
-        ? Optional.of(copy(done.valueBuffer(), done.valueOffset(), done.valueLength()))
-        : Optional.empty());
+    return execute(new ClientOperation().get(new UnsafeBuffer(key), 0, key.length).at(level), Replies::value);
   }
 
   /// Deletes a key, whether it exists or not.
@@ -122,14 +117,8 @@ public final class RemoteCluster implements AutoCloseable {
 
   /// Up to `limit` keys with their values in key order, starting at `from`, or at the first key if that is empty.
   public List<Map.Entry<byte[], byte[]>> scan(byte[] from, int limit, ConsistencyLevel level) {
-    return execute(new ClientOperation().scan(new UnsafeBuffer(from), 0, from.length, limit).at(level), done -> {
-      List<Map.Entry<byte[], byte[]>> entries = new ArrayList<>();
-      for (PageReader page = done.records(); page.next(); ) {
-        entries.add(Map.entry(copy(page.buffer(), page.keyOffset(), page.keyLength()),
-            copy(page.buffer(), page.valueOffset(), page.valueLength())));
-      }
-      return entries;
-    });
+    return execute(new ClientOperation().scan(new UnsafeBuffer(from), 0, from.length, limit).at(level),
+        Replies::entries);
   }
 
   /// Runs any operation. If it succeeds, `result` is applied on the client's loop, while its buffers are valid.
@@ -139,11 +128,7 @@ public final class RemoteCluster implements AutoCloseable {
       if (done.outcome() == Outcome.TOO_LARGE || done.outcome() == Outcome.UNSUPPORTED) {
         throw new IllegalArgumentException(done.text());
       }
-      if (done.outcome() != Outcome.OK) {
-        String outcome = done.outcome().name().toLowerCase(Locale.ROOT).replace('_', ' ');
-        throw new ClusterException(outcome + (done.text().isEmpty() ? "" : ": " + done.text()), done.isIndeterminate());
-      }
-      return result.apply(done);
+      return result.apply(Replies.succeeded(done));
     });
     loop.run(() -> client.submit(operation, ended::complete));
     return TcpLoop.await(value);
@@ -152,12 +137,6 @@ public final class RemoteCluster implements AutoCloseable {
   /// The asynchronous client underneath, for [ClusterClient#submitFromOutside].
   public ClusterClient client() {
     return client;
-  }
-
-  private static byte[] copy(DirectBuffer buffer, int offset, int length) {
-    byte[] bytes = new byte[length];
-    buffer.getBytes(offset, bytes);
-    return bytes;
   }
 
   /// Closes the connections, which frees the version tag.

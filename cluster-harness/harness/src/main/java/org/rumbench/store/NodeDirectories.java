@@ -1,4 +1,4 @@
-package org.rumbench.ycsb;
+package org.rumbench.store;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -19,26 +19,35 @@ import org.rumbench.storage.Storage;
 
 /// The node directories of a cluster's data directory. `cluster.nodes` counts its first members; the stored view says
 /// who they are now.
-final class NodeDirectories {
+public final class NodeDirectories {
   private NodeDirectories() {}
+
+  /// Whether no node has ever started below `directory`.
+  static boolean isUnused(Path directory) {
+    return all(directory).stream().noneMatch(node -> Files.exists(node.resolve("node/identity")));
+  }
 
   /// The directory of each id that was ever used. Refuses with a [UserException] if that of a member is missing: the
   /// node would answer "not found" for its records.
-  static List<Path> of(StoreSetup setup, Path directory, boolean isLoading) {
-    List<Path> all = IntStream.rangeClosed(0, Member.MAX_ID).mapToObj(id -> directory.resolve("node-" + id)).toList();
+  public static List<Path> of(StoreSetup setup, Path directory, boolean isNew) {
+    List<Path> all = all(directory);
     Layout layout = newestLayout(setup, all);
     int count = layout == null ? setup.settings().intOf("cluster.nodes") : layout.idBound();
     for (int id = 0; id < count; id++) {
       Path node = all.get(id);
       List<String> parts = layout == null ? List.of("node/identity") : List.of("node/identity", "engine");
       for (String part : parts) {
-        if ((layout == null ? !isLoading : layout.isActive(id)) && !Files.exists(node.resolve(part))) {
+        if ((layout == null ? !isNew : layout.isActive(id)) && !Files.exists(node.resolve(part))) {
           throw new UserException((Files.exists(node) ? node.resolve(part) : node)
               + " is missing; restore it, or load into another directory");
         }
       }
     }
     return all.subList(0, count);
+  }
+
+  private static List<Path> all(Path directory) {
+    return IntStream.rangeClosed(0, Member.MAX_ID).mapToObj(id -> directory.resolve("node-" + id)).toList();
   }
 
   private static @Nullable Layout newestLayout(StoreSetup setup, List<Path> nodes) {

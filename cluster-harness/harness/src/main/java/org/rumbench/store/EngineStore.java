@@ -1,0 +1,233 @@
+package org.rumbench.store;
+
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import org.agrona.DirectBuffer;
+import org.agrona.concurrent.UnsafeBuffer;
+import org.jspecify.annotations.Nullable;
+import org.rumbench.cluster.net.system.TcpLoop;
+import org.rumbench.engine.Capability;
+import org.rumbench.engine.Cursor;
+import org.rumbench.engine.Durability;
+import org.rumbench.engine.EngineContext;
+import org.rumbench.engine.EngineListener;
+import org.rumbench.engine.OpenJob;
+import org.rumbench.engine.OwnAccount;
+import org.rumbench.engine.ReadOutcome;
+import org.rumbench.engine.ReadResult;
+import org.rumbench.engine.StorageEngine;
+import org.rumbench.engine.WriteBatch;
+import org.rumbench.engine.WriteCompletion;
+import org.rumbench.engine.WriteStatus;
+import org.rumbench.harness.targets.StoreSetup;
+import org.rumbench.runtime.Entropy;
+import org.rumbench.runtime.Environment;
+import org.rumbench.runtime.JobHandle;
+import org.rumbench.runtime.Priority;
+import org.rumbench.runtime.system.SystemRuntime;
+import org.rumbench.storage.IoPurpose;
+import org.rumbench.storage.Storage;
+
+/// One bare engine, called on the threads of its users.
+///
+/// Reads and scans run concurrently. Writes hold a lock, as an engine demands, also while they stall. They wait for
+/// their fsync outside it, so that one fsync serves all that wait. Versions come from a counter.
+public final class EngineStore implements Store {
+  private static final int USUAL_VALUE_BYTES = 4096;
+  /// The time of every read: a store sets no TTL.
+  private static final long NOW_MILLIS = 0;
+
+  private final StoreSetup setup;
+  private final SystemRuntime runtime;
+  private final Environment environment;
+  private final Storage storage;
+  private final StorageEngine engine;
+  private final ThreadLocal<ReadResult> results =
+      ThreadLocal.withInitial(() -> new ReadResult(new UnsafeBuffer(new byte[USUAL_VALUE_BYTES])));
+  /// Guards the fields below.
+  private final Object writing = new Object();
+  private final WriteBatch batch = new WriteBatch();
+  private final UnsafeBuffer writtenKey = new UnsafeBuffer();
+  private final UnsafeBuffer writtenValue = new UnsafeBuffer();
+  /// Reused until a write has to wait for it, so that buffered writes allocate nothing.
+  private Sync nextSync = new Sync();
+  private long version;
+  private long clientBytes;
+  private boolean isClosed;
+
+  private static final class Sync implements WriteCompletion {
+    private final CompletableFuture<Boolean> done = new CompletableFuture<>();
+
+    @Override
+    public void onWritten(@Nullable RuntimeException failure) {
+      if (failure == null) {
+        done.complete(true);
+      } else {
+        done.completeExceptionally(failure);
+      }
+    }
+  }
+
+  private EngineStore(StoreSetup setup, SystemRuntime runtime, Environment environment, Storage storage) {
+    this.setup = setup;
+    this.runtime = runtime;
+    this.environment = environment;
+    this.storage = storage;
+    OpenJob opening = setup.factory()
+        .open(new EngineContext(environment, storage.sub("engine"), setup.options(), EngineListener.NONE));
+    join(environment.scheduler().submit(opening, Priority.OPEN));
+    this.engine = opening.engine();
+    this.version = Math.max(0, engine.highestVersion());
+  }
+
+  /// Opens the engine in `engine` below `directory`, or makes a new one there. It keeps all tombstones until
+  /// [#settle], so the directory may also be a node's.
+  public static EngineStore inspect(StoreSetup setup, Path directory) {
+    SystemRuntime runtime = SystemRuntime.start(setup.settings().intOf("cluster.backgroundThreads"));
+    Storage storage = null;
+    try {
+      Environment environment = runtime.environmentWithOwnLoop("engine", Entropy.of(1));
+      storage = setup.storage(directory, environment);
+      return new EngineStore(setup, runtime, environment, storage);
+    } catch (RuntimeException | Error e) {
+      try (runtime; Storage _ = storage) {
+        throw e;
+      }
+    }
+  }
+
+  static EngineStore open(StoreSetup setup, Path directory) {
+    EngineStore store = inspect(setup, directory.resolve("engine"));
+    store.engine.setPurgeVersion(store.version);
+    return store;
+  }
+
+  private void join(JobHandle job) {
+    while (!environment.scheduler().runOrJoin(job)) {
+      // Each round runs or awaits one slice.
+    }
+    job.completion().throwIfFailed();
+  }
+
+  /// The engine itself, for calls without a copy or a lock. Whoever writes to it must not write through the store.
+  public StorageEngine engine() {
+    return engine;
+  }
+
+  @Override
+  public void put(byte[] key, byte[] value) {
+    write(key, value, false);
+  }
+
+  @Override
+  public void delete(byte[] key) {
+    write(key, key, true);
+  }
+
+  private void write(byte[] key, byte[] value, boolean isDelete) {
+    Arguments.checkKey(key);
+    Sync sync;
+    synchronized (writing) {
+      writtenKey.wrap(key);
+      writtenValue.wrap(value);
+      if (isDelete) {
+        batch.clear().delete(writtenKey, 0, key.length, ++version);
+      } else {
+        batch.clear().put(writtenKey, 0, key.length, ++version, 0, writtenValue, 0, value.length);
+      }
+      sync = nextSync;
+      WriteStatus status = engine.write(batch, setup.durability(), sync);
+      while (status == WriteStatus.STALLED) {
+        CompletableFuture<Boolean> writable = new CompletableFuture<>();
+        engine.onWritable(() -> writable.complete(true));
+        writable.join();
+        status = engine.write(batch, setup.durability(), sync);
+      }
+      clientBytes += batch.keyBytes() + batch.valueBytes();
+      if (status == WriteStatus.DONE) {
+        return;
+      }
+      nextSync = new Sync();
+    }
+    TcpLoop.await(sync.done);
+  }
+
+  @Override
+  public Optional<byte[]> get(byte[] key) {
+    Arguments.checkKey(key);
+    UnsafeBuffer wanted = new UnsafeBuffer(key);
+    ReadResult result = results.get();
+    engine.get(wanted, 0, key.length, IoPurpose.USER_READ, NOW_MILLIS, result);
+    // The value may be lengthened or deleted between two reads.
+    while (result.outcome() == ReadOutcome.VALUE && !result.isCopied()) {
+      result.buffer().wrap(new byte[result.valueLength()]);
+      engine.get(wanted, 0, key.length, IoPurpose.USER_READ, NOW_MILLIS, result);
+    }
+    return result.outcome() == ReadOutcome.VALUE
+        ? Optional.of(copy(result.buffer(), 0, result.valueLength()))
+        : Optional.empty();
+  }
+
+  @Override
+  public List<Map.Entry<byte[], byte[]>> scan(byte[] from, int limit) {
+    Arguments.checkLimit(limit);
+    if (!setup.factory().capabilities().contains(Capability.ORDERED_SCAN)) {
+      throw new UnsupportedOperationException(setup.factory().name() + " has no ordered scans");
+    }
+    List<Map.Entry<byte[], byte[]>> entries = new ArrayList<>();
+    try (Cursor cursor = engine.scan(new UnsafeBuffer(from), null, IoPurpose.SCAN, NOW_MILLIS, null)) {
+      while (entries.size() < limit && cursor.next()) {
+        if (cursor.outcome() == ReadOutcome.VALUE) {
+          entries.add(Map.entry(copy(cursor.keyBuffer(), cursor.keyOffset(), cursor.keyLength()),
+              copy(cursor.valueBuffer(), cursor.valueOffset(), cursor.valueLength())));
+        }
+      }
+    }
+    return entries;
+  }
+
+  private static byte[] copy(DirectBuffer buffer, int offset, int length) {
+    byte[] bytes = new byte[length];
+    buffer.getBytes(offset, bytes);
+    return bytes;
+  }
+
+  @Override
+  public void settle() {
+    synchronized (writing) {
+      join(engine.flush());
+      engine.setPurgeVersion(version);
+      join(engine.settle());
+    }
+  }
+
+  @Override
+  public ByteCounts bytes() {
+    synchronized (writing) {
+      if (isClosed) {
+        throw new IllegalStateException("the store is closed");
+      }
+      OwnAccount account = engine.account();
+      return ByteCounts.of(clientBytes, List.of(account == null ? storage.ledger().snapshot() : account.ledger()));
+    }
+  }
+
+  @Override
+  public void close() {
+    synchronized (writing) {
+      if (isClosed) {
+        return;
+      }
+      isClosed = true;
+      try (runtime; storage; engine) {
+        if (setup.durability() == Durability.NONE) {
+          join(engine.flush());
+        }
+      }
+    }
+  }
+}

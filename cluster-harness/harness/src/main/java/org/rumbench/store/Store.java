@@ -1,0 +1,105 @@
+package org.rumbench.store;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/// A key-value store of one design on a directory: a single engine, or a cluster inside this JVM.
+///
+/// ```java
+/// try (Store store = Store.open("leveled", Path.of("data"))) {
+///   store.put("portugal", "Lisbon");
+///   IO.println(store.get("portugal").orElseThrow());
+/// }
+/// ```
+///
+/// **Threads.** Any thread; every call blocks until it is done. Arrays are copied, and stay the caller's.
+///
+/// **Records.** A key has 1 to 65,535 bytes, and keys are ordered as unsigned bytes. A value has up to 64 MiB; in a
+/// cluster, both together are limited by `cluster.maxRecordBytes`. Strings are stored as UTF-8.
+///
+/// **Durability.** By default a write survives `kill -9` once it returns, but not a power cut; see the setting
+/// `durability`.
+///
+/// | Exception | Cause |
+/// |---|---|
+/// | [IllegalArgumentException] | A wrong design, setting, directory, key or value |
+/// | [IllegalStateException] | The store is closed or already open, or the JVM lacks flags, which the message names |
+/// | [UnsupportedOperationException] | A scan of a design without key order, such as `bitcask` |
+/// | [org.rumbench.storage.StorageException] | An engine met corruption, a full disk or an I/O error |
+/// | [org.rumbench.cluster.client.system.ClusterException] | A request to a cluster failed or timed out |
+public sealed interface Store extends AutoCloseable permits EngineStore, ClusterStore {
+  /// Opens a single engine with the default settings; see [#open(String, Path, Map)].
+  static Store open(String design, Path directory) {
+    return open(design, directory, Map.of());
+  }
+
+  /// Opens a single engine, and recovers its data. A directory that is absent or empty gets a new store; one that
+  /// holds other files, or another design, is refused.
+  ///
+  /// @param design   a name that `./rumbench engines` lists: of the class path, or of a jar in `plugins`
+  /// @param settings as for `--set`: `durability`, `storage`, `mappedLog`, `data.limitMiB`, `engine.DESIGN.OPTION`,
+  ///                 and `engine.*.OPTION`, which is ignored if this design lacks the option
+  static Store open(String design, Path directory, Map<String, String> settings) {
+    return Stores.open(design, "engine", directory, settings);
+  }
+
+  /// Starts three nodes with N=3, R=2 and W=2; see [#startCluster(String, Path, Map)].
+  static Store startCluster(String design, Path directory) {
+    return startCluster(design, directory, Map.of());
+  }
+
+  /// Starts a cluster of the design, whose nodes talk over loopback TCP and have their files below `directory`. As
+  /// [#open(String, Path, Map)], with the further settings `cluster.*` and `version.mode`. Where keys have siblings, a
+  /// get returns the newest and a write replaces all older ones.
+  static Store startCluster(String design, Path directory, Map<String, String> settings) {
+    return Stores.open(design, "embedded", directory, settings);
+  }
+
+  /// Sets the value of a key. Waits while writes stall.
+  void put(byte[] key, byte[] value);
+
+  /// Sets the value of a key.
+  default void put(String key, String value) {
+    put(key.getBytes(UTF_8), value.getBytes(UTF_8));
+  }
+
+  /// The value of a key; empty if it has none.
+  Optional<byte[]> get(byte[] key);
+
+  /// The value of a key; empty if it has none.
+  default Optional<String> get(String key) {
+    return get(key.getBytes(UTF_8)).map(value -> new String(value, UTF_8));
+  }
+
+  /// Deletes a key, whether it exists or not.
+  void delete(byte[] key);
+
+  /// Deletes a key, whether it exists or not.
+  default void delete(String key) {
+    delete(key.getBytes(UTF_8));
+  }
+
+  /// Up to `limit` keys with their values in key order, starting at `from`, or at the first key if that is empty.
+  List<Map.Entry<byte[], byte[]>> scan(byte[] from, int limit);
+
+  /// Up to `limit` keys with their values in the order of their UTF-8 bytes, starting at `from`.
+  default List<Map.Entry<String, String>> scan(String from, int limit) {
+    return scan(from.getBytes(UTF_8), limit).stream()
+        .map(entry -> Map.entry(new String(entry.getKey(), UTF_8), new String(entry.getValue(), UTF_8))).toList();
+  }
+
+  /// Flushes, and finishes the compactions, merges and value-log GC that are due, so that [#bytes] includes their cost.
+  /// Calls of other threads may wait meanwhile.
+  void settle();
+
+  /// What the store has written and read since it was opened; of a cluster, the sum over its nodes.
+  ByteCounts bytes();
+
+  /// Closes it so that the next opening finds every write that has returned, whatever the durability. Idempotent.
+  @Override
+  void close();
+}

@@ -1,0 +1,111 @@
+package org.rumbench.store;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Properties;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import org.rumbench.harness.UserException;
+import org.rumbench.harness.plan.Configuration;
+import org.rumbench.harness.plan.Engines;
+import org.rumbench.harness.plan.Key;
+import org.rumbench.harness.plan.Levels;
+import org.rumbench.harness.plan.Settings;
+import org.rumbench.harness.plan.StoreSettings;
+import org.rumbench.harness.targets.StoreSetup;
+import org.rumbench.runtime.system.JvmFlags;
+
+/// Turns a design and its settings into an open [Store]. Everything is checked before a file is created.
+public final class Stores {
+  private static final String FILE = "store.properties";
+  /// Settings of the YCSB binding that the arguments of [Store#open] replace.
+  private static final List<String> OF_RUNS = List.of(Settings.TARGET, "data.dir");
+
+  private Stores() {}
+
+  static Store open(String design, String target, Path directory, Map<String, String> settings) {
+    // First, because loading a design may initialise Agrona.
+    JvmFlags.checkFor(settings.getOrDefault("storage", "channel"));
+    try {
+      StoreSetup setup = setup(design, target, settings);
+      Path absolute = directory.toAbsolutePath();
+      claim(absolute.resolve(FILE), setup, directory.toString());
+      return open(setup, absolute, NodeDirectories.isUnused(absolute));
+    } catch (UserException e) {
+      throw new IllegalArgumentException(e.getMessage(), e);
+    }
+  }
+
+  /// Opens a store on a directory that is known to fit it. Only if `isNew` may nodes be without a directory.
+  public static Store open(StoreSetup setup, Path directory, boolean isNew) {
+    return setup.settings().target().isBare()
+        ? EngineStore.open(setup, directory)
+        : ClusterStore.start(setup, NodeDirectories.of(setup, directory, isNew));
+  }
+
+  private static StoreSetup setup(String design, String target, Map<String, String> settings) {
+    Settings catalogue = Settings.of(Engines.all(settings), List.of());
+    settings.forEach((key, text) -> {
+      var _ = catalogue.checked(key, text, "settings");
+      boolean isOfStore = key.startsWith(Settings.ENGINE_PREFIX) || catalogue.having(Key.Trait.YCSB).containsKey(key);
+      UserException.require(isOfStore && !OF_RUNS.contains(key), key + " is a setting of runs, not of a store");
+    });
+    Map<String, String> given = catalogue.withoutShared(settings, List.of(design));
+    given.put(Settings.TARGET, target);
+    StoreSetup setup = setup(design, catalogue, given, "");
+    UserException.require(!setup.settings().text("storage").equals("memory"),
+        "storage is memory, but a store keeps its data in its directory; leave the setting out");
+    unused(catalogue, given, setup).forEach((key, reason) -> UserException.require(
+        key.startsWith(Settings.ENGINE_PREFIX), key + " has no effect: " + reason));
+    return setup;
+  }
+
+  /// The store that the `given` settings describe. A mistake is a [UserException], which names keys with `prefix`.
+  public static StoreSetup setup(String design, Settings catalogue, Map<String, String> given, String prefix) {
+    given.forEach((key, text) -> {
+      var _ = catalogue.checked(key, text, prefix + key);
+    });
+    Configuration settings = new Configuration(catalogue.effective(List.of(given)));
+    try {
+      settings = Levels.effective(settings, given.keySet());
+      StoreSettings.checkNodeLimit(settings);
+      StoreSettings.check(settings);
+    } catch (UserException e) {
+      throw new UserException(prefix + e.getMessage());
+    }
+    StoreSetup setup = StoreSetup.of(design, settings);
+    // Refuses a library that does not fit the target.
+    var _ = StoreSettings.effectiveOptions(setup.factory(), setup.settings());
+    setup.obstacle().ifPresent(obstacle -> {
+      throw new UserException(prefix + "engine: " + obstacle);
+    });
+    return setup;
+  }
+
+  /// The `given` keys that have no effect on the store, each with the reason.
+  public static SortedMap<String, String> unused(Settings catalogue, Map<String, String> given, StoreSetup setup) {
+    String ownOptions = Settings.ENGINE_PREFIX + setup.factory().name() + ".";
+    SortedMap<String, String> unused = new TreeMap<>();
+    catalogue.having(Key.Trait.YCSB).forEach((name, key) -> {
+      boolean isOfOtherDesign = name.startsWith(Settings.ENGINE_PREFIX) && !name.startsWith(ownOptions);
+      String reason = isOfOtherDesign ? "the design is not run" : key.whyUnused(setup.settings());
+      if (given.containsKey(name) && reason != null) {
+        unused.put(name, reason);
+      }
+    });
+    return unused;
+  }
+
+  private static void claim(Path file, StoreSetup setup, String directory) {
+    if (!Files.exists(file)) {
+      LayoutFile.create(file, setup, directory);
+      return;
+    }
+    Properties stored = LayoutFile.read(file, directory);
+    LayoutFile.layout(setup).forEach((key, text) -> UserException.require(text.equals(stored.getProperty(key)),
+        directory + " has a store with " + key + "=" + stored.getProperty(key) + ", not " + text
+            + "; open it as that, or give another directory"));
+  }
+}
