@@ -135,6 +135,11 @@ final class DescriptorFile implements RawFile {
     return Math.max(0, Posix.mmap(scratches.get().errno, descriptor, position, lengthBytes, protection));
   }
 
+  /// Makes mapped pages writable with one call, in place of a page fault each. A hint: Linux has it since 5.14.
+  void populate(long address, long lengthBytes) {
+    Posix.madvise(scratches.get().errno, address, lengthBytes, Posix.MADV_POPULATE_WRITE);
+  }
+
   void unmap(long address, long lengthBytes) {
     check("munmap", Posix.munmap(scratches.get().errno, address, lengthBytes));
   }

@@ -1,8 +1,11 @@
 package org.rumbench.storage.system;
 
 import java.lang.ref.Reference;
+import java.nio.ByteBuffer;
+import org.agrona.BitUtil;
 import org.agrona.DirectBuffer;
 import org.agrona.UnsafeApi;
+import org.agrona.concurrent.UnsafeBuffer;
 import org.rumbench.storage.DeviceException;
 import org.rumbench.storage.StorageException;
 
@@ -25,6 +28,9 @@ final class MappedLogBytes extends ChannelBytes {
   /// Mapped pages count as the process's resident memory.
   private static final long MAX_WINDOW_BYTES = 2 << 20;
   private static final long MIN_WINDOW_BYTES = 16 << 10;
+  /// What one append prepares: some 20 µs of work.
+  private static final int SLICE_BYTES = 32 << 10;
+  private static final DirectBuffer ZEROS = new UnsafeBuffer(ByteBuffer.allocateDirect(SLICE_BYTES));
   /// A segment is switched after the record that outgrows its reservation, and an END unit. A window for these two
   /// would have to be truncated by the request that switches.
   private static final int UNMAPPED_APPENDS_BEYOND_RESERVATION = 2;
@@ -35,6 +41,7 @@ final class MappedLogBytes extends ChannelBytes {
   private long address;
   private long windowStart;
   private long windowEnd;
+  private long preparedEnd;
 
   private MappedLogBytes(DescriptorFile file) {
     super(file, 0);
@@ -54,6 +61,9 @@ final class MappedLogBytes extends ChannelBytes {
     if (!isMapped || length == 0) {
       return super.append(offsetBytes, source, offset, length);
     }
+    if (offsetBytes + length > preparedEnd) {
+      prepare(Math.max(offsetBytes, preparedEnd), offsetBytes + length);
+    }
     try {
       UnsafeApi.copyMemory(
           source.byteArray(), source.addressOffset() + offset, null, address + offsetBytes - windowStart, length);
@@ -63,6 +73,21 @@ final class MappedLogBytes extends ChannelBytes {
       Reference.reachabilityFence(source);
     }
     return appendedUpTo(offsetBytes, length);
+  }
+
+  /// Brings the pages of the next slice into the page cache and the mapping, beyond the end of the log. A page fault
+  /// would read ahead up to 2 MiB of zeros while a request waits, and hold up a safepoint meanwhile.
+  private void prepare(long start, long neededEnd) {
+    preparedEnd = Math.min(windowEnd, BitUtil.align(neededEnd, (long) SLICE_BYTES));
+    for (long position = start; position < preparedEnd; position += SLICE_BYTES) {
+      try {
+        file.write(position, ZEROS, 0, (int) Math.min(SLICE_BYTES, preparedEnd - position));
+      } catch (StorageException _) {
+        return; // The pages are allocated, so the copy can still fault them in.
+      }
+    }
+    long firstPage = start & -PAGE_BYTES;
+    file.populate(address + firstPage - windowStart, preparedEnd - firstPage);
   }
 
   @Override
@@ -112,6 +137,7 @@ final class MappedLogBytes extends ChannelBytes {
     long lengthBytes = windowEnd - windowStart;
     address = 0;
     windowEnd = 0;
+    preparedEnd = 0;
     if (mapped != 0) {
       file.unmap(mapped, lengthBytes);
     }

@@ -38,6 +38,7 @@ final class Posix {
   static final int PROT_WRITE = 2;
   static final int MAP_SHARED = 1;
   static final int MADV_DONTNEED = 4;
+  static final int MADV_POPULATE_WRITE = 23;
   static final int EINTR = 4;
   static final int EINVAL = 22;
   static final int ENOSPC = 28;

@@ -5,6 +5,9 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.lang.foreign.Arena;
+import java.lang.foreign.MemorySegment;
+import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -71,6 +74,26 @@ final class MappedLogBytesTest {
       file.append(record, 0, 10);
 
       assertThat(isMapped("segment")).as("a log that goes on").isTrue();
+    }
+  }
+
+  /// A page fault would read ahead, by half a megabyte or more, on the writer's thread.
+  @Test
+  void anAppendBringsOnlyASmallSliceIntoThePageCache() throws IOException {
+    try (Storage storage = open()) {
+      StorageFile file = storage.create("log", IoPurpose.LOG);
+      UnsafeBuffer record = new UnsafeBuffer(new byte[1_000]);
+      file.append(record, 0, 32);
+      file.reserve(8 << 20);
+      for (int count = 0; count < 50; count++) {
+        file.append(record, 0, record.capacity());
+      }
+
+      try (FileChannel channel = FileChannel.open(directory.resolve("log")); Arena arena = Arena.ofConfined()) {
+        MemorySegment pages = channel.map(FileChannel.MapMode.READ_ONLY, 0, 1 << 20, arena);
+        assertThat(pages.asSlice(0, 64 << 10).isLoaded()).isTrue();
+        assertThat(pages.asSlice(64 << 10, 1).isLoaded()).isFalse();
+      }
     }
   }
 
