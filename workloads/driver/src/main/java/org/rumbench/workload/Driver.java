@@ -243,18 +243,17 @@ public final class Driver implements PhaseDriver {
     }
     isPumping = true;
     try {
-      boolean isTurnOver = startDue(run);
-      if (current != run) {
-        return;
+      for (int starts = 0; starts < STARTS_PER_TURN; starts++) {
+        long now = nanosAfterRows(run);
+        if (!startDue(run, now)) {
+          finishOrArm(run, now);
+          return;
+        }
+        if (current != run) {
+          return;
+        }
       }
-      run.endRows(loop.nanos());
-      if (isTurnOver) {
-        loop.execute(onTurn);
-      } else if (run.isOver(loop.nanos())) {
-        finish(run);
-      } else {
-        arm(run.nextEventNanos(loop.nanos()));
-      }
+      loop.execute(onTurn);
     } catch (RuntimeException e) {
       fail(run.ended(), e);
     } finally {
@@ -262,20 +261,30 @@ public final class Driver implements PhaseDriver {
     }
   }
 
-  /// Returns true when it stopped only because the turn is over.
-  private boolean startDue(PhaseRun run) {
-    for (int starts = 0; starts < STARTS_PER_TURN && current == run; starts++) {
-      long now = loop.nanos();
-      run.endRows(now);
-      Operation released = keyOrder == null ? null : keyOrder.pollReleased();
-      if (released != null) {
-        released.startedNanos = now;
-        dispatch(released);
-      } else if (run.mayStart(now)) {
-        startNext(run, now);
-      } else {
-        return false;
-      }
+  /// The time after the full rows were ended, which is not part of any latency.
+  private long nanosAfterRows(PhaseRun run) {
+    long now = loop.nanos();
+    return run.endRows(now) ? loop.nanos() : now;
+  }
+
+  private void finishOrArm(PhaseRun run, long now) {
+    if (run.isOver(now)) {
+      finish(run);
+    } else {
+      arm(run.nextEventNanos(now));
+    }
+  }
+
+  /// Starts one operation; returns false if none is due.
+  private boolean startDue(PhaseRun run, long now) {
+    Operation released = keyOrder == null ? null : keyOrder.pollReleased();
+    if (released != null) {
+      released.startedNanos = now;
+      dispatch(released);
+    } else if (run.mayStart(now)) {
+      startNext(run, now);
+    } else {
+      return false;
     }
     return true;
   }
@@ -285,14 +294,15 @@ public final class Driver implements PhaseDriver {
     if (run.phase() instanceof DrivenPhase.Load) {
       operation = takeFree();
       stream.load(operation, run.started());
+      operation.startedNanos = loop.nanos();
     } else {
       operation = writeAhead();
       ahead = null;
+      operation.startedNanos = now;
     }
     operation.stallNanos = 0;
     operation.attempts = 0;
     long intended = run.intendedNanos(now);
-    operation.startedNanos = loop.nanos();
     // A closed loop means now, and now is after the operation has been written down.
     operation.intendedNanos = run.phase() instanceof DrivenPhase.Run ? intended : operation.startedNanos;
     boolean isHeld = keyOrder != null && !keyOrder.admit(operation);
@@ -319,7 +329,7 @@ public final class Driver implements PhaseDriver {
     for (int i = 0; i < observers.size(); i++) {
       observers.get(i).onStarted(operation);
     }
-    submit(operation);
+    submit(operation, operation.startedNanos);
   }
 
   private Operation writeAhead() {
@@ -339,8 +349,8 @@ public final class Driver implements PhaseDriver {
     return added;
   }
 
-  private void submit(Operation operation) {
-    operation.begin(loop.nanos());
+  private void submit(Operation operation, long nowNanos) {
+    operation.begin(nowNanos);
     operation.earliestExpiryNanos =
         spec.hasTtls() ? liveBytes.earliestExpiryNanos(operation.keyNumber) : Long.MAX_VALUE;
     switch (operation.request) {
@@ -470,7 +480,7 @@ public final class Driver implements PhaseDriver {
     if (!isRight || !generator().sink().turnIntoPut(operation, settings.isVerifying())) {
       return OperationOutcome.FAILED;
     }
-    submit(operation);
+    submit(operation, loop.nanos());
     return null;
   }
 
@@ -483,7 +493,7 @@ public final class Driver implements PhaseDriver {
             && operation.attempts <= spec.insertRetries();
     if (isRetry) {
       run.recorder().retries++;
-      submit(operation);
+      submit(operation, loop.nanos());
       return null;
     }
     run.recorder().onWritten(operation.keyLength, clientBytes(operation), effect);

@@ -50,11 +50,10 @@ final class FieldContent {
     int end = offset + length;
     int randomEnd = Math.min(end, offset + randomEnd(length));
     long state = tag ^ Mix64.of(version);
-    int position = offset + HEADER_BYTES;
-    for (; position + Long.BYTES <= randomEnd; position += Long.BYTES) {
-      state += Mix64.GOLDEN_GAMMA;
-      target.putLong(position, Mix64.of(state), ByteOrder.LITTLE_ENDIAN);
-    }
+    int words = wordsBetween(offset + HEADER_BYTES, randomEnd);
+    RandomWords.put(target, offset + HEADER_BYTES, words, state);
+    state = RandomWords.skip(state, words);
+    int position = offset + HEADER_BYTES + words * Long.BYTES;
     if (position < randomEnd) {
       putPrefix(target, position, randomEnd - position, Mix64.of(state + Mix64.GOLDEN_GAMMA));
       position = randomEnd;
@@ -77,25 +76,28 @@ final class FieldContent {
     int end = offset + length;
     int randomEnd = Math.min(end, offset + randomEnd(length));
     long state = tag ^ Mix64.of(version);
-    int position = offset + HEADER_BYTES;
-    for (; position + Long.BYTES <= randomEnd; position += Long.BYTES) {
-      state += Mix64.GOLDEN_GAMMA;
-      if (source.getLong(position, ByteOrder.LITTLE_ENDIAN) != Mix64.of(state)) {
-        return false;
-      }
+    int words = wordsBetween(offset + HEADER_BYTES, randomEnd);
+    if (!RandomWords.match(source, offset + HEADER_BYTES, words, state)) {
+      return false;
     }
+    state = RandomWords.skip(state, words);
+    int position = offset + HEADER_BYTES + words * Long.BYTES;
     if (position < randomEnd) {
       if (!hasPrefix(source, position, randomEnd - position, Mix64.of(state + Mix64.GOLDEN_GAMMA))) {
         return false;
       }
       position = randomEnd;
     }
-    for (; position < end; position++) {
-      if (source.getByte(position) != 0) {
+    for (; position < end; position += Long.BYTES) {
+      if (!hasPrefix(source, position, Math.min(end - position, Long.BYTES), 0)) {
         return false;
       }
     }
     return true;
+  }
+
+  private static int wordsBetween(int start, int end) {
+    return Math.max(0, end - start) / Long.BYTES;
   }
 
   /// The version in an intact field of at least [#HEADER_BYTES].

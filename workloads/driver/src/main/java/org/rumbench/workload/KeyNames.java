@@ -1,6 +1,9 @@
 package org.rumbench.workload;
 
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
+import org.agrona.AsciiEncoding;
 import org.agrona.MutableDirectBuffer;
 import org.jspecify.annotations.Nullable;
 import org.rumbench.workload.generator.Permutation;
@@ -11,6 +14,9 @@ import site.ycsb.Utils;
 /// one after the other are scattered over the key space. Immutable.
 final class KeyNames {
   private static final byte[] PREFIX = "user".getBytes(StandardCharsets.US_ASCII);
+  private static final int PREFIX_WORD = ByteBuffer.wrap(PREFIX).getInt();
+  /// "0000" in ASCII.
+  private static final int ZERO_DIGITS = 0x30303030;
   private static final int MAX_DIGITS = 19;
 
   /// Follows every digit, so a key that ends in it lies between keys of records and is none of them.
@@ -42,18 +48,23 @@ final class KeyNames {
 
   /// Length of the key of a record.
   int lengthOf(long keyNumber) {
-    return PREFIX.length + Math.max(zeroPadding, digits(nameNumber(keyNumber)));
+    return lengthOfName(nameNumber(keyNumber));
+  }
+
+  private int lengthOfName(long number) {
+    return PREFIX.length + (scattering == null ? Math.max(zeroPadding, digits(number)) : zeroPadding);
   }
 
   /// Writes the key of a record from offset 0; returns its length.
   int put(MutableDirectBuffer target, long keyNumber) {
     long number = nameNumber(keyNumber);
-    int length = PREFIX.length + Math.max(zeroPadding, digits(number));
-    target.putBytes(0, PREFIX);
-    for (int position = length - 1; position >= PREFIX.length; position--) {
-      target.putByte(position, (byte) ('0' + number % 10));
-      number /= 10;
+    int length = lengthOfName(number);
+    // The highest group may overlap the prefix, which is therefore written last.
+    for (int end = length; end > PREFIX.length; end -= Integer.BYTES) {
+      target.putInt(end - Integer.BYTES, fourDigits((int) (number % 10_000)), ByteOrder.BIG_ENDIAN);
+      number /= 10_000;
     }
+    target.putInt(0, PREFIX_WORD, ByteOrder.BIG_ENDIAN);
     return length;
   }
 
@@ -71,11 +82,11 @@ final class KeyNames {
     return isOrdered ? keyNumber : Utils.hash(keyNumber);
   }
 
+  private static int fourDigits(int number) {
+    return ZERO_DIGITS | (number / 1000) << 24 | (number / 100 % 10) << 16 | (number / 10 % 10) << 8 | number % 10;
+  }
+
   private static int digits(long number) {
-    int count = 1;
-    for (long rest = number; rest >= 10; rest /= 10) {
-      count++;
-    }
-    return count;
+    return number < 10 ? 1 : AsciiEncoding.digitCount(number);
   }
 }

@@ -31,6 +31,10 @@ public final class LatencyHistogram {
     }
   }
 
+  void recordZeros(long count) {
+    histogram.recordValueWithCount(0, count);
+  }
+
   /// Adds all latencies of another histogram.
   void add(LatencyHistogram other) {
     histogram.add(other.histogram);

@@ -5,7 +5,6 @@ import java.util.Arrays;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
-import org.HdrHistogram.IntCountsHistogram;
 import org.jspecify.annotations.Nullable;
 
 /// What is counted and timed during a phase. Recording allocates nothing once a series is in use. One owner.
@@ -16,16 +15,18 @@ final class PhaseRecorder {
   private static final int KINDS = LatencyPart.values().length;
 
   private final long startNanos;
+  private final boolean isClosedLoop;
   private final long[][] counts = new long[TYPES][OUTCOMES];
   private final @Nullable LatencyHistogram[][] latencies = new LatencyHistogram[LatencySeries.values().length][KINDS];
+  /// Operations of a closed loop that started at once: one value is their service and response time.
+  private final @Nullable LatencyHistogram[] punctual = new LatencyHistogram[LatencySeries.values().length];
   private final LatencyHistogram failed = new LatencyHistogram();
   /// Operations that failed, by the tenth of a second of the phase in which they started.
   private long[] failedByStart = new long[640];
   private final List<DrivenSecond> rows = new ArrayList<>();
-  private final IntCountsHistogram secondAll = secondHistogram();
+  private final SecondHistogram secondAll = new SecondHistogram();
   private final List<Map<OperationType, byte[]>> rowHistograms = new ArrayList<>();
-  private final EncodedHistograms encoded = new EncodedHistograms();
-  private final @Nullable IntCountsHistogram[] secondResponse = new IntCountsHistogram[TYPES];
+  private final @Nullable SecondHistogram[] secondResponse = new SecondHistogram[TYPES];
   private final long[] secondOk = new long[TYPES];
   private final long[] secondOutcomes = new long[OUTCOMES];
   private long secondWrittenBytes;
@@ -44,7 +45,8 @@ final class PhaseRecorder {
   long missing;
   long retries;
 
-  PhaseRecorder(long startNanos) {
+  PhaseRecorder(long startNanos, boolean isClosedLoop) {
+    this.isClosedLoop = isClosedLoop;
     this.startNanos = startNanos;
     this.rowStartNanos = startNanos;
   }
@@ -68,10 +70,14 @@ final class PhaseRecorder {
     }
     secondOk[type]++;
     LatencySeries series = LatencySeries.of(operation.type);
-    of(series, LatencyPart.SERVICE).record(operation.endedNanos - operation.startedNanos);
-    of(series, LatencyPart.WAIT).record(operation.startedNanos - operation.intendedNanos);
-    of(series, LatencyPart.RESPONSE).record(response);
-    secondOf(type).recordValue(Math.min(response, LatencyHistogram.HIGHEST_NANOS));
+    if (isClosedLoop && operation.startedNanos == operation.intendedNanos) {
+      punctualOf(series).record(response);
+    } else {
+      of(series, LatencyPart.SERVICE).record(operation.endedNanos - operation.startedNanos);
+      of(series, LatencyPart.WAIT).record(operation.startedNanos - operation.intendedNanos);
+      of(series, LatencyPart.RESPONSE).record(response);
+    }
+    secondOf(type).record(response);
   }
 
   private void countFailed(long startedNanos) {
@@ -122,15 +128,13 @@ final class PhaseRecorder {
     Map<OperationType, Long> ok = new EnumMap<>(OperationType.class);
     Map<OperationType, SecondLatency> response = new EnumMap<>(OperationType.class);
     Map<OperationType, byte[]> kept = new EnumMap<>(OperationType.class);
-    secondAll.reset();
     for (OperationType type : OperationType.values()) {
-      IntCountsHistogram histogram = secondResponse[type.ordinal()];
+      SecondHistogram histogram = secondResponse[type.ordinal()];
       if (secondOk[type.ordinal()] > 0 && histogram != null) {
         ok.put(type, secondOk[type.ordinal()]);
-        response.put(type, SecondLatency.of(histogram));
-        secondAll.add(histogram);
-        kept.put(type, encoded.encode(histogram));
-        histogram.reset();
+        SecondHistogram.Drained second = histogram.drain(secondAll);
+        response.put(type, second.latency());
+        kept.put(type, second.encoded());
         secondOk[type.ordinal()] = 0;
       }
     }
@@ -144,7 +148,7 @@ final class PhaseRecorder {
     DrivenSecond row =
         new DrivenSecond(
             rows.size(), rowStartNanos, untilNanos - rowStartNanos, ok, outcomes, response,
-            SecondLatency.of(secondAll), secondWrittenBytes,
+            secondAll.drain(null).latency(), secondWrittenBytes,
             inFlight, overdue);
     secondWrittenBytes = 0;
     rowStartNanos = untilNanos;
@@ -161,7 +165,7 @@ final class PhaseRecorder {
     return rows;
   }
 
-  /// Response times by row and type, as [EncodedHistograms] has them.
+  /// Response times by row and type, as [SecondHistogram] encodes them.
   List<Map<OperationType, byte[]>> rowHistograms() {
     return rowHistograms;
   }
@@ -181,6 +185,7 @@ final class PhaseRecorder {
   Map<LatencySeries, Map<LatencyPart, LatencyHistogram>> latencies() {
     Map<LatencySeries, Map<LatencyPart, LatencyHistogram>> result = new EnumMap<>(LatencySeries.class);
     for (LatencySeries series : LatencySeries.values()) {
+      mergePunctual(series);
       for (LatencyPart kind : LatencyPart.values()) {
         LatencyHistogram histogram = latencies[series.ordinal()][kind.ordinal()];
         if (histogram != null) {
@@ -189,6 +194,25 @@ final class PhaseRecorder {
       }
     }
     return result;
+  }
+
+  private void mergePunctual(LatencySeries series) {
+    LatencyHistogram histogram = punctual[series.ordinal()];
+    if (histogram != null) {
+      of(series, LatencyPart.SERVICE).add(histogram);
+      of(series, LatencyPart.RESPONSE).add(histogram);
+      of(series, LatencyPart.WAIT).recordZeros(histogram.count());
+      punctual[series.ordinal()] = null;
+    }
+  }
+
+  private LatencyHistogram punctualOf(LatencySeries series) {
+    LatencyHistogram histogram = punctual[series.ordinal()];
+    if (histogram == null) {
+      histogram = new LatencyHistogram();
+      punctual[series.ordinal()] = histogram;
+    }
+    return histogram;
   }
 
   private LatencyHistogram of(LatencySeries series, LatencyPart kind) {
@@ -200,16 +224,12 @@ final class PhaseRecorder {
     return histogram;
   }
 
-  private IntCountsHistogram secondOf(int type) {
-    IntCountsHistogram histogram = secondResponse[type];
+  private SecondHistogram secondOf(int type) {
+    SecondHistogram histogram = secondResponse[type];
     if (histogram == null) {
-      histogram = secondHistogram();
+      histogram = new SecondHistogram();
       secondResponse[type] = histogram;
     }
     return histogram;
-  }
-
-  static IntCountsHistogram secondHistogram() {
-    return new IntCountsHistogram(1, LatencyHistogram.HIGHEST_NANOS, LatencyHistogram.DIGITS);
   }
 }

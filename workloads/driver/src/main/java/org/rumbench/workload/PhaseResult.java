@@ -11,7 +11,6 @@ import java.util.Objects;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import org.HdrHistogram.Histogram;
-import org.HdrHistogram.IntCountsHistogram;
 import org.jspecify.annotations.Nullable;
 
 /// What was measured in a phase. Written by the driver until the phase has ended, read by others afterwards.
@@ -237,13 +236,12 @@ public final class PhaseResult {
 
   private static List<DrivenSecond> mergeTimelines(
       List<PhaseResult> parts, List<Map<OperationType, byte[]>> rowHistograms) {
-    EncodedHistograms encoded = new EncodedHistograms();
     int seconds = parts.stream().mapToInt(part -> part.timeline.size()).max().orElse(0);
     List<DrivenSecond> merged = new ArrayList<>();
     for (int second = 0; second < seconds; second++) {
       Map<OperationType, Long> ok = new EnumMap<>(OperationType.class);
       Map<OperationOutcome, Long> outcomes = new EnumMap<>(OperationOutcome.class);
-      Map<OperationType, IntCountsHistogram> histograms = new EnumMap<>(OperationType.class);
+      Map<OperationType, SecondHistogram> histograms = new EnumMap<>(OperationType.class);
       long start = Long.MAX_VALUE;
       long length = 0;
       long writtenBytes = 0;
@@ -257,8 +255,7 @@ public final class PhaseResult {
         row.ok().forEach((type, count) -> ok.merge(type, count, Long::sum));
         row.outcomes().forEach((outcome, count) -> outcomes.merge(outcome, count, Long::sum));
         part.rowHistograms.get(second).forEach((type, histogram) ->
-            histograms.computeIfAbsent(type, key -> PhaseRecorder.secondHistogram())
-                .add(EncodedHistograms.decode(histogram)));
+            histograms.computeIfAbsent(type, key -> new SecondHistogram()).add(histogram));
         start = Math.min(start, row.startNanos());
         length = Math.max(length, row.lengthNanos());
         writtenBytes += row.writtenBytes();
@@ -266,15 +263,18 @@ public final class PhaseResult {
         overdue += row.overdue();
       }
       Map<OperationType, SecondLatency> response = new EnumMap<>(OperationType.class);
-      histograms.forEach((type, histogram) -> response.put(type, SecondLatency.of(histogram)));
-      IntCountsHistogram all = PhaseRecorder.secondHistogram();
-      histograms.values().forEach(all::add);
+      SecondHistogram all = new SecondHistogram();
       Map<OperationType, byte[]> kept = new EnumMap<>(OperationType.class);
-      histograms.forEach((type, histogram) -> kept.put(type, encoded.encode(histogram)));
+      histograms.forEach((type, histogram) -> {
+        SecondHistogram.Drained drained = histogram.drain(all);
+        response.put(type, drained.latency());
+        kept.put(type, drained.encoded());
+      });
       rowHistograms.add(kept);
       merged.add(
           new DrivenSecond(
-              second, start, length, ok, outcomes, response, SecondLatency.of(all), writtenBytes, inFlight, overdue));
+              second, start, length, ok, outcomes, response, all.drain(null).latency(), writtenBytes, inFlight,
+              overdue));
     }
     return merged;
   }
@@ -340,7 +340,7 @@ public final class PhaseResult {
       @Override
       public Histogram get(int index) {
         DrivenSecond row = timeline.get(rows[index]);
-        Histogram second = EncodedHistograms.decode(Objects.requireNonNull(rowHistograms.get(rows[index]).get(type)));
+        Histogram second = SecondHistogram.decode(Objects.requireNonNull(rowHistograms.get(rows[index]).get(type)));
         long sinceBegin = row.startNanos() - totals.startNanos;
         second.setStartTimeStamp(beginMillis + sinceBegin / 1_000_000);
         second.setEndTimeStamp(beginMillis + (sinceBegin + row.lengthNanos()) / 1_000_000);

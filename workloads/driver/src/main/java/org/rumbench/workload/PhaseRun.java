@@ -32,7 +32,7 @@ final class PhaseRun {
     this.drainNanos = settings.drainNanos();
     this.listener = listener;
     this.ended = ended;
-    this.recorder = new PhaseRecorder(startNanos);
+    this.recorder = new PhaseRecorder(startNanos, !(phase instanceof DrivenPhase.Run));
     this.windowEndNanos = pacer.windowEndNanos();
     this.lastEndNanos = startNanos;
     this.lastFullNanos = startNanos - 1;
@@ -122,12 +122,14 @@ final class PhaseRun {
     return inFlight < phase.inFlight() ? Math.min(next, pacer.nextIntendedNanos(nowNanos)) : next;
   }
 
-  /// Ends the rows of the timeline that are full.
-  void endRows(long nowNanos) {
+  /// Ends the rows of the timeline that are full; returns whether there was one.
+  boolean endRows(long nowNanos) {
+    boolean isAnyFull = nowNanos >= recorder.rowEndNanos();
     while (nowNanos >= recorder.rowEndNanos()) {
       long until = recorder.rowEndNanos();
       listener.onSecond(recorder.endRow(until, inFlight, pacer.offeredBy(until) - started));
     }
+    return isAnyFull;
   }
 
   PhaseResult result(long nowNanos, long checkedValues, long wrongValues, Staleness staleness) {

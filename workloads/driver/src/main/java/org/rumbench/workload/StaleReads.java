@@ -128,8 +128,9 @@ final class StaleReads {
       unordered.add(number);
     } else if (effect == OperationOutcome.Effect.APPLIED) {
       int index = indexOf(operation.keyNumber);
-      long last = newest[index] >> 1;
-      if (!isRecent(last) || begun[placeOf(last)] < begun[place]) {
+      // The first test saves three cache misses where writes do not overlap.
+      boolean hasBegunLast = begun[place] == events - 1;
+      if (hasBegunLast || !isRecent(newest[index] >> 1) || begun[placeOf(newest[index] >> 1)] < begun[place]) {
         newest[index] = 2 * number + (operation.before.isOnlyOne ? 0 : 1);
       }
     }
