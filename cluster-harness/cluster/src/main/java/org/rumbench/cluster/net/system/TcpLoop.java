@@ -20,6 +20,7 @@ import io.netty.channel.epoll.EpollSocketChannel;
 import io.netty.channel.nio.NioIoHandler;
 import io.netty.channel.socket.nio.NioServerSocketChannel;
 import io.netty.channel.socket.nio.NioSocketChannel;
+import io.netty.util.ResourceLeakDetector;
 import io.netty.util.concurrent.FastThreadLocalThread;
 import io.netty.util.concurrent.Future;
 import java.net.InetSocketAddress;
@@ -51,6 +52,14 @@ public final class TcpLoop implements Network, AutoCloseable {
   private static final int READ_BYTES = 32 * 1024;
   /// A peer counts as congested when this many bytes wait to be sent to it.
   private static final int HIGH_WATER_BYTES = 32 * 1024 * 1024;
+
+  static {
+    // Netty's default records a stack trace for one buffer in 128, and wraps it. A user's own choice stays.
+    if (System.getProperty("io.netty.leakDetection.level") == null
+        && ResourceLeakDetector.getLevel() == ResourceLeakDetector.Level.SIMPLE) {
+      ResourceLeakDetector.setLevel(ResourceLeakDetector.Level.DISABLED);
+    }
+  }
 
   private final EventLoop loop;
   private final TcpOptions options;
