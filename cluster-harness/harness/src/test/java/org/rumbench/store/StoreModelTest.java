@@ -102,7 +102,8 @@ class StoreModelTest {
 
   private static List<String> hex(List<Map.Entry<byte[], byte[]>> entries) {
     HexFormat hex = HexFormat.of();
-    return entries.stream().map(entry -> hex.formatHex(entry.getKey()) + "=" + hex.formatHex(entry.getValue())).toList();
+    return entries.stream().map(entry -> hex.formatHex(entry.getKey()) + "=" + hex.formatHex(entry.getValue()))
+        .toList();
   }
 
   @ParameterizedTest
