@@ -38,6 +38,9 @@ import org.rumbench.storage.StorageFile;
 ///
 /// The invariants between the key directory and the segments' counters are listed in [SegmentAccounting].
 final class BitcaskStore {
+  /// Some 10 µs, which is several writes.
+  private static final int APPEND_SPINS = 400;
+
   final Environment environment;
   final Storage storage;
   final BitcaskOptions options;
@@ -210,6 +213,14 @@ final class BitcaskStore {
 
   boolean isAppendClaimed() {
     return isAppendClaimed.get();
+  }
+
+  /// Spins briefly while a write is in progress. A monitor is not fair, so a merge that took [#lock] again at once
+  /// would keep a parked writer out for milliseconds.
+  void letAppendPass() {
+    for (int spins = 0; spins < APPEND_SPINS && isAppendClaimed(); spins++) {
+      Thread.onSpinWait();
+    }
   }
 
   /// The segment written to. Under the lock, or holding the append claim.

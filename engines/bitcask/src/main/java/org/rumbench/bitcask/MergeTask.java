@@ -53,7 +53,9 @@ final class MergeTask implements Task {
     UNLINK
   }
 
-  private static final int ENTRY_BYTES_UNDER_LOCK = 16 * 1024;
+  private static final int ENTRY_BYTES_PER_SLICE = 16 * 1024;
+  /// A few microseconds, for which a request spins and need not park.
+  private static final int ENTRY_BYTES_UNDER_LOCK = 512;
 
   private final BitcaskStore store;
   private final List<Segment> inputs;
@@ -309,7 +311,7 @@ final class MergeTask implements Task {
   // ---- deletions that are decided after all inputs were read
 
   private Step decide(long budgetBytes) {
-    int limit = Math.min(putOff.lengthBytes(), entryIndex + Math.clamp(budgetBytes, 1, ENTRY_BYTES_UNDER_LOCK));
+    int limit = Math.min(putOff.lengthBytes(), entryIndex + Math.clamp(budgetBytes, 1, ENTRY_BYTES_PER_SLICE));
     while (entryIndex < limit) {
       entryIndex = decideOn(entryIndex);
     }
@@ -413,16 +415,10 @@ final class MergeTask implements Task {
   private Step move(long budgetBytes) {
     HintBuffer entries = outputIndex < outputs.count() ? outputs.get(outputIndex).hints() : purged;
     Segment target = outputIndex < outputs.count() ? outputs.get(outputIndex).segment() : null;
-    int limit = Math.min(entries.lengthBytes(), entryIndex + Math.clamp(budgetBytes, 1, ENTRY_BYTES_UNDER_LOCK));
-    synchronized (store.lock) {
-      store.directory.beginChange();
-      try {
-        while (entryIndex < limit) {
-          entryIndex = moveEntry(entries, target);
-        }
-      } finally {
-        store.directory.endChange();
-      }
+    int limit = Math.min(entries.lengthBytes(), entryIndex + Math.clamp(budgetBytes, 1, ENTRY_BYTES_PER_SLICE));
+    while (entryIndex < limit) {
+      store.letAppendPass();
+      moveEntries(entries, target, Math.min(limit, entryIndex + ENTRY_BYTES_UNDER_LOCK));
     }
     if (entryIndex == entries.lengthBytes()) {
       entryIndex = 0;
@@ -433,6 +429,19 @@ final class MergeTask implements Task {
       }
     }
     return Step.MORE;
+  }
+
+  private void moveEntries(HintBuffer entries, @Nullable Segment target, int limit) {
+    synchronized (store.lock) {
+      store.directory.beginChange();
+      try {
+        while (entryIndex < limit) {
+          entryIndex = moveEntry(entries, target);
+        }
+      } finally {
+        store.directory.endChange();
+      }
+    }
   }
 
   /// Moves one entry to `target`, or forgets its key when that is null, unless something newer has arrived: then the

@@ -28,10 +28,14 @@ import org.rumbench.storage.StorageException;
 /// These two are not leaf locks: a writer holds the first during its append, which may include creating a log file.
 /// Nothing that an append needs ever waits for a writer. In a simulation they are never contended.
 final class WritePath {
+  /// Some 50 µs: longer than a batch of pointer moves, and shorter than a parked thread takes to get a CPU back.
+  private static final int CLAIM_SPINS = 2_000;
+
   private final TreeParts<?> tree;
   private final WriteGate gate;
   private final MergeScheduler<?> merges;
-  private final ReentrantLock logging = new ReentrantLock();
+  /// Fair, so that value-log GC, which claims it again and again, does not overtake a parked writer.
+  private final ReentrantLock logging = new ReentrantLock(true);
   private final ReentrantLock applying = new ReentrantLock();
   private final LoggedRecords logged = new LoggedRecords();
   private long lastSequence;
@@ -59,6 +63,22 @@ final class WritePath {
   /// Begins the first stage; [#unclaim] ends it.
   private void claim() {
     logging.lock();
+    checkNotShut();
+  }
+
+  /// As [#claim], for a request: it spins before it parks.
+  private void claimForRequest() {
+    for (int spins = 0; !logging.tryLock(); spins++) {
+      if (spins == CLAIM_SPINS) {
+        logging.lock();
+        break;
+      }
+      Thread.onSpinWait();
+    }
+    checkNotShut();
+  }
+
+  private void checkNotShut() {
     if (isShut) {
       logging.unlock();
       throw new IllegalStateException("the engine is closed");
@@ -81,7 +101,7 @@ final class WritePath {
 
   WriteStatus write(WriteBatch batch, Durability durability, WriteCompletion completion) {
     merges.pay(batch.lengthBytes(), gate.pressure());
-    claim();
+    claimForRequest();
     try {
       tree.frame().checkWritable();
       if (batch.recordCount() > 0 && !log(batch)) {
