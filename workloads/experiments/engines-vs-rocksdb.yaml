@@ -10,9 +10,10 @@ description: >
   hash index in its blocks for gets, and recycled logs and a memtable for one writer for puts. The driver's own time,
   which the report states for gets and puts, understates ratios; with two client threads it does not check for stale
   reads. Buffered writes alternate in short repeats, because in turns the kernel would write one design's pages back in
-  the other's turn. Drained throughput includes the backlog. Point put has so few records that compaction keeps up. At
-  blob, BlobDB has its default GC; WiscKey has a smaller memtable, as it holds only keys, and triggers that are tuned to
-  take no more space. Point tail offers both sides 20,000 op/s: first half gets and half puts, then puts alone.
+  the other's turn. Drained throughput includes the backlog. Point put has so few records that compaction keeps up, and
+  warms up for as long as the JIT compiler takes beside it. At blob, BlobDB has its default GC; WiscKey has a smaller
+  memtable, as it holds only keys, and triggers that are tuned to take no more space. Point tail offers both sides
+  20,000 op/s: first half gets and half puts, then puts alone.
 next: >
   Points absent, scan, open, ordered and mixed do not run. Name points to run them with all repeats: --set points=scan,open.
   LMDB joins the cached gets with --set engine.lmdb.library=engines/example-native/target/liblmdb_engine.so.
@@ -148,7 +149,7 @@ points:
     phases: [warm, max]
     settings:
       workload.records: 20000
-      warm.seconds: 4
+      warm.seconds: 10
       workload.ycsb: {readproportion: 0, updateproportion: 1}
       driverCost: true
   put-tuned:
@@ -156,7 +157,7 @@ points:
     phases: [warm, max]
     settings:
       workload.records: 20000
-      warm.seconds: 4
+      warm.seconds: 10
       workload.ycsb: {readproportion: 0, updateproportion: 1}
       engine.rocksdb-leveled.extra: allow_concurrent_memtable_write=false;recycle_log_file_num=4;optimize_filters_for_hits=true
   tail:
