@@ -61,6 +61,9 @@ final class MappedLogBytes extends ChannelBytes {
     if (!isMapped || length == 0) {
       return super.append(offsetBytes, source, offset, length);
     }
+    if (length >= SLICE_BYTES) {
+      return appendLarge(offsetBytes, source, offset, length);
+    }
     if (offsetBytes + length > preparedEnd) {
       prepare(Math.max(offsetBytes, preparedEnd), offsetBytes + length);
     }
@@ -73,6 +76,17 @@ final class MappedLogBytes extends ChannelBytes {
       Reference.reachabilityFence(source);
     }
     return appendedUpTo(offsetBytes, length);
+  }
+
+  /// One system call is cheaper than preparing the pages of a large record.
+  private long appendLarge(long offsetBytes, DirectBuffer source, int offset, int length) {
+    try {
+      file.write(offsetBytes, source, offset, length);
+      return appendedUpTo(offsetBytes, length);
+    } catch (StorageException _) {
+      unmap(); // If it fails again, the file is truncated (I2).
+      return super.append(offsetBytes, source, offset, length);
+    }
   }
 
   /// Brings the pages of the next slice into the page cache and the mapping, beyond the end of the log. A page fault
