@@ -296,9 +296,10 @@ public final class Driver implements PhaseDriver {
       stream.load(operation, run.started());
       operation.startedNanos = loop.nanos();
     } else {
+      boolean isReady = ahead != null;
       operation = writeAhead();
       ahead = null;
-      operation.startedNanos = now;
+      operation.startedNanos = isReady ? now : loop.nanos();
     }
     operation.stallNanos = 0;
     operation.attempts = 0;

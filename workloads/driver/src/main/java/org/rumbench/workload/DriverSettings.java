@@ -7,7 +7,7 @@ import java.util.concurrent.TimeUnit;
 /// @param shard       number of this driver among those that share the workload, from 0
 /// @param shards      how many share it
 /// @param isVerifying every value read is checked against what the workload writes; else a get checks a sample record,
-///                    which costs the same
+///                    which costs as much as the longest
 /// @param drainNanos  how long after the end of a phase's window operations may still start and end
 public record DriverSettings(int shard, int shards, boolean isVerifying, long drainNanos) {
   /// Checks ranges.

@@ -361,12 +361,14 @@ class DriverTest extends DriverFixture {
         (com.sun.management.ThreadMXBean) ManagementFactory.getThreadMXBean();
 
     long before = threads.getCurrentThreadAllocatedBytes();
+    loop.run(driver, DrivenPhase.Max.forOperations("short", 4, 1_000));
+    long between = threads.getCurrentThreadAllocatedBytes();
     PhaseResult result = loop.run(driver, DrivenPhase.Max.forOperations("max", 4, 100_000));
-    long allocated = threads.getCurrentThreadAllocatedBytes() - before;
+    long beyondHistograms = threads.getCurrentThreadAllocatedBytes() - between - (between - before);
 
     long newRecords = result.count(OperationType.INSERT, OperationOutcome.OK);
-    // A phase's histograms take some 300 kB each.
-    assertThat(allocated - newRecords * 2_016).isLessThan(5_000_000);
+    // The smallest object has 16 bytes.
+    assertThat(beyondHistograms - newRecords * 2_016).isLessThan(8 * 100_000);
     assertThat(result.totals().started()).isEqualTo(100_000);
   }
 }
