@@ -13,7 +13,7 @@ description: >
   the other's turn. Drained throughput includes the backlog. Point put has so few records that compaction keeps up, and
   warms up for as long as the JIT compiler takes beside it. At blob, BlobDB has its default GC; WiscKey has a smaller
   memtable, as it holds only keys, and triggers that are tuned to take no more space. Point tail offers both sides
-  20,000 op/s: first half gets and half puts, then puts alone.
+  20,000 op/s: an even mix of gets and puts, then puts alone.
 next: >
   Points absent, scan, open, ordered and mixed do not run. Name points to run them with all repeats: --set points=scan,open.
   LMDB joins the cached gets with --set engine.lmdb.library=engines/example-native/target/liblmdb_engine.so.
@@ -163,7 +163,6 @@ points:
   tail:
     designs: [leveled, rocksdb-leveled]
     phases: [gets, run]
-    maxRepeats: 5
     settings:
       workload: {spec: a, records: 20000, overwrites: 8}
       gets: {rate: 20000, seconds: 5}

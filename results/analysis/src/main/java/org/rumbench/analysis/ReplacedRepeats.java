@@ -24,7 +24,18 @@ public final class ReplacedRepeats {
 
   /// The disturbances of a cell that affect a metric of the answer, a headline metric, or a goal at its point.
   public static List<Mark> disturbances(RunRecord run, Cell cell) {
-    List<Mark> marks = cell.marks().stream().filter(mark -> mark.kind() == MarkKind.DISTURBED).toList();
+    return affecting(run, cell, MarkKind.DISTURBED);
+  }
+
+  /// Whether one of those metrics was not steady, or the cell was overloaded although nothing disturbed it. Replacing
+  /// such repeats would hide that a design stalls or decays.
+  public static boolean isUnsteady(RunRecord run, Cell cell) {
+    return !affecting(run, cell, MarkKind.NOT_STEADY).isEmpty()
+        || (cell.hasMark(MarkKind.OVERLOADED) && !cell.hasMark(MarkKind.DISTURBED));
+  }
+
+  private static List<Mark> affecting(RunRecord run, Cell cell, MarkKind kind) {
+    List<Mark> marks = cell.marks().stream().filter(mark -> mark.kind() == kind).toList();
     List<Metric> metrics = marks.isEmpty() ? List.of() : asked(run, cell);
     return marks.stream()
         .filter(mark -> metrics.stream().anyMatch(each -> !Warnings.on(cell.withMarks(List.of(mark)), each).isEmpty()))

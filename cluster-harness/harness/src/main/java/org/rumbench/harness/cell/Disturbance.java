@@ -43,10 +43,20 @@ public final class Disturbance {
   /// Whether a warning of a cell has its cause outside the design. Scheduling delay and a CPU quota depend on the
   /// design's own CPU use, and the kernel's writeback of its pages counts among the other processes.
   public static boolean isFromOutside(Cell cell, Mark mark) {
-    if (mark.cause() != MarkCause.OTHER_PROCESSES) {
-      return mark.cause() == MarkCause.STEAL_TIME || mark.cause() == MarkCause.HOST_PAUSE;
-    }
-    return Optional.ofNullable(mark.phase()).flatMap(cell::phase).filter(Disturbance::exceedsWriteback).isPresent();
+    Optional<Phase> phase = Optional.ofNullable(mark.phase()).flatMap(cell::phase);
+    return switch (mark.cause()) {
+      case HOST_PAUSE -> true;
+      case STEAL_TIME -> phase.filter(Disturbance::mayHaveCausedSteal).isEmpty();
+      case OTHER_PROCESSES -> phase.filter(Disturbance::exceedsWriteback).isPresent();
+      case null, default -> false;
+    };
+  }
+
+  /// An open loop is flagged for less steal time than its own I/O can cause, since that distorts its latency too.
+  private static boolean mayHaveCausedSteal(Phase phase) {
+    ProcessUse use = phase.process();
+    return use != null && !phase.isClosedLoop()
+        && shareOfCpus(phase, use.stolenSeconds()) <= ownStolenShare(phase, use);
   }
 
   private static boolean exceedsWriteback(Phase phase) {
@@ -97,7 +107,7 @@ public final class Disturbance {
           + Units.number(throttledSeconds) + " s; raise the quota, or pin the container to CPUs instead"));
     }
     double stolenShare = shareOfCpus(phase, use.stolenSeconds());
-    if (stolenShare > allowedStolenShare(phase, use)) {
+    if (stolenShare > (phase.isClosedLoop() ? ownStolenShare(phase, use) : MOST_STOLEN_SHARE)) {
       marks.add(mark(phase, MarkCause.STEAL_TIME, String.format(Locale.ROOT,
           "steal time was %.0f %% of the CPUs; use a machine with dedicated CPUs", 100 * stolenShare)));
     }
@@ -109,7 +119,7 @@ public final class Disturbance {
     return marks;
   }
 
-  private static double allowedStolenShare(Phase phase, ProcessUse use) {
+  private static double ownStolenShare(Phase phase, ProcessUse use) {
     if (loadsDevice(phase, use.deviceReadBytes())) {
       return MAX_STOLEN_SHARE_OF_READS;
     }
@@ -117,7 +127,7 @@ public final class Disturbance {
   }
 
   private static boolean loadsDevice(Phase phase, @Nullable Long bytes) {
-    return phase.isClosedLoop() && bytes != null && bytes > MIN_DEVICE_BYTES_PER_SECOND * phase.durationSeconds();
+    return bytes != null && bytes > MIN_DEVICE_BYTES_PER_SECOND * phase.durationSeconds();
   }
 
   private static double shareOfCpus(Phase phase, @Nullable Double seconds) {

@@ -92,6 +92,7 @@ public final class Turns {
   private static Object withoutEngineOptions(PlannedCell cell) {
     Map<String, String> settings = new TreeMap<>(cell.configuration().texts());
     settings.keySet().removeIf(key -> key.startsWith("engine."));
+    settings.remove(Settings.DRIVER_COST.name()); // It adds a floor, and changes no cell.
     return List.of(cell.repeat(), cell.phases(), settings);
   }
 

@@ -88,7 +88,9 @@ final class DisturbedRepeats {
             .filter(mark -> Disturbance.isFromOutside(cell, mark))
             .map(mark -> mark.withReason(cell.id() + ", " + mark.reason())))
         .toList();
-    return cells.stream().anyMatch(ReplacedRepeats::hasFailure) ? List.of() : marks;
+    boolean isKept = cells.stream()
+        .anyMatch(cell -> ReplacedRepeats.hasFailure(cell) || ReplacedRepeats.isUnsteady(run, cell));
+    return isKept ? List.of() : marks;
   }
 
   /// All so far, in order.

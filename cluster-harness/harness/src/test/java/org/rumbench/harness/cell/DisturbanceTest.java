@@ -64,8 +64,23 @@ class DisturbanceTest {
     assertThat(areFromOutside(new ProcessUse(1, otherSeconds, null, null, null))).containsExactly(false);
   }
 
+  @Test
+  void stealTimeThatAnOpenLoopMayHaveCausedIsFlaggedButNotFromOutside() {
+    int processors = Runtime.getRuntime().availableProcessors();
+
+    assertThat(areFromOutside("uniform", new ProcessUse(1, 0.0, null, 0L, 50_000_000L, 0.08 * processors, 0.0, 0.0)))
+        .containsExactly(false);
+    assertThat(areFromOutside("uniform", new ProcessUse(1, 0.0, null, 0L, 50_000_000L, 0.2 * processors, 0.0, 0.0)))
+        .containsExactly(true);
+  }
+
   private static List<Boolean> areFromOutside(ProcessUse use) {
-    Phase phase = new Phase(Phase.MAX, "closed", 0, 1, null, 1_000, 1_000, List.of(), List.of(),
+    return areFromOutside("closed", use);
+  }
+
+  private static List<Boolean> areFromOutside(String arrival, ProcessUse use) {
+    Phase phase = new Phase(Phase.MAX, arrival, 0, 1, arrival.equals("closed") ? null : 1_000.0,
+        1_000, 1_000, List.of(), List.of(),
         new Background(0, 0, 0, 0, 0, 0), 0, null, null, use, null);
     Cell cell = new Cell("x", "x", new TreeMap<>(), 1, "engine", "BUFFERED", "channel", false, List.of(),
         new Workload("a", "", "", 0, 0, 0, 0, 0, 0L), List.of(phase), List.of(), List.of(), null, null, null, null,

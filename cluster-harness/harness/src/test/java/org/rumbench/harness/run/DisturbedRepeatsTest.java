@@ -117,6 +117,17 @@ class DisturbedRepeatsTest {
   }
 
   @Test
+  void keepsADisturbedRepeatInWhichADesignWasNotSteady() throws Exception {
+    RunRecord run = run(planting((cell, _) -> cell.design().equals("leveled")
+        ? List.of(PAUSE)
+        : List.of(new Mark(MarkKind.NOT_STEADY, MarkCause.DRIFT, "planted").inPhase("max"))),
+        EXPERIMENT, Map.of("run.repeats", "1"));
+
+    assertThat(launcher.started).hasSize(2);
+    assertThat(run.cell("bitcask_r1").hasMark(MarkKind.NOT_STEADY)).isTrue();
+  }
+
+  @Test
   void neverErasesAFailure() throws Exception {
     RunRecord run = run(planting((cell, _) -> cell.design().equals("leveled")
         ? List.of(PAUSE)

@@ -35,6 +35,15 @@ class RocksdbColumnTest {
   }
 
   @Test
+  void tunedGetsShareTheTurnsOfThePointThatAsksForTheDriversCost() {
+    ExperimentPlan plan = ExperimentPlan.of(
+        ExperimentFile.find("engines-vs-rocksdb", Path.of("../../workloads/experiments")),
+        Map.of("points", "read-100,read-100-tuned", "run.repeats", "1"), Engines.all());
+
+    assertThat(Turns.groups(plan.cells())).singleElement().matches(Turns.Group::isInTurns);
+  }
+
+  @Test
   void itHasTheSizesOfOurLeveledTree() {
     Map<String, String> settings = plan(Map.of()).cells().getFirst().configuration().texts();
 
