@@ -30,6 +30,7 @@ import org.rumbench.storage.IoPurpose;
 import org.rumbench.testkit.Design;
 import org.rumbench.testkit.kill.system.RealStore;
 import org.rumbench.testkit.store.system.Backend;
+import org.rumbench.testkit.system.Allocations;
 
 /// The write path on real threads and files.
 @Tag("optimised")
@@ -163,6 +164,11 @@ class WritersTest {
     putsAllocateNothing(new LeveledFactory(), Backend.CHANNEL, MemtableKind.values());
     putsAllocateNothing(new TwoComponentFactory(), Backend.CHANNEL, MemtableKind.BTREE);
     putsAllocateNothing(new LeveledFactory(), Backend.MAPPED_LOG, MemtableKind.BTREE);
+  }
+
+  @Test
+  void sizeTieredPutsAndGetsAllocateNothing() {
+    Allocations.checkPutsAndGets(new SizeTieredFactory(), directory);
   }
 
   @Test
