@@ -1,10 +1,12 @@
 package org.rumbench.store;
 
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.LongAccumulator;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReadWriteLock;
@@ -24,12 +26,14 @@ import org.rumbench.cluster.net.system.TcpLoop;
 import org.rumbench.cluster.node.NodeMetrics;
 import org.rumbench.cluster.node.system.EmbeddedCluster;
 import org.rumbench.cluster.node.system.NodeSpec;
+import org.rumbench.cluster.version.HybridTime;
 import org.rumbench.engine.Durability;
 import org.rumbench.engine.EngineListener;
 import org.rumbench.harness.plan.Configuration;
 import org.rumbench.harness.plan.Levels;
 import org.rumbench.harness.plan.StoreSettings;
 import org.rumbench.harness.targets.StoreSetup;
+import org.rumbench.runtime.Clock;
 import org.rumbench.runtime.Entropy;
 import org.rumbench.runtime.system.SystemRuntime;
 
@@ -76,18 +80,37 @@ public final class ClusterStore implements Store {
       EmbeddedCluster cluster = EmbeddedCluster.start(
           setup.cluster(), specs, runtime, Entropy.of(1), setup.settings().intOf("cluster.basePort"));
       started = cluster;
+      checkClock(cluster, runtime.environment("store", loop.executor(), Entropy.of(1)).clock());
       return new ClusterStore(cluster.connect(loop), cluster, setup.settings(), () -> {
         try (runtime; loop; cluster) {
-          // The next user may ask fewer replicas than this one did.
-          cluster.awaitReplicas();
-          if (setup.durability() == Durability.NONE) {
-            cluster.flushAll();
-          }
+          drain(cluster, setup.durability());
         }
       });
     } catch (RuntimeException | Error e) {
       try (runtime; loop; EmbeddedCluster _ = started) {
         throw e;
+      }
+    }
+  }
+
+  /// A client does not follow versions that are far ahead of its clock, so its writes would lose against them.
+  private static void checkClock(EmbeddedCluster cluster, Clock clock) {
+    LongAccumulator newest = new LongAccumulator(Math::max, 0);
+    cluster.layout().activeIds().forEach(id -> cluster.on(id, node -> newest.accumulate(node.newestVersion())));
+    if (new HybridTime(clock, 0).isAhead(newest.get())) {
+      throw new IllegalStateException("the cluster has a record dated "
+          + Instant.ofEpochMilli(HybridTime.millisOf(newest.get()))
+          + ", which new writes would not replace; correct the clock, or wait until then");
+    }
+  }
+
+  private static void drain(EmbeddedCluster cluster, Durability durability) {
+    try {
+      // The next user may ask fewer replicas than this one did.
+      cluster.awaitReplicas();
+    } finally {
+      if (durability == Durability.NONE) {
+        cluster.flushAll();
       }
     }
   }
@@ -193,6 +216,8 @@ public final class ClusterStore implements Store {
 
   @Override
   public void close() {
+    // A pending interrupt would end the wait for the replicas.
+    boolean wasInterrupted = Thread.interrupted();
     use.writeLock().lock();
     try {
       if (!isClosed) {
@@ -201,6 +226,9 @@ public final class ClusterStore implements Store {
       }
     } finally {
       use.writeLock().unlock();
+      if (wasInterrupted) {
+        Thread.currentThread().interrupt();
+      }
     }
   }
 }

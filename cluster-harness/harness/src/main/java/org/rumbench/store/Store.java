@@ -40,7 +40,8 @@ public sealed interface Store extends AutoCloseable permits EngineStore, Cluster
   /// Opens a single engine, and recovers its data. A directory that is absent or empty gets a new store; one that
   /// holds other files, or another design, is refused.
   ///
-  /// @param design   a name that `./rumbench engines` lists: of the class path, or of a jar in `plugins`
+  /// @param design   the name of a design on the class path, as `./rumbench engines` lists them. The test engines are
+  ///                 accepted but are no stores: `noop` discards every write; `stall` and `crash` keep nothing on disk.
   /// @param settings as for `--set`: `durability`, `storage`, `mappedLog`, `data.limitMiB`, `engine.DESIGN.OPTION`,
   ///                 and `engine.*.OPTION`, which is ignored if this design lacks the option
   static Store open(String design, Path directory, Map<String, String> settings) {
@@ -54,7 +55,8 @@ public sealed interface Store extends AutoCloseable permits EngineStore, Cluster
 
   /// Starts a cluster of the design, whose nodes talk over loopback TCP and have their files below `directory`. As
   /// [#open(String, Path, Map)], with the further settings `cluster.*` and `version.mode`. Where keys have siblings, a
-  /// get returns the newest and a write replaces all older ones.
+  /// get returns the newest and a write replaces all older ones. Throws [IllegalStateException] if the clock is about a
+  /// minute or more behind the newest record.
   static Store startCluster(String design, Path directory, Map<String, String> settings) {
     return Stores.open(design, "embedded", directory, settings);
   }
@@ -97,6 +99,9 @@ public sealed interface Store extends AutoCloseable permits EngineStore, Cluster
   void settle();
 
   /// What the store has written and read since it was opened; of a cluster, the sum over its nodes.
+  ///
+  /// A single `sqlite`, `mvstore` or `native` engine without counters of its own reports the kernel's count for the
+  /// whole process. That includes all other I/O of this JVM, also that of other stores.
   ByteCounts bytes();
 
   /// Closes it so that the next opening finds every write that has returned, whatever the durability. Idempotent.

@@ -17,7 +17,6 @@ import org.rumbench.analysis.CellSummary;
 import org.rumbench.analysis.Metric;
 import org.rumbench.analysis.StudyView;
 import org.rumbench.harness.UserException;
-import org.rumbench.harness.machine.Home;
 import org.rumbench.harness.plan.Plugins;
 import org.rumbench.result.Cell;
 import org.rumbench.result.MarkKind;
@@ -40,7 +39,7 @@ public final class Studies {
 
   /// All studies by name. Throws [UserException] if one cannot be loaded or breaks the naming rules.
   public static List<Study> all() {
-    Plugins.addFolder(Home.present().plugins());
+    Plugins.addInstalled();
     return BY_LOADER.computeIfAbsent(Thread.currentThread().getContextClassLoader(), _ -> load());
   }
 

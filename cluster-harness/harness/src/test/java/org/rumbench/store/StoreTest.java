@@ -8,20 +8,33 @@ import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.rumbench.cluster.version.HybridTime;
+import org.rumbench.engine.Durability;
+import org.rumbench.engine.WriteBatch;
+import org.rumbench.engine.WriteStatus;
+import org.rumbench.harness.plan.Engines;
+import org.rumbench.harness.plan.Settings;
+import org.rumbench.harness.targets.StoreSetup;
 import org.rumbench.runtime.system.JvmFlags;
 import org.rumbench.storage.IoPurpose;
+import org.rumbench.storage.StorageException;
 
 class StoreTest {
   @TempDir
@@ -167,16 +180,88 @@ class StoreTest {
     }
   }
 
-  /// Writes and flushes a store of each design, and a cluster, below its argument.
+  /// Method: counts SSTables, since our own designs would also recover this write without the flush.
+  @ParameterizedTest
+  @CsvSource({"false, 1", "true, 3"})
+  void closingFlushesWithoutDurability(boolean isCluster, int replicas) throws IOException {
+    try (Store store = open(isCluster, "none")) {
+      store.put("portugal", "Lisbon");
+    }
+
+    try (Stream<Path> files = Files.walk(directory)) {
+      assertThat(files.filter(file -> file.toString().endsWith(".table"))).hasSize(replicas);
+    }
+  }
+
+  /// Method: with W=1 and large values, replicas are often still writing at the close.
+  @Test
+  @Tag("deep")
+  void anInterruptedThreadClosesAClusterAndStaysInterrupted() {
+    Map<String, String> settings = Map.of("durability", "none", "cluster.writeQuorum", "1",
+        "cluster.maxRecordBytes", "600000", "cluster.timeoutMillis", "60000");
+    for (int life = 0; life < 6; life++) {
+      try (Store store = Store.startCluster("memory", directory, settings)) {
+        assertThat(store.get("life").orElse("0")).isEqualTo(Integer.toString(life));
+        store.put("large", "x".repeat(500_000));
+        store.put("life", Integer.toString(life + 1));
+        Thread.currentThread().interrupt();
+      }
+      assertThat(Thread.interrupted()).isTrue();
+    }
+  }
+
+  @Test
+  void aClusterFollowsRecordsFromTheNearFuture() {
+    open(true, "buffered").close();
+    deleteInTheFuture("portugal", Duration.ofSeconds(50));
+
+    try (Store store = open(true, "buffered")) {
+      store.put("portugal", "Lisbon");
+      assertThat(store.get("portugal")).contains("Lisbon");
+    }
+  }
+
+  @Test
+  void aClusterDoesNotStartAfterTheClockWasSetFarBack() {
+    open(true, "buffered").close();
+    deleteInTheFuture("portugal", Duration.ofHours(1));
+
+    assertThatIllegalStateException().isThrownBy(() -> open(true, "buffered").close())
+        .withMessageContaining("has a record dated").withMessageContaining("correct the clock");
+  }
+
+  /// Leaves on every node the tombstone of a client whose clock is `ahead`.
+  private void deleteInTheFuture(String key, Duration ahead) {
+    long millis = Instant.now().plus(ahead).toEpochMilli();
+    WriteBatch batch = new WriteBatch().delete(new UnsafeBuffer(key.getBytes(UTF_8)), 0, key.length(),
+        millis << (HybridTime.COUNTER_BITS + HybridTime.TAG_BITS));
+    StoreSetup setup = Stores.setup("leveled", Settings.of(Engines.all(), List.of()), Map.of("target", "embedded"), "");
+    for (Path node : NodeDirectories.of(setup, directory, false)) {
+      try (EngineStore store = EngineStore.inspect(setup, node)) {
+        assertThat(store.engine().write(batch, Durability.BUFFERED, _ -> {})).isEqualTo(WriteStatus.DONE);
+      }
+    }
+  }
+
+  /// Writes and flushes a store of each design, and a cluster, below its argument; then meets an I/O error.
   static final class Program {
     private Program() {}
 
-    static void main(String[] arguments) {
+    static void main(String[] arguments) throws IOException {
       for (String design : List.of("leveled", "size-tiered", "bitcask", "wisckey", "memory")) {
         use(Store.open(design, Path.of(arguments[0], design)));
       }
       use(Store.open("leveled", Path.of(arguments[0], "lz4"), Map.of("engine.*.compression", "lz4")));
       use(Store.startCluster("leveled", Path.of(arguments[0], "cluster"), Map.of("cluster.timeoutMillis", "60000")));
+
+      Path broken = Path.of(arguments[0], "leveled");
+      Files.move(broken.resolve("engine"), broken.resolve("elsewhere"));
+      Files.createFile(broken.resolve("engine"));
+      try {
+        Store.open("leveled", broken).close();
+      } catch (StorageException e) {
+        IO.print(e.getClass().getSimpleName());
+      }
     }
 
     private static void use(Store store) {
@@ -188,22 +273,28 @@ class StoreTest {
     }
   }
 
-  @Test
+  /// In lower case, the name takes the path of systems other than Linux. The program's own `plugins` must be ignored.
+  @ParameterizedTest
+  @CsvSource({"Linux, ''", "linux, --add-opens=java.base/sun.nio.ch=ALL-UNNAMED"})
   @Tag("deep")
-  void theFlagsThatARefusalNamesAreEnough() throws IOException {
-    assertThat(outputOfProgram(List.of()).lines().findFirst().orElseThrow())
-        .contains("IllegalStateException: start this JVM with " + String.join(" ", JvmFlags.MINIMAL) + " (");
-    assertThat(directory).isEmptyDirectory();
+  @EnabledIfSystemProperty(named = "os.name", matches = "Linux")
+  void theFlagsThatARefusalNamesAreEnough(String system, String furtherFlag) throws IOException {
+    Files.writeString(Files.createDirectory(directory.resolve("plugins")).resolve("own.jar"), "not for Rumbench");
+    String flags = (String.join(" ", JvmFlags.MINIMAL) + " " + furtherFlag).strip();
 
-    assertThat(outputOfProgram(JvmFlags.MINIMAL)).isEqualTo("Lisbon".repeat(7));
+    assertThat(outputOfProgram("-Dos.name=" + system).lines().findFirst().orElseThrow())
+        .contains("IllegalStateException: start this JVM with " + flags + " (");
+    assertThat(directory.resolve("data")).doesNotExist();
+
+    assertThat(outputOfProgram("-Dos.name=" + system + " " + flags)).isEqualTo("Lisbon".repeat(7) + "DeviceException");
   }
 
-  private String outputOfProgram(List<String> flags) throws IOException {
+  private String outputOfProgram(String flags) throws IOException {
     List<String> command = new ArrayList<>(List.of(Path.of(System.getProperty("java.home"), "bin", "java").toString()));
-    command.addAll(flags);
+    command.addAll(List.of(flags.split(" ")));
     command.addAll(List.of("-XX:TieredStopAtLevel=1", "-cp", System.getProperty("java.class.path"),
-        Program.class.getName(), directory.toString()));
-    Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
+        Program.class.getName(), "data"));
+    Process process = new ProcessBuilder(command).directory(directory.toFile()).redirectErrorStream(true).start();
     return new String(process.getInputStream().readAllBytes(), UTF_8);
   }
 }

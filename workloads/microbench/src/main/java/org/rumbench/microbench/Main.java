@@ -24,6 +24,7 @@ import org.rumbench.harness.UserException;
 import org.rumbench.harness.cell.Profiler;
 import org.rumbench.harness.machine.Redaction;
 import org.rumbench.harness.plan.Engines;
+import org.rumbench.harness.plan.Plugins;
 
 /// The program behind `./rumbench micro [REGEX] [--quick] [--profile] [--out DIR] [JMH options]`: JMH's own command
 /// line, with the JVM flags that the code under measurement needs. The results are kept as a run directory with a page.
@@ -126,6 +127,8 @@ public final class Main {
   /// JMH uses a list of these options instead of the parent's, not in addition to it, so the given ones are passed on.
   /// Benchmarks of designs run for every design on the class path, unless some are named.
   static Options options(CommandLineOptions given, boolean isQuick, @Nullable Path recordings) {
+    // Forks then have the plugins on their class path, where all their threads find them.
+    Plugins.addInstalled();
     OptionsBuilder options = new OptionsBuilder();
     options.parent(given);
     List<String> appended = new ArrayList<>(REQUIRED_FLAGS);

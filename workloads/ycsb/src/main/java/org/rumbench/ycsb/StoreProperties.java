@@ -9,8 +9,10 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import org.rumbench.harness.UserException;
+import org.rumbench.harness.machine.Home;
 import org.rumbench.harness.plan.Engines;
 import org.rumbench.harness.plan.Key;
+import org.rumbench.harness.plan.Plugins;
 import org.rumbench.harness.plan.Settings;
 import org.rumbench.harness.targets.StoreSetup;
 import org.rumbench.store.Stores;
@@ -31,6 +33,8 @@ final class StoreProperties {
 
   /// The store that the properties describe.
   static StoreSetup setup(Properties properties) {
+    // Also for a stock client that was started without the launcher.
+    Plugins.addFolder(Home.present().plugins());
     Settings catalogue = Settings.of(Engines.all(ours(properties)), List.of());
     Map<String, String> given = given(properties, catalogue);
     if (given.containsKey(ContactPoints.TLS)) {

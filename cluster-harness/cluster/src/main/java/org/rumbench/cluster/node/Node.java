@@ -163,6 +163,11 @@ public final class Node implements FrameHandler {
     return membership.changes.accept();
   }
 
+  /// The newest version that it has stored or heard of; 0 for none.
+  public long newestVersion() {
+    return versions.newest();
+  }
+
   /// What keeps it from doing all its work, failures first.
   public List<NodeProblem> problems() {
     return NodeProblem.of(replica, cleanup, versions.newest(), environment.clock().wallMillis());

@@ -16,6 +16,7 @@ import java.util.stream.Stream;
 /// @param directory its top directory
 public record Home(Path directory) {
   private static final String UNKNOWN = "unknown";
+  private static final String PROPERTY = "rumbench.home";
   private static final Path RUNS = Path.of("results", "runs");
 
   /// The source that the running program was built from.
@@ -26,7 +27,12 @@ public record Home(Path directory) {
 
   /// The home that the launcher names; without one, the working directory.
   public static Home present() {
-    return new Home(Path.of(System.getProperty("rumbench.home", ".")).toAbsolutePath().normalize());
+    return new Home(Path.of(System.getProperty(PROPERTY, ".")).toAbsolutePath().normalize());
+  }
+
+  /// Whether the launcher has named a home, as it has not for an application that uses Rumbench as a library.
+  public static boolean isNamed() {
+    return System.getProperty(PROPERTY) != null;
   }
 
   /// Whether this is a checkout.

@@ -13,7 +13,6 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.rumbench.engine.EngineFactory;
 import org.rumbench.harness.UserException;
-import org.rumbench.harness.machine.Home;
 
 /// The designs on the class path, those in the folder `plugins`, and those that were added by [Plugins#add].
 public final class Engines {
@@ -23,7 +22,7 @@ public final class Engines {
 
   /// All designs by name, test engines last. [UserException] if one cannot be loaded, or if two have the same name.
   public static List<EngineFactory> all() {
-    Plugins.addFolder(Home.present().plugins());
+    Plugins.addInstalled();
     List<EngineFactory> all;
     try {
       all = ServiceLoader.load(EngineFactory.class).stream()

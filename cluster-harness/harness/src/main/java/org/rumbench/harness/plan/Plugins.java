@@ -26,6 +26,7 @@ import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import org.rumbench.engine.EngineFactory;
 import org.rumbench.harness.UserException;
+import org.rumbench.harness.machine.Home;
 
 /// Engines that come in jars of their own, from the `plugins` folder or from the path of the setting `plugins.path`.
 ///
@@ -50,6 +51,13 @@ public final class Plugins {
         throw new UserException("plugins: " + place + " does not exist; name a jar or a folder of jars");
       }
       addAll(Files.isDirectory(place) ? jarsIn(place) : List.of(place));
+    }
+  }
+
+  /// Adds the jars of the launcher's `plugins` folder. An application's folder of that name is left alone.
+  public static void addInstalled() {
+    if (Home.isNamed()) {
+      addFolder(Home.present().plugins());
     }
   }
 

@@ -40,9 +40,8 @@ public final class GoldenNodes {
 
   private GoldenNodes() {}
 
-  /// Checks that every owner has its records and no deleted one, and returns the nodes' designs by their names.
-  /// `name` is that of an archive in `src/test/resources/golden` of the module under test.
-  public static Set<String> check(String name, int nodes, boolean isPurged, Path directory) throws IOException {
+  /// Unpacks an archive of `src/test/resources/golden` of the module under test.
+  public static void unpack(String name, Path directory) throws IOException {
     try (ZipFile zip = new ZipFile("src/test/resources/golden/" + name + ".zip")) {
       for (ZipEntry entry : Collections.list(zip.entries())) {
         Path file = directory.resolve(entry.getName());
@@ -50,6 +49,12 @@ public final class GoldenNodes {
         Files.copy(zip.getInputStream(entry), file);
       }
     }
+  }
+
+  /// Checks that every owner has its records and no deleted one, and returns the nodes' designs by their names.
+  /// `name` is that of an archive in `src/test/resources/golden` of the module under test.
+  public static Set<String> check(String name, int nodes, boolean isPurged, Path directory) throws IOException {
+    unpack(name, directory);
     Set<String> designs = new TreeSet<>();
     int copies = 0;
     for (int id = 0; id < nodes; id++) {

@@ -22,7 +22,10 @@ import org.rumbench.storage.StorageFullException;
 /// Without that, an interrupted reader would close the file for every user. Bytes are copied through the thread's
 /// scratch buffer.
 final class ChannelFile implements RawFile {
-  private static final MethodHandle SET_UNINTERRUPTIBLE = uninterruptible();
+  /// A holder, so that [#failure] works in a JVM without the flag.
+  private static final class Uninterruptible {
+    static final MethodHandle SET = uninterruptible();
+  }
 
   private final Path path;
   private final FileChannel channel;
@@ -31,13 +34,14 @@ final class ChannelFile implements RawFile {
   ChannelFile(Path path, Set<? extends OpenOption> options, ThreadLocal<NativeScratch> scratches) {
     this.path = path;
     this.scratches = scratches;
+    MethodHandle setUninterruptible = Uninterruptible.SET;
     try {
       this.channel = FileChannel.open(path, options);
     } catch (IOException e) {
       throw failure("open", path, e);
     }
     try {
-      SET_UNINTERRUPTIBLE.invoke(channel);
+      setUninterruptible.invoke(channel);
     } catch (Throwable e) {
       throw new DeviceException("cannot make the channel of " + path + " uninterruptible", e);
     }

@@ -13,6 +13,7 @@ import java.lang.foreign.StructLayout;
 import java.lang.invoke.MethodHandle;
 import java.lang.invoke.VarHandle;
 import java.nio.file.Path;
+import org.rumbench.runtime.system.OperatingSystem;
 import org.rumbench.storage.DeviceException;
 
 /// The file system calls of a 64-bit Linux, as plain functions that return what the call returned, or −errno.
@@ -48,8 +49,7 @@ final class Posix {
 
   private static final int FILE_MODE = 0x1A4; // rw-r--r--
 
-  private static final boolean IS_AVAILABLE =
-      System.getProperty("os.name", "").equals("Linux") && System.getProperty("os.arch", "").endsWith("64");
+  private static final boolean IS_AVAILABLE = OperatingSystem.isLinux64();
 
   private static final StructLayout CAPTURE = Linker.Option.captureStateLayout();
   private static final VarHandle ERRNO = CAPTURE.varHandle(PathElement.groupElement("errno"));
