@@ -18,6 +18,7 @@ import org.rumbench.bitcask.file.SegmentDescriptor;
 import org.rumbench.bitcask.policy.BitcaskOptions;
 import org.rumbench.bitcask.policy.MergePolicy;
 import org.rumbench.coding.RecordLogWriter;
+import org.rumbench.coding.system.SpinWait;
 import org.rumbench.engine.EngineContext;
 import org.rumbench.engine.EngineEvent;
 import org.rumbench.engine.EngineListener;
@@ -219,7 +220,7 @@ final class BitcaskStore {
   /// would keep a parked writer out for milliseconds.
   void letAppendPass() {
     for (int spins = 0; spins < APPEND_SPINS && isAppendClaimed(); spins++) {
-      Thread.onSpinWait();
+      SpinWait.pause();
     }
   }
 

@@ -5,6 +5,7 @@ import java.util.concurrent.locks.ReentrantLock;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.jspecify.annotations.Nullable;
+import org.rumbench.coding.system.SpinWait;
 import org.rumbench.engine.Durability;
 import org.rumbench.engine.RecordView;
 import org.rumbench.engine.WriteBatch;
@@ -73,7 +74,7 @@ final class WritePath {
         logging.lock();
         break;
       }
-      Thread.onSpinWait();
+      SpinWait.pause();
     }
     checkNotShut();
   }

@@ -1,4 +1,5 @@
-/// Memory outside the heap, which the garbage collector gives back when its owner was dropped unclosed.
+/// What engines use of the machine without a seam, since no simulation depends on it: memory outside the heap, and the
+/// hint for spin loops.
 @NullMarked
 package org.rumbench.coding.system;
 
