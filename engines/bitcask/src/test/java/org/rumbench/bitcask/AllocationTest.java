@@ -8,10 +8,8 @@ import org.rumbench.testkit.system.Allocations;
 
 @Tag("optimised")
 class AllocationTest {
-  /// Gets are not checked: they allocate 64 or 104 B in those JVMs whose escape analysis misses the view of the
-  /// checksum's buffer, or the errno segment of `pread`.
   @Test
-  void putsAllocateNothing(@TempDir Path directory) {
-    Allocations.checkPuts(new BitcaskFactory(), directory);
+  void putsAndGetsAllocateNothing(@TempDir Path directory) {
+    Allocations.checkPutsAndGets(new BitcaskFactory(), directory);
   }
 }

@@ -1,10 +1,9 @@
 package org.rumbench.coding;
 
-import java.nio.ByteBuffer;
 import java.util.zip.CRC32C;
 import org.agrona.DirectBuffer;
 
-/// CRC32C (Castagnoli, RFC 3720 B.4) over parts of buffers. One owner; reusable, allocates nothing on heap buffers.
+/// CRC32C (Castagnoli, RFC 3720 B.4) over parts of buffers. One owner; reusable, allocates nothing per call.
 public final class Checksum {
   private static final int CHUNK_BYTES = 4096;
 
@@ -24,18 +23,10 @@ public final class Checksum {
       crc.update(array, buffer.wrapAdjustment() + offset, length);
       return this;
     }
-    ByteBuffer direct = buffer.byteBuffer();
-    if (direct == null) {
-      return updateByChunks(buffer, offset, length);
-    }
-    int start = buffer.wrapAdjustment() + offset;
-    ByteBuffer view = direct.duplicate();
-    view.limit(start + length).position(start);
-    crc.update(view);
-    return this;
+    return updateByChunks(buffer, offset, length);
   }
 
-  /// Of memory that nothing in the JDK can look at.
+  /// A view of a direct buffer would be allocated whenever escape analysis misses it.
   private Checksum updateByChunks(DirectBuffer buffer, int offset, int length) {
     if (chunk.length == 0) {
       chunk = new byte[CHUNK_BYTES];

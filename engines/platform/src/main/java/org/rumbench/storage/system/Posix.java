@@ -57,6 +57,9 @@ final class Posix {
   private static final MethodHandle OPEN = variadic("open", JAVA_INT, JAVA_LONG, JAVA_INT, JAVA_INT);
   private static final MethodHandle CLOSE = plain("close", JAVA_INT, JAVA_INT);
   private static final MethodHandle PREAD = plain("pread", JAVA_LONG, JAVA_INT, JAVA_LONG, JAVA_LONG, JAVA_LONG);
+  /// Capturing errno allocates whenever escape analysis misses it, so a read does that only in its retry.
+  private static final MethodHandle PREAD_WITHOUT_ERRNO =
+      function("pread", JAVA_LONG, new MemoryLayout[] {JAVA_INT, JAVA_LONG, JAVA_LONG, JAVA_LONG});
   private static final MethodHandle PWRITE = plain("pwrite", JAVA_LONG, JAVA_INT, JAVA_LONG, JAVA_LONG, JAVA_LONG);
   private static final MethodHandle FSYNC = plain("fsync", JAVA_INT, JAVA_INT);
   private static final MethodHandle FDATASYNC = plain("fdatasync", JAVA_INT, JAVA_INT);
@@ -139,7 +142,10 @@ final class Posix {
 
   static long pread(MemorySegment errno, int descriptor, long address, long lengthBytes, long offsetBytes) {
     try {
-      return outcome((long) PREAD.invokeExact(errno, descriptor, address, lengthBytes, offsetBytes), errno);
+      long result = (long) PREAD_WITHOUT_ERRNO.invokeExact(descriptor, address, lengthBytes, offsetBytes);
+      return result >= 0
+          ? result
+          : outcome((long) PREAD.invokeExact(errno, descriptor, address, lengthBytes, offsetBytes), errno);
     } catch (Throwable e) {
       throw unexpected(e);
     }

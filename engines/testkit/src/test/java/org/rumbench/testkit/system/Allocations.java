@@ -39,14 +39,7 @@ public final class Allocations {
     this.engine = engine;
   }
 
-  /// Asserts that the best round of puts allocates less than 1 B per operation.
-  public static void checkPuts(EngineFactory factory, Path directory) {
-    try (RealStore store = open(factory, directory)) {
-      check("puts", new Allocations(store.engine())::put);
-    }
-  }
-
-  /// The same, and also of gets before and after a flush.
+  /// Asserts that the best round of puts, and of gets before and after a flush, allocates less than 1 B per operation.
   public static void checkPutsAndGets(EngineFactory factory, Path directory) {
     try (RealStore store = open(factory, directory)) {
       Allocations client = new Allocations(store.engine());
