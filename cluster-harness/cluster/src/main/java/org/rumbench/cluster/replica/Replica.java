@@ -365,9 +365,9 @@ public final class Replica {
   }
 
   /// The deadline of a request. If the whole node has paused, the pause is deducted, because the request has waited in
-  /// its socket for as long.
+  /// its socket for as long. Only the part by which the heartbeat is overdue is known.
   long deadline(long now, int budgetMillis) {
-    long pausedNanos = Math.max(0, now - tickNanos - 2 * FailureDetector.HEARTBEAT_NANOS);
+    long pausedNanos = Math.max(0, now - tickNanos - FailureDetector.HEARTBEAT_NANOS);
     return now + budgetMillis * 1_000_000L - pausedNanos;
   }
 

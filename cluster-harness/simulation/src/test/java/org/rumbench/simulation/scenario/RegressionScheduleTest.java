@@ -51,6 +51,8 @@ class RegressionScheduleTest {
         SourceMutant.of("scan-failed-and-cut-off", "a scan fails at a coordinator that has a bad block and a cut link")
             .with(CLUSTER + "coordinator/Scans.java", "&& isBetterElsewhere(request)",
                 "&& !isBetterElsewhere(request)"),
+        SourceMutant.of("write-outlives-a-pause", "a replica deducts too little of its own pause from a write's timeout")
+            .with(CLUSTER + "replica/Replica.java", "tickNanos - FailureDetector", "tickNanos - 2 * FailureDetector"),
         SourceMutant.of("late-stall-detection", "the liveness check expects a stall to be known before the first write")
             .with(CHECKS + "Verdicts.java", "&& !isDelayedByStall(operation)", ""),
         SourceMutant.of("paused-observer", "the suspicion check counts an observer's pause towards its grace period")
