@@ -196,6 +196,7 @@ public final class Node implements FrameHandler {
   void connect(long life) {
     listening = network.listen(view.member(id).address(), this);
     links.begin(life);
+    replica.tick(); // The start was no pause.
     environment.scheduler().schedule(FailureDetector.HEARTBEAT_NANOS, this::tick);
     membership.begin();
   }
