@@ -30,6 +30,7 @@ import org.rumbench.result.Cell;
 import org.rumbench.result.LatencySummary;
 import org.rumbench.result.MarkKind;
 import org.rumbench.result.Phase;
+import org.rumbench.result.RunArchive;
 import org.rumbench.result.RunRecord;
 import org.rumbench.result.StoredRun;
 import org.rumbench.result.TimelineRow;
@@ -49,7 +50,10 @@ public final class ReportPage {
   /// Renders a stored run with a section for each study.
   public static String render(StoredRun run, List<StudyView> studies) throws IOException {
     View view = View.of(run.record(), run.timeline(), histograms(run));
-    return render(run.record(), view, studies, DepartureSection.html(run), EnvironmentSection.files(view));
+    String files = RunArchive.isSummary(run.directory())
+        ? Page.paragraph("note", "This is a summary of the run, without its histograms and event files.")
+        : EnvironmentSection.files(view);
+    return render(run.record(), view, studies, DepartureSection.html(run), files);
   }
 
   /// The same for a page that has its raw data in one archive beside it.
@@ -158,7 +162,7 @@ public final class ReportPage {
     body.append(Page.section("floor", "Floor", false, !showsTimings ? "" : Page.paragraph("note",
         "The harness's own overhead: driver, network and machine without an engine.")
         + EnvironmentSection.floor(view)));
-    body.append(departures).append(Page.section("environment", "Set-up",
+    body.append(departures).append(Page.section("environment", "Set-up", view.points().size() <= 1,
         reading(run) + EnvironmentSection.environment(view) + files));
     body.append(Page.section("method", "Method", false, method()));
     return Page.html("Rumbench: " + run.experiment().name() + " on " + run.provenance().host(),

@@ -53,6 +53,9 @@ final class PhaseChecks {
 
   /// A cell that died may have written the file once more than its record.
   private void checkEventFile() {
+    if (RunArchive.isSummary(directory)) {
+      return;
+    }
     List<EventSum> stored = cell.eventSums();
     try {
       findings.check(stored == null || stored.equals(EventFile.sums(EventFile.of(directory, cell))),
@@ -119,6 +122,9 @@ final class PhaseChecks {
 
   /// Compares the figures of a summary with the histogram log that it names.
   static void checkAgainstLog(Path directory, LatencySummary latency, String where, Findings findings) {
+    if (RunArchive.isSummary(directory)) {
+      return;
+    }
     Histogram histogram;
     try {
       histogram = HistogramLog.read(StoredRun.file(directory, latency.file()));

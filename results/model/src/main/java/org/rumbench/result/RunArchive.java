@@ -33,6 +33,9 @@ public final class RunArchive {
   /// Ends the name of an archive.
   public static final String SUFFIX = ".zip";
 
+  /// The empty file that tells a summary from a run that has lost its histograms.
+  static final String SUMMARY_MARKER = "summary-only";
+
   private static final long MAX_UNPACKED_BYTES = 4L << 30;
 
   private RunArchive() {}
@@ -67,14 +70,27 @@ public final class RunArchive {
       throws IOException {
     SortedMap<String, Path> files = filesOf(run);
     files.putAll(extras);
-    write(files, archive, mergesIntervals);
+    write(files, archive, mergesIntervals, false);
+  }
+
+  /// Writes a summary: an archive without histogram logs and event files. Its record, and so every metric, is whole.
+  public static void packSummary(Path run, Path archive, Map<String, Path> extras) throws IOException {
+    SortedMap<String, Path> files = filesOf(run);
+    files.keySet().removeIf(name -> name.endsWith(".hlog") || name.endsWith(EventFile.SUFFIX));
+    files.putAll(extras);
+    write(files, archive, false, !isSummary(run));
+  }
+
+  /// Whether a run directory was unpacked from a summary.
+  public static boolean isSummary(Path run) {
+    return Files.exists(run.resolve(SUMMARY_MARKER));
   }
 
   /// Writes an archive for the public, without subdirectories and hidden files, which a run itself does not have.
   public static void packTopLevel(Path run, Path archive) throws IOException {
     SortedMap<String, Path> files = filesOf(run);
     files.keySet().removeIf(name -> name.startsWith(".") || name.contains("/"));
-    write(files, archive, false);
+    write(files, archive, false, false);
   }
 
   private static SortedMap<String, Path> filesOf(Path run) throws IOException {
@@ -87,11 +103,15 @@ public final class RunArchive {
     return files;
   }
 
-  private static void write(Map<String, Path> files, Path archive, boolean mergesIntervals) throws IOException {
+  private static void write(Map<String, Path> files, Path archive, boolean mergesIntervals, boolean addsMarker)
+      throws IOException {
     Path draft = archive.resolveSibling("." + archive.getFileName() + ".draft");
     try {
       try (ZipOutputStream zip = new ZipOutputStream(new BufferedOutputStream(Files.newOutputStream(draft)))) {
         zip.setLevel(Deflater.BEST_COMPRESSION);
+        if (addsMarker) {
+          zip.putNextEntry(new ZipEntry(SUMMARY_MARKER));
+        }
         for (Map.Entry<String, Path> entry : files.entrySet()) {
           Path file = entry.getValue();
           zip.putNextEntry(new ZipEntry(entry.getKey()));

@@ -18,6 +18,7 @@ public final class RunChecks {
   private RunChecks() {}
 
   /// Checks a run directory and returns what is broken, empty when it is sound. Reads every file of the run.
+  /// A [summary][RunArchive#packSummary] is not checked against histogram logs and event files.
   public static List<Violation> verify(Path directory) {
     return verify(directory, new RunSchema());
   }

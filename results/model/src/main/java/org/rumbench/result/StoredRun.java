@@ -45,6 +45,9 @@ public record StoredRun(Path directory, RunRecord record, List<TimelineRow> time
 
   /// False if all its histogram logs were removed. Such a run has percentiles, but no latency curves.
   public boolean hasHistograms() throws IOException {
+    if (RunArchive.isSummary(directory)) {
+      return false;
+    }
     if (record.cells().stream().flatMap(cell -> cell.phases().stream()).allMatch(each -> each.latencies().isEmpty())) {
       return true;
     }

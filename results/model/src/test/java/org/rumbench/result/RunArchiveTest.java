@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
@@ -60,6 +61,34 @@ class RunArchiveTest {
             assertThat(HistogramLog.read(run.resolve(file.getFileName()))).isEqualTo(HistogramLog.read(file));
           });
     }
+  }
+
+  private Path summaryOf(Path run) throws IOException {
+    Path archive = directory.resolve("summary.zip");
+    RunArchive.packSummary(run, archive, Map.of());
+    return RunArchive.unpack(archive, directory.resolve("cache"));
+  }
+
+  @Test
+  void aSummaryKeepsTheRecordAndVerifiesWithoutHistograms() throws IOException {
+    Path whole = RunArchive.unpack(packed(), directory.resolve("cache"));
+    Path summary = summaryOf(summaryOf(whole));
+
+    assertThat(RunChecks.verify(summary)).isEmpty();
+    assertThat(RunStore.load(summary).hasHistograms()).isFalse();
+    assertThat(summary.resolve(RunStore.RECORD_FILE)).hasSameBinaryContentAs(whole.resolve(RunStore.RECORD_FILE));
+
+    Files.delete(summary.resolve(RunArchive.SUMMARY_MARKER));
+    assertThat(RunChecks.verify(summary)).extracting(Violation::relation).containsOnly(Relation.FILE);
+  }
+
+  @Test
+  void anAlteredPercentileOfASummaryIsFound() throws IOException {
+    Path summary = summaryOf(RunArchive.unpack(packed(), directory.resolve("cache")));
+    Path record = summary.resolve(RunStore.RECORD_FILE);
+    Files.writeString(record, Files.readString(record).replace("\"p99Nanos\" : ", "\"p99Nanos\" : 1"));
+
+    assertThat(RunChecks.verify(summary)).extracting(Violation::relation).contains(Relation.DIGEST);
   }
 
   @Test

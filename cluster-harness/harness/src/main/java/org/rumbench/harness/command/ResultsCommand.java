@@ -116,6 +116,10 @@ final class ResultsCommand implements Runnable {
         + "halves the size. Reports stay the same.")
     private boolean mergesIntervals;
 
+    @Option(names = "--summary",
+        description = "Leave out histograms and event files. Every metric stays, but the report has no latency curves.")
+    private boolean isSummary;
+
     @Option(names = "--with-plugins",
         description = "Include the plugin jars that the run used. They must be in plugins, or named with --plugins.")
     private boolean includesPlugins;
@@ -137,7 +141,11 @@ final class ResultsCommand implements Runnable {
             + "merge needs its intervals; merge the parts first");
         Map<String, Path> jars = includesPlugins ? PackedPlugins.toPack(RunStore.load(directory).record()) : Map.of();
         Files.createDirectories(archive.toAbsolutePath().resolveSibling(""));
-        RunArchive.pack(directory.toRealPath(), archive, mergesIntervals, jars);
+        if (isSummary) {
+          RunArchive.packSummary(directory.toRealPath(), archive, jars);
+        } else {
+          RunArchive.pack(directory.toRealPath(), archive, mergesIntervals, jars);
+        }
         System.out.println("archive " + archive);
       }
       return status;

@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.Callable;
 import org.rumbench.harness.UserException;
+import org.rumbench.result.RunArchive;
 import org.rumbench.result.RunChecks;
 import org.rumbench.result.RunStore;
 import org.rumbench.result.Violation;
@@ -37,7 +38,8 @@ final class VerifyCommand implements Callable<Integer> {
       violations = Studies.verify(RunStore.load(run).record());
     }
     if (violations.isEmpty()) {
-      System.out.println("sound: " + name);
+      String scope = RunArchive.isSummary(run) ? " (a summary: no histograms or event files to check)" : "";
+      System.out.println("sound: " + name + scope);
       return 0;
     }
     violations.forEach(violation -> System.out.println(violation));

@@ -94,6 +94,8 @@ record Checkpoint(Path target, StoredRun run, @Nullable RunRecord published, Lis
 
   /// The resumed run gets new digests, which must not hide an altered record.
   private void checkIntact() {
+    UserException.require(!RunArchive.isSummary(run.directory()),
+        run.directory() + " is a summary, without histograms; resume the whole run, or use rerun");
     RunChecks.verify(run.directory()).stream()
         .filter(each -> each.relation() == Relation.DIGEST || each.relation() == Relation.FILE)
         .findFirst().ifPresent(violation -> {

@@ -28,7 +28,7 @@ public final class Reports {
     if (run.hasHistograms()) {
       texts.put(RunStore.PERCENTILES_FILE, DetailCsv.percentiles(run));
     }
-    // A superseded run has neither histograms nor files of events.
+    // A summary has neither histograms nor files of events.
     if (run.hasHistograms() || run.record().cells().stream().allMatch(cell -> cell.eventSums() == null)) {
       writeEvents(run, directory);
     }

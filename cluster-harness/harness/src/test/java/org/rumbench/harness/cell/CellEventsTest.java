@@ -60,6 +60,13 @@ final class CellEventsTest {
     assertThat(Files.readAllLines(unpacked.resolve(RunStore.EVENTS_FILE)))
         .containsExactlyInAnyOrderElementsOf(Files.readAllLines(listing.resolve(RunStore.EVENTS_FILE)));
 
+    RunArchive.packSummary(summing, directory.resolve("summary.zip"), Map.of());
+    Path summary = RunArchive.unpack(directory.resolve("summary.zip"), directory.resolve("cache"));
+    Reports.write(RunStore.load(summary), summary);
+    assertThat(summary.resolve(summed.id() + EventFile.SUFFIX)).doesNotExist();
+    assertThat(summary.resolve(RunStore.REPORT_FILE)).content().contains("a summary of").doesNotContain(".hlog\"");
+    assertThat(RunChecks.verify(summary)).isEmpty();
+
     EventFile.write(unpacked, summed.id(), sink -> sink.accept(listed.events().getFirst()));
     assertThat(RunChecks.verify(unpacked)).singleElement().asString().contains("eventSums");
   }

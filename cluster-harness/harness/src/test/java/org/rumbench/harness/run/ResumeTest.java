@@ -34,6 +34,7 @@ import org.rumbench.result.Directories;
 import org.rumbench.result.Mark;
 import org.rumbench.result.MarkKind;
 import org.rumbench.result.PendingRun;
+import org.rumbench.result.RunArchive;
 import org.rumbench.result.RunChecks;
 import org.rumbench.result.RunJson;
 import org.rumbench.result.RunRecord;
@@ -175,6 +176,8 @@ class ResumeTest {
         .hasMessageContaining("differs from the run's inputs.yaml");
     refused(run, Map.of("workload.seed", "2"), "keeps its settings");
     refused(directory.resolve("nope"), more, "no run");
+    RunArchive.packSummary(run, directory.resolve("summary.zip"), Map.of());
+    refused(RunArchive.unpack(directory.resolve("summary.zip"), directory.resolve("cache")), more, "is a summary");
 
     Path inputs = run.resolve(RunInputs.FILE);
     Files.writeString(inputs, Files.readString(inputs).replace(BuildDigest.current(), "other"));

@@ -10,6 +10,7 @@ import java.util.regex.Pattern;
 import org.rumbench.result.Cell;
 import org.rumbench.result.DriverShare;
 import org.rumbench.result.Provenance;
+import org.rumbench.result.RunArchive;
 import org.rumbench.result.RunChecks;
 import org.rumbench.result.SharedSettings;
 import org.rumbench.result.StoredRun;
@@ -118,6 +119,9 @@ final class Parts {
 
   /// A part that was altered would go on unnoticed in the sums.
   private static void checkSound(StoredRun part) {
+    if (RunArchive.isSummary(part.directory())) {
+      throw new IllegalArgumentException(part.directory() + " is a summary, without histograms; name the whole part");
+    }
     List<Violation> violations = RunChecks.verify(part.directory());
     if (!violations.isEmpty()) {
       throw new IllegalArgumentException(part.directory() + " is corrupt: " + Objects.toString(violations.getFirst()));

@@ -22,6 +22,7 @@ import org.rumbench.result.LatencyKind;
 import org.rumbench.result.MarkKind;
 import org.rumbench.result.PendingRun;
 import org.rumbench.result.Phase;
+import org.rumbench.result.RunArchive;
 import org.rumbench.result.RunChecks;
 import org.rumbench.result.RunStore;
 import org.rumbench.result.StoredRun;
@@ -135,6 +136,9 @@ final class RunMergeTest {
         load.stored(store, new Driver("apart", 2, 2, "yesterday", "c0ffee", 7, Map.of()), hands.get(1), 1));
     refused("the operations of the drivers are not those of cell", first,
         load.stored(store, Driver.of(2, 2).named("again"), hands.get(0), 1));
+    Path summary = second.directory().resolveSibling("summary.zip");
+    RunArchive.packSummary(second.directory(), summary, Map.of());
+    refused("is a summary", first, RunStore.load(RunArchive.unpack(summary, summary.resolveSibling("cache"))));
     Files.writeString(second.directory().resolve(RunStore.TIMELINE_FILE),
         Files.readString(first.directory().resolve(RunStore.TIMELINE_FILE)));
     refused("is corrupt: ", first, second);
