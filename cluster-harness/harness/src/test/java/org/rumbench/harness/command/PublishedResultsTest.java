@@ -31,14 +31,11 @@ import org.rumbench.harness.run.RunText;
 import org.rumbench.report.ReportPage;
 import org.rumbench.report.draw.ColumnWidth;
 import org.rumbench.result.Cell;
-import org.rumbench.result.EventFile;
 import org.rumbench.result.Mark;
 import org.rumbench.result.MarkKind;
 import org.rumbench.result.RunArchive;
-import org.rumbench.result.RunChecks;
 import org.rumbench.result.RunStore;
 import org.rumbench.result.StoredRun;
-import org.rumbench.result.Violation;
 import org.rumbench.study.Studies;
 
 /// The runs in `results/published`, and the pages that quote them. `-Drewrite` regenerates their numbers and charts.
@@ -48,6 +45,8 @@ class PublishedResultsTest {
   private static final Path DOCS = CHECKOUT.resolve("docs");
   private static final Pattern CHART = Pattern.compile("charts/(([^.]+)\\.(.+?\\.svg))\\)");
   private static final Pattern ABSOLUTE_PATH = Pattern.compile("(?<![\\w.<)}*/-])/(?!dev/)[a-z]\\w+/[\\w.-]+");
+  /// Supports no claim, so it is with the superseded runs. The page of results shows its values with their warnings.
+  private static final String FLAGGED_RUN = "engines-vs-rocksdb-2";
   private static final Map<String, StoredRun> RUNS = new TreeMap<>();
 
   @TempDir
@@ -93,8 +92,9 @@ class PublishedResultsTest {
 
   @Test
   void everyRunIsVerifiedCompleteAndFromACleanCommit() throws IOException {
-    assertThat(RUNS).containsOnlyKeys("quickstart", "quickstart-2", "quickstart-3", "quorum-tail", "sibling-writes",
-        "rebuild", "design-map", "read-cost", "production-size", "engines-vs-rocksdb", "cassandra", "reproduce");
+    assertThat(RUNS).containsOnlyKeys("ycsb-suite", "quickstart", "quorum-tail", "sibling-writes", "rebuild",
+        "design-map", "read-cost", "production-size", "engines-vs-rocksdb", "cassandra", "reproduce", "tour-what-if",
+        "ycsb-suite-what-if", "sibling-writes-what-if");
     try (Stream<Path> files = Files.walk(home.published())) {
       assertThat(files.mapToLong(each -> each.toFile().length()).sum()).isLessThanOrEqualTo(30_000_000);
     }
@@ -117,8 +117,7 @@ class PublishedResultsTest {
     assertThat(shown("sibling-writes").replace('\n', ' '))
         .containsPattern("^With last-write-wins, [^;]+; with siblings, it is ");
     assertThat(shown("quorum-tail").replace('\n', ' '))
-        .contains("leveled was undecided with R=2 (4.22 ms); lower with", "one node (baseline)", "[1.73]")
-        .doesNotContain("[2.55]", "[0.0578]");
+        .contains("and with jitter that of every design", "read p99 of no design, with or without jitter");
     assertThat(shown("design-map")).contains("Over budget by: 0.0212 to 3.61 MiB in 14 of ");
     assertThat(GoalTable.render(Objects.requireNonNull(RUNS.get("engines-vs-rocksdb")).record()).lines())
         .allSatisfy(line -> assertThat(line).hasSizeLessThanOrEqualTo(120));
@@ -132,14 +131,11 @@ class PublishedResultsTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"larger-than-memory", "latency-over-load", "devices", "log-stacking", "data-size",
-      "frontier", "frontier-200mb", "real-engines", "repair-cost", "ycsb-suite"})
-  void aSupersededRunKeepsItsName(String name) throws IOException {
-    Path archive = home.published().resolve("superseded").resolve(name + RunArchive.SUFFIX);
-    assertThat(RunChecks.verify(RunArchive.unpack(archive, home.runs().resolve(".unpacked"))))
-        .as("all but its histograms and events").extracting(Violation::toString)
-        .allMatch(text -> text.contains(".hlog") || text.contains(EventFile.SUFFIX));
+      "frontier", "frontier-200mb", "real-engines", "repair-cost", "quickstart-2", "quickstart-3", FLAGGED_RUN})
+  void aSupersededRunKeepsItsName(String name) {
+    succeeds("verify", "published/" + name);
     // RocksDB is no dependency of this module.
-    if (!name.equals("real-engines")) {
+    if (!Set.of("real-engines", FLAGGED_RUN).contains(name)) {
       succeeds("rerun", "published/" + name, "--plan");
     }
     succeeds("report", "published/" + name);
@@ -231,10 +227,31 @@ class PublishedResultsTest {
     Path page = CHECKOUT.resolve(name);
     String text = Files.readString(page);
     assertThat(text).contains("<!-- run ");
-    assertGenerated(page, new ResultsPage(RUNS).filled(text));
+    ResultsPage results = new ResultsPage(quotableRuns());
+    assertGenerated(page, results.filled(text));
+    assertThat(results.falseClaims()).isEmpty();
     String findings = text.substring(text.indexOf("<!-- run ")).replaceFirst("(?s)\n## Go further\n.*", "");
     assertThat(ResultsPage.withoutDirectives(findings).replaceAll("`[^`]*`|[≤≥] [\\d.]+", ""))
         .as("a decimal without a source").doesNotContainPattern("(?<![\\w.])\\d+\\.\\d+(?![.\\d]*\\.\\d)");
+  }
+
+  private static Map<String, StoredRun> quotableRuns() throws IOException {
+    Path archive = home.published().resolve("superseded").resolve(FLAGGED_RUN + RunArchive.SUFFIX);
+    Map<String, StoredRun> runs = new TreeMap<>(RUNS);
+    runs.put(FLAGGED_RUN, RunStore.load(RunArchive.unpack(archive, home.runs().resolve(".unpacked"))));
+    return runs;
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {
+      "<!-- run tour-what-if --><!-- beats - engine-write leveled bitcask -->",
+      "<!-- run tour-what-if --><!-- level - engine-write leveled bitcask -->",
+      "<!-- run tour-what-if --><!-- holds - engine-write size-tiered leveled -->",
+      "<!-- run ycsb-suite --><!-- beats e max-throughput size-tiered wisckey -->"})
+  void aClaimThatAVerdictVariantOrWarningContradictsIsFound(String claim) {
+    ResultsPage results = new ResultsPage(RUNS);
+    assertThat(results.filled(claim)).isEqualTo(claim);
+    assertThat(results.falseClaims()).isNotEmpty();
   }
 
   @ParameterizedTest

@@ -6,10 +6,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.math.BigDecimal;
 import java.math.MathContext;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Optional;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -19,11 +19,12 @@ import org.rumbench.analysis.CellSummary;
 import org.rumbench.analysis.CheckRow;
 import org.rumbench.analysis.Estimate;
 import org.rumbench.analysis.Metric;
-import org.rumbench.analysis.MetricCatalogue;
 import org.rumbench.analysis.PairVerdict;
 import org.rumbench.analysis.RatioInterval;
 import org.rumbench.analysis.RunAnswer;
 import org.rumbench.result.MetricSpec;
+import org.rumbench.result.Phase;
+import org.rumbench.result.PhaseStalls;
 import org.rumbench.result.Provenance;
 import org.rumbench.result.RunRecord;
 import org.rumbench.result.StoredRun;
@@ -38,25 +39,36 @@ import org.rumbench.result.StoredRun;
 /// - `| label<!-- against METRIC,... POINT DESIGN POINT DESIGN --> |` continues with a ratio of the two for
 ///   each metric.
 /// - `| label<!-- forecast BYTES METRIC --> |` continues with each design's forecast for that size.
+/// - `| label<!-- throughput METRIC POINT --> |` continues with that of `leveled`, and its ratios to RocksDB's binding
+///   and to `db_bench`.
+/// - `| label<!-- stalls PATTERN ... --> |` continues with each design's count of stalls whose cause matches one.
+/// - `<!-- beats ... -->`, `<!-- holds ... -->` and `<!-- level ... -->` each assert a [RankingClaim].
 /// - `<!-- checks -->` up to `<!-- end of checks -->` is the tally of the run's checks, and a table of the misses.
 /// - `Measured<!-- setup -->` (or `Simulated`) continues with the commit, the machine and the repeats.
 ///
-/// POINT is `-` in a run without points.
+/// [QuotedRun] says how points and variants are named.
 final class ResultsPage {
   private static final Pattern DIRECTIVE = Pattern.compile(
-      "<!-- run (\\S+) -->|<!-- (row|versus|against|forecast|setup) ?(.*?) -->.*"
-      + "|\\d[\\d,.]*<!-- (.*?) -->|<!-- (checks) -->(?s:.*?)<!-- end of \\5 -->");
+      "<!-- run (\\S+) -->|<!-- (row|versus|against|forecast|throughput|stalls|setup) ?(.*?) -->.*"
+      + "|\\d[\\d,.]*<!-- (?!run |beats |holds |level )(.*?) -->|<!-- (checks) -->(?s:.*?)<!-- end of \\5 -->"
+      + "|<!-- ((?:beats|holds|level) .*?) -->");
 
   private final Map<String, StoredRun> runs;
-  private RunRecord run;
+  private final List<String> falseClaims = new ArrayList<>();
+  private QuotedRun quoted;
 
   ResultsPage(Map<String, StoredRun> runs) {
     this.runs = runs;
-    this.run = runs.values().iterator().next().record();
+    this.quoted = new QuotedRun(runs.values().iterator().next());
   }
 
   String filled(String page) {
     return DIRECTIVE.matcher(page).replaceAll(found -> Matcher.quoteReplacement(fill(found)));
+  }
+
+  /// What contradicts the claims of the pages that were filled.
+  List<String> falseClaims() {
+    return falseClaims;
   }
 
   /// The page without the numbers that [#filled] writes.
@@ -66,7 +78,12 @@ final class ResultsPage {
 
   private String fill(MatchResult found) {
     if (found.group(1) != null) {
-      run = requireNonNull(runs.get(found.group(1)), found.group()).record();
+      quoted = new QuotedRun(requireNonNull(runs.get(found.group(1)), found.group()));
+      return found.group();
+    }
+    if (found.group(6) != null) {
+      RankingClaim.parse(found.group(6)).counterExamples(quoted)
+          .forEach(pair -> falseClaims.add(found.group(6) + ": " + pair));
       return found.group();
     }
     if (found.group(5) != null) {
@@ -79,33 +96,67 @@ final class ResultsPage {
     }
     String[] words = found.group(3).split(" ", -1);
     return found.group().substring(0, found.group().indexOf("-->")) + "--> " + switch (found.group(2)) {
-      case "row" -> row(words[0], metric(words[1]));
-      case "versus" -> versus(metric(words[0]), words[1]);
-      case "against" -> against(words[0], summary(words[1], words[2]).orElseThrow(),
-          summary(words[3], words[4]).orElseThrow());
+      case "row" -> row(words[0], quoted.metric(words[1]));
+      case "versus" -> versus(quoted.metric(words[0]), words[1]);
+      case "against" -> against(words[0], quoted.summary(words[1], words[2]),
+          quoted.summary(words[3], words[4]));
       case "forecast" -> forecast(words[1] + MetricSpec.LABEL, Double.parseDouble(words[0]));
+      case "throughput" -> throughput(quoted.metric(words[0]), words[1]);
+      case "stalls" -> stalls(String.join("|", words));
       default -> setup();
     };
   }
 
   private double median(String term) {
     String[] words = term.split(" ", 3);
-    Metric metric = metric(words[1]);
-    CellSummary summary = summary(words[0], words[2]).filter(each -> each.estimate(metric).isPresent())
-        .orElseThrow(() -> new AssertionError(run.id() + " has no value for " + term));
-    assertThat(summary.doubts(metric)).as("warnings on %s in %s", term, run.id()).isEmpty();
+    Metric metric = quoted.metric(words[1]);
+    CellSummary summary = quoted.find(words[0], words[2]).filter(each -> each.estimate(metric).isPresent())
+        .orElseThrow(() -> new AssertionError(run().id() + " has no value for " + term));
+    assertThat(summary.doubts(metric)).as("warnings on %s in %s", term, run().id()).isEmpty();
     return summary.estimate(metric).orElseThrow().median();
   }
 
   private String versus(Metric metric, String baseline) {
-    CellSummary reference = summary("-", baseline).orElseThrow();
-    return cells(run.experiment().designs().stream().filter(design -> !design.equals(baseline))
-        .map(design -> PairVerdict.of(metric, summary("-", design).orElseThrow(), reference))
-        .map(pair -> (pair.isDecided() ? "**%s**" : "%s").formatted(pair.text(" to ").replace("*", "†"))));
+    CellSummary reference = quoted.summary("-", baseline);
+    return cells(run().experiment().designs().stream()
+        .map(design -> PairVerdict.of(metric, quoted.summary("-", design), reference))
+        .map(pair -> pair.subject().equals(reference) ? "1" : boldIfDecided(pair)));
+  }
+
+  private static String boldIfDecided(PairVerdict pair) {
+    boolean isBold = pair.isDecided() && pair.warnings().isEmpty();
+    return (isBold ? "**%s**" : "%s").formatted(pair.text(" to ").replace("*", "†"));
+  }
+
+  private String throughput(Metric metric, String point) {
+    CellSummary own = quoted.summary(point, "leveled");
+    String flag = own.doubts(metric).isEmpty() ? "" : "†";
+    double[] theirs = quoted.dbBenchThroughputs(point);
+    return cells(Stream.of(
+        rounded(own.estimate(metric).orElseThrow().median(), 3) + flag,
+        boldIfDecided(PairVerdict.of(metric, own, quoted.summary(point, "rocksdb-leveled"))),
+        theirs.length == 0 ? "n/a" : pairedRatios(metric, own, theirs) + flag));
+  }
+
+  private static String pairedRatios(Metric metric, CellSummary own, double[] theirs) {
+    assertThat(theirs).hasSameSizeAs(own.cells());
+    double[] ratios = own.cells().stream()
+        .mapToDouble(cell -> metric.of(cell).orElseThrow() / theirs[cell.repeat() - 1])
+        .toArray();
+    return withRange(metric.aggregate(ratios));
+  }
+
+  private String stalls(String causes) {
+    return cells(run().experiment().designs().stream().map(design -> {
+      Phase phase = quoted.summary("-", design).shown().phase(Phase.RUN).orElseThrow();
+      PhaseStalls stalls = requireNonNull(phase.stalls());
+      assertThat(stalls.count()).as("stalls of %s", design).isEqualTo(stalls.longest().size());
+      return Long.toString(stalls.longest().stream().filter(stall -> stall.cause().matches(causes)).count());
+    }));
   }
 
   private String against(String keys, CellSummary own, CellSummary baseline) {
-    return cells(Stream.of(keys.split(",", -1)).map(key -> PairVerdict.of(metric(key), own, baseline))
+    return cells(Stream.of(keys.split(",", -1)).map(key -> PairVerdict.of(quoted.metric(key), own, baseline))
         .map(pair -> Double.isFinite(pair.ratio()) ? withInterval(pair) : "n/a"));
   }
 
@@ -117,7 +168,7 @@ final class ResultsPage {
   }
 
   private String forecast(String prefix, double bytes) {
-    return cells(run.experiment().designs().stream().map(design -> summary("-", design).orElseThrow().shown()
+    return cells(run().experiment().designs().stream().map(design -> quoted.summary("-", design).shown()
         .studyResults().values().stream().flatMap(study -> study.observations().entrySet().stream())
         .filter(each -> each.getKey().startsWith(prefix)
             && Math.abs(Double.parseDouble(each.getKey().substring(prefix.length())) / bytes - 1) < 0.01)
@@ -129,16 +180,16 @@ final class ResultsPage {
   }
 
   private String row(String point, Metric metric) {
-    List<String> cells = run.experiment().designs().stream().map(design -> summary(point, design)
+    List<String> cells = run().experiment().designs().stream().map(design -> quoted.find(point, design)
         .flatMap(each -> each.estimate(metric)
             .map(value -> withRange(value) + (each.doubts(metric).isEmpty() ? "" : "†")))
         .orElse("n/a")).toList();
-    assertThat(cells).as("%s at %s in %s", metric, point, run.id()).anyMatch(cell -> !cell.equals("n/a"));
+    assertThat(cells).as("%s at %s in %s", metric, point, run().id()).anyMatch(cell -> !cell.equals("n/a"));
     return cells(cells.stream());
   }
 
   private String checks() {
-    return CheckRow.of(run).stream().filter(row -> row.verdict() != CheckRow.Verdict.REPRODUCED)
+    return CheckRow.of(run()).stream().filter(row -> row.verdict() != CheckRow.Verdict.REPRODUCED)
         .map(row -> "| %s | %s | `%s` | %s | %s%s | %s |\n".formatted(row.expectation().source(), row.name(),
             row.design(), row.theirs(), row.ours(), row.remark().isEmpty() ? "" : "†", row.tolerance()))
         .collect(Collectors.joining("", """
@@ -147,26 +198,19 @@ final class ResultsPage {
 
             | Source | Check | Design | Theirs | Ours | Tolerance |
             |---|---|---|--:|--:|--:|
-            """.formatted(RunAnswer.of(run, List.of()).sentence()), "\n<!-- end of checks -->"));
+            """.formatted(RunAnswer.of(run(), List.of()).sentence()), "\n<!-- end of checks -->"));
   }
 
   private String setup() {
-    Provenance source = run.provenance();
-    int repeats = CellSummary.of(run).stream().mapToInt(each -> each.cells().size()).max().orElseThrow();
+    Provenance source = run().provenance();
+    int repeats = CellSummary.of(run()).stream().mapToInt(each -> each.cells().size()).max().orElseThrow();
     return String.format(Locale.ROOT, "at %.8s on %d cores (%s), %.0f GiB and JDK %s; %s.", source.commit(),
         source.cores(), source.cpu(), source.memoryBytes() / (double) (1 << 30),
         source.javaVersion().replaceFirst("\\+.*", ""), repeats == 1 ? "one repeat" : repeats + " repeats");
   }
 
-  private Optional<CellSummary> summary(String point, String design) {
-    return CellSummary.of(run).stream().filter(each -> each.design().equals(design)
-        && point.equals(each.sweep().isEmpty() ? "-" : String.join(",", each.sweep().values())))
-        .findFirst();
-  }
-
-  private Metric metric(String key) {
-    return MetricCatalogue.find(MetricCatalogue.of(run), key)
-        .orElseThrow(() -> new AssertionError(run.id() + " has no metric " + key));
+  private RunRecord run() {
+    return quoted.record();
   }
 
   private static String withRange(Estimate value) {

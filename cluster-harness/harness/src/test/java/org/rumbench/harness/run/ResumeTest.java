@@ -176,8 +176,9 @@ class ResumeTest {
         .hasMessageContaining("differs from the run's inputs.yaml");
     refused(run, Map.of("workload.seed", "2"), "keeps its settings");
     refused(directory.resolve("nope"), more, "no run");
-    RunArchive.packSummary(run, directory.resolve("summary.zip"), Map.of());
-    refused(RunArchive.unpack(directory.resolve("summary.zip"), directory.resolve("cache")), more, "is a summary");
+    Path summary = directory.resolve("files/summary.zip");
+    RunArchive.packSummary(run, summary, Map.of());
+    refused(RunArchive.unpack(summary, directory.resolve("files/cache")), more, "is a summary");
 
     Path inputs = run.resolve(RunInputs.FILE);
     Files.writeString(inputs, Files.readString(inputs).replace(BuildDigest.current(), "other"));

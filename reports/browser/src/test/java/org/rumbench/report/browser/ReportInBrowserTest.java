@@ -178,7 +178,7 @@ class ReportInBrowserTest {
 
   @Test
   void theQuickstartsTableIsOnTheFirstScreen() {
-    for (String name : List.of("published quickstart.zip", "published quickstart-2.zip", "quickstart")) {
+    for (String name : List.of("published quickstart.zip", "published superseded quickstart-2.zip", "quickstart")) {
       browser.open(PAGES.get(name), WIDE, HIGH);
       assertThat(bottomOf("#answer .bars")).as(name).isBetween(1.0, (double) HIGH);
       assertThat(ask("document.querySelector('#answer .scroll').scrollWidth <= " + WIDE)).isEqualTo(true);
