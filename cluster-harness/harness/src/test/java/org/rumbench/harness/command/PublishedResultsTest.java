@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -21,6 +22,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -165,7 +167,9 @@ class PublishedResultsTest {
     }
   }
 
+  /// The site draws and packs every run, which takes five minutes on two busy cores.
   @Test
+  @Timeout(value = 20, unit = TimeUnit.MINUTES)
   void theSiteIsThePageOfResultsAndNoLinkIsBroken(@TempDir Path elsewhere) throws IOException {
     Files.createDirectories(elsewhere.resolve("first/.git"));
     succeeds("report", "--site", elsewhere.resolve("first").toString(), "published/cassandra");
