@@ -17,6 +17,7 @@ import org.rumbench.harness.plan.Share;
 import org.rumbench.result.Cell;
 import org.rumbench.result.Phase;
 import org.rumbench.result.PhaseTurns;
+import org.rumbench.result.Replacement;
 import org.rumbench.result.RunRecord;
 
 /// Carries the base rate that the first cell of a sweep point chose to the later cells and to the record. One owner.
@@ -25,6 +26,8 @@ final class ChosenRates {
   private static final double MAX_UTILIZATION = 0.5;
 
   private final Map<SortedMap<String, String>, String> baseByPoint = new HashMap<>();
+  /// From a stored run, in which the cell that chose the rate may have been discarded.
+  private final Map<SortedMap<String, String>, Double> baseByReplacedPoint = new HashMap<>();
   private final Map<String, String> settings = new HashMap<>();
   private final List<String> lines = new ArrayList<>();
   private final RecordedRates recorded;
@@ -41,11 +44,6 @@ final class ChosenRates {
 
   /// Takes note of a finished cell, and returns what to tell the user about its rates.
   Optional<String> onMeasured(PlannedCell planned, Cell cell) {
-    return onMeasured(planned, cell, false);
-  }
-
-  /// If repeats were replaced, the cell that chose the rate may be gone; then the rate that was offered tells it.
-  private Optional<String> onMeasured(PlannedCell planned, Cell cell, boolean mayLackChooser) {
     Configuration configuration = apply(planned).configuration();
     List<PhasePlan> common =
         planned.phases().stream().filter(phase -> CommonRate.applies(configuration, phase)).toList();
@@ -58,9 +56,9 @@ final class ChosenRates {
     double throughput = closed.get().sustainedOperationsPerSecond() * share.drivers();
     boolean isFirst = common.stream().anyMatch(phase -> CommonRate.isPending(configuration, phase));
     Optional<Double> shared = cell.phase(common.getFirst().name()).map(Phase::turns).map(PhaseTurns::baseOperationsPerSecond);
-    double chosenFrom = mayLackChooser ? offeredBase(configuration, common, cell).orElse(throughput) : throughput;
-    double base = isFirst ? shared.orElse(CommonRate.baseOf(chosenFrom)) : configuration.doubleOf(CommonRate.BASE);
-    String text = BigDecimal.valueOf(base).stripTrailingZeros().toPlainString();
+    double chosen = baseByReplacedPoint.getOrDefault(planned.point(), shared.orElse(CommonRate.baseOf(throughput)));
+    double base = isFirst ? chosen : configuration.doubleOf(CommonRate.BASE);
+    String text = plain(base);
     baseByPoint.put(planned.point(), text);
     double rate = common.stream().mapToDouble(phase -> CommonRate.of(configuration, phase, base)).min().orElseThrow();
     // Each of several drivers chooses its own part of the rate, and none of them knows the total.
@@ -84,25 +82,32 @@ final class ChosenRates {
             rate, 100 * rate / Math.max(1, throughput), cell.id(), common.getFirst().name()));
   }
 
-  private static Optional<Double> offeredBase(Configuration configuration, List<PhasePlan> common, Cell cell) {
-    return common.stream().filter(phase -> CommonRate.isPending(configuration, phase))
-        .flatMap(phase -> cell.phase(phase.name()).map(Phase::targetOperationsPerSecond)
-            .map(rate -> rate / configuration.doubleOf(phase.name() + CommonRate.SHARE)).stream())
-        .findFirst();
+  /// The base rate of a point, if it has a common rate and a finished cell.
+  Optional<Double> baseAt(SortedMap<String, String> point) {
+    return Optional.ofNullable(baseByPoint.get(point)).map(Double::valueOf);
   }
 
   /// Takes note of the cells of a stored run, in the order in which they ran, and so makes the same choices.
   /// They are matched by point, because the plan may omit the design or repeat that chose.
   void replay(ExperimentPlan plan, RunRecord run) {
+    for (Replacement replaced : Optional.ofNullable(run.experiment().replacements()).orElse(List.of())) {
+      baseByReplacedPoint.computeIfAbsent(replaced.sweep(), _ -> replaced.baseOperationsPerSecond());
+    }
     Map<SortedMap<String, String>, PlannedCell> planned = new HashMap<>();
     plan.cells().forEach(cell -> planned.putIfAbsent(cell.sweep(), cell));
     for (String id : run.provenance().cellOrder()) {
       Cell measured = run.cell(id);
       PlannedCell cell = planned.get(measured.sweep());
       if (cell != null) {
-        onMeasured(cell, measured, run.experiment().replacements() != null);
+        onMeasured(cell, measured);
       }
     }
+    // A replacement may have discarded every cell of its point.
+    baseByReplacedPoint.forEach((point, base) -> baseByPoint.putIfAbsent(point, plain(base)));
+  }
+
+  private static String plain(double rate) {
+    return BigDecimal.valueOf(rate).stripTrailingZeros().toPlainString();
   }
 
   private Optional<String> note(String line) {

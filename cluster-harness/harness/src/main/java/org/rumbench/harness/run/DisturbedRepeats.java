@@ -58,7 +58,7 @@ final class DisturbedRepeats {
   }
 
   /// The next repeat to replace, which is recorded as replaced; empty if there is none, or no time is left.
-  Optional<Replacement> next(RunRecord run) {
+  Optional<Replacement> next(RunRecord run, ChosenRates rates) {
     if (nanos.getAsLong() - deadlineNanos >= 0) {
       return Optional.empty();
     }
@@ -66,7 +66,8 @@ final class DisturbedRepeats {
     Optional<Replacement> next = plan.cells().stream().filter(cell -> isOn(cell.configuration()))
         .map(cell -> new Replacement(cell.point(), cell.repeat(), List.of())).distinct()
         .sorted(Comparator.comparingLong(this::timesReplaced))
-        .map(repeat -> new Replacement(repeat.sweep(), repeat.repeat(), disturbances(run, measured, repeat)))
+        .map(repeat -> new Replacement(repeat.sweep(), repeat.repeat(), disturbances(run, measured, repeat),
+            rates.baseAt(repeat.sweep()).orElse(null)))
         .filter(repeat -> !repeat.disturbances().isEmpty())
         .findFirst();
     next.ifPresent(replacements::add);

@@ -155,7 +155,7 @@ final class RunFlow {
     disturbed.start();
     while (DisturbedRepeats.isOn(plan) && !runner.isInterrupted()) {
       saving.save(this);
-      Optional<Replacement> next = disturbed.next(pending.saved().record());
+      Optional<Replacement> next = disturbed.next(pending.saved().record(), chosenRates);
       if (next.isEmpty()) {
         return;
       }

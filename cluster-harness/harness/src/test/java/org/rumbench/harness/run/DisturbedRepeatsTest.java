@@ -147,14 +147,15 @@ class DisturbedRepeatsTest {
 
   @Test
   void aResumeFinishesAnInterruptedReplacementAtTheSameRate() throws Exception {
-    String atCommonRate = EXPERIMENT.replace(", max]", ", max, {name: run, commonShare: 0.5}]")
+    // No design keeps up with this share, so the phase's recorded rate is far below the chosen one.
+    String atCommonRate = EXPERIMENT.replace(", max]", ", max, {name: run, commonShare: 50}]")
         .replace("max.operations: 100", "max.operations: 100\n  run: {operations: 200, arrival: uniform}");
     ExperimentRun[] first = new ExperimentRun[1];
     first[0] = planting((cell, attempt) -> {
       if (attempt == 2) {
         first[0].interrupt();
       }
-      return when(cell.id().equals("leveled_r1"), PAUSE);
+      return when(cell.repeat() == 1 && attempt == 1, PAUSE);
     });
     assertThat(run(first[0], atCommonRate, Map.of()).cells()).hasSize(3);
     String base = Objects.requireNonNull(launcher.started.get(1).configuration().get(CommonRate.BASE));
