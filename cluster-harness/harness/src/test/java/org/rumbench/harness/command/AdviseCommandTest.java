@@ -107,7 +107,7 @@ class AdviseCommandTest {
     assertThat(column(load, "leveled", 2)).isCloseTo(2_000 * 223 * writeAmplification * 86_400 / 2e12, withinPercentage(2));
   }
 
-  /// The expected values are the ledger's in `results/published/production-size.zip`.
+  /// The expected values are the ledger's in `production-size` as published with 54d39c80, which had these options.
   @Test
   void backgroundReadsTellWisckeyFromBitcask() {
     String question = "advise --plan --value-bytes 1000 --data 10GB --memory 2GB "

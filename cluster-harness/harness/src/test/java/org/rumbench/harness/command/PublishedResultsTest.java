@@ -47,8 +47,6 @@ class PublishedResultsTest {
   private static final Path DOCS = CHECKOUT.resolve("docs");
   private static final Pattern CHART = Pattern.compile("charts/(([^.]+)\\.(.+?\\.svg))\\)");
   private static final Pattern ABSOLUTE_PATH = Pattern.compile("(?<![\\w.<)}*/-])/(?!dev/)[a-z]\\w+/[\\w.-]+");
-  /// Supports no claim, so it is with the superseded runs. The page of results shows its values with their warnings.
-  private static final String FLAGGED_RUN = "engines-vs-rocksdb-2";
   private static final Map<String, StoredRun> RUNS = new TreeMap<>();
 
   @TempDir
@@ -96,7 +94,7 @@ class PublishedResultsTest {
   void everyRunIsVerifiedCompleteAndFromACleanCommit() throws IOException {
     assertThat(RUNS).containsOnlyKeys("ycsb-suite", "quickstart", "quorum-tail", "sibling-writes", "rebuild",
         "design-map", "read-cost", "production-size", "engines-vs-rocksdb", "cassandra", "reproduce", "tour-what-if",
-        "ycsb-suite-what-if", "sibling-writes-what-if");
+        "ycsb-suite-what-if", "sibling-writes-what-if", "rebuild-what-if", "read-cost-what-if", "engines-vs-rocksdb-2");
     try (Stream<Path> files = Files.walk(home.published())) {
       assertThat(files.mapToLong(each -> each.toFile().length()).sum()).isLessThanOrEqualTo(30_000_000);
     }
@@ -120,7 +118,7 @@ class PublishedResultsTest {
         .containsPattern("^With last-write-wins, [^;]+; with siblings, it is ");
     assertThat(shown("quorum-tail").replace('\n', ' '))
         .contains("and with jitter that of every design", "read p99 of no design, with or without jitter");
-    assertThat(shown("design-map")).contains("Over budget by: 0.0212 to 3.61 MiB in 14 of ");
+    assertThat(shown("design-map")).contains("Over budget by: 3.17 to 3.61 MiB in 12 of ");
     assertThat(GoalTable.render(Objects.requireNonNull(RUNS.get("engines-vs-rocksdb")).record()).lines())
         .allSatisfy(line -> assertThat(line).hasSizeLessThanOrEqualTo(120));
   }
@@ -133,11 +131,11 @@ class PublishedResultsTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"larger-than-memory", "latency-over-load", "devices", "log-stacking", "data-size",
-      "frontier", "frontier-200mb", "real-engines", "repair-cost", "quickstart-2", "quickstart-3", FLAGGED_RUN})
+      "frontier", "frontier-200mb", "real-engines", "repair-cost", "quickstart-2", "quickstart-3"})
   void aSupersededRunKeepsItsName(String name) {
     succeeds("verify", "published/" + name);
     // RocksDB is no dependency of this module.
-    if (!Set.of("real-engines", FLAGGED_RUN).contains(name)) {
+    if (!name.equals("real-engines")) {
       succeeds("rerun", "published/" + name, "--plan");
     }
     succeeds("report", "published/" + name);
@@ -231,19 +229,12 @@ class PublishedResultsTest {
     Path page = CHECKOUT.resolve(name);
     String text = Files.readString(page);
     assertThat(text).contains("<!-- run ");
-    ResultsPage results = new ResultsPage(quotableRuns());
+    ResultsPage results = new ResultsPage(RUNS);
     assertGenerated(page, results.filled(text));
     assertThat(results.falseClaims()).isEmpty();
     String findings = text.substring(text.indexOf("<!-- run ")).replaceFirst("(?s)\n## Go further\n.*", "");
     assertThat(ResultsPage.withoutDirectives(findings).replaceAll("`[^`]*`|[≤≥] [\\d.]+", ""))
         .as("a decimal without a source").doesNotContainPattern("(?<![\\w.])\\d+\\.\\d+(?![.\\d]*\\.\\d)");
-  }
-
-  private static Map<String, StoredRun> quotableRuns() throws IOException {
-    Path archive = home.published().resolve("superseded").resolve(FLAGGED_RUN + RunArchive.SUFFIX);
-    Map<String, StoredRun> runs = new TreeMap<>(RUNS);
-    runs.put(FLAGGED_RUN, RunStore.load(RunArchive.unpack(archive, home.runs().resolve(".unpacked"))));
-    return runs;
   }
 
   @ParameterizedTest

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -50,10 +51,14 @@ record QuotedRun(StoredRun stored, List<CellSummary> summaries) {
     return variants;
   }
 
-  /// The operations per second of `db_bench` after each repeat.
+  /// The operations per second in each run of `db_bench`; none if the archive has no such run.
   double[] dbBenchThroughputs(String point) {
+    Path file = stored.directory().resolve("db_bench.csv");
+    if (!Files.exists(file)) {
+      return new double[0];
+    }
     try {
-      return Files.readAllLines(stored.directory().resolve("db_bench.csv")).stream()
+      return Files.readAllLines(file).stream()
           .filter(line -> line.startsWith(point + ","))
           .mapToDouble(line -> Double.parseDouble(line.substring(line.lastIndexOf(',') + 1)))
           .toArray();

@@ -7,6 +7,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.DoubleSummaryStatistics;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -22,6 +24,7 @@ import org.rumbench.analysis.Metric;
 import org.rumbench.analysis.PairVerdict;
 import org.rumbench.analysis.RatioInterval;
 import org.rumbench.analysis.RunAnswer;
+import org.rumbench.result.Cell;
 import org.rumbench.result.MetricSpec;
 import org.rumbench.result.Phase;
 import org.rumbench.result.PhaseStalls;
@@ -44,12 +47,13 @@ import org.rumbench.result.StoredRun;
 /// - `| label<!-- stalls PATTERN ... --> |` continues with each design's count of stalls whose cause matches one.
 /// - `<!-- beats ... -->`, `<!-- holds ... -->` and `<!-- level ... -->` each assert a [RankingClaim].
 /// - `<!-- checks -->` up to `<!-- end of checks -->` is the tally of the run's checks, and a table of the misses.
-/// - `Measured<!-- setup -->` (or `Simulated`) continues with the commit, the machine and the repeats.
+/// - `Measured<!-- setup -->` (or `Simulated`) continues with the commit.
+/// - `<!-- machine -->` continues with the machine. All runs must share it, and have one repeat.
 ///
 /// [QuotedRun] says how points and variants are named.
 final class ResultsPage {
   private static final Pattern DIRECTIVE = Pattern.compile(
-      "<!-- run (\\S+) -->|<!-- (row|versus|against|forecast|throughput|stalls|setup) ?(.*?) -->.*"
+      "<!-- run (\\S+) -->|<!-- (row|versus|against|forecast|throughput|stalls|machine|setup) ?(.*?) -->.*"
       + "|\\d[\\d,.]*<!-- (?!run |beats |holds |level )(.*?) -->|<!-- (checks) -->(?s:.*?)<!-- end of \\5 -->"
       + "|<!-- ((?:beats|holds|level) .*?) -->");
 
@@ -103,7 +107,8 @@ final class ResultsPage {
       case "forecast" -> forecast(words[1] + MetricSpec.LABEL, Double.parseDouble(words[0]));
       case "throughput" -> throughput(quoted.metric(words[0]), words[1]);
       case "stalls" -> stalls(String.join("|", words));
-      default -> setup();
+      case "machine" -> machine();
+      default -> "at %.8s.".formatted(run().provenance().commit());
     };
   }
 
@@ -131,19 +136,17 @@ final class ResultsPage {
   private String throughput(Metric metric, String point) {
     CellSummary own = quoted.summary(point, "leveled");
     String flag = own.doubts(metric).isEmpty() ? "" : "†";
+    double ours = own.estimate(metric).orElseThrow().median();
     double[] theirs = quoted.dbBenchThroughputs(point);
     return cells(Stream.of(
-        rounded(own.estimate(metric).orElseThrow().median(), 3) + flag,
+        rounded(ours, 3) + flag,
         boldIfDecided(PairVerdict.of(metric, own, quoted.summary(point, "rocksdb-leveled"))),
-        theirs.length == 0 ? "n/a" : pairedRatios(metric, own, theirs) + flag));
+        theirs.length == 0 ? "n/a" : ratioRange(ours, theirs) + flag));
   }
 
-  private static String pairedRatios(Metric metric, CellSummary own, double[] theirs) {
-    assertThat(theirs).hasSameSizeAs(own.cells());
-    double[] ratios = own.cells().stream()
-        .mapToDouble(cell -> metric.of(cell).orElseThrow() / theirs[cell.repeat() - 1])
-        .toArray();
-    return withRange(metric.aggregate(ratios));
+  private static String ratioRange(double ours, double[] theirs) {
+    DoubleSummaryStatistics ratios = Arrays.stream(theirs).map(each -> ours / each).summaryStatistics();
+    return rounded(ratios.getMin(), 3) + " to " + rounded(ratios.getMax(), 3);
   }
 
   private String stalls(String causes) {
@@ -201,12 +204,18 @@ final class ResultsPage {
             """.formatted(RunAnswer.of(run(), List.of()).sentence()), "\n<!-- end of checks -->"));
   }
 
-  private String setup() {
-    Provenance source = run().provenance();
-    int repeats = CellSummary.of(run()).stream().mapToInt(each -> each.cells().size()).max().orElseThrow();
-    return String.format(Locale.ROOT, "at %.8s on %d cores (%s), %.0f GiB and JDK %s; %s.", source.commit(),
-        source.cores(), source.cpu(), source.memoryBytes() / (double) (1 << 30),
-        source.javaVersion().replaceFirst("\\+.*", ""), repeats == 1 ? "one repeat" : repeats + " repeats");
+  private String machine() {
+    String machine = machineOf(run().provenance());
+    runs.forEach((name, each) -> {
+      assertThat(machineOf(each.record().provenance())).as("machine of %s", name).isEqualTo(machine);
+      assertThat(each.record().cells()).extracting(Cell::repeat).as("repeats of %s", name).containsOnly(1);
+    });
+    return machine;
+  }
+
+  private static String machineOf(Provenance source) {
+    return String.format(Locale.ROOT, "%d cores (%s), %.0f GiB and JDK %s.", source.cores(), source.cpu(),
+        source.memoryBytes() / (double) (1 << 30), source.javaVersion().replaceFirst("\\+.*", ""));
   }
 
   private RunRecord run() {
