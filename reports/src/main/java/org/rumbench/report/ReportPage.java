@@ -37,6 +37,9 @@ import org.rumbench.result.TimelineRow;
 
 /// The page of one run: self-contained, readable without a network, a pure function of what was stored.
 public final class ReportPage {
+  private static final String SUMMARY_NOTE =
+      Page.paragraph("note", "This is a summary of the run, without its histograms and event files.");
+
   /// Begins a line of a plan that says what was assumed or ignored.
   private static final String NOTICE = "notice";
 
@@ -50,9 +53,7 @@ public final class ReportPage {
   /// Renders a stored run with a section for each study.
   public static String render(StoredRun run, List<StudyView> studies) throws IOException {
     View view = View.of(run.record(), run.timeline(), histograms(run));
-    String files = RunArchive.isSummary(run.directory())
-        ? Page.paragraph("note", "This is a summary of the run, without its histograms and event files.")
-        : EnvironmentSection.files(view);
+    String files = RunArchive.isSummary(run.directory()) ? SUMMARY_NOTE : EnvironmentSection.files(view);
     return render(run.record(), view, studies, DepartureSection.html(run), files);
   }
 
@@ -61,7 +62,8 @@ public final class ReportPage {
     String link = EnvironmentSection.link(archive);
     return render(run.record(), View.of(run.record(), run.timeline(), histograms(run), link), studies,
         DepartureSection.html(run),
-        "<p>Raw data: <a href=\"./" + Text.escape(link) + "\">" + Text.escape(archive) + "</a></p>\n");
+        "<p>Raw data: <a href=\"./" + Text.escape(link) + "\">" + Text.escape(archive) + "</a></p>\n"
+            + (RunArchive.isSummary(run.directory()) ? SUMMARY_NOTE : ""));
   }
 
   private static Map<String, Histogram> histograms(StoredRun run) throws IOException {

@@ -19,7 +19,7 @@ import org.rumbench.result.RunRecord;
 /// The rankings and the tables of `--what-if`. Its finding is the answer of the run.
 final class WhatIfSection {
   /// With more tables, those without a notable row are folded.
-  private static final int MAX_OPEN_TABLES = 4;
+  private static final int MAX_OPEN_TABLES = 2;
 
   private WhatIfSection() {}
 
