@@ -28,6 +28,7 @@
       <directory>../../results/published</directory>
       <outputDirectory>results/published</outputDirectory>
       <includes>
+        <include>*.args</include>
         <include>*.zip</include>
         <include>superseded/*.zip</include>
       </includes>

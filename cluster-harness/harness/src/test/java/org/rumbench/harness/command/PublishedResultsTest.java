@@ -1,6 +1,7 @@
 package org.rumbench.harness.command;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -131,11 +132,12 @@ class PublishedResultsTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"larger-than-memory", "latency-over-load", "devices", "log-stacking", "data-size",
-      "frontier", "frontier-200mb", "real-engines", "repair-cost", "quickstart-2", "quickstart-3"})
+      "frontier", "frontier-200mb", "real-engines", "repair-cost", "quickstart-2", "quickstart-3",
+      "engines-vs-rocksdb-3"})
   void aSupersededRunKeepsItsName(String name) {
     succeeds("verify", "published/" + name);
     // RocksDB is no dependency of this module.
-    if (!name.equals("real-engines")) {
+    if (!Set.of("real-engines", "engines-vs-rocksdb-3").contains(name)) {
       succeeds("rerun", "published/" + name, "--plan");
     }
     succeeds("report", "published/" + name);
@@ -179,6 +181,7 @@ class PublishedResultsTest {
     assertThat(index).containsSubsequence(matches("(?m)^##+ (.*)", markdown.replace("`", "")))
         .contains("Choose it when", "href=\"./metrics.html#warnings\"").doesNotContain("<!--");
     assertThat(matches("href=\"./([^/]+)/report.html", index)).containsAll(RUNS.keySet());
+    assertThat(site.resolve("tour-what-if/report.html")).content(UTF_8).contains("This is a summary of the run");
     assertThat(matches("(<figure>)", index)).hasSameSizeAs(matches("(!\\[)", markdown));
     assertThat(matches("(<a href=\"[^\"]*)(?<!report)\\.html[#\"](?![^<]*>Rumbench<)", index))
         .hasSameSizeAs(matches("(\\.md)[#)]", markdown));

@@ -146,7 +146,8 @@ final class ResultsPage {
 
   private static String ratioRange(double ours, double[] theirs) {
     DoubleSummaryStatistics ratios = Arrays.stream(theirs).map(each -> ours / each).summaryStatistics();
-    return rounded(ratios.getMin(), 3) + " to " + rounded(ratios.getMax(), 3);
+    return Stream.of(ratios.getMin(), ratios.getMax()).map(each -> rounded(each, 3)).distinct()
+        .collect(Collectors.joining(" to "));
   }
 
   private String stalls(String causes) {
