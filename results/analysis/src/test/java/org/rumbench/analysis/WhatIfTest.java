@@ -130,6 +130,18 @@ class WhatIfTest {
   }
 
   @Test
+  void theLargestGainIsOneWithoutAWarning() {
+    Cell base = cell("leveled", "", 8, 1.5);
+    Cell flagged = ChangedRuns.marked(cell("leveled", "unsettled", 2, 1.5), MarkKind.UNSETTLED);
+
+    assertThat(WhatIf.of(run(true, base, flagged)).orElseThrow().finding())
+        .containsExactly("No variant is shown to dominate its default.");
+    assertThat(WhatIf.of(run(true, base, flagged, cell("leveled", "helps", 4, 1.5))).orElseThrow().finding())
+        .hasSize(2)
+        .startsWith("With 'helps', leveled has writes -50 %, and no decided loss.");
+  }
+
+  @Test
   void aReversalNamesItsVariantItsPriceAndTheComeback() {
     Ranking ranking = ranking(cell("wisckey", "lazy", 3, 3), cell("wisckey", "eager", 9, 1.5),
         cell("leveled", "tiered", 2, 1.5));

@@ -120,7 +120,7 @@ public record WhatIf(List<VariantTable> tables, List<Ranking> rankings, List<Str
         plain.metrics(), plain.comparison(), plain.chart(), plain.study())).orElse(plain);
   }
 
-  /// What dominates a default, or else gains most, and how the rankings fare; a sentence each.
+  /// What dominates a default, or else gains most without a warning, and how the rankings fare; a sentence each.
   public List<String> finding() {
     List<VariantRow> rows = tables.stream().flatMap(table -> table.rows().stream()).sorted(VariantRow.ORDER).toList();
     List<VariantRow> dominant = rows.stream().filter(row -> row.standing() == Standing.DOMINATES).toList();
@@ -131,11 +131,14 @@ public record WhatIf(List<VariantTable> tables, List<Ranking> rankings, List<Str
       sentences.add("The tables mark " + (dominant.size() - MAX_NAMED_VARIANTS) + " more.");
     }
     if (dominant.isEmpty()) {
+      List<VariantRow> unflagged = rows.stream()
+          .filter(row -> row.gains().stream().allMatch(gain -> gain.warnings().isEmpty()))
+          .toList();
       // Among several designs there is always a trade-off, and the rankings say which one matters.
-      rows.stream().filter(row -> row.standing() == Standing.MAY_DOMINATE
+      unflagged.stream().filter(row -> row.standing() == Standing.MAY_DOMINATE
               || (row.standing() == Standing.TRADE_OFF && rankings.isEmpty()))
           .limit(MAX_NAMED_VARIANTS).forEach(row -> sentences.add(gain(row)));
-      List<String> open = rows.stream().filter(row -> row.standing() == Standing.MAY_DOMINATE)
+      List<String> open = unflagged.stream().filter(row -> row.standing() == Standing.MAY_DOMINATE)
           .flatMap(VariantRow::undecided).map(verdict -> Headlines.noun(verdict.metric())).distinct().toList();
       sentences.add(open.isEmpty()
           ? "No variant is shown to dominate its default."
