@@ -9,6 +9,10 @@
   </parent>
   <artifactId>rumbench-analysis</artifactId>
   <name>results/analysis</name>
+  <properties>
+    <!-- The Monte Carlo tests of the statistics take half the time with C2. -->
+    <testCompiler>-XX:TieredStopAtLevel=4</testCompiler>
+  </properties>
   <dependencies>
     <dependency>
       <groupId>org.rumbench</groupId>
