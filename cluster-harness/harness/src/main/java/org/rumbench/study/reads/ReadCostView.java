@@ -40,8 +40,8 @@ record ReadCostView(List<String> designs, List<CellSummary> summaries) {
         new StudyView.Grid("File reads and bytes per get or scan; the fewest reads are tinted", "point", designs, rows),
         new StudyView.Details("Every value",
             new StudyView.MetricTable("Every value", summaries, List.of(READS, BYTES, Metric.MEMORY_PEAK_PER_NODE))),
-        new StudyView.Note("Reads that the engine's cache answers are not counted. Indexes, Bloom filters and key "
-            + "directories stay in memory, so a design whose own do not fit the budget has no value.")));
+        new StudyView.Note("Reads that the engine's cache answers are not counted. Reads of paged indexes are. "
+            + "A design that does not fit the memory budget has no value.")));
   }
 
   private static double reads(CellSummary summary) {
