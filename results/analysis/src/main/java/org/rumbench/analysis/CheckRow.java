@@ -127,6 +127,11 @@ public record CheckRow(
     return String.format(Locale.ROOT, "%.1f", 100 * fraction).replace(".0", "");
   }
 
+  /// The source's value, or its bound if it claims no value.
+  String expected() {
+    return expectation.value() == null ? tolerance : theirs;
+  }
+
   /// What follows the verdict: the baseline's value and the remark.
   public String comment() {
     return baseline.isEmpty() || remark.isEmpty() ? baseline + remark : baseline + "; " + remark;

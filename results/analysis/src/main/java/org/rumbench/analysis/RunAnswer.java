@@ -207,7 +207,7 @@ public record RunAnswer(
 
   private static RunAnswer ofChecks(List<CheckRow> checks) {
     String missed = checks.stream().filter(row -> row.verdict() == CheckRow.Verdict.NOT_REPRODUCED)
-        .map(row -> row.name() + " (" + row.design() + ": " + row.ours() + " against " + row.theirs()
+        .map(row -> row.name() + " (" + row.design() + ": " + row.ours() + " against " + row.expected()
             + (row.baseline().isEmpty() ? "" : ", and " + row.baseline()) + ")")
         .collect(Collectors.joining("; "));
     long doubtful = checks.stream().filter(row -> !row.remark().isEmpty()).count();

@@ -28,6 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.rumbench.analysis.RunAnswer;
+import org.rumbench.analysis.whatif.WhatIf;
 import org.rumbench.harness.machine.Home;
 import org.rumbench.harness.run.GoalTable;
 import org.rumbench.harness.run.RunText;
@@ -95,7 +96,9 @@ class PublishedResultsTest {
   void everyRunIsVerifiedCompleteAndFromACleanCommit() throws IOException {
     assertThat(RUNS).containsOnlyKeys("ycsb-suite", "quickstart", "quorum-tail", "sibling-writes", "rebuild",
         "design-map", "read-cost", "production-size", "engines-vs-rocksdb", "cassandra", "reproduce", "tour-what-if",
-        "ycsb-suite-what-if", "sibling-writes-what-if", "rebuild-what-if", "read-cost-what-if", "engines-vs-rocksdb-2");
+        "ycsb-suite-what-if", "sibling-writes-what-if", "rebuild-what-if", "read-cost-what-if", "engines-vs-rocksdb-2",
+        "engines-vs-rocksdb-4", "engines-vs-rocksdb-5", "quorum-tail-2", "read-cost-2", "sibling-writes-2",
+        "sibling-writes-3", "cassandra-2", "reproduce-2");
     try (Stream<Path> files = Files.walk(home.published())) {
       assertThat(files.mapToLong(each -> each.toFile().length()).sum()).isLessThanOrEqualTo(30_000_000);
     }
@@ -120,14 +123,20 @@ class PublishedResultsTest {
     assertThat(shown("quorum-tail").replace('\n', ' '))
         .contains("and with jitter that of every design", "read p99 of no design, with or without jitter");
     assertThat(shown("design-map")).contains("Over budget by: 3.17 to 3.61 MiB in 12 of ");
+    assertThat(shown("reproduce")).doesNotContain("T = 4 over T = 2 (leveled");
+    assertThat(shown("reproduce-2")).contains("T = 4 over T = 2 (leveled: 0.993 against >= 1.00)");
     assertThat(GoalTable.render(Objects.requireNonNull(RUNS.get("engines-vs-rocksdb")).record()).lines())
         .allSatisfy(line -> assertThat(line).hasSizeLessThanOrEqualTo(120));
   }
 
   @Test
   void noHeadlineQuotesAValueWithAWarning() {
-    RUNS.forEach((name, run) -> assertThat(RunAnswer.of(run.record(), Studies.views(run)).sentence()).as(name).isNotEmpty()
-        .doesNotContain("*", "not steady", "disturbed", "over budget"));
+    RUNS.forEach((name, run) -> {
+      String answer = RunAnswer.of(run.record(), Studies.views(run)).sentence();
+      List<String> finding = WhatIf.of(run.record()).map(WhatIf::finding).orElse(List.of());
+      assertThat(answer).as(name).isNotEmpty();
+      assertThat(answer + finding).as(name).doesNotContain("*", "not steady", "disturbed", "over budget");
+    });
   }
 
   @ParameterizedTest

@@ -193,16 +193,19 @@ final class ResultsPage {
   }
 
   private String checks() {
+    long flaggedPasses = CheckRow.of(run()).stream()
+        .filter(row -> row.verdict() == CheckRow.Verdict.REPRODUCED && !row.remark().isEmpty())
+        .count();
     return CheckRow.of(run()).stream().filter(row -> row.verdict() != CheckRow.Verdict.REPRODUCED)
         .map(row -> "| %s | %s | `%s` | %s | %s%s | %s |\n".formatted(row.expectation().source(), row.name(),
             row.design(), row.theirs(), row.ours(), row.remark().isEmpty() ? "" : "†", row.tolerance()))
         .collect(Collectors.joining("", """
             <!-- checks -->
-            %s These miss:
+            %s A warning affects %d of the passes. These miss:
 
             | Source | Check | Design | Theirs | Ours | Tolerance |
             |---|---|---|--:|--:|--:|
-            """.formatted(RunAnswer.of(run(), List.of()).sentence()), "\n<!-- end of checks -->"));
+            """.formatted(RunAnswer.of(run(), List.of()).sentence(), flaggedPasses), "\n<!-- end of checks -->"));
   }
 
   private String machine() {
