@@ -4,14 +4,37 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Random;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.rumbench.harness.node.GoldenNodes;
 
-/// Directories of [Store] that an earlier build wrote: two puts, `settle()`, a third put, and a delete of the second.
+/// Directories of [Store] that an earlier build wrote.
 class GoldenStoresTest {
+  /// With SSTable format 3, and left without `close`.
+  @ParameterizedTest
+  @ValueSource(strings = {"leveled", "size-tiered", "bitcask", "wisckey", "cluster"})
+  void anUnclosedStoreHasEveryWrite(String name, @TempDir Path directory) throws IOException {
+    GoldenNodes.unpack("stores-unclosed-v1", directory);
+    Random random = new Random(500);
+    Map<String, Optional<String>> expected = new HashMap<>();
+    for (int i = 0; i < 3000; i++) {
+      expected.put("a/long/common/prefix/" + random.nextInt(800),
+          random.nextInt(8) == 0 ? Optional.empty() : Optional.of(("v" + i).repeat(1 + random.nextInt(250))));
+    }
+
+    try (Store store = name.equals("cluster")
+        ? Store.startCluster("leveled", directory.resolve(name), Map.of("cluster.timeoutMillis", "60000"))
+        : Store.open(name, directory.resolve(name))) {
+      expected.forEach((key, value) -> assertThat(store.get(key)).as(key).isEqualTo(value));
+    }
+  }
+
+  /// Two puts, `settle()`, a third put, and a delete of the second.
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
   void hasItsRecordsAndTakesWrites(boolean isCluster, @TempDir Path directory) throws IOException {
