@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.LongSupplier;
 import java.util.stream.IntStream;
 import org.HdrHistogram.Histogram;
 import org.jspecify.annotations.Nullable;
@@ -62,6 +63,7 @@ final class CellRun {
   private final Configuration settings;
   private final Share share;
   private final Consumer<String> progress;
+  private final LongSupplier epochMillis;
   private final PresentPhase present = new PresentPhase();
   private final Probes probes = new Probes();
   private final CellActivity activity = new CellActivity();
@@ -73,6 +75,12 @@ final class CellRun {
   private Optional<TurnTaker> turns = Optional.empty();
 
   CellRun(CellRequest order, Consumer<String> progress) {
+    this(order, progress, System::currentTimeMillis);
+  }
+
+  /// `epochMillis` is the wall clock by which the cooldown ends.
+  CellRun(CellRequest order, Consumer<String> progress, LongSupplier epochMillis) {
+    this.epochMillis = epochMillis;
     this.order = order;
     this.settings = order.settings();
     this.share = Share.of(settings);
@@ -181,7 +189,7 @@ final class CellRun {
   }
 
   private void awaitCooldown(CellTime time, Sampler sampler) {
-    long waitNanos = Cooldown.remainingNanos(order.notBeforeMillis(), System.currentTimeMillis());
+    long waitNanos = Cooldown.remainingNanos(order.notBeforeMillis(), epochMillis.getAsLong());
     if (waitNanos == 0 || settings.target().hasVirtualTime()) {
       return;
     }
@@ -189,7 +197,8 @@ final class CellRun {
     long endNanos = time.loop().nanos() + waitNanos;
     time.runUntil(() -> {
       activity.onActivity();
-      return isStopped || time.loop().nanos() - endNanos >= 0;
+      // The loop's clock bounds the wait if the wall clock is set back.
+      return isStopped || epochMillis.getAsLong() >= order.notBeforeMillis() || time.loop().nanos() - endNanos >= 0;
     });
     sampler.skipIdleTime();
   }

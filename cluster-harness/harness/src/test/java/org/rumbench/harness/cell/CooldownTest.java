@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
@@ -64,19 +65,22 @@ final class CooldownTest {
     assertThat(TimeForecast.cooldownSeconds(plan(Map.of("target", "simulated")))).isZero();
   }
 
+  /// The clock advances only when the cell reads it, so a slow start cannot pass for the wait.
   @Test
   void aLoneCellLoadsAndThenWaits() throws IOException {
     PlannedCell cell = plan(Map.of()).cells().getFirst();
-    long notBeforeMillis = System.currentTimeMillis() + 2_000;
+    long notBeforeMillis = nowMillis.get() + 30_000;
     CellRequest request = new CellRequest(cell.design(), cell.sweep(), cell.repeat(), cell.role(),
         cell.configuration().texts(), cell.phases(), directory.toString(),
         Files.createDirectory(directory.resolve("data")).toString(), notBeforeMillis);
-    AtomicLong measuredMillis = new AtomicLong();
+    Map<String, Long> endMillis = new HashMap<>();
 
     CellResult result = new CellRun(CellRequest.ofLine(request.toLine()),
-        _ -> measuredMillis.set(System.currentTimeMillis())).run();
+        line -> endMillis.put(line.strip().split("\\W", 2)[0], nowMillis.get()),
+        () -> nowMillis.addAndGet(10_000)).run();
 
-    assertThat(measuredMillis.get()).isGreaterThanOrEqualTo(notBeforeMillis);
+    assertThat(endMillis.get(Phase.LOAD)).isLessThan(notBeforeMillis);
+    assertThat(endMillis.get(Phase.MAX)).isGreaterThanOrEqualTo(notBeforeMillis);
     assertThat(result.cell().phase(Phase.MAX)).isPresent();
     assertThat(result.cell().isComplete()).isTrue();
   }
