@@ -339,6 +339,7 @@ public final class PlanText {
     if (plan.cells().stream().map(PlannedCell::configuration).anyMatch(DirectReads::needsTemporaryParent)) {
       notices.add(DirectReads.notice());
     }
+    notices.addAll(FileSystemNotices.of(plan));
     OutsideOptions.present().forEach(option -> notices.add("the environment passes an option to the measured JVMs: " + option));
     notices.addAll(Plugins.notices());
     notices.addAll(ProcessMeter.notices());

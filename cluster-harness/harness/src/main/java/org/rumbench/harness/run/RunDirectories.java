@@ -191,8 +191,7 @@ final class RunDirectories implements AutoCloseable {
 
   /// Refuses a plan whose records cannot fit, without creating any directory.
   static void checkSpace(ExperimentPlan plan) {
-    String text = plan.base().text("data.dir");
-    Path data = (text.equals("-") ? temporaryParent(plan) : Path.of(text)).toAbsolutePath().normalize();
+    Path data = plannedData(plan);
     for (Turns.Group group : Turns.groups(plan.cells())) {
       Configuration configuration = group.cells().getFirst().configuration();
       if (group.cells().getFirst().repeat() > 1 || !usesDisk(configuration)) {
@@ -207,7 +206,13 @@ final class RunDirectories implements AutoCloseable {
     }
   }
 
-  private static boolean usesDisk(Configuration configuration) {
+  /// `data.dir`, or the parent of the temporary directory that replaces it.
+  static Path plannedData(ExperimentPlan plan) {
+    String text = plan.base().text("data.dir");
+    return (text.equals("-") ? temporaryParent(plan) : Path.of(text)).toAbsolutePath().normalize();
+  }
+
+  static boolean usesDisk(Configuration configuration) {
     return !configuration.text("storage").equals("memory") && Targets.isStoredHere(configuration);
   }
 
@@ -244,7 +249,11 @@ final class RunDirectories implements AutoCloseable {
   }
 
   private static long usableBytes(Path named) {
-    return named.resolve("../".repeat(missing(named).size())).normalize().toFile().getUsableSpace();
+    return nearestExisting(named).toFile().getUsableSpace();
+  }
+
+  static Path nearestExisting(Path named) {
+    return named.resolve("../".repeat(missing(named).size())).normalize();
   }
 
   private static boolean isEmpty(Path directory) throws IOException {

@@ -1,6 +1,7 @@
 package org.rumbench.storage.system;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeFalse;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.ByteArrayOutputStream;
@@ -80,6 +81,7 @@ final class MappedLogBytesTest {
   /// A page fault would read ahead, by half a megabyte or more, on the writer's thread.
   @Test
   void anAppendBringsOnlyASmallSliceIntoThePageCache() throws IOException {
+    assumeFalse(Files.getFileStore(directory).type().equals("tmpfs"), "tmpfs counts reserved pages as resident");
     try (Storage storage = open()) {
       StorageFile file = storage.create("log", IoPurpose.LOG);
       UnsafeBuffer record = new UnsafeBuffer(new byte[1_000]);

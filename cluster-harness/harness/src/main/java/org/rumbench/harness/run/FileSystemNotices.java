@@ -1,0 +1,62 @@
+package org.rumbench.harness.run;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+import org.rumbench.harness.plan.Configuration;
+import org.rumbench.harness.plan.ExperimentPlan;
+import org.rumbench.harness.plan.NodeDirectories;
+import org.rumbench.harness.plan.PlannedCell;
+
+/// What the file systems of a plan's data directories do to its timings.
+final class FileSystemNotices {
+  private static final Map<String, String> EFFECTS_BY_TYPE = Map.of(
+      "overlay", "overlayfs, where logs are not mapped and writeback cannot be started early: puts and the direct "
+          + "reads of Bitcask and WiscKey can be slower, and one design's writeback can delay another",
+      "zfs", "ZFS, whose cache is outside the memory budget and before version 2.3 also serves direct reads: reads "
+          + "can be much faster than the disk, without a warning");
+
+  private FileSystemNotices() {}
+
+  static List<String> of(ExperimentPlan plan) {
+    return of(plan, FileSystemNotices::typeOf);
+  }
+
+  /// `types` gives the type of a directory's file system.
+  static List<String> of(ExperimentPlan plan, Function<Path, String> types) {
+    Path data = RunDirectories.plannedData(plan);
+    Map<Path, String> settingByDirectory = new LinkedHashMap<>();
+    for (PlannedCell cell : plan.cells()) {
+      Configuration settings = cell.configuration();
+      if (RunDirectories.usesDisk(settings) && !settings.target().hasVirtualTime()) {
+        List<Path> roots = NodeDirectories.roots(settings);
+        roots.forEach(root -> settingByDirectory.put(root, NodeDirectories.KEY));
+        if (roots.isEmpty()) {
+          settingByDirectory.put(data, "data.dir");
+        }
+      }
+    }
+    return settingByDirectory.entrySet().stream()
+        .map(each -> notice(types.apply(each.getKey()), each.getValue()))
+        .filter(notice -> !notice.isEmpty())
+        .toList();
+  }
+
+  private static String notice(String type, String setting) {
+    String effect = EFFECTS_BY_TYPE.get(type);
+    return effect == null ? ""
+        : "the data are on " + effect + "; for timings, choose a volume with ext4 or XFS: --set " + setting + "=DIR";
+  }
+
+  private static String typeOf(Path directory) {
+    try {
+      return Files.getFileStore(RunDirectories.nearestExisting(directory)).type();
+    } catch (IOException e) {
+      return ""; // The run will say why it cannot write there.
+    }
+  }
+}
