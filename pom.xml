@@ -40,10 +40,12 @@
     <maven.compiler.release>25</maven.compiler.release>
     <errorprone.version>2.50.0</errorprone.version>
     <jmh.version>1.37</jmh.version>
+    <junit.version>6.1.3</junit.version>
     <nullaway.version>0.14.3</nullaway.version>
     <!-- The default test tier; see docs/internals/testing.md. Tags are excluded here and not in the tests, so that engines outside
          this build run the whole contract. -->
     <excludedTags>deep,optimised</excludedTags>
+    <testTier>default</testTier>
     <seeds>0.1</seeds>
     <!-- Tests are short: with C1 only they take 40 % less processor time. -DtestCompiler= turns C2 on for long runs with many
          seeds, where threads should also run its code. -->
@@ -329,7 +331,12 @@
       <dependency>
         <groupId>org.junit.jupiter</groupId>
         <artifactId>junit-jupiter</artifactId>
-        <version>6.1.3</version>
+        <version>${junit.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.junit.platform</groupId>
+        <artifactId>junit-platform-launcher</artifactId>
+        <version>${junit.version}</version>
       </dependency>
       <dependency>
         <groupId>org.assertj</groupId>
@@ -411,12 +418,13 @@
           <argLine>${rumbench.jvmFlags} ${testCompiler} -Xmx2g -XX:+UseSerialGC -XX:+EnableDynamicAgentLoading -ea</argLine>
           <!-- They could choose a second collector, with which neither a test's JVM nor its children would start. -->
           <excludedEnvironmentVariables>JAVA_TOOL_OPTIONS,JDK_JAVA_OPTIONS,_JAVA_OPTIONS</excludedEnvironmentVariables>
-          <excludesFile>${maven.multiModuleProjectDirectory}/.mvn/slow-tests.txt</excludesFile>
           <forkCount>${testForks}</forkCount>
           <trimStackTrace>true</trimStackTrace>
           <redirectTestOutputToFile>true</redirectTestOutputToFile>
           <systemPropertyVariables>
             <seeds>${seeds}</seeds>
+            <testTier>${testTier}</testTier>
+            <testTimes>${maven.multiModuleProjectDirectory}/.mvn/test-times.tsv</testTimes>
             <!-- Most of our waits ignore interrupts, so the test runs on a thread that can be left behind. -->
             <junit.jupiter.execution.timeout.default>${testTimeout}</junit.jupiter.execution.timeout.default>
             <junit.jupiter.execution.timeout.thread.mode.default>separate_thread</junit.jupiter.execution.timeout.thread.mode.default>
@@ -553,6 +561,7 @@
       <id>deep</id>
       <properties>
         <excludedTags>optimised</excludedTags>
+        <testTier>deep</testTier>
         <testForks>2</testForks>
         <seeds>1</seeds>
         <testTimeout>10m</testTimeout>
@@ -590,9 +599,6 @@
           <plugin>
             <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-surefire-plugin</artifactId>
-            <configuration>
-              <excludesFile combine.self="override"/>
-            </configuration>
             <executions>
               <execution>
                 <!-- What holds of optimised code only, and threads that are to meet: they need the machine for themselves. -->
@@ -656,7 +662,8 @@
       <id>tests</id>
       <activation>
         <property>
-          <name>!maven.test.skip</name>
+          <name>maven.test.skip</name>
+          <value>!true</value>
         </property>
       </activation>
       <modules>
@@ -666,6 +673,11 @@
         <dependency>
           <groupId>org.junit.jupiter</groupId>
           <artifactId>junit-jupiter</artifactId>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>org.junit.platform</groupId>
+          <artifactId>junit-platform-launcher</artifactId>
           <scope>test</scope>
         </dependency>
         <dependency>

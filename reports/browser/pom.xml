@@ -10,10 +10,6 @@
   <artifactId>rumbench-browser-tests</artifactId>
   <name>reports/browser</name>
   <description>Reports of real runs, opened in a real browser. Tests only; chromium and chromedriver have to be on the PATH.</description>
-  <properties>
-    <!-- Drawing the published runs takes long enough for C2 to pay. -->
-    <testCompiler />
-  </properties>
   <dependencies>
     <dependency>
       <groupId>org.rumbench</groupId>
@@ -24,6 +20,12 @@
       <groupId>org.rumbench</groupId>
       <artifactId>rumbench-result-model</artifactId>
       <version>${project.version}</version>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.rumbench</groupId>
+      <artifactId>rumbench-platform</artifactId>
       <type>test-jar</type>
       <scope>test</scope>
     </dependency>

@@ -13,7 +13,6 @@ import org.junit.jupiter.api.io.TempDir;
 import org.rumbench.harness.machine.Home;
 import org.rumbench.harness.run.ExperimentRun;
 import org.rumbench.result.RunStore;
-import org.rumbench.runtime.Rotation;
 
 /// Runs the `cassandra` experiment on one node, to check that its memtables are effectively the same size.
 @Tag("server")
@@ -21,7 +20,6 @@ import org.rumbench.runtime.Rotation;
 final class EqualFlushesTest {
   @Test
   void flushCountsDifferByLessThanAFifth(@TempDir Path directory) throws Exception {
-    Rotation.assumeQuarter(0);
     ByteArrayOutputStream text = new ByteArrayOutputStream();
     int status = new ExperimentRun(Home.present(), "test", new PrintStream(text, true, StandardCharsets.UTF_8)).run(
         "cassandra",

@@ -23,6 +23,7 @@ import org.rumbench.simulation.scenario.ScenarioDraw;
 import org.rumbench.simulation.scenario.ScenarioKind;
 import org.rumbench.simulation.scenario.ScenarioRun;
 
+@Tag("deep")
 class ScenarioTest {
   private static final Set<String> OWNERS = Set.of("node-0", "node-1", "client-0");
 
@@ -72,7 +73,6 @@ class ScenarioTest {
   }
 
   @Test
-  @Tag("deep")
   void anyAddsLastingFaultsToThoseOfFixedMembersAndSurvivesEach() {
     EngineFactory design = Designs.named("leveled");
     Map<Fault.Kind, Coverage.Event> unmet = new TreeMap<>(Map.of(Fault.Kind.BAD_BLOCK, Coverage.Event.BAD_BLOCKS,
@@ -140,7 +140,6 @@ class ScenarioTest {
   }
 
   @Test
-  @Tag("deep")
   void aDeleteThatIsTreatedAsAbsenceIsCaughtAsALoss() {
     EngineFactory forgetting = new ForgottenDeletes(Designs.named("bitcask"));
     long caught = Seeds.pinned(8).filter(seed -> run(seed, forgetting).violations().stream()

@@ -39,6 +39,7 @@ public interface KillContract extends TestedDesign {
   /// The same check finds the design when what it appends stays in the process until a sync.
   @Test
   @Tag("deep")
+  @Tag(Rotation.TAG)
   default void appendsThatStayInTheProcessAreFoundByKillingIt(
       @TempDir(factory = OnTheBuildsDisk.class) Path directory) {
     Rotation.assumeQuarter(factory().name().hashCode());

@@ -30,7 +30,6 @@ import org.rumbench.result.Cell;
 import org.rumbench.result.MarkKind;
 import org.rumbench.result.RunChecks;
 import org.rumbench.result.RunStore;
-import org.rumbench.runtime.Rotation;
 
 /// No thread of a cell or node dies in silence, and no cell hangs. The phase is far longer than a test's timeout.
 @Timeout(240)
@@ -124,7 +123,6 @@ class CellAbortTest {
   @Tag("deep")
   @Tag(JvmGuard.FORKS)
   void aSimulatedCellThatFailsInTheSharedJvmFailsAlone(Fault fault) throws Exception {
-    Rotation.assumeQuarter(fault.ordinal());
     int status = run(fault, "target=simulated", "engines=leveled,faulty,bitcask", "run.seconds=2",
         "run.hangSeconds=" + HANG_SECONDS, "jvm.compiler=c1");
 

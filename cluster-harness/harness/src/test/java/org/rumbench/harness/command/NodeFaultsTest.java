@@ -24,7 +24,6 @@ import org.rumbench.cluster.client.system.ClusterException;
 import org.rumbench.cluster.client.system.RemoteCluster;
 import org.rumbench.cluster.net.system.Waiting;
 import org.rumbench.harness.Main;
-import org.rumbench.runtime.Rotation;
 
 /// Lasting faults and long requests, as the operator of standalone nodes meets them.
 @Tag("deep")
@@ -75,10 +74,8 @@ class NodeFaultsTest {
   /// The node runs in a mount namespace, on a small file system whose filler goes once the file `free` exists.
   /// Buffered writes go through a mapping.
   @ParameterizedTest
-  @CsvSource({"0, leveled, synced", "1, leveled, buffered", "2, bitcask, buffered", "3, wisckey, buffered"})
-  void aNodeOnAFullDiskIsFailedServesReadsAndRecoversWithRoom(int quarter, String engine, String durability)
-      throws IOException {
-    Rotation.assumeQuarter(quarter);
+  @CsvSource({"leveled, synced", "leveled, buffered", "bitcask, buffered", "wisckey, buffered"})
+  void aNodeOnAFullDiskIsFailedServesReadsAndRecoversWithRoom(String engine, String durability) throws IOException {
     String mount = "mkdir -p disk && mount -t tmpfs -o size=64m tmpfs disk";
     Assumptions.assumeTrue(Files.isExecutable(Path.of("/usr/bin/unshare"))
         && nodes.process(List.of("unshare", "-rm", "sh", "-c", mount)).exit().join() == 0, "mounts are not permitted");

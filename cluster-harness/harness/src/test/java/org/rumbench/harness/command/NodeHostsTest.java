@@ -39,7 +39,6 @@ import org.rumbench.result.Cell;
 import org.rumbench.result.RunChecks;
 import org.rumbench.result.RunRecord;
 import org.rumbench.result.RunStore;
-import org.rumbench.runtime.Rotation;
 import org.rumbench.runtime.system.JvmFlags;
 
 /// Nodes that a command of the user's starts, on loopback and in namespaces that the test creates.
@@ -170,7 +169,6 @@ class NodeHostsTest {
   @Test
   @Tag("deep")
   void aSilentHostFailsItsCellAndTheRunResumes() throws IOException {
-    Rotation.assumeQuarter(1);
     TestNodes.Started run = run(local("launcher"), HOSTS, "engines=leveled,bitcask", "workload.records=200", "run.seconds=20")
         .awaitOutput("[1/").awaitOutput("  load ").awaitOutput("warmUp ");
     ProcessHandle victim = liveNodes().toList().getLast();

@@ -13,6 +13,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.rumbench.harness.UserException;
 
 /// The [PinnedPlans] of this module's designs and settings.
+@Tag("deep")
 class PinnedPlansTest {
   private static final Map<String, String> OTHER_TEXTS = Map.of("faults", "kill node=1 at=1 for=2",
       "membership", "join at=1", "ladder.target", "20ms", "repair.missedPercents", "1", "memory.readOnlyPhase", "max",
@@ -41,7 +42,6 @@ class PinnedPlansTest {
   }
 
   @Test
-  @Tag("deep")
   void anotherValueOfEachKeyOnEachTarget() throws IOException {
     List<String> lines = new ArrayList<>();
     for (Setting setting : Settings.of(List.of(), List.of()).all()) {

@@ -14,7 +14,6 @@ import org.rumbench.analysis.Metric;
 import org.rumbench.analysis.StudyView;
 import org.rumbench.harness.plan.TestTraces;
 import org.rumbench.result.Cell;
-import org.rumbench.runtime.Rotation;
 import org.rumbench.study.BuiltInRun;
 
 class FrontierStudyTest {
@@ -32,7 +31,6 @@ class FrontierStudyTest {
   @Test
   @Tag("deep")
   void bitcaskFollowsTheCostOfLogCleaningAndRepeatsItself() throws IOException, InterruptedException {
-    Rotation.assumeQuarter(2);
     String[] settings = {"engines=bitcask", "workload.records=3000", "workload.distribution=uniform", "memory.budgetMiB=0",
         "engine.bitcask.segmentBytes=128k", "engine.bitcask.mergeMinimumDeadBytes=1", "engine.bitcask.smallSegmentBytes=0",
         "frontier.spaceBounds=1.01,1.5"};

@@ -16,7 +16,6 @@ import org.junit.jupiter.api.io.TempDir;
 import org.rumbench.analysis.CellSummary;
 import org.rumbench.analysis.Estimate;
 import org.rumbench.analysis.StudyView;
-import org.rumbench.runtime.Rotation;
 import org.rumbench.study.BuiltInRun;
 
 class DataSizeStudyTest {
@@ -38,7 +37,6 @@ class DataSizeStudyTest {
   @Tag("deep")
   void theForecastStandsBesideEachSizeAndContinuesToOneTerabyte(@TempDir Path directory)
       throws IOException, InterruptedException {
-    Rotation.assumeQuarter(1);
     Files.writeString(directory.resolve("small.yaml"), Files.readString(Path.of("../../workloads/experiments/data-size.yaml"))
         .replaceFirst("\\[10000, .*]", "[10000, 30000]"));
     BuiltInRun run = BuiltInRun.of(directory, "small.yaml", "engines=size-tiered,universal");

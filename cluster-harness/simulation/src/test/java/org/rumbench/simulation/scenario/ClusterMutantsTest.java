@@ -32,6 +32,7 @@ class ClusterMutantsTest {
 
   @Test
   @Tag("deep")
+  @Tag(Rotation.TAG)
   void everyPlantedBugIsFoundByTheRunOfASeed() {
     long searched = Long.getLong("mutants.search", 30);
     String only = System.getProperty("mutants.only", ".*");

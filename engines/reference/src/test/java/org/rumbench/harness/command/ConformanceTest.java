@@ -10,7 +10,6 @@ import org.junit.jupiter.api.io.TempDir;
 import org.rumbench.harness.cell.JvmGuard;
 import org.rumbench.reference.library.LmdbFactory;
 import org.rumbench.reference.library.RustExample;
-import org.rumbench.runtime.Rotation;
 
 /// `crash` on external engines.
 @Tag("deep")
@@ -36,7 +35,6 @@ class ConformanceTest {
 
   @Test
   void rocksdbAndLmdbPass() {
-    Rotation.assumeQuarter(1);
     crash("--engine rocksdb-leveled --seeds 1..2", 0);
     crash(LmdbFactory.build("lmdb", "", ""), "1..2", 0);
   }

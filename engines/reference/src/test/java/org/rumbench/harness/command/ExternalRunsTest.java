@@ -35,7 +35,6 @@ import org.rumbench.result.Cell;
 import org.rumbench.result.MarkKind;
 import org.rumbench.result.RunChecks;
 import org.rumbench.result.RunStore;
-import org.rumbench.runtime.Rotation;
 import org.rumbench.testkit.kill.OnTheBuildsDisk;
 
 /// Whole runs with external engines. Times decide nothing.
@@ -83,7 +82,6 @@ class ExternalRunsTest {
 
   @Test
   void aReplicaWritesWhatTheBareEngineDoesWithoutTheBytesOfOtherNodes() throws Exception {
-    Rotation.assumeQuarter(2);
     String designs = "designs: [rocksdb-leveled, sqlite, native]\n";
     Map<String, String> given = new TreeMap<>(Map.of("workload.records", "1000", "workload.overwrites", "3",
         "engine.rocksdb-leveled.memtableBytes", "128k", "engine.native.library", LmdbFactory.build("lmdb", "", "").toString()));

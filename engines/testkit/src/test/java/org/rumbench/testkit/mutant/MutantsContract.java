@@ -62,6 +62,7 @@ public interface MutantsContract {
   /// Fails for a change that removes a check, a sync or a comparison.
   @Test
   @Tag("deep")
+  @Tag(Rotation.TAG)
   default void everyPlantedBugIsFoundByAGeneralTest() throws IOException {
     long searched = Long.getLong("mutants.search", 0);
     List<MutantHunt.Outcome> outcomes;

@@ -1,0 +1,41 @@
+package org.rumbench.tiers;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.platform.engine.FilterResult;
+import org.junit.platform.engine.TestDescriptor;
+import org.junit.platform.engine.TestSource;
+import org.junit.platform.launcher.PostDiscoveryFilter;
+import org.rumbench.runtime.Rotation;
+
+/// Removes the tests of other tiers and quarters before they run, so that they do not count as skipped.
+public final class TierFilter implements PostDiscoveryFilter {
+  private final Tiers tiers;
+  private final Tiers.Selection selection;
+
+  /// Tests that `-Dtest` names run whatever their time.
+  public TierFilter() throws IOException {
+    String list = System.getProperty("testTimes");
+    tiers = new Tiers(list == null || System.getProperty("test") != null ? List.of() : Tiers.read(Path.of(list)));
+    selection = new Tiers.Selection(
+        System.getProperty("testTier", "").equals("deep"), Rotation.quarter(), Boolean.getBoolean("rotation.only"));
+  }
+
+  TierFilter(Tiers tiers, Tiers.Selection selection) {
+    this.tiers = tiers;
+    this.selection = selection;
+  }
+
+  @Override
+  public FilterResult apply(TestDescriptor test) {
+    TestSource source = test.getSource().orElse(null);
+    return FilterResult.includedIf(source == null
+        || tiers.includes(selection, TestKind.classOf(source).orElse(""), TestKind.of(source, test.getTags())));
+  }
+
+  boolean includesWhole(String className) {
+    return Stream.of(TestKind.values()).allMatch(kind -> tiers.includes(selection, className, kind));
+  }
+}
