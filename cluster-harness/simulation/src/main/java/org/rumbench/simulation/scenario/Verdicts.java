@@ -25,6 +25,7 @@ import org.rumbench.analysis.history.VersionCheck;
 import org.rumbench.analysis.history.Violation;
 import org.rumbench.cluster.ReadRepair;
 import org.rumbench.cluster.SlowReplicas;
+import org.rumbench.cluster.detector.FailureDetector;
 import org.rumbench.cluster.version.Fence;
 import org.rumbench.simulation.scenario.Coverage.Event;
 
@@ -34,7 +35,10 @@ final class Verdicts {
   private static final long SECOND = 1_000_000_000L;
   private static final long GRACE_NANOS = 4 * SECOND;
   private static final long SLOWEST_NANOS = SECOND;
-  private static final long EXPIRY_ALLOWANCE_NANOS = SECOND / 10;
+  private static final long TRANSIT_NANOS = SECOND / 10;
+  /// A replica can deduct neither a request's transit from its timeout, nor the part of its own pause before its
+  /// heartbeat was due.
+  private static final long EXPIRY_ALLOWANCE_NANOS = TRANSIT_NANOS + FailureDetector.HEARTBEAT_NANOS;
   /// Hints are on the device after so long.
   private static final long HINT_SYNC_MILLIS = 1_000;
 

@@ -53,6 +53,8 @@ class RegressionScheduleTest {
                 "&& !isBetterElsewhere(request)"),
         SourceMutant.of("write-outlives-a-pause", "a replica deducts too little of its own pause from a write's timeout")
             .with(CLUSTER + "replica/Replica.java", "tickNanos - FailureDetector", "tickNanos - 2 * FailureDetector"),
+        SourceMutant.of("pause-before-heartbeat", "the expiry check expects a replica to know all of its pause")
+            .with(CHECKS + "Verdicts.java", "TRANSIT_NANOS + FailureDetector.HEARTBEAT_NANOS", "TRANSIT_NANOS"),
         SourceMutant.of("late-stall-detection", "the liveness check expects a stall to be known before the first write")
             .with(CHECKS + "Verdicts.java", "&& !isDelayedByStall(operation)", ""),
         SourceMutant.of("paused-observer", "the suspicion check counts an observer's pause towards its grace period")
@@ -97,6 +99,7 @@ class RegressionScheduleTest {
   @ParameterizedTest
   @MethodSource("bugsOfThisRun")
   @Tag("deep")
+  @Tag(Rotation.TAG)
   @SuppressWarnings("unchecked")
   void aStoredScenarioFailsWithItsBug(SourceMutant bug) throws IOException, ReflectiveOperationException {
     try (PatchedSources sources = new PatchedSources(SOURCES, List.of("org.rumbench"))) {
