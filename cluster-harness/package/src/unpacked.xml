@@ -29,8 +29,8 @@
       <outputDirectory>results/published</outputDirectory>
       <includes>
         <include>*.args</include>
-        <include>*.zip</include>
-        <include>superseded/*.zip</include>
+        <include>runs.tsv</include>
+        <include>**/*.zip</include>
       </includes>
     </fileSet>
     <fileSet>

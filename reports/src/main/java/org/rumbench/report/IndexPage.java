@@ -52,8 +52,9 @@ public final class IndexPage {
   /// The links to a run of a site; `root` leads to the site's root.
   static String reportAndData(String root, String directory) {
     String name = Text.escape(EnvironmentSection.link(directory));
+    String archive = name.replace('/', '-') + RunArchive.SUFFIX;
     return "<a href=\"" + root + name + "/" + RunStore.REPORT_FILE + "\">Full report</a> · "
-        + "<a href=\"" + root + name + "/" + name + RunArchive.SUFFIX + "\">Raw data</a>";
+        + "<a href=\"" + root + name + "/" + archive + "\">Raw data</a>";
   }
 
   private static String page(String title, String lead, CharSequence sections) {

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.Function;
 import tools.jackson.databind.JsonNode;
 
 /// The checks of the command `verify`: every stored figure takes part in at least one relation.
@@ -23,8 +24,19 @@ public final class RunChecks {
     return verify(directory, new RunSchema());
   }
 
+  /// As [#verify(Path)]; if the run is sound, returns what `furtherChecks` find in it, without parsing it again.
+  public static List<Violation> verify(Path directory, Function<StoredRun, List<Violation>> furtherChecks) {
+    return verify(directory, new RunSchema(), furtherChecks);
+  }
+
   static List<Violation> verify(Path directory, RunSchema schema) {
+    return verify(directory, schema, _ -> List.of());
+  }
+
+  private static List<Violation> verify(
+      Path directory, RunSchema schema, Function<StoredRun, List<Violation>> furtherChecks) {
     Findings findings = new Findings();
+    StoredRun run = null;
     JsonNode tree;
     try {
       tree = RunJson.tree(Files.readString(directory.resolve(RunStore.RECORD_FILE)));
@@ -35,7 +47,7 @@ public final class RunChecks {
     schema.check(tree, findings);
     if (findings.isEmpty()) {
       try {
-        checkRecord(directory, RunJson.fromTree(tree), findings);
+        run = checkRecord(directory, RunJson.fromTree(tree), findings);
       } catch (IllegalArgumentException e) {
         findings.add(Relation.SCHEMA, RunStore.RECORD_FILE, String.valueOf(e.getMessage()));
       }
@@ -43,10 +55,10 @@ public final class RunChecks {
     for (String section : Digests.mismatches(tree)) {
       findings.add(Relation.DIGEST, section, "the section was altered after it was written");
     }
-    return findings.toList();
+    return run != null && findings.isEmpty() ? furtherChecks.apply(run) : findings.toList();
   }
 
-  private static void checkRecord(Path directory, RunRecord record, Findings findings) {
+  private static StoredRun checkRecord(Path directory, RunRecord record, Findings findings) {
     checkReferences(record, findings);
     checkEqualWork(record, findings);
     TurnChecks.check(record.cells(), findings);
@@ -77,6 +89,7 @@ public final class RunChecks {
         break;
       }
     }
+    return new StoredRun(directory, record, timeline);
   }
 
   private static void checkReferences(RunRecord record, Findings findings) {

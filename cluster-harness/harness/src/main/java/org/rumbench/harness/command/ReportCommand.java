@@ -19,7 +19,6 @@ import org.rumbench.harness.run.Reports;
 import org.rumbench.report.IndexPage;
 import org.rumbench.report.ReportPage;
 import org.rumbench.report.draw.ColumnWidth;
-import org.rumbench.result.RunArchive;
 import org.rumbench.result.RunRecord;
 import org.rumbench.result.RunStore;
 import org.rumbench.result.StoredRun;
@@ -65,7 +64,8 @@ final class ReportCommand implements Callable<Integer> {
     List<StoredRun> stored = new ArrayList<>();
     List<Path> directories =
         runs.isEmpty()
-            ? Stream.concat(RunArchive.list(Home.present().published()).stream().map(ResultsCommand::unpacked),
+            ? Stream.concat(
+                PublishedRun.current(Home.present()).stream().map(PublishedRun::archive).map(ResultsCommand::unpacked),
                 new RunStore(ResultsCommand.store()).list().stream()).toList()
             : runs.stream().map(ResultsCommand::directory).toList();
     for (Path directory : directories) {

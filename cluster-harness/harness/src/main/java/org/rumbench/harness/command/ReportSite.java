@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.SequencedMap;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.rumbench.analysis.StudyView;
 import org.rumbench.harness.UserException;
@@ -41,31 +42,36 @@ final class ReportSite {
 
   /// Writes the named runs, or else the published ones, and returns the index. It removes nothing from an earlier site.
   static Path write(Path site, List<String> names) throws IOException {
-    Map<Path, String> manual = names.isEmpty() ? manual() : Map.of();
-    SequencedMap<String, Path> runs = new LinkedHashMap<>();
+    SequencedMap<String, Supplier<StoredRun>> runs = new LinkedHashMap<>();
     for (String name : names.isEmpty() ? published() : names) {
       Path run = ResultsCommand.directory(name);
-      Path source = Files.isDirectory(Path.of(name)) ? Path.of(name).toRealPath() : Path.of(name);
-      String place = String.valueOf(source.getFileName()).replace(RunArchive.SUFFIX, "");
+      String place = placeOf(name);
       UserException.require(!place.isEmpty() && !place.startsWith("."), "the name of the run " + name + " begins with a dot; rename it");
-      UserException.require(runs.put(place, run) == null, "two runs are named " + place + "; give each once");
+      UserException.require(runs.put(place, () -> load(run)) == null, "two runs are named " + place + "; give each once");
       UserException.require(!Files.exists(site.resolve(place)) || !Files.isSameFile(site.resolve(place), run),
           "--site " + site + " holds the run " + place + " itself; name another directory");
     }
     UserException.require(!runs.isEmpty(), "there are no published runs; name the runs for the site");
+    return write(site, runs, names.isEmpty() ? manual(Home.present()) : Map.of());
+  }
+
+  /// Writes `runs`, by their directories in the site, and the pages of `manual`.
+  static Path write(Path site, SequencedMap<String, Supplier<StoredRun>> runs, Map<Path, String> manual)
+      throws IOException {
     Path index = site.resolve(INDEX);
     UserException.require(isEmpty(site) || Files.exists(site.resolve(MARKER)),
         "--site " + site + " is neither an empty directory nor an earlier site; name another one");
     SequencedMap<String, RunRecord> records = new LinkedHashMap<>();
     Map<String, List<StudyView>> views = new HashMap<>();
     Map<String, String> charts = new HashMap<>();
-    for (Map.Entry<String, Path> each : runs.entrySet()) {
+    for (Map.Entry<String, Supplier<StoredRun>> each : runs.entrySet()) {
       String place = each.getKey();
       System.out.println("run " + (records.size() + 1) + " of " + runs.size() + ": " + place);
-      StoredRun run = load(each.getValue());
+      StoredRun run = each.getValue().get();
       List<StudyView> studies = Studies.views(run);
       Files.writeString(Files.createDirectories(site).resolve(MARKER), "");
-      writeRun(run, studies, Files.createDirectories(site.resolve(place)).resolve(place + RunArchive.SUFFIX));
+      Path directory = Files.createDirectories(site.resolve(place));
+      writeRun(run, studies, directory.resolve(place.replace('/', '-') + RunArchive.SUFFIX));
       records.put(place, run.record());
       views.put(place, studies);
       String prefix = place + ".";
@@ -82,14 +88,22 @@ final class ReportSite {
     return index;
   }
 
-  private static List<String> published() throws IOException {
-    return RunArchive.list(Home.present().published()).stream()
-        .map(archive -> "published/" + archive.getFileName().toString().replace(RunArchive.SUFFIX, "")).toList();
+  private static List<String> published() {
+    return PublishedRun.current(Home.present()).stream().map(run -> PublishedRun.PREFIX + run.name()).toList();
+  }
+
+  /// A published run keeps its folder, because the runs of two experiments may have the same label.
+  private static String placeOf(String name) throws IOException {
+    if (published().contains(name)) {
+      return name.substring(PublishedRun.PREFIX.length());
+    }
+    Path source = Files.isDirectory(Path.of(name)) ? Path.of(name).toRealPath() : Path.of(name);
+    return String.valueOf(source.getFileName()).replace(RunArchive.SUFFIX, "");
   }
 
   /// The Markdown of each page, by its path in the manual. Empty if the manual is not installed.
-  private static Map<Path, String> manual() throws IOException {
-    Path root = Home.present().manual();
+  static Map<Path, String> manual(Home home) throws IOException {
+    Path root = home.manual();
     Map<Path, String> pages = new HashMap<>();
     if (Files.isDirectory(root)) {
       try (Stream<Path> files = Files.walk(root, FileVisitOption.FOLLOW_LINKS)) {

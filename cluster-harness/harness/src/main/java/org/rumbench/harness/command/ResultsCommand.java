@@ -41,19 +41,22 @@ final class ResultsCommand implements Runnable {
   }
 
   /// A run directory given by path, by its name in the default store, as an archive, or as `published/NAME`,
-  /// which may be superseded.
+  /// where the name may be a former one.
   static Path directory(String run) {
     Path path = Path.of(run);
-    if (Files.isDirectory(path)) {
+    Home home = Home.present();
+    Path published = home.published().resolveSibling(run + RunArchive.SUFFIX);
+    // Seen from `results`, the name of a published run may also be the folder of its further runs.
+    boolean isFolder = RunArchive.isArchive(published) && Files.notExists(path.resolve(RunStore.RECORD_FILE));
+    if (Files.isDirectory(path) && !isFolder) {
       return path;
     }
     Path stored = store().resolve(run);
     if (Files.isDirectory(stored)) {
       return stored;
     }
-    Path published = Home.present().published().resolveSibling(run + RunArchive.SUFFIX);
-    Path superseded = published.resolveSibling("superseded").resolve(published.getFileName());
-    for (Path archive : List.of(path, published, superseded)) {
+    for (Path named : List.of(path, published)) {
+      Path archive = RunArchive.isArchive(named) ? named : PublishedRun.movedFrom(home, named).orElse(named);
       if (RunArchive.isArchive(archive)) {
         return unpacked(archive);
       }

@@ -33,10 +33,7 @@ final class VerifyCommand implements Callable<Integer> {
     if (!Files.isRegularFile(run.resolve(RunStore.RECORD_FILE))) {
       throw new UserException(run + " is not a run directory: it has no " + RunStore.RECORD_FILE);
     }
-    List<Violation> violations = RunChecks.verify(run);
-    if (violations.isEmpty()) {
-      violations = Studies.verify(RunStore.load(run).record());
-    }
+    List<Violation> violations = RunChecks.verify(run, sound -> Studies.verify(sound.record()));
     if (violations.isEmpty()) {
       String scope = RunArchive.isSummary(run) ? " (a summary: no histograms or event files to check)" : "";
       System.out.println("sound: " + name + scope);

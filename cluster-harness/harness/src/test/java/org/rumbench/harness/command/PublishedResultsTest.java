@@ -1,21 +1,21 @@
 package org.rumbench.harness.command;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.rumbench.harness.command.SiteLinks.matches;
 
 import java.io.IOException;
-import java.io.PrintWriter;
-import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
+import java.util.SequencedMap;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -28,18 +28,25 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.rumbench.analysis.RunAnswer;
+import org.rumbench.analysis.StudyView;
 import org.rumbench.analysis.whatif.WhatIf;
 import org.rumbench.harness.machine.Home;
 import org.rumbench.harness.run.GoalTable;
 import org.rumbench.harness.run.RunText;
+import org.rumbench.report.IndexPage;
 import org.rumbench.report.ReportPage;
 import org.rumbench.report.draw.ColumnWidth;
 import org.rumbench.result.Cell;
+import org.rumbench.result.Directories;
 import org.rumbench.result.Mark;
 import org.rumbench.result.MarkKind;
+import org.rumbench.result.Provenance;
 import org.rumbench.result.RunArchive;
-import org.rumbench.result.RunStore;
+import org.rumbench.result.RunChecks;
+import org.rumbench.result.RunRecord;
 import org.rumbench.result.StoredRun;
+import org.rumbench.result.Violation;
+import org.rumbench.runtime.Rotation;
 import org.rumbench.study.Studies;
 
 /// The runs in `results/published`, and the pages that quote them. `-Drewrite` regenerates their numbers and charts.
@@ -49,29 +56,29 @@ class PublishedResultsTest {
   private static final Path DOCS = CHECKOUT.resolve("docs");
   private static final Pattern CHART = Pattern.compile("charts/(([^.]+)\\.(.+?\\.svg))\\)");
   private static final Pattern ABSOLUTE_PATH = Pattern.compile("(?<![\\w.<)}*/-])/(?!dev/)[a-z]\\w+/[\\w.-]+");
+  private static final Home HOME = new Home(CHECKOUT);
+  /// The browser tests open the pages in it.
+  private static final Path PAGES = Path.of("target/published-pages");
+  /// Summaries that were measured before this hour may hold events.
+  private static final String NO_EVENTS_FROM = "2026-12-31T05";
   private static final Map<String, StoredRun> RUNS = new TreeMap<>();
+  private static final Map<String, StoredRun> SUPERSEDED = new TreeMap<>();
+  private static final Map<String, Map<String, String>> FIGURES = new TreeMap<>();
 
   @TempDir
   private static Path directory;
-  private static Home home;
 
   @BeforeAll
-  static void unpack() throws IOException {
-    home = new Home(directory);
-    Files.createFile(directory.resolve("pom.xml"));
-    try (Stream<Path> files = Files.walk(DOCS)) {
-      for (Path file : files.toList()) {
-        Files.copy(file, home.manual().resolve(DOCS.relativize(file)));
-      }
+  static void verifyAndLoad() throws IOException {
+    if (Files.exists(PAGES)) {
+      Directories.delete(PAGES);
     }
-    Path superseded = Files.createDirectories(home.published().resolve("superseded"));
-    for (Path archive : RunArchive.list(new Home(CHECKOUT).published().resolve("superseded"))) {
-      Files.copy(archive, superseded.resolve(archive.getFileName()));
-    }
-    for (Path archive : RunArchive.list(new Home(CHECKOUT).published())) {
-      Files.copy(archive, home.published().resolve(archive.getFileName()));
-      RUNS.put(archive.getFileName().toString().replace(RunArchive.SUFFIX, ""),
-          Studies.complete(RunStore.load(RunArchive.unpack(archive, home.runs().resolve(".unpacked")))));
+    for (PublishedRun published : PublishedRun.all(HOME)) {
+      List<Violation> violations = RunChecks.verify(RunArchive.unpack(published.archive(), directory), run -> {
+        (published.isSuperseded() ? SUPERSEDED : RUNS).put(published.name(), Studies.complete(run));
+        return Studies.verify(run.record());
+      });
+      assertThat(violations).as(published.name()).isEmpty();
     }
   }
 
@@ -79,35 +86,37 @@ class PublishedResultsTest {
   @AfterAll
   static void forget() {
     RUNS.clear();
-  }
-
-  private static void succeeds(String... arguments) {
-    String before = System.getProperty("rumbench.home", ".");
-    StringWriter output = new StringWriter();
-    System.setProperty("rumbench.home", directory.toString());
-    try {
-      assertThat(RumbenchCommand.execute(new PrintWriter(output, true), arguments)).as("%s", output).isZero();
-    } finally {
-      System.setProperty("rumbench.home", before);
-    }
+    SUPERSEDED.clear();
+    FIGURES.clear();
   }
 
   @Test
-  void everyRunIsVerifiedCompleteAndFromACleanCommit() throws IOException {
-    assertThat(RUNS).containsOnlyKeys("ycsb-suite", "quickstart", "quorum-tail", "sibling-writes", "rebuild",
-        "design-map", "read-cost", "production-size", "engines-vs-rocksdb", "cassandra", "reproduce", "tour-what-if",
-        "ycsb-suite-what-if", "sibling-writes-what-if", "rebuild-what-if", "read-cost-what-if", "engines-vs-rocksdb-2",
-        "engines-vs-rocksdb-4", "engines-vs-rocksdb-5", "quorum-tail-2", "read-cost-2", "sibling-writes-2",
-        "sibling-writes-3", "cassandra-2", "reproduce-2");
-    try (Stream<Path> files = Files.walk(home.published())) {
-      assertThat(files.mapToLong(each -> each.toFile().length()).sum()).isLessThanOrEqualTo(30_000_000);
-    }
+  void everyRunIsCompleteAndFromACleanCommit() {
     RUNS.forEach((name, run) -> {
-      succeeds("verify", "published/" + name);
       assertThat(run.record().provenance().isDirty()).as(name).isFalse();
       assertThat(run.record().cells()).as(name).flatExtracting(Cell::marks).extracting(Mark::kind)
           .doesNotContain(MarkKind.FAILED, MarkKind.PARTIAL);
     });
+  }
+
+  @Test
+  void thePageOfResultsNamesEveryRunAndShowsOnlyTheirCharts() throws IOException {
+    String page = Files.readString(DOCS.resolve("results.md"));
+
+    assertThat(matches("<!-- run (\\S+) -->", page)).containsAll(RUNS.keySet());
+    assertThat(matches(CHART.pattern(), page)).hasSameSizeAs(matches("(!\\[)", page));
+  }
+
+  @Test
+  void everyRunHasItsFormAndNewSummariesHoldNoEvents() {
+    for (PublishedRun published : PublishedRun.current(HOME)) {
+      StoredRun run = requireNonNull(RUNS.get(published.name()));
+      Provenance provenance = run.record().provenance();
+      assertThat(RunArchive.isSummary(run.directory())).as(published.name()).isEqualTo(published.isSummary());
+      if (published.isSummary() && provenance.startTime().compareTo(NO_EVENTS_FROM) >= 0) {
+        assertThat(provenance.configuration().get("run.maxEvents")).as(published.name()).isEqualTo("0");
+      }
+    }
   }
 
   private static String shown(String name) {
@@ -124,7 +133,7 @@ class PublishedResultsTest {
         .contains("and with jitter that of every design", "read p99 of no design, with or without jitter");
     assertThat(shown("design-map")).contains("Over budget by: 3.17 to 3.61 MiB in 12 of ");
     assertThat(shown("reproduce")).doesNotContain("T = 4 over T = 2 (leveled");
-    assertThat(shown("reproduce-2")).contains("T = 4 over T = 2 (leveled: 0.993 against >= 1.00)");
+    assertThat(shown("reproduce/seed-7")).contains("T = 4 over T = 2 (leveled: 0.993 against >= 1.00)");
     assertThat(GoalTable.render(Objects.requireNonNull(RUNS.get("engines-vs-rocksdb")).record()).lines())
         .allSatisfy(line -> assertThat(line).hasSizeLessThanOrEqualTo(120));
   }
@@ -139,17 +148,27 @@ class PublishedResultsTest {
     });
   }
 
-  @ParameterizedTest
-  @ValueSource(strings = {"larger-than-memory", "latency-over-load", "devices", "log-stacking", "data-size",
-      "frontier", "frontier-200mb", "real-engines", "repair-cost", "quickstart-2", "quickstart-3",
-      "engines-vs-rocksdb-3"})
-  void aSupersededRunKeepsItsName(String name) {
-    succeeds("verify", "published/" + name);
-    // RocksDB is no dependency of this module.
-    if (!Set.of("real-engines", "engines-vs-rocksdb-3").contains(name)) {
-      succeeds("rerun", "published/" + name, "--plan");
+  @Test
+  @Tag(Rotation.TAG)
+  void supersededRunsCanBeDrawnAndRepeated() throws IOException {
+    SequencedMap<String, Supplier<StoredRun>> runs = ofThisQuarter(SUPERSEDED);
+    SiteLinks.assertResolve(ReportSite.write(PAGES.resolve("earlier"), runs, Map.of()));
+    for (Supplier<StoredRun> run : runs.values()) {
+      // RocksDB is no dependency of this module.
+      if (run.get().record().experiment().designs().stream().noneMatch(design -> design.startsWith("rocksdb"))) {
+        PublishedRunTest.assertStatus(0, directory, "rerun", run.get().directory().toString(), "--plan");
+      }
     }
-    succeeds("report", "published/" + name);
+  }
+
+  /// Dealt out by size, so that the quarters take about equally long.
+  private static SequencedMap<String, Supplier<StoredRun>> ofThisQuarter(Map<String, StoredRun> runs) {
+    List<String> names = PublishedRun.all(HOME).stream()
+        .sorted(Comparator.comparingLong(run -> run.archive().toFile().length()))
+        .map(PublishedRun::name).filter(runs::containsKey).toList();
+    SequencedMap<String, Supplier<StoredRun>> chosen = new TreeMap<>();
+    Rotation.of(names).forEach(name -> chosen.put(name, () -> requireNonNull(runs.get(name))));
+    return chosen;
   }
 
   @Test
@@ -165,74 +184,42 @@ class PublishedResultsTest {
     }
   }
 
+  /// Drawing and packing the runs of all quarters takes five minutes on two busy cores.
   @Test
-  void theIndexLinksAReportOfEveryRun() throws IOException {
-    succeeds("report");
-    String index = Files.readString(home.runs().resolve("index.html"));
-    for (StoredRun run : RUNS.values()) {
-      Path report = run.directory().resolve(RunStore.REPORT_FILE);
-      assertThat(index).contains(home.runs().relativize(report).toString());
-      assertThat(report).isNotEmptyFile();
-    }
-  }
-
-  /// The site draws and packs every run, which takes five minutes on two busy cores.
-  @Test
+  @Tag(Rotation.TAG)
   @Timeout(value = 20, unit = TimeUnit.MINUTES)
-  void theSiteIsThePageOfResultsAndNoLinkIsBroken(@TempDir Path elsewhere) throws IOException {
-    Files.createDirectories(elsewhere.resolve("first/.git"));
-    succeeds("report", "--site", elsewhere.resolve("first").toString(), "published/cassandra");
-    succeeds("report", "--site", elsewhere.resolve("first").toString());
-    Path site = Files.move(elsewhere.resolve("first"), elsewhere.resolve("moved"));
+  void theSiteIsThePageOfResultsAndNoLinkIsBroken() throws IOException {
+    SequencedMap<String, Supplier<StoredRun>> runs = ofThisQuarter(RUNS);
+    ReportSite.write(PAGES.resolve("first"), runs, ReportSite.manual(HOME));
+    Path site = Files.move(PAGES.resolve("first"), PAGES.resolve("site"));
 
     String markdown = Files.readString(DOCS.resolve("results.md"));
     String index = Files.readString(site.resolve("index.html"));
     assertThat(index).containsSubsequence(matches("(?m)^##+ (.*)", markdown.replace("`", "")))
         .contains("Choose it when", "href=\"./metrics.html#warnings\"").doesNotContain("<!--");
-    assertThat(matches("href=\"./([^/]+)/report.html", index)).containsAll(RUNS.keySet());
-    assertThat(site.resolve("tour-what-if/report.html")).content(UTF_8).contains("This is a summary of the run");
-    assertThat(matches("(<figure>)", index)).hasSameSizeAs(matches("(!\\[)", markdown));
+    assertThat(matches("href=\"./([^\"]+)/report.html", index)).containsAll(runs.keySet());
+    assertThat(matches("(<figure>)", index))
+        .hasSameSizeAs(matches("\\(charts/([^.]+)", markdown).stream().filter(runs::containsKey).toList());
     assertThat(matches("(<a href=\"[^\"]*)(?<!report)\\.html[#\"](?![^<]*>Rumbench<)", index))
         .hasSameSizeAs(matches("(\\.md)[#)]", markdown));
-    try (Stream<Path> files = Files.walk(site)) {
-      for (Path page : files.filter(file -> file.toString().endsWith(".html")).toList()) {
-        assertLinksResolve(site, page);
-      }
-    }
-  }
-
-  private static void assertLinksResolve(Path site, Path page) throws IOException {
-    List<String> links = matches("<a href=\"(?!https?://|#\")([^\"]+)", Files.readString(page));
-    assertThat(links).as("%s", page).isNotEmpty();
-    for (String link : Set.copyOf(links)) {
-      String[] parts = link.split("#", 2);
-      Path target = parts[0].isEmpty() ? page : page.resolveSibling(parts[0]).normalize();
-      assertThat(target).as("%s in %s", link, page).startsWith(site).isRegularFile();
-      assertThat(parts.length == 1 || Files.readString(target).contains("id=\"" + parts[1] + "\""))
-          .as("%s in %s", link, page).isTrue();
-    }
-  }
-
-  /// The first group of each match.
-  private static List<String> matches(String pattern, String text) {
-    return Pattern.compile(pattern).matcher(text).results().map(found -> found.group(1)).toList();
+    SiteLinks.assertResolve(site.resolve("index.html"));
   }
 
   @Test
-  void aSiteNamesRunsAsGivenAndReplacesNoOtherIndex(@TempDir Path elsewhere) throws IOException {
-    Path site = elsewhere.resolve("site");
-    succeeds("report", "--site", site.toString(), "published/cassandra");
-    assertThat(site.resolve("cassandra").toFile().list()).containsOnly("report.html", "cassandra.zip");
-    assertThat(site.toFile().list()).containsOnly("index.html", "cassandra", ".rumbench-site");
-    assertLinksResolve(site, site.resolve("index.html"));
-    succeeds("verify", site.resolve("cassandra/cassandra.zip").toString());
+  @Tag(Rotation.TAG)
+  void theIndexLinksAReportOfEveryRun() throws IOException {
+    SequencedMap<String, RunRecord> records = new TreeMap<>();
+    Map<String, List<StudyView>> views = new TreeMap<>();
+    for (Map<String, StoredRun> runs : List.of(RUNS, SUPERSEDED)) {
+      ofThisQuarter(runs).forEach((name, run) -> {
+        records.put(name, run.get().record());
+        views.put(name, Studies.views(run.get()));
+      });
+    }
+    String index = IndexPage.render(records, views);
+    Files.writeString(Files.createDirectories(PAGES).resolve("index.html"), index);
 
-    Path results = Files.createDirectory(elsewhere.resolve("runs"));
-    Files.copy(site.resolve("index.html"), results.resolve("index.html"));
-    StringWriter output = new StringWriter();
-    assertThat(RumbenchCommand.execute(new PrintWriter(output, true), "report", "--site", results.toString(),
-        requireNonNull(RUNS.get("cassandra")).directory().toString())).isEqualTo(2);
-    assertThat(results.toFile().list()).containsOnly("index.html");
+    assertThat(matches("href=\"(?:\\./)?([^\"]+)/report.html", index)).containsAll(records.keySet());
   }
 
   @ParameterizedTest
@@ -268,7 +255,11 @@ class PublishedResultsTest {
     assertThat(charts.stream().map(chart -> chart.group(2))).isNotEmpty().isSubsetOf(RUNS.keySet());
     for (MatchResult chart : charts) {
       StoredRun run = requireNonNull(RUNS.get(chart.group(2)));
-      Map<String, String> figures = ReportPage.figures(run, Studies.views(run), ColumnWidth.parse("180mm"));
+      Map<String, String> figures = FIGURES.get(chart.group(2));
+      if (figures == null) {
+        figures = ReportPage.figures(run, Studies.views(run), ColumnWidth.parse("180mm"));
+        FIGURES.put(chart.group(2), figures);
+      }
       assertThat(figures.keySet()).contains(chart.group(3));
       assertGenerated(DOCS.resolve("charts").resolve(chart.group(1)), requireNonNull(figures.get(chart.group(3))));
     }

@@ -16,13 +16,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.SequencedMap;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.assertj.core.api.SoftAssertions;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.rumbench.analysis.RunComparison;
-import org.rumbench.analysis.StudyView;
 import org.rumbench.harness.machine.Home;
 import org.rumbench.harness.run.ExperimentRun;
 import org.rumbench.report.ComparisonPage;
@@ -30,15 +31,13 @@ import org.rumbench.report.IndexPage;
 import org.rumbench.report.ReportPage;
 import org.rumbench.result.Goal;
 import org.rumbench.result.GoldenRun;
-import org.rumbench.result.RunArchive;
 import org.rumbench.result.RunFixture;
-import org.rumbench.result.RunRecord;
 import org.rumbench.result.RunStore;
 import org.rumbench.result.StoredRun;
-import org.rumbench.study.Studies;
+import org.rumbench.runtime.Rotation;
 
-/// Goal: what a reader sees is right. Method: reports of a run made here, of the published ones, of one that the first
-/// version stored, and of drawn ones, opened in a browser.
+/// Goal: what a reader sees is right. Method: reports of a run made here, of one that the first version stored, of
+/// drawn ones, and those that `PublishedResultsTest` has drawn in this build, opened in a browser.
 class ReportInBrowserTest {
   private static final String HOSTILE = "</script><script>document.title='taken'</script><img src=x onerror=alert(1)>";
   private static final List<String> DESIGNS = List.of("leveled", "tiered", "bitcask", "wisckey");
@@ -73,20 +72,6 @@ class ReportInBrowserTest {
     add("hostile", ReportPage.render(RunFixture.withText(sweep.record(), HOSTILE), sweep.timeline(), Map.of()));
     add("index", IndexPage.render(new TreeMap<>(Map.of("a", sweep.record(), "b", golden.record())), Map.of()));
     add("comparison", ComparisonPage.render(sweep.record(), sweep.record(), RunComparison.of(sweep.record(), sweep.record())));
-    Map<String, RunRecord> records = new TreeMap<>();
-    Map<String, List<StudyView>> studies = new TreeMap<>();
-    Path published = Path.of("../../results/published");
-    for (Path folder : List.of(published, published.resolve("superseded"))) {
-      for (Path archive : RunArchive.list(folder)) {
-        StoredRun stored = Studies.complete(RunStore.load(RunArchive.unpack(archive, root.resolve("unpacked"))));
-        String name = "published " + published.relativize(archive).toString().replace('/', ' ');
-        records.put(name, stored.record());
-        studies.put(name, Studies.views(stored));
-        add(name, ReportPage.render(stored, Studies.views(stored)));
-      }
-    }
-    assertThat(records).isNotEmpty();
-    add("index of the published runs", IndexPage.render(records, studies));
     browser = new Chromium(root.resolve("profile"));
   }
 
@@ -116,26 +101,51 @@ class ReportInBrowserTest {
   }
 
   @Test
-  void pagesAskForNothingAndComplainOfNothing() {
-    PAGES.forEach((name, page) -> {
-      browser.open(page, WIDE, HIGH);
-      assertThat(browser.complaints()).as(name).isEmpty();
-      assertThat(browser.requests()).as(name).isEmpty();
-    });
+  void pagesAreSelfContainedLegibleAndStartWithTheAnswer() {
+    SoftAssertions.assertSoftly(softly -> PAGES.forEach((name, page) -> check(softly, name, page)));
   }
 
   @Test
-  void textIsWholeAtEveryWidth() {
-    SoftAssertions.assertSoftly(softly -> PAGES.forEach((name, page) -> {
-      for (int width : new int[] {WIDE, NARROW}) {
-        browser.open(page, width, HIGH);
-        var _ = ask("document.querySelectorAll('details:not(.data)').forEach((each) => each.open = true) ?? 0");
-        softly.assertThat(ask("cutLabels()")).as(name + " at " + width).isEqualTo(List.of());
-        softly.assertThat(ask("overlappingLabels()")).as(name + " at " + width).isEqualTo(List.of());
-        softly.assertThat(ask("document.documentElement.scrollWidth - document.documentElement.clientWidth"))
-            .as(name + " at " + width).isEqualTo(0L);
+  @Tag("deep")
+  @Tag(Rotation.TAG)
+  void soAreThoseOfThePublishedRuns() throws IOException {
+    Path pages = Path.of("../../cluster-harness/harness/target/published-pages").toAbsolutePath().normalize();
+    assertThat(pages).as("run PublishedResultsTest first").isDirectory();
+    try (Stream<Path> files = Files.walk(pages)) {
+      List<Path> reports = files.filter(file -> file.endsWith(RunStore.REPORT_FILE)).sorted().toList();
+      assertThat(reports).isNotEmpty();
+      SoftAssertions.assertSoftly(softly -> {
+        check(softly, "index", pages.resolve("index.html"));
+        reports.forEach(page -> check(softly, pages.relativize(page.resolveSibling("")).toString(), page));
+      });
+    }
+  }
+
+  /// One visit for each width.
+  private static void check(SoftAssertions softly, String name, Path page) {
+    for (int width : new int[] {WIDE, NARROW}) {
+      String where = name + " at " + width;
+      browser.open(page, width, HIGH);
+      softly.assertThat(browser.complaints()).as(where).isEmpty();
+      softly.assertThat(browser.requests()).as(where).isEmpty();
+      if (width == WIDE && !name.matches("index|hostile")) {
+        softly.assertThat((Long) ask("document.documentElement.scrollHeight")).as(where).isLessThanOrEqualTo(8L * HIGH);
+        String first = "document.querySelector('#answer .scroll:not(details *), #answer figure svg, #checks')";
+        softly.assertThat(((Number) ask(first + ".getBoundingClientRect().top")).doubleValue())
+            .as(where).isBetween(1.0, 0.6 * HIGH);
       }
-    }));
+      if (name.matches(".*quickstart(-2)?")) {
+        softly.assertThat(bottomOf(width == WIDE ? "#answer .bars" : "#answer .bars tbody tr"))
+            .as(where).isBetween(1.0, (double) HIGH);
+        softly.assertThat((Long) ask("document.querySelector('#answer .scroll').scrollWidth"))
+            .as(where).isLessThanOrEqualTo(WIDE);
+      }
+      var _ = ask("document.querySelectorAll('details:not(.data)').forEach((each) => each.open = true) ?? 0");
+      softly.assertThat(ask("cutLabels()")).as(where).isEqualTo(List.of());
+      softly.assertThat(ask("overlappingLabels()")).as(where).isEqualTo(List.of());
+      softly.assertThat(ask("document.documentElement.scrollWidth - document.documentElement.clientWidth"))
+          .as(where).isEqualTo(0L);
+    }
   }
 
   /// The axes say what the lines say, and both what the table says.
@@ -163,28 +173,6 @@ class ReportInBrowserTest {
     browser.open(PAGES.get("quickstart"), WIDE, HIGH);
     assertThat(ask("document.querySelector('.answer').textContent")).asString()
         .contains("rite amplification is lower for bitcask");
-    SoftAssertions.assertSoftly(softly -> PAGES.forEach((name, page) -> {
-      if (!name.matches("index.*|hostile")) {
-        browser.open(page, WIDE, HIGH);
-        long height = (Long) ask("document.documentElement.scrollHeight");
-        System.out.printf("%s: %.1f screens%n", name, height / (double) HIGH);
-        softly.assertThat(height).as(name).isLessThanOrEqualTo(8L * HIGH);
-        String first = "document.querySelector('#answer .scroll:not(details *), #answer figure svg, #checks')";
-        softly.assertThat(((Number) ask(first + ".getBoundingClientRect().top")).doubleValue())
-            .as(name).isBetween(1.0, 0.6 * HIGH);
-      }
-    }));
-  }
-
-  @Test
-  void theQuickstartsTableIsOnTheFirstScreen() {
-    for (String name : List.of("published quickstart.zip", "published superseded quickstart-2.zip", "quickstart")) {
-      browser.open(PAGES.get(name), WIDE, HIGH);
-      assertThat(bottomOf("#answer .bars")).as(name).isBetween(1.0, (double) HIGH);
-      assertThat(ask("document.querySelector('#answer .scroll').scrollWidth <= " + WIDE)).isEqualTo(true);
-      browser.open(PAGES.get(name), NARROW, HIGH);
-      assertThat(bottomOf("#answer .bars tbody tr")).as(name).isBetween(1.0, (double) HIGH);
-    }
   }
 
   private static double bottomOf(String selector) {
