@@ -15,6 +15,11 @@
 
   <dependencies>
     <dependency>
+      <!-- Only for the lock of an unfinished run. -->
+      <groupId>org.rumbench</groupId>
+      <artifactId>rumbench-platform</artifactId>
+    </dependency>
+    <dependency>
       <groupId>tools.jackson.core</groupId>
       <artifactId>jackson-databind</artifactId>
     </dependency>

@@ -90,10 +90,11 @@ class HouseRulesTest {
   static final ArchRule RESULTS_AND_REPORTS_KNOW_RECORDS_ONLY =
       noClasses().that()
           .resideInAnyPackage("org.rumbench.result..", "org.rumbench.analysis..", "org.rumbench.report..")
+          .and().doNotHaveSimpleName("DraftLock")
           .should().dependOnClassesThat()
           .resideInAnyPackage("org.rumbench.engine..", "org.rumbench.cluster..", "org.rumbench.workload..",
               "org.rumbench.storage..", "org.rumbench.runtime..", "org.rumbench.harness..")
-          .because("a report is a pure function of stored records");
+          .because("a report is a pure function of stored records; only the lock of a run is the platform's");
 
   @ArchTest
   static final ArchRule NO_TIME_BUT_THE_CLOCKS =

@@ -3,18 +3,13 @@ package org.rumbench.result;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.ByteBuffer;
-import java.nio.channels.FileChannel;
-import java.nio.channels.FileLock;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
+import org.rumbench.storage.system.LockFile;
 
 /// Shows that an unpublished run directory belongs to a live process: a file in it that the system keeps locked as long
 /// as a process that works on it lives, however that process ends. The file also lists the data directories that belong
@@ -26,16 +21,12 @@ public final class DraftLock implements AutoCloseable {
   /// Says in a directory of data which run directory in the making it goes with.
   private static final String MARK = ".run";
 
-  /// The files that this process has locked. It must not open them again: the first channel to close would take the lock
-  /// with it.
-  private static final Set<Path> HELD = ConcurrentHashMap.newKeySet();
+  private final Path draft;
+  private final LockFile lock;
 
-  private final Path file;
-  private final FileChannel channel;
-
-  private DraftLock(Path file, FileChannel channel) {
-    this.file = file;
-    this.channel = channel;
+  private DraftLock(Path draft, LockFile lock) {
+    this.draft = draft;
+    this.lock = lock;
   }
 
   /// Joins the processes that work on a directory; null if it is not an unpublished one, or if this process already
@@ -44,15 +35,9 @@ public final class DraftLock implements AutoCloseable {
     return Files.exists(draft.resolve(FILE)) ? lock(draft, true) : null;
   }
 
-  /// Takes a new directory. The file gets its name only once it is locked, so no process ever finds it unlocked.
+  /// Takes a new directory.
   static DraftLock create(Path draft) throws IOException {
-    Path fresh = Files.createFile(draft.resolve(FILE + ".new"));
-    Path file = draft.toRealPath().resolve(FILE);
-    HELD.add(file);
-    FileChannel channel = FileChannel.open(fresh, StandardOpenOption.READ, StandardOpenOption.WRITE);
-    FileLock ignored = channel.lock(0, Long.MAX_VALUE, true);
-    Files.move(fresh, file, StandardCopyOption.ATOMIC_MOVE);
-    return new DraftLock(file, channel);
+    return new DraftLock(draft.toRealPath(), LockFile.createShared(draft.resolve(FILE)));
   }
 
   /// Takes over a directory that no process works on.
@@ -66,25 +51,10 @@ public final class DraftLock implements AutoCloseable {
 
   /// Null if there is another lock that conflicts with this one.
   private static @Nullable DraftLock lock(Path draft, boolean isShared) throws IOException {
-    Path file = draft.toRealPath().resolve(FILE);
-    if (!HELD.add(file)) {
-      return null;
-    }
-    FileChannel channel = null;
-    FileLock lock = null;
-    try {
-      channel = FileChannel.open(file, StandardOpenOption.READ, StandardOpenOption.WRITE);
-      // A check for abandoned directories holds the lock for a moment; a process that joins waits for that.
-      lock = isShared ? channel.lock(0, Long.MAX_VALUE, true) : channel.tryLock();
-      return lock == null ? null : new DraftLock(file, channel);
-    } finally {
-      if (lock == null) {
-        HELD.remove(file);
-        if (channel != null) {
-          channel.close();
-        }
-      }
-    }
+    Path real = draft.toRealPath();
+    // A check for abandoned directories holds the lock for a moment; a process that joins waits for that.
+    LockFile lock = isShared ? LockFile.lockShared(real.resolve(FILE)) : LockFile.tryLock(real.resolve(FILE));
+    return lock == null ? null : new DraftLock(real, lock);
   }
 
   /// Whether an unpublished directory has no process that works on it.
@@ -99,10 +69,10 @@ public final class DraftLock implements AutoCloseable {
 
   /// Notes an existing data directory that is removed when the run is, and marks it as this run's.
   void note(Path data) throws IOException {
-    Files.writeString(data.resolve(MARK), file.getParent() + "\n");
+    Files.writeString(data.resolve(MARK), draft + "\n");
     ByteBuffer line = ByteBuffer.wrap((data.toAbsolutePath().toUri() + "\n").getBytes(StandardCharsets.UTF_8));
     while (line.hasRemaining()) {
-      int ignored = channel.write(line, channel.size());
+      int ignored = lock.channel().write(line, lock.channel().size());
     }
   }
 
@@ -127,9 +97,6 @@ public final class DraftLock implements AutoCloseable {
   /// Releases the lock; calling it twice does no harm.
   @Override
   public void close() throws IOException {
-    if (channel.isOpen()) {
-      channel.close();
-      HELD.remove(file);
-    }
+    lock.close();
   }
 }

@@ -159,7 +159,7 @@ public final class PendingRun implements AutoCloseable {
   public void sync() throws IOException {
     isDurable = true;
     try (Stream<Path> entries = Files.walk(draft)) {
-      // Closing a channel to the lock file would release the lock.
+      // Closing a channel to the lock file would release a POSIX lock.
       for (Path entry : entries.filter(each -> !each.endsWith(DraftLock.FILE)).toList().reversed()) {
         if (entry.toString().endsWith(".hlog") && !syncedLogs.add(entry)) {
           continue; // A saved cell's logs never change.

@@ -2,7 +2,6 @@ package org.rumbench.harness.node;
 
 import java.io.IOException;
 import java.nio.channels.FileChannel;
-import java.nio.channels.OverlappingFileLockException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -13,6 +12,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.rumbench.harness.UserException;
+import org.rumbench.storage.system.LockFile;
 import org.rumbench.workload.system.UserText;
 
 /// A node's directory: `node.properties`, a lock, a reserve, and the node's storage in `data`. A new one is not created before
@@ -30,7 +30,7 @@ final class NodeDirectory implements AutoCloseable {
   static final int SLACK_BYTES = 8 << 20;
 
   private final Path path;
-  private @Nullable FileChannel lock;
+  private @Nullable LockFile lock;
 
   NodeDirectory(Path path) {
     this.path = path;
@@ -83,12 +83,8 @@ final class NodeDirectory implements AutoCloseable {
   }
 
   private void lock() throws IOException {
-    lock = FileChannel.open(path.resolve(LOCK), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
-    try {
-      if (lock.tryLock() == null) {
-        throw locked();
-      }
-    } catch (OverlappingFileLockException _) {
+    lock = LockFile.createAndTryLock(path.resolve(LOCK));
+    if (lock == null) {
       throw locked();
     }
   }

@@ -7,6 +7,7 @@ import java.util.concurrent.atomic.LongAdder;
 import org.agrona.MutableDirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.jspecify.annotations.Nullable;
+import org.rumbench.coding.system.ThreadScratch;
 import org.rumbench.storage.ForwardingFile;
 import org.rumbench.storage.ForwardingStorage;
 import org.rumbench.storage.IoPurpose;
@@ -26,8 +27,8 @@ final class CachedStorage extends ForwardingStorage {
   /// Longer reads do not fill the cache.
   private static final int MAX_FILL_BYTES = 128 * 1024;
 
-  private static final ThreadLocal<UnsafeBuffer> SCRATCH =
-      ThreadLocal.withInitial(() -> new UnsafeBuffer(new byte[MAX_FILL_BYTES + PAGE_BYTES]));
+  private static final ThreadScratch<UnsafeBuffer> SCRATCH =
+      new ThreadScratch<>(() -> new UnsafeBuffer(new byte[MAX_FILL_BYTES + PAGE_BYTES]));
 
   private final Shared shared;
 
@@ -105,6 +106,7 @@ final class CachedStorage extends ForwardingStorage {
         file.read(offset + done, target, targetOffset + done, length - done, purpose);
       } else {
         target.putBytes(targetOffset + done, pages, (int) (offset + done - start), length - done);
+        SCRATCH.giveBack(pages);
       }
     }
 
@@ -123,7 +125,7 @@ final class CachedStorage extends ForwardingStorage {
 
     /// Reads pages and caches them. Null if that may have failed only because the last one was just truncated.
     private @Nullable UnsafeBuffer fill(long epoch, long start, int length, IoPurpose purpose) {
-      UnsafeBuffer pages = SCRATCH.get();
+      UnsafeBuffer pages = SCRATCH.take();
       try {
         file.read(start, pages, 0, length, purpose);
       } catch (StorageException e) {

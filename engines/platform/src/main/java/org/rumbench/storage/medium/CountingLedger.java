@@ -1,10 +1,9 @@
 package org.rumbench.storage.medium;
 
-import java.lang.invoke.MethodHandles;
-import java.lang.invoke.VarHandle;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
+import org.rumbench.coding.system.ThreadCounters;
 import org.rumbench.storage.ByteLedger;
 import org.rumbench.storage.IoPurpose;
 import org.rumbench.storage.LedgerSnapshot;
@@ -12,11 +11,7 @@ import org.rumbench.storage.LedgerSnapshot.Lengths;
 import org.rumbench.storage.LedgerSnapshot.Row;
 import org.rumbench.storage.LedgerSnapshot.Space;
 
-/// The byte ledger as counters: one array of longs per counting thread; they are added up when the totals are read.
-///
-/// Each array has one writer, its thread, so a count is a load, an add and an opaque store: no locked instruction, and
-/// no allocation after the thread's first count. An array outlives its thread, so nothing counted is lost. Only
-/// [LedgeredStorage] counts, each event in one place.
+/// The byte ledger as [ThreadCounters]. Only [LedgeredStorage] counts, each event in one place.
 public final class CountingLedger implements ByteLedger {
   /// What a storage holds at this moment, summed over its files rather than counted: the other side of the
   /// conservation law.
@@ -30,8 +25,6 @@ public final class CountingLedger implements ByteLedger {
       return new Holdings(live.plus(other.live), pinned.plus(other.pinned), files + other.files);
     }
   }
-
-  private static final VarHandle LONGS = MethodHandles.arrayElementVarHandle(long[].class);
 
   private static final int APPEND_CALLS = 0;
   private static final int APPENDED_BYTES = 1;
@@ -49,15 +42,8 @@ public final class CountingLedger implements ByteLedger {
   private static final int TRUNCATED = REMOVED + 3;
   private static final int SLAB_LONGS = TRUNCATED + 3;
 
-  private final List<long[]> slabs = new ArrayList<>();
+  private final ThreadCounters counters = new ThreadCounters(SLAB_LONGS);
   private final List<Supplier<Holdings>> holders = new ArrayList<>();
-  private final ThreadLocal<long[]> ownSlab = ThreadLocal.withInitial(this::newSlab);
-
-  private synchronized long[] newSlab() {
-    long[] slab = new long[SLAB_LONGS];
-    slabs.add(slab);
-    return slab;
-  }
 
   /// Registers `holder`, which is asked for what it holds at each [#snapshot].
   synchronized void addHolder(Supplier<Holdings> holder) {
@@ -66,40 +52,40 @@ public final class CountingLedger implements ByteLedger {
 
   /// One append: `appendedBytes` of the owner's, of which `issuedBytes` (padding included) went to the medium with it.
   public void countAppend(IoPurpose purpose, long appendedBytes, long issuedBytes) {
-    long[] slab = ownSlab.get();
+    long[] slab = counters.slab();
     int row = purpose.ordinal() * ROW_LONGS;
-    add(slab, row + APPEND_CALLS, 1);
-    add(slab, row + APPENDED_BYTES, appendedBytes);
-    add(slab, row + ISSUED_BYTES, issuedBytes);
+    counters.add(slab, row + APPEND_CALLS, 1);
+    counters.add(slab, row + APPENDED_BYTES, appendedBytes);
+    counters.add(slab, row + ISSUED_BYTES, issuedBytes);
   }
 
   /// One read that asked for `requestedBytes` and moved `transferredBytes`.
   public void countRead(IoPurpose purpose, long requestedBytes, long transferredBytes) {
-    long[] slab = ownSlab.get();
+    long[] slab = counters.slab();
     int row = purpose.ordinal() * ROW_LONGS;
-    add(slab, row + READ_CALLS, 1);
-    add(slab, row + REQUESTED_BYTES, requestedBytes);
-    add(slab, row + TRANSFERRED_BYTES, transferredBytes);
+    counters.add(slab, row + READ_CALLS, 1);
+    counters.add(slab, row + REQUESTED_BYTES, requestedBytes);
+    counters.add(slab, row + TRANSFERRED_BYTES, transferredBytes);
   }
 
   /// One sync given to the medium.
   public void countSync(IoPurpose purpose) {
-    add(ownSlab.get(), purpose.ordinal() * ROW_LONGS + SYNCS, 1);
+    counters.add(counters.slab(), purpose.ordinal() * ROW_LONGS + SYNCS, 1);
   }
 
   /// Bytes issued outside an append: padding written by a sync or a seal.
   void countIssued(IoPurpose purpose, long issuedBytes) {
-    add(ownSlab.get(), purpose.ordinal() * ROW_LONGS + ISSUED_BYTES, issuedBytes);
+    counters.add(counters.slab(), purpose.ordinal() * ROW_LONGS + ISSUED_BYTES, issuedBytes);
   }
 
   /// Bytes moved outside a read: those read to open a file.
   void countTransferred(IoPurpose purpose, long transferredBytes) {
-    add(ownSlab.get(), purpose.ordinal() * ROW_LONGS + TRANSFERRED_BYTES, transferredBytes);
+    counters.add(counters.slab(), purpose.ordinal() * ROW_LONGS + TRANSFERRED_BYTES, transferredBytes);
   }
 
   /// Bytes newly allocated, by reservation or by writing.
   void countAllocated(long bytes) {
-    add(ownSlab.get(), ALLOCATED, bytes);
+    counters.add(counters.slab(), ALLOCATED, bytes);
   }
 
   /// A file of an earlier life, which counts as appended (in the space, under no purpose).
@@ -118,24 +104,15 @@ public final class CountingLedger implements ByteLedger {
   }
 
   private void addLengths(int slot, Lengths lengths) {
-    long[] slab = ownSlab.get();
-    add(slab, slot, lengths.logicalBytes());
-    add(slab, slot + 1, lengths.issuedBytes());
-    add(slab, slot + 2, lengths.allocatedBytes());
-  }
-
-  private static void add(long[] slab, int slot, long delta) {
-    LONGS.setOpaque(slab, slot, slab[slot] + delta);
+    long[] slab = counters.slab();
+    counters.add(slab, slot, lengths.logicalBytes());
+    counters.add(slab, slot + 1, lengths.issuedBytes());
+    counters.add(slab, slot + 2, lengths.allocatedBytes());
   }
 
   @Override
   public synchronized LedgerSnapshot snapshot() {
-    long[] sum = new long[SLAB_LONGS];
-    for (long[] slab : slabs) {
-      for (int slot = 0; slot < SLAB_LONGS; slot++) {
-        sum[slot] += (long) LONGS.getOpaque(slab, slot);
-      }
-    }
+    long[] sum = counters.sums();
     List<Row> rows = new ArrayList<>(PURPOSES);
     long appendedBytes = sum[FOUND];
     long issuedBytes = sum[FOUND + 1];

@@ -13,6 +13,7 @@ import java.util.Locale;
 import java.util.Set;
 import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
+import org.rumbench.coding.system.ThreadScratch;
 import org.rumbench.storage.DeviceException;
 import org.rumbench.storage.StorageException;
 import org.rumbench.storage.StorageFullException;
@@ -29,9 +30,9 @@ final class ChannelFile implements RawFile {
 
   private final Path path;
   private final FileChannel channel;
-  private final ThreadLocal<NativeScratch> scratches;
+  private final ThreadScratch<NativeScratch> scratches;
 
-  ChannelFile(Path path, Set<? extends OpenOption> options, ThreadLocal<NativeScratch> scratches) {
+  ChannelFile(Path path, Set<? extends OpenOption> options, ThreadScratch<NativeScratch> scratches) {
     this.path = path;
     this.scratches = scratches;
     MethodHandle setUninterruptible = Uninterruptible.SET;
@@ -70,7 +71,7 @@ final class ChannelFile implements RawFile {
 
   @Override
   public void write(long position, DirectBuffer source, int offset, int lengthBytes) {
-    NativeScratch scratch = scratches.get();
+    NativeScratch scratch = scratches.take();
     int done = 0;
     while (done < lengthBytes) {
       int part = Math.min(lengthBytes - done, NativeScratch.CAPACITY_BYTES);
@@ -78,6 +79,7 @@ final class ChannelFile implements RawFile {
       writeFrom(scratch.bytes, part, position + done);
       done += part;
     }
+    scratches.giveBack(scratch);
   }
 
   private void writeFrom(ByteBuffer source, int lengthBytes, long position) {
@@ -96,7 +98,7 @@ final class ChannelFile implements RawFile {
 
   @Override
   public void read(long position, MutableDirectBuffer target, int targetOffset, int lengthBytes) {
-    NativeScratch scratch = scratches.get();
+    NativeScratch scratch = scratches.take();
     int done = 0;
     while (done < lengthBytes) {
       int part = Math.min(lengthBytes - done, NativeScratch.CAPACITY_BYTES);
@@ -104,6 +106,7 @@ final class ChannelFile implements RawFile {
       target.putBytes(targetOffset + done, scratch.buffer, 0, part);
       done += part;
     }
+    scratches.giveBack(scratch);
   }
 
   private void readInto(ByteBuffer target, int lengthBytes, long position) {

@@ -5,6 +5,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.Set;
+import org.rumbench.coding.system.ThreadScratch;
 import org.rumbench.runtime.Environment;
 import org.rumbench.storage.IoPurpose;
 import org.rumbench.storage.LedgerSnapshot.Lengths;
@@ -30,12 +31,12 @@ public final class ChannelStorage {
   }
 
   private static Storage open(Path directory, Environment environment, boolean mapsLogs) {
-    ThreadLocal<NativeScratch> scratches = NativeScratch.perThread();
+    ThreadScratch<NativeScratch> scratches = NativeScratch.perThread();
     return SystemDirectory.open(directory, new Kind(scratches, mapsLogs), scratches, environment);
   }
 
   /// A new file of our own, through [Posix] where that is available.
-  static RawFile createRaw(Path path, ThreadLocal<NativeScratch> scratches) {
+  static RawFile createRaw(Path path, ThreadScratch<NativeScratch> scratches) {
     if (Posix.isAvailable()) {
       return new DescriptorFile(path, Posix.O_RDWR | Posix.O_CREAT | Posix.O_EXCL, scratches);
     }
@@ -46,7 +47,7 @@ public final class ChannelStorage {
   }
 
   /// An existing file, for reading and syncing.
-  static RawFile openRaw(Path path, ThreadLocal<NativeScratch> scratches) {
+  static RawFile openRaw(Path path, ThreadScratch<NativeScratch> scratches) {
     if (Posix.isAvailable()) {
       return new DescriptorFile(path, Posix.O_RDONLY, scratches);
     }
@@ -61,7 +62,7 @@ public final class ChannelStorage {
     }
   }
 
-  private record Kind(ThreadLocal<NativeScratch> scratches, boolean mapsLogs) implements FileKind {
+  private record Kind(ThreadScratch<NativeScratch> scratches, boolean mapsLogs) implements FileKind {
     @Override
     public MediumFile create(Path path, IoPurpose purpose) {
       RawFile file = createRaw(path, scratches);

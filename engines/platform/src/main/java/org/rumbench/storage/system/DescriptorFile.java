@@ -1,10 +1,12 @@
 package org.rumbench.storage.system;
 
+import java.lang.foreign.MemorySegment;
 import java.lang.ref.Reference;
 import java.nio.file.Path;
 import org.agrona.BitUtil;
 import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
+import org.rumbench.coding.system.ThreadScratch;
 import org.rumbench.storage.DeviceException;
 
 /// A file descriptor of our own, with positional calls through [Posix].
@@ -14,13 +16,13 @@ import org.rumbench.storage.DeviceException;
 final class DescriptorFile implements RawFile {
   private final Path path;
   private final int descriptor;
-  private final ThreadLocal<NativeScratch> scratches;
+  private final ThreadScratch<NativeScratch> scratches;
 
   /// `flags` are Posix.O_*.
-  DescriptorFile(Path path, int flags, ThreadLocal<NativeScratch> scratches) {
+  DescriptorFile(Path path, int flags, ThreadScratch<NativeScratch> scratches) {
     this.path = path;
     this.scratches = scratches;
-    this.descriptor = Posix.open(scratches.get().errno, path, flags);
+    this.descriptor = Posix.open(errno(), path, flags);
     if (descriptor < 0) {
       throw RawFile.failure("open", path, -descriptor);
     }
@@ -28,13 +30,14 @@ final class DescriptorFile implements RawFile {
 
   @Override
   public void write(long position, DirectBuffer source, int offset, int lengthBytes) {
-    NativeScratch scratch = scratches.get();
+    NativeScratch scratch = scratches.take();
     if (source.byteArray() == null) {
       try {
         writeFrom(scratch, source.addressOffset() + offset, position, lengthBytes);
       } finally {
         Reference.reachabilityFence(source);
       }
+      scratches.giveBack(scratch);
       return;
     }
     int done = 0;
@@ -44,6 +47,7 @@ final class DescriptorFile implements RawFile {
       writeFrom(scratch, scratch.address, position + done, part);
       done += part;
     }
+    scratches.giveBack(scratch);
   }
 
   private void writeFrom(NativeScratch scratch, long address, long position, int lengthBytes) {
@@ -64,13 +68,14 @@ final class DescriptorFile implements RawFile {
 
   @Override
   public void read(long position, MutableDirectBuffer target, int targetOffset, int lengthBytes) {
-    NativeScratch scratch = scratches.get();
+    NativeScratch scratch = scratches.take();
     if (target.byteArray() == null) {
       try {
         readInto(scratch, target.addressOffset() + targetOffset, position, lengthBytes, lengthBytes);
       } finally {
         Reference.reachabilityFence(target);
       }
+      scratches.giveBack(scratch);
       return;
     }
     int done = 0;
@@ -80,11 +85,12 @@ final class DescriptorFile implements RawFile {
       target.putBytes(targetOffset + done, scratch.buffer, 0, part);
       done += part;
     }
+    scratches.giveBack(scratch);
   }
 
   /// Reads any range of a file opened with O_DIRECT by reading the blocks around it; returns the bytes of those blocks.
   long readAligned(long position, MutableDirectBuffer target, int targetOffset, int lengthBytes) {
-    NativeScratch scratch = scratches.get();
+    NativeScratch scratch = scratches.take();
     long transferred = 0;
     int done = 0;
     while (done < lengthBytes) {
@@ -96,6 +102,7 @@ final class DescriptorFile implements RawFile {
       transferred += aligned;
       done += part;
     }
+    scratches.giveBack(scratch);
     return transferred;
   }
 
@@ -120,38 +127,40 @@ final class DescriptorFile implements RawFile {
 
   /// Starts the writeback of a range without waiting for it. The next [#sync] reports a failed write.
   void startWriteback(long position, long lengthBytes) {
-    Posix.syncFileRange(scratches.get().errno, descriptor, position, lengthBytes, Posix.SYNC_FILE_RANGE_WRITE);
+    Posix.syncFileRange(errno(), descriptor, position, lengthBytes, Posix.SYNC_FILE_RANGE_WRITE);
   }
 
   /// The magic number of its file system; 0 if that is unknown.
   long fileSystemType() {
-    NativeScratch scratch = scratches.get();
-    return Posix.fstatfs(scratch.errno, descriptor, scratch.address) < 0 ? 0 : scratch.buffer.getLong(0);
+    NativeScratch scratch = scratches.take();
+    long type = Posix.fstatfs(scratch.errno, descriptor, scratch.address) < 0 ? 0 : scratch.buffer.getLong(0);
+    scratches.giveBack(scratch);
+    return type;
   }
 
   /// Maps a range that begins at a page for writing; returns its address, or 0 if that is not possible.
   long mapForWriting(long position, long lengthBytes) {
     int protection = Posix.PROT_READ | Posix.PROT_WRITE;
-    return Math.max(0, Posix.mmap(scratches.get().errno, descriptor, position, lengthBytes, protection));
+    return Math.max(0, Posix.mmap(errno(), descriptor, position, lengthBytes, protection));
   }
 
   /// Makes mapped pages writable with one call, in place of a page fault each. A hint: Linux has it since 5.14.
   void populate(long address, long lengthBytes) {
-    Posix.madvise(scratches.get().errno, address, lengthBytes, Posix.MADV_POPULATE_WRITE);
+    Posix.madvise(errno(), address, lengthBytes, Posix.MADV_POPULATE_WRITE);
   }
 
   void unmap(long address, long lengthBytes) {
-    check("munmap", Posix.munmap(scratches.get().errno, address, lengthBytes));
+    check("munmap", Posix.munmap(errno(), address, lengthBytes));
   }
 
   @Override
   public void sync() {
-    check("fdatasync", Posix.fdatasync(scratches.get().errno, descriptor));
+    check("fdatasync", Posix.fdatasync(errno(), descriptor));
   }
 
   @Override
   public void truncate(long lengthBytes) {
-    check("ftruncate", Posix.ftruncate(scratches.get().errno, descriptor, lengthBytes));
+    check("ftruncate", Posix.ftruncate(errno(), descriptor, lengthBytes));
   }
 
   @Override
@@ -159,13 +168,17 @@ final class DescriptorFile implements RawFile {
     int mode = keepsLength ? Posix.FALLOC_FL_KEEP_SIZE : 0;
     int result;
     do {
-      result = Posix.fallocate(scratches.get().errno, descriptor, mode, 0, lengthBytes);
+      result = Posix.fallocate(errno(), descriptor, mode, 0, lengthBytes);
     } while (result == -Posix.EINTR);
     if (result == -Posix.EOPNOTSUPP || result == -Posix.EINVAL) {
       return false;
     }
     check("fallocate", result);
     return true;
+  }
+
+  private MemorySegment errno() {
+    return NativeScratch.errno(scratches);
   }
 
   private void check(String call, int result) {
@@ -176,12 +189,12 @@ final class DescriptorFile implements RawFile {
 
   @Override
   public void advise(long position, long lengthBytes, int advice) {
-    Posix.fadvise(scratches.get().errno, descriptor, position, lengthBytes, advice);
+    Posix.fadvise(errno(), descriptor, position, lengthBytes, advice);
   }
 
   @Override
   public void close() {
-    check("close", Posix.close(scratches.get().errno, descriptor));
+    check("close", Posix.close(errno(), descriptor));
   }
 
 

@@ -4,6 +4,7 @@ import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.rumbench.coding.Checksum;
+import org.rumbench.coding.system.ThreadScratch;
 import org.rumbench.runtime.Invariant;
 import org.rumbench.storage.CorruptionException;
 import org.rumbench.storage.medium.MediumFile;
@@ -21,7 +22,7 @@ final class DirectBytes implements MediumFile {
 
   private final String name;
   private final RawFile file;
-  private final ThreadLocal<NativeScratch> scratches;
+  private final ThreadScratch<NativeScratch> scratches;
   private final ExtentMap extents;
   private final boolean holdsBack;
   private final Checksum checksum = new Checksum();
@@ -35,7 +36,7 @@ final class DirectBytes implements MediumFile {
   private long openingBytes;
 
   /// A new file, opened for direct I/O.
-  DirectBytes(String name, RawFile file, ThreadLocal<NativeScratch> scratches, boolean holdsBack) {
+  DirectBytes(String name, RawFile file, ThreadScratch<NativeScratch> scratches, boolean holdsBack) {
     this.name = name;
     this.file = file;
     this.scratches = scratches;
@@ -46,7 +47,7 @@ final class DirectBytes implements MediumFile {
   }
 
   /// A file of an earlier life, for reading.
-  DirectBytes(String name, RawFile file, ThreadLocal<NativeScratch> scratches, DirectRecovery.Found found) {
+  DirectBytes(String name, RawFile file, ThreadScratch<NativeScratch> scratches, DirectRecovery.Found found) {
     this.name = name;
     this.file = file;
     this.scratches = scratches;
@@ -198,7 +199,7 @@ final class DirectBytes implements MediumFile {
     long wanted = Math.min(lengthBytes, end - offsetBytes);
     int blocks = (int) Math.min(
         SCRATCH_BLOCKS, DirectDescriptor.denseBytes(skip + wanted) / DirectDescriptor.BLOCK_BYTES);
-    NativeScratch scratch = scratches.get();
+    NativeScratch scratch = scratches.take();
     long physical = view.physicalStart(extent) + firstBlock * DirectDescriptor.BLOCK_BYTES;
     file.read(physical, scratch.buffer, 0, blocks * DirectDescriptor.BLOCK_BYTES);
     int copied = 0;
@@ -206,19 +207,21 @@ final class DirectBytes implements MediumFile {
       int index = block * DirectDescriptor.BLOCK_BYTES;
       long logical = start + (firstBlock + block) * DirectDescriptor.PAYLOAD_BYTES;
       int part = (int) Math.min(DirectDescriptor.PAYLOAD_BYTES - skip, wanted - copied);
-      copyBlock(scratch.buffer, index, logical, skip, target, targetOffset + copied, part);
+      copyBlock(scratch, index, logical, skip, target, targetOffset + copied, part);
       copied += part;
       skip = 0;
     }
+    scratches.giveBack(scratch);
     return (long) blocks << 32 | copied;
   }
 
   /// A block whose header is zero was never written (lost in a power cut) and reads as zeros, as on the other media.
   private void copyBlock(
-      UnsafeBuffer blocks, int index, long logical, int skip, MutableDirectBuffer target, int targetIndex, int part) {
+      NativeScratch scratch, int index, long logical, int skip, MutableDirectBuffer target, int targetIndex, int part) {
+    UnsafeBuffer blocks = scratch.buffer;
     boolean isUnwritten = blocks.getLong(index) == 0 && blocks.getLong(index + Long.BYTES) == 0;
     if (!isUnwritten) {
-      int payload = DirectDescriptor.payloadBytes(blocks, index, scratches.get().checksum);
+      int payload = DirectDescriptor.payloadBytes(blocks, index, scratch.checksum);
       long found = DirectDescriptor.logicalOffset(blocks, index);
       if (payload < skip + part || found != logical) {
         throw new CorruptionException(

@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.util.Optional;
 import java.util.Set;
 import org.agrona.concurrent.UnsafeBuffer;
+import org.rumbench.coding.system.ThreadScratch;
 import org.rumbench.runtime.Environment;
 import org.rumbench.storage.DeviceException;
 import org.rumbench.storage.IoPurpose;
@@ -29,7 +30,7 @@ public final class DirectReadStorage {
     if (!Posix.isAvailable()) {
       throw new IllegalStateException(NEEDS_LINUX);
     }
-    ThreadLocal<NativeScratch> scratches = NativeScratch.perThread();
+    ThreadScratch<NativeScratch> scratches = NativeScratch.perThread();
     return SystemDirectory.open(directory, new Kind(scratches), scratches, environment);
   }
 
@@ -60,11 +61,11 @@ public final class DirectReadStorage {
     }
   }
 
-  private static DescriptorFile openDirect(Path path, ThreadLocal<NativeScratch> scratches) {
+  private static DescriptorFile openDirect(Path path, ThreadScratch<NativeScratch> scratches) {
     return new DescriptorFile(path, Posix.O_RDONLY | Posix.O_DIRECT, scratches);
   }
 
-  private record Kind(ThreadLocal<NativeScratch> scratches) implements FileKind {
+  private record Kind(ThreadScratch<NativeScratch> scratches) implements FileKind {
     @Override
     public MediumFile create(Path path, IoPurpose purpose) {
       DescriptorFile buffered = new DescriptorFile(path, Posix.O_RDWR | Posix.O_CREAT | Posix.O_EXCL, scratches);

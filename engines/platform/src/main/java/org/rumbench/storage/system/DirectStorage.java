@@ -1,6 +1,8 @@
 package org.rumbench.storage.system;
 
 import java.nio.file.Path;
+import java.util.function.Function;
+import org.rumbench.coding.system.ThreadScratch;
 import org.rumbench.runtime.Environment;
 import org.rumbench.storage.IoPurpose;
 import org.rumbench.storage.LedgerSnapshot.Lengths;
@@ -22,7 +24,7 @@ public final class DirectStorage {
     if (!Posix.isAvailable()) {
       throw new IllegalStateException("direct storage needs a 64-bit Linux");
     }
-    ThreadLocal<NativeScratch> scratches = NativeScratch.perThread();
+    ThreadScratch<NativeScratch> scratches = NativeScratch.perThread();
     return SystemDirectory.open(directory, new Kind(scratches), scratches, environment);
   }
 
@@ -30,7 +32,7 @@ public final class DirectStorage {
     return purpose.kind() == IoPurpose.Kind.REORGANISE || purpose == IoPurpose.INDEX;
   }
 
-  private record Kind(ThreadLocal<NativeScratch> scratches) implements FileKind {
+  private record Kind(ThreadScratch<NativeScratch> scratches) implements FileKind {
     @Override
     public MediumFile create(Path path, IoPurpose purpose) {
       int flags = Posix.O_RDWR | Posix.O_CREAT | Posix.O_EXCL | Posix.O_DIRECT;
@@ -42,14 +44,17 @@ public final class DirectStorage {
       return new DescriptorFile(path, Posix.O_RDONLY | Posix.O_DIRECT, scratches);
     }
 
-    private DirectRecovery recovery(RawFile file, Path path) {
-      return new DirectRecovery(file::read, ChannelStorage.sizeBytes(path), scratches.get());
+    private <T> T recover(RawFile file, Path path, Function<DirectRecovery, T> part) {
+      NativeScratch scratch = scratches.take();
+      T found = part.apply(new DirectRecovery(file::read, ChannelStorage.sizeBytes(path), scratch));
+      scratches.giveBack(scratch);
+      return found;
     }
 
     @Override
     public MediumFile open(Path path) {
       RawFile file = openFile(path);
-      DirectRecovery.Found found = recovery(file, path).recover();
+      DirectRecovery.Found found = recover(file, path, DirectRecovery::recover);
       return new DirectBytes(String.valueOf(path.getFileName()), file, scratches, found);
     }
 
@@ -57,7 +62,7 @@ public final class DirectStorage {
     public Lengths lengths(Path path) {
       RawFile file = openFile(path);
       try {
-        return recovery(file, path).lengths();
+        return recover(file, path, DirectRecovery::lengths);
       } finally {
         file.close();
       }

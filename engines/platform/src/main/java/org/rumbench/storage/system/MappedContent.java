@@ -10,6 +10,7 @@ import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
 import org.agrona.UnsafeApi;
 import org.jspecify.annotations.Nullable;
+import org.rumbench.coding.system.ThreadScratch;
 import org.rumbench.storage.DeviceException;
 import org.rumbench.storage.StorageFullException;
 import org.rumbench.storage.medium.MediumFile;
@@ -29,7 +30,7 @@ final class MappedContent implements MediumFile {
   private static final long STEP_MAX_BYTES = 8 * 1024 * 1024;
 
   private final RawFile control;
-  private final ThreadLocal<NativeScratch> scratches;
+  private final ThreadScratch<NativeScratch> scratches;
   private final StampedLock lock = new StampedLock();
   private volatile Path path;
   private volatile boolean isUnlinked;
@@ -39,14 +40,14 @@ final class MappedContent implements MediumFile {
   private volatile long writtenBackBytes;
 
   /// A new file.
-  MappedContent(Path path, RawFile control, ThreadLocal<NativeScratch> scratches) {
+  MappedContent(Path path, RawFile control, ThreadScratch<NativeScratch> scratches) {
     this.path = path;
     this.control = control;
     this.scratches = scratches;
   }
 
   /// A file of an earlier life, for reading.
-  MappedContent(Path path, RawFile control, ThreadLocal<NativeScratch> scratches, long lengthBytes) {
+  MappedContent(Path path, RawFile control, ThreadScratch<NativeScratch> scratches, long lengthBytes) {
     this(path, control, scratches);
     this.lengthBytes = lengthBytes;
     this.mapping = lengthBytes == 0 ? null : new Mapping(path, lengthBytes, true);
@@ -190,7 +191,7 @@ final class MappedContent implements MediumFile {
     }
     int result;
     if (Posix.isAvailable()) {
-      MemorySegment errno = scratches.get().errno;
+      MemorySegment errno = NativeScratch.errno(scratches);
       result = Posix.msync(errno, current.address() + from, to - from);
     } else {
       result = PosixAPI.posix().msync(current.address() + from, to - from, MSyncFlag.MS_SYNC);
@@ -293,7 +294,8 @@ final class MappedContent implements MediumFile {
     }
     try {
       int result =
-          Posix.madvise(scratches.get().errno, current.address(), current.capacityBytes(), Posix.MADV_DONTNEED);
+          Posix.madvise(
+              NativeScratch.errno(scratches), current.address(), current.capacityBytes(), Posix.MADV_DONTNEED);
       if (result < 0) {
         throw RawFile.failure("madvise", path, -result);
       }

@@ -1,6 +1,7 @@
 package org.rumbench.storage.system;
 
 import java.nio.file.Path;
+import org.rumbench.coding.system.ThreadScratch;
 import org.rumbench.runtime.Environment;
 import org.rumbench.storage.IoPurpose;
 import org.rumbench.storage.LedgerSnapshot.Lengths;
@@ -16,11 +17,11 @@ public final class MappedStorage {
 
   /// The storage in `directory`, which is made when absent; closed by its opener.
   public static Storage open(Path directory, Environment environment) {
-    ThreadLocal<NativeScratch> scratches = NativeScratch.perThread();
+    ThreadScratch<NativeScratch> scratches = NativeScratch.perThread();
     return SystemDirectory.open(directory, new Kind(scratches), scratches, environment);
   }
 
-  private record Kind(ThreadLocal<NativeScratch> scratches) implements FileKind {
+  private record Kind(ThreadScratch<NativeScratch> scratches) implements FileKind {
     @Override
     public MediumFile create(Path path, IoPurpose purpose) {
       return new MappedContent(path, ChannelStorage.createRaw(path, scratches), scratches);

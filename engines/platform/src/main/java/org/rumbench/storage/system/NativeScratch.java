@@ -4,6 +4,7 @@ import java.lang.foreign.MemorySegment;
 import java.nio.ByteBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.rumbench.coding.Checksum;
+import org.rumbench.coding.system.ThreadScratch;
 
 /// One thread's native memory for system calls: bytes on their way between a heap buffer and a file, and errno.
 ///
@@ -24,8 +25,13 @@ final class NativeScratch {
         .limit(capacityBytes).slice();
   }
 
-  /// A scratch for each thread that asks.
-  static ThreadLocal<NativeScratch> perThread() {
-    return ThreadLocal.withInitial(NativeScratch::new);
+  /// A scratch for each call that asks.
+  static ThreadScratch<NativeScratch> perThread() {
+    return new ThreadScratch<>(NativeScratch::new);
+  }
+
+  /// For a call that moves no bytes; nothing is to be given back.
+  static MemorySegment errno(ThreadScratch<NativeScratch> scratches) {
+    return Thread.currentThread().isVirtual() ? Posix.newErrno() : scratches.take().errno;
   }
 }

@@ -2,6 +2,7 @@ package org.rumbench.storage.system;
 
 import static java.lang.foreign.ValueLayout.JAVA_INT;
 import static java.lang.foreign.ValueLayout.JAVA_LONG;
+import static java.lang.foreign.ValueLayout.JAVA_SHORT;
 
 import java.lang.foreign.Arena;
 import java.lang.foreign.FunctionDescriptor;
@@ -40,7 +41,14 @@ final class Posix {
   static final int MAP_SHARED = 1;
   static final int MADV_DONTNEED = 4;
   static final int MADV_POPULATE_WRITE = 23;
+  static final int F_OFD_SETLK = 37;
+  static final int F_OFD_SETLKW = 38;
+  static final short F_RDLCK = 0;
+  static final short F_WRLCK = 1;
+  static final short F_UNLCK = 2;
   static final int EINTR = 4;
+  static final int EAGAIN = 11;
+  static final int EACCES = 13;
   static final int EINVAL = 22;
   static final int ENOSPC = 28;
   static final int EFBIG = 27;
@@ -48,6 +56,7 @@ final class Posix {
   static final int EDQUOT = 122;
 
   private static final int FILE_MODE = 0x1A4; // rw-r--r--
+  private static final int FLOCK_STRUCT_BYTES = 32;
 
   private static final boolean IS_AVAILABLE = OperatingSystem.isLinux64();
 
@@ -55,6 +64,7 @@ final class Posix {
   private static final VarHandle ERRNO = CAPTURE.varHandle(PathElement.groupElement("errno"));
 
   private static final MethodHandle OPEN = variadic("open", JAVA_INT, JAVA_LONG, JAVA_INT, JAVA_INT);
+  private static final MethodHandle FCNTL = variadic("fcntl", JAVA_INT, JAVA_INT, JAVA_INT, JAVA_LONG);
   private static final MethodHandle CLOSE = plain("close", JAVA_INT, JAVA_INT);
   private static final MethodHandle PREAD = plain("pread", JAVA_LONG, JAVA_INT, JAVA_LONG, JAVA_LONG, JAVA_LONG);
   /// Capturing errno allocates whenever escape analysis misses it, so a read does that only in its retry.
@@ -135,6 +145,17 @@ final class Posix {
   static int close(MemorySegment errno, int descriptor) {
     try {
       return (int) outcome((int) CLOSE.invokeExact(errno, descriptor), errno);
+    } catch (Throwable e) {
+      throw unexpected(e);
+    }
+  }
+
+  /// Locks or unlocks a whole file: in its `struct flock`, all but the first field, the type, are zero.
+  static int lock(MemorySegment errno, int descriptor, int command, short type) {
+    try (Arena arena = Arena.ofConfined()) {
+      MemorySegment range = arena.allocate(FLOCK_STRUCT_BYTES, Long.BYTES);
+      range.set(JAVA_SHORT, 0, type);
+      return (int) outcome((int) FCNTL.invokeExact(errno, descriptor, command, range.address()), errno);
     } catch (Throwable e) {
       throw unexpected(e);
     }

@@ -11,11 +11,11 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
+import org.rumbench.coding.system.ThreadScratch;
 import org.rumbench.runtime.Environment;
 import org.rumbench.storage.DeviceException;
 import org.rumbench.storage.IoPurpose;
@@ -27,32 +27,28 @@ import org.rumbench.storage.medium.MediumFile;
 
 /// A directory of the file system: names, the lock and the sync workers, for files of any [FileKind].
 ///
-/// The lock is a file lock on `LOCK`, a name no storage file can have; files with other names are not ours and not
-/// seen. The operating system takes it from a process that closes any descriptor of the file, so a directory that this
-/// process holds is refused before its file is opened.
+/// The lock is a [LockFile] named `LOCK`, a name no storage file can have; files with other names are not ours and not
+/// seen.
 final class SystemDirectory implements Medium {
   private static final Pattern OURS = Pattern.compile("[a-z0-9._-]+");
   private static final String LOCK = "LOCK";
 
-  /// The lock files that this process holds, by directory; guarded by itself.
-  private static final Map<Path, FileChannel> HELD = new HashMap<>();
-
   private final Path directory;
   private final FileKind kind;
   private final SyncWorkers workers;
-  private final ThreadLocal<NativeScratch> scratches;
+  private final ThreadScratch<NativeScratch> scratches;
   private final boolean isRoot;
-  private @Nullable Path lockedDirectory;
+  private final AtomicReference<@Nullable LockFile> lock = new AtomicReference<>();
 
   /// A storage over `directory`, made when absent; the directory's own name is durable on return.
-  static Storage open(Path directory, FileKind kind, ThreadLocal<NativeScratch> scratches, Environment environment) {
+  static Storage open(Path directory, FileKind kind, ThreadScratch<NativeScratch> scratches, Environment environment) {
     Path absolute = directory.toAbsolutePath().normalize();
     SystemDirectory root = new SystemDirectory(absolute, kind, new SyncWorkers(), scratches, true);
     return LedgeredStorage.open(root, environment);
   }
 
   private SystemDirectory(
-      Path directory, FileKind kind, SyncWorkers workers, ThreadLocal<NativeScratch> scratches, boolean isRoot) {
+      Path directory, FileKind kind, SyncWorkers workers, ThreadScratch<NativeScratch> scratches, boolean isRoot) {
     this.directory = directory;
     this.kind = kind;
     this.workers = workers;
@@ -151,7 +147,7 @@ final class SystemDirectory implements Medium {
 
   private void syncDirectory(Path path) {
     if (Posix.isAvailable()) {
-      Posix.syncDirectory(scratches.get().errno, path);
+      Posix.syncDirectory(NativeScratch.errno(scratches), path);
       return;
     }
     try (FileChannel channel = FileChannel.open(path, StandardOpenOption.READ)) {
@@ -173,50 +169,15 @@ final class SystemDirectory implements Medium {
 
   @Override
   public void lock() {
-    synchronized (HELD) {
-      Path real;
-      try {
-        real = directory.toRealPath();
-      } catch (IOException e) {
-        throw ChannelFile.failure("lock", directory, e);
-      }
-      if (HELD.containsKey(real)) {
-        throw new IllegalStateException(directory + " is in use by this process");
-      }
-      HELD.put(real, lockedFile());
-      lockedDirectory = real;
-    }
-  }
-
-  private FileChannel lockedFile() {
     Path path = directory.resolve(LOCK);
-    FileChannel channel;
     try {
-      channel = FileChannel.open(path, StandardOpenOption.CREATE, StandardOpenOption.WRITE);
-    } catch (IOException e) {
-      throw ChannelFile.failure("open", path, e);
-    }
-    boolean isHeld = false;
-    try {
-      isHeld = channel.tryLock() != null;
+      LockFile taken = LockFile.createAndTryLock(path);
+      if (taken == null) {
+        throw LockFile.inUse(path);
+      }
+      lock.set(taken);
     } catch (IOException e) {
       throw ChannelFile.failure("lock", path, e);
-    } finally {
-      if (!isHeld) {
-        closeQuietly(channel);
-      }
-    }
-    if (!isHeld) {
-      throw new IllegalStateException(directory + " is in use by another process");
-    }
-    return channel;
-  }
-
-  private static void closeQuietly(FileChannel channel) {
-    try {
-      channel.close();
-    } catch (IOException e) {
-      throw new DeviceException("cannot close the lock file", e);
     }
   }
 
@@ -241,12 +202,13 @@ final class SystemDirectory implements Medium {
     if (isRoot) {
       workers.close();
     }
-    synchronized (HELD) {
-      FileChannel held = lockedDirectory == null ? null : HELD.remove(lockedDirectory);
-      lockedDirectory = null;
+    LockFile held = lock.getAndSet(null);
+    try {
       if (held != null) {
-        closeQuietly(held);
+        held.close();
       }
+    } catch (IOException e) {
+      throw new DeviceException("cannot close the lock file", e);
     }
   }
 }

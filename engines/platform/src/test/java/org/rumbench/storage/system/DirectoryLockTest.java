@@ -1,9 +1,12 @@
 package org.rumbench.storage.system;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
+import java.io.OutputStream;
 import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -11,6 +14,8 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.rumbench.storage.QueueScheduler;
 import org.rumbench.storage.Storage;
 
@@ -21,20 +26,52 @@ class DirectoryLockTest {
   @TempDir
   private Path directory;
 
-  /// The other process: prints whether it gets the lock of the file that it is given.
+  /// The other process: prints whether it gets a POSIX lock, as earlier releases take it, and holds that until its
+  /// input ends.
   public static void main(String[] arguments) throws IOException {
     try (FileChannel channel = FileChannel.open(Path.of(arguments[0]), StandardOpenOption.WRITE)) {
       System.out.println(channel.tryLock() == null ? "refused" : "taken");
+      var _ = System.in.read();
     }
   }
 
   static String otherProcess(Path directory) throws IOException {
-    Process process =
-        new ProcessBuilder(
-            Path.of(System.getProperty("java.home"), "bin", "java").toString(), "-XX:TieredStopAtLevel=1", "-cp",
-            System.getProperty("java.class.path"), DirectoryLockTest.class.getName(),
-            directory.resolve("LOCK").toString()).start();
+    Process process = startOther(directory);
+    process.getOutputStream().close();
     return new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8).strip();
+  }
+
+  private static Process startOther(Path directory) throws IOException {
+    return new ProcessBuilder(
+        Path.of(System.getProperty("java.home"), "bin", "java").toString(), "-XX:TieredStopAtLevel=1", "-cp",
+        System.getProperty("java.class.path"), DirectoryLockTest.class.getName(),
+        directory.resolve("LOCK").toString()).start();
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void readingTheFileKeepsTheLock(boolean isShared) throws IOException {
+    assumeTrue(Posix.isAvailable(), "needs OFD locks");
+    Path file = directory.resolve("LOCK");
+    try (LockFile _ = isShared ? LockFile.createShared(file) : LockFile.createAndTryLock(file)) {
+      assertThat(Files.readAllBytes(file)).isEmpty();
+
+      assertThat(otherProcess(directory)).isEqualTo("refused");
+    }
+  }
+
+  @Test
+  void theLockOfAnEarlierReleaseKeepsThisOneOut() throws IOException {
+    Files.createFile(directory.resolve("LOCK"));
+    Process earlier = startOther(directory);
+    try (Storage storage = ChannelStorage.open(directory, loop.environment(1))) {
+      try (OutputStream _ = earlier.getOutputStream()) {
+        assertThat(earlier.inputReader(StandardCharsets.UTF_8).readLine()).isEqualTo("taken");
+        assertThatThrownBy(storage::lock).hasMessageEndingWith("is in use by another process");
+      }
+      earlier.onExit().join();
+      storage.lock();
+    }
   }
 
   private void refused(Path path) {
