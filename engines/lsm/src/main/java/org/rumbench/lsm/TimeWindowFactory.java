@@ -20,7 +20,7 @@ public final class TimeWindowFactory extends LsmFactory {
                 SizeTieredFactory.BUCKETS.stream(),
                 Stream.of(
                     new OptionSpec("windowMillis", Kind.LONG, "3600000",
-                        "window length, by arrival time; SSTables of different windows are never compacted together")))
+                        "window length, by arrival time; SSTables of different windows merge only to purge tombstones")))
             .toList(),
         Map.of("minTableBytes", "1k", "windowMillis", "1000"));
   }

@@ -9,7 +9,26 @@ import java.util.stream.Stream;
 
 /// Finds what is no longer needed in tables, using only what is known without reading them.
 public final class Purge {
+  /// Below one half, which is the fraction if every tombstone shadows one value.
+  private static final double MAX_PURGEABLE_FRACTION = 1 / 3.0;
+  private static final int MIN_TABLES_OF_FULL_PURGE = 4;
+
   private Purge() {}
+
+  /// All tables if over a third of their records are purgeable tombstones, and otherwise none. For policies that may
+  /// never merge a tombstone with what it shadows. Merging them all rewrites under two records per tombstone.
+  static List<TableSummary> inputsOfFullPurge(TreeShape shape) {
+    List<TableSummary> all = shape.tables();
+    long records = all.stream().mapToLong(TableSummary::records).sum();
+    long purgeable = all.stream().filter(table -> table.maxVersion() <= shape.purgeableVersion())
+        .mapToLong(TableSummary::tombstones).sum();
+    return all.size() >= MIN_TABLES_OF_FULL_PURGE && purgeable > MAX_PURGEABLE_FRACTION * records ? all : List.of();
+  }
+
+  /// Those tables, once none of them is busy.
+  static Optional<List<TableSummary>> fullPurge(TreeShape shape) {
+    return Optional.of(inputsOfFullPurge(shape)).filter(all -> !all.isEmpty() && !shape.isAnyBusy());
+  }
 
   /// Whether all deletions in the tables can be dropped at once: no reader or replica needs them, and no other table
   /// that overlaps them has anything as old.

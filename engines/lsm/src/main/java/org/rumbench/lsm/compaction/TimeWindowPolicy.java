@@ -13,7 +13,8 @@ import org.rumbench.engine.OptionCheck;
 ///
 /// For data that is written in order of time and expires. A deletion or overwrite outside the window of what it hides
 /// never meets it. Source: Cassandra's `TimeWindowCompactionStrategy`. Differs from it: a table belongs to the window
-/// of the wall time at which its newest record arrived, not to that of timestamps in the data.
+/// of the wall time at which its newest record arrived, not to that of timestamps in the data; and all windows are
+/// merged once a third of all records are purgeable tombstones.
 ///
 /// @param windowMillis length of a window
 /// @param buckets      what is similar, within the newest window
@@ -26,7 +27,8 @@ public record TimeWindowPolicy(long windowMillis, SizeBuckets buckets) implement
   @Override
   public Optional<CompactionDecision> pick(TreeShape shape) {
     return Purge.dropOfExpired(shape)
-        .or(() -> due(idle(shape)).stream().findFirst().map(tables -> merge(tables, "tables of one window")));
+        .or(() -> due(idle(shape)).stream().findFirst().map(tables -> merge(tables, "tables of one window")))
+        .or(() -> Purge.fullPurge(shape).map(all -> merge(all, "purgeable tombstones")));
   }
 
   private static List<TableSummary> idle(TreeShape shape) {
@@ -77,7 +79,8 @@ public record TimeWindowPolicy(long windowMillis, SizeBuckets buckets) implement
 
   @Override
   public long debtBytes(TreeShape shape) {
-    return due(shape.level(0)).stream().mapToLong(TableSummary::bytesOf).sum();
+    long dueBytes = due(shape.level(0)).stream().mapToLong(TableSummary::bytesOf).sum();
+    return dueBytes > 0 ? dueBytes : TableSummary.bytesOf(Purge.inputsOfFullPurge(shape));
   }
 
   @Override

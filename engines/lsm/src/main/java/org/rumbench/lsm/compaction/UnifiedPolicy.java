@@ -20,7 +20,8 @@ import org.rumbench.lsm.record.KeyBytes;
 /// merges of different shards can run in parallel.
 ///
 /// Deletions are not weighed, and Cassandra does not weigh them here either: what they hide stays until enough tables
-/// cover the same key.
+/// cover the same key. With ascending keys that never happens, so, unlike in Cassandra, everything is merged once a
+/// third of all records are purgeable tombstones.
 ///
 /// Source: Cassandra's `UnifiedCompactionStrategy` (CEP-26). Differs from it: keys have no tokens, so the key space is
 /// measured by where the tree's bytes are; flushes are not cut; tables keep their target length however large the tree
@@ -127,7 +128,9 @@ public record UnifiedPolicy(
     return groups(shape, span).stream()
         .filter(group -> group.overlap() >= threshold(group.level()))
         .max(Comparator.comparingInt(Group::overlap).thenComparing(Comparator.comparingInt(Group::level).reversed()))
-        .map(group -> decision(span, group.level(), inputs(group), group.overlap() + " tables over one key"));
+        .map(group -> decision(span, group.level(), inputs(group), group.overlap() + " tables over one key"))
+        .or(() -> Purge.fullPurge(shape).map(
+            all -> decision(span, levelOf((double) TableSummary.bytesOf(all)), all, "purgeable tombstones")));
   }
 
   private List<Group> groups(TreeShape shape, KeySpan span) {
@@ -213,10 +216,11 @@ public record UnifiedPolicy(
       return 0;
     }
     TreeShape idle = shape.asIdle();
-    return groups(idle, new KeySpan(idle.tables())).stream()
+    long dueBytes = groups(idle, new KeySpan(idle.tables())).stream()
         .filter(group -> group.overlap() >= threshold(group.level()))
         .mapToLong(group -> TableSummary.bytesOf(group.tables()))
         .sum();
+    return dueBytes > 0 ? dueBytes : TableSummary.bytesOf(Purge.inputsOfFullPurge(shape));
   }
 
   @Override
