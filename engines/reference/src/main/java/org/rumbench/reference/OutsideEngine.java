@@ -15,6 +15,7 @@ import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.jspecify.annotations.Nullable;
 import org.rumbench.coding.KeyOrder;
+import org.rumbench.coding.system.ThreadScratch;
 import org.rumbench.engine.CallsInFlight;
 import org.rumbench.engine.Capability;
 import org.rumbench.engine.Cursor;
@@ -67,7 +68,7 @@ final class OutsideEngine implements StorageEngine {
   private final Workers workers;
   private final GroupSync syncs;
   private final ExitHook exitHook;
-  private final ThreadLocal<Lane> lanes = ThreadLocal.withInitial(Lane::new);
+  private final ThreadScratch<Lane> readLanes = new ThreadScratch<>(Lane::new);
   private final Set<OutsideCursor> cursors = ConcurrentHashMap.newKeySet();
   private final Set<OutsideSnapshot> snapshots = ConcurrentHashMap.newKeySet();
   private final RecordView record = new RecordView();
@@ -86,6 +87,8 @@ final class OutsideEngine implements StorageEngine {
   private final @Nullable SyncedVersionFile syncedVersion;
   /// Orders the owner's writes and the removals of a sweep.
   private final Object writeLock = new Object();
+  /// Under the write lock.
+  private final Lane writeLane = new Lane();
   /// Whether a sweep could find something.
   private final AtomicBoolean mayHaveMortals;
   private final AtomicInteger requestedSweeps = new AtomicInteger();
@@ -114,7 +117,7 @@ final class OutsideEngine implements StorageEngine {
     this.workers = new Workers(name);
     this.syncs = new GroupSync(workers, context.environment().scheduler(), this::sync, this::fail);
     this.isMarkedClean = recovered.isMarkedClean();
-    this.exitHook = ExitHook.register(this::close);
+    this.exitHook = ExitHook.register(this::onExit);
     Optional.ofNullable(recovered.corruption()).ifPresent(this::fail);
   }
 
@@ -245,7 +248,7 @@ final class OutsideEngine implements StorageEngine {
   }
 
   private Lane encoded() {
-    Lane lane = lanes.get();
+    Lane lane = writeLane;
     lane.setKey(record.buffer(), record.keyOffset(), record.keyLength());
     StoredValue.encode(record, lane);
     hasWrittenMortal |= StoredValue.isMortal(lane.value());
@@ -301,8 +304,8 @@ final class OutsideEngine implements StorageEngine {
     switch (guard == null ? record.kind() : RecordKind.VALUE) {
       case VALUE -> store.addPut(encoded());
       case TOMBSTONE -> {
-        lanes.get().setKey(record.buffer(), record.keyOffset(), record.keyLength());
-        store.addDelete(lanes.get());
+        writeLane.setKey(record.buffer(), record.keyOffset(), record.keyLength());
+        store.addDelete(writeLane);
       }
       case RANGE_TOMBSTONE ->
           store.addDeleteRange(
@@ -312,7 +315,7 @@ final class OutsideEngine implements StorageEngine {
   }
 
   private void addMark(long highest, boolean isClean) {
-    store.addMark(StoredValue.encodeMark(highest, isClean, lanes.get()));
+    store.addMark(StoredValue.encodeMark(highest, isClean, writeLane));
   }
 
   private void written(long highest) {
@@ -331,7 +334,7 @@ final class OutsideEngine implements StorageEngine {
   int remove(List<byte[]> keys, Predicate<Lane> isNeedless) {
     checkHealthy();
     synchronized (writeLock) {
-      Lane lane = lanes.get();
+      Lane lane = writeLane;
       List<UnsafeBuffer> needless = keys.stream().map(UnsafeBuffer::new).filter(key -> {
         lane.setKey(key, 0, key.capacity());
         return store.getBeforeWrite(lane) != OutsideStore.ABSENT && isNeedless.test(lane);
@@ -414,7 +417,7 @@ final class OutsideEngine implements StorageEngine {
       result.setAbsent();
       return;
     }
-    Lane lane = lanes.get();
+    Lane lane = readLanes.take();
     lane.setKey(key, offset, length);
     int storedLength;
     if (purpose == IoPurpose.USER_READ) {
@@ -423,11 +426,15 @@ final class OutsideEngine implements StorageEngine {
     } else {
       storedLength = countedGet(lane, purpose, view);
     }
+    decode(lane.value(), storedLength, nowMillis, result);
+    readLanes.giveBack(lane);
+  }
+
+  private static void decode(UnsafeBuffer stored, int storedLength, long nowMillis, ReadResult result) {
     if (storedLength == OutsideStore.ABSENT) {
       result.setAbsent();
       return;
     }
-    UnsafeBuffer stored = lane.value();
     int valueOffset = StoredValue.valueOffset(stored, storedLength);
     long version = StoredValue.version(stored);
     long expiryMillis = StoredValue.expiryMillis(stored);
@@ -680,6 +687,24 @@ final class OutsideEngine implements StorageEngine {
     } catch (IllegalStateException stalled) {
       // The engine takes no write now that its background work has ended. Without the mark the next opening reads
       // everything for the highest version.
+    }
+  }
+
+  /// Leaves the store open if it can, because a shutdown hook of its user may still be writing.
+  private void onExit() {
+    boolean hasStopped;
+    try {
+      calls.enter();
+    } catch (IllegalStateException closing) {
+      return;
+    }
+    try {
+      hasStopped = store.stopThreads();
+    } finally {
+      calls.leave();
+    }
+    if (!hasStopped) {
+      close();
     }
   }
 

@@ -123,6 +123,11 @@ public interface OutsideStore {
   /// Makes background work, and the calls that wait for it, end soon.
   void cancel();
 
+  /// Ends the work of the engine's own threads before the JVM exits; false if only [#close] can.
+  default boolean stopThreads() {
+    return true;
+  }
+
   /// Releases everything. No view and no walk may be open, and no call in progress.
   void close();
 }

@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.Properties;
 import org.rumbench.harness.TypedArguments;
 import org.rumbench.harness.UserException;
+import org.rumbench.runtime.system.OrderlyExit;
 import org.rumbench.storage.StorageException;
 import org.rumbench.storage.system.TemporaryDirectory;
 import site.ycsb.Client;
@@ -46,7 +47,7 @@ public final class YcsbMain {
     if (ClientArguments.usesOurBinding(properties)) {
       timed("opening", () -> SharedStore.join(properties));
       // The client never returns: it calls System.exit.
-      Runtime.getRuntime().addShutdownHook(Thread.ofPlatform().unstarted(YcsbMain::close));
+      OrderlyExit.addHook(Thread.ofPlatform().unstarted(YcsbMain::close));
     }
     notice.ifPresent(text -> System.err.println("rumbench: " + text));
     Client.main(new String[] {"-P", file.toString()});

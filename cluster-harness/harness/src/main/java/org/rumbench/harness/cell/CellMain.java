@@ -16,6 +16,7 @@ import org.rumbench.harness.machine.StopSignals;
 import org.rumbench.harness.plan.Engines;
 import org.rumbench.harness.plan.Turns;
 import org.rumbench.result.DraftLock;
+import org.rumbench.runtime.system.OrderlyExit;
 
 /// The program of a measured process: reads its order, runs one cell, writes what it measured. Its standard output is
 /// read by the parent: lines that begin with [#PROGRESS] are shown to the user, those with [#LIVE] replace each other, the
@@ -57,7 +58,7 @@ public final class CellMain {
     Thread.setDefaultUncaughtExceptionHandler(watchdog);
     watchdog.start();
     CountDownLatch ended = new CountDownLatch(1);
-    Runtime.getRuntime().addShutdownHook(Thread.ofPlatform().unstarted(() -> stop(run, ended)));
+    OrderlyExit.addHook(Thread.ofPlatform().unstarted(() -> stop(run, ended)));
     Thread.ofPlatform().daemon().name("parent watch").start(() -> endWithParent(parent));
     Thread.ofPlatform().daemon().name("live figures").start(() -> showEachSecond(run));
     int exitStatus;

@@ -12,6 +12,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import org.rumbench.result.DraftLock;
+import org.rumbench.runtime.system.OrderlyExit;
 
 /// The program of a [SharedJvm]. It reads a request from each line of its input, and prints what [CellMain] would, after
 /// the cell's number. It explains no failure, because the parent runs a failed cell again in a JVM of its own.
@@ -35,7 +36,7 @@ public final class SharedJvmMain {
   public static void main(String[] arguments) throws IOException {
     SharedJvmMain jvm = new SharedJvmMain(Integer.parseInt(arguments[0]));
     Thread.setDefaultUncaughtExceptionHandler((_, _) -> die());
-    Runtime.getRuntime().addShutdownHook(Thread.ofPlatform().unstarted(jvm::stop));
+    OrderlyExit.addHook(Thread.ofPlatform().unstarted(jvm::stop));
     ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor(Thread.ofPlatform().daemon().factory());
     var _ = timer.scheduleWithFixedDelay(jvm::showFigures, 1, 1, TimeUnit.SECONDS);
     BufferedReader input = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));

@@ -18,6 +18,7 @@ import org.rumbench.harness.node.NodeOptions;
 import org.rumbench.harness.node.StandaloneNode;
 import org.rumbench.harness.plan.Engines;
 import org.rumbench.harness.plan.NodeSettings;
+import org.rumbench.runtime.system.OrderlyExit;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -95,7 +96,7 @@ final class NodeCommand implements Callable<Integer> {
         Runtime.getRuntime().halt(exitStatus.join());
       }
     });
-    Runtime.getRuntime().addShutdownHook(hook);
+    OrderlyExit.addHook(hook);
     try {
       node.run();
       exitStatus.complete(0);

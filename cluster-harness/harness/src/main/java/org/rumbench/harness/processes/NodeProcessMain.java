@@ -44,6 +44,7 @@ import org.rumbench.harness.targets.ReplicaLatencies;
 import org.rumbench.harness.targets.StoreSetup;
 import org.rumbench.result.EventKind;
 import org.rumbench.runtime.Entropy;
+import org.rumbench.runtime.system.OrderlyExit;
 import org.rumbench.runtime.system.SystemRuntime;
 import tools.jackson.databind.JsonNode;
 
@@ -79,7 +80,7 @@ public final class NodeProcessMain {
       System.exit(UserException.BAD_INPUT);
     }
     // Ctrl-C reaches the whole process group, but the cell still needs its nodes to store what it has measured.
-    Runtime.getRuntime().addShutdownHook(Thread.ofPlatform().unstarted(new CompletableFuture<Void>()::join));
+    OrderlyExit.addHook(Thread.ofPlatform().unstarted(new CompletableFuture<Void>()::join));
     NodeProcessMain main = new NodeProcessMain();
     Thread.setDefaultUncaughtExceptionHandler(NodeProcessMain::abort);
     try (BufferedReader in = new BufferedReader(new InputStreamReader(System.in, UTF_8))) {

@@ -15,6 +15,7 @@ import org.agrona.MutableDirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.jspecify.annotations.Nullable;
 import org.rumbench.coding.KeyOrder;
+import org.rumbench.coding.system.ThreadScratch;
 import org.rumbench.engine.EngineMetrics;
 import org.rumbench.engine.OwnAccount;
 import org.rumbench.reference.Lane;
@@ -41,7 +42,7 @@ final class NativeStore implements OutsideStore {
   private final String settings;
   private final long store;
   private final ProcessIo atOpening;
-  private final ThreadLocal<Scratch> scratches = ThreadLocal.withInitial(Scratch::new);
+  private final ThreadScratch<Scratch> scratches = new ThreadScratch<>(Scratch::new);
   private final ExpandableDirectByteBuffer data = new ExpandableDirectByteBuffer(64 * 1024);
   /// With offsets into [#data] until the commit, because that may move as it grows.
   private final ExpandableDirectByteBuffer records = new ExpandableDirectByteBuffer(64 * RECORD_BYTES);
@@ -157,7 +158,13 @@ final class NativeStore implements OutsideStore {
   }
 
   private int get(Lane lane, int keyLength) {
-    Scratch scratch = scratches.get();
+    Scratch scratch = scratches.take();
+    int length = get(scratch, lane, keyLength);
+    scratches.giveBack(scratch);
+    return length;
+  }
+
+  private int get(Scratch scratch, Lane lane, int keyLength) {
     int storedKeyLength = putKey(scratch.key, 0, lane.key(), keyLength);
     while (true) {
       int roomBytes = lane.value().capacity();
@@ -187,7 +194,13 @@ final class NativeStore implements OutsideStore {
 
   @Override
   public Walk walk(byte @Nullable [] from, byte @Nullable [] to, @Nullable View view) {
-    Scratch scratch = scratches.get();
+    Scratch scratch = scratches.take();
+    Walk walk = seek(scratch, from, to);
+    scratches.giveBack(scratch);
+    return walk;
+  }
+
+  private Walk seek(Scratch scratch, byte @Nullable [] from, byte @Nullable [] to) {
     if (library.seek == null) {
       if (library.entries == null || from != null || to != null) {
         throw new UnsupportedOperationException("this library does not export rumbench_seek");
@@ -214,7 +227,13 @@ final class NativeStore implements OutsideStore {
 
     @Override
     public boolean next() {
-      UnsafeBuffer out = scratches.get().out;
+      Scratch scratch = scratches.take();
+      boolean hasNext = advance(scratch.out);
+      scratches.giveBack(scratch);
+      return hasNext;
+    }
+
+    private boolean advance(UnsafeBuffer out) {
       int status = call(requireNonNull(library.next), iterator, out.addressOffset(), 0);
       if (status == NativeLibrary.NOT_FOUND) {
         return false;
@@ -224,7 +243,7 @@ final class NativeStore implements OutsideStore {
       int escapeBytes = part.getByte(0) == 0 ? 1 : 0;
       if (part.capacity() == escapeBytes) {
         // The mark, which only an iterator without order meets.
-        return next();
+        return advance(out);
       }
       lane.setKey(part, escapeBytes, part.capacity() - escapeBytes);
       part.wrap(out.getLong(2 * Long.BYTES), Math.toIntExact(out.getLong(3 * Long.BYTES)));
@@ -262,12 +281,15 @@ final class NativeStore implements OutsideStore {
 
   /// The fields of `rumbench_counts`; zeros without that function.
   private long[] counts() {
-    UnsafeBuffer out = scratches.get().out;
+    Scratch scratch = scratches.take();
+    UnsafeBuffer out = scratch.out;
     out.setMemory(0, out.capacity(), (byte) 0);
     if (library.counters != null) {
       library.check("count", call(library.counters, store, out.addressOffset(), 0));
     }
-    return IntStream.range(0, COUNTER_FIELDS).mapToLong(field -> out.getLong(field * Long.BYTES)).toArray();
+    long[] counts = IntStream.range(0, COUNTER_FIELDS).mapToLong(field -> out.getLong(field * Long.BYTES)).toArray();
+    scratches.giveBack(scratch);
+    return counts;
   }
 
   @Override
@@ -305,6 +327,11 @@ final class NativeStore implements OutsideStore {
 
   @Override
   public void cancel() {}
+
+  @Override
+  public boolean stopThreads() {
+    return false;
+  }
 
   @Override
   public void close() {

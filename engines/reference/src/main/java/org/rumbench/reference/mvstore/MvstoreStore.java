@@ -92,10 +92,16 @@ final class MvstoreStore implements OutsideStore {
 
   /// Makes a call and says its failure in our words.
   static <T> T doing(String what, Supplier<T> call) {
+    // A pending interrupt would close MVStore's channel for all threads.
+    boolean wasInterrupted = Thread.interrupted();
     try {
       return call.get();
     } catch (MVStoreException e) {
       throw failure(what, e);
+    } finally {
+      if (wasInterrupted) {
+        Thread.currentThread().interrupt();
+      }
     }
   }
 

@@ -350,6 +350,12 @@ final class RocksdbStore implements OutsideStore {
   }
 
   @Override
+  public boolean stopThreads() {
+    database.cancelAllBackgroundWork(true);
+    return true;
+  }
+
+  @Override
   public void close() {
     batch.close();
     try {

@@ -3,9 +3,10 @@ package org.rumbench.reference.system;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
+import org.rumbench.runtime.system.OrderlyExit;
 
-/// Closes an engine that is still open when the JVM ends: its native threads would otherwise run on while the libraries
-/// they use are unloaded, and the process would die of a signal. The code that opened the engine is first given time to
+/// Stops an engine that is still open when the JVM ends: its native threads would otherwise run on while the libraries
+/// they use are unloaded, and the process would die of a signal. A program with an [OrderlyExit] is first given time to
 /// close it in its own order. Any thread.
 public final class ExitHook {
   /// More than a process needs to save its data when it is asked to end.
@@ -16,10 +17,10 @@ public final class ExitHook {
 
   private ExitHook() {}
 
-  /// Runs `close` at the end of the JVM, unless [#closed] is called before or soon after the end begins.
-  public static ExitHook register(Runnable close) {
+  /// Runs `stop` at the end of the JVM, unless [#closed] is called before or soon after the end begins.
+  public static ExitHook register(Runnable stop) {
     ExitHook hook = new ExitHook();
-    Thread thread = Thread.ofPlatform().name("close-outside-engine").unstarted(() -> hook.run(close));
+    Thread thread = Thread.ofPlatform().name("close-outside-engine").unstarted(() -> hook.run(stop));
     try {
       Runtime.getRuntime().addShutdownHook(thread);
       hook.thread = thread;
@@ -29,13 +30,13 @@ public final class ExitHook {
     return hook;
   }
 
-  private void run(Runnable close) {
+  private void run(Runnable stop) {
     try {
-      if (!closed.await(PATIENCE_SECONDS, TimeUnit.SECONDS)) {
-        close.run();
+      if (!closed.await(OrderlyExit.isPromised() ? PATIENCE_SECONDS : 0, TimeUnit.SECONDS)) {
+        stop.run();
       }
     } catch (InterruptedException e) {
-      close.run();
+      stop.run();
       Thread.currentThread().interrupt();
     }
   }
