@@ -130,6 +130,7 @@
                 <include>**/NodeProcessesTest*</include>
                 <include>**/TestNodes*</include>
                 <include>**/GoldenNodes.class</include>
+                <include>**/StoreFixture.class</include>
                 <include>**/PinnedPlans.class</include>
                 <include>**/TrueLabelsTest.class</include>
                 <include>**/ReferenceSections.class</include>

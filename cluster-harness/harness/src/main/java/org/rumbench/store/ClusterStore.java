@@ -1,6 +1,5 @@
 package org.rumbench.store;
 
-import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -12,6 +11,7 @@ import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReadWriteLock;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.jspecify.annotations.Nullable;
 import org.rumbench.cluster.ClusterConfig;
@@ -27,6 +27,7 @@ import org.rumbench.cluster.node.NodeMetrics;
 import org.rumbench.cluster.node.system.EmbeddedCluster;
 import org.rumbench.cluster.node.system.NodeSpec;
 import org.rumbench.cluster.version.HybridTime;
+import org.rumbench.coding.system.ThreadScratch;
 import org.rumbench.engine.Durability;
 import org.rumbench.engine.EngineListener;
 import org.rumbench.harness.plan.Configuration;
@@ -49,7 +50,8 @@ public final class ClusterStore implements Store {
   private final @Nullable ConsistencyLevel level;
   /// What all threads together have seen, if they are to remember it; belongs to the client's loop.
   private final @Nullable Session session;
-  private final ThreadLocal<ClientOperation> requests = ThreadLocal.withInitial(ClientOperation::new);
+  private final ThreadScratch<ClientOperation> requests = new ThreadScratch<>(ClientOperation::new);
+  private final VirtualThreadLimit callers = new VirtualThreadLimit();
   private final LongAdder clientBytes = new LongAdder();
   /// Requests share it, and settling and closing exclude them: a request to a closed loop would never end.
   private final ReadWriteLock use = new ReentrantReadWriteLock();
@@ -70,9 +72,9 @@ public final class ClusterStore implements Store {
     return new ClusterStore(cluster.client(), null, settings, cluster::close);
   }
 
-  /// Starts the nodes that have their data in `directories`, or makes new ones there.
-  static ClusterStore start(StoreSetup setup, List<Path> directories) {
-    List<NodeSpec> specs = directories.stream().map(directory -> setup.node(directory, EngineListener.NONE)).toList();
+  /// Starts the nodes that have their data in `directory`, or makes new ones there.
+  static ClusterStore start(StoreSetup setup, StoreDirectory directory) {
+    List<NodeSpec> specs = directory.nodes().stream().map(node -> setup.node(node, EngineListener.NONE)).toList();
     SystemRuntime runtime = SystemRuntime.start(setup.settings().intOf("cluster.backgroundThreads"));
     TcpLoop loop = TcpLoop.start("client-loop");
     EmbeddedCluster started = null;
@@ -82,7 +84,7 @@ public final class ClusterStore implements Store {
       started = cluster;
       checkClock(cluster, runtime.environment("store", loop.executor(), Entropy.of(1)).clock());
       return new ClusterStore(cluster.connect(loop), cluster, setup.settings(), () -> {
-        try (runtime; loop; cluster) {
+        try (directory; runtime; loop; cluster) {
           drain(cluster, setup.durability());
         }
       });
@@ -118,7 +120,7 @@ public final class ClusterStore implements Store {
   @Override
   public void put(byte[] key, byte[] value) {
     Arguments.checkKey(key);
-    execute(requests.get().put(new UnsafeBuffer(key), 0, key.length, new UnsafeBuffer(value), 0, value.length)
+    execute(request -> request.put(new UnsafeBuffer(key), 0, key.length, new UnsafeBuffer(value), 0, value.length)
         .overwriting(), ClientOperation::outcome);
     clientBytes.add((long) key.length + value.length);
   }
@@ -126,24 +128,36 @@ public final class ClusterStore implements Store {
   @Override
   public void delete(byte[] key) {
     Arguments.checkKey(key);
-    execute(requests.get().delete(new UnsafeBuffer(key), 0, key.length).overwriting(), ClientOperation::outcome);
+    execute(request -> request.delete(new UnsafeBuffer(key), 0, key.length).overwriting(), ClientOperation::outcome);
     clientBytes.add(key.length);
   }
 
   @Override
   public Optional<byte[]> get(byte[] key) {
     Arguments.checkKey(key);
-    return execute(requests.get().get(new UnsafeBuffer(key), 0, key.length), Replies::value);
+    return execute(request -> request.get(new UnsafeBuffer(key), 0, key.length), Replies::value);
   }
 
   @Override
   public List<Map.Entry<byte[], byte[]>> scan(byte[] from, int limit) {
     Arguments.checkLimit(limit);
-    return execute(requests.get().scan(new UnsafeBuffer(from), 0, from.length, limit), Replies::entries);
+    return execute(request -> request.scan(new UnsafeBuffer(from), 0, from.length, limit), Replies::entries);
   }
 
   /// `result` runs on the client's loop, where the reply's buffers are valid.
-  private <T> T execute(ClientOperation request, Function<ClientOperation, T> result) {
+  private <T> T execute(UnaryOperator<ClientOperation> prepare, Function<ClientOperation, T> result) {
+    callers.enter();
+    try {
+      ClientOperation request = requests.take();
+      T value = submit(prepare.apply(request), result);
+      requests.giveBack(request);
+      return value;
+    } finally {
+      callers.leave();
+    }
+  }
+
+  private <T> T submit(ClientOperation request, Function<ClientOperation, T> result) {
     if (level != null) {
       request.at(level);
     } else {

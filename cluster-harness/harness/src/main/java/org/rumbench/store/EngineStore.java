@@ -6,10 +6,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.locks.ReadWriteLock;
+import java.util.concurrent.locks.ReentrantReadWriteLock;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.jspecify.annotations.Nullable;
 import org.rumbench.cluster.net.system.TcpLoop;
+import org.rumbench.coding.system.ThreadScratch;
 import org.rumbench.engine.Capability;
 import org.rumbench.engine.Cursor;
 import org.rumbench.engine.Durability;
@@ -23,6 +26,7 @@ import org.rumbench.engine.StorageEngine;
 import org.rumbench.engine.WriteBatch;
 import org.rumbench.engine.WriteCompletion;
 import org.rumbench.engine.WriteStatus;
+import org.rumbench.harness.targets.LocalPurgeFence;
 import org.rumbench.harness.targets.StoreSetup;
 import org.rumbench.runtime.Entropy;
 import org.rumbench.runtime.Environment;
@@ -46,10 +50,16 @@ public final class EngineStore implements Store {
   private final Environment environment;
   private final Storage storage;
   private final StorageEngine engine;
-  private final ThreadLocal<ReadResult> results =
-      ThreadLocal.withInitial(() -> new ReadResult(new UnsafeBuffer(new byte[USUAL_VALUE_BYTES])));
+  /// Null if the store is only inspected.
+  private final @Nullable StoreDirectory directory;
+  private final VirtualThreadLimit readers = new VirtualThreadLimit();
+  /// Scans share it and closing excludes them, because a cursor keeps files and the engine's lock beyond the close.
+  private final ReadWriteLock scanning = new ReentrantReadWriteLock();
+  private final ThreadScratch<ReadResult> results =
+      new ThreadScratch<>(() -> new ReadResult(new UnsafeBuffer(new byte[USUAL_VALUE_BYTES])));
   /// Guards the fields below.
   private final Object writing = new Object();
+  private final LocalPurgeFence fence = new LocalPurgeFence();
   private final WriteBatch batch = new WriteBatch();
   private final UnsafeBuffer writtenKey = new UnsafeBuffer();
   private final UnsafeBuffer writtenValue = new UnsafeBuffer();
@@ -72,7 +82,9 @@ public final class EngineStore implements Store {
     }
   }
 
-  private EngineStore(StoreSetup setup, SystemRuntime runtime, Environment environment, Storage storage) {
+  private EngineStore(StoreSetup setup, SystemRuntime runtime, Environment environment, Storage storage,
+      @Nullable StoreDirectory directory) {
+    this.directory = directory;
     this.setup = setup;
     this.runtime = runtime;
     this.environment = environment;
@@ -84,15 +96,19 @@ public final class EngineStore implements Store {
     this.version = Math.max(0, engine.highestVersion());
   }
 
-  /// Opens the engine in `engine` below `directory`, or makes a new one there. It keeps all tombstones until
-  /// [#settle], so the directory may also be a node's.
+  /// Opens the engine in `engine` below `directory`, or makes a new one there. It keeps all tombstones while it is
+  /// only read, so the directory may also be a node's.
   public static EngineStore inspect(StoreSetup setup, Path directory) {
+    return start(setup, directory, null);
+  }
+
+  private static EngineStore start(StoreSetup setup, Path data, @Nullable StoreDirectory directory) {
     SystemRuntime runtime = SystemRuntime.start(setup.settings().intOf("cluster.backgroundThreads"));
     Storage storage = null;
     try {
       Environment environment = runtime.environmentWithOwnLoop("engine", Entropy.of(1));
-      storage = setup.storage(directory, environment);
-      return new EngineStore(setup, runtime, environment, storage);
+      storage = setup.storage(data, environment);
+      return new EngineStore(setup, runtime, environment, storage, directory);
     } catch (RuntimeException | Error e) {
       try (runtime; Storage _ = storage) {
         throw e;
@@ -100,8 +116,8 @@ public final class EngineStore implements Store {
     }
   }
 
-  static EngineStore open(StoreSetup setup, Path directory) {
-    EngineStore store = inspect(setup, directory.resolve("engine"));
+  static EngineStore open(StoreSetup setup, Path data, StoreDirectory directory) {
+    EngineStore store = start(setup, data, directory);
     store.engine.setPurgeVersion(store.version);
     return store;
   }
@@ -148,6 +164,7 @@ public final class EngineStore implements Store {
         status = engine.write(batch, setup.durability(), sync);
       }
       clientBytes += batch.keyBytes() + batch.valueBytes();
+      fence.onWritten(engine, version, isDelete);
       if (status == WriteStatus.DONE) {
         return;
       }
@@ -159,8 +176,19 @@ public final class EngineStore implements Store {
   @Override
   public Optional<byte[]> get(byte[] key) {
     Arguments.checkKey(key);
+    readers.enter();
+    try {
+      ReadResult result = results.take();
+      Optional<byte[]> value = read(key, result);
+      results.giveBack(result);
+      return value;
+    } finally {
+      readers.leave();
+    }
+  }
+
+  private Optional<byte[]> read(byte[] key, ReadResult result) {
     UnsafeBuffer wanted = new UnsafeBuffer(key);
-    ReadResult result = results.get();
     engine.get(wanted, 0, key.length, IoPurpose.USER_READ, NOW_MILLIS, result);
     // The value may be lengthened or deleted between two reads.
     while (result.outcome() == ReadOutcome.VALUE && !result.isCopied()) {
@@ -179,6 +207,8 @@ public final class EngineStore implements Store {
       throw new UnsupportedOperationException(setup.factory().name() + " has no ordered scans");
     }
     List<Map.Entry<byte[], byte[]>> entries = new ArrayList<>();
+    readers.enter();
+    scanning.readLock().lock();
     try (Cursor cursor = engine.scan(new UnsafeBuffer(from), null, IoPurpose.SCAN, NOW_MILLIS, null)) {
       while (entries.size() < limit && cursor.next()) {
         if (cursor.outcome() == ReadOutcome.VALUE) {
@@ -186,6 +216,9 @@ public final class EngineStore implements Store {
               copy(cursor.valueBuffer(), cursor.valueOffset(), cursor.valueLength())));
         }
       }
+    } finally {
+      scanning.readLock().unlock();
+      readers.leave();
     }
     return entries;
   }
@@ -223,11 +256,19 @@ public final class EngineStore implements Store {
         return;
       }
       isClosed = true;
-      try (runtime; storage; engine) {
-        if (setup.durability() == Durability.NONE) {
-          join(engine.flush());
-        }
+      // An engine spins until its calls have ended, which could keep a virtual thread from the only carrier.
+      readers.excluding(this::closeEngine);
+    }
+  }
+
+  private void closeEngine() {
+    scanning.writeLock().lock();
+    try (directory; runtime; storage; engine) {
+      if (setup.durability() == Durability.NONE) {
+        join(engine.flush());
       }
+    } finally {
+      scanning.writeLock().unlock();
     }
   }
 }

@@ -1,6 +1,6 @@
 package org.rumbench.store;
 
-import static java.nio.file.StandardOpenOption.CREATE_NEW;
+import static java.nio.file.StandardOpenOption.CREATE;
 import static java.nio.file.StandardOpenOption.SYNC;
 
 import java.io.IOException;
@@ -15,10 +15,12 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Properties;
 import java.util.SequencedMap;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.rumbench.harness.UserException;
 import org.rumbench.harness.plan.Configuration;
 import org.rumbench.harness.targets.StoreSetup;
+import org.rumbench.storage.system.LockFile;
 
 /// The properties file in a store's directory, with the settings that decide where and how records lie. Another design,
 /// or a ring of other nodes, would look for them in vain and answer that there are none.
@@ -45,18 +47,32 @@ public final class LayoutFile {
     return layout;
   }
 
-  /// Writes the file into a directory that is absent or empty.
+  /// Whether the directory has its file. An interrupted [#create] may have left an empty one, which does not count.
+  public static boolean exists(Path file) {
+    return Files.exists(file)
+        && (file.toFile().length() > 0 || Files.notExists(file.resolveSibling(StoreDirectory.NEW_MARKER)));
+  }
+
+  /// Writes the file into a directory that is absent or empty, and marks the store as new.
   public static void create(Path file, StoreSetup setup, String name) {
     Path directory = Objects.requireNonNull(file.getParent());
     List<String> lines = new ArrayList<>(List.of(FORMAT + "=" + VERSION));
     layout(setup).forEach((key, text) -> lines.add(key + "=" + text));
     try {
       Files.createDirectories(directory);
+      Path marker = directory.resolve(StoreDirectory.NEW_MARKER);
       try (Stream<Path> entries = Files.list(directory)) {
-        UserException.require(entries.allMatch(entry -> entry.endsWith("lost+found")),
+        UserException.require(entries.allMatch(Set.of(directory.resolve("lost+found"), marker, file)::contains),
             name + " has other contents; give an empty or a new directory");
       }
-      Files.write(file, lines, CREATE_NEW, SYNC);
+      try (LockFile lock = LockFile.createAndTryLock(marker)) {
+        if (lock == null || exists(file)) {
+          throw LockFile.inUse(marker);
+        }
+        StoreDirectory.fsync(directory);
+        Files.write(file, lines, CREATE, SYNC);
+        StoreDirectory.fsync(directory);
+      }
     } catch (IOException e) {
       throw unusable(name, e);
     }

@@ -5,6 +5,7 @@ import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.rumbench.cluster.change.ViewFile;
@@ -22,26 +23,29 @@ import org.rumbench.storage.Storage;
 public final class NodeDirectories {
   private NodeDirectories() {}
 
-  /// Whether no node has ever started below `directory`.
-  static boolean isUnused(Path directory) {
-    return all(directory).stream().noneMatch(node -> Files.exists(node.resolve("node/identity")));
-  }
-
   /// The directory of each id that was ever used. Refuses with a [UserException] if that of a member is missing: the
   /// node would answer "not found" for its records.
   public static List<Path> of(StoreSetup setup, Path directory, boolean isNew) {
+    return of(setup, directory, isNew, _ -> {});
+  }
+
+  /// The same, with a further check of each member's directory. A cluster that `isNew` has no records to miss.
+  static List<Path> of(StoreSetup setup, Path directory, boolean isNew, Consumer<Path> checkMember) {
     List<Path> all = all(directory);
     Layout layout = newestLayout(setup, all);
     int count = layout == null ? setup.settings().intOf("cluster.nodes") : layout.idBound();
     for (int id = 0; id < count; id++) {
+      if (isNew || (layout != null && !layout.isActive(id))) {
+        continue;
+      }
       Path node = all.get(id);
-      List<String> parts = layout == null ? List.of("node/identity") : List.of("node/identity", "engine");
-      for (String part : parts) {
-        if ((layout == null ? !isNew : layout.isActive(id)) && !Files.exists(node.resolve(part))) {
+      for (String part : List.of("node/identity", "engine")) {
+        if (!Files.exists(node.resolve(part))) {
           throw new UserException((Files.exists(node) ? node.resolve(part) : node)
               + " is missing; restore it, or load into another directory");
         }
       }
+      checkMember.accept(node);
     }
     return all.subList(0, count);
   }

@@ -1,7 +1,5 @@
 package org.rumbench.store;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -16,17 +14,19 @@ import java.util.Optional;
 /// }
 /// ```
 ///
-/// **Threads.** Any thread; every call blocks until it is done. Arrays are copied, and stay the caller's.
+/// **Threads.** Any thread, also virtual; every call blocks until it is done. Arrays are copied, and stay the
+/// caller's.
 ///
 /// **Records.** A key has 1 to 65,535 bytes, and keys are ordered as unsigned bytes. A value has up to 64 MiB; in a
-/// cluster, both together are limited by `cluster.maxRecordBytes`. Strings are stored as UTF-8.
+/// cluster, both together are limited by `cluster.maxRecordBytes`. Strings are stored as UTF-8; one with an unpaired
+/// surrogate is refused, and so is reading other bytes as a string.
 ///
 /// **Durability.** By default a write survives `kill -9` once it returns, but not a power cut; see the setting
 /// `durability`.
 ///
 /// | Exception | Cause |
 /// |---|---|
-/// | [IllegalArgumentException] | A wrong design, setting, directory, key or value |
+/// | [IllegalArgumentException] | A wrong design, setting, key or value; a foreign or incomplete directory |
 /// | [IllegalStateException] | The store is closed or already open, or the JVM lacks flags, which the message names |
 /// | [UnsupportedOperationException] | A scan of a design without key order, such as `bitcask` |
 /// | [org.rumbench.storage.StorageException] | An engine met corruption, a full disk or an I/O error |
@@ -38,12 +38,13 @@ public sealed interface Store extends AutoCloseable permits EngineStore, Cluster
   }
 
   /// Opens a single engine, and recovers its data. A directory that is absent or empty gets a new store; one that
-  /// holds other files, or another design, is refused.
+  /// holds other files, or another design, is refused. So is a store that has lost files, without a change on disk.
   ///
   /// @param design   the name of a design on the class path, as `./rumbench engines` lists them. The test engines are
   ///                 accepted but are no stores: `noop` discards every write; `stall` and `crash` keep nothing on disk.
   /// @param settings as for `--set`: `durability`, `storage`, `mappedLog`, `data.limitMiB`, `engine.DESIGN.OPTION`,
-  ///                 and `engine.*.OPTION`, which is ignored if this design lacks the option
+  ///                 and `engine.*.OPTION`, which is ignored if this design lacks the option. Options of other designs
+  ///                 are ignored with a warning, so that one map can serve several designs.
   static Store open(String design, Path directory, Map<String, String> settings) {
     return Stores.open(design, "engine", directory, settings);
   }
@@ -66,7 +67,7 @@ public sealed interface Store extends AutoCloseable permits EngineStore, Cluster
 
   /// Sets the value of a key.
   default void put(String key, String value) {
-    put(key.getBytes(UTF_8), value.getBytes(UTF_8));
+    put(Utf8.encode(key, "the key"), Utf8.encode(value, "the value"));
   }
 
   /// The value of a key; empty if it has none.
@@ -74,7 +75,7 @@ public sealed interface Store extends AutoCloseable permits EngineStore, Cluster
 
   /// The value of a key; empty if it has none.
   default Optional<String> get(String key) {
-    return get(key.getBytes(UTF_8)).map(value -> new String(value, UTF_8));
+    return get(Utf8.encode(key, "the key")).map(value -> Utf8.decode(value, "the stored value"));
   }
 
   /// Deletes a key, whether it exists or not.
@@ -82,7 +83,7 @@ public sealed interface Store extends AutoCloseable permits EngineStore, Cluster
 
   /// Deletes a key, whether it exists or not.
   default void delete(String key) {
-    delete(key.getBytes(UTF_8));
+    delete(Utf8.encode(key, "the key"));
   }
 
   /// Up to `limit` keys with their values in key order, starting at `from`, or at the first key if that is empty.
@@ -90,8 +91,10 @@ public sealed interface Store extends AutoCloseable permits EngineStore, Cluster
 
   /// Up to `limit` keys with their values in the order of their UTF-8 bytes, starting at `from`.
   default List<Map.Entry<String, String>> scan(String from, int limit) {
-    return scan(from.getBytes(UTF_8), limit).stream()
-        .map(entry -> Map.entry(new String(entry.getKey(), UTF_8), new String(entry.getValue(), UTF_8))).toList();
+    return scan(Utf8.encode(from, "the start key"), limit).stream()
+        .map(entry -> Map.entry(
+            Utf8.decode(entry.getKey(), "a stored key"), Utf8.decode(entry.getValue(), "a stored value")))
+        .toList();
   }
 
   /// Flushes, and finishes the compactions, merges and value-log GC that are due, so that [#bytes] includes their cost.
@@ -104,7 +107,8 @@ public sealed interface Store extends AutoCloseable permits EngineStore, Cluster
   /// whole process. That includes all other I/O of this JVM, also that of other stores.
   ByteCounts bytes();
 
-  /// Closes it so that the next opening finds every write that has returned, whatever the durability. Idempotent.
+  /// Closes it and fsyncs its files: the next opening finds every write that has returned, whatever the durability.
+  /// Idempotent.
   @Override
   void close();
 }

@@ -1,6 +1,5 @@
 package org.rumbench.store;
 
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -30,22 +29,34 @@ public final class Stores {
     JvmFlags.checkFor(settings.getOrDefault("storage", "channel"));
     try {
       StoreSetup setup = setup(design, target, settings);
-      Path absolute = directory.toAbsolutePath();
-      claim(absolute.resolve(FILE), setup, directory.toString());
-      return open(setup, absolute, NodeDirectories.isUnused(absolute));
+      Path file = directory.toAbsolutePath().resolve(FILE);
+      claim(file, setup, directory.toString());
+      return open(setup, file);
     } catch (UserException e) {
       throw new IllegalArgumentException(e.getMessage(), e);
     }
   }
 
-  /// Opens a store on a directory that is known to fit it. Only if `isNew` may nodes be without a directory.
-  public static Store open(StoreSetup setup, Path directory, boolean isNew) {
-    return setup.settings().target().isBare()
-        ? EngineStore.open(setup, directory)
-        : ClusterStore.start(setup, NodeDirectories.of(setup, directory, isNew));
+  /// Opens a store in the directory of a [LayoutFile] that is known to fit it.
+  public static Store open(StoreSetup setup, Path layoutFile) {
+    StoreDirectory directory = StoreDirectory.open(setup, layoutFile);
+    Store store = null;
+    try {
+      store = setup.settings().target().isBare()
+          ? EngineStore.open(setup, layoutFile.resolveSibling("engine"), directory)
+          : ClusterStore.start(setup, directory);
+      directory.onOpened();
+      return store;
+    } catch (RuntimeException | Error e) {
+      try (directory; Store _ = store) {
+        throw e;
+      }
+    }
   }
 
   private static StoreSetup setup(String design, String target, Map<String, String> settings) {
+    // First, because the options of a missing design would be refused as unknown keys.
+    var _ = Engines.named(design, settings);
     Settings catalogue = Settings.of(Engines.all(settings), List.of());
     settings.forEach((key, text) -> {
       var _ = catalogue.checked(key, text, "settings");
@@ -57,8 +68,11 @@ public final class Stores {
     StoreSetup setup = setup(design, catalogue, given, "");
     UserException.require(!setup.settings().text("storage").equals("memory"),
         "storage is memory, but a store keeps its data in its directory; leave the setting out");
-    unused(catalogue, given, setup).forEach((key, reason) -> UserException.require(
-        key.startsWith(Settings.ENGINE_PREFIX), key + " has no effect: " + reason));
+    unused(catalogue, given, setup).forEach((key, reason) -> {
+      String message = key + " has no effect: " + reason;
+      UserException.require(key.startsWith(Settings.ENGINE_PREFIX), message);
+      System.getLogger(Store.class.getName()).log(System.Logger.Level.WARNING, message);
+    });
     return setup;
   }
 
@@ -99,7 +113,7 @@ public final class Stores {
   }
 
   private static void claim(Path file, StoreSetup setup, String directory) {
-    if (!Files.exists(file)) {
+    if (!LayoutFile.exists(file)) {
       LayoutFile.create(file, setup, directory);
       return;
     }

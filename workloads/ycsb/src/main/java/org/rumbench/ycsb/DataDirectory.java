@@ -1,6 +1,5 @@
 package org.rumbench.ycsb;
 
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Properties;
 import org.rumbench.harness.UserException;
@@ -30,7 +29,7 @@ final class DataDirectory {
     }
     Path directory = Path.of(text).toAbsolutePath();
     Path file = directory.resolve(FILE);
-    if (Files.exists(file)) {
+    if (LayoutFile.exists(file)) {
       check(LayoutFile.read(file, key + " " + text), text, directory, setup);
     } else if (isLoading) {
       LayoutFile.create(file, setup, key + " " + text);

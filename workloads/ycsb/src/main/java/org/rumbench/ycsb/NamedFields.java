@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
+import org.rumbench.store.Utf8;
 import site.ycsb.ByteArrayByteIterator;
 import site.ycsb.ByteIterator;
 
@@ -37,7 +38,7 @@ final class NamedFields {
     List<byte[]> parts = new ArrayList<>(2 * fields.size());
     int length = HEADER_BYTES;
     for (Map.Entry<String, ByteIterator> field : fields.entrySet()) {
-      byte[] name = field.getKey().getBytes(StandardCharsets.UTF_8);
+      byte[] name = Utf8.encode(field.getKey(), "the name of a field");
       byte[] value = bytesOf(field.getValue());
       check(name.length, "bytes in the name of a field");
       parts.add(name);

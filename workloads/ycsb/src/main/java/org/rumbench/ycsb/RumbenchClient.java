@@ -1,6 +1,5 @@
 package org.rumbench.ycsb;
 
-import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -13,6 +12,7 @@ import org.rumbench.harness.UserException;
 import org.rumbench.runtime.system.JvmFlags;
 import org.rumbench.storage.StorageException;
 import org.rumbench.store.Store;
+import org.rumbench.store.Utf8;
 import site.ycsb.ByteIterator;
 import site.ycsb.DB;
 import site.ycsb.DBException;
@@ -143,7 +143,7 @@ public final class RumbenchClient extends DB {
   }
 
   private static byte[] bytes(String key) {
-    return key.getBytes(StandardCharsets.UTF_8);
+    return Utf8.encode(key, "the key");
   }
 
   private Status answer(String asked, Function<Store, Status> request) {

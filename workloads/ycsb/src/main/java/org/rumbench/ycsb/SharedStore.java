@@ -28,7 +28,7 @@ final class SharedStore {
   private static Store openHere(Properties properties) {
     StoreSetup setup = StoreProperties.setup(properties);
     boolean isLoading = ClientArguments.isLoading(properties);
-    return Stores.open(setup, DataDirectory.of(setup, isLoading), isLoading);
+    return Stores.open(setup, DataDirectory.of(setup, isLoading).resolve(DataDirectory.FILE));
   }
 
   /// Leaves them, once for each [#join].

@@ -12,6 +12,7 @@ import org.rumbench.harness.targets.StoreSetup;
 import org.rumbench.storage.CorruptionException;
 import org.rumbench.storage.IoPurpose;
 import org.rumbench.store.EngineStore;
+import org.rumbench.store.StoreDirectory;
 
 /// The version mode of a data directory whose `ycsb.properties` names none, read from the headers of its values.
 ///
@@ -24,6 +25,14 @@ final class StoredMode {
   /// Returns the requested mode, unless all sampled values have another one. A directory that earlier releases wrote in
   /// several modes thus opens in each mode that the sample shows.
   static VersionMode of(StoreSetup setup, Path directory) {
+    try (StoreDirectory checked = StoreDirectory.open(setup, directory.resolve(DataDirectory.FILE))) {
+      VersionMode mode = sampled(setup, directory);
+      checked.onOpened();
+      return mode;
+    }
+  }
+
+  private static VersionMode sampled(StoreSetup setup, Path directory) {
     VersionMode requested = setup.cluster().versionMode();
     Set<VersionMode> found = EnumSet.noneOf(VersionMode.class);
     for (int id = 0; id < setup.settings().intOf("cluster.nodes") && !found.contains(requested); id++) {

@@ -3,6 +3,7 @@ package org.rumbench.ycsb;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -52,8 +53,10 @@ final class GoldenCluster {
 
   static EmbeddedCluster start(Properties properties, SystemRuntime runtime, Surroundings surroundings) {
     StoreSetup setup = StoreProperties.setup(properties);
-    List<NodeSpec> nodes = NodeDirectories.of(setup, DataDirectory.of(setup, true), true).stream()
-        .map(own -> node(setup, own)).toList();
+    Path given = Path.of(setup.settings().text(StoreProperties.DIRECTORY));
+    // The binding's checks of an existing directory would hide those of the nodes.
+    Path directory = Files.exists(given.resolve(DataDirectory.FILE)) ? given : DataDirectory.of(setup, true);
+    List<NodeSpec> nodes = NodeDirectories.of(setup, directory, true).stream().map(own -> node(setup, own)).toList();
     return EmbeddedCluster.start(setup.cluster(), nodes, runtime, Entropy.of(1), 0, surroundings);
   }
 

@@ -99,6 +99,13 @@ public final class Engines {
         .findFirst()
         .orElseThrow(() -> new UserException(
             "unknown engine '" + name + "'; known: "
-                + String.join(", ", known) + ExternalEngines.missingModule(name, known)));
+                + String.join(", ", known) + ExternalEngines.missingModule(name, known) + missingServices(known)));
+  }
+
+  /// Each module has a service file of the same name, and a merged jar may have kept only one.
+  private static String missingServices(List<String> known) {
+    return known.containsAll(List.of("leveled", "bitcask", "wisckey")) ? ""
+        : "; a jar with all dependencies must merge their META-INF/services files, as Maven Shade's "
+            + "ServicesResourceTransformer does";
   }
 }

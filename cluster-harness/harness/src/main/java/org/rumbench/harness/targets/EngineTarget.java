@@ -61,6 +61,7 @@ public final class EngineTarget implements MeasuredTarget {
   /// An engine takes writes from one thread at a time, in the order of their versions.
   private final ReentrantLock writing = new ReentrantLock();
   private final WriteBatch batch = new WriteBatch();
+  private final LocalPurgeFence fence = new LocalPurgeFence();
   private long version;
   /// The latest time up to which the engine was allowed to drop expired values; 0 without a TTL.
   private volatile long earliestReadMillis;
@@ -191,6 +192,7 @@ public final class EngineTarget implements MeasuredTarget {
       WriteStatus status = engine.write(batch, durability, completion);
       if (status != WriteStatus.STALLED) {
         version = next;
+        fence.onWritten(engine, next, operation.request() != Request.PUT);
         acceptedRecords.lazySet(acceptedRecords.getPlain() + 1);
         acceptedKeyBytes.lazySet(acceptedKeyBytes.getPlain() + batch.keyBytes());
         acceptedValueBytes.lazySet(acceptedValueBytes.getPlain() + batch.valueBytes());

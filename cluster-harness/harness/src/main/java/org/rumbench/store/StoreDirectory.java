@@ -1,0 +1,187 @@
+package org.rumbench.store;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.IOException;
+import java.nio.channels.AsynchronousFileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Consumer;
+import org.rumbench.harness.UserException;
+import org.rumbench.harness.targets.StoreSetup;
+import org.rumbench.storage.DeviceException;
+import org.rumbench.storage.system.LockFile;
+
+/// The directory of a store while that is open. It refuses one that has lost data, since an engine cannot tell a
+/// missing directory from a new one, or a missing log from one that a crash kept from being created. One owner.
+///
+/// | Beside the [LayoutFile] | State | Must exist |
+/// |---|---|---|
+/// | `store.new` | no opening has finished | nothing |
+/// | `store.files` | closed | the files of that [Inventory] |
+/// | neither | open, killed, or of an earlier release | files of each engine, which checks them by its manifest |
+///
+/// The lock on the layout file keeps others out between the engine's close and the inventory.
+public final class StoreDirectory implements AutoCloseable {
+  static final String NEW_MARKER = "store.new";
+  static final String INVENTORY = "store.files";
+  private static final int MAX_NAMED_FILES = 5;
+
+  private final Path directory;
+  private final LockFile lock;
+  private List<Path> nodes = List.of();
+  private boolean hasOpened;
+
+  private StoreDirectory(Path directory, LockFile lock) {
+    this.directory = directory;
+    this.lock = lock;
+  }
+
+  /// Locks the directory of `layoutFile` for engines to open in it. Missing data are a [UserException], and leave the
+  /// directory unchanged.
+  public static StoreDirectory open(StoreSetup setup, Path layoutFile) {
+    Path directory = layoutFile.resolveSibling("");
+    try {
+      LockFile lock = LockFile.tryLock(layoutFile);
+      if (lock == null) {
+        throw LockFile.inUse(layoutFile);
+      }
+      try {
+        StoreDirectory opened = new StoreDirectory(directory, lock);
+        opened.check(setup);
+        // Recovery is about to outdate it.
+        opened.remove(INVENTORY);
+        return opened;
+      } catch (IOException | RuntimeException | Error e) {
+        try (lock) {
+          throw e;
+        }
+      }
+    } catch (IOException e) {
+      throw new DeviceException("cannot open " + directory + ": " + e, e);
+    }
+  }
+
+  private void check(StoreSetup setup) throws IOException {
+    boolean isClosed = Files.exists(directory.resolve(INVENTORY));
+    boolean isNew = !isClosed && Files.exists(directory.resolve(NEW_MARKER));
+    Inventory present = Inventory.of(directory);
+    if (isClosed) {
+      checkInventory(present);
+    }
+    boolean needsFiles = !isClosed && !isNew && !setup.factory().isTestEngine();
+    Consumer<Path> checkEngine = owner -> {
+      if (needsFiles) {
+        checkNotEmpty(present, owner.resolve("engine"));
+      }
+    };
+    if (setup.settings().target().isBare()) {
+      checkEngine.accept(directory.resolve("engine"));
+    } else {
+      nodes = NodeDirectories.of(setup, directory, isNew, checkEngine);
+    }
+  }
+
+  private void checkInventory(Inventory present) throws IOException {
+    Path file = directory.resolve(INVENTORY);
+    Inventory listed = Inventory.parse(new String(Files.readAllBytes(file), UTF_8)).orElseThrow(
+        () -> new UserException(file + " is corrupt or of a later release; delete it to open the store unchecked"));
+    List<String> losses = listed.lostIn(present).stream().map(directory::resolve)
+        .map(path -> describeLoss(path, "is truncated")).distinct().toList();
+    if (!losses.isEmpty()) {
+      int named = Math.min(losses.size(), MAX_NAMED_FILES);
+      throw new UserException(String.join(", ", losses.subList(0, named))
+          + (losses.size() > named ? ", and " + (losses.size() - named) + " more files are lost" : "")
+          + "; restore the store from a backup, or delete its " + INVENTORY + " if another program has written it");
+    }
+  }
+
+  private void checkNotEmpty(Inventory present, Path engine) {
+    // The adapter of an external engine keeps that engine's files apart from its own.
+    Path data = Files.exists(engine.resolve("outside.store")) ? engine.resolve("own") : engine;
+    if (!present.hasFileBelow(directory.relativize(data).toString())) {
+      throw new UserException(
+          describeLoss(data, "has no data") + "; restore the store from a backup, or give another directory");
+    }
+  }
+
+  /// Names the outermost directory that is missing with `path`.
+  private static String describeLoss(Path path, String ifPresent) {
+    Path parent = path.resolveSibling("");
+    return Files.exists(parent)
+        ? path + " " + (Files.exists(path) ? ifPresent : "is missing")
+        : describeLoss(parent, ifPresent);
+  }
+
+  /// The directory of each node; none for a single engine.
+  List<Path> nodes() {
+    return nodes;
+  }
+
+  /// The engines have opened, and may acknowledge writes once this returns.
+  public void onOpened() {
+    try {
+      remove(NEW_MARKER);
+    } catch (IOException e) {
+      throw new DeviceException("cannot open " + directory + ": " + e, e);
+    }
+    hasOpened = true;
+  }
+
+  private void remove(String name) throws IOException {
+    if (Files.deleteIfExists(directory.resolve(name))) {
+      fsync(directory);
+    }
+  }
+
+  /// Stores the inventory and releases the lock. The engines must be closed.
+  @Override
+  public void close() {
+    try (lock) {
+      if (hasOpened) {
+        hasOpened = false;
+        Inventory inventory = Inventory.of(directory);
+        // Otherwise a power cut could leave less than the inventory lists.
+        fsyncAll(inventory);
+        store(inventory);
+      }
+    } catch (IOException e) {
+      throw new DeviceException("cannot close " + directory + ": " + e, e);
+    }
+  }
+
+  private void fsyncAll(Inventory inventory) throws IOException {
+    Set<Path> paths = new LinkedHashSet<>();
+    for (String file : inventory.lengths().keySet()) {
+      for (Path path = Path.of(file); path != null; path = path.getParent()) {
+        paths.add(directory.resolve(path));
+      }
+    }
+    for (Path path : paths) {
+      fsync(path);
+    }
+  }
+
+  private void store(Inventory inventory) throws IOException {
+    Path draft = directory.resolve(INVENTORY + ".new");
+    try {
+      fsync(Files.writeString(draft, inventory.text()));
+      Files.move(draft, directory.resolve(INVENTORY), StandardCopyOption.ATOMIC_MOVE);
+    } catch (IOException full) {
+      // The data are durable, and open as those of a killed store do.
+      Files.deleteIfExists(draft);
+    }
+    fsync(directory);
+  }
+
+  /// Unlike a `FileChannel`, this channel ignores interrupts.
+  static void fsync(Path path) throws IOException {
+    try (AsynchronousFileChannel channel = AsynchronousFileChannel.open(path)) {
+      channel.force(true);
+    }
+  }
+}

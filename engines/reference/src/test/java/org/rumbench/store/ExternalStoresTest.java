@@ -1,0 +1,101 @@
+package org.rumbench.store;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.rumbench.store.StoreFixture.fill;
+import static org.rumbench.store.StoreFixture.found;
+import static org.rumbench.store.StoreFixture.open;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.rumbench.cluster.net.system.Waiting;
+import org.rumbench.result.Directories;
+
+/// External engines behind [Store].
+final class ExternalStoresTest {
+  @TempDir
+  private Path directory;
+
+  @ParameterizedTest
+  @ValueSource(strings = {"rocksdb-leveled", "sqlite", "mvstore"})
+  void aPendingInterruptDoesNotEndTheStore(String design) {
+    try (Store store = open(design, directory)) {
+      Thread.currentThread().interrupt();
+      fill(store, 0, 1);
+      store.delete("absent");
+      assertThat(store.scan("", 5)).hasSize(1);
+      assertThat(Thread.interrupted()).isTrue();
+      fill(store, 1, 2);
+    }
+
+    assertThat(found(design, directory, 2)).isEqualTo(2);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"rocksdb-leveled", "sqlite", "mvstore"})
+  void lostFilesAreRefusedWithAndWithoutAnInventory(String design) throws IOException {
+    try (Store store = open(design, directory)) {
+      fill(store, 0, 10);
+    }
+    Directories.delete(directory.resolve("engine/engine/own"));
+
+    assertThatThrownBy(() -> open(design, directory)).hasMessageContaining("own is missing");
+    Files.delete(directory.resolve(StoreDirectory.INVENTORY));
+    assertThatThrownBy(() -> open(design, directory)).hasMessageContaining("own is missing");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"rocksdb-leveled", "sqlite", "mvstore"})
+  void virtualThreadsShareBuffersWithoutMixingValues(String design) {
+    try (Store store = open(design, directory)) {
+      List<CompletableFuture<Boolean>> answers = IntStream.range(0, 300).mapToObj(Integer::toString)
+          .map(key -> CompletableFuture.supplyAsync(() -> {
+            store.put(key, key);
+            return store.get(key).equals(Optional.of(key));
+          }, Thread::startVirtualThread)).toList();
+
+      assertThat(answers).allMatch(CompletableFuture::join);
+    }
+  }
+
+  @Test
+  @Tag("deep")
+  void theExitNeitherWaitsForAnOpenStoreNorClosesItUnderItsUser() throws IOException {
+    assertThat(StoreFixture.run(getClass(), directory.toString())).doesNotContain("is waiting");
+
+    assertThat(found("rocksdb-leveled", directory, 20_100)).isEqualTo(20_100);
+  }
+
+  /// Exits amid flushes. Its shutdown hook watches that of the engine, and writes once that has ended.
+  static void main(String[] arguments) {
+    Store store = open("rocksdb-leveled", Path.of(arguments[0]));
+    fill(store, 0, 20_000);
+    Runtime.getRuntime().addShutdownHook(Thread.ofPlatform().unstarted(() -> {
+      Waiting.until(() -> statesOf("DestroyJavaVM").contains(Thread.State.WAITING), "the start of all hooks");
+      Waiting.until(() -> {
+        List<Thread.State> states = statesOf("close-outside-engine");
+        if (states.contains(Thread.State.TIMED_WAITING)) {
+          IO.println("the engine's hook is waiting");
+          return true;
+        }
+        return states.isEmpty();
+      }, "the engine's hook");
+      fill(store, 20_000, 20_100);
+    }));
+  }
+
+  private static List<Thread.State> statesOf(String name) {
+    return Thread.getAllStackTraces().keySet().stream()
+        .filter(thread -> thread.getName().equals(name)).map(Thread::getState).toList();
+  }
+}
