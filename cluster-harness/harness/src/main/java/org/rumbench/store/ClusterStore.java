@@ -150,7 +150,10 @@ public final class ClusterStore implements Store {
     try {
       ClientOperation request = requests.take();
       T value = submit(prepare.apply(request), result);
-      requests.giveBack(request);
+      // That of a scan has grown to hold all its records.
+      if (request.kind() != ClientOperation.Kind.SCAN) {
+        requests.giveBack(request);
+      }
       return value;
     } finally {
       callers.leave();

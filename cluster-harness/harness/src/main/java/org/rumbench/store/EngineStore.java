@@ -180,7 +180,9 @@ public final class EngineStore implements Store {
     try {
       ReadResult result = results.take();
       Optional<byte[]> value = read(key, result);
-      results.giveBack(result);
+      if (result.buffer().capacity() <= ThreadScratch.MAX_POOLED_BYTES) {
+        results.giveBack(result);
+      }
       return value;
     } finally {
       readers.leave();

@@ -11,6 +11,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 import org.rumbench.harness.UserException;
 import org.rumbench.harness.targets.StoreSetup;
 import org.rumbench.storage.DeviceException;
@@ -34,7 +35,12 @@ public final class StoreDirectory implements AutoCloseable {
   private final Path directory;
   private final LockFile lock;
   private List<Path> nodes = List.of();
+  /// As of the last close.
+  private @Nullable Inventory listed;
+  /// Only a sloppy quorum counts a hint as an acknowledgement.
+  private boolean hasRecordsInHints;
   private boolean hasOpened;
+  private boolean isClosed;
 
   private StoreDirectory(Path directory, LockFile lock) {
     this.directory = directory;
@@ -67,30 +73,33 @@ public final class StoreDirectory implements AutoCloseable {
   }
 
   private void check(StoreSetup setup) throws IOException {
-    boolean isClosed = Files.exists(directory.resolve(INVENTORY));
-    boolean isNew = !isClosed && Files.exists(directory.resolve(NEW_MARKER));
-    Inventory present = Inventory.of(directory);
-    if (isClosed) {
-      checkInventory(present);
+    Path file = directory.resolve(INVENTORY);
+    if (Files.exists(file)) {
+      listed = Inventory.parse(new String(Files.readAllBytes(file), UTF_8)).orElseThrow(
+          () -> new UserException(file + " is corrupt or of a later release; delete it to open the store unchecked"));
     }
-    boolean needsFiles = !isClosed && !isNew && !setup.factory().isTestEngine();
-    Consumer<Path> checkEngine = owner -> {
-      if (needsFiles) {
+    boolean isNew = listed == null && Files.exists(directory.resolve(NEW_MARKER));
+    Inventory present = Inventory.of(directory);
+    Consumer<Path> checkOwner = owner -> {
+      if (listed != null) {
+        checkNoneLost(listed.lostIn(present), owner);
+      } else if (!isNew && !setup.factory().isTestEngine()) {
         checkNotEmpty(present, owner.resolve("engine"));
       }
     };
     if (setup.settings().target().isBare()) {
-      checkEngine.accept(directory.resolve("engine"));
+      checkOwner.accept(directory.resolve("engine"));
     } else {
-      nodes = NodeDirectories.of(setup, directory, isNew, checkEngine);
+      hasRecordsInHints = setup.cluster().quorums().isSloppy();
+      nodes = NodeDirectories.of(setup, directory, isNew, checkOwner);
     }
   }
 
-  private void checkInventory(Inventory present) throws IOException {
-    Path file = directory.resolve(INVENTORY);
-    Inventory listed = Inventory.parse(new String(Files.readAllBytes(file), UTF_8)).orElseThrow(
-        () -> new UserException(file + " is corrupt or of a later release; delete it to open the store unchecked"));
-    List<String> losses = listed.lostIn(present).stream().map(directory::resolve)
+  /// `owner` is the directory of the single engine or of a member; a node that has left may be gone.
+  private void checkNoneLost(List<String> lost, Path owner) {
+    List<String> losses = lost.stream().map(directory::resolve)
+        .filter(path -> path.startsWith(owner.resolve("engine"))
+            || (hasRecordsInHints && path.startsWith(owner.resolve("hints"))))
         .map(path -> describeLoss(path, "is truncated")).distinct().toList();
     if (!losses.isEmpty()) {
       int named = Math.min(losses.size(), MAX_NAMED_FILES);
@@ -123,7 +132,7 @@ public final class StoreDirectory implements AutoCloseable {
   }
 
   /// The engines have opened, and may acknowledge writes once this returns.
-  public void onOpened() {
+  void onOpened() {
     try {
       remove(NEW_MARKER);
     } catch (IOException e) {
@@ -141,13 +150,19 @@ public final class StoreDirectory implements AutoCloseable {
   /// Stores the inventory and releases the lock. The engines must be closed.
   @Override
   public void close() {
+    if (isClosed) {
+      return;
+    }
+    isClosed = true;
     try (lock) {
       if (hasOpened) {
-        hasOpened = false;
         Inventory inventory = Inventory.of(directory);
         // Otherwise a power cut could leave less than the inventory lists.
         fsyncAll(inventory);
         store(inventory);
+      } else if (listed != null && listed.lostIn(Inventory.of(directory)).isEmpty()) {
+        // A failed opening leaves the files guarded.
+        store(listed);
       }
     } catch (IOException e) {
       throw new DeviceException("cannot close " + directory + ": " + e, e);

@@ -2,6 +2,7 @@ package org.rumbench.store;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.rumbench.store.StoreFixture.contents;
 import static org.rumbench.store.StoreFixture.fill;
 import static org.rumbench.store.StoreFixture.found;
@@ -66,6 +67,18 @@ final class StoreDirectoryTest {
       Files.move(moved, path);
     }
     assertThat(found(design, directory, 100)).isEqualTo(100);
+  }
+
+  @Test
+  void anOpeningThatTheEngineRefusesLeavesTheInventory() throws IOException {
+    write("leveled");
+    Path current = directory.resolve("engine/engine/current");
+    Files.write(current, new byte[(int) Files.size(current)]);
+    SortedMap<Path, Integer> before = contents(directory);
+
+    assertThatThrownBy(() -> open("leveled", directory)).isInstanceOf(StorageException.class);
+
+    assertThat(contents(directory)).isEqualTo(before);
   }
 
   /// As after a kill, and as earlier releases leave it.

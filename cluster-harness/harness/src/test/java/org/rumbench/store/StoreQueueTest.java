@@ -23,7 +23,7 @@ import org.rumbench.runtime.Seeds;
 @Tag("deep")
 final class StoreQueueTest {
   private static final int LIVE_RECORDS = 100;
-  private static final int JOBS_UNTIL_STEADY = 3_000;
+  private static final int JOBS_UNTIL_STEADY = 2_500;
   private static final Map<String, String> SMALL = Map.of("engine.*.memtableBytes", "128k",
       "engine.*.logReserveBytes", "128k", "engine.*.segmentBytes", "128k", "engine.*.mergeMinimumDeadBytes", "384k",
       "engine.*.manifestBytes", "8k", "engine.*.windowMillis", "1", "engine.*.deleteBytesPerSecond", "0",
@@ -58,8 +58,7 @@ final class StoreQueueTest {
         advance(store, job, isAscending);
         if (job % LIVE_RECORDS == 0) {
           Waiting.futureOf(store.engine().settle().completion()).join();
-          long bytes = Inventory.of(directory).lengths().values().stream().mapToLong(Long::longValue).sum();
-          peakBytes = Math.max(peakBytes, bytes);
+          peakBytes = Math.max(peakBytes, storedBytes());
           steadyBytes = job <= JOBS_UNTIL_STEADY ? peakBytes : steadyBytes;
         }
       }
@@ -69,8 +68,29 @@ final class StoreQueueTest {
     assertThat(peakBytes).isLessThanOrEqualTo(steadyBytes * 3 / 2);
   }
 
+  /// The keys of the tombstones alone take 51 MB when the sampling starts.
   @ParameterizedTest
   @ValueSource(strings = {"leveled", "size-tiered", "bitcask", "wisckey"})
+  void withDefaultsTheSpaceIsFreedUnasked(String design) throws IOException {
+    long leastBytes = Long.MAX_VALUE;
+    try (Store store = Store.open(design, directory)) {
+      for (int job = 1; job <= 400_000; job++) {
+        advance(store, job, false);
+        if (job > 320_000 && job % 1_000 == 0) {
+          leastBytes = Math.min(leastBytes, storedBytes());
+        }
+      }
+    }
+
+    assertThat(leastBytes).isLessThan(40_000_000);
+  }
+
+  private long storedBytes() throws IOException {
+    return Inventory.of(directory).lengths().values().stream().mapToLong(Long::longValue).sum();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"leveled", "size-tiered", "bitcask", "wisckey", "unified", "time-window"})
   void noDeletedRecordReturnsAfterAKill(String design) throws IOException {
     long seed = Seeds.one(1);
     int jobs = new Random(seed).nextInt(JOBS_UNTIL_STEADY, 3 * JOBS_UNTIL_STEADY);

@@ -255,8 +255,8 @@ class StoreTest {
       use(Store.startCluster("leveled", Path.of(arguments[0], "cluster"), Map.of("cluster.timeoutMillis", "60000")));
 
       Path broken = Path.of(arguments[0], "leveled");
-      Files.move(broken.resolve("engine"), broken.resolve("elsewhere"));
-      Files.createFile(broken.resolve("engine"));
+      Files.delete(broken.resolve("engine/engine/LOCK"));
+      Files.createDirectory(broken.resolve("engine/engine/LOCK"));
       try {
         Store.open("leveled", broken).close();
       } catch (StorageException e) {

@@ -427,7 +427,9 @@ final class OutsideEngine implements StorageEngine {
       storedLength = countedGet(lane, purpose, view);
     }
     decode(lane.value(), storedLength, nowMillis, result);
-    readLanes.giveBack(lane);
+    if (lane.value().capacity() <= ThreadScratch.MAX_POOLED_BYTES) {
+      readLanes.giveBack(lane);
+    }
   }
 
   private static void decode(UnsafeBuffer stored, int storedLength, long nowMillis, ReadResult result) {

@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -71,7 +72,7 @@ final class ExternalStoresTest {
   @Test
   @Tag("deep")
   void theExitNeitherWaitsForAnOpenStoreNorClosesItUnderItsUser() throws IOException {
-    assertThat(StoreFixture.run(getClass(), directory.toString())).doesNotContain("is waiting");
+    assertThat(StoreFixture.run(getClass(), directory.toString())).doesNotContain("Exception", "Error");
 
     assertThat(found("rocksdb-leveled", directory, 20_100)).isEqualTo(20_100);
   }
@@ -82,15 +83,11 @@ final class ExternalStoresTest {
     fill(store, 0, 20_000);
     Runtime.getRuntime().addShutdownHook(Thread.ofPlatform().unstarted(() -> {
       Waiting.until(() -> statesOf("DestroyJavaVM").contains(Thread.State.WAITING), "the start of all hooks");
-      Waiting.until(() -> {
-        List<Thread.State> states = statesOf("close-outside-engine");
-        if (states.contains(Thread.State.TIMED_WAITING)) {
-          IO.println("the engine's hook is waiting");
-          return true;
-        }
-        return states.isEmpty();
-      }, "the engine's hook");
+      CompletableFuture.runAsync(
+          () -> Waiting.until(() -> statesOf("close-outside-engine").isEmpty(), "the engine's hook"))
+          .orTimeout(15, TimeUnit.SECONDS).join();
       fill(store, 20_000, 20_100);
+      store.close();
     }));
   }
 

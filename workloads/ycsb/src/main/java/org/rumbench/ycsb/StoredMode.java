@@ -25,10 +25,8 @@ final class StoredMode {
   /// Returns the requested mode, unless all sampled values have another one. A directory that earlier releases wrote in
   /// several modes thus opens in each mode that the sample shows.
   static VersionMode of(StoreSetup setup, Path directory) {
-    try (StoreDirectory checked = StoreDirectory.open(setup, directory.resolve(DataDirectory.FILE))) {
-      VersionMode mode = sampled(setup, directory);
-      checked.onOpened();
-      return mode;
+    try (StoreDirectory _ = StoreDirectory.open(setup, directory.resolve(DataDirectory.FILE))) {
+      return sampled(setup, directory);
     }
   }
 

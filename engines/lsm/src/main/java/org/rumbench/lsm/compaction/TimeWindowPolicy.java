@@ -9,10 +9,10 @@ import java.util.TreeMap;
 import org.rumbench.engine.OptionCheck;
 
 /// Time-window compaction: tables of the newest window of arrival are merged by size, those of a closed window into
-/// one, and never across windows; tables whose values have all expired are dropped unread. All tables are in level 0.
+/// one, and not across windows; tables whose values have all expired are dropped unread. All tables are in level 0.
 ///
 /// For data that is written in order of time and expires. A deletion or overwrite outside the window of what it hides
-/// never meets it. Source: Cassandra's `TimeWindowCompactionStrategy`. Differs from it: a table belongs to the window
+/// rarely meets it. Source: Cassandra's `TimeWindowCompactionStrategy`. Differs from it: a table belongs to the window
 /// of the wall time at which its newest record arrived, not to that of timestamps in the data; and all windows are
 /// merged once a third of all records are purgeable tombstones.
 ///

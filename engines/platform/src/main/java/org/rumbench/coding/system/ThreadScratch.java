@@ -10,6 +10,8 @@ import org.agrona.concurrent.ManyToManyConcurrentArrayQueue;
 ///
 /// @param <T> kind of object
 public final class ThreadScratch<T> {
+  /// A buffer that has grown beyond this should not be given back.
+  public static final int MAX_POOLED_BYTES = 256 << 10;
   private static final int MAX_IDLE = 64;
 
   private final Supplier<T> maker;

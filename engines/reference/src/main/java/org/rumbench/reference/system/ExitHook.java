@@ -10,7 +10,9 @@ import org.rumbench.runtime.system.OrderlyExit;
 /// close it in its own order. Any thread.
 public final class ExitHook {
   /// More than a process needs to save its data when it is asked to end.
-  private static final long PATIENCE_SECONDS = 19;
+  private static final long PATIENCE_MILLIS = 19_000;
+  /// Lets a shutdown hook of any other program begin to close the engine.
+  private static final long HEAD_START_MILLIS = 200;
 
   private final CountDownLatch closed = new CountDownLatch(1);
   private @Nullable Thread thread;
@@ -32,7 +34,7 @@ public final class ExitHook {
 
   private void run(Runnable stop) {
     try {
-      if (!closed.await(OrderlyExit.isPromised() ? PATIENCE_SECONDS : 0, TimeUnit.SECONDS)) {
+      if (!closed.await(OrderlyExit.isPromised() ? PATIENCE_MILLIS : HEAD_START_MILLIS, TimeUnit.MILLISECONDS)) {
         stop.run();
       }
     } catch (InterruptedException e) {
