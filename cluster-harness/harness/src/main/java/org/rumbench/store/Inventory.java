@@ -1,10 +1,10 @@
 package org.rumbench.store;
 
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -14,19 +14,41 @@ import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.zip.CRC32C;
 
-/// The data files of a store at one moment. As text: a header, a line of length and path for each file, and `end`.
+/// The data files of a store at one moment. As text: a header, a line of length, checksum and path for each file, and
+/// `end`.
 ///
-/// @param lengths in bytes, by the path below the store's directory
-record Inventory(SortedMap<String, Long> lengths) {
+/// @param files by the path below the store's directory
+record Inventory(SortedMap<String, Entry> files) {
+  private static final int HEAD_BYTES = 4096;
   private static final String HEADER = "format=1";
   private static final String END = "end";
-  private static final Pattern LINE = Pattern.compile("(\\d{1,18}) (.+)");
+  private static final Pattern LINE = Pattern.compile("(\\d{1,18}) (\\d{1,10}) (.+)");
   private static final Pattern DATA_DIRECTORY = Pattern.compile("engine|node-\\d+");
   /// Hidden files, locks, Bitcask's hint files, and RocksDB's info logs and options: an engine opens whole without.
   private static final Pattern DISPENSABLE =
-      Pattern.compile("\\..*|lost\\+found|LOCK|lock\\.mdb|.*\\.hint|LOG(\\.old.*)?|OPTIONS-.*|IDENTITY");
+      Pattern.compile("\\..*|lost\\+found|LOCK|lock\\.mdb|hint-\\d+\\.log|LOG(\\.old.*)?|OPTIONS-.*|IDENTITY");
   private static final Pattern NUMBER = Pattern.compile("\\d+(?=[^/]*$)");
+
+  /// @param checksum CRC32C of the head of a file without a number, such as a manifest or an identity; otherwise 0
+  record Entry(long lengthBytes, long checksum) {
+    static final Entry ABSENT = new Entry(0, 0);
+
+    static Entry of(Path file) throws IOException {
+      CRC32C checksum = new CRC32C();
+      if (!NUMBER.matcher(file.toString()).find()) {
+        try (InputStream in = Files.newInputStream(file)) {
+          checksum.update(in.readNBytes(HEAD_BYTES));
+        }
+      }
+      return new Entry(Files.size(file), checksum.getValue());
+    }
+
+    boolean isRewrittenAs(Entry present) {
+      return present.checksum != checksum && present.lengthBytes >= Math.min(lengthBytes, HEAD_BYTES);
+    }
+  }
 
   /// The files that are in a store's directory now, except empty and dispensable ones.
   static Inventory of(Path directory) throws IOException {
@@ -42,7 +64,7 @@ record Inventory(SortedMap<String, Long> lengths) {
         if (isWanted.test(name) && Files.isDirectory(entry)) {
           addBelow(entry, prefix + name + "/", DISPENSABLE.asMatchPredicate().negate());
         } else if (isWanted.test(name) && entry.toFile().length() > 0) {
-          lengths.put(prefix + name, entry.toFile().length());
+          files.put(prefix + name, Entry.of(entry));
         }
       }
     }
@@ -54,54 +76,57 @@ record Inventory(SortedMap<String, Long> lengths) {
     if (lines.isEmpty() || !lines.getFirst().equals(HEADER) || !lines.getLast().equals(END)) {
       return Optional.empty();
     }
-    SortedMap<String, Long> lengths = new TreeMap<>();
+    SortedMap<String, Entry> files = new TreeMap<>();
     for (String line : lines.subList(1, lines.size() - 1)) {
       Matcher file = LINE.matcher(line);
       if (!file.matches()) {
         return Optional.empty();
       }
-      lengths.put(file.group(2), Long.parseLong(file.group(1)));
+      files.put(file.group(3), new Entry(Long.parseLong(file.group(1)), Long.parseLong(file.group(2))));
     }
-    return Optional.of(new Inventory(lengths));
+    return Optional.of(new Inventory(files));
   }
 
   String text() {
-    return lengths.entrySet().stream().map(file -> file.getValue() + " " + file.getKey() + "\n")
+    return files.entrySet().stream()
+        .map(file -> file.getValue().lengthBytes + " " + file.getValue().checksum + " " + file.getKey() + "\n")
         .collect(Collectors.joining("", HEADER + "\n", END + "\n"));
   }
 
   boolean hasFileBelow(String directory) {
-    return lengths.keySet().stream().anyMatch(path -> path.startsWith(directory + "/"));
+    return files.keySet().stream().anyMatch(path -> path.startsWith(directory + "/"));
   }
 
-  /// The paths of the files that `present` lacks or has truncated, except in directories that were written since.
+  /// The paths of the files that `present` lacks or has truncated, except those of an engine or node that ran since.
   List<String> lostIn(Inventory present) {
-    Set<String> written = writtenSince(present);
-    List<String> lost = new ArrayList<>();
-    lengths.forEach((path, lengthBytes) -> {
-      if (present.lengths.getOrDefault(path, 0L) < lengthBytes && !written.contains(directoryOf(path))) {
-        lost.add(path);
-      }
-    });
-    return lost;
+    Set<String> outdated = ownersThatRanBefore(present);
+    return files.keySet().stream()
+        .filter(path -> present.entry(path).lengthBytes < entry(path).lengthBytes && !outdated.contains(ownerOf(path)))
+        .toList();
   }
 
   /// An earlier release or an `EmbeddedCluster` may have compacted the files without updating the inventory. That shows
-  /// as a file with a higher number than all listed ones of its kind.
-  private Set<String> writtenSince(Inventory present) {
+  /// as a rewritten file, or as one with a higher number than all listed ones of its kind.
+  private Set<String> ownersThatRanBefore(Inventory present) {
     SortedMap<String, String> lastByKind = new TreeMap<>();
-    lengths.keySet().forEach(path -> lastByKind.put(kindOf(path), path));
-    return present.lengths.keySet().stream()
-        .filter(path -> path.compareTo(lastByKind.getOrDefault(kindOf(path), path)) > 0)
-        .map(Inventory::directoryOf)
+    files.keySet().forEach(path -> lastByKind.put(kindOf(path), path));
+    return present.files.keySet().stream()
+        .filter(path -> files.containsKey(path)
+            ? entry(path).isRewrittenAs(present.entry(path))
+            : path.compareTo(lastByKind.getOrDefault(kindOf(path), path)) > 0)
+        .map(Inventory::ownerOf)
         .collect(Collectors.toSet());
+  }
+
+  private Entry entry(String path) {
+    return files.getOrDefault(path, Entry.ABSENT);
   }
 
   private static String kindOf(String path) {
     return NUMBER.matcher(path).replaceAll("#");
   }
 
-  private static String directoryOf(String path) {
-    return path.substring(0, path.lastIndexOf('/') + 1);
+  private static String ownerOf(String path) {
+    return path.split("/", 2)[0];
   }
 }

@@ -171,7 +171,7 @@ public final class StoreDirectory implements AutoCloseable {
 
   private void fsyncAll(Inventory inventory) throws IOException {
     Set<Path> paths = new LinkedHashSet<>();
-    for (String file : inventory.lengths().keySet()) {
+    for (String file : inventory.files().keySet()) {
       for (Path path = Path.of(file); path != null; path = path.getParent()) {
         paths.add(directory.resolve(path));
       }

@@ -53,7 +53,7 @@ final class StoreDirectoryTest {
     write(design);
     List<Path> data = contents(directory).keySet().stream()
         .filter(path -> path.startsWith("engine") || path.startsWith("node-1/engine"))
-        .filter(path -> !path.toString().matches(".*(LOCK|hint)")).map(directory::resolve).toList();
+        .filter(path -> !path.toString().matches(".*(LOCK|hint-.*)")).map(directory::resolve).toList();
 
     assertThat(data).hasSizeGreaterThan(3);
     for (Path path : data) {
@@ -115,7 +115,7 @@ final class StoreDirectoryTest {
       copy(directory, killed);
     }
 
-    for (String file : Inventory.of(killed).lengths().keySet()) {
+    for (String file : Inventory.of(killed).files().keySet()) {
       Path copy = Files.createTempDirectory(elsewhere, "").resolve("store");
       copy(killed, copy);
       Files.delete(copy.resolve(file));
@@ -175,12 +175,35 @@ final class StoreDirectoryTest {
     assertThat(found(design, directory, 100)).isEqualTo(100);
   }
 
+  /// A close amid a merge leaves inputs that the next recovery deletes without creating a file.
+  @Test
+  void aNodeThatHasRunSinceMayHaveDeletedFiles() throws IOException {
+    Store.startCluster("bitcask", directory).close();
+    Inventory outdated = Inventory.of(directory);
+    outdated.files().put("node-0/engine/merge-00000001.log", new Inventory.Entry(1, 0));
+    assertThat(outdated.lostIn(Inventory.of(directory))).hasSize(1);
+
+    Store.startCluster("bitcask", directory).close();
+
+    assertThat(outdated.lostIn(Inventory.of(directory))).isEmpty();
+  }
+
+  @Test
+  void hintFilesAndLocksAreNotMissed() throws IOException {
+    write("bitcask");
+    Files.delete(directory.resolve("engine/engine/hint-00000001.log"));
+    Files.delete(directory.resolve("engine/engine/LOCK"));
+
+    assertThat(found("bitcask", directory, 100)).isEqualTo(100);
+  }
+
   @Test
   void anInventoryIsReadBackWholeOrNotAtAll() {
     Seeds.of(200).forEach(seed -> {
       Random random = new Random(seed);
       Inventory inventory = new Inventory(new TreeMap<>());
-      random.longs(random.nextInt(6), 1, 1L << 50).forEach(bytes -> inventory.lengths().put("a b/é" + bytes, bytes));
+      random.longs(random.nextInt(6), 1, 1L << 50)
+          .forEach(bytes -> inventory.files().put("a b/é" + bytes, new Inventory.Entry(bytes, bytes >> 18)));
       String text = inventory.text();
 
       assertThat(Inventory.parse(text.replace("\n", random.nextBoolean() ? "\r\n" : "\n"))).contains(inventory);

@@ -3,6 +3,7 @@ package org.rumbench.store;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HexFormat;
 import java.util.Map;
@@ -86,7 +87,9 @@ final class StoreQueueTest {
   }
 
   private long storedBytes() throws IOException {
-    return Inventory.of(directory).lengths().values().stream().mapToLong(Long::longValue).sum();
+    try (Stream<Path> files = Files.list(directory.resolve("engine/engine"))) {
+      return files.mapToLong(file -> file.toFile().length()).sum();
+    }
   }
 
   @ParameterizedTest

@@ -93,6 +93,7 @@ final class OutsideEngine implements StorageEngine {
   private final AtomicBoolean mayHaveMortals;
   private final AtomicInteger requestedSweeps = new AtomicInteger();
   private volatile boolean isClosing;
+  private volatile boolean isExiting;
   private volatile long highestVersion;
   private final AtomicReference<@Nullable RuntimeException> failure = new AtomicReference<>();
   /// What has cut the latest sweep short without failing the engine, such as a write stall.
@@ -592,7 +593,8 @@ final class OutsideEngine implements StorageEngine {
 
   @Override
   public JobHandle flush() {
-    return submit("flush", store::flush);
+    // Without its threads the store cannot flush, but its log has every write.
+    return submit("flush", isExiting ? store::sync : store::flush);
   }
 
   @Override
@@ -694,6 +696,7 @@ final class OutsideEngine implements StorageEngine {
 
   /// Leaves the store open if it can, because a shutdown hook of its user may still be writing.
   private void onExit() {
+    isExiting = true;
     boolean hasStopped;
     try {
       calls.enter();

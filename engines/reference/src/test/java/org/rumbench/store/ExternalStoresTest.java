@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -79,7 +80,7 @@ final class ExternalStoresTest {
 
   /// Exits amid flushes. Its shutdown hook watches that of the engine, and writes once that has ended.
   static void main(String[] arguments) {
-    Store store = open("rocksdb-leveled", Path.of(arguments[0]));
+    Store store = Store.open("rocksdb-leveled", Path.of(arguments[0]), Map.of("durability", "none"));
     fill(store, 0, 20_000);
     Runtime.getRuntime().addShutdownHook(Thread.ofPlatform().unstarted(() -> {
       Waiting.until(() -> statesOf("DestroyJavaVM").contains(Thread.State.WAITING), "the start of all hooks");
