@@ -118,6 +118,7 @@ final class Maintenance {
   private List<Segment> dueInputs() {
     List<Segment> inputs = plannedInputs();
     return inputs.isEmpty() || lackOfRoom(inputs) == null || store.planOfAllClosed().lateBytes() > store.options.maximumDeadBytes()
+            || store.stalls.isStalledByTombstones()
         ? inputs
         : List.of();
   }
@@ -210,6 +211,9 @@ final class Maintenance {
       refuseImpossibleFullMerge();
       merge = nextMerge();
       merging = merge;
+      if (merge == null && store.stalls.isStalledByTombstones()) {
+        store.stalls.refresh(); // A write that was under way may have made the merge needless.
+      }
       return merge == null && endWhenIdle() ? Step.DONE : Step.MORE;
     }
     Step step = merge.step(budgetBytes);

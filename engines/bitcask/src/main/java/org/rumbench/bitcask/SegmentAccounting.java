@@ -79,6 +79,10 @@ final class SegmentAccounting {
 
   private static void gain(Segment segment, KeyLocation record, int others) {
     segment.liveBytes += record.recordLength();
+    if (record.isTombstone()) {
+      segment.tombstoneBytes += record.recordLength();
+      segment.highestTombstoneVersion = Math.max(segment.highestTombstoneVersion, record.version);
+    }
     if (others == 0 && record.isTombstone()) {
       segment.addIdle(record);
     }
@@ -86,6 +90,7 @@ final class SegmentAccounting {
 
   private static void lose(Segment segment, KeyLocation record, int others) {
     segment.liveBytes -= record.recordLength();
+    segment.tombstoneBytes -= record.isTombstone() ? record.recordLength() : 0;
     if (others == 0 && record.isTombstone()) {
       segment.idleBytes -= record.recordLength();
     }

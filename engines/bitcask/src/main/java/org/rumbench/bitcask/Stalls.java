@@ -4,14 +4,16 @@ import java.util.Objects;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import org.jspecify.annotations.Nullable;
+import org.rumbench.bitcask.file.Segment;
 import org.rumbench.bitcask.policy.MergePolicy;
 import org.rumbench.engine.frame.StallAccount;
 
-/// Decides when writes have to wait: when merging is too many dead bytes behind, when too many segments wait to be
-/// sealed (each holds its hint entries in memory), or while an explicitly requested roll is in progress.
+/// Decides when writes have to wait: when merging is too many dead bytes or tombstones behind, when too many segments
+/// wait to be sealed (each holds its hint entries in memory), or while an explicitly requested roll is in progress.
 /// The wait for a roll is short and is not counted as a stall. Any thread.
 final class Stalls {
   private static final String DEAD_BYTES = "merge backlog over maximumDeadBytes";
+  private static final String TOMBSTONES = "merge backlog of more tombstones than live data";
   private static final String SEALS = "closed segments waiting to be sealed";
   private static final int MAXIMUM_UNSEALED = 8;
   private static final String ROLL = "the active segment is being replaced";
@@ -44,6 +46,26 @@ final class Stalls {
     return reason == null && store.isAppendClaimed() ? ROLL : reason;
   }
 
+  boolean isStalledByTombstones() {
+    return TOMBSTONES.equals(backlog);
+  }
+
+  /// A tombstone counts as live until what it shadows is merged, so the dead bytes of a queue hardly show its backlog.
+  /// Under the lock.
+  private boolean hasTooManyTombstones() {
+    long purgeVersion = store.versions.purgeVersion();
+    long valueBytes = 0;
+    long dueBytes = 0;
+    for (Segment segment : store.segments()) {
+      valueBytes += segment.liveBytes - segment.tombstoneBytes;
+      if (segment.highestTombstoneVersion <= purgeVersion
+          && segment.droppableBytes(purgeVersion) >= store.options.mergeDeadFraction() * segment.totalBytes) {
+        dueBytes += segment.tombstoneBytes;
+      }
+    }
+    return dueBytes - valueBytes > store.options.segmentBytes();
+  }
+
   /// Checks again how much work is owed; begins or ends a stall.
   void refresh() {
     synchronized (store.lock) {
@@ -52,7 +74,8 @@ final class Stalls {
       lateBytes = plan.lateBytes();
       unsealedCount = store.unsealedCount();
       boolean isLate = lateBytes > store.options.maximumDeadBytes();
-      backlog = unsealedCount > MAXIMUM_UNSEALED ? SEALS : isLate ? DEAD_BYTES : null;
+      String ofMerges = isLate ? DEAD_BYTES : owedBytes > 0 && hasTooManyTombstones() ? TOMBSTONES : null;
+      backlog = unsealedCount > MAXIMUM_UNSEALED ? SEALS : ofMerges;
     }
     // The account calls listeners, so it is updated outside the lock, and again if another thread has decided since.
     String applied;

@@ -56,6 +56,22 @@ class MaintenanceTest {
     rig.check();
   }
 
+  @Test
+  void aQueueThatOutrunsItsMergesStallsAndStaysSmall() {
+    Map<String, String> options = new TreeMap<>(Rig.SMALL);
+    options.put("mergeBytesPerSecond", "100k");
+    Rig rig = new Rig(1, SimOptions.DEFAULT, options).open();
+    for (int job = 1; job <= 2_000; job++) {
+      rig.put("job" + job, 2L * job, "value");
+      rig.delete("job" + (job - 5), 2L * job + 1);
+      rig.purge(2L * job + 1);
+
+      assertThat(rig.store().segments()).as("after job %d", job).hasSizeLessThan(16);
+    }
+    assertThat(rig.engine().metrics().stalls().count()).isPositive();
+    rig.check();
+  }
+
   /// Many synced writes in flight share few syncs.
   @Test
   void oneSyncServesAllThatWait() {

@@ -28,6 +28,10 @@ public final class Segment {
   public long minimumVersion = Long.MAX_VALUE;
   /// Bytes of its deletions that hide nothing: no other record of their keys is left. They count as alive, too.
   public long idleBytes;
+  /// Of the live bytes, those of all tombstones.
+  public long tombstoneBytes;
+  /// No tombstone in it has a higher version.
+  public long highestTombstoneVersion = Long.MIN_VALUE;
   private long highestIdleVersion = Long.MIN_VALUE;
   private long fingerprint;
   private long expiringBytes;
