@@ -1,13 +1,16 @@
 package org.rumbench.store;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -31,6 +34,19 @@ class GoldenStoresTest {
         ? Store.startCluster("leveled", directory.resolve(name), Map.of("cluster.timeoutMillis", "60000"))
         : Store.open(name, directory.resolve(name))) {
       expected.forEach((key, value) -> assertThat(store.get(key)).as(key).isEqualTo(value));
+    }
+  }
+
+  @Test
+  void anInventoryStillGuardsItsFiles(@TempDir Path directory) throws IOException {
+    GoldenNodes.unpack("stores-inventory-v1", directory);
+    Path log = directory.resolve("engine/engine/data-00000001.log");
+    Path moved = Files.move(log, directory.resolve("moved"));
+    assertThatThrownBy(() -> Store.open("bitcask", directory)).hasMessageStartingWith(log + " is missing");
+
+    Files.move(moved, log);
+    try (Store store = Store.open("bitcask", directory)) {
+      assertThat(store.get("portugal")).contains("Lisbon");
     }
   }
 

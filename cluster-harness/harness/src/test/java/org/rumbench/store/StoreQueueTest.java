@@ -24,7 +24,7 @@ import org.rumbench.runtime.Seeds;
 @Tag("deep")
 final class StoreQueueTest {
   private static final int LIVE_RECORDS = 100;
-  private static final int JOBS_UNTIL_STEADY = 2_500;
+  private static final int JOBS_UNTIL_STEADY = 3_000;
   private static final Map<String, String> SMALL = Map.of("engine.*.memtableBytes", "128k",
       "engine.*.logReserveBytes", "128k", "engine.*.segmentBytes", "128k", "engine.*.mergeMinimumDeadBytes", "384k",
       "engine.*.manifestBytes", "8k", "engine.*.windowMillis", "1", "engine.*.deleteBytesPerSecond", "0",
