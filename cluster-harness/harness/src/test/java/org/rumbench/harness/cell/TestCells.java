@@ -1,0 +1,35 @@
+package org.rumbench.harness.cell;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.TreeMap;
+import org.rumbench.harness.plan.Engines;
+import org.rumbench.harness.plan.ExperimentFile;
+import org.rumbench.harness.plan.ExperimentPlan;
+import org.rumbench.harness.plan.PlannedCell;
+import org.rumbench.result.Cell;
+
+/// Plans and runs the cells of an experiment on the calling thread.
+final class TestCells {
+  private TestCells() {}
+
+  /// `settings` are `key=value`, separated by spaces.
+  static ExperimentPlan plan(Path directory, String experiment, String settings) throws IOException {
+    Map<String, String> given = new TreeMap<>();
+    for (String setting : settings.strip().split(" +", -1)) {
+      given.put(setting.substring(0, setting.indexOf('=')), setting.substring(setting.indexOf('=') + 1));
+    }
+    Path file = Files.writeString(directory.resolve("cells.yaml"), experiment);
+    return ExperimentPlan.of(ExperimentFile.find(file.toString(), directory), given, Engines.all());
+  }
+
+  static Cell runLast(Path directory, String experiment, String settings) throws IOException {
+    PlannedCell cell = plan(directory, experiment, settings).cells().getLast();
+    CellRequest request = new CellRequest(cell.design(), cell.sweep(), cell.repeat(), cell.role(),
+        cell.configuration().texts(), cell.phases(), Files.createTempDirectory(directory, "output").toString(),
+        Files.createTempDirectory(directory, "data").toString());
+    return new CellRun(request, _ -> {}).run().cell();
+  }
+}
