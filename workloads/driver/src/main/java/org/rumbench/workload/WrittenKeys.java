@@ -21,15 +21,8 @@ public sealed interface WrittenKeys {
 
   /// Those of the generator that a driver with this root of the run's seed has. Throws
   /// [IllegalArgumentException] for ordered keys of several lengths.
-  static WrittenKeys of(WorkloadSpec spec, Entropy entropy) {
-    return of(spec, spec.mix(), entropy);
-  }
-
-  /// The same after [Driver#setMix].
-  static WrittenKeys of(WorkloadSpec spec, OperationMix mix, Entropy entropy) {
-    Generated keys = new Generated(spec, entropy);
-    keys.workload.setMix(mix);
-    return keys;
+  static Generated of(WorkloadSpec spec, Entropy entropy) {
+    return new Generated(spec, entropy);
   }
 
   /// Those of a trace, after its preloaded keys.
@@ -76,6 +69,19 @@ public sealed interface WrittenKeys {
         if (record >= 0) {
           keys.accept(keyOf(record));
         }
+      }
+    }
+
+    /// As [Driver#setMix].
+    public void setMix(OperationMix mix) {
+      workload.setMix(mix);
+    }
+
+    /// The next overwrites after [Driver#setAgeing].
+    public void age(long operations, IntConsumer keys) {
+      for (long end = index + operations; index < end; index++) {
+        cursor.moveTo(index, inserts, deletes);
+        keys.accept(keyOf(workload.recordToAge()));
       }
     }
 

@@ -9,12 +9,13 @@ import org.rumbench.engine.EngineFactory;
 import org.rumbench.engine.EngineOptions;
 import org.rumbench.engine.cost.KeyModel;
 import org.rumbench.engine.cost.KeySimulation;
+import org.rumbench.harness.plan.CellScript;
+import org.rumbench.harness.plan.CellScript.Kind;
+import org.rumbench.harness.plan.CellScript.Step;
 import org.rumbench.harness.plan.Configuration;
 import org.rumbench.harness.plan.ExperimentPlan;
 import org.rumbench.harness.plan.Settings;
-import org.rumbench.harness.plan.WarmUp;
 import org.rumbench.runtime.Entropy;
-import org.rumbench.workload.OperationMix;
 import org.rumbench.workload.OperationType;
 import org.rumbench.workload.WorkloadSpec;
 import org.rumbench.workload.WrittenKeys;
@@ -38,21 +39,26 @@ public record KeyForecast(double loadWrite, double write, double space) {
   /// For the load and the warm-up of a run with these settings. `onProgress` runs now and then.
   public static KeyForecast of(EngineFactory design, Configuration settings, Runnable onProgress) {
     WorkloadSpec spec = ExperimentPlan.workload(settings);
-    double overwrites = settings.doubleOf("workload.overwrites");
-    WorkloadProfile workload = new WorkloadProfile(spec, overwrites, false);
+    WorkloadProfile workload = WorkloadProfile.of(settings);
+    CellScript script = workload.script();
     checkDeletes(workload.share(OperationType.DELETE), 1 - workload.share(OperationType.READ)
         - workload.share(OperationType.SCAN));
-    long operations = WarmUp.operations(overwrites, spec.mix(), spec.records());
-    long keys = spec.records() + Math.round(operations * WarmUp.meanMix(spec.mix()).shareOf(OperationType.INSERT));
+    long keys = spec.records() + Math.round(script.inWarmUp(OperationType.INSERT));
     if (keys > WorkloadSpec.MAX_RECORDS) {
       throw new IllegalArgumentException("the workload has over 2^30 keys; lower the size of the data");
     }
-    List<WarmUp.Slice> slices = WarmUp.slices(spec.mix(), operations);
-    OperationMix mix = slices.isEmpty() ? spec.mix() : slices.getFirst().mix();
-    // The last slice of a read-heavy warm-up has another mix, and hardly writes.
-    List<Long> lengths = slices.stream().filter(each -> each.mix().equals(mix)).map(WarmUp.Slice::operations).toList();
-    return run(design, settings, new DataProfile(keys, workload.keyBytes(), workload.valueBytes(), 0),
-        WrittenKeys.of(spec, mix, entropy(settings)), lengths, onProgress);
+    WrittenKeys.Generated written = WrittenKeys.of(spec, entropy(settings));
+    DataProfile data = new DataProfile(keys, workload.keyBytes(), workload.valueBytes(), 0);
+    Simulation simulation = new Simulation(design, settings, data, written);
+    for (Step step : script.steps(Kind.AGEING)) {
+      written.age(step.operations(), simulation);
+      simulation.store.settle();
+      onProgress.run();
+    }
+    // The reads that end a read-heavy warm-up hardly write.
+    List<Step> counted = script.steps(Kind.COUNTED);
+    counted.stream().findFirst().ifPresent(step -> written.setMix(step.mix()));
+    return simulation.count(counted.stream().map(Step::operations).toList(), onProgress);
   }
 
   /// For a whole trace, with the engine options of these settings.
@@ -67,8 +73,9 @@ public record KeyForecast(double loadWrite, double write, double space) {
           + "records of %,.0f B, but a simulation on keys has one size; run the trace", preloaded, written));
     }
     double valueBytes = Math.max(0, (summary.puts().count() > 0 ? written : preloaded) - keyBytes);
-    return run(design, settings, new DataProfile(trace.keyCount(), keyBytes, (int) valueBytes, 0),
-        WrittenKeys.of(trace, entropy(settings)), List.of(summary.operations()), () -> {});
+    DataProfile data = new DataProfile(trace.keyCount(), keyBytes, (int) valueBytes, 0);
+    return new Simulation(design, settings, data, WrittenKeys.of(trace, entropy(settings)))
+        .count(List.of(summary.operations()), () -> {});
   }
 
   private static void checkDeletes(double deletes, double writes) {
@@ -82,50 +89,52 @@ public record KeyForecast(double loadWrite, double write, double space) {
     return Entropy.of(settings.longOf("workload.seed"));
   }
 
-  private static final class CountedWrites implements IntConsumer {
+  /// A loaded store, which takes the keys to write.
+  private static final class Simulation implements IntConsumer {
     private final KeySimulation store;
-    private long count;
+    private final WrittenKeys keys;
+    private final double recordBytes;
+    private final double loadedBytes;
+    private final double loadWrite;
+    private long writes;
 
-    CountedWrites(KeySimulation store) {
-      this.store = store;
+    Simulation(EngineFactory design, Configuration settings, DataProfile data, WrittenKeys keys) {
+      Map<String, String> options = settings.under(Settings.ENGINE_PREFIX + design.name() + ".");
+      if (!options.getOrDefault("compression", "none").equals("none")) {
+        throw new IllegalArgumentException("compression cannot be simulated on keys; unset it");
+      }
+      this.store = ((KeyModel) design).simulate(EngineOptions.of(design.options(), options), data);
+      this.keys = keys;
+      this.recordBytes = (double) data.recordBytes();
+      keys.load(this);
+      store.settle();
+      this.loadedBytes = writes * recordBytes;
+      this.loadWrite = store.writtenBytes() / loadedBytes;
     }
 
     @Override
     public void accept(int key) {
-      count++;
+      writes++;
       store.put(key);
     }
-  }
 
-  /// The store settles after the load and after each slice, as in a run.
-  private static KeyForecast run(
-      EngineFactory design, Configuration settings, DataProfile data, WrittenKeys keys, List<Long> slices,
-      Runnable onProgress) {
-    Map<String, String> options = settings.under(Settings.ENGINE_PREFIX + design.name() + ".");
-    if (!options.getOrDefault("compression", "none").equals("none")) {
-      throw new IllegalArgumentException("compression cannot be simulated on keys; unset it");
-    }
-    KeySimulation store = ((KeyModel) design).simulate(EngineOptions.of(design.options(), options), data);
-    CountedWrites writes = new CountedWrites(store);
-    keys.load(writes);
-    store.settle();
-    long loaded = writes.count;
-    double loadBytes = store.writtenBytes();
-    double spaceSum = 0;
-    for (long slice : slices) {
-      long step = Math.ceilDiv(slice * slices.size(), SPACE_SAMPLES);
-      for (long left = slice; left > 0; left -= step) {
-        long before = writes.count;
-        keys.next(Math.min(step, left), writes);
-        spaceSum += store.storedBytes() * (writes.count - before);
-        onProgress.run();
+    /// The store is flushed after each slice of so many operations.
+    KeyForecast count(List<Long> slices, Runnable onProgress) {
+      writes = 0;
+      double earlierBytes = store.writtenBytes();
+      double spaceSum = 0;
+      for (long slice : slices) {
+        long step = Math.ceilDiv(slice * slices.size(), SPACE_SAMPLES);
+        for (long left = slice; left > 0; left -= step) {
+          long before = writes;
+          keys.next(Math.min(step, left), this);
+          spaceSum += store.storedBytes() * (writes - before);
+          onProgress.run();
+        }
+        store.settle();
       }
-      store.settle();
+      double write = (store.writtenBytes() - earlierBytes) / (writes * recordBytes);
+      return new KeyForecast(loadWrite, write, spaceSum / writes / loadedBytes);
     }
-    double laterWrites = (double) (writes.count - loaded);
-    double recordBytes = (double) data.recordBytes();
-    return new KeyForecast(loadBytes / (loaded * recordBytes),
-        (store.writtenBytes() - loadBytes) / (laterWrites * recordBytes),
-        spaceSum / laterWrites / (loaded * recordBytes));
   }
 }

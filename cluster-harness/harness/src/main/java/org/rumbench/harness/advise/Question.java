@@ -74,7 +74,6 @@ public record Question(
   }
 
   WorkloadProfile workload() {
-    return new WorkloadProfile(
-        ExperimentPlan.workload(plan.base()), plan.base().doubleOf("workload.overwrites"), false);
+    return WorkloadProfile.of(plan.base());
   }
 }

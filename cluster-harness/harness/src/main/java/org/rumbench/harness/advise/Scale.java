@@ -3,6 +3,7 @@ package org.rumbench.harness.advise;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.ToDoubleFunction;
 import org.rumbench.engine.EngineFactory;
 import org.rumbench.engine.EngineOptions;
 import org.rumbench.engine.OptionSpec;
@@ -64,7 +65,7 @@ record Scale(Question question, WorkloadProfile workload, double dataBytes) {
     Map<String, String> overrides = new TreeMap<>(sizes(design));
     overrides.putAll(step);
     try {
-      return ((CostModel) design).costs(options(design, overrides), traffic());
+      return workload.costs((CostModel) design, options(design, overrides), records(), (double) memoryBytes());
     } catch (IllegalArgumentException e) {
       throw new UserException("engine." + design.name() + ": " + e.getMessage());
     }
@@ -82,8 +83,10 @@ record Scale(Question question, WorkloadProfile workload, double dataBytes) {
   double leastSpace(EngineFactory design) {
     Traffic traffic = traffic();
     Traffic plain = new Traffic(traffic.data(), traffic.popularity(), traffic.gets(), traffic.absentShare(), traffic.memoryBytes());
-    boolean compresses = traffic.compressibility() > 0 && costs(design, Map.of()).meanDiskBytes()
-        < 0.99 * ((CostModel) design).costs(options(design, sizes(design)), plain).meanDiskBytes();
+    ToDoubleFunction<Traffic> diskBytes =
+        each -> ((CostModel) design).costs(options(design, sizes(design)), each).meanDiskBytes();
+    boolean compresses = traffic.compressibility() > 0
+        && diskBytes.applyAsDouble(traffic) < 0.99 * diskBytes.applyAsDouble(plain);
     return compresses ? 1 - traffic.compressibility() : 1;
   }
 }

@@ -21,7 +21,7 @@ public final class SizeForecast {
   /// The forecast of each metric of the warm-up; empty if no cost model covers the design with these options.
   public static Map<Metric, Double> of(EngineFactory design, Configuration settings, double dataBytes) {
     WorkloadSpec spec = ExperimentPlan.workload(settings);
-    WorkloadProfile workload = new WorkloadProfile(spec, settings.doubleOf("workload.overwrites"), false);
+    WorkloadProfile workload = WorkloadProfile.of(settings);
     Map<Metric, Double> values = new HashMap<>();
     if (MemoryBudget.bytes(settings) > 0 && workload.hasFixedKeys()) {
       costs(design, settings, workload, dataBytes, MemoryBudget.bytes(settings) * dataBytes / spec.loadedBytes())
@@ -37,9 +37,9 @@ public final class SizeForecast {
       return Optional.empty();
     }
     try {
-      return Optional.of(model.costs(
+      return Optional.of(workload.costs(model,
           EngineOptions.of(design.options(), settings.under(Settings.ENGINE_PREFIX + design.name() + ".")),
-          workload.traffic(Math.round(dataBytes / workload.recordBytes()), memoryBytes)));
+          Math.round(dataBytes / workload.recordBytes()), memoryBytes));
     } catch (IllegalArgumentException notCovered) {
       return Optional.empty();
     }

@@ -7,34 +7,66 @@ import java.util.Map;
 import java.util.function.IntToDoubleFunction;
 import java.util.stream.IntStream;
 import org.rumbench.engine.DataProfile;
+import org.rumbench.engine.EngineOptions;
+import org.rumbench.engine.cost.CostModel;
 import org.rumbench.engine.cost.Costs;
 import org.rumbench.engine.cost.Popularity;
 import org.rumbench.engine.cost.Traffic;
-import org.rumbench.harness.plan.WarmUp;
-import org.rumbench.workload.OperationMix;
+import org.rumbench.harness.plan.CellScript;
+import org.rumbench.harness.plan.CellScript.Kind;
+import org.rumbench.harness.plan.CellScript.Step;
+import org.rumbench.harness.plan.Configuration;
+import org.rumbench.harness.plan.ExperimentPlan;
 import org.rumbench.workload.OperationType;
 import org.rumbench.workload.RecordShape;
 import org.rumbench.workload.WorkloadSpec;
 
 /// A workload in the terms of the cost models. The work is that of a run's warm-up, over which amplification is
 /// measured, or with `isLongRun` that of a node's life.
-record WorkloadProfile(WorkloadSpec spec, double overwrites, boolean isLongRun) {
+record WorkloadProfile(WorkloadSpec spec, CellScript script, boolean isLongRun) {
   /// The overwrites per record of the long run, and the most that the cost models resolve.
   static final int MAX_OVERWRITES = 20;
 
   private static final double ZIPF_EXPONENT = 0.99;
   private static final double YCSB_RANKS = 1e10;
 
-  Traffic traffic(long records, double memoryBytes) {
-    double operations = (double) WarmUp.operations(overwrites, spec.mix(), loadedRecords(records));
-    if (writeShare() > 0) {
-      operations *= WarmUp.writeShare(WarmUp.meanMix(spec.mix())) / writeShare();
+  /// For the warm-up of a cell with these settings, scaled to any number of records.
+  static WorkloadProfile of(Configuration settings) {
+    return new WorkloadProfile(ExperimentPlan.workload(settings), CellScript.of(settings, List.of()), false);
+  }
+
+  /// The models start from a fresh load, so writes and mean space are taken without the ageing.
+  Costs costs(CostModel model, EngineOptions options, long records, double memoryBytes) {
+    Traffic counted = traffic(records, memoryBytes);
+    double agedWrites = scale(records) * CellScript.writes(script.steps(Kind.AGEING));
+    if (isLongRun || agedWrites == 0 || writeShare() == 0) {
+      return model.costs(options, counted);
     }
+    Costs aged = model.costs(options, traffic(records, memoryBytes, agedWrites / writeShare()));
+    Costs all = model.costs(options, traffic(records, memoryBytes, (agedWrites + counted.writes()) / writeShare()));
+    double weight = script.ageingReplacesWrites(spec) ? 0 : agedWrites / counted.writes();
+    return new Costs(all.bytesPerWrite() + weight * (all.bytesPerWrite() - aged.bytesPerWrite()), all.fileReadsPerGet(),
+        all.meanDiskBytes() + weight * (all.meanDiskBytes() - aged.meanDiskBytes()), all.peakDiskBytes(),
+        all.indexBytes(), all.peakMemoryBytes(), all.obstacle(), all.backgroundReads());
+  }
+
+  private double scale(long records) {
+    return loadedRecords(records) / (double) spec.records();
+  }
+
+  Traffic traffic(long records, double memoryBytes) {
+    List<CellScript.Step> steps = script.steps(Kind.COUNTED, Kind.READS);
+    double operations = scale(records)
+        * (writeShare() > 0 ? CellScript.writes(steps) / writeShare() : (double) CellScript.operations(steps));
     if (isLongRun) {
       // Inserts leave no garbage, so they do not age the store.
       double writes = (double) records * MAX_OVERWRITES * overwriteShare() / writeShare();
       operations = Math.max(operations, writes / writeShare());
     }
+    return traffic(records, memoryBytes, operations);
+  }
+
+  private Traffic traffic(long records, double memoryBytes, double operations) {
     return new Traffic(new DataProfile(records, keyBytes(), valueBytes(), Math.round(operations * writeShare())),
         popularity((double) records), operations * getShare(),
         getShare() == 0 ? 0 : spec.absentShare() * share(OperationType.READ) / getShare(), memoryBytes,
@@ -59,15 +91,12 @@ record WorkloadProfile(WorkloadSpec spec, double overwrites, boolean isLongRun) 
 
   /// A warm-up can end before the largest compaction, which decides whether a design fits.
   WorkloadProfile longRun() {
-    return new WorkloadProfile(spec, overwrites, overwriteShare() > 0);
+    return new WorkloadProfile(spec, script, overwriteShare() > 0);
   }
 
   /// The records to load so that the inserts of the warm-up bring them to `records`.
   long loadedRecords(long records) {
-    OperationMix mix = WarmUp.meanMix(spec.mix());
-    double inserted = WarmUp.operations(overwrites, spec.mix(), records)
-        * Math.max(0, mix.shareOf(OperationType.INSERT) - mix.shareOf(OperationType.DELETE));
-    return Math.round(records / (1 + inserted / records));
+    return Math.round(records / (1 + Math.max(0, script.growth())));
   }
 
   private Popularity popularity(double keys) {

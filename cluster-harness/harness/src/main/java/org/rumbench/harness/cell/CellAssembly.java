@@ -16,7 +16,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.rumbench.engine.EngineFactory;
 import org.rumbench.engine.OwnAccount;
-import org.rumbench.harness.plan.Ageing;
+import org.rumbench.harness.plan.CellScript;
 import org.rumbench.harness.plan.Configuration;
 import org.rumbench.harness.plan.Engines;
 import org.rumbench.harness.plan.Levels;
@@ -24,7 +24,6 @@ import org.rumbench.harness.plan.MemoryBudget;
 import org.rumbench.harness.plan.PhasePlan;
 import org.rumbench.harness.plan.Share;
 import org.rumbench.harness.plan.Turns;
-import org.rumbench.harness.plan.WarmUp;
 import org.rumbench.harness.targets.NodeSample;
 import org.rumbench.result.AcceptedOrigin;
 import org.rumbench.result.AcceptedRow;
@@ -363,9 +362,10 @@ final class CellAssembly {
   }
 
   private Optional<Mark> unsettled(Cell measured) {
-    if (Ageing.replacesWrites(settings) && AgedStore.hasFewWrites(measured)) {
+    CellScript script = order.script();
+    if (script.ageingReplacesWrites(spec) && AgedStore.hasFewWrites(measured)) {
       // It has no write amplification, and its reads and space are those that the ageing left.
-      return ForcedFlushes.mark(measured, Phase.LOAD, 1L + Ageing.slices(settings).size());
+      return ForcedFlushes.mark(measured, Phase.LOAD, script.load().size());
     }
     // A warm-up waits for compaction as it goes, so only a window that ends with the drain can have a backlog.
     return EnoughWrites.mark(results, spec).or(() -> Optional.ofNullable(points.getLast().metered)
@@ -391,7 +391,7 @@ final class CellAssembly {
 
   /// How often the window of the amplification waits for background work.
   private long waits() {
-    int slices = WarmUp.slices(settings, order.phases(), spec).size();
+    int slices = order.script().warmUp().size();
     return slices > 0
         ? slices
         : 1 + order.phases().stream().filter(phase -> settings.booleanOf(phase.name() + PhasePlan.SETTLE)).count();

@@ -5,6 +5,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.SortedMap;
+import org.rumbench.harness.plan.CellScript;
 import org.rumbench.harness.plan.Configuration;
 import org.rumbench.harness.plan.PhasePlan;
 import org.rumbench.harness.plan.PlannedCell;
@@ -50,6 +51,10 @@ public record CellRequest(
   /// The settings as a configuration.
   public Configuration settings() {
     return new Configuration(configuration);
+  }
+
+  CellScript script() {
+    return CellScript.of(settings(), phases);
   }
 
   /// Writes it as JSON.

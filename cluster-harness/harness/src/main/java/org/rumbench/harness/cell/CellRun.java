@@ -3,7 +3,9 @@ package org.rumbench.harness.cell;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -15,6 +17,7 @@ import org.rumbench.engine.OwnAccount;
 import org.rumbench.harness.UserException;
 import org.rumbench.harness.machine.Machine;
 import org.rumbench.harness.outside.Targets;
+import org.rumbench.harness.plan.CellScript;
 import org.rumbench.harness.plan.ClientThreadSettings;
 import org.rumbench.harness.plan.CommonRate;
 import org.rumbench.harness.plan.Configuration;
@@ -24,8 +27,8 @@ import org.rumbench.harness.plan.ExternalEngines;
 import org.rumbench.harness.plan.NodeDirectories;
 import org.rumbench.harness.plan.NodeHosts;
 import org.rumbench.harness.plan.PhasePlan;
-import org.rumbench.harness.plan.PhaseWork;
 import org.rumbench.harness.plan.PlannedCell;
+import org.rumbench.harness.plan.RateSource;
 import org.rumbench.harness.plan.Share;
 import org.rumbench.harness.plan.Turns;
 import org.rumbench.harness.processes.ProcessTarget;
@@ -210,9 +213,11 @@ final class CellRun {
     CellAssembly assembly = runner.assembly();
     MeasuredTarget target = stage.target();
     CellTime time = stage.time();
-    double closedRate = 0;
+    List<CellScript.Measured> steps = order.script().measured();
+    Map<String, Double> closedRates = new HashMap<>();
     double baseRate = settings.doubleOf(CommonRate.BASE);
-    for (PhasePlan plan : order.phases()) {
+    for (CellScript.Measured step : steps) {
+      PhasePlan plan = step.plan();
       target.meet("the start of phase " + plan.name(), () -> isStopped);
       if (!isStopped && turns.isPresent()) {
         double sharedRate = turns.get().meet(plan.name(), !plan.isClosed(settings), baseRate);
@@ -223,13 +228,18 @@ final class CellRun {
       }
       String name = plan.name();
       String arrival = settings.text(name + ".arrival");
-      double rate = plan.isRecorded(settings) ? running.recordedArrivals().ratePerSecond()
-          : arrival.equals("closed") ? -1 : rate(plan, closedRate, baseRate);
+      double rate = switch (step.rate()) {
+        case RateSource.Closed _ -> -1;
+        case RateSource.Recorded _ -> running.recordedArrivals().ratePerSecond();
+        case RateSource.Fixed fixed -> fixed.operationsPerSecond();
+        case RateSource.OfBase base -> RateSource.atShare(base.share(), baseRate);
+        case RateSource.OfPhase own -> RateSource.atShare(own.share(), closedRates.getOrDefault(own.phase(), 0.0));
+      };
       if (rate > 0 && probes.all().stream().anyMatch(probe -> probe.skipsRate(rate))) {
         continue;
       }
-      if (order.phases().stream().anyMatch(each -> PhaseWork.ownMix(settings, each).isPresent())) {
-        running.setMix(PhaseWork.ownMix(settings, plan).orElse(ExperimentPlan.workload(settings).mix()));
+      if (steps.stream().anyMatch(each -> each.ownMix().isPresent())) {
+        running.setMix(step.ownMix().orElse(ExperimentPlan.workload(settings).mix()));
       }
       long operations = settings.longOf(name + ".operations");
       present.begin(name, operations == 0 ? PresentPhase.UNBOUNDED : operations,
@@ -262,7 +272,8 @@ final class CellRun {
       if (arrival.equals("closed")) {
         // Drivers that share a load divide each rate among them. So this asks each for a share of its own maximum, and all
         // together for that share of the sum.
-        closedRate = record.sustainedOperationsPerSecond() * share.drivers();
+        double closedRate = record.sustainedOperationsPerSecond() * share.drivers();
+        closedRates.put(name, closedRate);
         if (baseRate == 0 && CommonRate.basePhase(settings, order.phases()).orElseThrow().equals(plan)) {
           baseRate = CommonRate.baseOf(closedRate);
         }
@@ -333,19 +344,6 @@ final class CellRun {
         && seconds >= Steadiness.LEAST_SECONDS && settings.longOf(name + ".operations") == 0
         && settings.longOf(name + PhasePlan.EXTRA) > 0;
     return isJudged ? seconds : 0;
-  }
-
-  private double rate(PhasePlan phase, double closedRate, double baseRate) {
-    if (CommonRate.applies(settings, phase)) {
-      return CommonRate.of(settings, phase, baseRate);
-    }
-    String name = phase.name();
-    double rate = settings.doubleOf(name + ".rate");
-    if (rate > 0) {
-      return rate;
-    }
-    double share = settings.doubleOf(name + ".rateShare") * closedRate;
-    return Math.max(1, Math.rint(share));
   }
 
   /// The floor's engine keeps nothing, so there is nothing to verify.

@@ -2,10 +2,10 @@ package org.rumbench.harness.cell;
 
 import java.util.Locale;
 import java.util.Optional;
+import org.rumbench.harness.plan.CellScript;
 import org.rumbench.harness.plan.PlannedCell;
 import org.rumbench.harness.plan.StudyPlan;
 import org.rumbench.harness.plan.StudyPlan.Need;
-import org.rumbench.harness.plan.WarmUp;
 import org.rumbench.result.Mark;
 import org.rumbench.result.MarkKind;
 import org.rumbench.result.Phase;
@@ -35,7 +35,7 @@ public final class EmptyStore {
     // Deletes that follow the request distribution also hit deleted records. Skew only makes them slower.
     double deletesPerRecord = mix.isDeleteOldest() ? 1 - MIN_LIVE_FRACTION : -Math.log(MIN_LIVE_FRACTION);
     double operations = deletesPerRecord * spec.insertCount() / shrinkage;
-    long warmUp = WarmUp.operations(cell.configuration(), cell.phases(), spec);
+    long warmUp = CellScript.operations(cell.script().warmUp());
     double measured = cell.phases().stream()
         .mapToDouble(phase -> cell.configuration().doubleOf(phase.name() + ".operations"))
         .map(limit -> limit == 0 ? Double.POSITIVE_INFINITY : limit).sum();

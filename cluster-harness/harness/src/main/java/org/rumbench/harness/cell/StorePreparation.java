@@ -3,14 +3,14 @@ package org.rumbench.harness.cell;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.IntConsumer;
 import org.rumbench.harness.UserException;
-import org.rumbench.harness.plan.Ageing;
+import org.rumbench.harness.plan.CellScript;
+import org.rumbench.harness.plan.CellScript.Kind;
+import org.rumbench.harness.plan.CellScript.Step;
 import org.rumbench.harness.plan.Configuration;
 import org.rumbench.harness.plan.ExperimentPlan;
-import org.rumbench.harness.plan.PhasePlan;
+import org.rumbench.harness.plan.RateSource;
 import org.rumbench.harness.plan.Share;
-import org.rumbench.harness.plan.WarmUp;
 import org.rumbench.harness.targets.CellTime;
 import org.rumbench.harness.targets.MeasuredTarget;
 import org.rumbench.harness.targets.NodeSample;
@@ -28,7 +28,7 @@ final class StorePreparation {
   private final PhaseRunner runner;
   private final Driver driver;
   private final Configuration settings;
-  private final List<PhasePlan> phases;
+  private final CellScript script;
   private final WorkloadSpec spec;
   private final Share share;
   private final CellAssembly assembly;
@@ -38,7 +38,7 @@ final class StorePreparation {
     this.runner = runner;
     this.driver = driver;
     this.settings = runner.order().settings();
-    this.phases = runner.order().phases();
+    this.script = runner.order().script();
     this.spec = ExperimentPlan.workload(settings);
     this.share = Share.of(settings);
     this.assembly = runner.assembly();
@@ -47,7 +47,7 @@ final class StorePreparation {
 
   void run() throws IOException {
     load();
-    if (!Ageing.replacesWrites(settings)) {
+    if (!script.ageingReplacesWrites(spec)) {
       driver.observe(assembly.openSpace(sampler));
     }
     warmUp();
@@ -55,16 +55,8 @@ final class StorePreparation {
 
   /// Inserts the records, and then ages them.
   private void load() throws IOException {
-    long operations = spec.insertCount() + Ageing.operations(settings);
-    runner.present().begin(Phase.LOAD, (double) operations, PresentPhase.UNBOUNDED);
-    List<DrivenPhase> slices = new ArrayList<>(List.of(new DrivenPhase.Load(Phase.LOAD, inFlight())));
-    slices.addAll(closedLoops(Phase.LOAD, Ageing.slices(settings)));
-    List<NodeSample> end = settled(slices, pacer(0), index -> {
-      if (index == 1) {
-        beginAgeing();
-      }
-    });
-    if (slices.size() > 1) {
+    List<NodeSample> end = settled(Phase.LOAD, script.load(), pacer(0));
+    if (script.load().size() > 1) {
       driver.setAgeing(false);
     }
     if (share.isPart() && !runner.isStopped()) {
@@ -75,36 +67,27 @@ final class StorePreparation {
     assembly.atLoaded(end);
   }
 
-  /// A workload that hardly writes stays at one point of the sawtooth of space, so its mean includes the ageing.
-  private void beginAgeing() {
-    driver.setAgeing(true);
-    if (Ageing.replacesWrites(settings)) {
-      driver.observe(assembly.openSpace(sampler));
-    }
-  }
-
   private void warmUp() throws IOException {
-    List<WarmUp.Slice> slices = WarmUp.slices(settings, phases, spec);
-    if (slices.isEmpty() || runner.isStopped()) {
+    if (script.warmUp().isEmpty() || runner.isStopped()) {
       return;
     }
-    long operations = WarmUp.operations(settings, phases, spec);
-    runner.present().begin(Phase.WARM_UP, (double) operations, PresentPhase.UNBOUNDED);
-    boolean hasSeveralMixes = !slices.getFirst().mix().equals(slices.getLast().mix());
-    List<NodeSample> end = settled(closedLoops(Phase.WARM_UP, slices), pacer(operations), index -> {
-      if (hasSeveralMixes) {
-        driver.setMix(slices.get(index).mix());
-      }
-    });
+    List<NodeSample> end = settled(Phase.WARM_UP, script.warmUp(), pacer(CellScript.operations(script.warmUp())));
     if (!runner.isStopped()) {
       assembly.atWarmedUp(end, sampler.closeSpace());
     }
   }
 
-  private List<DrivenPhase> closedLoops(String name, List<WarmUp.Slice> slices) {
-    return slices.stream()
-        .<DrivenPhase>map(slice -> DrivenPhase.Max.forOperations(name, inFlight(), slice.operations()))
-        .toList();
+  /// Precedes the first step of each kind.
+  private void begin(Step step) {
+    if (step.kind() == Kind.AGEING) {
+      driver.setAgeing(true);
+      if (script.ageingReplacesWrites(spec)) {
+        // A workload that hardly writes stays at one point of the sawtooth of space, so its mean includes the ageing.
+        driver.observe(assembly.openSpace(sampler));
+      }
+    } else if (step.kind() != Kind.LOAD && !share.isPart()) {
+      driver.setMix(step.mix());
+    }
   }
 
   private int inFlight() {
@@ -112,30 +95,34 @@ final class StorePreparation {
   }
 
   /// Runs a phase in slices, each of which ends without a compaction backlog; returns the counters at its end.
-  private List<NodeSample> settled(List<DrivenPhase> slices, WarmUpPacer pacer, IntConsumer beforeSlice)
-      throws IOException {
+  private List<NodeSample> settled(String name, List<Step> steps, WarmUpPacer pacer) throws IOException {
+    runner.present().begin(name, (double) CellScript.operations(steps), PresentPhase.UNBOUNDED);
     MeasuredTarget target = runner.stage().target();
     CellTime time = runner.stage().time();
-    List<NodeSample> begin = sampler.enter(slices.getFirst().name());
+    List<NodeSample> begin = sampler.enter(name);
     time.takeHiccups();
     target.withNodes(time.takeProcessUse());
     long beginMillis = time.stampMillis();
     List<PhaseResult> results = new ArrayList<>();
-    for (int index = 0; index < slices.size(); index++) {
-      DrivenPhase slice = slices.get(index);
+    for (int index = 0; index < steps.size(); index++) {
+      Step step = steps.get(index);
       if (!runner.isStopped()) {
-        beforeSlice.accept(index);
-        target.meet("the start of phase " + slice.name(), runner::isStopped);
+        if (index == 0 || step.kind() != steps.get(index - 1).kind()) {
+          begin(step);
+        }
+        target.meet("the start of phase " + name, runner::isStopped);
         sampler.sampleSpace();
-        results.addAll(slice instanceof DrivenPhase.Max closed ? drivePaced(closed, pacer) : List.of(drive(slice)));
+        results.addAll(step.kind() == Kind.LOAD
+            ? List.of(drive(new DrivenPhase.Load(name, inFlight())))
+            : drivePaced(DrivenPhase.Max.forOperations(name, inFlight(), step.operations()), pacer));
         sampler.sampleSpace();
       }
-      runner.settleAfter(slice.name());
+      runner.settleAfter(name);
       if (!runner.isStopped()) {
-        runner.probes().all().forEach(probe -> probe.afterSlice(slice.name()));
+        runner.probes().all().forEach(probe -> probe.afterSlice(name));
       }
     }
-    if (slices.size() > 1 && slices.getFirst() instanceof DrivenPhase.Load) {
+    if (steps.getLast().kind() == Kind.AGEING) {
       settleUntilIdle();
     }
     List<NodeSample> end = sampler.leave();
@@ -183,7 +170,7 @@ final class StorePreparation {
   /// split it alike.
   private WarmUpPacer pacer(long operations) {
     boolean isPaced = !settings.target().hasVirtualTime() && !share.isPart()
-        && phases.stream().anyMatch(phase -> !phase.isClosed(settings));
+        && script.measured().stream().anyMatch(step -> !(step.rate() instanceof RateSource.Closed));
     return new WarmUpPacer(isPaced ? settings.doubleOf("jvm.warmUpSeconds") : 0, operations,
         () -> WarmUpPacer.compilerMillis() + runner.stage().target().nodeCompilerMillis());
   }

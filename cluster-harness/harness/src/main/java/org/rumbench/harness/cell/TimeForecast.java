@@ -4,9 +4,10 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SequencedMap;
+import java.util.function.ToDoubleFunction;
 import java.util.stream.Stream;
 import org.rumbench.engine.cost.Costs;
-import org.rumbench.harness.plan.Ageing;
+import org.rumbench.harness.plan.CellScript;
 import org.rumbench.harness.plan.Configuration;
 import org.rumbench.harness.plan.ExperimentPlan;
 import org.rumbench.harness.plan.PhasePlan;
@@ -16,7 +17,6 @@ import org.rumbench.harness.plan.Settings;
 import org.rumbench.harness.plan.StudyPlan;
 import org.rumbench.harness.plan.TargetKind;
 import org.rumbench.harness.plan.Turns;
-import org.rumbench.harness.plan.WarmUp;
 import org.rumbench.result.LedgerSection;
 import org.rumbench.result.Phase;
 import org.rumbench.workload.WorkloadSpec;
@@ -115,9 +115,11 @@ public final class TimeForecast {
     phases.put(START, target.isExternal() ? OUTSIDE_START_SECONDS * settings.longOf("cluster.nodes") : START_SECONDS);
     double copies = target.isBare() ? 1 : settings.doubleOf("cluster.replicas");
     double writeSeconds = PlanExtension.costsOf(cell).map(Costs::bytesPerWrite).orElse(0.0) * copies / FILE_BYTES;
-    phases.put(Phase.LOAD, (spec.insertCount() + Ageing.operations(settings)) * Math.max(1 / rate, writeSeconds));
-    phases.put(Phase.WARM_UP, WarmUp.operations(settings, cell.phases(), spec)
-        * Math.max(1 / rate, WarmUp.writeShare(WarmUp.meanMix(spec.mix())) * writeSeconds));
+    ToDoubleFunction<CellScript.Step> stepSeconds =
+        step -> Math.max(step.operations() / rate, step.writes() * writeSeconds);
+    CellScript script = cell.script();
+    phases.put(Phase.LOAD, script.load().stream().mapToDouble(stepSeconds).sum());
+    phases.put(Phase.WARM_UP, script.warmUp().stream().mapToDouble(stepSeconds).sum());
     for (PhasePlan phase : cell.phases()) {
       long bound = settings.longOf(phase.name() + ".operations");
       double most = mostSeconds(settings, phase.name());

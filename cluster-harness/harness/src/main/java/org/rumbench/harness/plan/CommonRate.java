@@ -41,10 +41,10 @@ public final class CommonRate {
     return applies(settings, phase) && settings.doubleOf(phase.name() + ".rate") == 0 && settings.doubleOf(BASE) == 0;
   }
 
-  /// The offered rate of a phase to which a common rate [#applies].
+  /// The offered rate of a phase that has an explicit one, or to which a common rate [#applies].
   public static double of(Configuration settings, PhasePlan phase, double base) {
     double rate = settings.doubleOf(phase.name() + ".rate");
-    return rate > 0 ? rate : Math.max(1, Math.rint(base * settings.doubleOf(phase.name() + SHARE)));
+    return rate > 0 ? rate : RateSource.atShare(settings.doubleOf(phase.name() + SHARE), base);
   }
 
   /// The settings that turn common rates off where `given` asks for a fraction of each design's throughput.

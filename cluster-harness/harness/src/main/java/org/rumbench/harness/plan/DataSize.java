@@ -10,14 +10,12 @@ import org.rumbench.engine.EffectiveOptions;
 import org.rumbench.engine.EngineFactory;
 import org.rumbench.engine.EngineOptions;
 import org.rumbench.harness.UserException;
-import org.rumbench.workload.OperationType;
 import org.rumbench.workload.WorkloadSpec;
 
 /// Chooses the number of records from a size, or from the sizes of the designs' trees.
 public final class DataSize {
   /// The option that gives the size of a design's write buffer.
   public static final String WRITE_BUFFER = "memtableBytes";
-  static final String OVERWRITES = "workload.overwrites";
   /// Live data of each node.
   public static final Key<Long> BYTES = Key.count("workload.dataBytes", 0,
       "live keys and values of each node; decides workload.records, unless that is set with the same precedence or a "
@@ -77,13 +75,11 @@ public final class DataSize {
     Set<String> notices = new LinkedHashSet<>();
     for (PlannedPoint point : points) {
       WorkloadSpec spec = point.workload();
-      double growth = WarmUp.slices(point.configuration(), point.phases(), spec).stream()
-          .mapToDouble(slice -> (double) slice.operations()
-              * (slice.mix().shareOf(OperationType.INSERT) - slice.mix().shareOf(OperationType.DELETE)))
-          .sum() / (double) spec.insertCount();
+      double growth = CellScript.of(point.configuration(), point.phases()).growth();
       if (1 + growth > MAX_SIZE_RATIO && !spec.hasTtls()) {
         notices.add(String.format(Locale.ROOT,
-            "the warm-up's inserts grow the data to %.1f times the loaded size; %s lowers that", 1 + growth, OVERWRITES));
+            "the warm-up's inserts grow the data to %.1f times the loaded size; %s lowers that",
+            1 + growth, WarmUp.OVERWRITES));
       }
     }
     DoubleSummaryStatistics bytes = points.stream().mapToDouble(point -> point.workload().loadedBytes())

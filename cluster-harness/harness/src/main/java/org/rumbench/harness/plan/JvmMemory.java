@@ -34,16 +34,19 @@ public final class JvmMemory {
   private JvmMemory() {}
 
   /// Raises the two settings as far as needed, except those that the experiment or the user set (`explicit`).
-  static Configuration effective(Configuration settings, Set<String> explicit, List<EngineFactory> designs) {
+  static Configuration effective(
+      Configuration settings, List<PhasePlan> phases, Set<String> explicit, List<EngineFactory> designs) {
+    double records = records(settings, phases);
+    double fileBytes = MAX_SPACE * storedBytes(settings, records);
     double budgetBytes = (double) MemoryBudget.bytes(settings) * engines(settings);
     WorkloadSpec spec = ExperimentPlan.workload(settings);
     boolean isGrowing = spec.hasTtls() || spec.mix().of(OperationType.INSERT) > 0;
-    double heapBytes = 1.5 * records(settings) * (isGrowing ? GROWING_DRIVER_BYTES : DRIVER_BYTES)
-        + 4 * INDEX_BYTES_PER_RECORD * storedRecords(settings)
-        + HEAP_PER_CACHED_BYTE * Math.min(budgetBytes, MAX_SPACE * storedBytes(settings))
-        + Math.min(memtableBytes(settings, designs) * engines(settings), MAX_SPACE * storedBytes(settings))
-        + (hasFilesInHeap(settings) ? MAX_SPACE * storedBytes(settings) : 0);
-    double directBytes = 3 * directoryBytes(settings) + Math.min(budgetBytes, MAX_SPACE * storedBytes(settings));
+    double heapBytes = 1.5 * records * (isGrowing ? GROWING_DRIVER_BYTES : DRIVER_BYTES)
+        + 4 * INDEX_BYTES_PER_RECORD * storedRecords(settings, records)
+        + HEAP_PER_CACHED_BYTE * Math.min(budgetBytes, fileBytes)
+        + Math.min(memtableBytes(settings, designs) * engines(settings), fileBytes)
+        + (hasFilesInHeap(settings) ? fileBytes : 0);
+    double directBytes = 3 * directoryBytes(settings, records) + Math.min(budgetBytes, fileBytes);
     Map<String, String> chosen = new TreeMap<>();
     Map.of(HEAP, heapBytes, DIRECT, directBytes).forEach((key, bytes) -> {
       long mib = BASE_MIB * (1 + (long) Math.ceil(bytes / MIB / BASE_MIB));
@@ -64,27 +67,30 @@ public final class JvmMemory {
     return largest;
   }
 
-  static void check(Configuration settings, List<EngineFactory> designs) {
+  static void check(Configuration settings, List<PhasePlan> phases, List<EngineFactory> designs) {
+    double records = records(settings, phases);
     boolean hasTree = designs.stream().anyMatch(design -> !design.isOutside() && has(design, DataSize.WRITE_BUFFER));
     // Smaller records share the index entry of a block.
-    double indexBytes = INDEX_BYTES_PER_RECORD * Math.min(storedRecords(settings), storedBytes(settings) / 1_000);
-    require(settings, HEAP, records(settings) * DRIVER_BYTES + (hasTree ? indexBytes : 0));
+    double indexBytes =
+        INDEX_BYTES_PER_RECORD * Math.min(storedRecords(settings, records), storedBytes(settings, records) / 1_000);
+    require(settings, records, HEAP, records * DRIVER_BYTES + (hasTree ? indexBytes : 0));
     if (designs.stream().anyMatch(design -> hasDirectory(design.name()))) {
-      require(settings, DIRECT, directoryBytes(settings));
+      require(settings, records, DIRECT, directoryBytes(settings, records));
     }
   }
 
-  private static void require(Configuration settings, String key, double bytes) {
+  private static void require(Configuration settings, double records, String key, double bytes) {
     UserException.require(bytes <= settings.longOf(key) * MIB, String.format(Locale.ROOT,
         "%s is %,d, but %,.0f records need over %,.0f MiB; set it to %.0f, or lower workload.records",
-        key, settings.longOf(key), records(settings), bytes / MIB, BASE_MIB + 3 * bytes / MIB));
+        key, settings.longOf(key), records, bytes / MIB, BASE_MIB + 3 * bytes / MIB));
   }
 
   /// What the JVM of a cell takes of the machine's memory: its heap, the engines' budgets or key directories.
-  public static long residentMib(String design, Configuration settings) {
-    double budgetBytes = Math.min((double) MemoryBudget.bytes(settings) * engines(settings), storedBytes(settings));
+  private static long residentMib(String design, Configuration settings, double records) {
+    double budgetBytes =
+        Math.min((double) MemoryBudget.bytes(settings) * engines(settings), storedBytes(settings, records));
     return settings.longOf(HEAP)
-        + Math.round(Math.max(budgetBytes, hasDirectory(design) ? directoryBytes(settings) : 0) / MIB);
+        + Math.round(Math.max(budgetBytes, hasDirectory(design) ? directoryBytes(settings, records) : 0) / MIB);
   }
 
   /// What all processes of a cell take of this machine's memory: its own JVM, and those of its local nodes.
@@ -95,7 +101,9 @@ public final class JvmMemory {
       return heapMib;
     }
     // The floor stores nothing, so its caches stay empty.
-    long engineJvmMib = cell.role() == PlannedCell.Role.FLOOR ? heapMib : residentMib(cell.design(), settings);
+    long engineJvmMib = cell.role() == PlannedCell.Role.FLOOR
+        ? heapMib
+        : residentMib(cell.design(), settings, records(settings, cell.phases()));
     return settings.target().hasNodeProcesses()
         ? heapMib + settings.longOf("cluster.nodes") * engineJvmMib
         : engineJvmMib;
@@ -121,19 +129,30 @@ public final class JvmMemory {
     }).max().orElse(0);
   }
 
-  private static double directoryBytes(Configuration settings) {
+  private static double directoryBytes(Configuration settings, double records) {
     WorkloadSpec spec = ExperimentPlan.workload(settings);
     double keyBytes = spec.replay() != null
         ? spec.replay().trace().summary().keys().mean()
         : Math.max(spec.keyBytes(), Math.max(spec.zeroPadding(), WorkloadSpec.MIN_KEY_BYTES));
-    return storedRecords(settings) * (DIRECTORY_BYTES + keyBytes);
+    return storedRecords(settings, records) * (DIRECTORY_BYTES + keyBytes);
   }
 
-  /// With those that the warm-up inserts.
-  private static double records(Configuration settings) {
+  /// With those that the warm-up inserts, and the phases that no time limits.
+  private static double records(Configuration settings, List<PhasePlan> phases) {
     WorkloadSpec spec = ExperimentPlan.workload(settings);
-    return spec.records() + (spec.replay() != null ? 0 : WarmUp.meanMix(spec.mix()).shareOf(OperationType.INSERT)
-        * WarmUp.operations(settings.doubleOf(DataSize.OVERWRITES), spec.mix(), spec.records()));
+    if (spec.replay() != null || spec.mix().insert() == 0) {
+      return (double) spec.records();
+    }
+    CellScript script = CellScript.of(settings, phases);
+    double inserts = script.inWarmUp(OperationType.INSERT);
+    for (CellScript.Measured step : script.measured()) {
+      String name = step.plan().name();
+      if (settings.longOf(name + ".seconds") == TraceSettings.UNLIMITED_SECONDS) {
+        double share = step.ownMix().orElse(spec.mix()).shareOf(OperationType.INSERT);
+        inserts += share * settings.doubleOf(name + ".operations");
+      }
+    }
+    return spec.records() + inserts;
   }
 
   private static long engines(Configuration settings) {
@@ -145,12 +164,12 @@ public final class JvmMemory {
     return settings.target().isExternal() ? 0 : engines(settings) / MemoryBudget.nodesPerCopy(settings);
   }
 
-  private static double storedRecords(Configuration settings) {
-    return records(settings) * copies(settings);
+  private static double storedRecords(Configuration settings, double records) {
+    return records * copies(settings);
   }
 
-  private static double storedBytes(Configuration settings) {
+  private static double storedBytes(Configuration settings, double records) {
     WorkloadSpec spec = ExperimentPlan.workload(settings);
-    return storedRecords(settings) * spec.loadedBytes() / Math.max(1, spec.insertCount());
+    return storedRecords(settings, records) * spec.loadedBytes() / Math.max(1, spec.insertCount());
   }
 }

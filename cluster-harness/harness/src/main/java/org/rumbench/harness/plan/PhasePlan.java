@@ -93,9 +93,8 @@ public record PhasePlan(
         && !CommonRate.applies(configuration, this);
   }
 
-  /// The offered rate that `rateShare` gives for a closed loop's throughput.
-  public double rateAtShareOf(Configuration configuration, double operationsPerSecond) {
-    return Math.max(1, Math.rint(configuration.doubleOf(name + ".rateShare") * operationsPerSecond));
+  double rateShareIn(Configuration configuration) {
+    return configuration.doubleOf(name + ".rateShare");
   }
 
   /// The settings of this phase.

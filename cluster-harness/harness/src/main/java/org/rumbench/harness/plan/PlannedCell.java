@@ -27,6 +27,11 @@ public record PlannedCell(
     return Cell.idOf(design, sweep, repeat);
   }
 
+  /// Its work.
+  public CellScript script() {
+    return CellScript.of(configuration, phases);
+  }
+
   /// Whether it is a variant of `--what-if`.
   public boolean isVariant() {
     return VariantCells.isVariant(sweep);

@@ -321,7 +321,7 @@ final class Planner {
     KeyEffects.checkOverrides(assignments);
     return located(assignments, () -> {
       Configuration configuration = JvmMemory.effective(
-          traces.effective(precedence.resolve(assignments), assignments, phases),
+          traces.effective(precedence.resolve(assignments), assignments, phases), phases,
           Assignment.texts(assignments).keySet(), factories(designs));
       List<String> having = factories(designs).stream()
           .filter(design -> SpaceLadders.hasStep(design, configuration, label.containsKey(SpaceLadders.KEY)))

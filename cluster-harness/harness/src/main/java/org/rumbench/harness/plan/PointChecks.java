@@ -31,7 +31,8 @@ final class PointChecks {
     ClientThreadSettings.check(settings, point.phases());
     factories.stream().filter(each -> point.designs().contains(each.name()))
         .forEach(each -> StoreSettings.options(each, settings));
-    JvmMemory.check(settings, factories.stream().filter(each -> point.designs().contains(each.name())).toList());
+    JvmMemory.check(
+        settings, point.phases(), factories.stream().filter(each -> point.designs().contains(each.name())).toList());
     PlannedFaults.of(settings, point.phases());
     CommonRate.check(settings, point.phases());
     checkPhases(point);

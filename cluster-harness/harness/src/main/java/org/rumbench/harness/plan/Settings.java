@@ -152,10 +152,7 @@ public final class Settings {
       count("readThreads", 0, "threads for the gets and scans of a bare engine, and so the queue depth of its reads; 0: the driver's "
           + "thread, which always writes").atMost(255).onlyOn(TargetKind::isBare),
       positive("load.inFlight", 64, "operations in flight while loading and warming up").atMost(MAX_VALUE),
-      decimal("workload.overwrites", "3",
-          "warm-up writes, as a multiple of the data set; equal for every "
-              + "design, and the basis of amplification; 0: no warm-up. Skipped if the first phase is "
-              + "limited by operations"),
+      WarmUp.OVERWRITES,
       Ageing.OVERWRITES,
       text(PlannedChanges.KEY, PlannedFaults.NONE,
           "membership events, separated by ';', such as 'join at=5; leave node=1 at=20', in seconds of the last phase "

@@ -170,8 +170,8 @@ public final class Variants {
       UserException.require(each.layer() != Assignment.Layer.SWEEP || !isChanged,
           "the experiment sweeps " + each.key());
     }
-    Configuration settings = JvmMemory.effective(
-        point.configuration().with(changes), Assignment.texts(point.assignments()).keySet(), List.of(design));
+    Configuration settings = JvmMemory.effective(point.configuration().with(changes), point.phases(),
+        Assignment.texts(point.assignments()).keySet(), List.of(design));
     var _ = StoreSettings.effectiveOptions(design, settings);
     SortedMap<String, String> sweep = sweep(point, label);
     recipes.put(VariantCells.recipeKey(design.name(), sweep), recipe(design, changes));

@@ -20,8 +20,8 @@ import org.rumbench.harness.cell.EmptyStore;
 import org.rumbench.harness.cell.TimeForecast;
 import org.rumbench.harness.machine.OutsideOptions;
 import org.rumbench.harness.machine.ProcessMeter;
-import org.rumbench.harness.plan.Ageing;
 import org.rumbench.harness.plan.AutoMemory;
+import org.rumbench.harness.plan.CellScript;
 import org.rumbench.harness.plan.ClientThreadSettings;
 import org.rumbench.harness.plan.CommonRate;
 import org.rumbench.harness.plan.Configuration;
@@ -38,6 +38,7 @@ import org.rumbench.harness.plan.PlannedCell;
 import org.rumbench.harness.plan.PlannedChanges;
 import org.rumbench.harness.plan.PlannedFaults;
 import org.rumbench.harness.plan.Plugins;
+import org.rumbench.harness.plan.RateSource;
 import org.rumbench.harness.plan.Settings;
 import org.rumbench.harness.plan.Share;
 import org.rumbench.harness.plan.StoreKeys;
@@ -46,7 +47,6 @@ import org.rumbench.harness.plan.TargetKind;
 import org.rumbench.harness.plan.TopologySettings;
 import org.rumbench.harness.plan.TraceSettings;
 import org.rumbench.harness.plan.Turns;
-import org.rumbench.harness.plan.WarmUp;
 import org.rumbench.result.Steadiness;
 import org.rumbench.result.VariantCells;
 import org.rumbench.workload.OperationMix;
@@ -243,30 +243,34 @@ public final class PlanText {
   }
 
   private static String ageing(PlannedCell cell) {
-    long operations = Ageing.operations(cell.configuration());
+    long operations = CellScript.operations(cell.script().steps(CellScript.Kind.AGEING));
     return operations == 0 ? "" : counted(operations, "overwrite") + " after the load, the same for every workload";
   }
 
   private static String warmUp(PlannedCell cell) {
-    Configuration configuration = cell.configuration();
-    long operations = WarmUp.operations(configuration, cell.phases(), ExperimentPlan.workload(configuration));
+    long operations = CellScript.operations(cell.script().warmUp());
     return operations == 0 ? "" : String.format(Locale.ROOT, "%,d operations, the same for every design", operations);
   }
 
   private static String phases(PlannedCell cell) {
-    return cell.phases().stream().map(phase -> phase(cell.configuration(), phase)
-        + PhaseWork.ownMix(cell.configuration(), phase).map(own -> " (" + mix(own) + ")").orElse(""))
+    return cell.script().measured().stream()
+        .map(step -> phase(cell.configuration(), step) + step.ownMix().map(own -> " (" + mix(own) + ")").orElse(""))
         .collect(Collectors.joining("; "));
   }
 
-  private static String phase(Configuration configuration, PhasePlan phase) {
-    String name = phase.name();
+  private static String phase(Configuration configuration, CellScript.Measured step) {
+    String name = step.plan().name();
     long operations = configuration.longOf(name + ".operations");
     String arrival = configuration.text(name + ".arrival");
-    String pace = arrival.equals("closed")
-        ? "closed loop, " + configuration.text(name + ".inFlight") + " in flight"
-        : arrival + " arrivals at " + rate(configuration, phase)
-            + (arrival.equals("ramp") ? ", peaking at " + configuration.text(name + PhasePlan.PEAK) + " times that" : "");
+    String at = arrival + " arrivals at ";
+    String pace = switch (step.rate()) {
+      case RateSource.Closed _ -> "closed loop, " + configuration.text(name + ".inFlight") + " in flight";
+      case RateSource.Recorded _ -> at + configuration.text(TraceSettings.SPEED) + "× speed";
+      case RateSource.Fixed(double rate) -> at + String.format(Locale.ROOT, "%,.0f op/s", rate);
+      case RateSource.OfBase(double share) -> at + percent(share) + " of the base rate";
+      case RateSource.OfPhase source -> at + percent(source.share()) + " of the closed-loop throughput";
+    };
+    pace += arrival.equals("ramp") ? ", peaking at " + configuration.text(name + PhasePlan.PEAK) + " times that" : "";
     long more = arrival.equals("closed") && operations == 0 && !Share.of(configuration).isPart() ? configuration.longOf(name + PhasePlan.EXTRA) : 0;
     long seconds = configuration.longOf(name + ".seconds");
     if (seconds == TraceSettings.UNLIMITED_SECONDS && operations > 0) {
@@ -276,21 +280,6 @@ public final class PlanText {
     return name + " " + pace + ", " + until + seconds + " s"
         + (more == 0 || seconds < Steadiness.LEAST_SECONDS ? "" : ", at most " + (seconds + more) + " until it is steady")
         + (operations == 0 ? "" : String.format(Locale.ROOT, " or %,d operations", operations));
-  }
-
-  private static String rate(Configuration configuration, PhasePlan phase) {
-    if (phase.isRecorded(configuration)) {
-      return configuration.text(TraceSettings.SPEED) + "× speed";
-    }
-    if (CommonRate.isPending(configuration, phase)) {
-      return percent(configuration.doubleOf(phase.name() + CommonRate.SHARE)) + " of the base rate";
-    }
-    double rate = CommonRate.applies(configuration, phase)
-        ? CommonRate.of(configuration, phase, configuration.doubleOf(CommonRate.BASE))
-        : configuration.doubleOf(phase.name() + ".rate");
-    return rate > 0
-        ? String.format(Locale.ROOT, "%,.0f op/s", rate)
-        : percent(configuration.doubleOf(phase.name() + ".rateShare")) + " of the closed-loop throughput";
   }
 
   private static String baseRate(PlannedCell cell) {

@@ -4,13 +4,14 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import org.rumbench.harness.plan.CellScript;
 import org.rumbench.harness.plan.CommonRate;
 import org.rumbench.harness.plan.Configuration;
 import org.rumbench.harness.plan.ExperimentPlan;
 import org.rumbench.harness.plan.PhasePlan;
 import org.rumbench.harness.plan.PlannedCell;
+import org.rumbench.harness.plan.RateSource;
 import org.rumbench.result.Cell;
-import org.rumbench.result.Phase;
 import org.rumbench.result.RunRecord;
 
 /// The offered rates that an earlier run derived from its throughput, for a rerun to offer again. They are derived once
@@ -45,20 +46,15 @@ record RecordedRates(Map<String, String> texts) {
 
   /// The rates of a cell's phases that are shares of a throughput in `complete`, by id. A variant has its default's.
   static Map<PhasePlan, String> ofShares(ExperimentPlan plan, PlannedCell cell, Map<String, Cell> complete) {
-    Configuration settings = cell.configuration();
-    Optional<Cell> own = Optional.ofNullable(complete.get(Cell.idOf(cell.design(), cell.point(), cell.repeat())));
-    Optional<Cell> baseline = Optional.ofNullable(plan.experiment().against().get(cell.design()))
-        .map(design -> complete.get(Cell.idOf(design, cell.point(), cell.repeat())));
+    String baseline = plan.experiment().against().getOrDefault(cell.design(), cell.design());
     Map<PhasePlan, String> rates = new HashMap<>();
-    Optional<Phase> closed = Optional.empty();
-    for (PhasePlan phase : cell.phases()) {
-      if (phase.isClosed(settings)) {
-        closed = own.flatMap(each -> each.phase(phase.name()));
-      } else if (phase.takesShare(settings)) {
-        Optional<Phase> basis =
-            phase.isAtRateOfReference(settings) && baseline.isPresent() ? baseline.get().closedLoop() : closed;
-        basis.ifPresent(each ->
-            rates.put(phase, Double.toString(phase.rateAtShareOf(settings, each.sustainedOperationsPerSecond()))));
+    for (CellScript.Measured step : cell.script().measured()) {
+      if (step.rate() instanceof RateSource.OfPhase source) {
+        String design = source.isOfBaseline() ? baseline : cell.design();
+        Optional.ofNullable(complete.get(Cell.idOf(design, cell.point(), cell.repeat())))
+            .flatMap(basis -> basis.phase(source.phase()))
+            .map(closed -> RateSource.atShare(source.share(), closed.sustainedOperationsPerSecond()))
+            .ifPresent(rate -> rates.put(step.plan(), Double.toString(rate)));
       }
     }
     return rates;

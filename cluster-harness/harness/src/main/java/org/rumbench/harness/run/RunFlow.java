@@ -292,38 +292,23 @@ final class RunFlow {
     saving.save(this);
   }
 
-  /// Runs a cell, with the rates that come from the design it is held against.
-  private CellResult runAtRate(PlannedCell cell) throws IOException, InterruptedException {
-    if (cell.takesRateOfDefault()) {
-      return runAtRateOfDefault(cell);
-    }
-    String reference = plan.experiment().against().get(cell.design());
-    Map<String, String> rates = new TreeMap<>();
-    for (PhasePlan phase : cell.phases()) {
-      if (reference == null || !phase.isAtRateOfReference(cell.configuration())) {
-        continue;
-      }
-      Optional<Phase> closed = Optional.ofNullable(cells.get(Cell.idOf(reference, cell.sweep(), cell.repeat())))
-          .filter(Cell::isComplete)
-          .flatMap(Cell::closedLoop);
-      if (closed.isEmpty()) {
-        return runner.refuse(cell, "no rate for phase " + phase.name() + ": " + reference + " was not measured");
-      }
-      rates.put(phase.name() + ".rate",
-          Double.toString(phase.rateAtShareOf(cell.configuration(), closed.get().sustainedOperationsPerSecond())));
-    }
-    return runner.run(cell.with(rates));
-  }
-
-  private CellResult runAtRateOfDefault(PlannedCell variant) throws IOException, InterruptedException {
+  /// Runs a cell, with the rates that come from its default or its baseline.
+  private CellResult runAtRate(PlannedCell planned) throws IOException, InterruptedException {
     Map<String, Cell> complete = new HashMap<>(cells);
     complete.values().removeIf(cell -> !cell.isComplete());
     Map<String, String> rates = new TreeMap<>();
-    RecordedRates.ofShares(plan, variant, complete).forEach((phase, rate) -> rates.put(phase.name() + ".rate", rate));
-    PlannedCell atRate = variant.with(rates);
-    return atRate.takesRateOfDefault()
-        ? runner.refuse(variant, "no offered rate: the default of " + variant.design() + " was not measured")
-        : runner.run(atRate);
+    RecordedRates.ofShares(plan, planned, complete).forEach((phase, rate) -> rates.put(phase.name() + ".rate", rate));
+    PlannedCell cell = planned.with(rates);
+    if (cell.takesRateOfDefault()) {
+      return runner.refuse(planned, "no offered rate: the default of " + cell.design() + " was not measured");
+    }
+    String baseline = plan.experiment().against().get(cell.design());
+    for (PhasePlan phase : cell.phases()) {
+      if (baseline != null && phase.isAtRateOfReference(cell.configuration())) {
+        return runner.refuse(planned, "no rate for phase " + phase.name() + ": " + baseline + " was not measured");
+      }
+    }
+    return runner.run(cell);
   }
 
   /// Measures the harness's own overhead: the closed loop, and those open loops that a design has completed.

@@ -11,6 +11,7 @@ import org.rumbench.analysis.Units;
 import org.rumbench.engine.EffectiveOptions;
 import org.rumbench.engine.EngineFactory;
 import org.rumbench.engine.EngineOptions;
+import org.rumbench.harness.plan.CellScript;
 import org.rumbench.harness.plan.Configuration;
 import org.rumbench.harness.plan.DataSize;
 import org.rumbench.harness.plan.Engines;
@@ -18,7 +19,6 @@ import org.rumbench.harness.plan.ExperimentPlan;
 import org.rumbench.harness.plan.MemoryBudget;
 import org.rumbench.harness.plan.PlannedCell;
 import org.rumbench.harness.plan.StoreSettings;
-import org.rumbench.harness.plan.WarmUp;
 import org.rumbench.workload.WorkloadSpec;
 
 /// Compares what the warm-up writes between the flushes that it forces with a design's write buffer.
@@ -51,8 +51,11 @@ final class WriteBuffers {
     double recordBytes = spec.loadedBytes() / (double) Math.max(1, spec.insertCount());
     double separationBytes = DataSize.bytesOf(options, "separationThresholdBytes");
     boolean hasValueLog = separationBytes > 0 && separationBytes < recordBytes;
-    double sliceBytes = WarmUp.writesPerSlice(settings, cell.phases(), spec) * recordBytes
-        / MemoryBudget.nodesPerCopy(settings);
+    CellScript script = cell.script();
+    List<CellScript.Step> slices =
+        script.steps(script.ageingReplacesWrites(spec) ? CellScript.Kind.AGEING : CellScript.Kind.COUNTED);
+    double sliceBytes =
+        CellScript.writes(slices) / Math.max(1, slices.size()) * recordBytes / MemoryBudget.nodesPerCopy(settings);
     double bufferBytes = DataSize.flushBytes(effective);
     if (sliceBytes == 0 || sliceBytes >= bufferBytes || hasValueLog || spec.replay() != null) {
       return Optional.empty();

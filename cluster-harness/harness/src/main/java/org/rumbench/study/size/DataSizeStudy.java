@@ -15,6 +15,7 @@ import org.rumbench.engine.EngineFactory;
 import org.rumbench.engine.cost.KeyModel;
 import org.rumbench.harness.advise.KeyForecast;
 import org.rumbench.harness.advise.SizeForecast;
+import org.rumbench.harness.plan.CellScript;
 import org.rumbench.harness.plan.Configuration;
 import org.rumbench.harness.plan.DataSize;
 import org.rumbench.harness.plan.Engines;
@@ -23,7 +24,6 @@ import org.rumbench.harness.plan.Key;
 import org.rumbench.harness.plan.PhasePlan;
 import org.rumbench.harness.plan.Settings;
 import org.rumbench.harness.plan.StudyPlan;
-import org.rumbench.harness.plan.WarmUp;
 import org.rumbench.result.Cell;
 import org.rumbench.result.Direction;
 import org.rumbench.result.MetricKind;
@@ -82,7 +82,7 @@ public final class DataSizeStudy implements Study {
   @Override
   public void check(Configuration settings, List<PhasePlan> phases) {
     if (ON.in(settings)) {
-      ON.needs(settings.target().isBare() && WarmUp.operations(settings, phases, ExperimentPlan.workload(settings)) > 0,
+      ON.needs(settings.target().isBare() && !CellScript.of(settings, phases).warmUp().isEmpty(),
           "target=engine and a warm-up");
     }
   }

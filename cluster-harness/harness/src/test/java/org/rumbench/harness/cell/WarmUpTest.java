@@ -1,6 +1,7 @@
 package org.rumbench.harness.cell;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.within;
 
 import java.io.IOException;
@@ -11,13 +12,14 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.rumbench.harness.plan.Configuration;
+import org.rumbench.harness.plan.CellScript;
+import org.rumbench.harness.plan.CellScript.Kind;
+import org.rumbench.harness.plan.CellScript.Step;
 import org.rumbench.harness.plan.Engines;
 import org.rumbench.harness.plan.ExperimentFile;
 import org.rumbench.harness.plan.ExperimentPlan;
-import org.rumbench.harness.plan.WarmUp;
 import org.rumbench.workload.DrivenPhase;
-import org.rumbench.workload.OperationMix;
+import org.rumbench.workload.OperationType;
 
 /// The warm-up writes over the data as often as asked, whatever the workload's mix, and gives way to equal work that the
 /// experiment brings along.
@@ -27,12 +29,15 @@ class WarmUpTest {
   @TempDir private Path directory;
 
   private long operations(Map<String, String> given) throws IOException {
+    return CellScript.operations(script(given).steps(Kind.COUNTED, Kind.READS));
+  }
+
+  private CellScript script(Map<String, String> given) throws IOException {
     Path file = Files.writeString(directory.resolve("x.yaml"),
         "designs: [bitcask]\nsettings: {workload.records: " + RECORDS + "}\nphases: [max, run]\n");
     ExperimentPlan plan =
         ExperimentPlan.of(ExperimentFile.find(file.toString(), directory), new TreeMap<>(given), Engines.all());
-    Configuration settings = plan.cells().getFirst().configuration();
-    return WarmUp.operations(settings, plan.phases(), ExperimentPlan.workload(settings));
+    return plan.cells().getFirst().script();
   }
 
   @Test
@@ -45,19 +50,22 @@ class WarmUpTest {
   }
 
   @Test
-  void writesAsMuchAtAnyShareOfReadsAndEndsWithTheWorkloadsMix() {
+  void writesAsMuchAtAnyShareOfReadsAndEndsWithTheWorkloadsMix() throws IOException {
     for (double reads : List.of(0.95, 0.99, 0.999)) {
-      OperationMix mix = new OperationMix(reads, 1 - reads, 0, 0, 0, 0, false);
-      long operations = WarmUp.operations(3, mix, RECORDS);
-      List<WarmUp.Slice> slices = WarmUp.slices(mix, operations);
-      double writes = slices.stream().mapToDouble(each -> each.operations() * WarmUp.writeShare(each.mix())).sum();
+      List<Step> steps = script(Map.of("workload.ycsb.readproportion", "" + reads)).steps(Kind.COUNTED, Kind.READS);
 
-      assertThat(operations).isLessThan(7 * RECORDS);
-      assertThat(writes).isBetween(3.0 * RECORDS, 3.3 * RECORDS)
-          .isCloseTo(operations * WarmUp.writeShare(WarmUp.meanMix(mix)), within(2.0));
-      assertThat(slices).filteredOn(each -> each.mix().read() > 0).containsExactly(slices.getLast());
-      assertThat(slices.getLast().mix()).isEqualTo(mix);
+      assertThat(CellScript.operations(steps)).isLessThan(7 * RECORDS);
+      assertThat(CellScript.writes(steps)).isBetween(3.0 * RECORDS, 3.3 * RECORDS);
+      assertThat(steps).filteredOn(each -> each.mix().read() > 0).containsExactly(steps.getLast());
+      assertThat(steps.getLast().mix().shareOf(OperationType.READ)).isCloseTo(reads, within(1e-9));
     }
+  }
+
+  @Test
+  void theHeapIsCheckedForTheInsertsOfAnAgedStore() {
+    assertThatThrownBy(() -> script(Map.of(
+        "workload.spec", "d", "workload.ageing", "3", "workload.records", "10000000", "jvm.heapMiB", "128")))
+        .hasMessageContaining("13,060,000 records");
   }
 
   /// The seconds that are paced while a compiler works for `busySeconds`, at 1,000 op/s in the closed loop.

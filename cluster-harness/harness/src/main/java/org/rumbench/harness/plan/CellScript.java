@@ -1,0 +1,93 @@
+package org.rumbench.harness.plan;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.rumbench.workload.OperationMix;
+import org.rumbench.workload.OperationType;
+import org.rumbench.workload.WorkloadSpec;
+
+/// The work of a cell, step by step. The cell runs it, and the plan and the forecasts read it.
+///
+/// @param load     the steps of the phase `load`
+/// @param warmUp   those of the phase `warmUp`; none without one
+/// @param measured the phases that follow
+public record CellScript(List<Step> load, List<Step> warmUp, List<Measured> measured) {
+  private static final OperationMix INSERTS = new OperationMix(0, 0, 1, 0, 0, 0, false);
+
+  /// What a step of the preparation does.
+  public enum Kind {
+    /// Inserts every record.
+    LOAD,
+    /// Overwrites records, the same for every workload.
+    AGEING,
+    /// The workload's operations, over which write amplification and mean space are counted.
+    COUNTED,
+    /// The operations of a workload that hardly writes, for its read amplification.
+    READS
+  }
+
+  /// A closed loop that is the same for every design.
+  public record Step(Kind kind, OperationMix mix, long operations) {
+    /// The expected number of records that it writes.
+    public double writes() {
+      return (double) operations * WarmUp.writeShare(mix);
+    }
+  }
+
+  /// A measured phase; `ownMix` is empty if it has the workload's.
+  public record Measured(PhasePlan plan, Optional<OperationMix> ownMix, RateSource rate) {}
+
+  /// Copies the lists.
+  public CellScript {
+    load = List.copyOf(load);
+    warmUp = List.copyOf(warmUp);
+    measured = List.copyOf(measured);
+  }
+
+  /// The script of a cell with these effective settings.
+  public static CellScript of(Configuration settings, List<PhasePlan> phases) {
+    WorkloadSpec spec = ExperimentPlan.workload(settings);
+    List<Step> load = new ArrayList<>(List.of(new Step(Kind.LOAD, INSERTS, spec.insertCount())));
+    load.addAll(Ageing.steps(settings, spec));
+    List<Measured> measured = new ArrayList<>();
+    String closedLoop = "";
+    for (PhasePlan phase : phases) {
+      measured.add(new Measured(phase, PhaseWork.ownMix(settings, phase), RateSource.of(settings, phase, closedLoop)));
+      closedLoop = phase.isClosed(settings) ? phase.name() : closedLoop;
+    }
+    return new CellScript(load, WarmUp.steps(settings, phases, spec), measured);
+  }
+
+  /// The steps of these kinds, in order.
+  public List<Step> steps(Kind... kinds) {
+    return Stream.concat(load.stream(), warmUp.stream()).filter(step -> List.of(kinds).contains(step.kind)).toList();
+  }
+
+  /// The operations of some steps.
+  public static long operations(List<Step> steps) {
+    return steps.stream().mapToLong(Step::operations).sum();
+  }
+
+  /// The expected number of records that some steps write.
+  public static double writes(List<Step> steps) {
+    return steps.stream().mapToDouble(Step::writes).sum();
+  }
+
+  /// The expected number of the warm-up's operations of a type.
+  public double inWarmUp(OperationType type) {
+    return warmUp.stream().mapToDouble(step -> (double) step.operations * step.mix.shareOf(type)).sum();
+  }
+
+  /// The records that the warm-up adds, per loaded record; negative if it deletes more.
+  public double growth() {
+    double added = inWarmUp(OperationType.INSERT) - inWarmUp(OperationType.DELETE);
+    return added / (double) Math.max(1, load.getFirst().operations);
+  }
+
+  /// Whether the store is aged for a workload that hardly writes, so that only the ageing has compaction cycles.
+  public boolean ageingReplacesWrites(WorkloadSpec spec) {
+    return load.size() > 1 && WarmUp.hasFewWrites(spec.mix());
+  }
+}
