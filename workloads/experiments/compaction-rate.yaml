@@ -15,7 +15,7 @@ settings:
   jvm: {gc: serial, compiler: c1}
   cluster: {nodes: 1, replicas: 1, readQuorum: 1, writeQuorum: 1}
   memory: {budgetMiB: 4, dataRatio: 6}
-  workload: {spec: a, keyBytes: 16, update: whole-record, distribution: uniform, overwrites: 3}
+  workload: {spec: a, keyBytes: 16, update: whole-record, distribution: uniform}
   workload.ycsb: {fieldcount: 1, fieldlength: 1000}
   run: {rate: 2000, seconds: 60}
 aliases:

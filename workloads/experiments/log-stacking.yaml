@@ -5,7 +5,7 @@ question: How much does a flash drive add to each design's write amplification, 
 description: >
   Three simulated nodes each keep 32 MiB of records on a modelled drive of 128 MiB, the same for every design. Memtables,
   tables, segments, write-back requests and erase blocks are all a quarter of their default size,
-  except that the memtable and base level of leveled are half. Uniform overwrites
+  except that the memtable and base level of an LSM tree are half. Uniform overwrites
   write the drive's capacity three times before the measurement begins; then every design takes the same writes at the
   same rate.
 designs: [leveled, size-tiered, bitcask, wisckey]

@@ -15,6 +15,8 @@ settings:
   storage: memory
   jvm.compiler: c1
   workload: {spec: a, keyBytes: 16, update: whole-record, distribution: uniform}
+  # The references count from a fresh load, and end with a flush.
+  workload.forcedFlushes: true
   workload.ycsb: {fieldcount: 1, fieldlength: 1000, readproportion: 0, updateproportion: 1}
   engine:
     leveled: {<<: &waiting {debtStopBytes: 1, maxImmutableMemtables: 1}, l0SlowdownTrigger: 4, l0StopTrigger: 4}

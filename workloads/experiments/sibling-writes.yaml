@@ -14,7 +14,7 @@ settings:
   cluster: {storageThreads: 17, timeoutMillis: 10000}
   # On real disks, autoRatio chooses direct reads.
   memory: {budgetMiB: 2, dataRatio: 6, autoRatio: 6}
-  workload: {spec: a, keyBytes: 16, update: whole-record, distribution: uniform, overwrites: 3}
+  workload: {spec: a, keyBytes: 16, update: whole-record, distribution: uniform}
   workload.ycsb: {fieldcount: 1, fieldlength: 1000, readproportion: 0, updateproportion: 1}
 phases: [max]
 points:

@@ -11,8 +11,10 @@ designs: [leveled, size-tiered, bitcask, wisckey]
 settings:
   target: engine
   floor: false
-  workload: {spec: a, records: 20000, update: whole-record}
+  workload: {spec: a, records: 20000, update: whole-record, sharp: true}
   memory.autoRatio: 5
+  # File reads are counted above the page cache, so direct reads would only take longer.
+  storage: channel
   max: {seconds: 1}
 phases: [max]
 timings: false

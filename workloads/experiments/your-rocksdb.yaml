@@ -3,7 +3,7 @@ group: RocksDB, Cassandra and the papers
 question: Would your RocksDB do better with another compaction style, or with BlobDB?
 description: >
   Give your OPTIONS file or database with --set file=PATH; without one, RocksDB's defaults run with a Bloom filter. Its
-  design is the baseline. One database gets enough data to fill its tree, and three overwrites. --value-bytes, --reads,
+  design is the baseline. One database gets enough data to fill its tree, and is aged. --value-bytes, --reads,
   --compression and --data describe your load.
 answer: {metrics: [read-p99, engine-write, engine-space-mean]}
 designs: [rocksdb-leveled, rocksdb-universal, rocksdb-blobdb]

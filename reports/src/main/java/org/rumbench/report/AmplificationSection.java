@@ -49,7 +49,8 @@ final class AmplificationSection {
         writes(view, choice, layer, point);
       }
     }
-    return choice.html() + explanation(view) + Page.folded("Trade-offs, reads, space and memory",
+    return choice.html() + IntervalTable.html(view) + explanation(view)
+        + Page.folded("Trade-offs, reads, space and memory",
         (view.points().size() == 1 ? TradeSection.html(view) : "") + CopiesTable.html(view) + tableWrites(view) + reads(view).html() + readsBeforeWrites(view)
         + space(view).html() + memory(view).html() + forecasts(view) + stalls(view) + shapes(view));
   }
@@ -91,8 +92,11 @@ final class AmplificationSection {
 
   private static void writes(View view, Choice choice, Layer layer, String point) {
     List<BarChart.Bar> bars = new ArrayList<>();
+    boolean isSteady = point.equals(Phase.WARM_UP)
+        && view.summaries().stream().anyMatch(each -> first(each).steadyWindow().isPresent());
     Table table = new Table("Write amplification by purpose, × of accepted client bytes",
-        List.of("design", "purpose", "class", "written", "× of accepted"));
+        List.of("design", "purpose", "class", isSteady ? "written in the whole warm-up" : "written",
+            isSteady ? "× of accepted, steady state" : "× of accepted"));
     Set<WriteCause> used = EnumSet.noneOf(WriteCause.class);
     for (CellSummary summary : view.summaries()) {
       Amplification amplification = first(summary).amplification(layer, point).orElse(null);
@@ -102,7 +106,7 @@ final class AmplificationSection {
       }
       Map<WriteCause, Double> ratios = new EnumMap<>(WriteCause.class);
       for (PurposeRatio purpose : ordered(write.purposes())) {
-        double ratio = orZero(write.perClientByte(purpose.issuedBytes()));
+        double ratio = orZero(write.shareOf(purpose::equals));
         ratios.merge(WriteCause.of(purpose.purpose()), ratio, Double::sum);
         table.row(summary.name(), List.of(title(purpose.purpose()),
             purpose.rollUp().name().toLowerCase(Locale.ROOT),

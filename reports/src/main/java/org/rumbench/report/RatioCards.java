@@ -79,6 +79,7 @@ final class RatioCards {
     return switch (pair.basis()) {
       case TURNS -> "99 % paired interval";
       case REPEATS -> "99 % interval of the repeats";
+      case BLOCKS -> "99 % interval";
       case MARGIN -> pair.interval() == null ? "one repeat" : "range of the repeats";
     };
   }

@@ -23,7 +23,7 @@ public interface Probe {
     return false;
   }
 
-  /// The target has settled after the load, or after a slice of the warm-up.
+  /// Compaction has caught up after a slice of the load or of the warm-up. Preconditioning counts as load.
   default void afterSlice(String phase) {}
 
   /// The phase is about to start; the driver is idle.

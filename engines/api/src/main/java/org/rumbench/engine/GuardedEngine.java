@@ -177,6 +177,16 @@ public record GuardedEngine(StorageEngine inner, CallsInFlight calls) implements
   }
 
   @Override
+  public JobHandle awaitIdle() {
+    calls.enter();
+    try {
+      return inner.awaitIdle();
+    } finally {
+      calls.leave();
+    }
+  }
+
+  @Override
   public List<String> describeFiles() {
     calls.enter();
     try {

@@ -105,6 +105,12 @@ public interface StorageEngine extends AutoCloseable {
   /// itself.
   JobHandle settle();
 
+  /// As [#settle], but starts no work sooner than further writes would. The harness calls it often while it counts
+  /// amplification. Override it if the design checks its triggers only now and then, or to forward it in a wrapper.
+  default JobHandle awaitIdle() {
+    return settle();
+  }
+
   /// Current figures. Cheap enough to call once a second.
   EngineMetrics metrics();
 

@@ -359,6 +359,12 @@ final class BitcaskEngine extends FramedEngine {
     return submit("bitcask settle", this::runWhatIsOwed);
   }
 
+  /// Merges are planned when a segment is rolled. An earlier one would find less garbage, and copy more.
+  @Override
+  public JobHandle awaitIdle() {
+    return submit("bitcask wait", maintenance::idle);
+  }
+
   private Completion runWhatIsOwed() {
     frame.checkWritable();
     maintenance.checkRoom();

@@ -110,6 +110,13 @@ final class Maintenance {
     return idle;
   }
 
+  /// Done when the work that has started has ended.
+  Completion idle() {
+    synchronized (store.lock) {
+      return idle;
+    }
+  }
+
   private boolean hasWork() {
     return !toSeal.isEmpty() || !toHint.isEmpty() || fullMerge != null || !dueInputs().isEmpty();
   }

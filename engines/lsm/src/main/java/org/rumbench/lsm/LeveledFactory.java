@@ -3,12 +3,10 @@ package org.rumbench.lsm;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
 import org.rumbench.engine.DesignVariant;
 import org.rumbench.engine.EngineOptions;
 import org.rumbench.engine.OptionSpec;
 import org.rumbench.engine.OptionSpec.Kind;
-import org.rumbench.engine.budget.BudgetOptions;
 import org.rumbench.engine.cost.CostModel;
 import org.rumbench.engine.cost.Costs;
 import org.rumbench.engine.cost.Traffic;
@@ -62,13 +60,6 @@ public final class LeveledFactory extends LsmFactory implements CostModel {
         Map.of("l0CompactionTrigger", "8", LEVEL_ZERO_BYTES, "1024g", "l0SlowdownTrigger", "16", "l0StopTrigger", "24"),
         Map.of("l0CompactionTrigger", "20", LEVEL_ZERO_BYTES, "1024g", "l0SlowdownTrigger", "40", "l0StopTrigger", "60",
             "levelMultiplier", "4"));
-  }
-
-  @Override
-  public Map<String, String> optionsForBudget(long budgetBytes) {
-    Map<String, String> texts = new TreeMap<>(super.optionsForBudget(budgetBytes));
-    texts.putAll(BudgetOptions.ofSmallLeveledTree(options(), budgetBytes));
-    return texts;
   }
 
   @Override

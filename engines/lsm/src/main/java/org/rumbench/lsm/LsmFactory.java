@@ -119,9 +119,11 @@ public abstract class LsmFactory implements EngineFactory, KeyModel {
   @Override
   public Map<String, String> optionsForBudget(long budgetBytes) {
     // Plugins that are older than OptionSpec.scaling rely on these names.
-    return BudgetOptions.scaled(options(), budgetBytes,
+    Map<String, String> texts = new TreeMap<>(BudgetOptions.scaled(options(), budgetBytes,
         "memtableBytes", "logReserveBytes", "baseLevelBytes", "tableBytes", "minTableBytes", "targetTableBytes",
-        "minShardBytes");
+        "minShardBytes"));
+    texts.putAll(BudgetOptions.ofSmallLeveledTree(options(), budgetBytes));
+    return texts;
   }
 
   /// Five variants of the tree's options, which leaves three for those of the policy.

@@ -175,6 +175,11 @@ final class MemoryEngine extends ForwardingEngine {
   // ---- figures and the end
 
   @Override
+  public JobHandle awaitIdle() {
+    return inner.awaitIdle();
+  }
+
+  @Override
   public EngineMetrics metrics() {
     EngineMetrics below = inner.metrics();
     EngineMetrics.Memory memory = below.memory();

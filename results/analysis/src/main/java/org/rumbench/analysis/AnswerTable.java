@@ -171,6 +171,12 @@ public record AnswerTable(List<Column> columns, List<Row> rows, boolean isOfBase
     if (rows.stream().anyMatch(row -> row.design.equals(FLOOR))) {
       notes.add("The floor is an engine that stores nothing.");
     }
+    if (metrics.stream().anyMatch(metric -> !metric.isTimed() && Intervals.METRICS.contains(metric))) {
+      Footprint.scope(run).ifPresent(notes::add);
+    }
+    rows.stream().flatMap(row -> row.entries.stream()).flatMap(entry -> entry.verdicts.stream())
+        .filter(Intervals::needsLongerRun).findFirst()
+        .ifPresent(pair -> notes.add("For an undecided pair, " + pair.obstacle() + "."));
     if (metrics.contains(Metric.MEMORY_PER_KEY) && Footprint.hasFewKeys(run)) {
       notes.add("So few keys inflate the memory per key.");
     }

@@ -15,6 +15,7 @@ import org.rumbench.result.OperationCount;
 import org.rumbench.result.Phase;
 import org.rumbench.result.ReadAmplification;
 import org.rumbench.result.RollUp;
+import org.rumbench.result.SteadyWindow;
 import org.rumbench.result.WriteAmplification;
 
 /// What point reads cost in files, including value logs and blobs: the same question to every design, whatever it keeps
@@ -65,6 +66,10 @@ public final class FileReads {
     }
     OptionalLong bytes =
         sum(cell, amplification, row -> row.rollUp() == RollUp.REORGANISE, LedgerRow::readTransferredBytes);
+    SteadyWindow steady = amplification.steady();
+    if (steady != null && bytes.isPresent()) {
+      return OptionalDouble.of(steady.whole().perClientByte(steady.whole().backgroundReadBytes()));
+    }
     return CellValues.optional(bytes.isEmpty() ? null : write.perClientByte(bytes.getAsLong()));
   }
 

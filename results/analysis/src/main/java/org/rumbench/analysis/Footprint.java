@@ -8,6 +8,7 @@ import java.util.OptionalDouble;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.rumbench.result.AgedStore;
 import org.rumbench.result.Amplification;
 import org.rumbench.result.Cell;
 import org.rumbench.result.Layer;
@@ -115,6 +116,15 @@ public final class Footprint {
     boolean lacksBudget = isAutomatic(run) && "0".equals(run.provenance().configuration().get("memory.budgetMiB"));
     return "Data: " + data + memory + (lacksBudget ? ", with no common memory budget; " : "; ") + host
         + (isCached(run) ? " " + CACHED : "");
+  }
+
+  /// For which data and which state of the store a run's amplification holds, as a sentence.
+  public static Optional<String> scope(RunRecord run) {
+    List<Cell> cells = run.cells().stream().filter(Cell::isComplete).toList();
+    long fresh = cells.stream().filter(cell -> cell.steadyWindow().isEmpty() && !AgedStore.isAged(cell)).count();
+    String state = fresh == 0 ? "" : (fresh == cells.size() ? "," : ", partly") + " counted from a fresh load";
+    return range(cells, Metric.DATA_PER_NODE::of)
+        .map(size -> "Amplification holds for " + size + " MiB of data per node" + state + ".");
   }
 
   /// Whether the experiment asked for equal memory and direct reads, which it may not have got.

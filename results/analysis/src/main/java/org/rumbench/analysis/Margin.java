@@ -43,6 +43,9 @@ public record Margin(double fraction, double negligible) {
     if (metric.isTimed()) {
       return new Margin(isSimulated ? ofSimulatedTime(metric, pair) : NONE, 0);
     }
+    if (!isSimulated && (metric.equals(Metric.ENGINE_SPACE_PEAK) || metric.equals(Metric.FILTERS_PROBED))) {
+      return new Margin(NONE, 0); // One late compaction decides them.
+    }
     double least = isSmall(pair) ? MIN_IN_SMALL_STORE : isSimulated ? 0 : MIN_ON_REAL_CLOCK;
     return new Margin(Math.max(ofCount(metric, pair), least), negligible(metric));
   }

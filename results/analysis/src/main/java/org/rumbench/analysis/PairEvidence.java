@@ -19,10 +19,44 @@ record PairEvidence(Metric metric, CellSummary subject, CellSummary reference, b
   private static final double SIGNIFICANCE = 0.01;
   /// The fewest repeats of each side with which the rank-sum test reaches that.
   static final int MIN_REPEATS = 5;
+  /// With the intervals of blocks: the least gap that counts, and the widest interval of an equal pair.
+  private static final double MIN_GAP = 0.02;
+  private static final double MAX_EQUAL_GAP = 0.05;
 
   PairVerdict verdict() {
     Metric inTurns = both().allMatch(this::drainedNothing) ? Metric.MAX_THROUGHPUT : metric;
-    return PairedRatio.of(inTurns, subject, reference).map(this::ofTurns).orElseGet(this::ofRepeats);
+    return PairedRatio.of(inTurns, subject, reference).map(this::ofTurns)
+        .or(() -> Intervals.ofRatio(metric, subject, reference).filter(_ -> !isCloseToZero())
+            .map(this::ofBlocksOrRepeats))
+        .orElseGet(this::ofRepeats);
+  }
+
+  /// Short blocks overstate the error, so enough repeats may show more.
+  private PairVerdict ofBlocksOrRepeats(RatioInterval welch) {
+    PairVerdict ofBlocks = ofBlocks(welch);
+    PairVerdict ofRepeats = ofRepeats();
+    boolean isShownByRepeats = ofRepeats.basis() == Basis.REPEATS && ofRepeats.outcome() != Outcome.UNDECIDED;
+    return ofBlocks.outcome() == Outcome.UNDECIDED && isShownByRepeats ? ofRepeats : ofBlocks;
+  }
+
+  private boolean isCloseToZero() {
+    double negligible = Margin.ofTests(metric).negligible();
+    return greatestDifference() <= negligible && Math.max(value(subject), value(reference)) <= 10 * negligible;
+  }
+
+  private PairVerdict ofBlocks(RatioInterval welch) {
+    double ratio = ratio(subject, reference);
+    RatioInterval interval = welch.including(ratio);
+    String obstacle = obstacle(new Margin(MIN_GAP, 0));
+    boolean differs = interval.excludesOne() && Math.max(ratio, ratio(reference, subject)) >= 1 + MIN_GAP;
+    Outcome outcome =
+        obstacle.isEmpty() ? outcome(ratio, differs, interval.isWithin(MAX_EQUAL_GAP)) : Outcome.UNDECIDED;
+    if (obstacle.isEmpty() && outcome == Outcome.UNDECIDED) {
+      obstacle = Intervals.remedy(metric, subject.shown(), reference.shown());
+    }
+    double margin = outcome == Outcome.EQUAL ? MAX_EQUAL_GAP : MIN_GAP;
+    return new PairVerdict(
+        metric, subject, reference, ratio, interval, Basis.BLOCKS, margin, outcome, warnings(), obstacle);
   }
 
   /// Without a backlog, the drained throughput is that of the closed loop, which turns measure.
@@ -52,11 +86,21 @@ record PairEvidence(Metric metric, CellSummary subject, CellSummary reference, b
     RatioInterval interval = ends == null ? null : ends.including(ratio);
     String obstacle = obstacle(margin);
     Outcome outcome = obstacle.isEmpty() ? outcome(ratio, interval, basis, margin) : Outcome.UNDECIDED;
+    if (outcome == Outcome.EQUAL && !isCloseToZero() && both().anyMatch(this::hasLostItsInterval)) {
+      outcome = Outcome.UNDECIDED;
+      obstacle = Intervals.remedy(metric, subject.shown(), reference.shown());
+    }
     if (obstacle.isEmpty() && outcome == Outcome.UNDECIDED && basis == Basis.MARGIN) {
       obstacle = "it takes " + MIN_REPEATS + " repeats to tell a difference from noise";
     }
     return new PairVerdict(
         metric, subject, reference, ratio, interval, basis, margin.fraction(), outcome, warnings(), obstacle);
+  }
+
+  /// A margin must not make an unsettled count look more certain than a settled one.
+  private boolean hasLostItsInterval(CellSummary summary) {
+    return Intervals.METRICS.contains(metric) && summary.shown().steadyWindow().isPresent()
+        && summary.warnings(metric).contains(MarkKind.UNSETTLED);
   }
 
   /// A difference must exceed the margin, and the repeats must agree on its direction.

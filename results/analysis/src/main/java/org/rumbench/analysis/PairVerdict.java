@@ -17,7 +17,7 @@ import org.rumbench.result.RunRecord;
 /// @param subject   the numerator
 /// @param reference the denominator
 /// @param ratio     NaN if either has no value, infinite if only the reference is 0
-/// @param interval  the plausible ratios; null for one repeat without turns
+/// @param interval  the plausible ratios; null for one repeat without turns or blocks
 /// @param basis     the evidence
 /// @param margin    by how much the larger value must exceed the smaller one: 0.05 for 5 %; infinite if no ratio
 ///                  would decide with so few repeats
@@ -48,7 +48,9 @@ public record PairVerdict(
     REPEATS,
     /// Too few repeats for that test; the interval is their range. This decides only a count or a simulated time, whose
     /// margin exceeds its spread between seeds.
-    MARGIN
+    MARGIN,
+    /// The 99 % interval from the blocks of each repeat: see [Intervals].
+    BLOCKS
   }
 
   /// Copies the list.

@@ -7,6 +7,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.rumbench.analysis.FigureChange.Verdict;
+import org.rumbench.result.Direction;
 import org.rumbench.result.RunRecord;
 
 /// How the metrics of each design and sweep point changed between two runs. `docs/internals/statistics.md` has the rules.
@@ -47,10 +48,21 @@ public record RunComparison(
 
   /// The same where the `varied` settings are the change under test, so that they do not make the runs incomparable.
   public static RunComparison of(RunRecord base, RunRecord candidate, boolean isAll, Set<String> varied) {
+    return of(base, candidate, ComparedMetrics.of(base, candidate, isAll), varied);
+  }
+
+  /// The same without timings. What must be zero, such as lost writes, is still judged.
+  public static RunComparison ofCounts(RunRecord base, RunRecord candidate, boolean isAll, Set<String> varied) {
+    List<Metric> counts = ComparedMetrics.of(base, candidate, isAll).stream()
+        .filter(metric -> !metric.isTimed() || metric.spec().direction() == Direction.ZERO)
+        .toList();
+    return of(base, candidate, counts, varied);
+  }
+
+  private static RunComparison of(RunRecord base, RunRecord candidate, List<Metric> metrics, Set<String> varied) {
     List<PointPair> common = PointPair.of(base, candidate);
     List<SetupDifference> all = SetupDifference.of(base, candidate, common, varied);
     List<SetupDifference> differences = all.stream().filter(each -> !each.isDefault()).toList();
-    List<Metric> metrics = ComparedMetrics.of(base, candidate, isAll);
     List<FigurePair> pairs = common.stream()
         .flatMap(point -> metrics.stream().flatMap(metric -> new SampleSelection(point, metric).pair().stream()))
         .toList();

@@ -38,13 +38,14 @@ public record SetupDifference(String name, @Nullable String base, @Nullable Stri
   private static final String CLUSTER = "cluster.";
   private static final String JVM = "jvm.";
   private static final String JVM_FLAGS = "JVM flags";
+  private static final String FORCED_FLUSHES = "workload.forcedFlushes";
   private static final double GIB = 1 << 30;
 
   /// Settings that change no metric.
   private static final Set<String> WITHOUT_EFFECT =
       Set.of("cluster.basePort", "data.dir", "data.keep", "engines", "engines.files", "floor", "nodes.dir", "nodes.machines", "plugins.files",
           "plugins.path", "run.hangSeconds", "run.maxEvents", "run.repeats", "run.replaceSeconds", "driverCost",
-          "points", "whatIf", CheckRow.ABSENT_DESIGNS,
+          "points", "whatIf", "workload.sharp", CheckRow.ABSENT_DESIGNS,
           "workload.trace", "workload.traceFile"); // A trace is identified by its digest.
 
   /// Settings of the cluster that also affect a bare engine.
@@ -69,6 +70,11 @@ public record SetupDifference(String name, @Nullable String base, @Nullable Stri
     keys.addAll(candidate.provenance().configuration().keySet());
     keys.removeAll(WITHOUT_EFFECT);
     keys.removeAll(varied);
+    if (keys.remove(FORCED_FLUSHES) && base.cells().stream().anyMatch(cell -> cell.phase(Phase.WARM_UP).isPresent())) {
+      // A release without this setting always forced flushes.
+      add(all, FORCED_FLUSHES, base.provenance().configuration().getOrDefault(FORCED_FLUSHES, "true"),
+          candidate.provenance().configuration().getOrDefault(FORCED_FLUSHES, "true"));
+    }
     keys.removeIf(key -> isSwept(base, key) && isSwept(candidate, key));
     keys.removeIf(key -> key.startsWith(ENGINE) && engines.stream().noneMatch(key::startsWith));
     keys.removeIf(key -> key.startsWith(CLUSTER) && isBare && !OF_BARE_ENGINES.contains(key));

@@ -2,15 +2,17 @@ package org.rumbench.analysis;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import org.rumbench.result.BlockInterval;
 import org.rumbench.result.Cell;
 import org.rumbench.result.CsvText;
 import org.rumbench.result.RunRecord;
 
 /// The headline figures of a run as a table for other tools: one row per cell, the swept keys as columns, then every
-/// metric of the [MetricCatalogue] by its key. A metric that was not
+/// metric of the [MetricCatalogue] by its key, then the bounds of the [Intervals]. A metric that was not
 /// measured is an empty field. Response times of overloaded cells are included; their mark is in the same row.
 public final class SummaryCsv {
   private SummaryCsv() {}
@@ -23,6 +25,7 @@ public final class SummaryCsv {
     header.addAll(keys);
     List<Metric> metrics = MetricCatalogue.of(run);
     metrics.forEach(metric -> header.add(metric.key()));
+    Intervals.METRICS.forEach(metric -> header.addAll(List.of(metric.key() + "-low", metric.key() + "-high")));
     StringBuilder csv = new StringBuilder(CsvText.line(header.stream()));
     for (Cell cell : run.cells()) {
       List<Object> row = new ArrayList<>(List.of(cell.id(), cell.design(), Integer.toString(cell.repeat()),
@@ -30,6 +33,11 @@ public final class SummaryCsv {
       keys.forEach(key -> row.add(cell.sweep().getOrDefault(key, "")));
       for (Metric metric : metrics) {
         row.add(metric.of(cell).orElse(Double.NaN));
+      }
+      for (Metric metric : Intervals.METRICS) {
+        Optional<BlockInterval> interval = Intervals.of(metric, cell);
+        row.add(interval.map(BlockInterval::low).orElse(Double.NaN));
+        row.add(interval.map(BlockInterval::high).orElse(Double.NaN));
       }
       csv.append(CsvText.line(row.stream()));
     }

@@ -12,6 +12,11 @@ public final class AgedStore {
 
   private AgedStore() {}
 
+  /// Whether the load ended with any.
+  public static boolean isAged(Cell cell) {
+    return successful(cell.phase(Phase.LOAD).stream(), Set.of("UPDATE")) > 0;
+  }
+
   /// Whether the ageing has settled the store, but the workload then wrote too little for a write amplification.
   public static boolean hasFewWrites(Cell cell) {
     long enough = SETTLED_OVERWRITES * successful(cell.phase(Phase.LOAD).stream(), Set.of("INSERT"));

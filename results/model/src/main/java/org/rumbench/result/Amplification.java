@@ -13,6 +13,7 @@ import org.jspecify.annotations.Nullable;
 /// @param memory memory overhead; absent where the store does not tell it.
 /// @param tableWrites update overhead without the commit log, of stores that do not count theirs; absent for all others.
 /// @param tableReads read overhead without memtables, of the same stores; absent for all others.
+/// @param steady the counted part of the window; only at the engines and the point warmUp, of an aged store.
 public record Amplification(
     Layer layer,
     String point,
@@ -21,7 +22,16 @@ public record Amplification(
     SpaceAmplification space,
     @Nullable MemoryOverhead memory,
     @Nullable TableWrites tableWrites,
-    @Nullable TableReads tableReads) {
+    @Nullable TableReads tableReads,
+    @Nullable SteadyWindow steady) {
+
+  /// Without a steady window.
+  public Amplification(
+      Layer layer, String point, @Nullable WriteAmplification write, @Nullable ReadAmplification read,
+      SpaceAmplification space, @Nullable MemoryOverhead memory, @Nullable TableWrites tableWrites,
+      @Nullable TableReads tableReads) {
+    this(layer, point, write, read, space, memory, tableWrites, tableReads, null);
+  }
 
   /// Point at the end of the last phase, background work still owed.
   public static final String BURST = "burst";
@@ -46,7 +56,19 @@ public record Amplification(
   public Amplification withSampled(@Nullable SampledSpace sampled) {
     return new Amplification(layer, point, write, read, new SpaceAmplification(space.allocatedBytes(),
         space.liveBytes(), space.indeterminateBytes(), space.allocatedOverLiveRatio(), sampled), memory, tableWrites,
-        tableReads);
+        tableReads, steady);
+  }
+
+  /// Returns this with the write amplification and the mean space of a steady window.
+  public Amplification withSteady(SteadyWindow window, List<LedgerSection> ledger) {
+    WriteAmplification steadyWrite =
+        write == null ? null : write.withSteady(window, WriteAmplification.of(Layer.ENGINE, point, ledger));
+    Amplification result = new Amplification(
+        layer, point, steadyWrite, read, space, memory, tableWrites, tableReads, layer == Layer.ENGINE ? window : null);
+    SampledSpace sampled = space.sampled();
+    WindowBlock whole = window.whole();
+    return sampled == null ? result : result.withSampled(new SampledSpace(
+        sampled.samples(), whole.usedBytes().mean(), sampled.meanReservedBytes(), whole.liveBytes().mean()));
   }
 
   /// The write amplification by which designs are compared ([WriteAmplification#perClientByte]); null where it was not

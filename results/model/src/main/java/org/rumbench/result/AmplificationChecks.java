@@ -52,6 +52,7 @@ final class AmplificationChecks {
         quotient(reads.tablesPerRead(), reads.tables(), reads.reads(), where + " tableReads ratio");
       }
     }
+    new IntervalChecks(cell, place, findings).run();
     checkSpaceUse();
     checkMemoryUse();
     checkForecasts();

@@ -221,6 +221,11 @@ public record Cell(
     return comparable(Layer.ENGINE).map(each -> each.space().sampled());
   }
 
+  /// The counted part of the warm-up; empty for a fresh store, with forced flushes, and in older runs.
+  public Optional<SteadyWindow> steadyWindow() {
+    return comparable(Layer.ENGINE).map(Amplification::steady);
+  }
+
   /// The closed loop that shows how fast the cell can go: the one called `max`, otherwise the first after loading.
   public Optional<Phase> closedLoop() {
     return phase(Phase.MAX).filter(Phase::isClosedLoop)

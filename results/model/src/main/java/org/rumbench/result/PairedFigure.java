@@ -1,9 +1,11 @@
 package org.rumbench.result;
 
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.function.ToDoubleFunction;
+import java.util.stream.Stream;
 
 /// Names a throughput or percentile that any phase may have, with or without turns.
 ///
@@ -51,5 +53,14 @@ public record PairedFigure(PairedStatistic statistic, List<String> operations) {
   public Optional<PairedValue> paired(Phase phase) {
     String operation = phase.latency(operations, LatencyKind.RESPONSE).map(LatencySummary::operation).orElse(null);
     return Optional.ofNullable(phase.turns()).flatMap(turns -> turns.value(statistic, operation));
+  }
+
+  /// Its interval in a simulated phase.
+  public Optional<BlockInterval> interval(Phase phase) {
+    String operation = phase.latency(operations, LatencyKind.RESPONSE).map(LatencySummary::operation).orElse(null);
+    return Stream.ofNullable(phase.intervals()).flatMap(List::stream)
+        .filter(each -> each.statistic() == statistic && Objects.equals(each.operation(), operation))
+        .map(TimingInterval::interval)
+        .findFirst();
   }
 }

@@ -24,6 +24,7 @@ import org.jspecify.annotations.Nullable;
 /// @param staleness reads that missed an acknowledged write; absent when no read could be judged, with several drivers, and in older runs.
 /// @param turns how it ran in turns with other cells; absent if it ran alone, or if the cell is incomplete.
 /// @param stalls its longest stalls; absent unless its requests were traced, and in older runs.
+/// @param intervals confidence intervals of simulated timings; absent unless the phase is long enough for them.
 public record Phase(
     String name,
     String arrival,
@@ -41,12 +42,26 @@ public record Phase(
     @Nullable ProcessUse process,
     @Nullable Staleness staleness,
     @Nullable PhaseTurns turns,
-    @Nullable PhaseStalls stalls) {
+    @Nullable PhaseStalls stalls,
+    @Nullable List<TimingInterval> intervals) {
 
   /// Copies the collections.
   public Phase {
     operations = List.copyOf(operations);
     latencies = List.copyOf(latencies);
+    intervals = intervals == null || intervals.isEmpty() ? null : List.copyOf(intervals);
+  }
+
+  /// A phase without intervals.
+  public Phase(
+      String name, String arrival, double beginSeconds, double durationSeconds,
+      @Nullable Double targetOperationsPerSecond, double achievedOperationsPerSecond, long offeredOperations,
+      List<OperationCount> operations, List<LatencySummary> latencies, Background background, long updateReads,
+      @Nullable SteadyRate steadyRate, @Nullable Long answeredInWindow, @Nullable ProcessUse process,
+      @Nullable Staleness staleness, @Nullable PhaseTurns turns, @Nullable PhaseStalls stalls) {
+    this(name, arrival, beginSeconds, durationSeconds, targetOperationsPerSecond, achievedOperationsPerSecond,
+        offeredOperations, operations, latencies, background, updateReads, steadyRate, answeredInWindow, process,
+        staleness, turns, stalls, null);
   }
 
   /// A phase without a record of stalls.
@@ -151,21 +166,28 @@ public record Phase(
   public Phase withBackground(Background other) {
     return new Phase(name, arrival, beginSeconds, durationSeconds, targetOperationsPerSecond, achievedOperationsPerSecond,
         offeredOperations, operations, latencies, other, updateReads, steadyRate, answeredInWindow, process, staleness,
-        turns, stalls);
+        turns, stalls, intervals);
   }
 
   /// The same phase with the record of its turns.
   public Phase withTurns(PhaseTurns taken) {
     return new Phase(name, arrival, beginSeconds, durationSeconds, targetOperationsPerSecond,
         achievedOperationsPerSecond, offeredOperations, operations, latencies, background, updateReads, steadyRate,
-        answeredInWindow, process, staleness, taken, stalls);
+        answeredInWindow, process, staleness, taken, stalls, intervals);
   }
 
   /// The same phase with another record of its stalls, or none.
   public Phase withStalls(@Nullable PhaseStalls recorded) {
     return new Phase(name, arrival, beginSeconds, durationSeconds, targetOperationsPerSecond,
         achievedOperationsPerSecond, offeredOperations, operations, latencies, background, updateReads, steadyRate,
-        answeredInWindow, process, staleness, turns, recorded);
+        answeredInWindow, process, staleness, turns, recorded, intervals);
+  }
+
+  /// The same phase with these intervals.
+  public Phase withIntervals(List<TimingInterval> estimated) {
+    return new Phase(name, arrival, beginSeconds, durationSeconds, targetOperationsPerSecond,
+        achievedOperationsPerSecond, offeredOperations, operations, latencies, background, updateReads, steadyRate,
+        answeredInWindow, process, staleness, turns, stalls, estimated);
   }
 
   /// Whether it ran in turns, of which some rounds were disturbed and dropped.

@@ -1,6 +1,10 @@
 package org.rumbench.result;
 
+import java.util.Collections;
 import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /// Bytes issued to files over key and value bytes accepted.
@@ -17,6 +21,8 @@ import org.jspecify.annotations.Nullable;
 /// @param reorganiseRatio share of REORGANISE purposes in the ratio.
 /// @param metadataRatio share of METADATA purposes in the ratio.
 /// @param purposes share of each purpose that wrote.
+/// @param steadyRatios bytes of each purpose per client byte in the steady window; their sum is the write amplification
+///     by which designs are compared. Absent without such a window.
 public record WriteAmplification(
     long issuedBytes,
     long acceptedBytes,
@@ -26,11 +32,35 @@ public record WriteAmplification(
     @Nullable Double commitRatio,
     @Nullable Double reorganiseRatio,
     @Nullable Double metadataRatio,
-    List<PurposeRatio> purposes) {
+    List<PurposeRatio> purposes,
+    @Nullable SortedMap<String, Double> steadyRatios) {
 
   /// Copies the collections.
   public WriteAmplification {
     purposes = List.copyOf(purposes);
+    steadyRatios = steadyRatios == null ? null : Collections.unmodifiableSortedMap(new TreeMap<>(steadyRatios));
+  }
+
+  /// Without a steady window.
+  public WriteAmplification(
+      long issuedBytes, long acceptedBytes, @Nullable Double issuedOverAcceptedRatio,
+      @Nullable Long acceptedClientBytes, @Nullable Double issuedOverClientRatio, @Nullable Double commitRatio,
+      @Nullable Double reorganiseRatio, @Nullable Double metadataRatio, List<PurposeRatio> purposes) {
+    this(issuedBytes, acceptedBytes, issuedOverAcceptedRatio, acceptedClientBytes, issuedOverClientRatio, commitRatio,
+        reorganiseRatio, metadataRatio, purposes, null);
+  }
+
+  /// With the ratios of a window of the `engines`. A purpose that only nodes have keeps the ratio of its totals.
+  WriteAmplification withSteady(SteadyWindow window, WriteAmplification engines) {
+    WindowBlock whole = window.whole();
+    double copies = engines.clientBytes() / (double) Math.max(1, clientBytes());
+    SortedMap<String, Double> ratios = new TreeMap<>();
+    purposes.forEach(each -> ratios.put(each.purpose(), each.issuedBytes() / (double) Math.max(1, clientBytes())));
+    for (PurposeRatio each : engines.purposes) {
+      ratios.put(each.purpose(), copies * whole.perClientByte(whole.written(each.purpose())));
+    }
+    return new WriteAmplification(issuedBytes, acceptedBytes, issuedOverAcceptedRatio, acceptedClientBytes,
+        issuedOverClientRatio, commitRatio, reorganiseRatio, metadataRatio, purposes, ratios);
   }
 
   /// Returns the write amplification of all sections of one layer and window in a ledger.
@@ -51,14 +81,27 @@ public record WriteAmplification(
         Ratio.of(sum.reorganiseIssuedBytes(), accepted), Ratio.of(sum.metadataIssuedBytes(), accepted), purposes);
   }
 
-  /// The figure by which designs are compared: issuedOverClientRatio or, in older runs, which do not distinguish client
-  /// writes from repairs, issuedOverAcceptedRatio.
+  /// The figure by which designs are compared: the sum of the steadyRatios, else issuedOverClientRatio or, in older
+  /// runs, which do not distinguish client writes from repairs, issuedOverAcceptedRatio.
   public @Nullable Double perClientByte() {
-    return perClientByte(issuedBytes);
+    return steadyRatios == null ? perClientByte(issuedBytes) : shareOf(_ -> true);
   }
 
-  /// A part of the issued bytes, such as those of a purpose, over the same denominator.
+  /// Some bytes of the whole ledger window, over its client bytes.
   public @Nullable Double perClientByte(long part) {
-    return Ratio.of(part, acceptedClientBytes == null ? acceptedBytes : acceptedClientBytes);
+    return Ratio.of(part, clientBytes());
+  }
+
+  /// What some purposes add to [#perClientByte()].
+  public @Nullable Double shareOf(Predicate<PurposeRatio> isCounted) {
+    SortedMap<String, Double> steady = steadyRatios;
+    if (steady == null) {
+      return perClientByte(purposes.stream().filter(isCounted).mapToLong(PurposeRatio::issuedBytes).sum());
+    }
+    return purposes.stream().filter(isCounted).mapToDouble(each -> steady.getOrDefault(each.purpose(), 0.0)).sum();
+  }
+
+  private long clientBytes() {
+    return acceptedClientBytes == null ? acceptedBytes : acceptedClientBytes;
   }
 }

@@ -42,6 +42,7 @@ public final class Driver implements PhaseDriver {
   private @Nullable PhaseRun current;
   private @Nullable SplitCount split;
   private boolean isPumping;
+  private long startsUntilPause = Long.MAX_VALUE;
   private long armedNanos = Pacer.NEVER;
 
   /// `entropy` is the root of the run's seed, the same for every driver that shares the workload, as is `liveBytes`.
@@ -127,6 +128,23 @@ public final class Driver implements PhaseDriver {
   /// the workload; or restores the workload. Call it between two phases.
   public void setAgeing(boolean isAgeing) {
     changeStream(operations -> operations.setAgeing(isAgeing));
+  }
+
+  /// Makes the coming phases issue blind overwrites with the workload's own key distribution, or restores the
+  /// workload. Call it between two phases.
+  public void setPreconditioning(boolean isPreconditioning) {
+    changeStream(operations -> operations.setPreconditioning(isPreconditioning));
+  }
+
+  /// Ends a pause, and pauses again after starting so many operations, in this phase or in later ones. On the loop.
+  public void pauseAfter(long operations) {
+    startsUntilPause = operations;
+    loop.execute(onTurn);
+  }
+
+  /// Whether it has paused, and no operation is in flight. On the loop.
+  public boolean isPaused() {
+    return startsUntilPause == 0 && (current == null || current.isIdle());
   }
 
   private void changeStream(Consumer<OperationStream> change) {
@@ -270,8 +288,8 @@ public final class Driver implements PhaseDriver {
   private void finishOrArm(PhaseRun run, long now) {
     if (run.isOver(now)) {
       finish(run);
-    } else {
-      arm(run.nextEventNanos(now));
+    } else if (!isPaused()) {
+      arm(startsUntilPause > 0 ? run.nextEventNanos(now) : run.recorder().rowEndNanos());
     }
   }
 
@@ -281,7 +299,8 @@ public final class Driver implements PhaseDriver {
     if (released != null) {
       released.startedNanos = now;
       dispatch(released);
-    } else if (run.mayStart(now)) {
+    } else if (startsUntilPause > 0 && run.mayStart(now)) {
+      startsUntilPause--;
       startNext(run, now);
     } else {
       return false;

@@ -223,4 +223,9 @@ public final class Operation {
   public long ttlMillis() {
     return ttlMillis;
   }
+
+  /// The number of the record that its key names, from 0.
+  public long keyNumber() {
+    return keyNumber;
+  }
 }

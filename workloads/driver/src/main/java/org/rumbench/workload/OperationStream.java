@@ -27,6 +27,7 @@ final class OperationStream extends OperationSource {
   private long deletes;
   private boolean isReadOnly;
   private boolean isAgeing;
+  private boolean isPreconditioning;
 
   /// Driver `shard` of `shards`, from 0; `entropy` is the run's own root and the same for all of them.
   OperationStream(WorkloadSpec spec, Entropy entropy, int shard, int shards) {
@@ -103,6 +104,8 @@ final class OperationStream extends OperationSource {
     sink.aimAt(operation);
     if (isAgeing) {
       sink.overwrite(workload.recordToAge());
+    } else if (isPreconditioning) {
+      sink.overwrite(workload.recordToWrite(OperationType.UPDATE));
     } else if (isReadOnly && spec.mix().scan() > 0) {
       workload.doTransactionScan(sink);
     } else if (isReadOnly) {
@@ -139,6 +142,10 @@ final class OperationStream extends OperationSource {
     isAgeing = ageing;
   }
 
+  void setPreconditioning(boolean preconditioning) {
+    isPreconditioning = preconditioning;
+  }
+
   void setMix(OperationMix mix) {
     workload.setMix(mix);
   }
@@ -149,7 +156,7 @@ final class OperationStream extends OperationSource {
     }
     for (; counted < index; counted++) {
       cursor.moveTo(counted, inserts, deletes);
-      OperationType type = isReadOnly || isAgeing ? OperationType.READ : workload.drawType();
+      OperationType type = isReadOnly || isAgeing || isPreconditioning ? OperationType.READ : workload.drawType();
       if (type == OperationType.INSERT) {
         inserts++;
       } else if (type == OperationType.DELETE) {

@@ -58,6 +58,10 @@ final class PhaseRun {
     return started;
   }
 
+  boolean isIdle() {
+    return inFlight == 0;
+  }
+
   /// The intended start of the operation that starts now.
   long intendedNanos(long nowNanos) {
     return pacer.nextIntendedNanos(nowNanos);

@@ -77,11 +77,11 @@ public sealed interface WrittenKeys {
       workload.setMix(mix);
     }
 
-    /// The next overwrites after [Driver#setAgeing].
-    public void age(long operations, IntConsumer keys) {
+    /// The next overwrites after [Driver#setPreconditioning], or else after [Driver#setAgeing].
+    public void age(long operations, boolean isPreconditioning, IntConsumer keys) {
       for (long end = index + operations; index < end; index++) {
         cursor.moveTo(index, inserts, deletes);
-        keys.accept(keyOf(workload.recordToAge()));
+        keys.accept(keyOf(isPreconditioning ? workload.recordToWrite(OperationType.UPDATE) : workload.recordToAge()));
       }
     }
 

@@ -446,6 +446,11 @@ public final class Replica {
     return engine().settle();
   }
 
+  /// See [StorageEngine#awaitIdle].
+  public JobHandle awaitIdle() {
+    return engine().awaitIdle();
+  }
+
   /// Reads a key from its engine, outside the lanes, for inspection; the replica must be open.
   public void inspect(UnsafeBuffer key, ReadResult result) {
     engine().get(key, 0, key.capacity(), IoPurpose.HARNESS, expiredMillis(), result);

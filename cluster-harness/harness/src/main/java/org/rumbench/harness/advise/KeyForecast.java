@@ -15,6 +15,7 @@ import org.rumbench.harness.plan.CellScript.Step;
 import org.rumbench.harness.plan.Configuration;
 import org.rumbench.harness.plan.ExperimentPlan;
 import org.rumbench.harness.plan.Settings;
+import org.rumbench.result.Trend;
 import org.rumbench.runtime.Entropy;
 import org.rumbench.workload.OperationType;
 import org.rumbench.workload.WorkloadSpec;
@@ -30,7 +31,7 @@ import org.rumbench.workload.trace.TraceSummary;
 /// @param write     that of the operations after it; NaN if they write nothing
 /// @param space     the mean size of the SSTables meanwhile, per loaded byte
 public record KeyForecast(double loadWrite, double write, double space) {
-  private static final int SPACE_SAMPLES = 1_000;
+  private static final int SAMPLES = 1_000;
   /// Of the writes. A simulated delete frees nothing.
   private static final double MAX_DELETES = 0.1;
   /// Between the preloaded and the written records of a trace.
@@ -50,15 +51,24 @@ public record KeyForecast(double loadWrite, double write, double space) {
     WrittenKeys.Generated written = WrittenKeys.of(spec, entropy(settings));
     DataProfile data = new DataProfile(keys, workload.keyBytes(), workload.valueBytes(), 0);
     Simulation simulation = new Simulation(design, settings, data, written);
-    for (Step step : script.steps(Kind.AGEING)) {
-      written.age(step.operations(), simulation);
-      simulation.store.settle();
-      onProgress.run();
+    for (Step step : script.steps(Kind.AGEING, Kind.PRECONDITIONING)) {
+      written.age(step.operations(), step.kind() == Kind.PRECONDITIONING, key -> {
+        simulation.accept(key);
+        onProgress.run();
+      });
+      if (script.forcesFlushes()) {
+        simulation.store.settle();
+      }
     }
     // The reads that end a read-heavy warm-up hardly write.
     List<Step> counted = script.steps(Kind.COUNTED);
     counted.stream().findFirst().ifPresent(step -> written.setMix(step.mix()));
-    return simulation.count(counted.stream().map(Step::operations).toList(), onProgress);
+    long operations = CellScript.operations(counted);
+    if (script.isSteady()) {
+      return simulation.countSteady(operations, onProgress);
+    }
+    return simulation.count(
+        script.forcesFlushes() ? counted.stream().map(Step::operations).toList() : List.of(operations), onProgress);
   }
 
   /// For a whole trace, with the engine options of these settings.
@@ -118,13 +128,29 @@ public record KeyForecast(double loadWrite, double write, double space) {
       store.put(key);
     }
 
+    /// Write amplification is a slope, as in the steady window of a cell.
+    KeyForecast countSteady(long operations, Runnable onProgress) {
+      Trend.Fit written = new Trend.Fit(SAMPLES);
+      Trend.Fit accepted = new Trend.Fit(SAMPLES);
+      double spaceSum = 0;
+      for (int sample = 0; sample < SAMPLES; sample++) {
+        keys.next(operations * (sample + 1) / SAMPLES - operations * sample / SAMPLES, this);
+        written.add(sample, store.writtenBytes());
+        accepted.add(sample, writes * recordBytes);
+        spaceSum += store.storedBytes();
+        onProgress.run();
+      }
+      double write = written.trend().rise() / accepted.trend().rise();
+      return new KeyForecast(loadWrite, write, spaceSum / SAMPLES / loadedBytes);
+    }
+
     /// The store is flushed after each slice of so many operations.
     KeyForecast count(List<Long> slices, Runnable onProgress) {
       writes = 0;
       double earlierBytes = store.writtenBytes();
       double spaceSum = 0;
       for (long slice : slices) {
-        long step = Math.ceilDiv(slice * slices.size(), SPACE_SAMPLES);
+        long step = Math.ceilDiv(slice * slices.size(), SAMPLES);
         for (long left = slice; left > 0; left -= step) {
           long before = writes;
           keys.next(Math.min(step, left), this);

@@ -38,7 +38,7 @@ record WorkloadProfile(WorkloadSpec spec, CellScript script, boolean isLongRun) 
   /// The models start from a fresh load, so writes and mean space are taken without the ageing.
   Costs costs(CostModel model, EngineOptions options, long records, double memoryBytes) {
     Traffic counted = traffic(records, memoryBytes);
-    double agedWrites = scale(records) * CellScript.writes(script.steps(Kind.AGEING));
+    double agedWrites = scale(records) * CellScript.writes(script.steps(Kind.AGEING, Kind.PRECONDITIONING));
     if (isLongRun || agedWrites == 0 || writeShare() == 0) {
       return model.costs(options, counted);
     }

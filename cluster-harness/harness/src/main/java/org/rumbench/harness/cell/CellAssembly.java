@@ -43,6 +43,7 @@ import org.rumbench.result.OperationCount;
 import org.rumbench.result.Phase;
 import org.rumbench.result.RunStore;
 import org.rumbench.result.SpaceUse;
+import org.rumbench.result.SteadyWindow;
 import org.rumbench.result.TimelineRow;
 import org.rumbench.result.TreeShape;
 import org.rumbench.result.Workload;
@@ -98,6 +99,8 @@ final class CellAssembly {
   private boolean hasFailed;
   private boolean hasMappedFiles;
   private @Nullable SharedLoad sharedLoad;
+  private @Nullable WindowRecorder recorder;
+  private @Nullable SteadyWindow steady;
 
   /// A point whose amplifications are computed once the ledger's sums are known.
   private record Pending(
@@ -147,6 +150,9 @@ final class CellAssembly {
     }
     results.add(result);
     Phase phase = records.record(result, arrival, beginSeconds, rate, probes, beginMillis);
+    if (steady != null && steady.write() != null) {
+      phase = phase.withIntervals(TimingBlocks.intervals(phase, result, settings));
+    }
     phases.add(phase);
     if (!name.equals(Phase.LOAD)) {
       clientWrittenBytes += key + value;
@@ -229,8 +235,14 @@ final class CellAssembly {
   }
 
   /// Opens the window of the mean space, which ends with the warm-up, or else after the drain.
-  OperationObserver openSpace(Sampler sampler) {
-    return sampler.openSpace(liveBytes, copies);
+  OperationObserver openSpace(Sampler sampler, boolean isInPauses) {
+    return sampler.openSpace(liveBytes, copies, isInPauses);
+  }
+
+  /// Opens the steady window of the warm-up at the counters `begin`.
+  WindowRecorder openWindow(long samplesPerBlock, List<NodeSample> begin) {
+    recorder = new WindowRecorder(samplesPerBlock, begin, () -> copies * liveBytes.extent().highBytes());
+    return recorder;
   }
 
   /// This driver is one of several, which meet under a name.
@@ -254,6 +266,10 @@ final class CellAssembly {
   /// Warmed up and settled.
   void atWarmedUp(List<NodeSample> samples, SpaceMeter.@Nullable Result metered) {
     point(Phase.WARM_UP, samples, metered);
+    if (recorder != null) {
+      long pointReads = Overheads.pointReads(samples) - Overheads.pointReads(loaded);
+      steady = recorder.window(order.script(), pointReads).orElse(null);
+    }
   }
 
   /// The end of the last phase.
@@ -340,6 +356,10 @@ final class CellAssembly {
               point.clientReads, point.clientReturnedBytes,
               point.name.equals(Phase.WARM_UP) ? 0 : studies.all().stream().mapToLong(Probe::leftoverBytes).sum())));
     }
+    SteadyWindow window = steady;
+    if (window != null) {
+      amplifications.replaceAll(each -> each.point().equals(Phase.WARM_UP) ? each.withSteady(window, ledger) : each);
+    }
     if (isStopped) {
       all.add(new Mark(MarkKind.PARTIAL, "interrupted"));
     }
@@ -365,12 +385,18 @@ final class CellAssembly {
     CellScript script = order.script();
     if (script.ageingReplacesWrites(spec) && AgedStore.hasFewWrites(measured)) {
       // It has no write amplification, and its reads and space are those that the ageing left.
-      return ForcedFlushes.mark(measured, Phase.LOAD, script.load().size());
+      return script.forcesFlushes()
+          ? Flushes.forced(measured, Phase.LOAD, script.load().size())
+          : Flushes.tooFew(measured, Phase.LOAD, 1);
     }
+    double countedShare = CellScript.writes(script.steps(CellScript.Kind.COUNTED)) / CellScript.writes(script.warmUp());
     // A warm-up waits for compaction as it goes, so only a window that ends with the drain can have a backlog.
-    return EnoughWrites.mark(results, spec).or(() -> Optional.ofNullable(points.getLast().metered)
+    return EnoughWrites.mark(results, spec, script).or(() -> Optional.ofNullable(points.getLast().metered)
         .filter(_ -> points.getLast().name.equals(Amplification.SETTLED)).flatMap(EnoughWrites::backlog))
-        .or(() -> ForcedFlushes.mark(measured, waits()));
+        .or(() -> script.forcesFlushes() || script.warmUp().isEmpty()
+            ? Flushes.forced(measured, waits())
+            : Flushes.tooFew(measured, Phase.WARM_UP, countedShare))
+        .or(() -> measured.steadyWindow().flatMap(EnoughWrites::drift));
   }
 
   private Optional<Mark> uncountedWrites(List<Phase> counted, List<LedgerSection> ledger) {

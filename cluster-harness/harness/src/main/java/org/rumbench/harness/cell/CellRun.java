@@ -170,7 +170,9 @@ final class CellRun {
     }
     PhaseRunner runner =
         new PhaseRunner(order, stage, sampler, assembly, present, probes, activity, () -> isStopped, progress);
-    new StorePreparation(runner, running).run();
+    try (StorePreparation preparation = new StorePreparation(runner, running)) {
+      preparation.run();
+    }
     awaitCooldown(time, sampler);
     if (settings.text("cache").equals("cold")) {
       target.dropCache();
@@ -254,7 +256,7 @@ final class CellRun {
       turns.ifPresent(TurnTaker::onPhaseStart);
       PhaseResult result = runner.drive(clients, phase(running, plan, arrival, rate),
           arrival.equals("closed") ? secondsBeforeEnd(name) : 0,
-          () -> probes.all().forEach(probe -> probe.onPhaseStart(name)));
+          _ -> probes.all().forEach(probe -> probe.onPhaseStart(name)));
       turns.ifPresent(TurnTaker::onPhaseEnd);
       sampler.sampleSpace();
       for (Probe probe : probes.all()) {

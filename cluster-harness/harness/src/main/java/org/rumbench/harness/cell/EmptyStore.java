@@ -35,7 +35,7 @@ public final class EmptyStore {
     // Deletes that follow the request distribution also hit deleted records. Skew only makes them slower.
     double deletesPerRecord = mix.isDeleteOldest() ? 1 - MIN_LIVE_FRACTION : -Math.log(MIN_LIVE_FRACTION);
     double operations = deletesPerRecord * spec.insertCount() / shrinkage;
-    long warmUp = CellScript.operations(cell.script().warmUp());
+    long warmUp = CellScript.operations(cell.script().steps(CellScript.Kind.COUNTED, CellScript.Kind.READS));
     double measured = cell.phases().stream()
         .mapToDouble(phase -> cell.configuration().doubleOf(phase.name() + ".operations"))
         .map(limit -> limit == 0 ? Double.POSITIVE_INFINITY : limit).sum();

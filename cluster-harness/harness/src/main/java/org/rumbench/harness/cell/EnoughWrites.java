@@ -3,11 +3,13 @@ package org.rumbench.harness.cell;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import org.rumbench.harness.plan.CellScript;
 import org.rumbench.result.AgedStore;
 import org.rumbench.result.Mark;
 import org.rumbench.result.MarkCause;
 import org.rumbench.result.MarkKind;
 import org.rumbench.result.Phase;
+import org.rumbench.result.SteadyWindow;
 import org.rumbench.workload.DrivenPhase;
 import org.rumbench.workload.OperationOutcome;
 import org.rumbench.workload.OperationType;
@@ -29,13 +31,14 @@ final class EnoughWrites {
 
   /// The mark on what was written after loading, where it is due: by the warm-up, or by all phases where there was
   /// none.
-  static Optional<Mark> mark(List<PhaseResult> results, WorkloadSpec spec) {
+  static Optional<Mark> mark(List<PhaseResult> results, WorkloadSpec spec, CellScript script) {
     List<PhaseResult> after = results.subList(1, results.size());
     List<PhaseResult> warmUp = after.stream().filter(each -> each.phase().name().equals(Phase.WARM_UP)).toList();
     boolean isWarmedUp = !warmUp.isEmpty();
     long written = bytes(isWarmedUp ? warmUp : after);
     boolean isTrace = spec.replay() != null;
     double times = written / (double) Math.max(1, isTrace ? spec.loadedBytes() : insertedBytes(results.getFirst()));
+    times = Math.max(0, times - script.overwrites(CellScript.Kind.PRECONDITIONING));
     if (times < ENOUGH_TIMES) {
       String what = String.format(Locale.ROOT, "amplification: %s wrote %.1f times the data, fewer than %d; ",
           isWarmedUp ? "the warm-up" : "the phases", times, ENOUGH_TIMES);
@@ -49,6 +52,13 @@ final class EnoughWrites {
         : Optional.of(new Mark(MarkKind.UNSETTLED, MarkCause.UNEQUAL_WRITES,
             "amplification: phase " + timed.getFirst().phase().name()
                 + " ended by time, so a faster design wrote more; limit it by operations, and allow enough seconds"));
+  }
+
+  /// The warning for a window that is shorter than the cycle of the largest compaction.
+  static Optional<Mark> drift(SteadyWindow window) {
+    return Optional.of(new Mark(MarkKind.UNSETTLED, MarkCause.DRIFT,
+        "amplification: the files still grew throughout the counted overwrites; raise workload.overwrites"))
+        .filter(_ -> window.isDrifting());
   }
 
   /// The warning for a window without a warm-up in which compaction fell behind. A small backlog at the end proves

@@ -20,6 +20,7 @@ import org.rumbench.harness.plan.PlannedFaults;
 import org.rumbench.harness.plan.Settings;
 import org.rumbench.harness.plan.StudyPlan;
 import org.rumbench.harness.plan.StudyPlan.Need;
+import org.rumbench.harness.plan.WarmUp;
 import org.rumbench.result.DriverCost;
 import org.rumbench.result.Phase;
 import org.rumbench.result.TimelineRow;
@@ -85,7 +86,7 @@ public final class FloorCell {
       long valueBytes = (long) shape.fieldCount() * shape.fieldBytes() + StoredValue.HEADER_BYTES;
       Map<String, String> changed = new TreeMap<>(Map.of(
           "engine.noop.valueBytes", Long.toString(valueBytes), PlannedFaults.KEY, "none",
-          PlannedChanges.KEY, "none"));
+          PlannedChanges.KEY, "none", WarmUp.PRECONDITIONING.name(), "0"));
       if (settings.doubleOf(closed.name() + ".overwrites") > 0) {
         // Without storage they would be over before the JIT compiler is.
         changed.put(closed.name() + ".operations", "0");

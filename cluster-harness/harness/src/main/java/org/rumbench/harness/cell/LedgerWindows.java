@@ -37,7 +37,7 @@ final class LedgerWindows {
       if (isCluster && ledger.space().files() == 0 && accepted.isEmpty() && rows(ledger, true).isEmpty()) {
         continue; // It left the cluster before this window.
       }
-      sections.add(LedgerSection.of(Layer.ENGINE, each.node(), window, accepted, rows(ledger, false)));
+      sections.add(ofEngine(each, window));
       if (isCluster) {
         nodes.add(LedgerSection.of(Layer.NODE, each.node(), window, accepted, rows(ledger, true)));
       }
@@ -48,6 +48,10 @@ final class LedgerWindows {
           LedgerSection.sum(Layer.CLUSTER, LedgerSection.CLUSTER_SCOPE, window, nodes)
               .withAccepted(client.records() == 0 ? List.of() : List.of(client)));
     }
+  }
+
+  static LedgerSection ofEngine(NodeWindow node, String window) {
+    return LedgerSection.of(Layer.ENGINE, node.node(), window, node.accepted(), rows(node.ledger(), false));
   }
 
   /// All sections so far, with the sums `burst` (all phases after load) and, when there was a drain, `settled`.

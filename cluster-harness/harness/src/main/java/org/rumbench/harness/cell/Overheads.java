@@ -113,7 +113,7 @@ final class Overheads {
         falsePositives, outOfRange);
   }
 
-  private static long pointReads(List<NodeSample> samples) {
+  static long pointReads(List<NodeSample> samples) {
     return samples.stream().mapToLong(sample -> sample.metrics().reads().pointReads()).sum();
   }
 

@@ -27,8 +27,8 @@ record PhaseRunner(
   }
 
   /// Runs a phase to its end, or until its rate is steady after `leastSeconds`, unless that is 0. `onBegun` runs when
-  /// it has begun.
-  PhaseResult drive(PhaseDriver running, DrivenPhase phase, int leastSeconds, Runnable onBegun) {
+  /// it has begun, with the completion of the phase.
+  PhaseResult drive(PhaseDriver running, DrivenPhase phase, int leastSeconds, Consumer<Completion> onBegun) {
     PhaseResult[] result = new PhaseResult[1];
     List<Long> okPerSecond = new ArrayList<>();
     PhaseListener listener = new PhaseListener() {
@@ -52,7 +52,7 @@ record PhaseRunner(
       }
     };
     Completion ended = running.start(phase, listener);
-    onBegun.run();
+    onBegun.accept(ended);
     if (isStopped()) {
       running.stop();
     }

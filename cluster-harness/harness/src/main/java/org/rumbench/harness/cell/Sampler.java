@@ -74,6 +74,7 @@ final class Sampler implements AutoCloseable {
   private String phase = "";
   private long lastPeriod;
   private @Nullable SpaceMeter meter;
+  private boolean isMeanOfPauses;
   private volatile boolean isSpaceDue;
 
   /// Starts with no phase; `startNanos` is when the cell began.
@@ -112,13 +113,15 @@ final class Sampler implements AutoCloseable {
     return last;
   }
 
-  /// Starts to average the space from the end of the latest phase. The driver's operations must go to the result.
-  synchronized OperationObserver openSpace(LiveBytes liveBytes, int copies) {
+  /// Starts to average the space. The driver's operations must go to the result. With `isInPauses`, the mean has only
+  /// the samples of [#sampleSpace], of which the first must follow at once; else it starts with the latest look.
+  synchronized OperationObserver openSpace(LiveBytes liveBytes, int copies, boolean isInPauses) {
+    isMeanOfPauses = isInPauses;
     meter = new SpaceMeter(liveBytes, copies, () -> {
       isSpaceDue = true;
       looks.wake();
     });
-    if (!last.isEmpty()) {
+    if (!last.isEmpty() && !isInPauses) {
       meter.add(last);
     }
     return meter;
@@ -132,24 +135,37 @@ final class Sampler implements AutoCloseable {
   }
 
   /// Samples the space now. Call it where writes stop or resume, so that the time between has no weight.
-  synchronized void sampleSpace() {
-    if (meter == null || phase.isEmpty()) {
-      return;
+  synchronized List<NodeSample> sampleSpace() {
+    SpaceMeter open = meter;
+    if (open == null) {
+      return List.of();
     }
-    // If a server does not answer, the next sample covers these writes, too.
-    List<NodeSample> now = target.trySample().map(lives::add).orElse(List.of());
+    List<NodeSample> now = samplePeaks();
     if (!now.isEmpty()) {
-      meter.add(now);
+      open.add(now);
+    }
+    return now;
+  }
+
+  /// Returns no sample between two phases, or if a server does not answer.
+  synchronized List<NodeSample> samplePeaks() {
+    List<NodeSample> now = phase.isEmpty() ? List.of() : target.trySample().map(lives::add).orElse(List.of());
+    if (!now.isEmpty()) {
       Second row = row();
       row.peakSpaceBytes = Math.max(row.peakSpaceBytes, now.stream().mapToLong(Sampler::allocated).sum());
       row.memoryBytes = Math.max(row.memoryBytes, now.stream().mapToLong(Sampler::resident).sum());
     }
+    return now;
   }
 
   private synchronized void onTick() {
     if (isSpaceDue) {
       isSpaceDue = false;
-      sampleSpace();
+      if (isMeanOfPauses) {
+        samplePeaks();
+      } else {
+        sampleSpace();
+      }
     }
     long period = (time.loop().nanos() - startNanos) / target.lookNanos();
     if (period != lastPeriod) {

@@ -3,6 +3,8 @@ package org.rumbench.harness.cell;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 import org.rumbench.harness.UserException;
 import org.rumbench.harness.plan.CellScript;
 import org.rumbench.harness.plan.CellScript.Kind;
@@ -15,6 +17,7 @@ import org.rumbench.harness.targets.CellTime;
 import org.rumbench.harness.targets.MeasuredTarget;
 import org.rumbench.harness.targets.NodeSample;
 import org.rumbench.result.Phase;
+import org.rumbench.runtime.Completion;
 import org.rumbench.storage.LedgerSnapshot;
 import org.rumbench.workload.DrivenPhase;
 import org.rumbench.workload.Driver;
@@ -22,7 +25,7 @@ import org.rumbench.workload.PhaseResult;
 import org.rumbench.workload.WorkloadSpec;
 
 /// The work before the measured phases, which is equal for every design: load, ageing and warm-up. One owner.
-final class StorePreparation {
+final class StorePreparation implements AutoCloseable {
   private static final int MAX_SETTLES = 10;
 
   private final PhaseRunner runner;
@@ -33,6 +36,7 @@ final class StorePreparation {
   private final Share share;
   private final CellAssembly assembly;
   private final Sampler sampler;
+  private @Nullable CompactionPauses pauses;
 
   StorePreparation(PhaseRunner runner, Driver driver) {
     this.runner = runner;
@@ -47,8 +51,9 @@ final class StorePreparation {
 
   void run() throws IOException {
     load();
-    if (!script.ageingReplacesWrites(spec)) {
-      driver.observe(assembly.openSpace(sampler));
+    boolean hasCountedPauses = !script.forcesFlushes() && !script.steps(Kind.COUNTED).isEmpty();
+    if (!script.ageingReplacesWrites(spec) && !hasCountedPauses) {
+      driver.observe(assembly.openSpace(sampler, false));
     }
     warmUp();
   }
@@ -71,7 +76,8 @@ final class StorePreparation {
     if (script.warmUp().isEmpty() || runner.isStopped()) {
       return;
     }
-    List<NodeSample> end = settled(Phase.WARM_UP, script.warmUp(), pacer(CellScript.operations(script.warmUp())));
+    long operations = CellScript.operations(script.steps(Kind.COUNTED, Kind.READS));
+    List<NodeSample> end = settled(Phase.WARM_UP, script.warmUp(), pacer(operations));
     if (!runner.isStopped()) {
       assembly.atWarmedUp(end, sampler.closeSpace());
     }
@@ -79,15 +85,37 @@ final class StorePreparation {
 
   /// Precedes the first step of each kind.
   private void begin(Step step) {
-    if (step.kind() == Kind.AGEING) {
-      driver.setAgeing(true);
-      if (script.ageingReplacesWrites(spec)) {
-        // A workload that hardly writes stays at one point of the sawtooth of space, so its mean includes the ageing.
-        driver.observe(assembly.openSpace(sampler));
-      }
-    } else if (step.kind() != Kind.LOAD && !share.isPart()) {
+    Kind kind = step.kind();
+    if (kind == Kind.LOAD || share.isPart()) {
+      return;
+    }
+    driver.setAgeing(kind == Kind.AGEING);
+    driver.setPreconditioning(kind == Kind.PRECONDITIONING);
+    if (kind == Kind.COUNTED || kind == Kind.READS) {
       driver.setMix(step.mix());
     }
+    // A workload that hardly writes stays at one point of the sawtooth of space, so its mean includes the ageing.
+    if (script.ageingReplacesWrites(spec) ? kind == Kind.AGEING : kind == Kind.COUNTED && !script.forcesFlushes()) {
+      boolean hasPauses = !script.forcesFlushes() && CompactionPauses.perBlock(script, kind) > 0;
+      driver.observe(assembly.openSpace(sampler, hasPauses && !script.warmUp().isEmpty()));
+    }
+    if (!script.forcesFlushes()) {
+      planPauses(kind);
+    }
+  }
+
+  private void planPauses(Kind kind) {
+    List<NodeSample> begin = sampler.sampleSpace();
+    Consumer<List<NodeSample>> onSample = _ -> {};
+    if (kind == Kind.COUNTED && script.isSteady()) {
+      WindowRecorder window = assembly.openWindow(CompactionPauses.perBlock(script, kind), begin);
+      driver.observe(window);
+      onSample = window::add;
+    }
+    if (pauses == null) {
+      pauses = new CompactionPauses(driver, runner.stage(), sampler);
+    }
+    pauses.plan(script, kind, onSample);
   }
 
   private int inFlight() {
@@ -111,15 +139,16 @@ final class StorePreparation {
           begin(step);
         }
         target.meet("the start of phase " + name, runner::isStopped);
-        sampler.sampleSpace();
-        results.addAll(step.kind() == Kind.LOAD
-            ? List.of(drive(new DrivenPhase.Load(name, inFlight())))
-            : drivePaced(DrivenPhase.Max.forOperations(name, inFlight(), step.operations()), pacer));
-        sampler.sampleSpace();
+        results.addAll(runStep(name, step, pacer));
       }
-      runner.settleAfter(name);
+      if (script.forcesFlushes() || step.kind() == Kind.LOAD || index == steps.size() - 1) {
+        runner.settleAfter(name);
+      } else if (!runner.isStopped()) {
+        target.awaitCompaction();
+      }
       if (!runner.isStopped()) {
-        runner.probes().all().forEach(probe -> probe.afterSlice(name));
+        String stage = step.kind() == Kind.PRECONDITIONING ? Phase.LOAD : name;
+        runner.probes().all().forEach(probe -> probe.afterSlice(stage));
       }
     }
     if (steps.getLast().kind() == Kind.AGEING) {
@@ -150,8 +179,34 @@ final class StorePreparation {
         .sum();
   }
 
+  private List<PhaseResult> runStep(String name, Step step, WarmUpPacer pacer) {
+    if (step.kind() == Kind.LOAD) {
+      return List.of(drive(new DrivenPhase.Load(name, inFlight())));
+    }
+    DrivenPhase.Max slice = DrivenPhase.Max.forOperations(name, inFlight(), step.operations());
+    if (step.kind() == Kind.PRECONDITIONING) {
+      return List.of(drive(slice)); // The rate of blind writes says nothing about that of the workload.
+    }
+    sampler.sampleSpace();
+    List<PhaseResult> results = drivePaced(slice, pacer);
+    if (script.forcesFlushes()) {
+      sampler.sampleSpace();
+    }
+    return results;
+  }
+
   private PhaseResult drive(DrivenPhase phase) {
-    return runner.drive(driver, phase, 0, () -> {});
+    return runner.drive(driver, phase, 0, this::pauseUntil);
+  }
+
+  private void pauseUntil(Completion ended) {
+    CompactionPauses planned = pauses;
+    while (planned != null && !ended.isDone() && !runner.isStopped()) {
+      runner.stage().time().runUntil(() -> planned.isDue() || ended.isDone() || runner.isStopped());
+      if (planned.isDue()) {
+        planned.pause();
+      }
+    }
   }
 
   private List<PhaseResult> drivePaced(DrivenPhase.Max slice, WarmUpPacer pacer) {
@@ -173,5 +228,12 @@ final class StorePreparation {
         && script.measured().stream().anyMatch(step -> !(step.rate() instanceof RateSource.Closed));
     return new WarmUpPacer(isPaced ? settings.doubleOf("jvm.warmUpSeconds") : 0, operations,
         () -> WarmUpPacer.compilerMillis() + runner.stage().target().nodeCompilerMillis());
+  }
+
+  @Override
+  public void close() {
+    if (pauses != null) {
+      pauses.close();
+    }
   }
 }

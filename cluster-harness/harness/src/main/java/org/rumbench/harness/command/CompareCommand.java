@@ -54,6 +54,9 @@ final class CompareCommand implements Callable<Integer> {
       description = "Judge every metric that has a direction, not only headline, goal and study metrics.")
   private boolean isAll;
 
+  @Option(names = "--counts", description = "Judge only counts, such as amplification and memory, and no timing.")
+  private boolean isOfCounts;
+
   @Option(names = "--vary", paramLabel = "KEY",
       description = "A setting whose change is under test, such as engine.*.library; may be repeated.")
   private List<String> vary = new ArrayList<>();
@@ -71,7 +74,9 @@ final class CompareCommand implements Callable<Integer> {
     RunRecord second = load(candidate);
     Set<String> varied = new TreeSet<>();
     vary.forEach(key -> varied.addAll(keysOf(key, first, second)));
-    RunComparison comparison = RunComparison.of(first, second, isAll, varied);
+    RunComparison comparison = isOfCounts
+        ? RunComparison.ofCounts(first, second, isAll, varied)
+        : RunComparison.of(first, second, isAll, varied);
     if (comparison.changes().isEmpty()) {
       throw new UserException(base + " and " + candidate + " have " + comparison.summary());
     }

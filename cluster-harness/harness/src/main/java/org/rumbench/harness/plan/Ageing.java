@@ -13,7 +13,7 @@ final class Ageing {
       .within(0, 1_000_000)
       .onlyIf(Ageing::isPossible, "a trace and several drivers cannot age a store");
 
-  private static final OperationMix UPDATES = new OperationMix(0, 1, 0, 0, 0, 0, false);
+  static final OperationMix UPDATES = new OperationMix(0, 1, 0, 0, 0, 0, false);
 
   private Ageing() {}
 

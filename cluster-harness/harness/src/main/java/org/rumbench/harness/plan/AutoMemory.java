@@ -67,7 +67,7 @@ public final class AutoMemory {
   }
 
   /// Where a cell differs from what the setting asks for, and what that means for its results.
-  public static List<String> notices(Configuration settings) {
+  public static List<String> notices(Configuration settings, boolean showsTimings) {
     List<String> notices = new ArrayList<>();
     double ratio = settings.doubleOf(KEY);
     if (ratio == 0) {
@@ -81,7 +81,7 @@ public final class AutoMemory {
       notices.add("the data are only " + Units.number(nodeBytes(settings) / budgetBytes)
           + " times the memory budget, so caches serve many reads");
     }
-    if (settings.text(STORAGE).matches("channel|mapped") && !settings.target().isExternal()) {
+    if (showsTimings && settings.text(STORAGE).matches("channel|mapped") && !settings.target().isExternal()) {
       notices.add("reads go through the page cache, so latency and throughput leave out the disk"
           + (DirectReads.arePossible(settings) ? "" : "; direct reads need Linux, and data.dir on a disk"));
     }

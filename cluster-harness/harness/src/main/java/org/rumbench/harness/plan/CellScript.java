@@ -13,7 +13,8 @@ import org.rumbench.workload.WorkloadSpec;
 /// @param load     the steps of the phase `load`
 /// @param warmUp   those of the phase `warmUp`; none without one
 /// @param measured the phases that follow
-public record CellScript(List<Step> load, List<Step> warmUp, List<Measured> measured) {
+/// @param forcesFlushes whether each step ends with a flush, instead of pausing often for compaction
+public record CellScript(List<Step> load, List<Step> warmUp, List<Measured> measured, boolean forcesFlushes) {
   private static final OperationMix INSERTS = new OperationMix(0, 0, 1, 0, 0, 0, false);
 
   /// What a step of the preparation does.
@@ -22,6 +23,8 @@ public record CellScript(List<Step> load, List<Step> warmUp, List<Measured> meas
     LOAD,
     /// Overwrites records, the same for every workload.
     AGEING,
+    /// Overwrites records with the workload's key distribution.
+    PRECONDITIONING,
     /// The workload's operations, over which write amplification and mean space are counted.
     COUNTED,
     /// The operations of a workload that hardly writes, for its read amplification.
@@ -57,7 +60,7 @@ public record CellScript(List<Step> load, List<Step> warmUp, List<Measured> meas
       measured.add(new Measured(phase, PhaseWork.ownMix(settings, phase), RateSource.of(settings, phase, closedLoop)));
       closedLoop = phase.isClosed(settings) ? phase.name() : closedLoop;
     }
-    return new CellScript(load, WarmUp.steps(settings, phases, spec), measured);
+    return new CellScript(load, WarmUp.steps(settings, phases, spec), measured, WarmUp.forcesFlushes(settings));
   }
 
   /// The steps of these kinds, in order.
@@ -73,6 +76,16 @@ public record CellScript(List<Step> load, List<Step> warmUp, List<Measured> meas
   /// The expected number of records that some steps write.
   public static double writes(List<Step> steps) {
     return steps.stream().mapToDouble(Step::writes).sum();
+  }
+
+  /// The writes of the steps of these kinds, as a multiple of the loaded records.
+  public double overwrites(Kind... kinds) {
+    return writes(steps(kinds)) / (double) Math.max(1, load.getFirst().operations);
+  }
+
+  /// Whether amplification is counted on an aged store, in which compaction keeps up.
+  public boolean isSteady() {
+    return !forcesFlushes && overwrites(Kind.AGEING, Kind.PRECONDITIONING) > 0 && overwrites(Kind.COUNTED) > 0;
   }
 
   /// The expected number of the warm-up's operations of a type.

@@ -81,6 +81,9 @@ final class KeyScope {
           && PhaseWork.mixes(settings, point.phases()).allMatch(mix -> mix.read() == 0), "the workload has no reads");
       case "workload.overwrites" ->
           when(settings.longOf(firstBound) > 0 && !Key.isOff(value.text()), firstBound + " turns the warm-up off");
+      case "workload.preconditioning" -> when(!Key.isOff(value.text())
+          && CellScript.of(settings, point.phases()).steps(CellScript.Kind.PRECONDITIONING).isEmpty(),
+          "it needs a warm-up without forced flushes, and a workload that mostly overwrites, without TTLs");
       case "memory.dataRatio" -> when(!Key.isOff(value.text())
           && WorkloadSettings.withSynonyms(Assignment.texts(point.assignments())).containsKey(WorkloadSettings.RECORDS),
           "workload.records is set");

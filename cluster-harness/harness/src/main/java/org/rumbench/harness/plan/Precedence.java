@@ -3,10 +3,12 @@ package org.rumbench.harness.plan;
 import java.util.Comparator;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 import org.rumbench.engine.EngineFactory;
 import org.rumbench.harness.UserException;
 import org.rumbench.harness.plan.Assignment.Layer;
@@ -28,12 +30,14 @@ final class Precedence {
   private final Settings settings;
   private final WorkloadSettings workloads;
   private final Set<String> sweptKeys = new TreeSet<>();
+  private final boolean hasExternalPoint;
   private double treeBytes;
 
   Precedence(ExperimentFile experiment, Settings settings, WorkloadSettings workloads) {
     this.experiment = experiment;
     this.settings = settings;
     this.workloads = workloads;
+    this.hasExternalPoint = hasExternalPoint(experiment);
     experiment.sweep().keySet().forEach(key -> sweptKeys.addAll(experiment.expanded(Map.of(key, "")).keySet()));
   }
 
@@ -75,6 +79,7 @@ final class Precedence {
     }
     merged = SpaceLadders.effective(merged, designs(assignments));
     merged = PhaseWork.effective(merged, Assignment.texts(assignments).keySet(), experiment.phases());
+    merged = WarmUp.effective(merged, explicit.keySet(), merged.target().isExternal() || hasExternalPoint);
     if (!merged.target().isExternal()) {
       return forOwnTarget(merged, required);
     }
@@ -86,6 +91,14 @@ final class Precedence {
       merged = extension.effective(merged, explicit);
     }
     return merged;
+  }
+
+  private static boolean hasExternalPoint(ExperimentFile experiment) {
+    return Stream.concat(experiment.sweep().values().stream().flatMap(List::stream),
+            Stream.concat(experiment.assignments().stream(),
+                experiment.points().stream().flatMap(point -> point.assignments().stream())))
+        .flatMap(each -> Stream.ofNullable(experiment.expanded(Map.of(each.key(), each.text())).get(Settings.TARGET)))
+        .anyMatch(target -> TargetKind.of(target.strip().toLowerCase(Locale.ROOT)).isExternal());
   }
 
   /// Whether the number of records is set in the layer of `workload.dataBytes`, or in a higher one.

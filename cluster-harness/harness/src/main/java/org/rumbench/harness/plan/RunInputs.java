@@ -127,6 +127,9 @@ public final class RunInputs {
     ExperimentFile file =
         own != null ? own : ExperimentReader.read(local.restoredExperiment(given, recorded), "", _ -> {});
     Map<String, String> set = texts(root.get("set"), (key, text) -> local.restored(key, text, given, recorded));
+    if (!recorded.containsKey(WarmUp.FORCED_FLUSHES.name())) {
+      set.put(WarmUp.FORCED_FLUSHES.name(), "true"); // The only method of its release.
+    }
     set.putAll(given);
     return PlannedRun.of(file, set, spec -> {
       if (spec.equals(given.get(WorkloadSettings.SPEC)) || (own != null && !set.containsKey(WorkloadSettings.SPEC))) {

@@ -152,7 +152,6 @@ public final class Settings {
       count("readThreads", 0, "threads for the gets and scans of a bare engine, and so the queue depth of its reads; 0: the driver's "
           + "thread, which always writes").atMost(255).onlyOn(TargetKind::isBare),
       positive("load.inFlight", 64, "operations in flight while loading and warming up").atMost(MAX_VALUE),
-      WarmUp.OVERWRITES,
       Ageing.OVERWRITES,
       text(PlannedChanges.KEY, PlannedFaults.NONE,
           "membership events, separated by ';', such as 'join at=5; leave node=1 at=20', in seconds of the last phase "
@@ -178,7 +177,8 @@ public final class Settings {
     Settings settings = new Settings(designs);
     Consumer<Key<?>> add = key -> settings.byKey.put(key.name(), key);
     Stream.of(FIXED, StoreKeys.ALL, TraceSettings.SETTINGS, MemoryBudget.SETTINGS, DeviceSettings.SETTINGS,
-        TopologySettings.SETTINGS, NodeHosts.SETTINGS, DataSize.SETTINGS).forEach(keys -> keys.forEach(add));
+        TopologySettings.SETTINGS, NodeHosts.SETTINGS, DataSize.SETTINGS, WarmUp.SETTINGS)
+        .forEach(keys -> keys.forEach(add));
     List.of(AutoMemory.SETTING, NodeDirectories.SETTING, SpaceLadders.SETTING, Turns.SETTING,
         ClientThreadSettings.COUNT, Variants.SETTING).forEach(add);
     PlanExtension.ALL.forEach(extension -> extension.keys().forEach(add));

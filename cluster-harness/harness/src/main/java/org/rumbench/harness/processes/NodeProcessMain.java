@@ -163,6 +163,7 @@ public final class NodeProcessMain {
         TcpLoop.await(running().host().begin(node -> node.replica().flush().completion()));
         yield done(running().host().begin(node -> node.replica().settle().completion()));
       }
+      case AWAIT_COMPACTION -> done(running().host().begin(node -> node.replica().awaitIdle().completion()));
       case DROP_CACHE -> Jobs.dropCache(running().host().storage().sub("engine"));
       case RECORDS -> running().host().call(node -> records(node, argument.asBoolean()));
       case STOP -> {

@@ -58,6 +58,8 @@ final class Pipe {
     STATUS,
     /// Flushes memtables, and replies when no background work is owed.
     SETTLE,
+    /// The same without a flush.
+    AWAIT_COMPACTION,
     /// Returns the fraction of the engine's bytes that stayed in the page cache.
     DROP_CACHE,
     /// Returns the next stored records, from the first if the argument is true; none at the end.

@@ -227,10 +227,19 @@ public final class ProcessTarget implements MeasuredTarget {
 
   @Override
   public void settle() {
+    afterReplicas(Pipe.Command.SETTLE);
+  }
+
+  @Override
+  public void awaitCompaction() {
+    afterReplicas(Pipe.Command.AWAIT_COMPACTION);
+  }
+
+  private void afterReplicas(Pipe.Command command) {
     Waiting.untilZero(
         () -> nodes.stream().flatMap(node -> node.status().stream()).mapToLong(Pipe.Status::backlog).sum(),
         "the replicas to write");
-    onAll(id -> nodes.get(id).process().send(Pipe.Command.SETTLE, "", Boolean.class));
+    onAll(id -> nodes.get(id).process().send(command, "", Boolean.class));
   }
 
   @Override

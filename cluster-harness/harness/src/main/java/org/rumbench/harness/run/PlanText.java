@@ -248,8 +248,13 @@ public final class PlanText {
   }
 
   private static String warmUp(PlannedCell cell) {
-    long operations = CellScript.operations(cell.script().warmUp());
-    return operations == 0 ? "" : String.format(Locale.ROOT, "%,d operations, the same for every design", operations);
+    CellScript script = cell.script();
+    long uncounted = CellScript.operations(script.steps(CellScript.Kind.PRECONDITIONING));
+    long operations = CellScript.operations(script.warmUp()) - uncounted;
+    return operations == 0 ? "" : String.format(Locale.ROOT, "%,d operations, the same for every design", operations)
+        + (uncounted == 0 ? "" : ", after " + counted(uncounted, "uncounted overwrite"))
+        + (uncounted == 0 && script.load().size() == 1 ? ", on a fresh store" : "")
+        + (script.forcesFlushes() ? ", with forced flushes" : "");
   }
 
   private static String phases(PlannedCell cell) {
@@ -324,7 +329,7 @@ public final class PlanText {
       notices.add(PlannedFaults.notice(cell.configuration(), cell.phases()));
     }
     plan.cells().stream().filter(cell -> cell.repeat() == 1).map(PlannedCell::configuration).distinct()
-        .forEach(settings -> notices.addAll(AutoMemory.notices(settings)));
+        .forEach(settings -> notices.addAll(AutoMemory.notices(settings, plan.experiment().showsTimings())));
     if (plan.cells().stream().map(PlannedCell::configuration).anyMatch(DirectReads::needsTemporaryParent)) {
       notices.add(DirectReads.notice());
     }

@@ -21,15 +21,15 @@ import org.rumbench.harness.plan.PlannedCell;
 import org.rumbench.harness.plan.StoreSettings;
 import org.rumbench.workload.WorkloadSpec;
 
-/// Compares what the warm-up writes between the flushes that it forces with a design's write buffer.
+/// Compares what the warm-up writes with a design's write buffer.
 final class WriteBuffers {
-  /// Then most flushes come from full buffers.
+  /// Then the warm-up spans several compactions.
   private static final int BUFFERS_PER_SLICE = 2;
   private static final double MIB = 1 << 20;
 
   private WriteBuffers() {}
 
-  /// A notice for each size of buffer that never fills, with its designs.
+  /// A notice for each size of buffer that seldom fills, with its designs.
   static List<String> notices(List<PlannedCell> cells) {
     Map<String, Set<String>> designsByNotice = new LinkedHashMap<>();
     for (PlannedCell cell : cells) {
@@ -61,7 +61,7 @@ final class WriteBuffers {
       return Optional.empty();
     }
     return Optional.of(String.format(Locale.ROOT,
-        "the write buffer of %s MiB never fills, because the warm-up forces a flush every %s MiB; "
+        "the write buffer of %s MiB fills too seldom, because a tenth of the warm-up writes only %s MiB; "
             + "for its amplification, set workload.records to at least %d",
         Units.number(bufferBytes / MIB), Units.number(sliceBytes / MIB),
         (long) Math.ceil(spec.records() * BUFFERS_PER_SLICE * bufferBytes / sliceBytes)));

@@ -175,6 +175,12 @@ public final class ClusterTarget implements MeasuredTarget {
   }
 
   @Override
+  public void awaitCompaction() {
+    cluster.awaitReplicas();
+    cluster.awaitIdle();
+  }
+
+  @Override
   public long resentWrites() {
     return clientLoop.call(port::resentWrites);
   }

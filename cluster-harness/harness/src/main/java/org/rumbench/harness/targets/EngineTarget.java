@@ -269,6 +269,11 @@ public final class EngineTarget implements MeasuredTarget {
   }
 
   @Override
+  public void awaitCompaction() {
+    Jobs.join(loop, engine.awaitIdle());
+  }
+
+  @Override
   public double dropCache() {
     return Jobs.dropCache(storage.sub("engine"));
   }

@@ -19,6 +19,7 @@ public final class Jobs {
   /// Runs the driver's loop on this thread until the background workers have done the job, and throws its failure. The
   /// loop must run meanwhile, because completions of a bare engine arrive on it.
   static void join(PreciseLoop loop, JobHandle job) {
+    job.completion().onDone(_ -> loop.execute(() -> {})); // Otherwise the loop would stay parked for milliseconds.
     loop.runUntil(job::isDone);
     job.completion().throwIfFailed();
   }

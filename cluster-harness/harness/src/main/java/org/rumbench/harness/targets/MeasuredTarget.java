@@ -99,6 +99,11 @@ public interface MeasuredTarget extends AutoCloseable {
   /// owed. The workload has stopped.
   void settle();
 
+  /// The same without the flush, which an external cluster cannot leave out.
+  default void awaitCompaction() {
+    settle();
+  }
+
   /// Closes the engine without a flush and opens it again, from a cold page cache if `isCold`, to measure what a
   /// restart costs. The workload has stopped. Returns the time from the start of the opening until requests were
   /// answered, in nanoseconds. Throws [UnsupportedOperationException] for anything but a bare engine of our own.

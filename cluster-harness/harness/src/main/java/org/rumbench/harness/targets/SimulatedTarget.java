@@ -165,6 +165,12 @@ public final class SimulatedTarget implements MeasuredTarget {
     onAll(Replica::settle);
   }
 
+  @Override
+  public void awaitCompaction() {
+    time.runUntil(() -> running().stream().allMatch(Node::isSettled));
+    onAll(Replica::awaitIdle);
+  }
+
   /// Starts a job on each running node, on its own loop, and runs the simulation until all are done.
   private void onAll(Function<Replica, JobHandle> action) {
     List<JobHandle> jobs = new ArrayList<>();

@@ -116,8 +116,7 @@ public final class ParityStudy implements Study {
 
   private static double ledgerTableWrites(Cell cell) {
     return cell.comparable(Layer.ENGINE).map(Amplification::write)
-        .map(write -> write.perClientByte(write.purposes().stream()
-            .filter(purpose -> purpose.rollUp() == RollUp.REORGANISE).mapToLong(PurposeRatio::issuedBytes).sum()))
+        .map(write -> write.shareOf(purpose -> purpose.rollUp() == RollUp.REORGANISE))
         .orElse(Double.NaN);
   }
 
@@ -126,7 +125,7 @@ public final class ParityStudy implements Study {
     return new StudyView(NAME, "Like-for-like comparison", finding(summaries), false, List.of(
         StudyView.MetricTable.of("Measured on each target", summaries, metrics()),
         new StudyView.Note("Flushes, writes and space cover the warm-up, which runs the same operations on every "
-            + "target. It stops ten times to flush and finish compactions; space is the mean at those points. JIT "
+            + "target. Space is the mean at ten points where compaction has caught up. JIT "
             + "compilation is compiler time over elapsed time in the busiest JVM.")));
   }
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -14,11 +15,13 @@ import org.rumbench.result.RunJson;
 
 /// Hashes of whole simulated records, which a refactoring of the harness must not change. A change to an engine or to
 /// the record needs new ones.
+@Tag("deep")
 class PinnedCellsTest {
   private static final String EXPERIMENT = """
       designs: [leveled]
       settings:
         target: simulated
+        workload.forcedFlushes: true
         cluster: {nodes: 1, replicas: 1, readQuorum: 1, writeQuorum: 1}
         max: {seconds: 1, inFlight: 1}
         run: {operations: 200, rateShare: 0.5}

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.withinPercentage;
 
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -52,6 +53,28 @@ class CommonRateTest {
     assertThat(List.of(300.0, 22_600.0, 22_700.0, 45_200.0, 45_300.0)).map(CommonRate::baseOf)
         .containsExactly(250.0, 16_000.0, 32_000.0, 32_000.0, 64_000.0);
     assertThat(CommonRate.baseOf(0)).isPositive();
+  }
+
+  @Test
+  void aDesignAndItsBaselineTakeTheirRateFromTheSameClosedLoop() throws IOException, InterruptedException {
+    Path file = Files.writeString(directory.resolve("shares.yaml"), """
+        designs: [leveled, bitcask]
+        against: {bitcask: leveled}
+        settings:
+          target: simulated
+          workload: {records: 100, overwrites: 0}
+          warm: {arrival: closed, inFlight: 1, operations: 100}
+          peak: {arrival: closed, inFlight: 16, operations: 300}
+          run: {arrival: uniform, operations: 500, rateShare: 0.5, rateOf: reference}
+        phases: [warm, peak, run]
+        """);
+    PrintStream terminal = new PrintStream(OutputStream.nullOutputStream());
+    new ExperimentRun(new Home(directory), "run", terminal).run(file.toString(), Map.of(), directory.resolve("run"));
+
+    RunRecord run = RunStore.load(directory.resolve("run")).record();
+    double half = run.cell("leveled_r1").phase("peak").orElseThrow().sustainedOperationsPerSecond() / 2;
+    assertThat(run.cells()).hasSize(2).allSatisfy(cell -> assertThat(
+        cell.phase(Phase.RUN).orElseThrow().targetOperationsPerSecond()).isCloseTo(half, withinPercentage(5)));
   }
 
   @Test

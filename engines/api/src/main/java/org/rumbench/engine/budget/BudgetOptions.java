@@ -46,14 +46,15 @@ public final class BudgetOptions {
     return Collections.unmodifiableMap(options);
   }
 
-  /// What a leveled tree changes in a small budget: it keeps its default memtable and base level as long as the
+  /// What an LSM tree changes in a small budget: it keeps its default memtable and base level as long as the
   /// memtable is at most a quarter of the budget, and has one immutable memtable instead of two. That saves a quarter
-  /// of its writes, for a few per cent more reads.
+  /// of a leveled tree's writes, for a few per cent more reads; the other trees follow it for equal terms.
   public static Map<String, String> ofSmallLeveledTree(List<OptionSpec> specs, long budgetBytes) {
     Map<String, String> options = new TreeMap<>();
     if (budgetBytes < DEFAULTS_BUDGET_BYTES) {
       long sizesBytes = Math.min(2 * budgetBytes, DEFAULTS_BUDGET_BYTES);
       specs.stream().filter(spec -> List.of("memtableBytes", "logReserveBytes", "baseLevelBytes").contains(spec.name()))
+          .filter(spec -> spec.scaling() != OptionSpec.Scaling.FIXED)
           .forEach(spec -> options.put(spec.name(), spec.scaledDefault(sizesBytes)));
       options.put(IMMUTABLES, "1");
     }

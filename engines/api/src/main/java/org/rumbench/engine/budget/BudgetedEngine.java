@@ -9,6 +9,7 @@ import org.rumbench.engine.WriteBatch;
 import org.rumbench.engine.WriteCompletion;
 import org.rumbench.engine.WriteStatus;
 import org.rumbench.engine.frame.ForwardingEngine;
+import org.rumbench.runtime.JobHandle;
 
 /// An engine whose read cache gets what the engine leaves of a budget, and whose metrics include that cache.
 ///
@@ -35,6 +36,11 @@ final class BudgetedEngine extends ForwardingEngine {
       resizeCache(inner.metrics().memory());
     }
     return inner.write(batch, durability, completion);
+  }
+
+  @Override
+  public JobHandle awaitIdle() {
+    return inner.awaitIdle();
   }
 
   @Override

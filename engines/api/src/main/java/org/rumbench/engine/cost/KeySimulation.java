@@ -6,7 +6,7 @@ public interface KeySimulation {
   /// Writes a record. Keys are not negative, and their order is that of the real keys.
   void put(int key);
 
-  /// Flushes the write buffer, as a wait for background work does.
+  /// Flushes the write buffer.
   void settle();
 
   /// Bytes written to files so far, logs included.

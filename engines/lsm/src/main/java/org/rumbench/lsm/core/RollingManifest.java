@@ -23,9 +23,9 @@ import org.rumbench.storage.Storage;
 /// caller at a time, who waits for the completion.
 public final class RollingManifest {
   /// The option that bounds it.
-  public static final OptionSpec OPTION = new OptionSpec("manifestBytes", OptionSpec.Kind.LONG, "4m",
+  public static final OptionSpec OPTION = new OptionSpec("manifestBytes", OptionSpec.Kind.LONG, "256k",
       "manifest size from which it is rewritten, once it is four times its live content; smaller: a faster restart")
-      .fixed();
+      .scaledWithBudget();
 
   /// The options with which even a miniature store replaces its manifest while it runs.
   public static final Map<String, String> EAGER = Map.of(OPTION.name(), "0");

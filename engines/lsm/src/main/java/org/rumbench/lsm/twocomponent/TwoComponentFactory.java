@@ -71,7 +71,9 @@ public final class TwoComponentFactory implements EngineFactory {
 
   @Override
   public Map<String, String> optionsForBudget(long budgetBytes) {
-    return BudgetOptions.scaled(options(), budgetBytes);
+    Map<String, String> texts = new TreeMap<>(BudgetOptions.scaled(options(), budgetBytes));
+    texts.putAll(BudgetOptions.ofSmallLeveledTree(options(), budgetBytes));
+    return texts;
   }
 
   @Override

@@ -43,6 +43,8 @@ final class MvstoreStore implements OutsideStore {
   /// What MVStore's own thread aims at.
   private static final int COMPACTION_FILL_PERCENT = 90;
   private static final int COMPACTION_CHUNK_BYTES = 16 << 20;
+  /// Housekeeping rewrites much of the file, so without a flush it waits for this many commits per record.
+  private static final double COMMITS_PER_HOUSEKEEPING = 0.3;
 
   private final OwnFiles files;
   private final MvstoreOptions options;
@@ -54,6 +56,7 @@ final class MvstoreStore implements OutsideStore {
   private volatile MVMap<byte[], byte[]> committed;
   private volatile boolean isCancelled;
   private volatile boolean isCompacting;
+  private volatile long housekeepingDueVersion;
   /// Whether the batch under way changed anything.
   private boolean isChanged;
   /// Whether MVStore has forgotten which versions are in use, as it does when it rolls back.
@@ -273,6 +276,7 @@ final class MvstoreStore implements OutsideStore {
 
   @Override
   public void flush() {
+    housekeepingDueVersion = 0;
     sync();
   }
 
@@ -336,7 +340,10 @@ final class MvstoreStore implements OutsideStore {
 
   @Override
   public void keepHouse() {
-    compactAll();
+    if (store.getCurrentVersion() >= housekeepingDueVersion) {
+      compactAll();
+      housekeepingDueVersion = store.getCurrentVersion() + (long) (COMMITS_PER_HOUSEKEEPING * records.sizeAsLong());
+    }
   }
 
   /// Commits and [#keepHouse] do all the work there is.

@@ -56,9 +56,7 @@ abstract sealed class RocksdbFactory implements ReplicaTerms
   public Map<String, String> optionsForBudget(long budgetBytes) {
     Map<String, String> texts = new TreeMap<>(
         BudgetOptions.scaled(options(), budgetBytes, "memtableBytes", "tableBytes", "baseLevelBytes", "blobFileBytes"));
-    if (this instanceof RocksdbLeveledFactory) {
-      texts.putAll(BudgetOptions.ofSmallLeveledTree(options(), budgetBytes));
-    }
+    texts.putAll(BudgetOptions.ofSmallLeveledTree(options(), budgetBytes));
     EngineOptions scaled = EngineOptions.of(options(), texts);
     long memtableBytes = scaled.longOf("memtableBytes");
     long cacheBytes = Math.max(64 << 10,

@@ -28,7 +28,8 @@ public record VariantRow(
     CellSummary summary, CellSummary base, String recipe, List<PairVerdict> verdicts, List<PairVerdict> gains) {
   /// These vary so much between seeds that few repeats never show them equal. Where they are no headline, an undecided
   /// change in them counts only if it is for the worse, by more than [#MAX_HARMLESS_RATIO].
-  private static final Set<Metric> NOISY_COSTS = Set.of(Metric.BACKGROUND_READ, Metric.DRAINED_THROUGHPUT);
+  private static final Set<Metric> NOISY_COSTS =
+      Set.of(Metric.BACKGROUND_READ, Metric.DRAINED_THROUGHPUT, Metric.ENGINE_SPACE_PEAK, Metric.FILTERS_PROBED);
   /// The margin of write amplification, with which they go.
   private static final double MAX_HARMLESS_RATIO = 1.15;
 
@@ -85,8 +86,8 @@ public record VariantRow(
   }
 
   private static boolean isHarmless(PairVerdict verdict) {
-    if (verdict.metric().equals(Metric.FILTERS_PROBED)) {
-      return Double.isNaN(verdict.ratio()); // Without filters on both sides, they say nothing about the sorted runs.
+    if (verdict.metric().equals(Metric.FILTERS_PROBED) && Double.isNaN(verdict.ratio())) {
+      return true; // Without filters on both sides, they say nothing about the sorted runs.
     }
     return NOISY_COSTS.contains(verdict.metric()) && verdict.outcome() == PairVerdict.Outcome.UNDECIDED
         && (verdict.metric().isMoreBetter() ? 1 / verdict.ratio() : verdict.ratio()) <= MAX_HARMLESS_RATIO;

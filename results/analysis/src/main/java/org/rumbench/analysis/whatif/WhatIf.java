@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.rumbench.analysis.CellSummary;
+import org.rumbench.analysis.Footprint;
 import org.rumbench.analysis.Headlines;
 import org.rumbench.analysis.Metric;
 import org.rumbench.analysis.RunAnswer;
@@ -90,6 +91,7 @@ public record WhatIf(List<VariantTable> tables, List<Ranking> rankings, List<Str
     if (run.cells().stream().anyMatch(Cell::isSimulated) && run.experiment().showsTimings()) {
       notes.add("Times are modelled.");
     }
+    Footprint.scope(run).ifPresent(notes::add);
     notes.addAll(obstacles(tables));
     String warnings = Warnings.words(tables.stream().flatMap(table -> table.rows().stream()
         .flatMap(row -> table.columns().stream().flatMap(metric -> row.verdict(metric).stream())))

@@ -392,6 +392,11 @@ public final class EmbeddedCluster implements AutoCloseable {
     onAll(Replica::settle);
   }
 
+  /// Returns when the background work that the writes so far have started has ended.
+  public void awaitIdle() {
+    onAll(Replica::awaitIdle);
+  }
+
   /// Reorganises every engine completely, and returns when that is done.
   public void compactAll() {
     onAll(Replica::compactAll);

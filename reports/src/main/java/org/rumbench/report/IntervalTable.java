@@ -1,0 +1,42 @@
+package org.rumbench.report;
+
+import java.util.List;
+import java.util.stream.Stream;
+import org.rumbench.analysis.AnswerTable;
+import org.rumbench.analysis.CellSummary;
+import org.rumbench.analysis.Intervals;
+import org.rumbench.analysis.Metric;
+import org.rumbench.report.draw.Table;
+import org.rumbench.report.draw.Text;
+import org.rumbench.result.BlockInterval;
+
+/// The confidence intervals that single cells give.
+final class IntervalTable {
+  private IntervalTable() {}
+
+  /// Empty if no cell has one.
+  static String html(View view) {
+    List<Metric> metrics = Intervals.METRICS.stream()
+        .filter(metric -> !metric.equals(Metric.CLUSTER_WRITE) && !metric.equals(Metric.REQUEST_FILE_READS))
+        .filter(metric -> view.summaries().stream().anyMatch(each -> Intervals.of(metric, each.shown()).isPresent()))
+        .toList();
+    if (metrics.isEmpty()) {
+      return "";
+    }
+    Stream<String> headings = metrics.stream().map(AnswerTable::column).map(each -> each.name() + ", " + each.unit());
+    String repeat = view.run().experiment().repeats() > 1 ? ", first complete repeat" : "";
+    Table table = new Table(
+        "Steady state, with 99 % confidence intervals" + repeat, Stream.concat(Stream.of("design"), headings).toList());
+    for (CellSummary summary : view.summaries()) {
+      table.row(summary.name(), metrics.stream()
+          .map(metric -> Intervals.of(metric, summary.shown()).map(IntervalTable::text).orElse("–"))
+          .toList());
+    }
+    return table.html();
+  }
+
+  private static String text(BlockInterval interval) {
+    return "%s (%s to %s)".formatted(
+        Text.number(interval.value()), Text.number(interval.low()), Text.number(interval.high()));
+  }
+}

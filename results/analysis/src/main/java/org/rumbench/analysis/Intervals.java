@@ -1,0 +1,95 @@
+package org.rumbench.analysis;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.apache.commons.statistics.distribution.TDistribution;
+import org.rumbench.result.AgedStore;
+import org.rumbench.result.BlockInterval;
+import org.rumbench.result.Cell;
+import org.rumbench.result.MarkKind;
+import org.rumbench.result.SteadyWindow;
+
+/// The 99 % confidence intervals that a single cell gives. `docs/internals/statistics.md` states the rules.
+public final class Intervals {
+  /// The core metrics that can have one, in the order of their bounds in `summary.csv`.
+  public static final List<Metric> METRICS = List.of(
+      Metric.ENGINE_WRITE, Metric.CLUSTER_WRITE, Metric.ENGINE_SPACE_MEAN, Metric.FILE_READS, Metric.REQUEST_FILE_READS,
+      Metric.MAX_THROUGHPUT, Metric.READ_P99, Metric.READ_P999, Metric.WRITE_P99, Metric.WRITE_P999);
+
+  /// Under these warnings, blocks that agree prove nothing.
+  private static final Set<MarkKind> VOIDING =
+      Set.of(MarkKind.UNSETTLED, MarkKind.NOT_STEADY, MarkKind.UNCOUNTED_WRITES, MarkKind.EMPTY_STORE);
+  private static final double QUANTILE = 0.995;
+  /// A run of this many times the length at least halves an interval.
+  private static final int LONGER = 4;
+
+  private Intervals() {}
+
+  /// The interval of a metric, in its unit.
+  public static Optional<BlockInterval> of(Metric metric, Cell cell) {
+    return stored(metric, cell)
+        .filter(_ -> metric.of(cell).isPresent() && Warnings.on(cell, metric).stream().noneMatch(VOIDING::contains))
+        .map(interval -> interval.scaledTo(metric.of(cell).getAsDouble()));
+  }
+
+  private static Optional<BlockInterval> stored(Metric metric, Cell cell) {
+    return switch (metric.key()) {
+      case "engine-write", "cluster-write" -> cell.steadyWindow().map(SteadyWindow::write);
+      case "engine-space-mean" -> cell.steadyWindow().map(SteadyWindow::space);
+      case "file-reads", "request-file-reads" -> cell.steadyWindow().map(SteadyWindow::fileReads);
+      default -> Optional.ofNullable(metric.spec().phase()).flatMap(cell::phase)
+          .flatMap(phase -> metric.pairedFigure().flatMap(figure -> figure.interval(phase)));
+    };
+  }
+
+  /// Welch's interval of the ratio, on logarithms; empty unless every repeat of both has an interval.
+  static Optional<RatioInterval> ofRatio(Metric metric, CellSummary subject, CellSummary reference) {
+    return LogMean.of(metric, subject).flatMap(first -> LogMean.of(metric, reference).map(first::over));
+  }
+
+  /// A clause with the `--set` that would narrow the interval of a pair.
+  static String remedy(Metric metric, Cell cell, Cell other) {
+    long overwrites = Stream.of(cell, other).flatMap(each -> each.steadyWindow().stream())
+        .mapToLong(window -> (long) window.overwrites()).reduce(AgedStore.SETTLED_OVERWRITES, Math::max);
+    String setting = Optional.ofNullable(metric.spec().phase()).flatMap(cell::phase)
+        .map(phase -> phase.name() + ".seconds=" + LONGER * Math.round(phase.durationSeconds()))
+        .orElse("workload.overwrites=" + LONGER * overwrites);
+    return "--set " + setting + " would narrow the interval";
+  }
+
+  /// Whether only the width of its interval leaves a pair undecided.
+  static boolean needsLongerRun(PairVerdict pair) {
+    return pair.basis() == PairVerdict.Basis.BLOCKS
+        && pair.obstacle().equals(remedy(pair.metric(), pair.subject().shown(), pair.reference().shown()));
+  }
+
+  /// The mean logarithm of the repeats, with its variance and the degrees of freedom of that.
+  private record LogMean(double mean, double variance, double degrees) {
+    /// The variance between the repeats counts if it exceeds what their blocks suggest.
+    static Optional<LogMean> of(Metric metric, CellSummary summary) {
+      List<Cell> cells = Repeats.counted(summary.cells().stream().filter(Repeats::isLikeOthers).toList(), metric);
+      List<BlockInterval> intervals = cells.stream().flatMap(cell -> Intervals.of(metric, cell).stream()).toList();
+      int count = intervals.size();
+      if (count == 0 || count < cells.size()) {
+        return Optional.empty();
+      }
+      double mean = intervals.stream().mapToDouble(each -> Math.log(each.value())).sum() / count;
+      double within = intervals.stream().mapToDouble(each -> Math.pow(each.logError(), 2)).sum() / count;
+      double between = intervals.stream().mapToDouble(each -> Math.pow(Math.log(each.value()) - mean, 2)).sum()
+          / Math.max(1, count - 1);
+      int degreesPerCell = BlockInterval.BLOCKS - 1;
+      return Optional.of(between > within
+          ? new LogMean(mean, between / count, Math.max(degreesPerCell, count - 1))
+          : new LogMean(mean, within / count, degreesPerCell * count));
+    }
+
+    RatioInterval over(LogMean other) {
+      double sum = variance + other.variance;
+      double welch = sum * sum / (variance * variance / degrees + other.variance * other.variance / other.degrees);
+      double half = TDistribution.of(welch).inverseCumulativeProbability(QUANTILE) * Math.sqrt(sum);
+      return new RatioInterval(Math.exp(mean - other.mean - half), Math.exp(mean - other.mean + half));
+    }
+  }
+}
