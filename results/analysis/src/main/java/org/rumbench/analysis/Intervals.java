@@ -16,7 +16,7 @@ public final class Intervals {
   /// The core metrics that can have one, in the order of their bounds in `summary.csv`.
   public static final List<Metric> METRICS = List.of(
       Metric.ENGINE_WRITE, Metric.CLUSTER_WRITE, Metric.ENGINE_SPACE_MEAN, Metric.FILE_READS, Metric.REQUEST_FILE_READS,
-      Metric.MAX_THROUGHPUT, Metric.READ_P99, Metric.READ_P999, Metric.WRITE_P99, Metric.WRITE_P999);
+      Metric.MAX_THROUGHPUT, Metric.READ_P99, Metric.WRITE_P99);
 
   /// Under these warnings, blocks that agree prove nothing.
   private static final Set<MarkKind> VOIDING =

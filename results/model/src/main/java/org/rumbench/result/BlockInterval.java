@@ -15,8 +15,8 @@ public record BlockInterval(double value, double low, double high, List<Double> 
 
   /// Student's two-sided 99 % quantile for three degrees of freedom.
   private static final double QUANTILE = 5.841;
-  /// Four blocks may agree by accident, so no interval is narrower than about 0.6 % to either side.
-  private static final double MIN_LOG_ERROR = 0.001;
+  /// Four blocks may agree by accident, so every interval reaches at least this far to either side.
+  static final double MIN_REACH = 0.006;
 
   /// Copies the list.
   public BlockInterval {
@@ -26,11 +26,15 @@ public record BlockInterval(double value, double low, double high, List<Double> 
   /// Null unless all values are positive. Deviations count from `value` and not from the mean of the blocks, because
   /// blocks as long as a compaction cycle all err alike.
   public static @Nullable BlockInterval of(double value, List<Double> blocks) {
+    return of(value, blocks, MIN_REACH);
+  }
+
+  static @Nullable BlockInterval of(double value, List<Double> blocks, double minReach) {
     double squares = blocks.stream().mapToDouble(block -> StrictMath.pow(StrictMath.log(block / value), 2)).sum();
     if (blocks.size() != BLOCKS || value <= 0 || !Double.isFinite(squares)) {
       return null;
     }
-    double factor = StrictMath.exp(QUANTILE * Math.max(MIN_LOG_ERROR, Math.sqrt(squares / (BLOCKS - 1) / BLOCKS)));
+    double factor = Math.max(1 + minReach, StrictMath.exp(QUANTILE * Math.sqrt(squares / (BLOCKS - 1) / BLOCKS)));
     return new BlockInterval(value, value / factor, value * factor, blocks);
   }
 

@@ -25,6 +25,10 @@ public record SteadyWindow(
   private static final double MAX_CHANGE = 0.1;
   /// A replica may answer a get after its quorum was met, and so after the window.
   private static final double MIN_SHARE_OF_GETS = 0.999;
+  /// Both also depend on the rate, which no block shows: unfinished compactions take space, and a memtable answers gets
+  /// for as long as its flush lasts.
+  private static final double MIN_SPACE_REACH = 0.015;
+  private static final double MIN_READS_REACH = 0.035;
 
   /// Copies the list.
   public SteadyWindow {
@@ -41,12 +45,13 @@ public record SteadyWindow(
     }
     boolean hasAllGets = bare.whole().pointReads() >= MIN_SHARE_OF_GETS * pointReads;
     return new SteadyWindow(agedOverwrites, overwrites, writtenRatio, blocks,
-        bare.interval(WindowBlock::writeAmplification), bare.interval(WindowBlock::meanSpace),
-        hasAllGets ? bare.interval(block -> block.fileReads() / (double) block.pointReads()) : null);
+        bare.interval(WindowBlock::writeAmplification, BlockInterval.MIN_REACH),
+        bare.interval(WindowBlock::meanSpace, MIN_SPACE_REACH),
+        hasAllGets ? bare.interval(block -> block.fileReads() / (double) block.pointReads(), MIN_READS_REACH) : null);
   }
 
-  private @Nullable BlockInterval interval(Function<WindowBlock, Double> metric) {
-    return BlockInterval.of(metric.apply(whole()), blocks.stream().map(metric).toList());
+  private @Nullable BlockInterval interval(Function<WindowBlock, Double> metric, double minReach) {
+    return BlockInterval.of(metric.apply(whole()), blocks.stream().map(metric).toList(), minReach);
   }
 
   /// All blocks as one.

@@ -56,7 +56,6 @@ final class TimingBlocks {
     for (OperationType type : result.counts().keySet()) {
       List<Histogram> histograms = blocks.stream().map(block -> merged(result.responses(type, 0, block))).toList();
       tail(phase, type, PairedStatistic.P99, histograms).ifPresent(tails::add);
-      tail(phase, type, PairedStatistic.P999, histograms).ifPresent(tails::add);
     }
     return tails;
   }
