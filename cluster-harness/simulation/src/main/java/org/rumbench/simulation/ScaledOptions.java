@@ -26,6 +26,8 @@ public final class ScaledOptions {
         }
       }
     }
+    // Stored scenarios were found with this size, and must replay the same events.
+    scaled.replace("manifestBytes", "64k");
     return EngineOptions.of(factory.options(), scaled);
   }
 }

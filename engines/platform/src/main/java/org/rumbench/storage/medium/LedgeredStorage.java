@@ -1,9 +1,10 @@
 package org.rumbench.storage.medium;
 
+import java.util.Collections;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.regex.Pattern;
@@ -27,7 +28,8 @@ public final class LedgeredStorage implements Storage {
   private final Environment environment;
   private final CountingLedger ledger;
   private final ConcurrentSkipListMap<String, LedgeredFile> files = new ConcurrentSkipListMap<>();
-  private final Set<LedgeredFile> pinned = ConcurrentHashMap.newKeySet();
+  /// Ordered, because the order of closing them affects a simulation, which must not depend on hash codes.
+  private final Set<LedgeredFile> pinned = Collections.synchronizedSet(new LinkedHashSet<>());
   private final Map<String, LedgeredStorage> subs = new ConcurrentSkipListMap<>();
   private final SyncQueue nameSyncs;
   private final AtomicBoolean isClosed = new AtomicBoolean();
@@ -86,7 +88,7 @@ public final class LedgeredStorage implements Storage {
       count++;
     }
     Lengths held = Lengths.ZERO;
-    for (LedgeredFile file : pinned) {
+    for (LedgeredFile file : List.copyOf(pinned)) {
       held = held.plus(file.pinnedLengths());
     }
     return new Holdings(live, held, count);
