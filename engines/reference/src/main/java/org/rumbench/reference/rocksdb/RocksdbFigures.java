@@ -47,10 +47,9 @@ record RocksdbFigures(
     return property("compaction-pending") == 0 && isQuiet();
   }
 
-  /// Whether it runs nothing and has nothing to flush.
+  /// Whether it runs nothing and no flush is due. Immutable memtables may wait for others to merge with.
   boolean isQuiet() {
-    return property("num-immutable-mem-table") == 0
-        && property("mem-table-flush-pending") == 0
+    return property("mem-table-flush-pending") == 0
         && property("num-running-flushes") == 0
         && property("num-running-compactions") == 0
         && configuration.events.compacting.get() == 0;
