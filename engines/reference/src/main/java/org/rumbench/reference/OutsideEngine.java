@@ -629,10 +629,19 @@ final class OutsideEngine implements StorageEngine {
 
   @Override
   public JobHandle settle() {
+    return settleAfter(store::keepHouse);
+  }
+
+  @Override
+  public JobHandle awaitIdle() {
+    return settleAfter(store::keepHouseIfDue);
+  }
+
+  private JobHandle settleAfter(Runnable work) {
     if (sweepFailure != null) {
       requestSweep();
     }
-    BlockingJob housekeeping = blocking("housekeeping", store::keepHouse);
+    BlockingJob housekeeping = blocking("housekeeping", work);
     SettleJob job = new SettleJob(context.environment().clock(), housekeeping, this::isSettled);
     return context.environment().scheduler().submit(job, Priority.BACKGROUND);
   }

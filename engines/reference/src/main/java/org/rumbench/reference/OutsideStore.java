@@ -98,6 +98,9 @@ public interface OutsideStore {
   /// Does the background work that the engine does only on request; returns when that is done.
   default void keepHouse() {}
 
+  /// The same for one of many short pauses, so only now and then.
+  default void keepHouseIfDue() {}
+
   /// Whether no background work is left to do.
   boolean isSettled();
 

@@ -43,7 +43,7 @@ final class MvstoreStore implements OutsideStore {
   /// What MVStore's own thread aims at.
   private static final int COMPACTION_FILL_PERCENT = 90;
   private static final int COMPACTION_CHUNK_BYTES = 16 << 20;
-  /// Housekeeping rewrites much of the file, so without a flush it waits for this many commits per record.
+  /// Housekeeping rewrites much of the file, so between pauses it waits for this many commits per record.
   private static final double COMMITS_PER_HOUSEKEEPING = 0.3;
 
   private final OwnFiles files;
@@ -276,7 +276,6 @@ final class MvstoreStore implements OutsideStore {
 
   @Override
   public void flush() {
-    housekeepingDueVersion = 0;
     sync();
   }
 
@@ -340,9 +339,14 @@ final class MvstoreStore implements OutsideStore {
 
   @Override
   public void keepHouse() {
+    compactAll();
+    housekeepingDueVersion = store.getCurrentVersion() + (long) (COMMITS_PER_HOUSEKEEPING * records.sizeAsLong());
+  }
+
+  @Override
+  public void keepHouseIfDue() {
     if (store.getCurrentVersion() >= housekeepingDueVersion) {
-      compactAll();
-      housekeepingDueVersion = store.getCurrentVersion() + (long) (COMMITS_PER_HOUSEKEEPING * records.sizeAsLong());
+      keepHouse();
     }
   }
 

@@ -94,7 +94,6 @@ final class NativeOptions implements AutoCloseable {
         .setLevel0SlowdownWritesTrigger(wanted.l0SlowdownTrigger())
         .setLevel0StopWritesTrigger(wanted.l0StopTrigger())
         .setTargetFileSizeBase(wanted.tableBytes())
-        .setMaxManifestFileSize(wanted.memtableBytes() / 8) // As ours: it counts towards the space.
         .setInfoLogLevel(InfoLogLevel.WARN_LEVEL)
         .setKeepLogFileNum(2)
         .setStatsDumpPeriodSec(0)

@@ -3,6 +3,7 @@ package org.rumbench.reference.rocksdb;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.regex.Pattern;
 import org.rocksdb.HistogramType;
 import org.rocksdb.LevelMetaData;
 import org.rocksdb.RocksDB;
@@ -27,7 +28,10 @@ record RocksdbFigures(
   private static final String COUNTERS =
       "'s own tickers: WAL_FILE_BYTES, FLUSH_WRITE_BYTES, COMPACT_WRITE_BYTES and COMPACT_READ_BYTES (blob files "
           + "included), BLOB_DB_GC_BYTES_RELOCATED; point reads by its PerfContext for one read in 16, blob files included; "
-          + "what scans read and the manifest are left out; space is the lengths of all its files";
+          + "what scans read and the manifest are left out; space is the lengths of its files, "
+          + "without manifest and info log";
+  /// They grow with the age of a store and not with its data, so a small store would have no steady space.
+  private static final Pattern GROWING_FILES = Pattern.compile("MANIFEST-.*|LOG.*");
 
   private long ticker(TickerType type) {
     Statistics statistics = configuration.statistics;
@@ -123,7 +127,7 @@ record RocksdbFigures(
     rows.read(IoPurpose.USER_READ, sums.fileReads(), sums.fileBytes());
     rows.read(IoPurpose.READ_BEFORE_WRITE, reads.fileReadsBeforeWrites.sum(), reads.fileBytesBeforeWrites.sum());
     String settings = configuration.settings(files);
-    return new OwnAccount(rows.snapshot(files.space()),
+    return new OwnAccount(rows.snapshot(files.spaceWithout(GROWING_FILES)),
         "RocksDB " + RocksDB.rocksdbVersion() + COUNTERS + configuration.noticesText(), settings);
   }
 }

@@ -12,6 +12,7 @@ import java.nio.file.attribute.BasicFileAttributes;
 import java.util.Comparator;
 import java.util.function.Function;
 import java.util.function.ToLongBiFunction;
+import java.util.regex.Pattern;
 import org.rumbench.storage.DeviceException;
 import org.rumbench.storage.LedgerSnapshot.Lengths;
 import org.rumbench.storage.LedgerSnapshot.Space;
@@ -89,6 +90,11 @@ public record OwnFiles(String path) {
   /// The total length of its files, as the file system lists them now.
   public Space space() {
     return space((_, attributes) -> attributes.size());
+  }
+
+  /// The same without the files whose names match.
+  public Space spaceWithout(Pattern names) {
+    return space((file, sizes) -> names.matcher(String.valueOf(file.getFileName())).matches() ? 0 : sizes.size());
   }
 
   /// The same without the holes of sparse files.
