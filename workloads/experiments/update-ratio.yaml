@@ -24,8 +24,8 @@ points:
   "50": {settings: {workload.ycsb: {readproportion: 0.5, updateproportion: 0.5}}}
   "75": {settings: {workload.ycsb: {readproportion: 0.25, updateproportion: 0.75}}}
   "100": {settings: {workload.ycsb: {readproportion: 0, updateproportion: 1}}}
-  50-deletes-10: {settings: {workload.ycsb: {readproportion: 0.5, updateproportion: 0.4, deleteproportion: 0.1}}}
-  100-deletes-20: {settings: {workload.ycsb: {readproportion: 0, updateproportion: 0.8, deleteproportion: 0.2}}}
+  50-deletes-10: {settings: {workload.ycsb: {readproportion: 0.5, updateproportion: 0.4, deleteproportion: 0.1, deleteorder: oldest}}}
+  100-deletes-20: {settings: {workload.ycsb: {readproportion: 0, updateproportion: 0.8, deleteproportion: 0.2, deleteorder: oldest}}}
 labels:
   "5": 5 % updates
   "25": 25 % updates

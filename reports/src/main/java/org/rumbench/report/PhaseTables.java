@@ -1,7 +1,11 @@
 package org.rumbench.report;
 
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.rumbench.analysis.CellSummary;
+import org.rumbench.analysis.PhaseBytes;
+import org.rumbench.report.draw.Page;
 import org.rumbench.report.draw.Table;
 import org.rumbench.report.draw.Text;
 import org.rumbench.result.Cell;
@@ -44,6 +48,23 @@ final class PhaseTables {
       html.append(table.isEmpty() ? "" : table.html());
     }
     return html.toString();
+  }
+
+  /// What the phases wrote and read; empty unless the experiment has named some of its own.
+  static String bytesHtml(View view) {
+    if (view.summaries().stream().allMatch(summary -> summary.otherPhases().isEmpty())) {
+      return "";
+    }
+    Table table = new Table("File bytes of all replicas per operation, with the background work during the phase",
+        List.of("design", "phase", "written, B", "read, B"));
+    for (CellSummary summary : view.summaries()) {
+      for (String phase : summary.shown().phases().stream().filter(Phase::isMeasured).map(Phase::name).toList()) {
+        Stream<String> values = PhaseBytes.in(phase).stream()
+            .map(metric -> summary.estimate(metric).map(each -> Text.number(each.median())).orElse("–"));
+        table.row(summary.name(), Stream.concat(Stream.of(phase), values).toList());
+      }
+    }
+    return Page.folded("Bytes per operation, by phase", table.html());
   }
 
   private static void outcomes(Table table, Cell cell, Phase phase) {

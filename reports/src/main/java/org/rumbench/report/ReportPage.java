@@ -199,8 +199,8 @@ public final class ReportPage {
   }
 
   private static String inPlainWords(String planLine) {
-    String named = Pattern.compile("^([a-f]): ([^;]*)").matcher(planLine)
-        .replaceFirst(found -> "YCSB " + found.group(1).toUpperCase(Locale.ROOT) + " ($2)");
+    String named = Pattern.compile("^([a-f])(, modified)?: ([^;]*)").matcher(planLine).replaceFirst(
+        found -> (found.group(2) == null ? "YCSB " : "Modified ") + found.group(1).toUpperCase(Locale.ROOT) + " ($3)");
     return Pattern.compile("loaded, (\\d{1,9}) fields? of ([\\d,]{1,11}) bytes( each)?").matcher(named)
         .replaceFirst(found -> String.format(Locale.ROOT, "records of %,d B",
             Long.parseLong(found.group(1)) * Long.parseLong(found.group(2).replace(",", ""))));

@@ -35,6 +35,7 @@ public final class MetricCatalogue {
         .filter(phase -> !phase.equals(Phase.MAX) && !phase.equals(Phase.RUN))
         .flatMap(phase -> Metric.ofPhases().stream().map(metric -> metric.in(phase))).toList());
     all.addAll(ofStudies);
+    phases.forEach(phase -> all.addAll(PhaseBytes.in(phase)));
     return List.copyOf(all);
   }
 
@@ -79,7 +80,7 @@ public final class MetricCatalogue {
     }
     MetricSpec spec = Objects.requireNonNull(goal.metric());
     String phase = spec.phase();
-    return Metric.core().stream()
+    return Stream.concat(Metric.core().stream(), phase == null ? Stream.empty() : PhaseBytes.in(phase).stream())
         .flatMap(each -> phase != null && each.isPerPhase() ? Stream.of(each, each.in(phase)) : Stream.of(each))
         .filter(each -> each.key().equals(spec.key())).findFirst().orElseGet(() -> Metric.stored(spec));
   }

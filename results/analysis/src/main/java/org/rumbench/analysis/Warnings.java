@@ -116,7 +116,8 @@ public final class Warnings {
       case OVER_BUDGET -> !metric.key().contains("memory");
       case CACHED_READS -> metric.isTimed() || metric.key().contains("device-");
       case EMPTY_STORE -> isInScope;
-      case UNCOUNTED_WRITES -> metric.key().matches("((engine|cluster|table)-|frontier\\.)write.*");
+      case UNCOUNTED_WRITES -> metric.key().matches("((engine|cluster|table)-|frontier\\.)write.*")
+          || metric.key().endsWith(".written-per-operation");
       case OWN_COUNTERS -> !metric.isTimed();
       case MISSED_WRITES, COPIES_DIFFER, PROFILED, SHARE, PARTIAL, NOT_APPLICABLE, FAILED -> true;
     };

@@ -5,7 +5,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.function.ToDoubleFunction;
-import java.util.stream.Stream;
 
 /// Names a throughput or percentile that any phase may have, with or without turns.
 ///
@@ -58,7 +57,7 @@ public record PairedFigure(PairedStatistic statistic, List<String> operations) {
   /// Its interval in a simulated phase.
   public Optional<BlockInterval> interval(Phase phase) {
     String operation = phase.latency(operations, LatencyKind.RESPONSE).map(LatencySummary::operation).orElse(null);
-    return Stream.ofNullable(phase.intervals()).flatMap(List::stream)
+    return Objects.requireNonNullElse(phase.intervals(), List.<TimingInterval>of()).stream()
         .filter(each -> each.statistic() == statistic && Objects.equals(each.operation(), operation))
         .map(TimingInterval::interval)
         .findFirst();

@@ -10,27 +10,32 @@ import org.rumbench.workload.generator.Permutation;
 import site.ycsb.Utils;
 
 /// YCSB's key of a record number: `user`, then the number or its FNV hash in at least so many digits. Or keys of one
-/// length, which YCSB's hashes are not: `user`, then the digits of a [Permutation] of the number, so that records loaded
-/// one after the other are scattered over the key space. Immutable.
+/// length, which YCSB's hashes are not: `user`, then the digits of the number, or of a [Permutation] that scatters the
+/// records over the key space. Keys too short for that are only hexadecimal digits. Immutable.
 final class KeyNames {
   private static final byte[] PREFIX = "user".getBytes(StandardCharsets.US_ASCII);
   private static final int PREFIX_WORD = ByteBuffer.wrap(PREFIX).getInt();
   /// "0000" in ASCII.
   private static final int ZERO_DIGITS = 0x30303030;
   private static final int MAX_DIGITS = 19;
+  /// The prefix, and ten digits for any record number.
+  private static final int MIN_DECIMAL_BYTES = 14;
 
   /// Follows every digit, so a key that ends in it lies between keys of records and is none of them.
   private static final byte ABSENT = 'x';
 
   private final boolean isOrdered;
   private final int zeroPadding;
+  private final boolean isHexadecimal;
   private final @Nullable Permutation scattering;
 
-  /// `keyBytes` is the length of every key, or 0 for YCSB's names, which the two others describe.
+  /// `keyBytes` is the length of every key, or 0 for YCSB's names, which `zeroPadding` describes.
   KeyNames(boolean isOrdered, int zeroPadding, int keyBytes) {
     this.isOrdered = isOrdered;
     this.zeroPadding = keyBytes == 0 ? zeroPadding : keyBytes - PREFIX.length;
-    this.scattering = keyBytes == 0 ? null : new Permutation(powerOfTen(Math.min(keyBytes - PREFIX.length, MAX_DIGITS - 1)));
+    this.isHexadecimal = keyBytes > 0 && keyBytes < MIN_DECIMAL_BYTES;
+    long names = isHexadecimal ? 1L << (4 * keyBytes) : powerOfTen(Math.min(keyBytes - PREFIX.length, MAX_DIGITS - 1));
+    this.scattering = keyBytes == 0 ? null : new Permutation(names);
   }
 
   private static long powerOfTen(int exponent) {
@@ -59,6 +64,13 @@ final class KeyNames {
   int put(MutableDirectBuffer target, long keyNumber) {
     long number = nameNumber(keyNumber);
     int length = lengthOfName(number);
+    if (isHexadecimal) {
+      for (int index = length - 1; index >= 0; index--) {
+        target.putByte(index, (byte) Character.forDigit((int) (number & 0xf), 16));
+        number >>>= 4;
+      }
+      return length;
+    }
     // The highest group may overlap the prefix, which is therefore written last.
     for (int end = length; end > PREFIX.length; end -= Integer.BYTES) {
       target.putInt(end - Integer.BYTES, fourDigits((int) (number % 10_000)), ByteOrder.BIG_ENDIAN);
@@ -76,10 +88,10 @@ final class KeyNames {
   }
 
   private long nameNumber(long keyNumber) {
-    if (scattering != null) {
-      return scattering.of(keyNumber);
+    if (isOrdered) {
+      return keyNumber;
     }
-    return isOrdered ? keyNumber : Utils.hash(keyNumber);
+    return scattering == null ? Utils.hash(keyNumber) : scattering.of(keyNumber);
   }
 
   private static int fourDigits(int number) {

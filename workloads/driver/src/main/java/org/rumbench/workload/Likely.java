@@ -4,10 +4,14 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /// Finds the word that a user probably meant.
 public final class Likely {
+  private static final int MAX_NEAREST = 3;
+
   private Likely() {}
 
   /// The known word nearest to `word`, when it takes at most `mostEdits` letters added, dropped or replaced.
@@ -18,6 +22,16 @@ public final class Likely {
         .filter(candidate -> candidate.edits <= mostEdits)
         .min(Comparator.comparingInt(Candidate::edits))
         .map(Candidate::word);
+  }
+
+  /// The few known words nearest to `word`, those that contain it first, separated by commas.
+  public static String nearest(String word, Collection<String> known) {
+    String lower = word.toLowerCase(Locale.ROOT);
+    return known.stream()
+        .sorted(Comparator.comparing((String each) -> !each.contains(lower))
+            .thenComparingInt(each -> edits(lower, each)))
+        .limit(MAX_NEAREST)
+        .collect(Collectors.joining(", "));
   }
 
   /// Levenshtein's distance.

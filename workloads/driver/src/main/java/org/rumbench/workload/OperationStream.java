@@ -159,7 +159,7 @@ final class OperationStream extends OperationSource {
       OperationType type = isReadOnly || isAgeing || isPreconditioning ? OperationType.READ : workload.drawType();
       if (type == OperationType.INSERT) {
         inserts++;
-      } else if (type == OperationType.DELETE) {
+      } else if (type == OperationType.DELETE && workload.deletesOldest()) {
         deletes++;
       }
     }

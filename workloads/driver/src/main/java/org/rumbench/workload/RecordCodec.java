@@ -58,6 +58,10 @@ final class RecordCodec {
 
   /// Bytes before the first field.
   int headerBytes() {
+    return headerBytes(isConstant, fieldCount);
+  }
+
+  static int headerBytes(boolean isConstant, int fieldCount) {
     return isConstant ? 0 : COUNT_BYTES + LENGTH_BYTES * fieldCount;
   }
 

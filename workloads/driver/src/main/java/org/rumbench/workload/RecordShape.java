@@ -1,6 +1,8 @@
 package org.rumbench.workload;
 
 import java.util.List;
+import java.util.stream.IntStream;
+import org.rumbench.workload.generator.SeededZipfian;
 
 /// How records look: fields, their lengths, and what a compressor would find in them.
 ///
@@ -63,6 +65,19 @@ public record RecordShape(
   /// Bytes of the fields of the largest record.
   public long greatestBytes() {
     return (long) fieldCount * fieldBytes;
+  }
+
+  /// The mean size of a value, with the header that fields of varying length have.
+  public int meanValueBytes() {
+    double meanFieldBytes = switch (lengths) {
+      case CONSTANT -> fieldBytes;
+      case UNIFORM -> (minFieldBytes + fieldBytes) / 2.0;
+      case ZIPFIAN -> minFieldBytes + SeededZipfian.mean(fieldBytes - minFieldBytes + 1L);
+      case HISTOGRAM -> histogramBlockBytes
+          * IntStream.range(0, histogramWeights.size()).mapToDouble(i -> (i + 1.0) * histogramWeights.get(i)).sum()
+          / histogramWeights.stream().mapToDouble(Long::doubleValue).sum();
+    };
+    return RecordCodec.headerBytes(isConstant(), fieldCount) + (int) Math.round(fieldCount * meanFieldBytes);
   }
 
   /// Whether every record has the same size.

@@ -6,7 +6,7 @@ public enum RequestDistribution {
   UNIFORM("uniform"),
   /// What YCSB calls `zipfian`: a rank out of ten thousand million, hashed onto the records; flatter than Zipf's law.
   YCSB_COMPAT("ycsb-compat"),
-  /// Zipf's law with exponent 0.99 over exactly the records, scattered without collisions.
+  /// Zipf's law with any exponent over exactly the records, scattered without collisions.
   ZIPFIAN_EXACT("zipfian-exact"),
   /// Zipfian distances back from the newest record.
   LATEST("latest"),

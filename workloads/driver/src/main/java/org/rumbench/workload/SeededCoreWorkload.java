@@ -132,7 +132,7 @@ final class SeededCoreWorkload extends CoreWorkload {
       case UNIFORM -> new SeededUniform(cursor, first, last);
       // One past the last expected record, as CoreWorkload has it.
       case YCSB_COMPAT -> new SeededScrambledZipfian(cursor, first, lastExpected + 1);
-      case ZIPFIAN_EXACT -> new ExactZipfian(cursor, first, lastExpected);
+      case ZIPFIAN_EXACT -> new ExactZipfian(cursor, first, lastExpected, requests.zipfExponent());
       case LATEST -> new SeededLatest(cursor, spec.records() - 1);
       case HOTSPOT -> new SeededHotspot(cursor, first, last, requests.hotData(), requests.hotOperations());
       case EXPONENTIAL ->
@@ -240,9 +240,13 @@ final class SeededCoreWorkload extends CoreWorkload {
     return record;
   }
 
+  /// Whether the delete at the cursor takes the oldest record. While deletes have caught up with the inserts, they
+  /// follow the key distribution, which finds what updates have recreated.
+  boolean deletesOldest() {
+    return spec.mix().isDeleteOldest() && spec.insertStart() + cursor.deletesBefore() <= newestRecord();
+  }
+
   private long recordToDelete() {
-    return spec.mix().isDeleteOldest()
-        ? Math.min(spec.insertStart() + cursor.deletesBefore(), newestRecord())
-        : existingRecord();
+    return deletesOldest() ? spec.insertStart() + cursor.deletesBefore() : existingRecord();
   }
 }

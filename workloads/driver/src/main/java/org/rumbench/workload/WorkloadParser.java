@@ -11,14 +11,16 @@ import java.util.TreeSet;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.rumbench.workload.RecordShape.FieldLengths;
+import org.rumbench.workload.generator.SeededZipfian;
 
 /// Reads YCSB properties and our settings into a [WorkloadSpec].
 ///
 /// Settings: `workload.records` and `workload.operations` replace `recordcount` and `operationcount` (`insertstart` and
 /// `insertcount` of the file are then ignored); `workload.distribution` replaces `requestdistribution` by a
 /// [RequestDistribution] name; `workload.update` is an [UpdateMode]; `workload.valueCompressibility` is 0..1;
-/// `workload.keyBytes` is the length of every key, 14..204, or 0 for YCSB's names; `workload.absentShare` is the share
+/// `workload.keyBytes` is the length of every key, 8..204, or 0 for YCSB's names; `workload.absentShare` is the share
 /// of the reads, 0..1, that ask for keys that no record has; `workload.ycsb.NAME` replaces any property of the file.
+/// `workload.zipf` is a Zipf exponent; `workload.phaseMixes` is the text of the mixes that phases have of their own.
 /// Defaults are CoreWorkload's. Properties of our own, in addition to YCSB's: `deleteproportion`, `deleteorder`
 /// (`oldest` or `request`), and the inline histogram `fieldlengthblock` and `fieldlengthweights`, which the loader puts
 /// in place of `fieldlengthhistogram`; `ttlseconds` gives every put a TTL.
@@ -31,10 +33,16 @@ final class WorkloadParser {
           "workload.records",
           "workload.operations",
           "workload.distribution",
+          "workload.zipf",
+          "workload.phaseMixes",
           "workload.update",
           "workload.valueCompressibility",
           "workload.keyBytes",
           "workload.absentShare");
+
+  /// The exponent in the forks of YCSB, and in YCSB-C.
+  private static final String ZIPF_CONSTANT = "zipfianconstant";
+  private static final String ZIPF_CONST = "zipfian_const";
 
   /// A value in quotes, as spreadsheets save it.
   private static final Pattern QUOTED = Pattern.compile("^\"(.*)\"$", Pattern.DOTALL);
@@ -90,14 +98,17 @@ final class WorkloadParser {
         settings.containsKey("workload.operations") ? settingCount("workload.operations", 0) : fileOperations;
     try {
       OperationMix mix = mix();
-      idleUnless(mix.scan() > 0, "minscanlength", "maxscanlength", "scanlengthdistribution");
-      idleUnless(mix.update() + mix.of(OperationType.READ_MODIFY_WRITE) > 0, "writeallfields");
+      idleUnless(mix.scan() > 0 || phasesHave("scan"), "minscanlength", "maxscanlength", "scanlengthdistribution");
+      idleUnless(mix.update() + mix.readModifyWrite() > 0 || phasesHave("update|write"), "writeallfields");
       idleUnless(keyBytes() == 0, "zeropadding");
       WorkloadSpec.Requests requests = requests();
       RecordShape shape = shape();
-      int minScan = whole("minscanlength", 1);
-      int maxScan = whole("maxscanlength", 1000);
-      boolean isScanZipfian = choice("scanlengthdistribution", "uniform", "zipfian").equals("zipfian");
+      String scanLengths = choice("scanlengthdistribution", "uniform", "zipfian", "constant");
+      boolean isScanConstant = scanLengths.equals("constant");
+      int maxScan = whole("maxscanlength", isScanConstant ? whole("minscanlength", 1000) : 1000);
+      idleUnless(!isScanConstant || whole("minscanlength", maxScan) == maxScan, "minscanlength");
+      int minScan = whole("minscanlength", isScanConstant ? maxScan : 1);
+      boolean isScanZipfian = scanLengths.equals("zipfian");
       boolean isOrdered = choice("insertorder", "hashed", "ordered").equals("ordered");
       int padding = whole("zeropadding", 1);
       int retries = whole("core_workload_insertion_retry_limit", 0);
@@ -112,6 +123,12 @@ final class WorkloadParser {
     }
   }
 
+  /// Whether a phase gives a weight above 0 to an operation whose name ends like this.
+  private boolean phasesHave(String regex) {
+    String mixes = settings.get("workload.phaseMixes");
+    return mixes != null && Pattern.compile("(?i)(" + regex + ")\\w*\\s*[=:]\\s*[0.]*[1-9]").matcher(mixes).find();
+  }
+
   private void checkWorkloadClass() {
     String className = text("workload", "site.ycsb.workloads.CoreWorkload");
     String simpleName = className.substring(className.lastIndexOf('.') + 1).toLowerCase(Locale.ROOT);
@@ -123,7 +140,12 @@ final class WorkloadParser {
 
   private OperationMix mix() {
     idleUnless(share("deleteproportion", 0) > 0, "deleteorder");
-    String order = choice("deleteorder", "oldest", "request");
+    // Deletes would run out of oldest records, while blind updates recreate others.
+    boolean isRecreating = share("deleteproportion", 0) > share("insertproportion", 0)
+        && share("updateproportion", 0.05) > 0
+        && (updateMode() == UpdateMode.WHOLE_RECORD || text("writeallfields", "").equalsIgnoreCase("true"));
+    String order =
+        isRecreating ? choice("deleteorder", "request", "oldest") : choice("deleteorder", "oldest", "request");
     return new OperationMix(
         share("readproportion", 0.95),
         share("updateproportion", 0.05),
@@ -138,18 +160,30 @@ final class WorkloadParser {
     RequestDistribution distribution = distribution();
     idleUnless(distribution == RequestDistribution.HOTSPOT, "hotspotdatafraction", "hotspotopnfraction");
     idleUnless(distribution == RequestDistribution.EXPONENTIAL, "exponential.percentile", "exponential.frac");
+    String zipf = settings.get("workload.zipf");
+    idleUnless(distribution == RequestDistribution.ZIPFIAN_EXACT && zipf == null, ZIPF_CONSTANT, ZIPF_CONST);
+    double exponent = decimal(ZIPF_CONSTANT, decimal(ZIPF_CONST, SeededZipfian.THETA));
+    if (Double.compare(decimal(ZIPF_CONST, exponent), exponent) != 0) {
+      throw bad(ZIPF_CONSTANT, "contradicts " + ZIPF_CONST + "; remove one, or set workload.zipf");
+    }
     return new WorkloadSpec.Requests(
         distribution,
         decimal("hotspotdatafraction", 0.2),
         decimal("hotspotopnfraction", 0.8),
         decimal("exponential.percentile", 95),
-        decimal("exponential.frac", 0.8571428571));
+        decimal("exponential.frac", 0.8571428571),
+        zipf == null ? exponent : parseDouble("workload.zipf", zipf));
   }
 
   private RequestDistribution distribution() {
     String inFile = text("requestdistribution", "uniform").toLowerCase(Locale.ROOT);
     @Nullable String setting = settings.get("workload.distribution");
-    String wanted = setting != null ? setting : inFile.equals("zipfian") ? "ycsb-compat" : inFile;
+    String wanted = setting != null ? setting.toLowerCase(Locale.ROOT) : inFile;
+    if (wanted.equals("zipfian")) {
+      boolean hasExponent = settings.containsKey("workload.zipf") || properties.containsKey(ZIPF_CONSTANT)
+          || properties.containsKey(ZIPF_CONST);
+      return hasExponent ? RequestDistribution.ZIPFIAN_EXACT : RequestDistribution.YCSB_COMPAT;
+    }
     List<String> names = new ArrayList<>();
     for (RequestDistribution candidate : RequestDistribution.values()) {
       if (candidate.settingName().equals(wanted)) {
@@ -157,10 +191,10 @@ final class WorkloadParser {
       }
       names.add(candidate.settingName());
     }
+    names.add("zipfian");
     if (setting != null) {
       throw new IllegalArgumentException("workload.distribution " + setting + " is not one of " + names);
     }
-    names.add("zipfian");
     throw bad("requestdistribution", "is " + inFile + ", not one of " + names);
   }
 

@@ -2,7 +2,9 @@ package org.rumbench.workload;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
+import org.rumbench.workload.generator.SeededZipfian;
 
 /// A workload, read and checked: what YCSB's properties and our `workload.*` settings say. Immutable.
 ///
@@ -22,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 /// @param zeroPadding    least digits of a key name
 /// @param insertRetries  times that the load phase tries a failed insert again
 /// @param updateMode     how an update of one field is done
-/// @param keyBytes       length of every key, 14..204, scattered over the key space; 0: as YCSB names them
+/// @param keyBytes       length of every key, 8..204; 0: as YCSB names them
 /// @param absentShare    share of the reads, 0..1, that ask for a key that no record has
 /// @param ignored        properties of the file that have no effect here though their author may expect one, sorted
 /// @param ttlMillis      TTL of every put, those of the load included; 0 for none
@@ -52,8 +54,8 @@ public record WorkloadSpec(
   /// Most records a workload may have: record numbers index arrays of the oracle.
   public static final long MAX_RECORDS = 1L << 30;
 
-  /// Shortest key of a length of its own: `user` and ten digits, enough for any record number.
-  public static final int MIN_KEY_BYTES = 14;
+  /// Shortest key of a length of its own: eight hexadecimal digits, enough for any record number.
+  public static final int MIN_KEY_BYTES = 8;
 
   /// Longest such key: its digits are a number below 2^62.
   public static final int MAX_KEY_BYTES = 204;
@@ -65,14 +67,26 @@ public record WorkloadSpec(
   /// @param hotOperations         share of the operations that go there
   /// @param exponentialPercentile percent of the operations, for `exponential`
   /// @param exponentialFraction   share of the records that those go to
+  /// @param zipfExponent          0..2, for `zipfian-exact`
   public record Requests(
       RequestDistribution distribution,
       double hotData,
       double hotOperations,
       double exponentialPercentile,
-      double exponentialFraction) {
+      double exponentialFraction,
+      double zipfExponent) {
+    /// With YCSB's exponent.
+    public Requests(
+        RequestDistribution distribution, double hotData, double hotOperations, double exponentialPercentile,
+        double exponentialFraction) {
+      this(distribution, hotData, hotOperations, exponentialPercentile, exponentialFraction, SeededZipfian.THETA);
+    }
+
     /// Checks ranges.
     public Requests {
+      if (!(zipfExponent >= 0 && zipfExponent <= 2)) {
+        throw new IllegalArgumentException("the Zipf exponent is " + zipfExponent + "; give one from 0 to 2");
+      }
       if (!(hotData >= 0 && hotData <= 1) || !(hotOperations >= 0 && hotOperations <= 1)) {
         throw new IllegalArgumentException(
             "hotspotdatafraction " + hotData + " or hotspotopnfraction " + hotOperations + " outside 0..1");
@@ -152,7 +166,13 @@ public record WorkloadSpec(
   /// What is to be said of the properties without an effect, in one line that names the settings of `phase` that do the
   /// same; empty when there are none.
   public String notice(String phase) {
-    return ignored.isEmpty() ? "" : PropertyNames.notice(ignored, phase);
+    return notice(phase, Set.of());
+  }
+
+  /// The same without the properties that have an effect on another workload of the run.
+  public String notice(String phase, Set<String> usedElsewhere) {
+    List<String> names = ignored.stream().filter(each -> !usedElsewhere.contains(each)).toList();
+    return names.isEmpty() ? "" : PropertyNames.notice(names, phase);
   }
 
   /// Whether a property only controls how YCSB's own client names, checks or reports things.
@@ -177,12 +197,12 @@ public record WorkloadSpec(
         : (long) greatestKeyBytes() + new RecordCodec(shape).maxRecordBytes();
   }
 
-  /// Key and value bytes of the records that are loaded, where each has its full length. For a trace, the live bytes
+  /// Key and value bytes of the records that are loaded, where each has the mean length. For a trace, the live bytes
   /// before or after it, whichever are more.
   public long loadedBytes() {
     return replay != null
         ? Math.max(replay.trace().summary().preloaded().total(), replay.trace().summary().live().total())
-        : insertCount * (greatestKeyBytes() + shape.greatestBytes());
+        : insertCount * (greatestKeyBytes() + shape.meanValueBytes());
   }
 
   private int greatestKeyBytes() {

@@ -44,9 +44,9 @@ public sealed interface WrittenKeys {
       this.spec = spec;
       this.cursor = OperationStream.newCursor(entropy);
       this.workload = new SeededCoreWorkload(spec, cursor);
-      this.isOrdered = spec.isOrdered() && spec.keyBytes() == 0;
+      this.isOrdered = spec.isOrdered();
       int digits = Long.toString(spec.records() - 1).length();
-      if (isOrdered && spec.zeroPadding() < digits) {
+      if (isOrdered && spec.keyBytes() == 0 && spec.zeroPadding() < digits) {
         throw new IllegalArgumentException("ordered keys sort by number only if padded; set zeropadding to " + digits);
       }
     }
@@ -65,7 +65,7 @@ public sealed interface WrittenKeys {
         OperationType type = workload.drawType();
         long record = workload.recordToWrite(type);
         inserts += type == OperationType.INSERT ? 1 : 0;
-        deletes += type == OperationType.DELETE ? 1 : 0;
+        deletes += type == OperationType.DELETE && workload.deletesOldest() ? 1 : 0;
         if (record >= 0) {
           keys.accept(keyOf(record));
         }

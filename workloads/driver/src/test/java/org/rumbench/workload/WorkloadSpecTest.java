@@ -153,7 +153,7 @@ class WorkloadSpecTest {
     assertThatThrownBy(() -> WorkloadFiles.load("a", Map.of("workload.valueCompressibility", "1.5")))
         .isInstanceOf(IllegalArgumentException.class)
         .hasMessageContaining("workload.valueCompressibility");
-    for (String bytes : List.of("13", "205", "-1", "x")) {
+    for (String bytes : List.of("7", "205", "-1", "x")) {
       assertThatThrownBy(() -> WorkloadFiles.load("a", Map.of("workload.keyBytes", bytes)))
           .isInstanceOf(IllegalArgumentException.class)
           .hasMessageContaining("workload.keyBytes");

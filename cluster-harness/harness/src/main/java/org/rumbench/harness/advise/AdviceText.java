@@ -13,6 +13,7 @@ import org.jspecify.annotations.Nullable;
 import org.rumbench.analysis.CellSummary;
 import org.rumbench.analysis.Metric;
 import org.rumbench.analysis.Units;
+import org.rumbench.harness.plan.WorkloadWords;
 import org.rumbench.harness.run.TextTable;
 import org.rumbench.result.MarkKind;
 import org.rumbench.result.StoredRun;
@@ -36,7 +37,8 @@ final class AdviceText {
     String skew = switch (requests.distribution()) {
       case YCSB_COMPAT -> "YCSB's Zipfian distribution";
       case HOTSPOT -> percent(requests.hotOperations()) + " go to " + percent(requests.hotData()) + " of the keys";
-      case UNIFORM, ZIPFIAN_EXACT, LATEST, EXPONENTIAL, SEQUENTIAL ->
+      case ZIPFIAN_EXACT -> WorkloadWords.keys(requests);
+      case UNIFORM, LATEST, EXPONENTIAL, SEQUENTIAL ->
           requests.distribution().settingName() + " distribution";
     };
     double diskBytes = real.question().diskBytes();
@@ -44,10 +46,11 @@ final class AdviceText {
         node      %s; %s
         records   %,d, with keys of %,d B and values of %,d B
         workload  %s; %s%s
-        work      a load, then writes of %.2f times the data (%s)
+        work      a load%s, then writes of %.2f times the data (%s)
         """, size(real), Double.isFinite(diskBytes) ? disk(diskBytes) + " of disk" : "no disk limit", real.records(),
         workload.keyBytes(), workload.valueBytes(), mix, skew,
         workload.spec().isUpdateReading() && workload.share(OperationType.UPDATE) > 0 ? "; updates read first" : "",
+        workload.script().isSteady() && !workload.isLongRun() ? " and ageing" : "",
         real.writesPerRecord(), workload.isLongRun() ? "the long run" : "workload.overwrites");
   }
 

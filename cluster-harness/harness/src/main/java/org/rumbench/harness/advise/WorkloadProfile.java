@@ -4,8 +4,6 @@ import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.IntToDoubleFunction;
-import java.util.stream.IntStream;
 import org.rumbench.engine.DataProfile;
 import org.rumbench.engine.EngineOptions;
 import org.rumbench.engine.cost.CostModel;
@@ -18,7 +16,6 @@ import org.rumbench.harness.plan.CellScript.Step;
 import org.rumbench.harness.plan.Configuration;
 import org.rumbench.harness.plan.ExperimentPlan;
 import org.rumbench.workload.OperationType;
-import org.rumbench.workload.RecordShape;
 import org.rumbench.workload.WorkloadSpec;
 
 /// A workload in the terms of the cost models. The work is that of a run's warm-up, over which amplification is
@@ -104,7 +101,8 @@ record WorkloadProfile(WorkloadSpec spec, CellScript script, boolean isLongRun) 
     return switch (requests.distribution()) {
       case UNIFORM, SEQUENTIAL -> Popularity.uniform(keys);
       case YCSB_COMPAT -> Popularity.zipfian(keys, YCSB_RANKS, ZIPF_EXPONENT);
-      case ZIPFIAN_EXACT, LATEST -> Popularity.zipfian(keys, keys, ZIPF_EXPONENT);
+      case ZIPFIAN_EXACT -> Popularity.zipfian(keys, keys, requests.zipfExponent());
+      case LATEST -> Popularity.zipfian(keys, keys, ZIPF_EXPONENT);
       case HOTSPOT -> Popularity.hotspot(keys, requests.hotData(), requests.hotOperations());
       case EXPONENTIAL ->
           Popularity.hotspot(keys, requests.exponentialFraction(), requests.exponentialPercentile() / 100);
@@ -138,27 +136,11 @@ record WorkloadProfile(WorkloadSpec spec, CellScript script, boolean isLongRun) 
   }
 
   int keyBytes() {
-    return (int) (spec.loadedBytes() / spec.insertCount() - spec.shape().greatestBytes());
+    return (int) (spec.loadedBytes() / spec.insertCount() - valueBytes());
   }
 
-  /// The mean size, with the header that fields of varying length have.
   int valueBytes() {
-    RecordShape shape = spec.shape();
-    double fieldBytes = switch (shape.lengths()) {
-      case CONSTANT -> shape.fieldBytes();
-      case UNIFORM -> (shape.minFieldBytes() + shape.fieldBytes()) / 2.0;
-      case ZIPFIAN -> shape.minFieldBytes()
-          + meanIndex(shape.fieldBytes() - shape.minFieldBytes() + 1, i -> Math.pow(i + 1, -ZIPF_EXPONENT));
-      case HISTOGRAM -> shape.histogramBlockBytes()
-          * (1 + meanIndex(shape.histogramWeights().size(), i -> shape.histogramWeights().get(i).doubleValue()));
-    };
-    long headerBytes = spec.greatestRecordBytes() - keyBytes() - shape.greatestBytes();
-    return (int) Math.round(headerBytes + shape.fieldCount() * fieldBytes);
-  }
-
-  private static double meanIndex(int count, IntToDoubleFunction weight) {
-    return IntStream.range(0, count).mapToDouble(i -> i * weight.applyAsDouble(i)).sum()
-        / IntStream.range(0, count).mapToDouble(weight).sum();
+    return spec.shape().meanValueBytes();
   }
 
   /// Where this workload differs from what the cost models assume.

@@ -105,7 +105,8 @@ public final class TimeForecast {
     Configuration settings = cell.configuration();
     WorkloadSpec spec = ExperimentPlan.workload(settings);
     TargetKind target = settings.target();
-    double recordBytes = spec.replay() == null ? spec.greatestRecordBytes() : spec.shape().greatestBytes();
+    double recordBytes =
+        spec.replay() == null ? spec.loadedBytes() / (double) spec.insertCount() : spec.shape().greatestBytes();
     double simulatedRate = Settings.SHARED_JVM.in(settings) ? SHARED_RATE : SIMULATED_RATE;
     double rate = Math.min(
         target.isExternal() ? OUTSIDE_RATE : target.isBare() ? ENGINE_RATE

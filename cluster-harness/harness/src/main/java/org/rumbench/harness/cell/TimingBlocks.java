@@ -5,7 +5,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.HdrHistogram.Histogram;
 import org.rumbench.harness.plan.Configuration;
 import org.rumbench.harness.plan.ExperimentPlan;
@@ -48,7 +47,7 @@ final class TimingBlocks {
       List<Double> rates = blocks.stream()
           .map(block -> result.timeline().stream().filter(block).mapToLong(DrivenSecond::okCount).average().orElse(0))
           .toList();
-      return Stream.ofNullable(BlockInterval.of(phase.sustainedOperationsPerSecond(), rates))
+      return Optional.ofNullable(BlockInterval.of(phase.sustainedOperationsPerSecond(), rates)).stream()
           .map(interval -> new TimingInterval(PairedStatistic.THROUGHPUT, null, interval))
           .toList();
     }

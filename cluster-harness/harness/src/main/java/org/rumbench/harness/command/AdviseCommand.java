@@ -77,8 +77,11 @@ final class AdviseCommand implements Callable<Integer> {
   private @Nullable Integer valueBytes;
 
   @Option(names = "--key-bytes", paramLabel = "SIZE", converter = QuantityOptions.Bytes.class,
-      description = "Size of a key, 14 to 204 B; default: YCSB's, about 23 B.")
+      description = WorkloadOptions.KEY_BYTES)
   private @Nullable Integer keyBytes;
+
+  @Option(names = "--zipf", paramLabel = "EXPONENT", description = WorkloadOptions.ZIPF)
+  private @Nullable String zipf;
 
   @Option(names = "--rate", paramLabel = "N",
       description = "Requests per second that a node's engine serves, for IOPS and drive writes per day.")
@@ -192,15 +195,18 @@ final class AdviseCommand implements Callable<Integer> {
     List<String> notes = List.of();
     Map<String, String> fitted = Map.of();
     if (trace != null) {
-      if (workload != null || reads != null) {
-        throw new UserException("--trace determines the workload; leave out --workload and --reads");
+      if (workload != null || reads != null || zipf != null) {
+        throw new UserException("--trace determines the workload; leave out --workload, --reads and --zipf");
       }
       TraceFit fit = TraceFit.of(open(trace));
       fitted = fit.settings();
       notes = fit.notes();
     }
     if (workload != null) {
-      given.put("workload.spec", workload);
+      given.put("workload.spec", WorkloadOptions.spec(workload));
+    }
+    if (zipf != null) {
+      given.put("workload.zipf", zipf);
     }
     if (reads != null) {
       given.put(YCSB + "readproportion", WorkloadOptions.share(reads));

@@ -3,24 +3,32 @@ package org.rumbench.harness.command;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import org.rumbench.harness.UserException;
+import org.rumbench.harness.plan.AdHocExperiment;
 import org.rumbench.harness.plan.DataSize;
 import org.rumbench.harness.plan.Variants;
 import org.rumbench.harness.run.ExperimentRun;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /// `run`: an experiment, from its file to a run directory with a report.
 @Command(name = "run", description = "Run an experiment; writes a run directory with its report.html.",
+    footer = {"",
+      "Example: ./rumbench run --workload b --engines leveled,wisckey --data 20MB --nodes 5 --read-quorum 1"},
     mixinStandardHelpOptions = true, sortOptions = false)
 final class RunCommand extends MeasuringCommand {
   @Parameters(index = "0", arity = "0..1", paramLabel = "EXPERIMENT",
-      description = "A name in workloads/experiments (such as quickstart) or the path of a .yaml file. Optional with "
-          + "--resume.")
+      description = "A name in workloads/experiments (such as quickstart) or the path of a .yaml file. Without one, "
+          + "options such as --workload run on the quickstart's set-up.")
   private @Nullable String experiment;
+
+  @Mixin
+  private SetupOptions setup = new SetupOptions();
 
   @Option(names = "--resume", paramLabel = "RUN",
       description = "Finish an interrupted or killed run, given by directory or name. With --set run.repeats=N, add "
@@ -52,7 +60,9 @@ final class RunCommand extends MeasuringCommand {
 
   @Override
   String invocation() {
-    return (resumed == null ? "run " + typed(experiment()) : "run --resume " + typed(resumed))
+    String named = experiment == null ? "run" : "run " + typed(experiment);
+    return (resumed == null ? named : "run --resume " + typed(resumed))
+        + setup.typed()
         + (valueBytes == null ? "" : " --value-bytes " + valueBytes)
         + (reads == null ? "" : " --reads " + typed(reads))
         + (compression == null ? "" : " --compression " + compression)
@@ -62,7 +72,7 @@ final class RunCommand extends MeasuringCommand {
 
   @Override
   Map<String, String> implied() {
-    Map<String, String> settings = new TreeMap<>();
+    Map<String, String> settings = new TreeMap<>(setup.settings());
     if (valueBytes != null) {
       settings.putAll(WorkloadOptions.ofValueBytes(valueBytes));
     }
@@ -85,7 +95,7 @@ final class RunCommand extends MeasuringCommand {
   void printPlan(ExperimentRun run, Map<String, String> given) throws IOException {
     run.setRequiresGoals(requiresGoals);
     if (resumed == null) {
-      run.printPlan(experiment(), given);
+      run.printPlan(experiment(given), given);
     } else {
       run.printResumePlan(resumed, experiment, given);
     }
@@ -96,7 +106,7 @@ final class RunCommand extends MeasuringCommand {
       throws IOException, InterruptedException {
     run.setRequiresGoals(requiresGoals);
     if (resumed == null) {
-      return run.run(experiment(), given, out);
+      return run.run(experiment(given), given, out);
     }
     if (out != null) {
       throw new UserException("--resume continues a run in its own directory; leave out --out");
@@ -104,10 +114,10 @@ final class RunCommand extends MeasuringCommand {
     return run.resume(resumed, experiment, given);
   }
 
-  private String experiment() {
-    if (experiment == null) {
-      throw new UserException("Missing required parameter: 'EXPERIMENT' (./rumbench help run)");
+  private String experiment(Map<String, String> given) {
+    if (experiment == null && Set.of("jvm.recording", Variants.SETTING.name()).containsAll(given.keySet())) {
+      throw new UserException("Missing required parameter: 'EXPERIMENT', or --workload (./rumbench help run)");
     }
-    return experiment;
+    return experiment == null ? AdHocExperiment.NAME : experiment;
   }
 }

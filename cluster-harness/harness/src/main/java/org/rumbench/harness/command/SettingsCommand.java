@@ -37,8 +37,8 @@ final class SettingsCommand implements Runnable {
   static final Set<String> COMMON = Set.of("engines", "target", "durability", "storage", "device", "points", "faults",
       "data.dir", "memory.budgetMiB", "plugins.path", "cluster.nodes", "cluster.replicas", "cluster.readQuorum",
       "cluster.writeQuorum", "cluster.quorum", "version.mode", "max.seconds", "run.rate", "run.seconds", "run.repeats",
-      "workload.spec", "workload.records", "workload.dataBytes", "workload.distribution", "workload.seed",
-      "workload.trace", Settings.YCSB_PREFIX + "<property>", Settings.SHARED_PREFIX + "<option>");
+      "workload.spec", "workload.records", "workload.dataBytes", "workload.distribution", "workload.zipf",
+      "workload.seed", "workload.trace", Settings.YCSB_PREFIX + "<property>", Settings.SHARED_PREFIX + "<option>");
 
   @Option(names = "--all", description = "List all settings instead of the common ones. A WORD always searches all.")
   private boolean isAll;

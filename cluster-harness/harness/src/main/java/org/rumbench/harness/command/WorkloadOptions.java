@@ -1,19 +1,29 @@
 package org.rumbench.harness.command;
 
 import java.math.BigDecimal;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.Locale;
 import java.util.Map;
 import org.rumbench.harness.UserException;
 import org.rumbench.harness.plan.Setting;
+import org.rumbench.workload.system.WorkloadFiles;
 
 /// The settings behind the options that `advise` and `run` share.
 final class WorkloadOptions {
   static final String READS = "Fraction of reads, such as 0.8, or a percentage.";
   static final String VALUE_BYTES = "Size of a value; updates replace it blindly.";
   static final String COMPRESSION = "How well values compress: a ratio up to 20, such as 2, or its reciprocal.";
+  static final String KEY_BYTES = "Size of a key, 8 to 204 B; default: YCSB's, about 23 B.";
+  static final String ZIPF = "Draw true Zipf keys with this exponent, from 0 (uniform) to 2.";
   private static final String YCSB = "workload.ycsb.";
 
   private WorkloadOptions() {}
+
+  /// YCSB's name for a workload stands for the built-in one, unless a file has that name.
+  static String spec(String workload) {
+    return WorkloadFiles.letterOf(workload).filter(_ -> !Files.isRegularFile(Path.of(workload))).orElse(workload);
+  }
 
   static Map<String, String> ofValueBytes(int valueBytes) {
     return Map.of(YCSB + "fieldcount", "1", YCSB + "fieldlength", Integer.toString(valueBytes),

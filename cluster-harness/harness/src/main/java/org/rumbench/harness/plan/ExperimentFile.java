@@ -19,6 +19,8 @@ import org.rumbench.harness.UserException;
 import org.rumbench.harness.machine.Redaction;
 import org.rumbench.result.AnswerSpec;
 import org.rumbench.result.Goal;
+import org.rumbench.workload.Likely;
+import org.rumbench.workload.system.WorkloadFiles;
 
 /// An experiment as written in YAML: a question, designs, settings, phases, a sweep.
 ///
@@ -74,8 +76,10 @@ public record ExperimentFile(
       path = directory.resolve(nameOrPath + ".yaml");
     }
     if (!Files.isRegularFile(path)) {
-      throw new UserException("no experiment " + nameOrPath + "; known: " + String.join(", ", known(directory))
-          + ", or the path of a .yaml file");
+      throw new UserException("no experiment " + nameOrPath + "; " + WorkloadFiles.letterOf(nameOrPath)
+          .map(letter -> "did you mean --workload " + letter + "?")
+          .orElseGet(() -> "nearest: " + Likely.nearest(nameOrPath, known(directory)) + ", or the path of a .yaml file")
+          + " (./rumbench experiments --all lists all)");
     }
     try {
       return ExperimentReader.read(path, onSettings);

@@ -16,6 +16,9 @@ import org.rumbench.workload.WorkloadSpec;
 public final class JvmMemory {
   static final String HEAP = "jvm.heapMiB";
   static final String DIRECT = "jvm.directMiB";
+  static final Key<Long> MIN_HEAP = Key.count("jvm.minHeapMiB", 0,
+      "heap from which " + HEAP + " grows with the records, unless that is set; 0: its default")
+      .atMost(Integer.MAX_VALUE).with(Key.Trait.SWITCH);
 
   private static final double MIB = 1 << 20;
   private static final long BASE_MIB = 256;
@@ -26,12 +29,19 @@ public final class JvmMemory {
   private static final int INDEX_BYTES_PER_RECORD = 17;
   /// Bitcask's key directory, without the key. It doubles for a moment when it grows.
   private static final int DIRECTORY_BYTES = 40;
+  private static final int SHORT_YCSB_KEY_BYTES = 14;
   /// The read cache's pages are off the heap, but its index is not.
   private static final double HEAP_PER_CACHED_BYTE = 0.05;
   /// The peak space amplification of files in memory.
   private static final int MAX_SPACE = 5;
 
   private JvmMemory() {}
+
+  static Configuration withMinHeap(Configuration settings, Set<String> explicit) {
+    return MIN_HEAP.isOn(settings) && !explicit.contains(HEAP)
+        ? settings.with(Map.of(HEAP, MIN_HEAP.in(settings).toString()))
+        : settings;
+  }
 
   /// Raises the two settings as far as needed, except those that the experiment or the user set (`explicit`).
   static Configuration effective(
@@ -133,7 +143,7 @@ public final class JvmMemory {
     WorkloadSpec spec = ExperimentPlan.workload(settings);
     double keyBytes = spec.replay() != null
         ? spec.replay().trace().summary().keys().mean()
-        : Math.max(spec.keyBytes(), Math.max(spec.zeroPadding(), WorkloadSpec.MIN_KEY_BYTES));
+        : spec.keyBytes() > 0 ? spec.keyBytes() : Math.max(spec.zeroPadding(), SHORT_YCSB_KEY_BYTES);
     return storedRecords(settings, records) * (DIRECTORY_BYTES + keyBytes);
   }
 

@@ -1,8 +1,10 @@
 package org.rumbench.harness.plan;
 
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -13,6 +15,7 @@ import org.rumbench.harness.UserException;
 import org.rumbench.harness.plan.Assignment.Layer;
 import org.rumbench.result.Goal;
 import org.rumbench.workload.OperationMix;
+import org.rumbench.workload.RequestDistribution;
 
 /// Enforces the rule that every value given takes effect on at least one cell, or the plan names its key.
 ///
@@ -43,6 +46,7 @@ final class KeyEffects {
       ExperimentFile experiment, Settings catalogue, Configuration base, List<PlannedPoint> points) {
     List<String> notices = new ArrayList<>();
     Set<Assignment> effective = new HashSet<>();
+    Set<String> usedKeys = new HashSet<>();
     Map<Assignment, String> reasons = new LinkedHashMap<>();
     for (PlannedPoint point : points) {
       if (point.designs().isEmpty()) {
@@ -55,6 +59,9 @@ final class KeyEffects {
         String reason = perRun(each, catalogue, base);
         reason = reason != null ? reason : replaced(each, point);
         reason = reason != null ? reason : scope.whyUnused(each);
+        if (reason == null) {
+          usedKeys.add(each.key());
+        }
         if (reason == null || isOverriddenOnPurpose(each, point)) {
           effective.add(each);
         } else if (!reasons.containsKey(each) || scope.whyUnused(each) == null) {
@@ -64,7 +71,15 @@ final class KeyEffects {
     }
     reasons.keySet().removeAll(effective);
     Map<String, Set<String>> keys = new LinkedHashMap<>();
-    reasons.forEach((each, reason) -> keys.computeIfAbsent(reason, _ -> new TreeSet<>()).add(each.key()));
+    Set<String> partly = new LinkedHashSet<>();
+    reasons.forEach((each, reason) -> {
+      if (usedKeys.contains(each.key())) {
+        partly.add(each.key() + " applies, but not each of its values: " + reason);
+      } else {
+        keys.computeIfAbsent(reason, _ -> new TreeSet<>()).add(each.key());
+      }
+    });
+    notices.addAll(partly);
     if (experiment.settings().containsKey("engines") && !experiment.designs().isEmpty()) {
       keys.put("the setting engines overrides it", Set.of("designs"));
     }
@@ -73,12 +88,24 @@ final class KeyEffects {
     points.stream().flatMap(point -> point.assignments().stream().filter(each -> isRescaled(each, point)))
         .map(Assignment::key).distinct().forEach(key -> notices.add(
             key + " is rescaled, because the proportions do not add up to 1; set the others too"));
+    if (points.stream().anyMatch(KeyEffects::replacesKeysOfGivenWorkload)) {
+      notices.add("the experiment sets the key distribution; for that of your workload, add --set "
+          + WorkloadSettings.DISTRIBUTION + "=file");
+    }
     return List.copyOf(notices);
+  }
+
+  private static boolean replacesKeysOfGivenWorkload(PlannedPoint point) {
+    Map<String, Layer> highest = new HashMap<>();
+    point.assignments().forEach(each -> highest.put(settingOf(each), each.layer()));
+    return highest.get(WorkloadSettings.SPEC) == Layer.COMMAND_LINE
+        && highest.get(WorkloadSettings.DISTRIBUTION) == Layer.SETTINGS
+        && !point.configuration().text(WorkloadSettings.DISTRIBUTION).equals("file");
   }
 
   /// Whether `given` takes the place of `value`, with another effect.
   static boolean replaces(Assignment given, Assignment value) {
-    if (value.key().equals(WorkloadSettings.SPEC) && isProportion(given)) {
+    if (value.key().equals(WorkloadSettings.SPEC) && (isProportion(given) || isMix(given))) {
       return true;
     }
     boolean isInOtherUnit = given.key().equals(DataSize.BYTES.name()) != value.key().equals(DataSize.BYTES.name());
@@ -121,8 +148,11 @@ final class KeyEffects {
     boolean isShadowed = key.equals(DataSize.BYTES.name())
         ? DataSize.BYTES.isOn(point.configuration()) && Precedence.hasRecordsAboveBytes(point.assignments())
         : key.equals(WorkloadSettings.REQUEST_DISTRIBUTION) && !point.configuration().text(setting).equals("file");
+    isShadowed |= isExponent(value) && point.workload().requests().distribution() != RequestDistribution.ZIPFIAN_EXACT;
     // The workload has its own notice for the properties that it ignores.
     boolean isIgnored = point.workload().ignored().stream().anyMatch(name -> key.equals(Settings.YCSB_PREFIX + name));
+    UserException.require(!isIgnored || value.layer() != Layer.SWEEP || !key.contains("zipfian"), value.origin()
+        + ": the sweep of " + key + " would have no effect on these keys; sweep " + WorkloadSettings.ZIPF + " instead");
     if (isIgnored || (!isShadowed && Setting.isEqual(actual, value.text()))
         || (value.layer() == Layer.COMMAND_LINE && isProportion(value))) {
       return null;
@@ -157,6 +187,7 @@ final class KeyEffects {
     return value.layer().compareTo(Layer.POINT) < 0
         && point.assignments().stream().filter(each -> each.layer() == Layer.COMMAND_LINE).anyMatch(given ->
             sets(given, setting) || (isProportion(given) && isProportion(value))
+                || ClusterSize.bounds(given.key(), value.key())
                 || (given.key().equals(TraceSettings.KEY) && TraceSettings.replaces(point.configuration(), value.key()))
             || (given.key().equals(WorkloadSettings.SPEC) && isOfWorkloadFile));
   }
@@ -170,11 +201,22 @@ final class KeyEffects {
     if (value.key().equals(DataSize.BYTES.name()) && !Key.isOff(value.text())) {
       return WorkloadSettings.RECORDS;
     }
+    if (isExponent(value)) {
+      return WorkloadSettings.DISTRIBUTION;
+    }
     return switch (value.key()) {
       case WorkloadSettings.RECORD_COUNT -> WorkloadSettings.RECORDS;
       case WorkloadSettings.REQUEST_DISTRIBUTION -> WorkloadSettings.DISTRIBUTION;
       default -> value.key();
     };
+  }
+
+  private static boolean isExponent(Assignment value) {
+    return value.key().equals(WorkloadSettings.ZIPF.name()) && !value.text().equals("-");
+  }
+
+  static boolean isMix(Assignment value) {
+    return value.key().endsWith(PhaseWork.MIX) && !value.text().equalsIgnoreCase(PhaseWork.OF_WORKLOAD);
   }
 
   private static boolean isProportion(Assignment value) {

@@ -41,7 +41,7 @@ final class LabelChecks {
     for (PlannedPoint point : points) {
       String name = point.label().get(Goal.POINT);
       if (name != null && !point.designs().isEmpty()) {
-        checkWords(name, labels.getOrDefault(name, name), point);
+        checkWords(experiment, name, labels.getOrDefault(name, name), point);
         List<PlannedPoint> equal =
             byEffect.computeIfAbsent(List.of(point.configuration().texts(), point.phases()), _ -> new ArrayList<>());
         equal.forEach(other -> checkEqual(other, point));
@@ -50,15 +50,19 @@ final class LabelChecks {
     }
   }
 
-  private static void checkWords(String name, String label, PlannedPoint point) {
+  private static void checkWords(ExperimentFile experiment, String name, String label, PlannedPoint point) {
     for (Replacement replacement : replacements(point)) {
       Assignment value = replacement.value();
       boolean isOwn = value.layer() == Layer.POINT;
       boolean isNamed = value.key().equals(WorkloadSettings.SPEC)
-          ? isOwn || hasWord(label, "YCSB " + value.text())
+          ? (isOwn && !KeyEffects.isMix(replacement.given())) || hasWord(label, "YCSB " + value.text())
           : hasSize(label, value, point) || (isOwn && (hasWord(label, value.text()) || hasWord(name, value.text())));
       if (isNamed) {
-        throw replacement.refusal("the point '" + label + "' stands for that value");
+        Assignment given = replacement.given();
+        String hint = experiment.points().stream()
+            .filter(each -> given.text().equalsIgnoreCase(each.settings().get(given.key())))
+            .findFirst().map(each -> " (--set points=" + each.name() + " selects yours)").orElse("");
+        throw replacement.refusal("the point '" + label + "' stands for that value" + hint);
       }
     }
   }

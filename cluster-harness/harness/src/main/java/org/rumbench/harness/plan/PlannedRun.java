@@ -14,7 +14,9 @@ import org.rumbench.workload.system.WorkloadFiles;
 public record PlannedRun(ExperimentPlan plan, Map<String, String> given, Map<String, WorkloadFiles.Content> workloads) {
   /// Plans an experiment that the user named: a path, or a name in `directory`.
   public static PlannedRun of(String nameOrPath, Path directory, Map<String, String> given) {
-    ExperimentFile file = find(nameOrPath, directory, given);
+    ExperimentFile file = nameOrPath.equals(AdHocExperiment.NAME)
+        ? AdHocExperiment.of(directory, given)
+        : find(nameOrPath, directory, given);
     return of(file, given, spec -> WorkloadSettings.read(file.path(), spec));
   }
 
@@ -22,7 +24,7 @@ public record PlannedRun(ExperimentPlan plan, Map<String, String> given, Map<Str
     Map<String, WorkloadFiles.Content> workloads = new TreeMap<>();
     ExperimentPlan plan = ExperimentPlan.of(file, given, Engines.all(),
         spec -> WorkloadFiles.isBuiltIn(spec) ? WorkloadFiles.read(spec) : workloads.computeIfAbsent(spec, reader));
-    return new PlannedRun(plan, given, workloads);
+    return new PlannedRun(AdHocExperiment.titled(plan), given, workloads);
   }
 
   /// Reads an experiment that the user named, and loads its plugins.

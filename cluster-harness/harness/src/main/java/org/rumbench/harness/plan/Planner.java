@@ -16,6 +16,7 @@ import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -25,6 +26,7 @@ import org.rumbench.harness.UserException;
 import org.rumbench.harness.machine.Redaction;
 import org.rumbench.harness.plan.Assignment.Layer;
 import org.rumbench.result.Goal;
+import org.rumbench.workload.Likely;
 import org.rumbench.workload.system.WorkloadFiles;
 
 /// Expands an experiment into points and cells. It counts them first, so that an oversized one is refused at once.
@@ -164,7 +166,16 @@ final class Planner {
                 .noneMatch(design -> set.getKey().startsWith(Settings.ENGINE_PREFIX + design + ".")))
             .map(set -> each.with(set.getKey(), settings.checked(set.getKey(), set.getValue(), each.origin()))))
         .map(this::besideExperiment)
+        .map(each -> each.key().equals(Settings.POINTS) ? each.with(each.key(), asNamed(each.text())) : each)
         .toList();
+  }
+
+  /// Points may be named in any letter case.
+  private String asNamed(String points) {
+    List<String> known = experiment.points().stream().map(ExperimentPoint::name).toList();
+    return known.containsAll(names(points)) ? points : names(points).stream()
+        .map(name -> known.stream().filter(name::equalsIgnoreCase).findFirst().orElse(name))
+        .collect(Collectors.joining(","));
   }
 
   /// A file that the experiment names is looked for in the working directory, then beside the experiment.
@@ -194,8 +205,9 @@ final class Planner {
     String origin = origin("engines", "designs");
     for (String design : designs) {
       if (!known.contains(design)) {
-        throw new UserException(origin + ": unknown engine '" + design + "'; known: " + String.join(", ", known)
-            + ExternalEngines.missingModule(design, known));
+        List<String> real = factories.stream().filter(each -> !each.isTestEngine()).map(EngineFactory::name).toList();
+        throw new UserException(origin + ": unknown engine '" + design + "'; nearest: " + Likely.nearest(design, real)
+            + " (./rumbench engines lists all)" + ExternalEngines.missingModule(design, known));
       }
     }
     if (Set.copyOf(designs).size() < designs.size()) {

@@ -62,6 +62,8 @@ final class Precedence {
     varied.addAll(layers(assignments, Layer.POINT, Layer.POINT).keySet());
     Map<String, String> required = layers(assignments, Layer.SWEEP, Layer.COMMAND_LINE);
     Set<String> written = layers(assignments, Layer.SETTINGS, Layer.POINT).keySet();
+    merged = ClusterSize.effective(merged, given.keySet(), overrides.keySet());
+    merged = JvmMemory.withMinHeap(merged, explicit.keySet());
     merged = TopologySettings.effective(merged, explicit.keySet());
     merged = Levels.effective(merged, written, required.keySet(), varied);
     merged = DeviceSettings.effective(merged, explicit.keySet());

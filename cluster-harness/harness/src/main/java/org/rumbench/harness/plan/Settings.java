@@ -83,6 +83,10 @@ public final class Settings {
       "run simulated cells concurrently in one JVM, which is faster and gives the same results")
       .onlyOn(TargetKind::hasVirtualTime).with(SWITCH);
 
+  /// Guesses whose spelling is not near that of their key.
+  private static final Map<String, String> SHORT_NAMES = Map.of("n", ClusterSize.REPLICAS, "r", ClusterSize.READ,
+      "w", ClusterSize.WRITE, "workload", WorkloadSettings.SPEC, "skew", WorkloadSettings.ZIPF.name());
+
   private static final String MOVE = "move it to settings";
   private static final List<Key<?>> FIXED = List.of(
       text("engines", "", "designs to run, separated by commas; empty: those of the experiment")
@@ -95,7 +99,7 @@ public final class Settings {
       decimal("workload.valueCompressibility", "0",
           "fraction of value bytes that a compressor could remove, 0 to 1"),
       count("workload.keyBytes", 0,
-          "length of every key, 14 to 204 bytes, records scattered over the key space; 0: as YCSB names them"),
+          "length of every key, 8 to 204 bytes; 0: as YCSB names them"),
       decimal("workload.absentShare", "0", "fraction of reads, 0 to 1, for keys that do not exist"),
       choice("workload.update", "read-modify-write", List.of("read-modify-write", "whole-record"),
           "read-modify-write: an update reads the record first; whole-record: a blind write"),
@@ -180,7 +184,7 @@ public final class Settings {
         TopologySettings.SETTINGS, NodeHosts.SETTINGS, DataSize.SETTINGS, WarmUp.SETTINGS)
         .forEach(keys -> keys.forEach(add));
     List.of(AutoMemory.SETTING, NodeDirectories.SETTING, SpaceLadders.SETTING, Turns.SETTING,
-        ClientThreadSettings.COUNT, Variants.SETTING).forEach(add);
+        ClientThreadSettings.COUNT, Variants.SETTING, JvmMemory.MIN_HEAP, WorkloadSettings.ZIPF).forEach(add);
     PlanExtension.ALL.forEach(extension -> extension.keys().forEach(add));
     phases.forEach(phase -> phase.keys().forEach(add));
     for (EngineFactory design : designs) {
@@ -250,6 +254,7 @@ public final class Settings {
       Set<String> keys = key.startsWith(SHARED_PREFIX) ? sharedOptions : byKey.keySet();
       String hint = Stream.concat(sharedOptions.stream().sorted(), byKey.keySet().stream())
           .filter(known -> known.endsWith("." + key)).findFirst()
+          .or(() -> Optional.ofNullable(SHORT_NAMES.get(key.toLowerCase(Locale.ROOT))))
           .or(() -> Likely.of(key, keys, Math.max(3, key.length() / 3)))
           .map(known -> "; did you mean " + known + "?").orElse("");
       throw new UserException(origin + ": unknown key " + key + hint + " (./rumbench settings --all lists all)");

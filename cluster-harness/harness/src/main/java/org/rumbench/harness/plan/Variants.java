@@ -14,6 +14,7 @@ import org.rumbench.engine.DesignVariant;
 import org.rumbench.engine.EngineFactory;
 import org.rumbench.engine.EngineOptions;
 import org.rumbench.harness.UserException;
+import org.rumbench.result.Cell;
 import org.rumbench.result.VariantCells;
 
 /// Plans the variants of `run --what-if`: those of the experiment file for a design, or else [EngineFactory#variants].
@@ -76,7 +77,7 @@ public final class Variants {
     List<Variant> candidates = fromFile(design);
     boolean isDeclared = candidates.isEmpty();
     candidates = isDeclared ? declared(design, point.configuration()) : candidates;
-    checkLabels(design, candidates);
+    candidates = withDistinctIds(design, candidates);
     List<PlannedPoint> points = new ArrayList<>();
     for (Variant variant : candidates) {
       try {
@@ -135,17 +136,22 @@ public final class Variants {
         .toList();
   }
 
-  private static void checkLabels(EngineFactory design, List<Variant> variants) {
+  /// File names keep only ASCII, so labels that differ in nothing else are numbered.
+  private static List<Variant> withDistinctIds(EngineFactory design, List<Variant> variants) {
+    List<Variant> distinct = new ArrayList<>();
     Set<String> keys = new HashSet<>();
     for (Variant variant : variants) {
       UserException.require(keys.size() < DesignVariant.MAX_PER_DESIGN, variant.origin + ": " + design.name() + " has "
           + variants.size() + " variants; keep at most " + DesignVariant.MAX_PER_DESIGN);
       UserException.require(variant.label.matches("\\S\\P{Cc}{0," + (MAX_LABEL_LENGTH - 1) + "}"),
           variant.origin + ": the label of a variant is one line of 1 to " + MAX_LABEL_LENGTH + " characters");
-      String key = VariantCells.recipeKey(design.name(), new TreeMap<>(Map.of(VariantCells.KEY, variant.label)));
-      UserException.require(keys.add(key), variant.origin + ": another variant has the same letters and digits as '"
-          + variant.label + "'; rename one");
+      String label = variant.label;
+      for (int number = 2; !keys.add(Cell.idOf(label, new TreeMap<>(), 1)); number++) {
+        label = variant.label + " (" + number + ")";
+      }
+      distinct.add(new Variant(label, variant.settings, variant.origin));
     }
+    return distinct;
   }
 
   /// Those of a variant's settings that take effect.

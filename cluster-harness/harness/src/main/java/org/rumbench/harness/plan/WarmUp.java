@@ -79,7 +79,7 @@ public final class WarmUp {
     return FORCED_FLUSHES.in(settings) || settings.target().isExternal() || Share.of(settings).isPart();
   }
 
-  private static boolean mostlyOverwrites(WorkloadSpec spec) {
+  static boolean mostlyOverwrites(WorkloadSpec spec) {
     OperationMix mix = spec.mix();
     return mix.update() + mix.readModifyWrite() > mix.insert() + mix.delete() && !spec.hasTtls();
   }

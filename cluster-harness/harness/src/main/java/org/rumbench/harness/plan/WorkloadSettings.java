@@ -17,6 +17,7 @@ import java.util.function.Supplier;
 import org.rumbench.harness.UserException;
 import org.rumbench.workload.OperationMix;
 import org.rumbench.workload.OperationType;
+import org.rumbench.workload.RequestDistribution;
 import org.rumbench.workload.WorkloadSpec;
 import org.rumbench.workload.system.WorkloadFiles;
 
@@ -28,6 +29,8 @@ final class WorkloadSettings {
   static final String RECORD_COUNT = Settings.YCSB_PREFIX + "recordcount";
   static final String DISTRIBUTION = "workload.distribution";
   static final String REQUEST_DISTRIBUTION = Settings.YCSB_PREFIX + "requestdistribution";
+  static final Key<String> ZIPF = Key.text("workload.zipf", "-",
+      "draw true Zipf keys with this exponent, from 0 (uniform) to 2; '-': the workload's own distribution");
 
   private static final String INSERT_START = Settings.YCSB_PREFIX + "insertstart";
   private static final String INSERT_COUNT = Settings.YCSB_PREFIX + "insertcount";
@@ -76,7 +79,7 @@ final class WorkloadSettings {
     return WorkloadFiles.read(isBeside ? beside.toString() : spec);
   }
 
-  /// Adds what YCSB's names for the record count and the distribution mean for ours, unless those are set too.
+  /// Adds what YCSB's names and a Zipf exponent mean for the record count and the distribution, unless those are set.
   static Map<String, String> withSynonyms(Map<String, String> texts) {
     Map<String, String> all = new TreeMap<>(texts);
     String count = texts.get(RECORD_COUNT);
@@ -85,6 +88,9 @@ final class WorkloadSettings {
     }
     if (texts.containsKey(REQUEST_DISTRIBUTION)) {
       all.putIfAbsent(DISTRIBUTION, "file");
+    }
+    if (!texts.getOrDefault(ZIPF.name(), ZIPF.defaultText()).equals(ZIPF.defaultText())) {
+      all.putIfAbsent(DISTRIBUTION, RequestDistribution.ZIPFIAN_EXACT.settingName());
     }
     return all;
   }
@@ -130,6 +136,13 @@ final class WorkloadSettings {
       texts.put(key, settings.text(key));
     }
     texts.remove(DISTRIBUTION, "file");
+    texts.put(ZIPF.name(), settings.texts().getOrDefault(ZIPF.name(), ZIPF.defaultText()));
+    texts.remove(ZIPF.name(), ZIPF.defaultText());
+    settings.texts().forEach((key, text) -> {
+      if (key.endsWith(PhaseWork.MIX) && !text.equals(PhaseWork.OF_WORKLOAD)) {
+        texts.merge("workload.phaseMixes", text, (first, second) -> first + " " + second);
+      }
+    });
     return texts;
   }
 

@@ -16,6 +16,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.rumbench.analysis.RunAnswer;
+import org.rumbench.analysis.Units;
 import org.rumbench.harness.cell.EmptyStore;
 import org.rumbench.harness.cell.TimeForecast;
 import org.rumbench.harness.machine.OutsideOptions;
@@ -47,6 +48,7 @@ import org.rumbench.harness.plan.TargetKind;
 import org.rumbench.harness.plan.TopologySettings;
 import org.rumbench.harness.plan.TraceSettings;
 import org.rumbench.harness.plan.Turns;
+import org.rumbench.harness.plan.WorkloadWords;
 import org.rumbench.result.Steadiness;
 import org.rumbench.result.VariantCells;
 import org.rumbench.workload.OperationMix;
@@ -58,7 +60,7 @@ import org.rumbench.workload.WorkloadSpec;
 /// same lines wherever it is made; they name no directories.
 public final class PlanText {
   private static final Pattern OUTLINE = Pattern.compile(
-      "(experiment|designs|workload|records|target|cells|time): |notice|warning|assumptions|no turns");
+      "(experiment|designs|workload|deletes|records|target|cells|time): |notice|warning|assumptions|no turns");
 
   private PlanText() {}
 
@@ -80,7 +82,10 @@ public final class PlanText {
     add(lines, plan, RunAnswer.IMPORT_WARNING, TraceText::warnings);
     add(lines, plan, "assumptions", TraceText::assumptions);
     add(lines, plan, "TTLs", TraceText::ttls);
-    add(lines, plan, "updates", PlanText::updates);
+    add(lines, plan, "updates", OperationText::updates);
+    add(lines, plan, "scans", OperationText::scans);
+    add(lines, plan, "deletes", OperationText::deletes);
+    add(lines, plan, "keys", OperationText::keys);
     add(lines, plan, "records",
         cell -> TraceSettings.isOn(cell.configuration()) ? TraceText.records(cell) : records(cell.configuration()));
     add(lines, plan, "largest record", TraceText::largestRecord);
@@ -198,19 +203,21 @@ public final class PlanText {
     WorkloadSpec spec = ExperimentPlan.workload(configuration);
     String absent = spec.absentShare() == 0 ? "" : ", " + percent(spec.absentShare()) + " of the reads for absent keys";
     String mix = StudyPlan.ownPhase(configuration).map(StudyPlan.OwnPhase::operations)
-        .orElse(spec.name() + ": " + mix(spec.mix()));
-    return spec.replay() != null ? mix : mix + absent + "; records chosen "
-        + spec.requests().distribution().settingName()
+        .orElse(spec.name() + (WorkloadWords.isModified(configuration) ? ", modified: " : ": ") + mix(spec.mix()));
+    return spec.replay() != null ? mix : mix + absent + "; " + WorkloadWords.keys(spec.requests())
         + (spec.ttlMillis() == 0 ? "" : "; TTL " + spec.ttlMillis() / 1_000 + " s");
   }
 
   private static String records(Configuration configuration) {
     WorkloadSpec spec = ExperimentPlan.workload(configuration);
     RecordShape shape = spec.shape();
-    return String.format(Locale.ROOT, "%,d loaded%s, %s of %s%,d bytes each; %s with keys", spec.insertCount(),
+    double nodesPerCopy = MemoryBudget.nodesPerCopy(configuration);
+    return String.format(Locale.ROOT, "%,d loaded%s, %s of %s%,d bytes each%s; %s with keys%s", spec.insertCount(),
         spec.insertCount() == spec.records() ? "" : String.format(Locale.ROOT, " of %,d", spec.records()),
         counted(shape.fieldCount(), "field"), shape.isConstant() ? "" : "up to ", shape.fieldBytes(),
-        bytes(spec.loadedBytes()));
+        shape.isConstant() ? "" : String.format(Locale.ROOT, ", %,d per value on average", shape.meanValueBytes()),
+        bytes(spec.loadedBytes()),
+        nodesPerCopy == 1 ? "" : ", " + Units.number(spec.loadedBytes() / nodesPerCopy / 1e6) + " MB per node");
   }
 
   private static String target(Configuration configuration) {
@@ -293,13 +300,6 @@ public final class PlanText {
         : "";
   }
 
-  private static String updates(PlannedCell cell) {
-    WorkloadSpec spec = ExperimentPlan.workload(cell.configuration());
-    return spec.mix().shareOf(OperationType.UPDATE) > 0 && spec.isUpdateReading()
-        ? "each reads its record first; --set workload.update=whole-record makes them blind writes"
-        : "";
-  }
-
   private static List<String> notices(ExperimentPlan plan) {
     LinkedHashSet<String> notices = new LinkedHashSet<>();
     notices.addAll(plan.notices());
@@ -308,6 +308,7 @@ public final class PlanText {
     if (!plan.experiment().notice().isEmpty()) {
       notices.add("the experiment file was " + plan.experiment().notice());
     }
+    Set<String> used = plan.cells().stream().flatMap(OperationText::usedProperties).collect(Collectors.toSet());
     for (PlannedCell cell : plan.cells()) {
       String read = cell.configuration().texts().getOrDefault(ExperimentPlan.READ, "");
       if (read.startsWith("read as")) {
@@ -317,7 +318,7 @@ public final class PlanText {
       if (spec.replay() == null && spec.insertCount() < spec.records()) {
         notices.add("reads include records that are not loaded, and return not found");
       }
-      notices.add(spec.notice(cell.phases().getLast().name()));
+      notices.add(spec.notice(cell.phases().getLast().name(), used));
       notices.add(EmptyStore.notice(cell, spec));
       notices.add(ClientThreadSettings.notice(cell.configuration()));
       notices.add(NodeHosts.notice(cell.configuration()));

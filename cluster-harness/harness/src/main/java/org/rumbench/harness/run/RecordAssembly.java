@@ -20,6 +20,7 @@ import org.rumbench.harness.plan.NodeHosts;
 import org.rumbench.harness.plan.PlannedCell;
 import org.rumbench.harness.plan.PlannedRun;
 import org.rumbench.harness.plan.Plugins;
+import org.rumbench.harness.plan.WorkloadWords;
 import org.rumbench.result.CacheState;
 import org.rumbench.result.Cell;
 import org.rumbench.result.Experiment;
@@ -41,12 +42,14 @@ final class RecordAssembly {
   private final List<String> notices;
   private final String engineFiles;
   private final List<String> hosts;
+  private final SortedMap<String, String> labels;
 
   /// `notices` are recorded after the plan.
   RecordAssembly(
       PlannedRun run, String id, Machine machine, String startTime, String commandLine, List<String> notices, List<String> hosts) {
     this.hosts = List.copyOf(hosts);
     this.plan = run.plan();
+    this.labels = WorkloadWords.labels(plan);
     this.id = id;
     this.machine = machine;
     this.startTime = startTime;
@@ -96,7 +99,7 @@ final class RecordAssembly {
             plan.base().intOf("run.repeats"), plan.experiment().against().isEmpty() ? null : plan.experiment().against(),
             plan.goals().isEmpty() ? null : plan.goals(),
             plan.experiment().figures().isEmpty() ? null : plan.experiment().figures(), plan.experiment().answer(),
-            plan.experiment().labels().isEmpty() ? null : plan.experiment().labels(),
+            labels.isEmpty() ? null : labels,
             plan.experiment().showsTimings() ? null : Boolean.FALSE,
             Stream.of(PlanText.lines(plan), hosts, flow.chosenRates().lines(), notices).flatMap(List::stream).toList(),
             flow.replacements(), "");

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 import org.rumbench.analysis.CellSummary;
 import org.rumbench.analysis.Metric;
 import org.rumbench.analysis.StudyView;
@@ -23,7 +24,6 @@ import org.rumbench.result.MetricValue;
 import org.rumbench.result.PurposeRatio;
 import org.rumbench.result.RollUp;
 import org.rumbench.result.StoredRun;
-import org.rumbench.result.WriteAmplification;
 import org.rumbench.storage.IoPurpose;
 import org.rumbench.study.Probe;
 import org.rumbench.study.Study;
@@ -106,17 +106,15 @@ public final class ParityStudy implements Study {
 
   /// RocksDB's definition of write amplification: what flushes and compactions wrote, over what flushes wrote.
   private static double writePerFlush(Cell cell) {
-    List<PurposeRatio> purposes =
-        cell.comparable(Layer.ENGINE).map(Amplification::write).map(WriteAmplification::purposes).orElse(List.of());
-    return (double) purposes.stream().filter(purpose -> purpose.rollUp() == RollUp.REORGANISE)
-        .mapToLong(PurposeRatio::issuedBytes).sum()
-        / purposes.stream().filter(purpose -> purpose.purpose().equals(IoPurpose.FLUSH.name()))
-            .mapToLong(PurposeRatio::issuedBytes).sum();
+    return ledgerTableWrites(cell) / ledgerWrites(cell, purpose -> purpose.purpose().equals(IoPurpose.FLUSH.name()));
   }
 
   private static double ledgerTableWrites(Cell cell) {
-    return cell.comparable(Layer.ENGINE).map(Amplification::write)
-        .map(write -> write.shareOf(purpose -> purpose.rollUp() == RollUp.REORGANISE))
+    return ledgerWrites(cell, purpose -> purpose.rollUp() == RollUp.REORGANISE);
+  }
+
+  private static double ledgerWrites(Cell cell, Predicate<PurposeRatio> isCounted) {
+    return cell.comparable(Layer.ENGINE).map(Amplification::write).map(write -> write.shareOf(isCounted))
         .orElse(Double.NaN);
   }
 

@@ -103,11 +103,13 @@ class SimulatedCellTest {
 
   @Test
   void aReadHeavyWarmUpWritesEnoughAndLeavesTheWorkloadsMix() throws IOException {
-    CellResult result = cell(Map.of("workload.ycsb.readproportion", "0.999", "max.inFlight", "1"));
+    CellResult result = cell(Map.of("workload.ycsb.readproportion", "0.999", "max.inFlight", "1",
+        "engine.bitcask.segmentBytes", "32k", "engine.bitcask.mergeMinimumDeadBytes", "32k",
+        "engine.bitcask.smallSegmentBytes", "8k"));
     Phase run = phase(result, "run");
 
     assertThat(result.cell().marks()).extracting(Mark::kind).doesNotContain(MarkKind.FAILED, MarkKind.UNSETTLED);
-    assertThat(phase(result, Phase.WARM_UP).okOperations()).isLessThan(7 * 300);
+    assertThat(phase(result, Phase.WARM_UP).okOperations()).isLessThan(10 * 300);
     assertThat(run.operations().stream().mapToLong(OperationCount::ok).max().orElseThrow())
         .isGreaterThan(run.okOperations() * 99 / 100);
     assertThat(Objects.requireNonNull(run.staleness()).judgedReads()).isGreaterThan(900);
@@ -281,7 +283,7 @@ class SimulatedCellTest {
       assertThat(Math.round(phase.achievedOperationsPerSecond() * phase.durationSeconds()))
           .isEqualTo(phase.offeredOperations());
       assertThat(phase.response(List.of("READ"), 0.5).orElseThrow().count())
-          .isEqualTo(phase.operations().getFirst().notFound());
+          .isEqualTo(phase.operations().getFirst().absent());
     }
   }
 

@@ -78,7 +78,7 @@ class AdviseCommandTest {
     String question = QUESTION + "64GiB --disk 1300GB --set engines=size-tiered --set engine.size-tiered.maxDeadShare=1";
     assertThat(output(0, question)).contains("the long run", "size-tiered is ruled out");
     assertThat(output(0, question.replace("80%", "99%"))).contains("size-tiered is ruled out");
-    assertThat(output(0, question + " --set workload.overwrites=3"))
+    assertThat(output(0, question + " --set workload.overwrites=3 --set workload.ageing=0"))
         .contains("Advice: size-tiered", "The forecasts end after this work");
     assertThat(output(0, "advise --plan --workload e --data 500GB --memory 64GiB --disk 900GB")).contains("size-tiered is ruled out");
     assertThat(output(0, "advise --plan --workload d --data 600GB --memory 64GiB"))
@@ -184,7 +184,7 @@ class AdviseCommandTest {
     Map.of("64", "--memory is 64, but must be between 1MiB and 64TiB",
         "much", "--memory: 'much' is not a size",
         "1GiB --model-data 1TB", "at most --data",
-        "1GiB --trace t", "leave out --workload and --reads",
+        "1GiB --trace t", "leave out --workload, --reads",
         "1GiB --set workload.records=5", "use --data",
         "1GiB --set workload.overwrites=0", "must be above 0",
         "1GiB --set engines=universal", "universal has no cost model",

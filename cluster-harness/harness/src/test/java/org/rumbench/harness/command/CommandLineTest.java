@@ -40,8 +40,8 @@ class CommandLineTest {
     refused("unknown command nope", "nope");
     refused("unknown option --nope", "run", "x", "--nope");
     refused("Missing required parameter: 'EXPERIMENT'", "run");
-    refused("no experiment nope; known:", "run", "nope");
-    runRefused("unknown engine 'foo'; known: bitcask", "engines=foo");
+    refused("no experiment nope; nearest:", "run", "nope");
+    runRefused("unknown engine 'foo'; nearest: ", "engines=foo");
     runRefused("did you mean workload.records?", "workload.recods=5");
     runRefused("write it as key=value", "workload.records");
     runRefused("workload nope: neither one of", "workload.spec=nope");

@@ -118,7 +118,7 @@ class TrueLabelsTest {
   @Test
   void aValueThatNoLabelNamesIsReplacedWithANotice() {
     assertThat(plan("value-size-sweep", Map.of(RECORDS, "500")).notices())
-        .contains("workload.records has no effect: a point's value is overridden by --set");
+        .contains("workload.records applies, but not each of its values: a point's value is overridden by --set");
     assertThat(plan("value-size-sweep", Map.of("points", "256", "workload.ycsb.fieldlength", "256")).cells())
         .isNotEmpty();
   }

@@ -68,7 +68,7 @@ class EqualTermsTest {
     assertThatThrownBy(() -> plan(points, LEVEL, Map.of("engine.*.memtableBytes", "1m")))
         .hasMessageContaining("the points a and b would then run the same");
     assertThat(plan(points, LEVEL, Map.of("engine.*.memtableBytes", "1m", "points", "a")).notices())
-        .contains("engine.*.memtableBytes has no effect: a point's value is overridden by --set");
+        .contains("engine.*.memtableBytes applies, but not each of its values: a point's value is overridden by --set");
     assertThat(plan(points, LEVEL, Map.of()).notices())
         .containsExactly("the points change nothing for bitcask: they set none of its options");
   }

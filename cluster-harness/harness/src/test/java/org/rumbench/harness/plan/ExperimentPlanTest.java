@@ -308,7 +308,7 @@ class ExperimentPlanTest {
     refused("settings: {cassandra.heapMiB: 4}", Map.of(), "cassandra.heapMiB needs its module, which is not installed");
     refused("settings: {workload.record: 4}", Map.of(), "unknown key workload.record; did you mean workload.records?");
     refused("settings: {}", Map.of("workload.records", "0"), "workload.records is '0', but must be a whole number");
-    refused("settings: {}", Map.of("engines", "leveled,rocket"), "unknown engine 'rocket'; known: ");
+    refused("settings: {}", Map.of("engines", "leveled,rocket"), "unknown engine 'rocket'; nearest: ");
     refused("settings: {}", Map.of("workload.spec", "no/such/file"), "no/such/file");
     refused("settings: {}", Map.of("storage", "tape"), "must be one of channel, direct, direct-reads, mapped, memory");
     refused("designs: leveled", Map.of(), "designs must be a list");
@@ -388,7 +388,7 @@ class ExperimentPlanTest {
 
     assertThatThrownBy(() -> ExperimentFile.find("unknown", directory))
         .isInstanceOf(UserException.class)
-        .hasMessage("no experiment unknown; known: known, or the path of a .yaml file");
+        .hasMessageStartingWith("no experiment unknown; nearest: known, or the path of a .yaml file");
   }
 
   private void refused(String yaml, Map<String, String> given, String message) {

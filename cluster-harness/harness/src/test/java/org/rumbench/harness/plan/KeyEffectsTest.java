@@ -98,8 +98,9 @@ class KeyEffectsTest {
       points: {p: {settings: {run.repeats: 3}}} | run.repeats
       """)
   void ineffectiveKeyIsNamed(String fields, String key) throws IOException {
-    assertThat(PlanText.lines(plans.of(leveled(fields)))).filteredOn(line -> line.contains("no effect"))
-        .singleElement().asString().startsWith("notice: " + key + " has no effect");
+    assertThat(PlanText.lines(plans.of(leveled(fields))))
+        .filteredOn(line -> line.matches(".*(no effect|applies, but).*"))
+        .singleElement().asString().startsWith("notice: " + key + " ");
   }
 
   @ParameterizedTest

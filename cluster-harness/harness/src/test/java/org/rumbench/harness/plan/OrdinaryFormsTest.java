@@ -55,11 +55,11 @@ class OrdinaryFormsTest {
   @Test
   void theRecordsThatANoticeAsksForFillTheWriteBuffer() throws IOException {
     String file = leveled("settings: {workload.records: 1000}");
-    String notice = PlanText.lines(plans.of(file)).stream().filter(line -> line.contains("never fills")).findFirst()
-        .orElseThrow();
+    String notice = PlanText.lines(plans.of(file)).stream().filter(line -> line.contains("fills too seldom"))
+        .findFirst().orElseThrow();
 
-    assertThat(notice).startsWith("notice: leveled: the write buffer of 2 MiB never fills");
+    assertThat(notice).startsWith("notice: leveled: the write buffer of 2 MiB fills too seldom");
     assertThat(PlanText.lines(plans.of(file, "workload.records=" + notice.replaceFirst(".* ", ""))))
-        .noneMatch(line -> line.contains("never fills"));
+        .noneMatch(line -> line.contains("fills too seldom"));
   }
 }

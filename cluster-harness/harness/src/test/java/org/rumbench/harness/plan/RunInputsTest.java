@@ -33,7 +33,7 @@ class RunInputsTest {
       } catch (UserException e) {
         continue; // It needs an optional module or an argument.
       }
-      ExperimentPlan again = stored(run).plan(Map.of(), Map.of(), null).plan();
+      ExperimentPlan again = stored(run).plan(run.plan().base().texts(), Map.of(), null).plan();
       assertThat(again.cells().equals(run.plan().cells())).as(name).isTrue();
       assertThat(again.experiment().goals()).as(name).isEqualTo(run.plan().experiment().goals());
       checked++;
@@ -70,12 +70,19 @@ class RunInputsTest {
   }
 
   @Test
+  void aRunFromBeforeTheSteadyStateIsRepeatedWithForcedFlushes() throws IOException {
+    RunInputs inputs = stored(planned(SMALL, Map.of()));
+
+    assertThat(inputs.plan(Map.of(), Map.of(), null).plan().cells()).allMatch(cell -> cell.script().forcesFlushes());
+  }
+
+  @Test
   void variedPathsComeFromTheUsersOwnFile() throws IOException {
     PlannedRun run = planned(SMALL + "sweep: {data.nodeDirs: [%1$s/a, %1$s/b]}".formatted(directory), Map.of());
     RunInputs inputs = stored(run);
 
     assertThatThrownBy(() -> inputs.plan(Map.of(), Map.of(), null)).hasMessageContaining("name the experiment too");
-    PlannedRun again = inputs.plan(Map.of(), Map.of(), run.plan().experiment());
+    PlannedRun again = inputs.plan(run.plan().base().texts(), Map.of(), run.plan().experiment());
     assertThat(again.plan().cells()).isEqualTo(run.plan().cells());
     assertThat(inputs.hasFilesOf(again)).isTrue();
   }

@@ -43,7 +43,8 @@ class VariantsTest {
         "wisckey_point=small_r1", "wisckey_point=small_what-if=large-blocks_r1",
         "wisckey_point=large_r1", "wisckey_point=large_what-if=large-blocks_r1");
     assertThat(plan.defaults().cells())
-        .isEqualTo(plan(yaml).cells().stream().map(cell -> cell.with(Map.of("whatIf", "true"))).toList());
+        .isEqualTo(plan(yaml).cells().stream()
+            .map(cell -> cell.with(Map.of("whatIf", "true", "workload.overwrites", "12"))).toList());
     assertThat(PlanText.lines(plan)).contains("variants of leveled: large blocks; large memtable")
         .anyMatch(line -> line.matches("cells: 7, .*: 2 designs and 3 variants, 2 points, 1 repeat"));
     assertThat(plan(yaml).notices()).contains("the variants run only with --what-if");
@@ -102,7 +103,6 @@ class VariantsTest {
       "{a: {engine.leveled.blockByte: 5}} | did you mean engine.leveled.blockBytes",
       "{a: {engine.leveled.levelMultiplier: 0}} | the variant 'a' of leveled cannot run",
       "{a: {}} | a variant needs settings",
-      "{a b: {workload.seed: 2}, a+b: {workload.seed: 3}} | the same letters and digits as 'a+b'",
       "{a: {workload.seed: 1}} | no design of this run has a variant",
       "{a: &s {workload.seed: 2}, b: *s, c: *s, d: *s, e: *s, f: *s, g: *s, h: *s, i: *s} | keep at most 8"})
   void aBadVariantIsRefused(String variants, String message) {

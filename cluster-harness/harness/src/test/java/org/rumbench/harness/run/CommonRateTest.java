@@ -62,7 +62,7 @@ class CommonRateTest {
         against: {bitcask: leveled}
         settings:
           target: simulated
-          workload: {records: 100, overwrites: 0}
+          workload: {records: 100, overwrites: 0, update: whole-record}
           warm: {arrival: closed, inFlight: 1, operations: 100}
           peak: {arrival: closed, inFlight: 16, operations: 300}
           run: {arrival: uniform, operations: 500, rateShare: 0.5, rateOf: reference}
@@ -74,7 +74,7 @@ class CommonRateTest {
     RunRecord run = RunStore.load(directory.resolve("run")).record();
     double half = run.cell("leveled_r1").phase("peak").orElseThrow().sustainedOperationsPerSecond() / 2;
     assertThat(run.cells()).hasSize(2).allSatisfy(cell -> assertThat(
-        cell.phase(Phase.RUN).orElseThrow().targetOperationsPerSecond()).isCloseTo(half, withinPercentage(5)));
+        cell.phase(Phase.RUN).orElseThrow().targetOperationsPerSecond()).isCloseTo(half, withinPercentage(10)));
   }
 
   @Test

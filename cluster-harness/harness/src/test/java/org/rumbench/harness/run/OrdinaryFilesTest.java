@@ -50,9 +50,9 @@ class OrdinaryFilesTest {
   @Test
   void theWorkloadThatAFileAsksForIsPlanned() throws IOException {
     assertThat(planOf(WORKLOAD)).contains(
-        "workload: mine.properties: 70 % read, 30 % update; records chosen uniform",
+        "workload: mine.properties: 70 % read, 30 % update; uniform keys",
         "records: 2,000 loaded, 4 fields of 50 bytes each; 446 kB with keys")
-        .noneMatch(line -> line.startsWith("notice") && !line.contains("never fills"));
+        .noneMatch(line -> line.startsWith("notice") && !line.contains("fills too seldom"));
     assertThat(planOf("recordcount=100\nworkload=core\n")).anyMatch(line -> line.contains("95 % read, 5 % update"));
   }
 
@@ -88,7 +88,7 @@ class OrdinaryFilesTest {
   void theWorkloadAskedForIsTheOnePlanned() throws IOException {
     String own = "workload: {ycsb: {updateproportion: 1, fieldLength: 4096}}, floor: false";
     assertThat(planWith(own, Map.of("workload.spec", write(WORKLOAD))))
-        .contains("workload: mine.properties: 70 % read, 30 % update; records chosen uniform")
+        .contains("workload: mine.properties: 70 % read, 30 % update; uniform keys")
         .anyMatch(line -> line.startsWith("records: 2,000 loaded, 4 fields of 50 bytes"));
     assertThat(planWith(own, Map.of("workload.ycsb.FieldLength", "10")))
         .anyMatch(line -> line.startsWith("records: 100,000 loaded, 10 fields of 10 bytes"));
@@ -153,7 +153,7 @@ class OrdinaryFilesTest {
             + "maxexecutiontime, run.operations for operationcount, run.rate for target, run.inFlight for threadcount");
     assertThat(planOf(WORKLOAD + "exportfile=C:\\users\\anna\\ycsb.txt\n")).endsWith("notice: exportfile has no effect here");
     assertThat(planOf("exportfile=C:\\temp\\\n" + WORKLOAD)).as("the next line is a property of its own")
-        .contains("workload: mine.properties: 70 % read, 30 % update; records chosen uniform");
+        .contains("workload: mine.properties: 70 % read, 30 % update; uniform keys");
     assertThat(planOf(WORKLOAD + "readallfields=false\n"))
         .endsWith("notice: readallfields has no effect here; records are always read whole");
   }
@@ -184,7 +184,7 @@ class OrdinaryFilesTest {
     Map<String, String> given = new TreeMap<>();
     shares.forEach((type, share) -> given.put("workload.ycsb." + type + "proportion", share));
     String line = plan("a", given).stream().filter(each -> each.startsWith("workload: ")).findFirst().orElseThrow();
-    return line.substring("workload: a: ".length(), line.indexOf(';'));
+    return line.substring(line.lastIndexOf(": ") + 2, line.indexOf(';'));
   }
 
   @Test

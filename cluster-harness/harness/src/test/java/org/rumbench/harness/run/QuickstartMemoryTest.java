@@ -49,8 +49,9 @@ class QuickstartMemoryTest {
 
   @ParameterizedTest
   @CsvSource({"floor=true, 4", "workload.records=1000, 4", "workload.records=100000, 20",
-      "workload.records=800000, 128", "workload.records=1000000, 0", "workload.records=1000000 jvm.heapMiB=1024, 170",
-      "workload.records=9000000, 0", "workload.records=100000 workload.ycsb.fieldlength=2, 16",
+      "workload.records=800000, 156", "workload.records=1000000 jvm.heapMiB=768, 0",
+      "workload.records=1000000 jvm.heapMiB=1024, 170",
+      "workload.records=9000000, 1756", "workload.records=100000 workload.ycsb.fieldlength=2, 16",
       "workload.records=100000 cluster.nodes=6, 10", "workload.records=100000 target=engine, 20", "memory.budgetMiB=7, 7",
       "memory.budgetMiB=0, 0", "target=simulated, 4", "target=simulated device=cloud, 4"})
   void theBudgetFollowsTheData(String settings, int budgetMib) {
@@ -61,7 +62,8 @@ class QuickstartMemoryTest {
   @Test
   void thePlanSaysWhenTheDataAreSmallOrThereIsNoBudget() {
     assertThat(PlanText.lines(plan("workload.records=2000"))).anyMatch(line -> line.contains("data are only 0.4"));
-    assertThat(PlanText.lines(plan("workload.records=9000000"))).anyMatch(line -> line.contains("no memory budget"));
+    assertThat(PlanText.lines(plan("workload.records=9000000 jvm.heapMiB=768")))
+        .anyMatch(line -> line.contains("no memory budget"));
     assertThat(PlanText.lines(plan("floor=true"))).noneMatch(line -> line.matches("notice: .*budget.*"));
   }
 

@@ -29,6 +29,7 @@ class ParityStudyTest {
         designs: [size-tiered]
         settings:
           parity: true
+          workload.forcedFlushes: true
           target: simulated
           workload.records: 200
           engine.size-tiered.memtableBytes: 32k

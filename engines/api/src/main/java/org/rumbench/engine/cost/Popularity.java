@@ -35,7 +35,7 @@ public record Popularity(List<Group> groups) {
             List.of(new Group(hot, hotOperations / hot), new Group(keys - hot, (1 - hotOperations) / (keys - hot))));
   }
 
-  /// Zipf's law over `ranks` ranks, with an exponent other than 1. Ranks beyond the keys are spread evenly over all
+  /// Zipf's law over `ranks` ranks. Ranks beyond the keys are spread evenly over all
   /// keys, as YCSB's hashing does.
   public static Popularity zipfian(double keys, double ranks, double exponent) {
     double last = Math.max(keys, ranks);
@@ -52,6 +52,9 @@ public record Popularity(List<Group> groups) {
   }
 
   private static double weight(double from, double to, double exponent) {
+    if (Math.abs(exponent - 1) < 1e-9) {
+      return Math.log((to + 0.5) / (from + 0.5));
+    }
     return (Math.pow(to + 0.5, 1 - exponent) - Math.pow(from + 0.5, 1 - exponent)) / (1 - exponent);
   }
 

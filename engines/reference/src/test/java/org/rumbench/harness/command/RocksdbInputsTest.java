@@ -175,10 +175,10 @@ class RocksdbInputsTest {
   @Test
   @Tag("deep")
   void aMemtableThatNeverFillsIsNamedAndFlagged() throws IOException, InterruptedException {
-    assertThat(plan("4-memtable-sweep.yaml")).contains("the write buffer of 64 MiB never fills");
-    assertThat(cell(run("4-memtable-sweep.yaml")).marks()).map(Mark::cause).contains(MarkCause.FORCED_FLUSHES);
+    assertThat(plan("4-memtable-sweep.yaml")).contains("the write buffer of 64 MiB fills too seldom");
+    assertThat(cell(run("4-memtable-sweep.yaml")).marks()).map(Mark::cause).contains(MarkCause.TOO_FEW_WRITES);
     assertThat(cell(run("small.yaml", "max.operations=0", "max.seconds=1", DESIGN + "memtableBytes=64k")).marks())
-        .map(Mark::cause).doesNotContain(MarkCause.FORCED_FLUSHES);
+        .map(Mark::cause).doesNotContain(MarkCause.TOO_FEW_WRITES);
   }
 
   @Test
@@ -187,7 +187,7 @@ class RocksdbInputsTest {
         Map.of("file", INPUTS.resolve("4-production-sizes.ini").toString(), "workload.spec", "b"), Engines.all());
 
     assertThat(ExperimentPlan.workload(plan.base()).loadedBytes()).isCloseTo(512L << 20, withinPercentage(1));
-    assertThat(PlanText.lines(plan)).noneMatch(notice -> notice.contains("never fills"));
+    assertThat(PlanText.lines(plan)).noneMatch(notice -> notice.contains("fills too seldom"));
   }
 
   @Test

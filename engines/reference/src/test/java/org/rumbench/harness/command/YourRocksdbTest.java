@@ -174,7 +174,7 @@ class YourRocksdbTest {
   @Test
   void sizesWithoutALimitNeedADataSize() {
     assertThatThrownBy(() -> plan("no-limit.ini")).isInstanceOf(UserException.class).hasMessageContaining("--data");
-    assertThat(text(plan("no-limit.ini", "workload.dataBytes=2MB"))).contains("never fills");
+    assertThat(text(plan("no-limit.ini", "workload.dataBytes=2MB"))).contains("fills too seldom");
   }
 
   @Test

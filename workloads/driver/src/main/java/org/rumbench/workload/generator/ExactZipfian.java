@@ -1,15 +1,14 @@
 package org.rumbench.workload.generator;
 
-/// Zipf's law with exponent 0.99 over exactly the numbers of a range, the popular ones scattered by a bijection.
+/// Zipf's law over exactly the numbers of a range, the popular ones scattered by a bijection.
 ///
 /// Ranks come by rejection inversion, exact and O(1) whatever the size: Hörmann, Derflinger, *Rejection-inversion to
 /// generate variates from monotone discrete distributions*, ACM TOMACS 6(3), 1996; H, h and s are the paper's. A rank
 /// becomes a number by a four-round Feistel network over the next power of four, walked until it falls in the range
 /// (Black, Rogaway, *Ciphers with arbitrary finite domains*, CT-RSA 2002), so no two ranks collide.
 public final class ExactZipfian extends SeededNumber {
-  private static final double EXPONENT = 0.99;
-
   private final StreamCursor cursor;
+  private final double exponent;
   private final long first;
   private final long count;
   private final int halfBits;
@@ -17,12 +16,13 @@ public final class ExactZipfian extends SeededNumber {
   private final double hIntegralOfCount;
   private final double s;
 
-  /// Draws from `first..last`, both included.
-  public ExactZipfian(StreamCursor cursor, long first, long last) {
+  /// Draws from `first..last`, both included; `exponent` is not negative.
+  public ExactZipfian(StreamCursor cursor, long first, long last, double exponent) {
     if (first > last) {
       throw new IllegalArgumentException("empty range " + first + ".." + last);
     }
     this.cursor = cursor;
+    this.exponent = exponent;
     this.first = first;
     this.count = last - first + 1;
     int bits = Long.SIZE - Long.numberOfLeadingZeros(Math.max(count - 1, 1));
@@ -70,15 +70,15 @@ public final class ExactZipfian extends SeededNumber {
     return left << halfBits | right;
   }
 
-  private static double h(double x) {
-    return StrictMath.exp(-EXPONENT * StrictMath.log(x));
+  private double h(double x) {
+    return StrictMath.exp(-exponent * StrictMath.log(x));
   }
 
-  private static double hIntegral(double x) {
-    return StrictMath.expm1((1 - EXPONENT) * StrictMath.log(x)) / (1 - EXPONENT);
+  private double hIntegral(double x) {
+    return exponent == 1 ? StrictMath.log(x) : StrictMath.expm1((1 - exponent) * StrictMath.log(x)) / (1 - exponent);
   }
 
-  private static double hIntegralInverse(double x) {
-    return StrictMath.exp(StrictMath.log1p(x * (1 - EXPONENT)) / (1 - EXPONENT));
+  private double hIntegralInverse(double x) {
+    return StrictMath.exp(exponent == 1 ? x : StrictMath.log1p(x * (1 - exponent)) / (1 - exponent));
   }
 }

@@ -8,6 +8,8 @@ public final class SeededZipfian extends SeededNumber {
   /// YCSB's θ.
   public static final double THETA = 0.99;
 
+  private static final int SUMMED_ITEMS = 32;
+
   private final StreamCursor cursor;
   private final long base;
   private final long items;
@@ -31,6 +33,19 @@ public final class SeededZipfian extends SeededNumber {
     this.itemsOfZeta = items;
     this.zetaN = zetaN;
     this.eta = eta();
+  }
+
+  /// About the mean of the draws from `0..items-1`, in constant time.
+  public static double mean(long items) {
+    long summed = Math.min(items, SUMMED_ITEMS);
+    double zetaN = zeta(0, summed, 0) + (power(items + 0.5, 1 - THETA) - power(summed + 0.5, 1 - THETA)) / (1 - THETA);
+    if (items <= 2) {
+      return 1 - 1 / zetaN;
+    }
+    // A draw is at least k >= 2 with probability (1 - (k / items)^(1 - θ)) / η. The sum over k is taken as an integral.
+    double eta = (1 - power(2.0 / items, 1 - THETA)) / (1 - zeta(0, 2, 0) / zetaN);
+    double powers = items * (power(1 - 0.5 / items, 2 - THETA) - power(1.5 / items, 2 - THETA)) / (2 - THETA);
+    return 1 - 1 / zetaN + (items - 2 - powers) / eta;
   }
 
   private double eta() {

@@ -37,7 +37,7 @@ public final class StreamCursor implements RandomGenerator {
     return insertsBefore;
   }
 
-  /// Deletes among the operations before this one.
+  /// Deletes of the oldest record among the operations before this one.
   public long deletesBefore() {
     return deletesBefore;
   }

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.TreeMap;
 import org.rumbench.workload.WorkloadSpec;
 
@@ -30,6 +31,13 @@ public final class WorkloadFiles {
   /// Whether a name stands for one of [#builtIn], in either letter case.
   public static boolean isBuiltIn(String nameOrPath) {
     return builtIn().contains(ownName(nameOrPath));
+  }
+
+  /// The letter that a name such as `b`, `workloadb` or `ycsb-b` stands for.
+  public static Optional<String> letterOf(String name) {
+    return Optional.of(name.toLowerCase(Locale.ROOT))
+        .filter(lower -> lower.matches("((workloads/)?workload|ycsb)?[-_ ]?[a-f]"))
+        .map(lower -> lower.substring(lower.length() - 1));
   }
 
   private static String ownName(String nameOrPath) {
@@ -55,7 +63,8 @@ public final class WorkloadFiles {
     Path file = pathOf(nameOrPath);
     if (!Files.exists(file)) {
       throw new IllegalArgumentException(
-          "workload " + nameOrPath + ": neither one of " + builtIn() + " nor a file");
+          "workload " + nameOrPath + ": neither one of " + builtIn() + " nor a file"
+              + letterOf(nameOrPath).map(letter -> "; did you mean workload.spec=" + letter + "?").orElse(""));
     }
     UserText text = textOf(nameOrPath, file);
     Map<String, String> properties = fromFile(nameOrPath, text);

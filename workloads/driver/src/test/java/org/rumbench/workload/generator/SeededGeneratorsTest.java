@@ -5,9 +5,13 @@ import static org.assertj.core.api.Assertions.within;
 
 import java.util.Arrays;
 import java.util.List;
+import java.util.function.DoubleUnaryOperator;
 import java.util.function.LongSupplier;
 import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.rumbench.runtime.Seeds;
 import site.ycsb.generator.CounterGenerator;
 import site.ycsb.generator.ExponentialGenerator;
@@ -131,7 +135,7 @@ class SeededGeneratorsTest {
   /// Within half a percent of the law, where YCSB's `zipfian` is off by half.
   @Test
   void exactZipfianFollowsTheLaw() {
-    int[] own = popularity(each(new ExactZipfian(cursor, 0, ITEMS - 1)), ITEMS);
+    int[] own = popularity(each(new ExactZipfian(cursor, 0, ITEMS - 1, 0.99)), ITEMS);
     int[] compatible = popularity(each(new SeededScrambledZipfian(cursor, 0, ITEMS - 1)), ITEMS);
     for (int top : new int[] {1, 10, 100, 1_000}) {
       assertThat(massOfTop(own, top)).as("top %d", top).isCloseTo(lawOfTop(ITEMS, top), within(0.006));
@@ -139,24 +143,37 @@ class SeededGeneratorsTest {
     assertThat(massOfTop(compatible, 100)).isLessThan(lawOfTop(ITEMS, 100) * 0.7);
   }
 
-  @Test
-  void exactZipfianRanksAreDrawnAsTheLawSays() {
-    ExactZipfian generator = new ExactZipfian(cursor, 0, 4);
-    int[] counts = new int[5];
-    for (int i = 0; i < DRAWS; i++) {
-      cursor.moveTo(i, 0, 0);
-      counts[(int) generator.nextRank()]++;
+  /// A table of a billion ranks would not fit the heap. Beyond the summed ranks, the law's weight is an integral.
+  @ParameterizedTest
+  @ValueSource(doubles = {0, 0.5, 0.99, 1, 1.2, 2})
+  void exactZipfianRanksAreDrawnAsTheLawSays(double exponent) {
+    for (long items : List.of(5L, 1_000L, 1_000_000_000L)) {
+      ExactZipfian generator = new ExactZipfian(cursor, 0, items - 1, exponent);
+      int[] byOctave = new int[Integer.SIZE];
+      for (int i = 0; i < DRAWS; i++) {
+        cursor.moveTo(i, 0, 0);
+        byOctave[Math.getExponent(generator.nextRank() + 1.0)]++;
+      }
+      for (int octave = 0; 1L << octave <= items; octave++) {
+        double weight = weight(Math.min(items, (2L << octave) - 1), exponent) - weight((1L << octave) - 1, exponent);
+        double expected = DRAWS * weight / weight(items, exponent);
+        assertThat((double) byOctave[octave]).as("ranks from 2^%d of %d", octave, items)
+            .isCloseTo(expected, within(3 + 5 * Math.sqrt(expected)));
+      }
     }
-    for (int rank = 0; rank < 5; rank++) {
-      double law = Math.pow(rank + 1, -0.99) / harmonic(5);
-      assertThat(counts[rank] / (double) DRAWS).isCloseTo(law, within(0.005));
-    }
+  }
+
+  private static double weight(long ranks, double exponent) {
+    long summed = Math.min(ranks, 1_000);
+    DoubleUnaryOperator integral = x -> exponent == 1 ? Math.log(x) : Math.pow(x, 1 - exponent) / (1 - exponent);
+    return LongStream.rangeClosed(1, summed).mapToDouble(rank -> Math.pow((double) rank, -exponent)).sum()
+        + integral.applyAsDouble(ranks + 0.5) - integral.applyAsDouble(summed + 0.5);
   }
 
   @Test
   void exactZipfianScattersRanksWithoutCollision() {
     for (int items : new int[] {1, 2, 3, 5, 16, 17, 1_000, 4_097}) {
-      ExactZipfian generator = new ExactZipfian(cursor, 100, 100L + items - 1);
+      ExactZipfian generator = new ExactZipfian(cursor, 100, 100L + items - 1, 0.99);
       long[] places = IntStream.range(0, items).mapToLong(generator::scatter).sorted().toArray();
       assertThat(places).containsExactly(IntStream.range(0, items).asLongStream().toArray());
     }

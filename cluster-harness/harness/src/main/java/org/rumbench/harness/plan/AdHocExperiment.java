@@ -1,0 +1,63 @@
+package org.rumbench.harness.plan;
+
+import java.nio.file.Path;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.TreeMap;
+import org.rumbench.workload.WorkloadSpec;
+
+/// The experiment of a run that names none: the quickstart's set-up, titled by what was asked.
+public final class AdHocExperiment {
+  /// Stands for it in place of an experiment's name.
+  public static final String NAME = "(ad hoc)";
+
+  private static final String BASIS = "quickstart";
+
+  private AdHocExperiment() {}
+
+  static ExperimentFile of(Path directory, Map<String, String> given) {
+    ExperimentPlan basis = PlannedRun.of(BASIS, directory, given).plan();
+    Map<String, String> preparation = preparation(ExperimentPlan.workload(basis.base()));
+    YamlValue root = with(basis.experiment().document(), Map.of("group", NAME))
+        .mapEntries((field, value) -> field.equals("settings") ? with(value, preparation) : value);
+    return ExperimentReader.read(root, "", _ -> {});
+  }
+
+  /// Titles the plan of such an experiment by its settings, which a rerun may have changed.
+  static ExperimentPlan titled(ExperimentPlan plan) {
+    if (!plan.experiment().group().equals(NAME)) {
+      return plan;
+    }
+    WorkloadSpec spec = ExperimentPlan.workload(plan.base());
+    String name = WorkloadWords.isYcsb(plan.base()) ? "ycsb-" + spec.name() : "workload";
+    YamlValue root = with(plan.experiment().document(), Map.of("name", name, "question", question(plan, spec)));
+    ExperimentFile titled = ExperimentReader.read(root, "", _ -> {}).withAgainst(plan.experiment().against());
+    return new ExperimentPlan(titled, plan.base(), plan.designs(), plan.phases(), plan.cells(), plan.notices());
+  }
+
+  /// A workload that hardly writes and does not overwrite is aged as in `ycsb-suite`. Its own writes would leave the
+  /// store fresh, or multiply its data. A scan costs as much as dozens of gets.
+  private static Map<String, String> preparation(WorkloadSpec spec) {
+    if (spec.replay() != null || !WarmUp.hasFewWrites(spec.mix()) || WarmUp.mostlyOverwrites(spec)) {
+      return Map.of();
+    }
+    return Map.of(Ageing.OVERWRITES.name(), "3", WarmUp.OVERWRITES.name(), spec.mix().scan() > 0 ? "0.1" : "2");
+  }
+
+  private static YamlValue with(YamlValue map, Map<String, String> texts) {
+    Map<String, YamlValue> entries = new LinkedHashMap<>(map.map());
+    new TreeMap<>(texts).forEach((key, text) -> entries.put(key, map.get(key).withText(text)));
+    return map.withEntries(entries);
+  }
+
+  private static String question(ExperimentPlan plan, WorkloadSpec spec) {
+    Configuration settings = plan.base();
+    String workload = spec.replay() != null ? "the trace" : WorkloadWords.title(settings);
+    String designs = plan.designs().size() > 2 ? "each design" : String.join(" or ", plan.designs());
+    long nodes = settings.longOf(ClusterSize.NODES);
+    String target = nodes == 1 ? "one node" : "%s nodes (N=%s, R=%s, W=%s)".formatted(nodes,
+        settings.text(ClusterSize.REPLICAS), settings.text(ClusterSize.READ), settings.text(ClusterSize.WRITE));
+    return "What does %s cost under %s, on %s?"
+        .formatted(designs, workload, settings.target().isBare() ? "a bare engine" : target);
+  }
+}

@@ -1,0 +1,66 @@
+package org.rumbench.harness.run;
+
+import java.util.List;
+import java.util.Locale;
+import java.util.stream.Stream;
+import org.rumbench.harness.plan.ExperimentPlan;
+import org.rumbench.harness.plan.PhaseWork;
+import org.rumbench.harness.plan.PlannedCell;
+import org.rumbench.harness.plan.Settings;
+import org.rumbench.workload.OperationMix;
+import org.rumbench.workload.WorkloadSpec;
+
+/// The lines of a plan on the details of its operations; each is empty where there is nothing to say.
+final class OperationText {
+  private OperationText() {}
+
+  static String updates(PlannedCell cell) {
+    WorkloadSpec spec = ExperimentPlan.workload(cell.configuration());
+    if (spec.replay() != null || spec.mix().update() == 0) {
+      return "";
+    }
+    return spec.isUpdateReading()
+        ? "each reads its record first; --set workload.update=whole-record makes them blind writes"
+        : "blind writes of the whole record";
+  }
+
+  static String scans(PlannedCell cell) {
+    WorkloadSpec spec = ExperimentPlan.workload(cell.configuration());
+    if (spec.replay() != null || !PhaseWork.hasScans(cell.configuration(), cell.phases())) {
+      return "";
+    }
+    return spec.minScanLength() == spec.maxScanLength()
+        ? "of length " + spec.maxScanLength()
+        : "of length " + spec.minScanLength() + " to " + spec.maxScanLength()
+            + (spec.isScanZipfian() ? ", mostly short" : "");
+  }
+
+  static String deletes(PlannedCell cell) {
+    WorkloadSpec spec = ExperimentPlan.workload(cell.configuration());
+    OperationMix mix = spec.mix();
+    if (spec.replay() != null || mix.delete() == 0) {
+      return "";
+    }
+    if (mix.isDeleteOldest()) {
+      return "the oldest record first"
+          + (mix.delete() > mix.insert() ? "; once past the newest, by the key distribution" : "");
+    }
+    return mix.update() == 0 || spec.isUpdateReading()
+        ? "by the key distribution; nothing recreates a deleted record, so more and more find none"
+        : String.format(Locale.ROOT, "by the key distribution; in the long run %.0f %% of those records are live",
+            100 * mix.update() / (mix.update() + mix.delete()));
+  }
+
+  static String keys(PlannedCell cell) {
+    WorkloadSpec spec = ExperimentPlan.workload(cell.configuration());
+    return spec.replay() != null || spec.keyBytes() == 0
+        ? ""
+        : spec.keyBytes() + " bytes, loaded in " + (spec.isOrdered() ? "key order" : "random order");
+  }
+
+  /// The YCSB properties that are set for a cell and have an effect on it.
+  static Stream<String> usedProperties(PlannedCell cell) {
+    List<String> ignored = ExperimentPlan.workload(cell.configuration()).ignored();
+    return cell.configuration().under(Settings.YCSB_PREFIX).keySet().stream().filter(name -> !ignored.contains(name));
+  }
+}

@@ -1,0 +1,139 @@
+package org.rumbench.harness.command;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.io.PrintWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.function.UnaryOperator;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.rumbench.analysis.PhaseBytes;
+import org.rumbench.harness.plan.TestTraces;
+import org.rumbench.harness.plan.WorkloadWords;
+import org.rumbench.result.RunStore;
+
+/// `run` with the options and the guesses of a YCSB user.
+@Tag("deep")
+class WorkloadCommandTest {
+  @TempDir private Path directory;
+
+  private static String execute(int status, String arguments) {
+    ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+    PrintStream terminal = System.out;
+    String home = System.setProperty("rumbench.home", "../..");
+    System.setOut(new PrintStream(bytes, true, UTF_8));
+    try {
+      assertThat(RumbenchCommand.execute(new PrintWriter(bytes, true, UTF_8), arguments.split(" ", -1)))
+          .as(() -> bytes.toString(UTF_8)).isEqualTo(status);
+      return bytes.toString(UTF_8);
+    } finally {
+      System.setOut(terminal);
+      System.getProperties().compute("rumbench.home", (_, _) -> home);
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource(delimiter = '|', textBlock = """
+      --workload b --engines leveled,wisckey --nodes 5 --read-quorum 1 | under YCSB B, on 5 nodes (N=3, R=1, W=2)?
+      --workload workloadb --nodes 1                                   | 1 node, N=1 R=1 W=1
+      --workload C --replicas 1                                        | 3 nodes, N=1 R=1 W=1
+      --workload d                                                     | ageing: 60,000 overwrites
+      --workload b --data 1GB                                          | memory: 191 MiB per node
+      --workload b --data 200MB --nodes 5                              | 200 MB per node
+      --workload d --zipf 0.8                                          | cost under D with Zipf 0.8 keys
+      compaction-rate --workload b                                     | the experiment sets the key distribution
+      --key-bytes 8                                                    | keys: 8 bytes
+      compaction-rate --zipf 1                                         | ; Zipf 1 keys
+      tour --set workload.distribution=zipfian                         | scrambled Zipfian keys
+      ycsb-suite --set points=A,B                                      | 2 points
+      ycsb-suite --set workload.ycsb.maxscanlength=10                  | scans at e: of length 1 to 10
+      ycsb-suite --set run.seconds=1                                   | run.seconds applies
+      ycsb-suite --set workload.ycsb.fieldlengthdistribution=zipfian   | the data are only 0.9
+      """)
+  void thePlanIsWhatWasAsked(String arguments, String expected) {
+    assertThat(execute(0, "run --plan " + arguments)).contains(expected).doesNotContain("no effect");
+  }
+
+  @ParameterizedTest
+  @CsvSource(delimiter = '|', textBlock = """
+      b                                        | did you mean --workload b?
+      quikstart                                | nearest: quickstart,
+      --set workload=b --data 200MB            | did you mean workload.spec?
+      quickstart --set workload.spec=workloadb | did you mean workload.spec=b?
+      --engines levelled                       | nearest: leveled,
+      quickstart --set nodes=5                 | did you mean cluster.nodes?
+      quickstart --set R=1                     | did you mean cluster.readQuorum?
+      ycsb-suite --set workload.spec=b         | --set points=b
+      ycsb-suite --set run.mix=read=100        | stands for that value
+      --zipf 2.5                               | from 0 to 2
+      --nodes 1 --replicas 3                   | replicas
+      skew --set workload.distribution=uniform | would have no effect
+      """)
+  void aRefusalShowsTheRightSpelling(String arguments, String expected) {
+    assertThat(execute(2, "run --plan " + arguments)).contains(expected).hasLineCount(1).doesNotContain("noop");
+  }
+
+  @Test
+  void aTraceIsAWorkload() throws IOException {
+    Path trace = TestTraces.write(directory.resolve("traffic"), 1_000, 0);
+
+    assertThat(execute(0, "run --plan --workload " + trace)).contains("under the trace", "401 operations");
+  }
+
+  @Test
+  void adviseUsesTheExponent() {
+    String command = "advise --plan --data 1GB --memory 64MiB --set engines=leveled ";
+    UnaryOperator<String> forecast = option -> execute(0, command + option).replaceFirst("(?s).*FORECAST", "");
+
+    assertThat(forecast.apply("--zipf 1")).doesNotContain("NaN").isNotEqualTo(forecast.apply("--zipf 0.5"));
+  }
+
+  @Test
+  void onlyYcsbsOwnKeysKeepItsName() {
+    assertThat(WorkloadWords.labels(TrueLabelsTest.plan("ycsb-suite", Map.of("workload.distribution", "latest"))))
+        .containsEntry("d", "YCSB D")
+        .containsEntry("b", "B with mostly the latest keys")
+        .containsEntry("a-synced", "A with mostly the latest keys, synced");
+  }
+
+  @Test
+  void aRunWithoutAnExperimentIsReportedAndCanBeRepeated() {
+    Path out = directory.resolve("run");
+    execute(0, "run --workload b --zipf 0.8 --engines bitcask --data 200kB --nodes 1 --set target=simulated "
+        + "--set max.seconds=1 --set max.inFlight=1 --set run.seconds=1 --out " + out);
+
+    assertThat(out.resolve("report.html")).content()
+        .contains("What does bitcask cost under B with Zipf 0.8 keys, on one node?").doesNotContain("YCSB B");
+    assertThat(execute(0, "rerun --plan --set cluster.nodes=2 " + out)).contains("Zipf 0.8 keys, on 2 nodes");
+  }
+
+  @Test
+  void phasesHaveTheirBytesAndVariantsAnyLabel() throws IOException {
+    Path file = Files.writeString(directory.resolve("phases.yaml"), """
+        designs: [bitcask]
+        settings:
+          target: simulated
+          workload: {records: 200, update: whole-record, overwrites: 0}
+        phases: [{name: puts, rate: 100, seconds: 1, mix: update=1}, {name: gets, rate: 100, seconds: 1, mix: read=1}]
+        goals: [{name: log only, metric: puts.written-per-operation, of: value, atLeast: 2000 B, atMost: 2200 B}]
+        variants:
+          大块: {engine.*.segmentBytes: 6m}
+          小块: {engine.*.segmentBytes: 1m}
+        """);
+    execute(0, "run " + file + " --nodes 2 --what-if --require-goals --out " + directory.resolve("run"));
+
+    assertThat(RunStore.load(directory.resolve("run")).record().cells()).hasSize(3).allSatisfy(cell -> {
+      assertThat(PhaseBytes.in("gets").getFirst().of(cell).orElseThrow()).isLessThan(50);
+      assertThat(PhaseBytes.in("gets").getLast().of(cell).orElseThrow()).isBetween(1_000.0, 2_200.0);
+    });
+  }
+}
