@@ -5,7 +5,6 @@ import java.lang.invoke.MethodHandles;
 import java.lang.invoke.MethodType;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
-import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 import org.rumbench.runtime.Clock;
 
@@ -34,24 +33,12 @@ enum SystemClock implements Clock {
 
   @Override
   public long wallMillis() {
-    return withoutStops(System::currentTimeMillis, 1_000_000);
+    return ProcessClock.wallTime(System::currentTimeMillis, 1_000_000);
   }
 
   @Override
   public long wallMicros() {
-    return withoutStops(SystemClock::machineMicros, 1_000);
-  }
-
-  /// Reads again if the process was stopped in between, which would put the result into the future.
-  private static long withoutStops(LongSupplier wallClock, long unitNanos) {
-    while (true) {
-      long before = ProcessClock.skippedNanos() / unitNanos;
-      long time = wallClock.getAsLong();
-      long after = ProcessClock.skippedNanos() / unitNanos;
-      if (after - before <= 1) {
-        return time - after;
-      }
-    }
+    return ProcessClock.wallTime(SystemClock::machineMicros, 1_000);
   }
 
   private static long machineMicros() {
