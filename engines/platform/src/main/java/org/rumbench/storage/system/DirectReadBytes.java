@@ -20,6 +20,9 @@ final class DirectReadBytes extends ChannelBytes {
   /// Bytes below this offset were dropped from the page cache.
   private volatile long droppedOffset;
 
+  /// A [TrickleFsync] was requested for the bytes below this offset.
+  private long trickledOffset;
+
   /// A new file.
   DirectReadBytes(DescriptorFile buffered, DescriptorFile direct) {
     super(buffered, 0);
@@ -39,6 +42,10 @@ final class DirectReadBytes extends ChannelBytes {
   public long append(long offsetBytes, DirectBuffer source, int offset, int length) {
     long issued = super.append(offsetBytes, source, offset, length);
     writeBackTo((offsetBytes + length) & -WRITEBACK_BYTES);
+    if (tailOffset - Math.max(trickledOffset, droppedOffset) > TrickleFsync.INTERVAL_BYTES) {
+      trickledOffset = tailOffset;
+      direct.requestTrickleFsync();
+    }
     return issued;
   }
 

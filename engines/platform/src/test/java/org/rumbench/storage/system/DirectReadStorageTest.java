@@ -6,6 +6,8 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.concurrent.CompletableFuture;
+import jdk.jfr.consumer.RecordingStream;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
@@ -43,6 +45,25 @@ class DirectReadStorageTest {
       assertThat(storage.ledger().snapshot().row(IoPurpose.USER_READ).transferredBytes()).isEqualTo(100 * 8192);
       assertThat(storage.ledger().snapshot().row(IoPurpose.DATA_LOG).issuedBytes()).isEqualTo(500_000);
       assertThat(directory.resolve("log")).hasBinaryContent(new byte[500_000]);
+    }
+  }
+
+  @Test
+  void aLargeFileIsFsyncedAsItGrows() {
+    try (Storage storage = DirectReadStorage.open(directory, loop.environment(1))) {
+      StorageFile log = storage.create("log", IoPurpose.DATA_LOG);
+      int lengthBytes = 2 * TrickleFsync.INTERVAL_BYTES;
+      CompletableFuture<Boolean> fsync = new CompletableFuture<>();
+      try (RecordingStream events = new RecordingStream()) {
+        events.enable("jdk.FileForce").withoutThreshold();
+        events.onEvent(event -> fsync.complete(Path.of(event.getString("path")).endsWith("log")));
+        events.startAsync();
+
+        log.append(new UnsafeBuffer(new byte[lengthBytes]), 0, lengthBytes);
+
+        assertThat(fsync.join()).isTrue();
+      }
+      assertThat(log.syncedBytes()).as("nothing relies on it").isZero();
     }
   }
 

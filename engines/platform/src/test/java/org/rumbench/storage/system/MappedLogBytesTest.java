@@ -1,17 +1,15 @@
 package org.rumbench.storage.system;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeFalse;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.lang.foreign.Arena;
-import java.lang.foreign.MemorySegment;
-import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Set;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.BeforeEach;
@@ -19,6 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.rumbench.runtime.RandomStream;
 import org.rumbench.runtime.Seeds;
 import org.rumbench.storage.IoPurpose;
@@ -43,6 +42,12 @@ final class MappedLogBytesTest {
     return Files.readString(Path.of("/proc/self/maps")).contains(directory.toRealPath().resolve(name).toString());
   }
 
+  private void awaitMapping(String name) throws IOException {
+    while (!isMapped(name)) {
+      Thread.onSpinWait();
+    }
+  }
+
   @ParameterizedTest
   @EnumSource(names = {"LOG", "VALUE_LOG", "DATA_LOG", "FLUSH", "MANIFEST"})
   void theLogsOfAllDesignsAreMappedUntilTheyAreSealed(IoPurpose purpose) throws IOException {
@@ -52,7 +57,11 @@ final class MappedLogBytesTest {
       file.append(record, 0, 100);
       file.append(record, 0, 100);
 
-      assertThat(isMapped("file")).isEqualTo(purpose.name().endsWith("LOG"));
+      boolean isLog = purpose.name().endsWith("LOG");
+      assertThat(storage.ledger().snapshot().space().live().allocatedBytes() > 200).isEqualTo(isLog);
+      if (isLog) {
+        awaitMapping("file");
+      }
       file.seal();
       assertThat(isMapped("file")).isFalse();
     }
@@ -74,34 +83,75 @@ final class MappedLogBytesTest {
 
       file.append(record, 0, 10);
 
-      assertThat(isMapped("segment")).as("a log that goes on").isTrue();
+      assertThat(storage.ledger().snapshot().space().live().allocatedBytes()).as("a log that goes on")
+          .isGreaterThan(file.lengthBytes());
     }
   }
 
-  /// A page fault would read ahead, by half a megabyte or more, on the writer's thread.
-  @Test
-  void anAppendBringsOnlyASmallSliceIntoThePageCache() throws IOException {
-    assumeFalse(Files.getFileStore(directory).type().equals("tmpfs"), "tmpfs counts reserved pages as resident");
-    try (Storage storage = open()) {
-      StorageFile file = storage.create("log", IoPurpose.LOG);
-      UnsafeBuffer record = new UnsafeBuffer(new byte[1_000]);
-      file.append(record, 0, 32);
-      file.reserve(8 << 20);
-      for (int count = 0; count < 50; count++) {
-        file.append(record, 0, record.capacity());
-      }
+  private MappedLogBytes log(List<Runnable> preparations) {
+    int flags = Posix.O_RDWR | Posix.O_CREAT;
+    return new MappedLogBytes(
+        new DescriptorFile(directory.resolve("log"), flags, NativeScratch.perThread()), preparations::add);
+  }
 
-      try (FileChannel channel = FileChannel.open(directory.resolve("log")); Arena arena = Arena.ofConfined()) {
-        MemorySegment pages = channel.map(FileChannel.MapMode.READ_ONLY, 0, 1 << 20, arena);
-        assertThat(pages.asSlice(0, 64 << 10).isLoaded()).isTrue();
-        assertThat(pages.asSlice(64 << 10, 1).isLoaded()).isFalse();
-      }
+  private static long writeCalls() throws IOException {
+    return Files.readAllLines(Path.of("/proc/thread-self/io")).stream()
+        .filter(line -> line.startsWith("syscw"))
+        .mapToLong(line -> Long.parseLong(line.replaceAll("\\D", "")))
+        .sum();
+  }
+
+  private static long writeCallsOfAppends(MappedLogBytes log, int count) throws IOException {
+    UnsafeBuffer record = new UnsafeBuffer(new byte[1_000]);
+    record.setMemory(0, 1_000, (byte) 7);
+    long before = writeCalls();
+    for (int index = 0; index < count; index++) {
+      log.append(log.issuedBytes(), record, 0, record.capacity());
+    }
+    return writeCalls() - before;
+  }
+
+  @Test
+  void theWriterNeverPreparesPagesNorWaitsForThem() throws IOException {
+    List<Runnable> preparations = new ArrayList<>();
+    MappedLogBytes log = log(preparations);
+    log.reserve(8 << 20);
+
+    assertThat(writeCallsOfAppends(log, 100)).isEqualTo(100);
+    assertThat(isMapped("log")).isFalse();
+    preparations.forEach(Runnable::run);
+    assertThat(writeCallsOfAppends(log, 900)).isZero();
+    assertThat(writeCallsOfAppends(log, 100)).as("beyond the prepared MiB").isBetween(40L, 60L);
+
+    log.seal();
+    log.close();
+    assertThat(Files.readString(directory.resolve("log"))).isEqualTo("\7".repeat(1_100_000));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"truncate", "seal", "close"})
+  void aLatePreparationLeavesTheFileAlone(String ending) throws IOException {
+    List<Runnable> preparations = new ArrayList<>();
+    MappedLogBytes log = log(preparations);
+    writeCallsOfAppends(log, 3);
+    switch (ending) {
+      case "truncate" -> log.truncate(3_000);
+      case "seal" -> log.seal();
+      default -> log.abandon();
+    }
+
+    assertThat(preparations).isNotEmpty().allSatisfy(Runnable::run);
+
+    assertThat(directory.resolve("log")).hasSize(3_000);
+    assertThat(isMapped("log")).isFalse();
+    if (!ending.equals("close")) {
+      log.close();
     }
   }
 
-  /// Records of up to 3 MB, so that some exceed a window.
+  /// Records of up to 3 MB, so that some exceed the prepared pages.
   @Test
-  void everyByteIsInTheFileAndInTheLedgerAcrossWindowsReservationsAndTruncations() throws IOException {
+  void everyByteIsInTheFileAndInTheLedgerAcrossReservationsAndTruncations() throws IOException {
     RandomStream random = new RandomStream(Seeds.one(76));
     byte[] source = new byte[3 << 20];
     random.nextBytes(source);

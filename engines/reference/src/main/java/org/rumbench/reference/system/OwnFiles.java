@@ -18,6 +18,7 @@ import org.rumbench.storage.LedgerSnapshot.Lengths;
 import org.rumbench.storage.LedgerSnapshot.Space;
 import org.rumbench.storage.system.PageCache;
 import org.rumbench.storage.system.TemporaryDirectory;
+import org.rumbench.storage.system.TrickleFsync;
 
 /// The directory that an external engine has to itself. Any thread.
 ///
@@ -146,6 +147,11 @@ public record OwnFiles(String path) {
     if (PageCache.isControllable()) {
       PageCache.startWriteback(Path.of(file(name)));
     }
+  }
+
+  /// Asks for a [TrickleFsync] of a file that has no lock.
+  public void requestTrickleFsync(String name) {
+    TrickleFsync.request(Path.of(file(name)));
   }
 
   /// The newest file whose name begins with `prefix`, as text; empty when there is none.
