@@ -24,6 +24,7 @@ public final class Intervals {
   private static final double QUANTILE = 0.995;
   /// A run of this many times the length at least halves an interval.
   private static final int LONGER = 4;
+  private static final int SHARP_OVERWRITES = 12;
 
   private Intervals() {}
 
@@ -53,6 +54,10 @@ public final class Intervals {
   static String remedy(Metric metric, Cell cell, Cell other) {
     long overwrites = Stream.of(cell, other).flatMap(each -> each.steadyWindow().stream())
         .mapToLong(window -> (long) window.overwrites()).reduce(AgedStore.SETTLED_OVERWRITES, Math::max);
+    if (overwrites >= SHARP_OVERWRITES && metric.key().endsWith("file-reads")) {
+      // Their least width is the spread between seeds, which a longer run keeps.
+      return "more repeats (--set run.repeats) would narrow the interval";
+    }
     String setting = Optional.ofNullable(metric.spec().phase()).flatMap(cell::phase)
         .map(phase -> phase.name() + ".seconds=" + LONGER * Math.round(phase.durationSeconds()))
         .orElse("workload.overwrites=" + LONGER * overwrites);
