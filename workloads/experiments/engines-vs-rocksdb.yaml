@@ -10,14 +10,16 @@ description: >
   hash index in its blocks for gets, and recycled logs and a memtable for one writer for puts. The driver's own time,
   which the report states for gets and puts, understates ratios; with two client threads it does not check for stale
   reads. Buffered writes alternate in short repeats, because in turns the kernel would write one design's pages back in
-  the other's turn. Drained throughput includes the backlog. Point put has so few records that compaction keeps up, and
-  warms up for as long as the JIT compiler takes beside it. At blob, BlobDB has its default GC; WiscKey has a smaller
+  the other's turn. Drained throughput includes the backlog. Point put has so few records that compaction keeps up.
+  At blob, BlobDB has its default GC; WiscKey has a smaller
   memtable, as it holds only keys, and triggers that are tuned to take no more space. Point tail offers both sides
-  20,000 op/s: an even mix of gets and puts, then puts alone.
+  20,000 op/s: an even mix of gets and puts, then puts alone. Service time is that of the call; response time adds the
+  wait for its start, which on few cores is mostly a wait for a CPU.
 next: >
   Points absent, scan, open, ordered and mixed do not run. Name points to run them with all repeats: --set points=scan,open.
   LMDB joins the cached gets with --set engine.lmdb.library=engines/example-native/target/liblmdb_engine.so.
-answer: {metrics: [drained-throughput, write-p99, write-p999, gets.read-p99]}
+answer:
+  metrics: [drained-throughput, write-service-p99, write-p99, write-p999, gets.read-service-p99, gets.read-p99]
 figures: [drained-throughput, cpu-per-operation, engine-write, engine-space-mean]
 designs: [leveled, rocksdb-leveled, universal, rocksdb-universal, wisckey, rocksdb-blobdb, lmdb]
 optional: [lmdb]
@@ -33,7 +35,7 @@ settings:
   workload.distribution: uniform
   workload.ycsb: {fieldcount: 1, fieldlength: 1000}
   cluster.backgroundThreads: 2
-  jvm.heapMiB: 512
+  jvm: {heapMiB: 512, jitWarmUpSeconds: 30}
   load.inFlight: 1
   warm: {inFlight: 1, seconds: 3}
   max: {inFlight: 1, seconds: 5}
@@ -128,11 +130,11 @@ points:
   one-thread:
     designs: [leveled]
     phases: [warm, max]
-    settings: {workload.spec: c, warm.seconds: 5}
+    settings: {workload.spec: c}
   two-threads:
     designs: [leveled, rocksdb-leveled]
     phases: [warm, max]
-    settings: {workload.spec: c, clientThreads: 2, warm.seconds: 5}
+    settings: {workload.spec: c, clientThreads: 2}
   direct:
     designs: [leveled, rocksdb-leveled]
     phases: [warm, max]
@@ -149,7 +151,6 @@ points:
     phases: [warm, max]
     settings:
       workload.records: 20000
-      warm.seconds: 10
       workload.ycsb: {readproportion: 0, updateproportion: 1}
       driverCost: true
   put-tuned:
@@ -157,7 +158,6 @@ points:
     phases: [warm, max]
     settings:
       workload.records: 20000
-      warm.seconds: 10
       workload.ycsb: {readproportion: 0, updateproportion: 1}
       engine.rocksdb-leveled.extra: allow_concurrent_memtable_write=false;recycle_log_file_num=4;optimize_filters_for_hits=true
   tail:
@@ -175,7 +175,7 @@ points:
       workload.records: 20000
       durability: synced
       load.inFlight: 16
-      warm: {inFlight: 16, seconds: 6}
+      warm: {inFlight: 16}
       max.inFlight: 16
       commit.probeSeconds: 1
       engine.leveled.logReserveBytes: 16m
@@ -282,6 +282,7 @@ goals:
   - {name: "buffered put, 1,000 B", point: put, metric: max-throughput, atLeast: 2.4}
   - {name: "buffered put, 1,000 B, RocksDB tuned", point: put, designs: [leveled], againstDesign: rocksdb-leveled,
     againstPoint: put-tuned, metric: max-throughput, atLeast: 2.0}
+  - {name: put service p99, point: tail, metric: write-service-p99, atMost: 0.7}
   - {name: put p99, point: tail, metric: write-p99, atMost: 1.0}
   - {name: put p99.9, point: tail, metric: write-p999, atMost: 1.0}
   - {name: "get p99, beside puts", point: tail, phase: gets, metric: read-p99, atMost: 1.0}

@@ -2,7 +2,8 @@ name: skew
 group: Compare designs
 question: How does key skew change what each design writes, reads and stores?
 description: >
-  The tour's data, memory and mix on one simulated node, from uniform keys (exponent 0) to Zipf 1.2.
+  The tour's data, memory and mix on one simulated node, from uniform keys (exponent 0) to Zipf 1.2. Writes never
+  fill the read cache, which favours the trees in file reads.
 next: >
   The trees lead in file reads because writes fill their memtables, but never the read cache. A cache that keeps writes,
   as the page cache does, closes that gap.
@@ -21,6 +22,6 @@ phases:
 sweep:
   workload.zipf: [0, 0.6, 0.8, 1, 1.2]
 labels:
-  workload.zipf: Zipf exponent {}
+  workload.zipf: Zipf {}
 timings: false
 figures: [engine-write, file-reads, engine-space-mean]

@@ -18,7 +18,8 @@ settings:
   cluster: {nodes: 3, replicas: 3, readQuorum: 2, writeQuorum: 2, ownBackgroundThreads: true, timeoutMillis: 10000}
   durability: buffered
   floor: false
-  jvm.warmUpSeconds: 10
+  jvm.jitWarmUpSeconds: 45
+  requestsFirst: true
   max.settle: true
 phases:
   - max

@@ -113,6 +113,7 @@ final class RunningNodeTest {
     given.putAll(asked);
     given.put(CassandraSettings.CONTACT_POINTS, "127.0.0.1:" + node().contactPoints().getFirst().getPort());
     given.put(CassandraSettings.JMX, "127.0.0.1:" + node().jmx().getFirst().getPort());
+    given.put("jvm.jitWarmUpSeconds", "1");
     Path out = directory.resolve("run");
     ByteArrayOutputStream text = new ByteArrayOutputStream();
     PrintStream terminal = new PrintStream(text, true, StandardCharsets.UTF_8);

@@ -19,7 +19,6 @@ import org.rumbench.result.MarkKind;
 import org.rumbench.result.MemoryOverhead;
 import org.rumbench.result.OperationGroup;
 import org.rumbench.result.Phase;
-import org.rumbench.result.Ratio;
 import org.rumbench.result.ReadAmplification;
 import org.rumbench.result.Staleness;
 import org.rumbench.result.StallTotal;
@@ -63,6 +62,13 @@ final class CellValues {
   static OptionalDouble response(
       Phase phase, OperationGroup group, double percentile, Function<LatencySummary, Long> figure) {
     return millis(phase.response(group.operations(), percentile), figure);
+  }
+
+  /// Empty where that percentile of the response time is.
+  static OptionalDouble service(
+      Phase phase, OperationGroup group, double percentile, Function<LatencySummary, Long> figure) {
+    return millis(phase.response(group.operations(), percentile)
+        .flatMap(response -> phase.latency(response.operation(), LatencyKind.SERVICE)), figure);
   }
 
   static OptionalDouble millis(Optional<LatencySummary> latency, Function<LatencySummary, Long> figure) {

@@ -49,7 +49,8 @@ public final class FileReads {
       return OptionalDouble.empty();
     }
     long scans = cell.phases().stream()
-        .filter(phase -> window.point().equals(Phase.WARM_UP) ? phase.name().equals(Phase.WARM_UP) : phase.isMeasured())
+        .filter(phase -> !phase.name().equals(Phase.LOAD))
+        .filter(phase -> window.point().equals(Phase.WARM_UP) == phase.name().equals(Phase.WARM_UP))
         .flatMap(phase -> phase.operations().stream())
         .filter(each -> each.operation().equals(SCAN)).mapToLong(OperationCount::successful).sum();
     return sum(cell, window, row -> row.purpose().equals(SCAN), count).stream()

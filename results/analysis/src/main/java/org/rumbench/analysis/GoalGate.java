@@ -23,7 +23,7 @@ public final class GoalGate {
       }
       for (GoalRow row : rows) {
         String name = row.name() + ", " + row.design() + ": ";
-        String warnings = row.warnings(run);
+        String warnings = row.warnings(run, Warnings::failsGate);
         if (row.verdict() != GoalRow.Verdict.MET || row.mayLackWorstRepeats()) {
           failures.add(name + row.words());
         } else if (!warnings.isEmpty()) {

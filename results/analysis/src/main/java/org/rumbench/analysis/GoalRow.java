@@ -14,6 +14,7 @@ import java.util.OptionalDouble;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -245,6 +246,10 @@ public record GoalRow(
 
   /// The warnings that affect the goal's metric in the repeats that the verdict rests on; empty if there are none.
   public String warnings(RunRecord run) {
+    return warnings(run, Warnings::isDoubt);
+  }
+
+  String warnings(RunRecord run, Predicate<MarkKind> isNamed) {
     Metric metric = MetricCatalogue.ofGoal(goal);
     String baseline = reference(goal, design, Objects.requireNonNullElse(run.experiment().against(), new TreeMap<>()));
     Set<String> driftIds = SharedDrift.cellIds(run);
@@ -254,7 +259,7 @@ public record GoalRow(
                 .filter(each -> ratio == null || !ratio.isPaired() || each.repeat() == cell.repeat()).toList()))
         .filter(cell -> judged() != null && refusal(cell, metric)
             .filter(kind -> kind != MarkKind.DISTURBED || ratio == null || !ratio.isPaired()).isEmpty())
-        .flatMap(cell -> Warnings.on(cell, metric).stream()).filter(Warnings::isDoubt).toList());
+        .flatMap(cell -> Warnings.on(cell, metric).stream()).filter(isNamed).toList());
   }
 
   private static Stream<Cell> withReferences(Metric metric, Cell cell, Set<String> driftIds, List<Cell> references) {

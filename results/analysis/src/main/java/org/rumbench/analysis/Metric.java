@@ -310,6 +310,18 @@ public final class Metric {
   public static final Metric REQUEST_FILE_READS = core("request-file-reads",
       "Read amplification, engine: file reads per get, or else per scan", "per read", LOWER, COUNT,
       cell -> FILE_READS.of(cell).isPresent() ? FILE_READS.of(cell) : SCAN_FILE_READS.of(cell));
+  /// 99th percentile of the time from the actual start of a read to its end.
+  public static final Metric READ_SERVICE_P99 = core("read-service-p99",
+      "Read service p99", "ms", LOWER, LATENCY, Phase.RUN,
+      phase -> CellValues.service(phase, OperationGroup.READS, 0.99, LatencySummary::p99Nanos));
+  /// The same of updates.
+  public static final Metric WRITE_SERVICE_P99 = core("write-service-p99",
+      "Update service p99", "ms", LOWER, LATENCY, Phase.RUN,
+      phase -> CellValues.service(phase, OperationGroup.WRITES, 0.99, LatencySummary::p99Nanos));
+  /// Its 99.9th percentile.
+  public static final Metric WRITE_SERVICE_P999 = core("write-service-p999",
+      "Update service p99.9", "ms", LOWER, LATENCY, Phase.RUN,
+      phase -> CellValues.service(phase, OperationGroup.WRITES, 0.999, LatencySummary::p999Nanos));
 
   private final MetricSpec spec;
   private final Function<Cell, OptionalDouble> value;

@@ -18,6 +18,7 @@ import org.rumbench.result.Cell;
 import org.rumbench.result.Direction;
 import org.rumbench.result.Goal;
 import org.rumbench.result.Layer;
+import org.rumbench.result.Phase;
 import org.rumbench.result.RunRecord;
 import org.rumbench.result.VariantCells;
 
@@ -61,13 +62,22 @@ public record RunAnswer(
     RunAnswer answer = chosen(run, studies);
     List<GoalRow> goals = GoalRow.of(run);
     String details = answer.details + (goals.isEmpty() ? "" : " " + GoalRow.tally(goals))
-        + " " + ReplacedRepeats.sentence(whole);
+        + requestsFirst(run) + " " + ReplacedRepeats.sentence(whole);
     Stream<String> contention = Stream.of(CpuContention.sentences(run, answer.metrics)).filter(each -> !each.isEmpty());
     return new RunAnswer(answer.sentence, details.strip(), answer.table,
         Stream.of(failures(run, answer), importWarnings(run), driverLimit(run, answer),
             new PairedFinding(run, answer.metrics).warnings().stream(), answer.warnings.stream(), contention,
             scarcePercentiles(run)).flatMap(each -> each).distinct().toList(),
         answer.metrics, answer.comparison, answer.chart, answer.study);
+  }
+
+  private static String requestsFirst(RunRecord run) {
+    boolean applies = run.experiment().showsTimings()
+        && run.cells().stream().flatMap(cell -> cell.phases().stream()).anyMatch(Phase::hadRequestsFirst);
+    return applies
+        ? " With requestsFirst, background threads had idle priority in the open loop: latencies leave out "
+            + "compaction's CPU time, and throughput includes it."
+        : "";
   }
 
   /// The sentences, a line each.

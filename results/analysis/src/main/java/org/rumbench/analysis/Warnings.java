@@ -28,8 +28,10 @@ public final class Warnings {
       "false-positives", "parity.table-write", "parity.mean-space", "parity.write-per-flush", "frontier.write",
       "frontier.space", "request-file-reads");
 
-  private static final Set<MarkKind> ON_TIMINGS =
-      Set.of(MarkKind.DISTURBED, MarkKind.NOT_STEADY, MarkKind.TOO_SHORT, MarkKind.NO_BACKGROUND);
+  private static final Set<MarkKind> ON_TIMINGS = Set.of(MarkKind.DISTURBED, MarkKind.NOT_STEADY, MarkKind.TOO_SHORT,
+      MarkKind.NO_BACKGROUND, MarkKind.COLD_JVM, MarkKind.GROWING_BACKLOG, MarkKind.LATE_DRIVER);
+  private static final Set<MarkKind> ADVISORY =
+      Set.of(MarkKind.COLD_JVM, MarkKind.GROWING_BACKLOG, MarkKind.LATE_DRIVER);
 
   private Warnings() {}
 
@@ -54,9 +56,15 @@ public final class Warnings {
     return kind != MarkKind.OWN_COUNTERS && kind != MarkKind.NO_BACKGROUND && kind != MarkKind.NOT_APPLICABLE;
   }
 
+  /// Whether a warning on a goal's value fails `--require-goals`.
+  static boolean failsGate(MarkKind kind) {
+    return isDoubt(kind) && !ADVISORY.contains(kind);
+  }
+
   /// The names of warnings, each once: `overloaded, not steady`.
   public static String words(Collection<MarkKind> kinds) {
     return kinds.stream().distinct().map(kind -> kind.name().toLowerCase(Locale.ROOT).replace('_', ' '))
+        .map(words -> words.replace("jvm", "JVM"))
         .collect(Collectors.joining(", "));
   }
 
@@ -75,6 +83,9 @@ public final class Warnings {
       case COPIES_DIFFER -> "Replicas differed at the end";
       case UNCOUNTED_WRITES -> "May be too low, the engine counted less than the kernel saw";
       case CACHED_READS -> "Cached, reads did not reach the device";
+      case COLD_JVM -> "Cold JVM, the JIT compiler took over a tenth of the CPU time";
+      case GROWING_BACKLOG -> "Growing backlog, compaction did not keep up at idle priority";
+      case LATE_DRIVER -> "Late driver, its wait for a CPU may set the tail";
       case PARTIAL -> "Interrupted";
       case FAILED -> "Failed";
       case NO_BACKGROUND, OWN_COUNTERS, PROFILED, SHARE, NOT_APPLICABLE -> "Warning, " + words(List.of(kind));
@@ -108,7 +119,9 @@ public final class Warnings {
       case OVERLOADED -> metric.isLatency() && isInScope;
       // Loading is not checked for disturbance, so the other phases are the only evidence.
       case DISTURBED -> metric.isTimed() && (isInScope || isOfLoad);
-      case NOT_STEADY, TOO_SHORT -> metric.isTimed() && phase != null && isInScope;
+      case NOT_STEADY, TOO_SHORT, GROWING_BACKLOG -> metric.isTimed() && phase != null && isInScope;
+      case COLD_JVM -> metric.isTimed() && phase != null && isInScope && !metric.equals(Metric.STALE_READS);
+      case LATE_DRIVER -> metric.isLatency() && isInScope && !metric.key().matches(".*(-p50|-service-p99+)");
       case UNSETTLED -> NEED_OVERWRITES.contains(metric.key());
       case NO_BACKGROUND -> metric.isTimed() && phase != null && !isOfLoad;
       case NOT_DURABLE -> metric.isTimed() || metric.equals(Metric.STORAGE_WRITE);

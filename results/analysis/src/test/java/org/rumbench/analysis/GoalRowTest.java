@@ -237,6 +237,11 @@ final class GoalRowTest {
     assertThat(GoalGate.failures(
         marked(run, MarkKind.OVERLOADED, cell -> cell.design().equals("tiered") && cell.repeat() == 2)))
         .contains("slow, leveled: met? (1 left out: overloaded)");
+    for (MarkKind kind : List.of(MarkKind.COLD_JVM, MarkKind.GROWING_BACKLOG, MarkKind.LATE_DRIVER)) {
+      RunRecord flagged = marked(run, kind, cell -> true);
+      assertThat(GoalRow.of(flagged).getFirst().warnings(flagged)).contains(Warnings.words(List.of(kind)));
+      assertThat(GoalGate.failures(flagged)).isEmpty();
+    }
     assertThat(words(marked(run, MarkKind.DISTURBED, cell -> true)))
         .containsExactly("not measured: disturbed", "not measured: disturbed");
     assertThat(words(marked(run, MarkKind.PARTIAL, cell -> cell.repeat() == 3)))

@@ -85,4 +85,15 @@ class WarningsTest {
   void driftAffectsOnlyThroughput() throws IOException {
     assertThat(affected(marked(MarkKind.NOT_STEADY, "rate of phase max: up"))).containsExactly(Metric.MAX_THROUGHPUT);
   }
+
+  @Test
+  void aColdJvmAffectsOnlyTimesAndALateDriverOnlyTheResponseTail() throws IOException {
+    Cell late = marked(MarkKind.LATE_DRIVER, "phase run: the driver had no CPU");
+    Cell cold = late.withMarks(List.of(new Mark(MarkKind.COLD_JVM, "").inPhase(Phase.MAX)));
+
+    assertThat(affected(cold)).containsExactly(Metric.MAX_THROUGHPUT);
+    assertThat(affected(late)).isEmpty();
+    assertThat(Warnings.on(late, Metric.WRITE_P99)).containsExactly(MarkKind.LATE_DRIVER);
+    assertThat(Warnings.on(late, Metric.WRITE_SERVICE_P99)).isEmpty();
+  }
 }

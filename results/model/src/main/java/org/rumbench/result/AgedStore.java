@@ -24,7 +24,7 @@ public final class AgedStore {
       return false;
     }
     Stream<Phase> window = cell.phase(Phase.WARM_UP).map(Stream::of)
-        .orElseGet(() -> cell.phases().stream().filter(Phase::isMeasured));
+        .orElseGet(() -> cell.phases().stream().filter(phase -> !phase.name().equals(Phase.LOAD)));
     return successful(window, WRITES) < enough;
   }
 

@@ -39,5 +39,11 @@ public enum MarkKind {
   /// An external engine's own counters miss much of what the kernel saw it write.
   UNCOUNTED_WRITES,
   /// Direct reads were asked for, but the page cache or other memory served them.
-  CACHED_READS
+  CACHED_READS,
+  /// The JIT compiler took over a tenth of a phase's CPU time.
+  COLD_JVM,
+  /// The compaction backlog grew while background threads had idle priority.
+  GROWING_BACKLOG,
+  /// The driver of a bare engine waited for a CPU long enough to set the tail of the response time.
+  LATE_DRIVER
 }

@@ -95,6 +95,9 @@ public record Phase(
   /// every design, and its window lasts until all background work is done.
   public static final String WARM_UP = "warmUp";
 
+  /// Name of the optional phase that rehearses the measured ones until the JIT compiler is nearly idle.
+  public static final String JIT_WARM_UP = "jitWarmUp";
+
   /// Name of the closed-loop phase that finds the sustainable rate.
   public static final String MAX = "max";
 
@@ -126,7 +129,12 @@ public record Phase(
 
   /// Whether rates and latencies of the phase are to be compared: not those of loading and warming up.
   public boolean isMeasured() {
-    return !name.equals(LOAD) && !name.equals(WARM_UP);
+    return !name.equals(LOAD) && !name.equals(WARM_UP) && !name.equals(JIT_WARM_UP);
+  }
+
+  /// Whether background threads had idle priority, so that its latencies leave out their CPU time.
+  public boolean hadRequestsFirst() {
+    return process != null && process.idlePriorityThreads() != null;
   }
 
   /// Whether the next operation started when one had ended, and not by a schedule.

@@ -19,10 +19,22 @@ import org.jspecify.annotations.Nullable;
 ///     the whole machine or container stood still. Absent where the system does not say, and in older runs.
 /// @param compilerSeconds CPU time of the JIT compiler's threads, a part of processorSeconds. Absent where the system
 ///     does not say, with nodes on other hosts, and in older runs.
+/// @param driverWaitSeconds time for which the driver's thread was runnable but had no CPU. Absent likewise.
+/// @param idlePriorityThreads background and JIT compiler threads that had idle priority. Absent if none had.
 public record ProcessUse(
     double processorSeconds, @Nullable Double otherProcessorSeconds, @Nullable Long residentBytes,
     @Nullable Long deviceReadBytes, @Nullable Long deviceWrittenBytes, @Nullable Double stolenSeconds,
-    @Nullable Double throttledSeconds, @Nullable Double pausedSeconds, @Nullable Double compilerSeconds) {
+    @Nullable Double throttledSeconds, @Nullable Double pausedSeconds, @Nullable Double compilerSeconds,
+    @Nullable Double driverWaitSeconds, @Nullable Integer idlePriorityThreads) {
+  /// Without what concerns single threads.
+  public ProcessUse(
+      double processorSeconds, @Nullable Double otherProcessorSeconds, @Nullable Long residentBytes,
+      @Nullable Long deviceReadBytes, @Nullable Long deviceWrittenBytes, @Nullable Double stolenSeconds,
+      @Nullable Double throttledSeconds, @Nullable Double pausedSeconds, @Nullable Double compilerSeconds) {
+    this(processorSeconds, otherProcessorSeconds, residentBytes, deviceReadBytes, deviceWrittenBytes, stolenSeconds,
+        throttledSeconds, pausedSeconds, compilerSeconds, null, null);
+  }
+
   /// Without the JIT compiler's CPU time.
   public ProcessUse(
       double processorSeconds, @Nullable Double otherProcessorSeconds, @Nullable Long residentBytes,
@@ -37,5 +49,12 @@ public record ProcessUse(
       double processorSeconds, @Nullable Double otherProcessorSeconds, @Nullable Long residentBytes,
       @Nullable Long deviceReadBytes, @Nullable Long deviceWrittenBytes) {
     this(processorSeconds, otherProcessorSeconds, residentBytes, deviceReadBytes, deviceWrittenBytes, null, null, null);
+  }
+
+  /// The same, with so many threads at idle priority.
+  public ProcessUse withIdlePriorityThreads(int count) {
+    return new ProcessUse(processorSeconds, otherProcessorSeconds, residentBytes, deviceReadBytes, deviceWrittenBytes,
+        stolenSeconds, throttledSeconds, pausedSeconds, compilerSeconds, driverWaitSeconds,
+        count == 0 ? null : Integer.valueOf(count));
   }
 }

@@ -328,6 +328,9 @@ final class CellAssembly {
     if (hasWrongStallTime) {
       timeline = timeline.stream().map(TimelineRow::withoutStallTime).toList();
     }
+    for (Phase phase : phases.stream().filter(Phase::isMeasured).toList()) {
+      all.addAll(TimingWarnings.of(phase, timeline, settings, order.phases()));
+    }
     CellEvents.Recorded events = log.record(sampler.pauses(), this::phaseAt);
     List<EventSum> totals = EventSum.ofAll(events.listed(), events.sums());
     List<Phase> counted =

@@ -115,6 +115,8 @@ public final class CellProcess implements RunningCell {
     // HotSpot's counters are in a mapped file otherwise, where a write during a safepoint can wait for the disk.
     // This is not among the recorded flags, since runs with different flags are not compared.
     command.add("-XX:+PerfDisableSharedMem");
+    // The CPU time of a compiler thread that has ended cannot be read.
+    command.add("-XX:-UseDynamicNumberOfCompilerThreads");
     return command;
   }
 

@@ -29,6 +29,7 @@ import org.rumbench.harness.plan.NodeHosts;
 import org.rumbench.harness.plan.PhasePlan;
 import org.rumbench.harness.plan.PlannedCell;
 import org.rumbench.harness.plan.RateSource;
+import org.rumbench.harness.plan.RequestsFirst;
 import org.rumbench.harness.plan.Share;
 import org.rumbench.harness.plan.Turns;
 import org.rumbench.harness.processes.ProcessTarget;
@@ -41,12 +42,12 @@ import org.rumbench.result.HistogramLog;
 import org.rumbench.result.LedgerSection;
 import org.rumbench.result.MarkKind;
 import org.rumbench.result.Phase;
+import org.rumbench.result.ProcessUse;
 import org.rumbench.result.Steadiness;
 import org.rumbench.runtime.Entropy;
 import org.rumbench.study.Probe;
 import org.rumbench.study.Probes;
 import org.rumbench.study.StudyContext;
-import org.rumbench.workload.Arrivals;
 import org.rumbench.workload.DrivenPhase;
 import org.rumbench.workload.Driver;
 import org.rumbench.workload.DriverSettings;
@@ -173,10 +174,6 @@ final class CellRun {
     try (StorePreparation preparation = new StorePreparation(runner, running)) {
       preparation.run();
     }
-    awaitCooldown(time, sampler);
-    if (settings.text("cache").equals("cold")) {
-      target.dropCache();
-    }
     if (parent != null && time instanceof WallTime wall) {
       turns = Optional.of(new TurnTaker(wall, running, parent, this::stop));
       // After the probes, which must see an operation end before the process stops.
@@ -215,6 +212,11 @@ final class CellRun {
     CellAssembly assembly = runner.assembly();
     MeasuredTarget target = stage.target();
     CellTime time = stage.time();
+    new JitRehearsal(runner, running, clients).run();
+    awaitCooldown(time, sampler);
+    if (settings.text("cache").equals("cold")) {
+      target.dropCache();
+    }
     List<CellScript.Measured> steps = order.script().measured();
     Map<String, Double> closedRates = new HashMap<>();
     double baseRate = settings.doubleOf(CommonRate.BASE);
@@ -243,6 +245,7 @@ final class CellRun {
       if (steps.stream().anyMatch(each -> each.ownMix().isPresent())) {
         running.setMix(step.ownMix().orElse(ExperimentPlan.workload(settings).mix()));
       }
+      int idleThreads = rate >= 0 && RequestsFirst.SETTING.in(settings) ? RequestsFirst.apply(order.design()) : 0;
       long operations = settings.longOf(name + ".operations");
       present.begin(name, operations == 0 ? PresentPhase.UNBOUNDED : operations,
           TimeForecast.mostSeconds(settings, name));
@@ -264,7 +267,8 @@ final class CellRun {
       }
       List<Histogram> histograms = new ArrayList<>(List.of(time.takeHiccups(), opening));
       histograms.addAll(target.takeReplicaLatencies());
-      PhaseProbes machine = new PhaseProbes(histograms, stage.target().withNodes(time.takeProcessUse()));
+      ProcessUse use = target.withNodes(time.takeProcessUse());
+      PhaseProbes machine = new PhaseProbes(histograms, use == null ? null : use.withIdlePriorityThreads(idleThreads));
       if (settings.booleanOf(name + PhasePlan.SETTLE)) {
         runner.settleAfter(name);
       }
@@ -317,24 +321,13 @@ final class CellRun {
 
   private DrivenPhase phase(Driver running, PhasePlan plan, String arrival, double rate) {
     String name = plan.name();
-    int inFlight = settings.intOf(name + ".inFlight");
     long seconds = settings.longOf(name + ".seconds")
         + (arrival.equals("closed") && secondsBeforeEnd(name) > 0 ? settings.longOf(name + PhasePlan.EXTRA) : 0);
     // The parent ends a paired phase, when it has enough undisturbed rounds.
     long nanos = turns.isPresent() && Turns.isPaired(settings, plan) ? UNTIL_STOPPED_NANOS : seconds * 1_000_000_000L;
     long bound = settings.longOf(name + ".operations");
     long operations = bound == 0 ? Long.MAX_VALUE : bound;
-    return switch (arrival) {
-      case "closed" -> new DrivenPhase.Max(name, inFlight, nanos, operations);
-      case PhasePlan.RECORDED -> new DrivenPhase.Run(name, inFlight, running.recordedArrivals(), nanos, operations);
-      case "uniform" -> new DrivenPhase.Run(name, inFlight, new Arrivals.Uniform(rate), nanos, operations);
-      case "ramp" -> new DrivenPhase.Run(
-          name, inFlight, new Arrivals.Ramp(rate, settings.doubleOf(name + PhasePlan.PEAK), nanos), nanos, operations);
-      case "burst" ->
-          new DrivenPhase.Run(
-              name, inFlight, new Arrivals.Burst(rate, settings.intOf(name + ".burst")), nanos, operations);
-      default -> new DrivenPhase.Run(name, inFlight, new Arrivals.Poisson(rate), nanos, operations);
-    };
+    return new PhaseShape(settings, name, rate).driven(name, running, nanos, operations);
   }
 
   /// Seconds after which a closed loop ends once its rate is steady; 0: it ends by its bounds alone, because it may not

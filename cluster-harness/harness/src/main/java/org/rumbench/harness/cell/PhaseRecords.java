@@ -75,7 +75,7 @@ final class PhaseRecords {
     // The last seconds would cover another part of a trace for each design, so the mean of the whole phase counts.
     // A replay that is too short keeps its warning.
     boolean hasSteadyRate = arrival.equals("closed") && !name.equals(Phase.LOAD) && !name.equals(Phase.WARM_UP)
-        && (!isTrace || seconds < Steadiness.LEAST_SECONDS);
+        && !name.equals(Phase.JIT_WARM_UP) && (!isTrace || seconds < Steadiness.LEAST_SECONDS);
     return new Phase(name, arrival, beginSeconds, seconds, targetRate < 0 ? null : Double.valueOf(offeredRate(totals)),
         ok / seconds, counts.stream().mapToLong(OperationCount::offered).sum(), counts, latencies,
         Background.of(List.of(), name), updateReads,

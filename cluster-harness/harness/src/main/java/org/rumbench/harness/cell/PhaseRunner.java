@@ -7,7 +7,10 @@ import java.util.List;
 import java.util.Locale;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.rumbench.harness.UserException;
+import org.rumbench.harness.targets.CellTime;
+import org.rumbench.harness.targets.NodeSample;
 import org.rumbench.result.OperationCount;
 import org.rumbench.result.Phase;
 import org.rumbench.runtime.Completion;
@@ -63,6 +66,23 @@ record PhaseRunner(
     return result[0];
   }
 
+  /// Stores `work` as an unmeasured phase, and returns the counters at its end.
+  List<NodeSample> prepare(String name, Supplier<List<PhaseResult>> work) throws IOException {
+    CellTime time = stage.time();
+    List<NodeSample> begin = sampler.enter(name);
+    time.takeHiccups();
+    stage.target().withNodes(time.takeProcessUse());
+    long beginMillis = time.stampMillis();
+    List<PhaseResult> results = work.get();
+    List<NodeSample> end = sampler.leave();
+    if (results.isEmpty()) {
+      return end; // Stopped before it began.
+    }
+    PhaseProbes machine = new PhaseProbes(List.of(time.takeHiccups()), stage.target().withNodes(time.takeProcessUse()));
+    store(assembly.addPhase(PhaseResult.sequence(results), "closed", -1, begin, end, machine, beginMillis));
+    return end;
+  }
+
   void settleAfter(String phase) {
     if (!isStopped()) {
       stage.target().meet("the end of phase " + phase, stopSignal);
@@ -75,6 +95,9 @@ record PhaseRunner(
   void store(Phase phase) throws IOException {
     progress.accept(String.format(Locale.ROOT, "%-6s %5.1f s  %,9.0f op/s%s", phase.name(), phase.durationSeconds(),
         phase.sustainedOperationsPerSecond(), remarks(phase)));
+    if (phase.name().equals(Phase.JIT_WARM_UP)) {
+      return; // The JSON writer would keep the compiler busy in the first measured phase.
+    }
     assembly.resent(stage.target().resentWrites());
     assembly.result(sampler, true).write(Path.of(order.output()), order.id());
   }

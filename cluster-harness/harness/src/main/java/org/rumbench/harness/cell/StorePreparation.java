@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.rumbench.harness.UserException;
+import org.rumbench.harness.machine.CompilerMeter;
 import org.rumbench.harness.plan.CellScript;
 import org.rumbench.harness.plan.CellScript.Kind;
 import org.rumbench.harness.plan.CellScript.Step;
@@ -13,7 +14,6 @@ import org.rumbench.harness.plan.Configuration;
 import org.rumbench.harness.plan.ExperimentPlan;
 import org.rumbench.harness.plan.RateSource;
 import org.rumbench.harness.plan.Share;
-import org.rumbench.harness.targets.CellTime;
 import org.rumbench.harness.targets.MeasuredTarget;
 import org.rumbench.harness.targets.NodeSample;
 import org.rumbench.result.Phase;
@@ -125,12 +125,11 @@ final class StorePreparation implements AutoCloseable {
   /// Runs a phase in slices, each of which ends without a compaction backlog; returns the counters at its end.
   private List<NodeSample> settled(String name, List<Step> steps, WarmUpPacer pacer) throws IOException {
     runner.present().begin(name, (double) CellScript.operations(steps), PresentPhase.UNBOUNDED);
+    return runner.prepare(name, () -> runSteps(name, steps, pacer));
+  }
+
+  private List<PhaseResult> runSteps(String name, List<Step> steps, WarmUpPacer pacer) {
     MeasuredTarget target = runner.stage().target();
-    CellTime time = runner.stage().time();
-    List<NodeSample> begin = sampler.enter(name);
-    time.takeHiccups();
-    target.withNodes(time.takeProcessUse());
-    long beginMillis = time.stampMillis();
     List<PhaseResult> results = new ArrayList<>();
     for (int index = 0; index < steps.size(); index++) {
       Step step = steps.get(index);
@@ -154,13 +153,7 @@ final class StorePreparation implements AutoCloseable {
     if (steps.getLast().kind() == Kind.AGEING) {
       settleUntilIdle();
     }
-    List<NodeSample> end = sampler.leave();
-    if (results.isEmpty()) {
-      return end; // Stopped before it began.
-    }
-    PhaseProbes machine = new PhaseProbes(List.of(time.takeHiccups()), target.withNodes(time.takeProcessUse()));
-    runner.store(assembly.addPhase(PhaseResult.sequence(results), "closed", -1, begin, end, machine, beginMillis));
-    return end;
+    return results;
   }
 
   /// Value-log GC leaves pointers in the memtable, whose flush may start more work. None of it belongs to the workload.
@@ -227,7 +220,7 @@ final class StorePreparation implements AutoCloseable {
     boolean isPaced = !settings.target().hasVirtualTime() && !share.isPart()
         && script.measured().stream().anyMatch(step -> !(step.rate() instanceof RateSource.Closed));
     return new WarmUpPacer(isPaced ? settings.doubleOf("jvm.warmUpSeconds") : 0, operations,
-        () -> WarmUpPacer.compilerMillis() + runner.stage().target().nodeCompilerMillis());
+        () -> CompilerMeter.elapsedMillis() + runner.stage().target().nodeCompilerMillis());
   }
 
   @Override

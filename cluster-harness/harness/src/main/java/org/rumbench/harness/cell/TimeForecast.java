@@ -41,6 +41,10 @@ public final class TimeForecast {
   /// Bytes that engines write to files a second, which bounds a large store by its write amplification.
   private static final double FILE_BYTES = 250e6;
 
+  /// Until the JIT compiler is nearly idle.
+  private static final double CLUSTER_JIT_SECONDS = 25;
+  private static final double ENGINE_JIT_SECONDS = 10;
+
   private static final double START_SECONDS = 2;
   /// For each node of a store with servers of its own.
   private static final double OUTSIDE_START_SECONDS = 20;
@@ -79,7 +83,9 @@ public final class TimeForecast {
 
   private static double setupSeconds(PlannedCell cell) {
     Map<String, Double> phases = phases(cell);
-    return Stream.of(START, Phase.LOAD, Phase.WARM_UP).mapToDouble(name -> phases.getOrDefault(name, 0.0)).sum();
+    return Stream.of(START, Phase.LOAD, Phase.WARM_UP, Phase.JIT_WARM_UP)
+        .mapToDouble(name -> phases.getOrDefault(name, 0.0))
+        .sum();
   }
 
   /// Without storage everything takes about half the time, except the open loops.
@@ -121,6 +127,10 @@ public final class TimeForecast {
     CellScript script = cell.script();
     phases.put(Phase.LOAD, script.load().stream().mapToDouble(stepSeconds).sum());
     phases.put(Phase.WARM_UP, script.warmUp().stream().mapToDouble(stepSeconds).sum());
+    if (script.jitWarmUpSeconds() > 0) {
+      double typicalSeconds = target.isBare() ? ENGINE_JIT_SECONDS : CLUSTER_JIT_SECONDS;
+      phases.put(Phase.JIT_WARM_UP, Math.min(typicalSeconds, (double) script.jitWarmUpSeconds()));
+    }
     for (PhasePlan phase : cell.phases()) {
       long bound = settings.longOf(phase.name() + ".operations");
       double most = mostSeconds(settings, phase.name());

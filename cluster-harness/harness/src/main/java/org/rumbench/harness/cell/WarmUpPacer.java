@@ -1,7 +1,5 @@
 package org.rumbench.harness.cell;
 
-import java.lang.management.CompilationMXBean;
-import java.lang.management.ManagementFactory;
 import java.util.function.LongSupplier;
 import org.rumbench.workload.Arrivals;
 import org.rumbench.workload.DrivenPhase;
@@ -29,12 +27,6 @@ final class WarmUpPacer {
     this.leftSeconds = seconds;
     this.leftOperations = operations / 2;
     this.compilerMillis = compilerMillis;
-  }
-
-  /// The time that this JVM has spent compiling.
-  static long compilerMillis() {
-    CompilationMXBean compiler = ManagementFactory.getCompilationMXBean();
-    return compiler == null || !compiler.isCompilationTimeMonitoringSupported() ? 0 : compiler.getTotalCompilationTime();
   }
 
   /// The next stretch of a slice of the warm-up, of which `rest` is still to do.

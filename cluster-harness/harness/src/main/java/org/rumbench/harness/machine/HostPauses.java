@@ -1,6 +1,5 @@
 package org.rumbench.harness.machine;
 
-import java.nio.file.Path;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
@@ -30,9 +29,8 @@ final class HostPauses {
   /// By the kernel's counter and the JVM's total GC pause time.
   static HostPauses ofThisMachine(LongSupplier gcMillis) {
     return new HostPauses(() -> {
-      String[] fields = String.join("", ProcessMeter.lines(Path.of("/proc/thread-self/schedstat"))).split(" ", -1);
-      // A kernel that keeps no such statistics prints zeros.
-      return fields.length < 3 || fields[2].equals("0") ? -1 : Long.parseLong(fields[1]) + gcMillis.getAsLong() * 1_000_000;
+      long waitNanos = ProcessMeter.runQueueNanos();
+      return waitNanos < 0 ? -1 : waitNanos + gcMillis.getAsLong() * 1_000_000;
     });
   }
 

@@ -33,6 +33,7 @@ public final class ProcessMeter {
   private double stolenSeconds = stolenSeconds();
   private final Optional<CpuQuota> quota = CpuQuota.present();
   private long throttledNanos = throttledNanos();
+  private long runQueueNanos = runQueueNanos();
   private Map<String, Long> io = fields(IO);
   private final @Nullable CompilerMeter compiler;
 
@@ -78,11 +79,14 @@ public final class ProcessMeter {
         : Double.valueOf(Math.max(0, (nowTicks - busyTicks) / TICKS_PER_SECOND - seconds));
     double nowStolen = stolenSeconds();
     long nowThrottled = throttledNanos();
+    long nowRunQueue = runQueueNanos();
     ProcessUse use = new ProcessUse(seconds, others, residentKib == null ? null : residentKib * 1024,
         difference(now, "read_bytes"), written(now),
         Double.isNaN(nowStolen) ? null : Double.valueOf(Math.max(0, nowStolen - stolenSeconds)),
         quota.isEmpty() ? null : Double.valueOf(Math.max(0, nowThrottled - throttledNanos) / 1e9), pausedSeconds,
-        compiler == null ? null : compiler.takeSeconds());
+        compiler == null ? null : Double.valueOf(compiler.takeSeconds()),
+        nowRunQueue < 0 ? null : Double.valueOf(Math.max(0, nowRunQueue - runQueueNanos) / 1e9), null);
+    runQueueNanos = nowRunQueue;
     stolenSeconds = nowStolen;
     throttledNanos = nowThrottled;
     processorNanos = nowNanos;
@@ -95,12 +99,21 @@ public final class ProcessMeter {
   public <T> T excluding(Supplier<T> action) {
     List<String> before = lines(STAT);
     long throttledBeforeNanos = throttledNanos();
+    long runQueueBeforeNanos = runQueueNanos();
     T result = action.get();
+    runQueueNanos += runQueueNanos() - runQueueBeforeNanos;
     List<String> after = lines(STAT);
     busyTicks += busyTicks(after) - busyTicks(before);
     stolenSeconds += stolenSeconds(after) - stolenSeconds(before);
     throttledNanos += throttledNanos() - throttledBeforeNanos;
     return result;
+  }
+
+  /// For how long the calling thread has waited for a CPU; negative if unknown.
+  static long runQueueNanos() {
+    String[] fields = String.join("", lines(Path.of("/proc/thread-self/schedstat"))).split(" ", -1);
+    // A kernel that keeps no such statistics prints zeros.
+    return fields.length < 3 || fields[2].equals("0") ? -1 : Long.parseLong(fields[1]);
   }
 
   /// What one running process has used since it started.

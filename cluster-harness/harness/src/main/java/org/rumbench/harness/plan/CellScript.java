@@ -12,9 +12,11 @@ import org.rumbench.workload.WorkloadSpec;
 ///
 /// @param load     the steps of the phase `load`
 /// @param warmUp   those of the phase `warmUp`; none without one
+/// @param jitWarmUpSeconds the limit of the [JitWarmUp]; 0 without one
 /// @param measured the phases that follow
 /// @param forcesFlushes whether each step ends with a flush, instead of pausing often for compaction
-public record CellScript(List<Step> load, List<Step> warmUp, List<Measured> measured, boolean forcesFlushes) {
+public record CellScript(
+    List<Step> load, List<Step> warmUp, long jitWarmUpSeconds, List<Measured> measured, boolean forcesFlushes) {
   private static final OperationMix INSERTS = new OperationMix(0, 0, 1, 0, 0, 0, false);
 
   /// What a step of the preparation does.
@@ -60,7 +62,8 @@ public record CellScript(List<Step> load, List<Step> warmUp, List<Measured> meas
       measured.add(new Measured(phase, PhaseWork.ownMix(settings, phase), RateSource.of(settings, phase, closedLoop)));
       closedLoop = phase.isClosed(settings) ? phase.name() : closedLoop;
     }
-    return new CellScript(load, WarmUp.steps(settings, phases, spec), measured, WarmUp.forcesFlushes(settings));
+    return new CellScript(load, WarmUp.steps(settings, phases, spec), JitWarmUp.maxSeconds(settings, phases),
+        measured, WarmUp.forcesFlushes(settings));
   }
 
   /// The steps of these kinds, in order.

@@ -31,6 +31,9 @@ final class KeyScope {
     if (key.equals("device.directReads") && value.layer() == Layer.SETTINGS) {
       return null; // It is there for whichever device the experiment is run with.
     }
+    if (key.equals(RequestsFirst.SETTING.name()) || key.equals(JitWarmUp.MAX_SECONDS.name())) {
+      return ofRealClock(value);
+    }
     String group = key.substring(0, Math.max(0, key.indexOf('.')));
     Optional<PhasePlan> phase = experiment.phase(group)
         .filter(each -> each.settings().stream().anyMatch(setting -> setting.key().equals(key)));
@@ -38,6 +41,16 @@ final class KeyScope {
         : group.equals("engine") ? ofEngine(value)
         : ofWorkload(value, group);
     return reason != null ? reason : catalogue.key(key).map(each -> each.whyUnused(settings)).orElse(null);
+  }
+
+  /// A simulation of an experiment has neither a JIT compiler nor a scheduler in its times, and needs no notice.
+  private @Nullable String ofRealClock(Assignment value) {
+    if (Key.isOff(value.text()) || (settings.target().hasVirtualTime() && value.layer() == Layer.SETTINGS)) {
+      return null;
+    }
+    return value.key().equals(RequestsFirst.SETTING.name())
+        ? RequestsFirst.obstacle(point, catalogue.designs()).orElse(null)
+        : JitWarmUp.obstacle(settings, point.phases()).orElse(null);
   }
 
   private @Nullable String ofEngine(Assignment value) {

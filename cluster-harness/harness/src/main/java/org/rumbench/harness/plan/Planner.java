@@ -359,6 +359,7 @@ final class Planner {
     }
     return order.stream()
         .map(design -> new PlannedCell(design, point.label(), repeat, seeded, point.phases(), PlannedCell.Role.MEASURE))
+        .map(cell -> RequestsFirst.effective(cell, point, factories))
         .toList();
   }
 

@@ -148,6 +148,7 @@ public final class Settings {
           .atMost(1_000).perRun("use repeats"),
       REPLACE_SECONDS,
       DRIVER_COST,
+      RequestsFirst.SETTING,
       HANG_SECONDS,
       MAX_EVENTS,
       SHARED_JVM,

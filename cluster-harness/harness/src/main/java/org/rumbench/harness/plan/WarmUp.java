@@ -36,7 +36,8 @@ public final class WarmUp {
   public static final Key<Boolean> FORCED_FLUSHES = Key.bool("workload.forcedFlushes", false,
       "count amplification with ten forced flushes, and without preconditioning or an interval; on in an experiment "
           + "with an external cluster").with(Key.Trait.SWITCH);
-  static final List<Key<?>> SETTINGS = List.of(OVERWRITES, PRECONDITIONING, SHARP, FORCED_FLUSHES);
+  static final List<Key<?>> SETTINGS =
+      List.of(OVERWRITES, PRECONDITIONING, SHARP, FORCED_FLUSHES, JitWarmUp.MAX_SECONDS);
 
   private static final String SHARP_OVERWRITES = "12";
   /// A workload with a smaller share of writes is read-heavy.

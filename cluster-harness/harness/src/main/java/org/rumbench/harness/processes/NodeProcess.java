@@ -67,6 +67,7 @@ final class NodeProcess {
     command.add(isLaunched ? "node-process" : Path.of(System.getProperty("java.home"), "bin", "java").toString());
     command.addAll(jvmFlags);
     command.addAll(List.of("-XX:+ExitOnOutOfMemoryError", "-XX:+PerfDisableSharedMem", "-Dstdout.encoding=UTF-8"));
+    command.add("-XX:-UseDynamicNumberOfCompilerThreads");
     if (!isLaunched) {
       command.add(TemporaryDirectory.present().jvmFlag());
       command.addAll(List.of("-Drumbench.home=" + Home.present().directory(), "-cp", System.getProperty("java.class.path"),

@@ -40,6 +40,7 @@ import org.rumbench.harness.plan.PlannedChanges;
 import org.rumbench.harness.plan.PlannedFaults;
 import org.rumbench.harness.plan.Plugins;
 import org.rumbench.harness.plan.RateSource;
+import org.rumbench.harness.plan.RequestsFirst;
 import org.rumbench.harness.plan.Settings;
 import org.rumbench.harness.plan.Share;
 import org.rumbench.harness.plan.StoreKeys;
@@ -100,7 +101,11 @@ public final class PlanText {
         cell.sweep(), point -> EqualTerms.differences(cell.configuration(), designs.getOrDefault(point, List.of()))));
     add(lines, plan, "ageing", PlanText::ageing);
     add(lines, plan, "warm-up", PlanText::warmUp);
+    add(lines, plan, "JIT warm-up", cell -> cell.script().jitWarmUpSeconds() == 0 ? ""
+        : "rehearses the phases until the compiler is nearly idle, up to " + cell.script().jitWarmUpSeconds() + " s");
     add(lines, plan, "phases", PlanText::phases);
+    add(lines, plan, "requests first", cell -> !RequestsFirst.SETTING.in(cell.configuration()) ? ""
+        : "background threads have idle priority in open loops");
     add(lines, plan, "base rate", PlanText::baseRate);
     for (String key : List.of(PlannedFaults.KEY, PlannedChanges.KEY)) {
       add(lines, plan, key, cell -> cell.configuration().text(key).replaceFirst("(?i)^none$", ""));

@@ -6,20 +6,19 @@ import java.util.ArrayList;
 import java.util.DoubleSummaryStatistics;
 import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.function.ToLongFunction;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.rumbench.harness.cell.TimingWarnings;
+import org.rumbench.harness.outside.Targets;
 import org.rumbench.harness.processes.ProcessTarget;
 import org.rumbench.harness.targets.CellTime;
 import org.rumbench.harness.targets.NodeSample;
 import org.rumbench.harness.targets.OutsideStore;
 import org.rumbench.result.Cell;
 import org.rumbench.result.Mark;
-import org.rumbench.result.MarkCause;
-import org.rumbench.result.MarkKind;
 import org.rumbench.result.Phase;
 import org.rumbench.result.TimelineRow;
 import org.rumbench.storage.IoPurpose;
@@ -34,9 +33,6 @@ final class ParityProbe implements Probe {
   static final String FLUSHED_BYTES = "flushedBytesPerNode";
   static final String SPACE_BYTES = "meanSpaceBytesPerNode";
   static final String JIT_SHARE = "jitShare";
-
-  /// Compiler time over elapsed time above which a JVM counts as still warming up.
-  private static final double MAX_JIT_SHARE = 0.1;
 
   private final StudyContext context;
   private final boolean isReported;
@@ -120,10 +116,9 @@ final class ParityProbe implements Probe {
 
   private void onJitShare(double share) {
     observations.merge(JIT_SHARE, share, Math::max);
-    if (share > MAX_JIT_SHARE) {
-      warnings.add(new Mark(MarkKind.NOT_STEADY, MarkCause.JIT_COMPILATION, String.format(Locale.ROOT,
-          "phase %s: the store's JVM was still warming up (JIT compilation for %.0f %% of the time); raise "
-              + "workload.overwrites", phase, 100 * share)).inPhase(phase));
+    // The kernel's counts do not cover servers that run elsewhere. Their CPU time is taken to be that of one core.
+    if (!Targets.isStoredHere(context.settings())) {
+      TimingWarnings.coldJvm(phase, share, context.settings(), context.cell().phases()).ifPresent(warnings::add);
     }
   }
 

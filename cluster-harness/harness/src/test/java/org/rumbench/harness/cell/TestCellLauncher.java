@@ -24,6 +24,8 @@ public final class TestCellLauncher implements CellLauncher {
     }
     settings.put("jvm.compiler", "c1");
     settings.put("jvm.gc", "serial");
+    // It would starve a cell beside other tests, and could not be undone in the test's JVM.
+    settings.put("requestsFirst", "false");
     CellRequest cheap = new CellRequest(request.design(), request.sweep(), request.repeat(), request.role(), settings,
         request.phases(), request.output(), request.data());
     return isForking ? CellProcess.start(cheap) : new InProcessCell(cheap);

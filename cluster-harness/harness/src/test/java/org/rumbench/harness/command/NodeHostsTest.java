@@ -223,7 +223,7 @@ class NodeHostsTest {
     List<String> remote = List.of("nodes.launch=ssh -F none -i " + directory + "/user -p " + port + " -oBatchMode=yes -oLogLevel=error "
         + "-oStrictHostKeyChecking=no -oUserKnownHostsFile=/dev/null 127.0.0.1 env SECRET=hunter2 " + local("launcher"), HOSTS + ",127.0.0.4,127.0.0.5",
         "nodes.dir=" + files, "target=processes", "engines=leveled", "workload.records=1000", "jvm.heapMiB=128", "jvm.compiler=c1",
-        "run.rate=100", "run.repeats=1");
+        "run.rate=100", "run.repeats=1", "jvm.jitWarmUpSeconds=0");
 
     TestNodes.Started quickstart = commands.process(command(builtIn("quickstart"), "quickstart",
         Stream.concat(remote.stream(), Stream.of("max.seconds=2", "run.seconds=2", "storage=channel")).toArray(String[]::new)));

@@ -26,7 +26,7 @@ import org.rumbench.result.RunStore;
 class QuickstartTurnsTest {
   private static final List<String> SHORT = List.of(
       "engines=leveled,bitcask", "turns=on", "workload.records=300", "workload.overwrites=0",
-      "cluster.timeoutMillis=20000", "jvm.heapMiB=256", "jvm.warmUpSeconds=0",
+      "cluster.timeoutMillis=20000", "jvm.heapMiB=256", "jvm.warmUpSeconds=0", "jvm.jitWarmUpSeconds=0",
       "max.seconds=1", "run.seconds=1", "run.commonShare=0.05");
 
   @Test

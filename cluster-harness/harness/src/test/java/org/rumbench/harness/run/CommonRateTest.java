@@ -142,7 +142,7 @@ class CommonRateTest {
     Path out = directory.resolve("run");
     int status = new ExperimentRun(HOME, "test", new PrintStream(terminal, true, StandardCharsets.UTF_8))
         .run("quickstart", Map.of("engines", "leveled,bitcask", "workload.records", "500", "max.seconds", "1",
-            "run.seconds", "2", "run.arrival", "uniform", "jvm.heapMiB", "256"), out);
+            "run.seconds", "2", "run.arrival", "uniform", "jvm.heapMiB", "256", "jvm.jitWarmUpSeconds", "1"), out);
 
     assertThat(status).as(terminal.toString(StandardCharsets.UTF_8)).isIn(ExperimentRun.FINE, ExperimentRun.OVERLOADED);
     assertThat(RunChecks.verify(out)).isEmpty();

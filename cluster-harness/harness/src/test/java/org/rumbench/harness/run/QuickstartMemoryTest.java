@@ -104,7 +104,7 @@ class QuickstartMemoryTest {
     String data = isOnDisk ? "-" : TMPFS.resolve(directory.getFileName()).toString();
     int status = new ExperimentRun(HOME, "test", System.out).run("quickstart", given("data.dir=" + data
         + " engines=leveled workload.records=8000 workload.overwrites=0 max.seconds=1 run.seconds=2 run.rate=500"
-        + " floor=false jvm.heapMiB=256 jvm.compiler=c1"), out);
+        + " floor=false jvm.heapMiB=256 jvm.compiler=c1 jvm.jitWarmUpSeconds=0"), out);
     assertThat(status).isIn(ExperimentRun.FINE, ExperimentRun.OVERLOADED);
     assertThat(RunChecks.verify(out)).isEmpty();
     assertThat(Files.readString(out.resolve(RunStore.REPORT_FILE)).contains("leave out the disk")).isEqualTo(!isOnDisk);

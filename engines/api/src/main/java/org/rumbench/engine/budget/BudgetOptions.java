@@ -62,10 +62,10 @@ public final class BudgetOptions {
   }
 
   /// The design's options for a budget of `sizesBytes`. One with a memory target gets that, and its block cache, for
-  /// the budget that it really has.
+  /// the budget that it really has. So does an external engine, which has no other cache.
   public static Map<String, String> withSizes(EngineFactory design, long budgetBytes, long sizesBytes) {
     Map<String, String> options = new TreeMap<>(design.optionsForBudget(sizesBytes));
-    if (options.containsKey(MEMORY_TARGET)) {
+    if (options.containsKey(MEMORY_TARGET) || design.isOutside()) {
       Map<String, String> real = design.optionsForBudget(budgetBytes);
       List.of(MEMORY_TARGET, BLOCK_CACHE).forEach(name -> options.computeIfPresent(name, (_, _) -> real.get(name)));
     }

@@ -28,7 +28,9 @@ final class NativeOptions implements AutoCloseable {
   final @Nullable ResolvedOptions resolved;
   final boolean hasCache;
   final boolean hasFilters;
+  /// Whether blobs have a cache of their own.
   final boolean hasBlobCache;
+  final boolean hasSharedCache;
   final List<String> notices = new ArrayList<>();
 
   private final Deque<AutoCloseable> owned = new ArrayDeque<>();
@@ -54,6 +56,7 @@ final class NativeOptions implements AutoCloseable {
       hasCache = texts == null ? cacheBytes > 0 : texts.written().get("no_block_cache", "false").equals("false");
       hasFilters = texts == null ? wanted.bloomBitsPerKey() > 0 : !bloomBits(texts).equals("0");
       hasBlobCache = texts != null && !OptionsEditor.isOff(texts.text().get("blob_cache", ""));
+      hasSharedCache = overrides.sharedCache() && hasCache && texts != null && !texts.hasUserCache();
       options = texts == null ? named : loaded(texts);
     } catch (RuntimeException e) {
       close();
@@ -113,7 +116,7 @@ final class NativeOptions implements AutoCloseable {
 
   private Options loaded(ResolvedOptions texts) {
     notices.addAll(texts.notices());
-    boolean wantsClock = isClockDefault && hasCache && !texts.hasUserCache();
+    boolean wantsClock = isClockDefault && hasCache && !texts.hasUserCache() && !hasSharedCache;
     String bits = bloomBits(texts);
     if (wantsClock && OptionNumbers.isNumber(bits)) {
       // The binding's own handle of a loaded filter is invalid.
@@ -129,7 +132,15 @@ final class NativeOptions implements AutoCloseable {
       notices.add("has an LRU block cache: the Java binding cannot combine these table options with HyperClockCache");
     }
     cacheKind = LRU;
-    return own(OptionsLoader.load(texts.text(), null));
+    Options loaded = own(OptionsLoader.load(texts.text(), null));
+    if (hasSharedCache) {
+      SharedCache shared = own(new SharedCache(cacheBytes, loaded.dbWriteBufferSize()));
+      shared.holdBlocksAndMemtables(loaded, texts);
+      if (!hasBlobCache) {
+        shared.holdBlobs(loaded);
+      }
+    }
+    return loaded;
   }
 
   /// By default, RocksDB recovers up to the first corrupt record and drops the rest of its WAL without an error.

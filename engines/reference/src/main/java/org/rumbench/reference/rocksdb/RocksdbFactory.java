@@ -25,6 +25,8 @@ abstract sealed class RocksdbFactory implements ReplicaTerms
     permits RocksdbLeveledFactory, RocksdbUniversalFactory, RocksdbBlobFactory {
   private static final Set<Capability> CAPABILITIES =
       Collections.unmodifiableSet(EnumSet.complementOf(EnumSet.of(Capability.VERSIONED)));
+  /// Each open SSTable takes some memory that is not charged to the cache.
+  private static final int BUDGET_PER_TABLE_READER_BYTE = 32;
 
   /// The design's own options.
   abstract RocksdbShape shape(EngineOptions options);
@@ -51,34 +53,24 @@ abstract sealed class RocksdbFactory implements ReplicaTerms
     return new ReplicaFactory(this);
   }
 
-  /// The sizes of our LSM trees. The caches get what the memtables and the adapter leave at their peak.
+  /// The sizes of our LSM trees. As there, the cache gets whatever memtables, indexes and filters leave.
   @Override
   public Map<String, String> optionsForBudget(long budgetBytes) {
     Map<String, String> texts = new TreeMap<>(
         BudgetOptions.scaled(options(), budgetBytes, "memtableBytes", "tableBytes", "baseLevelBytes", "blobFileBytes"));
     texts.putAll(BudgetOptions.ofSmallLeveledTree(options(), budgetBytes));
-    EngineOptions scaled = EngineOptions.of(options(), texts);
-    long memtableBytes = scaled.longOf("memtableBytes");
-    long cacheBytes = Math.max(64 << 10,
-        budgetBytes - ReplicaFactory.MEMORY_BYTES
-            - peakMemtableBytes(memtableBytes, scaled.longOf("maxImmutableMemtables") + 1));
-    long blobCacheBytes = this instanceof RocksdbBlobFactory ? cacheBytes / 2 : 0;
-    texts.putAll(Map.of("indexesInCache", "true", "blockCacheBytes", Long.toString(cacheBytes - blobCacheBytes),
-        "blobCacheBytes", Long.toString(blobCacheBytes)));
+    long cacheBytes = budgetBytes - ReplicaFactory.MEMORY_BYTES - budgetBytes / BUDGET_PER_TABLE_READER_BYTE;
+    texts.put("blockCacheBytes", Long.toString(Math.max(64 << 10, cacheBytes)));
+    texts.put("indexesInCache", "true");
+    texts.put("sharedCache", "true");
     return texts;
-  }
-
-  /// A memtable ends with a whole block of its arena, an eighth of its size.
-  static long peakMemtableBytes(long memtableBytes, long count) {
-    return count * memtableBytes * 5 / 4;
   }
 
   @Override
   public final List<DesignVariant> variants(EngineOptions options, long budgetBytes) {
     OptionsTrial trial = OptionsTrial.of(this, options);
-    long cacheBytes = budgetBytes == 0 ? 0 : new EngineOptions(trial.effective().texts()).longOf("blockCacheBytes");
     String earlier = options.text(RocksdbOverrides.CHANGES);
-    return RocksdbVariants.of(trial.written(), cacheBytes, earlier.equals(UserFile.NONE) ? "" : earlier + ";");
+    return RocksdbVariants.of(trial.written(), earlier.equals(UserFile.NONE) ? "" : earlier + ";");
   }
 
   @Override

@@ -64,8 +64,7 @@ record RocksdbFigures(
     SampledReads.Sums sums = reads.of(pointReads);
     long stalledMicros = ticker(TickerType.STALL_MICROS);
     return new EngineMetrics(
-        new EngineMetrics.Memory(
-            property("size-all-mem-tables"), property("estimate-table-readers-mem"), 0, cacheBytes(), 0),
+        memory(),
         new EngineMetrics.Reads(
             pointReads,
             sums.sources(),
@@ -82,6 +81,13 @@ record RocksdbFigures(
             configuration.statistics.getHistogramData(HistogramType.WRITE_STALL).getCount(), stalledMicros * 1_000))),
         refusedWrites,
         -1);
+  }
+
+  private EngineMetrics.Memory memory() {
+    long memtableBytes = property("size-all-mem-tables");
+    long cacheBytes =
+        configuration.chosen.hasSharedCache ? SharedCache.withoutMemtables(cacheBytes(), memtableBytes) : cacheBytes();
+    return new EngineMetrics.Memory(memtableBytes, property("estimate-table-readers-mem"), 0, cacheBytes, 0);
   }
 
   /// Without a cache there is no such property.

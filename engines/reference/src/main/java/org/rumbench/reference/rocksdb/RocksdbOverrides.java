@@ -19,12 +19,14 @@ import org.rumbench.reference.system.UserFile;
 /// @param changes        applied even later, and free to change the design
 /// @param isBaseline     whether the design that the file and `extra` describe is the baseline of the others
 /// @param indexesInCache whether indexes and filters are pinned in the block cache
+/// @param sharedCache    whether the block cache is a [SharedCache]
 /// @param blobCacheBytes capacity of the blob cache; 0 for none
 /// @param directReads    whether reads bypass the page cache
 /// @param writebackBytes bytes of a file after which its writeback starts; 0 leaves that to the kernel
 record RocksdbOverrides(
     UserFile library, UserFile optionsFile, String columnFamily, List<OptionEntry> extra, List<OptionEntry> changes,
-    boolean isBaseline, boolean indexesInCache, long blobCacheBytes, boolean directReads, long writebackBytes) {
+    boolean isBaseline, boolean indexesInCache, boolean sharedCache, long blobCacheBytes, boolean directReads,
+    long writebackBytes) {
   static final String CHANGES = "changes";
   static final List<OptionSpec> SPECS = List.of(
       spec("optionsFile", Kind.TEXT, UserFile.NONE,
@@ -39,7 +41,9 @@ record RocksdbOverrides(
           "the design that optionsFile describes, after extra, becomes the baseline of the experiment"),
       spec("library", Kind.TEXT, UserFile.NONE, "a rocksdbjni jar to run in place of the bundled one"),
       spec("indexesInCache", Kind.BOOLEAN, "false", "pin indexes and filters in the block cache, whose size then bounds them"),
-      spec("blobCacheBytes", Kind.LONG, "0", "LRU cache of blobs; 0 for none"),
+      spec("sharedCache", Kind.BOOLEAN, "false",
+          "charge memtables and blobs to the cache of blockCacheBytes; a memory budget turns it on"),
+      spec("blobCacheBytes", Kind.LONG, "0", "separate LRU cache of blobs; 0 for none"),
       spec("directReads", Kind.BOOLEAN, "false", "use_direct_reads; storage=direct-reads turns it on"),
       spec("writebackBytes", Kind.LONG, "0",
           "start the WAL's writeback after so many bytes, and use it as bytes_per_sync unless that is set; "
@@ -51,8 +55,8 @@ record RocksdbOverrides(
     return new RocksdbOverrides(new UserFile("library", options.text("library")),
         new UserFile("optionsFile", options.text("optionsFile")).orNewestIn("OPTIONS-"), options.text("columnFamily"),
         entries(options, "extra"), entries(options, CHANGES), options.booleanOf("fileIsBaseline"),
-        options.booleanOf("indexesInCache"), options.longOf("blobCacheBytes"), options.booleanOf("directReads"),
-        options.longOf("writebackBytes"));
+        options.booleanOf("indexesInCache"), options.booleanOf("sharedCache"), options.longOf("blobCacheBytes"),
+        options.booleanOf("directReads"), options.longOf("writebackBytes"));
   }
 
   private static List<OptionEntry> entries(EngineOptions options, String name) {
@@ -80,7 +84,8 @@ record RocksdbOverrides(
   }
 
   boolean needsText() {
-    return optionsFile.isSet() || !extra.isEmpty() || !changes.isEmpty() || indexesInCache || blobCacheBytes > 0;
+    return optionsFile.isSet() || !extra.isEmpty() || !changes.isEmpty() || indexesInCache || sharedCache
+        || blobCacheBytes > 0;
   }
 
   OptionsFile file() {

@@ -11,7 +11,6 @@ final class RocksdbVariants {
   private static final String LZ4 = "kLZ4Compression";
   /// A larger buffer stands for "no limit".
   private static final double MAX_BUFFER_BYTES = 1L << 40;
-  private static final long MIN_CACHE_BYTES = 64 << 10;
 
   private final OptionsText written;
   private final String earlierChanges;
@@ -22,16 +21,15 @@ final class RocksdbVariants {
     this.earlierChanges = earlierChanges;
   }
 
-  /// `written` are the options as RocksDB runs them. `budgetedCacheBytes` is the block cache within a memory budget,
-  /// which pays for a larger write buffer; 0 without a budget. `earlierChanges` precede the lines of each variant.
-  static List<DesignVariant> of(OptionsText written, long budgetedCacheBytes, String earlierChanges) {
+  /// `written` are the options as RocksDB runs them. `earlierChanges` precede the lines of each variant.
+  static List<DesignVariant> of(OptionsText written, String earlierChanges) {
     RocksdbVariants all = new RocksdbVariants(written, earlierChanges);
     boolean isLeveled = written.get(DesignRules.STYLE, DesignRules.LEVELED).equals(DesignRules.LEVELED);
     if (written.get("filter_policy", "nullptr").equals("nullptr")) {
       all.add("Bloom filter", List.of("filter_policy=bloomfilter:10:false", "whole_key_filtering=true"));
     }
     if (all.number("write_buffer_size") < MAX_BUFFER_BYTES) {
-      all.add("twice the write buffer", all.largerBuffer(budgetedCacheBytes));
+      all.add("twice the write buffer", List.of("write_buffer_size=" + 2 * (long) all.number("write_buffer_size")));
     }
     all.add("later level-0 trigger", all.laterTrigger());
     if (isLeveled) {
@@ -60,15 +58,6 @@ final class RocksdbVariants {
       String changes = earlierChanges + String.join(";", changing);
       variants.add(new DesignVariant(label, Map.of(RocksdbOverrides.CHANGES, changes)));
     }
-  }
-
-  private List<String> largerBuffer(long budgetedCacheBytes) {
-    long bufferBytes = (long) number("write_buffer_size");
-    String line = "write_buffer_size=" + 2 * bufferBytes;
-    long addedBytes = RocksdbFactory.peakMemtableBytes(bufferBytes, (long) number("max_write_buffer_number"));
-    return budgetedCacheBytes == 0
-        ? List.of(line)
-        : List.of(line, "block_cache=" + Math.max(MIN_CACHE_BYTES, budgetedCacheBytes - addedBytes));
   }
 
   /// The thresholds of write stalls keep their distance from the trigger.

@@ -5,12 +5,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.rumbench.harness.plan.Configuration;
 import org.rumbench.harness.plan.Engines;
 import org.rumbench.harness.plan.ExperimentFile;
 import org.rumbench.harness.plan.ExperimentPlan;
+import org.rumbench.harness.plan.RequestsFirst;
 import org.rumbench.harness.plan.Turns;
 
 /// The terms on which RocksDB joins `ycsb-suite`.
@@ -58,5 +63,38 @@ class RocksdbColumnTest {
 
     assertThat(plan.designs()).hasSize(4).doesNotContain(DESIGN);
     assertThat(plan.notices()).contains(DESIGN + " is skipped: it cannot be simulated");
+  }
+
+  @ParameterizedTest
+  @CsvSource(delimiter = '|', textBlock = """
+      engines     | leveled,rocksdb-leveled |
+      engines     | leveled,sqlite          | the background threads of sqlite are unknown
+      target      | processes               | target is processes
+      run.arrival | closed                  | no phase is an open loop
+      """)
+  void requestsGoFirstForAllDesignsOrForNone(String key, String value, @Nullable String reason) {
+    ExperimentPlan plan = plan(Map.of("points", "a", key, value));
+
+    assertThat(plan.cells()).map(cell -> RequestsFirst.SETTING.in(cell.configuration())).containsOnly(reason == null);
+    assertThat(plan.notices()).filteredOn(notice -> notice.contains("requestsFirst"))
+        .hasSize(reason == null ? 0 : 1)
+        .allSatisfy(notice -> assertThat(notice).contains(reason));
+  }
+
+  @Test
+  void noClosedLoopRunsAtIdlePriority() {
+    ExperimentPlan plan =
+        plan(Map.of("points", "a", "max.arrival", "poisson", "max.rate", "100", "run.arrival", "closed"));
+
+    assertThat(plan.cells()).noneMatch(cell -> RequestsFirst.SETTING.in(cell.configuration()));
+    assertThat(plan.notices()).anyMatch(notice -> notice.contains("idle priority cannot be undone"));
+  }
+
+  @Test
+  void itsCacheFollowsTheBudgetAndNotTheSizes() {
+    Configuration settings =
+        plan(Map.of("memory.budgetMiB", "128", "memory.sizesMiB", "64")).cells().getFirst().configuration();
+
+    assertThat(settings.longOf("engine." + DESIGN + ".blockCacheBytes")).isBetween(120L << 20, 128L << 20);
   }
 }

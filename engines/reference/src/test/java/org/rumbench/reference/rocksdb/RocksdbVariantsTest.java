@@ -77,11 +77,11 @@ class RocksdbVariantsTest {
   }
 
   @Test
-  void theBlockCachePaysForALargerBufferWithinABudget() {
-    Map<String, String> options = Map.of("memtableBytes", "4m", "maxImmutableMemtables", "1", "blockCacheBytes", "30m");
+  void aLargerBufferLeavesTheSharedCacheInPlace() {
+    Map<String, String> options = Map.of("memtableBytes", "4m", "sharedCache", "true", "blockCacheBytes", "30m");
 
     assertThat(changes(variants(LEVELED, options, 40 << 20), "twice the write buffer"))
-        .isEqualTo("write_buffer_size=" + (8 << 20) + ";block_cache=" + (20 << 20));
+        .isEqualTo("write_buffer_size=" + (8 << 20));
   }
 
   @Test
@@ -90,7 +90,7 @@ class RocksdbVariantsTest {
         "extra", "block_cache=12M", RocksdbOverrides.CHANGES, "write_buffer_size=4M");
     String changes = changes(variants(LEVELED, options, 40 << 20), "twice the write buffer");
 
-    assertThat(changes).isEqualTo("write_buffer_size=4M;write_buffer_size=" + (8 << 20) + ";block_cache=" + (2 << 20));
+    assertThat(changes).isEqualTo("write_buffer_size=4M;write_buffer_size=" + (8 << 20));
     assertThat(LEVELED.effectiveOptions(EngineOptions.of(LEVELED.options(), Map.of(RocksdbOverrides.CHANGES, changes)))
         .texts()).containsEntry("memtableBytes", "8m");
   }

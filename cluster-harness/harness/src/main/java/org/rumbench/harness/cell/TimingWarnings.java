@@ -1,0 +1,104 @@
+package org.rumbench.harness.cell;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
+import java.util.Optional;
+import org.rumbench.harness.plan.Configuration;
+import org.rumbench.harness.plan.JitWarmUp;
+import org.rumbench.harness.plan.PhasePlan;
+import org.rumbench.harness.plan.RequestsFirst;
+import org.rumbench.result.LatencyKind;
+import org.rumbench.result.Mark;
+import org.rumbench.result.MarkKind;
+import org.rumbench.result.Phase;
+import org.rumbench.result.ProcessUse;
+import org.rumbench.result.Timeline;
+import org.rumbench.result.TimelineRow;
+
+/// The warnings on timings that the JVM or the scheduler made, and not the design.
+public final class TimingWarnings {
+  private static final double MAX_COMPILER_SHARE = 0.1;
+  /// Losing 1 % of the time makes 1 % of the requests late, and catching up delays about as many.
+  private static final double MAX_LOST_SHARE = 0.005;
+  /// If requests started less late than this share of the response p99, the store set that.
+  private static final double MIN_WAIT_SHARE = 0.25;
+  private static final int MIN_BACKLOG_SECONDS = 3;
+  private static final double MIN_BACKLOG_GROWTH = 1.1;
+
+  private TimingWarnings() {}
+
+  /// Those of a measured phase, whose seconds are among `timeline`.
+  static List<Mark> of(Phase phase, List<TimelineRow> timeline, Configuration settings, List<PhasePlan> phases) {
+    ProcessUse use = phase.process();
+    List<Mark> marks = new ArrayList<>();
+    if (use == null || settings.target().hasVirtualTime()) {
+      return marks;
+    }
+    double compilerShare = Objects.requireNonNullElse(use.compilerSeconds(), 0.0) / use.processorSeconds();
+    coldJvm(phase.name(), compilerShare, settings, phases).ifPresent(marks::add);
+    if (settings.target().isBare() && !phase.isClosedLoop()) {
+      lateDriver(phase, use).ifPresent(marks::add);
+    }
+    if (phase.hadRequestsFirst()) {
+      List<Long> backlogBytes = timeline.stream()
+          .filter(row -> row.phase().equals(phase.name()))
+          // Later rows may follow the wait for compaction.
+          .filter(row -> (double) row.second() + 1 <= phase.beginSeconds() + phase.durationSeconds())
+          .map(row -> Timeline.orZero(row.debtBytes()))
+          .toList();
+      growingBacklog(phase.name(), backlogBytes).ifPresent(marks::add);
+    }
+    return marks;
+  }
+
+  /// The warning on a phase in which the JIT compiler took `share` of the CPU time, if that is too much.
+  public static Optional<Mark> coldJvm(String phase, double share, Configuration settings, List<PhasePlan> phases) {
+    if (!Double.isFinite(share) || share <= MAX_COMPILER_SHARE) {
+      return Optional.empty();
+    }
+    String remedy = JitWarmUp.obstacle(settings, phases).isPresent()
+        ? "measure for longer"
+        : "set " + JitWarmUp.MAX_SECONDS.name() + "=" + Math.max(60, 2 * JitWarmUp.MAX_SECONDS.in(settings))
+            + ", or measure for longer";
+    return mark(MarkKind.COLD_JVM, phase,
+        String.format(Locale.ROOT, "the JIT compiler took %.0f %% of the CPU time; %s", 100 * share, remedy));
+  }
+
+  private static Optional<Mark> lateDriver(Phase phase, ProcessUse use) {
+    double stolenSeconds =
+        Objects.requireNonNullElse(use.stolenSeconds(), 0.0) / Runtime.getRuntime().availableProcessors();
+    double share = (Objects.requireNonNullElse(use.driverWaitSeconds(), 0.0) + stolenSeconds) / phase.durationSeconds();
+    boolean startedLate = phase.latencies().stream()
+        .filter(wait -> wait.kind() == LatencyKind.WAIT)
+        .anyMatch(wait -> phase.latency(wait.operation(), LatencyKind.RESPONSE)
+            .filter(response -> wait.p99Nanos() > MIN_WAIT_SHARE * response.p99Nanos())
+            .isPresent());
+    return share <= MAX_LOST_SHARE || !startedLate
+        ? Optional.empty()
+        : mark(MarkKind.LATE_DRIVER, phase.name(), String.format(Locale.ROOT, "the driver had no CPU for %.1f %% of "
+            + "the time, which can set the response p99; compare service times, or use more cores", 100 * share));
+  }
+
+  /// A backlog is a sawtooth, so this compares its troughs in the first and the last third of the seconds.
+  static Optional<Mark> growingBacklog(String phase, List<Long> bytesBySecond) {
+    int count = bytesBySecond.size();
+    int third = Math.max(MIN_BACKLOG_SECONDS, count / 3);
+    if (count <= third) {
+      return Optional.empty();
+    }
+    long firstBytes = Collections.min(bytesBySecond.subList(0, third));
+    long lastBytes = Collections.min(bytesBySecond.subList(count - third, count));
+    return lastBytes <= MIN_BACKLOG_GROWTH * firstBytes
+        ? Optional.empty()
+        : mark(MarkKind.GROWING_BACKLOG, phase, String.format(Locale.ROOT, "the compaction backlog grew from %.1f to "
+            + "%.1f MB, so the latencies leave out deferred work; lower the rate, or set %s=false",
+            firstBytes / 1e6, bytesBySecond.getLast() / 1e6, RequestsFirst.SETTING.name()));
+  }
+
+  private static Optional<Mark> mark(MarkKind kind, String phase, String reason) {
+    return Optional.of(new Mark(kind, "phase " + phase + ": " + reason).inPhase(phase));
+  }
+}
