@@ -181,7 +181,7 @@ points:
       engine.leveled.logReserveBytes: 16m
   overwrite:
     designs: [leveled, rocksdb-leveled]
-    phases: [overwrite, max]
+    phases: [warm, overwrite, max]
     settings:
       workload.ycsb: {readproportion: 0, updateproportion: 1}
       overwrite.overwrites: 4

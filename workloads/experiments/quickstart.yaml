@@ -11,7 +11,7 @@ settings:
   cluster: {nodes: 3, replicas: 3, readQuorum: 2, writeQuorum: 2, ownBackgroundThreads: true}
   durability: buffered
   # Five JVMs of this size take turns on a machine with 8 GB.
-  jvm: {minHeapMiB: 768, jitWarmUpSeconds: 45}
+  jvm: {minHeapMiB: 768, jitWarmUpSeconds: 60}
   requestsFirst: true
   slowRequests: open-loop
   max: {seconds: 12, settle: true}

@@ -4,8 +4,8 @@ question: What does each design cost under each of the YCSB workloads A to F?
 description: >
   Three replicas hold four times their memory. The same overwrites age every store before its workload begins. All
   designs get one offered rate per workload, and updates are blind writes. Only A and F write enough for a write
-  amplification; the mean space of the others includes the ageing. For a modelled device, add --set target=simulated
-  --set device=cloud.
+  amplification; the mean space of the others includes the ageing. The JIT warm-up of D and E overwrites instead of
+  inserting. For a modelled device, add --set target=simulated --set device=cloud.
 answer:
   metrics: [read-p99, write-p99, max-throughput, request-file-reads, engine-write, engine-space-mean]
 designs: [leveled, size-tiered, bitcask, wisckey, rocksdb-leveled]
@@ -18,7 +18,7 @@ settings:
   cluster: {nodes: 3, replicas: 3, readQuorum: 2, writeQuorum: 2, ownBackgroundThreads: true, timeoutMillis: 10000}
   durability: buffered
   floor: false
-  jvm.jitWarmUpSeconds: 45
+  jvm.jitWarmUpSeconds: 60
   requestsFirst: true
   max.settle: true
 phases:

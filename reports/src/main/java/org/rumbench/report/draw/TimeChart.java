@@ -157,7 +157,7 @@ public record TimeChart(
 
   /// The warm-up waits for background work, so its throughput is grey: the dips are no stalls.
   private static String paused(Scale y, String phase) {
-    return !y.isLog() && phase.equals(Phase.WARM_UP) ? " paused" : "";
+    return !y.isLog() && (phase.equals(Phase.WARM_UP) || phase.equals(Phase.JIT_WARM_UP)) ? " paused" : "";
   }
 
   /// Of the second that a row covers: those of a phase begin with the phase, and rows have them rounded down.

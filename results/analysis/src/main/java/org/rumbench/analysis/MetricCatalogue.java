@@ -36,6 +36,9 @@ public final class MetricCatalogue {
         .flatMap(phase -> Metric.ofPhases().stream().map(metric -> metric.in(phase))).toList());
     all.addAll(ofStudies);
     phases.forEach(phase -> all.addAll(PhaseBytes.in(phase)));
+    List<Metric> service = List.of(Metric.READ_SERVICE_P99, Metric.WRITE_SERVICE_P99, Metric.WRITE_SERVICE_P999);
+    all.removeAll(service);
+    all.addAll(service);
     named.forEach(phase -> all.addAll(List.of(Metric.READ_SERVICE_P99.in(phase), Metric.WRITE_SERVICE_P99.in(phase))));
     return List.copyOf(all);
   }

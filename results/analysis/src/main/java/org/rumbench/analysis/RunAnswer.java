@@ -72,12 +72,15 @@ public record RunAnswer(
   }
 
   private static String requestsFirst(RunRecord run) {
-    boolean applies = run.experiment().showsTimings()
-        && run.cells().stream().flatMap(cell -> cell.phases().stream()).anyMatch(Phase::hadRequestsFirst);
-    return applies
-        ? " With requestsFirst, background threads had idle priority in the open loop: latencies leave out "
-            + "compaction's CPU time, and throughput includes it."
-        : "";
+    List<Phase> openLoops =
+        run.cells().stream().flatMap(cell -> cell.phases().stream()).filter(phase -> !phase.isClosedLoop()).toList();
+    long count = openLoops.stream().filter(Phase::hadRequestsFirst).count();
+    if (count == 0 || !run.experiment().showsTimings()) {
+      return "";
+    }
+    return " With requestsFirst, background threads had idle priority in "
+        + (count == openLoops.size() ? "the open loop" : "only " + count + " of " + openLoops.size() + " open loops")
+        + ": those latencies leave out compaction's CPU time, and throughput includes it.";
   }
 
   /// The sentences, a line each.

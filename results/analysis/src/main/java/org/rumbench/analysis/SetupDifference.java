@@ -39,6 +39,7 @@ public record SetupDifference(String name, @Nullable String base, @Nullable Stri
   private static final String JVM = "jvm.";
   private static final String JVM_FLAGS = "JVM flags";
   private static final String FORCED_FLUSHES = "workload.forcedFlushes";
+  private static final String REQUESTS_FIRST = "requestsFirst";
   private static final double GIB = 1 << 30;
 
   /// Settings that change no metric.
@@ -80,7 +81,7 @@ public record SetupDifference(String name, @Nullable String base, @Nullable Stri
     keys.removeIf(key -> key.startsWith(CLUSTER) && isBare && !OF_BARE_ENGINES.contains(key));
     keys.removeIf(key -> VariantCells.isRecipeKey(key)
         && !Stream.of(base, candidate).allMatch(run -> run.provenance().configuration().containsKey(key)));
-    keys.removeIf(key -> key.startsWith(JVM) && isSimulated);
+    keys.removeIf(key -> (key.startsWith(JVM) || key.equals(REQUESTS_FIRST)) && isSimulated);
     keys.removeIf(key -> isOfSource(base, candidate, key) || isOfSource(candidate, base, key));
     keys.removeIf(key -> key.equals("rate.base") || isChosenRate(base, key) || isChosenRate(candidate, key));
     for (String key : keys) {
@@ -95,6 +96,12 @@ public record SetupDifference(String name, @Nullable String base, @Nullable Stri
       addMachines(all, base.provenance(), candidate.provenance());
     }
     all.removeIf(each -> each.name.equals(JVM_FLAGS) && varied.stream().anyMatch(key -> key.startsWith(JVM)));
+    if (keys.contains(REQUESTS_FIRST) && all.stream().noneMatch(each -> each.name.equals(REQUESTS_FIRST))) {
+      // A busy machine turns it off.
+      common.stream().filter(point -> first(point.base()).isPresent() && first(point.candidate()).isPresent())
+          .findFirst()
+          .ifPresent(point -> add(all, REQUESTS_FIRST, requestsFirst(point.base()), requestsFirst(point.candidate())));
+    }
     addWork(all, common);
     return List.copyOf(all);
   }
@@ -182,6 +189,10 @@ public record SetupDifference(String name, @Nullable String base, @Nullable Stri
         }
       }
     }
+  }
+
+  private static String requestsFirst(CellSummary summary) {
+    return Boolean.toString(first(summary).orElseThrow().phases().stream().anyMatch(Phase::hadRequestsFirst));
   }
 
   /// A rate ladder stops at its first overloaded step.

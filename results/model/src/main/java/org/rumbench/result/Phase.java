@@ -6,7 +6,7 @@ import org.jspecify.annotations.Nullable;
 
 /// One stretch of a cell with one arrival process.
 ///
-/// @param name name: load, warmUp, max, run or one of the experiment; also the name of its ledger window.
+/// @param name name: load, warmUp, jitWarmUp, max, run or one of the experiment; also the name of its ledger window.
 /// @param arrival arrival process: closed, poisson, uniform, burst, ramp or recorded.
 /// @param beginSeconds begin, in seconds since the begin of the cell.
 /// @param durationSeconds length of the measured stretch.

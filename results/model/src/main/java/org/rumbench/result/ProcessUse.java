@@ -17,9 +17,10 @@ import org.jspecify.annotations.Nullable;
 ///     without a quota.
 /// @param pausedSeconds sum of the pauses of 50 ms or more in which neither GC nor other threads kept an idle thread from waking:
 ///     the whole machine or container stood still. Absent where the system does not say, and in older runs.
-/// @param compilerSeconds CPU time of the JIT compiler's threads, a part of processorSeconds. Absent where the system
-///     does not say, with nodes on other hosts, and in older runs.
-/// @param driverWaitSeconds time for which the driver's thread was runnable but had no CPU. Absent likewise.
+/// @param compilerSeconds CPU time of the JIT compiler's threads, a part of processorSeconds. Outside Linux, their
+///     elapsed time. Absent with nodes on other hosts, and in older runs.
+/// @param driverWaitSeconds time for which the driver's thread was runnable but had no CPU. Absent likewise, and
+///     outside Linux.
 /// @param idlePriorityThreads background and JIT compiler threads that had idle priority. Absent if none had.
 public record ProcessUse(
     double processorSeconds, @Nullable Double otherProcessorSeconds, @Nullable Long residentBytes,

@@ -43,6 +43,7 @@ import org.rumbench.result.OperationCount;
 import org.rumbench.result.Phase;
 import org.rumbench.result.RunStore;
 import org.rumbench.result.SpaceUse;
+import org.rumbench.result.StallTotal;
 import org.rumbench.result.SteadyWindow;
 import org.rumbench.result.TimelineRow;
 import org.rumbench.result.TreeShape;
@@ -87,6 +88,8 @@ final class CellAssembly {
   private final List<TreeShape> shapes = new ArrayList<>();
   private final List<Pending> points = new ArrayList<>();
   private List<NodeSample> loaded = List.of();
+  private List<NodeSample> beforeJitWarmUp = List.of();
+  private List<NodeSample> afterJitWarmUp = List.of();
   private List<NodeSample> latest = List.of();
   private long keyBytes;
   private long valueBytes;
@@ -148,6 +151,10 @@ final class CellAssembly {
     if (!isOutside) {
       windows.add(name, begin, end, new AcceptedRow(AcceptedOrigin.CLIENT, totals.acceptedWrites(), key, value, 0));
     }
+    if (name.equals(Phase.JIT_WARM_UP)) {
+      beforeJitWarmUp = begin;
+      afterJitWarmUp = end;
+    }
     results.add(result);
     Phase phase = records.record(result, arrival, beginSeconds, rate, probes, beginMillis);
     if (steady != null && steady.write() != null) {
@@ -184,7 +191,8 @@ final class CellAssembly {
     if (errors > ERROR_BUDGET * Math.max(1, phase.okOperations() + errors)) {
       EngineFactory design = Engines.named(order.design(), settings);
       fail(String.format(Locale.ROOT, "phase %s: %d of %d operations failed, more than 1 %%: %s", phase.name(), errors,
-          phase.okOperations() + errors, FailureReason.of(result, lastFailure.get(), design, settings)));
+          phase.okOperations() + errors, FailureReason.of(result, lastFailure.get(), design, settings))
+          + (phase.hadRequestsFirst() ? "; on a busy machine, set requestsFirst=false" : ""));
     }
     EmptyStore.mark(phase, spec, liveBytes.extent()).ifPresent(marks::add);
     marks.addAll(Disturbance.marks(phase, isCluster, totals.waited()));
@@ -441,9 +449,18 @@ final class CellAssembly {
         order.repeat(), settings.text("target"), settings.enumOf("durability"), isOutside ? Cell.OWN_STORAGE : settings.text("storage"),
         settings.target().hasVirtualTime(), List.copyOf(allMarks), workload(), counted, ledger,
         amplifications, null, space, memory, drain, shapes, events.listed(),
-        points.isEmpty() || hasWrongStallTime ? null : Overheads.stalls(loaded, points.getLast().samples),
+        points.isEmpty() || hasWrongStallTime ? null : stalls(points.getLast()),
         isCluster && !isOutside && !results.isEmpty() ? MissedWrites.of(copies, latest, results, resentWrites) : null,
         null, sharedLoad == null ? null : List.of(sharedLoad.record(counted)), null, events.sums(), "");
+  }
+
+  /// Without those of the JIT warm-up, whose length differs between designs.
+  private @Nullable List<StallTotal> stalls(Pending point) {
+    if (point.name.equals(Phase.WARM_UP)) {
+      return Overheads.stalls(loaded, point.samples);
+    }
+    return Overheads.stalls(Stream.concat(loaded.stream(), afterJitWarmUp.stream()).toList(),
+        Stream.concat(point.samples.stream(), beforeJitWarmUp.stream()).toList());
   }
 
   private Workload workload() {

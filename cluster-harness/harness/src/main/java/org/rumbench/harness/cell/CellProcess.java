@@ -24,7 +24,9 @@ import org.rumbench.harness.machine.Home;
 import org.rumbench.harness.machine.OutsideOptions;
 import org.rumbench.harness.plan.Configuration;
 import org.rumbench.harness.plan.ExternalEngines;
+import org.rumbench.harness.plan.Turns;
 import org.rumbench.runtime.system.JvmFlags;
+import org.rumbench.runtime.system.ProcessClock;
 import org.rumbench.storage.system.TemporaryDirectory;
 
 /// The JVM of one cell, as seen by its parent, which starts it, reads its output and stops it. One owner; [#stop] from
@@ -37,6 +39,12 @@ public final class CellProcess implements RunningCell {
   private static final long STOP_SECONDS = 20;
   /// The exit status of a process that SIGKILL has ended.
   private static final int KILLED = 137;
+  /// Keeps the harness's own compilations out of the turns. A clock's retry after a turn would deoptimise each
+  /// caller that inlined it, and the sampler becomes hot only after minutes, when compiling it takes a second.
+  private static final List<String> COMPILE_COMMANDS = List.of("-XX:CompileCommand=quiet",
+      "-XX:CompileCommand=dontinline," + ProcessClock.class.getName() + "::read",
+      "-XX:CompileCommand=dontinline," + ProcessClock.class.getName() + "::wallTime",
+      "-XX:CompileCommand=exclude," + Sampler.class.getName() + "::look");
 
   private final Process process;
   private final Path orderFile;
@@ -99,6 +107,9 @@ public final class CellProcess implements RunningCell {
     }
     String classPath = ExternalEngines.jar(order.design(), order.settings()).map(jar -> jar + File.pathSeparator).orElse("")
         + System.getProperty("java.class.path");
+    if (Turns.SETTING.in(order.settings()).equals(Turns.ON)) {
+      command.addAll(COMPILE_COMMANDS);
+    }
     command.addAll(List.of("-cp", classPath, CellMain.class.getName(), file.toString()));
     ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true);
     return new CellProcess(builder.start(), file, new Heartbeat(order.settings()));

@@ -26,8 +26,9 @@ import org.rumbench.workload.PhaseResult;
 /// HotSpot compiles only the branches that were taken, so the first deadline, the first schedule and the first forced
 /// flush each deoptimise the request path. Every round therefore goes through the changes of phase too.
 final class JitRehearsal {
-  private static final long CLOSED_NANOS = 2_000_000_000L;
-  private static final long OPEN_NANOS = 1_000_000_000L;
+  private static final long STRETCH_NANOS = 3_000_000_000L;
+  /// Of an open loop beside a closed one, which makes their common code hot sooner.
+  private static final long SHORT_NANOS = 500_000_000L;
   /// Below the warning's limit, since compilations come in bursts.
   private static final double WARM_SHARE = 0.06;
   private static final int JUDGED_ROUNDS = 2;
@@ -108,10 +109,10 @@ final class JitRehearsal {
       case RateSource.OfPhase earlier -> RateSource.atShare(earlier.share(), closedRate);
     };
     DrivenPhase stretch = new PhaseShape(settings, step.plan().name(), rate)
-        .driven(Phase.JIT_WARM_UP, driver, rate < 0 ? CLOSED_NANOS : OPEN_NANOS, Long.MAX_VALUE);
+        .driven(Phase.JIT_WARM_UP, driver, rate > 0 && closedRate > 0 ? SHORT_NANOS : STRETCH_NANOS, Long.MAX_VALUE);
     results.add(runner.drive(clients, stretch, 0, _ -> {}));
     if (rate < 0) {
-      closedRate = results.getLast().totals().started() / (CLOSED_NANOS / 1e9);
+      closedRate = results.getLast().totals().started() / (STRETCH_NANOS / 1e9);
     }
   }
 

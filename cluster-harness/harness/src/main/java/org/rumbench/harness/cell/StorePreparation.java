@@ -12,6 +12,7 @@ import org.rumbench.harness.plan.CellScript.Kind;
 import org.rumbench.harness.plan.CellScript.Step;
 import org.rumbench.harness.plan.Configuration;
 import org.rumbench.harness.plan.ExperimentPlan;
+import org.rumbench.harness.plan.JitWarmUp;
 import org.rumbench.harness.plan.RateSource;
 import org.rumbench.harness.plan.Share;
 import org.rumbench.harness.targets.MeasuredTarget;
@@ -219,7 +220,9 @@ final class StorePreparation implements AutoCloseable {
   private WarmUpPacer pacer(long operations) {
     boolean isPaced = !settings.target().hasVirtualTime() && !share.isPart()
         && script.measured().stream().anyMatch(step -> !(step.rate() instanceof RateSource.Closed));
-    return new WarmUpPacer(isPaced ? settings.doubleOf("jvm.warmUpSeconds") : 0, operations,
+    // A workload that cannot be rehearsed spends that time here.
+    long unusedSeconds = JitWarmUp.MAX_SECONDS.in(settings) - script.jitWarmUpSeconds();
+    return new WarmUpPacer(isPaced ? settings.doubleOf("jvm.warmUpSeconds") + unusedSeconds : 0, operations,
         () -> CompilerMeter.elapsedMillis() + runner.stage().target().nodeCompilerMillis());
   }
 

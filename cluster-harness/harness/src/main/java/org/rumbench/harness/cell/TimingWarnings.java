@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
+import org.rumbench.harness.outside.Targets;
 import org.rumbench.harness.plan.Configuration;
 import org.rumbench.harness.plan.JitWarmUp;
 import org.rumbench.harness.plan.PhasePlan;
@@ -59,8 +60,8 @@ public final class TimingWarnings {
     if (!Double.isFinite(share) || share <= MAX_COMPILER_SHARE) {
       return Optional.empty();
     }
-    String remedy = JitWarmUp.obstacle(settings, phases).isPresent()
-        ? "measure for longer"
+    String remedy = JitWarmUp.obstacle(settings, phases).isPresent() || !Targets.isStoredHere(settings)
+        ? "warm up or measure for longer"
         : "set " + JitWarmUp.MAX_SECONDS.name() + "=" + Math.max(60, 2 * JitWarmUp.MAX_SECONDS.in(settings))
             + ", or measure for longer";
     return mark(MarkKind.COLD_JVM, phase,
@@ -93,9 +94,9 @@ public final class TimingWarnings {
     long lastBytes = Collections.min(bytesBySecond.subList(count - third, count));
     return lastBytes <= MIN_BACKLOG_GROWTH * firstBytes
         ? Optional.empty()
-        : mark(MarkKind.GROWING_BACKLOG, phase, String.format(Locale.ROOT, "the compaction backlog grew from %.1f to "
-            + "%.1f MB, so the latencies leave out deferred work; lower the rate, or set %s=false",
-            firstBytes / 1e6, bytesBySecond.getLast() / 1e6, RequestsFirst.SETTING.name()));
+        : mark(MarkKind.GROWING_BACKLOG, phase, String.format(Locale.ROOT, "the compaction backlog grew from %,d to "
+            + "%,d bytes, so the latencies leave out deferred work; lower the rate, or set %s=false",
+            firstBytes, lastBytes, RequestsFirst.SETTING.name()));
   }
 
   private static Optional<Mark> mark(MarkKind kind, String phase, String reason) {

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.rumbench.analysis.Units;
 import org.rumbench.result.ProcessUse;
@@ -26,6 +27,8 @@ public final class ProcessMeter {
   /// Interrupts are left out, because a cell's own sockets and disk cause them.
   static final List<Integer> BUSY = List.of(1, 2, 3);
   static final List<Integer> STOLEN = List.of(8);
+  private static final Pattern SPACES = Pattern.compile("\\s+");
+  private static final Pattern COUNT = Pattern.compile("[0-9]{1,18}");
   static final double TICKS_PER_SECOND = 100; // USER_HZ, the same on all Linux.
 
   private long processorNanos = processorNanos();
@@ -183,12 +186,12 @@ public final class ProcessMeter {
   }
 
   private static long processors(List<String> stat) {
-    return stat.stream().filter(line -> line.matches("cpu[0-9]+ .*")).count();
+    return stat.stream().filter(line -> line.startsWith("cpu") && !line.startsWith("cpu ")).count();
   }
 
   static long ticks(List<String> stat, List<Integer> columns) {
-    String[] words = stat.isEmpty() ? new String[0] : stat.getFirst().split("\\s+", 0);
-    return columns.stream().filter(index -> index < words.length && words[index].matches("[0-9]{1,18}"))
+    String[] words = stat.isEmpty() ? new String[0] : SPACES.split(stat.getFirst(), 0);
+    return columns.stream().filter(index -> index < words.length && COUNT.matcher(words[index]).matches())
         .mapToLong(index -> Long.parseLong(words[index])).sum();
   }
 

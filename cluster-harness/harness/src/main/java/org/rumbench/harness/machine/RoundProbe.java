@@ -9,6 +9,8 @@ public final class RoundProbe {
   /// Of all CPUs. The kernel's threads count as others, although they write back what the cells write.
   private static final double MAX_OTHERS_SHARE = 0.15;
   private static final double MAX_STOLEN_SHARE = 0.05;
+  private static final double BUSY_SHARE = 1.0 / 3;
+  private static final long WATCH_MILLIS = 1_000;
 
   private final ProcessMeter meter = ProcessMeter.withoutCompiler();
   private final List<Double> stolenShares = new ArrayList<>();
@@ -18,6 +20,18 @@ public final class RoundProbe {
 
   /// The round begins now.
   public RoundProbe() {}
+
+  /// Watches the machine for a moment, and returns whether other processes use over a third of its CPUs.
+  public static boolean isMachineBusy() throws InterruptedException {
+    RoundProbe probe = new RoundProbe();
+    Thread.sleep(WATCH_MILLIS);
+    return probe.othersShare() > BUSY_SHARE;
+  }
+
+  private double othersShare() {
+    double othersSeconds = Objects.requireNonNullElse(meter.take(null, true).otherProcessorSeconds(), 0.0);
+    return othersSeconds / cpuSecondsSince(roundStartNanos);
+  }
 
   /// A turn has ended, and the next begins.
   public void onTurnEnded() {
@@ -29,10 +43,8 @@ public final class RoundProbe {
 
   /// Ends the round. A design's own I/O causes steal time, so that counts only in an open loop, and in most turns.
   public boolean wasDisturbed(boolean isOpenLoop) {
-    double othersSeconds = Objects.requireNonNullElse(meter.take(null, true).otherProcessorSeconds(), 0.0);
     long stolenTurns = stolenShares.stream().filter(share -> share > MAX_STOLEN_SHARE).count();
-    return othersSeconds > MAX_OTHERS_SHARE * cpuSecondsSince(roundStartNanos)
-        || (isOpenLoop && 2 * stolenTurns > stolenShares.size());
+    return othersShare() > MAX_OTHERS_SHARE || (isOpenLoop && 2 * stolenTurns > stolenShares.size());
   }
 
   /// A round in which cells skip their turns may be too short for the kernel's ticks.

@@ -136,6 +136,12 @@ public final class EqualTerms {
       notices.add(design.name() + " does not know the memory budget, so it may use more");
     }
     Set<String> unused = design.unusedOptions(new EngineOptions(point.configuration().under(Settings.ENGINE_PREFIX + design.name() + ".")));
+    Map<String, String> options = optionsOf(design.name(), point.configuration());
+    if (scaled.contains("blobFileBytes") && "0".equals(options.get("blobCacheBytes"))
+        && !unused.contains("blobCacheBytes")
+        && ("false".equals(options.get("sharedCache")) || unused.contains("blockCacheBytes"))) {
+      notices.add(design.name() + " caches no blobs beside a block cache of yours; set its blobCacheBytes");
+    }
     if (!Collections.disjoint(unused, scaled)) {
       notices.add(design.name() + " takes "
           + String.join(", ", scaled.stream().filter(unused::contains).sorted().toList())

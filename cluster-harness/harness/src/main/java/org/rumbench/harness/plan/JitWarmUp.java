@@ -26,9 +26,11 @@ public final class JitWarmUp {
     if (phases.isEmpty() || settings.longOf(phases.getFirst().name() + ".operations") > 0) {
       return Optional.of("the first phase is limited by operations");
     }
+    // Without a warm-up, amplification would count overwrites that the workload does not have.
+    double maxInsertShare = WarmUp.OVERWRITES.isOn(settings) ? MAX_INSERT_SHARE : 0;
     boolean changesRecords = ExperimentPlan.workload(settings).hasTtls() || PhaseWork.mixes(settings, phases)
-        .anyMatch(mix -> mix.delete() > 0 || mix.shareOf(OperationType.INSERT) > MAX_INSERT_SHARE);
-    return Optional.of("the workload deletes, expires or inserts many records").filter(_ -> changesRecords);
+        .anyMatch(mix -> mix.delete() > 0 || mix.shareOf(OperationType.INSERT) > maxInsertShare);
+    return Optional.of("the workload deletes, expires or inserts records").filter(_ -> changesRecords);
   }
 
   static long maxSeconds(Configuration settings, List<PhasePlan> phases) {

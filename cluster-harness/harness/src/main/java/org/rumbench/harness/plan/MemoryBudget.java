@@ -50,8 +50,12 @@ public final class MemoryBudget {
     long sizesBytes = settings.longOf(SIZES) > 0 ? settings.longOf(SIZES) << 20 : bytes(settings);
     Map<String, String> derived = new TreeMap<>();
     for (EngineFactory design : designs) {
+      String prefix = Settings.ENGINE_PREFIX + design.name() + ".";
       BudgetOptions.withSizes(design, bytes(settings), sizesBytes)
-          .forEach((name, text) -> derived.put(Settings.ENGINE_PREFIX + design.name() + "." + name, text));
+          .forEach((name, text) -> derived.put(prefix + name, text));
+      if (explicit.contains(prefix + "blockCacheBytes")) {
+        derived.remove(prefix + "sharedCache"); // A given size is meant for blocks alone.
+      }
     }
     derived.keySet().removeAll(explicit);
     Configuration scaled = settings.with(derived);

@@ -16,7 +16,7 @@ public final class RequestsFirst {
 
   private static final String OWN_THREADS = "background-";
   private static final String ROCKSDB_THREADS = "rocksdb:";
-  private static final Set<String> ROCKSDB = Set.of("rocksdb-leveled", "rocksdb-universal", "rocksdb-blobdb");
+  private static final Set<String> ROCKSDB = Set.of("rocksdb-leveled", "rocksdb-blobdb");
 
   private RequestsFirst() {}
 
@@ -36,6 +36,9 @@ public final class RequestsFirst {
     }
     if (fromOpenLoop.stream().anyMatch(phase -> phase.isClosed(settings))) {
       return Optional.of("a closed loop follows an open one, and idle priority cannot be undone");
+    }
+    if (point.designs().contains("rocksdb-universal")) {
+      return Optional.of("rocksdb-universal reports no backlog, so starved compaction would go unnoticed");
     }
     if (!IdlePriority.isAvailable()) {
       return Optional.of("this system has no idle priority for threads");

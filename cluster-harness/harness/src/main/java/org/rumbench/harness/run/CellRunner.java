@@ -17,8 +17,10 @@ import org.rumbench.harness.cell.CellRequest;
 import org.rumbench.harness.cell.CellResult;
 import org.rumbench.harness.cell.Cooldown;
 import org.rumbench.harness.cell.RunningCell;
+import org.rumbench.harness.machine.RoundProbe;
 import org.rumbench.harness.plan.Configuration;
 import org.rumbench.harness.plan.PlannedCell;
+import org.rumbench.harness.plan.RequestsFirst;
 import org.rumbench.harness.plan.Share;
 import org.rumbench.harness.plan.Turns;
 import org.rumbench.result.Cell;
@@ -38,6 +40,7 @@ final class CellRunner implements AutoCloseable {
   private final RunProgress progress;
   private final List<String> failures = new ArrayList<>();
   private final Cooldown cooldown;
+  private Map<String, String> overrides = Map.of();
   private boolean isGivenUp;
   private volatile boolean isInterrupted;
   private volatile @Nullable Runnable stopping;
@@ -154,10 +157,19 @@ final class CellRunner implements AutoCloseable {
     return new Started(cell, request, new TurnMember(process, onProgress, progress::onFigures));
   }
 
+  /// Turns [RequestsFirst] off for all cells if other processes would starve threads at idle priority.
+  void keepPrioritiesIfBusy() throws InterruptedException {
+    if (launcher.probesMachine() && RoundProbe.isMachineBusy()) {
+      overrides = Map.of(RequestsFirst.SETTING.name(), "false");
+      terminal.println("notice: requestsFirst is off for all designs, because other processes keep the machine busy");
+    }
+  }
+
   /// Creates the cell's data directory. A lone cell waits for the cooldown itself; in turns, the group does.
   private CellRequest request(PlannedCell cell, boolean isInTurns) throws IOException {
     String id = cell.role() == PlannedCell.Role.FLOOR ? "floor-" + cell.id() : cell.id();
-    Configuration settings = cell.configuration().with(Map.of(Turns.SETTING.name(), isInTurns ? Turns.ON : Turns.OFF));
+    Configuration settings = cell.configuration().with(overrides)
+        .with(Map.of(Turns.SETTING.name(), isInTurns ? Turns.ON : Turns.OFF));
     return new CellRequest(cell.design(), cell.sweep(), cell.repeat(), cell.role(), settings.texts(), cell.phases(),
         directories.pending().path().toString(), directories.dataOf(id, settings).toString(),
         isInTurns ? 0 : cooldown.endMillis());

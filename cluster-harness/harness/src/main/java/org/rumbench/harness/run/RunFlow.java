@@ -26,6 +26,7 @@ import org.rumbench.harness.plan.CommonRate;
 import org.rumbench.harness.plan.ExperimentPlan;
 import org.rumbench.harness.plan.PhasePlan;
 import org.rumbench.harness.plan.PlannedCell;
+import org.rumbench.harness.plan.RequestsFirst;
 import org.rumbench.harness.plan.Turns;
 import org.rumbench.result.Cell;
 import org.rumbench.result.DriverCost;
@@ -94,6 +95,9 @@ final class RunFlow {
   /// Runs everything that is not finished.
   void run() throws IOException, InterruptedException {
     try (runner) {
+      if (plan.cells().stream().anyMatch(cell -> RequestsFirst.SETTING.in(cell.configuration()))) {
+        runner.keepPrioritiesIfBusy();
+      }
       runGroups();
       measureDriverCosts();
       replaceDisturbedRepeats();

@@ -16,7 +16,10 @@ import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.rumbench.analysis.Metric;
 import org.rumbench.analysis.Warnings;
+import org.rumbench.harness.cell.CellLauncher;
 import org.rumbench.harness.cell.CellProcess;
+import org.rumbench.harness.cell.CellRequest;
+import org.rumbench.harness.cell.RunningCell;
 import org.rumbench.harness.machine.Home;
 import org.rumbench.result.Cell;
 import org.rumbench.result.MarkKind;
@@ -33,15 +36,28 @@ class PlantedTimingsTest {
 
   @TempDir private Path directory;
 
+  /// It does not look whether other tests keep the machine busy.
+  private static final class Forking implements CellLauncher {
+    @Override
+    public RunningCell start(CellRequest request) throws IOException {
+      return CellProcess.start(request);
+    }
+
+    @Override
+    public boolean probesMachine() {
+      return false;
+    }
+  }
+
   private Cell run(String settings, String phases) throws IOException, InterruptedException {
     Path file = Files.writeString(directory.resolve("planted.yaml"), """
         designs: [leveled]
-        settings: {target: engine, floor: false, jvm.heapMiB: 128, workload.records: 2000, workload.overwrites: 0, %s}
+        settings: {target: engine, floor: false, jvm.heapMiB: 128, workload: {records: 2000, overwrites: 0.01}, %s}
         phases: [%s]
         """.formatted(settings, phases));
     Path out = directory.resolve("run");
     PrintStream printed = new PrintStream(terminal, true, StandardCharsets.UTF_8);
-    int status = new ExperimentRun(new Home(directory), "run", printed, CellProcess::start)
+    int status = new ExperimentRun(new Home(directory), "run", printed, new Forking())
         .run(file.toString(), Map.of(), out);
 
     assertThat(RunChecks.verify(out)).isEmpty();
@@ -75,7 +91,7 @@ class PlantedTimingsTest {
         + "compactionBytesPerSecond: 1k, l0SlowdownTrigger: 500, l0StopTrigger: 600}",
         "{name: run, rate: 500, seconds: 8}");
 
-    assertThat(cell.phases()).map(Phase::hadRequestsFirst).containsExactly(false, true);
+    assertThat(cell.phases()).map(Phase::hadRequestsFirst).containsExactly(false, false, true);
     assertThat(Warnings.on(cell, Metric.WRITE_P99)).contains(MarkKind.GROWING_BACKLOG);
     assertThat(directory.resolve("run").resolve(RunStore.REPORT_FILE)).content().contains("latencies leave out");
   }

@@ -12,6 +12,8 @@ import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.rumbench.runtime.RandomStream;
 import org.rumbench.runtime.Seeds;
 import org.rumbench.storage.IoPurpose;
@@ -48,8 +50,9 @@ class DirectReadStorageTest {
     }
   }
 
-  @Test
-  void aLargeFileIsFsyncedAsItGrows() {
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void aLargeFileIsFsyncedAsItGrows(boolean isOurs) throws IOException {
     try (Storage storage = DirectReadStorage.open(directory, loop.environment(1))) {
       StorageFile log = storage.create("log", IoPurpose.DATA_LOG);
       int lengthBytes = 2 * TrickleFsync.INTERVAL_BYTES;
@@ -59,9 +62,15 @@ class DirectReadStorageTest {
         events.onEvent(event -> fsync.complete(Path.of(event.getString("path")).endsWith("log")));
         events.startAsync();
 
-        log.append(new UnsafeBuffer(new byte[lengthBytes]), 0, lengthBytes);
+        if (isOurs) {
+          log.append(new UnsafeBuffer(new byte[lengthBytes]), 0, lengthBytes);
+        } else {
+          TrickleFsync.watch(directory.resolve("log"));
+          Files.write(directory.resolve("log"), new byte[lengthBytes]);
+        }
 
         assertThat(fsync.join()).isTrue();
+        TrickleFsync.unwatch(directory.resolve("log"));
       }
       assertThat(log.syncedBytes()).as("nothing relies on it").isZero();
     }

@@ -31,6 +31,7 @@ final class NativeOptions implements AutoCloseable {
   /// Whether blobs have a cache of their own.
   final boolean hasBlobCache;
   final boolean hasSharedCache;
+  final @Nullable TableTrickle trickle;
   final List<String> notices = new ArrayList<>();
 
   private final Deque<AutoCloseable> owned = new ArrayDeque<>();
@@ -68,6 +69,7 @@ final class NativeOptions implements AutoCloseable {
     if (options.bytesPerSync() == 0) {
       options.setBytesPerSync(overrides.writebackBytes());
     }
+    trickle = overrides.writebackBytes() > 0 && TableTrickle.isNeeded(options) ? own(new TableTrickle()) : null;
   }
 
   private <T extends AutoCloseable> T own(T resource) {

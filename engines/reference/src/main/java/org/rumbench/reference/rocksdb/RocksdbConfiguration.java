@@ -29,7 +29,8 @@ final class RocksdbConfiguration {
     this.chosen = chosen;
     this.fileComments = fileComments;
     this.events = events;
-    options = chosen.options.setStatistics(statistics).setListeners(List.of(events));
+    options = chosen.options.setStatistics(statistics)
+        .setListeners(chosen.trickle == null ? List.of(events) : List.of(events, chosen.trickle));
     threads = BackgroundThreads.reserve(options);
   }
 

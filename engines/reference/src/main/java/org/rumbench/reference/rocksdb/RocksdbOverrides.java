@@ -42,7 +42,8 @@ record RocksdbOverrides(
       spec("library", Kind.TEXT, UserFile.NONE, "a rocksdbjni jar to run in place of the bundled one"),
       spec("indexesInCache", Kind.BOOLEAN, "false", "pin indexes and filters in the block cache, whose size then bounds them"),
       spec("sharedCache", Kind.BOOLEAN, "false",
-          "charge memtables and blobs to the cache of blockCacheBytes; a memory budget turns it on"),
+          "charge memtables and blobs to the cache of blockCacheBytes; "
+              + "a memory budget turns it on unless that is set"),
       spec("blobCacheBytes", Kind.LONG, "0", "separate LRU cache of blobs; 0 for none"),
       spec("directReads", Kind.BOOLEAN, "false", "use_direct_reads; storage=direct-reads turns it on"),
       spec("writebackBytes", Kind.LONG, "0",

@@ -154,6 +154,15 @@ public record OwnFiles(String path) {
     TrickleFsync.request(Path.of(file(name)));
   }
 
+  /// Starts or ends the [TrickleFsync] of a file that the engine is writing, given by its whole path.
+  public static void setTrickled(String path, boolean isTrickled) {
+    if (isTrickled) {
+      TrickleFsync.watch(Path.of(path));
+    } else {
+      TrickleFsync.unwatch(Path.of(path));
+    }
+  }
+
   /// The newest file whose name begins with `prefix`, as text; empty when there is none.
   public String newestText(String prefix) {
     try (var files = Files.list(Path.of(path))) {

@@ -97,4 +97,12 @@ class RocksdbColumnTest {
 
     assertThat(settings.longOf("engine." + DESIGN + ".blockCacheBytes")).isBetween(120L << 20, 128L << 20);
   }
+
+  @Test
+  void aGivenBlockCacheHoldsOnlyBlocks() {
+    ExperimentPlan plan = plan(Map.of("engines", "rocksdb-blobdb", "engine.rocksdb-blobdb.blockCacheBytes", "1m"));
+
+    assertThat(plan.base().texts()).containsEntry("engine.rocksdb-blobdb.sharedCache", "false");
+    assertThat(plan.notices()).anyMatch(notice -> notice.contains("caches no blobs"));
+  }
 }
