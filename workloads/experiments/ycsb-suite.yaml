@@ -2,18 +2,21 @@ name: ycsb-suite
 group: Start here
 question: What does each design cost under each of the YCSB workloads A to F?
 description: >
-  Three replicas hold four times their memory. The same overwrites age every store before its workload begins. All
-  designs get one offered rate per workload, and updates are blind writes. Only A and F write enough for a write
-  amplification; the mean space of the others includes the ageing. The JIT warm-up of D and E overwrites instead of
-  inserting. For a modelled device, add --set target=simulated --set device=cloud.
+  The same overwrites age every store before its workload begins. All designs get one offered rate per workload, and
+  updates are blind writes. The JIT warm-up of D and E overwrites instead of inserting. With --data 1GB, three replicas
+  hold eight times their memory, and start from one aged store per design, which gives write and space amplification.
+  Without --data they hold four times their memory, and only A and F write enough for a write amplification. For a
+  modelled device, add --set target=simulated --set device=cloud.
 answer:
   metrics: [read-p99, write-p99, max-throughput, request-file-reads, engine-write, engine-space-mean]
 designs: [leveled, size-tiered, bitcask, wisckey, rocksdb-leveled]
 optional: [rocksdb-leveled]
 settings:
   target: embedded
-  workload: {records: 16000, update: whole-record, ageing: 3}
-  memory.autoRatio: 4
+  workload: {records: 16000, update: whole-record, ageing: 3, prepared: auto}
+  # With --data, 14 of the 128 memtables: three level-0 compactions.
+  workload.phaseOverwrites: 0.11
+  memory: {autoRatio: 4, deepTree: true}
   device.directReads: true
   cluster: {nodes: 3, replicas: 3, readQuorum: 2, writeQuorum: 2, ownBackgroundThreads: true, timeoutMillis: 10000}
   durability: buffered
@@ -26,7 +29,7 @@ phases:
   - {name: run, seconds: 18, commonShare: 0.2}
 points:
   a: {settings: {workload.spec: a}}
-  a-synced: {optional: true, settings: {workload.spec: a, durability: synced}}
+  a-synced: {optional: true, settings: {workload.spec: a, durability: synced, workload.phaseOverwrites: 0.02}}
   b: {settings: {workload.spec: b}}
   c: {settings: {workload.spec: c}}
   # The inserts of a whole warm-up would give D a third more data.

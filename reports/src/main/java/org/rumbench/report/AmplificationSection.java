@@ -21,6 +21,7 @@ import org.rumbench.report.draw.Page;
 import org.rumbench.report.draw.Svg;
 import org.rumbench.report.draw.Table;
 import org.rumbench.report.draw.Text;
+import org.rumbench.result.AgedStore;
 import org.rumbench.result.Amplification;
 import org.rumbench.result.Cell;
 import org.rumbench.result.ForecastFigure;
@@ -204,7 +205,7 @@ final class AmplificationSection {
     for (CellSummary summary : view.summaries()) {
       Cell cell = first(summary);
       SpaceUse space = cell.space();
-      if (space != null) {
+      if (space != null && !AgedStore.isPrepared(cell)) {
         table.row(summary.name(), List.of(spaceRatio(cell, Layer.ENGINE, Amplification.SETTLED),
             spaceRatio(cell, Layer.ENGINE, Amplification.BURST), spaceRatio(cell, Layer.CLUSTER, Amplification.SETTLED),
             spaceRatio(cell, Layer.CLUSTER, Amplification.BURST), Text.bytes(space.settledBytes()),

@@ -15,6 +15,7 @@ import org.rumbench.analysis.Metric;
 import org.rumbench.analysis.MissingValue;
 import org.rumbench.analysis.Rivals;
 import org.rumbench.analysis.RunAnswer;
+import org.rumbench.analysis.SuiteMean;
 import org.rumbench.analysis.Warnings;
 import org.rumbench.report.draw.AnswerPicture;
 import org.rumbench.report.draw.Figures;
@@ -46,21 +47,52 @@ final class GridCards {
     GridCards grids = new GridCards(view);
     Table table = new Table("Median of the repeats", List.of("design", "metric", "median", "warnings"));
     SequencedMap<Metric, AnswerPicture.Card> cards = new LinkedHashMap<>();
+    List<SuiteMean> means = SuiteMean.of(view.run(), metrics);
     for (Metric metric : metrics) {
       for (CellSummary summary : view.summaries()) {
         summary.estimate(metric).ifPresent(estimate -> table.row(summary.name(),
             List.of(metric.spec().heading(), AnswerCards.withEnds(estimate), Warnings.words(summary.doubts(metric)))));
       }
       if (view.summaries().stream().anyMatch(summary -> summary.estimate(metric).isPresent())) {
-        cards.put(metric, new GridCard(
-            Headlines.title(metric), AnswerCards.unit(view, metric), view.designs(), grids.rows(metric), false));
+        List<GridCard.Row> rows = grids.rows(metric);
+        means.stream().filter(mean -> mean.metric().equals(metric)).forEach(mean -> rows.addAll(grids.rows(mean)));
+        cards.put(metric,
+            new GridCard(Headlines.title(metric), AnswerCards.unit(view, metric), view.designs(), rows, false));
       }
     }
     boolean hasSpaceOfAgeing = cards.containsKey(Metric.ENGINE_SPACE_MEAN)
-        && view.run().cells().stream()
+        && view.run().cells().stream().filter(cell -> !AgedStore.isPrepared(cell))
             .anyMatch(cell -> AgedStore.hasFewWrites(cell) && !cell.hasMark(MarkKind.UNSETTLED));
-    List<Figures.Key> legend = hasSpaceOfAgeing ? List.of(GridCard.LEGEND, AGEING) : List.of(GridCard.LEGEND);
+    List<Figures.Key> legend = new ArrayList<>(List.of(GridCard.LEGEND));
+    if (!means.isEmpty()) {
+      legend.add(new Figures.Key(Legend.NOTE, SuiteMean.caption(view.run(), means)));
+    }
+    if (hasSpaceOfAgeing) {
+      legend.add(AGEING);
+    }
     return new AnswerCards(cards, legend, table);
+  }
+
+  /// The ratios, and their intervals below them.
+  private List<GridCard.Row> rows(SuiteMean mean) {
+    List<GridCard.Entry> ratios = new ArrayList<>();
+    List<GridCard.Entry> ranges = new ArrayList<>();
+    for (String design : view.designs()) {
+      String style = Svg.design(view.style(design));
+      Optional<SuiteMean.Entry> own = mean.entries().stream().filter(each -> each.design().equals(design)).findFirst();
+      ratios.add(own.map(each -> entry(mean, each, style)).orElse(GridCard.Entry.missing(style, NO_REASON)));
+      ranges.add(GridCard.Entry.missing(
+          style, own.map(SuiteMean.Entry::range).filter(text -> !text.isEmpty()).orElse(NO_REASON)));
+    }
+    return List.of(new GridCard.Row(SuiteMean.LABEL, ratios), new GridCard.Row("its interval", ranges));
+  }
+
+  private static GridCard.Entry entry(SuiteMean mean, SuiteMean.Entry own, String style) {
+    boolean isBest =
+        own.design().equals(mean.reference()) && mean.entries().stream().anyMatch(SuiteMean.Entry::isBeaten);
+    double loss = own.isBeaten() ? Math.max(own.ratio(), 1 / own.ratio()) : isBest ? LOSS_OF_BEST : Double.NaN;
+    String text = Text.number(own.ratio()) + "×" + (Double.isNaN(loss) ? "?" : "") + (own.hasWarning() ? "*" : "");
+    return new GridCard.Entry(style, own.ratio(), text, Double.NaN, loss);
   }
 
   /// Omits the points at which the metric does not apply.
@@ -68,7 +100,9 @@ final class GridCards {
     List<GridCard.Row> rows = new ArrayList<>();
     for (SortedMap<String, String> point : view.points()) {
       List<GridCard.Entry> entries = view.designs().stream().map(design -> entry(metric, design, point)).toList();
-      if (entries.stream().anyMatch(entry -> !entry.text().equals(NO_REASON))) {
+      boolean isOfOtherPoint = view.at(point).stream().anyMatch(each -> MissingValue.isElsewhere(metric, each))
+          && entries.stream().allMatch(entry -> Double.isNaN(entry.value()));
+      if (!isOfOtherPoint && entries.stream().anyMatch(entry -> !entry.text().equals(NO_REASON))) {
         rows.add(new GridCard.Row(view.label(point), entries));
       }
     }

@@ -13,6 +13,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.rumbench.analysis.PairVerdict.Outcome;
+import org.rumbench.result.AgedStore;
 import org.rumbench.result.RunRecord;
 
 /// The sentences of the first screen: one for each metric with a decided pair, and one for the undecided metrics. Each
@@ -83,7 +84,7 @@ final class AnswerSentence {
   }
 
   private List<String> differences(Metric metric, List<PairVerdict> verdicts) {
-    boolean isOfOnePoint = rivals.points().size() == 1;
+    boolean isOfOnePoint = rivals.points().size() == 1 || isOfOnePreparedPoint(metric);
     if (kind != RunAnswer.Kind.BASELINE) {
       return List.of(isOfOnePoint ? betweenDesigns(metric, noun(metric), verdicts) + "." : byPoint(metric, verdicts));
     }
@@ -93,6 +94,14 @@ final class AnswerSentence {
         : grouped(verdicts, each -> each.subject().design()).values().stream()
             .filter(some -> some.stream().anyMatch(PairVerdict::isDecided))
             .map(some -> againstBaselineByPoint(metric, some)).toList();
+  }
+
+  /// A store's ageing and its only workload each have their own metrics, so neither needs to be named.
+  private boolean isOfOnePreparedPoint(Metric metric) {
+    boolean isOfAgeing = measured(metric).stream().allMatch(each -> AgedStore.isAgeing(each.shown()));
+    boolean isPrepared = measured(metric).stream().allMatch(each -> AgedStore.isPrepared(each.shown()));
+    return grouped(measured(metric), CellSummary::pointName).size() == 1
+        && (isOfAgeing || (isPrepared && rivals.points().size() == 2));
   }
 
   /// "Write amplification is lowest for wisckey: 2.04 against 2.42 for bitcask and 6.61 for leveled". It names the
@@ -238,7 +247,8 @@ final class AnswerSentence {
 
   private String where(List<CellSummary> some) {
     return some.size() > MAX_LISTED
-        ? "at %d of %d points".formatted(some.size(), rivals.points().size())
+        ? "at %d of %d points".formatted(some.size(),
+            rivals.points().stream().filter(point -> !AgedStore.isAgeing(point.getFirst().shown())).count())
         : "with " + list(some.stream().map(CellSummary::pointName).toList());
   }
 

@@ -26,4 +26,9 @@ public final class MissingValue {
     }
     return Optional.of("not counted").filter(_ -> cell.hasMark(MarkKind.OWN_COUNTERS) && !metric.isTimed());
   }
+
+  /// Whether a value that is missing belongs to the ageing of a prepared store, or to the cells that start from it.
+  public static boolean isElsewhere(Metric metric, CellSummary summary) {
+    return PreparedMetrics.isLeftToAgeing(metric, summary.shown()) || AgedStore.isAgeing(summary.shown());
+  }
 }

@@ -96,6 +96,9 @@ public record PairedRatio(
     if (summary.warnings(metric).contains(MarkKind.CACHED_READS)) {
       return Optional.of("did not read from the device");
     }
+    if (summary.warnings(metric).contains(MarkKind.LOCKSTEP)) {
+      return Optional.of("had replicas that merged in lockstep");
+    }
     if (cells.isEmpty()) {
       return Optional.empty();
     }

@@ -13,6 +13,7 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.rumbench.result.AgedStore;
 import org.rumbench.result.AnswerSpec;
 import org.rumbench.result.Cell;
 import org.rumbench.result.Direction;
@@ -62,6 +63,7 @@ public record RunAnswer(
     RunAnswer answer = chosen(run, studies);
     List<GoalRow> goals = GoalRow.of(run);
     String details = answer.details + (goals.isEmpty() ? "" : " " + GoalRow.tally(goals))
+        + SuiteMean.sentences(run, answer.metrics) + PreparedMetrics.sentence(run)
         + requestsFirst(run) + " " + ReplacedRepeats.sentence(whole);
     Stream<String> contention = Stream.of(CpuContention.sentences(run, answer.metrics)).filter(each -> !each.isEmpty());
     return new RunAnswer(answer.sentence, details.strip(), answer.table,
@@ -164,7 +166,8 @@ public record RunAnswer(
     if (named.isEmpty() && study.isPresent()) {
       return ofStudy(run, study.get());
     }
-    boolean isOverview = named.isEmpty() && kind == Kind.DESIGNS && summaries.stream().map(CellSummary::sweep).distinct().count() < 2;
+    boolean isOverview = named.isEmpty() && kind == Kind.DESIGNS && summaries.stream()
+        .filter(each -> !AgedStore.isAgeing(each.shown())).map(CellSummary::sweep).distinct().count() < 2;
     List<Metric> metrics = isOverview ? Headlines.of(run)
         : named.isEmpty() ? counts(Headlines.of(run).stream().filter(isPresent).toList(), kind) : named;
     RunFinding finding = new RunFinding(run, metrics);

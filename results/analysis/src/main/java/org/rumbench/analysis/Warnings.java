@@ -29,7 +29,7 @@ public final class Warnings {
       "frontier.space", "request-file-reads");
 
   private static final Set<MarkKind> ON_TIMINGS = Set.of(MarkKind.DISTURBED, MarkKind.NOT_STEADY, MarkKind.TOO_SHORT,
-      MarkKind.NO_BACKGROUND, MarkKind.COLD_JVM, MarkKind.GROWING_BACKLOG, MarkKind.LATE_DRIVER);
+      MarkKind.NO_BACKGROUND, MarkKind.COLD_JVM, MarkKind.GROWING_BACKLOG, MarkKind.LATE_DRIVER, MarkKind.LOCKSTEP);
   private static final Set<MarkKind> ADVISORY =
       Set.of(MarkKind.COLD_JVM, MarkKind.GROWING_BACKLOG, MarkKind.LATE_DRIVER);
 
@@ -86,6 +86,7 @@ public final class Warnings {
       case COLD_JVM -> "Cold JVM, the JIT compiler took over a tenth of the CPU time";
       case GROWING_BACKLOG -> "Growing backlog, compaction did not keep up at idle priority";
       case LATE_DRIVER -> "Late driver, its wait for a CPU may set the tail";
+      case LOCKSTEP -> "Lockstep, copies of one store merged together, so the tail is not ranked";
       case PARTIAL -> "Interrupted";
       case FAILED -> "Failed";
       case NO_BACKGROUND, OWN_COUNTERS, PROFILED, SHARE, NOT_APPLICABLE -> "Warning, " + words(List.of(kind));
@@ -122,6 +123,7 @@ public final class Warnings {
       case NOT_STEADY, TOO_SHORT, GROWING_BACKLOG -> metric.isTimed() && phase != null && isInScope;
       case COLD_JVM -> metric.isTimed() && phase != null && isInScope && !metric.equals(Metric.STALE_READS);
       case LATE_DRIVER -> metric.isLatency() && isInScope && !metric.key().matches(".*(-p50|-service-p99+)");
+      case LOCKSTEP -> metric.isLatency() && isInScope && !metric.key().endsWith("-p50");
       case UNSETTLED -> NEED_OVERWRITES.contains(metric.key());
       case NO_BACKGROUND -> metric.isTimed() && phase != null && !isOfLoad;
       case NOT_DURABLE -> metric.isTimed() || metric.equals(Metric.STORAGE_WRITE);

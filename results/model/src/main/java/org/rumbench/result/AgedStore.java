@@ -12,13 +12,27 @@ public final class AgedStore {
 
   private AgedStore() {}
 
-  /// Whether the load ended with any.
+  /// Whether the cell has a [PreparedStart].
+  public static boolean isPrepared(Cell cell) {
+    return cell.workload().prepared() != null;
+  }
+
+  /// Whether the cell only aged a store for others.
+  public static boolean isAgeing(Cell cell) {
+    return cell.isComplete() && cell.phase(Phase.WARM_UP).isPresent()
+        && cell.phases().stream().noneMatch(Phase::isMeasured);
+  }
+
+  /// Whether the load ended with any, or the store was prepared.
   public static boolean isAged(Cell cell) {
-    return successful(cell.phase(Phase.LOAD).stream(), Set.of("UPDATE")) > 0;
+    return isPrepared(cell) || successful(cell.phase(Phase.LOAD).stream(), Set.of("UPDATE")) > 0;
   }
 
   /// Whether the ageing has settled the store, but the workload then wrote too little for a write amplification.
   public static boolean hasFewWrites(Cell cell) {
+    if (isPrepared(cell)) {
+      return true;
+    }
     long enough = SETTLED_OVERWRITES * successful(cell.phase(Phase.LOAD).stream(), Set.of("INSERT"));
     if (enough == 0 || successful(cell.phase(Phase.LOAD).stream(), Set.of("UPDATE")) < enough) {
       return false;

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalDouble;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /// Figure of a cell that a [Goal] is about.
@@ -66,6 +67,9 @@ public enum GoalFigure {
   /// Its value in a cell; empty where it was not measured. `phase` and `operation` are those of the goal.
   public OptionalDouble of(Cell cell, @Nullable String phase, @Nullable String operation) {
     if (!cell.isComplete()) {
+      return OptionalDouble.empty();
+    }
+    if (AgedStore.isPrepared(cell) && Set.of(LOAD_WRITE_AMPLIFICATION, SETTLED_SPACE, PEAK_SPACE).contains(this)) {
       return OptionalDouble.empty();
     }
     Double value = switch (this) {

@@ -45,5 +45,7 @@ public enum MarkKind {
   /// The compaction backlog grew while background threads had idle priority.
   GROWING_BACKLOG,
   /// The driver of a bare engine waited for a CPU long enough to set the tail of the response time.
-  LATE_DRIVER
+  LATE_DRIVER,
+  /// Replicas that started as copies of one store merged or collected garbage together, which may lengthen the tail.
+  LOCKSTEP
 }

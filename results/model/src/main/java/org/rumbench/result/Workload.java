@@ -14,6 +14,7 @@ import org.jspecify.annotations.Nullable;
 /// @param userValueBytesAccepted value bytes of the same writes.
 /// @param seed seed of the cell's random choices: each repeat has its own, all designs share it; absent in older runs,
 ///     whose repeats all had the seed of the run.
+/// @param prepared the store from which it started; absent if the cell loaded its own records.
 public record Workload(
     String spec,
     String updateMode,
@@ -23,5 +24,14 @@ public record Workload(
     int valueBytes,
     long userKeyBytesAccepted,
     long userValueBytesAccepted,
-    @Nullable Long seed) {
+    @Nullable Long seed,
+    @Nullable PreparedStart prepared) {
+
+  /// Of a cell that loaded its own records.
+  public Workload(
+      String spec, String updateMode, String operationStreamHash, long records, int keyBytes, int valueBytes,
+      long userKeyBytesAccepted, long userValueBytesAccepted, @Nullable Long seed) {
+    this(spec, updateMode, operationStreamHash, records, keyBytes, valueBytes, userKeyBytesAccepted,
+        userValueBytesAccepted, seed, null);
+  }
 }

@@ -202,6 +202,11 @@ public final class Driver implements PhaseDriver {
     free.add(operation);
   }
 
+  /// Saves and restores what it knows of the store.
+  public DriverState state() {
+    return new DriverState(spec.records(), generator(), liveBytes, staleReads);
+  }
+
   /// The fingerprint of this driver's share of the operations that [StreamHash#coveredOperations] counts: of those that
   /// it issued, as they were issued, and of those that would have come next. The shares of all drivers add up to the
   /// hash of the whole. On the loop, after the last phase.

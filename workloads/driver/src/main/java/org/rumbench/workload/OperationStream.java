@@ -121,6 +121,16 @@ final class OperationStream extends OperationSource {
     firstIndex = single.issued - unissued;
   }
 
+  long drawn() {
+    return issued;
+  }
+
+  /// Leaves out the operations before `index`, none of which inserted or deleted.
+  void skipTo(long index) {
+    issued = index;
+    counted = index;
+  }
+
   /// Precedes a change of the mix. If the latest operation was not issued (`redrawsLatest`), [#next] draws it again.
   void beginChange(boolean redrawsLatest) {
     if (shards > 1) {

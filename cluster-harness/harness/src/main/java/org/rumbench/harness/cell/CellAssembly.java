@@ -22,6 +22,7 @@ import org.rumbench.harness.plan.Engines;
 import org.rumbench.harness.plan.Levels;
 import org.rumbench.harness.plan.MemoryBudget;
 import org.rumbench.harness.plan.PhasePlan;
+import org.rumbench.harness.plan.Prepared;
 import org.rumbench.harness.plan.Share;
 import org.rumbench.harness.plan.Turns;
 import org.rumbench.harness.targets.NodeSample;
@@ -41,6 +42,7 @@ import org.rumbench.result.Marks;
 import org.rumbench.result.MemoryUse;
 import org.rumbench.result.OperationCount;
 import org.rumbench.result.Phase;
+import org.rumbench.result.PreparedStart;
 import org.rumbench.result.RunStore;
 import org.rumbench.result.SpaceUse;
 import org.rumbench.result.StallTotal;
@@ -104,6 +106,8 @@ final class CellAssembly {
   private @Nullable SharedLoad sharedLoad;
   private @Nullable WindowRecorder recorder;
   private @Nullable SteadyWindow steady;
+  private @Nullable PreparedStart prepared;
+  private LongSupplier lostRecords = () -> 0;
 
   /// A point whose amplifications are computed once the ledger's sums are known.
   private record Pending(
@@ -178,6 +182,10 @@ final class CellAssembly {
 
   private void judge(Phase phase, PhaseResult result, long errors) {
     PhaseResult.Totals totals = result.totals();
+    if (lostRecords.getAsLong() > 0 && !hasFailed) {
+      fail("phase " + phase.name() + ": " + lostRecords.getAsLong() + " gets found a record of the prepared store "
+          + "missing or stale");
+    }
     if (totals.wrongValues() > 0) {
       fail("phase " + phase.name() + " read " + totals.wrongValues() + " values that were never written");
     }
@@ -231,9 +239,15 @@ final class CellAssembly {
             new Background(0, 0, 0, 0, 0, 0), 0, null, null, null, null));
   }
 
-  /// Operations of the latest phase that did not end ok.
-  long lostInserts() {
-    return phases.getLast().operations().stream().mapToLong(OperationCount::notOk).sum();
+  /// Operations of all phases so far that did not end ok.
+  long notOkOperations() {
+    return phases.stream().flatMap(phase -> phase.operations().stream()).mapToLong(OperationCount::notOk).sum();
+  }
+
+  /// The replicas start from a prepared store; `lost` counts the gets that found one of its records missing or stale.
+  void startFrom(PreparedStart start, LongSupplier lost) {
+    prepared = start;
+    lostRecords = lost;
   }
 
   /// Loaded and settled: the measured phases begin here.
@@ -379,7 +393,11 @@ final class CellAssembly {
     }
     if (!points.isEmpty()) {
       Cell measured = cell(counted, ledger, amplifications, space, memory, events, all);
-      unsettled(measured).ifPresent(all::add);
+      if (Prepared.skipsLoad(settings)) {
+        all.addAll(TimingWarnings.lockstep(measured, copies));
+      } else {
+        unsettled(measured).ifPresent(all::add);
+      }
       FallingThroughput.mark(measured, results.getLast()).ifPresent(all::add);
       if (measured.hasMark(MarkKind.OWN_COUNTERS) && !isOutside) {
         uncountedWrites(counted, ledger).ifPresent(all::add);
@@ -474,9 +492,14 @@ final class CellAssembly {
       keyLength = (int) Math.min(recordBytes, Math.round(replay.trace().summary().keys().mean()));
       valueLength = recordBytes - keyLength;
     }
+    if (prepared != null) {
+      // The cell may have written nothing.
+      valueLength = spec.shape().meanValueBytes();
+      keyLength = Math.toIntExact(Math.round(spec.loadedBytes() / (double) spec.records()) - valueLength);
+    }
     return new Workload(settings.text("workload.spec"), settings.text("workload.update"), streamHash,
         replay == null ? spec.records() : spec.insertCount(), keyLength, Math.toIntExact(valueLength), keyBytes,
-        valueBytes, settings.longOf("workload.seed"));
+        valueBytes, settings.longOf("workload.seed"), prepared);
   }
 
   private long writes() {

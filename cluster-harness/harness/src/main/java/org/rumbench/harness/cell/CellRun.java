@@ -26,6 +26,7 @@ import org.rumbench.harness.plan.ExperimentPlan;
 import org.rumbench.harness.plan.ExternalEngines;
 import org.rumbench.harness.plan.NodeDirectories;
 import org.rumbench.harness.plan.NodeHosts;
+import org.rumbench.harness.plan.PhaseLength;
 import org.rumbench.harness.plan.PhasePlan;
 import org.rumbench.harness.plan.PlannedCell;
 import org.rumbench.harness.plan.RateSource;
@@ -213,7 +214,9 @@ final class CellRun {
     MeasuredTarget target = stage.target();
     CellTime time = stage.time();
     new JitRehearsal(runner, running, clients).run();
-    awaitCooldown(time, sampler);
+    if (!order.phases().isEmpty()) {
+      awaitCooldown(time, sampler);
+    }
     if (settings.text("cache").equals("cold")) {
       target.dropCache();
     }
@@ -248,7 +251,7 @@ final class CellRun {
       int idleThreads = rate >= 0 && RequestsFirst.SETTING.in(settings) ? RequestsFirst.apply(order.design()) : 0;
       long operations = settings.longOf(name + ".operations");
       present.begin(name, operations == 0 ? PresentPhase.UNBOUNDED : operations,
-          TimeForecast.mostSeconds(settings, name));
+          TimeForecast.mostSeconds(settings, name, rate));
       List<NodeSample> begin = sampler.enter(name);
       time.takeHiccups();
       stage.target().withNodes(time.takeProcessUse());
@@ -321,7 +324,7 @@ final class CellRun {
 
   private DrivenPhase phase(Driver running, PhasePlan plan, String arrival, double rate) {
     String name = plan.name();
-    long seconds = settings.longOf(name + ".seconds")
+    long seconds = PhaseLength.seconds(settings, name, rate)
         + (arrival.equals("closed") && secondsBeforeEnd(name) > 0 ? settings.longOf(name + PhasePlan.EXTRA) : 0);
     // The parent ends a paired phase, when it has enough undisturbed rounds.
     long nanos = turns.isPresent() && Turns.isPaired(settings, plan) ? UNTIL_STOPPED_NANOS : seconds * 1_000_000_000L;
@@ -333,7 +336,7 @@ final class CellRun {
   /// Seconds after which a closed loop ends once its rate is steady; 0: it ends by its bounds alone, because it may not
   /// go on, or is too short to be judged.
   private int secondsBeforeEnd(String name) {
-    int seconds = settings.intOf(name + ".seconds");
+    int seconds = Math.toIntExact(PhaseLength.seconds(settings, name, 0));
     // Drivers that share a load end together.
     boolean isJudged = !share.isPart() && probes.all().stream().noneMatch(probe -> probe.needsFixedDuration(name))
         && seconds >= Steadiness.LEAST_SECONDS && settings.longOf(name + ".operations") == 0

@@ -12,6 +12,7 @@ import org.rumbench.harness.plan.ClientThreadSettings;
 import org.rumbench.harness.plan.CommonRate;
 import org.rumbench.harness.plan.Configuration;
 import org.rumbench.harness.plan.ExperimentPlan;
+import org.rumbench.harness.plan.PhaseLength;
 import org.rumbench.harness.plan.PhasePlan;
 import org.rumbench.harness.plan.PhaseWork;
 import org.rumbench.harness.plan.PlannedCell;
@@ -40,13 +41,13 @@ public final class FloorCell {
         || plan.cells().isEmpty()) {
       return Optional.empty();
     }
-    return like(plan, plan.cells().getFirst());
+    return like(plan, plan.withoutAgeing().cells().getFirst());
   }
 
   /// The closed loops of the floors of those later points that ask for the driver's cost.
   public static List<PlannedCell> ofLaterPoints(ExperimentPlan plan) {
     Map<Object, PlannedCell> firstByPoint = new LinkedHashMap<>();
-    plan.cells().forEach(cell -> firstByPoint.putIfAbsent(cell.point(), cell));
+    plan.withoutAgeing().cells().forEach(cell -> firstByPoint.putIfAbsent(cell.point(), cell));
     return firstByPoint.values().stream().skip(1)
         .filter(cell -> Settings.DRIVER_COST.in(cell.configuration()) && cell.configuration().booleanOf("floor"))
         .filter(cell -> hasOneDriverThread(cell.configuration()))
@@ -86,7 +87,7 @@ public final class FloorCell {
       long valueBytes = (long) shape.fieldCount() * shape.fieldBytes() + StoredValue.HEADER_BYTES;
       Map<String, String> changed = new TreeMap<>(Map.of(
           "engine.noop.valueBytes", Long.toString(valueBytes), PlannedFaults.KEY, "none",
-          PlannedChanges.KEY, "none", WarmUp.PRECONDITIONING.name(), "0"));
+          PlannedChanges.KEY, "none", WarmUp.PRECONDITIONING.name(), "0", PhaseLength.OVERWRITES.name(), "0"));
       if (settings.doubleOf(closed.name() + ".overwrites") > 0) {
         // Without storage they would be over before the JIT compiler is.
         changed.put(closed.name() + ".operations", "0");

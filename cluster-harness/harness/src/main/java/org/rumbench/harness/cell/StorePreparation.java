@@ -1,6 +1,7 @@
 package org.rumbench.harness.cell;
 
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
@@ -13,8 +14,11 @@ import org.rumbench.harness.plan.CellScript.Step;
 import org.rumbench.harness.plan.Configuration;
 import org.rumbench.harness.plan.ExperimentPlan;
 import org.rumbench.harness.plan.JitWarmUp;
+import org.rumbench.harness.plan.PlannedCell;
+import org.rumbench.harness.plan.Prepared;
 import org.rumbench.harness.plan.RateSource;
 import org.rumbench.harness.plan.Share;
+import org.rumbench.harness.targets.EngineTarget;
 import org.rumbench.harness.targets.MeasuredTarget;
 import org.rumbench.harness.targets.NodeSample;
 import org.rumbench.result.Phase;
@@ -51,6 +55,30 @@ final class StorePreparation implements AutoCloseable {
   }
 
   void run() throws IOException {
+    PreparedStore store = new PreparedStore(Path.of(runner.order().data()));
+    if (Prepared.skipsLoad(settings)) {
+      startFrom(store);
+    } else if (Prepared.isAgeing(settings) && runner.stage().target() instanceof EngineTarget engine) {
+      engine.writeAsReplica();
+      loadAndWarmUp();
+      UserException.require(runner.isStopped() || assembly.notOkOperations() == 0,
+          assembly.notOkOperations() + " writes of the ageing failed: " + engine.lastFailure());
+      store.save(driver);
+    } else {
+      loadAndWarmUp();
+    }
+  }
+
+  private void startFrom(PreparedStore store) throws IOException {
+    if (runner.order().role() == PlannedCell.Role.MEASURE) {
+      store.restore(driver);
+      assembly.startFrom(store.start(), driver.state()::lostRecords);
+    }
+    load();
+    warmUp();
+  }
+
+  private void loadAndWarmUp() throws IOException {
     load();
     boolean hasCountedPauses = !script.forcesFlushes() && !script.steps(Kind.COUNTED).isEmpty();
     if (!script.ageingReplacesWrites(spec) && !hasCountedPauses) {
@@ -66,7 +94,8 @@ final class StorePreparation implements AutoCloseable {
       driver.setAgeing(false);
     }
     if (share.isPart() && !runner.isStopped()) {
-      UserException.require(assembly.lostInserts() == 0, "driver " + share + " could not load " + assembly.lostInserts()
+      UserException.require(assembly.notOkOperations() == 0,
+          "driver " + share + " could not load " + assembly.notOkOperations()
           + " records, which the others will read; start again when the cluster is less busy");
       driver.onAllLoaded();
     }
@@ -151,7 +180,7 @@ final class StorePreparation implements AutoCloseable {
         runner.probes().all().forEach(probe -> probe.afterSlice(stage));
       }
     }
-    if (steps.getLast().kind() == Kind.AGEING) {
+    if (steps.getLast().kind() == Kind.AGEING || Prepared.isAgeing(settings)) {
       settleUntilIdle();
     }
     return results;

@@ -10,9 +10,12 @@ import org.rumbench.engine.cost.Costs;
 import org.rumbench.harness.plan.CellScript;
 import org.rumbench.harness.plan.Configuration;
 import org.rumbench.harness.plan.ExperimentPlan;
+import org.rumbench.harness.plan.PhaseLength;
 import org.rumbench.harness.plan.PhasePlan;
+import org.rumbench.harness.plan.PhaseWork;
 import org.rumbench.harness.plan.PlanExtension;
 import org.rumbench.harness.plan.PlannedCell;
+import org.rumbench.harness.plan.Prepared;
 import org.rumbench.harness.plan.Settings;
 import org.rumbench.harness.plan.StudyPlan;
 import org.rumbench.harness.plan.TargetKind;
@@ -30,6 +33,7 @@ public final class TimeForecast {
   /// Operations a second while loading and warming up, on two cores.
   private static final double CLUSTER_RATE = 13_000;
   private static final double ENGINE_RATE = 60_000;
+  private static final double AGEING_RATE = 150_000;
   private static final double SIMULATED_RATE = 10_000;
   private static final double SHARED_RATE = 25_000;
   /// Of stores with servers of their own, which share the two cores.
@@ -40,10 +44,16 @@ public final class TimeForecast {
   private static final double ENGINE_BYTES = 60e6;
   /// Bytes that engines write to files a second, which bounds a large store by its write amplification.
   private static final double FILE_BYTES = 250e6;
+  private static final double WRITE_AMPLIFICATION = 7;
 
   /// Until the JIT compiler is nearly idle.
   private static final double CLUSTER_JIT_SECONDS = 25;
   private static final double ENGINE_JIT_SECONDS = 10;
+
+  /// What a cluster loses while its request path is first compiled.
+  private static final double COLD_SECONDS = 8;
+  /// Of the measured phases, for the changes of turn and the rounds that are replaced.
+  private static final double TURN_OVERHEAD = 0.25;
 
   private static final double START_SECONDS = 2;
   /// For each node of a store with servers of its own.
@@ -60,6 +70,8 @@ public final class TimeForecast {
     for (PlannedCell cell : plan.cells()) {
       seconds += seconds(cell);
     }
+    seconds += TURN_OVERHEAD * Turns.groups(plan.cells()).stream().filter(Turns.Group::isInTurns)
+        .flatMap(group -> group.cells().stream()).mapToDouble(cell -> seconds(cell) - setupSeconds(cell)).sum();
     seconds += FloorCell.ofLaterPoints(plan).stream().mapToDouble(TimeForecast::floorSeconds).sum();
     return text(seconds + cooldownSeconds(plan) + FloorCell.of(plan).map(TimeForecast::floorSeconds).orElse(0.0));
   }
@@ -68,7 +80,7 @@ public final class TimeForecast {
   static double cooldownSeconds(ExperimentPlan plan) {
     double seconds = 0;
     long freedMib = 0;
-    for (Turns.Group group : Turns.groups(plan.cells())) {
+    for (Turns.Group group : Turns.groups(plan.withoutAgeing().cells())) {
       List<PlannedCell> cells = group.cells();
       for (List<PlannedCell> together : group.isInTurns() ? List.of(cells) : cells.stream().map(List::of).toList()) {
         if (!together.getFirst().configuration().target().hasVirtualTime()) {
@@ -99,7 +111,7 @@ public final class TimeForecast {
   public static String text(double seconds) {
     return seconds < 90
         ? Math.round(Math.ceil(seconds / 10)) * 10 + " s"
-        : seconds < 5400 ? Math.round(Math.ceil(seconds / 60)) + " min" : Math.round(seconds / 3600) + " h";
+        : seconds < 9000 ? Math.round(Math.ceil(seconds / 60)) + " min" : Math.round(seconds / 3600) + " h";
   }
 
   private static double seconds(PlannedCell cell) {
@@ -114,18 +126,23 @@ public final class TimeForecast {
     double recordBytes =
         spec.replay() == null ? spec.loadedBytes() / (double) spec.insertCount() : spec.shape().greatestBytes();
     double simulatedRate = Settings.SHARED_JVM.in(settings) ? SHARED_RATE : SIMULATED_RATE;
+    double clusterRate = settings.text("storage").startsWith("direct") ? PhaseLength.ASSUMED_RATE : CLUSTER_RATE;
     double rate = Math.min(
         target.isExternal() ? OUTSIDE_RATE : target.isBare() ? ENGINE_RATE
-            : target.hasVirtualTime() ? simulatedRate : CLUSTER_RATE,
+            : target.hasVirtualTime() ? simulatedRate : clusterRate,
         (target.isBare() ? ENGINE_BYTES : CLUSTER_BYTES) / recordBytes);
     SequencedMap<String, Double> phases = new LinkedHashMap<>();
     phases.put(START, target.isExternal() ? OUTSIDE_START_SECONDS * settings.longOf("cluster.nodes") : START_SECONDS);
     double copies = target.isBare() ? 1 : settings.doubleOf("cluster.replicas");
     double writeSeconds = PlanExtension.costsOf(cell).map(Costs::bytesPerWrite).orElse(0.0) * copies / FILE_BYTES;
-    ToDoubleFunction<CellScript.Step> stepSeconds =
-        step -> Math.max(step.operations() / rate, step.writes() * writeSeconds);
+    // Nothing overlaps in an ageing: each write waits for the last, and all wait for compaction.
+    ToDoubleFunction<CellScript.Step> stepSeconds = Prepared.isAgeing(settings)
+        ? step -> step.writes() * (1 / AGEING_RATE + bytesPerWrite(cell) / FILE_BYTES)
+        : step -> Math.max(
+            step.operations() * PhaseWork.costInGets(spec, step.mix()) / rate, step.writes() * writeSeconds);
     CellScript script = cell.script();
-    phases.put(Phase.LOAD, script.load().stream().mapToDouble(stepSeconds).sum());
+    double coldSeconds = target.isRealCluster() ? COLD_SECONDS : 0;
+    phases.put(Phase.LOAD, coldSeconds + script.load().stream().mapToDouble(stepSeconds).sum());
     phases.put(Phase.WARM_UP, script.warmUp().stream().mapToDouble(stepSeconds).sum());
     if (script.jitWarmUpSeconds() > 0) {
       double typicalSeconds = target.isBare() ? ENGINE_JIT_SECONDS : CLUSTER_JIT_SECONDS;
@@ -133,7 +150,8 @@ public final class TimeForecast {
     }
     for (PhasePlan phase : cell.phases()) {
       long bound = settings.longOf(phase.name() + ".operations");
-      double most = mostSeconds(settings, phase.name());
+      double most = mostSeconds(settings, phase.name(),
+          PhaseLength.OVERWRITES.isOn(settings) ? PhaseLength.expectedRate(cell, phase, 0) : 0);
       double offered = settings.doubleOf(phase.name() + ".rate");
       if (spec.replay() != null && !target.hasVirtualTime() && !phase.isClosed(settings)) {
         phases.put(phase.name(),
@@ -149,12 +167,20 @@ public final class TimeForecast {
     return phases;
   }
 
+  /// What an engine writes to its files for each write, by its cost model or else like a leveled tree.
+  public static double bytesPerWrite(PlannedCell cell) {
+    WorkloadSpec spec = ExperimentPlan.workload(cell.configuration());
+    return PlanExtension.costsOf(cell).map(Costs::bytesPerWrite)
+        .orElse(WRITE_AMPLIFICATION * spec.loadedBytes() / Math.max(1, spec.insertCount()));
+  }
+
   /// Seconds after which a measured phase ends, when it has not done its operations before; a closed loop that goes on
   /// until it is steady counts with half of what it may.
-  static double mostSeconds(Configuration settings, String phase) {
+  static double mostSeconds(Configuration settings, String phase, double rate) {
     boolean mayGoOn =
         settings.text(phase + ".arrival").equals("closed") && settings.longOf(phase + ".operations") == 0;
     return StudyPlan.ownPhase(settings).map(StudyPlan.OwnPhase::seconds)
-        .orElse(settings.longOf(phase + ".seconds") + (mayGoOn ? settings.longOf(phase + PhasePlan.EXTRA) / 2.0 : 0));
+        .orElse(PhaseLength.seconds(settings, phase, rate)
+            + (mayGoOn ? settings.longOf(phase + PhasePlan.EXTRA) / 2.0 : 0));
   }
 }

@@ -11,6 +11,9 @@ import org.rumbench.harness.plan.Configuration;
 import org.rumbench.harness.plan.JitWarmUp;
 import org.rumbench.harness.plan.PhasePlan;
 import org.rumbench.harness.plan.RequestsFirst;
+import org.rumbench.result.Cell;
+import org.rumbench.result.EventKind;
+import org.rumbench.result.EventSum;
 import org.rumbench.result.LatencyKind;
 import org.rumbench.result.Mark;
 import org.rumbench.result.MarkKind;
@@ -97,6 +100,18 @@ public final class TimingWarnings {
         : mark(MarkKind.GROWING_BACKLOG, phase, String.format(Locale.ROOT, "the compaction backlog grew from %,d to "
             + "%,d bytes, so the latencies leave out deferred work; lower the rate, or set %s=false",
             firstBytes, lastBytes, RequestsFirst.SETTING.name()));
+  }
+
+  /// For a cell whose replicas started as copies. Loaded replicas of an LSM tree compact together too, but their merges
+  /// and value-log GC drift apart.
+  static List<Mark> lockstep(Cell cell, int replicas) {
+    return cell.eventTotals().stream()
+        .filter(sum -> replicas > 1 && (sum.kind() == EventKind.MERGE || sum.kind() == EventKind.COLLECTION))
+        .map(EventSum::phase).distinct()
+        .filter(name -> cell.phase(name).filter(phase -> !phase.isClosedLoop()).isPresent())
+        .flatMap(name -> mark(MarkKind.LOCKSTEP, name, "copies of one store merge or collect garbage together, "
+            + "which may lengthen the tail; set workload.prepared=off to rank it").stream())
+        .toList();
   }
 
   private static Optional<Mark> mark(MarkKind kind, String phase, String reason) {

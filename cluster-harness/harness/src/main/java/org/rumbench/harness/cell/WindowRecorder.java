@@ -69,7 +69,7 @@ final class WindowRecorder implements OperationObserver {
     if (blocks.size() < BlockInterval.BLOCKS || blocks.stream().allMatch(each -> each.clientBytes().rise() <= 0)) {
       return Optional.empty();
     }
-    double writtenRatio = writtenRecords.cardinality() / (double) script.load().getFirst().operations();
+    double writtenRatio = writtenRecords.cardinality() / (double) script.records();
     return Optional.of(SteadyWindow.of(script.overwrites(Kind.AGEING, Kind.PRECONDITIONING),
         script.overwrites(Kind.COUNTED), writtenRatio, blocks, pointReads));
   }

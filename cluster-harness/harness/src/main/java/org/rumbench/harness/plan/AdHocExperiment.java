@@ -17,7 +17,8 @@ public final class AdHocExperiment {
 
   static ExperimentFile of(Path directory, Map<String, String> given) {
     ExperimentPlan basis = PlannedRun.of(BASIS, directory, given).plan();
-    Map<String, String> preparation = preparation(ExperimentPlan.workload(basis.base()));
+    Map<String, String> preparation = new TreeMap<>(preparation(ExperimentPlan.workload(basis.base())));
+    preparation.put(Prepared.SETTING.name(), "auto");
     YamlValue root = with(basis.experiment().document(), Map.of("group", NAME))
         .mapEntries((field, value) -> field.equals("settings") ? with(value, preparation) : value);
     return ExperimentReader.read(root, "", _ -> {});

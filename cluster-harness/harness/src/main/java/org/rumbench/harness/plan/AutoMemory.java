@@ -25,18 +25,39 @@ public final class AutoMemory {
       "live data of each node over its memory; chooses " + MemoryBudget.KEY + ", direct reads and storage threads, "
           + "unless they are set or cannot apply; 0: off");
 
+  static final Key<Boolean> DEEP_TREE = Key.bool("memory.deepTree", false,
+      "with workload.dataBytes, make the data eight times the memory and about 128 memtables, unless --set or a "
+          + "point sets a memory key").with(Key.Trait.SWITCH);
+  private static final int DEEP_RATIO = 8;
+  /// With half the usual write buffers, a key directory has more room.
+  private static final int DEEP_BYTES_PER_KEY = 128;
+
   private AutoMemory() {}
+
+  /// A tree's depth follows the data over the memtable, so this keeps the size options at those for half the budget.
+  static Configuration withDeepTree(Configuration settings, Set<String> overrides) {
+    if (!DEEP_TREE.in(settings)) {
+      return settings;
+    }
+    if (!DataSize.BYTES.isOn(settings)
+        || Stream.of(KEY, MemoryBudget.KEY, MemoryBudget.SIZES).anyMatch(overrides::contains)) {
+      return settings.with(Map.of(DEEP_TREE.name(), "false"));
+    }
+    long sizesMib = Math.max(MIN_MIB, Math.round(nodeBytes(settings) / MIB / DEEP_RATIO / 2));
+    return settings.with(Map.of(MemoryBudget.SIZES, Long.toString(sizesMib)));
+  }
 
   /// Adds what it chooses. Keys that the experiment or the user set (`explicit`) keep their values.
   static Configuration effective(Configuration settings, Set<String> explicit) {
-    double ratio = settings.doubleOf(KEY);
+    double ratio = ratio(settings);
     if (ratio == 0 || settings.target().isExternal() || !settings.text(TraceSettings.KEY).equals("-")) {
       return settings;
     }
     Map<String, String> chosen = new TreeMap<>();
     double keys = ExperimentPlan.workload(settings).insertCount() / MemoryBudget.nodesPerCopy(settings);
+    int bytesPerKey = DEEP_TREE.in(settings) ? DEEP_BYTES_PER_KEY : BYTES_PER_KEY;
     long minMib = Math.max(
-        Math.max(MIN_MIB, settings.longOf(MemoryBudget.SIZES)), (long) Math.ceil(keys * BYTES_PER_KEY / MIB));
+        Math.max(MIN_MIB, settings.longOf(MemoryBudget.SIZES)), (long) Math.ceil(keys * bytesPerKey / MIB));
     long maxMib = maxMib(settings, explicit);
     if (minMib <= maxMib) {
       chosen.put(MemoryBudget.KEY,
@@ -54,6 +75,10 @@ public final class AutoMemory {
     return settings.with(chosen);
   }
 
+  private static double ratio(Configuration settings) {
+    return DEEP_TREE.in(settings) ? DEEP_RATIO : settings.doubleOf(KEY);
+  }
+
   private static double nodeBytes(Configuration settings) {
     return ExperimentPlan.workload(settings).loadedBytes() / MemoryBudget.nodesPerCopy(settings);
   }
@@ -69,7 +94,7 @@ public final class AutoMemory {
   /// Where a cell differs from what the setting asks for, and what that means for its results.
   public static List<String> notices(Configuration settings, boolean showsTimings) {
     List<String> notices = new ArrayList<>();
-    double ratio = settings.doubleOf(KEY);
+    double ratio = ratio(settings);
     if (ratio == 0) {
       return notices;
     }

@@ -10,26 +10,30 @@ import org.rumbench.workload.WorkloadSpec;
 
 /// The work of a cell, step by step. The cell runs it, and the plan and the forecasts read it.
 ///
+/// @param records  those that the store begins with
 /// @param load     the steps of the phase `load`
 /// @param warmUp   those of the phase `warmUp`; none without one
 /// @param jitWarmUpSeconds the limit of the [JitWarmUp]; 0 without one
 /// @param measured the phases that follow
 /// @param forcesFlushes whether each step ends with a flush, instead of pausing often for compaction
 public record CellScript(
-    List<Step> load, List<Step> warmUp, long jitWarmUpSeconds, List<Measured> measured, boolean forcesFlushes) {
+    long records, List<Step> load, List<Step> warmUp, long jitWarmUpSeconds, List<Measured> measured,
+    boolean forcesFlushes) {
   private static final OperationMix INSERTS = new OperationMix(0, 0, 1, 0, 0, 0, false);
 
   /// What a step of the preparation does.
   public enum Kind {
     /// Inserts every record.
     LOAD,
+    /// The workload's operations on a [Prepared] store, in place of the load.
+    CACHE_WARMING,
     /// Overwrites records, the same for every workload.
     AGEING,
     /// Overwrites records with the workload's key distribution.
     PRECONDITIONING,
     /// The workload's operations, over which write amplification and mean space are counted.
     COUNTED,
-    /// The operations of a workload that hardly writes, for its read amplification.
+    /// The operations of a workload that hardly writes or has a prepared store, for its read amplification.
     READS
   }
 
@@ -62,8 +66,13 @@ public record CellScript(
       measured.add(new Measured(phase, PhaseWork.ownMix(settings, phase), RateSource.of(settings, phase, closedLoop)));
       closedLoop = phase.isClosed(settings) ? phase.name() : closedLoop;
     }
-    return new CellScript(load, WarmUp.steps(settings, phases, spec), JitWarmUp.maxSeconds(settings, phases),
-        measured, WarmUp.forcesFlushes(settings));
+    long jitSeconds = JitWarmUp.maxSeconds(settings, phases);
+    if (Prepared.skipsLoad(settings)) {
+      return new CellScript(spec.insertCount(), List.of(Prepared.cacheWarming(spec)), List.of(Prepared.reads(spec)),
+          jitSeconds, measured, false);
+    }
+    return new CellScript(spec.insertCount(), load, WarmUp.steps(settings, phases, spec), jitSeconds, measured,
+        WarmUp.forcesFlushes(settings));
   }
 
   /// The steps of these kinds, in order.
@@ -83,7 +92,7 @@ public record CellScript(
 
   /// The writes of the steps of these kinds, as a multiple of the loaded records.
   public double overwrites(Kind... kinds) {
-    return writes(steps(kinds)) / (double) Math.max(1, load.getFirst().operations);
+    return writes(steps(kinds)) / (double) Math.max(1, records);
   }
 
   /// Whether amplification is counted on an aged store, in which compaction keeps up.
@@ -99,7 +108,7 @@ public record CellScript(
   /// The records that the warm-up adds, per loaded record; negative if it deletes more.
   public double growth() {
     double added = inWarmUp(OperationType.INSERT) - inWarmUp(OperationType.DELETE);
-    return added / (double) Math.max(1, load.getFirst().operations);
+    return added / (double) Math.max(1, records);
   }
 
   /// Whether the store is aged for a workload that hardly writes, so that only the ageing has compaction cycles.

@@ -67,6 +67,12 @@ public record ExperimentPlan(
         experiment, base, designs, phases, cells.stream().filter(cell -> !cell.isVariant()).toList(), notices);
   }
 
+  /// The plan without the cells that age prepared stores.
+  public ExperimentPlan withoutAgeing() {
+    List<PlannedCell> others = cells.stream().filter(cell -> !Prepared.isAgeing(cell.configuration())).toList();
+    return new ExperimentPlan(experiment, base, designs, phases, others, notices);
+  }
+
   /// The workload that a configuration describes. A workload file is not read again.
   public static WorkloadSpec workload(Configuration configuration) {
     return WorkloadSettings.workload(configuration);

@@ -89,6 +89,13 @@ public final class ExternalEngines {
     return settings.with(derived);
   }
 
+  /// The changes that make these designs read through the page cache again.
+  static Map<String, String> withoutDirectReads(Configuration settings) {
+    return settings.texts().keySet().stream()
+        .filter(key -> key.startsWith(Settings.ENGINE_PREFIX) && key.endsWith("." + DIRECT_READS))
+        .collect(Collectors.toMap(key -> key, _ -> "false"));
+  }
+
   private static boolean hasOption(EngineFactory design, String name) {
     return design.options().stream().anyMatch(option -> option.name().equals(name));
   }

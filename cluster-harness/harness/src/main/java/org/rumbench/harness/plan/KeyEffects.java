@@ -143,6 +143,11 @@ final class KeyEffects {
       }
       return "a trace is replayed";
     }
+    boolean isMeantForSize = key.equals(AutoMemory.DEEP_TREE.name()) || key.equals(PhaseLength.OVERWRITES.name());
+    if (isMeantForSize && !DataSize.BYTES.isOn(point.configuration())
+        && (value.layer() == Layer.SETTINGS || value.layer() == Layer.POINT)) {
+      return null;
+    }
     String setting = settingOf(value);
     String actual = point.configuration().text(key.equals(WorkloadSettings.RECORD_COUNT) ? setting : key);
     boolean isShadowed = key.equals(DataSize.BYTES.name())

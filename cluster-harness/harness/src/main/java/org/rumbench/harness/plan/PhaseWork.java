@@ -23,6 +23,8 @@ public final class PhaseWork {
 
   private static final Pattern SHARE = Pattern.compile("([a-z-]+)\\s*[=:]\\s*([0-9]{1,9}(?:\\.[0-9]*)?|\\.[0-9]+)");
 
+  private static final double ROWS_PER_GET = 2.5;
+
   private PhaseWork() {}
 
   /// The phase's own mix; empty if it has the workload's.
@@ -100,5 +102,11 @@ public final class PhaseWork {
     }
     settings.target().require(kind -> !kind.isExternal() || !hasScans(settings, phases)
         || ExperimentPlan.workload(settings).mix().scan() > 0, "a phase with scans");
+  }
+
+  /// About how many gets take as long as one operation of a mix.
+  public static double costInGets(WorkloadSpec spec, OperationMix mix) {
+    double rows = Math.min((spec.minScanLength() + (double) spec.maxScanLength()) / 2, (double) spec.records());
+    return 1 + mix.shareOf(OperationType.SCAN) * rows / ROWS_PER_GET;
   }
 }

@@ -1,7 +1,10 @@
 package org.rumbench.harness.plan;
 
 import java.util.List;
+import java.util.Map;
 import java.util.SortedMap;
+import java.util.TreeMap;
+import org.rumbench.result.Goal;
 import org.rumbench.workload.WorkloadSpec;
 
 /// One point of a sweep, a named point, or the only point of an experiment, before it is repeated.
@@ -14,4 +17,15 @@ import org.rumbench.workload.WorkloadSpec;
 /// @param workload      the workload that they describe
 record PlannedPoint(
     SortedMap<String, String> label, List<String> designs, List<PhasePlan> phases, List<Assignment> assignments,
-    Configuration configuration, WorkloadSpec workload) {}
+    Configuration configuration, WorkloadSpec workload) {
+  PlannedPoint named(String name) {
+    SortedMap<String, String> named = new TreeMap<>(label);
+    named.put(Goal.POINT, name);
+    return new PlannedPoint(named, designs, phases, assignments, configuration, workload);
+  }
+
+  /// It with changes that leave its workload alone.
+  PlannedPoint with(Map<String, String> changes) {
+    return new PlannedPoint(label, designs, phases, assignments, configuration.with(changes), workload);
+  }
+}

@@ -106,7 +106,8 @@ final class Planner {
     List<PlannedPoint> points = chosen.isEmpty() ? swept : namedPoints(chosen, designs);
     Variants variants = Variants.plan(variantsOfFile(), base, points, factories(designs));
     checkCellCount(designs, repeats, variants.count());
-    List<String> notices = Stream.of(variants.notices(), skippedPoints,
+    PreparedPoints prepared = new PreparedPoints(points, base, Assignment.texts(given), variants.count() > 0);
+    List<String> notices = Stream.of(variants.notices(), skippedPoints, prepared.notices(),
         unsimulatedDesigns(base).stream().map(design -> design + " is skipped: it cannot be simulated").toList(),
         absentDesigns.stream().map(design -> design + " is skipped: its module or plugin is not installed").toList(),
         KeyEffects.check(experiment, settings, base, points), EqualTerms.notices(experiment, factories, points))
@@ -114,9 +115,10 @@ final class Planner {
     LabelChecks.check(experiment, points);
     List<PlannedCell> cells = new ArrayList<>();
     for (int repeat = 1; repeat <= repeats; repeat++) {
-      for (int index = 0; index < points.size(); index++) {
-        if (!base.text(Settings.POINTS).isBlank() || repeat <= maxRepeats(points.get(index))) {
-          for (PlannedCell cell : cells(points.get(index), repeat, index + repeat - 1)) {
+      for (int index = 0; index < prepared.points().size(); index++) {
+        PlannedPoint point = prepared.points().get(index);
+        if (!base.text(Settings.POINTS).isBlank() || repeat <= maxRepeats(point)) {
+          for (PlannedCell cell : cells(point, repeat, index + repeat - 1)) {
             cells.add(cell);
             for (PlannedPoint variant : variants.of(cell)) {
               cells.addAll(cells(variant, repeat, 0));

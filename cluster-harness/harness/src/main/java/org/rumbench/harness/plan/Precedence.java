@@ -72,6 +72,8 @@ final class Precedence {
       merged = DataSize.withBytes(merged, (double) DataSize.BYTES.in(merged));
       explicit.put(WorkloadSettings.RECORDS, merged.text(WorkloadSettings.RECORDS));
     }
+    merged = PhaseLength.effective(merged, given.keySet(), experiment.phases());
+    merged = AutoMemory.withDeepTree(merged, overrides.keySet());
     merged = AutoMemory.effective(merged, explicit.keySet());
     merged = ExternalEngines.effective(merged, explicit.keySet(), designs(assignments));
     merged = MemoryBudget.effective(merged, explicit.keySet(), settings.designs());

@@ -184,7 +184,7 @@ public final class Settings {
     Stream.of(FIXED, StoreKeys.ALL, TraceSettings.SETTINGS, MemoryBudget.SETTINGS, DeviceSettings.SETTINGS,
         TopologySettings.SETTINGS, NodeHosts.SETTINGS, DataSize.SETTINGS, WarmUp.SETTINGS)
         .forEach(keys -> keys.forEach(add));
-    List.of(AutoMemory.SETTING, NodeDirectories.SETTING, SpaceLadders.SETTING, Turns.SETTING,
+    List.of(AutoMemory.SETTING, AutoMemory.DEEP_TREE, NodeDirectories.SETTING, SpaceLadders.SETTING, Turns.SETTING,
         ClientThreadSettings.COUNT, Variants.SETTING, JvmMemory.MIN_HEAP, WorkloadSettings.ZIPF).forEach(add);
     PlanExtension.ALL.forEach(extension -> extension.keys().forEach(add));
     phases.forEach(phase -> phase.keys().forEach(add));

@@ -37,7 +37,8 @@ public final class WarmUp {
       "count amplification with ten forced flushes, and without preconditioning or an interval; on in an experiment "
           + "with an external cluster").with(Key.Trait.SWITCH);
   static final List<Key<?>> SETTINGS =
-      List.of(OVERWRITES, PRECONDITIONING, SHARP, FORCED_FLUSHES, JitWarmUp.MAX_SECONDS);
+      List.of(OVERWRITES, PRECONDITIONING, SHARP, FORCED_FLUSHES, JitWarmUp.MAX_SECONDS, Prepared.SETTING,
+          PhaseLength.OVERWRITES);
 
   private static final String SHARP_OVERWRITES = "12";
   /// A workload with a smaller share of writes is read-heavy.

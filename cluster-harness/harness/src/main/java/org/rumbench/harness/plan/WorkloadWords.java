@@ -66,10 +66,12 @@ public final class WorkloadWords {
   public static SortedMap<String, String> labels(ExperimentPlan plan) {
     Map<String, Set<String>> titlesByLabel = new HashMap<>();
     SortedMap<String, String> labels = plan.experiment().labels();
+    labels.putAll(PreparedPoints.labels(plan));
     for (PlannedCell cell : plan.cells()) {
       String swept = cell.sweep().get(WorkloadSettings.SPEC);
       String name = swept == null ? cell.sweep().get(Goal.POINT) : WorkloadSettings.SPEC + "=" + swept;
-      if (name == null || cell.repeat() > 1 || !isLetter(ExperimentPlan.workload(cell.configuration()))) {
+      if (name == null || cell.repeat() > 1 || Prepared.isAgeing(cell.configuration())
+          || !isLetter(ExperimentPlan.workload(cell.configuration()))) {
         continue;
       }
       String letter = cell.configuration().text(WorkloadSettings.SPEC).toUpperCase(Locale.ROOT);

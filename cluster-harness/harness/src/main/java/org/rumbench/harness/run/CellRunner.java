@@ -16,10 +16,12 @@ import org.rumbench.harness.cell.CellProcess;
 import org.rumbench.harness.cell.CellRequest;
 import org.rumbench.harness.cell.CellResult;
 import org.rumbench.harness.cell.Cooldown;
+import org.rumbench.harness.cell.PreparedStore;
 import org.rumbench.harness.cell.RunningCell;
 import org.rumbench.harness.machine.RoundProbe;
 import org.rumbench.harness.plan.Configuration;
 import org.rumbench.harness.plan.PlannedCell;
+import org.rumbench.harness.plan.Prepared;
 import org.rumbench.harness.plan.RequestsFirst;
 import org.rumbench.harness.plan.Share;
 import org.rumbench.harness.plan.Turns;
@@ -36,6 +38,7 @@ final class CellRunner implements AutoCloseable {
   private final SimulatedCells simulated;
   private final CellLauncher launcher;
   private final RunDirectories directories;
+  private final PreparedStores stores;
   private final PrintStream terminal;
   private final RunProgress progress;
   private final List<String> failures = new ArrayList<>();
@@ -46,8 +49,9 @@ final class CellRunner implements AutoCloseable {
   private volatile @Nullable Runnable stopping;
 
   CellRunner(
-      List<PlannedCell> cells, CellLauncher launcher, RunDirectories directories, PrintStream terminal,
-      RunProgress progress) {
+      List<PlannedCell> cells, CellLauncher launcher, RunDirectories directories, PreparedStores stores,
+      PrintStream terminal, RunProgress progress) {
+    this.stores = stores;
     this.simulated = new SimulatedCells(launcher.forks() ? cells : List.of());
     this.launcher = launcher;
     this.cooldown = launcher.cooldown();
@@ -88,7 +92,11 @@ final class CellRunner implements AutoCloseable {
       RunningCell process = launcher.start(request);
       int status = await(process);
       cooldown.onExit(Cooldown.freedMib(List.of(cell)));
-      return collect(cell, request, process, status);
+      CellResult result = collect(cell, request, process, status);
+      if (Prepared.isAgeing(cell.configuration()) && result.cell().isComplete()) {
+        stores.keep(result.cell(), Path.of(request.data()), directories.parentOfStores());
+      }
+      return result;
     } finally {
       stopping = null;
       directories.dropData(Path.of(request.data()), cell.configuration());
@@ -128,7 +136,7 @@ final class CellRunner implements AutoCloseable {
       }
       if (!isInterrupted) {
         terminal.println("[in turns]");
-        turns.run(cells.getLast(), progress::onRound);
+        turns.run(cells.getLast(), progress);
       }
     } finally {
       turns.end();
@@ -170,9 +178,18 @@ final class CellRunner implements AutoCloseable {
     String id = cell.role() == PlannedCell.Role.FLOOR ? "floor-" + cell.id() : cell.id();
     Configuration settings = cell.configuration().with(overrides)
         .with(Map.of(Turns.SETTING.name(), isInTurns ? Turns.ON : Turns.OFF));
+    Path data = directories.dataOf(id, settings);
+    Optional<PreparedStore> store = stores.storeOf(cell);
+    try {
+      if (store.isPresent()) {
+        store.get().install(cell, data);
+      }
+    } catch (IOException e) {
+      directories.dropData(data, settings); // After a full disk, the record needs the space.
+      throw e;
+    }
     return new CellRequest(cell.design(), cell.sweep(), cell.repeat(), cell.role(), settings.texts(), cell.phases(),
-        directories.pending().path().toString(), directories.dataOf(id, settings).toString(),
-        isInTurns ? 0 : cooldown.endMillis());
+        directories.pending().path().toString(), data.toString(), isInTurns ? 0 : cooldown.endMillis());
   }
 
   /// The result of a cell that has ended.
@@ -248,6 +265,12 @@ final class CellRunner implements AutoCloseable {
   CellResult refuse(PlannedCell cell, String reason) {
     tellFailure(cell.id(), reason);
     return new CellResult(unmeasured(cell, new Mark(MarkKind.FAILED, reason)), List.of());
+  }
+
+  /// Fails a cell that had finished.
+  Cell fail(Cell cell, String reason) {
+    tellFailure(cell.id(), reason);
+    return marked(cell, new Mark(MarkKind.FAILED, reason));
   }
 
   private void tellFailure(String id, String reason) {

@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -40,7 +41,9 @@ import org.rumbench.result.StoredRun;
 /// @param run       the saved state
 /// @param published the record at `target`, if there is one
 /// @param killed    the directories that killed attempts at this run left
-record Checkpoint(Path target, StoredRun run, @Nullable RunRecord published, List<AbandonedRun> killed) {
+/// @param discarded the ids of finished cells that run again all the same
+record Checkpoint(
+    Path target, StoredRun run, @Nullable RunRecord published, List<AbandonedRun> killed, Set<String> discarded) {
   private static final String RESUMED = "notice: resumed ";
 
   /// Finds a run by its path, or by its name in `runs`.
@@ -82,7 +85,7 @@ record Checkpoint(Path target, StoredRun run, @Nullable RunRecord published, Lis
     drafts.values().removeIf(draft -> !startTime(draft).equals(start.orElseThrow()));
     return Stream.concat(Stream.ofNullable(published), drafts.values().stream())
         .map(run -> new Checkpoint(
-            target, run, published == null ? null : published.record(), List.copyOf(drafts.keySet())))
+            target, run, published == null ? null : published.record(), List.copyOf(drafts.keySet()), Set.of()))
         .max(Comparator.comparingInt((Checkpoint each) -> each.finished().size())
             .thenComparingInt(each -> each.earlierNotices().size()))
         .orElse(null);
@@ -107,10 +110,18 @@ record Checkpoint(Path target, StoredRun run, @Nullable RunRecord published, Lis
   List<Cell> finished() {
     Map<String, Cell> cells = new HashMap<>();
     run.record().cells().stream().filter(Checkpoint::isFinished).forEach(cell -> cells.put(cell.id(), cell));
+    cells.keySet().removeAll(discarded);
     return run.record().provenance().cellOrder().stream().flatMap(id -> Stream.ofNullable(cells.get(id))).toList();
   }
 
-  private static boolean isFinished(Cell cell) {
+  /// It without the cells whose prepared store is gone or has changed.
+  Checkpoint withUsable(PreparedStores stores, boolean mayReplace) throws IOException {
+    Set<String> ids = finished().stream().map(Cell::id).collect(Collectors.toCollection(TreeSet::new));
+    ids.retainAll(stores.discardDamaged(ids, mayReplace));
+    return new Checkpoint(target, run, published, killed, ids);
+  }
+
+  static boolean isFinished(Cell cell) {
     return !cell.hasMark(MarkKind.PARTIAL) && !cell.hasMark(MarkKind.FAILED);
   }
 
@@ -190,8 +201,8 @@ record Checkpoint(Path target, StoredRun run, @Nullable RunRecord published, Lis
     if (published == null) {
       return pending.publishSaved();
     }
-    Set<String> dropped =
-        published.cells().stream().filter(cell -> !isFinished(cell)).map(Cell::id).collect(Collectors.toSet());
+    Set<String> dropped = published.cells().stream()
+        .filter(cell -> !isFinished(cell) || discarded.contains(cell.id())).map(Cell::id).collect(Collectors.toSet());
     return pending.publishInPlaceOf(published.digest(), name -> name.equals(RunStore.REPORT_FILE)
         || Set.of(RunStore.SUMMARY_FILE, RunStore.PERCENTILES_FILE, RunStore.EVENTS_FILE).contains(name)
         || (name.matches(".*\\.(hlog|jfr|flame\\.html|settings\\.txt|events\\.jsonl\\.gz)")

@@ -87,9 +87,9 @@ public final class ExperimentRun {
   }
 
   private void printPlan(RunStart start) {
-    CellObstacles.checkAnyApplies(start.plan());
+    CellObstacles.checkAnyApplies(start.plan().withoutAgeing());
     checkHasGoals(start.plan());
-    RunDirectories.checkSpace(start.plan());
+    RunDirectories.checkSpace(start.plan(), 0);
     MachineLimits.ofThisMachine().check(start.plan());
     printLines(start);
   }
@@ -159,25 +159,31 @@ public final class ExperimentRun {
 
   private int execute(RunStart start, @Nullable Path out) throws IOException, InterruptedException {
     ExperimentPlan plan = start.plan();
-    Checkpoint checkpoint = start.checkpoint();
-    CellObstacles.checkAnyApplies(plan);
+    Path target = out != null ? out : defaultTarget(start);
+    PreparedStores stores = new PreparedStores(target, plan);
+    Checkpoint saved = start.checkpoint();
+    CellObstacles.checkAnyApplies(plan.withoutAgeing());
     checkHasGoals(plan);
     next = plan.experiment().next();
-    RunDirectories.checkSpace(plan);
+    RunDirectories.checkSpace(plan, new StoreDirectory(target).sizeBytes());
     MachineLimits.ofThisMachine().check(plan);
     OutsideOptions.checkCollector();
     plan.cells().stream().map(PlannedCell::configuration).distinct().forEach(Ports::check);
     List<String> hosts = HostCheck.describe(plan);
-    Path target = out != null ? out : defaultTarget(start);
-    try (RunDirectories directories = RunDirectories.open(target, plan, checkpoint != null)) {
+    try (RunDirectories directories = RunDirectories.open(target, plan, saved != null)) {
       RecordAssembly assembly = new RecordAssembly(start.planned(), target.getFileName().toString(),
           Machine.look(home, directories.data()), start.startTime(), start.commandLine(), start.notices(), hosts);
       List<String> setup = start.compareSetup(assembly.provenance(Map.of(), List.of()));
       List<String> planned = PlanText.lines(plan);
       Stream.of(isBrief ? PlanText.outline(planned) : planned, start.notices(), hosts, setup)
           .flatMap(List::stream).forEach(terminal::println);
+      Checkpoint checkpoint = saved == null ? null : saved.withUsable(stores, DisturbedRepeats.isOn(plan));
       if (checkpoint == null) {
+        new StoreDirectory(target).delete(); // An earlier run may have had the same name.
         Leftovers.mention(target, terminal);
+      } else if (!checkpoint.discarded().isEmpty()) {
+        terminal.println("notice: a prepared store is gone or has changed, so these cells run again: "
+            + String.join(", ", checkpoint.discarded()));
       }
       terminal.println();
       progress.onPlan(plan.cells());
@@ -185,7 +191,7 @@ public final class ExperimentRun {
       pending.write(RunInputs.FILE, start.inputs());
       Floor floor = checkpoint == null ? probe(directories, hosts.isEmpty()) : checkpoint.run().record().floor();
       RunFlow.Saving saving = measured -> pending.save(assembly.record(measured, floor), measured.timeline());
-      RunFlow running = new RunFlow(plan, start.rates(), launcher, directories, terminal, progress, saving);
+      RunFlow running = new RunFlow(plan, start.rates(), launcher, directories, stores, terminal, progress, saving);
       if (checkpoint != null) {
         checkpoint.copyTo(pending);
         running.continueFrom(checkpoint);
@@ -272,7 +278,7 @@ public final class ExperimentRun {
     return Floor.of(null, null, probes, List.of());
   }
 
-  private void tell(StoredRun stored, RunFlow running) {
+  private void tell(StoredRun stored, RunFlow running) throws IOException {
     terminal.println();
     terminal.print(isBrief ? RunText.firstScreen(stored) : RunText.render(stored));
     running.failures().forEach(line -> terminal.println("FAILED " + line));
@@ -282,6 +288,9 @@ public final class ExperimentRun {
         terminal.println("finish it with ./rumbench run --resume " + stored.directory());
       }
     }
+    new StoreDirectory(stored.directory()).find().ifPresent(kept -> terminal.println("prepared stores stay in " + kept
+        + " for --resume; ./rumbench leftovers --remove " + stored.directory().toAbsolutePath().getParent()
+        + " deletes them"));
     terminal.println();
     terminal.print(RunText.wrap(next));
     terminal.println("results " + stored.directory());

@@ -57,7 +57,17 @@ public final class Leftovers {
         terminal.println(run.path() + " cannot be cleaned up: " + e.getMessage());
       }
     }
-    return abandoned.size();
+    List<StoreDirectory> stores = StoreDirectory.leftIn(runs);
+    for (StoreDirectory each : stores) {
+      String place = each.find().map(Path::toString).orElse("no directory");
+      terminal.printf(Locale.ROOT, "%s is unfinished: %,d MB of prepared stores in %s%n", each.run(),
+          Math.ceilDiv(each.sizeBytes(), 1_000_000), place);
+      if (isRemoving) {
+        each.delete();
+        terminal.println("  removed " + place);
+      }
+    }
+    return abandoned.size() + stores.size();
   }
 
   private void tidy(AbandonedRun run, boolean isRemoving) throws IOException {

@@ -33,12 +33,14 @@ import org.rumbench.harness.plan.ExperimentPlan;
 import org.rumbench.harness.plan.Levels;
 import org.rumbench.harness.plan.MemoryBudget;
 import org.rumbench.harness.plan.NodeHosts;
+import org.rumbench.harness.plan.PhaseLength;
 import org.rumbench.harness.plan.PhasePlan;
 import org.rumbench.harness.plan.PhaseWork;
 import org.rumbench.harness.plan.PlannedCell;
 import org.rumbench.harness.plan.PlannedChanges;
 import org.rumbench.harness.plan.PlannedFaults;
 import org.rumbench.harness.plan.Plugins;
+import org.rumbench.harness.plan.Prepared;
 import org.rumbench.harness.plan.RateSource;
 import org.rumbench.harness.plan.RequestsFirst;
 import org.rumbench.harness.plan.Settings;
@@ -49,6 +51,7 @@ import org.rumbench.harness.plan.TargetKind;
 import org.rumbench.harness.plan.TopologySettings;
 import org.rumbench.harness.plan.TraceSettings;
 import org.rumbench.harness.plan.Turns;
+import org.rumbench.harness.plan.WarmUp;
 import org.rumbench.harness.plan.WorkloadWords;
 import org.rumbench.result.Steadiness;
 import org.rumbench.result.VariantCells;
@@ -61,7 +64,8 @@ import org.rumbench.workload.WorkloadSpec;
 /// same lines wherever it is made; they name no directories.
 public final class PlanText {
   private static final Pattern OUTLINE = Pattern.compile(
-      "(experiment|designs|workload|deletes|records|target|cells|time): |notice|warning|assumptions|no turns");
+      "(experiment|designs|workload|deletes|records|target|prepared stores|cells|time|disk): "
+          + "|notice|warning|assumptions|no turns");
 
   private PlanText() {}
 
@@ -72,7 +76,7 @@ public final class PlanText {
 
   /// The lines, each a name, a colon and a text.
   public static List<String> lines(ExperimentPlan whole) {
-    ExperimentPlan plan = whole.defaults();
+    ExperimentPlan plan = whole.defaults().withoutAgeing();
     List<String> lines = new ArrayList<>();
     lines.add("experiment: " + plan.experiment().name()
         + (plan.experiment().question().isEmpty() ? "" : ". " + plan.experiment().question()));
@@ -99,6 +103,8 @@ public final class PlanText {
     Map<Object, String> differences = new HashMap<>();
     add(lines, plan, "unequal options", cell -> cell.configuration().target().isExternal() ? "" : differences.computeIfAbsent(
         cell.sweep(), point -> EqualTerms.differences(cell.configuration(), designs.getOrDefault(point, List.of()))));
+    whole.cells().stream().filter(cell -> Prepared.isAgeing(cell.configuration())).map(PlanText::preparedStores)
+        .distinct().forEach(lines::add);
     add(lines, plan, "ageing", PlanText::ageing);
     add(lines, plan, "warm-up", PlanText::warmUp);
     add(lines, plan, "JIT warm-up", cell -> cell.script().jitWarmUpSeconds() == 0 ? ""
@@ -117,11 +123,11 @@ public final class PlanText {
     long points = plan.cells().stream().map(PlannedCell::sweep).distinct().count();
     SequencedMap<String, Set<String>> variants = variants(whole);
     variants.forEach((design, labels) -> lines.add("variants of " + design + ": " + String.join("; ", labels)));
-    List<Turns.Group> groups = Turns.groups(whole.cells());
+    List<Turns.Group> groups = Turns.groups(whole.withoutAgeing().cells());
     lines.add(String.format(Locale.ROOT, "cells: %d, %s: %s%s, %s, %s", whole.cells().size(), order(whole, groups),
         counted(plan.designs().size(), "design"),
         variants.isEmpty() ? "" : " and " + counted(variants.values().stream().mapToInt(Set::size).sum(), "variant"),
-        counted(points, "point"),
+        counted(points, "point") + (whole.withoutAgeing().cells().size() < whole.cells().size() ? " and ageing" : ""),
         (isEven(plan, points) ? "" : "up to ") + counted(plan.base().longOf("run.repeats"), "repeat")));
     if (groups.stream().anyMatch(Turns.Group::isInTurns)) {
       lines.add("turns: disturbed rounds are replaced, which may make a phase up to 1.5 times as long");
@@ -132,6 +138,10 @@ public final class PlanText {
         ? ", and about " + TimeForecast.text(Settings.REPLACE_SECONDS.in(whole.base()).doubleValue())
             + " more at most to replace disturbed repeats (" + Settings.REPLACE_SECONDS + ")"
         : ""));
+    double diskBytes = DiskForecast.withPreparedStores(whole);
+    if (diskBytes > 0) {
+      lines.add("disk: about " + (long) Math.ceil(diskBytes / 1e9) + " GB at the peak");
+    }
     if (!plan.experiment().next().isEmpty()) {
       lines.add("notice: " + plan.experiment().next().replace('\n', ' '));
     }
@@ -254,6 +264,13 @@ public final class PlanText {
         + (configuration.booleanOf("cluster.session") ? ", in a session" : "");
   }
 
+  private static String preparedStores(PlannedCell ageing) {
+    Configuration settings = ageing.configuration();
+    return "prepared stores: one engine per design is aged by %s uncounted and %s counted overwrites, with %s"
+        .formatted(Units.number(WarmUp.PRECONDITIONING.in(settings)), Units.number(WarmUp.OVERWRITES.in(settings)),
+            WorkloadWords.keys(ExperimentPlan.workload(settings).requests()));
+  }
+
   private static String ageing(PlannedCell cell) {
     long operations = CellScript.operations(cell.script().steps(CellScript.Kind.AGEING));
     return operations == 0 ? "" : counted(operations, "overwrite") + " after the load, the same for every workload";
@@ -261,6 +278,10 @@ public final class PlanText {
 
   private static String warmUp(PlannedCell cell) {
     CellScript script = cell.script();
+    if (Prepared.skipsLoad(cell.configuration())) {
+      return String.format(Locale.ROOT, "%,d operations fill the caches of a prepared store, and %,d count its reads",
+          CellScript.operations(script.load()), CellScript.operations(script.warmUp()));
+    }
     long uncounted = CellScript.operations(script.steps(CellScript.Kind.PRECONDITIONING));
     long operations = CellScript.operations(script.warmUp()) - uncounted;
     return operations == 0 ? "" : String.format(Locale.ROOT, "%,d operations, the same for every design", operations)
@@ -271,11 +292,12 @@ public final class PlanText {
 
   private static String phases(PlannedCell cell) {
     return cell.script().measured().stream()
-        .map(step -> phase(cell.configuration(), step) + step.ownMix().map(own -> " (" + mix(own) + ")").orElse(""))
+        .map(step -> phase(cell, step) + step.ownMix().map(own -> " (" + mix(own) + ")").orElse(""))
         .collect(Collectors.joining("; "));
   }
 
-  private static String phase(Configuration configuration, CellScript.Measured step) {
+  private static String phase(PlannedCell cell, CellScript.Measured step) {
+    Configuration configuration = cell.configuration();
     String name = step.plan().name();
     long operations = configuration.longOf(name + ".operations");
     String arrival = configuration.text(name + ".arrival");
@@ -292,6 +314,12 @@ public final class PlanText {
     long seconds = configuration.longOf(name + ".seconds");
     if (seconds == TraceSettings.UNLIMITED_SECONDS && operations > 0) {
       return name + " " + pace + ", " + counted(operations, "operation");
+    }
+    long lengthened =
+        PhaseLength.OVERWRITES.isOn(configuration) ? PhaseLength.seconds(cell, step.plan(), 0) : seconds;
+    if (lengthened > seconds && operations == 0) {
+      return name + " " + pace + ", about " + lengthened + " s, to write "
+          + percent(PhaseLength.OVERWRITES.in(configuration)) + " of the records";
     }
     String until = StudyPlan.ownPhase(configuration).map(own -> "until " + own.until() + "; timeout ").orElse("");
     return name + " " + pace + ", " + until + seconds + " s"

@@ -20,6 +20,7 @@ import org.rumbench.harness.plan.NodeHosts;
 import org.rumbench.harness.plan.PlannedCell;
 import org.rumbench.harness.plan.PlannedRun;
 import org.rumbench.harness.plan.Plugins;
+import org.rumbench.harness.plan.Prepared;
 import org.rumbench.harness.plan.WorkloadWords;
 import org.rumbench.result.CacheState;
 import org.rumbench.result.Cell;
@@ -90,7 +91,9 @@ final class RecordAssembly {
   /// The sealed record of what a flow has measured so far. `initial` is the floor before the flow began: the machine's
   /// own latencies, or that of a resumed run. Its logs are in the run directory already.
   RunRecord record(RunFlow flow, Floor initial) {
-    List<String> sweepKeys = Stream.concat(plan.experiment().points().stream().limit(1).map(_ -> Goal.POINT),
+    boolean hasPoints = !plan.experiment().points().isEmpty()
+        || plan.cells().stream().anyMatch(cell -> Prepared.isAgeing(cell.configuration()));
+    List<String> sweepKeys = Stream.concat(Stream.of(Goal.POINT).filter(_ -> hasPoints),
         plan.experiment().sweep().keySet().stream()).toList();
     Provenance provenance = provenance(flow.chosenRates().settings(), List.copyOf(flow.cells().keySet()));
     Experiment experiment =

@@ -22,6 +22,7 @@ import org.rumbench.harness.plan.NodeDirectories;
 import org.rumbench.harness.plan.NodeHosts;
 import org.rumbench.harness.plan.PlanExtension;
 import org.rumbench.harness.plan.PlannedCell;
+import org.rumbench.harness.plan.Prepared;
 import org.rumbench.harness.plan.Turns;
 import org.rumbench.result.Directories;
 import org.rumbench.result.PendingRun;
@@ -33,6 +34,7 @@ import org.rumbench.storage.system.TemporaryDirectory;
 final class RunDirectories implements AutoCloseable {
   /// Free space required where the run directory is created: for histogram logs, timeline and report of a large run.
   private static final long OUTPUT_BYTES = 64 << 20;
+  private static final String LOST_AND_FOUND = "lost\\+found";
 
   private final PendingRun pending;
   private final Path data;
@@ -110,7 +112,7 @@ final class RunDirectories implements AutoCloseable {
 
   private static void removeEmpty(List<Path> made) throws IOException {
     for (Path each : made) {
-      if (Files.isDirectory(each) && isEmpty(each)) {
+      if (Files.isDirectory(each) && hasOnly(each, LOST_AND_FOUND)) {
         Files.delete(each);
       }
     }
@@ -170,7 +172,7 @@ final class RunDirectories implements AutoCloseable {
 
   /// Creates a data directory that the user named, unless it exists and is empty.
   private static void prepare(String origin, Path directory, List<Path> made) throws IOException {
-    if (Files.isDirectory(directory) && !isEmpty(directory)) {
+    if (Files.isDirectory(directory) && !hasOnly(directory, LOST_AND_FOUND + "|" + StoreDirectory.PREFIX + ".*")) {
       throw new UserException(origin + " is not empty; give an empty or a new directory");
     }
     made.addAll(0, missing(directory));
@@ -189,15 +191,24 @@ final class RunDirectories implements AutoCloseable {
     }
   }
 
-  /// Refuses a plan whose records cannot fit, without creating any directory.
-  static void checkSpace(ExperimentPlan plan) {
+  /// Refuses a plan whose records cannot fit, without creating any directory. Its prepared stores already take
+  /// `keptBytes`.
+  static void checkSpace(ExperimentPlan plan, long keptBytes) {
     Path data = plannedData(plan);
+    double neededBytes = DiskForecast.withPreparedStores(plan) - keptBytes;
+    UserException.require(neededBytes <= usableBytes(data), String.format(Locale.ROOT,
+        "data.dir %s: the run is forecast to need %,.0f MB at its peak, but %,d MB are free; free some, lower --data, "
+            + "choose fewer --engines or give another data.dir",
+        data, neededBytes / 1e6, usableBytes(data) / 1_000_000));
     for (Turns.Group group : Turns.groups(plan.cells())) {
       Configuration configuration = group.cells().getFirst().configuration();
       if (group.cells().getFirst().repeat() > 1 || !usesDisk(configuration)) {
         continue;
       }
       List<Path> roots = NodeDirectories.roots(configuration);
+      if (roots.isEmpty() && Prepared.STORE.isOn(configuration)) {
+        continue;
+      }
       String key = roots.isEmpty() ? "data.dir" : NodeDirectories.KEY;
       for (Path root : roots.isEmpty() ? List.of(data) : roots) {
         checkSpace(key, root, Math.max(1, roots.size()), group.isInTurns() ? group.cells().size() : 1, configuration);
@@ -256,9 +267,9 @@ final class RunDirectories implements AutoCloseable {
     return named.resolve("../".repeat(missing(named).size())).normalize();
   }
 
-  private static boolean isEmpty(Path directory) throws IOException {
+  private static boolean hasOnly(Path directory, String namePattern) throws IOException {
     try (Stream<Path> entries = Files.list(directory)) {
-      return entries.allMatch(entry -> entry.endsWith("lost+found"));
+      return entries.allMatch(entry -> entry.getFileName().toString().matches(namePattern));
     }
   }
 
@@ -275,6 +286,11 @@ final class RunDirectories implements AutoCloseable {
   /// The data directory whose disk the run describes: that of the first node.
   Path data() {
     return firstNodeData;
+  }
+
+  /// A directory that outlives the run's data, on their file system.
+  Path parentOfStores() {
+    return isDataOurs ? data.resolve("..").normalize() : data;
   }
 
   /// An empty directory for the data of one cell. Each of its [NodeDirectories] gets one of the same name.

@@ -16,6 +16,7 @@ import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.rumbench.harness.cell.CellLauncher;
@@ -26,6 +27,7 @@ import org.rumbench.harness.plan.CommonRate;
 import org.rumbench.harness.plan.ExperimentPlan;
 import org.rumbench.harness.plan.PhasePlan;
 import org.rumbench.harness.plan.PlannedCell;
+import org.rumbench.harness.plan.Prepared;
 import org.rumbench.harness.plan.RequestsFirst;
 import org.rumbench.harness.plan.Turns;
 import org.rumbench.result.Cell;
@@ -42,6 +44,7 @@ import org.rumbench.result.TimelineRow;
 final class RunFlow {
   private final ExperimentPlan plan;
   private final CellRunner runner;
+  private final PreparedStores stores;
   private final RunEvents events;
   private final PendingRun pending;
   private final PrintStream terminal;
@@ -67,15 +70,16 @@ final class RunFlow {
   }
 
   RunFlow(
-      ExperimentPlan plan, RecordedRates rates, CellLauncher launcher, RunDirectories directories, PrintStream terminal,
-      RunProgress progress, Saving saving) {
+      ExperimentPlan plan, RecordedRates rates, CellLauncher launcher, RunDirectories directories,
+      PreparedStores stores, PrintStream terminal, RunProgress progress, Saving saving) {
+    this.stores = stores;
     this.chosenRates = new ChosenRates(rates);
     this.saving = saving;
     this.pending = directories.pending();
     this.disturbed = new DisturbedRepeats(plan, launcher::nanos);
     plan.cells().forEach(cell -> numbers.put(cell.id(), numbers.size() + 1));
     this.plan = plan;
-    this.runner = new CellRunner(plan.cells(), launcher, directories, terminal, progress);
+    this.runner = new CellRunner(plan.cells(), launcher, directories, stores, terminal, progress);
     this.events = new RunEvents(directories.pending().path(), RunEvents.MAX_LISTED);
     this.terminal = terminal;
     this.progress = progress;
@@ -101,6 +105,17 @@ final class RunFlow {
       runGroups();
       measureDriverCosts();
       replaceDisturbedRepeats();
+      releaseStores();
+    }
+  }
+
+  /// Fails the cells of a store that has changed, since any of them may have read the change.
+  private void releaseStores() throws IOException {
+    Set<String> finished =
+        cells.values().stream().filter(Checkpoint::isFinished).map(Cell::id).collect(Collectors.toSet());
+    for (String id : stores.release(finished)) {
+      cells.computeIfPresent(id, (_, cell) -> runner.fail(cell, "its prepared store changed during the run"));
+      saving.save(this);
     }
   }
 
@@ -108,9 +123,10 @@ final class RunFlow {
     PlannedCell floor = hasEarlierFloor ? null : FloorCell.of(plan).orElse(null);
     List<Turns.Group> groups = Turns.groups(plan.cells());
     groups.forEach(group -> coming.addAll(group.cells()));
+    int first = (int) groups.stream().takeWhile(RunFlow::isAgeing).count();
     // The floor has the settings of the first point, but always begins with its closed loop.
-    boolean isFloorInTurns = floor != null && inTurns(groups.getFirst()).size() > 1
-        && groups.getFirst().cells().getFirst().phases().stream().filter(floor.phases()::contains).toList()
+    boolean isFloorInTurns = floor != null && inTurns(groups.get(first)).size() > 1
+        && groups.get(first).cells().getFirst().phases().stream().filter(floor.phases()::contains).toList()
             .equals(floor.phases());
     // A floor with open loops runs last, when their rates are known.
     boolean isFloorLast = floor != null && !isFloorInTurns && floor.phases().size() > 1;
@@ -120,14 +136,27 @@ final class RunFlow {
       runFloor(floor, 0);
     }
     for (int i = 0; i < groups.size() && !runner.isInterrupted() && !runner.isGivenUp(); i++) {
-      runGroup(groups.get(i), isFloorInTurns && i == 0 ? floor : null);
+      runGroup(groups.get(i), isFloorInTurns && i == first ? floor : null);
+      if (Prepared.skipsLoad(groups.get(i).cells().getFirst().configuration()) && !DisturbedRepeats.isOn(plan)) {
+        releaseStores();
+      }
     }
     if (floor != null && isFloorLast && !runner.isInterrupted()) {
       runFloor(floor, plan.cells().size() + 1);
     }
   }
 
+  private static boolean isAgeing(Turns.Group group) {
+    return Prepared.isAgeing(group.cells().getFirst().configuration());
+  }
+
   private void runGroup(Turns.Group group, @Nullable PlannedCell floor) throws IOException, InterruptedException {
+    for (PlannedCell cell : group.cells()) {
+      if (!cells.containsKey(cell.id()) && stores.lacks(cell) && obstacles.of(cell).isEmpty()) {
+        announce(cell);
+        add(cell, runner.refuse(cell, "the ageing of its store did not finish"));
+      }
+    }
     List<PlannedCell> together = inTurns(group);
     if (together.size() > 1) {
       runInTurns(together, floor);

@@ -10,7 +10,10 @@ import org.rumbench.harness.cell.LiveFigures;
 import org.rumbench.harness.cell.TimeForecast;
 import org.rumbench.harness.plan.PhasePlan;
 import org.rumbench.harness.plan.PlannedCell;
+import org.rumbench.harness.plan.Prepared;
+import org.rumbench.harness.plan.Turns;
 import org.rumbench.result.LatencySummary;
+import org.rumbench.result.Phase;
 
 /// What a run is doing, in one line: the cell with its phase and present figures, and about how long the rest takes. Any
 /// thread.
@@ -21,6 +24,7 @@ final class RunProgress {
   private String subject = "";
   private LiveFigures figures = LiveFigures.begin(TimeForecast.START);
   private boolean isInCell;
+  private boolean isAgeing;
   /// By phase, the seconds that the cells which wait for their turns have yet to measure, all together.
   private final SequencedMap<String, Double> waitingSeconds = new LinkedHashMap<>();
   private int waitingCells;
@@ -47,6 +51,7 @@ final class RunProgress {
   synchronized void onCell(int number, PlannedCell cell) {
     subject = number == 0 || number > cells ? "[floor]" : "[" + number + "/" + cells + "] " + cell.design();
     isInCell = true;
+    isAgeing = Prepared.isAgeing(cell.configuration());
     figures = LiveFigures.begin(TimeForecast.START);
     timeLeft.onCell(number, cell);
   }
@@ -58,12 +63,16 @@ final class RunProgress {
     waitingCells++;
   }
 
-  /// A round begins, and each cell has measured so many seconds of a phase.
-  synchronized void onRound(PhasePlan phase, double seconds) {
-    double left = waitingSeconds.getOrDefault(phase.name(), 0.0) - waitingCells * seconds;
+  /// A round begins after so many, of which `clean` were undisturbed. `planned` is 0 if the cells end the phase.
+  synchronized void onRound(PhasePlan phase, int rounds, int clean, int planned) {
+    double turnSeconds = Turns.TURN_NANOS / 1e9;
+    double left = planned == 0
+        ? waitingSeconds.getOrDefault(phase.name(), 0.0) - waitingCells * rounds * turnSeconds
+        : waitingCells * turnSeconds * Math.min(planned - clean, 1.5 * planned - rounds);
     double later = waitingSeconds.sequencedKeySet().stream().dropWhile(name -> !name.equals(phase.name())).skip(1)
         .mapToDouble(name -> waitingSeconds.getOrDefault(name, 0.0)).sum();
-    onWork(String.format(Locale.ROOT, "[in turns]  %s, %.0f s each  about %s left", phase.name(), seconds,
+    onWork(String.format(Locale.ROOT, "[in turns]  %s, %.0f s each%s  about %s left", phase.name(),
+        rounds * turnSeconds, rounds == clean ? "" : ", " + (rounds - clean) + " of " + rounds + " rounds disturbed",
         TimeForecast.text(Math.max(0, left) + later + timeLeft.secondsOfLaterCells())));
   }
 
@@ -85,9 +94,15 @@ final class RunProgress {
   synchronized String line() {
     double waiting = waitingSeconds.values().stream().mapToDouble(Double::doubleValue).sum();
     return isInCell
-        ? subject + "  " + figures.phase() + rates() + "  about " + TimeForecast.text(timeLeft.seconds() + waiting)
+        ? subject + "  " + phase() + rates() + "  about " + TimeForecast.text(timeLeft.seconds() + waiting)
             + " left"
         : subject;
+  }
+
+  private String phase() {
+    return isAgeing && figures.phase().equals(Phase.WARM_UP)
+        ? String.format(Locale.ROOT, "ageing, %.0f %%", 100 * figures.share())
+        : figures.phase();
   }
 
   private String rates() {

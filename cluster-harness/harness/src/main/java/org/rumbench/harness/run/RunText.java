@@ -36,7 +36,7 @@ public final class RunText {
     RunRecord record = VariantCells.defaults(run.record());
     List<StudyView> studies = Studies.views(run);
     RunAnswer answer = WhatIf.answer(run.record(), studies);
-    List<String> parts = new ArrayList<>(answer(answer));
+    List<String> parts = new ArrayList<>(answer(run.record(), answer));
     parts.add(WhatIfText.render(run.record()));
     parts.add(GoalTable.render(record));
     studies.stream().filter(StudyView::isLead).forEach(study -> parts.add(study(study, answer)));
@@ -53,7 +53,7 @@ public final class RunText {
     StoredRun run = Studies.complete(stored);
     List<StudyView> studies = Studies.views(run);
     RunAnswer answer = WhatIf.answer(run.record(), studies);
-    List<String> parts = new ArrayList<>(answer(answer));
+    List<String> parts = new ArrayList<>(answer(run.record(), answer));
     StudyView answering = answer.study();
     if (answering != null && answer.table().columns().isEmpty()) {
       answering.blocks().stream().filter(block -> !(block instanceof StudyView.Note)).map(RunText::block)
@@ -67,9 +67,10 @@ public final class RunText {
     return paragraphs(parts);
   }
 
-  private static List<String> answer(RunAnswer answer) {
+  private static List<String> answer(RunRecord run, RunAnswer answer) {
     return List.of(answer.lines().lines().map(RunText::wrap).collect(Collectors.joining()) + wrap(answer.details()),
-        table(answer.table()), wrap(String.join(" ", answer.warnings())));
+        table(answer.table()), SuiteMeanTable.render(run, answer.metrics()),
+        wrap(String.join(" ", answer.warnings())));
   }
 
   private static String paragraphs(List<String> parts) {

@@ -8,6 +8,7 @@ import java.util.SequencedMap;
 import java.util.function.LongSupplier;
 import org.rumbench.harness.cell.TimeForecast;
 import org.rumbench.harness.plan.PlannedCell;
+import org.rumbench.harness.plan.Prepared;
 
 /// About how long a run still takes: the phase that is on by its own pace, the others by their forecast, put right by how
 /// long phases of the same name took before. One owner.
@@ -20,6 +21,7 @@ final class TimeLeft {
   private final Map<String, Pace> paces = new HashMap<>();
   private SequencedMap<String, Double> present = new LinkedHashMap<>();
   private int number;
+  private boolean wasAgeing;
   private String phase = TimeForecast.START;
   private long beginNanos;
   private double phaseSeconds;
@@ -41,6 +43,10 @@ final class TimeLeft {
   /// A cell begins: that of a number, from 1, or one before them all, of number 0.
   void onCell(int number, PlannedCell cell) {
     this.number = number;
+    if (wasAgeing != Prepared.isAgeing(cell.configuration())) {
+      wasAgeing = !wasAgeing;
+      paces.clear(); // The pace of a bare engine says little about a cluster.
+    }
     present = TimeForecast.phases(cell);
     begin(TimeForecast.START);
   }

@@ -9,13 +9,12 @@ import java.util.Objects;
 import java.util.Random;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
-import java.util.function.ObjDoubleConsumer;
 import org.rumbench.harness.cell.Cooldown;
 import org.rumbench.harness.cell.TurnReport;
 import org.rumbench.harness.cell.TurnSample;
 import org.rumbench.harness.cell.TurnToken;
 import org.rumbench.harness.machine.RoundProbe;
-import org.rumbench.harness.plan.Configuration;
+import org.rumbench.harness.plan.PhaseLength;
 import org.rumbench.harness.plan.PhasePlan;
 import org.rumbench.harness.plan.PlannedCell;
 import org.rumbench.harness.plan.Turns;
@@ -71,17 +70,17 @@ final class TurnGroup {
     member.awaitStop();
   }
 
-  /// Runs the phases, which are those of `model`, in all cells. `onRound` gets the phase and the seconds that each cell has
-  /// measured of it.
-  void run(PlannedCell model, ObjDoubleConsumer<PhasePlan> onRound) throws InterruptedException {
+  /// Runs the phases, which are those of `model`, in all cells.
+  void run(PlannedCell model, RunProgress progress) throws InterruptedException {
     for (PhasePlan phase : model.phases()) {
       chooseBaseRate();
       boolean isOpenLoop = !phase.isClosed(model.configuration());
       PhaseRounds rounds = new PhaseRounds(isOpenLoop, baseRate);
       roundsByPhase.put(phase.name(), rounds);
-      in(phase).forEach(entry -> rounds.join(entry.key(), plannedRounds(entry.cell.configuration(), phase)));
+      in(phase).forEach(entry -> rounds.join(entry.key(), plannedRounds(entry.cell, phase)));
+      int planned = plannedRounds(model, phase);
       while (!isEnding && !in(phase).isEmpty()) {
-        onRound.accept(phase, rounds.cleanRounds() * (Turns.TURN_NANOS / 1e9));
+        progress.onRound(phase, rounds.rounds(), rounds.cleanRounds(), planned);
         runRound(phase, rounds, isOpenLoop);
         for (Entry entry : in(phase)) {
           if (!isEnding && rounds.isComplete(entry.key())) {
@@ -112,8 +111,8 @@ final class TurnGroup {
     }
   }
 
-  private static int plannedRounds(Configuration settings, PhasePlan phase) {
-    long seconds = Turns.isPaired(settings, phase) ? settings.longOf(phase.name() + ".seconds") : 0;
+  private int plannedRounds(PlannedCell cell, PhasePlan phase) {
+    long seconds = Turns.isPaired(cell.configuration(), phase) ? PhaseLength.seconds(cell, phase, baseRate) : 0;
     return Math.toIntExact(seconds * (1_000_000_000 / Turns.TURN_NANOS));
   }
 

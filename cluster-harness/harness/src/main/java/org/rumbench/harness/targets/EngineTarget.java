@@ -13,6 +13,7 @@ import org.rumbench.cluster.replica.system.ThreadLanes;
 import org.rumbench.cluster.trace.ThreadTimeline;
 import org.rumbench.cluster.trace.TraceEndpoint;
 import org.rumbench.cluster.trace.Tracer;
+import org.rumbench.cluster.version.StoredValue;
 import org.rumbench.engine.Capability;
 import org.rumbench.engine.Durability;
 import org.rumbench.engine.EngineContext;
@@ -62,6 +63,7 @@ public final class EngineTarget implements MeasuredTarget {
   private final ReentrantLock writing = new ReentrantLock();
   private final WriteBatch batch = new WriteBatch();
   private final LocalPurgeFence fence = new LocalPurgeFence();
+  private @Nullable ReplicaFormat replicaFormat;
   private long version;
   /// The latest time up to which the engine was allowed to drop expired values; 0 without a TTL.
   private volatile long earliestReadMillis;
@@ -157,6 +159,11 @@ public final class EngineTarget implements MeasuredTarget {
     return Objects.requireNonNull(storage.directory(), "the storage is in memory");
   }
 
+  /// From now on it takes only puts, and leaves files from which a replica can start.
+  public void writeAsReplica() {
+    replicaFormat = new ReplicaFormat();
+  }
+
   StorageEngine engine() {
     return engine;
   }
@@ -183,7 +190,9 @@ public final class EngineTarget implements MeasuredTarget {
     try {
       long next = version + 1;
       batch.clear();
-      if (operation.request() == Request.PUT) {
+      if (replicaFormat != null) {
+        next = replicaFormat.put(batch, operation, version, readMillis());
+      } else if (operation.request() == Request.PUT) {
         batch.put(operation.key(), 0, operation.keyLength(), next, expiryMillis(operation.ttlMillis()),
             operation.value(), 0, operation.valueLength());
       } else {
@@ -195,7 +204,8 @@ public final class EngineTarget implements MeasuredTarget {
         fence.onWritten(engine, next, operation.request() != Request.PUT);
         acceptedRecords.lazySet(acceptedRecords.getPlain() + 1);
         acceptedKeyBytes.lazySet(acceptedKeyBytes.getPlain() + batch.keyBytes());
-        acceptedValueBytes.lazySet(acceptedValueBytes.getPlain() + batch.valueBytes());
+        int headerBytes = replicaFormat == null ? 0 : StoredValue.HEADER_BYTES;
+        acceptedValueBytes.lazySet(acceptedValueBytes.getPlain() + batch.valueBytes() - headerBytes);
       }
       return status;
     } finally {

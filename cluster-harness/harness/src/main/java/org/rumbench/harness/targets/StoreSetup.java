@@ -20,6 +20,7 @@ import org.rumbench.harness.plan.Engines;
 import org.rumbench.harness.plan.ExternalEngines;
 import org.rumbench.harness.plan.MemoryBudget;
 import org.rumbench.harness.plan.PlannedFaults;
+import org.rumbench.harness.plan.Prepared;
 import org.rumbench.harness.plan.StoreSettings;
 import org.rumbench.runtime.Environment;
 import org.rumbench.storage.Storage;
@@ -43,7 +44,7 @@ public record StoreSetup(Configuration settings, EngineFactory factory, EngineOp
   /// or cannot read, with a [UserException].
   public static StoreSetup of(String design, Configuration settings) {
     EngineFactory factory = Engines.named(design, settings);
-    factory = settings.target().isBare() ? factory : factory.forReplica();
+    factory = settings.target().isBare() && !Prepared.isAgeing(settings) ? factory : factory.forReplica();
     if (MemoryBudget.bytes(settings) > 0 && !factory.isOutside()) {
       factory = new BudgetedFactory(factory, MemoryBudget.bytes(settings));
     }

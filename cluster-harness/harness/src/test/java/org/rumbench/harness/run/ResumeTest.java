@@ -83,10 +83,7 @@ class ResumeTest {
       refused(run, Map.of(), "is still running");
       assertThat(lines.lines().dropWhile(line -> !line.startsWith("[2/2]")).skip(1).findFirst()).isPresent();
     } finally {
-      List<ProcessHandle> cells = process.children().toList();
-      process.destroyForcibly().waitFor();
-      cells.forEach(ProcessHandle::destroyForcibly);
-      cells.forEach(cell -> cell.onExit().join());
+      kill(process);
     }
     assertThat(run).doesNotExist();
     Directories.delete(directory.resolve("files"));
@@ -102,6 +99,37 @@ class ResumeTest {
     assertThat(finish("rerun", moved.toString(), "--out", directory.resolve("again").toString()))
         .contains("setup: the recorded build", "no change (");
     assertEqualsWhole(directory.resolve("again"));
+  }
+
+  @Test
+  void aRunThatIsKilledDuringTheAgeingAndAgainDuringAWorkloadResumes() throws Exception {
+    String file = Files.writeString(directory.resolve("prepared.yaml"), PreparedStoresTest.EXPERIMENT).toString();
+    Path run = directory.resolve("runs/killed");
+    String data = "--set=data.dir=" + directory.resolve("data");
+
+    killAfterLoadOf("[1/3]", start("run", file, "--out", run.toString(), data));
+    killAfterLoadOf("[3/3]", start("run", "--resume", run.toString(), data));
+
+    assertThat(finish("run", "--resume", run.toString(), data)).contains("[3/3]").doesNotContain("[1/3]", "[2/3]");
+    assertThat(RunChecks.verify(run)).isEmpty();
+    assertThat(RunStore.load(run).record().cells()).hasSize(3).allMatch(Cell::isComplete);
+    assertThat(names(directory.resolve("runs"))).containsExactly("killed");
+    assertThat(directory.resolve("data")).isEmptyDirectory();
+  }
+
+  private static void killAfterLoadOf(String cell, Process process) throws IOException, InterruptedException {
+    try (BufferedReader lines = process.inputReader(StandardCharsets.UTF_8)) {
+      assertThat(lines.lines().dropWhile(line -> !line.startsWith(cell)).skip(1).findFirst()).isPresent();
+    } finally {
+      kill(process);
+    }
+  }
+
+  private static void kill(Process process) throws InterruptedException {
+    List<ProcessHandle> cells = process.children().toList();
+    process.destroyForcibly().waitFor();
+    cells.forEach(ProcessHandle::destroyForcibly);
+    cells.forEach(cell -> cell.onExit().join());
   }
 
   @Test

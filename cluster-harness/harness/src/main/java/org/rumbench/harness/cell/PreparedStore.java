@@ -1,0 +1,138 @@
+package org.rumbench.harness.cell;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.FileSystemException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.DigestOutputStream;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.rumbench.analysis.CompactionCycles;
+import org.rumbench.harness.plan.Configuration;
+import org.rumbench.harness.plan.Engines;
+import org.rumbench.harness.plan.NodeDirectories;
+import org.rumbench.harness.plan.PlannedCell;
+import org.rumbench.harness.plan.StoreSettings;
+import org.rumbench.result.Cell;
+import org.rumbench.result.Directories;
+import org.rumbench.result.PreparedStart;
+import org.rumbench.workload.Driver;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.json.JsonMapper;
+
+/// The data directory of an ageing cell: one replica's files, the driver's state, and a seal with their digest. A cell
+/// that starts from it has the last two in its own data directory.
+public record PreparedStore(Path directory) {
+  private static final String ENGINE = "engine";
+  private static final String STATE = "driver.state";
+  private static final String SEAL = "prepared.json";
+  /// Smaller files are copied, so that no lock file is shared.
+  private static final long MIN_LINKED_BYTES = 4096;
+  private static final JsonMapper MAPPER = JsonMapper.builder().build();
+
+  void save(Driver driver) throws IOException {
+    try (OutputStream out = Files.newOutputStream(directory.resolve(STATE))) {
+      driver.state().save(out);
+    }
+  }
+
+  void restore(Driver driver) throws IOException {
+    try (InputStream in = Files.newInputStream(directory.resolve(STATE))) {
+      driver.state().restore(in);
+    }
+  }
+
+  /// Records its digest, once its ageing cell has exited.
+  public void seal(Cell ageing) throws IOException {
+    PreparedStart start = new PreparedStart(ageing.id(), digest(), CompactionCycles.largestBytes(ageing));
+    Files.writeString(directory.resolve(SEAL), MAPPER.writeValueAsString(start));
+  }
+
+  public boolean isSealed() {
+    return Files.exists(directory.resolve(SEAL));
+  }
+
+  PreparedStart start() throws IOException {
+    return MAPPER.readValue(Files.readString(directory.resolve(SEAL)), PreparedStart.class);
+  }
+
+  /// Whether it is sealed, and has not changed since. Reads all its files.
+  public boolean isIntact() {
+    try {
+      return start().sha256().equals(digest());
+    } catch (IOException | JacksonException missingOrTorn) {
+      return false;
+    }
+  }
+
+  /// The seal goes first, so that a half-deleted store does not look changed.
+  public void delete() throws IOException {
+    Files.deleteIfExists(directory.resolve(SEAL));
+    Directories.delete(directory);
+  }
+
+  /// Gives every node of a cell the files, below the cell's data directory.
+  public void install(PlannedCell cell, Path cellData) throws IOException {
+    Configuration settings = cell.configuration();
+    linkOrCopy(directory.resolve(STATE), cellData.resolve(STATE), true);
+    Files.copy(directory.resolve(SEAL), cellData.resolve(SEAL));
+    Predicate<String> isImmutable = immutableFiles(cell).orElse(_ -> false);
+    for (int node = 0; node < StoreSettings.cluster(settings).quorums().replicas(); node++) {
+      Path engine = NodeDirectories.parentOf(settings, cellData, node).resolve("node-" + node, ENGINE);
+      for (Path file : engineFiles()) {
+        Path target = engine.resolve(directory.resolve(ENGINE, ENGINE).relativize(file));
+        Files.createDirectories(target.getParent());
+        linkOrCopy(file, target, isImmutable.test(file.getFileName().toString()));
+      }
+    }
+  }
+
+  /// Chooses by name the files that the design never changes; empty if none are known. Our storage layer opens
+  /// existing files only to read them.
+  public static Optional<Predicate<String>> immutableFiles(PlannedCell cell) {
+    if (!Engines.named(cell.design(), cell.configuration()).isOutside()) {
+      return Optional.of(_ -> true);
+    }
+    return cell.design().startsWith("rocksdb-")
+        ? Optional.of(name -> name.endsWith(".sst") || name.endsWith(".blob"))
+        : Optional.empty();
+  }
+
+  private static void linkOrCopy(Path file, Path target, boolean isImmutable) throws IOException {
+    if (isImmutable && Files.size(file) >= MIN_LINKED_BYTES) {
+      try {
+        Files.createLink(target, file);
+        return;
+      } catch (FileSystemException | UnsupportedOperationException e) {
+        // The node has another file system, or one without hard links.
+      }
+    }
+    Files.copy(file, target);
+  }
+
+  private List<Path> engineFiles() throws IOException {
+    try (Stream<Path> files = Files.walk(directory.resolve(ENGINE, ENGINE))) {
+      return files.filter(Files::isRegularFile).sorted().toList();
+    }
+  }
+
+  private String digest() throws IOException {
+    try (var out = new DigestOutputStream(OutputStream.nullOutputStream(), MessageDigest.getInstance("SHA-256"))) {
+      for (Path file : Stream.concat(engineFiles().stream(), Stream.of(directory.resolve(STATE))).toList()) {
+        out.write((directory.relativize(file) + " " + Files.size(file) + "\n").getBytes(StandardCharsets.UTF_8));
+        Files.copy(file, out);
+      }
+      return HexFormat.of().formatHex(out.getMessageDigest().digest());
+    } catch (NoSuchAlgorithmException e) {
+      throw new IllegalStateException(e);
+    }
+  }
+}

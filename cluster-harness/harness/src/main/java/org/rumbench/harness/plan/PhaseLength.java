@@ -1,0 +1,58 @@
+package org.rumbench.harness.plan;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.rumbench.workload.WorkloadSpec;
+
+/// The length of a measured phase, which may grow with the data so that it spans several compactions.
+public final class PhaseLength {
+  public static final Key<Double> OVERWRITES = Key.decimal("workload.phaseOverwrites", "0",
+      "with workload.dataBytes, lengthen each measured phase of an update-heavy workload until it writes this "
+          + "fraction of the records: an open loop at its offered rate, a closed one at an assumed 8,000 op/s; off "
+          + "if 0, or if --set gives a phase's seconds")
+      .within(0, 100).with(Key.Trait.SWITCH);
+  /// A cluster with direct reads, on two cores.
+  public static final double ASSUMED_RATE = 8_000;
+
+  private static final long MAX_SECONDS = 86_400;
+
+  private PhaseLength() {}
+
+  /// For a phase that is offered `rate` operations per second, or is a closed loop if that is not positive.
+  public static long seconds(Configuration settings, String phase, double rate) {
+    long seconds = settings.longOf(phase + ".seconds");
+    if (!OVERWRITES.isOn(settings)) {
+      return seconds;
+    }
+    WorkloadSpec spec = ExperimentPlan.workload(settings);
+    if (spec.replay() != null || WarmUp.hasFewWrites(spec.mix()) || !WarmUp.mostlyOverwrites(spec)) {
+      return seconds;
+    }
+    double operations = OVERWRITES.in(settings) * spec.records() / WarmUp.writeShare(spec.mix());
+    return Math.max(seconds, Math.min(MAX_SECONDS, (long) Math.ceil(operations / (rate > 0 ? rate : ASSUMED_RATE))));
+  }
+
+  /// For a phase of `cell`, once the base rate is known; 0 assumes one.
+  public static long seconds(PlannedCell cell, PhasePlan phase, double baseRate) {
+    return seconds(cell.configuration(), phase.name(), expectedRate(cell, phase, baseRate));
+  }
+
+  /// The rate of a phase, with [#ASSUMED_RATE] for every throughput that is not yet measured.
+  public static double expectedRate(PlannedCell cell, PhasePlan phase, double baseRate) {
+    return switch (cell.script().measured().get(cell.phases().indexOf(phase)).rate()) {
+      case RateSource.Closed _, RateSource.Recorded _ -> ASSUMED_RATE;
+      case RateSource.Fixed fixed -> fixed.operationsPerSecond();
+      case RateSource.OfBase base -> base.share() * (baseRate > 0 ? baseRate : ASSUMED_RATE);
+      case RateSource.OfPhase own -> own.share() * ASSUMED_RATE;
+    };
+  }
+
+  /// Turns it off without `workload.dataBytes`, or if the command line gives the length of a phase, unless the
+  /// command line sets it too.
+  static Configuration effective(Configuration settings, Set<String> given, List<PhasePlan> phases) {
+    boolean isOverruled =
+        !DataSize.BYTES.isOn(settings) || phases.stream().anyMatch(phase -> given.contains(phase.name() + ".seconds"));
+    return isOverruled && !given.contains(OVERWRITES.name()) ? settings.with(Map.of(OVERWRITES.name(), "0")) : settings;
+  }
+}

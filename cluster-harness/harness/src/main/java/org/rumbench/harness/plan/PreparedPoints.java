@@ -1,0 +1,163 @@
+package org.rumbench.harness.plan;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import org.rumbench.cluster.version.VersionMode;
+import org.rumbench.harness.UserException;
+import org.rumbench.result.Cell;
+import org.rumbench.result.Goal;
+import org.rumbench.workload.OperationType;
+import org.rumbench.workload.RequestDistribution;
+import org.rumbench.workload.WorkloadSpec;
+
+/// Adds a point for the ageing of each [Prepared] store, before the first point that starts from it. One owner.
+final class PreparedPoints {
+  private static final String AGEING = "ageing";
+  /// Names the only point of an experiment that has no named ones.
+  private static final String WORKLOAD = "workload";
+  private static final String UNCOUNTED_OVERWRITES = "2";
+  private static final double COUNTED_OVERWRITES = 4;
+  private static final double MAX_INSERT_SHARE = 0.1;
+
+  private final Configuration base;
+  private final Map<String, String> given;
+  private final Map<Object, PlannedPoint> ageings = new HashMap<>();
+  private final List<PlannedPoint> all = new ArrayList<>();
+  private final Set<String> notices = new LinkedHashSet<>();
+
+  /// `given` are the settings of the command line.
+  PreparedPoints(List<PlannedPoint> points, Configuration base, Map<String, String> given, boolean hasVariants) {
+    this.base = base;
+    this.given = given;
+    for (PlannedPoint point : points) {
+      if (!isWanted(point.configuration()) || point.designs().isEmpty()) {
+        all.add(point);
+        continue;
+      }
+      Optional<String> obstacle = hasVariants ? Optional.of("each variant needs its own store") : obstacle(point);
+      obstacle.ifPresent(reason -> notices.add("no prepared store, so cells load their own records: " + reason));
+      all.add(obstacle.isPresent() ? point : prepared(point));
+    }
+    if (!ageings.isEmpty()) {
+      all.replaceAll(point -> point.named(point.label().getOrDefault(Goal.POINT, WORKLOAD)));
+      UserException.require(all.stream().map(PlannedPoint::label).distinct().count() == all.size(),
+          Prepared.SETTING + " adds a point named " + AGEING + "; rename the experiment's own");
+    }
+  }
+
+  List<PlannedPoint> points() {
+    return all;
+  }
+
+  List<String> notices() {
+    return List.copyOf(notices);
+  }
+
+  /// The labels of the points that it named.
+  static Map<String, String> labels(ExperimentPlan plan) {
+    Map<String, String> labels = new TreeMap<>();
+    for (PlannedCell cell : plan.cells()) {
+      String name = cell.sweep().getOrDefault(Goal.POINT, "");
+      if (Prepared.isAgeing(cell.configuration())) {
+        labels.put(name, name.replaceFirst(AGEING, "One replica").replaceFirst("-", ", for "));
+      } else if (name.equals(WORKLOAD) && plan.experiment().points().isEmpty()) {
+        labels.put(name, "Cluster");
+      }
+    }
+    return labels;
+  }
+
+  private static boolean isWanted(Configuration settings) {
+    return Prepared.SETTING.in(settings).equals("auto")
+        ? DataSize.BYTES.isOn(settings)
+        : Prepared.SETTING.isOn(settings);
+  }
+
+  private static Optional<String> obstacle(PlannedPoint point) {
+    Configuration settings = point.configuration();
+    WorkloadSpec spec = point.workload();
+    if (!settings.target().isRealCluster() || settings.target().isExternal()) {
+      return Optional.of("target is " + settings.text(Settings.TARGET));
+    }
+    if (NodeHosts.isOn(settings) || !StoreKeys.hasFiles(settings)) {
+      return Optional.of("the nodes keep no files on this host");
+    }
+    if (MemoryBudget.nodesPerCopy(settings) != 1) {
+      return Optional.of("the nodes hold different keys");
+    }
+    if (StoreSettings.cluster(settings).versionMode() != VersionMode.LAST_WRITE_WINS || Levels.isStrong(settings)) {
+      return Optional.of("siblings and linearizable writes have their own versions");
+    }
+    if (PlannedFaults.needsInjection(settings) || PlannedChanges.mayChange(settings)
+        || StudyPlan.all(settings).findAny().isPresent()) {
+      return Optional.of("faults, membership changes and studies follow a store from its load");
+    }
+    if (spec.replay() != null || WarmUp.forcesFlushes(settings)) {
+      return Optional.of("a trace, a shared load and forced flushes have no steady state");
+    }
+    boolean changesRecords = spec.hasTtls() || PhaseWork.mixes(settings, point.phases())
+        .anyMatch(mix -> mix.delete() > 0 || mix.shareOf(OperationType.INSERT) > MAX_INSERT_SHARE);
+    return Optional.of("overwrites cannot stand for a workload with TTLs, deletes, many inserts or a partial load")
+        .filter(_ -> changesRecords || spec.insertCount() != spec.records());
+  }
+
+  private PlannedPoint prepared(PlannedPoint point) {
+    Configuration settings = ageingSettings(point);
+    PlannedPoint ageing = ageings.computeIfAbsent(identity(point, settings), _ -> addAgeing(point, settings));
+    return point.with(Map.of(Prepared.STORE.name(), Prepared.STORE.in(ageing.configuration())));
+  }
+
+  private PlannedPoint addAgeing(PlannedPoint user, Configuration settings) {
+    PlannedPoint first = new PlannedPoint(user.label(), user.designs(), List.of(), user.assignments(), settings,
+        ExperimentPlan.workload(settings)).named(AGEING);
+    boolean isTaken = ageings.values().stream().anyMatch(each -> each.label().equals(first.label()));
+    PlannedPoint named = isTaken ? first.named(AGEING + "-" + user.label().get(Goal.POINT)) : first;
+    all.add(named.with(Map.of(Prepared.STORE.name(), Cell.idOf("", named.label(), 1).replaceFirst("_r1$", ""))));
+    return all.getLast();
+  }
+
+  /// Everything that decides the files of a store.
+  private static Object identity(PlannedPoint point, Configuration ageing) {
+    WorkloadSpec spec = ExperimentPlan.workload(ageing);
+    Map<String, String> settings = new TreeMap<>(ageing.texts());
+    settings.keySet().removeIf(key -> !key.matches("(engine|memory|data)\\..*|storage|durability|workload.seed"));
+    return List.of(point.designs(), settings, spec.records(), spec.requests(), spec.shape(), spec.isOrdered(),
+        spec.zeroPadding(), spec.keyBytes());
+  }
+
+  /// Blind overwrites of a bare engine, one at a time, so that the latest value of every record is known.
+  private Configuration ageingSettings(PlannedPoint point) {
+    Configuration settings = point.configuration();
+    Map<String, String> changes = new TreeMap<>(Map.of(
+        Settings.TARGET, "engine",
+        "workload.update", "whole-record",
+        "workload.absentShare", "0",
+        "load.inFlight", "1",
+        "mappedLog", "false",
+        NodeDirectories.KEY, "-",
+        Turns.SETTING.name(), Turns.OFF,
+        Ageing.OVERWRITES.name(), "0"));
+    changes.put(WarmUp.PRECONDITIONING.name(), given.getOrDefault(
+        WarmUp.PRECONDITIONING.name(), given.getOrDefault(Ageing.OVERWRITES.name(), UNCOUNTED_OVERWRITES)));
+    changes.put(WarmUp.OVERWRITES.name(), given.getOrDefault(
+        WarmUp.OVERWRITES.name(), Double.toString(Math.max(COUNTED_OVERWRITES, WarmUp.OVERWRITES.in(base)))));
+    for (OperationType type : OperationType.values()) {
+      changes.put(Settings.YCSB_PREFIX + type.shareProperty(), type == OperationType.UPDATE ? "1" : "0");
+    }
+    WorkloadSpec spec = point.workload();
+    if (spec.requests().distribution() == RequestDistribution.LATEST && !WarmUp.mostlyOverwrites(spec)) {
+      changes.put(WorkloadSettings.DISTRIBUTION, RequestDistribution.YCSB_COMPAT.settingName());
+    }
+    // An fsync per write and direct reads would take longer, and write the same bytes.
+    changes.put("durability", settings.text("durability").replace("synced", "buffered"));
+    changes.put("storage", settings.text("storage").replace(DirectReads.STORAGE, "channel"));
+    changes.putAll(ExternalEngines.withoutDirectReads(settings));
+    return settings.with(changes);
+  }
+}

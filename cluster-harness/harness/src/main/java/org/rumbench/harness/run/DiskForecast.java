@@ -1,0 +1,85 @@
+package org.rumbench.harness.run;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.rumbench.engine.cost.Costs;
+import org.rumbench.harness.cell.PreparedStore;
+import org.rumbench.harness.cell.TimeForecast;
+import org.rumbench.harness.plan.CellScript;
+import org.rumbench.harness.plan.Configuration;
+import org.rumbench.harness.plan.ExperimentPlan;
+import org.rumbench.harness.plan.NodeDirectories;
+import org.rumbench.harness.plan.PhaseLength;
+import org.rumbench.harness.plan.PhasePlan;
+import org.rumbench.harness.plan.PlanExtension;
+import org.rumbench.harness.plan.PlannedCell;
+import org.rumbench.harness.plan.Prepared;
+import org.rumbench.harness.plan.StoreSettings;
+import org.rumbench.harness.plan.Turns;
+import org.rumbench.result.Phase;
+
+/// The peak size of `data.dir` in a run with prepared stores: the stores, and what the cells that exist at once add.
+final class DiskForecast {
+  /// Over the live data, for a design without a cost model.
+  private static final double MEAN_SPACE = 1.5;
+  private static final double PEAK_SPACE = 2;
+
+  private DiskForecast() {}
+
+  /// In bytes; 0 if the plan has no such store.
+  static double withPreparedStores(ExperimentPlan plan) {
+    List<PlannedCell> cells = plan.cells().stream()
+        .filter(cell -> Prepared.STORE.isOn(cell.configuration()))
+        .filter(cell -> cell.repeat() == 1 || DisturbedRepeats.isOn(plan))
+        .toList();
+    Map<String, PlannedCell> ageings = new HashMap<>();
+    double storedBytes = 0;
+    double peakBytes = 0;
+    for (Turns.Group group : Turns.groups(cells)) {
+      double addedBytes = 0;
+      for (PlannedCell cell : group.cells()) {
+        double ownBytes = Prepared.ageingOf(cell).map(ageings::get).map(ageing -> addedBytes(cell, ageing))
+            .orElseGet(() -> peakBytes(cell));
+        addedBytes = group.isInTurns() ? addedBytes + ownBytes : ownBytes;
+        peakBytes = Math.max(peakBytes, storedBytes + addedBytes);
+        if (Prepared.isAgeing(cell.configuration())) {
+          ageings.put(cell.id(), cell);
+          storedBytes += PlanExtension.costsOf(cell).map(Costs::meanDiskBytes).orElse(MEAN_SPACE * liveBytes(cell));
+        }
+      }
+    }
+    return peakBytes;
+  }
+
+  /// A replica that starts from hard links takes space only for what it writes.
+  private static double addedBytes(PlannedCell cell, PlannedCell ageing) {
+    Configuration settings = cell.configuration();
+    if (!NodeDirectories.roots(settings).isEmpty()) {
+      return 0;
+    }
+    double nodeBytes = PreparedStore.immutableFiles(cell).isEmpty()
+        ? peakBytes(ageing)
+        : Math.min(peakBytes(ageing), writes(cell) * TimeForecast.bytesPerWrite(ageing));
+    return nodeBytes * StoreSettings.cluster(settings).quorums().replicas();
+  }
+
+  private static double writes(PlannedCell cell) {
+    CellScript script = cell.script();
+    Map<String, Double> seconds = TimeForecast.phases(cell);
+    double operations = seconds.getOrDefault(Phase.JIT_WARM_UP, 0.0) * PhaseLength.ASSUMED_RATE;
+    for (PhasePlan phase : cell.phases()) {
+      operations += seconds.getOrDefault(phase.name(), 0.0) * PhaseLength.expectedRate(cell, phase, 0);
+    }
+    operations += (double) (CellScript.operations(script.load()) + CellScript.operations(script.warmUp()));
+    return operations * CellScript.writes(script.warmUp()) / (double) CellScript.operations(script.warmUp());
+  }
+
+  private static double peakBytes(PlannedCell ageing) {
+    return PlanExtension.costsOf(ageing).map(Costs::peakDiskBytes).orElse(PEAK_SPACE * liveBytes(ageing));
+  }
+
+  private static double liveBytes(PlannedCell cell) {
+    return (double) ExperimentPlan.workload(cell.configuration()).loadedBytes();
+  }
+}

@@ -1,0 +1,77 @@
+package org.rumbench.harness.run;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.within;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.rumbench.analysis.Metric;
+import org.rumbench.analysis.SuiteMean;
+import org.rumbench.result.Cell;
+import org.rumbench.result.Mark;
+import org.rumbench.result.MarkKind;
+import org.rumbench.result.RunArchive;
+import org.rumbench.result.RunRecord;
+import org.rumbench.result.RunStore;
+
+/// The summary of the published suite.
+@Tag("deep")
+class SuiteMeanTest {
+  private static RunRecord run;
+
+  @BeforeAll
+  static void load(@TempDir Path directory) throws IOException {
+    run = RunStore.load(RunArchive.unpack(Path.of("../../results/published/ycsb-suite.zip"), directory)).record();
+  }
+
+  @Test
+  void isTheGeometricMeanOverAToDAndFAndSharperThanEach() {
+    SuiteMean mean = SuiteMean.of(run, List.of(Metric.MAX_THROUGHPUT, Metric.ENGINE_WRITE)).getLast();
+
+    assertThat(mean.entries()).hasSize(5).allMatch(entry -> entry.ratio() <= 1);
+    for (SuiteMean.Entry entry : mean.entries()) {
+      double product = Stream.of("a", "b", "c", "d", "f")
+          .mapToDouble(point -> throughput(entry.design(), point) / throughput(mean.reference(), point))
+          .reduce(1, (left, right) -> left * right);
+      assertThat(entry.ratio()).isCloseTo(Math.pow(product, 0.2), within(1e-9));
+      if (!entry.design().equals(mean.reference())) {
+        // The spread between processes alone gives one workload 1.18, and five of them 1.077.
+        assertThat(Objects.requireNonNull(entry.interval()).high() / entry.ratio()).isBetween(1.077, 1.18);
+      }
+    }
+    assertThat(SuiteMeanTable.render(run, List.of(Metric.MAX_THROUGHPUT))).contains("A, B, C, D and F");
+  }
+
+  @Test
+  void aTailInLockstepIsNotRanked() {
+    SuiteMean mean = SuiteMean.of(withMarkOnBitcask(MarkKind.LOCKSTEP), List.of(Metric.READ_P99)).getFirst();
+
+    assertThat(mean.reference()).isNotEqualTo("bitcask");
+    assertThat(mean.entries()).filteredOn(entry -> entry.design().equals("bitcask")).singleElement()
+        .matches(entry -> entry.hasWarning() && !entry.isBeaten() && entry.interval() == null);
+  }
+
+  @Test
+  void aDesignThatFailedAWorkloadHasNoMean() {
+    assertThat(SuiteMean.of(withMarkOnBitcask(MarkKind.FAILED), List.of(Metric.MAX_THROUGHPUT)).getFirst().entries())
+        .map(SuiteMean.Entry::design).hasSize(4).doesNotContain("bitcask");
+  }
+
+  private static double throughput(String design, String point) {
+    return Metric.MAX_THROUGHPUT.of(run.cell(design + "_point=" + point + "_r1")).orElseThrow();
+  }
+
+  private static RunRecord withMarkOnBitcask(MarkKind kind) {
+    List<Cell> cells = run.cells().stream()
+        .map(cell -> cell.id().equals("bitcask_point=a_r1") ? cell.withMarks(List.of(new Mark(kind, "planted"))) : cell)
+        .toList();
+    return new RunRecord(run.schemaVersion(), run.id(), run.provenance(), run.experiment(), run.floor(), cells, "");
+  }
+}

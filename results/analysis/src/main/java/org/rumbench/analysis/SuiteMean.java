@@ -1,0 +1,144 @@
+package org.rumbench.analysis;
+
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+import org.rumbench.result.AgedStore;
+import org.rumbench.result.Goal;
+import org.rumbench.result.RunRecord;
+
+/// A throughput or a tail over the YCSB workloads without scans, which not every design can run: each design's
+/// geometric mean ratio to the best one.
+///
+/// @param workloads the letters of those that all the designs have a value in
+/// @param reference the best of the designs that may be ranked
+public record SuiteMean(Metric metric, List<String> workloads, String reference, List<Entry> entries) {
+  /// Its label.
+  public static final String LABEL = "Without scans";
+
+  private static final List<String> WORKLOADS = List.of("a", "b", "c", "d", "f");
+
+  /// One design.
+  ///
+  /// @param interval 99 %; null for the reference, and if the pair has none in some workload
+  /// @param isBeaten whether the interval shows that it is worse than the reference
+  public record Entry(
+      String design, double ratio, @Nullable RatioInterval interval, boolean isBeaten, boolean hasWarning) {
+    /// Such as `1.10 to 1.42`; empty without an interval.
+    public String range() {
+      return interval == null ? "" : Units.number(interval.low()) + " to " + Units.number(interval.high());
+    }
+  }
+
+  /// Copies the lists.
+  public SuiteMean {
+    workloads = List.copyOf(workloads);
+    entries = List.copyOf(entries);
+  }
+
+  /// Those of the metrics that have one.
+  public static List<SuiteMean> of(RunRecord run, List<Metric> metrics) {
+    List<CellSummary> suite = CellSummary.of(run).stream()
+        .filter(each -> WORKLOADS.contains(letter(each)) && each.sweep().equals(Map.of(Goal.POINT, letter(each))))
+        .toList();
+    if (suite.isEmpty() || new RunFinding(run).refusal().isPresent()) {
+      return List.of();
+    }
+    return metrics.stream().filter(metric -> metric.pairedFigure().isPresent())
+        .flatMap(metric -> of(metric, suite).stream()).toList();
+  }
+
+  private static Optional<SuiteMean> of(Metric metric, List<CellSummary> suite) {
+    Map<String, SortedMap<String, CellSummary>> byDesign = new LinkedHashMap<>();
+    suite.stream().filter(each -> RunFinding.value(each, metric) > 0)
+        .forEach(each -> byDesign.computeIfAbsent(each.design(), _ -> new TreeMap<>()).put(letter(each), each));
+    // A design that failed a workload must not gain from that, so it gets no mean.
+    List<String> letters =
+        WORKLOADS.stream().filter(each -> byDesign.values().stream().anyMatch(own -> own.containsKey(each))).toList();
+    List<List<CellSummary>> designs = byDesign.values().stream()
+        .filter(own -> own.size() == letters.size()).map(own -> List.copyOf(own.values())).toList();
+    if (letters.size() < 2 || designs.size() < 2) {
+      return Optional.empty();
+    }
+    Comparator<List<CellSummary>> rankedFirst =
+        Comparator.comparing(own -> own.stream().anyMatch(each -> PairedRatio.obstacle(metric, each).isPresent()));
+    List<CellSummary> best = Collections.min(designs, rankedFirst.thenComparingDouble(own -> logCost(metric, own)));
+    return Optional.of(new SuiteMean(
+        metric, letters, best.getFirst().design(), designs.stream().map(own -> entry(metric, own, best)).toList()));
+  }
+
+  private static String letter(CellSummary summary) {
+    return summary.shown().workload().spec();
+  }
+
+  private static double logCost(Metric metric, List<CellSummary> own) {
+    double sum = own.stream().mapToDouble(each -> Math.log(RunFinding.value(each, metric))).sum();
+    return metric.isMoreBetter() ? -sum : sum;
+  }
+
+  /// Each workload ran in its own processes, so the errors of the logarithms add in squares.
+  private static Entry entry(Metric metric, List<CellSummary> own, List<CellSummary> best) {
+    String design = own.getFirst().design();
+    boolean hasWarning = own.stream().anyMatch(each -> !each.doubts(metric).isEmpty());
+    if (design.equals(best.getFirst().design())) {
+      return new Entry(design, 1, null, false, hasWarning);
+    }
+    List<PairVerdict> pairs =
+        IntStream.range(0, own.size()).mapToObj(i -> PairVerdict.of(metric, own.get(i), best.get(i))).toList();
+    double mean = pairs.stream().mapToDouble(pair -> Math.log(pair.ratio())).sum() / pairs.size();
+    double half = Math.sqrt(pairs.stream().mapToDouble(pair -> Math.pow(halfWidth(pair), 2)).sum()) / pairs.size();
+    double loss = metric.isMoreBetter() ? -mean : mean;
+    boolean isBeaten = loss > half && loss >= Math.log1p(Margin.ofTests(metric).fraction());
+    RatioInterval interval =
+        Double.isFinite(half) ? new RatioInterval(Math.exp(mean - half), Math.exp(mean + half)) : null;
+    return new Entry(design, Math.exp(mean), interval, isBeaten, hasWarning);
+  }
+
+  /// The longer side of the logarithm's interval; infinite if the pair has no confidence interval.
+  private static double halfWidth(PairVerdict pair) {
+    RatioInterval interval = pair.interval();
+    boolean isValid = pair.basis() == PairVerdict.Basis.TURNS || Intervals.needsLongerRun(pair)
+        || (pair.basis() != PairVerdict.Basis.MARGIN && pair.obstacle().isEmpty());
+    return interval == null || !isValid
+        ? Double.POSITIVE_INFINITY
+        : Math.log(Math.max(interval.high() / pair.ratio(), pair.ratio() / interval.low()));
+  }
+
+  /// How to read the means of a run.
+  public static String caption(RunRecord run, List<SuiteMean> means) {
+    List<String> letters = means.stream().flatMap(mean -> mean.workloads.stream()).distinct().sorted().toList();
+    boolean isOfOneStore = run.experiment().repeats() == 1 && run.cells().stream().anyMatch(AgedStore::isPrepared);
+    return LABEL + ": the geometric mean over " + names(letters) + " of the ratio to the best ranked design, with a "
+        + "99 % interval" + (isOfOneStore ? " that covers one prepared store per design." : ".");
+  }
+
+  /// A sentence for each mean that decides a pair, after a space.
+  static String sentences(RunRecord run, List<Metric> metrics) {
+    return of(run, metrics).stream().map(SuiteMean::sentence).collect(Collectors.joining());
+  }
+
+  private String sentence() {
+    List<Entry> beaten = entries.stream().filter(Entry::isBeaten).toList();
+    if (beaten.isEmpty()) {
+      return "";
+    }
+    boolean hasWarning =
+        entries.stream().anyMatch(each -> each.hasWarning && (each.isBeaten || each.design.equals(reference)));
+    return " Over %s, %s has a %s %s than %s%s.".formatted(names(workloads), reference,
+        metric.isMoreBetter() ? "higher" : "lower", Headlines.noun(metric),
+        RunFinding.list(beaten.stream().map(Entry::design).toList()), hasWarning ? " (with a warning)" : "");
+  }
+
+  private static String names(List<String> letters) {
+    return RunFinding.list(letters.stream().map(each -> each.toUpperCase(Locale.ROOT)).toList());
+  }
+}

@@ -1,0 +1,55 @@
+package org.rumbench.workload;
+
+import java.io.BufferedInputStream;
+import java.io.BufferedOutputStream;
+import java.io.DataInputStream;
+import java.io.DataOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+
+/// What a driver knows of a store: the size and the latest write of each record. Another driver with the same records
+/// and seed continues from it. Only one build reads and writes it. On the loop, while no phase runs.
+public final class DriverState {
+  private final long records;
+  private final OperationStream stream;
+  private final LiveBytes liveBytes;
+  private final StaleReads staleReads;
+
+  DriverState(long records, OperationStream stream, LiveBytes liveBytes, StaleReads staleReads) {
+    this.records = records;
+    this.stream = stream;
+    this.liveBytes = liveBytes;
+    this.staleReads = staleReads;
+  }
+
+  /// The driver must have loaded and overwritten its records one at a time, and every write must have succeeded.
+  public void save(OutputStream target) throws IOException {
+    DataOutputStream out = new DataOutputStream(new BufferedOutputStream(target));
+    out.writeLong(stream.drawn());
+    for (int record = 0; record < records; record++) {
+      out.writeInt(liveBytes.maxBytes(record));
+      out.writeLong(staleReads.newestOf(record));
+    }
+    out.flush();
+  }
+
+  /// Takes the place of the load of a new driver.
+  public void restore(InputStream source) throws IOException {
+    DataInputStream in = new DataInputStream(new BufferedInputStream(source));
+    long operations = in.readLong();
+    stream.skipTo(operations);
+    for (int record = 0; record < records; record++) {
+      int bytes = in.readInt();
+      liveBytes.onWriteBegun(record, bytes);
+      liveBytes.onWriteEnded(record, bytes, OperationOutcome.Effect.APPLIED);
+      staleReads.restore(record, in.readLong(), operations);
+    }
+  }
+
+  /// Gets that found a restored record missing, or older than it was saved. No weak quorum explains these, since every
+  /// replica began with that record.
+  public long lostRecords() {
+    return staleReads.lostRestored();
+  }
+}
