@@ -53,10 +53,6 @@ final class StaleReads {
   private long reads;
   private long stale;
   private long lostUpdates;
-  /// Records and operations below these are those of an earlier driver.
-  private long restoredRecords;
-  private long restoredOperations;
-  private long lostRestored;
   private long[] readsSince = new long[Staleness.STEPS];
   private long[] staleSince = new long[Staleness.STEPS];
 
@@ -86,21 +82,6 @@ final class StaleReads {
     Arrays.fill(owners, NONE);
     this.newest = new long[isAlone ? Math.clamp(records, 16, Integer.MAX_VALUE - 64) : 0];
     Arrays.fill(newest, NONE);
-  }
-
-  long newestOf(int record) {
-    return newest[record];
-  }
-
-  /// Takes over [#newestOf] from a driver that issued so many operations, for each record in order.
-  void restore(int record, long itsNewest, long operations) {
-    newest[record] = itsNewest;
-    restoredRecords = record + 1L;
-    restoredOperations = operations;
-  }
-
-  long lostRestored() {
-    return lostRestored;
   }
 
   /// An operation starts: it has read nothing yet.
@@ -188,18 +169,12 @@ final class StaleReads {
     if (verdict != Verdict.UNKNOWN) {
       count(operation.before, verdict == Verdict.STALE);
     }
-    if (verdict == Verdict.STALE && operation.before.newest >> 1 < restoredOperations) {
-      lostRestored++;
-    }
   }
 
   /// A read has found nothing where a record certainly was when it began.
   void onMissing(Operation operation) {
     if (isAlone) {
       count(operation.before, true);
-    }
-    if (operation.keyNumber < restoredRecords) {
-      lostRestored++;
     }
   }
 
@@ -257,9 +232,6 @@ final class StaleReads {
     }
     if (writer == NONE) {
       return Verdict.STALE;
-    }
-    if (writer < restoredOperations) {
-      return Verdict.STALE; // It overlapped no other write.
     }
     if (isRecent(writer)) {
       return isRecent(last) && ended[placeOf(writer)] < begun[placeOf(last)] ? Verdict.STALE : Verdict.FRESH;

@@ -77,11 +77,12 @@ final class RollingForecast {
     double loadingEdits = loadings * editBytes();
     double edits = isLoading ? loadingEdits : merges * share * editBytes();
     double written = pages + edits + writes * logBytes();
-    double settled = diskBytes() + edits + (isLoading ? 0 : loadingEdits);
+    double manifest = manifestBytes(edits + (isLoading ? 0 : loadingEdits));
+    double settled = diskBytes() + manifest;
     double logs = Math.max((double) options.logReserveBytes(), memoryRecords * logBytes());
     double loaded = settled + (double) options.logReserveBytes();
     double peak = loaded + 3 * (double) options.subtreeBytes() + (1 + options.maxImmutableMemtables()) * logs;
-    double average = loaded - edits / 2 + (double) options.subtreeBytes() + logs / 2;
+    double average = loaded - Math.min(edits, manifest) / 2 + (double) options.subtreeBytes() + logs / 2;
     return new Forecast(
         written / (writes * recordBytes), 0, sourcesPerRead(), settled / liveBytes, average / liveBytes,
         peak / liveBytes);
@@ -131,6 +132,12 @@ final class RollingForecast {
     double children = Math.max(2, (options.pageBytes() - SubtreeDescriptor.HEADER_LENGTH) / entry);
     double inner = Math.max(subtrees * options.pageBytes(), leaves / (children - 1));
     return leaves + inner + subtrees * SubtreeDescriptor.FOOTER_LENGTH;
+  }
+
+  /// Once a manifest has been rewritten, it is on average halfway between its live content and its limit.
+  private double manifestBytes(double appendedBytes) {
+    double limitBytes = Math.max((double) options.manifestBytes(), 4 * editBytes());
+    return appendedBytes <= limitBytes ? appendedBytes : (editBytes() + limitBytes) / 2;
   }
 
   private double editBytes() {
