@@ -25,6 +25,7 @@ import org.rumbench.report.draw.Figures;
 import org.rumbench.report.draw.PairCard;
 import org.rumbench.report.draw.Table;
 import org.rumbench.report.draw.Text;
+import org.rumbench.result.AgedStore;
 import org.rumbench.result.Cell;
 import org.rumbench.result.Floor;
 import org.rumbench.result.Mark;
@@ -50,7 +51,8 @@ record AnswerCards(SequencedMap<Metric, AnswerPicture.Card> cards, List<Figures.
     if (view.points().size() > 1 && comparison == RunAnswer.Kind.BASELINE) {
       return RatioCards.ofBaselines(view, metrics);
     }
-    if (view.points().size() == 2 && view.designs().size() > 1) {
+    boolean isPrepared = view.run().cells().stream().anyMatch(AgedStore::isPrepared);
+    if (view.points().size() == 2 && view.designs().size() > 1 && !isPrepared) {
       return pairs(view, metrics);
     }
     // Named points have no order, and their names do not fit below a small chart.

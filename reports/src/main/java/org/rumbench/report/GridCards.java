@@ -88,8 +88,8 @@ final class GridCards {
   }
 
   private static GridCard.Entry entry(SuiteMean mean, SuiteMean.Entry own, String style) {
-    boolean isBest =
-        own.design().equals(mean.reference()) && mean.entries().stream().anyMatch(SuiteMean.Entry::isBeaten);
+    boolean isBest = own.design().equals(mean.reference()) && mean.betterButUnranked().isEmpty()
+        && mean.entries().stream().anyMatch(SuiteMean.Entry::isBeaten);
     double loss = own.isBeaten() ? Math.max(own.ratio(), 1 / own.ratio()) : isBest ? LOSS_OF_BEST : Double.NaN;
     String text = Text.number(own.ratio()) + "×" + (Double.isNaN(loss) ? "?" : "") + (own.hasWarning() ? "*" : "");
     return new GridCard.Entry(style, own.ratio(), text, Double.NaN, loss);

@@ -26,6 +26,7 @@ import org.rumbench.report.draw.Figures;
 import org.rumbench.report.draw.Page;
 import org.rumbench.report.draw.Svg;
 import org.rumbench.report.draw.Text;
+import org.rumbench.result.AgedStore;
 import org.rumbench.result.Cell;
 import org.rumbench.result.LatencySummary;
 import org.rumbench.result.MarkKind;
@@ -148,7 +149,7 @@ public final class ReportPage {
     body.append(Page.section("summary", "Summary", SummarySection.html(view)));
     studies.stream().filter(study -> !study.isLead()).forEach(study -> body.append(StudySection.html(view, study, answer)));
     body.append(DriversSection.html(run));
-    if (!run.experiment().sweepKeys().isEmpty()) {
+    if (!run.experiment().sweepKeys().isEmpty() && run.cells().stream().noneMatch(AgedStore::isPrepared)) {
       body.append(Page.section("sweep", "Sweep", false, SweepSection.html(view)
           + (view.points().size() > 1 ? TradeSection.html(view) : "")));
     }

@@ -97,7 +97,7 @@ public record PairedRatio(
       return Optional.of("did not read from the device");
     }
     if (summary.warnings(metric).contains(MarkKind.LOCKSTEP)) {
-      return Optional.of("had replicas that merged in lockstep");
+      return Optional.of("had copies of one store as replicas, which tend to merge in lockstep");
     }
     if (cells.isEmpty()) {
       return Optional.empty();

@@ -22,7 +22,7 @@ final class PreparedMetrics {
   static String sentence(RunRecord run) {
     return run.cells().stream().noneMatch(AgedStore::isPrepared)
         ? ""
-        : " Write and space amplification are one replica's, under the overwrites that aged its store. Reads,"
-            + " throughput and latency are those of a cluster whose replicas started from that store.";
+        : " Write and space amplification are one replica's, under the unsynced overwrites that aged its store."
+            + " Reads, throughput and latency are those of a cluster whose replicas started from that store.";
   }
 }

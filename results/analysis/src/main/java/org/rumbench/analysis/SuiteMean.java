@@ -11,6 +11,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.rumbench.result.AgedStore;
 import org.rumbench.result.Goal;
@@ -88,7 +89,7 @@ public record SuiteMean(Metric metric, List<String> workloads, String reference,
   /// Each workload ran in its own processes, so the errors of the logarithms add in squares.
   private static Entry entry(Metric metric, List<CellSummary> own, List<CellSummary> best) {
     String design = own.getFirst().design();
-    boolean hasWarning = own.stream().anyMatch(each -> !each.doubts(metric).isEmpty());
+    boolean hasWarning = Stream.concat(own.stream(), best.stream()).anyMatch(each -> !each.doubts(metric).isEmpty());
     if (design.equals(best.getFirst().design())) {
       return new Entry(design, 1, null, false, hasWarning);
     }
@@ -117,8 +118,15 @@ public record SuiteMean(Metric metric, List<String> workloads, String reference,
   public static String caption(RunRecord run, List<SuiteMean> means) {
     List<String> letters = means.stream().flatMap(mean -> mean.workloads.stream()).distinct().sorted().toList();
     boolean isOfOneStore = run.experiment().repeats() == 1 && run.cells().stream().anyMatch(AgedStore::isPrepared);
-    return LABEL + ": the geometric mean over " + names(letters) + " of the ratio to the best ranked design, with a "
-        + "99 % interval" + (isOfOneStore ? " that covers one prepared store per design." : ".");
+    String scope = means.stream().allMatch(mean -> mean.workloads.equals(letters)) ? "" : ", where measured,";
+    return "%s: the geometric mean over %s%s of the ratio to the best ranked design, with a 99 %% interval%s."
+        .formatted(LABEL, names(letters), scope, isOfOneStore ? " that covers one prepared store per design" : "");
+  }
+
+  /// The designs whose mean is better than that of the reference, but may not be ranked.
+  public List<String> betterButUnranked() {
+    return entries.stream().filter(each -> each.interval == null)
+        .filter(each -> metric.isMoreBetter() ? each.ratio > 1 : each.ratio < 1).map(Entry::design).toList();
   }
 
   /// A sentence for each mean that decides a pair, after a space.
@@ -131,11 +139,12 @@ public record SuiteMean(Metric metric, List<String> workloads, String reference,
     if (beaten.isEmpty()) {
       return "";
     }
-    boolean hasWarning =
-        entries.stream().anyMatch(each -> each.hasWarning && (each.isBeaten || each.design.equals(reference)));
-    return " Over %s, %s has a %s %s than %s%s.".formatted(names(workloads), reference,
+    String warning = beaten.stream().anyMatch(Entry::hasWarning) ? " (with a warning)" : "";
+    String unranked =
+        betterButUnranked().isEmpty() ? "" : "; better still, but not ranked: " + RunFinding.list(betterButUnranked());
+    return " Over %s, %s has a %s %s than %s%s%s.".formatted(names(workloads), reference,
         metric.isMoreBetter() ? "higher" : "lower", Headlines.noun(metric),
-        RunFinding.list(beaten.stream().map(Entry::design).toList()), hasWarning ? " (with a warning)" : "");
+        RunFinding.list(beaten.stream().map(Entry::design).toList()), warning, unranked);
   }
 
   private static String names(List<String> letters) {

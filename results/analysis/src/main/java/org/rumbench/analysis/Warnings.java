@@ -86,7 +86,7 @@ public final class Warnings {
       case COLD_JVM -> "Cold JVM, the JIT compiler took over a tenth of the CPU time";
       case GROWING_BACKLOG -> "Growing backlog, compaction did not keep up at idle priority";
       case LATE_DRIVER -> "Late driver, its wait for a CPU may set the tail";
-      case LOCKSTEP -> "Lockstep, copies of one store merged together, so the tail is not ranked";
+      case LOCKSTEP -> "Lockstep, copies of one store tend to merge together, so the tail is not ranked";
       case PARTIAL -> "Interrupted";
       case FAILED -> "Failed";
       case NO_BACKGROUND, OWN_COUNTERS, PROFILED, SHARE, NOT_APPLICABLE -> "Warning, " + words(List.of(kind));

@@ -204,7 +204,7 @@ public final class Driver implements PhaseDriver {
 
   /// Saves and restores what it knows of the store.
   public DriverState state() {
-    return new DriverState(spec.records(), generator(), liveBytes, staleReads);
+    return new DriverState(spec.records(), generator(), liveBytes, staleReads, check);
   }
 
   /// The fingerprint of this driver's share of the operations that [StreamHash#coveredOperations] counts: of those that
@@ -466,6 +466,7 @@ public final class Driver implements PhaseDriver {
       case SCAN -> {
         if (outcome == OperationOutcome.OK && operation.isSurelyLive && !operation.isStartFound) {
           run.recorder().missing++;
+          check.onMissing(operation.keyNumber);
         }
         run.recorder().scannedRows += operation.rowCount;
         run.recorder().returnedBytes += operation.rowBytes;
@@ -477,6 +478,7 @@ public final class Driver implements PhaseDriver {
   private @Nullable OperationOutcome onGot(PhaseRun run, Operation operation, OperationOutcome outcome) {
     if (outcome == OperationOutcome.NOT_FOUND && operation.isSurelyLive) {
       run.recorder().missing++;
+      check.onMissing(operation.keyNumber);
       staleReads.onMissing(operation);
     } else if (outcome == OperationOutcome.NOT_FOUND) {
       operation.isRecordExpected &= isUndeleted(operation); // A delete may have overtaken the get.

@@ -14,6 +14,7 @@ final class RecordCheck implements RowVisitor {
   private long checkedValues;
   private long wrongValues;
   private @Nullable Sample sample;
+  private @Nullable RestoredWrites restored;
 
   /// An intact record with its key.
   private record Sample(DirectBuffer key, DirectBuffer value) {}
@@ -21,6 +22,17 @@ final class RecordCheck implements RowVisitor {
   RecordCheck(RecordCodec codec, FieldContent content) {
     this.codec = codec;
     this.content = content;
+  }
+
+  void watch(RestoredWrites writes) {
+    restored = writes;
+  }
+
+  /// A read did not find a record that certainly exists.
+  void onMissing(long record) {
+    if (restored != null) {
+      restored.onMissing(record);
+    }
   }
 
   /// Values checked.
@@ -98,6 +110,8 @@ final class RecordCheck implements RowVisitor {
     boolean isRight = isPlaced && isIntact(key, keyOffset, keyLength, value, valueOffset, valueLength);
     if (!isRight) {
       wrongValues++;
+    } else if (restored != null && codec.lengthOf(value, valueOffset, valueLength, 0) >= FieldContent.HEADER_BYTES) {
+      restored.onValue(FieldContent.versionIn(value, valueOffset + codec.headerBytes()));
     }
     return isRight;
   }

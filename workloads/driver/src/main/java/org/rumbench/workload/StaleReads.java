@@ -4,6 +4,7 @@ import java.util.Arrays;
 import java.util.BitSet;
 import org.agrona.DirectBuffer;
 import org.agrona.collections.LongHashSet;
+import org.rumbench.workload.generator.LoadSequence;
 
 /// Finds reads that returned less than this driver had been acknowledged before they began, and updates that were lost.
 ///
@@ -82,6 +83,11 @@ final class StaleReads {
     Arrays.fill(owners, NONE);
     this.newest = new long[isAlone ? Math.clamp(records, 16, Integer.MAX_VALUE - 64) : 0];
     Arrays.fill(newest, NONE);
+  }
+
+  /// The stream position of the acknowledged write of a loaded record that began last.
+  long latestWrite(int record) {
+    return newest[record] == NONE ? LoadSequence.positionOf(record) : newest[record] >> 1;
   }
 
   /// An operation starts: it has read nothing yet.

@@ -183,7 +183,7 @@ final class CellAssembly {
   private void judge(Phase phase, PhaseResult result, long errors) {
     PhaseResult.Totals totals = result.totals();
     if (lostRecords.getAsLong() > 0 && !hasFailed) {
-      fail("phase " + phase.name() + ": " + lostRecords.getAsLong() + " gets found a record of the prepared store "
+      fail("phase " + phase.name() + ": " + lostRecords.getAsLong() + " reads found a record of the prepared store "
           + "missing or stale");
     }
     if (totals.wrongValues() > 0) {
@@ -244,7 +244,7 @@ final class CellAssembly {
     return phases.stream().flatMap(phase -> phase.operations().stream()).mapToLong(OperationCount::notOk).sum();
   }
 
-  /// The replicas start from a prepared store; `lost` counts the gets that found one of its records missing or stale.
+  /// The replicas start from a prepared store; `lost` counts the reads that found a record of it missing or stale.
   void startFrom(PreparedStart start, LongSupplier lost) {
     prepared = start;
     lostRecords = lost;

@@ -13,6 +13,7 @@ import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.rumbench.analysis.CompactionCycles;
@@ -44,9 +45,10 @@ public record PreparedStore(Path directory) {
     }
   }
 
-  void restore(Driver driver) throws IOException {
+  /// Returns the count of the reads that find a record missing or stale.
+  LongSupplier restore(Driver driver) throws IOException {
     try (InputStream in = Files.newInputStream(directory.resolve(STATE))) {
-      driver.state().restore(in);
+      return driver.state().restore(in);
     }
   }
 

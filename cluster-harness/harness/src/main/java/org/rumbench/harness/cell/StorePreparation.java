@@ -71,8 +71,7 @@ final class StorePreparation implements AutoCloseable {
 
   private void startFrom(PreparedStore store) throws IOException {
     if (runner.order().role() == PlannedCell.Role.MEASURE) {
-      store.restore(driver);
-      assembly.startFrom(store.start(), driver.state()::lostRecords);
+      assembly.startFrom(store.start(), store.restore(driver));
     }
     load();
     warmUp();

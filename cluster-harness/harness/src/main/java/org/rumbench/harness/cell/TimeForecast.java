@@ -111,7 +111,7 @@ public final class TimeForecast {
   public static String text(double seconds) {
     return seconds < 90
         ? Math.round(Math.ceil(seconds / 10)) * 10 + " s"
-        : seconds < 9000 ? Math.round(Math.ceil(seconds / 60)) + " min" : Math.round(seconds / 3600) + " h";
+        : seconds < 6000 ? Math.round(Math.ceil(seconds / 60)) + " min" : Math.round(seconds / 3600) + " h";
   }
 
   private static double seconds(PlannedCell cell) {

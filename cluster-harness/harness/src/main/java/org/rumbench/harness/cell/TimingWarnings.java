@@ -109,8 +109,8 @@ public final class TimingWarnings {
         .filter(sum -> replicas > 1 && (sum.kind() == EventKind.MERGE || sum.kind() == EventKind.COLLECTION))
         .map(EventSum::phase).distinct()
         .filter(name -> cell.phase(name).filter(phase -> !phase.isClosedLoop()).isPresent())
-        .flatMap(name -> mark(MarkKind.LOCKSTEP, name, "copies of one store merge or collect garbage together, "
-            + "which may lengthen the tail; set workload.prepared=off to rank it").stream())
+        .flatMap(name -> mark(MarkKind.LOCKSTEP, name, "copies of one store tend to merge together, which may "
+            + "lengthen the tail; workload.prepared=off ranks it, but takes several times as long").stream())
         .toList();
   }
 

@@ -106,7 +106,8 @@ final class Planner {
     List<PlannedPoint> points = chosen.isEmpty() ? swept : namedPoints(chosen, designs);
     Variants variants = Variants.plan(variantsOfFile(), base, points, factories(designs));
     checkCellCount(designs, repeats, variants.count());
-    PreparedPoints prepared = new PreparedPoints(points, base, Assignment.texts(given), variants.count() > 0);
+    PreparedPoints prepared = new PreparedPoints(points, base, Assignment.texts(given),
+        variants.count() > 0 || !experiment.sweep().isEmpty() || !experiment.goals().isEmpty());
     List<String> notices = Stream.of(variants.notices(), skippedPoints, prepared.notices(),
         unsimulatedDesigns(base).stream().map(design -> design + " is skipped: it cannot be simulated").toList(),
         absentDesigns.stream().map(design -> design + " is skipped: its module or plugin is not installed").toList(),
@@ -127,6 +128,7 @@ final class Planner {
         }
       }
     }
+    PreparedPoints.removeUnusedAgeing(cells, factories);
     cells.forEach(cell -> NodeHosts.check(cell.design(), cell.configuration(), typedLaunch));
     boolean hasSteps = experiment.sweep().containsKey(SpaceLadders.KEY) || base.longOf(SpaceLadders.KEY) != 0;
     Configuration recorded = base.with(hasSteps ? SpaceLadders.recorded(factories(designs)) : Map.of())

@@ -13,7 +13,7 @@ import org.rumbench.workload.WorkloadSpec;
 public final class Prepared {
   static final Key<String> SETTING = Key.choice("workload.prepared", "off", List.of("off", "auto", "on"),
       "age one bare engine per design, count write and space amplification there, and start every replica from its "
-          + "files; auto: if workload.dataBytes is set").with(Key.Trait.SWITCH);
+          + "files; auto: with --data").with(Key.Trait.SWITCH);
   /// Set by the planner alone: what follows the design in the id of the ageing cell, up to the repeat.
   public static final Key<String> STORE = Key.text("workload.preparedStore", "-", "the prepared store of a cell");
 
@@ -21,7 +21,7 @@ public final class Prepared {
   private static final double CACHE_WARMING_OPERATIONS = 0.1;
   private static final long MIN_CACHE_WARMING_OPERATIONS = 40_000;
   /// Per record, so that the inserts of a small store stay few.
-  private static final long MAX_CACHE_WARMING_OPERATIONS = 1;
+  private static final long MAX_CACHE_WARMING_OPERATIONS = 3;
   /// File reads change with each compaction, so a workload that writes counts them for longer.
   private static final int WRITING_FACTOR = 2;
 

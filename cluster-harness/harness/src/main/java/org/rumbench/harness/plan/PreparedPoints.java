@@ -8,8 +8,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import org.rumbench.cluster.version.VersionMode;
+import org.rumbench.engine.Capability;
+import org.rumbench.engine.EngineFactory;
 import org.rumbench.harness.UserException;
+import org.rumbench.result.AgedStore;
 import org.rumbench.result.Cell;
 import org.rumbench.result.Goal;
 import org.rumbench.workload.OperationType;
@@ -32,7 +37,7 @@ final class PreparedPoints {
   private final Set<String> notices = new LinkedHashSet<>();
 
   /// `given` are the settings of the command line.
-  PreparedPoints(List<PlannedPoint> points, Configuration base, Map<String, String> given, boolean hasVariants) {
+  PreparedPoints(List<PlannedPoint> points, Configuration base, Map<String, String> given, boolean needsWholeCells) {
     this.base = base;
     this.given = given;
     for (PlannedPoint point : points) {
@@ -40,7 +45,9 @@ final class PreparedPoints {
         all.add(point);
         continue;
       }
-      Optional<String> obstacle = hasVariants ? Optional.of("each variant needs its own store") : obstacle(point);
+      Optional<String> obstacle = needsWholeCells
+          ? Optional.of("sweeps, goals and variants need all metrics from one cell")
+          : obstacle(point).or(() -> tooLittleAgeing(point));
       obstacle.ifPresent(reason -> notices.add("no prepared store, so cells load their own records: " + reason));
       all.add(obstacle.isPresent() ? point : prepared(point));
     }
@@ -71,6 +78,18 @@ final class PreparedPoints {
       }
     }
     return labels;
+  }
+
+  /// A design that cannot run the workload must not lead in amplification.
+  static void removeUnusedAgeing(List<PlannedCell> cells, List<EngineFactory> designs) {
+    Predicate<PlannedCell> canScan = cell -> designs.stream()
+        .anyMatch(each -> each.name().equals(cell.design()) && each.capabilities().contains(Capability.ORDERED_SCAN));
+    Set<String> used = cells.stream()
+        .filter(cell -> Prepared.skipsLoad(cell.configuration()))
+        .filter(cell -> canScan.test(cell) || !PhaseWork.hasScans(cell.configuration(), cell.phases()))
+        .flatMap(cell -> Prepared.ageingOf(cell).stream())
+        .collect(Collectors.toSet());
+    cells.removeIf(cell -> Prepared.isAgeing(cell.configuration()) && !used.contains(cell.id()));
   }
 
   private static boolean isWanted(Configuration settings) {
@@ -107,6 +126,13 @@ final class PreparedPoints {
         .filter(_ -> changesRecords || spec.insertCount() != spec.records());
   }
 
+  private Optional<String> tooLittleAgeing(PlannedPoint point) {
+    CellScript ageing = CellScript.of(ageingSettings(point), List.of());
+    return ageing.overwrites(CellScript.Kind.PRECONDITIONING, CellScript.Kind.COUNTED) < AgedStore.SETTLED_OVERWRITES
+        ? Optional.of("fewer than " + AgedStore.SETTLED_OVERWRITES + " overwrites would leave it unsettled")
+        : Optional.empty();
+  }
+
   private PlannedPoint prepared(PlannedPoint point) {
     Configuration settings = ageingSettings(point);
     PlannedPoint ageing = ageings.computeIfAbsent(identity(point, settings), _ -> addAgeing(point, settings));
@@ -114,10 +140,9 @@ final class PreparedPoints {
   }
 
   private PlannedPoint addAgeing(PlannedPoint user, Configuration settings) {
-    PlannedPoint first = new PlannedPoint(user.label(), user.designs(), List.of(), user.assignments(), settings,
-        ExperimentPlan.workload(settings)).named(AGEING);
-    boolean isTaken = ageings.values().stream().anyMatch(each -> each.label().equals(first.label()));
-    PlannedPoint named = isTaken ? first.named(AGEING + "-" + user.label().get(Goal.POINT)) : first;
+    String name = ageings.isEmpty() ? AGEING : AGEING + "-" + user.label().get(Goal.POINT);
+    PlannedPoint named = new PlannedPoint(user.label(), user.designs(), List.of(), user.assignments(), settings,
+        ExperimentPlan.workload(settings)).named(name);
     all.add(named.with(Map.of(Prepared.STORE.name(), Cell.idOf("", named.label(), 1).replaceFirst("_r1$", ""))));
     return all.getLast();
   }

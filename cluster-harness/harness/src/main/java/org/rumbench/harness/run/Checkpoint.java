@@ -114,7 +114,7 @@ record Checkpoint(
     return run.record().provenance().cellOrder().stream().flatMap(id -> Stream.ofNullable(cells.get(id))).toList();
   }
 
-  /// It without the cells whose prepared store is gone or has changed.
+  /// It without the ageing cells whose prepared store is gone or has changed.
   Checkpoint withUsable(PreparedStores stores, boolean mayReplace) throws IOException {
     Set<String> ids = finished().stream().map(Cell::id).collect(Collectors.toCollection(TreeSet::new));
     ids.retainAll(stores.discardDamaged(ids, mayReplace));

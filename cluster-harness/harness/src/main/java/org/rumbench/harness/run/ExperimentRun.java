@@ -165,7 +165,7 @@ public final class ExperimentRun {
     CellObstacles.checkAnyApplies(plan.withoutAgeing());
     checkHasGoals(plan);
     next = plan.experiment().next();
-    RunDirectories.checkSpace(plan, new StoreDirectory(target).sizeBytes());
+    RunDirectories.checkSpace(plan, new PreparedDirectory(target).sizeBytes());
     MachineLimits.ofThisMachine().check(plan);
     OutsideOptions.checkCollector();
     plan.cells().stream().map(PlannedCell::configuration).distinct().forEach(Ports::check);
@@ -179,7 +179,7 @@ public final class ExperimentRun {
           .flatMap(List::stream).forEach(terminal::println);
       Checkpoint checkpoint = saved == null ? null : saved.withUsable(stores, DisturbedRepeats.isOn(plan));
       if (checkpoint == null) {
-        new StoreDirectory(target).delete(); // An earlier run may have had the same name.
+        new PreparedDirectory(target).delete(); // An earlier run may have had the same name.
         Leftovers.mention(target, terminal);
       } else if (!checkpoint.discarded().isEmpty()) {
         terminal.println("notice: a prepared store is gone or has changed, so these cells run again: "
@@ -288,8 +288,8 @@ public final class ExperimentRun {
         terminal.println("finish it with ./rumbench run --resume " + stored.directory());
       }
     }
-    new StoreDirectory(stored.directory()).find().ifPresent(kept -> terminal.println("prepared stores stay in " + kept
-        + " for --resume; ./rumbench leftovers --remove " + stored.directory().toAbsolutePath().getParent()
+    new PreparedDirectory(stored.directory()).find().ifPresent(kept -> terminal.println("prepared stores stay in "
+        + kept + " for --resume; ./rumbench leftovers --remove " + stored.directory().toAbsolutePath().getParent()
         + " deletes them"));
     terminal.println();
     terminal.print(RunText.wrap(next));

@@ -57,8 +57,8 @@ public final class Leftovers {
         terminal.println(run.path() + " cannot be cleaned up: " + e.getMessage());
       }
     }
-    List<StoreDirectory> stores = StoreDirectory.leftIn(runs);
-    for (StoreDirectory each : stores) {
+    List<PreparedDirectory> stores = PreparedDirectory.leftIn(runs);
+    for (PreparedDirectory each : stores) {
       String place = each.find().map(Path::toString).orElse("no directory");
       terminal.printf(Locale.ROOT, "%s is unfinished: %,d MB of prepared stores in %s%n", each.run(),
           Math.ceilDiv(each.sizeBytes(), 1_000_000), place);

@@ -266,7 +266,7 @@ public final class PlanText {
 
   private static String preparedStores(PlannedCell ageing) {
     Configuration settings = ageing.configuration();
-    return "prepared stores: one engine per design is aged by %s uncounted and %s counted overwrites, with %s"
+    return "prepared stores: one per design, aged by %s uncounted and %s counted unsynced overwrites, with %s"
         .formatted(Units.number(WarmUp.PRECONDITIONING.in(settings)), Units.number(WarmUp.OVERWRITES.in(settings)),
             WorkloadWords.keys(ExperimentPlan.workload(settings).requests()));
   }
@@ -318,7 +318,7 @@ public final class PlanText {
     long lengthened =
         PhaseLength.OVERWRITES.isOn(configuration) ? PhaseLength.seconds(cell, step.plan(), 0) : seconds;
     if (lengthened > seconds && operations == 0) {
-      return name + " " + pace + ", about " + lengthened + " s, to write "
+      return name + " " + pace + ", about " + lengthened + " s, to write about "
           + percent(PhaseLength.OVERWRITES.in(configuration)) + " of the records";
     }
     String until = StudyPlan.ownPhase(configuration).map(own -> "until " + own.until() + "; timeout ").orElse("");

@@ -1,6 +1,7 @@
 package org.rumbench.harness.run;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -13,23 +14,23 @@ import org.rumbench.result.RunStore;
 /// The directory of a run's prepared stores. It outlives an unfinished run, so a hidden file beside the run names it.
 ///
 /// @param run where the run is published
-record StoreDirectory(Path run) {
+record PreparedDirectory(Path run) {
   static final String PREFIX = "rumbench-prepared-";
   private static final String SUFFIX = ".prepared";
-  /// Names the run in turn, so that a copied or edited pointer deletes nothing.
-  private static final String OWNER = "run";
+  private static final int MAX_PATH_BYTES = 4096;
 
   /// Those of the runs in a directory that are not running.
-  static List<StoreDirectory> leftIn(Path runs) throws IOException {
-    List<StoreDirectory> found = new ArrayList<>();
+  static List<PreparedDirectory> leftIn(Path runs) throws IOException {
+    List<PreparedDirectory> found = new ArrayList<>();
     if (!Files.isDirectory(runs)) {
       return found;
     }
     try (Stream<Path> files = Files.list(runs)) {
       for (String file : files.map(each -> each.getFileName().toString()).sorted().toList()) {
         String name = file.replaceFirst("^\\.(.+)\\" + SUFFIX + "$", "$1");
-        if (!name.equals(file) && !new RunStore(runs).isRunning(name)) {
-          found.add(new StoreDirectory(runs.resolve(name)));
+        PreparedDirectory each = new PreparedDirectory(runs.resolve(name));
+        if (!name.equals(file) && each.named().isPresent() && !new RunStore(runs).isRunning(name)) {
+          found.add(each);
         }
       }
     }
@@ -37,14 +38,16 @@ record StoreDirectory(Path run) {
   }
 
   Optional<Path> find() throws IOException {
-    if (!Files.isRegularFile(pointer())) {
+    return named().filter(Files::isDirectory);
+  }
+
+  /// Empty unless the pointer is ours: it has the path of a directory with our kind of name.
+  private Optional<Path> named() throws IOException {
+    if (!Files.isRegularFile(pointer()) || Files.size(pointer()) > MAX_PATH_BYTES) {
       return Optional.empty();
     }
-    Path directory = Path.of(Files.readString(pointer()));
-    Path owner = directory.resolve(OWNER);
-    return Files.isRegularFile(owner) && Files.readString(owner).equals(pointer().toRealPath().toString())
-        ? Optional.of(directory)
-        : Optional.empty();
+    String text = new String(Files.readAllBytes(pointer()), StandardCharsets.UTF_8);
+    return Optional.of(text).filter(path -> path.matches("[^\\x00]*/" + PREFIX + "\\d+")).map(Path::of);
   }
 
   /// Creates it in `parent`, unless it exists.
@@ -55,7 +58,6 @@ record StoreDirectory(Path run) {
     }
     Path directory = Files.createTempDirectory(parent, PREFIX).toAbsolutePath();
     Files.writeString(pointer(), directory.toString());
-    Files.writeString(directory.resolve(OWNER), pointer().toRealPath().toString());
     return directory;
   }
 
@@ -65,11 +67,11 @@ record StoreDirectory(Path run) {
   }
 
   void delete() throws IOException {
-    Optional<Path> directory = find();
+    Optional<Path> directory = named();
     if (directory.isPresent()) {
       Directories.delete(directory.get());
+      Files.deleteIfExists(pointer());
     }
-    Files.deleteIfExists(pointer());
   }
 
   private Path pointer() {

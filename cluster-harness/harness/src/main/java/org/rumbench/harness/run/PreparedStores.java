@@ -19,12 +19,12 @@ import org.rumbench.result.Directories;
 
 /// Keeps each prepared store of a run from the end of its ageing until its last cell has finished. One owner.
 final class PreparedStores {
-  private final StoreDirectory directory;
+  private final PreparedDirectory directory;
   /// The ids of the cells that start from a store, by the id of its ageing cell.
   private final Map<String, List<String>> users = new LinkedHashMap<>();
 
   PreparedStores(Path run, ExperimentPlan plan) {
-    this.directory = new StoreDirectory(run);
+    this.directory = new PreparedDirectory(run);
     for (PlannedCell cell : plan.cells()) {
       Prepared.ageingOf(cell).ifPresent(id -> users.computeIfAbsent(id, _ -> new ArrayList<>()).add(cell.id()));
     }
@@ -52,34 +52,37 @@ final class PreparedStores {
     return directory.find().map(root -> new PreparedStore(root.resolve(ageing))).filter(PreparedStore::isSealed);
   }
 
-  /// Deletes the stores that a resumed run cannot trust. Returns the ids of the cells that must run again: the ageing
-  /// of a store that is needed but gone, and all cells of one that has changed.
+  /// Deletes the damaged stores of a resumed run. Returns the ids of the ageing cells whose stores are needed but gone.
   Set<String> discardDamaged(Set<String> finished, boolean mayReplace) throws IOException {
     Set<String> again = new HashSet<>();
     for (Map.Entry<String, List<String>> each : users.entrySet()) {
       Optional<PreparedStore> store = store(each.getKey());
       if (store.isPresent() && !store.get().isIntact()) {
         store.get().delete();
-        again.add(each.getKey());
-        again.addAll(each.getValue());
-      } else if (store.isEmpty() && (mayReplace || !finished.containsAll(each.getValue()))) {
+      }
+      if (store(each.getKey()).isEmpty() && (mayReplace || !finished.containsAll(each.getValue()))) {
         again.add(each.getKey());
       }
     }
     return again;
   }
 
-  /// Deletes the stores whose cells have all finished. Returns the ids of the cells of those that had changed.
-  List<String> release(Set<String> finished) throws IOException {
+  /// Checks the stores whose cells have all `ended`, and deletes those that no resume can use. Returns the ids of the
+  /// cells whose store had changed.
+  List<String> release(Set<String> ended, Set<String> finished) throws IOException {
     List<String> doubtful = new ArrayList<>();
     boolean isAnyKept = false;
     for (Map.Entry<String, List<String>> each : users.entrySet()) {
-      Optional<PreparedStore> store = store(each.getKey());
-      if (store.isPresent() && finished.containsAll(each.getValue())) {
-        doubtful.addAll(store.get().isIntact() ? List.of() : each.getValue());
-        store.get().delete();
+      PreparedStore store = store(each.getKey()).orElse(null);
+      if (store == null) {
+        continue;
+      }
+      boolean hasChanged = ended.containsAll(each.getValue()) && !store.isIntact();
+      doubtful.addAll(hasChanged ? each.getValue() : List.of());
+      if (hasChanged || finished.containsAll(each.getValue())) {
+        store.delete();
       } else {
-        isAnyKept |= store.isPresent();
+        isAnyKept = true;
       }
     }
     if (!isAnyKept && !users.isEmpty()) {

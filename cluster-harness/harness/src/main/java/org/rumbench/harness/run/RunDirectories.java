@@ -172,7 +172,8 @@ final class RunDirectories implements AutoCloseable {
 
   /// Creates a data directory that the user named, unless it exists and is empty.
   private static void prepare(String origin, Path directory, List<Path> made) throws IOException {
-    if (Files.isDirectory(directory) && !hasOnly(directory, LOST_AND_FOUND + "|" + StoreDirectory.PREFIX + ".*")) {
+    if (Files.isDirectory(directory)
+        && !hasOnly(directory, LOST_AND_FOUND + "|" + PreparedDirectory.PREFIX + ".*")) {
       throw new UserException(origin + " is not empty; give an empty or a new directory");
     }
     made.addAll(0, missing(directory));

@@ -113,7 +113,7 @@ final class RunFlow {
   private void releaseStores() throws IOException {
     Set<String> finished =
         cells.values().stream().filter(Checkpoint::isFinished).map(Cell::id).collect(Collectors.toSet());
-    for (String id : stores.release(finished)) {
+    for (String id : stores.release(runner.isInterrupted() ? finished : cells.keySet(), finished)) {
       cells.computeIfPresent(id, (_, cell) -> runner.fail(cell, "its prepared store changed during the run"));
       saving.save(this);
     }

@@ -47,7 +47,7 @@ class WorkloadCommandTest {
       --workload workloadb --nodes 1                                   | 1 node, N=1 R=1 W=1
       --workload C --replicas 1                                        | 3 nodes, N=1 R=1 W=1
       --workload d                                                     | ageing: 60,000 overwrites
-      --workload b --data 1GB                                          | memory: 191 MiB per node
+      --workload b --data 200MB                                        | memory: 38 MiB per node
       --workload b --data 200MB --nodes 5                              | 200 MB per node
       --workload d --zipf 0.8                                          | cost under D with Zipf 0.8 keys
       compaction-rate --workload b                                     | the experiment sets the key distribution

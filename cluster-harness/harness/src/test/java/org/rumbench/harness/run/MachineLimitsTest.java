@@ -84,7 +84,7 @@ final class MachineLimitsTest {
     ExperimentPlan plan = plan("engines=size-tiered", "workload.ycsb.fieldlength=100000",
         "workload.dataBytes=" + freeBytes * 3 / 4);
 
-    assertThatThrownBy(() -> RunDirectories.checkSpace(plan)).hasMessageContainingAll("size-tiered", "at its peak");
+    assertThatThrownBy(() -> RunDirectories.checkSpace(plan, 0)).hasMessageContainingAll("size-tiered", "at its peak");
   }
 
   @Test

@@ -57,7 +57,7 @@ class PreparedPlanTest {
 
   @ParameterizedTest
   @CsvSource({"cluster.nodes,5,different keys", "target,simulated,simulated", "workload.ycsb.ttlseconds,60,TTLs",
-      "storage,memory,no files"})
+      "storage,memory,no files", "workload.overwrites,0,unsettled"})
   void whereNoStoreCanServeThePlanSaysWhy(String key, String value, String reason) {
     ExperimentPlan plan = suite(Map.of("points", "a", key, value));
 

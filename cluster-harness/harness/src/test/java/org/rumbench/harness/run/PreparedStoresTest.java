@@ -22,6 +22,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.rumbench.analysis.Metric;
 import org.rumbench.cluster.version.StoredValue;
@@ -64,14 +65,15 @@ class PreparedStoresTest {
       settings:
         target: embedded
         floor: false
-        workload: {records: 600, update: whole-record, prepared: on, distribution: uniform}
+        workload: {records: 300, update: whole-record, prepared: on, distribution: uniform}
         cluster: {nodes: 3, replicas: 3, readQuorum: 2, writeQuorum: 2}
         memory.budgetMiB: 1
-        max: {operations: 4000, seconds: 120}
+        max: {operations: 1000, seconds: 120}
       phases: [max]
       points:
         a: {settings: {workload.spec: a}}
         c: {settings: {workload.spec: c}}
+        e: {maxRepeats: 0, settings: {workload.spec: e, workload.ycsb.maxscanlength: 2}}
       """;
   private static final String AGEING = "leveled_point=ageing_r1";
   private static final String A = "leveled_point=a_r1";
@@ -102,19 +104,19 @@ class PreparedStoresTest {
           .hasSizeGreaterThan(8).allMatch(metric -> metric.of(cell).isEmpty());
     }
     assertThat(directory.resolve("data")).doesNotExist();
-    assertThat(StoreDirectory.leftIn(directory)).isEmpty();
+    assertThat(PreparedDirectory.leftIn(directory)).isEmpty();
   }
 
   /// With R=1 and W=1, staleness alone would fail nothing.
   @ParameterizedTest
-  @ValueSource(booleans = {false, true})
-  void aRemovedOrStaleRecordFailsTheCellThatReadsIt(boolean isRemoved) throws Exception {
+  @CsvSource({"true,c", "false,c", "true,e", "false,e"})
+  void aRemovedOrStaleRecordFailsTheCellThatReadsIt(boolean isRemoved, String point) throws Exception {
     after(AGEING, request -> damageOneRecord(request, isRemoved));
 
-    int status = run(command(), Map.of("points", "c", "cluster.readQuorum", "1", "cluster.writeQuorum", "1"));
+    int status = run(command(), Map.of("points", point, "cluster.readQuorum", "1", "cluster.writeQuorum", "1"));
 
     assertThat(status).as(text()).isEqualTo(ExperimentRun.FAILED);
-    assertThat(text()).containsPattern("FAILED " + C + ".*record of the prepared store missing or stale");
+    assertThat(text()).containsPattern("FAILED leveled_point=" + point + ".*record of the prepared store missing or stale");
   }
 
   @Test
@@ -153,11 +155,11 @@ class PreparedStoresTest {
   @Test
   void aPointerToAnotherDirectoryDeletesNothing() throws IOException {
     Path mine = Files.createDirectory(directory.resolve("mine"));
-    Files.writeString(directory.resolve(".run.prepared"), mine.toString());
+    Path notes = Files.writeString(directory.resolve(".run.prepared"), mine.toString());
 
     new Leftovers(terminal).tidy(directory, true);
 
-    assertThat(mine).exists();
+    assertThat(List.of(mine, notes)).allMatch(Files::exists);
   }
 
   /// Deletes the first record, or writes its loaded value again.
