@@ -136,7 +136,7 @@ final class CellRunner implements AutoCloseable {
       }
       if (!isInterrupted) {
         terminal.println("[in turns]");
-        turns.run(cells.getLast(), progress);
+        turns.run(cells.getLast(), progress::onRound);
       }
     } finally {
       turns.end();

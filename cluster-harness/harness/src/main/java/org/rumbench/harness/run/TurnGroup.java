@@ -35,6 +35,11 @@ final class TurnGroup {
   private volatile boolean isEnding;
   private double baseRate;
 
+  /// See [RunProgress#onRound].
+  interface RoundListener {
+    void onRound(PhasePlan phase, int rounds, int clean, int planned);
+  }
+
   private record Entry(PlannedCell cell, TurnMember member) {
     boolean isIn(PhasePlan phase) {
       return member.report().filter(report -> report.phase().equals(phase.name())).isPresent();
@@ -71,7 +76,7 @@ final class TurnGroup {
   }
 
   /// Runs the phases, which are those of `model`, in all cells.
-  void run(PlannedCell model, RunProgress progress) throws InterruptedException {
+  void run(PlannedCell model, RoundListener listener) throws InterruptedException {
     for (PhasePlan phase : model.phases()) {
       chooseBaseRate();
       boolean isOpenLoop = !phase.isClosed(model.configuration());
@@ -80,7 +85,7 @@ final class TurnGroup {
       in(phase).forEach(entry -> rounds.join(entry.key(), plannedRounds(entry.cell, phase)));
       int planned = plannedRounds(model, phase);
       while (!isEnding && !in(phase).isEmpty()) {
-        progress.onRound(phase, rounds.rounds(), rounds.cleanRounds(), planned);
+        listener.onRound(phase, rounds.rounds(), rounds.cleanRounds(), planned);
         runRound(phase, rounds, isOpenLoop);
         for (Entry entry : in(phase)) {
           if (!isEnding && rounds.isComplete(entry.key())) {

@@ -186,7 +186,7 @@ class TurnGroupTest {
       TurnMember designMember = launch(design);
       group.add(design, designMember);
 
-      group.run(design, (_, _) -> isFloorAlive.add(floorMember.process().handle().isAlive()));
+      group.run(design, (_, _, _, _) -> isFloorAlive.add(floorMember.process().handle().isAlive()));
 
       assertThat(isFloorAlive).hasSizeGreaterThan(4).containsOnly(true);
       assertThat(List.of(floorMember.awaitExit(), designMember.awaitExit())).containsOnly(0);
@@ -211,7 +211,7 @@ class TurnGroupTest {
       Waiting.until(() -> cooldown.endMillis() > 0, "the exit to be noticed");
       long endMillis = cooldown.endMillis();
 
-      group.run(cells.getLast(), (phase, _) -> {
+      group.run(cells.getLast(), (phase, _, _, _) -> {
         if (phase.name().equals("run")) {
           laterRoundMillis.add(System.currentTimeMillis());
         }
