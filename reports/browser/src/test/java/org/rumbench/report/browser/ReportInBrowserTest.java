@@ -172,7 +172,7 @@ class ReportInBrowserTest {
   void theFirstScreenHoldsTheAnswer() {
     browser.open(PAGES.get("quickstart"), WIDE, HIGH);
     assertThat(ask("document.querySelector('.answer').textContent")).asString()
-        .contains("rite amplification is lower for bitcask");
+        .contains("Read amplification is lower for leveled than for bitcask");
   }
 
   private static double bottomOf(String selector) {
