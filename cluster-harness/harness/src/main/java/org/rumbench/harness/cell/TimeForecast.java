@@ -33,7 +33,7 @@ public final class TimeForecast {
   /// Operations a second while loading and warming up, on two cores.
   private static final double CLUSTER_RATE = 13_000;
   private static final double ENGINE_RATE = 60_000;
-  private static final double AGEING_RATE = 150_000;
+  private static final double AGEING_RATE = 40_000;
   private static final double SIMULATED_RATE = 10_000;
   private static final double SHARED_RATE = 25_000;
   /// Of stores with servers of their own, which share the two cores.
