@@ -36,7 +36,7 @@ public final class IdlePriority {
     return Linker.nativeLinker().defaultLookup().find("gnu_get_libc_version").isPresent();
   }
 
-  /// The trial thread sleeps for good: to end, it would take the JVM's locks at idle priority.
+  /// The trial thread never exits: to end, it would take the JVM's locks at idle priority.
   private static boolean trySet() {
     CompletableFuture<Boolean> started = new CompletableFuture<>();
     Thread.ofPlatform().daemon().name(TRIAL_THREAD).start(() -> {

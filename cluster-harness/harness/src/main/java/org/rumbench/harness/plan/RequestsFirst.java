@@ -57,7 +57,7 @@ public final class RequestsFirst {
         : cell;
   }
 
-  /// Lowers the priority of this process's threads for good, and returns their number.
+  /// Permanently lowers the priority of this process's threads, and returns their number.
   public static int apply(String design) {
     int ownCount = IdlePriority.giveTo(OWN_THREADS);
     int rocksdbCount = IdlePriority.giveTo(ROCKSDB_THREADS);
