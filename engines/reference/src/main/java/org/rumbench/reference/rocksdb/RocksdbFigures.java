@@ -3,9 +3,9 @@ package org.rumbench.reference.rocksdb;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.regex.Pattern;
 import org.rocksdb.HistogramType;
-import org.rocksdb.LevelMetaData;
 import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.Statistics;
@@ -23,8 +23,10 @@ import org.rumbench.storage.IoPurpose;
 /// @param reads         what its point reads touch
 /// @param files         its directory
 /// @param tableBytes    the most that [#compactionBytes] has returned
+/// @param listed        the latest result of [#liveTables]
 record RocksdbFigures(
-    RocksDB database, RocksdbConfiguration configuration, SampledReads reads, OwnFiles files, AtomicLong tableBytes) {
+    RocksDB database, RocksdbConfiguration configuration, SampledReads reads, OwnFiles files, AtomicLong tableBytes,
+    AtomicReference<LiveTables> listed) {
   private static final String COUNTERS =
       "'s own tickers: WAL_FILE_BYTES, FLUSH_WRITE_BYTES, COMPACT_WRITE_BYTES and COMPACT_READ_BYTES (blob files "
           + "included), BLOB_DB_GC_BYTES_RELOCATED; point reads by its PerfContext for one read in 16, blob files included; "
@@ -96,13 +98,12 @@ record RocksdbFigures(
         + (configuration.chosen.hasBlobCache ? property("blob-cache-usage") : 0);
   }
 
+  private LiveTables liveTables() {
+    return listed.updateAndGet(last -> last.at(property("current-super-version-number"), database));
+  }
+
   private List<EngineMetrics.Level> shape() {
-    List<EngineMetrics.Level> shape = new ArrayList<>();
-    for (LevelMetaData level : database.getColumnFamilyMetaData().levels()) {
-      if (!level.files().isEmpty()) {
-        shape.add(new EngineMetrics.Level("L" + level.level(), level.files().size(), level.size()));
-      }
-    }
+    List<EngineMetrics.Level> shape = new ArrayList<>(liveTables().levels());
     long blobFiles = property("num-blob-files");
     if (blobFiles > 0) {
       shape.add(new EngineMetrics.Level("blobs", (int) blobFiles, property("total-blob-file-size")));
@@ -133,7 +134,7 @@ record RocksdbFigures(
     rows.read(IoPurpose.USER_READ, sums.fileReads(), sums.fileBytes());
     rows.read(IoPurpose.READ_BEFORE_WRITE, reads.fileReadsBeforeWrites.sum(), reads.fileBytesBeforeWrites.sum());
     String settings = configuration.settings(files);
-    return new OwnAccount(rows.snapshot(files.spaceWithout(GROWING_FILES)),
+    return new OwnAccount(rows.snapshot(files.spaceWithout(GROWING_FILES, liveTables().bytesByName())),
         "RocksDB " + RocksDB.rocksdbVersion() + COUNTERS + configuration.noticesText(), settings);
   }
 }

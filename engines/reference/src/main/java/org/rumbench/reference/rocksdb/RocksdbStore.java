@@ -2,6 +2,7 @@ package org.rumbench.reference.rocksdb;
 
 import java.nio.ByteBuffer;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.CompactRangeOptions;
 import org.rocksdb.CompactRangeOptions.BottommostLevelCompaction;
@@ -60,7 +61,8 @@ final class RocksdbStore implements OutsideStore {
     this.files = files;
     this.writeback = new WalWriteback(files, writebackBytes, files::startWriteback);
     this.reads = new SampledReads(configuration.chosen.hasFilters);
-    this.figures = new RocksdbFigures(database, configuration, reads, files, new AtomicLong());
+    this.figures = new RocksdbFigures(
+        database, configuration, reads, files, new AtomicLong(), new AtomicReference<>(LiveTables.UNKNOWN));
   }
 
   /// Opens or recovers the database in `files`.

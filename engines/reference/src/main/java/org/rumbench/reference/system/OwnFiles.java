@@ -10,6 +10,8 @@ import java.nio.file.Path;
 import java.nio.file.SimpleFileVisitor;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.util.Comparator;
+import java.util.Map;
+import java.util.Objects;
 import java.util.function.Function;
 import java.util.function.ToLongBiFunction;
 import java.util.regex.Pattern;
@@ -93,9 +95,19 @@ public record OwnFiles(String path) {
     return space((_, attributes) -> attributes.size());
   }
 
-  /// The same without the files whose names match.
-  public Space spaceWithout(Pattern names) {
-    return space((file, sizes) -> names.matcher(String.valueOf(file.getFileName())).matches() ? 0 : sizes.size());
+  /// The same without the files whose names match. The file system is not asked for the lengths in `knownBytes`.
+  public Space spaceWithout(Pattern names, Map<String, Long> knownBytes) {
+    String[] listed = Objects.requireNonNullElse(Path.of(path).toFile().list(), new String[0]);
+    long totalBytes = 0;
+    for (String name : listed) {
+      Long lengthBytes = knownBytes.get(name);
+      if (lengthBytes != null) {
+        totalBytes += lengthBytes;
+      } else if (!names.matcher(name).matches()) {
+        totalBytes += new OwnFiles(file(name)).space().live().allocatedBytes();
+      }
+    }
+    return spaceOf(totalBytes, listed.length);
   }
 
   /// The same without the holes of sparse files.
@@ -126,8 +138,12 @@ public record OwnFiles(String path) {
     } catch (IOException e) {
       throw new DeviceException("list " + path, e);
     }
-    Lengths live = new Lengths(sums[0], sums[0], sums[0]);
-    return new Space(live, Lengths.ZERO, live, Lengths.ZERO, Lengths.ZERO, (int) sums[1]);
+    return spaceOf(sums[0], (int) sums[1]);
+  }
+
+  private static Space spaceOf(long totalBytes, int fileCount) {
+    Lengths live = new Lengths(totalBytes, totalBytes, totalBytes);
+    return new Space(live, Lengths.ZERO, live, Lengths.ZERO, Lengths.ZERO, fileCount);
   }
 
   /// The name with the highest number among the files that are numbered and have this suffix; empty if there is none.

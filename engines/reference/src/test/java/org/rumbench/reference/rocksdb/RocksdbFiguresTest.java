@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.rumbench.engine.Durability;
@@ -97,6 +98,22 @@ class RocksdbFiguresTest {
 
     assertThat(store.engine().metrics().shape().getLast().bytes()).isLessThan(KEYS * VALUE_BYTES * 11L / 10);
     assertThat(Objects.requireNonNull(store.engine().account()).settings()).contains("age_cutoff=0.250000");
+    store.close();
+  }
+
+  @Test
+  void shapeAndSpaceFollowTheFilesAfterAnEarlierSample() throws IOException {
+    TestStore store = opened(new RocksdbLeveledFactory(), Map.of("tableBytes", "128k"));
+    assertThat(store.engine().metrics().shape()).isEmpty();
+    filled(store);
+
+    try (Stream<Path> files = Files.walk(directory)) {
+      long tableBytes = files.filter(file -> file.toString().endsWith(".sst"))
+          .mapToLong(file -> file.toFile().length()).sum();
+      assertThat(store.engine().metrics().shape()).map(EngineMetrics.Level::bytes).containsExactly(tableBytes);
+      assertThat(Objects.requireNonNull(store.engine().account()).ledger().space().live().allocatedBytes())
+          .as("with the OPTIONS files").isBetween(tableBytes + 1, tableBytes + 32_000);
+    }
     store.close();
   }
 
