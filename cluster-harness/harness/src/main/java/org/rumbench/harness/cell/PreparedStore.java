@@ -7,7 +7,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.DigestOutputStream;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
@@ -16,6 +15,8 @@ import java.util.Optional;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import java.util.zip.CRC32C;
+import java.util.zip.CheckedOutputStream;
 import org.rumbench.analysis.CompactionCycles;
 import org.rumbench.harness.plan.Configuration;
 import org.rumbench.harness.plan.Engines;
@@ -126,13 +127,17 @@ public record PreparedStore(Path directory) {
     }
   }
 
+  /// Covers the contents by their CRC32C, because SHA-256 takes 20 s for a gigabyte in the launcher's JVM.
   private String digest() throws IOException {
-    try (var out = new DigestOutputStream(OutputStream.nullOutputStream(), MessageDigest.getInstance("SHA-256"))) {
-      for (Path file : Stream.concat(engineFiles().stream(), Stream.of(directory.resolve(STATE))).toList()) {
-        out.write((directory.relativize(file) + " " + Files.size(file) + "\n").getBytes(StandardCharsets.UTF_8));
-        Files.copy(file, out);
-      }
-      return HexFormat.of().formatHex(out.getMessageDigest().digest());
+    StringBuilder listing = new StringBuilder();
+    for (Path file : Stream.concat(engineFiles().stream(), Stream.of(directory.resolve(STATE))).toList()) {
+      CRC32C checksum = new CRC32C();
+      long lengthBytes = Files.copy(file, new CheckedOutputStream(OutputStream.nullOutputStream(), checksum));
+      listing.append(directory.relativize(file) + " " + lengthBytes + " " + checksum.getValue() + "\n");
+    }
+    try {
+      byte[] bytes = listing.toString().getBytes(StandardCharsets.UTF_8);
+      return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(bytes));
     } catch (NoSuchAlgorithmException e) {
       throw new IllegalStateException(e);
     }
