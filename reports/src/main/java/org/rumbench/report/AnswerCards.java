@@ -227,8 +227,11 @@ record AnswerCards(SequencedMap<Metric, AnswerPicture.Card> cards, List<Figures.
     OptionalDouble rate = OfferedRate.common(view.summaries(), phase(metric));
     boolean readsFirst = metric.key().contains("write-p") && view.run().cells().stream()
         .flatMap(cell -> cell.phase(phase(metric)).stream()).allMatch(phase -> phase.updateReads() > 0);
+    boolean isCommonAtPoints = view.points().stream().map(view::at)
+        .filter(designs -> designs.stream().anyMatch(each -> each.shown().phase(phase(metric)).isPresent()))
+        .allMatch(designs -> OfferedRate.common(designs, phase(metric)).isPresent());
     return (rate.isPresent() ? " at " + Text.number(rate.getAsDouble()) + " op/s"
-        : view.points().stream().allMatch(point -> OfferedRate.common(view.at(point), phase(metric)).isPresent()) ? ", a rate per point"
+        : isCommonAtPoints ? ", a rate per point"
         : ", rates differ")
         + (readsFirst ? ", read + put" : "");
   }
