@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import org.rumbench.harness.outside.Targets;
 import org.rumbench.harness.plan.Configuration;
 import org.rumbench.harness.plan.JitWarmUp;
@@ -102,11 +103,14 @@ public final class TimingWarnings {
             firstBytes, lastBytes, RequestsFirst.SETTING.name()));
   }
 
-  /// For a cell whose replicas started as copies. Loaded replicas of an LSM tree compact together too, but their merges
-  /// and value-log GC drift apart.
+  /// For a cell whose replicas started as copies. Loaded replicas of our LSM trees compact together too, but merges,
+  /// value-log GC and RocksDB's compactions drift apart.
   static List<Mark> lockstep(Cell cell, int replicas) {
+    Set<EventKind> drifting = cell.hasMark(MarkKind.OWN_COUNTERS)
+        ? Set.of(EventKind.COMPACTION)
+        : Set.of(EventKind.MERGE, EventKind.COLLECTION);
     return cell.eventTotals().stream()
-        .filter(sum -> replicas > 1 && (sum.kind() == EventKind.MERGE || sum.kind() == EventKind.COLLECTION))
+        .filter(sum -> replicas > 1 && drifting.contains(sum.kind()))
         .map(EventSum::phase).distinct()
         .filter(name -> cell.phase(name).filter(phase -> !phase.isClosedLoop()).isPresent())
         .flatMap(name -> mark(MarkKind.LOCKSTEP, name, "copies of one store tend to merge together, which may "
