@@ -58,6 +58,7 @@ typedef struct {
   uint64_t struct_bytes; /* Later releases may add fields. */
   uint64_t memory_budget_bytes; /* For indexes, write buffers and caches together; 0: no budget. */
   uint64_t direct_reads; /* 1: gets must bypass the page cache, as those of the other designs do. */
+  const char *options_file_text; /* engine.NAME.optionsFile in UTF-8; empty without one. */
 } rumbench_settings;
 
 /* Called in place of rumbench_open, which is then not needed. */
@@ -96,6 +97,9 @@ typedef struct {
 
 /* Without it, the kernel counts the read and write calls, and memory is not measured. */
 int rumbench_counters(void *store, rumbench_counts *counts);
+
+/* The delayed or stopped writes since rumbench_open, and their total time. Without it, stall time is not measured. */
+int rumbench_stalls(void *store, uint64_t *count, uint64_t *nanos);
 
 /* Returns 1 if the library does all its I/O on the threads that call it. A replica needs this or rumbench_counters. */
 int rumbench_has_inline_io(void);

@@ -3,8 +3,8 @@ group: RocksDB, Cassandra and the papers
 question: Would your RocksDB do better with another compaction style, or with BlobDB?
 description: >
   Give your OPTIONS file or database with --set file=PATH; without one, RocksDB's defaults run with a Bloom filter. Its
-  design is the baseline. One database gets enough data to fill its tree, and is aged. --value-bytes, --reads,
-  --compression and --data describe your load.
+  design is the baseline. One database gets enough data to fill its tree and outgrow its cache, and is aged.
+  --value-bytes, --reads, --compression and --data describe your load.
 answer: {metrics: [read-p99, engine-write, engine-space-mean]}
 designs: [rocksdb-leveled, rocksdb-universal, rocksdb-blobdb]
 against: {rocksdb-universal: rocksdb-leveled, rocksdb-blobdb: rocksdb-leveled}
@@ -14,10 +14,11 @@ settings:
   file: your-rocksdb.ini
   target: engine
   floor: false
+  skipUndecidedTimings: true
   workload: {spec: a, update: whole-record, distribution: uniform, fillTree: true}
   engine.*: {blockCacheBytes: 32m, fileIsBaseline: true}
   max: {seconds: 15, settle: true}
 phases:
   - max
   - {name: run, seconds: 60, commonShare: 0.3}
-figures: [max-throughput, read-p99, read-p999, write-p99, write-p999, engine-write, engine-space-mean, engine-space-peak]
+figures: [max-throughput, read-p99, read-p999, write-p99, write-p999, engine-write, file-reads, engine-space-mean, engine-space-peak]

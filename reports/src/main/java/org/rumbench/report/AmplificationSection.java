@@ -205,7 +205,7 @@ final class AmplificationSection {
     for (CellSummary summary : view.summaries()) {
       Cell cell = first(summary);
       SpaceUse space = cell.space();
-      if (space != null && !AgedStore.isPrepared(cell)) {
+      if (space != null && !AgedStore.isPrepared(cell) && !cell.hasUncountedFiles()) {
         table.row(summary.name(), List.of(spaceRatio(cell, Layer.ENGINE, Amplification.SETTLED),
             spaceRatio(cell, Layer.ENGINE, Amplification.BURST), spaceRatio(cell, Layer.CLUSTER, Amplification.SETTLED),
             spaceRatio(cell, Layer.CLUSTER, Amplification.BURST), Text.bytes(space.settledBytes()),

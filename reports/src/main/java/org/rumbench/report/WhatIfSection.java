@@ -51,7 +51,7 @@ final class WhatIfSection {
       values.add(new Table.Value(row.words(), "", row.isMarked() ? "gain" : ""));
       variants.columns().forEach(metric -> values.add(
           new Table.Value(row.entry(metric), "", row.verdict(metric).map(WhatIfSection::style).orElse("grey"))));
-      values.add(new Table.Value(recipe(row), "", "recipe"));
+      values.add(new Table.Value(row.lines(), "", "recipe"));
       table.rowOf(Table.Value.of(row.label()), values);
     }
     boolean isOpen = answer.tables().size() <= MAX_OPEN_TABLES || variants.rows().stream().anyMatch(answer::isNotable);
@@ -61,11 +61,6 @@ final class WhatIfSection {
   private static String heading(Metric metric) {
     AnswerTable.Column column = AnswerTable.column(metric);
     return column.name().replace("amplification", "amp") + (column.unit().matches("×?") ? "" : ", " + column.unit());
-  }
-
-  /// An option a line, in a form that can be pasted.
-  private static String recipe(VariantRow row) {
-    return row.hasOwnLines() ? row.recipe().replace("; ", "\n") : row.recipe().replace(" --set ", " \\\n--set ");
   }
 
   private static String style(PairVerdict verdict) {

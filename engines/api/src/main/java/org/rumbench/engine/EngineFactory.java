@@ -93,6 +93,11 @@ public interface EngineFactory {
     return true;
   }
 
+  /// Whether a batch of several records survives a crash whole or not at all. Only an external engine may lack that.
+  default boolean hasAtomicBatches() {
+    return true;
+  }
+
   /// The options that have no effect beside the others, for which the plan gives a notice.
   default Set<String> unusedOptions(EngineOptions options) {
     return Set.of();

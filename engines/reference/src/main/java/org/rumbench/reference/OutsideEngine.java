@@ -214,6 +214,9 @@ final class OutsideEngine implements StorageEngine {
   }
 
   private void checkPossible(WriteBatch batch) {
+    if (batch.recordCount() > 1 && !store.hasAtomicBatches()) {
+      throw new UnsupportedOperationException("this engine has no atomic batches; write one record at a time");
+    }
     if (capabilities.contains(Capability.RANGE_DELETE)) {
       return;
     }

@@ -56,6 +56,11 @@ public interface OutsideStore {
   /// Applies the batch, all or nothing; as [#put]. A batch whose commit fails is dropped.
   boolean commit(boolean isSynced);
 
+  /// False if [#commit] applies the mark first, and then one record after another. Only a sweep may then batch.
+  default boolean hasAtomicBatches() {
+    return true;
+  }
+
   /// Drops a batch that was begun and not committed.
   void rollback();
 

@@ -66,6 +66,11 @@ public record ReplicaFactory(EngineFactory design) implements EngineFactory {
   }
 
   @Override
+  public boolean hasAtomicBatches() {
+    return design.hasAtomicBatches();
+  }
+
+  @Override
   public void checkOptions(EngineOptions options) {
     design.checkOptions(options);
   }

@@ -76,6 +76,9 @@ public final class FileReads {
 
   /// Whether the engine says what its reads touched; the zeros of an external one that does not are no measurement.
   public static boolean areDescribed(Cell cell) {
+    if (cell.hasUncountedFiles()) {
+      return false;
+    }
     return !cell.hasMark(MarkKind.OWN_COUNTERS) || (!lackPurpose(cell)
         && cell.comparable(Layer.ENGINE).map(Amplification::read).map(ReadAmplification::sourcesPerRead).orElse(0.0) > 0);
   }

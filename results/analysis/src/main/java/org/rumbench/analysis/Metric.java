@@ -451,7 +451,8 @@ public final class Metric {
 
   /// Returns the value of a cell, empty where it was not measured.
   public OptionalDouble of(Cell cell) {
-    return PreparedMetrics.isLeftToAgeing(this, cell) ? OptionalDouble.empty() : value.apply(cell);
+    boolean isMissing = PreparedMetrics.isLeftToAgeing(this, cell) || MissingValue.isUncounted(this, cell);
+    return isMissing ? OptionalDouble.empty() : value.apply(cell);
   }
 
   /// Returns the value in one phase of a cell; empty where it was not measured, and unless [#isPerPhase].

@@ -1,9 +1,16 @@
 package org.rumbench.analysis;
 
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.rumbench.result.AgedStore;
 import org.rumbench.result.Cell;
+import org.rumbench.result.Direction;
+import org.rumbench.result.Mark;
 import org.rumbench.result.MarkKind;
+import org.rumbench.result.RunRecord;
 
 /// Why a design has no value of a metric, in a few words that fit into its place in a grid.
 public final class MissingValue {
@@ -24,7 +31,28 @@ public final class MissingValue {
     if (metric.key().matches("(engine|cluster|table|storage)-write(-burst)?") && AgedStore.hasFewWrites(cell)) {
       return Optional.of("too few writes");
     }
-    return Optional.of("not counted").filter(_ -> cell.hasMark(MarkKind.OWN_COUNTERS) && !metric.isTimed());
+    return Optional.of("not counted")
+        .filter(_ -> isUncounted(metric, cell) || (cell.hasMark(MarkKind.OWN_COUNTERS) && !metric.isTimed()));
+  }
+
+  /// Whether it is a cost that the cell's engine has hidden from the ledger.
+  static boolean isUncounted(Metric metric, Cell cell) {
+    return (!metric.isTimed() || metric.equals(Metric.STALL_TIME)) && metric.spec().direction() == Direction.LOWER
+        && cell.hasUncountedFiles();
+  }
+
+  /// For each design with uncounted bytes or failed calls, a sentence with the reason.
+  static Stream<String> warnings(RunRecord run) {
+    Map<List<Object>, String> sentences = new LinkedHashMap<>();
+    for (Cell cell : run.cells()) {
+      for (Mark mark : cell.marks()) {
+        if (mark.kind() == MarkKind.ENGINE_ERRORS || (mark.kind() == MarkKind.UNCOUNTED_WRITES && cell.lacksWrites())) {
+          String topic = mark.kind() == MarkKind.ENGINE_ERRORS ? "Errors of " : "Not counted for ";
+          sentences.putIfAbsent(List.of(cell.design(), topic), topic + cell.design() + ": " + mark.reason() + ".");
+        }
+      }
+    }
+    return sentences.values().stream();
   }
 
   /// Whether a value that is missing belongs to the ageing of a prepared store, or to the cells that start from it.

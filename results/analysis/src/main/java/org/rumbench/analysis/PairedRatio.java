@@ -90,6 +90,9 @@ public record PairedRatio(
     if (!cells.isEmpty() && cells.stream().allMatch(cell -> Warnings.on(cell, metric).contains(MarkKind.OVERLOADED))) {
       return Optional.of("was overloaded");
     }
+    if (summary.cells().stream().anyMatch(Cell::hasUncountedFiles)) {
+      return Optional.of("did not count all that it wrote");
+    }
     if (summary.warnings(metric).contains(MarkKind.OVER_BUDGET)) {
       return Optional.of("exceeded its memory budget");
     }

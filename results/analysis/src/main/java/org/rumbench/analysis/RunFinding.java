@@ -98,7 +98,8 @@ public final class RunFinding {
       Map<String, Set<String>> designs = new LinkedHashMap<>();
       Map<String, Set<String>> affectedPoints = new LinkedHashMap<>();
       for (CellSummary summary : summaries) {
-        Predicate<Metric> isAffected = metric -> summary.warnings(metric).contains(kind);
+        Predicate<Metric> isAffected = metric -> summary.warnings(metric).contains(kind)
+            && !(kind == MarkKind.UNCOUNTED_WRITES && summary.shown().lacksWrites());
         String some = nouns(present.stream().filter(isAffected).toList());
         String affected = Metric.core().stream().allMatch(isAffected) ? "all metrics"
             : some.length() > LONGEST_LIST ? "several metrics" : some;

@@ -31,7 +31,7 @@ public final class Warnings {
   private static final Set<MarkKind> ON_TIMINGS = Set.of(MarkKind.DISTURBED, MarkKind.NOT_STEADY, MarkKind.TOO_SHORT,
       MarkKind.NO_BACKGROUND, MarkKind.COLD_JVM, MarkKind.GROWING_BACKLOG, MarkKind.LATE_DRIVER, MarkKind.LOCKSTEP);
   private static final Set<MarkKind> ADVISORY =
-      Set.of(MarkKind.COLD_JVM, MarkKind.GROWING_BACKLOG, MarkKind.LATE_DRIVER);
+      Set.of(MarkKind.COLD_JVM, MarkKind.GROWING_BACKLOG, MarkKind.LATE_DRIVER, MarkKind.CACHED_DATA);
 
   private Warnings() {}
 
@@ -87,6 +87,8 @@ public final class Warnings {
       case GROWING_BACKLOG -> "Growing backlog, compaction did not keep up at idle priority";
       case LATE_DRIVER -> "Late driver, its wait for a CPU may set the tail";
       case LOCKSTEP -> "Lockstep, copies of one store tend to merge together, so the tail is not ranked";
+      case CACHED_DATA -> "The cache can hold most of the data, so a larger database may rank differently";
+      case ENGINE_ERRORS -> "Some calls of the engine failed";
       case PARTIAL -> "Interrupted";
       case FAILED -> "Failed";
       case NO_BACKGROUND, OWN_COUNTERS, PROFILED, SHARE, NOT_APPLICABLE -> "Warning, " + words(List.of(kind));
@@ -131,7 +133,10 @@ public final class Warnings {
       case OVER_BUDGET -> !metric.key().contains("memory");
       case CACHED_READS -> metric.isTimed() || metric.key().contains("device-");
       case EMPTY_STORE -> isInScope;
-      case UNCOUNTED_WRITES -> metric.key().matches("((engine|cluster|table)-|frontier\\.)write.*")
+      case CACHED_DATA -> metric.key().matches("(request-)?file-(reads|bytes)|read-bytes");
+      case ENGINE_ERRORS -> false;
+      case UNCOUNTED_WRITES -> mark.cause() == MarkCause.UNCOUNTED_FILES
+          || metric.key().matches("((engine|cluster|table)-|frontier\\.)write.*")
           || metric.key().endsWith(".written-per-operation");
       case OWN_COUNTERS -> !metric.isTimed();
       case MISSED_WRITES, COPIES_DIFFER, PROFILED, SHARE, PARTIAL, NOT_APPLICABLE, FAILED -> true;

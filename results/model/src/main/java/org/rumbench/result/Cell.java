@@ -258,14 +258,19 @@ public record Cell(
         .collect(Collectors.joining(", "));
   }
 
-  /// Whether an external engine reported no memory, so that its zeros are no measurement.
+  /// Whether its engine reported no memory, so that its zeros are no measurement.
   public boolean lacksMemory() {
-    return memory != null && memory.peakBytes() == 0 && hasMark(MarkKind.OWN_COUNTERS);
+    return hasUncountedFiles() || (memory != null && memory.peakBytes() == 0);
   }
 
   /// Returns whether its engine wrote past all counters, so that its ledger says nothing about write amplification.
   public boolean lacksWrites() {
-    return marks.stream().anyMatch(mark -> mark.cause() == MarkCause.BYPASSED_COUNTER);
+    return hasUncountedFiles() || marks.stream().anyMatch(mark -> mark.cause() == MarkCause.BYPASSED_COUNTER);
+  }
+
+  /// Whether its engine kept data in files that the ledger does not know, so that no byte count holds.
+  public boolean hasUncountedFiles() {
+    return marks.stream().anyMatch(mark -> mark.cause() == MarkCause.UNCOUNTED_FILES);
   }
 
   /// Whether its ledger gives no write amplification after the load: it [#lacksWrites], or has too few of them.

@@ -66,7 +66,7 @@ public enum GoalFigure {
 
   /// Its value in a cell; empty where it was not measured. `phase` and `operation` are those of the goal.
   public OptionalDouble of(Cell cell, @Nullable String phase, @Nullable String operation) {
-    if (!cell.isComplete()) {
+    if (!cell.isComplete() || (cell.hasUncountedFiles() && (!isOfPhase || this == SYNCS_PER_WRITE))) {
       return OptionalDouble.empty();
     }
     if (AgedStore.isPrepared(cell) && Set.of(LOAD_WRITE_AMPLIFICATION, SETTLED_SPACE, PEAK_SPACE).contains(this)) {

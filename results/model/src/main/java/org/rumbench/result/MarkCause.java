@@ -27,5 +27,7 @@ public enum MarkCause {
   /// An external engine wrote in a way that is not counted at all, such as through a memory mapping.
   BYPASSED_COUNTER,
   /// A closed loop ended far below its drained throughput, and was still slowing down.
-  FALLING_THROUGHPUT
+  FALLING_THROUGHPUT,
+  /// An engine kept data in files that are not counted, so none of its byte counts holds.
+  UNCOUNTED_FILES
 }

@@ -36,7 +36,7 @@ public enum MarkKind {
   UNSETTLED,
   /// A closed loop was too short to show whether its throughput drifts.
   TOO_SHORT,
-  /// An external engine's own counters miss much of what the kernel saw it write.
+  /// The count of an external engine or a plugin misses much of what it wrote.
   UNCOUNTED_WRITES,
   /// Direct reads were asked for, but the page cache or other memory served them.
   CACHED_READS,
@@ -47,5 +47,9 @@ public enum MarkKind {
   /// The driver of a bare engine waited for a CPU long enough to set the tail of the response time.
   LATE_DRIVER,
   /// Replicas that started as copies of one store merged or collected garbage together, which may lengthen the tail.
-  LOCKSTEP
+  LOCKSTEP,
+  /// The engine failed some calls, but too few to fail the cell. The reason has its first exception.
+  ENGINE_ERRORS,
+  /// The engine's own cache can hold much of the data, so its reads do not stand for a larger database.
+  CACHED_DATA
 }

@@ -12,6 +12,8 @@ import java.util.stream.Collectors;
 public final class VariantCells {
   /// The key of the label in a cell's sweep point.
   public static final String KEY = "what-if";
+  /// The key of the configuration that says why variants were skipped or cannot act, a clause to a line.
+  public static final String NOTICES = KEY + "-notices";
 
   private VariantCells() {}
 

@@ -6,6 +6,7 @@ import org.rumbench.cluster.message.RecordState;
 import org.rumbench.cluster.message.ReplicaRead;
 import org.rumbench.cluster.message.ReplicaStatus;
 import org.rumbench.cluster.trace.TaskTrace;
+import org.rumbench.engine.FailureText;
 import org.rumbench.engine.ReadOutcome;
 import org.rumbench.engine.ReadResult;
 import org.rumbench.storage.IoPurpose;
@@ -72,7 +73,7 @@ final class ReadTask implements LaneTask {
     } catch (StorageException | IllegalStateException e) {
       replica.onFailure(e);
       status = ReplicaStatus.FAILED;
-      text = String.valueOf(e.getMessage());
+      text = FailureText.of(e);
     } finally {
       trace.leaveEngine();
     }
@@ -80,7 +81,7 @@ final class ReadTask implements LaneTask {
 
   @Override
   public void onThrown(RuntimeException cause) {
-    fail(String.valueOf(cause.getMessage()));
+    fail(FailureText.of(cause));
   }
 
   @Override

@@ -340,7 +340,7 @@ public final class Replica {
     onReply(RequestType.SCAN, task.arrivalNanos);
     task.trace.deliver(task.sink().coordinatorId(), task.requestId());
     if (task.status() != ReplicaStatus.OK) {
-      counts.notDone(task.status(), "");
+      counts.notDone(task.status(), task.text());
       answerPage(task.sink(), task.requestId(), task.status(), task.text());
       return;
     }

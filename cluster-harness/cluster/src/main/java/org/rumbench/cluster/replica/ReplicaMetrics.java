@@ -19,7 +19,7 @@ import org.rumbench.engine.EngineMetrics;
 /// @param refusedWrites writes not taken: while it starts, because too many waited, or for their version
 /// @param expiredWrites writes not executed because their time was over
 /// @param failedWrites  writes the engine failed
-/// @param lastFailure   what the engine said of the latest request that it failed; empty when there was none
+/// @param lastFailure   what the engine said of the first request that it failed; empty when there was none
 public record ReplicaMetrics(
     @Nullable EngineMetrics engine,
     AcceptedBytes accepted,

@@ -18,7 +18,7 @@ final class RequestCounts {
   private long failed;
   private long expiredWrites;
   private long failedWrites;
-  private String lastFailure = "";
+  private String firstFailure = "";
 
   /// A request was not done, for the reason in `text` if there is one.
   void notDone(ReplicaStatus status, String text) {
@@ -27,8 +27,8 @@ final class RequestCounts {
     } else {
       failed++;
     }
-    if (status == ReplicaStatus.FAILED && !text.isEmpty()) {
-      lastFailure = text;
+    if (status == ReplicaStatus.FAILED && firstFailure.isEmpty()) {
+      firstFailure = text;
     }
   }
 
@@ -44,6 +44,6 @@ final class RequestCounts {
   ReplicaMetrics metrics(@Nullable EngineMetrics engine, int parkedNow) {
     return new ReplicaMetrics(
         engine, accepted.snapshot(), reads, returnedBytes, writes, scans, parkedNow, parkedEver, overloaded, expired, failed,
-        refusedWrites, expiredWrites, failedWrites, lastFailure);
+        refusedWrites, expiredWrites, failedWrites, firstFailure);
   }
 }

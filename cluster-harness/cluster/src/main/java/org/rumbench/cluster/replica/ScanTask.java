@@ -8,6 +8,7 @@ import org.rumbench.cluster.message.ReplicaScan;
 import org.rumbench.cluster.message.ReplicaStatus;
 import org.rumbench.cluster.trace.TaskTrace;
 import org.rumbench.engine.Cursor;
+import org.rumbench.engine.FailureText;
 import org.rumbench.engine.ReadOutcome;
 import org.rumbench.storage.IoPurpose;
 import org.rumbench.storage.StorageException;
@@ -73,7 +74,7 @@ final class ScanTask implements LaneTask {
     } catch (StorageException | IllegalStateException e) {
       replica.onFailure(e);
       status = ReplicaStatus.FAILED;
-      text = String.valueOf(e.getMessage());
+      text = FailureText.of(e);
     } finally {
       trace.leaveEngine();
     }
@@ -95,7 +96,7 @@ final class ScanTask implements LaneTask {
   @Override
   public void onThrown(RuntimeException cause) {
     status = ReplicaStatus.FAILED;
-    text = String.valueOf(cause.getMessage());
+    text = FailureText.of(cause);
   }
 
   @Override

@@ -10,6 +10,7 @@ import org.rumbench.cluster.trace.LatencyCause;
 import org.rumbench.cluster.trace.TaskTrace;
 import org.rumbench.cluster.version.StoredValue;
 import org.rumbench.engine.Durability;
+import org.rumbench.engine.FailureText;
 import org.rumbench.engine.WriteBatch;
 import org.rumbench.engine.WriteCompletion;
 import org.rumbench.engine.WriteStatus;
@@ -212,7 +213,7 @@ class WriteTask implements LaneTask, WriteCompletion {
   }
 
   String text() {
-    return failure == null ? "" : String.valueOf(failure.getMessage());
+    return failure == null ? "" : FailureText.of(failure);
   }
 
   /// Whether it was parked before and is being tried again.

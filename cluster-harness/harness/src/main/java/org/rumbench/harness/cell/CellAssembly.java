@@ -18,6 +18,7 @@ import org.rumbench.engine.EngineFactory;
 import org.rumbench.engine.OwnAccount;
 import org.rumbench.harness.plan.CellScript;
 import org.rumbench.harness.plan.Configuration;
+import org.rumbench.harness.plan.DataSize;
 import org.rumbench.harness.plan.Engines;
 import org.rumbench.harness.plan.Levels;
 import org.rumbench.harness.plan.MemoryBudget;
@@ -115,7 +116,7 @@ final class CellAssembly {
       long clientReturnedBytes, SpaceMeter.@Nullable Result metered) {}
 
   /// `nanos` is the clock of the cell and `startNanos` its start; `lastFailure` returns an engine's reason for its
-  /// latest failure.
+  /// failure.
   CellAssembly(
       CellRequest order, WorkloadSpec spec, Entropy entropy, LiveBytes liveBytes, LongSupplier nanos, long startNanos,
       Supplier<String> lastFailure, Probes studies, CellEvents log) {
@@ -399,9 +400,10 @@ final class CellAssembly {
         unsettled(measured).ifPresent(all::add);
       }
       FallingThroughput.mark(measured, results.getLast()).ifPresent(all::add);
-      if (measured.hasMark(MarkKind.OWN_COUNTERS) && !isOutside) {
-        uncountedWrites(counted, ledger).ifPresent(all::add);
-      }
+      new ByteAudit(order, latest, liveBytes.extent(), hasMappedFiles).mark(measured).ifPresent(all::add);
+      FailureReason.mark(measured, settings, lastFailure).ifPresent(all::add);
+      DataSize.cachedData(order.design(), settings)
+          .ifPresent(reason -> all.add(new Mark(MarkKind.CACHED_DATA, reason)));
       cachedReads(measured).ifPresent(all::add);
     }
     Cell cell = studies.record(cell(counted, ledger, amplifications, space, memory, events, all), timeline);
@@ -426,12 +428,6 @@ final class CellAssembly {
             ? Flushes.forced(measured, waits())
             : Flushes.tooFew(measured, Phase.WARM_UP, countedShare))
         .or(() -> measured.steadyWindow().flatMap(EnoughWrites::drift));
-  }
-
-  private Optional<Mark> uncountedWrites(List<Phase> counted, List<LedgerSection> ledger) {
-    boolean isSynced = settings.text("durability").equals("synced");
-    return UncountedWrites.bypassed(ledger, settings.doubleOf("workload.valueCompressibility"), hasMappedFiles)
-        .or(() -> isSynced ? Optional.empty() : UncountedWrites.mark(counted, ledger));
   }
 
   private Optional<Mark> cachedReads(Cell measured) {

@@ -2,12 +2,20 @@ package org.rumbench.harness.cell;
 
 import java.util.Arrays;
 import java.util.Comparator;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.rumbench.engine.EngineFactory;
 import org.rumbench.engine.OptionSpec;
 import org.rumbench.harness.plan.Configuration;
+import org.rumbench.harness.plan.Engines;
 import org.rumbench.harness.plan.Settings;
+import org.rumbench.result.Cell;
+import org.rumbench.result.Mark;
+import org.rumbench.result.MarkKind;
+import org.rumbench.result.OperationCount;
 import org.rumbench.workload.OperationOutcome;
 import org.rumbench.workload.OperationType;
 import org.rumbench.workload.PhaseResult;
@@ -16,7 +24,7 @@ import org.rumbench.workload.PhaseResult;
 final class FailureReason {
   private FailureReason() {}
 
-  /// The reason of most failures; `said` is what an engine gave last as its own, empty when none did.
+  /// The reason of most failures; `said` is what an engine gave as its own, empty when none did.
   static String of(PhaseResult result, String said, EngineFactory factory, Configuration settings) {
     OperationOutcome outcome = Arrays.stream(OperationOutcome.values())
         .filter(each -> !each.isAnswer())
@@ -33,6 +41,20 @@ final class FailureReason {
       case UNSUPPORTED -> factory.name() + " does not support this operation";
       default -> said.isEmpty() ? "the engine gave no reason" : withKeys(said, factory);
     };
+  }
+
+  /// Keeps the first exception of an engine whose failed calls did not fail the cell. A quorum may hide those of a
+  /// plugin, so it is always asked.
+  static Optional<Mark> mark(Cell cell, Configuration settings, Supplier<String> firstFailure) {
+    if (!cell.isComplete() || settings.target().isExternal()) {
+      return Optional.empty();
+    }
+    long failed = cell.phases().stream().flatMap(phase -> phase.operations().stream())
+        .mapToLong(OperationCount::failed).sum();
+    String first = failed > 0 || ByteAudit.isPlugin(Engines.named(cell.design(), settings)) ? firstFailure.get() : "";
+    String count = failed > 0 ? String.format(Locale.ROOT, "%,d of its operations", failed) : "calls at a replica";
+    return Optional.of(new Mark(MarkKind.ENGINE_ERRORS, count + " failed, the first with " + first))
+        .filter(_ -> !first.isEmpty());
   }
 
   private static long count(PhaseResult result, OperationOutcome outcome) {

@@ -15,14 +15,14 @@ import org.rumbench.result.MarkKind;
 import org.rumbench.result.Phase;
 import org.rumbench.result.ProcessUse;
 
-/// Checks the count of an external engine's written bytes against what it has accepted, and against the kernel's.
+/// Checks the count of an engine's written bytes against what it has accepted, and against the kernel's.
 final class UncountedWrites {
   private static final double MAX_RATIO = 1.5;
   /// For logs, histograms and the partial pages of small files.
   private static final long SLACK_BYTES = 8 << 20;
 
-  /// Lock tables and WAL indexes are mapped too, and are smaller.
-  private static final long LEAST_MAPPED_BYTES = 1 << 20;
+  /// Lock tables are mapped too, and are smaller.
+  private static final long LEAST_MAPPED_BYTES = 256 << 10;
 
   private UncountedWrites() {}
 
@@ -40,14 +40,14 @@ final class UncountedWrites {
     return Optional.of(new Mark(MarkKind.UNCOUNTED_WRITES, MarkCause.BYPASSED_COUNTER, (hasMappedFiles
         ? "the engine writes through a memory mapping"
         : String.format(Locale.ROOT, "only %,d bytes were counted for %,d bytes of values", countedBytes, valueBytes))
-        + ", so write amplification is left empty; count all writes in rumbench_counters"));
+        + ", so write amplification is left empty; turn mapped writes off, or count them in rumbench_counters"));
   }
 
   /// Whether this process or one that it started has a large file of an external engine mapped for writing.
   static boolean hasMappedFiles() {
     return Stream.concat(Stream.of(ProcessHandle.current()), ProcessHandle.current().descendants())
         .flatMap(process -> ProcessMeter.lines(Path.of("/proc", Long.toString(process.pid()), "maps")).stream())
-        .filter(line -> line.contains(" rw-s ") && line.contains("/engine/own/"))
+        .filter(line -> line.contains(" rw-s ") && line.contains("/engine/own/") && !line.endsWith("-shm"))
         .map(line -> line.split("[- ]", 3))
         .anyMatch(range ->
             Long.parseUnsignedLong(range[1], 16) - Long.parseUnsignedLong(range[0], 16) > LEAST_MAPPED_BYTES);

@@ -5,7 +5,9 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.stream.DoubleStream;
 import org.rumbench.engine.EffectiveOptions;
 import org.rumbench.engine.EngineFactory;
 import org.rumbench.engine.EngineOptions;
@@ -21,14 +23,17 @@ public final class DataSize {
       "live keys and values of each node; decides workload.records, unless that is set with the same precedence or a "
           + "higher one; 0: off");
   static final Key<Boolean> FILL_TREE = Key.bool("workload.fillTree", false,
-      "choose workload.records so that the data of each node are twice the base level and eight write buffers of every "
-          + "design at every point, unless records or " + BYTES + " are set");
+      "choose workload.records so that the data of each node are twice the base level, eight write buffers and four "
+          + "times the cache of every design at every point, unless records or " + BYTES + " are set");
   static final List<Key<?>> SETTINGS = List.of(BYTES, FILL_TREE);
 
   /// Then a slice of the usual warm-up fills a write buffer more than twice.
   private static final int WRITE_BUFFERS = 8;
   /// Then a tree has two levels below level 0.
   private static final int BASE_LEVELS = 2;
+  /// Then most uniform reads miss the cache.
+  private static final int CACHES = 4;
+  private static final double MAX_CACHED_SHARE = 0.5;
   /// RocksDB runs a write buffer without a limit as one of 64 GiB.
   private static final double UNLIMITED_TREE_BYTES = WRITE_BUFFERS * 0x1p36;
 
@@ -54,15 +59,34 @@ public final class DataSize {
   static double treeBytes(Configuration settings, List<EngineFactory> designs) {
     double treeBytes = uncheckedTreeBytes(settings, designs);
     UserException.require(treeBytes < UNLIMITED_TREE_BYTES,
-        FILL_TREE + " cannot fill a write buffer or base level this large; give the size, such as --data 2GB");
+        FILL_TREE + " cannot fill a write buffer, base level or cache this large; give the size, such as --data 2GB");
     return treeBytes;
   }
 
   static double uncheckedTreeBytes(Configuration settings, List<EngineFactory> designs) {
     return designs.stream().map(design -> StoreSettings.effectiveOptions(design, settings))
-        .mapToDouble(options -> Math.max(WRITE_BUFFERS * flushBytes(options),
+        .flatMapToDouble(options -> DoubleStream.of(WRITE_BUFFERS * flushBytes(options), CACHES * cacheBytes(options),
             BASE_LEVELS * bytesOf(new EngineOptions(options.texts()), "baseLevelBytes")))
         .max().orElse(0);
+  }
+
+  private static double cacheBytes(EffectiveOptions effective) {
+    EngineOptions options = new EngineOptions(effective.texts());
+    return bytesOf(options, "blockCacheBytes") + bytesOf(options, "blobCacheBytes");
+  }
+
+  /// Says so if a run that gives advice on an external engine's options has data that its cache can mostly hold.
+  public static Optional<String> cachedData(String name, Configuration settings) {
+    if (!(FILL_TREE.in(settings) || Variants.SETTING.in(settings)) || settings.target().isExternal()) {
+      return Optional.empty();
+    }
+    EngineFactory design = Engines.named(name, settings);
+    double cacheBytes = design.isOutside() ? cacheBytes(StoreSettings.effectiveOptions(design, settings)) : 0;
+    double nodeBytes = ExperimentPlan.workload(settings).loadedBytes() / MemoryBudget.nodesPerCopy(settings);
+    return cacheBytes <= MAX_CACHED_SHARE * nodeBytes ? Optional.empty() : Optional.of(String.format(Locale.ROOT,
+        "its cache has %,.1f MB for %,.1f MB of data, so its reads hold only for a cached database; "
+            + "set --data %.0fMB, or lower blockCacheBytes",
+        cacheBytes / 1e6, nodeBytes / 1e6, Math.ceil(CACHES * cacheBytes / 1e6)));
   }
 
   /// The size of the write buffers that one flush waits for; 0 if the design has none.
@@ -74,6 +98,8 @@ public final class DataSize {
   static List<String> notices(ExperimentFile experiment, List<PlannedPoint> points) {
     Set<String> notices = new LinkedHashSet<>();
     for (PlannedPoint point : points) {
+      point.designs().forEach(design ->
+          cachedData(design, point.configuration()).ifPresent(reason -> notices.add(design + ": " + reason)));
       WorkloadSpec spec = point.workload();
       double growth = CellScript.of(point.configuration(), point.phases()).growth();
       if (1 + growth > MAX_SIZE_RATIO && !spec.hasTtls()) {

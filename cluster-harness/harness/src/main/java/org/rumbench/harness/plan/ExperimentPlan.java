@@ -43,7 +43,7 @@ public record ExperimentPlan(
     try {
       ExperimentPlan plan = new Planner(experiment, given, factories, reader).plan();
       ExperimentFile rebased = OwnBaseline.of(plan, factories).orElse(experiment);
-      Map<String, String> narrowed = OwnBaseline.arguments(plan, given, factories);
+      Map<String, String> narrowed = UndecidedTimings.arguments(plan, OwnBaseline.arguments(plan, given, factories));
       return rebased.equals(experiment) && narrowed.equals(given)
           ? plan
           : new Planner(rebased, narrowed, factories, reader).plan();
@@ -59,6 +59,11 @@ public record ExperimentPlan(
     return experiment.goals().stream()
         .filter(goal -> Stream.of(goal.point(), goal.againstPoint()).filter(Objects::nonNull).noneMatch(leftOut::contains))
         .toList();
+  }
+
+  /// Whether its summaries show throughput and latency.
+  public boolean showsTimings() {
+    return experiment.showsTimings() && !UndecidedTimings.areSkipped(base);
   }
 
   /// The plan without the cells of variants.

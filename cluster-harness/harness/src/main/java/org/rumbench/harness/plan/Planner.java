@@ -70,6 +70,8 @@ final class Planner {
     Map<String, String> all = new TreeMap<>(experiment.settings());
     experiment.sweep().values().forEach(values -> all.putAll(Assignment.texts(values)));
     experiment.points().forEach(point -> all.putAll(point.settings()));
+    all.replaceAll(
+        (key, text) -> ExternalEngines.namesFile(key) ? ExternalEngines.located(experiment.path(), text) : text);
     all.putAll(arguments);
     return experiment.expanded(all);
   }

@@ -185,7 +185,8 @@ public final class Settings {
         TopologySettings.SETTINGS, NodeHosts.SETTINGS, DataSize.SETTINGS, WarmUp.SETTINGS)
         .forEach(keys -> keys.forEach(add));
     List.of(AutoMemory.SETTING, AutoMemory.DEEP_TREE, NodeDirectories.SETTING, SpaceLadders.SETTING, Turns.SETTING,
-        ClientThreadSettings.COUNT, Variants.SETTING, JvmMemory.MIN_HEAP, WorkloadSettings.ZIPF).forEach(add);
+        ClientThreadSettings.COUNT, Variants.SETTING, JvmMemory.MIN_HEAP, WorkloadSettings.ZIPF,
+        UndecidedTimings.SKIP).forEach(add);
     PlanExtension.ALL.forEach(extension -> extension.keys().forEach(add));
     phases.forEach(phase -> phase.keys().forEach(add));
     for (EngineFactory design : designs) {

@@ -63,6 +63,13 @@ public final class Variants {
           .filter(design -> point.designs().contains(design.name()) && !point.configuration().target().isExternal())
           .forEach(design -> variants.byDefault.put(List.of(design.name(), point.label()), variants.at(point, design)));
     }
+    ofFile.keySet().stream()
+        .filter(label -> designs.stream().flatMap(design -> variants.fromFile(design).stream())
+            .noneMatch(variant -> variant.label.equals(label)))
+        .forEach(label -> variants.notices.add("the variant '" + label + "' is skipped: its design does not run"));
+    if (!variants.notices.isEmpty()) {
+      variants.recipes.put(VariantCells.NOTICES, String.join("\n", variants.notices));
+    }
     UserException.require(variants.count() > 0, "--what-if: " + variants.notices.stream().findFirst()
         .orElse("no design of this run has a variant; list some under variants in the experiment file"));
     return variants;
@@ -80,19 +87,40 @@ public final class Variants {
     candidates = withDistinctIds(design, candidates);
     List<PlannedPoint> points = new ArrayList<>();
     for (Variant variant : candidates) {
+      String problem = "the variant '" + variant.label + "' of " + design.name();
       try {
         SortedMap<String, String> changes = changes(design, point.configuration(), variant.settings);
-        if (!changes.isEmpty()) {
-          points.add(planned(point, design, variant.label, changes));
+        List<String> idle = idleParts(design, point, variant.settings);
+        // A user's variant may do more than its idle part.
+        boolean isSkipped = changes.isEmpty() || (isDeclared && design.isOutside() && !idle.isEmpty());
+        if (!idle.isEmpty() && !(isDeclared && changes.isEmpty())) {
+          notices.add(problem + (isSkipped ? " is skipped: it " : " ") + String.join(", and ", idle));
+        } else if (isSkipped && !isDeclared) {
+          notices.add(problem + " is skipped: it sets what the default has");
+        }
+        if (!isSkipped) {
+          points.add(planned(point, design, variant, changes));
         }
       } catch (UserException e) {
-        String problem = "the variant '" + variant.label + "' of " + design.name();
         UserException.require(isDeclared, variant.origin + ": " + problem + " cannot run: " + e.getMessage());
         notices.add(problem + " is skipped: " + e.getMessage());
         recipes.put(VariantCells.recipeKey(design.name(), sweep(point, variant.label)), "skipped");
       }
     }
     return points;
+  }
+
+  /// A clause on each of a variant's options and mechanisms that cannot act.
+  private static List<String> idleParts(EngineFactory design, PlannedPoint point, Map<String, String> wanted) {
+    Configuration changed = point.configuration().with(wanted);
+    boolean areValuesRandom = !IdleMechanisms.hasCompressibleValues(point);
+    List<String> clauses = new ArrayList<>(IdleMechanisms.notices(design, changed, areValuesRandom));
+    clauses.removeAll(IdleMechanisms.notices(design, point.configuration(), areValuesRandom));
+    String cause = design.isOutside() ? "optionsFile or extra replaces; set it in extra" : "other options leave unused";
+    design.unusedOptions(StoreSettings.options(design, changed)).stream().sorted()
+        .filter(option -> wanted.containsKey(prefix(design) + option))
+        .forEach(option -> clauses.add("sets " + option + ", which " + cause));
+    return clauses;
   }
 
   /// How many run in each repeat.
@@ -110,7 +138,7 @@ public final class Variants {
     return recipes;
   }
 
-  private record Variant(String label, Map<String, String> settings, String origin) {}
+  private record Variant(String label, Map<String, String> settings, String origin, List<String> lines) {}
 
   private List<Variant> fromFile(EngineFactory design) {
     Set<String> keys = design.options().stream().map(option -> prefix(design) + option.name())
@@ -122,7 +150,7 @@ public final class Variants {
       Assignment.texts(assignments).forEach((key, text) -> settings.put(key.replace("*", design.name()), text));
       settings.keySet().removeIf(key -> !keys.contains(key) && !key.equals(SEED));
       if (!settings.isEmpty()) {
-        variants.add(new Variant(label, settings, assignments.getFirst().origin()));
+        variants.add(new Variant(label, settings, assignments.getFirst().origin(), List.of()));
       }
     });
     return variants;
@@ -132,7 +160,8 @@ public final class Variants {
     EngineFactory factory = settings.target().isBare() ? design : design.forReplica();
     return factory.variants(StoreSettings.options(design, settings), MemoryBudget.bytes(settings)).stream()
         .map(variant -> new Variant(variant.label(), variant.options().entrySet().stream()
-            .collect(Collectors.toMap(each -> prefix(design) + each.getKey(), Map.Entry::getValue)), design.name()))
+            .collect(Collectors.toMap(each -> prefix(design) + each.getKey(), Map.Entry::getValue)), design.name(),
+            variant.lines()))
         .toList();
   }
 
@@ -149,7 +178,7 @@ public final class Variants {
       for (int number = 2; !keys.add(Cell.idOf(label, new TreeMap<>(), 1)); number++) {
         label = variant.label + " (" + number + ")";
       }
-      distinct.add(new Variant(label, variant.settings, variant.origin));
+      distinct.add(new Variant(label, variant.settings, variant.origin, variant.lines));
     }
     return distinct;
   }
@@ -169,7 +198,7 @@ public final class Variants {
     return changes;
   }
 
-  private PlannedPoint planned(PlannedPoint point, EngineFactory design, String label, Map<String, String> changes) {
+  private PlannedPoint planned(PlannedPoint point, EngineFactory design, Variant variant, Map<String, String> changes) {
     for (Assignment each : point.assignments()) {
       boolean isChanged = changes.keySet().stream()
           .anyMatch(key -> each.key().equals(key) || each.key().equals(Settings.sharedKeyOf(key)));
@@ -179,8 +208,9 @@ public final class Variants {
     Configuration settings = JvmMemory.effective(point.configuration().with(changes), point.phases(),
         Assignment.texts(point.assignments()).keySet(), List.of(design));
     var _ = StoreSettings.effectiveOptions(design, settings);
-    SortedMap<String, String> sweep = sweep(point, label);
-    recipes.put(VariantCells.recipeKey(design.name(), sweep), recipe(design, changes));
+    SortedMap<String, String> sweep = sweep(point, variant.label);
+    recipes.put(VariantCells.recipeKey(design.name(), sweep),
+        variant.lines.isEmpty() ? recipe(design, changes) : String.join("; ", variant.lines));
     return new PlannedPoint(sweep, List.of(design.name()), point.phases(), point.assignments(), settings,
         WorkloadSettings.workload(settings));
   }
@@ -194,7 +224,7 @@ public final class Variants {
   private static String recipe(EngineFactory design, Map<String, String> changes) {
     String lines = changes.get(prefix(design) + OWN_LINES);
     if (design.isOutside() && lines != null && changes.size() == 1) {
-      return lines.replaceAll(";\\s*", "; ");
+      return lines.replaceAll(";\\s*", ";").replaceAll(";(?![^{]*})", "; ");
     }
     return changes.entrySet().stream().map(each -> "--set " + quoted(each.toString())).collect(Collectors.joining(" "));
   }

@@ -363,7 +363,7 @@ public final class PlanText {
       notices.add(PlannedFaults.notice(cell.configuration(), cell.phases()));
     }
     plan.cells().stream().filter(cell -> cell.repeat() == 1).map(PlannedCell::configuration).distinct()
-        .forEach(settings -> notices.addAll(AutoMemory.notices(settings, plan.experiment().showsTimings())));
+        .forEach(settings -> notices.addAll(AutoMemory.notices(settings, plan.showsTimings())));
     if (plan.cells().stream().map(PlannedCell::configuration).anyMatch(DirectReads::needsTemporaryParent)) {
       notices.add(DirectReads.notice());
     }

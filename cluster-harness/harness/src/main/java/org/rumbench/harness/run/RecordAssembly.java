@@ -103,7 +103,7 @@ final class RecordAssembly {
             plan.goals().isEmpty() ? null : plan.goals(),
             plan.experiment().figures().isEmpty() ? null : plan.experiment().figures(), plan.experiment().answer(),
             labels.isEmpty() ? null : labels,
-            plan.experiment().showsTimings() ? null : Boolean.FALSE,
+            plan.showsTimings() ? null : Boolean.FALSE,
             Stream.of(PlanText.lines(plan), hosts, flow.chosenRates().lines(), notices).flatMap(List::stream).toList(),
             flow.replacements(), "");
     Floor floor = floor(flow, initial).withDriverCosts(flow.driverCosts());

@@ -66,7 +66,8 @@ final class WhatIfText {
     lines.add(line("default", table.baseWords(), table.columns().stream().map(table::baseValue)));
     rows.forEach(row -> lines.add(line(row.label(), row.words(), table.columns().stream().map(row::entry))));
     String recipes = rows.stream()
-        .map(row -> "  " + row.label() + (row.hasOwnLines() ? ", as OPTIONS lines: " : ": ") + row.recipe() + "\n")
+        .map(row -> "  " + row.label()
+            + (row.hasOwnLines() ? ", as OPTIONS lines:\n" + row.lines().indent(4) : ": " + row.recipe() + "\n"))
         .collect(Collectors.joining());
     return "Variants of " + table.base().name() + "\n"
         + TextTable.renderWithin(RunText.COLUMNS, lines, 2).replaceAll("\n{2,}", "\n") + recipes;

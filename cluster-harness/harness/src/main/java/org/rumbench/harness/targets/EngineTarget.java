@@ -20,6 +20,7 @@ import org.rumbench.engine.EngineContext;
 import org.rumbench.engine.EngineFactory;
 import org.rumbench.engine.EngineMetrics;
 import org.rumbench.engine.EngineOptions;
+import org.rumbench.engine.FailureText;
 import org.rumbench.engine.OpenJob;
 import org.rumbench.engine.OwnAccount;
 import org.rumbench.engine.StorageEngine;
@@ -75,7 +76,7 @@ public final class EngineTarget implements MeasuredTarget {
   private final Object life = new Object();
   private volatile Storage storage;
   private volatile StorageEngine engine;
-  private volatile String lastFailure = "";
+  private volatile String firstFailure = "";
   private @Nullable EngineMetrics earlier;
   private @Nullable LedgerSnapshot earlierBytes;
 
@@ -181,7 +182,9 @@ public final class EngineTarget implements MeasuredTarget {
   }
 
   void onFailure(RuntimeException failure) {
-    lastFailure = failure.getMessage() == null ? failure.toString() : failure.getMessage();
+    if (firstFailure.isEmpty()) {
+      firstFailure = FailureText.of(failure);
+    }
   }
 
   /// Writes a put or a delete under the next version. Any thread.
@@ -242,7 +245,7 @@ public final class EngineTarget implements MeasuredTarget {
 
   @Override
   public String lastFailure() {
-    return lastFailure;
+    return firstFailure;
   }
 
   @Override

@@ -24,6 +24,7 @@ import org.rumbench.reference.system.UserFile;
 /// A user's shared library as a design: `native`, or one under a name of its own.
 public final class NativeFactory implements ReplicaTerms {
   private static final String LIBRARY = "library";
+  private static final String OPTIONS_FILE = "optionsFile";
   private static final String BUDGET = "budgetBytes";
   private static final String DIRECT_READS = "directReads";
 
@@ -87,6 +88,7 @@ public final class NativeFactory implements ReplicaTerms {
         new OptionSpec(LIBRARY, Kind.TEXT, UserFile.NONE,
             "the shared library that implements rumbench_engine.h; engine.NAME.library makes one the design NAME"),
         new OptionSpec("options", Kind.TEXT, "-", "text that is passed to rumbench_open; '-': the empty string"),
+        new OptionSpec(OPTIONS_FILE, Kind.TEXT, UserFile.NONE, "a file whose text is passed to rumbench_open_with"),
         new OptionSpec(BUDGET, Kind.LONG, "0", "memory that rumbench_open_with is told to stay within; 0: no budget"),
         new OptionSpec(DIRECT_READS, Kind.BOOLEAN, "false",
             "rumbench_open_with is told to bypass the page cache; storage=direct-reads turns it on"));
@@ -111,6 +113,14 @@ public final class NativeFactory implements ReplicaTerms {
   public void checkOptions(EngineOptions options) {
     var _ = library(options).checked();
     var _ = budgetBytes(options);
+    if (optionsFile(options).isSet()) {
+      var _ = optionsFile(options).checked();
+    }
+  }
+
+  /// A database stands for its newest OPTIONS file, as for the bundled RocksDB.
+  private static UserFile optionsFile(EngineOptions options) {
+    return new UserFile(OPTIONS_FILE, options.text(OPTIONS_FILE)).orNewestIn("OPTIONS-");
   }
 
   private static long budgetBytes(EngineOptions options) {
@@ -159,6 +169,6 @@ public final class NativeFactory implements ReplicaTerms {
     String text = options.text("options").equals("-") ? "" : options.text("options");
     long budgetBytes = budgetBytes(options);
     return new OutsideOpenJob(context, name(), capabilities(), (files, _) -> new NativeStore(
-        new NativeLibrary(library), files, text, budgetBytes, options.booleanOf(DIRECT_READS)));
+        new NativeLibrary(library), files, text, optionsFile(options), budgetBytes, options.booleanOf(DIRECT_READS)));
   }
 }

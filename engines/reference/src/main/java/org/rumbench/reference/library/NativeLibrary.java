@@ -51,6 +51,7 @@ final class NativeLibrary {
   final @Nullable MethodHandle compact;
   final @Nullable MethodHandle pending;
   final @Nullable MethodHandle counters;
+  final @Nullable MethodHandle stalls;
   final boolean hasInlineIo;
 
   private final String name;
@@ -63,7 +64,7 @@ final class NativeLibrary {
     comment = file.comment();
     NativeLocale.reset();
     try {
-      symbols = SymbolLookup.libraryLookup(file.checked(), Arena.global());
+      symbols = LoadedLibraries.load(file.checked());
     } catch (IllegalArgumentException e) {
       throw new IllegalArgumentException(name + " cannot be loaded; " + loadAdvice(file), e);
     }
@@ -88,6 +89,7 @@ final class NativeLibrary {
     compact = optional("compact", 1);
     pending = optional("pending", 1);
     counters = optional("counters", 2);
+    stalls = optional("stalls", 3);
     MethodHandle inline = optional("has_inline_io", 0);
     hasInlineIo = inline != null && call(inline) != 0;
   }

@@ -23,6 +23,7 @@ import org.rumbench.reference.LedgerRows;
 import org.rumbench.reference.OutsideStore;
 import org.rumbench.reference.system.OwnFiles;
 import org.rumbench.reference.system.ProcessIo;
+import org.rumbench.reference.system.UserFile;
 import org.rumbench.storage.IoPurpose;
 
 /// An open store of a [NativeLibrary].
@@ -32,14 +33,16 @@ import org.rumbench.storage.IoPurpose;
 final class NativeStore implements OutsideStore {
   /// `rumbench_record`: key, key length, value and value length.
   private static final int RECORD_BYTES = 4 * Long.BYTES;
-  /// `rumbench_settings`: its size, the budget, and direct reads.
-  private static final int SETTINGS_BYTES = 3 * Long.BYTES;
+  /// `rumbench_settings`: its size, the budget, direct reads, and the text of the options file.
+  private static final int SETTINGS_BYTES = 4 * Long.BYTES;
   private static final int COUNTER_FIELDS = 9;
   private static final long DELETE = -1;
 
   private final NativeLibrary library;
   private final OwnFiles files;
   private final String settings;
+  /// A clause on its largest dependency; may be empty.
+  private final String dependency;
   private final long store;
   private final ProcessIo atOpening;
   private final ThreadScratch<Scratch> scratches = new ThreadScratch<>(Scratch::new);
@@ -55,16 +58,21 @@ final class NativeStore implements OutsideStore {
     final UnsafeBuffer out = new UnsafeBuffer(ByteBuffer.allocateDirect(COUNTER_FIELDS * Long.BYTES));
   }
 
-  NativeStore(NativeLibrary library, OwnFiles files, String options, long budgetBytes, boolean readsDirectly) {
+  NativeStore(
+      NativeLibrary library, OwnFiles files, String options, UserFile optionsFile, long budgetBytes,
+      boolean readsDirectly) {
     this.library = library;
     this.atOpening = library.counters == null ? ProcessIo.now() : new ProcessIo(0, 0, 0, 0);
     this.files = files;
-    this.settings = library.comment;
+    List<String> loaded = LoadedLibraries.comments();
+    this.settings = library.comment + optionsFile.comment() + String.join("", loaded);
+    this.dependency = loaded.isEmpty() ? "" : loaded.getFirst().replaceFirst("#", "; it").strip();
     try (Arena arena = Arena.ofConfined()) {
       MemorySegment opened = arena.allocate(JAVA_LONG);
       long directory = arena.allocateFrom(files.path()).address();
       long text = arena.allocateFrom(options).address();
-      long given = arena.allocateFrom(JAVA_LONG, SETTINGS_BYTES, budgetBytes, readsDirectly ? 1 : 0).address();
+      long file = arena.allocateFrom(optionsFile.isSet() ? optionsFile.text() : "").address();
+      long given = arena.allocateFrom(JAVA_LONG, SETTINGS_BYTES, budgetBytes, readsDirectly ? 1 : 0, file).address();
       library.check("open", library.takesSettings
           ? call(library.open, directory, text, given, opened.address(), 0, 0)
           : call(library.open, directory, text, opened.address()));
@@ -296,13 +304,25 @@ final class NativeStore implements OutsideStore {
   public EngineMetrics metrics(long pointReads, long refusedWrites) {
     long[] counts = counts();
     return new EngineMetrics(new EngineMetrics.Memory(0, 0, 0, counts[7], 0), new EngineMetrics.Reads(pointReads, 0, 0, 0, 0, 0),
-        new EngineMetrics.Work(0, 0, 0, 0, 0), List.of(), counts[8], new EngineMetrics.Stalls(0, 0), refusedWrites, -1);
+        new EngineMetrics.Work(0, 0, 0, 0, 0), List.of(), counts[8], stalls(), refusedWrites, -1);
+  }
+
+  private EngineMetrics.Stalls stalls() {
+    if (library.stalls == null) {
+      return new EngineMetrics.Stalls(0, 0);
+    }
+    Scratch scratch = scratches.take();
+    UnsafeBuffer out = scratch.out;
+    library.check("count stalls", call(library.stalls, store, out.addressOffset(), out.addressOffset() + Long.BYTES));
+    var cause = new EngineMetrics.StallCause("delayed or stopped writes", out.getLong(0), out.getLong(Long.BYTES));
+    scratches.giveBack(scratch);
+    return EngineMetrics.Stalls.of(List.of(cause));
   }
 
   @Override
   public OwnAccount account(long pointReads) {
     String rest = "; space is the lengths of its files without their holes"
-        + (library.pending == null ? "; it reports no background work, so none is waited for" : "");
+        + (library.pending == null ? "; it reports no background work, so none is waited for" : "") + dependency;
     if (library.counters == null) {
       return new OwnAccount(LedgerRows.ofKernel(ProcessIo.now().since(atOpening), files.spaceWithoutHoles()),
           "the kernel's count of the read and write calls of the whole process (rchar, wchar), "

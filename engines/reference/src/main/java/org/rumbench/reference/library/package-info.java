@@ -1,5 +1,6 @@
-/// The design `native`: any engine behind the C interface of `engines/example-native/rumbench_engine.h`.
+/// Users' own libraries as designs: in Java, or behind the C interface of `engines/example-native/rumbench_engine.h`.
 @NullMarked
 package org.rumbench.reference.library;
 
 import org.jspecify.annotations.NullMarked;
+

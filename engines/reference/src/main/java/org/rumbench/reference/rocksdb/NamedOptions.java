@@ -61,6 +61,10 @@ final class NamedOptions {
   /// The named options with the values that RocksDB runs with.
   static SortedMap<String, String> inEffect(EngineOptions given, ResolvedOptions resolved) {
     SortedMap<String, String> texts = new TreeMap<>(given.texts());
+    if (DesignRules.hasBlobs(resolved.written())) {
+      // A variant or a file can give blobs to any design.
+      texts.putIfAbsent("minBlobBytes", "");
+    }
     ROCKSDB_NAMES.forEach((name, own) -> texts.computeIfPresent(name, (_, _) -> switch (name) {
       case "maxImmutableMemtables" -> Long.toString(Long.parseLong(resolved.written().get(own, "2")) - 1);
       case "bloomBitsPerKey" -> bloomBits(resolved.written().get(own, "nullptr"));
@@ -78,6 +82,10 @@ final class NamedOptions {
   static String bloomBits(String filterPolicy) {
     Matcher bloom = BLOOM.matcher(filterPolicy);
     return bloom.matches() ? bloom.group(1) : filterPolicy.equals("nullptr") ? "0" : filterPolicy;
+  }
+
+  static long blockCacheBytes(OptionsText text) {
+    return new EngineOptions(new TreeMap<>(Map.of("block_cache", capacity(text, "block_cache")))).longOf("block_cache");
   }
 
   private static String capacity(OptionsText text, String cache) {

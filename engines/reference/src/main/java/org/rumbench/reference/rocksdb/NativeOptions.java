@@ -58,7 +58,7 @@ final class NativeOptions implements AutoCloseable {
       hasFilters = texts == null ? wanted.bloomBitsPerKey() > 0 : !bloomBits(texts).equals("0");
       hasBlobCache = texts != null && !OptionsEditor.isOff(texts.text().get("blob_cache", ""));
       hasSharedCache = overrides.sharedCache() && hasCache && texts != null && !texts.hasUserCache();
-      options = texts == null ? named : loaded(texts);
+      options = texts == null ? named : loaded(texts, cachesBlobs(texts, overrides));
     } catch (RuntimeException e) {
       close();
       throw e;
@@ -116,18 +116,29 @@ final class NativeOptions implements AutoCloseable {
     return NamedOptions.bloomBits(texts.written().get("filter_policy", "nullptr"));
   }
 
-  private Options loaded(ResolvedOptions texts) {
+  /// Where BlobDB is compared with a user's options, its values must not lose the cache that they had.
+  private boolean cachesBlobs(ResolvedOptions texts, RocksdbOverrides overrides) {
+    boolean isCompared = overrides.isBaseline() || overrides.changes().stream().anyMatch(DesignRules::choosesDesign);
+    return isCompared && hasCache && !hasBlobCache && DesignRules.hasBlobs(texts.written());
+  }
+
+  private Options loaded(ResolvedOptions texts, boolean cachesBlobs) {
     notices.addAll(texts.notices());
     boolean wantsClock = isClockDefault && hasCache && !texts.hasUserCache() && !hasSharedCache;
     String bits = bloomBits(texts);
     if (wantsClock && OptionNumbers.isNumber(bits)) {
       // The binding's own handle of a loaded filter is invalid.
       BloomFilter filter = bits.equals("0") ? null : own(new BloomFilter(Double.parseDouble(bits)));
-      UnaryOperator<BlockBasedTableConfig> change = tables -> tables.setFilterPolicy(filter).setBlockCache(newCache());
+      Cache cache = newCache();
+      UnaryOperator<BlockBasedTableConfig> change = tables -> tables.setFilterPolicy(filter).setBlockCache(cache);
       Options trial = own(OptionsLoader.load(ResolvedOptions.forTrial(texts.text()), change));
       OptionsText written = OptionsText.of(RocksdbDefaults.optionsFileOf(trial));
       if (written.section(OptionSection.TABLES).equals(texts.written().section(OptionSection.TABLES))) {
-        return own(OptionsLoader.load(texts.text(), change));
+        Options withClock = own(OptionsLoader.load(texts.text(), change));
+        if (cachesBlobs) {
+          SharedCache.holdBlobs(cache, withClock);
+        }
+        return withClock;
       }
     }
     if (wantsClock) {
@@ -135,12 +146,10 @@ final class NativeOptions implements AutoCloseable {
     }
     cacheKind = LRU;
     Options loaded = own(OptionsLoader.load(texts.text(), null));
-    if (hasSharedCache) {
-      SharedCache shared = own(new SharedCache(cacheBytes, loaded.dbWriteBufferSize()));
-      shared.holdBlocksAndMemtables(loaded, texts);
-      if (!hasBlobCache) {
-        shared.holdBlobs(loaded);
-      }
+    if (hasSharedCache || cachesBlobs) {
+      long capacityBytes = texts.hasUserCache() ? NamedOptions.blockCacheBytes(texts.text()) : cacheBytes;
+      SharedCache shared = own(new SharedCache(capacityBytes, loaded.dbWriteBufferSize()));
+      shared.hold(loaded, texts, hasSharedCache, !hasBlobCache);
     }
     return loaded;
   }

@@ -44,7 +44,8 @@ record RocksdbOverrides(
       spec("sharedCache", Kind.BOOLEAN, "false",
           "charge memtables and blobs to the cache of blockCacheBytes; "
               + "a memory budget turns it on unless that is set"),
-      spec("blobCacheBytes", Kind.LONG, "0", "separate LRU cache of blobs; 0 for none"),
+      spec("blobCacheBytes", Kind.LONG, "0",
+          "separate LRU cache of blobs; 0: none, or the block cache under sharedCache, fileIsBaseline or --what-if"),
       spec("directReads", Kind.BOOLEAN, "false", "use_direct_reads; storage=direct-reads turns it on"),
       spec("writebackBytes", Kind.LONG, "0",
           "start the WAL's writeback after so many bytes, and use it as bytes_per_sync unless that is set; "

@@ -3,11 +3,14 @@ package org.rumbench.reference.rocksdb;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.rumbench.engine.DesignVariant;
 
 /// The changes that an operator of RocksDB would try first, as far as the options do not have them.
 final class RocksdbVariants {
   private static final String TRIGGER = "level0_file_num_compaction_trigger";
+  private static final String BASE_LEVEL = "max_bytes_for_level_base";
+  private static final String BLOB_CACHE = "# in code, set blob_cache to the block cache (RocksDB 7.5 or later)";
   private static final String LZ4 = "kLZ4Compression";
   /// A larger buffer stands for "no limit".
   private static final double MAX_BUFFER_BYTES = 1L << 40;
@@ -28,10 +31,15 @@ final class RocksdbVariants {
     if (written.get("filter_policy", "nullptr").equals("nullptr")) {
       all.add("Bloom filter", List.of("filter_policy=bloomfilter:10:false", "whole_key_filtering=true"));
     }
+    // Level 0 is also compacted when it outgrows the base level, which would overrule a later trigger.
+    List<String> baseLevel = isLeveled ? all.doubled(BASE_LEVEL) : List.of();
     if (all.number("write_buffer_size") < MAX_BUFFER_BYTES) {
-      all.add("twice the write buffer", List.of("write_buffer_size=" + 2 * (long) all.number("write_buffer_size")));
+      List<String> buffers = all.doubled("write_buffer_size", "db_write_buffer_size", "max_total_wal_size");
+      all.add("twice the write buffer", Stream.concat(buffers.stream(), baseLevel.stream()).toList());
     }
-    all.add("later level-0 trigger", all.laterTrigger());
+    if (all.number(TRIGGER) > 0) {
+      all.add("later level-0 trigger", Stream.concat(all.laterTrigger().stream(), baseLevel.stream()).toList());
+    }
     if (isLeveled) {
       all.add("dynamic levels", List.of("level_compaction_dynamic_level_bytes=true"));
     }
@@ -43,26 +51,47 @@ final class RocksdbVariants {
     }
     if (!DesignRules.hasBlobs(written)) {
       all.add("BlobDB", List.of("enable_blob_files=true", "enable_blob_garbage_collection=true",
-          "blob_compression_type=" + DesignRules.lastLevelCompression(written)));
+          "blob_compression_type=" + DesignRules.lastLevelCompression(written)), BLOB_CACHE);
     }
     return List.copyOf(all.variants);
   }
 
   /// Keeps the lines that change something, and the variant if any does.
-  private void add(String label, List<String> lines) {
+  private void add(String label, List<String> lines, String... comments) {
     List<String> changing = lines.stream().filter(line -> {
       String[] nameAndValue = line.split("=", 2);
       return !written.get(nameAndValue[0], "").equals(nameAndValue[1]);
     }).toList();
     if (!changing.isEmpty()) {
       String changes = earlierChanges + String.join(";", changing);
-      variants.add(new DesignVariant(label, Map.of(RocksdbOverrides.CHANGES, changes)));
+      List<String> printed = Stream.concat(bySection(changing).stream(), Stream.of(comments)).toList();
+      variants.add(new DesignVariant(label, Map.of(RocksdbOverrides.CHANGES, changes), printed));
     }
+  }
+
+  /// A file may have each section only once, so a comment names it.
+  private List<String> bySection(List<String> lines) {
+    List<String> printed = new ArrayList<>();
+    for (OptionSection section : OptionSection.values()) {
+      List<String> own = lines.stream()
+          .filter(line -> written.sectionOf(line.split("=", 2)[0]).orElse(OptionSection.FAMILY) == section).toList();
+      if (!own.isEmpty()) {
+        printed.add("# in [" + section.title + "], in place of their present lines");
+        printed.addAll(own);
+      }
+    }
+    return printed;
+  }
+
+  /// A line for each of these sizes that sets a limit.
+  private List<String> doubled(String... names) {
+    return Stream.of(names).filter(name -> number(name) > 0 && number(name) < MAX_BUFFER_BYTES)
+        .map(name -> name + "=" + 2 * (long) number(name)).toList();
   }
 
   /// The thresholds of write stalls keep their distance from the trigger.
   private List<String> laterTrigger() {
-    long step = Math.max(0, (long) number(TRIGGER));
+    long step = (long) number(TRIGGER);
     return List.of(TRIGGER, "level0_slowdown_writes_trigger", "level0_stop_writes_trigger").stream()
         .map(name -> name + "=" + Math.min(Integer.MAX_VALUE, (long) number(name) + step)).toList();
   }

@@ -20,7 +20,7 @@ import org.rocksdb.LRUCache;
 import org.rocksdb.Options;
 import org.rocksdb.WriteBufferManager;
 
-/// One LRU cache for blocks and blobs, to which the memtables are charged too. One owner.
+/// One LRU cache for blocks and blobs, to which the memtables can be charged too. One owner.
 ///
 /// The Java binding can neither set a blob cache nor keep all table options beside a cache of ours. The C API in the
 /// same library can, and its handles of options and caches have the layout of the binding's.
@@ -50,8 +50,14 @@ final class SharedCache implements AutoCloseable {
   }
 
   /// Makes it the block cache of `options`, which keep the table options of `resolved`.
-  void holdBlocksAndMemtables(Options options, ResolvedOptions resolved) {
-    options.setWriteBufferManager(memtables).setTableFormatConfig(new BlockBasedTableConfig().setBlockCache(cache));
+  void hold(Options options, ResolvedOptions resolved, boolean chargesMemtables, boolean holdsBlobs) {
+    if (chargesMemtables) {
+      options.setWriteBufferManager(memtables);
+    }
+    if (holdsBlobs) {
+      holdBlobs(cache, options);
+    }
+    options.setTableFormatConfig(new BlockBasedTableConfig().setBlockCache(cache));
     String tables = resolved.written().section(OptionSection.TABLES).entrySet().stream()
         .filter(option -> !option.getKey().equals("block_cache"))
         .map(option -> option.getKey() + "=" + option.getValue())
@@ -67,7 +73,7 @@ final class SharedCache implements AutoCloseable {
     }
   }
 
-  void holdBlobs(Options options) {
+  static void holdBlobs(Cache cache, Options options) {
     call("rocksdb_options_set_blob_cache", options.getNativeHandle(), cache.getNativeHandle());
   }
 

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 
 /// What this process has handed to the operating system and asked of it, by the kernel's count of calls and their
 /// bytes: for engines that count nothing themselves.
@@ -13,18 +14,23 @@ import java.util.List;
 /// @param readCalls    read system calls
 /// @param readBytes    bytes got from them, the page cache's included
 public record ProcessIo(long writeCalls, long writtenBytes, long readCalls, long readBytes) {
-  private static final Path SOURCE = Path.of("/proc/self/io");
+  private static final Path SELF = Path.of("/proc/self");
 
   /// Now. Throws [IllegalArgumentException] where the kernel has no such count.
   public static ProcessIo now() {
-    List<String> lines;
+    return of(SELF).orElseThrow(
+        () -> new IllegalArgumentException("this engine needs Linux's " + SELF + "/io to count its bytes"));
+  }
+
+  /// Of a process or a thread, by its directory in `/proc`; empty if it has ended.
+  static Optional<ProcessIo> of(Path task) {
     try {
-      lines = Files.readAllLines(SOURCE);
+      List<String> lines = Files.readAllLines(task.resolve("io"));
+      return Optional.of(new ProcessIo(
+          figure(lines, "syscw: "), figure(lines, "wchar: "), figure(lines, "syscr: "), figure(lines, "rchar: ")));
     } catch (IOException absent) {
-      throw new IllegalArgumentException("this engine needs Linux's " + SOURCE + " to count its bytes", absent);
+      return Optional.empty();
     }
-    return new ProcessIo(
-        figure(lines, "syscw: "), figure(lines, "wchar: "), figure(lines, "syscr: "), figure(lines, "rchar: "));
   }
 
   private static long figure(List<String> lines, String name) {

@@ -7,6 +7,9 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -14,16 +17,22 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.rumbench.analysis.GoalGate;
+import org.rumbench.analysis.Metric;
 import org.rumbench.analysis.MetricCatalogue;
+import org.rumbench.analysis.PairVerdict;
+import org.rumbench.analysis.whatif.VariantRow;
+import org.rumbench.analysis.whatif.WhatIf;
 import org.rumbench.result.Cell;
 import org.rumbench.result.Mark;
 import org.rumbench.result.MarkKind;
+import org.rumbench.result.RunRecord;
 import org.rumbench.result.RunStore;
 
 /// The answers of the RocksDB recipe, from byte counts of small runs.
 @Tag("deep")
 class RocksdbRecipeRunTest {
   private static final String INPUTS = "src/test/resources/options/recipe/";
+  private static final String SMALL_CACHE = "engine.*.blockCacheBytes=256k";
   private static final List<String> QUICK = List.of(
       "floor=false", "max.seconds=1", "max.extraSeconds=0", "jvm.compiler=c1", "jvm.warmUpSeconds=0");
 
@@ -51,7 +60,7 @@ class RocksdbRecipeRunTest {
 
   @Test
   void aLargerWriteBufferWritesLess() throws IOException {
-    List<Cell> cells = run("run " + INPUTS + "buffer.yaml --value-bytes 400 --reads 0%");
+    List<Cell> cells = run("run " + INPUTS + "buffer.yaml --value-bytes 400 --reads 0%", SMALL_CACHE);
 
     assertThat(cells).map(cell -> cell.sweep().get("buffer")).containsExactly("1M", "4M");
     assertThat(ratio("engine-write", cells)).isBetween(0.65, 0.9);
@@ -61,7 +70,7 @@ class RocksdbRecipeRunTest {
   void compressedBlobsWriteLessInAboutTheSameSpace() throws IOException {
     List<Cell> cells = run("run ../../workloads/experiments/your-rocksdb.yaml --compression 2.5",
         "file=" + INPUTS + "OPTIONS-000007",
-        "engines=rocksdb-leveled,rocksdb-blobdb", "run.seconds=1", "run.rate=200");
+        "engines=rocksdb-leveled,rocksdb-blobdb", "run.seconds=1", "run.rate=200", SMALL_CACHE);
 
     assertThat(cells).map(Cell::design).containsExactly("rocksdb-leveled", "rocksdb-blobdb");
     assertThat(ratio("engine-write", cells)).isLessThan(0.9);
@@ -71,7 +80,7 @@ class RocksdbRecipeRunTest {
   @Test
   void blobsWriteLessThanAUniversalFile() throws IOException {
     List<Cell> cells = run("run ../../workloads/experiments/your-rocksdb.yaml", "file=" + INPUTS + "universal.ini",
-        "engines=rocksdb-universal,rocksdb-blobdb", "run.seconds=1", "run.rate=200");
+        "engines=rocksdb-universal,rocksdb-blobdb", "run.seconds=1", "run.rate=200", SMALL_CACHE);
 
     assertThat(cells).map(Cell::design).containsExactly("rocksdb-universal", "rocksdb-blobdb");
     assertThat(ratio("engine-write", cells)).isBetween(0.45, 0.8);
@@ -80,7 +89,7 @@ class RocksdbRecipeRunTest {
   @Test
   void mergedWriteBuffersGetEnoughDataToSettle() throws IOException {
     List<Cell> cells = run("run ../../workloads/experiments/your-rocksdb.yaml", "file=" + INPUTS + "merged-buffers.ini",
-        "engines=rocksdb-leveled", "run.seconds=1", "run.rate=200");
+        "engines=rocksdb-leveled", "run.seconds=1", "run.rate=200", SMALL_CACHE);
 
     assertThat(cells.getFirst().marks()).map(Mark::kind).doesNotContain(MarkKind.UNSETTLED, MarkKind.FAILED);
   }
@@ -97,5 +106,21 @@ class RocksdbRecipeRunTest {
 
     assertThat(RumbenchCommand.execute(new PrintWriter(new StringWriter()), command.split(" ", -1))).isEqualTo(1);
     assertThat(GoalGate.failures(RunStore.load(out).record())).anyMatch(line -> line.startsWith(reason));
+  }
+
+  @Test
+  void eachVariantDoesWhatItsLabelSays() throws IOException {
+    List<Cell> cells = run("run " + INPUTS + "level0.yaml --what-if", "workload.sharp=false");
+    RunRecord run = RunStore.load(directory.resolve("run")).record();
+    Map<String, VariantRow> rows = WhatIf.of(run).orElseThrow().tables().getFirst().rows().stream()
+        .collect(Collectors.toMap(VariantRow::label, row -> row));
+
+    for (String label : List.of("later level-0 trigger", "twice the write buffer")) {
+      VariantRow row = Objects.requireNonNull(rows.get(label));
+      assertThat(ratio("engine-write", List.of(cells.getFirst(), row.summary().shown()))).as(label).isLessThan(0.88);
+      assertThat(row.lines().lines()).contains("max_bytes_for_level_base=8388608");
+    }
+    assertThat(rows.values()).allSatisfy(row -> assertThat(List.of(Metric.FILTERS_PROBED, Metric.ENGINE_SPACE_PEAK))
+        .as("these need repeats").noneMatch(noisy -> PairVerdict.of(noisy, row.summary(), row.base()).isDecided()));
   }
 }

@@ -23,11 +23,13 @@ import org.rumbench.harness.plan.ExperimentPlan;
 import org.rumbench.harness.plan.ExternalEngines;
 import org.rumbench.harness.plan.StoreSettings;
 import org.rumbench.harness.run.PlanText;
+import org.rumbench.result.VariantCells;
 
 /// The plans of the RocksDB recipe, for files as programs write them.
 class YourRocksdbTest {
   private static final Path INPUTS = Path.of("src/test/resources/options/recipe");
   private static final Path EXPERIMENTS = Path.of("../../workloads/experiments");
+  private static final String SMALL_CACHE = "engine.*.blockCacheBytes=256k";
 
   @TempDir
   private Path directory;
@@ -155,13 +157,13 @@ class YourRocksdbTest {
 
   @Test
   void mergedWriteBuffersNeedMoreData() {
-    assertThat(loadedBytes(plan("merged-buffers.ini")))
-        .isCloseTo(6 * loadedBytes(plan("plain.ini")), withinPercentage(1));
+    assertThat(loadedBytes(plan("merged-buffers.ini", SMALL_CACHE)))
+        .isCloseTo(6 * loadedBytes(plan("plain.ini", SMALL_CACHE)), withinPercentage(1));
   }
 
   @Test
   void aSweepOfTheWriteBufferHasOneDataSize() {
-    ExperimentPlan plan = plan("buffer.yaml");
+    ExperimentPlan plan = plan("buffer.yaml", SMALL_CACHE);
 
     assertThat(plan.cells()).map(cell -> ExperimentPlan.workload(cell.configuration()).loadedBytes()).hasSize(2)
         .containsOnly(loadedBytes(plan));
@@ -192,5 +194,39 @@ class YourRocksdbTest {
   @CsvSource({"2, 0.5000", "0.13, 0.8700", "1, 0.0000", "20, 0.9500", "0.05, 0.9500"})
   void compressionIsARatioOrItsReciprocal(double ratio, String compressibility) {
     assertThat(WorkloadOptions.ofCompression(ratio)).containsValue(compressibility);
+  }
+
+  @Test
+  void theDataOutgrowTheCacheOrThePlanSaysSo() {
+    assertThat(loadedBytes(plan("small.ini"))).isCloseTo(128L << 20, withinPercentage(1));
+    assertThat(text(plan("small.ini"))).doesNotContain("cached database");
+    assertThat(text(plan("small.ini", "workload.dataBytes=17MB"))).contains("cached database; set --data 135MB");
+  }
+
+  @Test
+  void aVariantThatCannotActIsNamedOrMadeToAct() {
+    ExperimentPlan plan = plan("idle.ini", "whatIf=true");
+
+    assertThat(plan.base().text(VariantCells.NOTICES)).contains(
+        "'BlobDB' of rocksdb-leveled is skipped: it separates no value of 1,000 B, because min_blob_size is 4,096 B",
+        "'LZ4 compression' of rocksdb-leveled is skipped: it compresses, but the values are random bytes");
+    assertThat(plan.base().texts().values()).anyMatch(lines -> lines.contains("db_write_buffer_size=2097152"));
+  }
+
+  @Test
+  void eachDroppedVariantOfAUserIsNamed() {
+    assertThat(text(plan("dropped.yaml", "whatIf=true"))).contains(
+        "'larger buffer' of rocksdb-leveled is skipped: it sets memtableBytes, which optionsFile or extra replaces",
+        "'more bits' of rocksdb-leveled is skipped: it sets bloomBitsPerKey");
+  }
+
+  @Test
+  void aWhatIfMeasuresTimingsOnlyWhereItCouldDecideThem() {
+    ExperimentPlan counts = plan("small.ini", "whatIf=true");
+
+    assertThat(counts.showsTimings()).isFalse();
+    assertThat(counts.base().longOf("run.seconds")).isOne();
+    assertThat(List.of("run.repeats=5", "run.seconds=9", "storage=direct-reads"))
+        .allMatch(setting -> plan("small.ini", "whatIf=true", setting).showsTimings());
   }
 }

@@ -15,6 +15,8 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.rumbench.engine.Durability;
 import org.rumbench.engine.EngineFactory;
 import org.rumbench.engine.EngineMetrics;
@@ -83,6 +85,18 @@ class RocksdbFiguresTest {
     assertThat(reads.blocksTouched() / asked).isCloseTo(3, within(0.02));
     assertThat(row.readCalls() / asked).isBetween(1.0, 1.3);
     assertThat(row.transferredBytes() / asked).isBetween((double) VALUE_BYTES, VALUE_BYTES * 1.5);
+    store.close();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"-", "block_cache=8M", "filter_policy=ribbonfilter:10"})
+  void theBlobsOfAVariantShareTheBlockCache(String extra) {
+    TestStore store = filled(opened(new RocksdbLeveledFactory(),
+        Map.of("changes", "enable_blob_files=true", "blockCacheBytes", "8m", "extra", extra)));
+    long firstReads = readOnce(store).readCalls();
+
+    assertThat(readOnce(store).readCalls() - firstReads).isLessThan(KEYS / 10);
+    assertThat(store.engine().metrics().memory().cacheBytes()).isBetween(2_000_000L, 3_000_000L);
     store.close();
   }
 

@@ -81,7 +81,7 @@ class RocksdbVariantsTest {
     Map<String, String> options = Map.of("memtableBytes", "4m", "sharedCache", "true", "blockCacheBytes", "30m");
 
     assertThat(changes(variants(LEVELED, options, 40 << 20), "twice the write buffer"))
-        .isEqualTo("write_buffer_size=" + (8 << 20));
+        .matches("write_buffer_size=" + (8 << 20) + ";max_bytes_for_level_base=\\d+");
   }
 
   @Test
@@ -90,7 +90,7 @@ class RocksdbVariantsTest {
         "extra", "block_cache=12M", RocksdbOverrides.CHANGES, "write_buffer_size=4M");
     String changes = changes(variants(LEVELED, options, 40 << 20), "twice the write buffer");
 
-    assertThat(changes).isEqualTo("write_buffer_size=4M;write_buffer_size=" + (8 << 20));
+    assertThat(changes).startsWith("write_buffer_size=4M;write_buffer_size=" + (8 << 20));
     assertThat(LEVELED.effectiveOptions(EngineOptions.of(LEVELED.options(), Map.of(RocksdbOverrides.CHANGES, changes)))
         .texts()).containsEntry("memtableBytes", "8m");
   }
@@ -101,5 +101,22 @@ class RocksdbVariantsTest {
         EngineOptions.of(LEVELED.options(), Map.of(RocksdbOverrides.CHANGES, "compaction_style=kCompactionStyleFIFO"));
 
     assertThatThrownBy(() -> LEVELED.effectiveOptions(fifo)).hasMessageContaining("only leveled and universal keep");
+  }
+
+  @Test
+  void thePrintedLinesCanBePastedIntoTheFile() throws IOException {
+    for (DesignVariant variant : variants(LEVELED, file(BARE), 0)) {
+      boolean isOfTables = variant.lines().getFirst().contains("TableOptions");
+      Map<String, String> pasted = file(
+          (isOfTables ? "[TableOptions/BlockBasedTable \"default\"]\n" : "") + String.join("\n", variant.lines()));
+      RocksdbFactory design = switch (variant.label()) {
+        case "BlobDB" -> new RocksdbBlobFactory();
+        case "universal compaction" -> new RocksdbUniversalFactory();
+        default -> new RocksdbLeveledFactory();
+      };
+
+      assertThat(OptionsTrial.of(design, EngineOptions.of(design.options(), pasted)).file())
+          .contains(variant.lines().stream().filter(line -> !line.startsWith("#")).toList());
+    }
   }
 }

@@ -133,6 +133,11 @@ public record VariantRow(
     return !recipe.isEmpty() && !recipe.startsWith("--");
   }
 
+  /// The recipe in a form that can be pasted, an option to a line.
+  public String lines() {
+    return hasOwnLines() ? recipe.replace("; ", "\n") : recipe.replace(" --set ", " \\\n--set ");
+  }
+
   /// Its verdict in a metric, if it is judged by it.
   public Optional<PairVerdict> verdict(Metric metric) {
     return verdicts.stream().filter(each -> each.metric().equals(metric)).findFirst();

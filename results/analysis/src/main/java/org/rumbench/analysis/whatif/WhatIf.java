@@ -82,6 +82,8 @@ public record WhatIf(List<VariantTable> tables, List<Ranking> rankings, List<Str
 
   private static List<String> notes(RunRecord run, List<VariantTable> tables, boolean isComplete) {
     List<String> notes = new ArrayList<>();
+    run.provenance().configuration().getOrDefault(VariantCells.NOTICES, "").lines()
+        .forEach(clause -> notes.add(clause.replaceFirst("^the", "The") + "."));
     if (!isComplete) {
       notes.add("Some variants were skipped, or are yet to run.");
     }

@@ -1,0 +1,4 @@
+/// Plugins as users write them.
+@org.jspecify.annotations.NullMarked
+package org.example;
+
