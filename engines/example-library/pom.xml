@@ -1,6 +1,6 @@
 <?xml version="1.0" encoding="UTF-8"?>
 <!-- A Java library as a design: copy this folder. It needs Rumbench's artifacts, which `mvn install -DskipTests` in a checkout of
-     Rumbench puts into your local repository. `mvn package` fills target/plugins, for `--plugins`. -->
+     Rumbench puts into your local repository. `mvn package` fills target/plugins with its jars. -->
 <project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance" xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
   <modelVersion>4.0.0</modelVersion>
   <groupId>org.example</groupId>

@@ -1,7 +1,7 @@
 /* Any build or fork of RocksDB as a design, through its C API. The Makefile finds out what that API has.
  *
- * Options apply in this order: RocksDB's defaults, sizes for the memory budget, the OPTIONS file of
- * engine.NAME.optionsFile, the option string of engine.NAME.options, and what a measurement needs. */
+ * Options apply in this order: RocksDB's defaults, the OPTIONS file of engine.NAME.optionsFile or else sizes for the
+ * memory budget, the option string of engine.NAME.options, and what a measurement needs. */
 #include <rocksdb/c.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -54,6 +54,12 @@ int rumbench_error(int64_t status, char *text, size_t room_bytes) {
 /* ---- Options */
 
 static int apply(engine *store, const char *text) {
+#ifndef HAS_BLOB_READS
+  if (strstr(text, "enable_blob_files=true")) {
+    snprintf(message, sizeof message, "the C API of this RocksDB does not count blob reads; use a later release");
+    return RUMBENCH_INVALID;
+  }
+#endif
   char *error = NULL;
   rocksdb_options_t *changed = rocksdb_options_create();
   rocksdb_get_options_from_string(store->options, text, changed, &error);
@@ -122,8 +128,9 @@ int rumbench_open_with(const char *directory, const char *options, const rumbenc
   store->read = rocksdb_readoptions_create();
   store->write = rocksdb_writeoptions_create();
   rocksdb_readoptions_set_total_order_seek(store->read, 1);
-  int status = apply_budget(store, settings->memory_budget_bytes);
-  if (!status && settings->struct_bytes >= sizeof *settings) status = apply_file(store, settings->options_file_text);
+  const char *file_text = settings->struct_bytes >= sizeof *settings ? settings->options_file_text : "";
+  int status = apply_budget(store, *file_text ? 0 : settings->memory_budget_bytes);
+  if (!status) status = apply_file(store, file_text);
   if (!status) status = apply(store, options);
   if (!status) status = apply(store, REQUIRED_OPTIONS);
   if (!status && settings->direct_reads) status = apply(store, "use_direct_reads=true");

@@ -41,13 +41,18 @@ public final class MissingValue {
         && cell.hasUncountedFiles();
   }
 
-  /// For each design with uncounted bytes or failed calls, a sentence with the reason.
+  /// For each design with uncounted bytes, failed calls or cached data, a sentence with the reason.
   static Stream<String> warnings(RunRecord run) {
     Map<List<Object>, String> sentences = new LinkedHashMap<>();
     for (Cell cell : run.cells()) {
       for (Mark mark : cell.marks()) {
-        if (mark.kind() == MarkKind.ENGINE_ERRORS || (mark.kind() == MarkKind.UNCOUNTED_WRITES && cell.lacksWrites())) {
-          String topic = mark.kind() == MarkKind.ENGINE_ERRORS ? "Errors of " : "Not counted for ";
+        String topic = switch (mark.kind()) {
+          case ENGINE_ERRORS -> "Errors of ";
+          case CACHED_DATA -> "The data were cached for ";
+          case UNCOUNTED_WRITES -> cell.lacksWrites() ? "Not counted for " : "";
+          default -> "";
+        };
+        if (!topic.isEmpty()) {
           sentences.putIfAbsent(List.of(cell.design(), topic), topic + cell.design() + ": " + mark.reason() + ".");
         }
       }

@@ -79,7 +79,7 @@ public record SetupDifference(String name, @Nullable String base, @Nullable Stri
     keys.removeIf(key -> isSwept(base, key) && isSwept(candidate, key));
     keys.removeIf(key -> key.startsWith(ENGINE) && engines.stream().noneMatch(key::startsWith));
     keys.removeIf(key -> key.startsWith(CLUSTER) && isBare && !OF_BARE_ENGINES.contains(key));
-    keys.removeIf(key -> VariantCells.isRecipeKey(key) || key.equals(VariantCells.NOTICES)
+    keys.removeIf(key -> (VariantCells.isRecipeKey(key) || key.equals(VariantCells.NOTICES))
         && !Stream.of(base, candidate).allMatch(run -> run.provenance().configuration().containsKey(key)));
     keys.removeIf(key -> (key.startsWith(JVM) || key.equals(REQUESTS_FIRST)) && isSimulated);
     keys.removeIf(key -> isOfSource(base, candidate, key) || isOfSource(candidate, base, key));

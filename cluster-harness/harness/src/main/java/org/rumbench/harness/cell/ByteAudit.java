@@ -32,7 +32,9 @@ record ByteAudit(CellRequest order, List<NodeSample> samples, LiveBytes.Extent l
 
   /// Whether a design's code comes from elsewhere.
   static boolean isPlugin(EngineFactory design) {
-    return !design.getClass().getName().startsWith("org.rumbench.");
+    String source = String.valueOf(design.getClass().getProtectionDomain().getCodeSource().getLocation());
+    boolean isInOtherJar = source.matches(".*/(?!rumbench-)[^/]*\\.jar") && !design.isTestEngine();
+    return isInOtherJar || !design.getClass().getName().startsWith("org.rumbench.");
   }
 
   /// The warning on what the counts of `cell` miss, if any.

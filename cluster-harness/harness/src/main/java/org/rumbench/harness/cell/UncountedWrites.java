@@ -23,6 +23,8 @@ final class UncountedWrites {
 
   /// Lock tables are mapped too, and are smaller.
   private static final long LEAST_MAPPED_BYTES = 256 << 10;
+  private static final String REMEDY = "a plugin must write through Storage, a Java library without a mapping, and a C "
+      + "library can count all writes in rumbench_counters";
 
   private UncountedWrites() {}
 
@@ -40,7 +42,7 @@ final class UncountedWrites {
     return Optional.of(new Mark(MarkKind.UNCOUNTED_WRITES, MarkCause.BYPASSED_COUNTER, (hasMappedFiles
         ? "the engine writes through a memory mapping"
         : String.format(Locale.ROOT, "only %,d bytes were counted for %,d bytes of values", countedBytes, valueBytes))
-        + ", so write amplification is left empty; turn mapped writes off, or count them in rumbench_counters"));
+        + ", so write amplification is left empty; " + REMEDY));
   }
 
   /// Whether this process or one that it started has a large file of an external engine mapped for writing.
@@ -70,7 +72,7 @@ final class UncountedWrites {
     return kernelBytes <= MAX_RATIO * countedBytes + SLACK_BYTES
         ? Optional.empty()
         : Optional.of(new Mark(MarkKind.UNCOUNTED_WRITES, String.format(Locale.ROOT,
-            "the engine counted %,d written bytes and the kernel %,d, so its write amplification may be too low",
-            countedBytes, kernelBytes)));
+            "the engine counted %,d written bytes and the kernel %,d, so its write amplification may be too low; %s",
+            countedBytes, kernelBytes, REMEDY)));
   }
 }

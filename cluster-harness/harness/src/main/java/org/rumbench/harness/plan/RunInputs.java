@@ -130,6 +130,13 @@ public final class RunInputs {
     if (!recorded.containsKey(WarmUp.FORCED_FLUSHES.name())) {
       set.put(WarmUp.FORCED_FLUSHES.name(), "true"); // The only method of its release.
     }
+    boolean isOfOneSize =
+        file.sweep().isEmpty() && file.points().isEmpty() && !given.containsKey(DataSize.BYTES.name());
+    if ("true".equals(recorded.get(DataSize.FILL_TREE.name())) && !recorded.containsKey(UndecidedTimings.SKIP.name())
+        && isOfOneSize) {
+      // Its release sized the data without the cache.
+      set.computeIfAbsent(WorkloadSettings.RECORDS, recorded::get);
+    }
     set.putAll(given);
     return PlannedRun.of(file, set, spec -> {
       if (spec.equals(given.get(WorkloadSettings.SPEC)) || (own != null && !set.containsKey(WorkloadSettings.SPEC))) {

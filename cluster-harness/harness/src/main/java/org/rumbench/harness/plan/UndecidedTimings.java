@@ -32,6 +32,7 @@ final class UndecidedTimings {
       arguments.put(phase.name() + ".seconds", "1");
       if (!phase.isClosed(plan.base())) {
         arguments.put(phase.name() + ".rate", TOKEN_RATE);
+        arguments.put(phase.name() + CommonRate.SHARE, "0");
       }
     }
     return arguments;

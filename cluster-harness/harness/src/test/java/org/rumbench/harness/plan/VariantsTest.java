@@ -103,7 +103,7 @@ class VariantsTest {
       "{a: {engine.leveled.blockByte: 5}} | did you mean engine.leveled.blockBytes",
       "{a: {engine.leveled.levelMultiplier: 0}} | the variant 'a' of leveled cannot run",
       "{a: {}} | a variant needs settings",
-      "{a: {workload.seed: 1}} | no design of this run has a variant",
+      "{a: {workload.seed: 1}} | it sets what the default has",
       "{a: &s {workload.seed: 2}, b: *s, c: *s, d: *s, e: *s, f: *s, g: *s, h: *s, i: *s} | keep at most 8"})
   void aBadVariantIsRefused(String variants, String message) {
     new Plans(directory).assertRefused(Plans.leveled("variants: " + variants), message, ON);

@@ -266,7 +266,8 @@ final class JavaStore<S> implements OutsideStore {
         : "inside calls of the library, and an equal share for each replica of those of the library's threads";
     return new OwnAccount(LedgerRows.ofKernel(io, files.spaceWithoutHoles()),
         "the kernel's count of the write calls (wchar) " + scope + "; space is the lengths of its files without "
-            + "their holes; its file reads and memory are not measured, which takes the interface StorageEngine",
+            + "their holes; its file reads and memory are not measured, which takes the interface StorageEngine; "
+            + "its backlog is left out unless it overrides awaitCompaction",
         "");
   }
 

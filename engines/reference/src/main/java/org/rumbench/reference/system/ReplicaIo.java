@@ -115,6 +115,7 @@ public final class ReplicaIo implements AutoCloseable {
   @Override
   public void close() {
     synchronized (OPEN) {
+      share();
       OPEN.remove(this);
     }
   }
