@@ -18,7 +18,7 @@ const overlappingLabels = () => [...document.querySelectorAll("figure svg")].fil
 });
 
 const number = (text) => {
-  const plain = text.replaceAll("\u202f", "");
+  const plain = text.replace(/(?<=\d),(?=\d{3})/g, "");
   return plain.endsWith("k") ? 1000 * parseFloat(plain) : plain.endsWith("M") ? 1e6 * parseFloat(plain) : Number(plain);
 };
 const valueOf = (scale, pixel) => {
@@ -52,6 +52,7 @@ const pointsIn = (plot, path) => path.getAttribute("d").slice(1).split(/[LM]/).m
 
 // Pairs of a drawn value and that of the table.
 const pairs = () => charts().flatMap((svg) => [...svg.querySelectorAll(".plot")].flatMap((plot) => {
+  if (plot.dataset.reading === "value") return [];
   const rows = tableOf(svg);
   return [...plot.querySelectorAll("path[data-series]")].flatMap((path) => {
     const name = path.dataset.series;

@@ -93,8 +93,8 @@ const valueAt = (scale, pixel) => {
 };
 const said = (value) => {
   const size = Math.abs(value);
-  const digits = size >= 100 || !size ? 0 : size >= 10 ? 1 : size >= 0.1 ? 2 : 3;
-  return value.toLocaleString("en", { minimumFractionDigits: digits, maximumFractionDigits: digits }).replaceAll(",", "\u202f");
+  const digits = size >= 100 || !size ? 0 : size >= 10 ? 1 : size >= 1 ? 2 : size >= 0.1 ? 3 : 4;
+  return value.toLocaleString("en", { minimumFractionDigits: digits, maximumFractionDigits: digits });
 };
 const pointIn = (element, event) =>
   new DOMPoint(event.clientX, event.clientY).matrixTransform(element.getScreenCTM().inverse());

@@ -50,9 +50,10 @@ final class AmplificationSection {
         writes(view, choice, layer, point);
       }
     }
-    return choice.html() + IntervalTable.html(view) + explanation(view) + PhaseTables.bytesHtml(view)
-        + Page.folded("Trade-offs, reads, space and memory",
-        (view.points().size() == 1 ? TradeSection.html(view) : "") + CopiesTable.html(view) + tableWrites(view) + reads(view).html() + readsBeforeWrites(view)
+    return choice.html() + Page.folded("Explanation, trade-offs, reads, space and memory",
+        explanation(view) + IntervalTable.html(view) + PhaseTables.bytesHtml(view)
+        + (view.points().size() == 1 ? TradeSection.html(view) : "") + CopiesTable.html(view)
+        + tableWrites(view) + reads(view).html() + readsBeforeWrites(view)
         + space(view).html() + memory(view).html() + forecasts(view) + stalls(view) + shapes(view));
   }
 

@@ -16,6 +16,7 @@ import org.rumbench.analysis.OfferedRate;
 import org.rumbench.analysis.PairVerdict;
 import org.rumbench.analysis.Rivals;
 import org.rumbench.analysis.RunAnswer;
+import org.rumbench.analysis.Uncertainty;
 import org.rumbench.analysis.Units;
 import org.rumbench.analysis.Warnings;
 import org.rumbench.report.draw.AnswerPicture;
@@ -88,9 +89,10 @@ record AnswerCards(SequencedMap<Metric, AnswerPicture.Card> cards, List<Figures.
         }
         for (CellSummary summary : designs) {
           bars.add(bar(isByPoint ? pointNames(view).get(point) : summary.design(), view.style(summary.design()),
-              summary.estimate(metric), summary.doubts(metric), rivals.isBest(metric, summary)));
+              Uncertainty.of(metric, summary), summary.doubts(metric), rivals.isBest(metric, summary)));
           table.row(summary.name(), List.of(metric.spec().heading(),
-              summary.estimate(metric).map(AnswerCards::withEnds).orElse("–"), Warnings.words(summary.doubts(metric))));
+              Uncertainty.of(metric, summary).map(AnswerCards::withEnds).orElse("–"),
+              Warnings.words(summary.doubts(metric))));
         }
         floor(view, designs, metric, table).ifPresent(bars::add);
       }
@@ -124,8 +126,8 @@ record AnswerCards(SequencedMap<Metric, AnswerPicture.Card> cards, List<Figures.
     for (Metric metric : metrics) {
       List<PairCard.Pair> pairs = new ArrayList<>();
       for (String design : view.designs()) {
-        Optional<Estimate> before = at(view, 0, design).flatMap(summary -> summary.estimate(metric));
-        Optional<Estimate> after = at(view, 1, design).flatMap(summary -> summary.estimate(metric));
+        Optional<Estimate> before = at(view, 0, design).flatMap(summary -> Uncertainty.of(metric, summary));
+        Optional<Estimate> after = at(view, 1, design).flatMap(summary -> Uncertainty.of(metric, summary));
         if (before.isPresent() || after.isPresent()) {
           String ratio = before.isEmpty() || after.isEmpty() ? "–" : ratio(view, metric, design);
           String style = view.style(design);
@@ -154,7 +156,7 @@ record AnswerCards(SequencedMap<Metric, AnswerPicture.Card> cards, List<Figures.
 
   private static String ratio(View view, Metric metric, String design) {
     PairVerdict verdict = PairVerdict.of(metric, at(view, 1, design).orElseThrow(), at(view, 0, design).orElseThrow());
-    return verdict.text("–") + (verdict.isDecided() ? "" : ", " + verdict.words());
+    return verdict.text() + (verdict.isDecided() ? "" : ", " + verdict.words());
   }
 
   private static List<MarkKind> doubts(View view, int point, String design, Metric metric) {
@@ -171,8 +173,7 @@ record AnswerCards(SequencedMap<Metric, AnswerPicture.Card> cards, List<Figures.
   }
 
   static String withEnds(Estimate estimate) {
-    String ends = SummarySection.interval(estimate);
-    return Text.number(estimate.median()) + (ends.isEmpty() ? "" : " (" + ends + ")");
+    return (Text.number(estimate.median()) + " " + Uncertainty.text(estimate)).strip();
   }
 
   private static AnswerCards curves(View view, List<Metric> metrics) {
@@ -231,7 +232,7 @@ record AnswerCards(SequencedMap<Metric, AnswerPicture.Card> cards, List<Figures.
         .filter(designs -> designs.stream().anyMatch(each -> each.shown().phase(phase(metric)).isPresent()))
         .allMatch(designs -> OfferedRate.common(designs, phase(metric)).isPresent());
     return (rate.isPresent() ? " at " + Text.number(rate.getAsDouble()) + " op/s"
-        : isCommonAtPoints ? ", a rate per point"
+        : isCommonAtPoints ? ", all designs at equal rates"
         : ", rates differ")
         + (readsFirst ? ", read + put" : "");
   }

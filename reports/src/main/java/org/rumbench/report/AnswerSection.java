@@ -16,6 +16,7 @@ import org.rumbench.report.draw.Legend;
 import org.rumbench.report.draw.Page;
 import org.rumbench.report.draw.Svg;
 import org.rumbench.report.draw.Text;
+import org.rumbench.result.VariantCells;
 
 /// The first screen: the answer, its warnings and its table, and the chart of a sweep or a study. The whole screen is
 /// also one drawing, to be saved and passed on.
@@ -33,17 +34,20 @@ final class AnswerSection {
 
   private AnswerSection() {}
 
-  /// The answer, and folded sections with its pairs and with a chart of each headline metric. `heading` is what ran, a
-  /// line each.
-  static String html(View view, RunAnswer answer, List<String> heading) {
+  /// The first screen, and the folded sections that follow further down: pairs, and a chart of each headline metric.
+  record Parts(String first, String later) {}
+
+  /// `heading` is what ran, a line each. `advice` is HTML that follows the sentences.
+  static Parts html(View view, RunAnswer answer, List<String> heading, String advice) {
     if (view.summaries().isEmpty()) {
-      return Page.paragraph("answer", "Nothing was measured.");
+      return new Parts(Page.paragraph("answer", "Nothing was measured."), "");
     }
     RunFinding finding = new RunFinding(view.run());
     boolean hasChart = view.points().size() > 1 || answer.chart() != null;
     List<Metric> charted = hasChart ? answer.metrics() : List.of();
     List<Metric> rest = Stream.concat(answer.metrics().stream(), Headlines.of(view.run()).stream()).distinct()
-        .filter(metric -> !charted.contains(metric)).toList();
+        .filter(metric -> !charted.contains(metric) && (view.run().experiment().showsTimings() || !metric.isTimed()))
+        .toList();
     AnswerCards cards = AnswerCards.of(view, charted, answer.comparison());
     AnswerCards others = AnswerCards.of(view, rest, answer.comparison());
     AnswerCards ratios = RatioCards.ofTurns(view, answer.metrics());
@@ -54,30 +58,43 @@ final class AnswerSection {
         && (chart.isEmpty() || (answer.chart() == null && answer.table().rows().size() <= MAX_OPEN_ROWS));
     String template = "";
     if (isTableFirst) {
-      template = keepScreen(view, heading, answer, table::draw, table.legend());
+      template = keepScreen(view, heading, answer, table::draw, table.caption());
     } else if (!chart.isEmpty()) {
       template = keepScreen(view, heading, answer, answer.chart() == null
-          ? width -> Legend.above(picture(cards).draw(width), cards.legend())
+          ? width -> Legend.above(picture(view, cards).draw(width), cards.legend())
           : view.figures().last(), String.join(" ", finding.conditions()));
     }
     Stream.of(cards, others).forEach(each -> each.cards().forEach((metric, card) -> view.figures().keep(
         "card " + metric.key(), WarningLegend.append(each.legend(), view.summaries(), List.of(metric)), card)));
-    if (cards.cards().size() > 1 && cards.legend().contains(GridCard.LEGEND)) {
-      view.figures().keep("scoreboard", COLUMN_WIDTH, cards.legend(), picture(cards)::draw);
+    if (cards.cards().size() > 1 && isScoreboard(cards)) {
+      List<String> notes = List.of(WarningLine.text(answer.warnings()));
+      view.figures().keep("scoreboard", COLUMN_WIDTH, List.of(),
+          width -> screen(view, heading, answer.lines(), notes, picture(view, cards).draw(width - 2 * MARGIN)));
     }
     ratios.cards().values().forEach(card -> view.figures().keep(card.title(), List.of(), card));
 
     String conditions = Stream.concat(finding.conditions().stream(), finding.advice().stream())
         .map(each -> Page.paragraph("note", each)).collect(Collectors.joining());
-    return "<section id=\"answer\">\n" + text(answer)
-        + (isTableFirst ? table.html() + chart : chart + Page.folded("Table", table.html()))
+    // The only default of a what-if is the first row of its variants.
+    boolean isTableOpen = isTableFirst && !isOneDefault(view);
+    String first = "<section id=\"answer\">\n" + text(answer, advice)
+        + (isTableOpen ? table.html() + chart : chart)
+        + (isTableFirst ? "" : Page.folded("Ranking, with intervals", table.html()))
         + "<details class=\"data conditions\"><summary>Conditions</summary>\n" + conditions + "</details>\n"
-        + template + "</section>\n"
-        + Page.section("pairs", "Pairs", false, figure(view, ratios))
-        + Page.section("metrics", "Charts by metric", false, others.cards().isEmpty() ? ""
-            : WarningLine.html(new RunFinding(view.run(), rest).warnings()) + figure(view, others)
-                + Page.paragraph("note", "Lower is better unless stated, and each card has its own scale; * and "
-                    + "hollow bars have a warning."));
+        + template + "</section>\n";
+    return new Parts(first, Page.section("pairs", "Pairs", false, figure(view, ratios) + RatioCards.verdicts(view))
+        + Page.section("metrics", "Charts by metric", false, others.cards().isEmpty() ? "" : figure(view, others)
+            + Page.paragraph("note", "Lower is better unless stated, and each card has its own scale. "
+                + String.join(" ", new RunFinding(view.run(), rest).warnings()))));
+  }
+
+  private static boolean isOneDefault(View view) {
+    return view.summaries().size() == 1
+        && view.run().provenance().configuration().keySet().stream().anyMatch(VariantCells::isRecipeKey);
+  }
+
+  private static boolean isScoreboard(AnswerCards cards) {
+    return cards.cards().values().stream().anyMatch(GridCard.class::isInstance);
   }
 
   /// Registers the drawing of the whole screen for export, and returns it as a template for the page's script.
@@ -88,8 +105,9 @@ final class AnswerSection {
     return "<template id=\"screen\">" + screen.draw(WIDTH).file() + "</template>\n";
   }
 
-  private static String text(RunAnswer answer) {
-    return Page.paragraph("answer", answer.lines()) + Page.paragraph("note", answer.details())
+  private static String text(RunAnswer answer, String advice) {
+    return answer.lines().lines().map(line -> Page.paragraph("answer", line)).collect(Collectors.joining())
+        + advice + Page.paragraph("note", answer.details())
         + WarningLine.html(answer.warnings());
   }
 
@@ -99,11 +117,13 @@ final class AnswerSection {
   }
 
   private static String figure(View view, AnswerCards cards) {
-    return cards.cards().isEmpty() ? "" : view.figures().plain(cards.legend(), picture(cards)::draw, cards.table());
+    return cards.cards().isEmpty() ? "" : view.figures().plain(cards.legend(), picture(view, cards), cards.table());
   }
 
-  private static AnswerPicture picture(AnswerCards cards) {
-    return new AnswerPicture("Headline metrics of each design", List.copyOf(cards.cards().values()));
+  private static Chart picture(View view, AnswerCards cards) {
+    return isScoreboard(cards)
+        ? new Scoreboard(view, cards)
+        : new AnswerPicture("Headline metrics of each design", List.copyOf(cards.cards().values()))::draw;
   }
 
   private static Svg screen(View view, List<String> heading, String lead, List<String> notes, Svg picture) {

@@ -1,11 +1,17 @@
 package org.rumbench.report;
 
 import java.util.List;
+import java.util.Optional;
+import java.util.function.DoubleUnaryOperator;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.rumbench.analysis.AnswerTable;
 import org.rumbench.analysis.AnswerTable.Column;
 import org.rumbench.analysis.AnswerTable.Entry;
 import org.rumbench.analysis.AnswerTable.Row;
 import org.rumbench.analysis.AnswerTable.Standing;
+import org.rumbench.analysis.PairVerdict;
+import org.rumbench.analysis.Uncertainty;
 import org.rumbench.report.draw.BarCard;
 import org.rumbench.report.draw.Page;
 import org.rumbench.report.draw.Svg;
@@ -14,16 +20,22 @@ import org.rumbench.report.draw.Text;
 /// The table of the first screen with a bar below each value: as HTML for the page, and as a drawing for export.
 record BarTable(View view, AnswerTable table) {
   private static final double HEAD = 40;
-  private static final double ROW = 36;
+  private static final double ROW = 62;
   private static final double BAR = 7;
   private static final double GAP = 18;
+  /// Room for whiskers, as a multiple of the longest bar.
+  private static final double SCALE = 1.15;
+
+  private record Ends(double low, double high) {}
 
   boolean isEmpty() {
     return table.columns().isEmpty();
   }
 
-  String legend() {
-    return table.legend("Bold:");
+  String caption() {
+    boolean hasRatioWhisker = table.rows().stream().flatMap(row -> row.entries().stream())
+        .anyMatch(entry -> !entry.estimate().hasEnds() && whisker(entry).isPresent());
+    return table.caption() + (hasRatioWhisker ? " A timing's whisker is that of its ratio." : "");
   }
 
   /// Empty without columns.
@@ -49,7 +61,7 @@ record BarTable(View view, AnswerTable table) {
       }
       html.append("</tr>\n");
     }
-    return html + "</tbody></table></div>\n" + Page.paragraph("note", legend());
+    return html + "</tbody></table></div>\n" + Page.paragraph("note", caption());
   }
 
   private String cell(Row row, int column) {
@@ -58,8 +70,28 @@ record BarTable(View view, AnswerTable table) {
       return "<td>–</td>";
     }
     String number = entry.standing() == Standing.BEST ? "<b>" + entry.number() + "</b>" : entry.number();
-    return "<td>%s%s<i class=\"%s\" style=\"width:%s%%\"></i></td>"
-        .formatted(number, entry.flags(), style(row, entry), Math.round(100 * length(entry, column)));
+    String whisker = whisker(entry).map(ends -> "<u style=\"left:%s%%;width:%s%%\"></u>".formatted(
+        percent(ends.low(), column), percent(ends.high(), column) - percent(ends.low(), column))).orElse("");
+    String remarks = remarks(entry).stream().map(each -> "<small>" + Text.escape(each) + "</small>")
+        .collect(Collectors.joining());
+    return "<td>%s <span>%s</span><div><i class=\"%s\" style=\"width:%s%%\"></i>%s</div>%s</td>".formatted(number,
+        Uncertainty.text(entry.estimate()), style(row, entry), percent(entry.value(), column), whisker, remarks);
+  }
+
+  private static List<String> remarks(Entry entry) {
+    return Stream.of(entry.placing().ratio(), entry.placing().words()).filter(each -> !each.isEmpty()).toList();
+  }
+
+  /// Turns measure only ratios, so there the whisker is that of the ratio.
+  private static Optional<Ends> whisker(Entry entry) {
+    Double low = entry.estimate().low();
+    Double high = entry.estimate().high();
+    if (low != null && high != null) {
+      return Optional.of(new Ends(low, high));
+    }
+    PairVerdict pair = entry.placing().toBest();
+    return pair == null || pair.isTooWide() ? Optional.empty() : Optional.ofNullable(pair.interval())
+        .map(ends -> new Ends(entry.value() * ends.low() / pair.ratio(), entry.value() * ends.high() / pair.ratio()));
   }
 
   Svg draw(double width) {
@@ -78,21 +110,37 @@ record BarTable(View view, AnswerTable table) {
       svg.label("entry", x, 16, "start", Text.fitted(heading.name(), step))
           .label("unit", x, 32, "start", Text.fitted(heading.unit(), step));
       for (int i = 0; i < rows.size(); i++) {
-        Entry entry = rows.get(i).entries().get(column);
-        double y = HEAD + ROW * i;
-        svg.label(entry.standing() == Standing.BEST ? "value first" : "plainvalue", x, y + 17, "start",
-            entry.number() + entry.flags());
-        if (!Double.isNaN(entry.value())) {
-          svg.rectangle("small " + style(rows.get(i), entry), x, y + 22,
-              Math.max(1, (step - GAP) * length(entry, column)), BAR, "");
-        }
+        draw(svg, rows.get(i), column, x, HEAD + ROW * i, step - GAP);
       }
     }
     return svg;
   }
 
+  private void draw(Svg svg, Row row, int column, double x, double y, double width) {
+    Entry entry = row.entries().get(column);
+    svg.label(entry.standing() == Standing.BEST ? "value first" : "plainvalue", x, y + 17, "start",
+        Text.width(entry.text()) <= width ? entry.text() : entry.number());
+    if (Double.isNaN(entry.value())) {
+      return;
+    }
+    DoubleUnaryOperator length = value -> width * percent(value, column) / 100;
+    svg.rectangle("small " + style(row, entry), x, y + 22, Math.max(1, length.applyAsDouble(entry.value())), BAR, "");
+    double middle = y + 22 + BAR / 2;
+    whisker(entry).ifPresent(ends ->
+        svg.line("ends", x + length.applyAsDouble(ends.low), middle, x + length.applyAsDouble(ends.high), middle));
+    List<String> remarks = remarks(entry);
+    for (int line = 0; line < remarks.size(); line++) {
+      svg.label("unit", x, y + 43 + 13 * line, "start", Text.fitted(remarks.get(line), width + GAP));
+    }
+  }
+
   private static String unit(Column column) {
-    return column.unit() + (column.metric().isMoreBetter() ? ", more is better" : "");
+    String unit = switch (column.metric().key()) {
+      case "engine-write" -> "bytes per byte written";
+      case "engine-space-mean" -> "bytes per live byte";
+      default -> column.unit();
+    };
+    return unit + (column.metric().isMoreBetter() ? ", more is better" : "");
   }
 
   /// The colour of the design alone, so that the choice of designs for the charts leaves the table whole.
@@ -100,10 +148,10 @@ record BarTable(View view, AnswerTable table) {
     return view.style(row.design()).replaceFirst(" d[0-9]+$", "") + (entry.hasWarning() ? " " + BarCard.DOUBTFUL : "");
   }
 
-  /// The share of the largest value of its column.
-  private double length(Entry entry, int column) {
+  /// The place of a value in the width of its column.
+  private int percent(double value, int column) {
     double largest = table.rows().stream().mapToDouble(row -> row.entries().get(column).value())
         .filter(Double::isFinite).max().orElse(0);
-    return largest > 0 ? Math.clamp(entry.value() / largest, 0, 1) : 0;
+    return largest > 0 ? Math.clamp(Math.round(100 * value / largest / SCALE), 0, 100) : 0;
   }
 }

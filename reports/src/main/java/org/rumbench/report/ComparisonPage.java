@@ -55,15 +55,15 @@ public final class ComparisonPage {
             .filter(each -> each.design().equals(design) && each.metric().equals(metric)).findFirst()
             .map(ComparisonPage::entry).orElse(NO_ENTRY)).toList())).toList();
     String point = Cell.pointName(changes.getFirst().sweep());
-    return new GridCard(point.isEmpty() ? "Changes" : point, "the candidate's value · × of the base", designs, rows,
-        true);
+    return new GridCard(point.isEmpty() ? "Changes" : point, "the candidate, and its ratio to the base", designs, rows);
   }
 
   private static GridCard.Entry entry(FigureChange change) {
     double size = Double.isNaN(ratio(change)) ? Double.POSITIVE_INFINITY : Math.max(ratio(change), 1 / ratio(change));
     String text = median(change.candidate()) + (change.note().isEmpty() ? "" : "*");
     double value = Optional.ofNullable(change.candidate()).map(Estimate::median).orElse(Double.NaN);
-    return new GridCard.Entry("", value, text, ratio(change), switch (change.verdict()) {
+    List<String> remarks = Double.isFinite(ratio(change)) ? List.of(Text.number(ratio(change)) + "×") : List.of();
+    return new GridCard.Entry("", value, text, remarks, false, switch (change.verdict()) {
       case REGRESSION -> size;
       case IMPROVEMENT -> 1 / size;
       default -> Double.NaN;

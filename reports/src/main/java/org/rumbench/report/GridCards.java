@@ -4,36 +4,45 @@ import java.util.ArrayList;
 import java.util.DoubleSummaryStatistics;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
+import java.util.Set;
 import java.util.SortedMap;
-import org.rumbench.analysis.AnswerTable.Standing;
+import java.util.stream.Collectors;
+import java.util.stream.DoubleStream;
+import java.util.stream.Stream;
+import org.rumbench.analysis.AnswerTable;
 import org.rumbench.analysis.CellSummary;
 import org.rumbench.analysis.Estimate;
 import org.rumbench.analysis.Headlines;
 import org.rumbench.analysis.Metric;
 import org.rumbench.analysis.MissingValue;
+import org.rumbench.analysis.PairVerdict;
+import org.rumbench.analysis.Placing;
 import org.rumbench.analysis.Rivals;
 import org.rumbench.analysis.RunAnswer;
 import org.rumbench.analysis.SuiteMean;
+import org.rumbench.analysis.Uncertainty;
 import org.rumbench.analysis.Warnings;
 import org.rumbench.report.draw.AnswerPicture;
-import org.rumbench.report.draw.Figures;
 import org.rumbench.report.draw.GridCard;
-import org.rumbench.report.draw.Legend;
 import org.rumbench.report.draw.Svg;
 import org.rumbench.report.draw.Table;
 import org.rumbench.report.draw.Text;
 import org.rumbench.result.AgedStore;
-import org.rumbench.result.MarkKind;
+import org.rumbench.result.Direction;
+import org.rumbench.result.OperationGroup;
+import org.rumbench.result.Phase;
 
 /// The scoreboard of a run with named points: for each metric a grid of points by designs.
 final class GridCards {
   private static final String NO_REASON = "–";
-  private static final Figures.Key AGEING = new Figures.Key(Legend.NOTE,
-      "A workload that hardly writes has the mean space of the overwrites that aged its store.");
-  /// It only chooses the shade.
-  private static final double LOSS_OF_BEST = 0.5;
+  /// A smaller ratio to the best is not shaded.
+  private static final double MIN_SHADED_RATIO = 1.1;
+  private static final Set<Metric> OF_WRITES = Set.of(Metric.ENGINE_WRITE, Metric.ENGINE_SPACE_MEAN);
+  private static final Map<String, String> OPERATIONS =
+      Map.of("SCAN", "scan", "INSERT", "insert", "READ_MODIFY_WRITE", "read+put");
 
   private final View view;
   private final Rivals rivals;
@@ -47,66 +56,106 @@ final class GridCards {
     GridCards grids = new GridCards(view);
     Table table = new Table("Median of the repeats", List.of("design", "metric", "median", "warnings"));
     SequencedMap<Metric, AnswerPicture.Card> cards = new LinkedHashMap<>();
-    List<SuiteMean> means = SuiteMean.of(view.run(), metrics);
     for (Metric metric : metrics) {
       for (CellSummary summary : view.summaries()) {
-        summary.estimate(metric).ifPresent(estimate -> table.row(summary.name(),
+        Uncertainty.of(metric, summary).ifPresent(estimate -> table.row(summary.name(),
             List.of(metric.spec().heading(), AnswerCards.withEnds(estimate), Warnings.words(summary.doubts(metric)))));
       }
       if (view.summaries().stream().anyMatch(summary -> summary.estimate(metric).isPresent())) {
-        List<GridCard.Row> rows = grids.rows(metric);
-        means.stream().filter(mean -> mean.metric().equals(metric)).forEach(mean -> rows.addAll(grids.rows(mean)));
         cards.put(metric,
-            new GridCard(Headlines.title(metric), AnswerCards.unit(view, metric), view.designs(), rows, false));
+            new GridCard(Headlines.title(metric), AnswerCards.unit(view, metric), view.designs(), grids.rows(metric)));
       }
     }
-    boolean hasSpaceOfAgeing = cards.containsKey(Metric.ENGINE_SPACE_MEAN)
-        && view.run().cells().stream().filter(cell -> !AgedStore.isPrepared(cell))
-            .anyMatch(cell -> AgedStore.hasFewWrites(cell) && !cell.hasMark(MarkKind.UNSETTLED));
-    List<Figures.Key> legend = new ArrayList<>(List.of(GridCard.LEGEND));
-    if (!means.isEmpty()) {
-      legend.add(new Figures.Key(Legend.NOTE, SuiteMean.caption(view.run(), means)));
-    }
-    if (hasSpaceOfAgeing) {
-      legend.add(AGEING);
-    }
-    return new AnswerCards(cards, legend, table);
+    return new AnswerCards(cards, List.of(), table);
   }
 
-  /// The ratios, and their intervals below them.
-  private List<GridCard.Row> rows(SuiteMean mean) {
-    List<GridCard.Entry> ratios = new ArrayList<>();
-    List<GridCard.Entry> ranges = new ArrayList<>();
-    for (String design : view.designs()) {
-      String style = Svg.design(view.style(design));
-      Optional<SuiteMean.Entry> own = mean.entries().stream().filter(each -> each.design().equals(design)).findFirst();
-      ratios.add(own.map(each -> entry(mean, each, style)).orElse(GridCard.Entry.missing(style, NO_REASON)));
-      ranges.add(GridCard.Entry.missing(
-          style, own.map(SuiteMean.Entry::range).filter(text -> !text.isEmpty()).orElse(NO_REASON)));
+  /// The means of a suite, and its first rows of write and space amplification; empty for other runs.
+  static Optional<GridCard> summary(View view, List<Metric> metrics, List<SuiteMean> means) {
+    if (means.isEmpty()) {
+      return Optional.empty();
     }
-    return List.of(new GridCard.Row(SuiteMean.LABEL, ratios), new GridCard.Row("its interval", ranges));
+    GridCards grids = new GridCards(view);
+    List<GridCard.Row> rows = new ArrayList<>();
+    for (SuiteMean mean : means) {
+      rows.add(new GridCard.Row(AnswerTable.column(mean.metric()).name(),
+          view.designs().stream().map(design -> grids.entry(mean, design)).toList()));
+    }
+    String point = "";
+    for (Metric metric : metrics.stream().filter(OF_WRITES::contains).toList()) {
+      for (GridCard.Row first : grids.rows(metric).stream().limit(1).toList()) {
+        rows.add(new GridCard.Row(AnswerTable.column(metric).name(), first.entries()));
+        point = "; amplification: " + first.name();
+      }
+    }
+    return Optional.of(
+        new GridCard("Summary", "timings: ratio to the best, without scans" + point, view.designs(), rows));
   }
 
-  private static GridCard.Entry entry(SuiteMean mean, SuiteMean.Entry own, String style) {
-    boolean isBest = own.design().equals(mean.reference()) && mean.betterButUnranked().isEmpty()
-        && mean.entries().stream().anyMatch(SuiteMean.Entry::isBeaten);
-    double loss = own.isBeaten() ? Math.max(own.ratio(), 1 / own.ratio()) : isBest ? LOSS_OF_BEST : Double.NaN;
-    String text = Text.number(own.ratio()) + "×" + (Double.isNaN(loss) ? "?" : "") + (own.hasWarning() ? "*" : "");
-    return new GridCard.Entry(style, own.ratio(), text, Double.NaN, loss);
+  private GridCard.Entry entry(SuiteMean mean, String design) {
+    String style = Svg.design(view.style(design));
+    SuiteMean.Entry own = mean.entries().stream().filter(each -> each.design().equals(design)).findFirst().orElse(null);
+    if (own == null) {
+      return GridCard.Entry.missing(style, NO_REASON);
+    }
+    String words = mean.words(own);
+    String brief = words.isEmpty() ? own.range().replace(" to ", "–") : new Placing(words, null).brief();
+    return new GridCard.Entry(style, own.ratio(), own.text(), remarks(own.range(), words, brief), mean.isBest(own),
+        loss(mean.metric(), own.ratio(), mean.entries().stream().mapToDouble(SuiteMean.Entry::ratio)));
   }
 
-  /// Omits the points at which the metric does not apply.
+  private static List<String> remarks(String figures, String words, String brief) {
+    String both = Stream.of(figures, words).filter(each -> !each.isEmpty()).collect(Collectors.joining(", "));
+    return Stream.of(both, words, brief).filter(each -> !each.isEmpty()).toList();
+  }
+
+  /// The shade follows the values alone, so a worse one is never lighter.
+  private static double loss(Metric metric, double value, DoubleStream row) {
+    DoubleSummaryStatistics all = row.summaryStatistics();
+    double ratio = metric.isMoreBetter() ? all.getMax() / value : value / all.getMin();
+    return ratio >= MIN_SHADED_RATIO && metric.spec().direction() != Direction.NONE ? ratio : Double.NaN;
+  }
+
+  /// Omits the points at which the metric does not apply, or repeats an earlier row.
   private List<GridCard.Row> rows(Metric metric) {
     List<GridCard.Row> rows = new ArrayList<>();
     for (SortedMap<String, String> point : view.points()) {
       List<GridCard.Entry> entries = view.designs().stream().map(design -> entry(metric, design, point)).toList();
-      boolean isOfOtherPoint = view.at(point).stream().anyMatch(each -> MissingValue.isElsewhere(metric, each))
-          && entries.stream().allMatch(entry -> Double.isNaN(entry.value()));
-      if (!isOfOtherPoint && entries.stream().anyMatch(entry -> !entry.text().equals(NO_REASON))) {
-        rows.add(new GridCard.Row(view.label(point), entries));
+      boolean isEmpty = entries.stream().allMatch(entry -> Double.isNaN(entry.value()));
+      boolean isElsewhere = view.at(point).stream().anyMatch(each -> MissingValue.isElsewhere(metric, each));
+      boolean isOmitted = (isEmpty && isElsewhere) || ((isEmpty || !rows.isEmpty()) && addsNothing(metric, point));
+      if (!isOmitted && entries.stream().anyMatch(entry -> !entry.text().matches(NO_REASON + "|no (reads|writes)"))) {
+        rows.add(new GridCard.Row(view.label(point) + operation(metric, point), entries));
       }
     }
     return rows;
+  }
+
+  /// A store that is hardly written has the space of its ageing, and an fsync changes no count.
+  private boolean addsNothing(Metric metric, SortedMap<String, String> point) {
+    List<CellSummary> designs = view.at(point).stream().filter(each -> each.shown().isComplete()).toList();
+    if (designs.isEmpty() || metric.isTimed()) {
+      return false;
+    }
+    return designs.stream().allMatch(own -> (OF_WRITES.contains(metric) && AgedStore.hasFewWrites(own.shown()))
+        || view.summaries().stream().anyMatch(other -> isSyncedTwin(metric, own, other)));
+  }
+
+  private static boolean isSyncedTwin(Metric metric, CellSummary own, CellSummary other) {
+    return own.design().equals(other.design()) && other.estimate(metric).isPresent()
+        && own.shown().durability().equals("SYNCED") && !other.shown().durability().equals("SYNCED")
+        && own.shown().workload().spec().equals(other.shown().workload().spec())
+        && !PairVerdict.of(metric, own, other).isDecided();
+  }
+
+  /// What a latency is of, unless that is a read or an update.
+  private String operation(Metric metric, SortedMap<String, String> point) {
+    if (!metric.key().matches("(read|write)-p\\d+")) {
+      return "";
+    }
+    OperationGroup group = metric.key().startsWith("read") ? OperationGroup.READS : OperationGroup.WRITES;
+    return view.at(point).stream().flatMap(each -> each.shown().phase(Phase.RUN).stream())
+        .flatMap(phase -> phase.response(group.operations(), 0).stream()).findFirst()
+        .map(latency -> OPERATIONS.get(latency.operation())).map(name -> ", " + name).orElse("");
   }
 
   private GridCard.Entry entry(Metric metric, String design, SortedMap<String, String> point) {
@@ -117,15 +166,11 @@ final class GridCards {
       return GridCard.Entry.missing(style, own.flatMap(each -> MissingValue.reason(metric, each)).orElse(NO_REASON));
     }
     double value = estimate.get().median();
-    DoubleSummaryStatistics all = view.at(point).stream().flatMap(each -> each.estimate(metric).stream())
-        .mapToDouble(Estimate::median).summaryStatistics();
-    double best = metric.isMoreBetter() ? all.getMax() : all.getMin();
-    Standing standing = rivals.standing(metric, own.get());
-    String text = Text.number(value) + standing.sign() + (own.get().doubts(metric).isEmpty() ? "" : "*");
-    return switch (standing) {
-      case BEATEN -> new GridCard.Entry(style, value, text, value / best, Math.max(value / best, best / value));
-      case BEST, EQUAL -> new GridCard.Entry(style, value, text, Double.NaN, LOSS_OF_BEST);
-      case UNDECIDED, NONE -> new GridCard.Entry(style, value, text, Double.NaN, Double.NaN);
-    };
+    Placing placing = rivals.placing(metric, own.get());
+    String text = Text.number(value) + (own.get().doubts(metric).isEmpty() ? "" : "*");
+    DoubleStream row = view.at(point).stream().flatMap(each -> each.estimate(metric).stream())
+        .mapToDouble(Estimate::median);
+    return new GridCard.Entry(style, value, text, remarks(placing.ratio(), placing.words(), placing.brief()),
+        rivals.isBest(metric, own.get()), loss(metric, value, row));
   }
 }

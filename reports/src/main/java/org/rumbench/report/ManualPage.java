@@ -58,7 +58,7 @@ public final class ManualPage extends AbstractVisitor {
         .replace("<table>", "<div class=\"scroll\" tabindex=\"0\"><table>")
         .replace("</table>", "</table></div>");
     return Page.manual("Rumbench: " + page.headings.stream().findFirst().orElse("manual"),
-        "<main>\n<p class=\"brand\"><a href=\"" + targets.root + "index.html\">Rumbench</a>, a benchmark for "
+        new SiteNavigation(targets.root, true).html() + "<main>\n<p class=\"brand\">A benchmark for "
             + "storage-engine designs, alone or in a Dynamo-style cluster</p>\n" + body + "</main>\n");
   }
 

@@ -19,6 +19,7 @@ import org.rumbench.report.draw.Table;
 /// Verdicts on pairs as a card per metric, and as a table.
 final class RatioCards {
   private static final int MAX_ROWS_OF_TURNS = 10;
+  private static final int MAX_PAIRS = 400;
 
   private RatioCards() {}
 
@@ -62,16 +63,16 @@ final class RatioCards {
 
   private static RatioCard.Row row(PairVerdict pair) {
     if (!Double.isFinite(pair.ratio())) {
-      return new RatioCard.Row(pair.name(), Double.NaN, 1, 1, pair.text("–"), pair.isDecided());
+      return new RatioCard.Row(pair.name(), Double.NaN, 1, 1, pair.text(), pair.isDecided());
     }
     RatioInterval ends = Objects.requireNonNullElse(pair.interval(), new RatioInterval(pair.ratio(), pair.ratio()));
-    return new RatioCard.Row(pair.name(), pair.ratio(), ends.low(), ends.high(), pair.text("–"), pair.isDecided());
+    return new RatioCard.Row(pair.name(), pair.ratio(), ends.low(), ends.high(), pair.text(), pair.isDecided());
   }
 
-  static Table table(String caption, List<PairVerdict> verdicts) {
+  private static Table table(String caption, List<PairVerdict> verdicts) {
     Table table = new Table(caption, List.of("pair", "metric", "ratio", "basis", "verdict"));
     verdicts.forEach(each ->
-        table.row(each.name(), List.of(Headlines.noun(each.metric()), each.text("–"), basis(each), each.words())));
+        table.row(each.name(), List.of(Headlines.noun(each.metric()), each.text(), basis(each), each.words())));
     return table;
   }
 
@@ -82,5 +83,15 @@ final class RatioCards {
       case BLOCKS -> "99 % interval";
       case MARGIN -> pair.interval() == null ? "one repeat" : "range of the repeats";
     };
+  }
+
+  /// The verdict on each pair in each headline metric.
+  static String verdicts(View view) {
+    List<PairVerdict> all = Headlines.of(view.run()).stream()
+        .flatMap(metric -> PairVerdict.asked(view.run(), metric).stream())
+        .toList();
+    String caption = "Verdicts" + (all.size() > MAX_PAIRS ? ", the first " + MAX_PAIRS + " of " + all.size() : "");
+    Table table = table(caption, all.stream().limit(MAX_PAIRS).toList());
+    return all.isEmpty() ? "" : table.unfolded();
   }
 }

@@ -8,12 +8,15 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.Set;
+import java.util.SortedMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.HdrHistogram.Histogram;
 import org.jspecify.annotations.Nullable;
 import org.rumbench.analysis.CellSummary;
@@ -28,6 +31,7 @@ import org.rumbench.report.draw.Svg;
 import org.rumbench.report.draw.Text;
 import org.rumbench.result.AgedStore;
 import org.rumbench.result.Cell;
+import org.rumbench.result.Goal;
 import org.rumbench.result.LatencySummary;
 import org.rumbench.result.MarkKind;
 import org.rumbench.result.Phase;
@@ -44,6 +48,10 @@ public final class ReportPage {
   /// Begins a line of a plan that says what was assumed or ignored.
   private static final String NOTICE = "notice";
 
+  /// What a page gets from beside the record: the tails over time, and finished HTML.
+  private record Extras(
+      Map<String, SortedMap<Double, Double>> tails, String departures, String files, String siteLinks) {}
+
   private ReportPage() {}
 
   /// Renders a stored run, reading its histograms.
@@ -55,16 +63,17 @@ public final class ReportPage {
   public static String render(StoredRun run, List<StudyView> studies) throws IOException {
     View view = View.of(run.record(), run.timeline(), histograms(run));
     String files = RunArchive.isSummary(run.directory()) ? SUMMARY_NOTE : EnvironmentSection.files(view);
-    return render(run.record(), view, studies, DepartureSection.html(run), files);
+    return render(run.record(), view, studies, new Extras(TailOverTime.of(run), DepartureSection.html(run), files, ""));
   }
 
-  /// The same for a page that has its raw data in one archive beside it.
-  public static String renderBeside(String archive, StoredRun run, List<StudyView> studies) throws IOException {
+  /// The same for a page of a site, which has its raw data in one archive beside it.
+  public static String renderBeside(String archive, StoredRun run, List<StudyView> studies, SiteNavigation site)
+      throws IOException {
     String link = EnvironmentSection.link(archive);
+    String files = "<p>Raw data: <a href=\"./" + Text.escape(link) + "\">" + Text.escape(archive) + "</a></p>\n"
+        + (RunArchive.isSummary(run.directory()) ? SUMMARY_NOTE : "");
     return render(run.record(), View.of(run.record(), run.timeline(), histograms(run), link), studies,
-        DepartureSection.html(run),
-        "<p>Raw data: <a href=\"./" + Text.escape(link) + "\">" + Text.escape(archive) + "</a></p>\n"
-            + (RunArchive.isSummary(run.directory()) ? SUMMARY_NOTE : ""));
+        new Extras(TailOverTime.of(run), DepartureSection.html(run), files, site.html()));
   }
 
   private static Map<String, Histogram> histograms(StoredRun run) throws IOException {
@@ -92,7 +101,7 @@ public final class ReportPage {
   /// @param histograms histograms by the file name that latency summaries give; missing ones are left out of curves
   public static String render(RunRecord run, List<TimelineRow> timeline, Map<String, Histogram> histograms) {
     View view = View.of(run, timeline, histograms);
-    return render(run, view, List.of(), "", EnvironmentSection.files(view));
+    return render(run, view, List.of(), new Extras(Map.of(), "", EnvironmentSection.files(view), ""));
   }
 
   /// Draws every figure of a stored run as an SVG file of its own, by file name in the order of the page.
@@ -124,11 +133,14 @@ public final class ReportPage {
 
   private static Figures drawn(StoredRun run, List<StudyView> studies) throws IOException {
     View view = View.of(run.record(), run.timeline(), histograms(run));
-    String ignored = render(run.record(), view, studies, "", "");
+    String ignored = render(run.record(), view, studies, new Extras(TailOverTime.of(run), "", "", ""));
     return view.figures();
   }
 
   private static String whiskers(RunRecord run) {
+    if (run.experiment().repeats() == 1) {
+      return "Whiskers are 99 % confidence intervals from one repeat.";
+    }
     return "Values are medians of " + repeats(run) + " repeats. Whiskers are "
         + (run.experiment().repeats() < MedianInterval.FEWEST
             ? "their range."
@@ -137,15 +149,19 @@ public final class ReportPage {
   }
 
   /// `whole` has the variants too, which `view` leaves out.
-  private static String render(RunRecord whole, View view, List<StudyView> studies, String departures, String files) {
+  private static String render(RunRecord whole, View view, List<StudyView> studies, Extras extras) {
     RunRecord run = view.run();
     RunAnswer answer = WhatIf.answer(whole, studies);
-    StringBuilder body = new StringBuilder(header(run)).append(AnswerSection.html(view, answer, headlines(run)));
-    body.append(WhatIfSection.html(whole));
+    Optional<WhatIf> whatIf = WhatIf.of(whole);
+    AnswerSection.Parts parts =
+        AnswerSection.html(view, answer, headlines(run), whatIf.map(WhatIfSection::advisedLines).orElse(""));
+    StringBuilder body = new StringBuilder(header(run)).append(parts.first());
+    whatIf.ifPresent(each -> body.append(WhatIfSection.html(each)));
     boolean showsTimings = run.experiment().showsTimings();
-    body.append(showsTimings ? "" : amplification(view)).append(designs(view));
     studies.stream().filter(StudyView::isLead).forEach(study -> body.append(StudySection.html(view, study, answer)));
     body.append(CheckSection.html(run)).append(GoalSection.html(run));
+    body.append(amplification(view)).append(showsTimings ? timings(view, extras) : "");
+    body.append(designs(view)).append(parts.later());
     body.append(Page.section("summary", "Summary", SummarySection.html(view)));
     studies.stream().filter(study -> !study.isLead()).forEach(study -> body.append(StudySection.html(view, study, answer)));
     body.append(DriversSection.html(run));
@@ -153,23 +169,25 @@ public final class ReportPage {
       body.append(Page.section("sweep", "Sweep", false, SweepSection.html(view)
           + (view.points().size() > 1 ? TradeSection.html(view) : "")));
     }
-    String latency = showsTimings ? LatencySection.html(view) : "";
-    body.append(Page.section("latency", "Latency", latency.isEmpty() ? "" : Page.paragraph("note",
-        "Logarithmic percentile axis. Curves come from merged histograms of the complete repeats "
-            + "and end at the last percentile with ten samples beyond it; the data table has the maximum.")
-        + latency));
-    body.append(showsTimings ? amplification(view) : "");
-    body.append(Page.section("time", "Over time", false, showsTimings ? TimeSection.html(view) : ""));
     body.append(FlameSection.html(run));
     body.append(Page.section("outcomes", "Errors", false, PhaseTables.html(view)));
     body.append(Page.section("floor", "Floor", false, !showsTimings ? "" : Page.paragraph("note",
         "The harness's own overhead: driver, network and machine without an engine.")
         + EnvironmentSection.floor(view)));
-    body.append(departures).append(Page.section("environment", "Set-up", view.points().size() <= 1,
-        reading(run) + EnvironmentSection.environment(view) + files));
+    body.append(extras.departures).append(Page.section("environment", "Set-up", view.points().size() <= 1,
+        reading(run) + EnvironmentSection.environment(view) + extras.files));
     body.append(Page.section("method", "Method", false, method()));
     return Page.html("Rumbench: " + run.experiment().name() + " on " + run.provenance().host(),
-        Page.navigation(body.toString()) + "<main>\n" + body + "</main>\n");
+        extras.siteLinks + Page.navigation(body.toString()) + "<main>\n" + body + "</main>\n");
+  }
+
+  private static String timings(View view, Extras extras) {
+    String latency = LatencySection.html(view);
+    return Page.section("latency", "Latency", latency.isEmpty() ? "" : latency + Page.paragraph("note",
+            "Curves come from merged histograms of the complete repeats and end at the last percentile with ten "
+                + "samples beyond it; the data table has the maximum."))
+        + Page.section("time", "Over time", view.points().size() == 1, new TimeOverlay(view, extras.tails).html()
+            + Page.folded("Flushes and compactions of each design", TimeSection.html(view)));
   }
 
   private static String amplification(View view) {
@@ -196,7 +214,20 @@ public final class ReportPage {
         ? List.of()
         : List.of(plan.stream().filter(line -> line.matches("(workload|records|target): .*"))
             .map(line -> line.substring(line.indexOf(": ") + 2).replaceAll("; records chosen [a-z-]+|, storage [a-z-]+|; [0-9,]+ .?B with keys", ""))
-            .map(ReportPage::inPlainWords).collect(Collectors.joining(" · ")));
+            .map(ReportPage::inPlainWords).collect(Collectors.joining(" · "))
+            + (plan.stream().anyMatch(line -> line.startsWith("target: ")) ? "" : commonCluster(run)));
+  }
+
+  /// The cluster of a run whose points differ in their durability or storage alone; else empty.
+  private static String commonCluster(RunRecord run) {
+    Map<String, String> settings = run.provenance().configuration();
+    boolean isVaried = !run.experiment().sweepKeys().equals(List.of(Goal.POINT)) || settings.entrySet().stream()
+        .anyMatch(each -> each.getKey().matches("(point|alias)\\..*") && each.getValue().contains("cluster."));
+    boolean isCluster =
+        run.cells().stream().allMatch(cell -> AgedStore.isAgeing(cell) || cell.target().equals("embedded"));
+    return isVaried || !isCluster ? "" : " · a cluster, %s nodes, N=%s R=%s W=%s".formatted(
+        Stream.of("nodes", "replicas", "readQuorum", "writeQuorum")
+            .map(key -> settings.get("cluster." + key)).toArray());
   }
 
   private static String inPlainWords(String planLine) {
@@ -239,7 +270,7 @@ public final class ReportPage {
             + "is no coordinated omission. A percentile with fewer than ten samples beyond it is omitted."))
         .append(term("Update latency", "Of updates, or else of other writes. By default an update reads the record "
             + "first, and put p99 covers the put alone; workload.update=whole-record makes it a blind write."))
-        .append(term("Write amplification", "Bytes passed to write() per key and value byte that clients wrote; "
+        .append(term("Write amplification", "Bytes written to files per key and value byte that clients wrote; "
             + "repairs count in the numerator only. Engine: per replica. Cluster: all replicas per client byte."))
         .append(term("Read amplification", "File reads and file bytes per get, including value logs and blobs. The "
             + "page cache may serve them; device reads are those that it did not."))

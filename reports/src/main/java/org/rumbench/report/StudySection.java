@@ -118,7 +118,7 @@ final class StudySection {
       case StudyView.Details details -> Page.folded(details.title(), block(view, details.content(), metrics));
       case StudyView.MetricTable table -> table.columns().stream().gather(Gatherers.windowFixed(MOST_COLUMNS))
           .map(columns -> table(table, columns)).collect(Collectors.joining());
-      case StudyView.Curves curves -> curves(view, curves, metrics);
+      case StudyView.Curves curves -> curves(view, curves, view.summaries(), metrics, false);
       case StudyView.Frontier frontier -> FrontierFigure.html(view, frontier);
       case StudyView.Grid grid -> GridFigure.html(view, grid);
       case StudyView.TextRows rows -> {
@@ -167,7 +167,9 @@ final class StudySection {
         value == Math.rint(value) ? whole : plain.text(), plain.detail(), isBad ? "bad" : plain.style());
   }
 
-  private static String curves(View view, StudyView.Curves curves, List<Metric> metrics) {
+  /// The legend has the warnings of `drawn` on `metrics`.
+  static String curves(
+      View view, StudyView.Curves curves, List<CellSummary> drawn, List<Metric> metrics, boolean isWide) {
     Table data = new Table(curves.title(), List.of("design", curves.xTitle(), curves.yUnit()));
     boolean hasMarkers = curves.lines().stream().allMatch(line -> line.isForecast() || line.points().size() <= MOST_MARKERS);
     List<String> designs = curves.lines().stream().filter(line -> !line.isForecast()).map(StudyView.Line::design).toList();
@@ -198,9 +200,14 @@ final class StudySection {
         new LineChart.Axis(xTitle, ticks, curves.isLogX(), LineChart.Points.EXACT, "value"),
         axis(curves.title(), curves.yUnit()) + (curves.isLogY() ? " (log)" : ""), curves.isLogY(), series,
         List.copyOf(ends.values()));
-    List<Figures.Key> legend = series.stream().map(StudySection::key).distinct().toList();
-    return series.isEmpty() ? "" : view.figures().half(curves.title(), "",
-        WarningLegend.append(legend, view.summaries(), metrics), chart, data);
+    if (series.isEmpty()) {
+      return "";
+    }
+    List<Figures.Key> legend =
+        WarningLegend.append(series.stream().map(StudySection::key).distinct().toList(), drawn, metrics);
+    return isWide
+        ? view.figures().wide(curves.title(), legend, chart, view.isLarge() ? null : data)
+        : view.figures().half(curves.title(), "", legend, chart, data);
   }
 
   /// A single point has no line, so neither has its key.

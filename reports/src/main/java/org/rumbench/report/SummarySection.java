@@ -9,7 +9,6 @@ import org.rumbench.analysis.CellSummary;
 import org.rumbench.analysis.Estimate;
 import org.rumbench.analysis.Headlines;
 import org.rumbench.analysis.Metric;
-import org.rumbench.analysis.PairVerdict;
 import org.rumbench.analysis.Units;
 import org.rumbench.analysis.Warnings;
 import org.rumbench.report.draw.Page;
@@ -32,7 +31,6 @@ final class SummarySection {
       Metric.ENGINE_WRITE, Metric.CLUSTER_WRITE, Metric.FILE_READS, Metric.FILE_BYTES, Metric.ENGINE_SPACE_MEAN,
       Metric.ENGINE_SPACE_PEAK, Metric.ENGINE_SPACE_RESERVED, Metric.MEMORY_PEAK_PER_NODE, Metric.MEMORY_PER_KEY,
       Metric.DEBT);
-  private static final int MAX_PAIRS = 400;
 
   private SummarySection() {}
 
@@ -58,8 +56,7 @@ final class SummarySection {
     }
     return view.run().experiment().showsTimings()
         ? cost.html() + scans(view) + speed.html() + replicas(view) + phases(view) + consistency(view) + marks(view)
-            + pairs(view)
-        : cost.html() + scans(view) + consistency(view) + marks(view) + pairs(view);
+        : cost.html() + scans(view) + consistency(view) + marks(view);
   }
 
   private static String scans(View view) {
@@ -190,32 +187,17 @@ final class SummarySection {
     }
     String first = Text.number(low);
     String last = Text.number(high);
-    // A zero-width space lets narrow columns break the interval.
-    return low.equals(high) ? "±0" : first + "–\u200b" + last;
+    return low.equals(high) ? "±0" : first + " to " + last;
   }
 
   private static String marks(View view) {
     Table table = new Table("Warnings", List.of("cell", "warning", "reason"));
-    int count = 0;
     for (Cell cell : view.run().cells()) {
       for (Mark mark : Warnings.shown(view.run(), cell)) {
         table.row(cell.id(), List.of(name(mark.kind()),
             mark.reason().replace("rate of phase ", "throughput of phase ")));
-        count++;
       }
     }
-    return count == 0
-        ? Page.paragraph("note", "No warnings.")
-        : Page.folded(count == 1 ? "1 warning" : count + " warnings", table.unfolded());
-  }
-
-  /// The verdict on each pair in each headline metric.
-  private static String pairs(View view) {
-    List<PairVerdict> all = Headlines.of(view.run()).stream()
-        .flatMap(metric -> PairVerdict.asked(view.run(), metric).stream())
-        .toList();
-    String caption = "Verdicts" + (all.size() > MAX_PAIRS ? ", the first " + MAX_PAIRS + " of " + all.size() : "");
-    Table table = RatioCards.table(caption, all.stream().limit(MAX_PAIRS).toList());
-    return all.isEmpty() ? "" : Page.folded("Pairwise comparison", table.unfolded());
+    return table.isEmpty() ? "" : Page.folded("Warnings by cell", table.unfolded());
   }
 }

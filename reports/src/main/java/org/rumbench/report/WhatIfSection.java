@@ -14,7 +14,6 @@ import org.rumbench.analysis.whatif.WhatIf;
 import org.rumbench.report.draw.Page;
 import org.rumbench.report.draw.Table;
 import org.rumbench.report.draw.Text;
-import org.rumbench.result.RunRecord;
 
 /// The rankings and the tables of `--what-if`. Its finding is the answer of the run.
 final class WhatIfSection {
@@ -23,12 +22,23 @@ final class WhatIfSection {
 
   private WhatIfSection() {}
 
-  /// Empty for a run without variants.
-  static String html(RunRecord run) {
-    return WhatIf.of(run).map(answer -> Page.section("what-if", "What if",
-        rankings(answer.rankings())
-            + Page.paragraph("note", WhatIf.LEGEND + " " + String.join(" ", answer.notes()))
-            + answer.tables().stream().map(table -> table(answer, table)).collect(Collectors.joining()))).orElse("");
+  /// The lines to paste for the variants that the finding names.
+  static String advisedLines(WhatIf answer) {
+    return lines(answer.advised());
+  }
+
+  private static String lines(List<VariantRow> rows) {
+    return rows.isEmpty() ? "" : rows.stream()
+        .map(row -> "<div><small>" + Text.escape(row.base().name() + ", " + row.label())
+            + (row.hasOwnLines() ? ": for your OPTIONS file" : ": for the command line") + "</small><pre>"
+            + Text.escape(row.lines()) + "</pre></div>")
+        .collect(Collectors.joining("", "<div class=\"lines\">", "</div>\n"));
+  }
+
+  static String html(WhatIf answer) {
+    return Page.section("what-if", "What if", rankings(answer.rankings())
+        + answer.tables().stream().map(table -> html(answer, table)).collect(Collectors.joining())
+        + Page.paragraph("note", String.join(" ", answer.notes())));
   }
 
   private static String rankings(List<Ranking> rankings) {
@@ -38,24 +48,28 @@ final class WhatIfSection {
         .collect(Collectors.joining("", "<dl class=\"rankings\">", "</dl>\n"));
   }
 
-  private static String table(WhatIf answer, VariantTable variants) {
+  private static String html(WhatIf answer, VariantTable variants) {
     String caption = "Variants of " + variants.base().name();
-    List<String> headings = new ArrayList<>(List.of("variant", "verdict"));
-    variants.columns().forEach(metric -> headings.add(heading(metric)));
-    headings.add(variants.rows().stream().anyMatch(VariantRow::hasOwnLines) ? "OPTIONS lines" : "to apply it");
-    Table table = new Table(caption, headings);
-    table.row("default", Stream.of(Stream.of(variants.baseWords()),
-        variants.columns().stream().map(variants::baseValue), Stream.of("")).flatMap(each -> each).toList());
+    String html = table(caption + ", against its options as given (the default)", variants, variants.openColumns())
+        + Page.folded("Metrics without a clear change", table(caption, variants, variants.foldedColumns()))
+        + Page.folded("How to apply each variant", lines(variants.rows()));
+    boolean isOpen = answer.tables().size() <= MAX_OPEN_TABLES || variants.rows().stream().anyMatch(answer::isNotable);
+    return isOpen ? html : Page.folded(caption, html);
+  }
+
+  private static String table(String caption, VariantTable variants, List<Metric> columns) {
+    Table table = new Table(
+        caption, Stream.concat(Stream.of("variant", "verdict"), columns.stream().map(WhatIfSection::heading)).toList());
+    table.row("default",
+        Stream.concat(Stream.of(variants.baseWords()), columns.stream().map(variants::baseValue)).toList());
     for (VariantRow row : variants.rows()) {
       List<Table.Value> values = new ArrayList<>();
       values.add(new Table.Value(row.words(), "", row.isMarked() ? "gain" : ""));
-      variants.columns().forEach(metric -> values.add(
-          new Table.Value(row.entry(metric), "", row.verdict(metric).map(WhatIfSection::style).orElse("grey"))));
-      values.add(new Table.Value(row.lines(), "", "recipe"));
+      columns.forEach(metric -> values.add(new Table.Value(
+          row.entry(metric), row.remark(metric), row.verdict(metric).map(WhatIfSection::style).orElse("grey"))));
       table.rowOf(Table.Value.of(row.label()), values);
     }
-    boolean isOpen = answer.tables().size() <= MAX_OPEN_TABLES || variants.rows().stream().anyMatch(answer::isNotable);
-    return isOpen ? table.unfolded() : Page.folded(caption, table.unfolded());
+    return columns.isEmpty() ? "" : table.unfolded();
   }
 
   private static String heading(Metric metric) {

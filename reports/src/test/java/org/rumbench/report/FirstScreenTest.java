@@ -67,7 +67,7 @@ class FirstScreenTest {
         new RunRecord(1, "tour", run.provenance(), tour, run.floor(), run.cells(), ""), stored.timeline(), Map.of());
 
     assertThat(Pattern.compile("<section id=\"([a-z]+)").matcher(page).results().map(found -> found.group(1)))
-        .startsWith("answer", "metrics", "amplification").doesNotContain("latency", "time", "floor");
+        .startsWith("answer", "amplification").doesNotContain("latency", "time", "floor");
     assertThat(page).doesNotContain("Throughput and latency. Median", "Throughput over");
   }
 }

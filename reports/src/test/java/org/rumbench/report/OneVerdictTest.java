@@ -21,6 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.rumbench.analysis.AnswerTable;
 import org.rumbench.analysis.AnswerTable.Standing;
 import org.rumbench.analysis.Metric;
+import org.rumbench.analysis.PairVerdict;
 import org.rumbench.analysis.RunAnswer;
 import org.rumbench.report.draw.AnswerPicture;
 import org.rumbench.report.draw.BarCard;
@@ -115,13 +116,20 @@ final class OneVerdictTest {
         AnswerTable.Entry entry = row.entries().getFirst();
         Standing standing = entry.standing();
         seen.add(standing);
+        assertThat(entry.placing().words().equals("best"))
+            .isEqualTo(standing == Standing.BEST && entry.verdicts().stream().allMatch(PairVerdict::isBetter));
+        assertThat(entry.placing().words().matches("|behind another")).isEqualTo(standing == Standing.BEATEN);
         double sign = metric.isMoreBetter() ? 1 : -1;
         boolean hasBetter = rows.stream().anyMatch(other -> other.point().equals(row.point())
             && sign * other.entries().getFirst().value() > sign * entry.value());
         assertThat(standing == Standing.BEST && hasBetter).as("best beside a better value").isFalse();
         if (card instanceof GridCard grid) {
           GridCard.Entry tile = grid.rows().get(i / 3).entries().get(i % 3);
-          assertThat(Double.isFinite(tile.ratio())).as(tile.text()).isEqualTo(standing == Standing.BEATEN);
+          assertThat(tile.isBest()).as(tile.text()).isEqualTo(standing == Standing.BEST);
+          assertThat(tile.remarks()).endsWith(entry.placing().brief());
+          assertThat(grid.rows().get(i / 3).entries()).as("a worse value is never lighter")
+              .filteredOn(other -> sign * other.value() < sign * tile.value())
+              .allMatch(worse -> Double.isNaN(tile.loss()) || worse.loss() > tile.loss());
           assertThat(answer.sentence()).contains(standing == Standing.BEST ? row.point() : "");
         } else {
           assertThat(((BarCard) Objects.requireNonNull(card)).bars().get(i).isFirst())
@@ -181,8 +189,7 @@ final class OneVerdictTest {
   }
 
   private static String ofPairwiseTable(View view) {
-    String html = SummarySection.html(view);
-    String row = Stream.of(html.substring(html.indexOf("Pairwise comparison")).split("<tr>", -1))
+    String row = Stream.of(RatioCards.verdicts(view).split("<tr>", -1))
         .filter(each -> each.contains("bitcask / leveled")).findFirst().orElseThrow();
     Matcher claim = Pattern.compile(">(\\w+)[^<>]* is better").matcher(row);
     return claim.find() ? claim.group(1) : NOBODY;

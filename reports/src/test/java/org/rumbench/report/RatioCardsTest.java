@@ -25,7 +25,7 @@ final class RatioCardsTest {
 
     assertThat(page.split("<section id=\"pairs\">", 2)[1].split("</section>", 2)[0])
         .contains("leveled: new / &lt;old&gt;", "class=\"ratio decided\"")
-        .containsPattern("2\\.00\\*? \\(1\\.\\d\\d–2\\.\\d\\d\\)")
+        .containsPattern("2\\.00×\\*? \\(1\\.\\d\\d to 2\\.\\d\\d\\)")
         .doesNotContain("<old>", "NaN");
     assertThat(ReportPage.render(stored.record(), stored.timeline(), Map.of())).doesNotContain("class=\"ratio");
   }

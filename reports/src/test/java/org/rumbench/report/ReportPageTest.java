@@ -8,6 +8,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Function;
@@ -21,7 +22,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.rumbench.analysis.Metric;
-import org.rumbench.report.draw.Text;
 import org.rumbench.result.Cell;
 import org.rumbench.result.DriverPhase;
 import org.rumbench.result.DriverShare;
@@ -134,7 +134,7 @@ final class ReportPageTest {
     double after = record.cells().stream().filter(cell -> cell.sweep().containsValue("merging")).findFirst()
         .map(Metric.ENGINE_SPACE::of).orElseThrow().orElseThrow();
     assertThat(screen).contains(">blind</text>").contains(">merging</text>").doesNotContainPattern("\\d ×</text>")
-        .contains(">" + Text.number(after / before) + ", within the margin")
+        .contains(String.format(Locale.ROOT, ">%.2f×, within the margin", after / before))
         .contains("With merging instead of blind, ");
     assertThat(page).contains("the engine that stores nothing, at version.mode = blind");
   }
@@ -271,9 +271,10 @@ final class ReportPageTest {
     Function<Mark, String> screen = mark -> ReportPage.render(new RunRecord(1, run.id(), run.provenance(),
         run.experiment(), run.floor(), run.cells().stream().map(cell -> cell.withMarks(List.of(mark))).toList(), ""),
         List.of(), Map.of()).split("<template", 2)[0];
-    assertThat(screen.apply(new Mark(MarkKind.DISTURBED, "phase run: busy"))).doesNotContain("?*</text>")
+    assertThat(screen.apply(new Mark(MarkKind.DISTURBED, "phase run: busy")))
+        .doesNotContainPattern("entry[^>]*>[\\d.]+\\*</text>")
         .contains(points.stream().map(point -> ">" + point + "</text>").toList());
-    assertThat(screen.apply(new Mark(MarkKind.NOT_STEADY, "amplification: little"))).contains("?*</text>");
+    assertThat(screen.apply(new Mark(MarkKind.NOT_STEADY, "amplification: little"))).containsPattern("\\d\\*</text>");
   }
 
   @Test
@@ -300,7 +301,8 @@ final class ReportPageTest {
 
   @Test
   void saysWhatBecameOfTheGoals() {
-    assertThat(goals).contains("id=\"goals\"").contains("fast").contains("missed?").contains("slim").contains("met?")
+    assertThat(goals).contains("id=\"goals\"").contains("fast").contains("probably missed")
+        .contains("slim").contains("probably met")
         .contains("ratio ≥ 1").contains("value ≤ 1");
     assertThat(goals).containsSubsequence("id=\"answer\"", "Goals: 1 met, 1 missed", "id=\"summary\"");
     assertThat(quickstart).doesNotContain("id=\"goals\"");
@@ -311,7 +313,7 @@ final class ReportPageTest {
     assertThat(sweep).as("what the experiment asks for first").containsPattern(
         "<select data-panels=\"sweep0\"><option value=\"0\">Space amplification, engine, final</option>");
     assertThat(sweep).contains("Metric over workload.valueBytes").contains("whisker")
-        .contains("<option value=\"1\">Throughput, max phase</option>").contains("Pairwise comparison");
+        .contains("<option value=\"1\">Throughput, max phase</option>").contains("Verdicts");
     assertThat(sweep).contains("leveled forecast").contains("class=\"line s0 d0 forecast\"");
   }
 

@@ -40,7 +40,7 @@ public final class Figures {
   private record Export(String caption, String whiskers, double width, List<Key> legend, Chart drawing) {}
 
   /// Returns a full-width figure.
-  public String wide(String caption, List<Key> legend, Chart drawing, Table data) {
+  public String wide(String caption, List<Key> legend, Chart drawing, @Nullable Table data) {
     return figure(caption, "", WIDE, legend, drawing, data);
   }
 

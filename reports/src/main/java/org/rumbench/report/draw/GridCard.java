@@ -3,23 +3,17 @@ package org.rumbench.report.draw;
 import java.util.List;
 import java.util.stream.IntStream;
 
-/// A grid of values with their ratios, shaded by how much better or worse than 1 these are.
+/// A grid of values, each above a remark, shaded by how much better or worse than a reference they are.
 ///
-/// @param title       what it is
-/// @param unit        its unit, and what the ratios refer to
-/// @param columns     their names
-/// @param rows        from top to bottom
-/// @param keepsRatios whether a narrow grid shows the ratios, and not the values
-public record GridCard(String title, String unit, List<String> columns, List<Row> rows, boolean keepsRatios)
-    implements AnswerPicture.Card {
-  /// Explains the shades and signs of a grid that compares with the best of each row.
-  public static final Figures.Key LEGEND = new Figures.Key(Legend.NOTE, "Blue: best and decidedly beats some, or = "
-      + "tied. Orange: decidedly worse, darker from 1.5 and 3 times the best. ? undecided. * warning.");
-
-  private static final double ROW = 26;
+/// @param title   what it is
+/// @param unit    its unit, and what the ratios refer to
+/// @param columns their names
+/// @param rows    from top to bottom
+public record GridCard(String title, String unit, List<String> columns, List<Row> rows) implements AnswerPicture.Card {
+  private static final double ROW = 34;
   private static final double LINE = 12;
-  private static final double MIN_COLUMN = 52;
-  private static final double FULL_COLUMN = 96;
+  private static final double MIN_COLUMN = 58;
+  private static final double MIN_NAMES = 62;
   /// The small letters of headings and reasons, against those that [Text#width] assumes.
   private static final double SMALL_SCALE = 0.92;
   /// The ratios from which each darker shade begins.
@@ -33,30 +27,23 @@ public record GridCard(String title, String unit, List<String> columns, List<Row
   /// @param design the style class by which readers hide it
   /// @param value  NaN if there is none
   /// @param text   the value as it is written, or why there is none
-  /// @param ratio  its ratio to the reference; not finite if there is none
+  /// @param remarks ways to say where it stands, the longest first; the first that fits is drawn
+  /// @param isBest whether it is bold
   /// @param loss   above 1 where it is worse than the reference, below where better; NaN if that is not known
-  public record Entry(String design, double value, String text, double ratio, double loss) {
+  public record Entry(String design, double value, String text, List<String> remarks, boolean isBest, double loss) {
     /// A place without a value.
     public static Entry missing(String design, String reason) {
-      return new Entry(design, Double.NaN, reason, Double.NaN, Double.NaN);
-    }
-
-    private String withRatio() {
-      return Double.isFinite(ratio) ? text + " · " + Text.number(ratio) + "×" : text;
+      return new Entry(design, Double.NaN, reason, List.of(), false, Double.NaN);
     }
 
     private String shade() {
       return (loss < 1 ? "better" : "worse") + SHADES.stream().filter(from -> Math.max(loss, 1 / loss) >= from).count();
     }
-
-    private String ratioAlone() {
-      return Double.isFinite(ratio) ? Text.number(ratio) + "×" + (text.endsWith("*") ? "*" : "") : text;
-    }
   }
 
   @Override
   public double leastWidth() {
-    return names() + (keepsRatios ? FULL_COLUMN : MIN_COLUMN) * columns.size() + 24;
+    return MIN_NAMES + MIN_COLUMN * columns.size() + 24;
   }
 
   private double names() {
@@ -71,25 +58,35 @@ public record GridCard(String title, String unit, List<String> columns, List<Row
   @Override
   public Svg draw(double width, double height) {
     Svg svg = new Svg(width, height, title);
-    double names = Math.min(names(), 0.4 * width);
+    double names = Math.min(Math.min(names(), 0.4 * width), Math.max(MIN_NAMES, width - MIN_COLUMN * columns.size()));
     double step = (width - names) / columns.size();
-    boolean showsBoth = (keepsRatios && step >= FULL_COLUMN) || rows.stream().flatMap(row -> row.entries.stream())
-        .allMatch(entry -> Double.isNaN(entry.value) || Text.width(entry.withRatio()) <= step);
     for (int column = 0; column < columns.size(); column++) {
       drawSmall(svg, "", names + (column + 0.5) * step, 0, step, columns.get(column));
     }
     double top = ROW;
     for (Row row : rows) {
-      svg.label("name", 0, top + 17, "start", Text.fitted(row.name, names / 1.05));
+      drawName(svg, row.name, top, names);
       if (hasOneReason(row)) {
         svg.rectangle("shade", names + 1, top, width - names - 2, ROW - 2, "");
         drawSmall(svg, "", (names + width) / 2, top, width - names, row.entries.getFirst().text);
       } else {
-        drawEntries(svg, row, names, top, step, showsBoth);
+        drawEntries(svg, row, names, top, step);
       }
       top += ROW;
     }
     return svg;
+  }
+
+  /// A name that is too long takes two lines of small letters.
+  private static void drawName(Svg svg, String name, double top, double width) {
+    if (1.05 * Text.width(name) <= width) {
+      svg.label("name", 0, top + 21, "start", name);
+      return;
+    }
+    double room = width / SMALL_SCALE;
+    String first = Text.lines(name, room).getFirst();
+    svg.label("unit entry", 0, top + 14, "start", Text.fitted(first, room))
+        .label("unit entry", 0, top + 14 + LINE, "start", Text.fitted(name.substring(first.length()).strip(), room));
   }
 
   private static boolean hasOneReason(Row row) {
@@ -97,17 +94,20 @@ public record GridCard(String title, String unit, List<String> columns, List<Row
         .allMatch(entry -> Double.isNaN(entry.value) && entry.text.equals(row.entries.getFirst().text));
   }
 
-  private void drawEntries(Svg svg, Row row, double left, double top, double step, boolean showsBoth) {
+  private void drawEntries(Svg svg, Row row, double left, double top, double step) {
     for (int column = 0; column < columns.size(); column++) {
       Entry entry = row.entries.get(column);
       double middle = left + (column + 0.5) * step;
       svg.rectangle("shade " + entry.shade() + " " + entry.design, left + column * step + 1, top, step - 2, ROW - 2,
-          row.name + ", " + columns.get(column) + ": " + entry.withRatio());
+          row.name + ", " + columns.get(column) + ": " + entry.text
+              + entry.remarks.stream().findFirst().map(remark -> ", " + remark).orElse(""));
       if (Double.isNaN(entry.value)) {
         drawSmall(svg, entry.design, middle, top, step, entry.text);
       } else {
-        svg.label("entry " + entry.design, middle, top + 16, "middle",
-            showsBoth ? entry.withRatio() : keepsRatios ? entry.ratioAlone() : entry.text);
+        String remark = entry.remarks.stream().filter(each -> SMALL_SCALE * Text.width(each) <= step - 2).findFirst()
+            .orElse(entry.remarks.isEmpty() ? "" : Text.fitted(entry.remarks.getLast(), step / SMALL_SCALE));
+        svg.label("entry " + (entry.isBest ? "first " : "") + entry.design, middle, top + 14, "middle", entry.text)
+            .label("remark " + entry.design, middle, top + 27, "middle", remark);
       }
     }
   }
@@ -120,7 +120,7 @@ public record GridCard(String title, String unit, List<String> columns, List<Row
         ? List.of(text)
         : List.of(text.substring(0, split).strip(), text.substring(split));
     for (int line = 0; line < lines.size(); line++) {
-      double y = top + 16 + LINE * (line - (lines.size() - 1) / 2.0);
+      double y = top + 20 + LINE * (line - (lines.size() - 1) / 2.0);
       svg.label("unit " + style, middle, y, "middle", Text.fitted(lines.get(line), room));
     }
   }

@@ -2,13 +2,12 @@ package org.rumbench.report.draw;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
+import org.rumbench.analysis.Units;
 import org.rumbench.result.LatencySummary;
 
 /// How stored text and figures are written on a page: escaped, with units, with three to four significant digits.
 public final class Text {
   private static final double KIBI = 1024;
-  private static final long[] UNITS = {1, 10, 100, 1_000};
 
   private Text() {}
 
@@ -29,28 +28,16 @@ public final class Text {
     return escaped.toString();
   }
 
-  /// A figure with about three significant digits and thin thousands separators.
+  /// A figure as the sentences write it; a dash if there is none.
   public static String number(double value) {
-    if (Double.isNaN(value) || Double.isInfinite(value)) {
-      return "–";
-    }
-    double size = Math.abs(value);
-    int decimals = size >= 100 || value == 0 ? 0 : size >= 10 ? 1 : size >= 0.1 ? 2 : 3;
-    long unit = UNITS[decimals];
-    if (size >= Long.MAX_VALUE / 2.0) {
-      return String.format(Locale.ROOT, "%.3g", value);
-    }
-    long parts = Math.round(size * unit);
-    String whole = count(parts / unit);
-    String rest = decimals == 0 ? "" : "." + Long.toString(unit + parts % unit).substring(1);
-    return (value < 0 && parts > 0 ? "-" : "") + whole + rest;
+    return Double.isFinite(value) ? Units.number(value) : "–";
   }
 
-  /// A count with thin thousands separators.
+  /// A count with thousands separators.
   public static String count(long value) {
     StringBuilder text = new StringBuilder().append(value);
     for (int place = text.length() - 3; place > (value < 0 ? 1 : 0); place -= 3) {
-      text.insert(place, '\u202f');
+      text.insert(place, ',');
     }
     return text.toString();
   }
@@ -110,7 +97,7 @@ public final class Text {
     double width = 0;
     for (int i = 0; i < text.length(); i++) {
       char c = text.charAt(i);
-      width += "ijl.,:;|'!()[] \u202f\u200b".indexOf(c) >= 0 ? 4.4 : "ftr-/".indexOf(c) >= 0 ? 5.2 : "mwMW%@".indexOf(c) >= 0 ? 11.6
+      width += "ijl.,:;|'!()[] ".indexOf(c) >= 0 ? 4.4 : "ftr-/".indexOf(c) >= 0 ? 5.2 : "mwMW%@".indexOf(c) >= 0 ? 11.6
           : Character.isUpperCase(c) || c > 0x2e7f ? 9.2 : 7.6;
     }
     return width;

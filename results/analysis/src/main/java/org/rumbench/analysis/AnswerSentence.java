@@ -9,6 +9,7 @@ import java.util.DoubleSummaryStatistics;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -58,6 +59,16 @@ final class AnswerSentence {
     Stream<String> first = Stream.concat(differences.stream(), values.stream()).limit(MAX_SENTENCES - last.size());
     return Stream.concat(first, last.stream())
         .map(each -> Character.toUpperCase(each.charAt(0)) + each.substring(1)).collect(Collectors.joining(" "));
+  }
+
+  /// A sentence on the first point that has the metric; empty if no pair is decided there.
+  Optional<String> atFirstPoint(Metric metric) {
+    return grouped(verdicts(metric), each -> each.subject().pointName()).values().stream().findFirst()
+        .filter(first -> !wins(metric, first).isEmpty())
+        .map(first -> isOfOnePreparedPoint(metric)
+            ? betweenDesigns(metric, noun(metric), first)
+            : atPoint(metric, noun(metric), first))
+        .map(text -> Character.toUpperCase(text.charAt(0)) + text.substring(1) + ".");
   }
 
   private List<PairVerdict> verdicts(Metric metric) {
@@ -152,7 +163,7 @@ final class AnswerSentence {
     if (leaders.isEmpty()) {
       String point = wins(metric, verdicts).getFirst().subject().pointName();
       long decided = points.values().stream().filter(some -> !wins(metric, some).isEmpty()).count();
-      return "%s differs decidedly at %d of %d points; %s.".formatted(
+      return "%s differs at %d of %d points; %s.".formatted(
           noun(metric), decided, points.size(), atPoint(metric, "it", points.getOrDefault(point, List.of())));
     }
     String places = grouped(leaders, CellSummary::design).entrySet().stream()

@@ -5,7 +5,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.stream.Stream;
 import org.rumbench.analysis.PairVerdict.Outcome;
@@ -31,7 +30,7 @@ public record AnswerTable(List<Column> columns, List<Row> rows, boolean isOfBase
   private static final Map<Metric, String> SHORT_NAMES = Map.of(Metric.ENGINE_WRITE, "write amp",
       Metric.FILE_READS, "read amp", Metric.ENGINE_SPACE_MEAN, "space amp", Metric.ENGINE_SPACE_PEAK, "peak space",
       Metric.ENGINE_SPACE, "final space", Metric.MEMORY_PER_KEY, "memory/key", Metric.REQUEST_FILE_READS, "read amp");
-  private static final Entry ABSENT = new Entry(Double.NaN, Standing.NONE, false, List.of());
+  private static final Entry ABSENT = Entry.alone(Double.NaN, false);
 
   /// A metric with its heading.
   public record Column(Metric metric, String name, String unit) {}
@@ -47,16 +46,30 @@ public record AnswerTable(List<Column> columns, List<Row> rows, boolean isOfBase
     }
   }
 
-  /// The median of the repeats; NaN if there is none. The verdicts are those against its rivals.
-  public record Entry(double value, Standing standing, boolean hasWarning, List<PairVerdict> verdicts) {
-    /// The value alone.
-    public String number() {
-      return Double.isNaN(value) ? "-" : Units.number(value);
+  /// A value with its interval, and the verdicts against its rivals.
+  public record Entry(Estimate estimate, Placing placing, boolean hasWarning, List<PairVerdict> verdicts) {
+    private static Entry alone(double value, boolean hasWarning) {
+      return new Entry(new Estimate(value, null, null, 1), Placing.NONE, hasWarning, List.of());
     }
 
-    /// The signs that follow it.
-    public String flags() {
-      return standing.sign() + (hasWarning ? "*" : "");
+    /// The median of the repeats; NaN if there is none.
+    public double value() {
+      return estimate.median();
+    }
+
+    /// What its verdicts say.
+    public Standing standing() {
+      return Standing.of(verdicts);
+    }
+
+    /// The value, with an asterisk if a warning affects it.
+    public String number() {
+      return Double.isNaN(value()) ? "-" : Units.number(value()) + (hasWarning ? "*" : "");
+    }
+
+    /// The same with its interval.
+    public String text() {
+      return (number() + " " + Uncertainty.text(estimate)).strip();
     }
   }
 
@@ -72,11 +85,6 @@ public record AnswerTable(List<Column> columns, List<Row> rows, boolean isOfBase
     UNDECIDED,
     /// It has no rival, or the metric has no direction.
     NONE;
-
-    /// What follows a value.
-    public String sign() {
-      return this == UNDECIDED ? "?" : this == EQUAL ? "=" : "";
-    }
 
     static Standing of(List<PairVerdict> verdicts) {
       if (verdicts.isEmpty() || verdicts.getFirst().metric().spec().direction() == Direction.NONE) {
@@ -120,7 +128,7 @@ public record AnswerTable(List<Column> columns, List<Row> rows, boolean isOfBase
   /// The same values, for a run whose metrics must not be compared.
   AnswerTable withoutVerdicts() {
     return new AnswerTable(columns, rows.stream().map(row -> new Row(row.point, row.name, row.design,
-        row.entries.stream().map(each -> new Entry(each.value, Standing.NONE, each.hasWarning, List.of())).toList()))
+        row.entries.stream().map(each -> new Entry(each.estimate, Placing.NONE, each.hasWarning, List.of())).toList()))
         .toList(), isOfBaselines, notes);
   }
 
@@ -137,15 +145,15 @@ public record AnswerTable(List<Column> columns, List<Row> rows, boolean isOfBase
 
   private static Entry entry(Rivals rivals, CellSummary summary, Metric metric) {
     List<PairVerdict> verdicts = rivals.verdicts(metric, summary);
-    return new Entry(
-        RunFinding.value(summary, metric), Standing.of(verdicts), !summary.doubts(metric).isEmpty(), verdicts);
+    return new Entry(Uncertainty.of(metric, summary).orElse(ABSENT.estimate),
+        Placing.of(verdicts, rivals.hasBaselines()), !summary.doubts(metric).isEmpty(), verdicts);
   }
 
   private static Entry floor(RunRecord run, List<CellSummary> point, Metric metric) {
     OptionalDouble value = OfferedRate.floor(run.floor(), point, phase(metric)).filter(_ -> metric.isLatency())
         .map(metric::ofPhase).orElse(OptionalDouble.empty());
     boolean hasWarning = run.floor().warnings(phase(metric)).stream().map(Mark::kind).anyMatch(Warnings::isDoubt);
-    return value.isEmpty() ? ABSENT : new Entry(value.getAsDouble(), Standing.NONE, hasWarning, List.of());
+    return value.isEmpty() ? ABSENT : Entry.alone(value.getAsDouble(), hasWarning);
   }
 
   private static String phase(Metric metric) {
@@ -178,27 +186,29 @@ public record AnswerTable(List<Column> columns, List<Row> rows, boolean isOfBase
         .filter(Intervals::needsLongerRun).findFirst()
         .ifPresent(pair -> notes.add("For an undecided pair, " + pair.obstacle() + "."));
     if (metrics.contains(Metric.MEMORY_PER_KEY) && Footprint.hasFewKeys(run)) {
-      notes.add("So few keys inflate the memory per key.");
+      notes.add("The memory per key holds for this number and size of records.");
     }
     return List.copyOf(notes);
   }
 
-  /// Explains the signs that occur, and adds the notes. `bestSign` says how [Standing#BEST] is shown.
-  public String legend(String bestSign) {
-    List<String> signs = Stream.of(
-            sign(Standing.BEST,
-                bestSign + (isOfBaselines ? " decidedly better than the baseline" : " best, and decidedly beats some")),
-            sign(Standing.BEATEN, "unmarked: decidedly worse than " + (isOfBaselines ? "the baseline" : "some")),
-            sign(Standing.UNDECIDED, "? undecided"),
-            sign(Standing.EQUAL, "= " + PairVerdict.withinMargin(entries()
-                .filter(entry -> entry.standing == Standing.EQUAL).flatMap(entry -> entry.verdicts.stream()).toList())),
-            Optional.of("* warning").filter(_ -> entries().anyMatch(Entry::hasWarning)))
-        .flatMap(Optional::stream).toList();
-    return ((signs.isEmpty() ? "" : String.join("; ", signs) + ". ") + String.join(" ", notes)).strip();
-  }
-
-  private Optional<String> sign(Standing standing, String words) {
-    return Optional.of(words).filter(_ -> entries().anyMatch(entry -> entry.standing == standing));
+  /// Says what its ratios and intervals are, and adds the notes.
+  public String caption() {
+    List<String> sentences = new ArrayList<>();
+    if (entries().anyMatch(entry -> !entry.placing.ratio().isEmpty())) {
+      sentences.add("Ratios are to the " + (isOfBaselines ? "baseline." : "best ranked value."));
+    }
+    entries().map(Entry::estimate).filter(each -> each.hasEnds() && each.count() > 1).findFirst()
+        .ifPresent(each -> sentences.add("A value is the median, with the " + each.kind() + "."));
+    List<PairVerdict> pairs = entries().flatMap(entry -> entry.verdicts.stream()).toList();
+    if (pairs.stream().anyMatch(pair -> pair.basis() != PairVerdict.Basis.MARGIN)
+        || entries().anyMatch(entry -> entry.estimate.hasEnds() && entry.estimate.count() == 1)) {
+      sentences.add("Intervals have 99 % confidence unless stated.");
+    }
+    if (entries().anyMatch(entry -> entry.number().endsWith("*"))) {
+      sentences.add("* marks a warning.");
+    }
+    sentences.addAll(notes);
+    return String.join(" ", sentences);
   }
 
   private Stream<Entry> entries() {

@@ -6,7 +6,7 @@ import java.util.List;
 public final class Leaders {
   private Leaders() {}
 
-  /// The designs with a value that no other one decidedly beats.
+  /// The designs with a value that no other one beats.
   public static List<CellSummary> unbeaten(Metric metric, List<CellSummary> designs) {
     List<CellSummary> rivals = designs.stream().filter(each -> each.values(metric).length > 0).toList();
     return rivals.stream()

@@ -19,6 +19,7 @@ record PairEvidence(Metric metric, CellSummary subject, CellSummary reference, b
   private static final double SIGNIFICANCE = 0.01;
   /// The fewest repeats of each side with which the rank-sum test reaches that.
   static final int MIN_REPEATS = 5;
+  static final String NEEDS_REPEATS = "it takes " + MIN_REPEATS + " repeats to tell a difference from noise";
   /// With the intervals of blocks: the least gap that counts, and the widest interval of an equal pair.
   private static final double MIN_GAP = 0.02;
   private static final double MAX_EQUAL_GAP = 0.05;
@@ -91,7 +92,7 @@ record PairEvidence(Metric metric, CellSummary subject, CellSummary reference, b
       obstacle = Intervals.remedy(metric, subject.shown(), reference.shown());
     }
     if (obstacle.isEmpty() && outcome == Outcome.UNDECIDED && basis == Basis.MARGIN) {
-      obstacle = "it takes " + MIN_REPEATS + " repeats to tell a difference from noise";
+      obstacle = NEEDS_REPEATS;
     }
     return new PairVerdict(
         metric, subject, reference, ratio, interval, basis, margin.fraction(), outcome, warnings(), obstacle);

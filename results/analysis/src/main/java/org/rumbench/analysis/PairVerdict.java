@@ -97,12 +97,12 @@ public record PairVerdict(
     return outcome == Outcome.HIGHER || outcome == Outcome.LOWER;
   }
 
-  /// Whether the subject is decidedly better; never in a metric without a direction.
+  /// Whether the subject is shown to be better; never in a metric without a direction.
   public boolean isBetter() {
     return hasDirection() && outcome == (metric.isMoreBetter() ? Outcome.HIGHER : Outcome.LOWER);
   }
 
-  /// Whether the subject is decidedly worse; never in a metric without a direction.
+  /// Whether the subject is shown to be worse; never in a metric without a direction.
   public boolean isWorse() {
     return hasDirection() && isDecided() && !isBetter();
   }
@@ -132,19 +132,19 @@ public record PairVerdict(
         : subject.name() + " / " + reference.name();
   }
 
-  /// The ratio and its interval, with an asterisk if a warning affects it: `1.48 (1.21–1.81)`, or `1.78 (too noisy)`.
-  /// Without a finite ratio, both values.
-  public String text(String dash) {
+  /// The ratio and its interval, with an asterisk if a warning affects it: `1.48× (1.21 to 1.81)`, or
+  /// `1.78× (too noisy)`. Without a finite ratio, both values.
+  public String text() {
     String flag = warnings.isEmpty() ? "" : "*";
     if (!Double.isFinite(ratio)) {
       return valueText(subject) + " against " + valueText(reference) + flag;
     }
     if (interval == null) {
-      return number(ratio) + flag;
+      return number(ratio) + "×" + flag;
     }
     String reason = basis == Basis.TURNS && !obstacle.isEmpty() ? "one stall" : "too noisy";
-    String ends = isTooWide() ? reason : number(interval.low()) + dash + number(interval.high());
-    return number(ratio) + flag + " (" + ends + ")";
+    String ends = isTooWide() ? reason : number(interval.low()) + " to " + number(interval.high());
+    return number(ratio) + "×" + flag + (basis == Basis.MARGIN && !isTooWide() ? " (range " : " (") + ends + ")";
   }
 
   private String valueText(CellSummary summary) {

@@ -57,6 +57,15 @@ public final class Rivals {
     return AnswerTable.Standing.of(verdicts(metric, own));
   }
 
+  /// The same in words.
+  public Placing placing(Metric metric, CellSummary own) {
+    return Placing.of(verdicts(metric, own), hasBaselines());
+  }
+
+  boolean hasBaselines() {
+    return !baselines.isEmpty() || !referencePoint.isEmpty();
+  }
+
   /// The verdicts with `own` as their subject, as far as both sides have a value.
   List<PairVerdict> verdicts(Metric metric, CellSummary own) {
     return summaries.stream()

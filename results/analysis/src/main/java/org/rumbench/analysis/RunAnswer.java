@@ -63,7 +63,7 @@ public record RunAnswer(
     RunAnswer answer = chosen(run, studies);
     List<GoalRow> goals = GoalRow.of(run);
     String details = answer.details + (goals.isEmpty() ? "" : " " + GoalRow.tally(goals))
-        + SuiteMean.sentences(run, answer.metrics) + PreparedMetrics.sentence(run)
+        + PreparedMetrics.sentence(run)
         + requestsFirst(run) + " " + ReplacedRepeats.sentence(whole);
     Stream<String> contention = Stream.of(CpuContention.sentences(run, answer.metrics)).filter(each -> !each.isEmpty());
     return new RunAnswer(answer.sentence, details.strip(), answer.table,
@@ -96,6 +96,7 @@ public record RunAnswer(
         .flatMap(key -> MetricCatalogue.find(MetricCatalogue.of(run), key).stream());
     List<CellSummary> summaries = CellSummary.of(run);
     return Stream.concat(named, Headlines.of(run).stream())
+        .filter(_ -> run.experiment().showsTimings())
         .flatMap(metric -> ScarcePercentiles.warning(metric, summaries).stream());
   }
 
@@ -148,7 +149,8 @@ public record RunAnswer(
   private static RunAnswer chosen(RunRecord run, List<StudyView> studies) {
     AnswerSpec declared = run.experiment().answer();
     List<CellSummary> summaries = CellSummary.of(run);
-    Predicate<Metric> isPresent = metric -> summaries.stream().anyMatch(each -> each.values(metric).length > 0);
+    Predicate<Metric> isPresent = metric -> isShown(run, metric)
+        && summaries.stream().anyMatch(each -> each.values(metric).length > 0);
     List<Metric> named = declared == null ? List.of() : declared.metrics().stream()
         .flatMap(key -> MetricCatalogue.find(MetricCatalogue.of(run), key).stream()).filter(isPresent).toList();
     Kind kind = kind(run, summaries);
@@ -177,19 +179,31 @@ public record RunAnswer(
         : columns(run).stream()
             .sorted(Comparator.<Metric>comparingInt(STATED_LAST::indexOf).thenComparing(Metric::isMoreBetter))
             .filter(each -> !each.equals(Metric.MEMORY_PER_KEY) || !Footprint.hasFewKeys(run)).toList();
-    return new RunAnswer(new AnswerSentence(run, kind).of(stated), "", table,
+    // A suite's means stand for its timings at all points.
+    String means = kind == Kind.DESIGNS ? SuiteMean.sentences(run, metrics) : "";
+    AnswerSentence sentences = new AnswerSentence(run, kind);
+    String sentence = means.isEmpty() ? sentences.of(stated) : stated.stream()
+        .filter(Set.of(Metric.ENGINE_WRITE, Metric.ENGINE_SPACE_MEAN)::contains)
+        .flatMap(metric -> sentences.atFirstPoint(metric).stream()).collect(Collectors.joining(" ", means, ""));
+    return new RunAnswer(sentence.strip(), "", table,
         Stream.concat(finding.warnings().stream(), Stream.of(finding.shortPhases())).filter(each -> !each.isEmpty()).toList(),
         metrics, kind, null, null);
   }
 
   /// The metrics that the experiment asks for, or else those of the overview, with the latencies of each phase.
   private static List<Metric> columns(RunRecord run) {
-    List<Metric> headlines = Headlines.of(run);
+    List<Metric> headlines = Headlines.of(run).stream().filter(metric -> isShown(run, metric)).toList();
     if (!MetricCatalogue.requested(run).isEmpty()) {
       return headlines;
     }
     Stream<Metric> ofPhases = headlines.stream().filter(each -> each.isLatency() && !OVERVIEW.contains(each));
     return Stream.concat(ofPhases, OVERVIEW.stream().map(each -> Headlines.shown(run, each))).toList();
+  }
+
+  /// A what-if may have skipped the timings that its experiment names.
+  private static boolean isShown(RunRecord run, Metric metric) {
+    return run.experiment().showsTimings() || !metric.isTimed()
+        || run.provenance().configuration().keySet().stream().noneMatch(VariantCells::isRecipeKey);
   }
 
   /// Counts come first, because they need no repeats; but a design is also held against its baseline for speed.

@@ -14,6 +14,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.rumbench.result.AgedStore;
+import org.rumbench.result.Cell;
 import org.rumbench.result.Goal;
 import org.rumbench.result.RunRecord;
 
@@ -34,9 +35,14 @@ public record SuiteMean(Metric metric, List<String> workloads, String reference,
   /// @param isBeaten whether the interval shows that it is worse than the reference
   public record Entry(
       String design, double ratio, @Nullable RatioInterval interval, boolean isBeaten, boolean hasWarning) {
+    /// Such as `1.25×`, with an asterisk if a warning affects it.
+    public String text() {
+      return String.format(Locale.ROOT, "%.2f×", ratio) + (hasWarning ? "*" : "");
+    }
+
     /// Such as `1.10 to 1.42`; empty without an interval.
     public String range() {
-      return interval == null ? "" : Units.number(interval.low()) + " to " + Units.number(interval.high());
+      return interval == null ? "" : String.format(Locale.ROOT, "%.2f to %.2f", interval.low(), interval.high());
     }
   }
 
@@ -129,22 +135,47 @@ public record SuiteMean(Metric metric, List<String> workloads, String reference,
         .filter(each -> metric.isMoreBetter() ? each.ratio > 1 : each.ratio < 1).map(Entry::design).toList();
   }
 
-  /// A sentence for each mean that decides a pair, after a space.
-  static String sentences(RunRecord run, List<Metric> metrics) {
-    return of(run, metrics).stream().map(SuiteMean::sentence).collect(Collectors.joining());
+  /// Where a design stands, as in a [Placing]; empty if it is beaten.
+  public String words(Entry own) {
+    if (!own.design.equals(reference)) {
+      return own.isBeaten ? "" : own.interval == null ? Placing.UNRANKED : Placing.undecided(own.ratio);
+    }
+    long beaten = entries.stream().filter(Entry::isBeaten).count();
+    if (beaten > 0) {
+      return beaten == entries.size() - 1 ? Placing.BEST : Placing.AMONG_THE_BEST;
+    }
+    return entries.stream().filter(each -> each.interval != null)
+        .min(Comparator.comparingDouble(each -> Math.abs(Math.log(each.ratio))))
+        .map(this::words).orElse(Placing.UNRANKED);
   }
 
-  private String sentence() {
-    List<Entry> beaten = entries.stream().filter(Entry::isBeaten).toList();
+  /// Whether it beats some design, and none has a better mean.
+  public boolean isBest(Entry own) {
+    return own.design.equals(reference) && entries.stream().anyMatch(Entry::isBeaten) && betterButUnranked().isEmpty();
+  }
+
+  /// A sentence for each mean that decides a pair, each before a space.
+  static String sentences(RunRecord run, List<Metric> metrics) {
+    boolean isModelled = run.cells().stream().anyMatch(Cell::isSimulated);
+    return of(run, metrics).stream().map(mean -> mean.sentence(isModelled)).collect(Collectors.joining());
+  }
+
+  private String sentence(boolean isModelled) {
+    // As in other sentences, rivals with a warning are left out if any other remains.
+    boolean hasClean = entries.stream().anyMatch(each -> each.isBeaten && !each.hasWarning);
+    List<String> beaten = entries.stream().filter(each -> each.isBeaten && each.hasWarning != hasClean)
+        .map(each -> String.format(Locale.ROOT, "%s (by %.0f %%%s)", each.design, 100 * Math.abs(1 / each.ratio - 1),
+            each.hasWarning ? ", with a warning" : ""))
+        .toList();
     if (beaten.isEmpty()) {
       return "";
     }
-    String warning = beaten.stream().anyMatch(Entry::hasWarning) ? " (with a warning)" : "";
-    String unranked =
-        betterButUnranked().isEmpty() ? "" : "; better still, but not ranked: " + RunFinding.list(betterButUnranked());
-    return " Over %s, %s has a %s %s than %s%s%s.".formatted(names(workloads), reference,
-        metric.isMoreBetter() ? "higher" : "lower", Headlines.noun(metric),
-        RunFinding.list(beaten.stream().map(Entry::design).toList()), warning, unranked);
+    String unranked = betterButUnranked().isEmpty()
+        ? ""
+        : "; there is no clear winner, since " + RunFinding.list(betterButUnranked()) + " cannot be ranked";
+    return "Over %s, %s has a %s %s than %s%s. ".formatted(names(workloads), reference,
+        metric.isMoreBetter() ? "higher" : "lower", (isModelled ? "modelled " : "") + Headlines.noun(metric),
+        RunFinding.list(beaten), unranked);
   }
 
   private static String names(List<String> letters) {

@@ -86,7 +86,7 @@ public final class Warnings {
       case COLD_JVM -> "Cold JVM, the JIT compiler took over a tenth of the CPU time";
       case GROWING_BACKLOG -> "Growing backlog, compaction did not keep up at idle priority";
       case LATE_DRIVER -> "Late driver, its wait for a CPU may set the tail";
-      case LOCKSTEP -> "Lockstep, copies of one store tend to merge together, so the tail is not ranked";
+      case LOCKSTEP -> "Some tails are not ranked, since copies of one store tend to merge in lockstep";
       case CACHED_DATA -> "The cache can hold most of the data, so a larger database may rank differently";
       case ENGINE_ERRORS -> "Some calls of the engine failed";
       case PARTIAL -> "Interrupted";

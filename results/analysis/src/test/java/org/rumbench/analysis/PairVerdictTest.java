@@ -77,7 +77,7 @@ class PairVerdictTest {
         .isEqualTo(Outcome.EQUAL);
     PairVerdict againstZero = verdict(MetricKind.COUNT, "file-reads", cell -> cell, values(0.8), values(0));
     assertThat(againstZero.isWorse()).isTrue();
-    assertThat(againstZero.text("–")).isEqualTo("0.800 against 0");
+    assertThat(againstZero.text()).isEqualTo("0.800 against 0");
   }
 
   @Test
@@ -118,7 +118,7 @@ class PairVerdictTest {
         MetricKind.COUNT, "engine-write", cell -> ChangedRuns.marked(cell, MarkKind.OVER_BUDGET), values(2), values(2));
 
     assertThat(verdict.words()).isEqualTo("undecided: bitcask exceeded its memory budget");
-    assertThat(verdict.text("–")).isEqualTo("1.00*");
+    assertThat(verdict.text()).isEqualTo("1.00×*");
   }
 
   @Test

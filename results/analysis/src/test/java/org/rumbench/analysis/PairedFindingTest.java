@@ -103,8 +103,8 @@ final class PairedFindingTest {
   void oneStallIsNamedInsteadOfAHugeInterval() throws IOException {
     PairedFinding finding = new PairedFinding(noisy(0.8), List.of());
 
-    assertThat(finding.ratios().get(Metric.READ_P99)).extracting(pair -> pair.text("..").replace("*", ""))
-        .containsExactly("0.98 (one stall)", "0.50 (0.41..0.62)", "0.51 (one stall)");
+    assertThat(finding.ratios().get(Metric.READ_P99)).extracting(pair -> pair.text().replace("*", ""))
+        .containsExactly("0.98× (one stall)", "0.50× (0.41 to 0.62)", "0.51× (one stall)");
   }
 
   @Test
@@ -230,7 +230,7 @@ final class PairedFindingTest {
 
     List<GoalRow> rows = GoalRow.of(asked);
 
-    assertThat(rows).extracting(GoalRow::words).containsExactly("met", "met?");
+    assertThat(rows).extracting(GoalRow::words).containsExactly("met", "probably met");
     assertThat(Objects.requireNonNull(rows.getFirst().ratio()).median()).isCloseTo(2, within(1e-9));
     assertThat(rows.getFirst().warnings(asked)).isEqualTo("disturbed");
     assertThat(RunAnswer.of(asked, List.of()).details()).isEqualTo(GoalRow.tally(rows));
@@ -241,7 +241,7 @@ final class PairedFindingTest {
     GoalRow row = new GoalRow(atLeast(1), "leveled", new TreeMap<>(), "old", null, null,
         new Estimate(1.3, 1.0, 1.5, 1, true), List.of(), 0);
 
-    assertThat(row.words()).isEqualTo("met?");
+    assertThat(row.words()).isEqualTo("probably met");
   }
 
   @Test

@@ -110,7 +110,7 @@ class RunFindingTest {
 
     answer = readCost(100, 101, 102, 100);
     assertThat(answer.sentence()).contains("is within the margin of 15 %: 100 to 102.");
-    assertThat(answer.table().legend("bold:")).startsWith("= within the margin of 15 %.");
+    assertThat(answer.table().rows().getFirst().entries().getFirst().placing().words()).isEqualTo("within 15 %");
     assertThat(standings(answer)).containsOnly(EQUAL);
   }
 

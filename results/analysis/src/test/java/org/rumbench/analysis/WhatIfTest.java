@@ -95,11 +95,12 @@ class WhatIfTest {
         cell("leveled", "takes space", 1, 2), cell("leveled", "helps", 6, 1.5), cell("leveled", "helps more", 4, 1.5));
 
     assertThat(answer.tables().getFirst().rows()).extracting(VariantRow::label, VariantRow::words).containsExactly(
-        tuple("helps more", "dominates"), tuple("helps", "dominates"), tuple("takes space", "trade-off"),
+        tuple("helps more", "better at no cost"), tuple("helps", "better at no cost"),
+        tuple("takes space", "trade-off"),
         tuple("within the margin", "no gain"), tuple("harms", "worse"), tuple("takes memory", "over budget"),
         tuple("crashes", "failed"));
     assertThat(answer.finding().getFirst())
-        .isEqualTo("The variant 'helps more' dominates the default of leveled: writes -50 %.");
+        .isEqualTo("Try 'helps more': it lowers writes by 50 %, at no cost that was measured.");
   }
 
   /// Another seed has changed the mean space of `size-tiered` by as much, in a store of 3 MB.
@@ -108,7 +109,7 @@ class WhatIfTest {
     Cell base = cell("leveled", "", 4, 1.83);
     Cell variant = cell("leveled", "luck", 4, 1.55);
 
-    assertThat(standings(base, variant)).containsExactly("dominates");
+    assertThat(standings(base, variant)).containsExactly("better at no cost");
     assertThat(standings(ChangedRuns.liveMebibytes(base, 3), ChangedRuns.liveMebibytes(variant, 3)))
         .containsExactly("no gain");
   }
@@ -116,16 +117,16 @@ class WhatIfTest {
   @Test
   void aVariantWithMoreErrorsThanItsDefaultNeverWins() {
     assertThat(standings(withTimeouts(cell("leveled", "", 8, 1.5), 1), withTimeouts(cell("leveled", "a", 4, 1.5), 1),
-        withTimeouts(cell("leveled", "b", 2, 1.5), 50))).containsExactly("dominates", "failed");
+        withTimeouts(cell("leveled", "b", 2, 1.5), 50))).containsExactly("better at no cost", "failed");
   }
 
   @Test
   void aNoisyMetricPreventsDominance() {
     WhatIf answer = WhatIf.of(run(true, cell("leveled", "", 8, 1.5), cell("leveled", "helps", 4, 1.5))).orElseThrow();
 
-    assertThat(answer.tables().getFirst().rows().getFirst().words()).isEqualTo("may dominate");
-    assertThat(answer.finding()).containsExactly("With 'helps', leveled has writes -50 %, and no decided loss.",
-        "Dominance is undecided: throughput is too noisy to judge.");
+    assertThat(answer.tables().getFirst().rows().getFirst().words()).isEqualTo("better, cost unclear");
+    assertThat(answer.finding()).containsExactly(
+        "Try 'helps': it lowers writes by 50 %; its effect on throughput is unclear.");
     assertThat(answer.notes()).anyMatch(note -> note.startsWith("Some changes in throughput are undecided: "));
   }
 
@@ -135,7 +136,7 @@ class WhatIfTest {
     Cell flagged = ChangedRuns.marked(cell("leveled", "unsettled", 2, 1.5), MarkKind.UNSETTLED);
 
     assertThat(WhatIf.of(run(true, base, flagged)).orElseThrow().finding())
-        .containsExactly("No variant is shown to dominate its default.");
+        .containsExactly("No variant is shown to be better than its default at no cost.");
     assertThat(WhatIf.of(run(true, base, flagged, cell("leveled", "helps", 4, 1.5))).orElseThrow().finding())
         .hasSize(2)
         .startsWith("With 'helps', leveled has writes -50 %, and no decided loss.");
@@ -214,8 +215,9 @@ class WhatIfTest {
     RunAnswer plain = WhatIf.answer(run(false, leveled, wisckey), List.of());
     RunAnswer answer = WhatIf.answer(run(false, leveled, wisckey, cell("wisckey", "lazy", 1, 3)), List.of());
 
-    assertThat(answer.sentence()).isEqualTo("No variant is shown to dominate its default. "
-        + "Rankings of the defaults: 1 reversed by a variant. Writes: the order is reversed by wisckey with 'lazy'.");
+    assertThat(answer.sentence()).isEqualTo("Consider 'lazy' for wisckey: it lowers writes by 87 %, but raises mean "
+        + "space amplification by 100 %. A variant reverses the ranking of two designs in writes "
+        + "(wisckey with 'lazy').");
     assertThat(answer.details()).isEqualTo("The defaults follow. " + plain.sentence());
     assertThat(answer.table()).isEqualTo(plain.table());
   }

@@ -5,6 +5,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.HdrHistogram.Histogram;
 
@@ -27,6 +28,11 @@ public record StoredRun(Path directory, RunRecord record, List<TimelineRow> time
   /// Reads the same interval by interval: response times were kept second by second.
   public List<Histogram> intervals(LatencySummary latency) throws IOException {
     return HistogramLog.intervals(file(directory, latency.file()));
+  }
+
+  /// The same without holding them all, and returns their number.
+  public int forEachInterval(LatencySummary latency, Consumer<Histogram> action) throws IOException {
+    return HistogramLog.forEach(file(directory, latency.file()), action);
   }
 
   /// Reads what a cell's external engine or store said of its settings; empty if it said nothing.

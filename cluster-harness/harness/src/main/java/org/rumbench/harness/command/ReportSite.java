@@ -7,13 +7,16 @@ import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SequencedMap;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.rumbench.analysis.StudyView;
 import org.rumbench.harness.UserException;
@@ -21,6 +24,7 @@ import org.rumbench.harness.machine.Home;
 import org.rumbench.report.IndexPage;
 import org.rumbench.report.ManualPage;
 import org.rumbench.report.ReportPage;
+import org.rumbench.report.SiteNavigation;
 import org.rumbench.result.RunArchive;
 import org.rumbench.result.RunRecord;
 import org.rumbench.result.RunStore;
@@ -71,7 +75,9 @@ final class ReportSite {
       List<StudyView> studies = Studies.views(run);
       Files.writeString(Files.createDirectories(site).resolve(MARKER), "");
       Path directory = Files.createDirectories(site.resolve(place));
-      writeRun(run, studies, directory.resolve(place.replace('/', '-') + RunArchive.SUFFIX));
+      SiteNavigation links =
+          new SiteNavigation("./" + "../".repeat(Path.of(place).getNameCount()), manual.containsKey(RESULTS));
+      writeRun(run, studies, directory.resolve(place.replace('/', '-') + RunArchive.SUFFIX), links);
       records.put(place, run.record());
       views.put(place, studies);
       String prefix = place + ".";
@@ -81,7 +87,7 @@ final class ReportSite {
       }
     }
     if (manual.containsKey(RESULTS)) {
-      writeManual(site, manual, charts, runs.keySet());
+      writeManual(site, withContents(manual), charts, runs.keySet());
     } else {
       Files.writeString(index, IndexPage.site(records, views));
     }
@@ -112,6 +118,19 @@ final class ReportSite {
         }
       }
     }
+    return pages;
+  }
+
+  /// Adds a page that lists the others by their first lines, the guide before the internals.
+  private static Map<Path, String> withContents(Map<Path, String> manual) {
+    Map<Boolean, String> lists = new TreeMap<>(manual).entrySet().stream()
+        .sorted(Comparator.comparing(page -> !page.getKey().toString().matches("getting-started.md|.*README.md")))
+        .collect(Collectors.partitioningBy(page -> page.getKey().getNameCount() == 1, Collectors.mapping(
+            page -> "- [" + page.getValue().replaceAll("(?s)^#+ *|\\R.*", "") + "](" + page.getKey() + ")\n",
+            Collectors.joining())));
+    Map<Path, String> pages = new HashMap<>(manual);
+    pages.put(Path.of(SiteNavigation.CONTENTS + ".md"),
+        "# Manual\n\n" + lists.get(true) + "\n## Internals\n\n" + lists.get(false));
     return pages;
   }
 
@@ -156,7 +175,8 @@ final class ReportSite {
     }
   }
 
-  private static void writeRun(StoredRun run, List<StudyView> studies, Path archive) throws IOException {
+  private static void writeRun(StoredRun run, List<StudyView> studies, Path archive, SiteNavigation links)
+      throws IOException {
     RunArchive.packTopLevel(run.directory().toRealPath(), archive);
     try (DirectoryStream<Path> flames = Files.newDirectoryStream(run.directory(), "*.flame.html")) {
       for (Path flame : flames) {
@@ -166,6 +186,6 @@ final class ReportSite {
       }
     }
     Files.writeString(archive.resolveSibling(RunStore.REPORT_FILE),
-        ReportPage.renderBeside(archive.getFileName().toString(), run, studies));
+        ReportPage.renderBeside(archive.getFileName().toString(), run, studies, links));
   }
 }

@@ -8,6 +8,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
+import org.rumbench.analysis.CellSummary;
 import org.rumbench.harness.UserException;
 import org.rumbench.harness.machine.Home;
 import org.rumbench.harness.plan.PackedPlugins;
@@ -159,6 +160,8 @@ final class ResultsCommand implements Runnable {
   @Command(name = "show", description = "Show a run's summary, or the value at a path such as cells/0/phases.",
       mixinStandardHelpOptions = true)
   static final class Show implements Runnable {
+    private static final int MAX_DETAILED_ROWS = 24;
+
     @Parameters(index = "0", paramLabel = "RUN", description = "A run directory or its name.")
     @SuppressWarnings("NullAway.Init") // required
     private String run;
@@ -168,6 +171,15 @@ final class ResultsCommand implements Runnable {
 
     @CommandLine.Option(names = "--all", description = "Show every metric of the run instead of the summary.")
     private boolean isAll;
+
+    @CommandLine.Option(names = "--details", description = "Show all tables, also of a run with many points.")
+    private boolean showsDetails;
+
+    private String summary(StoredRun stored) {
+      return showsDetails || CellSummary.of(stored.record()).size() <= MAX_DETAILED_ROWS
+          ? RunText.render(stored)
+          : RunText.firstScreen(stored) + "\n--details shows all tables.\n";
+    }
 
     @Override
     public void run() {
@@ -181,7 +193,7 @@ final class ResultsCommand implements Runnable {
         }
         if (path == null) {
           StoredRun stored = RunStore.load(directory);
-          System.out.print(isAll ? RunText.allMetrics(stored) : RunText.render(stored));
+          System.out.print(isAll ? RunText.allMetrics(stored) : summary(stored));
           return;
         }
         JsonNode root = JsonMapper.shared().readTree(Files.readString(directory.resolve(RunStore.RECORD_FILE)));

@@ -45,7 +45,7 @@ public final class GoalTable {
     }
     return TextTable.renderWithin(RunText.COLUMNS, rows, 2)
         + RunText.wrap("medians of the repeats; ratios are paired by repeat; interval: of the bounded value, or its "
-            + "range with fewer than " + MedianInterval.FEWEST + " repeats; ?: the verdict is uncertain");
+            + "range with fewer than " + MedianInterval.FEWEST + " repeats");
   }
 
   private static List<String> row(GoalRow row, String warnings) {

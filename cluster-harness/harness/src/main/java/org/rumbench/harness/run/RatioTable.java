@@ -6,6 +6,7 @@ import java.util.stream.Stream;
 import org.rumbench.analysis.Headlines;
 import org.rumbench.analysis.PairVerdict;
 import org.rumbench.analysis.PairedFinding;
+import org.rumbench.analysis.Placing;
 
 /// The ratios of designs that took turns, as a table for the terminal.
 final class RatioTable {
@@ -21,8 +22,8 @@ final class RatioTable {
     finding.ratios().values().stream().flatMap(List::stream).map(PairVerdict::name).distinct().forEach(name ->
         rows.add(row(name, finding.ratios().values().stream().map(pairs -> pairs.stream()
             .filter(pair -> pair.name().equals(name)).map(RatioTable::text).findFirst().orElse("-")))));
-    return TextTable.renderWithin(RunText.COLUMNS, rows, 1)
-        + RunText.wrap("measured in turns, with 99 % confidence intervals; ?: undecided");
+    return TextTable.renderWithin(RunText.TABLE_COLUMNS, rows, 1)
+        + RunText.wrap("measured in turns, with 99 % confidence intervals");
   }
 
   private static List<String> row(String name, Stream<String> values) {
@@ -30,6 +31,6 @@ final class RatioTable {
   }
 
   private static String text(PairVerdict pair) {
-    return pair.text("..") + (pair.isDecided() ? "  " : " ?");
+    return RunText.ascii(pair.text()) + (pair.isDecided() ? "" : ", " + Placing.wordsOf(pair).replace(" to call", ""));
   }
 }

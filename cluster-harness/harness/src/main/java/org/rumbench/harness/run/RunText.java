@@ -12,6 +12,7 @@ import org.rumbench.analysis.CellSummary;
 import org.rumbench.analysis.Metric;
 import org.rumbench.analysis.MetricCatalogue;
 import org.rumbench.analysis.PairedFinding;
+import org.rumbench.analysis.Placing;
 import org.rumbench.analysis.RunAnswer;
 import org.rumbench.analysis.RunFinding;
 import org.rumbench.analysis.StudyView;
@@ -26,6 +27,10 @@ import org.rumbench.study.Studies;
 /// The results of a run for the terminal: what `run` prints at its end, and `results show` prints again.
 public final class RunText {
   static final int COLUMNS = 120;
+  /// The width of the tables of the first screen.
+  static final int TABLE_COLUMNS = 100;
+  /// A longer table has one line for each row.
+  private static final int MAX_FULL_ROWS = 13;
   private static final int HEADING_WIDTH = 13;
 
   private RunText() {}
@@ -49,7 +54,7 @@ public final class RunText {
   }
 
   /// The answer, the findings of the leading studies, and the goals and checks.
-  static String firstScreen(StoredRun stored) {
+  public static String firstScreen(StoredRun stored) {
     StoredRun run = Studies.complete(stored);
     List<StudyView> studies = Studies.views(run);
     RunAnswer answer = WhatIf.answer(run.record(), studies);
@@ -68,8 +73,9 @@ public final class RunText {
   }
 
   private static List<String> answer(RunRecord run, RunAnswer answer) {
-    return List.of(answer.lines().lines().map(RunText::wrap).collect(Collectors.joining()) + wrap(answer.details()),
-        table(answer.table()), SuiteMeanTable.render(run, answer.metrics()),
+    String lead = ascii(answer.lines()).lines().map(RunText::wrap).collect(Collectors.joining());
+    return List.of(lead + WhatIfText.advisedLines(run) + wrap(ascii(answer.details())),
+        SuiteMeanTable.render(run, answer.metrics()), table(answer.table()),
         wrap(String.join(" ", answer.warnings())));
   }
 
@@ -87,21 +93,40 @@ public final class RunText {
     for (int left = headings.stream().mapToInt(List::size).max().orElse(0); left > 0; left--) {
       int below = left;
       lines.add(line("",
-          headings.stream().map(each -> each.size() < below ? "" : each.get(each.size() - below) + "  ")));
+          headings.stream().map(each -> each.size() < below ? "" : each.get(each.size() - below))));
     }
-    table.rows().forEach(row -> lines.add(line(row.fullName(), row.entries().stream().map(RunText::entry))));
-    return TextTable.renderWithin(COLUMNS, lines, 1) + wrap(table.legend("[ ]"));
+    for (AnswerTable.Row row : table.rows()) {
+      if (table.rows().size() > MAX_FULL_ROWS) {
+        lines.add(line(row.fullName(), row.entries().stream().map(RunText::brief)));
+        continue;
+      }
+      lines.add(line(row.fullName(), row.entries().stream().map(AnswerTable.Entry::text)));
+      lines.add(line("", row.entries().stream().map(RunText::placing)));
+    }
+    String text = TextTable.renderWithin(TABLE_COLUMNS, lines, 1).replaceAll("\n+(?=\n\\S|\n\n)", "");
+    return text.stripTrailing() + "\n" + wrap(table.caption(), TABLE_COLUMNS);
   }
 
   private static List<String> line(String name, Stream<String> values) {
-    return Stream.of(Stream.of(name), values, Stream.of("")).flatMap(each -> each).toList();
+    return Stream.of(Stream.of(name), values.map(RunText::ascii), Stream.of("")).flatMap(each -> each).toList();
   }
 
-  /// Two characters follow the number, so that the digits line up.
-  private static String entry(AnswerTable.Entry entry) {
-    return entry.standing() == AnswerTable.Standing.BEST
-        ? "[%s]%-1s".formatted(entry.number(), entry.flags())
-        : "%s%-2s".formatted(entry.number(), entry.flags());
+  /// A value with an interval of its own needs none on its ratio.
+  private static String placing(AnswerTable.Entry entry) {
+    Placing placing = entry.placing();
+    if (!placing.words().isEmpty()) {
+      return placing.words();
+    }
+    return entry.estimate().hasEnds() ? placing.brief() : placing.ratio();
+  }
+
+  private static String brief(AnswerTable.Entry entry) {
+    return (entry.placing().words().isEmpty() ? "" : entry.placing().brief() + ": ") + entry.number();
+  }
+
+  /// For terminals of any encoding.
+  static String ascii(String text) {
+    return text.replace("±", "+/-").replace('×', 'x');
   }
 
   /// Every metric that the run has, by key.

@@ -6,7 +6,6 @@ import java.util.stream.Stream;
 import org.rumbench.analysis.Headlines;
 import org.rumbench.analysis.Metric;
 import org.rumbench.analysis.SuiteMean;
-import org.rumbench.analysis.Units;
 import org.rumbench.result.RunRecord;
 
 /// The [SuiteMean]s of a run for the terminal.
@@ -29,8 +28,8 @@ final class SuiteMeanTable {
 
   private static String text(SuiteMean mean, String design) {
     return mean.entries().stream().filter(each -> each.design().equals(design)).findFirst()
-        .map(each -> Units.number(each.ratio()) + (each.hasWarning() ? "*" : "")
-            + (each.interval() == null ? "" : " (" + each.range() + ")"))
+        .map(each -> each.text() + " (" + (each.interval() == null ? mean.words(each) : each.range()) + ")")
+        .map(RunText::ascii)
         .orElse("-");
   }
 }

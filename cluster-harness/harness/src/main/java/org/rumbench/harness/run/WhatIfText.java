@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.rumbench.analysis.AnswerTable;
+import org.rumbench.analysis.Headlines;
 import org.rumbench.analysis.Metric;
 import org.rumbench.analysis.whatif.Ranking;
 import org.rumbench.analysis.whatif.VariantRow;
@@ -18,7 +19,7 @@ final class WhatIfText {
   private static final int MAX_WHOLE_TABLES = 4;
   private static final int HEADING_WIDTH = 9;
   private static final String OMISSION =
-      " Only variants that dominate or reverse a ranking are shown; the details and the report have all.";
+      "Only variants that cost nothing or reverse a ranking are shown; the details and the report have all.";
 
   private WhatIfText() {}
 
@@ -39,7 +40,7 @@ final class WhatIfText {
     for (VariantTable table : answer.tables()) {
       parts.add(table(table, table.rows().stream().filter(row -> !isAbridged || answer.isNotable(row)).toList()));
     }
-    parts.add(RunText.wrap(WhatIf.LEGEND + (isAbridged ? OMISSION : ""))
+    parts.add(RunText.wrap(isAbridged ? OMISSION : "")
         + RunText.wrap(String.join(" ", answer.notes())));
     return parts.stream().filter(part -> !part.isEmpty()).collect(Collectors.joining("\n"));
   }
@@ -57,20 +58,33 @@ final class WhatIfText {
     if (rows.isEmpty()) {
       return "";
     }
-    List<List<String>> headings = table.columns().stream().map(WhatIfText::heading).toList();
+    List<List<String>> headings = table.openColumns().stream().map(WhatIfText::heading).toList();
     List<List<String>> lines = new ArrayList<>();
     for (int left = headings.stream().mapToInt(List::size).max().orElse(0); left > 0; left--) {
       int below = left;
       lines.add(line("", "", headings.stream().map(each -> each.size() < below ? "" : each.get(each.size() - below))));
     }
-    lines.add(line("default", table.baseWords(), table.columns().stream().map(table::baseValue)));
-    rows.forEach(row -> lines.add(line(row.label(), row.words(), table.columns().stream().map(row::entry))));
-    String recipes = rows.stream()
+    lines.add(line("default", table.baseWords(), table.openColumns().stream().map(table::baseValue)));
+    for (VariantRow row : rows) {
+      lines.add(line(row.label(), row.words(), table.openColumns().stream().map(row::entry)));
+      lines.add(line("", "", table.openColumns().stream().map(metric -> row.remark(metric).replace(" to call", ""))));
+    }
+    String folded = table.foldedColumns().stream().map(Headlines::noun).collect(Collectors.joining(", "));
+    return "Variants of " + table.base().name() + "\n"
+        + TextTable.renderWithin(RunText.TABLE_COLUMNS, lines, 2).replaceAll("\n{2,}", "\n")
+        + (folded.isEmpty() ? "" : RunText.wrap("No clear change in " + folded + ".")) + recipes(rows);
+  }
+
+  /// The lines to paste for the variants that the finding names; empty for a run without variants.
+  static String advisedLines(RunRecord run) {
+    return WhatIf.of(run).map(answer -> recipes(answer.advised())).orElse("");
+  }
+
+  private static String recipes(List<VariantRow> rows) {
+    return rows.stream()
         .map(row -> "  " + row.label()
             + (row.hasOwnLines() ? ", as OPTIONS lines:\n" + row.lines().indent(4) : ": " + row.recipe() + "\n"))
         .collect(Collectors.joining());
-    return "Variants of " + table.base().name() + "\n"
-        + TextTable.renderWithin(RunText.COLUMNS, lines, 2).replaceAll("\n{2,}", "\n") + recipes;
   }
 
   private static List<String> heading(Metric metric) {
@@ -80,12 +94,6 @@ final class WhatIfText {
   }
 
   private static List<String> line(String label, String standing, Stream<String> values) {
-    // The signs after a value take two characters, so that the digits line up.
-    Stream<String> aligned = values.map(value -> value + " ".repeat(2 - signs(value)));
-    return Stream.of(Stream.of(label, standing), aligned, Stream.of("")).flatMap(each -> each).toList();
-  }
-
-  private static int signs(String value) {
-    return value.length() - value.replaceFirst("[=?]?\\*?$", "").length();
+    return Stream.of(Stream.of(label, standing), values, Stream.of("")).flatMap(each -> each).toList();
   }
 }

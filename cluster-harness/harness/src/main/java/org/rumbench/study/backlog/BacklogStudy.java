@@ -4,14 +4,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.rumbench.analysis.CellSummary;
-import org.rumbench.analysis.Estimate;
 import org.rumbench.analysis.Metric;
 import org.rumbench.analysis.StudyView;
+import org.rumbench.analysis.TimeCurves;
 import org.rumbench.analysis.Units;
 import org.rumbench.harness.plan.Configuration;
 import org.rumbench.harness.plan.Key;
@@ -41,7 +38,6 @@ public final class BacklogStudy implements Study {
   private static final List<String> LIMITS = List.of("compactionBytesPerSecond", "mergeBytesPerSecond");
   private static final Key<Boolean> ON = Key.bool(NAME + ".report", false,
       "set tail latency against compaction backlog and stalls in the last phase; always on with a compaction rate limit");
-  private static final double MIB = 1 << 20;
 
   private static MetricSpec metric(String key, String title, String unit) {
     return MetricSpec.of(NAME + "." + key, title, unit, Direction.LOWER, MetricKind.TIMED);
@@ -118,19 +114,12 @@ public final class BacklogStudy implements Study {
   }
 
   private static StudyView.Block chart(StoredRun run, String design, List<CellSummary> own) {
-    List<StudyView.Line> lines = new ArrayList<>();
-    int seconds = 1;
+    TimeCurves curves = new TimeCurves();
     for (CellSummary summary : own) {
       Cell cell = summary.shown();
-      String phase = lastPhase(cell);
-      SortedMap<Double, Estimate> points = new TreeMap<>();
-      run.timeline().stream().filter(row -> row.cell().equals(cell.id()) && row.phase().equals(phase))
-          .flatMap(row -> Stream.ofNullable(row.debtBytes()))
-          .forEach(bytes -> points.put(points.size() + 1.0, new Estimate(bytes / MIB, null, null, 1)));
-      seconds = Math.max(seconds, points.size());
-      lines.add(new StudyView.Line(summary.sweep().isEmpty() ? design : summary.pointName(), design, points));
+      curves.add(summary.sweep().isEmpty() ? design : summary.pointName(), design, TimeCurves.of(run.timeline(), cell,
+          cell.phase(lastPhase(cell)).stream().toList(), row -> TimeCurves.mebibytes(row.debtBytes())));
     }
-    return new StudyView.Curves("Backlog of " + design + ", all nodes", "seconds under load",
-        StudyView.Curves.secondTicks(seconds), "MiB", false, lines);
+    return curves.chart("Backlog of " + design + ", all nodes", "seconds under load", "MiB", false);
   }
 }

@@ -50,7 +50,7 @@ final class DeviceView {
         .map(each -> each.getKey() + (each.getValue().contains("") ? "" : " on " + String.join(", ", each.getValue()))).toList();
     String finding = findings.isEmpty()
         ? ""
-        : "Lowest modelled read p99, or not decidedly above it: " + String.join("; ", findings) + ".";
+        : "Lowest modelled read p99, or too close to it to call: " + String.join("; ", findings) + ".";
     return new StudyView(DeviceStudy.NAME, "Modelled devices", finding, isVaried && mayLead, blocks);
   }
 

@@ -1,19 +1,16 @@
 package org.rumbench.study.membership;
 
-import java.util.ArrayList;
 import java.util.DoubleSummaryStatistics;
 import java.util.List;
 import java.util.Locale;
 import java.util.NavigableMap;
-import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.ToDoubleFunction;
-import java.util.stream.IntStream;
 import org.rumbench.analysis.CellSummary;
-import org.rumbench.analysis.Estimate;
 import org.rumbench.analysis.Metric;
 import org.rumbench.analysis.StudyView;
+import org.rumbench.analysis.TimeCurves;
 import org.rumbench.analysis.Units;
 import org.rumbench.result.Cell;
 import org.rumbench.result.MetricSpec;
@@ -135,23 +132,12 @@ public record MembershipView(StoredRun run, List<CellSummary> summaries) {
 
   private StudyView.Curves curves(
       String title, String unit, boolean isLog, Function<Cell, ToDoubleFunction<TimelineRow>> values) {
-    List<StudyView.Line> lines = new ArrayList<>();
+    TimeCurves curves = new TimeCurves();
     for (CellSummary summary : summaries) {
       Cell cell = summary.shown();
-      ToDoubleFunction<TimelineRow> value = values.apply(cell);
-      SortedMap<Double, Estimate> points = new TreeMap<>();
-      for (Phase phase : cell.phases().stream().filter(Phase::isMeasured).toList()) {
-        long first = (long) phase.beginSeconds();
-        run.timeline().stream()
-            .filter(row -> row.cell().equals(cell.id()) && row.phase().equals(phase.name()) && row.second() >= first
-                && row.second() < first + Math.round(phase.durationSeconds()))
-            .forEach(row -> points.put(points.size() + 1.0, new Estimate(value.applyAsDouble(row), null, null, 1)));
-      }
-      lines.add(new StudyView.Line(summary.name(), summary.design(), points));
+      List<Phase> phases = cell.phases().stream().filter(Phase::isMeasured).toList();
+      curves.add(summary.name(), summary.design(), TimeCurves.of(run.timeline(), cell, phases, values.apply(cell)));
     }
-    int seconds = lines.stream().mapToInt(line -> line.points().size()).reduce(1, Math::max);
-    SortedMap<Double, String> ticks = new TreeMap<>();
-    IntStream.rangeClosed(0, 4).map(i -> seconds * i / 4).forEach(at -> ticks.put((double) at, Integer.toString(at)));
-    return new StudyView.Curves(title + ", one repeat", "seconds of the measured phases", ticks, unit, isLog, lines);
+    return curves.chart(title + ", one repeat", "seconds of the measured phases", unit, isLog);
   }
 }

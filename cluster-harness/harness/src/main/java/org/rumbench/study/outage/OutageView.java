@@ -5,6 +5,7 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.SequencedMap;
 import java.util.Set;
 import java.util.SortedMap;
@@ -13,8 +14,8 @@ import java.util.TreeSet;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.Stream;
 import org.rumbench.analysis.CellSummary;
-import org.rumbench.analysis.Estimate;
 import org.rumbench.analysis.StudyView;
+import org.rumbench.analysis.TimeCurves;
 import org.rumbench.analysis.Units;
 import org.rumbench.result.Agreement;
 import org.rumbench.result.Cell;
@@ -103,19 +104,18 @@ final class OutageView {
   private static StudyView.Curves timeline(
       StoredRun run, Fault fault, List<CellSummary> columns, String title, String unit, boolean isLog,
       ToDoubleFunction<TimelineRow> value) {
-    List<StudyView.Line> lines = new ArrayList<>();
+    TimeCurves curves = new TimeCurves();
     TreeSet<Double> seconds = new TreeSet<>(Set.of(0.0, 1.0));
     for (CellSummary summary : columns) {
       Outage outage = fault.in(summary);
       String cell = summary.shown().id();
-      SortedMap<Double, Estimate> points = new TreeMap<>();
+      Map<Double, Double> points = new TreeMap<>();
       run.timeline().stream()
           .filter(row -> row.cell().equals(cell) && row.phase().equals(outage.phase())
               && row.second() >= outage.stages().getFirst().beginSecond())
-          .forEach(row -> points.put(
-              row.second() - Math.floor(outage.beginSeconds()), new Estimate(value.applyAsDouble(row), null, null, 1)));
+          .forEach(row -> points.put(row.second() - Math.floor(outage.beginSeconds()), value.applyAsDouble(row)));
       seconds.addAll(points.keySet());
-      lines.add(new StudyView.Line(summary.name(), summary.design(), points));
+      curves.add(summary.name(), summary.design(), points);
     }
     Outage first = fault.in(columns.getFirst());
     double end = Math.rint(first.endSeconds() - first.beginSeconds());
@@ -123,7 +123,7 @@ final class OutageView {
     Stream.of(seconds.getFirst(), seconds.getLast()).forEach(second -> ticks.put(second, Units.number(second)));
     ticks.put(end, Units.number(end) + ", ends");
     ticks.put(0.0, "fault");
-    return new StudyView.Curves(title + ", one repeat", "seconds since the fault", ticks, unit, isLog, lines);
+    return curves.chart(title + ", one repeat", "seconds since the fault", ticks, unit, isLog);
   }
 
   private static StudyView.Stacks written(Fault fault, List<CellSummary> columns) {

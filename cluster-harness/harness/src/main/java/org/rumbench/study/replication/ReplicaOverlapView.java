@@ -11,6 +11,7 @@ import java.util.stream.Stream;
 import org.rumbench.analysis.CellSummary;
 import org.rumbench.analysis.Metric;
 import org.rumbench.analysis.PairVerdict;
+import org.rumbench.analysis.Placing;
 import org.rumbench.analysis.StudyView;
 import org.rumbench.analysis.Units;
 import org.rumbench.result.Goal;
@@ -43,7 +44,7 @@ record ReplicaOverlapView(String device, String prefix, List<CellSummary> summar
   /// A row for each device and question, and a column for each design.
   static StudyView.Grid grid(List<ReplicaOverlapView> devices) {
     return new StudyView.Grid(
-        "Overlap of background work, and the gain from asking all replicas; decided gains are tinted, ? is undecided",
+        "Overlap of background work, and the gain from asking all replicas; gains are tinted",
         "", devices.getFirst().designs(), devices.stream().flatMap(each -> each.rows().stream()).toList());
   }
 
@@ -93,13 +94,11 @@ record ReplicaOverlapView(String device, String prefix, List<CellSummary> summar
   private StudyView.Tile gain(String point, String reference, String design) {
     return verdict(point, reference, design)
         .map(pair -> new StudyView.Tile(pair.isBetter() ? design : "",
-            Units.number(pair.ratio()) + sign(pair) + (pair.warnings().isEmpty() ? "" : "*"),
-            p99Millis(pair.subject()) + " / " + p99Millis(pair.reference()) + " ms"))
+            Units.number(pair.ratio()) + (pair.warnings().isEmpty() ? "" : "*"),
+            pair.isDecided()
+                ? p99Millis(pair.subject()) + " / " + p99Millis(pair.reference()) + " ms"
+                : Placing.wordsOf(pair)))
         .orElse(NO_VALUE);
-  }
-
-  private static String sign(PairVerdict pair) {
-    return pair.isDecided() ? "" : pair.outcome() == PairVerdict.Outcome.EQUAL ? "=" : "?";
   }
 
   private static String p99Millis(CellSummary summary) {
@@ -112,7 +111,7 @@ record ReplicaOverlapView(String device, String prefix, List<CellSummary> summar
     String jittered = gainers(JITTER_ASK_ALL, JITTER);
     return "On %s, the background work of two replicas overlaps %s of the time, and %s with jitter; "
         .formatted(device, overlapRange(QUORUM), overlapRange(JITTER))
-        + "asking all decidedly lowers the %s of %s, ".formatted(tail, plain)
+        + "asking all lowers the %s of %s, ".formatted(tail, plain)
         + (plain.equals(jittered) ? "with or without jitter." : "and with jitter that of " + jittered + ".");
   }
 

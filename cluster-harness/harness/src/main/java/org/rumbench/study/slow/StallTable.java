@@ -128,8 +128,9 @@ final class StallTable {
     String during = cell != null && cell.hasMark(MarkKind.OWN_COUNTERS)
         ? "unknown: an external engine is not traced"
         : StallText.of(stall, isSimulated, hasDisk);
+    boolean isDropped = track.droppedRounds().contains((int) (stall.beginSeconds() * 1e9 / Turns.TURN_NANOS));
     return new Row(track, stall.beginSeconds(), track.name, String.format(Locale.ROOT, "%,d", stall.requests()),
-        millis(stall.longestNanos()), during);
+        millis(stall.longestNanos()), (isDropped ? "in a dropped round, so in no percentile; " : "") + during);
   }
 
   /// The cells of a group drop the same rounds, so the first of them adds the rows.

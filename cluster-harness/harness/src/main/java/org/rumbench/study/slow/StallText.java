@@ -36,10 +36,12 @@ final class StallText {
   }
 
   private static String call(StallCall call) {
+    // The purpose of a tiered compaction counts tiers, and its job levels.
+    String purpose = call.purpose() == null ? "" : words(call.purpose()).replaceFirst(" level \\d$", "");
     return words(call.operation()) + (call.file().isEmpty() ? "" : " of " + call.file())
         + " on node " + call.node()
         + " for " + StallTable.millis(call.overlapNanos()) + " ms"
-        + (call.purpose() == null ? "" : "; purpose: " + words(call.purpose()))
+        + (purpose.isEmpty() ? "" : "; purpose: " + purpose)
         + (call.job() == null ? "" : "; job: " + call.job());
   }
 

@@ -200,9 +200,12 @@ class PublishedResultsTest {
     assertThat(matches("href=\"./([^\"]+)/report.html", index)).containsAll(runs.keySet());
     assertThat(matches("(<figure>)", index))
         .hasSameSizeAs(matches("\\(charts/([^.]+)", markdown).stream().filter(runs::containsKey).toList());
-    assertThat(matches("(<a href=\"[^\"]*)(?<!report)\\.html[#\"](?![^<]*>Rumbench<)", index))
+    assertThat(matches("(<a href=\"[^\"]*)(?<!report)\\.html[#\"]", index.replaceFirst("<nav .*</nav>", "")))
         .hasSameSizeAs(matches("(\\.md)[#)]", markdown));
     SiteLinks.assertResolve(site.resolve("index.html"));
+    for (String page : List.of("index", "manual", "internals/method", runs.firstEntry().getKey() + "/report")) {
+      assertThat(Files.readString(site.resolve(page + ".html"))).contains(">Results<", ">Getting started<", ">Manual<");
+    }
   }
 
   @Test

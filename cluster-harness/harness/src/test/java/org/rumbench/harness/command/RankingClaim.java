@@ -12,7 +12,7 @@ import org.rumbench.result.MarkKind;
 /// What a sentence of a [ResultsPage] says about an order: `VERB POINTS METRIC DESIGNS RIVALS`, with `+` between the
 /// members of a list. A rival `@POINT` is the same design at that point. No warning may affect a verdict.
 ///
-/// - `beats`: each design is decidedly better than each rival.
+/// - `beats`: each design is better than each rival.
 /// - `holds`: also than each variant of the rival that is within the memory budget.
 /// - `level`: no pair is decided.
 record RankingClaim(String verb, List<String> points, String metricKey, List<String> designs, List<String> rivals) {
@@ -35,7 +35,7 @@ record RankingClaim(String verb, List<String> points, String metricKey, List<Str
         for (CellSummary rival : opponents(run, point, design)) {
           PairVerdict pair = PairVerdict.of(metric, run.summary(point, design), rival);
           if (!isSupportedBy(pair)) {
-            found.add(pair.name() + ": " + pair.text(" to ") + ", " + pair.words());
+            found.add(pair.name() + ": " + pair.text() + ", " + pair.words());
           }
         }
       }

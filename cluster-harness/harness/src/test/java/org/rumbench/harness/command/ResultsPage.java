@@ -130,7 +130,7 @@ final class ResultsPage {
 
   private static String boldIfDecided(PairVerdict pair) {
     boolean isBold = pair.isDecided() && pair.warnings().isEmpty();
-    return (isBold ? "**%s**" : "%s").formatted(pair.text(" to ").replace("*", "†"));
+    return (isBold ? "**%s**" : "%s").formatted(pair.text().replace("×", "").replace("*", "†"));
   }
 
   private String throughput(Metric metric, String point) {

@@ -37,9 +37,9 @@ class YcsbSuiteRunTest {
     String picture = Files.readString(directory.resolve("figures/scoreboard.svg"));
     List<String> cells = CELL.matcher(picture).results().map(each -> each.group(1)).toList();
     assertThat(cells).noneMatch(cell -> cell.endsWith("–"))
-        .contains("YCSB E, bitcask: cannot run", "YCSB E, leveled: too few writes", "YCSB E, leveled: few samples")
-        .anyMatch(cell -> cell.matches("YCSB A, leveled: [\\d.]+ · [\\d.]+×"));
+        .contains("YCSB E, bitcask: cannot run", "YCSB E, insert, leveled: few samples")
+        .anyMatch(cell -> cell.matches("YCSB A, leveled: [\\d.,]+, [\\d.]+×.*"));
     assertThat(picture).contains("Read latency p99", "Update latency p99", "Throughput", "Read amplification",
-        "Write amplification", "Mean space amplification", ">no writes<", ">too few writes<");
+        "Write amplification", "Mean space amplification").doesNotContain("no writes", "too few writes");
   }
 }

@@ -81,8 +81,8 @@ class WhatIfRunTest {
     assertThat(run.cells()).as("without the variants that change nothing or cannot run").hasSize(3);
     assertThat(terminal.toString(UTF_8))
         .contains("notice: the variant 'flat tree' of filterless is skipped: ")
-        .contains("\n\nThe variant 'with a <filter>' dominates the default of filterless: read amplification -")
-        .containsPattern("\ndefault .*\nwith a <filter> +dominates")
+        .contains("\n\nTry 'with a <filter>': it lowers read amplification by ")
+        .containsPattern("\ndefault .*\nwith a <filter> +better at no cost")
         .contains("with a <filter>: --set engine.filterless.bloomBitsPerKey=10\n");
     assertThat(directory.resolve("run/report.html")).content()
         .contains("with a &lt;filter&gt;", "--set engine.filterless.bloomBitsPerKey=10").doesNotContain("<filter>");

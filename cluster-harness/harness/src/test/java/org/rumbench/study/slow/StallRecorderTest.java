@@ -64,7 +64,7 @@ class StallRecorderTest {
     read(() -> now += 80 * MS);
 
     assertThat(texts()).containsExactly("behind compaction I/O (100 %): fsync of 9.table on node 2 for 80 ms; "
-        + "purpose: compaction level 1; job: compaction of level 0 into 1");
+        + "purpose: compaction; job: compaction of level 0 into 1");
   }
 
   @Test

@@ -130,7 +130,8 @@ class ReportInBrowserTest {
       softly.assertThat(browser.requests()).as(where).isEmpty();
       if (width == WIDE && !name.matches("index|hostile")) {
         softly.assertThat((Long) ask("document.documentElement.scrollHeight")).as(where).isLessThanOrEqualTo(8L * HIGH);
-        String first = "document.querySelector('#answer .scroll:not(details *), #answer figure svg, #checks')";
+        String first = "document.querySelector("
+            + "'#answer .lines, #answer .scroll:not(details *), #answer figure svg, #what-if, #checks')";
         softly.assertThat(((Number) ask(first + ".getBoundingClientRect().top")).doubleValue())
             .as(where).isBetween(1.0, 0.6 * HIGH);
       }
@@ -171,7 +172,7 @@ class ReportInBrowserTest {
   @Test
   void theFirstScreenHoldsTheAnswer() {
     browser.open(PAGES.get("quickstart"), WIDE, HIGH);
-    assertThat(ask("document.querySelector('.answer').textContent")).asString()
+    assertThat(ask("document.querySelector('#answer').textContent")).asString()
         .contains("Read amplification is lower for leveled than for bitcask");
   }
 
@@ -182,9 +183,9 @@ class ReportInBrowserTest {
   @Test
   void theSectionBarUnfoldsItsSection() {
     browser.open(PAGES.get("quickstart"), WIDE, HIGH);
-    String isOpen = "document.querySelector('#time details').open";
+    String isOpen = "document.querySelector('#method details').open";
     assertThat(ask(isOpen)).isEqualTo(false);
-    assertThat(ask("document.querySelector('nav a[href=\"#time\"]').click() ?? " + isOpen)).isEqualTo(true);
+    assertThat(ask("document.querySelector('nav a[href=\"#method\"]').click() ?? " + isOpen)).isEqualTo(true);
   }
 
   @Test

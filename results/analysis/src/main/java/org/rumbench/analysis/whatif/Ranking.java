@@ -37,7 +37,7 @@ public record Ranking(String name, String order, Outcome outcome, List<String> s
     TIED,
     /// Neither is shown, but one may.
     UNDECIDED,
-    /// Every variant of a worse design is decidedly worse, too.
+    /// Every variant of a worse design is worse, too.
     HOLDS
   }
 
@@ -143,7 +143,7 @@ public record Ranking(String name, String order, Outcome outcome, List<String> s
     return summary.sweep().isEmpty() ? title : title + " (" + summary.pointName() + ")";
   }
 
-  /// The designs that decidedly beat `own`.
+  /// The designs that beat `own`.
   private static List<CellSummary> ahead(Metric metric, CellSummary own, List<CellSummary> designs) {
     return designs.stream().filter(other -> !other.equals(own) && PairVerdict.of(metric, other, own).isBetter())
         .toList();

@@ -1,5 +1,6 @@
 package org.rumbench.analysis.whatif;
 
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
@@ -11,6 +12,8 @@ import org.rumbench.analysis.CellSummary;
 import org.rumbench.analysis.Headlines;
 import org.rumbench.analysis.Metric;
 import org.rumbench.analysis.PairVerdict;
+import org.rumbench.analysis.Placing;
+import org.rumbench.analysis.RatioInterval;
 import org.rumbench.analysis.Units;
 import org.rumbench.result.Cell;
 import org.rumbench.result.MarkKind;
@@ -42,13 +45,13 @@ public record VariantRow(
   /// What a variant is, compared with its default.
   public enum Standing {
     /// Better in one metric, and shown to be worse in none.
-    DOMINATES(0, "dominates"),
-    /// Within the memory budget, unlike the default, and with decidedly less memory.
+    DOMINATES(0, "better at no cost"),
+    /// Within the memory budget, unlike the default, and with less memory.
     FITS(0, "fits the budget"),
     /// Better in one metric and worse in another.
     TRADE_OFF(1, "trade-off"),
     /// Better in one metric, while another is too noisy to judge.
-    MAY_DOMINATE(1, "may dominate"),
+    MAY_DOMINATE(1, "better, cost unclear"),
     /// No gain and no loss, while a metric is too noisy to judge.
     UNDECIDED(2, "undecided"),
     /// No gain and no loss.
@@ -143,19 +146,50 @@ public record VariantRow(
     return verdicts.stream().filter(each -> each.metric().equals(metric)).findFirst();
   }
 
-  /// The change in a metric for a table: with `=` if it is within the margin, with `?` if it is undecided, and with
-  /// `*` if a warning affects it.
+  /// The change in a metric for a table, with `*` if a warning affects it.
   public String entry(Metric metric) {
-    if (summary.estimate(metric).isEmpty()) {
-      return "-";
-    }
     PairVerdict verdict = PairVerdict.of(metric, summary, base);
-    String change = change(verdict);
-    return switch (verdict.outcome()) {
-      case HIGHER, LOWER -> change;
-      case EQUAL -> change + "=";
-      case UNDECIDED -> change + "?";
-    } + (verdict.warnings().isEmpty() ? "" : "*");
+    return summary.estimate(metric).isEmpty() ? "-" : change(verdict) + (verdict.warnings().isEmpty() ? "" : "*");
+  }
+
+  /// The interval of a change that is decided, if it has one, and else what is known of it.
+  public String remark(Metric metric) {
+    PairVerdict verdict = PairVerdict.of(metric, summary, base);
+    RatioInterval ends = verdict.interval();
+    if (!verdict.isDecided()) {
+      return Double.isNaN(verdict.ratio()) ? "" : Placing.wordsOf(verdict);
+    }
+    return ends == null || !Double.isFinite(ends.high())
+        ? ""
+        : (verdict.basis() == PairVerdict.Basis.MARGIN ? "range " : "")
+            + String.format(Locale.ROOT, "%+.0f to %+.0f %%", 100 * (ends.low() - 1), 100 * (ends.high() - 1));
+  }
+
+  /// What to change, what that saves and what it costs, as a sentence. It must gain, or fit.
+  String advice(boolean namesDesign) {
+    if (standing() == Standing.FITS) {
+      return "Try '" + label() + "' for " + base.name() + ": it fits the memory budget, which the default exceeds.";
+    }
+    List<String> open = undecided().map(verdict -> Headlines.noun(verdict.metric())).toList();
+    String doubt = open.isEmpty() ? "" : "; its effect on " + WhatIf.list(open) + " is unclear";
+    String cost = losses().findAny().isPresent()
+        ? ", but " + effects(losses().toList()) + doubt
+        : open.isEmpty() ? ", at no cost that was measured" : doubt;
+    return (losses().findAny().isPresent() ? "Consider '" : "Try '") + label() + "'"
+        + (namesDesign ? " for " + base.name() : "") + ": it " + effects(gains) + cost + ".";
+  }
+
+  /// `lowers write amplification by 35 % and read amplification by 9 %`.
+  private static String effects(List<PairVerdict> verdicts) {
+    List<String> clauses = new ArrayList<>();
+    String previous = "";
+    for (PairVerdict each : verdicts) {
+      String verb = each.outcome() == PairVerdict.Outcome.LOWER ? "lowers " : "raises ";
+      clauses.add((verb.equals(previous) ? "" : verb) + Headlines.noun(each.metric()) + " "
+          + change(each).replaceFirst("^[+-]", "by ") + (each.warnings().isEmpty() ? "" : "*"));
+      previous = verb;
+    }
+    return WhatIf.list(clauses);
   }
 
   private static double errorShare(CellSummary summary) {
@@ -190,7 +224,7 @@ public record VariantRow(
   }
 
   /// Metrics with their changes: `write amplification -35 %, ...`.
-  static String changes(Stream<PairVerdict> verdicts) {
+  private static String changes(Stream<PairVerdict> verdicts) {
     return verdicts.map(each -> Headlines.noun(each.metric()) + " " + change(each)
         + (each.warnings().isEmpty() ? "" : "*")).collect(Collectors.joining(", "));
   }

@@ -1,6 +1,7 @@
 package org.rumbench.analysis.whatif;
 
 import java.util.List;
+import java.util.function.Predicate;
 import org.rumbench.analysis.CellSummary;
 import org.rumbench.analysis.Metric;
 import org.rumbench.analysis.PairVerdict;
@@ -15,6 +16,8 @@ import org.rumbench.result.VariantCells;
 /// @param rows       the best first
 /// @param isComplete whether no variant was skipped, or is yet to run
 public record VariantTable(CellSummary base, List<Metric> columns, List<VariantRow> rows, boolean isComplete) {
+  private static final double LARGE_RATIO = 1.5;
+
   /// Copies the lists.
   public VariantTable {
     columns = List.copyOf(columns);
@@ -45,6 +48,20 @@ public record VariantTable(CellSummary base, List<Metric> columns, List<VariantR
 
   private static boolean mayBeWorse(PairVerdict verdict) {
     return verdict.isWorse() || verdict.outcome() == PairVerdict.Outcome.UNDECIDED;
+  }
+
+  /// The columns in which some change is decided or large, or all if there is none.
+  public List<Metric> openColumns() {
+    List<Metric> decided = columns.stream()
+        .filter(metric -> rows.stream().anyMatch(row -> row.verdict(metric)
+            .filter(pair -> pair.isDecided() || Math.max(pair.ratio(), 1 / pair.ratio()) > LARGE_RATIO).isPresent()))
+        .toList();
+    return decided.isEmpty() ? columns : decided;
+  }
+
+  /// The others.
+  public List<Metric> foldedColumns() {
+    return columns.stream().filter(Predicate.not(openColumns()::contains)).toList();
   }
 
   /// The default's value of a metric.

@@ -27,11 +27,7 @@ import org.rumbench.result.VariantCells;
 /// @param rankings by point and headline metric; none for a single design
 /// @param notes    sentences on what was not judged, and on warnings
 public record WhatIf(List<VariantTable> tables, List<Ranking> rankings, List<String> notes) {
-  /// How to read a [VariantTable].
-  public static final String LEGEND = "Changes are against the default; = within the margin; ? undecided. "
-      + "A variant dominates if it is better in one metric and worse in none.";
-
-  private static final int MAX_NAMED_VARIANTS = 2;
+  private static final int MAX_NAMED_VARIANTS = 3;
 
   /// Copies the lists.
   public WhatIf {
@@ -87,9 +83,6 @@ public record WhatIf(List<VariantTable> tables, List<Ranking> rankings, List<Str
     if (!isComplete) {
       notes.add("Some variants were skipped, or are yet to run.");
     }
-    if (!run.experiment().showsTimings()) {
-      notes.add("This experiment shows no timings, so a variant may cost throughput or latency.");
-    }
     if (run.cells().stream().anyMatch(Cell::isSimulated) && run.experiment().showsTimings()) {
       notes.add("Times are modelled.");
     }
@@ -119,67 +112,52 @@ public record WhatIf(List<VariantTable> tables, List<Ranking> rankings, List<Str
   /// The answer of any run. If it has variants, their [#finding] leads, and the answer for the defaults follows.
   public static RunAnswer answer(RunRecord run, List<StudyView> studies) {
     RunAnswer plain = RunAnswer.of(run, studies);
+    String timings = run.experiment().showsTimings() ? "" : "Throughput and latency were not compared. ";
+    String defaults = CellSummary.of(VariantCells.defaults(run)).size() > 1
+        ? "The defaults follow. " + plain.sentence()
+        : Footprint.scope(run).orElse("");
     return of(run).map(whatIf -> new RunAnswer(String.join(" ", whatIf.finding()),
-        ("The defaults follow. " + plain.sentence() + " " + plain.details()).strip(), plain.table(), plain.warnings(),
+        (timings + defaults + " " + plain.details()).strip(), plain.table(), plain.warnings(),
         plain.metrics(), plain.comparison(), plain.chart(), plain.study())).orElse(plain);
   }
 
-  /// What dominates a default, or else gains most without a warning, and how the rankings fare; a sentence each.
+  /// The variants to try first: those that dominate, then those that gain most without a warning.
+  public List<VariantRow> advised() {
+    return tables.stream().flatMap(table -> table.rows().stream()).sorted(VariantRow.ORDER)
+        .filter(this::isAdvisable).limit(MAX_NAMED_VARIANTS).toList();
+  }
+
+  /// Among several designs there is always a trade-off, and the rankings say which one matters.
+  private boolean isAdvisable(VariantRow row) {
+    boolean isUnflagged = Stream.concat(row.gains().stream(), row.losses()).allMatch(each -> each.warnings().isEmpty());
+    return row.isMarked() || (isUnflagged && (row.standing() == Standing.MAY_DOMINATE
+        || (row.standing() == Standing.TRADE_OFF && (rankings.isEmpty() || isNotable(row)))));
+  }
+
+  /// The advice, and each ranking that a variant changes; a sentence each.
   public List<String> finding() {
-    List<VariantRow> rows = tables.stream().flatMap(table -> table.rows().stream()).sorted(VariantRow.ORDER).toList();
-    List<VariantRow> dominant = rows.stream().filter(row -> row.standing() == Standing.DOMINATES).toList();
-    List<String> sentences = new ArrayList<>();
-    dominant.stream().limit(MAX_NAMED_VARIANTS).forEach(row -> sentences.add("The variant '" + row.label()
-        + "' dominates the default of " + row.base().name() + ": " + VariantRow.changes(row.gains().stream()) + "."));
-    if (dominant.size() > MAX_NAMED_VARIANTS) {
-      sentences.add("The tables mark " + (dominant.size() - MAX_NAMED_VARIANTS) + " more.");
+    boolean hasRivals = tables.size() > 1 || !rankings.isEmpty();
+    List<String> sentences = new ArrayList<>(advised().stream().map(row -> row.advice(hasRivals)).toList());
+    if (sentences.isEmpty()) {
+      sentences.add("No variant is shown to be better than its default at no cost.");
     }
-    if (dominant.isEmpty()) {
-      List<VariantRow> unflagged = rows.stream()
-          .filter(row -> row.gains().stream().allMatch(gain -> gain.warnings().isEmpty()))
-          .toList();
-      // Among several designs there is always a trade-off, and the rankings say which one matters.
-      unflagged.stream().filter(row -> row.standing() == Standing.MAY_DOMINATE
-              || (row.standing() == Standing.TRADE_OFF && rankings.isEmpty()))
-          .limit(MAX_NAMED_VARIANTS).forEach(row -> sentences.add(gain(row)));
-      List<String> open = unflagged.stream().filter(row -> row.standing() == Standing.MAY_DOMINATE)
-          .flatMap(VariantRow::undecided).map(verdict -> Headlines.noun(verdict.metric())).distinct().toList();
-      sentences.add(open.isEmpty()
-          ? "No variant is shown to dominate its default."
-          : "Dominance is undecided: " + list(open) + (open.size() == 1 ? " is" : " are") + " too noisy to judge.");
+    changed(Ranking.Outcome.REVERSED, "reverses").ifPresent(sentences::add);
+    changed(Ranking.Outcome.TIED, "ties").ifPresent(sentences::add);
+    if (!rankings.isEmpty() && rankings.stream().allMatch(each -> each.outcome().compareTo(Ranking.Outcome.TIED) > 0)) {
+      sentences.add("No variant is shown to change the ranking of the designs.");
     }
-    if (!rankings.isEmpty()) {
-      sentences.add(tally());
-    }
-    rankings.stream().filter(ranking -> ranking.outcome() == Ranking.Outcome.REVERSED).findFirst()
-        .ifPresent(ranking -> sentences.add(ranking.name() + ": the order is reversed by "
-            + list(ranking.reversers().stream().map(row -> row.base().design() + " with '" + row.label() + "'")
-                .toList()) + "."));
     return sentences;
   }
 
-  private static String gain(VariantRow row) {
-    String losses = VariantRow.changes(row.losses());
-    return "With '" + row.label() + "', " + row.base().name() + " has " + VariantRow.changes(row.gains().stream())
-        + (losses.isEmpty() ? ", and no decided loss." : ", for " + losses + ".");
-  }
-
-  private String tally() {
-    return Stream.of(Ranking.Outcome.values())
-        .flatMap(outcome -> {
-          long count = rankings.stream().filter(ranking -> ranking.outcome() == outcome).count();
-          return Stream.of(count + " " + words(outcome, count)).filter(_ -> count > 0);
-        })
-        .collect(Collectors.joining(", ", "Rankings of the defaults: ", "."));
-  }
-
-  private static String words(Ranking.Outcome outcome, long count) {
-    return switch (outcome) {
-      case REVERSED -> "reversed by a variant";
-      case TIED -> "tied by a variant";
-      case UNDECIDED -> "undecided";
-      case HOLDS -> (count == 1 ? "holds" : "hold") + " against all variants";
-    };
+  private Optional<String> changed(Ranking.Outcome outcome, String verb) {
+    List<String> names = rankings.stream().filter(ranking -> ranking.outcome() == outcome)
+        .map(ranking -> Character.toLowerCase(ranking.name().charAt(0)) + ranking.name().substring(1)
+            + ranking.reversers().stream().findFirst()
+                .map(row -> " (" + row.base().design() + " with '" + row.label() + "')").orElse(""))
+        .toList();
+    return names.isEmpty()
+        ? Optional.empty()
+        : Optional.of("A variant " + verb + " the ranking of two designs in " + list(names) + ".");
   }
 
   /// Whether a variant dominates, fits the budget unlike its default, or reverses a ranking.
