@@ -1,6 +1,6 @@
 name: your-rocksdb
 group: RocksDB, Cassandra and the papers
-question: Would your RocksDB do better with another compaction style, or with BlobDB?
+question: Which changes would help your RocksDB?
 description: >
   Give your OPTIONS file or database with --set file=PATH; without one, RocksDB's defaults run with a Bloom filter. Its
   design is the baseline. One database gets enough data to fill its tree and outgrow its cache, and is aged.

@@ -98,7 +98,7 @@ final class GridCards {
       return GridCard.Entry.missing(style, NO_REASON);
     }
     String words = mean.words(own);
-    String brief = words.isEmpty() ? own.range().replace(" to ", "–") : new Placing(words, null).brief();
+    String brief = words.isEmpty() ? "worse" : new Placing(words, null).brief();
     return new GridCard.Entry(style, own.ratio(), own.text(), remarks(own.range(), words, brief), mean.isBest(own),
         loss(mean.metric(), own.ratio(), mean.entries().stream().mapToDouble(SuiteMean.Entry::ratio)));
   }

@@ -47,6 +47,7 @@ public final class ReportPage {
 
   /// Begins a line of a plan that says what was assumed or ignored.
   private static final String NOTICE = "notice";
+  private static final int MAX_NAMED_POINTS = 5;
 
   /// What a page gets from beside the record: the tails over time, and finished HTML.
   private record Extras(
@@ -215,7 +216,16 @@ public final class ReportPage {
         : List.of(plan.stream().filter(line -> line.matches("(workload|records|target): .*"))
             .map(line -> line.substring(line.indexOf(": ") + 2).replaceAll("; records chosen [a-z-]+|, storage [a-z-]+|; [0-9,]+ .?B with keys", ""))
             .map(ReportPage::inPlainWords).collect(Collectors.joining(" · "))
-            + (plan.stream().anyMatch(line -> line.startsWith("target: ")) ? "" : commonCluster(run)));
+            + (plan.stream().anyMatch(line -> line.startsWith("target: ")) ? "" : commonCluster(run))
+            + chosenPoints(run));
+  }
+
+  /// The question may name more points than were run.
+  private static String chosenPoints(RunRecord run) {
+    List<String> names = CellSummary.of(run).stream().filter(each -> !AgedStore.isAgeing(each.shown()))
+        .map(CellSummary::pointName).distinct().toList();
+    boolean areChosen = !run.provenance().configuration().getOrDefault("points", "").isBlank();
+    return areChosen && names.size() <= MAX_NAMED_POINTS ? " · only " + String.join(", ", names) : "";
   }
 
   /// The cluster of a run whose points differ in their durability or storage alone; else empty.

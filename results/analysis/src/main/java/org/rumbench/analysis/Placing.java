@@ -86,9 +86,11 @@ public record Placing(String words, @Nullable PairVerdict toBest) {
 
   /// For a narrow place: two words, or else the ratio alone.
   public String brief() {
-    if (words.equals(AMONG_THE_BEST)) {
-      return "top group";
-    }
-    return words.isEmpty() ? ratio().replaceFirst(" .*", "") : words.replaceFirst(" to call|about | another", "");
+    return switch (words) {
+      case "" -> ratio().replaceFirst(" .*", "");
+      case AMONG_THE_BEST -> "top group";
+      case UNRANKED -> "unranked";
+      default -> words.replaceFirst(" to call|about | another", "");
+    };
   }
 }

@@ -80,7 +80,7 @@ public record RunAnswer(
     if (count == 0 || !run.experiment().showsTimings()) {
       return "";
     }
-    return " With requestsFirst, background threads had idle priority in "
+    return " Background threads had idle priority in "
         + (count == openLoops.size() ? "the open loop" : "only " + count + " of " + openLoops.size() + " open loops")
         + ": those latencies leave out compaction's CPU time, and throughput includes it.";
   }

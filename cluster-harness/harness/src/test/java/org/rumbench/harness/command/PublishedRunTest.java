@@ -123,7 +123,7 @@ final class PublishedRunTest {
     assertStatus(0, directory, "verify", site.resolve("reads/8kb/reads-8kb.zip").toString());
 
     assertStatus(0, directory, "report", "--site", site.toString());
-    assertThat(site.toFile().list()).containsOnly("index.html", "reads", "writes", ".rumbench-site", ".git");
+    assertThat(site.toFile().list()).containsOnly("index.html", "manual.html", "reads", "writes", ".rumbench-site", ".git");
     assertThat(Files.readString(site.resolve("index.html")))
         .contains("./writes/8kb/writes-8kb.zip").doesNotContain("reads/");
     SiteLinks.assertResolve(site.resolve("index.html"));
