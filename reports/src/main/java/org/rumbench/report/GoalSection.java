@@ -24,7 +24,7 @@ final class GoalSection {
       return "";
     }
     Table table = new Table("Medians of the repeats, with the confidence interval of the bounded value (its range with "
-        + "fewer than " + MedianInterval.FEWEST + " repeats). Ratios are paired by repeat. 'Probably' means that "
+        + "fewer than " + MedianInterval.FEWEST + " repeats). Ratios are paired by repeat. 'Uncertain' means that "
         + "the verdict is uncertain.",
         List.of("goal", "verdict", "design", "against", "value", "baseline", "ratio", "bound"));
     for (GoalRow row : rows) {

@@ -34,7 +34,7 @@ class MicroPageTest {
     String page = MicroPage.render(
         run("now", put("leveled", 300, 10), put("bitcask", 590, 10), put("rocksdb-leveled", 600, 10)),
         List.of(run("before", put("leveled", 400, 10), put("rocksdb-leveled", 605, 10))));
-    assertThat(page).contains("<th scope=\"row\">leveled<td>300<td>10<td>0.500<td>-25 %")
+    assertThat(page).contains("<th scope=\"row\">leveled<td>300<td>10<td>0.500<td>-25.0 %")
         .contains("<th scope=\"row\">bitcask<td>590<td>10<td>0.983, no difference found<td>–")
         .contains("<th scope=\"row\">rocksdb-leveled<td>600<td>10<td>1<td>none found").contains("lower is better")
         .contains("micro &lt;b&gt;").contains("<li>EngineBenchmark.put {design=&lt;none&gt;}");
@@ -66,7 +66,7 @@ class MicroPageTest {
     MicroResult old = new MicroResult(other.benchmark(), other.parameters(), "ns/op", 900, 1.0, new TreeMap<>(), null);
     assertThat(MicroPage.render(now, List.of(run("before", old)))).contains("the earlier run does not say how");
     assertThat(MicroPage.render(now, List.of(run("before", put("leveled", 400, 10)), run("before", other))))
-        .contains("<td>-25 %");
+        .contains("<td>-25.0 %");
   }
 
   /// Bars have little room on a phone; the table has all.

@@ -301,8 +301,8 @@ final class ReportPageTest {
 
   @Test
   void saysWhatBecameOfTheGoals() {
-    assertThat(goals).contains("id=\"goals\"").contains("fast").contains("probably missed")
-        .contains("slim").contains("probably met")
+    assertThat(goals).contains("id=\"goals\"").contains("fast").contains("missed, uncertain")
+        .contains("slim").contains("met, uncertain")
         .contains("ratio ≥ 1").contains("value ≤ 1");
     assertThat(goals).containsSubsequence("id=\"answer\"", "Goals: 1 met, 1 missed", "id=\"summary\"");
     assertThat(quickstart).doesNotContain("id=\"goals\"");

@@ -227,7 +227,7 @@ public record GoalRow(
         : (least != null && high < least) || (most != null && low > most);
   }
 
-  /// The verdict for people: `met`, `probably missed` where the interval does not carry it, `not measured: overloaded`.
+  /// The verdict for people: `met`, `missed, uncertain` where the interval does not carry it, `not measured: overloaded`.
   public String words() {
     String verdict = verdict().name().toLowerCase(Locale.ROOT).replace('_', ' ');
     String reasons = Warnings.words(leftOut);
@@ -235,7 +235,7 @@ public record GoalRow(
       boolean lacksSamples = own == null && MetricCatalogue.ofGoal(goal).isLatency();
       return verdict + (!leftOut.isEmpty() ? ": " + reasons : lacksSamples ? ": too few successful operations" : "");
     }
-    return (isCertain() ? "" : "probably ") + verdict + (gaps == 0 ? "" : " (" + gaps + " without a value)")
+    return verdict + (isCertain() ? "" : ", uncertain") + (gaps == 0 ? "" : " (" + gaps + " without a value)")
         + (leftOut.isEmpty() ? "" : " (" + leftOut.size() + " left out: " + reasons + ")");
   }
 

@@ -201,13 +201,13 @@ final class GoalRowTest {
   @Test
   void onlyAnIntervalWithinTheBoundsIsCertain() {
     Goal least = new Goal("g", null, null, null, null, GoalFigure.RATE, "max", null, true, 1.5, null);
-    assertThat(words(least, new Estimate(1.6, 1.4, 1.7, 7))).isEqualTo("probably met");
+    assertThat(words(least, new Estimate(1.6, 1.4, 1.7, 7))).isEqualTo("met, uncertain");
     assertThat(words(least, new Estimate(1.6, 1.5, 1.7, 7))).isEqualTo("met");
     assertThat(words(least, new Estimate(1.2, 1.1, 1.3, 7))).isEqualTo("missed");
-    assertThat(words(least, new Estimate(1.2, 1.1, 1.3, 6))).as("a range").isEqualTo("probably missed");
+    assertThat(words(least, new Estimate(1.2, 1.1, 1.3, 6))).as("a range").isEqualTo("missed, uncertain");
     Goal between = new Goal("g", null, null, null, null, GoalFigure.RATE, "max", null, true, 0.9, 1.1);
-    assertThat(words(between, new Estimate(1.0, 0.5, 1.5, 7))).as("over both bounds").isEqualTo("probably met");
-    assertThat(words(between, new Estimate(1.3, 0.5, 1.5, 7))).as("over both bounds").isEqualTo("probably missed");
+    assertThat(words(between, new Estimate(1.0, 0.5, 1.5, 7))).as("over both bounds").isEqualTo("met, uncertain");
+    assertThat(words(between, new Estimate(1.3, 0.5, 1.5, 7))).as("over both bounds").isEqualTo("missed, uncertain");
     assertThat(words(between, new Estimate(1.3, 1.2, 1.5, 7))).isEqualTo("missed");
   }
 
@@ -229,14 +229,14 @@ final class GoalRowTest {
             null, 1_000.0),
         new Goal("fast", "large", List.of("leveled"), null, null, GoalFigure.RATE, Phase.MAX, null, true, 0.001, null)));
 
-    assertThat(words(run)).containsExactly("probably met", "probably met");
+    assertThat(words(run)).containsExactly("met, uncertain", "met, uncertain");
     assertThat(words(marked(run, MarkKind.OVERLOADED, cell -> cell.design().equals("leveled"))))
-        .containsExactly("not measured: overloaded", "probably met");
+        .containsExactly("not measured: overloaded", "met, uncertain");
     assertThat(words(marked(run, MarkKind.OVERLOADED, cell -> cell.design().equals("tiered") && cell.repeat() == 2)))
-        .as("one overloaded reference").containsExactly("probably met (1 left out: overloaded)", "probably met");
+        .as("one overloaded reference").containsExactly("met, uncertain (1 left out: overloaded)", "met, uncertain");
     assertThat(GoalGate.failures(
         marked(run, MarkKind.OVERLOADED, cell -> cell.design().equals("tiered") && cell.repeat() == 2)))
-        .contains("slow, leveled: probably met (1 left out: overloaded)");
+        .contains("slow, leveled: met, uncertain (1 left out: overloaded)");
     for (MarkKind kind : List.of(MarkKind.COLD_JVM, MarkKind.GROWING_BACKLOG, MarkKind.LATE_DRIVER)) {
       RunRecord flagged = marked(run, kind, cell -> true);
       assertThat(GoalRow.of(flagged).getFirst().warnings(flagged)).contains(Warnings.words(List.of(kind)));
@@ -245,7 +245,7 @@ final class GoalRowTest {
     assertThat(words(marked(run, MarkKind.DISTURBED, cell -> true)))
         .containsExactly("not measured: disturbed", "not measured: disturbed");
     assertThat(words(marked(run, MarkKind.PARTIAL, cell -> cell.repeat() == 3)))
-        .containsExactly("probably met (1 left out: partial)", "probably met (1 left out: partial)");
+        .containsExactly("met, uncertain (1 left out: partial)", "met, uncertain (1 left out: partial)");
   }
 
   /// Goal: no goal goes without a verdict. Method: the same run, in which no design is held against another.

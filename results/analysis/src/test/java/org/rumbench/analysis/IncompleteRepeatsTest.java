@@ -85,7 +85,7 @@ final class IncompleteRepeatsTest {
   void aGoalIsUncertainWhenARepeatHasNoValue() {
     assertThat(goal(ChangedRuns.study(run, RECOVERY, _ -> 0.02), RECOVERY, null).words()).isEqualTo("met");
     assertThat(goal(ChangedRuns.study(run, RECOVERY, repeat -> repeat == 1 ? Double.NaN : 0.02), RECOVERY, null).words())
-        .isEqualTo("probably met (1 without a value)");
+        .isEqualTo("met, uncertain (1 without a value)");
   }
 
   @Test

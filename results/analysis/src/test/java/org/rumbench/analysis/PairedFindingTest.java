@@ -230,7 +230,7 @@ final class PairedFindingTest {
 
     List<GoalRow> rows = GoalRow.of(asked);
 
-    assertThat(rows).extracting(GoalRow::words).containsExactly("met", "probably met");
+    assertThat(rows).extracting(GoalRow::words).containsExactly("met", "met, uncertain");
     assertThat(Objects.requireNonNull(rows.getFirst().ratio()).median()).isCloseTo(2, within(1e-9));
     assertThat(rows.getFirst().warnings(asked)).isEqualTo("disturbed");
     assertThat(RunAnswer.of(asked, List.of()).details()).isEqualTo(GoalRow.tally(rows));
@@ -241,7 +241,7 @@ final class PairedFindingTest {
     GoalRow row = new GoalRow(atLeast(1), "leveled", new TreeMap<>(), "old", null, null,
         new Estimate(1.3, 1.0, 1.5, 1, true), List.of(), 0);
 
-    assertThat(row.words()).isEqualTo("probably met");
+    assertThat(row.words()).isEqualTo("met, uncertain");
   }
 
   @Test

@@ -114,6 +114,7 @@ final class PublishedRunTest {
     Path site = directory.resolve("site");
     Files.createDirectories(site.resolve(".git"));
     Files.writeString(Files.createDirectories(home.manual()).resolve("results.md"), "# A\n<!-- run writes/8kb -->\n");
+    Files.writeString(home.manual().resolve("getting-started.md"), "# B\n");
 
     assertStatus(0, directory, "report", "--site", site.toString(), "published/reads/8kb");
     assertThat(site.toFile().list()).containsOnly("index.html", "reads", ".rumbench-site", ".git");
@@ -123,7 +124,8 @@ final class PublishedRunTest {
     assertStatus(0, directory, "verify", site.resolve("reads/8kb/reads-8kb.zip").toString());
 
     assertStatus(0, directory, "report", "--site", site.toString());
-    assertThat(site.toFile().list()).containsOnly("index.html", "manual.html", "reads", "writes", ".rumbench-site", ".git");
+    assertThat(site.toFile().list())
+        .containsOnly("index.html", "manual.html", "getting-started.html", "reads", "writes", ".rumbench-site", ".git");
     assertThat(Files.readString(site.resolve("index.html")))
         .contains("./writes/8kb/writes-8kb.zip").doesNotContain("reads/");
     SiteLinks.assertResolve(site.resolve("index.html"));

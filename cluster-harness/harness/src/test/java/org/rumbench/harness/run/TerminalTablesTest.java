@@ -87,7 +87,7 @@ class TerminalTablesTest {
   @Test
   void goalsSayWhatTheyRestOn() throws IOException {
     String few = GoalTable.render(run(6));
-    assertThat(line(few, "read tail  leveled")).contains(" probably met ");
+    assertThat(line(few, "read tail  leveled")).contains(" met, uncertain ");
     assertThat(line(few, "read tail  tiered")).contains("not measured: overloaded");
     assertThat(few).containsPattern("read tail  leveled +range ").doesNotContain("95 %");
     assertThat(GoalTable.render(run(7))).contains(" 98.4 % interval ").containsPattern("read tail  leveled .* met\\s");
