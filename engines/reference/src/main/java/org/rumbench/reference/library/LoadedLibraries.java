@@ -23,7 +23,7 @@ final class LoadedLibraries {
 
   private LoadedLibraries() {}
 
-  /// Loads a library for good.
+  /// Loads a library, which is never unloaded.
   @SuppressWarnings("restricted")
   static synchronized SymbolLookup load(Path library) {
     Set<Path> before = mapped();
