@@ -138,8 +138,7 @@ class WhatIfTest {
     assertThat(WhatIf.of(run(true, base, flagged)).orElseThrow().finding())
         .containsExactly("No variant is shown to be better than its default at no cost.");
     assertThat(WhatIf.of(run(true, base, flagged, cell("leveled", "helps", 4, 1.5))).orElseThrow().finding())
-        .hasSize(2)
-        .startsWith("With 'helps', leveled has writes -50 %, and no decided loss.");
+        .containsExactly("Try 'helps': it lowers writes by 50 %; its effect on throughput is unclear.");
   }
 
   @Test
@@ -218,7 +217,8 @@ class WhatIfTest {
     assertThat(answer.sentence()).isEqualTo("Consider 'lazy' for wisckey: it lowers writes by 87 %, but raises mean "
         + "space amplification by 100 %. A variant reverses the ranking of two designs in writes "
         + "(wisckey with 'lazy').");
-    assertThat(answer.details()).isEqualTo("The defaults follow. " + plain.sentence());
+    assertThat(answer.details())
+        .isEqualTo("Throughput and latency were not compared. The defaults follow. " + plain.sentence());
     assertThat(answer.table()).isEqualTo(plain.table());
   }
 }
