@@ -1,6 +1,5 @@
 package org.rumbench.wisckey;
 
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.EnumSet;
 import java.util.List;
@@ -124,16 +123,8 @@ public final class WisckeyFactory implements EngineFactory, CostModel {
       return List.of("separates no value, because they are shorter than separationThresholdBytes ("
           + own.separationThresholdBytes() + "): it is a leveled tree with small memtables here.");
     }
-    List<String> remarks = new ArrayList<>();
-    if (own.collectDeadShare() < 0.1) {
-      remarks.add("may write more: at collectDeadShare=0.05 and with relocation, the cost model was 28 % below the "
-          + "measurement.");
-    }
-    if (traffic.gets() > 0) {
-      remarks.add("may read less: the uncorrected cost model was 18 to 26 % above its measured reads per get, "
-          + "with relocation and a minimal block cache.");
-    }
-    return remarks;
+    return List.of("may write more and take less space: at 10 GB, its uncorrected cost model had about a fifth too "
+        + "few writes.");
   }
 
   @Override

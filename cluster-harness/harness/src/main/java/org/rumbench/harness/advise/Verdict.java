@@ -15,6 +15,8 @@ import org.rumbench.workload.OperationType;
 /// The answer in words. Forecasts that differ by less than their expected error do not rank designs.
 final class Verdict {
   private static final double TOLERANCE = 1.2;
+  /// WiscKey's cost model finds garbage too late, so it forecasts about a fifth too few writes.
+  private static final double WISCKEY_WRITE_ERROR = 1.25;
   /// Keeps ratios of nearly zero, such as the file reads of cached data, from ranking designs.
   private static final double NEGLIGIBLE = 0.02;
 
@@ -34,12 +36,11 @@ final class Verdict {
           + "compare their throughput on the scale model.");
       fitting.forEach(each -> lines.add(price(each, fitting)));
     } else {
-      List<Candidate> best =
-          lowest(fitting, each -> each.ioKibibytes(workload.getShare(), workload.writeShare(), workload.recordBytes()));
+      List<Candidate> best = leastIo(fitting, workload.getShare(), workload.writeShare(), workload.recordBytes());
       lines.add(best.size() == 1
           ? "Advice: " + names(best) + ", which has the least I/O per operation of the designs that fit (forecast)."
-          : "Advice: no difference between " + names(best) + ": their I/O per operation is negligible or within 20 % "
-              + "of the lowest (forecast). Choose by the resource that is scarcest.");
+          : "Advice: no difference between " + names(best) + ": their I/O per operation is negligible or too close "
+              + "to call (forecast). Choose by the resource that is scarcest.");
       best.stream().map(each -> price(each, fitting)).forEach(lines::add);
       if (workload.getShare() > 0 && workload.writeShare() > 0) {
         lines.add("Least I/O at these amplifications: " + byMix(fitting, workload) + ".");
@@ -47,9 +48,11 @@ final class Verdict {
     }
     for (Quantity quantity : Quantity.values()) {
       if (fitting.size() > 1 && fitting.getFirst().forecast().containsKey(quantity)) {
-        List<Candidate> best = lowest(fitting, each -> each.value(quantity));
+        List<Candidate> best = lowest(fitting, each -> each.value(quantity),
+            each -> each.value(quantity) * (quantity == Quantity.WRITE ? writeError(each) : 1));
+        String leaders = names(best) + (best.size() > 1 ? ", too close to call" : "");
         lines.add("Lowest " + quantity.title() + (fitting.size() < all.size() ? " of those that fit: " : ": ")
-            + (best.equals(fitting) ? "no difference" : names(best)) + ".");
+            + (best.equals(fitting) ? "no difference" : leaders) + ".");
       }
     }
     for (Candidate each : all) {
@@ -86,7 +89,7 @@ final class Verdict {
   private static String byMix(List<Candidate> fitting, WorkloadProfile workload) {
     List<String> ranges = new ArrayList<>();
     IntFunction<List<Candidate>> best = percent ->
-        lowest(fitting, each -> each.ioKibibytes(percent / 100.0, 1 - percent / 100.0, workload.recordBytes()));
+        leastIo(fitting, percent / 100.0, 1 - percent / 100.0, workload.recordBytes());
     int from = 0;
     for (int percent = 0; percent <= 100; percent += 10) {
       if (percent == 100 || !best.apply(percent + 10).equals(best.apply(percent))) {
@@ -97,8 +100,19 @@ final class Verdict {
     return String.join("; ", ranges);
   }
 
-  private static List<Candidate> lowest(List<Candidate> candidates, ToDoubleFunction<Candidate> cost) {
-    double least = candidates.stream().mapToDouble(cost).min().orElseThrow();
+  private static List<Candidate> leastIo(List<Candidate> fitting, double getShare, double writeShare, int recordBytes) {
+    return lowest(fitting, each -> each.ioKibibytes(getShare, writeShare, recordBytes),
+        each -> each.ioKibibytes(getShare, writeShare * writeError(each), recordBytes));
+  }
+
+  private static double writeError(Candidate candidate) {
+    return candidate.design().equals("wisckey") ? WISCKEY_WRITE_ERROR : 1;
+  }
+
+  /// Those that no design beats at its `highCost`, which includes the known error of its model.
+  private static List<Candidate> lowest(
+      List<Candidate> candidates, ToDoubleFunction<Candidate> cost, ToDoubleFunction<Candidate> highCost) {
+    double least = candidates.stream().mapToDouble(highCost).min().orElseThrow();
     return candidates.stream()
         .filter(each -> cost.applyAsDouble(each) <= Math.max(least * TOLERANCE, NEGLIGIBLE)).toList();
   }

@@ -26,6 +26,16 @@ class AdviseCommandTest {
     assertThat(output(0, QUESTION + "512GiB")).contains("cannot address more than 64 GiB");
   }
 
+  /// Bitcask writes less in the runs at 1 and 10 GB, and WiscKey in the cost models.
+  @Test
+  void wisckeyDoesNotBeatBitcaskByTheErrorOfItsModel() {
+    for (String size : List.of("1GB --memory 128MiB", "10GB --memory 2GiB")) {
+      assertThat(output(0, "advise --plan --value-bytes 1000 --reads 0% --data " + size))
+          .contains("Lowest write amp.: bitcask and wisckey, too close to call.", "wisckey may write more")
+          .contains("Advice: no difference between bitcask and wisckey");
+    }
+  }
+
   @Test
   void keysAloneKnowPoliciesWithoutACostModelAndSkew() {
     String question = "advise --keys --data 100MB --memory 16MiB --set engines=leveled,unified";
