@@ -25,7 +25,7 @@ final class GoalSection {
     }
     Table table = new Table("Medians of the repeats, with the confidence interval of the bounded value (its range with "
         + "fewer than " + MedianInterval.FEWEST + " repeats). Ratios are paired by repeat. 'Uncertain' means that "
-        + "the verdict is uncertain.",
+        + "the interval does not settle the verdict.",
         List.of("goal", "verdict", "design", "against", "value", "baseline", "ratio", "bound"));
     for (GoalRow row : rows) {
       Goal goal = row.goal();
