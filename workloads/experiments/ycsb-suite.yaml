@@ -23,7 +23,7 @@ settings:
   floor: false
   jvm.jitWarmUpSeconds: 60
   requestsFirst: true
-  max.settle: true
+  max: {seconds: 16, settle: true}
 phases:
   - max
   - {name: run, seconds: 18, commonShare: 0.2}

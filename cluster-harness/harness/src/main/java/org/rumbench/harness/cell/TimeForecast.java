@@ -111,7 +111,7 @@ public final class TimeForecast {
   public static String text(double seconds) {
     return seconds < 90
         ? Math.round(Math.ceil(seconds / 10)) * 10 + " s"
-        : seconds < 6000 ? Math.round(Math.ceil(seconds / 60)) + " min" : Math.round(seconds / 3600) + " h";
+        : seconds < 6000 ? Math.round(seconds / 60) + " min" : Math.round(seconds / 3600) + " h";
   }
 
   private static double seconds(PlannedCell cell) {
@@ -135,12 +135,14 @@ public final class TimeForecast {
     phases.put(START, target.isExternal() ? OUTSIDE_START_SECONDS * settings.longOf("cluster.nodes") : START_SECONDS);
     double copies = target.isBare() ? 1 : settings.doubleOf("cluster.replicas");
     double writeSeconds = PlanExtension.costsOf(cell).map(Costs::bytesPerWrite).orElse(0.0) * copies / FILE_BYTES;
-    // Nothing overlaps in an ageing: each write waits for the last, and all wait for compaction.
-    ToDoubleFunction<CellScript.Step> stepSeconds = Prepared.isAgeing(settings)
-        ? step -> step.writes() * (1 / AGEING_RATE + bytesPerWrite(cell) / FILE_BYTES)
+    CellScript script = cell.script();
+    // Nothing overlaps while a bare engine is aged: each operation waits for the last, and all wait for compaction.
+    boolean isSerial = Prepared.isAgeing(settings) || (target.isBare() && script.isSteady());
+    ToDoubleFunction<CellScript.Step> stepSeconds = isSerial
+        ? step -> step.operations() * PhaseWork.costInGets(spec, step.mix()) / AGEING_RATE
+            + step.writes() * bytesPerWrite(cell) / FILE_BYTES
         : step -> Math.max(
             step.operations() * PhaseWork.costInGets(spec, step.mix()) / rate, step.writes() * writeSeconds);
-    CellScript script = cell.script();
     double coldSeconds = target.isRealCluster() ? COLD_SECONDS : 0;
     phases.put(Phase.LOAD, coldSeconds + script.load().stream().mapToDouble(stepSeconds).sum());
     phases.put(Phase.WARM_UP, script.warmUp().stream().mapToDouble(stepSeconds).sum());

@@ -76,7 +76,7 @@ class RunProgressTest {
     progress.onFigures(LiveFigures.begin("load"));
     pass(30);
     progress.onFigures(new LiveFigures("load", false, 0.25, 1, 1));
-    assertThat(progress.line()).as("90 + 100 + 4 s").endsWith("about 4 min left");
+    assertThat(progress.line()).as("90 + 100 + 4 s").endsWith("about 3 min left");
     pass(60);
     progress.onFigures(new LiveFigures("load", false, 0.9, 1, 1));
     assertThat(progress.line()).as("10 + 100 + 4 s").endsWith("about 2 min left");
@@ -106,7 +106,7 @@ class RunProgressTest {
     pass(100);
     progress.onFigures(LiveFigures.begin("drain"));
     pass(4);
-    assertThat(progress.line()).as("2 + 80 + 100 + 4 s").endsWith("about 4 min left");
+    assertThat(progress.line()).as("2 + 80 + 100 + 4 s").endsWith("about 3 min left");
     progress.onCell(2, cells.getLast());
     progress.onFigures(LiveFigures.begin("load"));
     pass(76);
