@@ -25,7 +25,6 @@ import org.rumbench.analysis.PairVerdict;
 import org.rumbench.analysis.RatioInterval;
 import org.rumbench.analysis.RunAnswer;
 import org.rumbench.result.Cell;
-import org.rumbench.result.MetricSpec;
 import org.rumbench.result.Phase;
 import org.rumbench.result.PhaseStalls;
 import org.rumbench.result.Provenance;
@@ -41,7 +40,7 @@ import org.rumbench.result.StoredRun;
 /// - `| label<!-- versus METRIC DESIGN --> |` continues with each design's ratio to that one in turns, bold if decided.
 /// - `| label<!-- against METRIC,... POINT DESIGN POINT DESIGN --> |` continues with a ratio of the two for
 ///   each metric.
-/// - `| label<!-- forecast BYTES METRIC --> |` continues with each design's forecast for that size.
+/// - `| label<!-- later --> |` continues with each design's [QuotedRun#laterWriteAmplification].
 /// - `| label<!-- throughput METRIC POINT --> |` continues with that of `leveled`, and its ratios to RocksDB's binding
 ///   and to `db_bench`.
 /// - `| label<!-- stalls PATTERN ... --> |` continues with each design's count of stalls whose cause matches one.
@@ -53,7 +52,7 @@ import org.rumbench.result.StoredRun;
 /// [QuotedRun] says how points and variants are named.
 final class ResultsPage {
   private static final Pattern DIRECTIVE = Pattern.compile(
-      "<!-- run (\\S+) -->|<!-- (row|versus|against|forecast|throughput|stalls|machine|setup) ?(.*?) -->.*"
+      "<!-- run (\\S+) -->|<!-- (row|versus|against|later|throughput|stalls|machine|setup) ?(.*?) -->.*"
       + "|\\d[\\d,.]*<!-- (?!run |beats |holds |level )(.*?) -->|<!-- (checks) -->(?s:.*?)<!-- end of \\5 -->"
       + "|<!-- ((?:beats|holds|level) .*?) -->");
 
@@ -104,7 +103,8 @@ final class ResultsPage {
       case "versus" -> versus(quoted.metric(words[0]), words[1]);
       case "against" -> against(words[0], quoted.summary(words[1], words[2]),
           quoted.summary(words[3], words[4]));
-      case "forecast" -> forecast(words[1] + MetricSpec.LABEL, Double.parseDouble(words[0]));
+      case "later" -> cells(run().experiment().designs().stream()
+          .map(design -> rounded(quoted.laterWriteAmplification(design), 3)));
       case "throughput" -> throughput(quoted.metric(words[0]), words[1]);
       case "stalls" -> stalls(String.join("|", words));
       case "machine" -> machine();
@@ -169,14 +169,6 @@ final class ResultsPage {
     boolean isInDoubt =
         Stream.of(pair.subject(), pair.reference()).anyMatch(each -> !each.doubts(pair.metric()).isEmpty());
     return withRange(new Estimate(pair.ratio(), ends.low(), ends.high(), 1)) + (isInDoubt ? "†" : "");
-  }
-
-  private String forecast(String prefix, double bytes) {
-    return cells(run().experiment().designs().stream().map(design -> quoted.summary("-", design).shown()
-        .studyResults().values().stream().flatMap(study -> study.observations().entrySet().stream())
-        .filter(each -> each.getKey().startsWith(prefix)
-            && Math.abs(Double.parseDouble(each.getKey().substring(prefix.length())) / bytes - 1) < 0.01)
-        .map(each -> rounded(each.getValue(), 2)).findFirst().orElseThrow()));
   }
 
   private static String cells(Stream<String> texts) {
