@@ -52,7 +52,8 @@ final class DiskForecast {
     return peakBytes;
   }
 
-  /// A replica that starts from hard links takes space only for what it writes.
+  /// A replica that starts from hard links takes space only for what it writes, and its compactions replace its own
+  /// files in proportion to their share of the store.
   private static double addedBytes(PlannedCell cell, PlannedCell ageing) {
     Configuration settings = cell.configuration();
     if (!NodeDirectories.roots(settings).isEmpty()) {
@@ -60,7 +61,7 @@ final class DiskForecast {
     }
     double nodeBytes = PreparedStore.immutableFiles(cell).isEmpty()
         ? peakBytes(ageing)
-        : Math.min(peakBytes(ageing), writes(cell) * TimeForecast.bytesPerWrite(ageing));
+        : peakBytes(ageing) * -Math.expm1(-writes(cell) * TimeForecast.bytesPerWrite(ageing) / peakBytes(ageing));
     return nodeBytes * StoreSettings.cluster(settings).quorums().replicas();
   }
 

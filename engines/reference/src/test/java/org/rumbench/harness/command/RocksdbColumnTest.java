@@ -17,6 +17,7 @@ import org.rumbench.harness.plan.ExperimentFile;
 import org.rumbench.harness.plan.ExperimentPlan;
 import org.rumbench.harness.plan.RequestsFirst;
 import org.rumbench.harness.plan.Turns;
+import org.rumbench.harness.run.PlanText;
 
 /// The terms on which RocksDB joins `ycsb-suite`.
 @EnabledOnOs(OS.LINUX)
@@ -104,5 +105,12 @@ class RocksdbColumnTest {
 
     assertThat(plan.base().texts()).containsEntry("engine.rocksdb-blobdb.sharedCache", "false");
     assertThat(plan.notices()).anyMatch(notice -> notice.contains("caches no blobs"));
+  }
+
+  /// This run has taken 20.4 GB.
+  @Test
+  void theDiskForecastOfTheGigabyteIsEnoughAndWithinThirtyPercent() {
+    assertThat(PlanText.lines(plan(Map.of("workload.dataBytes", "1GB", "points", "a,c,e"))))
+        .anyMatch(line -> line.matches("disk: about 2[1-6] GB.*"));
   }
 }
