@@ -88,7 +88,7 @@ final class GridCards {
       }
     }
     return Optional.of(
-        new GridCard("Summary", "timings: ratio to the best, without scans" + point, view.designs(), rows));
+        new GridCard("Summary", "timings: ratio to the best ranked, without scans" + point, view.designs(), rows));
   }
 
   private GridCard.Entry entry(SuiteMean mean, String design) {

@@ -54,9 +54,7 @@ public record SuiteMean(Metric metric, List<String> workloads, String reference,
 
   /// Those of the metrics that have one.
   public static List<SuiteMean> of(RunRecord run, List<Metric> metrics) {
-    List<CellSummary> suite = CellSummary.of(run).stream()
-        .filter(each -> WORKLOADS.contains(letter(each)) && each.sweep().equals(Map.of(Goal.POINT, letter(each))))
-        .toList();
+    List<CellSummary> suite = suite(run);
     if (suite.isEmpty() || new RunFinding(run).refusal().isPresent()) {
       return List.of();
     }
@@ -81,6 +79,12 @@ public record SuiteMean(Metric metric, List<String> workloads, String reference,
     List<CellSummary> best = Collections.min(designs, rankedFirst.thenComparingDouble(own -> logCost(metric, own)));
     return Optional.of(new SuiteMean(
         metric, letters, best.getFirst().design(), designs.stream().map(own -> entry(metric, own, best)).toList()));
+  }
+
+  private static List<CellSummary> suite(RunRecord run) {
+    return CellSummary.of(run).stream()
+        .filter(each -> WORKLOADS.contains(letter(each)) && each.sweep().equals(Map.of(Goal.POINT, letter(each))))
+        .toList();
   }
 
   private static String letter(CellSummary summary) {
@@ -157,10 +161,27 @@ public record SuiteMean(Metric metric, List<String> workloads, String reference,
   /// A sentence for each mean that decides a pair, each before a space.
   static String sentences(RunRecord run, List<Metric> metrics) {
     boolean isModelled = run.cells().stream().anyMatch(Cell::isSimulated);
-    return of(run, metrics).stream().map(mean -> mean.sentence(isModelled)).collect(Collectors.joining());
+    return of(run, metrics).stream()
+        .map(mean -> mean.withoutWarnings(run)
+            .map(clean -> clean.sentence(isModelled, ", where this metric has no warning"))
+            .orElseGet(() -> mean.sentence(isModelled, "")))
+        .collect(Collectors.joining());
   }
 
-  private String sentence(boolean isModelled) {
+  /// If every decided pair has a warning, the mean over the workloads in which no design has one.
+  private Optional<SuiteMean> withoutWarnings(RunRecord run) {
+    List<Entry> beaten = entries.stream().filter(Entry::isBeaten).toList();
+    if (beaten.isEmpty() || !beaten.stream().allMatch(Entry::hasWarning)) {
+      return Optional.empty();
+    }
+    List<String> designs = entries.stream().map(Entry::design).toList();
+    List<CellSummary> suite = suite(run).stream().filter(each -> designs.contains(each.design())).toList();
+    List<String> flagged =
+        suite.stream().filter(each -> !each.doubts(metric).isEmpty()).map(SuiteMean::letter).toList();
+    return of(metric, suite.stream().filter(each -> !flagged.contains(letter(each))).toList());
+  }
+
+  private String sentence(boolean isModelled, String scope) {
     // As in other sentences, rivals with a warning are left out if any other remains.
     boolean hasClean = entries.stream().anyMatch(each -> each.isBeaten && !each.hasWarning);
     List<String> beaten = entries.stream().filter(each -> each.isBeaten && each.hasWarning != hasClean)
@@ -173,7 +194,7 @@ public record SuiteMean(Metric metric, List<String> workloads, String reference,
     String unranked = betterButUnranked().isEmpty()
         ? ""
         : "; there is no clear winner, since " + RunFinding.list(betterButUnranked()) + " cannot be ranked";
-    return "Over %s, %s has a %s %s than %s%s. ".formatted(names(workloads), reference,
+    return "Over %s, %s has a %s %s than %s%s. ".formatted(names(workloads) + scope, reference,
         metric.isMoreBetter() ? "higher" : "lower", (isModelled ? "modelled " : "") + Headlines.noun(metric),
         RunFinding.list(beaten), unranked);
   }

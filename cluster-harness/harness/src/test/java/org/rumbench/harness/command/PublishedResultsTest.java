@@ -103,7 +103,7 @@ class PublishedResultsTest {
   void thePageOfResultsNamesEveryRunAndShowsOnlyTheirCharts() throws IOException {
     String page = Files.readString(DOCS.resolve("results.md"));
 
-    assertThat(matches("<!-- run (\\S+) -->", page)).containsAll(RUNS.keySet());
+    assertThat(matches("<!-- run (\\S+) --><!-- setup -->", page)).containsAll(RUNS.keySet());
     assertThat(matches(CHART.pattern(), page)).hasSameSizeAs(matches("(!\\[)", page));
   }
 
@@ -144,7 +144,8 @@ class PublishedResultsTest {
       String answer = RunAnswer.of(run.record(), Studies.views(run)).sentence();
       List<String> finding = WhatIf.of(run.record()).map(WhatIf::finding).orElse(List.of());
       assertThat(answer).as(name).isNotEmpty();
-      assertThat(answer + finding).as(name).doesNotContain("*", "not steady", "disturbed", "over budget");
+      assertThat(answer + finding).as(name)
+          .doesNotContain("*", "with a warning", "not steady", "disturbed", "over budget");
     });
   }
 
@@ -196,7 +197,7 @@ class PublishedResultsTest {
     String markdown = Files.readString(DOCS.resolve("results.md"));
     String index = Files.readString(site.resolve("index.html"));
     assertThat(index).containsSubsequence(matches("(?m)^##+ (.*)", markdown.replace("`", "")))
-        .contains("Choose it when", "href=\"./metrics.html#warnings\"").doesNotContain("<!--");
+        .contains("<table>", "href=\"./metrics.html#warnings\"").doesNotContain("<!--");
     assertThat(matches("href=\"./([^\"]+)/report.html", index)).containsAll(runs.keySet());
     assertThat(matches("(<figure>)", index))
         .hasSameSizeAs(matches("\\(charts/([^.]+)", markdown).stream().filter(runs::containsKey).toList());
@@ -243,8 +244,9 @@ class PublishedResultsTest {
   @ValueSource(strings = {
       "<!-- run tour-what-if --><!-- beats - engine-write leveled bitcask -->",
       "<!-- run tour-what-if --><!-- level - engine-write leveled bitcask -->",
-      "<!-- run tour-what-if --><!-- holds - engine-write size-tiered leveled -->",
-      "<!-- run ycsb-suite --><!-- beats e max-throughput size-tiered wisckey -->"})
+      "<!-- run tour-what-if --><!-- holds - engine-write wisckey bitcask -->",
+      "<!-- run ycsb-suite/seed-7 --><!-- beats a max-throughput bitcask leveled -->",
+      "<!-- run ycsb-suite/seed-7 -->4.88<!-- a read-p99 bitcask -->"})
   void aClaimThatAVerdictVariantOrWarningContradictsIsFound(String claim) {
     ResultsPage results = new ResultsPage(RUNS);
     assertThat(results.filled(claim)).isEqualTo(claim);

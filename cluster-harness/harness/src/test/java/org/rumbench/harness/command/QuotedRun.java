@@ -8,7 +8,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import org.rumbench.analysis.CellSummary;
 import org.rumbench.analysis.Metric;
 import org.rumbench.analysis.MetricCatalogue;
@@ -35,12 +34,8 @@ record QuotedRun(StoredRun stored, List<CellSummary> summaries) {
         .orElseThrow(() -> new AssertionError(record().id() + " has no metric " + key));
   }
 
-  Optional<CellSummary> find(String point, String design) {
-    return summaries.stream().filter(each -> pointOf(each).equals(point) && nameOf(each).equals(design)).findFirst();
-  }
-
   CellSummary summary(String point, String design) {
-    return find(point, design)
+    return summaries.stream().filter(each -> pointOf(each).equals(point) && nameOf(each).equals(design)).findFirst()
         .orElseThrow(() -> new AssertionError(record().id() + " has no " + design + " at " + point));
   }
 
@@ -54,12 +49,9 @@ record QuotedRun(StoredRun stored, List<CellSummary> summaries) {
     return variants;
   }
 
-  /// The operations per second in each run of `db_bench`; none if the archive has no such run.
+  /// The operations per second in each run of `db_bench`.
   double[] dbBenchThroughputs(String point) {
     Path file = stored.directory().resolve("db_bench.csv");
-    if (!Files.exists(file)) {
-      return new double[0];
-    }
     try {
       return Files.readAllLines(file).stream()
           .filter(line -> line.startsWith(point + ","))

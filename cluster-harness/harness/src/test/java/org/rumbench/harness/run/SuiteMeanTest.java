@@ -13,6 +13,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.rumbench.analysis.Metric;
+import org.rumbench.analysis.RunAnswer;
 import org.rumbench.analysis.SuiteMean;
 import org.rumbench.result.Cell;
 import org.rumbench.result.Mark;
@@ -47,6 +48,18 @@ class SuiteMeanTest {
       }
     }
     assertThat(SuiteMeanTable.render(run, List.of(Metric.MAX_THROUGHPUT))).contains("A, B, C, D and F");
+  }
+
+  /// In this run, throughput was not steady in B and D.
+  @Test
+  void theFindingLeavesOutWorkloadsWithAWarning() {
+    double product = Stream.of("a", "c", "f")
+        .mapToDouble(point -> throughput("bitcask", point) / throughput("leveled", point))
+        .reduce(1, (left, right) -> left * right);
+
+    assertThat(RunAnswer.of(run, List.of()).sentence())
+        .startsWith("Over A, C and F, where this metric has no warning, bitcask has a higher throughput")
+        .contains("leveled (by " + Math.round(100 * (Math.cbrt(product) - 1)) + " %)");
   }
 
   @Test
