@@ -290,7 +290,7 @@ public final class ReportPage {
             + "the write amplification and omits preallocated space; the peak covers all phases after loading and "
             + "includes it. A final value can be anywhere in a compaction cycle."))
         .append(term("Memory", "A node needs about its peak memory plus any further keys times the memory per key. "
-            + "Below about 100,000 keys per node, allocation in slabs inflates the value per key."))
+            + "The value per key depends on the number and size of the records."))
         .append(term("Burst and settled", "At the end of the last phase, and after all background work has finished. "
             + "The compaction backlog is what was written in between."))
         .append(term("*, – and n/a", "A warning affects the value; it was not measured; the design does not support "

@@ -29,7 +29,7 @@ public final class MapFactory implements EngineFactory {
 
   @Override
   public String summary() {
-    return "minimal example: a sorted in-memory map with a WAL";
+    return "example: a sorted in-memory map with a WAL";
   }
 
   @Override

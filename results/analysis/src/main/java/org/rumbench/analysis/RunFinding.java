@@ -54,7 +54,7 @@ public final class RunFinding {
     return Stream.of(Footprint.describe(run), PairedFinding.droppedRounds(run),
         String.join(" ", new PairedFinding(run, metrics).remarks()),
         Footprint.hasFewKeys(run)
-            ? "With so few keys, fixed allocations inflate the memory per key, and preallocated files the peak space."
+            ? "With so few keys, preallocated files inflate the peak space, and the memory per key may not scale."
             : "",
         run.cells().stream().anyMatch(Cell::isSimulated)
             ? "Throughput and latency come from a timing model."
