@@ -52,7 +52,8 @@ final class Tiers {
 
   /// Whether a test runs, provided that the build does not exclude its tags.
   boolean includes(Selection selection, String className, TestKind kind) {
-    if (kind == TestKind.SELF_ROTATING) {
+    // Surefire first scans the classes in Maven's own JVM, which has the selection but no list.
+    if (times.isEmpty() || kind == TestKind.SELF_ROTATING) {
       return true;
     }
     ClassTime time = times.get(className);

@@ -156,6 +156,14 @@ final class TiersTest {
     assertThat(discovered(names, new TierFilter(tiers, DEFAULT_TIER))).isEmpty();
   }
 
+  @Test
+  void aScanWithoutTheListKeepsTheClassesThatMayRotate() {
+    List<String> names = List.of("org.rumbench.runtime.RotationTest");
+    TierFilter filter = new TierFilter(new Tiers(List.of()), new Tiers.Selection(false, OptionalInt.of(0), true));
+
+    assertThat(discovered(names, filter)).isNotEmpty().isEqualTo(discovered(names));
+  }
+
   private static List<String> discovered(List<String> classNames, TierFilter... filters) {
     LauncherConfig unfiltered = LauncherConfig.builder().enablePostDiscoveryFilterAutoRegistration(false).build();
     TestPlan plan = LauncherFactory.create(unfiltered).discover(LauncherDiscoveryRequestBuilder.request()
