@@ -125,7 +125,7 @@ class PublishedResultsTest {
 
   @Test
   void theFirstScreensSayWhatIsDecided() {
-    assertThat(shown("engines-vs-rocksdb"))
+    assertThat(shown("engines-vs-rocksdb/throughput"))
         .startsWith("Against rocksdb-leveled, the throughput of leveled, including any drain, is higher");
     assertThat(shown("sibling-writes").replace('\n', ' '))
         .containsPattern("^With last-write-wins, [^;]+; with siblings, it is ");
