@@ -13,6 +13,7 @@ public record RatioCard(String title, String unit, String whiskers, List<Row> ro
   private static final double LINE = 20;
   private static final double AXIS = 12;
   private static final double GAP = 10;
+  private static final double BOLD_FACTOR = 1.08;
   /// A wider name gets a line of its own.
   private static final double MAX_NAME_WIDTH = 150;
   /// An interval that reaches further is cut at the edge.
@@ -37,7 +38,7 @@ public record RatioCard(String title, String unit, String whiskers, List<Row> ro
   }
 
   private double nameWidth() {
-    return rows.stream().mapToDouble(row -> 1.08 * Text.width(row.name)).max().orElseThrow();
+    return rows.stream().mapToDouble(row -> BOLD_FACTOR * Text.width(row.name)).max().orElseThrow();
   }
 
   private double rowHeight() {
@@ -69,7 +70,8 @@ public record RatioCard(String title, String unit, String whiskers, List<Row> ro
 
   private Axis axis(double width) {
     double left = rowHeight() > LINE ? GAP : nameWidth() + GAP / 2;
-    double right = width - GAP - rows.stream().mapToDouble(row -> Text.width(row.text)).max().orElseThrow();
+    double textWidth = rows.stream().mapToDouble(row -> BOLD_FACTOR * Text.width(row.text)).max().orElseThrow();
+    double right = width - GAP - textWidth;
     double least = Math.max(1 / MAX_RATIO, rows.stream().mapToDouble(Row::low).reduce(1, Math::min));
     double most = Math.min(MAX_RATIO, rows.stream().mapToDouble(Row::high).reduce(1.01, Math::max));
     return new Axis(left, right, least, most);
