@@ -46,8 +46,7 @@ final class AnswerSentence {
         differences.addAll(differences(metric, verdicts));
         upToThroughput = metric.equals(Metric.MAX_THROUGHPUT) ? differences.size() : upToThroughput;
       } else if (verdicts.stream().allMatch(each -> each.outcome() == Outcome.EQUAL)) {
-        String equality = verdicts.isEmpty() ? "" : PairVerdict.withinMargin(verdicts) + ": ";
-        values.add("%s is %s%s.".formatted(noun(metric), equality, range(metric, measured(metric))));
+        values.add(withoutDifference(metric, verdicts));
       } else {
         undecided.addAll(verdicts);
       }
@@ -59,6 +58,15 @@ final class AnswerSentence {
     Stream<String> first = Stream.concat(differences.stream(), values.stream()).limit(MAX_SENTENCES - last.size());
     return Stream.concat(first, last.stream())
         .map(each -> Character.toUpperCase(each.charAt(0)) + each.substring(1)).collect(Collectors.joining(" "));
+  }
+
+  /// Designs with different baselines were not compared with each other, so their range would mislead.
+  private String withoutDifference(Metric metric, List<PairVerdict> verdicts) {
+    if (kind == RunAnswer.Kind.BASELINE && !verdicts.isEmpty()) {
+      return "against each design's baseline, %s is %s.".formatted(noun(metric), PairVerdict.withinMargin(verdicts));
+    }
+    String equality = verdicts.isEmpty() ? "" : PairVerdict.withinMargin(verdicts) + ": ";
+    return "%s is %s%s.".formatted(noun(metric), equality, range(metric, measured(metric)));
   }
 
   /// A sentence on the first point that has the metric; empty if no pair is decided there.

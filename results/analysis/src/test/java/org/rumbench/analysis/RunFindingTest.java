@@ -114,11 +114,22 @@ class RunFindingTest {
     assertThat(standings(answer)).containsOnly(EQUAL);
   }
 
+  @Test
+  void designsThatEqualTheirBaselinesAreNotCalledEqualToEachOther() throws IOException {
+    RunAnswer answer = readCost(Map.of("leveled", "tiered", "bitcask", "wisckey"), 800, 790, 300, 310);
+
+    assertThat(answer.sentence()).isEqualTo("Against each design's baseline, read cost is within the margin of 15 %.");
+  }
+
   private static List<AnswerTable.Standing> standings(RunAnswer answer) {
     return answer.table().rows().stream().map(row -> row.entries().getFirst().standing()).toList();
   }
 
   private RunAnswer readCost(double... values) throws IOException {
+    return readCost(Map.of(), values);
+  }
+
+  private RunAnswer readCost(Map<String, String> against, double... values) throws IOException {
     RunRecord run = run(1, "leveled", "tiered", "bitcask", "wisckey");
     MetricSpec readCost = MetricSpec.of("reads.per-request", "Read cost", "", Direction.LOWER, MetricKind.COUNT);
     List<String> designs = run.experiment().designs();
@@ -127,7 +138,7 @@ class RunFindingTest {
             List.of(new MetricValue(readCost, values[designs.indexOf(cell.design())])))))
         .toList();
     Experiment asked =
-        new Experiment("r", "", "", designs, List.of(), 1, null, null, List.of(readCost.key()), null, "");
+        new Experiment("r", "", "", designs, List.of(), 1, new TreeMap<>(against), null, List.of(readCost.key()), null, "");
     return RunAnswer.of(new RunRecord(1, "r", run.provenance(), asked, run.floor(), cells, ""), List.of());
   }
 
