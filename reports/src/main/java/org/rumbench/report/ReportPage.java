@@ -175,7 +175,9 @@ public final class ReportPage {
     body.append(Page.section("floor", "Floor", false, !showsTimings ? "" : Page.paragraph("note",
         "The harness's own overhead: driver, network and machine without an engine.")
         + EnvironmentSection.floor(view)));
-    body.append(extras.departures).append(Page.section("environment", "Set-up", view.points().size() <= 1,
+    // The set-up also describes the points that were not chosen.
+    boolean isSetUpShort = view.points().size() <= 1 && chosenPoints(run).isEmpty();
+    body.append(extras.departures).append(Page.section("environment", "Set-up", isSetUpShort,
         reading(run) + EnvironmentSection.environment(view) + extras.files));
     body.append(Page.section("method", "Method", false, method()));
     return Page.html("Rumbench: " + run.experiment().name() + " on " + run.provenance().host(),

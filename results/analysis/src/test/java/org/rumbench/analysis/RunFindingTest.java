@@ -137,8 +137,8 @@ class RunFindingTest {
         .map(cell -> cell.withStudy("test", new StudyResult(1, new TreeMap<>(),
             List.of(new MetricValue(readCost, values[designs.indexOf(cell.design())])))))
         .toList();
-    Experiment asked =
-        new Experiment("r", "", "", designs, List.of(), 1, new TreeMap<>(against), null, List.of(readCost.key()), null, "");
+    Experiment asked = new Experiment(
+        "r", "", "", designs, List.of(), 1, new TreeMap<>(against), null, List.of(readCost.key()), null, "");
     return RunAnswer.of(new RunRecord(1, "r", run.provenance(), asked, run.floor(), cells, ""), List.of());
   }
 
