@@ -41,6 +41,8 @@ public final class SharedJvm implements AutoCloseable {
   public static SharedJvm start(Configuration settings, int threads, Path data) throws IOException {
     List<String> command = CellProcess.java(settings, data);
     command.remove("-XX:+AlwaysPreTouch");
+    // Simulated files are in the heap, so TLB misses are frequent. Only Linux has this flag.
+    command.addAll(List.of("-XX:+IgnoreUnrecognizedVMOptions", "-XX:+UseTransparentHugePages"));
     // The error could hit any of the cells, and be taken for its own.
     command.add("-XX:+ExitOnOutOfMemoryError");
     command.addAll(List.of("-cp", System.getProperty("java.class.path"), SharedJvmMain.class.getName()));

@@ -91,6 +91,7 @@ public final class SimulatedTarget implements MeasuredTarget {
       return events.listener(SimCluster.owner(id));
     }, DeviceSettings.host(settings));
     cluster.runtime().enableTimedSlices();
+    cluster.runtime().disableByteTrace();
     VirtualTime time = new VirtualTime(cluster.runtime());
     Tracer tracer = isTraced ? cluster.trace() : null;
     NodeSites sites = new NodeSites(settings);

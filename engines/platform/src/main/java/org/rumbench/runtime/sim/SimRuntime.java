@@ -35,6 +35,7 @@ public final class SimRuntime {
   private final RandomStream budgets;
   private final RandomStream orders;
   private final TraceHash trace = new TraceHash();
+  private boolean tracesBytes = true;
   private final SimAgenda agenda = new SimAgenda();
   private final Map<String, SimProcess> living = new HashMap<>();
   private final Map<String, Long> lives = new HashMap<>();
@@ -237,7 +238,14 @@ public final class SimRuntime {
 
   /// Feeds bytes into the trace: a message, what is written.
   public void trace(DirectBuffer source, int offset, int lengthBytes) {
-    trace.add(source, offset, lengthBytes);
+    if (tracesBytes) {
+      trace.add(source, offset, lengthBytes);
+    }
+  }
+
+  /// Leaves the content of messages out of the trace, which saves time if nobody compares its hash.
+  public void disableByteTrace() {
+    tracesBytes = false;
   }
 
   /// The hash of everything that happened so far, for reading.

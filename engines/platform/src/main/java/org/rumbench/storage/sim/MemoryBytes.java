@@ -12,9 +12,10 @@ import org.jspecify.annotations.Nullable;
 /// One writer; readers see what the writer has published through the file's logical length.
 final class MemoryBytes {
   private static final int CHUNK_BITS = 15;
-  private static final int CHUNK_BYTES = 1 << CHUNK_BITS;
+  static final int CHUNK_BYTES = 1 << CHUNK_BITS;
   private static final int FIRST_BYTES = 512;
 
+  private final @Nullable ChunkPool pool;
   private volatile byte[][] chunks = new byte[0][];
   private volatile long lengthBytes;
   private volatile long allocatedBytes;
@@ -22,11 +23,14 @@ final class MemoryBytes {
   private boolean isUnlinked;
   private @Nullable Inode inode;
 
-  /// An empty file.
-  MemoryBytes() {}
+  /// An empty file. With a pool, only the pool's owner may use it.
+  MemoryBytes(@Nullable ChunkPool pool) {
+    this.pool = pool;
+  }
 
   /// A file of an earlier life, which is no longer appended to: short content is not copied.
   MemoryBytes(byte[] content) {
+    this.pool = null;
     if (content.length <= CHUNK_BYTES) {
       chunks = new byte[][] {content};
       lengthBytes = content.length;
@@ -99,12 +103,27 @@ final class MemoryBytes {
     byte[][] grown =
         count <= all.length ? all.clone() : Arrays.copyOf(all, Math.max(count, all.length + (all.length >> 2)));
     for (int i = all.length; i < grown.length; i++) {
-      grown[i] = new byte[i == 0 ? first : CHUNK_BYTES];
+      grown[i] = newChunk(i == 0 ? first : CHUNK_BYTES);
     }
     if (grown[0].length < first) {
-      grown[0] = Arrays.copyOf(grown[0], first);
+      grown[0] = newChunk(first);
+      System.arraycopy(all[0], 0, grown[0], 0, all[0].length);
     }
     chunks = grown;
+  }
+
+  private byte[] newChunk(int bytes) {
+    return pool != null && bytes == CHUNK_BYTES ? pool.take() : new byte[bytes];
+  }
+
+  /// Returns the chunks of a file that is closed and unlinked to the pool, if there is one.
+  void free() {
+    if (pool != null) {
+      for (byte[] chunk : chunks) {
+        pool.release(chunk);
+      }
+      chunks = new byte[0][];
+    }
   }
 
   void read(long offsetBytes, MutableDirectBuffer target, int targetOffset, int length) {

@@ -55,7 +55,7 @@ final class MemoryDirectory implements Medium {
   @Override
   public MediumFile create(String name, IoPurpose purpose) {
     medium.onWrite("create", path(name), 0, 0);
-    MemoryBytes bytes = new MemoryBytes();
+    MemoryBytes bytes = new MemoryBytes(medium.pool);
     synchronized (directory) {
       if (directory.files.putIfAbsent(name, bytes) != null) {
         throw new IllegalArgumentException(path(name) + " exists");
@@ -103,7 +103,7 @@ final class MemoryDirectory implements Medium {
       medium.io.remove(bytes.inode());
     }
     if (bytes != null && bytes.unlinked()) {
-      medium.allocate(path(name), -bytes.allocatedBytes());
+      medium.free(path(name), bytes);
     }
   }
 

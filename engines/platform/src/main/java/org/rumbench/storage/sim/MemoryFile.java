@@ -126,7 +126,7 @@ final class MemoryFile implements MediumFile {
   @Override
   public void close() {
     if (bytes.closed()) {
-      medium.allocate(path, -bytes.allocatedBytes());
+      medium.free(path, bytes);
     }
   }
 }

@@ -33,6 +33,8 @@ public final class MemoryMedium {
   private final IoCost cost;
   private final StorageTrace trace;
   final @Nullable DeviceIo io;
+  /// Only with a device, which confines the medium to one thread.
+  final @Nullable ChunkPool pool;
   private long allocatedBytes;
   private long quotaBytes = Long.MAX_VALUE;
   private long busyUntilNanos;
@@ -80,6 +82,7 @@ public final class MemoryMedium {
 
   private MemoryMedium(SimulatedDisk disk, IoCost cost, StorageTrace trace, @Nullable DeviceIo io) {
     this.io = io;
+    this.pool = io == null ? null : new ChunkPool();
     this.disk = disk;
     this.cost = cost;
     this.trace = trace;
@@ -140,6 +143,11 @@ public final class MemoryMedium {
       throw new StorageFullException(file + " needs " + deltaBytes + " bytes more, " + usableBytes() + " are left", null);
     }
     allocatedBytes += deltaBytes;
+  }
+
+  void free(String file, MemoryBytes bytes) {
+    allocate(file, -bytes.allocatedBytes());
+    bytes.free();
   }
 
   synchronized long usableBytes() {
