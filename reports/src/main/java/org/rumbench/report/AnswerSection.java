@@ -29,6 +29,7 @@ final class AnswerSection {
   private static final double MARGIN = 24;
   /// A longer table is folded, below the chart.
   private static final int MAX_OPEN_ROWS = 13;
+  private static final String MAX_RATE = "ladder.max-rate";
 
   private record Line(String style, String text, double height) {}
 
@@ -79,13 +80,19 @@ final class AnswerSection {
     boolean isTableOpen = isTableFirst && !isOneDefault(view);
     String first = "<section id=\"answer\">\n" + text(answer, advice)
         + (isTableOpen ? table.html() + chart : chart)
-        + (isTableFirst ? "" : Page.folded("Ranking, with intervals", table.html()))
+        + (isTableFirst ? "" : belowChart(answer, table))
         + "<details class=\"data conditions\"><summary>Conditions</summary>\n" + conditions + "</details>\n"
         + template + "</section>\n";
     return new Parts(first, Page.section("pairs", "Pairs", false, figure(view, ratios) + RatioCards.verdicts(view))
         + Page.section("metrics", "Charts by metric", false, others.cards().isEmpty() ? "" : figure(view, others)
             + Page.paragraph("note", "Lower is better unless stated, and each card has its own scale. "
                 + String.join(" ", new RunFinding(view.run(), rest).warnings()))));
+  }
+
+  /// The curves of a ladder do not show its highest rates, so their table stays open.
+  private static String belowChart(RunAnswer answer, BarTable table) {
+    boolean isOfRates = !table.isEmpty() && answer.table().columns().getFirst().metric().key().equals(MAX_RATE);
+    return isOfRates ? table.html() : Page.folded("Ranking, with intervals", table.html());
   }
 
   private static boolean isOneDefault(View view) {

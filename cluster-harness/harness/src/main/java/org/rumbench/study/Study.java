@@ -43,6 +43,11 @@ public interface Study {
     return Map.of();
   }
 
+  /// Whether a cell with these settings leaves out a phase of the experiment.
+  default boolean omits(Configuration settings, PhasePlan phase) {
+    return false;
+  }
+
   /// What it asks of a cell. Called before [#check], so it must not refuse anything.
   default Optional<StudyPlan> plan(Configuration settings) {
     return Optional.empty();

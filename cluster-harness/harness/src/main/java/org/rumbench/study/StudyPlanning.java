@@ -36,6 +36,11 @@ public final class StudyPlanning implements PlanExtension {
   }
 
   @Override
+  public boolean omits(Configuration settings, PhasePlan phase) {
+    return Studies.all().stream().anyMatch(study -> study.omits(settings, phase));
+  }
+
+  @Override
   public void check(Configuration settings, List<PhasePlan> phases) {
     Studies.all().forEach(study -> study.check(settings, phases));
   }

@@ -40,7 +40,7 @@ record PairEvidence(Metric metric, CellSummary subject, CellSummary reference, b
     double ratio = ratio(subject, reference);
     String obstacle = obstacle(new Margin(0, 0));
     if (obstacle.isEmpty() && !own.isAbove(other) && !other.isAbove(own)) {
-      obstacle = "no step of the ladder separates them";
+      obstacle = RateBounds.OVERLAP;
     }
     Outcome outcome = outcome(ratio, obstacle.isEmpty(), false);
     return new PairVerdict(metric, subject, reference, ratio, null, Basis.STEPS, 0, outcome, warnings(), obstacle);

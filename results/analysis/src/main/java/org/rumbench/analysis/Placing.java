@@ -67,6 +67,9 @@ public record Placing(String words, @Nullable PairVerdict toBest) {
     if (pair.obstacle().equals(PairEvidence.NEEDS_REPEATS)) {
       return "needs repeats";
     }
+    if (pair.obstacle().equals(RateBounds.OVERLAP)) {
+      return undecided(1);
+    }
     boolean isJudged =
         pair.obstacle().isEmpty() || pair.basis() == PairVerdict.Basis.TURNS || Intervals.needsLongerRun(pair);
     return isJudged ? undecided(pair.ratio()) : UNRANKED;

@@ -16,6 +16,7 @@ public record RateBounds(double low, double high) {
   public static final MetricSpec HIGH = spec("ladder.max-rate-high", "Rate clearly beyond target");
   static final String NOTE = "A rate's bounds are steps that clearly met and clearly missed the target.";
 
+  static final String OVERLAP = "no step of the ladder separates them";
   private static final Set<String> BOUNDED = Set.of("ladder.rate-at-target", "ladder.max-rate");
 
   private static MetricSpec spec(String key, String title) {

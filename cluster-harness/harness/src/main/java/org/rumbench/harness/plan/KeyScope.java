@@ -120,7 +120,8 @@ final class KeyScope {
   private @Nullable String ofPhase(PhasePlan phase, String field, Assignment value) {
     String name = phase.name();
     if (!point.phases().contains(phase)) {
-      return "phase " + name + " is not run";
+      boolean isOmitted = PlanExtension.ALL.stream().anyMatch(extension -> extension.omits(settings, phase));
+      return when(!isOmitted || value.layer() != Layer.PHASE, "phase " + name + " is not run");
     }
     return switch (field) {
       case "rate", "commonShare", "rateShare", "rateOf" -> !Key.isOff(value.text()) ? ofRate(phase, field, value.layer()) : null;

@@ -52,6 +52,11 @@ public interface PlanExtension {
     return Map.of();
   }
 
+  /// Whether one of its studies leaves a phase out of the plan.
+  default boolean omits(Configuration settings, PhasePlan phase) {
+    return false;
+  }
+
   /// The missing module that an unknown setting belongs to, if any.
   default Optional<String> missingModule(String key) {
     return Optional.empty();

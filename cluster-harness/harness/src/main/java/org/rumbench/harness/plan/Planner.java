@@ -335,12 +335,15 @@ final class Planner {
   }
 
   private PlannedPoint point(
-      SortedMap<String, String> label, List<String> designs, List<PhasePlan> phases, List<Assignment> varied) {
+      SortedMap<String, String> label, List<String> designs, List<PhasePlan> listed, List<Assignment> varied) {
     List<Assignment> assignments = assignments(varied);
     KeyEffects.checkOverrides(assignments);
     return located(assignments, () -> {
-      Configuration configuration = JvmMemory.effective(
-          traces.effective(precedence.resolve(assignments), assignments, phases), phases,
+      Configuration resolved = precedence.resolve(assignments);
+      List<PhasePlan> phases = listed.stream()
+          .filter(phase -> PlanExtension.ALL.stream().noneMatch(extension -> extension.omits(resolved, phase)))
+          .toList();
+      Configuration configuration = JvmMemory.effective(traces.effective(resolved, assignments, phases), phases,
           Assignment.texts(assignments).keySet(), factories(designs));
       List<String> having = factories(designs).stream()
           .filter(design -> SpaceLadders.hasStep(design, configuration, label.containsKey(SpaceLadders.KEY)))

@@ -37,6 +37,10 @@ final class DiskLadder {
       "limit the reads of compaction, merges and value-log GC to this fraction of the device's bandwidth; 0: no "
           + "limit").within(0, 1).onlyIf(ON);
 
+  static final String COMMON = "common";
+  static final Key<String> STEPS = Key.choice("ladder.steps", "all", List.of("all", COMMON),
+      "common: run only the common step, which is the phase run; the default on an emulated disk").onlyIf(ON);
+
   private static final double FULL_SCALE_BYTES = 1e9;
   /// The base rate is that at which a reference store uses this share of the disk. That store reads the disk once per
   /// get, and like a leveled tree writes each byte seven times and reads it six times, in requests of 128 KiB.
@@ -63,6 +67,10 @@ final class DiskLadder {
   /// Empty if it is off, or cannot apply.
   static Optional<DiskLadder> of(Configuration settings) {
     return ON.in(settings) && DeviceSettings.isOn(settings) ? Optional.of(new DiskLadder(settings)) : Optional.empty();
+  }
+
+  static boolean hasOnlyCommonStep(Configuration settings) {
+    return ON.in(settings) && STEPS.in(settings).equals(COMMON);
   }
 
   Map<String, String> defaults(List<PhasePlan> phases) {
@@ -149,7 +157,11 @@ final class DiskLadder {
     Map<String, String> lines = new TreeMap<>();
     scaleModel(scale(), DeviceSettings.BURST.in(settings))
         .ifPresent(text -> lines.put("notice", "this is " + text + "; --data 1GB is the full scale"));
-    lines.put("notice: the time counts every step", "a saturated design skips the higher steps");
+    if (hasOnlyCommonStep(settings)) {
+      lines.put("notice: only the common step runs", "--set " + STEPS + "=all finds each design's highest rate");
+    } else {
+      lines.put("notice: the time counts every step", "a saturated design skips the higher steps");
+    }
     if (BACKGROUND_SHARE.isOn(settings)) {
       lines.put("rate limit", "background work reads at most " + Units.number(limitBytesPerSecond() / 1e6)
           + " MB/s, unless a design's option is set");

@@ -22,6 +22,7 @@ final class DiskLadderView {
   static final String SCALE = "scale";
   static final String BURST_MILLIS = "burstMillis";
   static final String UNLIMITED = "lacksRateLimit";
+  static final String ONLY_COMMON_STEP = "onlyCommonStep";
 
   private static final List<Metric> COLUMNS = List.of(
       Metric.stored(LadderStudy.MAX_RATE), Metric.READ_P99, Metric.READ_P999, Metric.WRITE_P99,
@@ -33,6 +34,10 @@ final class DiskLadderView {
     return summary.shown().isComplete() && observed(summary, SCALE) > 0;
   }
 
+  static boolean hasOnlyCommonStep(CellSummary summary) {
+    return observed(summary, ONLY_COMMON_STEP) > 0;
+  }
+
   private static double observed(CellSummary summary, String name) {
     StudyResult result = summary.shown().studyResults().get(LadderStudy.NAME);
     return result == null ? 0 : result.observations().getOrDefault(name, 0.0);
@@ -40,6 +45,20 @@ final class DiskLadderView {
 
   static StudyView of(List<CellSummary> summaries) {
     List<CellSummary> measured = summaries.stream().filter(each -> each.shown().isComplete()).toList();
+    boolean isOneStep = measured.stream().allMatch(DiskLadderView::hasOnlyCommonStep);
+    List<StudyView.Block> blocks = isOneStep
+        ? List.of(new StudyView.Headline(COLUMNS.subList(1, COLUMNS.size())), LadderView.steps(measured))
+        : blocksOfAllSteps(summaries, measured);
+    CellSummary first = measured.getFirst();
+    String scale = DiskLadder.scaleModel(observed(first, SCALE), observed(first, BURST_MILLIS))
+        .map(text -> " This is " + text + ".").orElse("");
+    String finding = (isOneStep ? tails(measured) : rates(measured))
+        + SlowReads.sentence(measured) + scale + LadderView.caveats(measured)
+        + LadderView.caveat(measured, "Has no rate limit to set", each -> observed(each, UNLIMITED) > 0);
+    return new StudyView(LadderStudy.NAME, LadderView.TITLE, finding, true, blocks);
+  }
+
+  private static List<StudyView.Block> blocksOfAllSteps(List<CellSummary> summaries, List<CellSummary> measured) {
     List<StudyView.Block> blocks = new ArrayList<>();
     LadderView.CHARTS.stream().map(chart -> LadderView.curves(chart, measured, Floor.none()))
         .filter(curves -> curves.lines().stream().anyMatch(line -> !line.points().isEmpty()))
@@ -49,24 +68,30 @@ final class DiskLadderView {
     blocks.add(new StudyView.Details("Rates of steps", StudyView.MetricTable.of("Offered rates", summaries,
         List.of(LadderStudy.RATE_AT_TARGET, LadderStudy.SUSTAINED_RATE, RateBounds.LOW, RateBounds.HIGH))));
     blocks.add(new StudyView.Note(LadderView.NOTE));
-    CellSummary first = measured.getFirst();
-    String scale = DiskLadder.scaleModel(observed(first, SCALE), observed(first, BURST_MILLIS))
-        .map(text -> " This is " + text + ".").orElse("");
-    String finding = rates(measured) + SlowReads.sentence(measured) + scale + LadderView.caveats(measured)
-        + LadderView.caveat(measured, "Has no rate limit to set", each -> observed(each, UNLIMITED) > 0);
-    return new StudyView(LadderStudy.NAME, LadderView.TITLE, finding, true, blocks);
+    return blocks;
   }
 
   private static String rates(List<CellSummary> summaries) {
+    String target = LadderView.ladders(summaries.getFirst()).findFirst().orElseThrow().target();
+    return values(summaries, Metric.stored(LadderStudy.MAX_RATE), "op/s with a " + target);
+  }
+
+  private static String tails(List<CellSummary> summaries) {
+    return values(summaries, Metric.READ_P99, "read p99 in ms at the common step");
+  }
+
+  private static String values(List<CellSummary> summaries, Metric metric, String title) {
     Map<String, List<String>> byPoint = new LinkedHashMap<>();
     for (CellSummary summary : summaries) {
-      String rate = summary.estimate(LadderStudy.MAX_RATE)
+      String value = summary.estimate(metric)
           .map(each -> each.median() == 0 ? "none" : Units.number(each.median())).orElse("unknown");
-      byPoint.computeIfAbsent(summary.pointName(), _ -> new ArrayList<>()).add(summary.design() + " " + rate);
+      String asterisk = summary.doubts(metric).isEmpty() ? "" : "*";
+      byPoint.computeIfAbsent(summary.pointName(), _ -> new ArrayList<>())
+          .add(summary.design() + " " + value + asterisk);
     }
-    String target = LadderView.ladders(summaries.getFirst()).findFirst().orElseThrow().target();
+    String method = summaries.getFirst().shown().isSimulated() ? "Modelled " : "Emulated ";
     return byPoint.entrySet().stream()
         .map(each -> (each.getKey() + ": ").replaceFirst("^: ", "") + String.join(", ", each.getValue()))
-        .collect(Collectors.joining("; ", "Modelled op/s with a " + target + ", ", "."));
+        .collect(Collectors.joining("; ", method + title + ", ", "."));
   }
 }

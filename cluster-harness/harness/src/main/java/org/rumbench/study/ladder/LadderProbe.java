@@ -50,6 +50,7 @@ final class LadderProbe implements Probe {
     DiskLadder.of(context.settings()).ifPresent(ladder -> observations.putAll(Map.of(
         DiskLadderView.SCALE, ladder.scale(),
         DiskLadderView.BURST_MILLIS, DeviceSettings.BURST.in(context.settings()),
+        DiskLadderView.ONLY_COMMON_STEP, DiskLadder.hasOnlyCommonStep(context.settings()) ? 1.0 : 0.0,
         DiskLadderView.UNLIMITED, ladder.cannotLimit(context.cell().design()) ? 1.0 : 0.0)));
   }
 

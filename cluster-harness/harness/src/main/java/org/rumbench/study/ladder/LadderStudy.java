@@ -67,7 +67,13 @@ public final class LadderStudy implements Study {
 
   @Override
   public List<Key<?>> keys() {
-    return List.of(TARGET, PERCENTILE, DiskLadder.ON, DiskLadder.OVERWRITES, DiskLadder.BACKGROUND_SHARE);
+    return List.of(
+        TARGET, PERCENTILE, DiskLadder.ON, DiskLadder.STEPS, DiskLadder.OVERWRITES, DiskLadder.BACKGROUND_SHARE);
+  }
+
+  @Override
+  public boolean omits(Configuration settings, PhasePlan phase) {
+    return DiskLadder.hasOnlyCommonStep(settings) && !phase.name().equals(Phase.RUN);
   }
 
   @Override
@@ -140,6 +146,10 @@ public final class LadderStudy implements Study {
   @Override
   public List<MetricValue> derive(Cell cell, Map<String, Double> observations) {
     Ladder ladder = Ladder.of(cell, observations);
+    MetricValue space = new MetricValue(SPACE, StepLoad.of(Phase.RUN, observations).space());
+    if (observations.getOrDefault(DiskLadderView.ONLY_COMMON_STEP, 0.0) > 0) {
+      return List.of(space); // One step finds no highest rate.
+    }
     return ladder.steps().isEmpty()
         ? List.of()
         : List.of(new MetricValue(RATE_AT_TARGET, ladder.rateAtTarget().orElse(Double.NaN)),
@@ -147,7 +157,7 @@ public final class LadderStudy implements Study {
             new MetricValue(MAX_RATE, Math.rint(ladder.interpolatedRate().orElse(Double.NaN))),
             new MetricValue(RateBounds.LOW, ladder.clearlyMetRate()),
             new MetricValue(RateBounds.HIGH, ladder.clearlyMissedRate().orElse(Double.NaN)),
-            new MetricValue(SPACE, StepLoad.of(Phase.RUN, observations).space()));
+            space);
   }
 
   @Override

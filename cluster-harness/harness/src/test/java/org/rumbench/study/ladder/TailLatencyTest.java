@@ -19,6 +19,7 @@ import org.rumbench.harness.machine.Home;
 import org.rumbench.harness.plan.CommonRate;
 import org.rumbench.harness.plan.DeviceSettings;
 import org.rumbench.harness.plan.ExperimentPlan;
+import org.rumbench.harness.plan.PhasePlan;
 import org.rumbench.harness.plan.PinnedPlans;
 import org.rumbench.harness.plan.PlannedCell;
 import org.rumbench.harness.plan.PlannedRun;
@@ -50,6 +51,14 @@ class TailLatencyTest {
       assertThat(cell.configuration().longOf("engine." + cell.design() + option)).as(cell.id())
           .isEqualTo(cell.sweep().containsValue("limited") ? 50 << 20 : 0);
     }
+  }
+
+  @Test
+  void theCommonStepCanRunAlone() {
+    ExperimentPlan plan = plan(Map.of("ladder.steps", "common"));
+
+    assertThat(plan.cells()).flatMap(PlannedCell::phases).map(PhasePlan::name).containsOnly("run");
+    assertThat(plan.notices()).isEmpty();
   }
 
   @Test
