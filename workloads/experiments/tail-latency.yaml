@@ -8,6 +8,8 @@ description: >
 designs: [leveled, size-tiered, bitcask, wisckey]
 settings:
   target: simulated
+  emulateIfNeeded: true
+  jvm.jitWarmUpSeconds: 30
   device: cloud
   device.directReads: true
   durability: buffered

@@ -122,6 +122,7 @@ public final class ReportPage {
     Figures figures = drawn(run, studies);
     SequencedMap<String, String> files = figures.files(column);
     files.putAll(figures.companions(whiskers(run.record()), "Rumbench run " + run.record().id()
+        + (run.record().cells().stream().anyMatch(Cell::hasEmulatedDisk) ? ", on an emulated disk" : "")
         + (run.record().cells().stream().anyMatch(Cell::isSimulated) ? ", simulated." : ".")));
     return files;
   }
@@ -345,6 +346,9 @@ public final class ReportPage {
       badges.add("workload " + cell.workload().spec());
       badges.add("update " + cell.workload().updateMode());
       badges.add(cell.isSimulated() ? "modelled time" : "wall-clock time");
+      if (cell.hasEmulatedDisk()) {
+        badges.add("emulated disk");
+      }
     }
     if (run.provenance().isDirty()) {
       badges.add("source tree had uncommitted changes");

@@ -170,6 +170,9 @@ public record AnswerTable(List<Column> columns, List<Row> rows, boolean isOfBase
     if (metrics.stream().anyMatch(Metric::isTimed) && run.cells().stream().anyMatch(Cell::isSimulated)) {
       notes.add("Simulated times are modelled, not measured.");
     }
+    if (metrics.stream().anyMatch(Metric::isTimed) && run.cells().stream().anyMatch(Cell::hasEmulatedDisk)) {
+      notes.add("Times are measured on an emulated disk.");
+    }
     if (metrics.stream().filter(metric -> metric.family() == MetricFamily.LADDER_RATE)
         .anyMatch(metric -> CellSummary.of(run).stream().anyMatch(each -> RateBounds.of(metric, each).isPresent()))) {
       notes.add(RateBounds.NOTE);

@@ -115,6 +115,7 @@ public final class Footprint {
         : "this host has " + Units.number(run.provenance().memoryBytes() / MIB / 1024) + " GiB. " + deviceReads(cells);
     boolean lacksBudget = isAutomatic(run) && "0".equals(run.provenance().configuration().get("memory.budgetMiB"));
     return "Data: " + data + memory + (lacksBudget ? ", with no common memory budget; " : "; ") + host
+        + (cells.stream().anyMatch(Cell::hasEmulatedDisk) ? " The disks are emulated." : "")
         + (isCached(run) ? " " + CACHED : "");
   }
 

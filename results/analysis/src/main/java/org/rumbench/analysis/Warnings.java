@@ -93,6 +93,9 @@ public final class Warnings {
         .flatMap(cell -> cell.marks().stream())
         .filter(mark -> mark.kind() == MarkKind.DISTURBED)
         .toList();
+    if (!marks.isEmpty() && marks.stream().allMatch(mark -> mark.cause() == MarkCause.SLOW_HOST)) {
+      return "Slow host, the emulated disk answered late";
+    }
     if (marks.stream().noneMatch(mark -> mark.scoped().cause() == MarkCause.HOST_PAUSE)) {
       return "Disturbed by other load on the machine";
     }

@@ -292,4 +292,9 @@ public record Cell(
   boolean hasMembershipChange() {
     return events.stream().anyMatch(event -> event.kind() == EventKind.MEMBERSHIP);
   }
+
+  /// Whether it ran on the real clock with a modelled device.
+  public boolean hasEmulatedDisk() {
+    return !isSimulated && studyResults().containsKey("device");
+  }
 }

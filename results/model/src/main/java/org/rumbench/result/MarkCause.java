@@ -29,5 +29,7 @@ public enum MarkCause {
   /// A closed loop ended far below its drained throughput, and was still slowing down.
   FALLING_THROUGHPUT,
   /// An engine kept data in files that are not counted, so none of its byte counts holds.
-  UNCOUNTED_FILES
+  UNCOUNTED_FILES,
+  /// The host could not keep the time of an emulated disk.
+  SLOW_HOST
 }

@@ -20,13 +20,18 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
+import org.rumbench.harness.machine.DiskLibrary;
 import org.rumbench.harness.machine.Home;
 import org.rumbench.harness.machine.OutsideOptions;
 import org.rumbench.harness.plan.Configuration;
+import org.rumbench.harness.plan.DeviceSettings;
+import org.rumbench.harness.plan.Emulation;
 import org.rumbench.harness.plan.ExternalEngines;
 import org.rumbench.harness.plan.Turns;
 import org.rumbench.runtime.system.JvmFlags;
 import org.rumbench.runtime.system.ProcessClock;
+import org.rumbench.storage.sim.HostModel;
+import org.rumbench.storage.system.PreloadedLibrary;
 import org.rumbench.storage.system.TemporaryDirectory;
 
 /// The JVM of one cell, as seen by its parent, which starts it, reads its output and stops it. One owner; [#stop] from
@@ -110,9 +115,14 @@ public final class CellProcess implements RunningCell {
     if (Turns.SETTING.in(order.settings()).equals(Turns.ON)) {
       command.addAll(COMPILE_COMMANDS);
     }
+    ProcessBuilder builder = new ProcessBuilder().redirectErrorStream(true);
+    HostModel host = DeviceSettings.host(order.settings());
+    if (host != null && Emulation.isOn(order.settings())) {
+      DiskLibrary.preload(builder, host, Emulation.directories(order.settings(), Path.of(order.data())));
+      command.add(PreloadedLibrary.jvmFlag(DiskLibrary.path()));
+    }
     command.addAll(List.of("-cp", classPath, CellMain.class.getName(), file.toString()));
-    ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true);
-    return new CellProcess(builder.start(), file, new Heartbeat(order.settings()));
+    return new CellProcess(builder.command(command).start(), file, new Heartbeat(order.settings()));
   }
 
   /// The start of a command, up to the class path.

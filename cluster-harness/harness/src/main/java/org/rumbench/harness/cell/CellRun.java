@@ -16,6 +16,7 @@ import org.jspecify.annotations.Nullable;
 import org.rumbench.engine.OwnAccount;
 import org.rumbench.harness.UserException;
 import org.rumbench.harness.machine.BackgroundThreads;
+import org.rumbench.harness.machine.EmulatedDisks;
 import org.rumbench.harness.machine.Machine;
 import org.rumbench.harness.outside.Targets;
 import org.rumbench.harness.plan.ClientThreadSettings;
@@ -102,6 +103,7 @@ final class CellRun {
     if (share.isPart()) {
       progress.accept("driver " + share + " is waiting for the other drivers");
     }
+    EmulatedDisks.present().ifPresent(disks -> disks.setTimed(false));
     WorkloadSpec spec = ExperimentPlan.workload(settings);
     Entropy entropy = Entropy.of(settings.longOf("workload.seed"));
     try (CellStage stage = CellStage.open(order, entropy, () -> isStopped, progress);
@@ -219,6 +221,7 @@ final class CellRun {
     if (settings.text("cache").equals("cold")) {
       target.dropCache();
     }
+    EmulatedDisks.present().ifPresent(disks -> disks.setTimed(true));
     List<MeasuredPhase> steps = order.cell().measured();
     Map<String, Double> closedRates = new HashMap<>();
     double baseRate = settings.doubleOf(CommonRate.BASE);

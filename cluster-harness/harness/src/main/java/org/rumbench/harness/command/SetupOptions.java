@@ -41,7 +41,8 @@ final class SetupOptions {
   private @Nullable String keyBytes;
 
   @Option(names = "--device", paramLabel = "NAME",
-      description = "Modelled disk of each node of a simulated cluster: nvme, sata, hdd, cloud or single-queue.")
+      description = "Disk of each node: cloud or single-queue, emulated on the real clock; in a simulation also nvme, "
+          + "sata or hdd.")
   private @Nullable String device;
 
   private record Given(String option, String key, @Nullable String text) {}

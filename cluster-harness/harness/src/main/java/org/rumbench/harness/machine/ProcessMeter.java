@@ -37,7 +37,7 @@ public final class ProcessMeter {
   private final Optional<CpuQuota> quota = CpuQuota.present();
   private long throttledNanos = throttledNanos();
   private long runQueueNanos = runQueueNanos();
-  private Map<String, Long> io = fields(IO);
+  private Map<String, Long> io = deviceBytes();
   private final @Nullable CompilerMeter compiler;
 
   /// Counts from now on.
@@ -73,7 +73,7 @@ public final class ProcessMeter {
   /// counted unless they `canBeToldApart` from the store.
   public ProcessUse take(@Nullable Double pausedSeconds, boolean canBeToldApart) {
     long nowNanos = processorNanos();
-    Map<String, Long> now = fields(IO);
+    Map<String, Long> now = deviceBytes();
     long nowTicks = busyTicks();
     Long residentKib = fields(STATUS).get("VmRSS");
     double seconds = Math.max(0, nowNanos - processorNanos) / 1e9;
@@ -128,6 +128,16 @@ public final class ProcessMeter {
     return new ProcessUse(ProcessHandle.of(pid).map(ProcessMeter::processorNanos).orElse(0L) / 1e9, null,
         residentKib == null ? null : residentKib * 1024, io.get("read_bytes"),
         written == null ? null : written - io.getOrDefault("cancelled_write_bytes", 0L));
+  }
+
+  /// The kernel's counts, or those of the emulated disks that replace its devices.
+  private static Map<String, Long> deviceBytes() {
+    return EmulatedDisks.present()
+        .map(disks -> Map.of(
+            "read_bytes", disks.total(EmulatedDisks.Counter.READ_BYTES),
+            "write_bytes", disks.total(EmulatedDisks.Counter.WRITTEN_BYTES),
+            "cancelled_write_bytes", 0L))
+        .orElseGet(() -> fields(IO));
   }
 
   private @Nullable Long written(Map<String, Long> now) {

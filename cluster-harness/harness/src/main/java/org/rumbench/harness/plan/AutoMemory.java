@@ -63,7 +63,7 @@ public final class AutoMemory {
       chosen.put(MemoryBudget.KEY,
           Long.toString(Math.clamp(Math.round(nodeBytes(settings) / MIB / ratio), minMib, maxMib)));
     }
-    if (settings.target().isRealCluster()) {
+    if (settings.target().isRealCluster() && !Emulation.isOn(settings)) {
       // A read that waits for the device must not hold up the node's event loop.
       chosen.put("cluster.storageThreads", Integer.toString(STORAGE_THREADS));
     }

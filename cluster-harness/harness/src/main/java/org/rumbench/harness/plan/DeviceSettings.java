@@ -4,7 +4,6 @@ import static org.rumbench.harness.plan.Key.bool;
 import static org.rumbench.harness.plan.Key.choice;
 import static org.rumbench.harness.plan.Key.count;
 import static org.rumbench.harness.plan.Key.decimal;
-import static org.rumbench.harness.plan.Key.text;
 
 import java.math.BigDecimal;
 import java.util.List;
@@ -18,7 +17,7 @@ import org.rumbench.harness.UserException;
 import org.rumbench.storage.sim.DeviceModel;
 import org.rumbench.storage.sim.HostModel;
 
-/// The hardware of a simulated cluster: device, page cache, CPU and links.
+/// The hardware of a simulated cluster: device, page cache, CPU and links. [Emulation] shares the device.
 public final class DeviceSettings {
   /// Key of the preset.
   public static final String KEY = "device";
@@ -34,8 +33,8 @@ public final class DeviceSettings {
 
   private static final Key<String> PRESET_KEY = choice(KEY, NONE,
       List.of(NONE, "nvme", "sata", "hdd", CLOUD, SINGLE_QUEUE),
-      "modelled device and page cache of each simulated node; implies " + MemoryBudget.KEY
-          + "=16 and cluster.storageThreads=17 unless they are set");
+      "modelled device of each node, emulated on the real clock; unless they are set, implies 16 threads for reads, "
+          + "and in a simulation " + MemoryBudget.KEY + "=16");
 
   /// Depth of the token buckets of `cloud`. Other devices imply 0.
   public static final Key<Double> BURST = decimal("device.burstMillis", "1000",
@@ -84,9 +83,9 @@ public final class DeviceSettings {
       decimal("link.slowMillis", "3", "mean of that further delay").within(0, 1000)
           .onlyIf(settings -> settings.doubleOf("link.slowShare") > 0, "link.slowShare is 0"));
 
-  static final List<Key<?>> SETTINGS = Stream.<Key<?>>concat(Stream.of(PRESET_KEY),
+  static final List<Key<?>> SETTINGS = Stream.<Key<?>>concat(Stream.of(PRESET_KEY, Emulation.IF_NEEDED),
       Stream.concat(OF_DEVICE.stream().<Key<?>>map(key -> key.onlyIf(PRESET_KEY)), OF_SIMULATION.stream())
-          .map(key -> key.onlyOn(TargetKind::hasVirtualTime))).toList();
+          .<Key<?>>map(key -> key.name().startsWith(KEY) ? key : key.onlyOn(TargetKind::hasVirtualTime))).toList();
 
   private DeviceSettings() {}
 
@@ -126,10 +125,11 @@ public final class DeviceSettings {
 
   /// The machine of each node; null without a device.
   public static @Nullable HostModel host(Configuration settings) {
+    long cacheBytes = MemoryBudget.bytes(settings) > 0 ? MemoryBudget.bytes(settings) : Emulation.DEFAULT_CACHE_BYTES;
     return !isOn(settings)
         ? null
         : new HostModel(model(settings), settings.text("device.order").equals("reads-first"),
-            MemoryBudget.bytes(settings), settings.booleanOf("device.directReads"),
+            cacheBytes, settings.booleanOf("device.directReads"),
             settings.longOf("device.writeBackBytes"), settings.intOf("device.writeBackDepth"),
             settings.doubleOf("device.dirtyShare"), settings.intOf("cpu.cores"), settings.doubleOf("cpu.nanosPerByte"));
   }
@@ -152,8 +152,8 @@ public final class DeviceSettings {
     if (!isOn(given)) {
       return given;
     }
-    given.target().require(TargetKind::hasVirtualTime, KEY + "=" + given.text(KEY));
-    if (explicit.contains(MemoryBudget.KEY) && given.longOf(MemoryBudget.KEY) == 0) {
+    given.target().require(kind -> kind.isBare() || kind.controlsNodes(), KEY + "=" + given.text(KEY));
+    if (!Emulation.isOn(given) && explicit.contains(MemoryBudget.KEY) && given.longOf(MemoryBudget.KEY) == 0) {
       throw new UserException(MemoryBudget.KEY + " is 0, but a device's page cache needs a budget; set it above 0");
     }
     Map<String, String> implied = new TreeMap<>();
@@ -165,9 +165,13 @@ public final class DeviceSettings {
         "device.writeBytesPerSecond", preset.writeBytesPerSecond(), "device.writeIops", preset.writeIops(),
         "device.latencyMicros", micros(preset.latencyNanos()), "device.syncMicros", micros(preset.syncNanos()),
         "device.writeLatencyMicros",
-        explicit.contains("device.latencyMicros") ? given.text("device.latencyMicros") : micros(preset.writeLatencyNanos()),
-        MemoryBudget.KEY, 16L, "cluster.storageThreads", 17L, "link.slowShare", 0L)
+        explicit.contains("device.latencyMicros")
+            ? given.text("device.latencyMicros")
+            : micros(preset.writeLatencyNanos()))
         .forEach((key, value) -> implied.put(key, value.toString()));
+    implied.putAll(Emulation.isOn(given)
+        ? Emulation.implied(given, explicit)
+        : Map.of(MemoryBudget.KEY, "16", "cluster.storageThreads", "17", "link.slowShare", "0"));
     implied.keySet().removeAll(explicit);
     return given.with(implied);
   }

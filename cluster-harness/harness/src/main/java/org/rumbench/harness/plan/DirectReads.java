@@ -29,7 +29,7 @@ public final class DirectReads {
   /// Whether a cell needs direct I/O in a directory that the user did not choose.
   public static boolean needsTemporaryParent(Configuration settings) {
     return settings.text("storage").startsWith("direct") && settings.text("data.dir").equals("-")
-        && NodeDirectories.roots(settings).isEmpty() && !NodeHosts.isOn(settings);
+        && NodeDirectories.roots(settings).isEmpty() && !NodeHosts.isOn(settings) && !Emulation.isOn(settings);
   }
 
   /// Says so if [#temporaryParent] is not the usual one; otherwise empty.

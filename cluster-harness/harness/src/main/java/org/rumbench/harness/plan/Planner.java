@@ -45,6 +45,7 @@ final class Planner {
   private final List<Assignment> inFile;
   private final List<Assignment> given;
   private final @Nullable String typedLaunch;
+  private final Optional<String> emulatedFor;
 
   Planner(
       ExperimentFile experiment, Map<String, String> arguments, List<EngineFactory> installed,
@@ -58,11 +59,13 @@ final class Planner {
     this.absentDesigns = experiment.optionalDesigns().stream()
         .filter(design -> factories.stream().noneMatch(factory -> factory.name().equals(design))).toList();
     this.typedLaunch = arguments.get(NodeHosts.LAUNCH);
-    this.inFile = validated(experiment.assignments());
+    List<Assignment> written = validated(experiment.assignments());
     this.given = validated(new TreeMap<>(arguments).entrySet().stream()
         .map(each -> new Assignment(
             Settings.keyOf(each.getKey()), each.getValue(), Layer.COMMAND_LINE, "--set " + each.getKey()))
         .toList());
+    this.emulatedFor = Emulation.neededBy(written, given, factories);
+    this.inFile = emulatedFor.isEmpty() ? written : written.stream().map(Emulation::onRealClock).toList();
   }
 
   /// Every key that is set anywhere, with one of its values.
@@ -111,6 +114,9 @@ final class Planner {
     PreparedPoints prepared = new PreparedPoints(points, base,
         variants.count() > 0 || !experiment.sweep().isEmpty() || !experiment.goals().isEmpty());
     List<String> notices = Stream.of(variants.notices(), skippedPoints, prepared.notices(),
+        emulatedFor.stream()
+            .map(design -> design + " cannot be simulated, so all designs run on the real clock, on emulated disks")
+            .toList(),
         unsimulatedDesigns(base).stream().map(design -> design + " is skipped: it cannot be simulated").toList(),
         absentDesigns.stream().map(design -> design + " is skipped: its module or plugin is not installed").toList(),
         KeyEffects.check(experiment, settings, base, prepared.measured()),

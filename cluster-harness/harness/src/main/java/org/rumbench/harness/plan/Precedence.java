@@ -68,6 +68,9 @@ final class Precedence {
     merged = Levels.effective(merged, written, required.keySet(), varied);
     merged = DeviceSettings.effective(merged, explicit.keySet());
     settings.checkRanges(merged);
+    if (Emulation.isOn(merged)) {
+      Emulation.check(merged);
+    }
     if (DataSize.BYTES.isOn(merged) && !hasRecordsAboveBytes(assignments)) {
       merged = DataSize.withBytes(merged, (double) DataSize.BYTES.in(merged));
       explicit.put(WorkloadSettings.RECORDS, merged.text(WorkloadSettings.RECORDS));

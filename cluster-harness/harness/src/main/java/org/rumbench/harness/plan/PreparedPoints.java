@@ -240,6 +240,7 @@ final class PreparedPoints {
         "workload.absentShare", "0",
         MethodKeys.IN_FLIGHT.name(), "1",
         "mappedLog", "false",
+        DeviceSettings.KEY, "none",
         NodeDirectories.KEY, "-",
         Turns.SETTING.name(), Turns.OFF));
     changes.putAll(overwritesOfAgeing(point));

@@ -125,6 +125,9 @@ public final class Turns {
         || TopologySettings.hasDataCentres(settings)) {
       return Optional.of("faults, membership changes and link delays follow the machine's clock");
     }
+    if (Emulation.isOn(settings)) {
+      return Optional.of("an emulated disk would refill its burst between them; --set run.repeats=5 decides timings");
+    }
     Optional<StudyPlan> steering = StudyPlan.all(settings).filter(Turns::steersPhases).findFirst();
     if (steering.isPresent()) {
       return Optional.of(steering.get().key().name() + " steers the phases of each cell");

@@ -7,7 +7,7 @@ import java.util.TreeMap;
 final class UndecidedTimings {
   static final Key<Boolean> SKIP = Key.bool("skipUndecidedTimings", false,
       "with --what-if and fewer than five repeats, cut each phase to a second and show no timings, unless the command "
-          + "line sets a phase, turns or storage").perRun("move it to settings").with(Key.Trait.SWITCH);
+          + "line sets a phase, turns, storage or device").perRun("move it to settings").with(Key.Trait.SWITCH);
 
   private static final int DECIDING_REPEATS = 5;
   private static final String TOKEN_RATE = "200";
@@ -39,7 +39,7 @@ final class UndecidedTimings {
   }
 
   private static boolean asksForTimings(ExperimentPlan plan, String key) {
-    return key.matches("turns|storage")
+    return key.matches("turns|storage|device")
         || (!key.equals("run.repeats") && plan.phases().stream().anyMatch(phase -> key.startsWith(phase.name() + ".")));
   }
 }

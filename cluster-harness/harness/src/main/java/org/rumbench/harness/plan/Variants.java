@@ -32,7 +32,7 @@ public final class Variants {
   /// A label is part of file names.
   private static final int MAX_LABEL_LENGTH = 60;
   /// The option of an external engine that holds lines of its own options file, separated by `;`.
-  private static final String OWN_LINES = "changes";
+  static final String OWN_LINES = "changes";
 
   private final Map<String, List<Assignment>> ofFile;
   /// By the design and the sweep point of their default.
@@ -158,7 +158,11 @@ public final class Variants {
 
   private static List<Variant> declared(EngineFactory design, Configuration settings) {
     EngineFactory factory = settings.target().isBare() ? design : design.forReplica();
-    return factory.variants(StoreSettings.options(design, settings), MemoryBudget.bytes(settings)).stream()
+    List<DesignVariant> variants = Emulation.variants(design, settings);
+    if (variants.isEmpty()) {
+      variants = factory.variants(StoreSettings.options(design, settings), MemoryBudget.bytes(settings));
+    }
+    return variants.stream()
         .map(variant -> new Variant(variant.label(), variant.options().entrySet().stream()
             .collect(Collectors.toMap(each -> prefix(design) + each.getKey(), Map.Entry::getValue)), design.name(),
             variant.lines()))

@@ -20,11 +20,13 @@ import org.rumbench.analysis.GoalGate;
 import org.rumbench.analysis.RunComparison;
 import org.rumbench.harness.UserException;
 import org.rumbench.harness.cell.CellLauncher;
+import org.rumbench.harness.machine.DiskLibrary;
 import org.rumbench.harness.machine.HiccupMeter;
 import org.rumbench.harness.machine.Home;
 import org.rumbench.harness.machine.Machine;
 import org.rumbench.harness.machine.OutsideOptions;
 import org.rumbench.harness.machine.SyncProbe;
+import org.rumbench.harness.plan.Emulation;
 import org.rumbench.harness.plan.ExperimentPlan;
 import org.rumbench.harness.plan.PlannedCell;
 import org.rumbench.harness.plan.RunInputs;
@@ -168,6 +170,9 @@ public final class ExperimentRun {
     RunDirectories.checkSpace(plan, new PreparedDirectory(target).sizeBytes());
     MachineLimits.ofThisMachine().check(plan);
     OutsideOptions.checkCollector();
+    if (plan.cells().stream().map(PlannedCell::configuration).anyMatch(Emulation::isOn)) {
+      var _ = DiskLibrary.path();
+    }
     plan.cells().stream().map(PlannedCell::configuration).distinct().forEach(Ports::check);
     List<String> hosts = HostCheck.describe(plan);
     try (RunDirectories directories = RunDirectories.open(target, plan, saved != null)) {

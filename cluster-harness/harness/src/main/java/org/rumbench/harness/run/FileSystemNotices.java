@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 import org.rumbench.harness.plan.Configuration;
+import org.rumbench.harness.plan.Emulation;
 import org.rumbench.harness.plan.ExperimentPlan;
 import org.rumbench.harness.plan.NodeDirectories;
 import org.rumbench.harness.plan.PlannedCell;
@@ -32,7 +33,7 @@ final class FileSystemNotices {
     Map<Path, String> settingByDirectory = new LinkedHashMap<>();
     for (PlannedCell cell : plan.cells()) {
       Configuration settings = cell.configuration();
-      if (RunDirectories.usesDisk(settings) && !settings.target().hasVirtualTime()) {
+      if (RunDirectories.usesDisk(settings) && !settings.target().hasVirtualTime() && !Emulation.isOn(settings)) {
         List<Path> roots = NodeDirectories.roots(settings);
         roots.forEach(root -> settingByDirectory.put(root, NodeDirectories.KEY));
         if (roots.isEmpty()) {

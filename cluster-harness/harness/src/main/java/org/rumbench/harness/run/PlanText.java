@@ -28,6 +28,7 @@ import org.rumbench.harness.plan.CommonRate;
 import org.rumbench.harness.plan.Configuration;
 import org.rumbench.harness.plan.DeviceSettings;
 import org.rumbench.harness.plan.DirectReads;
+import org.rumbench.harness.plan.Emulation;
 import org.rumbench.harness.plan.EqualTerms;
 import org.rumbench.harness.plan.ExperimentPlan;
 import org.rumbench.harness.plan.Levels;
@@ -247,7 +248,7 @@ public final class PlanText {
 
   private static String target(Configuration configuration) {
     String durability = ", " + configuration.text("durability") + " writes, " + (DeviceSettings.isOn(configuration)
-        ? "modelled device " + DeviceSettings.name(configuration)
+        ? (Emulation.isOn(configuration) ? "emulated" : "modelled") + " device " + DeviceSettings.name(configuration)
         : "storage " + configuration.text("storage"));
     TargetKind kind = configuration.target();
     return kind.isExternal()

@@ -17,6 +17,7 @@ import org.rumbench.harness.UserException;
 import org.rumbench.harness.outside.Targets;
 import org.rumbench.harness.plan.Configuration;
 import org.rumbench.harness.plan.DirectReads;
+import org.rumbench.harness.plan.Emulation;
 import org.rumbench.harness.plan.ExperimentPlan;
 import org.rumbench.harness.plan.NodeDirectories;
 import org.rumbench.harness.plan.NodeHosts;
@@ -184,7 +185,7 @@ final class RunDirectories implements AutoCloseable {
   /// Refuses a data directory that lacks the direct I/O that the cell needs.
   private static void checkDirectIo(String key, @Nullable Path named, Path data, Configuration configuration)
       throws IOException {
-    if (configuration.text("storage").equals(DirectReads.STORAGE)) {
+    if (configuration.text("storage").equals(DirectReads.STORAGE) && !Emulation.isOn(configuration)) {
       DirectReadStorage.obstacle(data).ifPresent(reason -> {
         throw new UserException(key + " " + named + ": " + reason + "; storage=direct-reads needs " + key
             + " on a disk under Linux, such as ext4 or XFS");

@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.rumbench.harness.plan.Configuration;
 import org.rumbench.harness.plan.DeviceSettings;
+import org.rumbench.harness.plan.Emulation;
 import org.rumbench.result.Cell;
 import org.rumbench.result.StudyResult;
 
@@ -25,7 +26,8 @@ final class Assumptions {
   /// The settings as observations.
   static Map<String, Double> of(Configuration settings) {
     Map<String, Double> values = new TreeMap<>();
-    NUMBERS.forEach(key -> values.put(PREFIX + key, settings.doubleOf(key)));
+    NUMBERS.stream().filter(key -> key.startsWith(DeviceSettings.KEY) || !Emulation.isOn(settings))
+        .forEach(key -> values.put(PREFIX + key, settings.doubleOf(key)));
     values.put(PREFIX + READS_FIRST, settings.text(READS_FIRST).equals("reads-first") ? 1.0 : 0.0);
     values.put(PREFIX + DIRECT, settings.booleanOf(DIRECT) ? 1.0 : 0.0);
     if (DeviceSettings.model(settings).burstNanos() > 0) {

@@ -9,7 +9,9 @@ import java.util.function.Function;
 import org.rumbench.analysis.CellSummary;
 import org.rumbench.analysis.MetricCatalogue;
 import org.rumbench.analysis.StudyView;
+import org.rumbench.harness.machine.EmulatedDisks;
 import org.rumbench.harness.plan.DeviceSettings;
+import org.rumbench.harness.plan.Emulation;
 import org.rumbench.result.Cell;
 import org.rumbench.result.Direction;
 import org.rumbench.result.MetricKind;
@@ -21,7 +23,7 @@ import org.rumbench.study.Probe;
 import org.rumbench.study.Study;
 import org.rumbench.study.StudyContext;
 
-/// Utilization and reads of the modelled devices of a simulated cluster.
+/// Utilization and reads of modelled devices, simulated or emulated.
 public final class DeviceStudy implements Study {
   static final String NAME = "device";
   public static final MetricSpec UTILIZATION = metric("utilization", "Device utilization", "%", Direction.NONE);
@@ -53,6 +55,11 @@ public final class DeviceStudy implements Study {
 
   @Override
   public Optional<Probe> open(StudyContext context) {
+    if (Emulation.isOn(context.settings())) {
+      EmulatedDisks disks = EmulatedDisks.present()
+          .orElseThrow(() -> new IllegalStateException("this JVM was started without the emulated disk"));
+      return Optional.of(new EmulationProbe(context, disks));
+    }
     return DeviceSettings.isOn(context.settings()) ? Optional.of(new DeviceProbe(context)) : Optional.empty();
   }
 

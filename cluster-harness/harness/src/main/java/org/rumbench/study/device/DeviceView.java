@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -17,6 +18,7 @@ import org.rumbench.result.Phase;
 
 /// The study's section: for each point the modelled latencies, the device's load and the assumptions.
 final class DeviceView {
+  private static final String EMULATED = "Emulated";
   private static final List<Metric> LATENCIES =
       List.of(Metric.READ_P50, Metric.READ_P99, Metric.READ_P999, Metric.WRITE_P99);
 
@@ -32,7 +34,10 @@ final class DeviceView {
       common.retainAll(Assumptions.texts(each.shown()));
     }
     List<StudyView.Block> blocks = new ArrayList<>(List.of(new StudyView.Headline(List.of(Metric.READ_P99))));
-    blocks.add(new StudyView.Note("These times are modelled: they repeat exactly, but do not forecast a real device. "
+    String method = method(summaries);
+    blocks.add(new StudyView.Note((method.equals(EMULATED)
+        ? "The disks are emulated: threads and clock are real, and each call waits for a model of the device. "
+        : "These times are modelled: they repeat exactly, but do not forecast a real device. ")
         + "The ranking depends on the memory budget and the other assumptions. Assumed: " + String.join(", ", common) + "."));
     Map<String, List<String>> pointsByBest = new LinkedHashMap<>();
     byPoint.forEach((point, columns) -> {
@@ -50,14 +55,19 @@ final class DeviceView {
         .map(each -> each.getKey() + (each.getValue().contains("") ? "" : " on " + String.join(", ", each.getValue()))).toList();
     String finding = findings.isEmpty()
         ? ""
-        : "Lowest modelled read p99, or too close to it to call: " + String.join("; ", findings) + ".";
-    return new StudyView(DeviceStudy.NAME, "Modelled devices", finding, isVaried && mayLead, blocks);
+        : "Lowest " + method.toLowerCase(Locale.ROOT) + " read p99, or too close to it to call: "
+            + String.join("; ", findings) + ".";
+    return new StudyView(DeviceStudy.NAME, method + " devices", finding, isVaried && mayLead, blocks);
+  }
+
+  private static String method(List<CellSummary> summaries) {
+    return summaries.stream().anyMatch(each -> each.shown().isSimulated()) ? "Modelled" : EMULATED;
   }
 
   private static List<StudyView.MetricTable> tables(String point, List<CellSummary> columns, List<MetricSpec> metrics) {
     return columns.stream().flatMap(each -> each.shown().phases().stream()).filter(Phase::isMeasured).map(Phase::name)
         .distinct().map(phase -> new StudyView.MetricTable(
-            "Modelled, phase " + phase + (point.isEmpty() ? "" : ": " + point), columns,
+            method(columns) + ", phase " + phase + (point.isEmpty() ? "" : ": " + point), columns,
             Stream.concat(LATENCIES.stream().map(each -> phase.equals(Phase.RUN) ? each : each.in(phase)),
                 metrics.stream().map(each -> Metric.stored(DeviceStudy.in(phase, each)))).toList()))
         .toList();
@@ -69,6 +79,7 @@ final class DeviceView {
         .map(each -> each.shown().phase(Phase.RUN).map(Phase::targetOperationsPerSecond)).distinct().count();
     List<CellSummary> valid = columns.stream()
         .filter(each -> !each.isOverloaded() && each.errors() == 0 && each.estimate(Metric.READ_P99).isPresent())
+        .filter(each -> !each.marks().contains(MarkKind.CACHED_READS))
         .toList();
     if (columns.size() < 2 || rates > 1 || valid.isEmpty()) {
       return Optional.empty();

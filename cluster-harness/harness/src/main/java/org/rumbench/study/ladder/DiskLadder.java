@@ -12,6 +12,7 @@ import org.rumbench.cluster.ClusterConfig;
 import org.rumbench.harness.plan.CommonRate;
 import org.rumbench.harness.plan.Configuration;
 import org.rumbench.harness.plan.DeviceSettings;
+import org.rumbench.harness.plan.Emulation;
 import org.rumbench.harness.plan.ExperimentPlan;
 import org.rumbench.harness.plan.Key;
 import org.rumbench.harness.plan.MemoryBudget;
@@ -81,6 +82,9 @@ final class DiskLadder {
       if (CommonRate.applies(settings, phase)) {
         defaults.put(phase.name() + ".seconds", Long.toString(seconds(CommonRate.of(settings, phase, baseRate))));
       }
+    }
+    if (Emulation.isOn(settings)) {
+      defaults.put(STEPS.name(), COMMON);
     }
     double burstMillis = DeviceSettings.BURST.in(settings) * scale();
     if (burstMillis > 0) {

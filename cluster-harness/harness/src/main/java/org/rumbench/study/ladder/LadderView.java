@@ -165,7 +165,8 @@ final class LadderView {
       double rate = (phases.isEmpty() ? 1 : phases.lastKey()) * quarter / 4;
       ticks.put(rate, Units.number(rate));
     }
-    String title = chart.metric.title() + (point.getFirst().shown().isSimulated() ? " (modelled)" : "");
+    String title = chart.metric.title() + (point.getFirst().shown().isSimulated() ? " (modelled)" : "")
+        + (point.getFirst().shown().hasEmulatedDisk() ? " (emulated)" : "");
     return new StudyView.Curves(title, "offered rate, op/s", ticks, "ms", true, lines);
   }
 }

@@ -112,7 +112,8 @@ final class Posix {
     if (!IS_AVAILABLE) {
       return linker.downcallHandle(descriptor, options);
     }
-    return linker.downcallHandle(linker.defaultLookup().findOrThrow(name), descriptor, options);
+    MemorySegment address = PreloadedLibrary.symbols().or(linker.defaultLookup()).findOrThrow(name);
+    return linker.downcallHandle(address, descriptor, options);
   }
 
   /// Whether these calls can be used on this platform; else channels do the work.

@@ -75,6 +75,8 @@ final class NamedOptions {
       case "checksum" -> word(resolved.written().get(own, ""));
       default -> number(name, resolved.written().get(own, ""));
     }));
+    texts.put("readAheadBytes", number("Bytes", resolved.written().get("compaction_readahead_size", "")));
+    texts.put("fileBufferBytes", number("Bytes", resolved.written().get("writable_file_max_buffer_size", "")));
     return texts;
   }
 

@@ -13,6 +13,8 @@ import org.rocksdb.HyperClockCache;
 import org.rocksdb.InfoLogLevel;
 import org.rocksdb.LRUCache;
 import org.rocksdb.Options;
+import org.rocksdb.RateLimiter;
+import org.rocksdb.RateLimiterMode;
 import org.rocksdb.RocksDB;
 import org.rocksdb.WALRecoveryMode;
 
@@ -65,6 +67,10 @@ final class NativeOptions implements AutoCloseable {
     }
     if (overrides.directReads()) {
       options.setUseDirectReads(true);
+    }
+    if (overrides.compactionBytesPerSecond() > 0) {
+      options.setRateLimiter(own(new RateLimiter(overrides.compactionBytesPerSecond(),
+          RateLimiter.DEFAULT_REFILL_PERIOD_MICROS, RateLimiter.DEFAULT_FAIRNESS, RateLimiterMode.READS_ONLY)));
     }
     if (options.bytesPerSync() == 0) {
       options.setBytesPerSync(overrides.writebackBytes());

@@ -23,10 +23,11 @@ import org.rumbench.reference.system.UserFile;
 /// @param blobCacheBytes capacity of the blob cache; 0 for none
 /// @param directReads    whether reads bypass the page cache
 /// @param writebackBytes bytes of a file after which its writeback starts; 0 leaves that to the kernel
+/// @param compactionBytesPerSecond rate limit for the reads of compactions; 0 for none
 record RocksdbOverrides(
     UserFile library, UserFile optionsFile, String columnFamily, List<OptionEntry> extra, List<OptionEntry> changes,
     boolean isBaseline, boolean indexesInCache, boolean sharedCache, long blobCacheBytes, boolean directReads,
-    long writebackBytes) {
+    long writebackBytes, long compactionBytesPerSecond) {
   static final String CHANGES = "changes";
   static final List<OptionSpec> SPECS = List.of(
       spec("optionsFile", Kind.TEXT, UserFile.NONE,
@@ -46,6 +47,8 @@ record RocksdbOverrides(
               + "a memory budget turns it on unless that is set"),
       spec("blobCacheBytes", Kind.LONG, "0",
           "separate LRU cache of blobs; 0: none, or the block cache under sharedCache, fileIsBaseline or --what-if"),
+      spec("compactionBytesPerSecond", Kind.LONG, "0",
+          "a RateLimiter for the reads of compactions, in place of any other; 0: none"),
       spec("directReads", Kind.BOOLEAN, "false", "use_direct_reads; storage=direct-reads turns it on"),
       spec("writebackBytes", Kind.LONG, "0",
           "start the WAL's writeback after so many bytes, and use it as bytes_per_sync unless that is set; "
@@ -54,11 +57,12 @@ record RocksdbOverrides(
   static RocksdbOverrides of(EngineOptions options) {
     atLeast("blobCacheBytes", options.longOf("blobCacheBytes"), 0);
     atLeast("writebackBytes", options.longOf("writebackBytes"), 0);
+    atLeast("compactionBytesPerSecond", options.longOf("compactionBytesPerSecond"), 0);
     return new RocksdbOverrides(new UserFile("library", options.text("library")),
         new UserFile("optionsFile", options.text("optionsFile")).orNewestIn("OPTIONS-"), options.text("columnFamily"),
         entries(options, "extra"), entries(options, CHANGES), options.booleanOf("fileIsBaseline"),
         options.booleanOf("indexesInCache"), options.booleanOf("sharedCache"), options.longOf("blobCacheBytes"),
-        options.booleanOf("directReads"), options.longOf("writebackBytes"));
+        options.booleanOf("directReads"), options.longOf("writebackBytes"), options.longOf("compactionBytesPerSecond"));
   }
 
   private static List<OptionEntry> entries(EngineOptions options, String name) {

@@ -1,0 +1,127 @@
+package org.rumbench.harness.plan;
+
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.rumbench.engine.DesignVariant;
+import org.rumbench.engine.EngineFactory;
+import org.rumbench.harness.UserException;
+import org.rumbench.storage.sim.DeviceModel;
+
+/// Plans a modelled device on the real clock, where a preloaded library emulates it.
+public final class Emulation {
+  static final Key<Boolean> IF_NEEDED = Key.bool("emulateIfNeeded", false,
+      "if engines names an external design, run the experiment's simulated cluster as target=embedded instead, on "
+          + "emulated disks").perRun("move it to settings").with(Key.Trait.SWITCH);
+  /// The page cache of a node without a memory budget. It only bounds the dirty pages.
+  static final long DEFAULT_CACHE_BYTES = 256 << 20;
+
+  /// A thread wakes tens of microseconds late, and the host must copy every byte.
+  private static final long MIN_LATENCY_MICROS = 200;
+  private static final long MAX_IOPS = 20_000;
+  private static final long MAX_BYTES_PER_SECOND = 1_100_000_000;
+  /// The queue depth of gets, as in a simulation.
+  private static final int READ_THREADS = 16;
+  /// The share of the bandwidth that `tail-latency` gives to background work.
+  private static final double RATE_LIMIT_SHARE = 0.4;
+  /// What the library cannot vary.
+  private static final SortedMap<String, String> FIXED = new TreeMap<>(
+      Map.of("storage", DirectReads.STORAGE, "device.directReads", "true", "device.order", "arrival"));
+
+  private Emulation() {}
+
+  public static boolean isOn(Configuration settings) {
+    return DeviceSettings.isOn(settings) && !settings.target().hasVirtualTime();
+  }
+
+  /// The design for whose sake a simulated experiment runs on the real clock, if any.
+  static Optional<String> neededBy(List<Assignment> inFile, List<Assignment> given, List<EngineFactory> installed) {
+    SortedMap<String, String> texts = Assignment.texts(Stream.concat(inFile.stream(), given.stream()).toList());
+    if (!IF_NEEDED.in(new Configuration(texts)) || !"simulated".equals(texts.get(Settings.TARGET))
+        || Assignment.texts(given).containsKey(Settings.TARGET)) {
+      return Optional.empty();
+    }
+    List<String> names = Planner.names(texts.getOrDefault("engines", ""));
+    return installed.stream().filter(EngineFactory::isOutside).map(EngineFactory::name).filter(names::contains)
+        .findFirst();
+  }
+
+  static Assignment onRealClock(Assignment value) {
+    return value.key().equals(Settings.TARGET) ? value.with(value.key(), "embedded") : value;
+  }
+
+  /// The settings that it implies. Refuses `explicit` values that it cannot follow.
+  static Map<String, String> implied(Configuration settings, Set<String> explicit) {
+    FIXED.forEach((key, text) -> UserException.require(!explicit.contains(key) || settings.text(key).equals(text),
+        key + " is " + settings.text(key) + ", but an emulated disk needs " + key + "=" + text));
+    Map<String, String> implied = new TreeMap<>(FIXED);
+    if (!settings.target().isBare()) {
+      implied.put("cluster.storageThreads", Integer.toString(READ_THREADS + 1));
+    } else if (!ClientThreadSettings.areOn(settings)) {
+      implied.put("readThreads", Integer.toString(READ_THREADS));
+    }
+    return implied;
+  }
+
+  static void check(Configuration settings) {
+    DeviceModel device = DeviceSettings.model(settings);
+    String name = DeviceSettings.KEY + "=" + DeviceSettings.name(settings);
+    boolean isSlowEnough = Math.max(device.readIops(), device.writeIops()) <= MAX_IOPS
+        && Math.max(device.readBytesPerSecond(), device.writeBytesPerSecond()) <= MAX_BYTES_PER_SECOND
+        && Math.min(device.latencyNanos(), device.writeLatencyNanos()) >= 1_000 * MIN_LATENCY_MICROS;
+    UserException.require(isSlowEnough, String.format(Locale.ROOT,
+        "%s needs target=simulated: it is too fast to emulate, with over %,d IOPS, over %,d MB/s or under %d us",
+        name, MAX_IOPS, MAX_BYTES_PER_SECOND / 1_000_000, MIN_LATENCY_MICROS));
+    UserException.require(device.cost() == DeviceModel.Cost.THROTTLED,
+        name + " needs target=simulated: only cloud and single-queue can be emulated");
+    UserException.require(!PlannedChanges.mayChange(settings),
+        name + " needs target=simulated for membership changes: only the first nodes get emulated disks");
+  }
+
+  /// The directory of each disk, for the cell whose directory below `data.dir` is `cellData`.
+  public static List<Path> directories(Configuration settings, Path cellData) {
+    boolean isBare = settings.target().isBare();
+    return IntStream.range(0, isBare ? 1 : settings.intOf("cluster.nodes"))
+        .mapToObj(id -> NodeDirectories.parentOf(settings, cellData, id).resolve(isBare ? "engine" : "node-" + id))
+        .toList();
+  }
+
+  /// Names the I/O sizes of a RocksDB design, which decide how long a get waits behind its compactions.
+  static Optional<String> ioSizes(EngineFactory design, Configuration settings) {
+    if (!isRocksdbOnDisk(design, settings)) {
+      return Optional.empty();
+    }
+    Map<String, String> options = StoreSettings.effectiveOptions(design, settings).texts();
+    return Optional.of("unequal I/O sizes: %s has compaction_readahead_size=%s and writable_file_max_buffer_size=%s, "
+        .formatted(design.name(), options.getOrDefault("readAheadBytes", "2m"),
+            options.getOrDefault("fileBufferBytes", "1m"))
+        + "where leveled has 256k and 64k; its option extra sets them");
+  }
+
+  /// The variants of a RocksDB design that concern the disk; none for other designs, and without emulation.
+  static List<DesignVariant> variants(EngineFactory design, Configuration settings) {
+    if (!isRocksdbOnDisk(design, settings)) {
+      return List.of();
+    }
+    String earlier = StoreSettings.options(design, settings).text(Variants.OWN_LINES);
+    long limit = Math.round(RATE_LIMIT_SHARE * DeviceSettings.model(settings).writeBytesPerSecond());
+    return List.of(variant("rate limiter", earlier, "rate_limiter_bytes_per_sec=" + limit),
+        variant("256 KiB read-ahead", earlier, "compaction_readahead_size=262144"));
+  }
+
+  private static DesignVariant variant(String label, String earlierLines, String line) {
+    String lines = earlierLines.equals("-") ? line : earlierLines + ";" + line;
+    return new DesignVariant(label, Map.of(Variants.OWN_LINES, lines), List.of("# in [DBOptions]", line));
+  }
+
+  private static boolean isRocksdbOnDisk(EngineFactory design, Configuration settings) {
+    return isOn(settings) && design.name().matches("rocksdb-(leveled|universal|blobdb)");
+  }
+}

@@ -1,0 +1,441 @@
+// A preloaded library that gives directories the timing of a cloud volume each, on 64-bit Linux. It follows the
+// simulator's Device and SimPageCache; docs/internals/devices.md states the rules.
+//
+//   RUMBENCH_DISK_MODEL   the fields of Model, separated by spaces
+//   RUMBENCH_DISK_0 ...   the absolute directory of each disk
+//
+// The host's page cache holds the files: O_DIRECT, fsync and cache advice never reach the kernel for them, so they
+// are not durable. Calls on all other files pass through.
+#undef _FORTIFY_SOURCE
+#undef _FILE_OFFSET_BITS
+#define _GNU_SOURCE
+#include <errno.h>
+#include <fcntl.h>
+#include <pthread.h>
+#include <stdarg.h>
+#include <stdbool.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/mman.h>
+#include <sys/param.h>
+#include <sys/prctl.h>
+#include <sys/stat.h>
+#include <sys/syscall.h>
+#include <sys/uio.h>
+#include <time.h>
+#include <unistd.h>
+
+enum { MAX_DISKS = 128, MAX_DESCRIPTORS = 1 << 20, PAGE_BYTES = 4096, REQUEST_BYTES = 256 << 10 };
+enum { SECOND_NANOS = 1000000000, LATE_NANOS = 1000000, PAGE_LATENCY_NANOS = 13000, NO_OFFSET = -1 };
+enum Direction { READ, WRITE };
+
+// In the order of EmulatedDisks.Counter, which describes them.
+enum Counter {
+  IOPS_NANOS, BANDWIDTH_NANOS, READ_BYTES, WRITTEN_BYTES, ACCEPTED_BYTES, DIRTY_READ_BYTES, CACHED_READ_BYTES,
+  MAPPED_BYTES, WAITS, LATE_WAITS, MODELLED_NANOS, EXCESS_NANOS, COUNTERS
+};
+
+typedef struct {
+  long bytes_per_second[2], iops[2], latency_nanos[2]; // By Direction.
+  long sync_nanos, burst_nanos, write_back_bytes, write_back_depth, dirty_limit_bytes;
+} Model;
+
+// A file with buffered writes that are not on the disk yet: issued_bytes <= due_bytes <= accepted_bytes.
+typedef struct File {
+  struct File *next;
+  ino_t inode;
+  long serial;
+  long accepted_bytes, due_bytes, issued_bytes;
+  long seeks; // Writes that were not adjacent to the one before, each of which takes a request of its own.
+  long due_at, written_at;
+  long requests;
+  long slot_free_at[]; // One for each write-back request that may be in flight.
+} File;
+
+// The lock guards all but the directory and the counters.
+typedef struct {
+  char *directory;
+  pthread_mutex_t lock;
+  long head_free_at, iops_empty_at, bandwidth_empty_at;
+  long serials;
+  File *files;
+  _Atomic long counters[COUNTERS];
+} Disk;
+
+typedef struct {
+  Disk *_Atomic disk;
+  dev_t device;
+  ino_t inode;
+  int flags;
+  _Atomic long write_end;
+} Descriptor;
+
+static Model model;
+static Disk disks[MAX_DISKS];
+static int disk_count;
+static Descriptor descriptors[MAX_DESCRIPTORS];
+static _Atomic bool is_timed = true;
+
+__attribute__((constructor)) static void configure(void) {
+  const char *text = getenv("RUMBENCH_DISK_MODEL");
+  if (!text || sscanf(text, "%ld %ld %ld %ld %ld %ld %ld %ld %ld %ld %ld",
+      &model.bytes_per_second[READ], &model.bytes_per_second[WRITE], &model.iops[READ], &model.iops[WRITE],
+      &model.latency_nanos[READ], &model.latency_nanos[WRITE], &model.sync_nanos, &model.burst_nanos,
+      &model.write_back_bytes, &model.write_back_depth, &model.dirty_limit_bytes) != 11) {
+    fputs("emulated disk: RUMBENCH_DISK_MODEL needs 11 numbers\n", stderr);
+    _exit(2);
+  }
+  for (; disk_count < MAX_DISKS; disk_count++) {
+    char name[32];
+    snprintf(name, sizeof name, "RUMBENCH_DISK_%d", disk_count);
+    if (!getenv(name)) return;
+    disks[disk_count].directory = strdup(getenv(name));
+    pthread_mutex_init(&disks[disk_count].lock, NULL);
+  }
+}
+
+// While it is false, calls are counted but take no time.
+void rumbench_disk_set_timed(bool value) {
+  is_timed = value;
+}
+
+int rumbench_disk_count(void) {
+  return disk_count;
+}
+
+long rumbench_disk_counter(int disk, int counter) {
+  return disks[disk].counters[counter];
+}
+
+// Time
+
+static long now(void) {
+  struct timespec time;
+  clock_gettime(CLOCK_MONOTONIC, &time);
+  return time.tv_sec * SECOND_NANOS + time.tv_nsec;
+}
+
+static void sleep_until(long end) {
+  static __thread bool has_exact_timers;
+  if (!has_exact_timers) {
+    prctl(PR_SET_TIMERSLACK, 1L); // The default of 50 us is a ninth of a read.
+    has_exact_timers = true;
+  }
+  struct timespec time = {end / SECOND_NANOS, end % SECOND_NANOS};
+  while (clock_nanosleep(CLOCK_MONOTONIC, TIMER_ABSTIME, &time, NULL) == EINTR) {}
+}
+
+// Ends a call at its modelled time, and counts how much later the host lets it return.
+static void complete(Disk *disk, long start, long end) {
+  sleep_until(end);
+  long excess_nanos = now() - end;
+  disk->counters[WAITS]++;
+  disk->counters[LATE_WAITS] += excess_nanos > MAX(LATE_NANOS, end - start);
+  disk->counters[MODELLED_NANOS] += end - start;
+  disk->counters[EXCESS_NANOS] += excess_nanos;
+}
+
+// The device and its write-back. The caller holds the disk's lock.
+
+// Queues one request behind the two token buckets, and returns when it completes.
+static long submit(Disk *disk, enum Direction direction, long arrival, long bytes) {
+  long pages = howmany(bytes, PAGE_BYTES);
+  long iops_nanos = SECOND_NANOS / model.iops[direction];
+  long bandwidth_nanos = pages * PAGE_BYTES * SECOND_NANOS / model.bytes_per_second[direction];
+  long start = MAX(arrival, disk->head_free_at);
+  disk->iops_empty_at = MAX(disk->iops_empty_at, start - model.burst_nanos) + iops_nanos;
+  disk->bandwidth_empty_at = MAX(disk->bandwidth_empty_at, start - model.burst_nanos) + bandwidth_nanos;
+  disk->head_free_at = MAX(start, MAX(disk->iops_empty_at, disk->bandwidth_empty_at));
+
+  bool has_burst = model.burst_nanos > 0;
+  disk->counters[IOPS_NANOS] += has_burst ? iops_nanos : disk->head_free_at - start;
+  disk->counters[BANDWIDTH_NANOS] += bandwidth_nanos;
+  disk->counters[direction == READ ? READ_BYTES : WRITTEN_BYTES] += pages * PAGE_BYTES;
+  return disk->head_free_at + model.latency_nanos[direction] + (has_burst ? (pages - 1) * PAGE_LATENCY_NANOS : 0);
+}
+
+// The link that points to the file, or else the last one.
+static File **find(Disk *disk, ino_t inode) {
+  File **link = &disk->files;
+  while (*link && (*link)->inode != inode) link = &(*link)->next;
+  return link;
+}
+
+static void forget(File **link) {
+  File *file = *link;
+  if (!file) return;
+  *link = file->next;
+  free(file);
+}
+
+static long next_write_at(const File *file) {
+  return MAX(file->due_at, file->slot_free_at[file->requests % model.write_back_depth]);
+}
+
+// The file whose write-back request is next; NULL if none is due.
+static File *next_writer(Disk *disk) {
+  File *first = NULL;
+  for (File *file = disk->files; file; file = file->next) {
+    bool is_due = file->issued_bytes < file->due_bytes;
+    if (is_due && (!first || next_write_at(file) < next_write_at(first))) first = file;
+  }
+  return first;
+}
+
+// Write-back has no thread: each call first issues the requests that have become ready, at their own times.
+static void write_back(Disk *disk, long until) {
+  for (File *file; (file = next_writer(disk)) && next_write_at(file) <= until;) {
+    long bytes = MIN(REQUEST_BYTES, howmany(file->due_bytes - file->issued_bytes, MAX(1, file->seeks)));
+    long end = submit(disk, WRITE, next_write_at(file), bytes);
+    file->slot_free_at[file->requests++ % model.write_back_depth] = end;
+    file->written_at = MAX(file->written_at, end);
+    file->issued_bytes += bytes;
+    file->seeks -= file->seeks > 0;
+  }
+  for (File **link = &disk->files; *link;) {
+    if ((*link)->issued_bytes == (*link)->accepted_bytes && (*link)->written_at <= until) forget(link);
+    else link = &(*link)->next;
+  }
+}
+
+static void make_due(File *file, long due_bytes, long at) {
+  if (file->issued_bytes == file->due_bytes) file->due_at = at;
+  file->due_bytes = due_bytes;
+}
+
+static long queued_bytes(Disk *disk) {
+  long bytes = 0;
+  for (File *file = disk->files; file; file = file->next) bytes += file->due_bytes - file->issued_bytes;
+  return bytes;
+}
+
+// Waits for a file's next write-back request. It releases the lock meanwhile, so any file may be gone afterwards.
+static void await_write_back(Disk *disk, const File *file) {
+  long at = next_write_at(file);
+  pthread_mutex_unlock(&disk->lock);
+  sleep_until(at);
+  pthread_mutex_lock(&disk->lock);
+  write_back(disk, now());
+}
+
+// The time of each kind of call
+
+static void transfer_directly(Disk *disk, enum Direction direction, long start, long bytes) {
+  long end = start;
+  pthread_mutex_lock(&disk->lock);
+  write_back(disk, start);
+  for (long left = bytes; left > 0; left -= REQUEST_BYTES) {
+    long done = submit(disk, direction, start, MIN(left, REQUEST_BYTES));
+    end = MAX(end, done);
+  }
+  pthread_mutex_unlock(&disk->lock);
+  complete(disk, start, end);
+}
+
+static void write_buffered(Disk *disk, ino_t inode, long bytes, bool is_seek) {
+  pthread_mutex_lock(&disk->lock);
+  long at = now();
+  write_back(disk, at);
+  File **link = find(disk, inode);
+  if (!*link) {
+    *link = calloc(1, sizeof(File) + model.write_back_depth * sizeof(long));
+    if (!*link) abort();
+    (*link)->inode = inode;
+    (*link)->serial = ++disk->serials;
+  }
+  File *file = *link;
+  file->accepted_bytes += bytes;
+  file->seeks += is_seek;
+  make_due(file, file->accepted_bytes - (file->accepted_bytes - file->due_bytes) % model.write_back_bytes, at);
+  write_back(disk, at);
+  while (queued_bytes(disk) > model.dirty_limit_bytes) await_write_back(disk, next_writer(disk));
+  pthread_mutex_unlock(&disk->lock);
+}
+
+static int sync_file(Disk *disk, ino_t inode) {
+  if (!is_timed) return 0;
+  pthread_mutex_lock(&disk->lock);
+  long start = now();
+  write_back(disk, start);
+  File *file = *find(disk, inode);
+  long written_at = start;
+  if (file) {
+    long serial = file->serial;
+    long target_bytes = file->accepted_bytes;
+    make_due(file, target_bytes, start);
+    write_back(disk, start);
+    while ((file = *find(disk, inode)) && file->serial == serial && file->issued_bytes < target_bytes) {
+      await_write_back(disk, file);
+    }
+    written_at = file && file->serial == serial ? file->written_at : now();
+  }
+  pthread_mutex_unlock(&disk->lock);
+  complete(disk, start, written_at + model.sync_nanos);
+  return 0;
+}
+
+// Which calls concern a disk
+
+static Disk *disk_of_path(const char *path) {
+  for (Disk *disk = disks; disk < disks + disk_count; disk++) {
+    size_t length = strlen(disk->directory);
+    if (!strncmp(path, disk->directory, length) && (path[length] == '/' || !path[length])) return disk;
+  }
+  return NULL;
+}
+
+// The C library also closes descriptors itself, so the inode shows whether this is still the file that was opened.
+static Disk *disk_of(int fd) {
+  Disk *disk = fd >= 0 && fd < MAX_DESCRIPTORS ? descriptors[fd].disk : NULL;
+  struct stat status;
+  if (!disk || fstat(fd, &status)) return NULL;
+  if (status.st_ino == descriptors[fd].inode && status.st_dev == descriptors[fd].device) return disk;
+  return descriptors[fd].disk = NULL;
+}
+
+static int open_file(int parent, const char *path, int flags, va_list rest) {
+  mode_t mode = flags & O_CREAT || (flags & O_TMPFILE) == O_TMPFILE ? va_arg(rest, mode_t) : 0;
+  Disk *disk = path[0] == '/' ? disk_of_path(path) : strstr(path, "..") ? NULL : disk_of(parent);
+  int fd = syscall(SYS_openat, parent, path, disk ? flags & ~(O_DIRECT | O_SYNC) : flags, mode);
+  if (fd < 0 || fd >= MAX_DESCRIPTORS) return fd;
+  struct stat status;
+  descriptors[fd].disk = NULL;
+  if (disk && !fstat(fd, &status)) {
+    descriptors[fd] = (Descriptor) {.disk = disk, .device = status.st_dev, .inode = status.st_ino, .flags = flags};
+  }
+  return fd;
+}
+
+static void on_read(Disk *disk, Descriptor *descriptor, long start, long offset, long bytes) {
+  if (!(descriptor->flags & O_DIRECT)) {
+    long end = descriptor->write_end;
+    bool is_dirty = offset != NO_OFFSET && offset < end && offset >= end - REQUEST_BYTES;
+    disk->counters[is_dirty ? DIRTY_READ_BYTES : CACHED_READ_BYTES] += bytes;
+  } else if (is_timed) {
+    transfer_directly(disk, READ, start, bytes);
+  } else {
+    disk->counters[READ_BYTES] += bytes;
+  }
+}
+
+static void on_write(Disk *disk, Descriptor *descriptor, long start, long offset, long bytes) {
+  bool is_seek = offset != NO_OFFSET && offset != descriptor->write_end;
+  descriptor->write_end = (is_seek ? offset : descriptor->write_end) + bytes;
+  disk->counters[ACCEPTED_BYTES] += bytes;
+  if (!is_timed) {
+    disk->counters[WRITTEN_BYTES] += bytes;
+  } else if (descriptor->flags & O_DIRECT) {
+    transfer_directly(disk, WRITE, start, bytes);
+  } else {
+    write_buffered(disk, descriptor->inode, bytes, is_seek);
+  }
+  if (descriptor->flags & O_DSYNC) sync_file(disk, descriptor->inode);
+}
+
+static ssize_t transfer(long call, enum Direction direction, int fd, long data, size_t count, off_t offset) {
+  Disk *disk = disk_of(fd);
+  long start = disk ? now() : 0;
+  long bytes = syscall(call, fd, data, count, offset, 0L);
+  if (disk && bytes > 0) (direction == READ ? on_read : on_write)(disk, &descriptors[fd], start, offset, bytes);
+  return bytes;
+}
+
+// The C library's functions
+
+int open(const char *path, int flags, ...) {
+  va_list rest;
+  va_start(rest, flags);
+  int fd = open_file(AT_FDCWD, path, flags, rest);
+  va_end(rest);
+  return fd;
+}
+
+int openat(int parent, const char *path, int flags, ...) {
+  va_list rest;
+  va_start(rest, flags);
+  int fd = open_file(parent, path, flags, rest);
+  va_end(rest);
+  return fd;
+}
+
+ssize_t read(int fd, void *data, size_t bytes) {
+  return transfer(SYS_read, READ, fd, (long) data, bytes, NO_OFFSET);
+}
+
+ssize_t pread(int fd, void *data, size_t bytes, off_t offset) {
+  return transfer(SYS_pread64, READ, fd, (long) data, bytes, offset);
+}
+
+ssize_t readv(int fd, const struct iovec *parts, int count) {
+  return transfer(SYS_readv, READ, fd, (long) parts, count, NO_OFFSET);
+}
+
+ssize_t preadv(int fd, const struct iovec *parts, int count, off_t offset) {
+  return transfer(SYS_preadv, READ, fd, (long) parts, count, offset);
+}
+
+ssize_t write(int fd, const void *data, size_t bytes) {
+  return transfer(SYS_write, WRITE, fd, (long) data, bytes, NO_OFFSET);
+}
+
+ssize_t pwrite(int fd, const void *data, size_t bytes, off_t offset) {
+  return transfer(SYS_pwrite64, WRITE, fd, (long) data, bytes, offset);
+}
+
+ssize_t writev(int fd, const struct iovec *parts, int count) {
+  return transfer(SYS_writev, WRITE, fd, (long) parts, count, NO_OFFSET);
+}
+
+ssize_t pwritev(int fd, const struct iovec *parts, int count, off_t offset) {
+  return transfer(SYS_pwritev, WRITE, fd, (long) parts, count, offset);
+}
+
+int fsync(int fd) {
+  Disk *disk = disk_of(fd);
+  return disk ? sync_file(disk, descriptors[fd].inode) : syscall(SYS_fsync, fd);
+}
+
+int fdatasync(int fd) {
+  Disk *disk = disk_of(fd);
+  return disk ? sync_file(disk, descriptors[fd].inode) : syscall(SYS_fdatasync, fd);
+}
+
+int sync_file_range(int fd, off_t offset, off_t bytes, unsigned flags) {
+  return disk_of(fd) ? 0 : syscall(SYS_sync_file_range, fd, offset, bytes, flags);
+}
+
+int posix_fadvise(int fd, off_t offset, off_t bytes, int advice) {
+  return disk_of(fd) || !syscall(SYS_fadvise64, fd, offset, bytes, advice) ? 0 : errno;
+}
+
+void *mmap(void *address, size_t bytes, int protection, int flags, int fd, off_t offset) {
+  Disk *disk = flags & MAP_ANONYMOUS ? NULL : disk_of(fd);
+  if (disk) disk->counters[MAPPED_BYTES] += bytes;
+  return (void *) syscall(SYS_mmap, address, bytes, protection, flags, fd, offset);
+}
+
+// The dirty pages of a deleted file are never written.
+int unlink(const char *path) {
+  Disk *disk = disk_of_path(path);
+  struct stat status;
+  if (disk && !lstat(path, &status) && status.st_nlink == 1) {
+    pthread_mutex_lock(&disk->lock);
+    write_back(disk, now());
+    forget(find(disk, status.st_ino));
+    pthread_mutex_unlock(&disk->lock);
+  }
+  return syscall(SYS_unlinkat, AT_FDCWD, path, 0);
+}
+
+#ifdef __GLIBC__
+#define LARGE_FILE_ALIAS(name) extern __typeof__(name) name##64 __attribute__((alias(#name)))
+LARGE_FILE_ALIAS(open);
+LARGE_FILE_ALIAS(openat);
+LARGE_FILE_ALIAS(pread);
+LARGE_FILE_ALIAS(preadv);
+LARGE_FILE_ALIAS(pwrite);
+LARGE_FILE_ALIAS(pwritev);
+LARGE_FILE_ALIAS(posix_fadvise);
+LARGE_FILE_ALIAS(mmap);
+#endif
