@@ -4,7 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.SoftAssertions.assertSoftly;
 
 import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -36,6 +38,20 @@ class BusyDiskTest {
         softly.assertThat(Math.max(closed.peakBytes(), above.peakBytes())).as("space").isLessThan(maxMebibytes << 20);
       });
     }
+  }
+
+  /// WiscKey finds its garbage in bursts, which pass `collectPayBytes` at any write rate.
+  @Test
+  void aRateLimitHoldsWhileNoWriterWaits() {
+    long[] peakBytes = Stream.of("0", "4g").mapToLong(payBytes -> {
+      Map<String, String> options =
+          Map.of("compactionBytesPerSecond", "100k", "collectPayBytes", payBytes, "collectStallBytes", "4g");
+      try (BusyDisk disk = new BusyDisk("wisckey", 1, 500, 1 << 20, options)) {
+        return disk.run(200, 5_000).peakBytes();
+      }
+    }).toArray();
+
+    assertThat(peakBytes[0]).isEqualTo(peakBytes[1]);
   }
 
   /// The data must be large enough for `lazy-leveled` to have a tiered level below level 0.

@@ -63,7 +63,7 @@ final class Maintenance {
     this.stalls = new StallAccount(context, "collections");
     this.throttle = new WriteThrottle(context, stalls);
     this.jobs = new JobTracker(context.environment().scheduler());
-    tree.rateLimit().liftWhile(() -> debtBytes > 0 && debtBytes >= options.collectPayBytes());
+    tree.rateLimit().liftWhile(() -> stalls.isStalled() || throttle.hasDelayedRecently());
   }
 
   private long nowNanos() {

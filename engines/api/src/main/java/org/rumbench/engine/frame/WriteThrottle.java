@@ -16,6 +16,7 @@ public final class WriteThrottle {
   private static final long DELAY_NANOS = 4_000_000;
   private static final long MAX_COST_NANOS = 100_000_000;
 
+  private static final long RECENT_NANOS = 1_000_000_000;
   private static final long SAMPLE_NANOS = 20_000_000;
   /// In a longer gap between two writes under pressure, the store may have been idle.
   private static final long MAX_SAMPLE_NANOS = 200_000_000;
@@ -25,6 +26,7 @@ public final class WriteThrottle {
 
   private final EngineContext context;
   private final StallAccount stalls;
+  private volatile long delayedNanos;
   private long dueNanos;
   /// The last write that was charged.
   private long chargedBytes;
@@ -40,6 +42,7 @@ public final class WriteThrottle {
     this.context = context;
     this.stalls = stalls;
     this.dueNanos = context.environment().clock().nanos();
+    this.delayedNanos = dueNanos - RECENT_NANOS;
     this.sampledNanos = dueNanos - MAX_SAMPLE_NANOS;
   }
 
@@ -54,8 +57,14 @@ public final class WriteThrottle {
     if (pressure <= 0 || tryCharge(lengthBytes, pressure)) {
       return true;
     }
+    delayedNanos = context.environment().clock().nanos();
     stalls.delay(causeIndex, reason, DELAY_NANOS);
     return false;
+  }
+
+  /// Whether it has delayed a writer within the last second.
+  public boolean hasDelayedRecently() {
+    return context.environment().clock().nanos() - delayedNanos < RECENT_NANOS;
   }
 
   private synchronized boolean tryCharge(long lengthBytes, double pressure) {
