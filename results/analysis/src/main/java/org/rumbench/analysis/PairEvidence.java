@@ -43,7 +43,8 @@ record PairEvidence(Metric metric, CellSummary subject, CellSummary reference, b
       obstacle = RateBounds.OVERLAP;
     }
     Outcome outcome = outcome(ratio, obstacle.isEmpty(), false);
-    return new PairVerdict(metric, subject, reference, ratio, null, Basis.STEPS, 0, outcome, warnings(), obstacle);
+    RatioInterval range = own.over(other).orElse(null);
+    return new PairVerdict(metric, subject, reference, ratio, range, Basis.STEPS, 0, outcome, warnings(), obstacle);
   }
 
   /// Short blocks and coarse steps overstate the error, so enough repeats may show more.

@@ -146,7 +146,8 @@ public record PairVerdict(
     }
     String reason = basis == Basis.TURNS && !obstacle.isEmpty() ? "one stall" : "too noisy";
     String ends = isTooWide() ? reason : number(interval.low()) + " to " + number(interval.high());
-    return number(ratio) + "×" + flag + (basis == Basis.MARGIN && !isTooWide() ? " (range " : " (") + ends + ")";
+    boolean isRange = basis == Basis.MARGIN || basis == Basis.STEPS;
+    return number(ratio) + "×" + flag + (isRange && !isTooWide() ? " (range " : " (") + ends + ")";
   }
 
   private String valueText(CellSummary summary) {

@@ -14,7 +14,8 @@ import org.rumbench.result.MetricSpec;
 public record RateBounds(double low, double high) {
   public static final MetricSpec LOW = spec("ladder.max-rate-low", "Rate clearly within target");
   public static final MetricSpec HIGH = spec("ladder.max-rate-high", "Rate clearly beyond target");
-  static final String NOTE = "A rate's bounds are steps that clearly met and clearly missed the target.";
+  static final String NOTE = "A rate's bounds are steps that clearly met and clearly missed the target or fell "
+      + "behind; its ratio is as coarse as these steps.";
 
   static final String OVERLAP = "no step of the ladder separates them";
   private static final Set<String> BOUNDED = Set.of("ladder.rate-at-target", "ladder.max-rate");
@@ -35,6 +36,13 @@ public record RateBounds(double low, double high) {
     }
     double high = highs.length < lows.length ? Double.POSITIVE_INFINITY : Arrays.stream(highs).max().orElseThrow();
     return Optional.of(new RateBounds(Arrays.stream(lows).min().orElseThrow(), high));
+  }
+
+  /// The ratios that both bounds allow; empty if one of them is open.
+  Optional<RatioInterval> over(RateBounds other) {
+    return low > 0 && other.low > 0 && Double.isFinite(high + other.high)
+        ? Optional.of(new RatioInterval(low / other.high, high / other.low))
+        : Optional.empty();
   }
 
   /// Whether it met the target at a rate at which the other missed it.

@@ -297,4 +297,9 @@ public record Cell(
   public boolean hasEmulatedDisk() {
     return !isSimulated && studyResults().containsKey("device");
   }
+
+  /// Whether its engine's I/O went past its emulated disk, so that its timings are not those of that disk.
+  public boolean hasBypassedDisk() {
+    return hasEmulatedDisk() && hasMark(MarkKind.CACHED_READS);
+  }
 }

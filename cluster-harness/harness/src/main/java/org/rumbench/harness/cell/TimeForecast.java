@@ -41,6 +41,7 @@ public final class TimeForecast {
   /// Bytes written a second then, where records are long.
   private static final double CLUSTER_BYTES = 25e6;
   private static final double ENGINE_BYTES = 60e6;
+  private static final double SIMULATED_BYTES = 100e6;
   /// Bytes that engines write to files a second, which bounds a large store by its write amplification.
   private static final double FILE_BYTES = 250e6;
   private static final double WRITE_AMPLIFICATION = 7;
@@ -138,7 +139,7 @@ public final class TimeForecast {
     double rate = Math.min(
         target.isExternal() ? OUTSIDE_RATE : target.isBare() ? ENGINE_RATE
             : target.hasVirtualTime() ? simulatedRate : clusterRate,
-        (target.isBare() ? ENGINE_BYTES : CLUSTER_BYTES) / recordBytes);
+        (target.isBare() ? ENGINE_BYTES : target.hasVirtualTime() ? SIMULATED_BYTES : CLUSTER_BYTES) / recordBytes);
     SequencedMap<String, Double> phases = new LinkedHashMap<>();
     phases.put(START, target.isExternal() ? OUTSIDE_START_SECONDS * settings.longOf("cluster.nodes") : START_SECONDS);
     double copies = target.isBare() ? 1 : settings.doubleOf("cluster.replicas");

@@ -78,7 +78,8 @@ final class DeviceView {
     long rates = columns.stream()
         .map(each -> each.shown().phase(Phase.RUN).map(Phase::targetOperationsPerSecond)).distinct().count();
     List<CellSummary> valid = columns.stream()
-        .filter(each -> !each.isOverloaded() && each.errors() == 0 && each.estimate(Metric.READ_P99).isPresent())
+        .filter(each -> each.shown().phase(Phase.RUN).filter(Phase::isOverloaded).isEmpty())
+        .filter(each -> !hasErrors(each) && each.estimate(Metric.READ_P99).isPresent())
         .filter(each -> !each.marks().contains(MarkKind.CACHED_READS))
         .toList();
     if (columns.size() < 2 || rates > 1 || valid.isEmpty()) {
@@ -87,5 +88,12 @@ final class DeviceView {
     List<String> best = Leaders.unbeaten(Metric.READ_P99, valid).stream()
         .map(each -> each.design() + (each.marks().contains(MarkKind.OVER_BUDGET) ? " (over budget)" : "")).toList();
     return Optional.of(best.size() == columns.size() ? "all designs" : String.join(" and ", best));
+  }
+
+  /// A ladder overloads its last step on purpose, so only the phase `run` counts.
+  private static boolean hasErrors(CellSummary summary) {
+    return summary.cells().stream().flatMap(cell -> cell.phase(Phase.RUN).stream())
+        .flatMap(phase -> phase.operations().stream())
+        .anyMatch(count -> count.unavailable() + count.timedOut() + count.failed() + count.unsupported() > 0);
   }
 }

@@ -116,9 +116,12 @@ final class DiskLadder {
 
   /// At least two for each block of the interval, and the same for each.
   private long seconds(double rate) {
+    return BlockInterval.BLOCKS * Math.max(2, (long) Math.ceil(operationsPerStep() / rate / BlockInterval.BLOCKS));
+  }
+
+  private double operationsPerStep() {
     double writes = MethodChoice.ALLOWANCE * OVERWRITES.in(settings) * Math.max(MIN_RECORDS, (double) spec.records());
-    double operations = writes / Math.max(MIN_WRITE_SHARE, writeShare());
-    return BlockInterval.BLOCKS * Math.max(2, (long) Math.ceil(operations / rate / BlockInterval.BLOCKS));
+    return writes / Math.max(MIN_WRITE_SHARE, writeShare());
   }
 
   private double writeShare() {
@@ -168,7 +171,15 @@ final class DiskLadder {
     }
     if (BACKGROUND_SHARE.isOn(settings)) {
       lines.put("rate limit", "background work reads at most " + Units.number(limitBytesPerSecond() / 1e6)
-          + " MB/s, unless a design's option is set");
+          + " MB/s, unless a design's option is set"
+          + "; all but Bitcask and RocksDB lift it when they fall far behind");
+    }
+    if (share(OperationType.INSERT) > 0) {
+      double growth = operationsPerStep() * share(OperationType.INSERT) / spec.records();
+      lines.put("notice: higher steps have more data", "each inserts " + Units.number(growth) + " times the load");
+    }
+    if (2 * MemoryBudget.bytes(settings) > spec.loadedBytes() / MemoryBudget.nodesPerCopy(settings)) {
+      lines.put("notice: the steps may not fill the disk", "their rates assume that every get reads from it");
     }
     return lines;
   }

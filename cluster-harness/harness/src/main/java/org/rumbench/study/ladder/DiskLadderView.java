@@ -15,6 +15,7 @@ import org.rumbench.result.Phase;
 import org.rumbench.result.StudyResult;
 import org.rumbench.study.device.DeviceStudy;
 import org.rumbench.study.slow.SlowReads;
+import org.rumbench.workload.OperationType;
 
 /// The section of a [DiskLadder]: all points in one chart, and a table of the common step, which is the phase `run`.
 final class DiskLadderView {
@@ -54,8 +55,14 @@ final class DiskLadderView {
         .map(text -> " This is " + text + ".").orElse("");
     String finding = (isOneStep ? tails(measured) : rates(measured))
         + SlowReads.sentence(measured) + scale + LadderView.caveats(measured)
+        + (hasInserts(first) ? " Inserts grow the data from step to step." : "")
         + LadderView.caveat(measured, "Has no rate limit to set", each -> observed(each, UNLIMITED) > 0);
     return new StudyView(LadderStudy.NAME, LadderView.TITLE, finding, true, blocks);
+  }
+
+  private static boolean hasInserts(CellSummary summary) {
+    return summary.shown().phase(Phase.RUN).stream().flatMap(phase -> phase.operations().stream())
+        .anyMatch(count -> count.operation().equals(OperationType.INSERT.name()));
   }
 
   private static List<StudyView.Block> blocksOfAllSteps(List<CellSummary> summaries, List<CellSummary> measured) {
@@ -73,7 +80,16 @@ final class DiskLadderView {
 
   private static String rates(List<CellSummary> summaries) {
     String target = LadderView.ladders(summaries.getFirst()).findFirst().orElseThrow().target();
-    return values(summaries, Metric.stored(LadderStudy.MAX_RATE), "op/s with a " + target);
+    return values(summaries, Metric.stored(LadderStudy.MAX_RATE), "sustained op/s with a " + target) + limit(summaries);
+  }
+
+  private static String limit(List<CellSummary> summaries) {
+    List<String> others = summaries.stream()
+        .filter(each -> !LadderView.ladders(each).allMatch(Ladder::isLimitedByBacklog)).map(CellSummary::name).toList();
+    return others.size() == summaries.size()
+        ? ""
+        : " A growing backlog sets these rates before the latency does"
+            + (others.isEmpty() ? "." : ", except for " + String.join(", ", others) + ".");
   }
 
   private static String tails(List<CellSummary> summaries) {
@@ -87,7 +103,7 @@ final class DiskLadderView {
           .map(each -> each.median() == 0 ? "none" : Units.number(each.median())).orElse("unknown");
       String asterisk = summary.doubts(metric).isEmpty() ? "" : "*";
       byPoint.computeIfAbsent(summary.pointName(), _ -> new ArrayList<>())
-          .add(summary.design() + " " + value + asterisk);
+          .add(summary.design() + " " + (summary.shown().hasBypassedDisk() ? LadderView.BYPASSED : value + asterisk));
     }
     String method = summaries.getFirst().shown().isSimulated() ? "Modelled " : "Emulated ";
     return byPoint.entrySet().stream()

@@ -39,6 +39,10 @@ record Ladder(List<Step> steps, double percentile, double targetNanos) {
       return load.hasGrowingBacklog(CLEAR_FACTOR);
     }
 
+    boolean isAtBacklogLimit() {
+      return load.hasGrowingBacklog(1 / CLEAR_FACTOR);
+    }
+
     private List<LatencySummary> responses() {
       return phase.latencies().stream()
           .filter(latency -> latency.kind() == LatencyKind.RESPONSE && latency.count() > 0).toList();
@@ -140,6 +144,12 @@ record Ladder(List<Step> steps, double percentile, double targetNanos) {
     return steps.stream().allMatch(step -> judge(step) == Verdict.MISSED)
         ? Optional.of(0.0)
         : steps.stream().filter(step -> judge(step) == Verdict.MET).map(Step::rate).max(Double::compare);
+  }
+
+  /// Whether the step after [#rateAtTarget] kept the latency, and missed the target only by its backlog.
+  boolean isLimitedByBacklog() {
+    return ascending().filter(step -> step.rate > rateAtTarget().orElse(0.0)).limit(1)
+        .anyMatch(step -> step.load.hasGrowingBacklog(1) && slowestNanos(step) <= targetNanos);
   }
 
   /// Whether a step below [#rateAtTarget] missed the target.

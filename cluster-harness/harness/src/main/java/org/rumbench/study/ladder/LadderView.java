@@ -26,6 +26,7 @@ import org.rumbench.result.Phase;
 /// The section of the ladder: the highest rates, and latency over the offered rate for each sweep point.
 final class LadderView {
   static final String TITLE = "Latency over load";
+  static final String BYPASSED = "bypassed the disk";
   static final String NOTE = "A step is sustained if it is not overloaded, no replica misses a write and the "
       + "compaction backlog does not grow. It meets the target if every operation type does too. Rates between the "
       + "steps are not measured; 0 means that every step missed. Curves omit steps that were not sustained, and "
@@ -76,7 +77,8 @@ final class LadderView {
         rows.add(List.of(summary.name(), number(step.rate()),
             number(Metric.READ_P99.ofPhase(step.phase()).orElse(Double.NaN)),
             number(Metric.WRITE_P99.ofPhase(step.phase()).orElse(Double.NaN)),
-            number(step.load().space()), number(step.load().largestCompactions()), result(ladder, step)));
+            number(step.load().space()), number(step.load().largestCompactions()),
+            summary.shown().hasBypassedDisk() ? BYPASSED : result(ladder, step)));
       }
     }
     return new StudyView.TextRows("Steps of the first repeat",
@@ -89,7 +91,8 @@ final class LadderView {
 
   private static String result(Ladder ladder, Ladder.Step step) {
     if (step.isSustained()) {
-      return ladder.judge(step).name().toLowerCase(Locale.ROOT).replace('_', ' ');
+      return ladder.judge(step).name().toLowerCase(Locale.ROOT).replace('_', ' ')
+          + (step.isAtBacklogLimit() ? ", backlog at its limit" : "");
     }
     if (step.phase().isOverloaded()) {
       return "overloaded";

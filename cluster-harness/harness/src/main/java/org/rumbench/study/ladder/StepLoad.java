@@ -31,8 +31,8 @@ record StepLoad(double backlogGrowth, double missedWrites, double space, double 
   }
 
   /// A backlog is a sawtooth, so this compares its troughs in the thirds of a step that wrote `overwrites` times the
-  /// records. `backlog` has a fraction of the live data for each second. One that only rose to a low plateau is at the
-  /// limit: sustained, but not clearly.
+  /// records. `backlog` has a fraction of the live data for each second. One that only rose to a low plateau, or only
+  /// at the end, is at the limit: sustained, but not clearly.
   static double growth(List<Double> backlog, double overwrites) {
     int count = backlog.size();
     if (count < MIN_SECONDS) {
@@ -45,7 +45,9 @@ record StepLoad(double backlogGrowth, double missedWrites, double space, double 
       return Double.NaN; // One large compaction can span the last third of a short step.
     }
     boolean hasLevelledOff = last - middle < MAX_BACKLOG_GROWTH / 2 && last < MAX_PLATEAU;
-    double growth = hasLevelledOff ? Math.min(last - first, MAX_BACKLOG_GROWTH) : last - first;
+    // The last third can lie between two troughs.
+    boolean roseOnlyAtEnd = middle - first < MAX_BACKLOG_GROWTH / 2 && middle < MAX_PLATEAU;
+    double growth = hasLevelledOff || roseOnlyAtEnd ? Math.min(last - first, MAX_BACKLOG_GROWTH) : last - first;
     boolean wroteTooLittle = overwrites > 0 && overwrites < MIN_OVERWRITES;
     return wroteTooLittle && growth <= MAX_BACKLOG_GROWTH ? Double.NaN : growth;
   }

@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.rumbench.analysis.CellSummary;
+import org.rumbench.analysis.Metric;
 import org.rumbench.cluster.trace.LatencyCause;
 import org.rumbench.result.Cell;
 import org.rumbench.result.Phase;
@@ -20,13 +21,13 @@ public final class SlowReads {
 
   private SlowReads() {}
 
-  /// Names each design's largest cause, after a space; empty if none was traced.
+  /// Names each design's largest cause after a space, the longest tail first; empty if none was traced.
   public static String sentence(List<CellSummary> summaries) {
     Map<LatencyCause, List<String>> names = new LinkedHashMap<>();
-    summaries.forEach(summary -> largestCause(summary.shown())
+    Comparator<CellSummary> byTail = Comparator.comparingDouble(each -> -Metric.READ_P99.of(each.shown()).orElse(0));
+    summaries.stream().sorted(byTail).forEach(summary -> largestCause(summary.shown())
         .ifPresent(cause -> names.computeIfAbsent(cause, _ -> new ArrayList<>()).add(summary.name())));
-    List<Map.Entry<LatencyCause, List<String>>> groups =
-        names.entrySet().stream().sorted(Comparator.comparingInt(each -> each.getValue().size())).toList();
+    List<Map.Entry<LatencyCause, List<String>>> groups = List.copyOf(names.entrySet());
     boolean isComplete = names.values().stream().mapToInt(List::size).sum() == summaries.size();
     List<String> clauses = new ArrayList<>();
     for (Map.Entry<LatencyCause, List<String>> group : groups) {

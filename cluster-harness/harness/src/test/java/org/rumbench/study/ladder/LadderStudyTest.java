@@ -97,6 +97,7 @@ class LadderStudyTest {
     assertThat(StepLoad.growth(List.of(0.0, 4.0, 4.0, 4.0, 4.0, 4.0), 3)).as("a throttled one").isEqualTo(4);
     assertThat(StepLoad.growth(List.of(0.0, 0.0, 0.01, 0.01, 0.02, 0.02), 0.01)).as("on a large store").isNaN();
     assertThat(StepLoad.growth(List.of(0.0, 0.1, 0.0, 0.2, 1.0, 1.4), 0.6)).as("one full compaction").isNaN();
+    assertThat(StepLoad.growth(List.of(0.02, 1.0, 0.9, 0.0, 0.35, 1.4), 3)).as("a long cycle").isEqualTo(0.1);
   }
 
   @Test

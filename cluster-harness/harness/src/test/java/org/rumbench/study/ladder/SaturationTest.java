@@ -72,6 +72,7 @@ class SaturationTest {
     assertThat(behind.isOverloaded()).isFalse();
     assertThat(behind.median(LadderStudy.SUSTAINED_RATE)).isEqualTo(10);
     assertThat(behind.warnings(Metric.READ_P99.in("high"))).contains(MarkKind.GROWING_BACKLOG);
+    assertThat(LadderView.ladders(behind)).allMatch(Ladder::isLimitedByBacklog);
     assertThat(free.median(LadderStudy.SUSTAINED_RATE)).isEqualTo(1500);
   }
 
