@@ -2,8 +2,9 @@ name: tail-latency
 group: Start here
 question: How much load does each design take within a latency target?
 description: >
-  Three simulated nodes hold eight times their memory, each on its own modelled disk. The load rises until a design is
-  saturated. Each design runs by default, and with the reads of its background work limited to 40 % of the disk's
+  Three nodes hold eight times their memory, each on its own disk. They are simulated, and the load rises until a design
+  is saturated. With an external design, all run on emulated disks instead, by default only at the common step.
+  Each design runs by default, and with the reads of its background work limited to 40 % of the disk's
   bandwidth. The common step is the rate at which a typical leveled tree would use two thirds of the disk.
 designs: [leveled, size-tiered, bitcask, wisckey]
 settings:

@@ -221,7 +221,9 @@ record AnswerCards(SequencedMap<Metric, AnswerPicture.Card> cards, List<Figures.
       default -> metric.unit() + (metric.isLatency() ? load(view, metric) : "");
     };
     boolean isModelled = metric.isTimed() && view.run().cells().stream().anyMatch(Cell::isSimulated);
-    return (isModelled ? "modelled " : "") + unit + (metric.isMoreBetter() ? " · higher is better" : "");
+    boolean isEmulated = metric.isTimed() && view.run().cells().stream().anyMatch(Cell::hasEmulatedDisk);
+    return (isModelled ? "modelled " : isEmulated ? "emulated " : "")
+        + unit + (metric.isMoreBetter() ? " · higher is better" : "");
   }
 
   private static String perReplica(View view) {

@@ -170,10 +170,11 @@ public final class Studies {
 
   private static String caveats(String finding, List<CellSummary> summaries, List<Metric> metrics) {
     boolean hasTimes = metrics.stream().anyMatch(metric -> metric.spec().kind() != MetricKind.COUNT);
+    String cause = summaries.stream().anyMatch(each -> each.shown().hasEmulatedDisk()) ? " The host" : " Other load";
     return (hasTimes && summaries.stream().anyMatch(each -> each.shown().isSimulated()) ? " Times are modelled." : "")
         + (hasTimes && !finding.contains("disturbed")
             && summaries.stream().anyMatch(each -> each.marks().contains(MarkKind.DISTURBED))
-            ? " Other load disturbed some cells, which inflates their times." : "")
+            ? cause + " disturbed some cells, which inflates their times." : "")
         + (summaries.stream().flatMap(each -> each.cells().stream()).allMatch(Cell::isComplete)
             ? "" : " Some cells are incomplete.");
   }

@@ -275,7 +275,9 @@ final class AnswerSentence {
     boolean isModelled = metric.isTimed() && measured(metric).stream().allMatch(each -> each.shown().isSimulated());
     boolean isOfOverwrites = measured(metric).stream().allMatch(each -> AgedStore.isAgeing(each.shown()))
         && !PreparedMetrics.isAnsweredByAgeing(metric, rivals.summaries());
-    return (isModelled ? "modelled " : "") + Headlines.noun(metric) + (isOfOverwrites ? " under overwrites" : "");
+    boolean isEmulated = metric.isTimed() && measured(metric).stream().anyMatch(each -> each.shown().hasEmulatedDisk());
+    return (isModelled ? "modelled " : "") + (isEmulated ? "emulated " : "")
+        + Headlines.noun(metric) + (isOfOverwrites ? " under overwrites" : "");
   }
 
   private List<CellSummary> measured(Metric metric) {

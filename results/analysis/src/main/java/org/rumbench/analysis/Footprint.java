@@ -115,7 +115,8 @@ public final class Footprint {
         : "this host has " + Units.number(run.provenance().memoryBytes() / MIB / 1024) + " GiB. " + deviceReads(cells);
     boolean lacksBudget = isAutomatic(run) && "0".equals(run.provenance().configuration().get("memory.budgetMiB"));
     return "Data: " + data + memory + (lacksBudget ? ", with no common memory budget; " : "; ") + host
-        + (cells.stream().anyMatch(Cell::hasEmulatedDisk) ? " The disks are emulated." : "")
+        + (cells.stream().anyMatch(Cell::hasEmulatedDisk)
+            ? " The disks are emulated, and their byte counts stand in for the kernel's." : "")
         + (isCached(run) ? " " + CACHED : "");
   }
 

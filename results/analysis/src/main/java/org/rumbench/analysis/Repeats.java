@@ -52,7 +52,8 @@ final class Repeats {
 
   /// Why no verdict on a metric may rest on a cell.
   static Optional<MarkKind> refusal(Cell cell, Metric metric) {
-    return Stream.of(INCOMPLETE, UNLIKE, List.of(MarkKind.OVERLOADED, MarkKind.DISTURBED)).flatMap(List::stream)
+    List<MarkKind> bypass = cell.hasBypassedDisk() ? List.of(MarkKind.CACHED_READS) : List.of();
+    return Stream.of(INCOMPLETE, UNLIKE, bypass, List.of(MarkKind.OVERLOADED, MarkKind.DISTURBED)).flatMap(List::stream)
         .filter(Warnings.on(cell, metric)::contains).findFirst();
   }
 

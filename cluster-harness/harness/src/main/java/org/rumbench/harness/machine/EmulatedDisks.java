@@ -40,7 +40,9 @@ public final class EmulatedDisks {
     /// The modelled time of all waits.
     MODELLED_NANOS,
     /// The time that the host added to them.
-    EXCESS_NANOS
+    EXCESS_NANOS,
+    /// The time of the buffered writes and opens that the host held up for over 20 ms.
+    STALL_NANOS
   }
 
   private final MethodHandle setTimed = function("rumbench_disk_set_timed", FunctionDescriptor.ofVoid(JAVA_BOOLEAN));

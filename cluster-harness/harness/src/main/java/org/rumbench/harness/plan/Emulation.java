@@ -12,6 +12,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.rumbench.engine.DesignVariant;
 import org.rumbench.engine.EngineFactory;
+import org.rumbench.engine.EngineOptions;
 import org.rumbench.harness.UserException;
 import org.rumbench.storage.sim.DeviceModel;
 
@@ -73,14 +74,15 @@ public final class Emulation {
   static void check(Configuration settings) {
     DeviceModel device = DeviceSettings.model(settings);
     String name = DeviceSettings.KEY + "=" + DeviceSettings.name(settings);
+    String remedy = "use the defaults of --device cloud, or target=simulated with built-in designs";
     boolean isSlowEnough = Math.max(device.readIops(), device.writeIops()) <= MAX_IOPS
         && Math.max(device.readBytesPerSecond(), device.writeBytesPerSecond()) <= MAX_BYTES_PER_SECOND
         && Math.min(device.latencyNanos(), device.writeLatencyNanos()) >= 1_000 * MIN_LATENCY_MICROS;
     UserException.require(isSlowEnough, String.format(Locale.ROOT,
-        "%s needs target=simulated: it is too fast to emulate, with over %,d IOPS, over %,d MB/s or under %d us",
-        name, MAX_IOPS, MAX_BYTES_PER_SECOND / 1_000_000, MIN_LATENCY_MICROS));
+        "%s is too fast to emulate, with over %,d IOPS, over %,d MB/s or under %d us; %s",
+        name, MAX_IOPS, MAX_BYTES_PER_SECOND / 1_000_000, MIN_LATENCY_MICROS, remedy));
     UserException.require(device.cost() == DeviceModel.Cost.THROTTLED,
-        name + " needs target=simulated: only cloud and single-queue can be emulated");
+        name + ": only cloud and single-queue can be emulated; " + remedy);
     UserException.require(!PlannedChanges.mayChange(settings),
         name + " needs target=simulated for membership changes: only the first nodes get emulated disks");
   }
@@ -99,10 +101,12 @@ public final class Emulation {
       return Optional.empty();
     }
     Map<String, String> options = StoreSettings.effectiveOptions(design, settings).texts();
-    return Optional.of("unequal I/O sizes: %s has compaction_readahead_size=%s and writable_file_max_buffer_size=%s, "
-        .formatted(design.name(), options.getOrDefault("readAheadBytes", "2m"),
-            options.getOrDefault("fileBufferBytes", "1m"))
-        + "where leveled has 256k and 64k; its option extra sets them");
+    String form = "compaction_readahead_size=%s;writable_file_max_buffer_size=%s";
+    String own =
+        form.formatted(options.getOrDefault("readAheadBytes", "2m"), options.getOrDefault("fileBufferBytes", "1m"));
+    String builtIn = form.formatted("128k", "64k");
+    return Optional.of("unequal I/O sizes: " + design.name() + " has " + own + "; for those of leveled, --set 'engine."
+        + design.name() + ".extra=" + builtIn + "'").filter(_ -> !own.equals(builtIn));
   }
 
   /// The variants of a RocksDB design that concern the disk; none for other designs, and without emulation.
@@ -110,10 +114,13 @@ public final class Emulation {
     if (!isRocksdbOnDisk(design, settings)) {
       return List.of();
     }
-    String earlier = StoreSettings.options(design, settings).text(Variants.OWN_LINES);
+    EngineOptions options = StoreSettings.options(design, settings);
+    String earlier = options.text(Variants.OWN_LINES);
     long limit = Math.round(RATE_LIMIT_SHARE * DeviceSettings.model(settings).writeBytesPerSecond());
-    return List.of(variant("rate limiter", earlier, "rate_limiter_bytes_per_sec=" + limit),
-        variant("256 KiB read-ahead", earlier, "compaction_readahead_size=262144"));
+    DesignVariant readAhead = variant("128 KiB read-ahead", earlier, "compaction_readahead_size=131072");
+    return options.longOf("compactionBytesPerSecond") > 0
+        ? List.of(readAhead)
+        : List.of(variant("rate limiter", earlier, "rate_limiter_bytes_per_sec=" + limit), readAhead);
   }
 
   private static DesignVariant variant(String label, String earlierLines, String line) {

@@ -154,7 +154,9 @@ public final class EqualTerms {
     Set<String> scaled = budgetBytes == 0 ? Set.of() : design.optionsForBudget(budgetBytes).keySet();
     EngineOptions defaults = EngineOptions.of(design.options(), Map.of());
     ExternalEngines.cachedReads(design, point.configuration()).ifPresent(notices::add);
-    Emulation.ioSizes(design, point.configuration()).ifPresent(notices::add);
+    if (!point.designs().stream().allMatch(name -> name.startsWith("rocksdb-"))) {
+      Emulation.ioSizes(design, point.configuration()).ifPresent(notices::add);
+    }
     if (budgetBytes > 0 && design.isOutside() && scaled.isEmpty()) {
       notices.add(design.name() + " does not know the memory budget, so it may use more");
     }

@@ -103,6 +103,11 @@ public final class JvmMemory {
         + Math.round(Math.max(budgetBytes, hasDirectory(design) ? directoryBytes(settings, records) : 0) / MIB);
   }
 
+  /// The peak size of the files of a cell's loaded records, with room to spare.
+  public static double fileBytes(Configuration settings) {
+    return MAX_SPACE * storedBytes(settings, (double) ExperimentPlan.workload(settings).records());
+  }
+
   /// What all processes of a cell take of this machine's memory: its own JVM, and those of its local nodes.
   public static long localMib(PlannedCell cell) {
     Configuration settings = cell.configuration();

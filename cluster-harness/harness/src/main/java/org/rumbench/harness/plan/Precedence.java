@@ -66,6 +66,9 @@ final class Precedence {
     merged = JvmMemory.withMinHeap(merged, explicit.keySet());
     merged = TopologySettings.effective(merged, explicit.keySet());
     merged = Levels.effective(merged, written, required.keySet(), varied);
+    if (Emulation.isOn(merged) && overrides.containsKey(DeviceSettings.KEY) && !overrides.containsKey("storage")) {
+      explicit.remove("storage");
+    }
     merged = DeviceSettings.effective(merged, explicit.keySet());
     settings.checkRanges(merged);
     if (Emulation.isOn(merged)) {

@@ -126,7 +126,7 @@ public final class Turns {
       return Optional.of("faults, membership changes and link delays follow the machine's clock");
     }
     if (Emulation.isOn(settings)) {
-      return Optional.of("an emulated disk would refill its burst between them; --set run.repeats=5 decides timings");
+      return Optional.of("an emulated disk would refill its burst between them, so a verdict takes 5 repeats");
     }
     Optional<StudyPlan> steering = StudyPlan.all(settings).filter(Turns::steersPhases).findFirst();
     if (steering.isPresent()) {

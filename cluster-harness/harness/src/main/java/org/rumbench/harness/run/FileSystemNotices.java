@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BinaryOperator;
 import java.util.function.Function;
 import org.rumbench.harness.plan.Configuration;
 import org.rumbench.harness.plan.Emulation;
@@ -33,7 +34,7 @@ final class FileSystemNotices {
     Map<Path, String> settingByDirectory = new LinkedHashMap<>();
     for (PlannedCell cell : plan.cells()) {
       Configuration settings = cell.configuration();
-      if (RunDirectories.usesDisk(settings) && !settings.target().hasVirtualTime() && !Emulation.isOn(settings)) {
+      if (RunDirectories.usesDisk(settings) && !settings.target().hasVirtualTime()) {
         List<Path> roots = NodeDirectories.roots(settings);
         roots.forEach(root -> settingByDirectory.put(root, NodeDirectories.KEY));
         if (roots.isEmpty()) {
@@ -41,10 +42,19 @@ final class FileSystemNotices {
         }
       }
     }
+    BinaryOperator<String> words = plan.cells().stream().map(PlannedCell::configuration).anyMatch(Emulation::isOn)
+        ? FileSystemNotices::ofEmulation
+        : FileSystemNotices::notice;
     return settingByDirectory.entrySet().stream()
-        .map(each -> notice(types.apply(each.getKey()), each.getValue()))
+        .map(each -> words.apply(types.apply(each.getKey()), each.getValue()))
         .filter(notice -> !notice.isEmpty())
         .toList();
+  }
+
+  private static String ofEmulation(String type, String setting) {
+    return type.equals("tmpfs") ? ""
+        : "the emulated disk's files are on " + type + ", which can stall writes; choose a tmpfs with room for five "
+            + "times the data: --set " + setting + "=DIR";
   }
 
   private static String notice(String type, String setting) {

@@ -14,11 +14,13 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.rumbench.engine.cost.Costs;
 import org.rumbench.harness.UserException;
+import org.rumbench.harness.machine.Machine;
 import org.rumbench.harness.outside.Targets;
 import org.rumbench.harness.plan.Configuration;
 import org.rumbench.harness.plan.DirectReads;
 import org.rumbench.harness.plan.Emulation;
 import org.rumbench.harness.plan.ExperimentPlan;
+import org.rumbench.harness.plan.JvmMemory;
 import org.rumbench.harness.plan.NodeDirectories;
 import org.rumbench.harness.plan.NodeHosts;
 import org.rumbench.harness.plan.PlanExtension;
@@ -35,6 +37,7 @@ import org.rumbench.storage.system.TemporaryDirectory;
 final class RunDirectories implements AutoCloseable {
   /// Free space required where the run directory is created: for histogram logs, timeline and report of a large run.
   private static final long OUTPUT_BYTES = 64 << 20;
+  private static final Path SHARED_MEMORY = Path.of("/dev/shm");
   private static final String LOST_AND_FOUND = "lost\\+found";
 
   private final PendingRun pending;
@@ -165,7 +168,22 @@ final class RunDirectories implements AutoCloseable {
     }
   }
 
+  /// The journal of a real file system would stall the writes to an emulated disk.
+  private static boolean isEmulatedInMemory(ExperimentPlan plan) {
+    List<Configuration> onDisk = plan.withoutAgeing().cells().stream().map(PlannedCell::configuration)
+        .filter(RunDirectories::usesDisk).toList();
+    if (onDisk.isEmpty() || !onDisk.stream().allMatch(Emulation::isOn) || !Files.isWritable(SHARED_MEMORY)) {
+      return false;
+    }
+    double neededBytes =
+        onDisk.stream().mapToDouble(JvmMemory::fileBytes).reduce(DiskForecast.withPreparedStores(plan), Math::max);
+    return neededBytes <= Math.min(usableBytes(SHARED_MEMORY), Machine.physicalMemoryBytes() / 2);
+  }
+
   private static Path temporaryParent(ExperimentPlan plan) {
+    if (isEmulatedInMemory(plan)) {
+      return SHARED_MEMORY;
+    }
     boolean needsDirectIo = plan.cells().stream().map(PlannedCell::configuration).anyMatch(DirectReads::needsTemporaryParent);
     return (needsDirectIo ? DirectReads.temporaryParent() : Optional.<Path>empty())
         .orElse(Path.of(System.getProperty("java.io.tmpdir")));

@@ -86,7 +86,7 @@ public final class BacklogStudy implements Study {
     blocks.add(new StudyView.MetricTable("Tail, backlog and stalls", summaries, List.of(tail, Metric.WRITE_P99.in(phase),
         Metric.stored(START), Metric.stored(END), Metric.stored(BUSY), Metric.STALL_TIME, Metric.ENGINE_SPACE_PEAK)));
     blocks.add(new StudyView.Note("The backlog is each design's own estimate of the bytes that it still has to compact, so "
-        + "compare it only within a design. The limit of an LSM tree is lifted while writes are slowed down."));
+        + "compare it only within a design. The limit of a built-in tree is lifted while writes are slowed down."));
     boolean isLead = "true".equals(run.record().provenance().configuration().get(ON.name()))
         || summaries.stream().anyMatch(BacklogStudy::isBehind);
     return new StudyView(NAME, "Tail latency against backlog", String.join(" ", sentences).strip(), isLead, blocks);

@@ -50,10 +50,17 @@ record EmulationAudit(Map<Counter, Long> counters, long readBytes, long writtenB
   private static Optional<String> unseen(long seenBytes, long countedBytes, String rest) {
     return countedBytes - seenBytes <= MAX_UNSEEN_SHARE * countedBytes + SLACK_BYTES
         ? Optional.empty()
-        : Optional.of(String.format(Locale.ROOT, "the disk saw %,d of %,d bytes %s", seenBytes, countedBytes, rest));
+        : Optional.of(
+            String.format(Locale.ROOT, "the disk accounts for %,d of %,d bytes %s", seenBytes, countedBytes, rest));
   }
 
-  Optional<String> slowHost() {
+  /// `diskNanos` is the length of the phase, times the disks.
+  Optional<String> slowHost(long diskNanos) {
+    if (get(Counter.STALL_NANOS) > MAX_LATE_SHARE * diskNanos) {
+      return Optional.of(String.format(Locale.ROOT,
+          "the host stalled writes to the emulated disk for %,d ms; use more idle cores, or a data.dir in memory",
+          get(Counter.STALL_NANOS) / 1_000_000));
+    }
     double lateShare = (double) get(Counter.LATE_WAITS) / get(Counter.WAITS);
     double excessShare = (double) get(Counter.EXCESS_NANOS) / get(Counter.MODELLED_NANOS);
     if (get(Counter.WAITS) < MIN_WAITS || (lateShare <= MAX_LATE_SHARE && excessShare <= MAX_EXCESS_SHARE)) {
@@ -61,7 +68,7 @@ record EmulationAudit(Map<Counter, Long> counters, long readBytes, long writtenB
     }
     return Optional.of(String.format(Locale.ROOT,
         "the host is too slow for the emulated disk: it added %.0f %% to the disk's time, and %.1f %% of the calls "
-            + "were over 1 ms late; use more idle cores, fewer nodes, or a data.dir in memory",
+            + "were over 1 ms late; use more idle cores, or fewer --nodes",
         100 * excessShare, 100 * lateShare));
   }
 }

@@ -56,9 +56,10 @@ final class EmulationProbe implements Probe {
     int count = after.usages.size();
     long busyNanos =
         IntStream.range(0, count).mapToLong(disk -> after.usages.get(disk).nanosSince(before.usages.get(disk))).sum();
+    long diskNanos = count * (after.nanos - before.nanos);
     observations.put(phase + "." + DeviceProbe.BUSY_NANOS, (double) busyNanos);
-    observations.put(phase + "." + DeviceProbe.DEVICE_NANOS, (double) count * (after.nanos - before.nanos));
-    after.counts.since(before.counts).slowHost().ifPresent(reason -> marks.add(
+    observations.put(phase + "." + DeviceProbe.DEVICE_NANOS, (double) diskNanos);
+    after.counts.since(before.counts).slowHost(diskNanos).ifPresent(reason -> marks.add(
         new Mark(MarkKind.DISTURBED, MarkCause.SLOW_HOST, "phase " + phase + ": " + reason).inPhase(phase)));
     // An engine may count a compaction only at its end, in a later phase.
     bypass = after.counts.mapping(count).or(after.counts.since(Objects.requireNonNull(first).counts)::bypass);

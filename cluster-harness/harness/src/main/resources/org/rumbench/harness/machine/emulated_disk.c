@@ -8,6 +8,7 @@
 // are not durable. Calls on all other files pass through.
 #undef _FORTIFY_SOURCE
 #undef _FILE_OFFSET_BITS
+#undef _TIME_BITS
 #define _GNU_SOURCE
 #include <errno.h>
 #include <fcntl.h>
@@ -27,13 +28,14 @@
 #include <unistd.h>
 
 enum { MAX_DISKS = 128, MAX_DESCRIPTORS = 1 << 20, PAGE_BYTES = 4096, REQUEST_BYTES = 256 << 10 };
-enum { SECOND_NANOS = 1000000000, LATE_NANOS = 1000000, PAGE_LATENCY_NANOS = 13000, NO_OFFSET = -1 };
+enum { SECOND_NANOS = 1000000000, LATE_NANOS = 1000000, STALLED_NANOS = 20000000, PAGE_LATENCY_NANOS = 13000 };
+enum { NO_OFFSET = -1 };
 enum Direction { READ, WRITE };
 
 // In the order of EmulatedDisks.Counter, which describes them.
 enum Counter {
   IOPS_NANOS, BANDWIDTH_NANOS, READ_BYTES, WRITTEN_BYTES, ACCEPTED_BYTES, DIRTY_READ_BYTES, CACHED_READ_BYTES,
-  MAPPED_BYTES, WAITS, LATE_WAITS, MODELLED_NANOS, EXCESS_NANOS, COUNTERS
+  MAPPED_BYTES, WAITS, LATE_WAITS, MODELLED_NANOS, EXCESS_NANOS, STALL_NANOS, COUNTERS
 };
 
 typedef struct {
@@ -136,6 +138,12 @@ static void complete(Disk *disk, long start, long end) {
   disk->counters[EXCESS_NANOS] += excess_nanos;
 }
 
+// Counts a call without a modelled time that the host has held up, as a journal commit does.
+static void check_stall(Disk *disk, long start) {
+  long nanos = now() - start;
+  if (nanos > STALLED_NANOS) disk->counters[STALL_NANOS] += nanos;
+}
+
 // The device and its write-back. The caller holds the disk's lock.
 
 // Queues one request behind the two token buckets, and returns when it completes.
@@ -186,7 +194,9 @@ static File *next_writer(Disk *disk) {
 // Write-back has no thread: each call first issues the requests that have become ready, at their own times.
 static void write_back(Disk *disk, long until) {
   for (File *file; (file = next_writer(disk)) && next_write_at(file) <= until;) {
-    long bytes = MIN(REQUEST_BYTES, howmany(file->due_bytes - file->issued_bytes, MAX(1, file->seeks)));
+    long extent_bytes = (file->accepted_bytes - file->issued_bytes) / MAX(1, file->seeks);
+    long request_bytes = file->seeks > 1 ? MAX(PAGE_BYTES, extent_bytes - extent_bytes % PAGE_BYTES) : extent_bytes;
+    long bytes = MIN(MIN(REQUEST_BYTES, request_bytes), file->due_bytes - file->issued_bytes);
     long end = submit(disk, WRITE, next_write_at(file), bytes);
     file->slot_free_at[file->requests++ % model.write_back_depth] = end;
     file->written_at = MAX(file->written_at, end);
@@ -204,9 +214,9 @@ static void make_due(File *file, long due_bytes, long at) {
   file->due_bytes = due_bytes;
 }
 
-static long queued_bytes(Disk *disk) {
+static long dirty_bytes(Disk *disk) {
   long bytes = 0;
-  for (File *file = disk->files; file; file = file->next) bytes += file->due_bytes - file->issued_bytes;
+  for (File *file = disk->files; file; file = file->next) bytes += file->accepted_bytes - file->issued_bytes;
   return bytes;
 }
 
@@ -249,7 +259,12 @@ static void write_buffered(Disk *disk, ino_t inode, long bytes, bool is_seek) {
   file->seeks += is_seek;
   make_due(file, file->accepted_bytes - (file->accepted_bytes - file->due_bytes) % model.write_back_bytes, at);
   write_back(disk, at);
-  while (queued_bytes(disk) > model.dirty_limit_bytes) await_write_back(disk, next_writer(disk));
+  while (dirty_bytes(disk) > model.dirty_limit_bytes) {
+    if (!next_writer(disk)) {
+      for (File *each = disk->files; each; each = each->next) make_due(each, each->accepted_bytes, now());
+    }
+    await_write_back(disk, next_writer(disk));
+  }
   pthread_mutex_unlock(&disk->lock);
 }
 
@@ -278,6 +293,7 @@ static int sync_file(Disk *disk, ino_t inode) {
 // Which calls concern a disk
 
 static Disk *disk_of_path(const char *path) {
+  if (strstr(path, "/../")) return NULL;
   for (Disk *disk = disks; disk < disks + disk_count; disk++) {
     size_t length = strlen(disk->directory);
     if (!strncmp(path, disk->directory, length) && (path[length] == '/' || !path[length])) return disk;
@@ -297,12 +313,14 @@ static Disk *disk_of(int fd) {
 static int open_file(int parent, const char *path, int flags, va_list rest) {
   mode_t mode = flags & O_CREAT || (flags & O_TMPFILE) == O_TMPFILE ? va_arg(rest, mode_t) : 0;
   Disk *disk = path[0] == '/' ? disk_of_path(path) : strstr(path, "..") ? NULL : disk_of(parent);
+  long start = now();
   int fd = syscall(SYS_openat, parent, path, disk ? flags & ~(O_DIRECT | O_SYNC) : flags, mode);
   if (fd < 0 || fd >= MAX_DESCRIPTORS) return fd;
   struct stat status;
   descriptors[fd].disk = NULL;
   if (disk && !fstat(fd, &status)) {
     descriptors[fd] = (Descriptor) {.disk = disk, .device = status.st_dev, .inode = status.st_ino, .flags = flags};
+    check_stall(disk, start);
   }
   return fd;
 }
@@ -310,7 +328,7 @@ static int open_file(int parent, const char *path, int flags, va_list rest) {
 static void on_read(Disk *disk, Descriptor *descriptor, long start, long offset, long bytes) {
   if (!(descriptor->flags & O_DIRECT)) {
     long end = descriptor->write_end;
-    bool is_dirty = offset != NO_OFFSET && offset < end && offset >= end - REQUEST_BYTES;
+    bool is_dirty = offset < end && offset >= end - REQUEST_BYTES;
     disk->counters[is_dirty ? DIRTY_READ_BYTES : CACHED_READ_BYTES] += bytes;
   } else if (is_timed) {
     transfer_directly(disk, READ, start, bytes);
@@ -320,14 +338,15 @@ static void on_read(Disk *disk, Descriptor *descriptor, long start, long offset,
 }
 
 static void on_write(Disk *disk, Descriptor *descriptor, long start, long offset, long bytes) {
-  bool is_seek = offset != NO_OFFSET && offset != descriptor->write_end;
-  descriptor->write_end = (is_seek ? offset : descriptor->write_end) + bytes;
+  bool is_seek = offset != descriptor->write_end;
+  descriptor->write_end = offset + bytes;
   disk->counters[ACCEPTED_BYTES] += bytes;
   if (!is_timed) {
     disk->counters[WRITTEN_BYTES] += bytes;
   } else if (descriptor->flags & O_DIRECT) {
     transfer_directly(disk, WRITE, start, bytes);
   } else {
+    check_stall(disk, start);
     write_buffered(disk, descriptor->inode, bytes, is_seek);
   }
   if (descriptor->flags & O_DSYNC) sync_file(disk, descriptor->inode);
@@ -337,8 +356,21 @@ static ssize_t transfer(long call, enum Direction direction, int fd, long data, 
   Disk *disk = disk_of(fd);
   long start = disk ? now() : 0;
   long bytes = syscall(call, fd, data, count, offset, 0L);
-  if (disk && bytes > 0) (direction == READ ? on_read : on_write)(disk, &descriptors[fd], start, offset, bytes);
+  if (!disk || bytes <= 0) return bytes;
+  if (offset == NO_OFFSET) offset = lseek(fd, 0, SEEK_CUR) - bytes;
+  (direction == READ ? on_read : on_write)(disk, &descriptors[fd], start, offset, bytes);
   return bytes;
+}
+
+// No byte count would show a missed fsync, so this also follows descriptors that it has not seen opened.
+static int sync_descriptor(long call, int fd) {
+  Disk *disk = disk_of(fd);
+  char link[32];
+  char path[PATH_MAX] = "";
+  snprintf(link, sizeof link, "/proc/self/fd/%d", fd);
+  if (!disk && readlink(link, path, sizeof path - 1) > 0) disk = disk_of_path(path);
+  struct stat status;
+  return disk && !fstat(fd, &status) ? sync_file(disk, status.st_ino) : syscall(call, fd);
 }
 
 // The C library's functions
@@ -392,13 +424,11 @@ ssize_t pwritev(int fd, const struct iovec *parts, int count, off_t offset) {
 }
 
 int fsync(int fd) {
-  Disk *disk = disk_of(fd);
-  return disk ? sync_file(disk, descriptors[fd].inode) : syscall(SYS_fsync, fd);
+  return sync_descriptor(SYS_fsync, fd);
 }
 
 int fdatasync(int fd) {
-  Disk *disk = disk_of(fd);
-  return disk ? sync_file(disk, descriptors[fd].inode) : syscall(SYS_fdatasync, fd);
+  return sync_descriptor(SYS_fdatasync, fd);
 }
 
 int sync_file_range(int fd, off_t offset, off_t bytes, unsigned flags) {

@@ -24,6 +24,11 @@ class EmulationTest {
   }
 
   @Test
+  void aGivenDeviceReplacesTheStorageOfTheFile() {
+    assertThat(plan("tour", Map.of("device", "cloud")).base().text("storage")).isEqualTo("direct-reads");
+  }
+
+  @Test
   void aLadderRunsOnlyItsCommonStepUnlessAskedForAll() {
     assertThat(plan("tail-latency", Map.of("target", "embedded")).cells().getFirst().phases()).hasSize(1);
     assertThat(plan("tail-latency", Map.of("target", "embedded", "ladder.steps", "all")).cells().getFirst().phases())

@@ -104,7 +104,7 @@ class DeviceStudyTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"target, embedded", "memory.budgetMiB, 0", "device.readIops, 0", "device.dirtyShare, 1.5",
+  @CsvSource({"target, processes", "memory.budgetMiB, 0", "device.readIops, 0", "device.dirtyShare, 1.5",
       "device.writeBackDepth, 0", "cpu.cores, 99999999999", "link.slowShare, 2"})
   void thePlanRefusesWhatCannotWork(String key, String value) {
     assertThatThrownBy(() -> plan(Map.of(key, value))).isInstanceOf(UserException.class).hasMessageContaining(key);

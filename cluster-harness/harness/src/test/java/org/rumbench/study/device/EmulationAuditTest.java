@@ -22,11 +22,11 @@ class EmulationAuditTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"5,100,false", "20,100,true", "5,300,true"})
-  void aHostIsSlowIfItSetsTheTailOrTheMean(long lateWaits, long excessNanos, boolean isSlow) {
+  @CsvSource({"5,100,5,false", "20,100,5,true", "5,300,5,true", "5,100,20,true"})
+  void aHostIsSlowIfItSetsTheTailOrTheMean(long lateWaits, long excessNanos, long stallNanos, boolean isSlow) {
     EmulationAudit audit = new EmulationAudit(Map.of(Counter.WAITS, 1_000L, Counter.LATE_WAITS, lateWaits,
-        Counter.MODELLED_NANOS, 1_000L, Counter.EXCESS_NANOS, excessNanos), 0, 0);
+        Counter.MODELLED_NANOS, 1_000L, Counter.EXCESS_NANOS, excessNanos, Counter.STALL_NANOS, stallNanos), 0, 0);
 
-    assertThat(audit.slowHost().isPresent()).isEqualTo(isSlow);
+    assertThat(audit.slowHost(1_000).isPresent()).isEqualTo(isSlow);
   }
 }

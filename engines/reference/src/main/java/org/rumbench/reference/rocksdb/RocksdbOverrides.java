@@ -48,7 +48,7 @@ record RocksdbOverrides(
       spec("blobCacheBytes", Kind.LONG, "0",
           "separate LRU cache of blobs; 0: none, or the block cache under sharedCache, fileIsBaseline or --what-if"),
       spec("compactionBytesPerSecond", Kind.LONG, "0",
-          "a RateLimiter for the reads of compactions, in place of any other; 0: none"),
+          "a RateLimiter for the reads of compactions, in place of any other, and never lifted; 0: none"),
       spec("directReads", Kind.BOOLEAN, "false", "use_direct_reads; storage=direct-reads turns it on"),
       spec("writebackBytes", Kind.LONG, "0",
           "start the WAL's writeback after so many bytes, and use it as bytes_per_sync unless that is set; "

@@ -16,6 +16,7 @@ import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.rumbench.analysis.CellSummary;
+import org.rumbench.analysis.GoalRow;
 import org.rumbench.analysis.Metric;
 import org.rumbench.analysis.PairVerdict;
 import org.rumbench.harness.cell.JvmGuard;
@@ -50,6 +51,7 @@ class EmulatedDiskTest {
         jvm.heapMiB: 256
         floor: false
       phases: [{name: max, seconds: 2, inFlight: 8}]
+      goals: [{name: runs, metric: max-throughput, of: value, atLeast: 1}]
       """;
 
   @TempDir private Path directory;
@@ -70,9 +72,10 @@ class EmulatedDiskTest {
 
   @Test
   void ourEngineAndRocksdbMeetTheSameIopsButLmdbIsNotRanked() throws Exception {
-    List<CellSummary> designs = CellSummary.of(run(Map.of("engines", "leveled,rocksdb-leveled,native",
+    RunRecord run = run(Map.of("engines", "leveled,rocksdb-leveled,native",
         "engine.native.library", LmdbFactory.build("lmdb", "", "").toString(),
-        "workload.spec", "c", "device.readIops", "100")));
+        "workload.spec", "c", "device.readIops", "100"));
+    List<CellSummary> designs = CellSummary.of(run);
 
     assertThat(designs.subList(0, 2)).map(CellSummary::shown).allSatisfy(cell -> {
       assertThat(Metric.MAX_THROUGHPUT.of(cell).orElseThrow()).isBetween(1.0, 140.0);
@@ -81,6 +84,7 @@ class EmulatedDiskTest {
     assertThat(designs.getLast().shown().marks()).anyMatch(mark -> mark.reason().contains("it maps its files"));
     assertThat(PairVerdict.of(Metric.MAX_THROUGHPUT, designs.getLast(), designs.getFirst()).obstacle())
         .contains("did not read from the device");
+    assertThat(GoalRow.of(run).getLast().leftOut()).contains(MarkKind.CACHED_READS);
     assertThat(directory.resolve("run").resolve(RunStore.REPORT_FILE)).content().contains("on an emulated disk");
   }
 
@@ -120,7 +124,7 @@ class EmulatedDiskTest {
 
     assertThat(plan.showsTimings()).isTrue();
     assertThat(plan.cells()).filteredOn(PlannedCell::isVariant).map(cell -> cell.sweep().get(VariantCells.KEY))
-        .containsExactly("rate limiter", "256 KiB read-ahead");
+        .containsExactly("rate limiter", "128 KiB read-ahead");
   }
 
   private static ExperimentPlan plan(String name, Map<String, String> given) {
