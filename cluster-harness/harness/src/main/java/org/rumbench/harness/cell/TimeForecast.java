@@ -15,6 +15,7 @@ import org.rumbench.harness.plan.PhasePlan;
 import org.rumbench.harness.plan.PhaseWork;
 import org.rumbench.harness.plan.PlanExtension;
 import org.rumbench.harness.plan.PlannedCell;
+import org.rumbench.harness.plan.RateSource;
 import org.rumbench.harness.plan.Settings;
 import org.rumbench.harness.plan.StudyPlan;
 import org.rumbench.harness.plan.TargetKind;
@@ -163,7 +164,7 @@ public final class TimeForecast {
       long bound = settings.longOf(phase.name() + ".operations");
       double most = mostSeconds(settings, phase.name(),
           PhaseLength.OVERWRITES.isOn(settings) ? PhaseLength.expectedRate(cell, phase, 0) : 0);
-      double offered = settings.doubleOf(phase.name() + ".rate");
+      double offered = RateSource.of(settings, phase, "") instanceof RateSource.Fixed(double fixed) ? fixed : 0;
       if (spec.replay() != null && !target.hasVirtualTime() && !phase.isClosed(settings)) {
         phases.put(phase.name(),
             phase.isRecorded(settings) ? most : Math.min(most, bound / (offered > 0 ? offered : rate)));

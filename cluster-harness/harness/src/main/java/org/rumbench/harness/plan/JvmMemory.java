@@ -103,6 +103,10 @@ public final class JvmMemory {
         + Math.round(Math.max(budgetBytes, hasDirectory(design) ? directoryBytes(settings, records) : 0) / MIB);
   }
 
+  public static long heapBytes(Configuration settings) {
+    return settings.longOf(HEAP) << 20;
+  }
+
   /// The peak size of the files of a cell's loaded records, with room to spare.
   public static double fileBytes(Configuration settings) {
     return MAX_SPACE * storedBytes(settings, (double) ExperimentPlan.workload(settings).records());

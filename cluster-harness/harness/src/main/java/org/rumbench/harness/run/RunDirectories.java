@@ -168,7 +168,7 @@ final class RunDirectories implements AutoCloseable {
     }
   }
 
-  /// The journal of a real file system would stall the writes to an emulated disk.
+  /// A file system on a real disk would stall the writes to an emulated disk.
   private static boolean isEmulatedInMemory(ExperimentPlan plan) {
     List<Configuration> onDisk = plan.withoutAgeing().cells().stream().map(PlannedCell::configuration)
         .filter(RunDirectories::usesDisk).toList();

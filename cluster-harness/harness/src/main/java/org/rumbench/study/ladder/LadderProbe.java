@@ -11,6 +11,7 @@ import java.util.stream.Stream;
 import org.rumbench.analysis.Metric;
 import org.rumbench.harness.plan.Configuration;
 import org.rumbench.harness.plan.DeviceSettings;
+import org.rumbench.harness.plan.JvmMemory;
 import org.rumbench.harness.plan.StoreSettings;
 import org.rumbench.result.Cell;
 import org.rumbench.result.Mark;
@@ -23,6 +24,7 @@ import org.rumbench.result.TimelineRow;
 import org.rumbench.study.Probe;
 import org.rumbench.study.StudyContext;
 import org.rumbench.workload.DrivenPhase;
+import org.rumbench.workload.DrivenSecond;
 import org.rumbench.workload.OperationOutcome;
 import org.rumbench.workload.PhaseResult;
 
@@ -31,6 +33,7 @@ final class LadderProbe implements Probe {
   /// A step that answered a smaller fraction in time ends the ladder. It is lower than the bound for overload, which
   /// one pause at the end of a step can cross.
   private static final double SATURATED_FRACTION = 0.95;
+  private static final double MAX_HEAP_FRACTION = 0.95;
 
   private final StudyContext context;
   private final Map<String, Double> observations = new HashMap<>();
@@ -39,6 +42,9 @@ final class LadderProbe implements Probe {
   private final Map<String, Double> liveBytesByStep = new HashMap<>();
   private final Map<String, Double> overwritesByStep = new HashMap<>();
   private double liveBytesBefore;
+  private String runningStep = "";
+  /// The step that ended early because its files filled the heap, if any.
+  private String fullStep = "";
   /// Replica writes that went wrong, by the phase that was the latest then.
   private final Map<String, Long> missedByPhase = new TreeMap<>();
   private long missedWrites;
@@ -62,6 +68,22 @@ final class LadderProbe implements Probe {
   @Override
   public void beforePhase(String phase) {
     liveBytesBefore = liveBytes();
+    runningStep = phase;
+  }
+
+  /// Simulated files are in the heap, and a backlog can fill it. A full compaction then needs one more copy.
+  @Override
+  public void onSecond(DrivenSecond second) {
+    if (runningStep.isEmpty() || !context.settings().target().hasVirtualTime()) {
+      return;
+    }
+    long fileBytes = context.target().sample().stream().map(node -> node.ledger().space())
+        .mapToLong(space -> space.live().plus(space.pinned()).issuedBytes()).sum();
+    if (fileBytes + liveBytes() > MAX_HEAP_FRACTION * JvmMemory.heapBytes(context.settings())) {
+      fullStep = runningStep;
+      runningStep = "";
+      context.driver().stop();
+    }
   }
 
   private double liveBytes() {
@@ -72,12 +94,13 @@ final class LadderProbe implements Probe {
 
   @Override
   public void afterPhase(PhaseResult result) {
+    runningStep = "";
     if (result.phase() instanceof DrivenPhase.Run step) {
       observations.put(Ladder.RATE + step.name(), step.arrivals().ratePerSecond());
       liveBytesByStep.put(step.name(), (liveBytesBefore + liveBytes()) / 2);
       double records = Math.max(1.0, (double) context.driver().liveExtent().highRecords());
       overwritesByStep.put(step.name(), result.totals().acceptedWrites() / records);
-      if (answeredLessThan(SATURATED_FRACTION, result)) {
+      if (answeredLessThan(SATURATED_FRACTION, result) || step.name().equals(fullStep)) {
         saturatedRate = step.arrivals().ratePerSecond();
       }
       // The driver has drained its own queue; this waits for the compaction backlog.
@@ -124,7 +147,10 @@ final class LadderProbe implements Probe {
     List<Mark> marks = new ArrayList<>(withoutOwnDelays(cell));
     for (Ladder.Step step : Ladder.of(cell, observations).steps()) {
       String name = step.phase().name();
-      if (step.load().hasGrowingBacklog(1) && !step.phase().isOverloaded()) {
+      if (name.equals(fullStep)) {
+        marks.add(new Mark(MarkKind.GROWING_BACKLOG, "phase " + name + " ended early and counts as not sustained, "
+            + "because its simulated files filled the heap; raise jvm.heapMiB").inPhase(name));
+      } else if (step.load().hasGrowingBacklog(1) && !step.phase().isOverloaded()) {
         marks.add(new Mark(MarkKind.GROWING_BACKLOG, String.format(Locale.ROOT,
             "phase %s: the compaction backlog grew by %.0f %% of the live data, so its rate is not sustained",
             name, 100 * step.load().backlogGrowth())).inPhase(name));
@@ -160,7 +186,8 @@ final class LadderProbe implements Probe {
         .toList();
     List<Double> backlog =
         rows.stream().flatMap(row -> Stream.ofNullable(row.debtBytes())).map(bytes -> bytes / liveBytes).toList();
-    observations.put(StepLoad.BACKLOG + name, StepLoad.growth(backlog, overwritesByStep.getOrDefault(name, 0.0)));
+    double growth = StepLoad.growth(backlog, overwritesByStep.getOrDefault(name, 0.0));
+    observations.put(StepLoad.BACKLOG + name, name.equals(fullStep) ? StepLoad.aboveLimit(growth) : growth);
     observations.put(StepLoad.MISSED + name, missedByPhase.getOrDefault(name, 0L).doubleValue());
     rows.stream().flatMap(row -> Stream.ofNullable(row.spaceMeanBytes())).mapToDouble(Double::doubleValue).average()
         .ifPresent(bytes -> observations.put(StepLoad.SPACE + name, bytes / liveBytes));

@@ -52,6 +52,11 @@ record StepLoad(double backlogGrowth, double missedWrites, double space, double 
     return wroteTooLittle && growth <= MAX_BACKLOG_GROWTH ? Double.NaN : growth;
   }
 
+  /// The growth of a step that could not finish: not sustained, but clearly so only if its backlog showed it.
+  static double aboveLimit(double growth) {
+    return growth > MAX_BACKLOG_GROWTH ? growth : Math.nextUp(MAX_BACKLOG_GROWTH);
+  }
+
   /// Whether the backlog grew by more than `times` its limit.
   boolean hasGrowingBacklog(double times) {
     return backlogGrowth > times * MAX_BACKLOG_GROWTH;

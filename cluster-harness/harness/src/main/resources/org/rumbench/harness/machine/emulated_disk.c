@@ -138,7 +138,7 @@ static void complete(Disk *disk, long start, long end) {
   disk->counters[EXCESS_NANOS] += excess_nanos;
 }
 
-// Counts a call without a modelled time that the host has held up, as a journal commit does.
+// Counts a call without a modelled time that the host has held up.
 static void check_stall(Disk *disk, long start) {
   long nanos = now() - start;
   if (nanos > STALLED_NANOS) disk->counters[STALL_NANOS] += nanos;

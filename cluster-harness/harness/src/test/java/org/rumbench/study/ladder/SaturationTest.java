@@ -45,6 +45,12 @@ class SaturationTest {
         free: {settings: {engine.bitcask.mergeBytesPerSecond: 0}}
         behind: {settings: {engine.bitcask.mergeBytesPerSecond: 100k}}
         stalled: {settings: {engine.bitcask: {mergeBytesPerSecond: 100k, maximumDeadBytes: 1m}}}
+        full:
+          settings:
+            engine.bitcask.mergeBytesPerSecond: 100k
+            jvm.heapMiB: 64
+            workload.ycsb.fieldlength: 1000
+            high.seconds: 600
       """;
 
   private static StoredRun run;
@@ -74,6 +80,15 @@ class SaturationTest {
     assertThat(behind.warnings(Metric.READ_P99.in("high"))).contains(MarkKind.GROWING_BACKLOG);
     assertThat(LadderView.ladders(behind)).allMatch(Ladder::isLimitedByBacklog);
     assertThat(free.median(LadderStudy.SUSTAINED_RATE)).isEqualTo(1500);
+  }
+
+  @Test
+  void aStepEndsBeforeItsFilesFillTheHeap() {
+    CellSummary full = CellSummary.of(run.record()).getLast();
+
+    assertThat(full.shown().phase("high").orElseThrow().durationSeconds()).isLessThan(20);
+    assertThat(full.median(LadderStudy.SUSTAINED_RATE)).isEqualTo(10);
+    assertThat(full.shown().marks()).anyMatch(mark -> mark.reason().contains("filled the heap"));
   }
 
   @Test

@@ -14,6 +14,7 @@ final class MemoryBytes {
   private static final int CHUNK_BITS = 15;
   static final int CHUNK_BYTES = 1 << CHUNK_BITS;
   private static final int FIRST_BYTES = 512;
+  private static final byte[] UNALLOCATED = {};
 
   private final @Nullable ChunkPool pool;
   private volatile byte[][] chunks = new byte[0][];
@@ -97,17 +98,23 @@ final class MemoryBytes {
     byte[][] all = chunks;
     int count = (int) ((end + CHUNK_BYTES - 1) >>> CHUNK_BITS);
     int first = end >= CHUNK_BYTES ? CHUNK_BYTES : Math.max(FIRST_BYTES, Integer.highestOneBit((int) end) << 1);
-    if (count <= all.length && (count == 0 || all[0].length >= first)) {
+    if (count == 0 || (count <= all.length && all[0].length >= first && all[count - 1].length > 0)) {
       return;
     }
-    byte[][] grown =
-        count <= all.length ? all.clone() : Arrays.copyOf(all, Math.max(count, all.length + (all.length >> 2)));
-    for (int i = all.length; i < grown.length; i++) {
-      grown[i] = newChunk(i == 0 ? first : CHUNK_BYTES);
+    byte[][] grown = all;
+    if (count > all.length) {
+      grown = Arrays.copyOf(all, Math.max(count, all.length + (all.length >> 2)));
+      Arrays.fill(grown, all.length, grown.length, UNALLOCATED);
     }
-    if (grown[0].length < first) {
+    // No reader uses these places before the length is published.
+    for (int i = count - 1; i > 0 && grown[i].length == 0; i--) {
+      grown[i] = newChunk(CHUNK_BYTES);
+    }
+    byte[] head = grown[0];
+    if (head.length < first) {
+      grown = grown.clone();
       grown[0] = newChunk(first);
-      System.arraycopy(all[0], 0, grown[0], 0, all[0].length);
+      System.arraycopy(head, 0, grown[0], 0, head.length);
     }
     chunks = grown;
   }
