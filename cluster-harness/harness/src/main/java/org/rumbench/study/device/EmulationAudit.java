@@ -17,8 +17,9 @@ record EmulationAudit(Map<Counter, Long> counters, long readBytes, long writtenB
   private static final long SLACK_BYTES = 1 << 20;
   /// Lock tables are mapped too, and are smaller.
   private static final long MAX_MAPPED_BYTES_PER_DISK = 256 << 10;
-  /// With more, the host sets the p99.
-  private static final double MAX_LATE_SHARE = 0.01;
+  /// A request to a cluster wakes about ten threads, so with more the host sets its p99.
+  private static final double MAX_LATE_SHARE = 0.001;
+  private static final double MAX_STALL_SHARE = 0.01;
   private static final double MAX_EXCESS_SHARE = 0.25;
   private static final long MIN_WAITS = 100;
 
@@ -56,7 +57,7 @@ record EmulationAudit(Map<Counter, Long> counters, long readBytes, long writtenB
 
   /// `diskNanos` is the length of the phase, times the disks.
   Optional<String> slowHost(long diskNanos) {
-    if (get(Counter.STALL_NANOS) > MAX_LATE_SHARE * diskNanos) {
+    if (get(Counter.STALL_NANOS) > MAX_STALL_SHARE * diskNanos) {
       return Optional.of(String.format(Locale.ROOT,
           "the host stalled writes to the emulated disk for %,d ms; use more idle cores, or a data.dir in memory",
           get(Counter.STALL_NANOS) / 1_000_000));

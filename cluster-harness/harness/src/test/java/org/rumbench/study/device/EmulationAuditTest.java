@@ -22,7 +22,7 @@ class EmulationAuditTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"5,100,5,false", "20,100,5,true", "5,300,5,true", "5,100,20,true"})
+  @CsvSource({"1,100,5,false", "5,100,5,true", "1,300,5,true", "1,100,20,true"})
   void aHostIsSlowIfItSetsTheTailOrTheMean(long lateWaits, long excessNanos, long stallNanos, boolean isSlow) {
     EmulationAudit audit = new EmulationAudit(Map.of(Counter.WAITS, 1_000L, Counter.LATE_WAITS, lateWaits,
         Counter.MODELLED_NANOS, 1_000L, Counter.EXCESS_NANOS, excessNanos, Counter.STALL_NANOS, stallNanos), 0, 0);
