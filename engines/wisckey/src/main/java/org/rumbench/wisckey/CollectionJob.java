@@ -405,8 +405,8 @@ final class CollectionJob implements Job {
   }
 
   /// Cleans up after a failed or cancelled collection: the victims stay, and an output without pointers into it is
-  /// removed.
-  void abandon() {
+  /// removed. Any thread, once the job has ended.
+  synchronized void abandon() {
     if (stage == Stage.RECORDED) {
       return;
     }

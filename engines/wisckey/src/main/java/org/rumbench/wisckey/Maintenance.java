@@ -38,6 +38,8 @@ final class Maintenance {
   private volatile @Nullable CollectionJob job;
   /// Of [#job]: completes once its end has been dealt with.
   private @Nullable Completion ended;
+  /// Of [#job], once it is submitted.
+  private @Nullable JobHandle handle;
   private volatile boolean isStopped;
   /// Why the last collection that was due did not fit. It is postponed until writers would have to wait for it.
   private @Nullable StorageFullException lackOfRoom;
@@ -127,6 +129,9 @@ final class Maintenance {
     TreePin guard = tree.guardPurge(lowest);
     context.listener().onEvent(new EngineEvent.CollectionBegan(nowNanos(), next.inputBytes()));
     JobHandle started = jobs.submit(next, Priority.BACKGROUND);
+    synchronized (this) {
+      handle = started;
+    }
     started.completion().onDone(outcome -> {
       guard.close();
       onEnded(next, outcome);
@@ -140,6 +145,7 @@ final class Maintenance {
     Completion over;
     synchronized (this) {
       job = null;
+      handle = null;
       over = Objects.requireNonNull(ended);
       ended = null;
       if (outcome == null) {
@@ -249,6 +255,14 @@ final class Maintenance {
       isStopped = true;
     }
     jobs.stop();
+    CollectionJob last;
+    synchronized (this) {
+      last = handle != null && handle.isDone() ? job : null;
+    }
+    if (last != null) {
+      // A job is done before its listeners have run, and the storage may be closed by then.
+      last.abandon();
+    }
     stalls.stop();
   }
 }
