@@ -41,6 +41,10 @@ public final class Driver implements PhaseDriver {
   private @Nullable Operation ahead;
   private @Nullable PhaseRun current;
   private @Nullable SplitCount split;
+  /// Only a driver that client threads continue has it.
+  private @Nullable SharedRecords shared;
+  /// Only the driver of a client thread has it.
+  private @Nullable ThreadReads threadReads;
   private boolean isPumping;
   private long startsUntilPause = Long.MAX_VALUE;
   private long armedNanos = Pacer.NEVER;
@@ -118,8 +122,7 @@ public final class Driver implements PhaseDriver {
     changeStream(operations -> operations.setReadOnly(isReadOnly));
   }
 
-  /// Makes the coming phases draw their operations from `mix`, with inserts and deletes only if the workload has them.
-  /// Call it between two phases.
+  @Override
   public void setMix(OperationMix mix) {
     changeStream(operations -> operations.setMix(mix));
   }
@@ -158,8 +161,15 @@ public final class Driver implements PhaseDriver {
   /// Driver `shard` of `shards` that together continue this one's operations, with its observers, which must then be
   /// thread-safe. This one starts no further phase. On the loop, between two phases.
   public Driver continuedBy(int shard, int shards, KeyValueTarget port, DriverLoop ownLoop) {
+    int unissued = ahead == null ? 0 : 1;
+    if (shared == null) {
+      shared = generator().share(unissued);
+      staleReads.passOn(shared);
+    }
     Driver next = new Driver(spec, entropy, port, ownLoop, settings.withShard(shard, shards), liveBytes);
-    next.generator().continueAfter(generator(), ahead == null ? 0 : 1);
+    next.generator().continueAfter(generator(), unissued, shared);
+    next.check.continueAfter(check);
+    next.threadReads = new ThreadReads(shared, next.stream.codec, next.stream.versions);
     next.observers.addAll(observers);
     return next;
   }
@@ -323,7 +333,8 @@ public final class Driver implements PhaseDriver {
       boolean isReady = ahead != null;
       operation = writeAhead();
       ahead = null;
-      operation.startedNanos = isReady ? now : loop.nanos();
+      boolean isClaimed = stream.claim(operation);
+      operation.startedNanos = isReady && !isClaimed ? now : loop.nanos();
     }
     operation.stallNanos = 0;
     operation.attempts = 0;
@@ -385,6 +396,9 @@ public final class Driver implements PhaseDriver {
         operation.isInsertUnderWay =
             !operation.isSurelyLive && !operation.isAbsent && liveBytes.isInsertUnderWay(operation.keyNumber);
         staleReads.onReadBegun(operation, operation.partStartedNanos);
+        if (threadReads != null) {
+          threadReads.onReadBegun(operation);
+        }
       }
       case PUT -> beginWrite(operation, operation.keyLength + operation.valueLength);
       case DELETE -> beginWrite(operation, 0);
@@ -410,6 +424,9 @@ public final class Driver implements PhaseDriver {
     operation.writeBytes = bytes;
     boolean isOnlyOne = liveBytes.onWriteBegun(operation.keyNumber, bytes, operation.ttlMillis);
     staleReads.onWriteBegun(operation, isOnlyOne);
+    if (threadReads != null) {
+      threadReads.onWriteBegun(operation);
+    }
     if (split != null && !isOnlyOne) {
       split.onOverlap(operation);
     }
@@ -476,10 +493,17 @@ public final class Driver implements PhaseDriver {
   }
 
   private @Nullable OperationOutcome onGot(PhaseRun run, Operation operation, OperationOutcome outcome) {
+    if (outcome == OperationOutcome.NOT_FOUND && isLiveAmongThreads(operation)) {
+      operation.isSurelyLive = true;
+      operation.isRecordExpected = true;
+    }
     if (outcome == OperationOutcome.NOT_FOUND && operation.isSurelyLive) {
       run.recorder().missing++;
       check.onMissing(operation.keyNumber);
       staleReads.onMissing(operation);
+      if (threadReads != null) {
+        threadReads.onMissing();
+      }
     } else if (outcome == OperationOutcome.NOT_FOUND) {
       operation.isRecordExpected &= isUndeleted(operation); // A delete may have overtaken the get.
     }
@@ -499,6 +523,9 @@ public final class Driver implements PhaseDriver {
       check.rehearse(operation);
     } else if (isRight) {
       staleReads.onValue(operation);
+      if (threadReads != null) {
+        threadReads.onValue(operation);
+      }
     }
     if (!isReadingFirst(operation)) {
       return outcome;
@@ -511,10 +538,24 @@ public final class Driver implements PhaseDriver {
     return null;
   }
 
+  /// Whether the record of a client thread's get was live throughout. The overlap is tested last, so that it covers
+  /// the test before it.
+  private boolean isLiveAmongThreads(Operation get) {
+    return threadReads != null && !get.isAbsent && !spec.hasTtls() && liveBytes.isSurelyLive(get.keyNumber)
+        && threadReads.hasOverlappedNoWrite(get);
+  }
+
+  private void endWrite(Operation operation, OperationOutcome.Effect effect, long nanos) {
+    liveBytes.onWriteEnded(operation.keyNumber, operation.writeBytes, effect);
+    staleReads.onWriteEnded(operation, effect, nanos);
+    if (threadReads != null) {
+      threadReads.onWriteEnded(operation, effect);
+    }
+  }
+
   private @Nullable OperationOutcome onWritten(PhaseRun run, Operation operation, OperationOutcome outcome) {
     OperationOutcome.Effect effect = operation.effect(outcome);
-    liveBytes.onWriteEnded(operation.keyNumber, operation.writeBytes, effect);
-    staleReads.onWriteEnded(operation, effect, operation.endedNanos);
+    endWrite(operation, effect, operation.endedNanos);
     boolean isRetry =
         outcome != OperationOutcome.OK && run.phase() instanceof DrivenPhase.Load
             && operation.attempts <= spec.insertRetries();
@@ -552,7 +593,8 @@ public final class Driver implements PhaseDriver {
 
   private void finish(PhaseRun run) {
     abandonUnfinished(run);
-    PhaseResult result = run.result(loop.nanos(), check.checkedValues(), check.wrongValues(), staleReads.take());
+    Staleness staleness = threadReads == null ? staleReads.take() : threadReads.take();
+    PhaseResult result = run.result(loop.nanos(), check.checkedValues(), check.wrongValues(), staleness);
     current = null;
     run.listener().onEnded(result);
     run.ended().complete();
@@ -574,8 +616,7 @@ public final class Driver implements PhaseDriver {
       }
       countSide(operation, OperationOutcome.TIMED_OUT);
       if (operation.request == Request.PUT || operation.request == Request.DELETE) {
-        liveBytes.onWriteEnded(operation.keyNumber, operation.writeBytes, OperationOutcome.Effect.UNKNOWN);
-        staleReads.onWriteEnded(operation, OperationOutcome.Effect.UNKNOWN, loop.nanos());
+        endWrite(operation, OperationOutcome.Effect.UNKNOWN, loop.nanos());
         run.recorder().onWritten(operation.keyLength, clientBytes(operation), OperationOutcome.Effect.UNKNOWN);
       }
     }

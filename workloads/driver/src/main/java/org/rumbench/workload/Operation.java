@@ -51,6 +51,8 @@ public final class Operation {
   int attempts;
   int writeBytes;
   final StaleReads.Before before = new StaleReads.Before();
+  /// The state in [SharedRecords] when the get of a client thread began.
+  long recordState;
   int side = SplitCount.NONE;
 
   // What a scan delivered.

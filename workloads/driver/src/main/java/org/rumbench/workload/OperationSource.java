@@ -48,6 +48,11 @@ abstract sealed class OperationSource permits OperationStream, TraceStream {
   /// Fills in this driver's next operation.
   abstract void next(Operation operation);
 
+  /// Completes an operation that starts now, if [#next] had to leave its record open. Returns whether it did.
+  boolean claim(Operation operation) {
+    return false;
+  }
+
   /// The TTL of a put that is submitted now.
   abstract long ttlMillis(Operation put);
 

@@ -1,6 +1,7 @@
 package org.rumbench.workload;
 
 import org.agrona.concurrent.UnsafeBuffer;
+import org.jspecify.annotations.Nullable;
 import org.rumbench.runtime.Entropy;
 import org.rumbench.workload.generator.LoadSequence;
 import org.rumbench.workload.generator.StreamCursor;
@@ -8,7 +9,8 @@ import org.rumbench.workload.generator.StreamCursor;
 /// The operations of a workload, numbered from 0, and the inserts of its load phase.
 ///
 /// Operation `i` depends on the workload, the seed and `i` alone. Several drivers share a stream by taking every n-th
-/// operation each; what came between is only counted, one draw an operation. One owner.
+/// operation each; what came between is only counted, one draw an operation. Client threads drift apart, so they
+/// claim the records that they insert and delete from [SharedRecords] instead, and those depend on timing. One owner.
 final class OperationStream extends OperationSource {
   private final StreamCursor cursor;
   private final SeededCoreWorkload workload;
@@ -25,6 +27,7 @@ final class OperationStream extends OperationSource {
   private long counted;
   private long inserts;
   private long deletes;
+  private @Nullable SharedRecords shared;
   private boolean isReadOnly;
   private boolean isAgeing;
   private boolean isPreconditioning;
@@ -99,8 +102,42 @@ final class OperationStream extends OperationSource {
   @Override
   void next(Operation operation) {
     long index = firstIndex + issued * shards + shard;
-    countUpTo(index);
-    cursor.moveTo(index, inserts, deletes);
+    issued++;
+    if (shared == null) {
+      countUpTo(index);
+      draw(operation, index, inserts, deletes);
+    } else if (spec.mix().insert() > 0 && typeAt(index) == OperationType.INSERT) {
+      // Its value depends on the record, which is claimed later.
+      operation.type = OperationType.INSERT;
+      operation.index = index;
+    } else {
+      draw(operation, index, shared.endedInserts(), 0);
+    }
+  }
+
+  /// Completes an insert or a delete of a client thread that starts now. A claim ahead of its time would leave a gap in
+  /// the records while the thread waits, and for good if the mix changes.
+  @Override
+  boolean claim(Operation operation) {
+    if (shared != null && operation.type == OperationType.INSERT) {
+      draw(operation, operation.index, shared.claimInsert(), 0);
+      return true;
+    }
+    if (shared != null && operation.type == OperationType.DELETE && spec.mix().isDeleteOldest()) {
+      long ended = shared.endedInserts();
+      draw(operation, operation.index, ended, shared.claimDelete(spec.records() + ended - spec.insertStart()));
+      return true;
+    }
+    return false;
+  }
+
+  private OperationType typeAt(long index) {
+    cursor.moveTo(index, 0, 0);
+    return workload.drawType();
+  }
+
+  private void draw(Operation operation, long index, long insertsBefore, long deletesBefore) {
+    cursor.moveTo(index, insertsBefore, deletesBefore);
     sink.aimAt(operation);
     if (isAgeing) {
       sink.overwrite(workload.recordToAge());
@@ -113,12 +150,18 @@ final class OperationStream extends OperationSource {
     } else {
       workload.doTransaction(sink, noThreadState);
     }
-    issued++;
+  }
+
+  /// What client threads share who continue after the operations that were drawn, less the `unissued` ones.
+  SharedRecords share(int unissued) {
+    countUpTo(issued - unissued);
+    return new SharedRecords(spec.records(), inserts, deletes);
   }
 
   /// Begins where a stream of a single driver has got to, less the `unissued` operations that it has drawn.
-  void continueAfter(OperationStream single, int unissued) {
+  void continueAfter(OperationStream single, int unissued, SharedRecords records) {
     firstIndex = single.issued - unissued;
+    shared = records;
   }
 
   long drawn() {
@@ -133,7 +176,7 @@ final class OperationStream extends OperationSource {
 
   /// Precedes a change of the mix. If the latest operation was not issued (`redrawsLatest`), [#next] draws it again.
   void beginChange(boolean redrawsLatest) {
-    if (shards > 1) {
+    if (shards > 1 && shared == null) {
       throw new IllegalStateException("drivers that share a workload cannot change its mix");
     }
     if (redrawsLatest) {
@@ -161,7 +204,7 @@ final class OperationStream extends OperationSource {
   }
 
   private void countUpTo(long index) {
-    if (spec.mix().insert() == 0 && spec.mix().delete() == 0) {
+    if (shared != null || (spec.mix().insert() == 0 && spec.mix().delete() == 0)) {
       return;
     }
     for (; counted < index; counted++) {

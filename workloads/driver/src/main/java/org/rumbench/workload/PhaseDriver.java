@@ -10,4 +10,8 @@ public interface PhaseDriver {
 
   /// Has the current phase start no more operations; it ends once those in flight have. Any thread.
   void stop();
+
+  /// Makes the coming phases draw their operations from `mix`, with inserts and deletes only if the workload has them.
+  /// Call it between two phases.
+  void setMix(OperationMix mix);
 }

@@ -28,6 +28,11 @@ final class RecordCheck implements RowVisitor {
     restored = writes;
   }
 
+  /// Watches the restored writes of the check that it continues, if there are any.
+  void continueAfter(RecordCheck single) {
+    restored = single.restored;
+  }
+
   /// A read did not find a record that certainly exists.
   void onMissing(long record) {
     if (restored != null) {

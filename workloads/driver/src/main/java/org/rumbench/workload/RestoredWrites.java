@@ -1,14 +1,16 @@
 package org.rumbench.workload;
 
+import java.util.concurrent.atomic.AtomicLong;
+
 /// The writes of an earlier driver that were the latest of their records. A read of any other one is stale, under
-/// every quorum, since all replicas began with these. Costs one bit per write. One owner.
+/// every quorum, since all replicas began with these. Costs one bit per write. Any thread, once all are added.
 final class RestoredWrites {
   private final FieldVersions versions;
   private final long records;
   private final long operations;
   /// By stream position, from the lowest of the load.
   private final long[] isLatest;
-  private long lost;
+  private final AtomicLong lost = new AtomicLong();
 
   RestoredWrites(FieldVersions versions, long records, long operations) {
     this.versions = versions;
@@ -27,18 +29,18 @@ final class RestoredWrites {
     long position = versions.operationOf(version, 0);
     long bit = position + records;
     if (bit >= 0 && position < operations && (isLatest[(int) (bit / Long.SIZE)] & (1L << bit)) == 0) {
-      lost++;
+      lost.incrementAndGet();
     }
   }
 
   void onMissing(long record) {
     if (record < records) {
-      lost++;
+      lost.incrementAndGet();
     }
   }
 
   /// Reads that found a record missing or stale.
   long lost() {
-    return lost;
+    return lost.get();
   }
 }

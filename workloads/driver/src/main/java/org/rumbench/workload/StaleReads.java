@@ -20,7 +20,7 @@ import org.rumbench.workload.generator.LoadSequence;
 /// and records with a field of less than 16 bytes. The order of the latest [#RECENT] operations is known; an older write
 /// comes before a younger one unless they overlapped. A field that was updated alone stands beside fields of earlier writes:
 /// the one that began last has written the record. Where several drivers share the load nothing is judged, because none
-/// knows what the others were acknowledged.
+/// knows what the others were acknowledged; client threads have [ThreadReads] instead.
 ///
 /// Costs 8 bytes of heap a record and 2 MiB. One owner.
 final class StaleReads {
@@ -37,10 +37,10 @@ final class StaleReads {
   private final boolean isAlone;
   /// Which write has a place, by its number among this driver's operations; then the events of its begin and its end, and
   /// the time of its end.
-  private final long[] owners = new long[RECENT];
-  private final long[] begun = new long[RECENT];
-  private final long[] ended = new long[RECENT];
-  private final long[] endedNanos = new long[RECENT];
+  private final long[] owners;
+  private final long[] begun;
+  private final long[] ended;
+  private final long[] endedNanos;
   private final LongHashSet unordered = new LongHashSet();
   /// Writes that began so long after their operation that their order is not kept.
   private final LongHashSet late = new LongHashSet();
@@ -49,7 +49,7 @@ final class StaleReads {
   private long latest;
   private long events;
   /// Whether an update that read a recent write has replaced it; for what was loaded, by record.
-  private final boolean[] isReplaced = new boolean[RECENT];
+  private final boolean[] isReplaced;
   private final BitSet replacedLoads = new BitSet();
   private long reads;
   private long stale;
@@ -80,6 +80,12 @@ final class StaleReads {
     this.codec = codec;
     this.versions = versions;
     this.isAlone = isAlone;
+    int places = isAlone ? RECENT : 0;
+    this.owners = new long[places];
+    this.begun = new long[places];
+    this.ended = new long[places];
+    this.endedNanos = new long[places];
+    this.isReplaced = new boolean[places];
     Arrays.fill(owners, NONE);
     this.newest = new long[isAlone ? Math.clamp(records, 16, Integer.MAX_VALUE - 64) : 0];
     Arrays.fill(newest, NONE);
@@ -88,6 +94,19 @@ final class StaleReads {
   /// The stream position of the acknowledged write of a loaded record that began last.
   long latestWrite(int record) {
     return newest[record] == NONE ? LoadSequence.positionOf(record) : newest[record] >> 1;
+  }
+
+  /// Tells client threads that continue this driver the last write of each record, where that is certain.
+  void passOn(SharedRecords shared) {
+    if (!unordered.isEmpty() || !late.isEmpty()) {
+      return;
+    }
+    for (int record = 0; record < newest.length; record++) {
+      if (newest[record] != NONE && newest[record] % 2 == 0) {
+        shared.onWriteBegun(record, newest[record] >> 1);
+        shared.onWriteEnded(record, true);
+      }
+    }
   }
 
   /// An operation starts: it has read nothing yet.

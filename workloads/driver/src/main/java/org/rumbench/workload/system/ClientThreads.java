@@ -13,6 +13,7 @@ import org.rumbench.workload.DrivenPhase;
 import org.rumbench.workload.DrivenSecond;
 import org.rumbench.workload.Driver;
 import org.rumbench.workload.KeyValueTarget;
+import org.rumbench.workload.OperationMix;
 import org.rumbench.workload.OperationOutcome;
 import org.rumbench.workload.OperationType;
 import org.rumbench.workload.PhaseDriver;
@@ -56,6 +57,11 @@ public final class ClientThreads implements PhaseDriver, AutoCloseable {
   @Override
   public void stop() {
     clients.forEach(client -> client.driver.stop());
+  }
+
+  @Override
+  public void setMix(OperationMix mix) {
+    clients.forEach(client -> client.loop.execute(() -> client.driver.setMix(mix)));
   }
 
   /// What the clients have reported of one phase. Belongs to the owner's loop.
