@@ -39,6 +39,9 @@ public record RunAnswer(
     Kind comparison, StudyView.@Nullable Block chart, @Nullable StudyView study) {
   /// Names the line of a plan on what the import of its trace could not follow.
   public static final String IMPORT_WARNING = "warning of the import";
+  /// The notice of a plan in which several client threads write.
+  public static final String ONE_WRITER =
+      "client threads write one at a time, so RocksDB's write groups and concurrent inserts are not used";
 
   private static final int MOST_METRICS = 2;
   /// The columns of the table, unless the experiment names metrics: tails, throughput, amplifications and memory.
@@ -64,13 +67,19 @@ public record RunAnswer(
     List<GoalRow> goals = GoalRow.of(run);
     String details = answer.details + (goals.isEmpty() ? "" : " " + GoalRow.tally(goals))
         + PreparedMetrics.sentence(run)
-        + requestsFirst(run) + " " + ReplacedRepeats.sentence(whole);
+        + requestsFirst(run) + oneWriter(run) + " " + ReplacedRepeats.sentence(whole);
     Stream<String> contention = Stream.of(CpuContention.sentences(run, answer.metrics)).filter(each -> !each.isEmpty());
     return new RunAnswer(answer.sentence, details.strip(), answer.table,
         Stream.of(failures(run, answer), MissingValue.warnings(run), importWarnings(run), driverLimit(run, answer),
             new PairedFinding(run, answer.metrics).warnings().stream(), answer.warnings.stream(), contention,
             scarcePercentiles(run)).flatMap(each -> each).distinct().toList(),
         answer.metrics, answer.comparison, answer.chart, answer.study);
+  }
+
+  private static String oneWriter(RunRecord run) {
+    boolean hasWriters = Objects.requireNonNullElse(run.experiment().plan(), List.<String>of()).stream()
+        .anyMatch(line -> line.endsWith(ONE_WRITER));
+    return hasWriters && run.experiment().showsTimings() ? " The " + ONE_WRITER + "." : "";
   }
 
   private static String requestsFirst(RunRecord run) {

@@ -22,9 +22,10 @@ import org.rumbench.result.RunRecord;
 /// A warning that names no phase applies to every phase.
 public final class Warnings {
   private static final Set<MarkKind> ON_TIMINGS = Set.of(MarkKind.DISTURBED, MarkKind.NOT_STEADY, MarkKind.TOO_SHORT,
-      MarkKind.NO_BACKGROUND, MarkKind.COLD_JVM, MarkKind.GROWING_BACKLOG, MarkKind.LATE_DRIVER, MarkKind.LOCKSTEP);
-  private static final Set<MarkKind> ADVISORY =
-      Set.of(MarkKind.COLD_JVM, MarkKind.GROWING_BACKLOG, MarkKind.LATE_DRIVER, MarkKind.CACHED_DATA);
+      MarkKind.NO_BACKGROUND, MarkKind.COLD_JVM, MarkKind.GROWING_BACKLOG, MarkKind.LATE_DRIVER, MarkKind.LOCKSTEP,
+      MarkKind.HARNESS_LIMIT);
+  private static final Set<MarkKind> ADVISORY = Set.of(
+      MarkKind.COLD_JVM, MarkKind.GROWING_BACKLOG, MarkKind.LATE_DRIVER, MarkKind.CACHED_DATA, MarkKind.HARNESS_LIMIT);
 
   private Warnings() {}
 
@@ -79,6 +80,7 @@ public final class Warnings {
       case COLD_JVM -> "Cold JVM, the JIT compiler took over a tenth of the CPU time";
       case GROWING_BACKLOG -> "Growing backlog, compaction did not keep up";
       case LATE_DRIVER -> "Late driver, its wait for a CPU may set the tail";
+      case HARNESS_LIMIT -> harnessLimit(run);
       case LOCKSTEP -> "Some tails are not ranked, since copies of one store tend to merge in lockstep";
       case CACHED_DATA -> "The cache can hold most of the data, so a larger database may rank differently";
       case ENGINE_ERRORS -> "Some calls of the engine failed";
@@ -86,6 +88,14 @@ public final class Warnings {
       case FAILED -> "Failed";
       case NO_BACKGROUND, OWN_COUNTERS, PROFILED, SHARE, NOT_APPLICABLE -> "Warning, " + words(List.of(kind));
     };
+  }
+
+  /// With the first cause, which names its setting.
+  private static String harnessLimit(RunRecord run) {
+    return run.cells().stream().flatMap(cell -> cell.marks().stream())
+        .filter(mark -> mark.kind() == MarkKind.HARNESS_LIMIT).findFirst()
+        .map(mark -> "Limited by the harness (" + mark.reason().replaceFirst("^phase \\S+: ", "") + ")")
+        .orElse("Limited by the harness");
   }
 
   private static String disturbance(RunRecord run) {
@@ -125,7 +135,7 @@ public final class Warnings {
       case OVERLOADED -> metric.isLatency() && isInScope;
       // Loading is not checked for disturbance, so the other phases are the only evidence.
       case DISTURBED -> metric.isTimed() && (isInScope || isOfLoad);
-      case NOT_STEADY, TOO_SHORT, GROWING_BACKLOG -> metric.isTimed() && phase != null && isInScope;
+      case NOT_STEADY, TOO_SHORT, GROWING_BACKLOG, HARNESS_LIMIT -> metric.isTimed() && phase != null && isInScope;
       case COLD_JVM -> metric.isTimed() && phase != null && isInScope && !metric.equals(Metric.STALE_READS);
       case LATE_DRIVER -> isTail && isInScope && family != MetricFamily.SERVICE_TAIL;
       case LOCKSTEP -> isTail && isInScope;

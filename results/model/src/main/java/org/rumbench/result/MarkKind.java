@@ -51,5 +51,7 @@ public enum MarkKind {
   /// The engine failed some calls, but too few to fail the cell. The reason has its first exception.
   ENGINE_ERRORS,
   /// The engine's own cache can hold much of the data, so its reads do not stand for a larger database.
-  CACHED_DATA
+  CACHED_DATA,
+  /// The driver, an event loop or the read lanes of a node bound the throughput of a closed loop.
+  HARNESS_LIMIT
 }

@@ -13,8 +13,7 @@ import java.util.TreeSet;
 final class PropertyNames {
   /// What YCSB is steered by, and the end of the setting of a phase that does the same.
   private static final Map<String, String> OF_PHASE =
-      new TreeMap<>(
-          Map.of("operationcount", "operations", "threadcount", "inFlight", "target", "rate", "maxexecutiontime", "seconds"));
+      new TreeMap<>(Map.of("operationcount", "operations", "target", "rate", "maxexecutiontime", "seconds"));
 
   private static final String SHARE = "proportion";
   private static final String WHOLE_READS = "readallfields";
@@ -34,6 +33,7 @@ final class PropertyNames {
   static Optional<String> slip(String name, Set<String> used) {
     Set<String> known = new TreeSet<>(used);
     known.addAll(OF_PHASE.keySet());
+    known.add("threadcount"); // The harness reads it.
     if (known.contains(name) || isSilent(name)) {
       return Optional.empty();
     }

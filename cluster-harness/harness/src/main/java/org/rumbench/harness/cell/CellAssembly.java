@@ -217,6 +217,10 @@ final class CellAssembly {
     marks.add(new Mark(kind, reason));
   }
 
+  void mark(Mark mark) {
+    marks.add(mark);
+  }
+
   /// Marks the cell as failed.
   void fail(String reason) {
     hasFailed = true;

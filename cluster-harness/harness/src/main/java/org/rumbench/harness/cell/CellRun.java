@@ -248,7 +248,7 @@ final class CellRun {
         continue;
       }
       if (steps.stream().anyMatch(each -> each.ownMix().isPresent())) {
-        running.setMix(step.ownMix().orElse(ExperimentPlan.workload(settings).mix()));
+        clients.setMix(step.ownMix().orElse(ExperimentPlan.workload(settings).mix()));
       }
       boolean isIdle = rate >= 0 && order.script().hasIdlePriority();
       int idleThreads = isIdle ? BackgroundThreads.giveIdlePriority(order.design()) : 0;
@@ -262,12 +262,14 @@ final class CellRun {
       long beginMillis = time.stampMillis();
       Histogram opening = reopening(target, name);
       probes.all().forEach(probe -> probe.beforePhase(name));
+      Optional<HarnessLimit> limit = Optional.of(plan).filter(this::mayBeLimited).map(_ -> new HarnessLimit());
       turns.ifPresent(TurnTaker::onPhaseStart);
       PhaseResult result = runner.drive(clients, phase(running, plan, arrival, rate),
           arrival.equals("closed") ? secondsBeforeEnd(name) : 0,
           _ -> probes.all().forEach(probe -> probe.onPhaseStart(name)));
       turns.ifPresent(TurnTaker::onPhaseEnd);
       sampler.sampleSpace();
+      Optional<HarnessLimit.Times> times = limit.map(HarnessLimit::stop);
       for (Probe probe : probes.all()) {
         probe.afterPhase(result);
       }
@@ -281,6 +283,7 @@ final class CellRun {
       List<NodeSample> end = sampler.leave();
       Phase record =
           assembly.addPhase(result, arrival, rate, begin, end, machine, beginMillis);
+      times.flatMap(each -> each.mark(record, plan, settings)).ifPresent(assembly::mark);
       if (arrival.equals("closed")) {
         // Drivers that share a load divide each rate among them. So this asks each for a share of its own maximum, and all
         // together for that share of the sum.
@@ -306,6 +309,11 @@ final class CellRun {
     assembly.atSettled(begin, end, (time.loop().nanos() - drainStart) / 1e9, sampler.closeSpace());
     probes.all().forEach(probe -> probe.afterSettle(end));
     meetBefore("exit");
+  }
+
+  /// The floor is there to measure the harness's limit.
+  private boolean mayBeLimited(PhasePlan phase) {
+    return phase.isClosed(settings) && !settings.target().hasVirtualTime() && order.role() != PlannedCell.Role.FLOOR;
   }
 
   /// Keeps a cell that finishes early, as the floor does, from draining or exiting while others are measured.

@@ -119,7 +119,7 @@ final class JitRehearsal {
   private void setMix(OperationMix next) {
     if (!next.equals(mix)) {
       mix = next;
-      driver.setMix(next);
+      clients.setMix(next);
     }
   }
 }

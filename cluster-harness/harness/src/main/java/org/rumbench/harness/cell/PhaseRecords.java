@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import org.HdrHistogram.Histogram;
 import org.jspecify.annotations.Nullable;
+import org.rumbench.harness.plan.ClientThreadSettings;
 import org.rumbench.harness.plan.Configuration;
 import org.rumbench.harness.plan.PhasePlan;
 import org.rumbench.result.Background;
@@ -81,7 +82,8 @@ final class PhaseRecords {
         Background.of(List.of(), name), updateReads,
         hasSteadyRate ? SteadyRates.of(result, beginSeconds, settings.longOf(name + PhasePlan.EXTRA) > 0) : null,
         targetRate < 0 ? null : Long.valueOf(totals.answeredInWindow()), probes.process(),
-        staleness(result.staleness()));
+        // Client threads count no lost updates, and a stale read fails their cell.
+        ClientThreadSettings.areOn(settings) ? null : staleness(result.staleness()));
   }
 
   private static @Nullable Staleness staleness(org.rumbench.workload.Staleness counted) {

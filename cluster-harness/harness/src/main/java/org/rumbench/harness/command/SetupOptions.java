@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
+import org.rumbench.harness.plan.Concurrency;
 import org.rumbench.harness.plan.DeviceSettings;
 import org.rumbench.workload.system.TraceFiles;
 import org.rumbench.workload.system.WorkloadFiles;
@@ -34,6 +35,10 @@ final class SetupOptions {
   @Option(names = "--write-quorum", paramLabel = "W", description = "Acknowledgements that a write waits for.")
   private @Nullable String writeQuorum;
 
+  @Option(names = "--threads", paramLabel = "N",
+      description = "Requests at once in a closed loop: N threads on a bare engine, N in flight in a cluster.")
+  private @Nullable String threads;
+
   @Option(names = "--zipf", paramLabel = "EXPONENT", description = WorkloadOptions.ZIPF)
   private @Nullable String zipf;
 
@@ -57,6 +62,7 @@ final class SetupOptions {
         new Given("--replicas", "cluster.replicas", replicas),
         new Given("--read-quorum", "cluster.readQuorum", readQuorum),
         new Given("--write-quorum", "cluster.writeQuorum", writeQuorum),
+        new Given("--threads", Concurrency.THREADS.name(), threads),
         new Given("--zipf", "workload.zipf", zipf),
         new Given("--key-bytes", "workload.keyBytes", keyBytes),
         new Given("--device", DeviceSettings.KEY, device));

@@ -1,15 +1,19 @@
 package org.rumbench.harness.plan;
 
-import java.util.List;
-import org.rumbench.workload.OperationMix;
-import org.rumbench.workload.OperationType;
+import java.util.Optional;
+import org.rumbench.analysis.RunAnswer;
 
 /// The independent client threads of a bare engine, and what they exclude.
 public final class ClientThreadSettings {
+  static final int MAX_COUNT = 1_024;
   /// Their number.
   public static final Key<Long> COUNT = Key.positive("clientThreads", 1,
       "independent clients of a bare engine in the measured phases, each with a phase's inFlight; they share its rate")
-      .atMost(255).onlyOn(TargetKind::isBare);
+      .atMost(MAX_COUNT).onlyOn(TargetKind::isBare);
+  /// The threads to which a single client hands its reads instead.
+  public static final Key<Long> READ_THREADS = Key.count("readThreads", 0,
+      "threads for the gets and scans of a bare engine, and so the queue depth of its reads; 0: the driver's thread, "
+          + "which always writes").atMost(255).onlyOn(TargetKind::isBare);
 
   private ClientThreadSettings() {}
 
@@ -19,24 +23,26 @@ public final class ClientThreadSettings {
   }
 
   /// Empty unless several clients write.
-  public static String notice(Configuration settings) {
-    OperationMix mix = ExperimentPlan.workload(settings).mix();
-    return areOn(settings) && mix.of(OperationType.UPDATE) + mix.of(OperationType.READ_MODIFY_WRITE) > 0
-        ? "client threads write one at a time, so RocksDB's write groups and concurrent inserts are not used"
+  public static String notice(PlannedCell cell) {
+    return areOn(cell.configuration()) && PhaseWork.measuresWrites(cell.configuration(), cell.phases())
+        ? RunAnswer.ONE_WRITER
         : "";
   }
 
-  static void check(Configuration settings, List<PhasePlan> phases) {
-    if (!areOn(settings)) {
-      return;
+  static void check(Configuration settings) {
+    if (areOn(settings)) {
+      Key<Long> cause = Concurrency.THREADS.isOn(settings) ? Concurrency.THREADS : COUNT;
+      cause.needs(!READ_THREADS.isOn(settings), READ_THREADS + "=0");
+      unmetNeed(settings).ifPresent(need -> cause.needs(false, need));
     }
-    COUNT.needs(settings.longOf("readThreads") == 0, "readThreads=0");
-    COUNT.needs(!TraceSettings.isOn(settings), "a generated workload, not a trace");
-    // One client gets ahead of another, and would ask for records that do not exist yet.
-    COUNT.needs(ExperimentPlan.workload(settings).mix().of(OperationType.INSERT) == 0, "a workload without inserts");
-    COUNT.needs(phases.stream().allMatch(phase -> PhaseWork.ownMix(settings, phase).isEmpty()),
-        "the workload's mix in every phase");
-    StudyPlan.all(settings).filter(study -> !study.needs().isEmpty() || study.ownPhase() != null).findFirst()
-        .ifPresent(study -> COUNT.needs(false, study.key().name() + " to be off"));
+  }
+
+  /// What the set-up lacks for client threads, if anything.
+  static Optional<String> unmetNeed(Configuration settings) {
+    if (!settings.text(TraceSettings.KEY).equals("-")) {
+      return Optional.of("a generated workload on a bare engine; replay a trace with " + READ_THREADS + ", or on a cluster");
+    }
+    return StudyPlan.all(settings).filter(study -> !study.needs().isEmpty() || study.ownPhase() != null).findFirst()
+        .map(study -> study.key().name() + " to be off");
   }
 }

@@ -37,6 +37,7 @@ public final class ExplicitKeys {
     } else {
       keys.remove(DeviceSettings.BURST.name());
     }
+    Concurrency.correctExplicit(keys, plan);
     // The fields of a phase in the file become the defaults of its settings.
     for (PhasePlan phase : plan.phases()) {
       List<Setting> builtIn = PhasePlan.named(phase.name()).settings();

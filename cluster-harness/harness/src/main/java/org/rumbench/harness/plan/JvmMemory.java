@@ -5,9 +5,11 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.rumbench.engine.EngineFactory;
 import org.rumbench.engine.EngineOptions;
 import org.rumbench.harness.UserException;
+import org.rumbench.workload.OperationMix;
 import org.rumbench.workload.OperationType;
 import org.rumbench.workload.WorkloadSpec;
 
@@ -35,6 +37,16 @@ public final class JvmMemory {
   /// The peak space amplification of files in memory.
   private static final int MAX_SPACE = 5;
 
+  /// The histograms of a client thread: those of failures and of all operations, and four for each kind of operation.
+  /// A kind that reads before it writes has two more.
+  private static final double CLIENT_BYTES = 0.5 * MIB;
+  private static final double CLIENT_BYTES_PER_KIND = 1.8 * MIB;
+  /// The latencies of one second of one client.
+  private static final int CLIENT_BYTES_PER_SECOND = 4_000;
+  /// The latest write of a record, which the clients share.
+  private static final int SHARED_BYTES = 8;
+  private static final int LONGEST_FORESEEN_SECONDS = 3_600;
+
   private JvmMemory() {}
 
   static Configuration withMinHeap(Configuration settings, Set<String> explicit) {
@@ -55,7 +67,8 @@ public final class JvmMemory {
         + 4 * INDEX_BYTES_PER_RECORD * storedRecords(settings, records)
         + HEAP_PER_CACHED_BYTE * Math.min(budgetBytes, fileBytes)
         + Math.min(memtableBytes(settings, designs) * engines(settings), fileBytes)
-        + (hasFilesInHeap(settings) ? fileBytes : 0);
+        + (hasFilesInHeap(settings) ? fileBytes : 0)
+        + 1.25 * clientBytes(settings, phases, records);
     double directBytes = 3 * directoryBytes(settings, records) + Math.min(budgetBytes, fileBytes);
     Map<String, String> chosen = new TreeMap<>();
     Map.of(HEAP, heapBytes, DIRECT, directBytes).forEach((key, bytes) -> {
@@ -65,6 +78,25 @@ public final class JvmMemory {
       }
     });
     return settings.with(chosen);
+  }
+
+  /// What client threads add to the heap in their most demanding phase.
+  private static double clientBytes(Configuration settings, List<PhasePlan> phases, double records) {
+    if (!ClientThreadSettings.areOn(settings)) {
+      return 0;
+    }
+    WorkloadSpec spec = ExperimentPlan.workload(settings);
+    double eachBytes = 0;
+    for (MeasuredPhase step : MeasuredPhase.of(settings, phases)) {
+      OperationMix mix = step.ownMix().orElse(spec.mix());
+      long kinds = Stream.of(OperationType.values()).filter(type -> mix.of(type) > 0).count();
+      long seconds = Math.min(LONGEST_FORESEEN_SECONDS, settings.longOf(step.plan().name() + ".seconds"));
+      // An operation has two buffers, and one more operation is drawn ahead.
+      double bufferBytes = 2.0 * spec.greatestRecordBytes() * (1 + Concurrency.inFlight(settings, step.plan()));
+      eachBytes = Math.max(eachBytes,
+          CLIENT_BYTES + kinds * (CLIENT_BYTES_PER_KIND + (double) seconds * CLIENT_BYTES_PER_SECOND) + bufferBytes);
+    }
+    return ClientThreadSettings.COUNT.in(settings) * eachBytes + SHARED_BYTES * records;
   }
 
   /// The largest values of the points, for the record of the run.
@@ -84,6 +116,10 @@ public final class JvmMemory {
     double indexBytes =
         INDEX_BYTES_PER_RECORD * Math.min(storedRecords(settings, records), storedBytes(settings, records) / 1_000);
     require(settings, records, HEAP, records * DRIVER_BYTES + (hasTree ? indexBytes : 0));
+    long clients = ClientThreadSettings.areOn(settings) ? ClientThreadSettings.COUNT.in(settings) : 0;
+    UserException.require(clients * (CLIENT_BYTES + MIB) <= heapBytes(settings), String.format(Locale.ROOT,
+        "%s is %,d, but the histograms of %,d client threads need more; leave it out, or use fewer threads",
+        HEAP, settings.longOf(HEAP), clients));
     if (designs.stream().anyMatch(design -> hasDirectory(design.name()))) {
       require(settings, records, DIRECT, directoryBytes(settings, records));
     }

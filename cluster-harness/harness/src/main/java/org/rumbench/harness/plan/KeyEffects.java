@@ -198,7 +198,8 @@ final class KeyEffects {
   }
 
   private static boolean sets(Assignment value, String setting) {
-    return settingOf(value).equals(setting) || value.key().equals(Settings.sharedKeyOf(setting));
+    return settingOf(value).equals(setting) || value.key().equals(Settings.sharedKeyOf(setting))
+        || Concurrency.replaces(value, setting);
   }
 
   /// The key, or the one that it stands for if it is a YCSB synonym or the size of the data.

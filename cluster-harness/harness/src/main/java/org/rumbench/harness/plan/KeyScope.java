@@ -91,6 +91,8 @@ final class KeyScope {
           value.layer() != Layer.SETTINGS && (PhaseWork.mixes(settings, point.phases()).allMatch(mix -> mix.update() == 0)
               || workload.shape().isWritingAllFields()),
           "the workload has no single-field updates");
+      case Concurrency.KEY -> when(!Key.isOff(value.text()) && !Concurrency.hasEffect(settings, point.phases()),
+          "no phase is a closed loop");
       case TraceSettings.SPEED ->
           when(point.phases().stream().noneMatch(phase -> phase.isRecorded(settings)), "no phase has arrival=recorded");
       case "workload.absentShare" -> when(!Key.isOff(value.text())

@@ -40,6 +40,13 @@ public final class PhaseWork {
         phases.stream().flatMap(phase -> ownMix(settings, phase).stream()));
   }
 
+  /// Whether any of these phases writes.
+  public static boolean measuresWrites(Configuration settings, List<PhasePlan> phases) {
+    OperationMix workload = ExperimentPlan.workload(settings).mix();
+    return phases.stream().map(phase -> ownMix(settings, phase).orElse(workload))
+        .anyMatch(mix -> WriteMix.writeShare(mix) + mix.delete() > 0);
+  }
+
   /// Whether the workload or any phase has scans.
   public static boolean hasScans(Configuration settings, List<PhasePlan> phases) {
     return mixes(settings, phases).anyMatch(mix -> mix.scan() > 0);

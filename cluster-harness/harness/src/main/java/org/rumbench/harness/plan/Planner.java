@@ -96,7 +96,7 @@ final class Planner {
 
   private ExperimentPlan expand() {
     List<Assignment> common = assignments(List.of());
-    Configuration base = located(common, () -> traces.effective(precedence.resolve(common), common, experiment.phases()))
+    Configuration base = located(common, () -> forPhases(precedence.resolve(common), common, experiment.phases()))
         .with(experiment.aliasTexts()).with(experiment.pointTexts(Assignment.texts(given).keySet()))
         .with(absentDesigns.isEmpty() ? Map.of() : Map.of(CheckRow.ABSENT_DESIGNS, String.join(",", absentDesigns)));
     List<String> designs = designs(base);
@@ -120,6 +120,7 @@ final class Planner {
         unsimulatedDesigns(base).stream().map(design -> design + " is skipped: it cannot be simulated").toList(),
         absentDesigns.stream().map(design -> design + " is skipped: its module or plugin is not installed").toList(),
         KeyEffects.check(experiment, settings, base, prepared.measured()),
+        prepared.measured().stream().map(Concurrency::notice).filter(each -> !each.isEmpty()).distinct().toList(),
         EqualTerms.notices(experiment, factories, prepared.measured()))
         .flatMap(List::stream).toList();
     LabelChecks.check(experiment, points);
@@ -349,7 +350,7 @@ final class Planner {
       List<PhasePlan> phases = listed.stream()
           .filter(phase -> PlanExtension.ALL.stream().noneMatch(extension -> extension.omits(resolved, phase)))
           .toList();
-      Configuration configuration = JvmMemory.effective(traces.effective(resolved, assignments, phases), phases,
+      Configuration configuration = JvmMemory.effective(forPhases(resolved, assignments, phases), phases,
           Assignment.texts(assignments).keySet(), factories(designs));
       List<String> having = factories(designs).stream()
           .filter(design -> SpaceLadders.hasStep(design, configuration, label.containsKey(SpaceLadders.KEY)))
@@ -361,6 +362,12 @@ final class Planner {
       checks.check(point);
       return point;
     });
+  }
+
+  /// Adds the settings that depend on which phases run.
+  private Configuration forPhases(Configuration resolved, List<Assignment> assignments, List<PhasePlan> phases) {
+    return Concurrency.effective(
+        traces.effective(resolved, assignments, phases), Assignment.texts(assignments).keySet(), phases);
   }
 
   /// The designs of one point, rotated. A baseline whose throughput others need runs before them.

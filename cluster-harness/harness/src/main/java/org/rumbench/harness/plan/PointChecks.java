@@ -28,7 +28,7 @@ final class PointChecks {
       checkCluster(settings, point.workload());
     }
     Share.check(settings);
-    ClientThreadSettings.check(settings, point.phases());
+    ClientThreadSettings.check(settings);
     factories.stream().filter(each -> point.designs().contains(each.name()))
         .forEach(each -> StoreSettings.options(each, settings));
     JvmMemory.check(

@@ -69,6 +69,7 @@ final class Precedence {
     if (Emulation.isOn(merged) && overrides.containsKey(DeviceSettings.KEY) && !overrides.containsKey("storage")) {
       explicit.remove("storage");
     }
+    merged = Concurrency.withThreads(merged, assignments, experiment.phases());
     merged = DeviceSettings.effective(merged, explicit.keySet());
     settings.checkRanges(merged);
     if (Emulation.isOn(merged)) {

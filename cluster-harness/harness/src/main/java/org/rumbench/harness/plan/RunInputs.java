@@ -153,12 +153,13 @@ public final class RunInputs {
           workload.get("notice").text());
     };
     PlannedRun run = PlannedRun.of(file, set, reader);
-    String burst = DeviceSettings.BURST.name();
-    if (recorded.containsKey(burst) || set.containsKey(burst) || !DeviceSettings.hasBurst(run.plan())) {
-      return run;
+    Map<String, String> earlier = new TreeMap<>(Concurrency.ofEarlierRelease(run.plan()));
+    if (DeviceSettings.hasBurst(run.plan())) {
+      earlier.put(DeviceSettings.BURST.name(), "0"); // In its release, `cloud` was a single queue.
     }
-    set.put(burst, "0"); // In its release, `cloud` was a single queue.
-    return PlannedRun.of(file, set, reader);
+    earlier.keySet().removeIf(key -> recorded.containsKey(key) || set.containsKey(key));
+    set.putAll(earlier);
+    return earlier.isEmpty() ? run : PlannedRun.of(file, set, reader);
   }
 
   /// Whether a run has the stored experiment, workloads and traces, apart from paths, hosts and secrets.

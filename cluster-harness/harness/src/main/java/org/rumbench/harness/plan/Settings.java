@@ -152,8 +152,9 @@ public final class Settings {
       SHARED_JVM,
       bool("floor", true, "also measure an engine that stores nothing, and for a cluster a bare network exchange")
           .perRun(MOVE).onlyOn(kind -> kind.isRealCluster() || kind.isBare()).with(SWITCH),
-      count("readThreads", 0, "threads for the gets and scans of a bare engine, and so the queue depth of its reads; 0: the driver's "
-          + "thread, which always writes").atMost(255).onlyOn(TargetKind::isBare),
+      ClientThreadSettings.READ_THREADS,
+      Concurrency.THREADS,
+      Concurrency.MAX_READ_LANES,
       MethodKeys.IN_FLIGHT,
       MethodKeys.AGEING,
       text(PlannedChanges.KEY, PlannedFaults.NONE,

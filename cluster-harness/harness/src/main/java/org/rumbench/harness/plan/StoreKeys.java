@@ -57,9 +57,18 @@ public final class StoreKeys {
       "how far each node's memtableBytes and segmentBytes may be from the configured size, so that replicas do "
           + "not flush and compact together").atMost(SizeJitter.MAX_PERCENT);
 
+  public static final Key<Long> NODES = positive("cluster.nodes", 3, "nodes").atMost(MAX_VALUE);
+  public static final Key<Long> EVENT_LOOPS =
+      count("cluster.eventLoops", 0, "event loops that the nodes of one JVM share; 0: one for each node")
+          .atMost(MAX_VALUE).onlyOn(kind -> !kind.hasVirtualTime());
+  public static final Key<Long> STORAGE_THREADS =
+      count("cluster.storageThreads", 0, "threads for the engine calls of a node; 0: on its event loop")
+          .atMost(MAX_VALUE);
+  public static final int MAX_STORAGE_THREADS = 256;
+
   /// Those of clients, or of a JVM that hosts all nodes.
   private static final List<Key<?>> OF_HOST = List.of(
-      positive("cluster.nodes", 3, "nodes").atMost(MAX_VALUE),
+      NODES,
       choice(Levels.KEY, Levels.NUMBERS, Levels.NAMES,
           "consistency level, which sets R and W. one: 1 and 1; quorum: majorities; all: N and N; read-one: 1 and N; "
               + "write-one: N and 1; local-quorum, each-quorum: majorities in the client's data centre, or in each; "
@@ -69,8 +78,7 @@ public final class StoreKeys {
       bool("cluster.session", false,
           "session guarantees: a get is retried on other replicas if it is older than what the client has "
               + "seen. Needs strict quorums and last-write-wins"),
-      count("cluster.eventLoops", 0, "event loops that the nodes of one JVM share; 0: one for each node")
-          .atMost(MAX_VALUE).onlyOn(kind -> !kind.hasVirtualTime()),
+      EVENT_LOOPS,
       count("cluster.basePort", 0, "port of node 0, the others follow; 0: the system chooses free ones")
           .onlyOn(kind -> !kind.hasVirtualTime()),
       bool("cluster.ownBackgroundThreads", true,
@@ -87,8 +95,7 @@ public final class StoreKeys {
           "which nodes count for R and W: the key's replicas, or also fallback nodes for replicas that are down")
           .with(FIXED_PER_CLUSTER),
       positive("cluster.virtualNodes", 64, "tokens of a node on the ring").atMost(MAX_VALUE).with(FIXED_PER_CLUSTER),
-      count("cluster.storageThreads", 0, "threads for the engine calls of a node; 0: on its event loop")
-          .atMost(MAX_VALUE),
+      STORAGE_THREADS,
       positive("cluster.backgroundThreads", 2, "threads for flushes, compactions, merges and value-log GC; of two or "
           + "more, a quarter (at least one) only flush, as in RocksDB")
           .atMost(MAX_VALUE),

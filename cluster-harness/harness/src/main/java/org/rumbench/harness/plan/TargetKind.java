@@ -60,6 +60,11 @@ public enum TargetKind {
     return this == EMBEDDED || this == PROCESSES;
   }
 
+  /// Whether it is our own cluster, real or simulated.
+  public boolean hasOwnNodes() {
+    return isRealCluster() || hasVirtualTime();
+  }
+
   /// Whether the cell controls nodes and links: every kind of fault, membership changes, topologies and purges.
   public boolean controlsNodes() {
     return this == EMBEDDED || this == SIMULATED;

@@ -25,6 +25,7 @@ import org.rumbench.harness.plan.AutoMemory;
 import org.rumbench.harness.plan.CellScript;
 import org.rumbench.harness.plan.ClientThreadSettings;
 import org.rumbench.harness.plan.CommonRate;
+import org.rumbench.harness.plan.Concurrency;
 import org.rumbench.harness.plan.Configuration;
 import org.rumbench.harness.plan.DeviceSettings;
 import org.rumbench.harness.plan.DirectReads;
@@ -65,7 +66,7 @@ import org.rumbench.workload.WorkloadSpec;
 /// same lines wherever it is made; they name no directories.
 public final class PlanText {
   private static final Pattern OUTLINE = Pattern.compile(
-      "(experiment|designs|workload|deletes|records|target|prepared stores|cells|time|disk): "
+      "(experiment|designs|workload|deletes|records|target|concurrency|prepared stores|cells|time|disk): "
           + "|notice|warning|assumptions|no turns");
 
   private PlanText() {}
@@ -96,6 +97,8 @@ public final class PlanText {
         cell -> TraceSettings.isOn(cell.configuration()) ? TraceText.records(cell) : records(cell.configuration()));
     add(lines, plan, "largest record", TraceText::largestRecord);
     add(lines, plan, "target", cell -> target(cell.configuration()));
+    add(lines, plan, "concurrency",
+        cell -> plan.showsTimings() || Concurrency.THREADS.isOn(cell.configuration()) ? ConcurrencyText.of(cell) : "");
     add(lines, plan, "memory", cell -> MemoryBudget.bytes(cell.configuration()) == 0 ? ""
         : cell.configuration().text(MemoryBudget.KEY) + " MiB per node for every design, cache included");
     Map<Object, List<String>> designs = plan.cells().stream().filter(cell -> cell.repeat() == 1)
@@ -258,7 +261,7 @@ public final class PlanText {
 
   private static String clients(Configuration configuration) {
     return ClientThreadSettings.areOn(configuration)
-        ? ", " + ClientThreadSettings.COUNT.in(configuration) + " clients with a phase's operations in flight each"
+        ? ", " + ClientThreadSettings.COUNT.in(configuration) + " client threads"
         : "";
   }
 
@@ -315,7 +318,8 @@ public final class PlanText {
     String arrival = configuration.text(name + ".arrival");
     String at = arrival + " arrivals at ";
     String pace = switch (step.rate()) {
-      case RateSource.Closed _ -> "closed loop, " + configuration.text(name + ".inFlight") + " in flight";
+      case RateSource.Closed _ -> "closed loop"
+          + (configuration.target().isBare() ? "" : ", " + configuration.text(name + ".inFlight") + " in flight");
       case RateSource.Recorded _ -> at + configuration.text(TraceSettings.SPEED) + "× speed";
       case RateSource.Fixed(double rate) -> at + String.format(Locale.ROOT, "%,.0f op/s", rate);
       case RateSource.OfBase(double share) -> at + percent(share) + " of the base rate";
@@ -353,7 +357,10 @@ public final class PlanText {
     if (!plan.experiment().notice().isEmpty()) {
       notices.add("the experiment file was " + plan.experiment().notice());
     }
-    Set<String> used = plan.cells().stream().flatMap(OperationText::usedProperties).collect(Collectors.toSet());
+    // The planner has its own notice on the number of threads.
+    Set<String> used = Stream.concat(
+        Stream.of(Concurrency.THREAD_COUNT), plan.cells().stream().flatMap(OperationText::usedProperties))
+        .collect(Collectors.toSet());
     for (PlannedCell cell : plan.cells()) {
       String read = cell.configuration().texts().getOrDefault(ExperimentPlan.READ, "");
       if (read.startsWith("read as")) {
@@ -365,7 +372,7 @@ public final class PlanText {
       }
       notices.add(spec.notice(cell.phases().getLast().name(), used));
       notices.add(EmptyStore.notice(cell, spec));
-      notices.add(ClientThreadSettings.notice(cell.configuration()));
+      notices.add(ClientThreadSettings.notice(cell));
       notices.add(NodeHosts.notice(cell.configuration()));
       if (spec.replay() == null && spec.hasTtls() && !cell.configuration().target().isBare()
           && StoreKeys.PURGE_INTERVAL.in(cell.configuration()) == 0

@@ -14,8 +14,6 @@ import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.rumbench.harness.UserException;
 import org.rumbench.harness.machine.Home;
 import org.rumbench.harness.run.ExperimentRun;
@@ -56,10 +54,9 @@ final class ClientThreadsTest {
     });
   }
 
-  @ParameterizedTest
-  @CsvSource({"readThreads, 2, readThreads=0", "workload.spec, d, without inserts"})
-  void isRefusedWithWhatNeedsOneDriver(String key, String value, String remedy) {
-    assertThatThrownBy(() -> run(key, value))
-        .isInstanceOf(UserException.class).hasMessageContainingAll("clientThreads", remedy);
+  @Test
+  void isRefusedWithWhatNeedsOneDriver() {
+    assertThatThrownBy(() -> run("readThreads", "2"))
+        .isInstanceOf(UserException.class).hasMessageContainingAll("clientThreads", "readThreads=0");
   }
 }

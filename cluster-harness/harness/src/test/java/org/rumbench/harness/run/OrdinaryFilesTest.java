@@ -149,8 +149,9 @@ class OrdinaryFilesTest {
   @Test
   void whatHasNoEffectIsNamedWithTheSettingThatDoesIt() throws IOException {
     assertThat(planOf(WORKLOAD + "threadcount=10\ntarget=500\nmaxexecutiontime=60\noperationcount=9\ntable=t\n"))
-        .endsWith("notice: maxexecutiontime, operationcount, target, threadcount have no effect here; use run.seconds for "
-            + "maxexecutiontime, run.operations for operationcount, run.rate for target, run.inFlight for threadcount");
+        .contains("notice: threadcount")
+        .endsWith("notice: maxexecutiontime, operationcount, target have no effect here; use run.seconds for "
+            + "maxexecutiontime, run.operations for operationcount, run.rate for target");
     assertThat(planOf(WORKLOAD + "exportfile=C:\\users\\anna\\ycsb.txt\n")).endsWith("notice: exportfile has no effect here");
     assertThat(planOf("exportfile=C:\\temp\\\n" + WORKLOAD)).as("the next line is a property of its own")
         .contains("workload: mine.properties: 70 % read, 30 % update; uniform keys");
