@@ -91,9 +91,24 @@ public final class ExperimentRun {
   private void printPlan(RunStart start) {
     CellObstacles.checkAnyApplies(start.plan().withoutAgeing());
     checkHasGoals(start.plan());
-    RunDirectories.checkSpace(start.plan(), 0);
-    MachineLimits.ofThisMachine().check(start.plan());
+    checkSize(start.plan(), 0);
     printLines(start);
+  }
+
+  /// Refuses a plan that exceeds this machine's disk, memory or open files, but prints it first, since its time and
+  /// disk tell the user which machine to find. Its prepared stores already take `keptBytes`.
+  private void checkSize(ExperimentPlan plan, long keptBytes) {
+    try {
+      RunDirectories.checkSpace(plan, keptBytes);
+      MachineLimits.ofThisMachine().check(plan);
+    } catch (UserException refusal) {
+      List<String> lines = linesBeforeRun(plan);
+      lines.forEach(terminal::println);
+      if (lines.stream().noneMatch(line -> line.startsWith("disk: "))) {
+        RunDirectories.diskLine(plan).ifPresent(terminal::println);
+      }
+      throw refusal;
+    }
   }
 
   /// What [#resume] would do.
@@ -167,8 +182,7 @@ public final class ExperimentRun {
     CellObstacles.checkAnyApplies(plan.withoutAgeing());
     checkHasGoals(plan);
     next = plan.experiment().next();
-    RunDirectories.checkSpace(plan, new PreparedDirectory(target).sizeBytes());
-    MachineLimits.ofThisMachine().check(plan);
+    checkSize(plan, new PreparedDirectory(target).sizeBytes());
     OutsideOptions.checkCollector();
     if (plan.cells().stream().map(PlannedCell::configuration).anyMatch(Emulation::isOn)) {
       var _ = DiskLibrary.path();
@@ -179,9 +193,7 @@ public final class ExperimentRun {
       RecordAssembly assembly = new RecordAssembly(start.planned(), target.getFileName().toString(),
           Machine.look(home, directories.data()), start.startTime(), start.commandLine(), start.notices(), hosts);
       List<String> setup = start.compareSetup(assembly.provenance(Map.of(), List.of()));
-      List<String> planned = PlanText.lines(plan);
-      Stream.of(isBrief ? PlanText.outline(planned) : planned, start.notices(), hosts, setup)
-          .flatMap(List::stream).forEach(terminal::println);
+      Stream.of(linesBeforeRun(plan), start.notices(), hosts, setup).flatMap(List::stream).forEach(terminal::println);
       Checkpoint checkpoint = saved == null ? null : saved.withUsable(stores, DisturbedRepeats.isOn(plan));
       if (checkpoint == null) {
         new PreparedDirectory(target).delete(); // An earlier run may have had the same name.
@@ -207,6 +219,11 @@ public final class ExperimentRun {
       }
       return measure(pending, saving, running, checkpoint);
     }
+  }
+
+  private List<String> linesBeforeRun(ExperimentPlan plan) {
+    List<String> lines = PlanText.lines(plan);
+    return isBrief ? PlanText.outline(lines) : lines;
   }
 
   private Path defaultTarget(RunStart start) {

@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.stream.DoubleStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.rumbench.engine.cost.Costs;
@@ -215,12 +216,14 @@ final class RunDirectories implements AutoCloseable {
   /// `keptBytes`.
   static void checkSpace(ExperimentPlan plan, long keptBytes) {
     Path data = plannedData(plan);
+    List<Turns.Group> groups = Turns.groups(plan.cells());
     double neededBytes = DiskForecast.withPreparedStores(plan) - keptBytes;
     UserException.require(neededBytes <= usableBytes(data), String.format(Locale.ROOT,
         "data.dir %s: the run is forecast to need %,.0f MB at its peak, but %,d MB are free; free some, lower --data, "
-            + "choose fewer --engines or give another data.dir",
-        data, neededBytes / 1e6, usableBytes(data) / 1_000_000));
-    for (Turns.Group group : Turns.groups(plan.cells())) {
+            + "choose fewer --engines%s or give another data.dir",
+        data, neededBytes / 1e6, usableBytes(data) / 1_000_000,
+        groups.stream().anyMatch(Turns.Group::isInTurns) ? ", set turns=off" : ""));
+    for (Turns.Group group : groups) {
       Configuration configuration = group.cells().getFirst().configuration();
       if (group.cells().getFirst().repeat() > 1 || !usesDisk(configuration)) {
         continue;
@@ -268,15 +271,33 @@ final class RunDirectories implements AutoCloseable {
   private static void checkPeakSpace(String key, Path named, int count, Turns.Group group) {
     double neededBytes = 0;
     for (PlannedCell cell : group.cells()) {
-      Configuration settings = cell.configuration();
-      long nodes = settings.target().isBare() ? 1 : settings.longOf("cluster.nodes");
-      double ownBytes = PlanExtension.costsOf(cell).map(Costs::peakDiskBytes).orElse(0.0) * Math.ceilDiv(nodes, count);
+      double ownBytes = peakBytes(cell, count);
       neededBytes = group.isInTurns() ? neededBytes + ownBytes : ownBytes;
       UserException.require(neededBytes <= usableBytes(named), String.format(Locale.ROOT,
           "%s %s: %s is forecast to need %,.0f MB at its peak%s, but %,d MB are free; free some, lower "
               + "workload.records or give another %s", key, named, cell.id(), neededBytes / 1e6,
           group.isInTurns() ? " with the cells that take turns" : "", usableBytes(named) / 1_000_000, key));
     }
+  }
+
+  /// In the fullest of `count` data directories; 0 without a cost model.
+  private static double peakBytes(PlannedCell cell, int count) {
+    Configuration settings = cell.configuration();
+    long nodes = settings.target().isBare() ? 1 : settings.longOf("cluster.nodes");
+    return PlanExtension.costsOf(cell).map(Costs::peakDiskBytes).orElse(0.0) * Math.ceilDiv(nodes, count);
+  }
+
+  /// The disk space that cells without a prepared store are forecast to take; empty without a cost model.
+  static Optional<String> diskLine(ExperimentPlan plan) {
+    double mostBytes = 0;
+    for (Turns.Group group : Turns.groups(plan.cells())) {
+      DoubleStream bytes = group.cells().stream()
+          .filter(cell -> cell.repeat() == 1 && usesDisk(cell.configuration()))
+          .mapToDouble(cell -> peakBytes(cell, 1));
+      mostBytes = Math.max(mostBytes, group.isInTurns() ? bytes.sum() : bytes.max().orElse(0));
+    }
+    long gigabytes = (long) Math.ceil(mostBytes / 1e9);
+    return gigabytes == 0 ? Optional.empty() : Optional.of("disk: about " + gigabytes + " GB at the peak");
   }
 
   private static long usableBytes(Path named) {

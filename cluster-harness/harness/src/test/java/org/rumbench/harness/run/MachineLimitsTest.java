@@ -1,16 +1,24 @@
 package org.rumbench.harness.run;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.io.ByteArrayOutputStream;
+import java.io.PrintStream;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.rumbench.harness.UserException;
 import org.rumbench.harness.cell.TimeForecast;
+import org.rumbench.harness.machine.Home;
 import org.rumbench.harness.plan.Configuration;
 import org.rumbench.harness.plan.Engines;
 import org.rumbench.harness.plan.ExperimentFile;
@@ -18,7 +26,7 @@ import org.rumbench.harness.plan.ExperimentPlan;
 import org.rumbench.harness.plan.PlannedCell;
 import org.rumbench.result.Phase;
 
-/// Plans of `production-size`; none of them runs.
+/// Plans of `production-size` and the suite; none of them runs.
 final class MachineLimitsTest {
   private static final String LARGE = "workload.records=100000000";
 
@@ -85,6 +93,28 @@ final class MachineLimitsTest {
         "workload.dataBytes=" + freeBytes * 3 / 4);
 
     assertThatThrownBy(() -> RunDirectories.checkSpace(plan, 0)).hasMessageContainingAll("size-tiered", "at its peak");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"9000GB,1000000,auto,MB are free", "9000GB,1000000,off,MB free",
+      "10MB,100000000,auto,MiB of memory"})
+  void aPlanThatIsTooLargeIsPrintedBeforeItIsRefused(
+      String data, String heapMib, String prepared, String reason, @TempDir Path directory) {
+    String file = "../../workloads/experiments/ycsb-suite.yaml";
+    Map<String, String> given = Map.of("engines", "leveled", "points", "a", "workload.dataBytes", data,
+        "jvm.heapMiB", heapMib, "workload.prepared", prepared, "workload.ycsb.fieldlength", "1000");
+    ByteArrayOutputStream printed = new ByteArrayOutputStream();
+    ExperimentRun run = new ExperimentRun(new Home(directory), "", new PrintStream(printed, true, UTF_8));
+    run.setBrief(true);
+
+    List<ThrowingCallable> commands =
+        List.of(() -> run.printPlan(file, given), () -> run.run(file, given, directory.resolve("out")));
+    for (ThrowingCallable command : commands) {
+      printed.reset();
+      assertThatThrownBy(command).isInstanceOf(UserException.class).hasMessageContaining(reason);
+      assertThat(printed.toString(UTF_8)).containsOnlyOnce("\ntime: about ").containsOnlyOnce("\ndisk: about ");
+    }
+    assertThat(directory).isEmptyDirectory();
   }
 
   @Test
