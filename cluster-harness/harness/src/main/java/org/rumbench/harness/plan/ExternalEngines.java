@@ -11,6 +11,7 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.rumbench.engine.EngineFactory;
+import org.rumbench.engine.EngineOptions;
 
 /// What the plan and a cell's JVM have to know of designs that do their own I/O.
 public final class ExternalEngines {
@@ -104,6 +105,18 @@ public final class ExternalEngines {
   static boolean startsWriteback(PlannedCell cell) {
     return !Key.isOff(
         cell.configuration().texts().getOrDefault(Settings.ENGINE_PREFIX + cell.design() + "." + WRITEBACK, "0"));
+  }
+
+  /// Whether the memory budget bounds what such a design caches: it has options for one, no larger block cache is set,
+  /// and it uses the page cache only if its rivals do.
+  static boolean keepsToBudget(PlannedCell cell) {
+    Configuration settings = cell.configuration();
+    long budgetBytes = MemoryBudget.bytes(settings);
+    EngineOptions options = new EngineOptions(settings.under(Settings.ENGINE_PREFIX + cell.design() + "."));
+    return budgetBytes > 0
+        && !Engines.named(cell.design(), settings).optionsForBudget(budgetBytes).isEmpty()
+        && DataSize.bytesOf(options, "blockCacheBytes") <= budgetBytes
+        && (!settings.text("storage").startsWith("direct") || "true".equals(options.texts().get(DIRECT_READS)));
   }
 
   /// Says so if a design reads through the page cache although its rivals do not.

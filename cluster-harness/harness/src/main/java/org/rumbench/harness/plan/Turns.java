@@ -180,7 +180,7 @@ public final class Turns {
   }
 
   /// The memory of cells that exist at once. The floor is one more JVM. Data that are not read directly must stay in
-  /// memory, too, and an external engine may cache them outside the heap.
+  /// memory, too, and an external engine that no budget bounds may cache them outside the heap.
   static long neededMib(List<PlannedCell> cells) {
     Configuration settings = cells.getFirst().configuration();
     long heapMib = settings.longOf("jvm.heapMiB");
@@ -189,7 +189,8 @@ public final class Turns {
     long pageCacheMib = settings.text("storage").startsWith("direct") ? 0 : dataMib;
     long neededMib = heapMib + OVERHEAD_MIB;
     for (PlannedCell cell : cells) {
-      long jvmMib = Math.max(JvmMemory.localMib(cell), isExternal(cell) ? heapMib + dataMib : 0);
+      boolean mayCacheAllData = isExternal(cell) && !ExternalEngines.keepsToBudget(cell);
+      long jvmMib = Math.max(JvmMemory.localMib(cell), mayCacheAllData ? heapMib + dataMib : 0);
       neededMib += jvmMib + OVERHEAD_MIB + pageCacheMib;
     }
     return neededMib;
