@@ -2,6 +2,7 @@ package org.rumbench.report;
 
 import java.util.ArrayList;
 import java.util.List;
+import org.rumbench.analysis.DrainedThroughput;
 import org.rumbench.analysis.Metric;
 import org.rumbench.analysis.SuiteMean;
 import org.rumbench.report.draw.AnswerPicture;
@@ -26,6 +27,7 @@ final class Scoreboard implements Chart {
     GridCards.summary(view, metrics, means).ifPresent(card -> parts.add(new AnswerPicture(LABEL, List.of(card))));
     parts.add(new AnswerPicture(LABEL, List.copyOf(grids.cards().values())));
     caption = "Ratios are to the best ranked value of each row, and a darker cell is worse; * marks a warning. "
+        + DrainedThroughput.note(metrics).map(note -> note + " ").orElse("")
         + (means.isEmpty() ? "" : SuiteMean.caption(view.run(), means) + departures(view));
   }
 

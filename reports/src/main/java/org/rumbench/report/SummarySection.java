@@ -21,8 +21,9 @@ import org.rumbench.result.MarkKind;
 /// The answer first: one row per design and sweep point, the marks with their reasons, and what may be claimed.
 final class SummarySection {
   private static final List<Metric> SPEED = List.of(
-      Metric.MAX_THROUGHPUT, Metric.RUN_THROUGHPUT, Metric.READ_P50, Metric.READ_P99, Metric.READ_P999, Metric.READ_MAX,
-      Metric.WRITE_P50, Metric.WRITE_P99, Metric.WRITE_P999, Metric.WRITE_MAX, Metric.PUT_P99, Metric.DRAIN_TIME);
+      Metric.MAX_THROUGHPUT, Metric.DRAINED_THROUGHPUT, Metric.RUN_THROUGHPUT, Metric.READ_P50, Metric.READ_P99,
+      Metric.READ_P999, Metric.READ_MAX, Metric.WRITE_P50, Metric.WRITE_P99, Metric.WRITE_P999, Metric.WRITE_MAX,
+      Metric.PUT_P99, Metric.DRAIN_TIME);
   private static final List<Metric> AT_REPLICA = List.of(
       Metric.REPLICA_READ_P50, Metric.REPLICA_READ_P99, Metric.REPLICA_READ_P999, Metric.REPLICA_WRITE_P50,
       Metric.REPLICA_WRITE_P99, Metric.REPLICA_WRITE_P999, Metric.REPLICA_SCAN_P50, Metric.REPLICA_SCAN_P99,
@@ -36,10 +37,11 @@ final class SummarySection {
 
   static String html(View view) {
     Table speed = new Table("Throughput and latency. Median of the repeats, with its confidence interval or range; * flags the values "
-        + "that a warning affects. Drain: the time to clear the compaction backlog.", List.of("design", "errors", "max", "run",
+        + "that a warning affects. Drained: with the wait for the closed loop's compaction backlog. Drain: the time to "
+        + "clear the backlog after the last phase.", List.of("design", "errors", "max", "drained", "run",
         "p50", "p99", "p99.9", "max", "p50", "p99", "p99.9", "max", "put p99", "drain, s"))
         .groups(List.of("", "", "throughput, op/s", "read latency, ms", "update latency, ms", ""),
-            List.of(1, 1, 2, 4, 5, 1));
+            List.of(1, 1, 3, 4, 5, 1));
     List<Metric> costs = COST.stream().map(metric -> Headlines.shown(view.run(), metric)).toList();
     Table cost = new Table("Amplification and memory. They cover the warm-up (equal work for every design), or the whole run "
         + "without one. Storage: synced writes by the kernel's count. Peaks cover all phases after loading. Reserved space is "

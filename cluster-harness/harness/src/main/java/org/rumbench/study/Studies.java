@@ -14,6 +14,7 @@ import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 import org.rumbench.analysis.CellSummary;
+import org.rumbench.analysis.DrainedThroughput;
 import org.rumbench.analysis.Metric;
 import org.rumbench.analysis.StudyView;
 import org.rumbench.harness.UserException;
@@ -64,11 +65,12 @@ public final class Studies {
     return List.copyOf(byName.values());
   }
 
-  /// Derives the results that a run lacks, because it is older than a study or was merged. For display only: the
-  /// digests of the returned record are not valid.
+  /// Derives the results that a run lacks, because it is older than a study or a metric, or was merged. For display
+  /// only: the digests of the returned record are not valid.
   public static StoredRun complete(StoredRun stored) {
     RunRecord run = stored.record();
     List<Cell> cells = new ArrayList<>(run.cells());
+    cells.replaceAll(cell -> DrainedThroughput.withSettleTime(cell, run.provenance()));
     for (Study study : all()) {
       cells.replaceAll(cell -> {
         StudyResult result = cell.studyResults().get(study.name());

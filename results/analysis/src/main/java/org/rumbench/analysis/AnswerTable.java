@@ -180,6 +180,7 @@ public record AnswerTable(List<Column> columns, List<Row> rows, boolean isOfBase
     if (metrics.stream().anyMatch(Metric::isTimed) && Footprint.isCached(run)) {
       notes.add(Footprint.CACHED);
     }
+    DrainedThroughput.note(metrics).ifPresent(notes::add);
     if (metrics.stream().anyMatch(metric -> metric.unit().equals("op/s"))) {
       DriverTime.sentence(run).ifPresent(notes::add);
     }

@@ -9,7 +9,6 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.rumbench.result.Amplification;
 import org.rumbench.result.Cell;
-import org.rumbench.result.Drain;
 import org.rumbench.result.LatencyKind;
 import org.rumbench.result.LatencySummary;
 import org.rumbench.result.Layer;
@@ -126,15 +125,6 @@ final class CellValues {
 
   static OptionalDouble compilerSeconds(Phase phase) {
     return optional(phase.process() == null ? null : phase.process().compilerSeconds());
-  }
-
-  /// Empty unless the phase is a closed loop, and the last one.
-  static OptionalDouble drainedOperationsPerSecond(Cell cell, String phase) {
-    Drain drain = cell.drain();
-    Phase last = cell.phases().isEmpty() ? null : cell.phases().getLast();
-    return drain == null || last == null || !last.name().equals(phase) || !last.isClosedLoop()
-        ? OptionalDouble.empty()
-        : OptionalDouble.of(last.okOperations() / (last.durationSeconds() + drain.drainSeconds()));
   }
 
   static OptionalDouble openSeconds(Cell cell) {

@@ -285,10 +285,10 @@ public final class Metric {
   public static final Metric COMPACTION_CYCLES = register(new Metric(
       MetricSpec.of("compaction-cycles", "Largest compactions per node", "", Direction.NONE, TIMED).inPhase(Phase.RUN),
       MetricFamily.OTHER, CompactionCycles::of));
-  /// The rate of a final closed loop if the drain counts as part of it, so that every design ends without a backlog.
+  /// The rate of a closed loop if its settling or drain counts as part of it, so that no design ends with a backlog.
   public static final Metric DRAINED_THROUGHPUT = register(new Metric(
       MetricSpec.of("drained-throughput", "Drained throughput", "op/s", HIGHER, TIMED).inPhase(Phase.MAX),
-      MetricFamily.DRAINED_THROUGHPUT, CellValues::drainedOperationsPerSecond));
+      MetricFamily.DRAINED_THROUGHPUT, DrainedThroughput::of));
   /// Reads of files by a scan, on all replicas; what memory answers costs none.
   public static final Metric SCAN_FILE_READS = core("scan-file-reads", MetricFamily.SCAN_READS,
       "Read amplification, engine: file reads per scan", "per scan", LOWER, COUNT,

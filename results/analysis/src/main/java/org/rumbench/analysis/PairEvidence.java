@@ -76,8 +76,8 @@ record PairEvidence(Metric metric, CellSummary subject, CellSummary reference, b
 
   /// Without a backlog, the drained throughput is that of the closed loop, which turns measure.
   private boolean drainedNothing(CellSummary summary) {
-    return metric.equals(Metric.DRAINED_THROUGHPUT) && summary.measured().stream()
-        .allMatch(cell -> metric.of(cell).isPresent() && Metric.DEBT.of(cell).orElse(1) == 0);
+    return metric.equals(Metric.DRAINED_THROUGHPUT)
+        && summary.measured().stream().allMatch(DrainedThroughput::hasNoBacklog);
   }
 
   private PairVerdict ofTurns(PairedRatio pair) {

@@ -58,7 +58,8 @@ public record SuiteMean(Metric metric, List<String> workloads, String reference,
     if (suite.isEmpty() || new RunFinding(run).refusal().isPresent()) {
       return List.of();
     }
-    return metrics.stream().filter(metric -> metric.pairedFigure().isPresent())
+    return metrics.stream()
+        .filter(metric -> metric.pairedFigure().isPresent() || metric.equals(Metric.DRAINED_THROUGHPUT))
         .flatMap(metric -> of(metric, suite).stream()).toList();
   }
 

@@ -5,7 +5,7 @@ import org.jspecify.annotations.Nullable;
 
 /// What the first sentence and chart of a report are about.
 ///
-/// @param metrics keys of one to six metrics.
+/// @param metrics keys of one to eight metrics.
 /// @param compare one of [#COMPARISONS]; absent when the experiment's shape decides.
 public record AnswerSpec(List<String> metrics, @Nullable String compare) {
   /// The designs with each other, each design with its baseline, or the points of the sweep.

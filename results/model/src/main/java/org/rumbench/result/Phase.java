@@ -25,6 +25,8 @@ import org.jspecify.annotations.Nullable;
 /// @param turns how it ran in turns with other cells; absent if it ran alone, or if the cell is incomplete.
 /// @param stalls its longest stalls; absent unless its requests were traced, and in older runs.
 /// @param intervals confidence intervals of simulated timings; absent unless the phase is long enough for them.
+/// @param settleSeconds time for which a measured phase with the setting `settle` then waited for a flush and its
+///     compaction backlog; absent for others and in older runs.
 public record Phase(
     String name,
     String arrival,
@@ -43,13 +45,27 @@ public record Phase(
     @Nullable Staleness staleness,
     @Nullable PhaseTurns turns,
     @Nullable PhaseStalls stalls,
-    @Nullable List<TimingInterval> intervals) {
+    @Nullable List<TimingInterval> intervals,
+    @Nullable Double settleSeconds) {
 
   /// Copies the collections.
   public Phase {
     operations = List.copyOf(operations);
     latencies = List.copyOf(latencies);
     intervals = intervals == null || intervals.isEmpty() ? null : List.copyOf(intervals);
+  }
+
+  /// A phase that did not settle.
+  public Phase(
+      String name, String arrival, double beginSeconds, double durationSeconds,
+      @Nullable Double targetOperationsPerSecond, double achievedOperationsPerSecond, long offeredOperations,
+      List<OperationCount> operations, List<LatencySummary> latencies, Background background, long updateReads,
+      @Nullable SteadyRate steadyRate, @Nullable Long answeredInWindow, @Nullable ProcessUse process,
+      @Nullable Staleness staleness, @Nullable PhaseTurns turns, @Nullable PhaseStalls stalls,
+      @Nullable List<TimingInterval> intervals) {
+    this(name, arrival, beginSeconds, durationSeconds, targetOperationsPerSecond, achievedOperationsPerSecond,
+        offeredOperations, operations, latencies, background, updateReads, steadyRate, answeredInWindow, process,
+        staleness, turns, stalls, intervals, null);
   }
 
   /// A phase without intervals.
@@ -174,28 +190,35 @@ public record Phase(
   public Phase withBackground(Background other) {
     return new Phase(name, arrival, beginSeconds, durationSeconds, targetOperationsPerSecond, achievedOperationsPerSecond,
         offeredOperations, operations, latencies, other, updateReads, steadyRate, answeredInWindow, process, staleness,
-        turns, stalls, intervals);
+        turns, stalls, intervals, settleSeconds);
   }
 
   /// The same phase with the record of its turns.
   public Phase withTurns(PhaseTurns taken) {
     return new Phase(name, arrival, beginSeconds, durationSeconds, targetOperationsPerSecond,
         achievedOperationsPerSecond, offeredOperations, operations, latencies, background, updateReads, steadyRate,
-        answeredInWindow, process, staleness, taken, stalls, intervals);
+        answeredInWindow, process, staleness, taken, stalls, intervals, settleSeconds);
   }
 
   /// The same phase with another record of its stalls, or none.
   public Phase withStalls(@Nullable PhaseStalls recorded) {
     return new Phase(name, arrival, beginSeconds, durationSeconds, targetOperationsPerSecond,
         achievedOperationsPerSecond, offeredOperations, operations, latencies, background, updateReads, steadyRate,
-        answeredInWindow, process, staleness, turns, recorded, intervals);
+        answeredInWindow, process, staleness, turns, recorded, intervals, settleSeconds);
   }
 
   /// The same phase with these intervals.
   public Phase withIntervals(List<TimingInterval> estimated) {
     return new Phase(name, arrival, beginSeconds, durationSeconds, targetOperationsPerSecond,
         achievedOperationsPerSecond, offeredOperations, operations, latencies, background, updateReads, steadyRate,
-        answeredInWindow, process, staleness, turns, stalls, estimated);
+        answeredInWindow, process, staleness, turns, stalls, estimated, settleSeconds);
+  }
+
+  /// The same phase with the time that it took to settle, or none.
+  public Phase withSettleSeconds(@Nullable Double seconds) {
+    return new Phase(name, arrival, beginSeconds, durationSeconds, targetOperationsPerSecond,
+        achievedOperationsPerSecond, offeredOperations, operations, latencies, background, updateReads, steadyRate,
+        answeredInWindow, process, staleness, turns, stalls, intervals, seconds);
   }
 
   /// Whether it ran in turns, of which some rounds were disturbed and dropped.

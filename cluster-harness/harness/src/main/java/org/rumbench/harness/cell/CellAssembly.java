@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -85,6 +86,7 @@ final class CellAssembly {
   private final CellEvents log;
   private final List<PhaseResult> results = new ArrayList<>();
   private final SequencedMap<String, double[]> phaseSeconds = new LinkedHashMap<>();
+  private final Map<String, Double> settleSeconds = new HashMap<>();
   private final List<Phase> phases = new ArrayList<>();
   private final List<Mark> marks = new ArrayList<>();
   private final List<TreeShape> shapes = new ArrayList<>();
@@ -139,6 +141,11 @@ final class CellAssembly {
     this.overheads = new Overheads(isCluster, copies);
   }
 
+  /// Takes the time that the store needed to settle after a phase, before that is added.
+  void onSettledAfter(String phase, double seconds) {
+    settleSeconds.put(phase, seconds);
+  }
+
   /// Adds a phase between two samples and returns its record.
   Phase addPhase(
       PhaseResult result, String arrival, double rate, List<NodeSample> begin, List<NodeSample> end,
@@ -163,6 +170,9 @@ final class CellAssembly {
     Phase phase = records.record(result, arrival, beginSeconds, rate, probes, beginMillis);
     if (steady != null && steady.write() != null) {
       phase = phase.withIntervals(TimingBlocks.intervals(phase, result, settings));
+    }
+    if (phase.isMeasured()) {
+      phase = phase.withSettleSeconds(settleSeconds.get(name));
     }
     phases.add(phase);
     if (!name.equals(Phase.LOAD)) {
@@ -406,7 +416,7 @@ final class CellAssembly {
       } else {
         unsettled(measured).ifPresent(all::add);
       }
-      FallingThroughput.mark(measured, results.getLast()).ifPresent(all::add);
+      FallingThroughput.mark(measured, results).ifPresent(all::add);
       new ByteAudit(order, latest, liveBytes.extent(), hasMappedFiles).mark(measured).ifPresent(all::add);
       FailureReason.mark(measured, settings, lastFailure).ifPresent(all::add);
       DataSize.cachedData(order.design(), settings)

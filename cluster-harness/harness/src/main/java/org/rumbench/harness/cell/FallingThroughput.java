@@ -1,6 +1,7 @@
 package org.rumbench.harness.cell;
 
 import java.util.Arrays;
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import org.rumbench.analysis.Metric;
@@ -21,10 +22,13 @@ final class FallingThroughput {
 
   private FallingThroughput() {}
 
-  /// The warning for a cell whose latest phase had this result.
-  static Optional<Mark> mark(Cell cell, PhaseResult last) {
+  /// The warning for a cell whose phases had these results.
+  static Optional<Mark> mark(Cell cell, List<PhaseResult> results) {
     double drainedRate = Metric.DRAINED_THROUGHPUT.of(cell).orElse(0);
-    return last.totals().acceptedWrites() == 0 ? Optional.empty() : mark(SteadyRates.wholeSeconds(last), drainedRate);
+    return results.stream()
+        .filter(result -> result.phase().name().equals(Phase.MAX) && result.totals().acceptedWrites() > 0)
+        .findFirst()
+        .flatMap(max -> mark(SteadyRates.wholeSeconds(max), drainedRate));
   }
 
   static Optional<Mark> mark(double[] perSecond, double drainedRate) {

@@ -87,7 +87,9 @@ record PhaseRunner(
     if (!isStopped()) {
       stage.target().meet("the end of phase " + phase, stopSignal);
       present.settle();
+      long startNanos = stage.time().loop().nanos();
       stage.target().settle();
+      assembly.onSettledAfter(phase, (stage.time().loop().nanos() - startNanos) / 1e9);
     }
   }
 

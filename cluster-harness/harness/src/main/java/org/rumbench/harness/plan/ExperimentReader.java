@@ -111,8 +111,8 @@ final class ExperimentReader {
     }
     node.allowOnly(List.of("metrics", "compare"));
     List<String> keys = node.get("metrics").list().stream().map(each -> GoalReader.metric(each, metrics).key()).toList();
-    if (keys.isEmpty() || keys.size() > 6) {
-      throw node.error("name one to six metrics, as in {metrics: [engine-write]}");
+    if (keys.isEmpty() || keys.size() > 8) {
+      throw node.error("name one to eight metrics, as in {metrics: [engine-write]}");
     }
     String compare = node.get("compare").text().toLowerCase(Locale.ROOT);
     if (!compare.isEmpty() && !AnswerSpec.COMPARISONS.contains(compare)) {

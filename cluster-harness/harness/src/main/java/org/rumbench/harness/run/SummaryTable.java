@@ -35,6 +35,7 @@ public final class SummaryTable {
 
   private static final List<Column> SPEED = List.of(
       new Column("max op/s", Metric.MAX_THROUGHPUT, "closed loop"),
+      new Column("drained", Metric.DRAINED_THROUGHPUT, "with the wait for its compaction backlog"),
       new Column("CPU per op", Metric.CPU_PER_OPERATION, "in that loop, the driver's included"),
       new Column("run op/s", Metric.RUN_THROUGHPUT, "the load at which latency is measured, from the intended start"),
       new Column("read p50", Metric.READ_P50, ""),

@@ -3,6 +3,7 @@ package org.rumbench.harness.cell;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.tuple;
+import static org.assertj.core.api.Assertions.within;
 
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -19,6 +20,7 @@ import java.util.TreeMap;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.rumbench.analysis.Metric;
 import org.rumbench.analysis.ReadsBeforeWrites;
 import org.rumbench.harness.UserException;
 import org.rumbench.harness.machine.Home;
@@ -79,6 +81,17 @@ class SimulatedCellTest {
     assertThat(phase(first, "run").durationSeconds()).isBetween(0.9, 1.1);
     assertThat(phase(first, "run").okOperations()).isBetween(900L, 1_100L);
     assertThat(first.timeline()).extracting(row -> row.phase()).contains("load", "max", "run");
+  }
+
+  @Test
+  void aPhaseThatSettlesRecordsItsWait() throws IOException {
+    CellResult result = cell(Map.of("max.settle", "true", "max.inFlight", "1"));
+    Phase max = phase(result, "max");
+    double pauseSeconds = phase(result, "run").beginSeconds() - max.beginSeconds() - max.durationSeconds();
+
+    assertThat(max.settleSeconds()).isPositive().isCloseTo(pauseSeconds, within(1e-6));
+    assertThat(result.cell().phases()).filteredOn(phase -> phase.settleSeconds() != null).containsExactly(max);
+    assertThat(Metric.DRAINED_THROUGHPUT.of(result.cell()).orElseThrow()).isLessThan(max.achievedOperationsPerSecond());
   }
 
   @Test

@@ -90,7 +90,7 @@ class CommandLineTest {
   @Test
   void anAnswerThatCannotBeGivenIsRefused() throws IOException {
     Map<String, String> reasons = Map.of("{metrics: [opening]}", "unknown metric 'opening'",
-        "{compare: designs}", "one to six metrics",
+        "{compare: designs}", "one to eight metrics",
         "{metrics: [engine-write], compare: baseline}", "add the field against", "{metrics: [engine-write], compare: best}", "none of");
     for (Map.Entry<String, String> each : reasons.entrySet()) {
       refused(each.getValue(), "run", Files.writeString(directory.resolve("odd.yaml"), "question: q\nanswer: " + each.getKey()).toString());

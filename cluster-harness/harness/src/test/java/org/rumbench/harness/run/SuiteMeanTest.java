@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.within;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
@@ -15,12 +16,14 @@ import org.junit.jupiter.api.io.TempDir;
 import org.rumbench.analysis.Metric;
 import org.rumbench.analysis.RunAnswer;
 import org.rumbench.analysis.SuiteMean;
+import org.rumbench.analysis.SummaryCsv;
 import org.rumbench.result.Cell;
 import org.rumbench.result.Mark;
 import org.rumbench.result.MarkKind;
 import org.rumbench.result.RunArchive;
 import org.rumbench.result.RunRecord;
 import org.rumbench.result.RunStore;
+import org.rumbench.study.Studies;
 
 /// The summary of the published suite.
 @Tag("deep")
@@ -29,7 +32,8 @@ class SuiteMeanTest {
 
   @BeforeAll
   static void load(@TempDir Path directory) throws IOException {
-    run = RunStore.load(RunArchive.unpack(Path.of("../../results/published/ycsb-suite.zip"), directory)).record();
+    Path unpacked = RunArchive.unpack(Path.of("../../results/published/ycsb-suite.zip"), directory);
+    run = Studies.complete(RunStore.load(unpacked)).record();
   }
 
   @Test
@@ -60,6 +64,20 @@ class SuiteMeanTest {
     assertThat(RunAnswer.of(run, List.of()).sentence())
         .startsWith("Over A, C and F, where this metric has no warning, bitcask has a higher throughput")
         .contains("leveled (by " + Math.round(100 * (Math.cbrt(product) - 1)) + " %)");
+  }
+
+  /// The operations of `max` over the time from its start to that of `run`, computed from `run.json`.
+  @Test
+  void theSettlingOfAnOlderRunGivesTheLowerBound() {
+    Map.of("leveled", 8_182, "size-tiered", 6_736, "bitcask", 13_512, "wisckey", 8_044, "rocksdb-leveled", 7_218)
+        .forEach((design, expected) -> assertThat(Metric.DRAINED_THROUGHPUT.of(run.cell(design + "_point=a_r1")))
+            .hasValueCloseTo((double) expected, within(0.5)));
+
+    Cell sizeTiered = run.cell("size-tiered_point=a_r1");
+    assertThat(SummaryTable.render(run)).containsPattern("size-tiered_point=a_r1 +12,198 +6,736 ");
+    assertThat(SummaryCsv.of(run)).contains("," + Metric.DRAINED_THROUGHPUT.of(sizeTiered).orElseThrow() + ",");
+    assertThat(SuiteMean.of(run, List.of(Metric.DRAINED_THROUGHPUT)).getFirst().entries())
+        .as("turns do not pair the settling").hasSize(5).allMatch(entry -> entry.interval() == null);
   }
 
   @Test

@@ -48,7 +48,12 @@ final class PhaseMerge {
         latencies(into), Background.of(events, first.name()), sumOf(Phase::updateReads), steadyRate(timeline, ok / seconds),
         phases.stream().anyMatch(phase -> phase.answeredInWindow() == null)
             ? null : Long.valueOf(sumOf(phase -> Objects.requireNonNull(phase.answeredInWindow()))),
-        process(), null);
+        process(), null).withSettleSeconds(settleSeconds());
+  }
+
+  /// All drivers wait for the same store.
+  private @Nullable Double settleSeconds() {
+    return phases.stream().flatMap(phase -> Stream.ofNullable(phase.settleSeconds())).max(Double::compare).orElse(null);
   }
 
   private long sumOf(ToLongFunction<Phase> figure) {
