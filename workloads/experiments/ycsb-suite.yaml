@@ -5,10 +5,12 @@ description: >
   The same overwrites age every store before its workload begins. All designs get one offered rate per workload, and
   updates are blind writes. The JIT warm-up of D and E overwrites instead of inserting. With --data 1GB, three replicas
   hold eight times their memory, and start from one aged store per design, which gives the amplification of overwrites.
-  Without --data they hold four times their memory, and only A and F write enough for a write amplification. For a
-  modelled device, add --set target=simulated --set device=cloud.
+  At that size, F and the synced A have no open loop, and so no latencies. Without --data the replicas hold four times
+  their memory, and only A and F write enough for a write amplification. For a modelled device, add
+  --set target=simulated --set device=cloud.
 answer:
-  metrics: [read-p99, write-p99, max-throughput, request-file-reads, engine-write, engine-space-mean]
+  metrics:
+    [read-p99, write-p99, max-throughput, drained-throughput, request-file-reads, engine-write, engine-space-mean]
 designs: [leveled, size-tiered, bitcask, wisckey, rocksdb-leveled]
 optional: [rocksdb-leveled]
 settings:
@@ -28,14 +30,14 @@ phases:
   - {name: run, seconds: 18, commonShare: 0.2}
 points:
   a: {settings: {workload.spec: a}}
-  a-synced: {optional: true, settings: {workload.spec: a, durability: synced, workload.phaseOverwrites: 0.02}}
+  a-synced: {optional: true, settings: {workload.spec: a, durability: synced, workload.skipLongOpenLoops: true}}
   b: {settings: {workload.spec: b}}
   c: {settings: {workload.spec: c}}
   # The inserts of a whole warm-up would give D a third more data.
   d: {settings: {workload.spec: d, workload.overwrites: 2}}
   # A scan returns about 50 records, so E has fewer operations, and needs longer for a p99.
   e: {slowest: wisckey, settings: {workload.spec: e, workload.overwrites: 0.1, run: {seconds: 45, commonShare: 0.4}}}
-  f: {settings: {workload.spec: f}}
+  f: {settings: {workload.spec: f, workload.skipLongOpenLoops: true}}
 labels:
   a: YCSB A
   a-synced: A, synced
@@ -44,4 +46,4 @@ labels:
   d: YCSB D
   e: YCSB E
   f: YCSB F
-figures: [read-p99, write-p99, max-throughput, request-file-reads, engine-write, engine-space-mean]
+figures: [read-p99, write-p99, max-throughput, drained-throughput, request-file-reads, engine-write, engine-space-mean]

@@ -52,7 +52,7 @@ final class MethodKeys {
           + "compaction's CPU time; needs an idle machine").with(Key.Trait.SWITCH);
   static final List<Key<?>> SETTINGS =
       List.of(OVERWRITES, PRECONDITIONING, SHARP, FORCED_FLUSHES, JIT_SECONDS, PREPARED, FIT_WARM_UP,
-          PhaseLength.OVERWRITES);
+          PhaseLength.OVERWRITES, PhaseLength.SKIP);
 
   private static final String SHARP_OVERWRITES = "12";
 

@@ -12,6 +12,9 @@ public final class PhaseLength {
           + "fraction of the records: an open loop at its offered rate, a closed one at an assumed 8,000 op/s; off "
           + "if 0, or if --set gives a phase's seconds")
       .within(0, 100).with(Key.Trait.SWITCH);
+  static final Key<Boolean> SKIP = Key.bool("workload.skipLongOpenLoops", false,
+      "skip an open loop that workload.phaseOverwrites would lengthen, which leaves the closed loop's throughput "
+          + "and no latencies").with(Key.Trait.SWITCH);
   /// A cluster with direct reads, on two cores.
   public static final double ASSUMED_RATE = 8_000;
 
@@ -40,12 +43,39 @@ public final class PhaseLength {
 
   /// The rate of a phase, with [#ASSUMED_RATE] for every throughput that is not yet measured.
   public static double expectedRate(PlannedCell cell, PhasePlan phase, double baseRate) {
-    return switch (cell.measured().get(cell.phases().indexOf(phase)).rate()) {
+    return expectedRate(cell.measured().get(cell.phases().indexOf(phase)).rate(), baseRate);
+  }
+
+  private static double expectedRate(RateSource source, double baseRate) {
+    return switch (source) {
       case RateSource.Closed _, RateSource.Recorded _ -> ASSUMED_RATE;
       case RateSource.Fixed fixed -> fixed.operationsPerSecond();
       case RateSource.OfBase base -> base.share() * (baseRate > 0 ? baseRate : ASSUMED_RATE);
       case RateSource.OfPhase own -> own.share() * ASSUMED_RATE;
     };
+  }
+
+  /// The phases without the open loops that [#SKIP] leaves out. At their usual length they would meet a compaction only
+  /// by chance, and so give a tail that says nothing. Without a closed loop, nothing is skipped.
+  static List<PhasePlan> withoutSkipped(Configuration settings, List<PhasePlan> phases) {
+    if (!SKIP.in(settings) || TraceSettings.isOn(settings)
+        || phases.stream().noneMatch(phase -> phase.isClosed(settings))) {
+      return phases;
+    }
+    return phases.stream().filter(phase -> phase.isClosed(settings) || !isLengthened(settings, phase)).toList();
+  }
+
+  private static boolean isLengthened(Configuration settings, PhasePlan phase) {
+    String name = phase.name();
+    double rate = expectedRate(RateSource.of(settings, phase, ""), 0);
+    return settings.longOf(name + ".operations") == 0
+        && seconds(settings, name, rate) > settings.longOf(name + ".seconds");
+  }
+
+  /// The notice for the named points, or for a run without any, that skip an open loop.
+  static String skipNotice(List<String> points) {
+    return "no latencies" + (points.isEmpty() ? "" : " at " + String.join(", ", points))
+        + ": an open loop that spans several compactions takes long at this size; --set " + SKIP + "=false runs it";
   }
 
   /// Turns it off without `workload.dataBytes`, or if the command line gives the length of a phase, unless the

@@ -113,7 +113,7 @@ final class Planner {
     checkCellCount(designs, repeats, variants.count());
     PreparedPoints prepared = new PreparedPoints(points, base,
         variants.count() > 0 || !experiment.sweep().isEmpty() || !experiment.goals().isEmpty());
-    List<String> notices = Stream.of(variants.notices(), skippedPoints, prepared.notices(),
+    List<String> notices = Stream.of(variants.notices(), skippedPoints, skippedOpenLoops(points), prepared.notices(),
         emulatedFor.stream()
             .map(design -> design + " cannot be simulated, so all designs run on the real clock, on emulated disks")
             .toList(),
@@ -330,11 +330,17 @@ final class Planner {
   }
 
   private List<PlannedPoint> namedPoints(List<ExperimentPoint> chosen, List<String> designs) {
-    return chosen.stream().flatMap(point -> {
-      List<PhasePlan> phases = point.phases().stream().map(name -> experiment.phase(name).orElseThrow()).toList();
-      return sweptPoints(Map.of(Goal.POINT, point.name()), designsOf(point, designs),
-          phases.isEmpty() ? experiment.phases() : phases, point.assignments()).stream();
-    }).toList();
+    return chosen.stream()
+        .flatMap(point -> sweptPoints(Map.of(Goal.POINT, point.name()), designsOf(point, designs),
+            listedPhases(Optional.of(point)), point.assignments()).stream())
+        .toList();
+  }
+
+  private List<PhasePlan> listedPhases(Optional<ExperimentPoint> point) {
+    List<String> own = point.map(ExperimentPoint::phases).orElse(List.of());
+    return own.isEmpty()
+        ? experiment.phases()
+        : own.stream().map(name -> experiment.phase(name).orElseThrow()).toList();
   }
 
   private static List<String> designsOf(ExperimentPoint point, List<String> designs) {
@@ -347,9 +353,7 @@ final class Planner {
     KeyEffects.checkOverrides(assignments);
     return located(assignments, () -> {
       Configuration resolved = precedence.resolve(assignments);
-      List<PhasePlan> phases = listed.stream()
-          .filter(phase -> PlanExtension.ALL.stream().noneMatch(extension -> extension.omits(resolved, phase)))
-          .toList();
+      List<PhasePlan> phases = PhaseLength.withoutSkipped(resolved, withoutOmitted(resolved, listed));
       Configuration configuration = JvmMemory.effective(forPhases(resolved, assignments, phases), phases,
           Assignment.texts(assignments).keySet(), factories(designs));
       List<String> having = factories(designs).stream()
@@ -368,6 +372,22 @@ final class Planner {
   private Configuration forPhases(Configuration resolved, List<Assignment> assignments, List<PhasePlan> phases) {
     return Concurrency.effective(
         traces.effective(resolved, assignments, phases), Assignment.texts(assignments).keySet(), phases);
+  }
+
+  private static List<PhasePlan> withoutOmitted(Configuration settings, List<PhasePlan> listed) {
+    return listed.stream()
+        .filter(phase -> PlanExtension.ALL.stream().noneMatch(extension -> extension.omits(settings, phase)))
+        .toList();
+  }
+
+  private List<String> skippedOpenLoops(List<PlannedPoint> points) {
+    List<PlannedPoint> skipping = points.stream()
+        .filter(point -> PhaseLength.SKIP.in(point.configuration()))
+        .filter(point -> !point.phases().equals(withoutOmitted(point.configuration(), listedPhases(named(point)))))
+        .toList();
+    List<String> names = skipping.stream().flatMap(point -> named(point).stream()).map(ExperimentPoint::name)
+        .distinct().toList();
+    return skipping.isEmpty() ? List.of() : List.of(PhaseLength.skipNotice(names));
   }
 
   /// The designs of one point, rotated. A baseline whose throughput others need runs before them.

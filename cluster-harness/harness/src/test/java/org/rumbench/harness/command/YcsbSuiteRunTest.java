@@ -39,7 +39,8 @@ class YcsbSuiteRunTest {
     assertThat(cells).noneMatch(cell -> cell.endsWith("–"))
         .contains("YCSB E, bitcask: cannot run", "YCSB E, insert, leveled: few samples")
         .anyMatch(cell -> cell.matches("YCSB A, leveled: [\\d.,]+, [\\d.]+×.*"));
-    assertThat(picture).contains("Read latency p99", "Update latency p99", "Throughput", "Read amplification",
-        "Write amplification", "Mean space amplification").doesNotContain("no writes", "too few writes");
+    assertThat(picture).contains("Read latency p99", "Update latency p99", "Throughput", "Drained throughput",
+        "Read amplification", "Write amplification", "Mean space amplification")
+        .doesNotContain("no writes", "too few writes");
   }
 }

@@ -46,6 +46,42 @@ class PreparedPlanTest {
   }
 
   @Test
+  void onlyTheOpenLoopOfAIsLengthenedAndNoShortOneTakesItsPlace() {
+    ExperimentPlan plan = suite(Map.of());
+
+    assertThat(openLoopSeconds(plan)).isEqualTo(Map.of("a", 135L, "b", 18L, "c", 18L, "d", 18L, "e", 45L));
+    assertThat(plan.notices()).anyMatch(line -> line.startsWith("no latencies at a-synced, f: "));
+  }
+
+  @Test
+  void theOpenLoopOfFRunsOnRequestAndWhereItIsLongEnough() {
+    ExperimentPlan small = suite(Map.of("points", "f", "workload.dataBytes", "50000000"));
+
+    assertThat(openLoopSeconds(small)).isEqualTo(Map.of("f", 18L));
+    assertThat(small.notices()).noneMatch(line -> line.startsWith("no latencies"));
+    assertThat(openLoopSeconds(suite(Map.of("points", "f", "workload.skipLongOpenLoops", "false"))))
+        .isEqualTo(Map.of("f", 135L));
+    assertThat(openLoopSeconds(suite(Map.of("points", "f", "run.seconds", "400")))).isEqualTo(Map.of("f", 400L));
+  }
+
+  @Test
+  void aPointWithoutAClosedLoopSkipsNothing() {
+    ExperimentPlan plan =
+        suite(Map.of("points", "f", "max.arrival", "poisson", "max.rate", "100", "rate.base", "1000"));
+
+    assertThat(plan.cells().getLast().phases()).map(PhasePlan::name).containsExactly("max", "run");
+  }
+
+  private static Map<String, Long> openLoopSeconds(ExperimentPlan plan) {
+    Map<String, Long> seconds = new HashMap<>();
+    for (PlannedCell cell : plan.cells()) {
+      cell.phases().stream().filter(phase -> !phase.isClosed(cell.configuration()))
+          .forEach(phase -> seconds.put(cell.sweep().get("point"), PhaseLength.seconds(cell, phase, 0)));
+    }
+    return seconds;
+  }
+
+  @Test
   void eachRepeatHasItsOwnStoreWithTheKeysOfTheWorkload() {
     List<PlannedCell> cells = suite(Map.of("points", "a", "run.repeats", "2", "workload.zipf", "1.1")).cells();
 
@@ -82,8 +118,8 @@ class PreparedPlanTest {
   }
 
   private static ExperimentPlan suite(Map<String, String> settings) {
-    Map<String, String> given = new HashMap<>(settings);
-    given.putAll(Map.of("engines", "leveled", "workload.dataBytes", "1000000000"));
+    Map<String, String> given = new HashMap<>(Map.of("engines", "leveled", "workload.dataBytes", "1000000000"));
+    given.putAll(settings);
     return ExperimentPlan.of(ExperimentFile.find("ycsb-suite", EXPERIMENTS), given, Engines.all());
   }
 }
