@@ -136,7 +136,7 @@ public final class Turns {
       return Optional.of("a rate depends on the finished cell of a baseline");
     }
     if (ClientThreadSettings.areOn(settings)) {
-      return Optional.of("client threads do not stop together");
+      return Optional.of("client threads do not stop together, so a verdict on timings takes --set run.repeats=5");
     }
     if (settings.booleanOf("jvm.recording")) {
       return Optional.of("a profiled run is not compared");

@@ -75,6 +75,12 @@ final class ConcurrencyTest {
   }
 
   @Test
+  void thePlanNamesTheRepeatsThatAVerdictNeeds() throws IOException {
+    assertThat(PlanText.lines(plan("target=engine", "threads=16").plan()))
+        .anyMatch(line -> line.startsWith("no turns: ") && line.endsWith("--set run.repeats=5"));
+  }
+
+  @Test
   void threadsShareTheBoundOfAnOpenLoopAndLeaveTheLoadAlone() throws IOException {
     assertThat(settings(plan("target=engine", "threads=16")).texts()).containsAllEntriesOf(
         Map.of("clientThreads", "16", "max.inFlight", "1", "run.inFlight", "64", "load.inFlight", "64"));
