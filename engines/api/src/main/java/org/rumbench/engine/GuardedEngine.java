@@ -187,6 +187,16 @@ public record GuardedEngine(StorageEngine inner, CallsInFlight calls) implements
   }
 
   @Override
+  public void setDeletionsLimited(boolean isLimited) {
+    calls.enter();
+    try {
+      inner.setDeletionsLimited(isLimited);
+    } finally {
+      calls.leave();
+    }
+  }
+
+  @Override
   public List<String> describeFiles() {
     calls.enter();
     try {

@@ -24,13 +24,17 @@ class RemovalTest {
         Map.of("deleteBytesPerSecond", rate, "deleteBacklogShare", backlogShare, "minThreshold", "64", "maxThreshold",
             "64", "l0SlowdownTrigger", "90", "l0StopTrigger", "99"));
     TestStore store = new TestStore(design, new SimRuntime(11)).open();
+    fill(store);
+    return store;
+  }
+
+  private static void fill(TestStore store) {
     for (int run = 0; run < 10; run++) {
       for (int i = 0; i < 10; i++) {
         store.write(List.of(new Edit.Put("key" + i, run * 10 + i, 100, 0)), Durability.BUFFERED, failure -> {});
       }
       store.drive(store.engine().flush());
     }
-    return store;
   }
 
   private static List<String> tables(TestStore store) {
@@ -63,6 +67,18 @@ class RemovalTest {
     TestStore unlimited = filled("0");
     assertThat(merged(unlimited)).isLessThan(TimeUnit.SECONDS.toNanos(1));
     unlimited.close();
+  }
+
+  @Test
+  void aLiftedLimitDelaysNothingAndHoldsAgainWhenRestored() {
+    TestStore store = filled("1k");
+    store.engine().setDeletionsLimited(false);
+    assertThat(merged(store)).isLessThan(TimeUnit.SECONDS.toNanos(1));
+
+    store.engine().setDeletionsLimited(true);
+    fill(store);
+    assertThat(merged(store)).isGreaterThan(TimeUnit.SECONDS.toNanos(5));
+    store.close();
   }
 
   @Test

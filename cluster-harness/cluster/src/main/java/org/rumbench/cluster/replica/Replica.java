@@ -451,6 +451,11 @@ public final class Replica {
     return engine().awaitIdle();
   }
 
+  /// See [StorageEngine#setDeletionsLimited].
+  public void setDeletionsLimited(boolean isLimited) {
+    engine().setDeletionsLimited(isLimited);
+  }
+
   /// Reads a key from its engine, outside the lanes, for inspection; the replica must be open.
   public void inspect(UnsafeBuffer key, ReadResult result) {
     engine().get(key, 0, key.capacity(), IoPurpose.HARNESS, expiredMillis(), result);

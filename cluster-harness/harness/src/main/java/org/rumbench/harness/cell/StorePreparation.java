@@ -64,6 +64,9 @@ final class StorePreparation implements AutoCloseable {
     } else {
       loadAndWarmUp();
     }
+    if (pauses != null && !runner.isStopped()) {
+      runner.stage().target().setDeletionsLimited(true);
+    }
   }
 
   private void startFrom(PreparedStore store) throws IOException {
@@ -139,6 +142,8 @@ final class StorePreparation implements AutoCloseable {
       onSample = window::add;
     }
     if (pauses == null) {
+      // Each pause would wait for the limit, and a faster machine would have more obsolete files in its peak space.
+      runner.stage().target().setDeletionsLimited(false);
       pauses = new CompactionPauses(driver, runner.stage(), sampler);
     }
     pauses.plan(script, kind, onSample);

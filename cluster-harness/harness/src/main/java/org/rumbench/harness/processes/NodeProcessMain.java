@@ -164,6 +164,10 @@ public final class NodeProcessMain {
         yield done(running().host().begin(node -> node.replica().settle().completion()));
       }
       case AWAIT_COMPACTION -> done(running().host().begin(node -> node.replica().awaitIdle().completion()));
+      case LIMIT_DELETIONS -> {
+        running().host().run(node -> node.replica().setDeletionsLimited(argument.asBoolean()));
+        yield true;
+      }
       case DROP_CACHE -> Jobs.dropCache(running().host().storage().sub("engine"));
       case RECORDS -> running().host().call(node -> records(node, argument.asBoolean()));
       case STOP -> {

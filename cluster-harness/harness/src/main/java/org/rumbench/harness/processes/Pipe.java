@@ -60,6 +60,8 @@ final class Pipe {
     SETTLE,
     /// The same without a flush.
     AWAIT_COMPACTION,
+    /// Restores the engine's rate limit for deletions if the argument is true, and else lifts it.
+    LIMIT_DELETIONS,
     /// Returns the fraction of the engine's bytes that stayed in the page cache.
     DROP_CACHE,
     /// Returns the next stored records, from the first if the argument is true; none at the end.

@@ -235,6 +235,11 @@ public final class ProcessTarget implements MeasuredTarget {
     afterReplicas(Pipe.Command.AWAIT_COMPACTION);
   }
 
+  @Override
+  public void setDeletionsLimited(boolean isLimited) {
+    onAll(id -> nodes.get(id).process().send(Pipe.Command.LIMIT_DELETIONS, isLimited, Boolean.class));
+  }
+
   private void afterReplicas(Pipe.Command command) {
     Waiting.untilZero(() -> {
       events.throwIfFailed();

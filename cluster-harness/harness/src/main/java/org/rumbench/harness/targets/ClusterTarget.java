@@ -182,6 +182,11 @@ public final class ClusterTarget implements MeasuredTarget {
     cluster.awaitIdle();
   }
 
+  @Override
+  public void setDeletionsLimited(boolean isLimited) {
+    cluster.setDeletionsLimited(isLimited);
+  }
+
   private void awaitReplicas() {
     Waiting.untilZero(() -> {
       events.throwIfFailed();

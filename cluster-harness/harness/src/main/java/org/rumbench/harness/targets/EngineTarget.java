@@ -287,6 +287,11 @@ public final class EngineTarget implements MeasuredTarget {
   }
 
   @Override
+  public void setDeletionsLimited(boolean isLimited) {
+    engine.setDeletionsLimited(isLimited);
+  }
+
+  @Override
   public double dropCache() {
     return Jobs.dropCache(storage.sub("engine"));
   }

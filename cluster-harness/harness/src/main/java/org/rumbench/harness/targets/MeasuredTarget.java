@@ -104,6 +104,10 @@ public interface MeasuredTarget extends AutoCloseable {
     settle();
   }
 
+  /// Lifts or restores the engines' rate limit for deleting obsolete files. A simulation keeps it: its waits cost
+  /// nothing, and are the same on every machine.
+  default void setDeletionsLimited(boolean isLimited) {}
+
   /// Closes the engine without a flush and opens it again, from a cold page cache if `isCold`, to measure what a
   /// restart costs. The workload has stopped. Returns the time from the start of the opening until requests were
   /// answered, in nanoseconds. Throws [UnsupportedOperationException] for anything but a bare engine of our own.

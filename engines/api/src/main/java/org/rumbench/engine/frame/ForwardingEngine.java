@@ -118,6 +118,11 @@ public abstract class ForwardingEngine implements StorageEngine {
   }
 
   @Override
+  public void setDeletionsLimited(boolean isLimited) {
+    inner.setDeletionsLimited(isLimited);
+  }
+
+  @Override
   public List<String> describeFiles() {
     return inner.describeFiles();
   }

@@ -31,6 +31,7 @@ final class ObsoleteFiles {
   private @Nullable Removal removal;
   private boolean isRemoving;
   private boolean isStopped;
+  private boolean isLimited = true;
 
   /// Starts with nothing to remove. `bytesPerSecond` is 0 for no limit, `backlogBytes` returns how much may wait
   /// because of the rate. A file that cannot be removed fails `frame`.
@@ -64,6 +65,11 @@ final class ObsoleteFiles {
       // At a lower priority, an overloaded tree would always have a compaction to run instead.
       frame.jobs().submit(job, Priority.LEVEL_ZERO);
     }
+  }
+
+  /// Whether the rate applies. A wait that has begun is not cut short.
+  synchronized void setLimited(boolean isOn) {
+    isLimited = isOn;
   }
 
   synchronized long waitingBytes() {
@@ -102,7 +108,7 @@ final class ObsoleteFiles {
       StorageFile file;
       synchronized (ObsoleteFiles.this) {
         isRemoving = !files.isEmpty();
-        if (isRemoving && now < removableNanos && waitingBytes <= backlogBytes.getAsLong()) {
+        if (isRemoving && isLimited && now < removableNanos && waitingBytes <= backlogBytes.getAsLong()) {
           return Step.notBefore(removableNanos);
         }
         file = files.poll();
@@ -128,7 +134,7 @@ final class ObsoleteFiles {
     }
 
     private long pauseNanos(long bytes) {
-      return bytesPerSecond == 0 ? 0 : (long) (bytes * 1e9 / bytesPerSecond);
+      return bytesPerSecond == 0 || !isLimited ? 0 : (long) (bytes * 1e9 / bytesPerSecond);
     }
   }
 }

@@ -167,6 +167,11 @@ public abstract class TreeEngine extends FramedEngine {
     }, Priority.BACKGROUND));
   }
 
+  @Override
+  public final void setDeletionsLimited(boolean isLimited) {
+    parts.obsolete.setLimited(isLimited);
+  }
+
   /// Told of each job for which the owner waits while compactions run; returns it.
   protected JobHandle awaited(JobHandle job) {
     return job;

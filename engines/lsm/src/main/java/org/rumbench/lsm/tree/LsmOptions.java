@@ -253,7 +253,8 @@ public record LsmOptions(
         new OptionSpec("l0StopTrigger", Kind.LONG, Integer.toString(stopTables),
             "sorted runs in one level at which writes stall while a compaction is pending"),
         new OptionSpec("deleteBytesPerSecond", Kind.LONG, "256m",
-            "rate limit for deleting obsolete SSTables, to avoid device stalls; 0 for none"),
+            "rate limit for deleting obsolete SSTables, to avoid device stalls; 0 for none; on the real clock, ageing "
+                + "and warm-up ignore it"),
         new OptionSpec("deleteBacklogShare", Kind.DOUBLE, "0.25",
             "size of obsolete SSTables, as a fraction of the tree, above which the deletion rate limit is ignored; "
                 + "larger: smoother latency, more peak space"),

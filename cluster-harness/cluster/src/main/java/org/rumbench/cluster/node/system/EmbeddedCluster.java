@@ -397,6 +397,12 @@ public final class EmbeddedCluster implements AutoCloseable {
     onAll(Replica::awaitIdle);
   }
 
+  /// See [Replica#setDeletionsLimited]; for the nodes that run now.
+  public void setDeletionsLimited(boolean isLimited) {
+    IntStream.range(0, slots.size()).filter(this::isOn)
+        .forEach(id -> on(id, node -> node.replica().setDeletionsLimited(isLimited)));
+  }
+
   /// Reorganises every engine completely, and returns when that is done.
   public void compactAll() {
     onAll(Replica::compactAll);
