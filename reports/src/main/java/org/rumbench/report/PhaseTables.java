@@ -35,6 +35,9 @@ final class PhaseTables {
     for (Cell cell : view.run().cells()) {
       for (Phase phase : cell.phases()) {
         outcomes(outcomes, cell, phase);
+        if (cell.ranSideBySide()) {
+          continue;
+        }
         rate(rates, cell, phase);
         phase.latency(Phase.NOT_OK, LatencyKind.PROBE).ifPresent(late -> lost.row(cell.id(), List.of(phase.name(),
             Text.count(late.count()), Text.percentile(late.count(), 0.5, late.p50Nanos()),
@@ -71,7 +74,8 @@ final class PhaseTables {
     for (OperationCount count : phase.operations()) {
       Double target = phase.targetOperationsPerSecond();
       table.row(cell.id(), List.of(phase.name(), count.operation(),
-          target == null ? "closed loop" : Text.number(target), Text.number(phase.achievedOperationsPerSecond()),
+          target == null ? "closed loop" : Text.number(target),
+          cell.ranSideBySide() ? "–" : Text.number(phase.achievedOperationsPerSecond()),
           Text.count(count.ok()), Text.count(count.notFound()), Text.count(count.absent() - count.notFound()), Text.count(count.unavailable()),
           Text.count(count.timedOut()), Text.count(count.failed()), Text.count(count.unsupported()),
           Text.count(count.notStarted())));

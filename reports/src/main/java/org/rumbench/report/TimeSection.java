@@ -33,14 +33,19 @@ final class TimeSection {
   static String html(View view) {
     List<TimelineRow> wholes = new ArrayList<>();
     List<Event> events = new ArrayList<>();
-    for (CellSummary summary : view.summaries()) {
+    for (CellSummary summary : timed(view.summaries())) {
       wholes.addAll(whole(summary.shown(), rows(view, summary.shown())));
       events.addAll(summary.shown().events());
     }
     TimeChart.Axes axes = TimeChart.Axes.of(wholes, events);
     Choice choice = new Choice("time", "Point");
-    view.points().forEach(point -> choice.add(view.label(point), html(view, view.at(point), axes)));
+    view.points().stream().filter(point -> !timed(view.at(point)).isEmpty())
+        .forEach(point -> choice.add(view.label(point), html(view, timed(view.at(point)), axes)));
     return choice.html();
+  }
+
+  private static List<CellSummary> timed(List<CellSummary> summaries) {
+    return summaries.stream().filter(summary -> !summary.shown().ranSideBySide()).toList();
   }
 
   private static String html(View view, List<CellSummary> summaries, TimeChart.Axes axes) {

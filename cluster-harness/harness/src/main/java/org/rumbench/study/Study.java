@@ -61,6 +61,11 @@ public interface Study {
     return false;
   }
 
+  /// Whether it takes times or steers the measured phases, so that the cell cannot run beside others.
+  default boolean needsMachineAlone(Configuration settings) {
+    return needsTracing(settings) || plan(settings).filter(plan -> plan.key().isOn(settings)).isPresent();
+  }
+
   /// The probe for a cell whose target is open and still empty; none if the study has nothing to observe there.
   default Optional<Probe> open(StudyContext context) {
     return Optional.empty();

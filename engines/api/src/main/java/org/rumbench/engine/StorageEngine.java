@@ -111,8 +111,8 @@ public interface StorageEngine extends AutoCloseable {
     return settle();
   }
 
-  /// Lifts or restores the design's rate limit for deleting obsolete files, if it has one. The harness lifts it while it
-  /// counts amplification, where no latency needs protection. A wrapper forwards this method.
+  /// Lifts or restores the design's rate limit for deleting obsolete files, if it has one. The harness lifts it while
+  /// it counts amplification, where no latency needs protection. A wrapper forwards this method.
   default void setDeletionsLimited(boolean isLimited) {}
 
   /// Current figures. Cheap enough to call once a second.

@@ -23,11 +23,12 @@ public final class DetailCsv {
 
   private DetailCsv() {}
 
-  /// A row for each percentile of each histogram that has ten samples beyond it, and one for the maximum.
+  /// A row for each percentile of each histogram that has ten samples beyond it, and one for the maximum. A cell
+  /// that ran side by side has none.
   public static String percentiles(StoredRun run) throws IOException {
     StringBuilder csv = new StringBuilder(CELL_COLUMNS + "operation,kind,count,percentile,latencyNanos\n");
     for (Cell cell : run.record().cells()) {
-      for (Phase phase : cell.phases()) {
+      for (Phase phase : cell.ranSideBySide() ? List.<Phase>of() : cell.phases()) {
         for (LatencySummary latency : phase.latencies().stream().filter(each -> each.count() > 0).toList()) {
           Histogram histogram = run.histogram(latency);
           PERCENTILES.stream().filter(percentile -> percentile == 100 || latency.supports(percentile / 100))

@@ -455,6 +455,18 @@ public final class Metric {
     return spec.kind() != COUNT;
   }
 
+  /// Whether a cell that runs beside others has no value: for a time, for anything of one phase, and for a count
+  /// that follows from a throughput or from the page cache.
+  public boolean needsMachineAlone() {
+    return isTimed() || spec.phase() != null || equals(DEBT) || equals(ENGINE_WRITE_BURST)
+        || family == MetricFamily.DEVICE_IO;
+  }
+
+  /// Whether the cell has no value because it ran beside others.
+  boolean isSpoiltIn(Cell cell) {
+    return needsMachineAlone() && cell.ranSideBySide();
+  }
+
   /// Whether it can be read from any phase.
   public boolean isPerPhase() {
     return phaseValue != null;
@@ -462,13 +474,14 @@ public final class Metric {
 
   /// Returns the value of a cell, empty where it was not measured.
   public OptionalDouble of(Cell cell) {
-    boolean isMissing = PreparedMetrics.isLeftToAgeing(this, cell) || MissingValue.isUncounted(this, cell);
+    boolean isMissing = PreparedMetrics.isLeftToAgeing(this, cell) || MissingValue.isUncounted(this, cell)
+        || isSpoiltIn(cell);
     return isMissing ? OptionalDouble.empty() : value.apply(cell);
   }
 
   /// Returns the value in one phase of a cell; empty where it was not measured, and unless [#isPerPhase].
   public OptionalDouble of(Cell cell, String phase) {
-    return phaseValue == null ? OptionalDouble.empty() : phaseValue.apply(cell, phase);
+    return phaseValue == null || isSpoiltIn(cell) ? OptionalDouble.empty() : phaseValue.apply(cell, phase);
   }
 
   /// Returns a throughput or latency of a phase; empty for other metrics.

@@ -24,6 +24,9 @@ public final class MissingValue {
       return Optional.of(
           cell.hasMark(MarkKind.NOT_APPLICABLE) ? "cannot run" : cell.hasMark(MarkKind.FAILED) ? "failed" : "stopped");
     }
+    if (metric.isSpoiltIn(cell)) {
+      return Optional.of("ran side by side");
+    }
     if (metric.isLatency()) {
       return summary.warnings(metric).contains(MarkKind.OVERLOADED)
           ? Optional.of("rate too high")

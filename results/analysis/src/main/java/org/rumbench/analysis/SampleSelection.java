@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.Set;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.rumbench.analysis.FigurePair.Basis;
 import org.rumbench.result.Aggregation;
 import org.rumbench.result.Cell;
@@ -27,8 +28,11 @@ record SampleSelection(PointPair point, Metric metric) {
       Set.of(Metric.DEBT, Metric.ENGINE_WRITE_BURST, Metric.ENGINE_SPACE_PEAK, Metric.MEMORY_PEAK,
           Metric.MEMORY_PEAK_PER_NODE);
 
-  /// The samples; empty if neither run has the metric at this point.
+  /// The samples; empty if neither run has the metric at this point, or if one ran side by side and so cannot.
   Optional<FigurePair> pair() {
+    if (Stream.concat(point.base().cells().stream(), point.candidate().cells().stream()).anyMatch(metric::isSpoiltIn)) {
+      return Optional.empty();
+    }
     SamplePair all = samples(point.base().cells(), point.candidate().cells());
     if (all.second().length == 0) {
       return all.first().length == 0 ? Optional.empty() : Optional.of(pair(all, Basis.MISSING, ""));

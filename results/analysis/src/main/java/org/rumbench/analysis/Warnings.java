@@ -45,9 +45,15 @@ public final class Warnings {
         .toList();
   }
 
+  /// Whether a warning concerns only throughput and latency.
+  public static boolean isOnTimings(MarkKind kind) {
+    return ON_TIMINGS.contains(kind);
+  }
+
   /// Whether a warning casts doubt on a value; the others only say how it was obtained.
   public static boolean isDoubt(MarkKind kind) {
-    return kind != MarkKind.OWN_COUNTERS && kind != MarkKind.NO_BACKGROUND && kind != MarkKind.NOT_APPLICABLE;
+    return kind != MarkKind.OWN_COUNTERS && kind != MarkKind.NO_BACKGROUND && kind != MarkKind.NOT_APPLICABLE
+        && kind != MarkKind.SIDE_BY_SIDE;
   }
 
   /// Whether a warning on a goal's value fails `--require-goals`.
@@ -86,7 +92,8 @@ public final class Warnings {
       case ENGINE_ERRORS -> "Some calls of the engine failed";
       case PARTIAL -> "Interrupted";
       case FAILED -> "Failed";
-      case NO_BACKGROUND, OWN_COUNTERS, PROFILED, SHARE, NOT_APPLICABLE -> "Warning, " + words(List.of(kind));
+      case NO_BACKGROUND, OWN_COUNTERS, PROFILED, SHARE, NOT_APPLICABLE, SIDE_BY_SIDE ->
+          "Warning, " + words(List.of(kind));
     };
   }
 
@@ -147,6 +154,8 @@ public final class Warnings {
       case CACHED_READS -> metric.isTimed() || family == MetricFamily.DEVICE_IO;
       case EMPTY_STORE -> isInScope;
       case CACHED_DATA -> family.has(Trait.SAVED_BY_CACHE);
+      // What it would affect has no value.
+      case SIDE_BY_SIDE -> false;
       case ENGINE_ERRORS -> false;
       case UNCOUNTED_WRITES -> mark.cause() == MarkCause.UNCOUNTED_FILES || family.has(Trait.LEDGER_WRITES);
       case OWN_COUNTERS -> !metric.isTimed();

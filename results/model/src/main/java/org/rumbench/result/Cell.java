@@ -298,6 +298,11 @@ public record Cell(
     return !isSimulated && studyResults().containsKey("device");
   }
 
+  /// Whether it ran beside other cells on the real clock, so that none of its times is a result.
+  public boolean ranSideBySide() {
+    return hasMark(MarkKind.SIDE_BY_SIDE);
+  }
+
   /// Whether its engine's I/O went past its emulated disk, so that its timings are not those of that disk.
   public boolean hasBypassedDisk() {
     return hasEmulatedDisk() && hasMark(MarkKind.CACHED_READS);

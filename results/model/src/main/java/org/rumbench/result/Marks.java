@@ -42,7 +42,7 @@ public final class Marks {
 
   /// The warning on the phase that gives the cell's rate, if one is due; the oldest runs have no rate to judge.
   static Optional<Mark> ofRate(Cell cell) {
-    Phase phase = cell.closedLoop().filter(each -> !cell.hasFaultIn(each)).orElse(null);
+    Phase phase = cell.closedLoop().filter(each -> !cell.hasFaultIn(each) && !cell.ranSideBySide()).orElse(null);
     SteadyRate rate = phase == null ? null : phase.steadyRate();
     if (phase == null || rate == null) {
       return Optional.empty();

@@ -185,7 +185,7 @@ final class PhaseChecks {
     Optional<OutageStage> before = before(cell, phase);
     Double target = phase.targetOperationsPerSecond();
     if (!cell.hasFaultIn(phase)) {
-      return isOverloaded(phase);
+      return isOverloaded(phase) && !cell.ranSideBySide();
     }
     // The target of a ramp or a trace is its mean, which says nothing about the seconds before the fault.
     if (before.isEmpty() || target == null || phase.arrival().matches("ramp|recorded")) {

@@ -15,6 +15,7 @@ import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.rumbench.analysis.Warnings;
 import org.rumbench.engine.EngineFactory;
 import org.rumbench.engine.OwnAccount;
 import org.rumbench.harness.plan.CellScript;
@@ -24,6 +25,7 @@ import org.rumbench.harness.plan.Engines;
 import org.rumbench.harness.plan.Levels;
 import org.rumbench.harness.plan.MemoryBudget;
 import org.rumbench.harness.plan.PhasePlan;
+import org.rumbench.harness.plan.Settings;
 import org.rumbench.harness.plan.Share;
 import org.rumbench.harness.plan.Turns;
 import org.rumbench.harness.targets.NodeSample;
@@ -167,7 +169,9 @@ final class CellAssembly {
       afterJitWarmUp = end;
     }
     results.add(result);
-    Phase phase = records.record(result, arrival, beginSeconds, rate, probes, beginMillis);
+    // The kernel's counters of a shared JVM are those of all its cells.
+    PhaseProbes own = order.neighbours() == Neighbours.SAME_JVM ? new PhaseProbes(probes.histograms(), null) : probes;
+    Phase phase = records.record(result, arrival, beginSeconds, rate, own, beginMillis);
     if (steady != null && steady.write() != null) {
       phase = phase.withIntervals(TimingBlocks.intervals(phase, result, settings));
     }
@@ -422,6 +426,11 @@ final class CellAssembly {
       DataSize.cachedData(order.design(), settings)
           .ifPresent(reason -> all.add(new Mark(MarkKind.CACHED_DATA, reason)));
       cachedReads(measured).ifPresent(all::add);
+    }
+    if (order.isSideBySide()) {
+      all.removeIf(mark -> Warnings.isOnTimings(mark.kind()));
+      all.add(new Mark(MarkKind.SIDE_BY_SIDE, "it ran beside other cells, so its timings and its backlog are left "
+          + "empty; " + Settings.SHARED_JVM + "=false runs it alone"));
     }
     Cell cell = studies.record(cell(counted, ledger, amplifications, space, memory, events, all), timeline);
     hasFailed |= cell.hasMark(MarkKind.FAILED);

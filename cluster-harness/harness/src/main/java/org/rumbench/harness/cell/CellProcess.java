@@ -39,11 +39,11 @@ import org.rumbench.storage.system.TemporaryDirectory;
 public final class CellProcess implements RunningCell {
   /// Flags that the libraries need in every JVM of the project.
   public static final List<String> REQUIRED_FLAGS = JvmFlags.REQUIRED;
+  /// The exit status of a process that SIGKILL has ended.
+  public static final int KILLED = 137;
 
   private static final int KEPT_LINES = 20;
   private static final long STOP_SECONDS = 20;
-  /// The exit status of a process that SIGKILL has ended.
-  private static final int KILLED = 137;
   /// Keeps the harness's own compilations out of the turns. A clock's retry after a turn would deoptimise each
   /// caller that inlined it, and the sampler becomes hot only after minutes, when compiling it takes a second.
   private static final List<String> COMPILE_COMMANDS = List.of("-XX:CompileCommand=quiet",

@@ -24,6 +24,7 @@ import tools.jackson.databind.json.JsonMapper;
 /// @param output        existing directory for histogram logs, the cell's record and its timeline
 /// @param data          existing, empty directory for data files
 /// @param notBeforeMillis the end of the [Cooldown], by the wall clock; no measured phase begins earlier
+/// @param neighbours    where other cells run meanwhile
 public record CellRequest(
     String design,
     SortedMap<String, String> sweep,
@@ -34,12 +35,18 @@ public record CellRequest(
     CellScript script,
     String output,
     String data,
-    long notBeforeMillis) {
+    long notBeforeMillis,
+    Neighbours neighbours) {
   private static final JsonMapper MAPPER = JsonMapper.builder().build();
 
-  public CellRequest(PlannedCell cell, String output, String data, long notBeforeMillis) {
+  public CellRequest(PlannedCell cell, String output, String data, long notBeforeMillis, Neighbours neighbours) {
     this(cell.design(), cell.sweep(), cell.repeat(), cell.role(), cell.configuration().texts(), cell.phases(),
-        cell.script(), output, data, notBeforeMillis);
+        cell.script(), output, data, notBeforeMillis, neighbours);
+  }
+
+  /// Without neighbours.
+  public CellRequest(PlannedCell cell, String output, String data, long notBeforeMillis) {
+    this(cell, output, data, notBeforeMillis, Neighbours.NONE);
   }
 
   /// Without a cooldown.
@@ -51,6 +58,11 @@ public record CellRequest(
   public String id() {
     String id = Cell.idOf(design, sweep, repeat);
     return role == PlannedCell.Role.MEASURE ? id : "floor-" + id;
+  }
+
+  /// Whether other cells change its times. Virtual time does not see them.
+  public boolean isSideBySide() {
+    return neighbours != Neighbours.NONE && !settings().target().hasVirtualTime();
   }
 
   /// The settings as a configuration.

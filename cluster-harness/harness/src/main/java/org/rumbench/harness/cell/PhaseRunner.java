@@ -95,8 +95,10 @@ record PhaseRunner(
 
   /// Reports a finished phase, and writes the cell so far in case this process is killed.
   void store(Phase phase) throws IOException {
-    progress.accept(String.format(Locale.ROOT, "%-6s %5.1f s  %,9.0f op/s%s", phase.name(), phase.durationSeconds(),
-        phase.sustainedOperationsPerSecond(), remarks(phase)));
+    String rate =
+        order.isSideBySide() ? "" : String.format(Locale.ROOT, "  %,9.0f op/s", phase.sustainedOperationsPerSecond());
+    progress.accept(
+        String.format(Locale.ROOT, "%-6s %5.1f s%s%s", phase.name(), phase.durationSeconds(), rate, remarks(phase)));
     if (phase.name().equals(Phase.JIT_WARM_UP)) {
       return; // The JSON writer would keep the compiler busy in the first measured phase.
     }

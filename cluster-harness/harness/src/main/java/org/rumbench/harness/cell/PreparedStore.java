@@ -3,6 +3,7 @@ package org.rumbench.harness.cell;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
@@ -53,8 +54,14 @@ public record PreparedStore(Path directory) {
     }
   }
 
-  /// Records its digest, once its ageing cell has exited.
+  /// Syncs its files and records its digest, once its ageing cell has ended. The kernel would otherwise write them back
+  /// during a timed phase.
   public void seal(Cell ageing) throws IOException {
+    for (Path file : files()) {
+      try (FileChannel channel = FileChannel.open(file)) {
+        channel.force(false);
+      }
+    }
     PreparedStart start = new PreparedStart(ageing.id(), digest(), CompactionCycles.largestBytes(ageing));
     Files.writeString(directory.resolve(SEAL), MAPPER.writeValueAsString(start));
   }
@@ -131,11 +138,15 @@ public record PreparedStore(Path directory) {
     }
   }
 
+  private List<Path> files() throws IOException {
+    Stream<Path> engineFiles = enginePaths().stream().filter(Files::isRegularFile);
+    return Stream.concat(engineFiles, Stream.of(directory.resolve(STATE))).toList();
+  }
+
   /// Covers the contents by their CRC32C, because SHA-256 takes 20 s for a gigabyte in the launcher's JVM.
   private String digest() throws IOException {
     StringBuilder listing = new StringBuilder();
-    Stream<Path> engineFiles = enginePaths().stream().filter(Files::isRegularFile);
-    for (Path file : Stream.concat(engineFiles, Stream.of(directory.resolve(STATE))).toList()) {
+    for (Path file : files()) {
       CRC32C checksum = new CRC32C();
       long lengthBytes = Files.copy(file, new CheckedOutputStream(OutputStream.nullOutputStream(), checksum));
       listing.append(directory.relativize(file) + " " + lengthBytes + " " + checksum.getValue() + "\n");

@@ -16,8 +16,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.rumbench.harness.plan.Configuration;
 
-/// A JVM that runs simulated cells concurrently ([SharedJvmMain]), as seen by its parent. Virtual time does not see
-/// neighbours, and each cell gains from the code that was compiled for those before it. One owner.
+/// A JVM that runs cells of a [Batch] concurrently ([SharedJvmMain]), as seen by its parent. Each cell gains from the
+/// code that was compiled for the others. One owner; each submitted cell may have another.
 public final class SharedJvm implements AutoCloseable {
   /// An engine's own output may precede a line.
   private static final Pattern LINE = Pattern.compile(".*?" + SharedJvmMain.CELL + "(\\d+) (.*)");
@@ -27,12 +27,10 @@ public final class SharedJvm implements AutoCloseable {
   private final Process process;
   private final Writer requests;
   private final List<BlockingQueue<String>> linesByCell = new CopyOnWriteArrayList<>();
-  private final Heartbeat heartbeat;
   private volatile boolean hasEnded;
 
-  private SharedJvm(Process process, Heartbeat heartbeat) {
+  private SharedJvm(Process process) {
     this.process = process;
-    this.heartbeat = heartbeat;
     this.requests = process.outputWriter(StandardCharsets.UTF_8);
   }
 
@@ -48,7 +46,7 @@ public final class SharedJvm implements AutoCloseable {
     command.addAll(List.of("-cp", System.getProperty("java.class.path"), SharedJvmMain.class.getName()));
     command.add(Integer.toString(threads));
     Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
-    SharedJvm jvm = new SharedJvm(process, new Heartbeat(settings));
+    SharedJvm jvm = new SharedJvm(process);
     Thread.ofPlatform().daemon().name("shared JVM").start(jvm::read);
     return jvm;
   }
@@ -56,7 +54,6 @@ public final class SharedJvm implements AutoCloseable {
   private void read() {
     try (BufferedReader reader = process.inputReader(StandardCharsets.UTF_8)) {
       for (String line = reader.readLine(); line != null; line = reader.readLine()) {
-        heartbeat.onOutput();
         Matcher matcher = LINE.matcher(line);
         if (matcher.matches()) {
           linesByCell.get(Integer.parseInt(matcher.group(1))).add(matcher.group(2));
@@ -74,7 +71,8 @@ public final class SharedJvm implements AutoCloseable {
     return !hasEnded;
   }
 
-  /// Queues a cell. Its exit status is not 0 if it fails or is stopped, or if the JVM dies.
+  /// Starts a cell, for which a thread must be free. Its exit status is not 0 if it fails or is stopped, or if
+  /// the JVM dies.
   public RunningCell submit(CellRequest request) {
     BlockingQueue<String> lines = new LinkedBlockingQueue<>();
     linesByCell.add(lines);
@@ -86,14 +84,16 @@ public final class SharedJvm implements AutoCloseable {
     if (hasEnded) {
       lines.add(DIED);
     }
-    return new QueuedCell(lines);
+    return new HostedCell(lines, new Heartbeat(request.settings()));
   }
 
-  private final class QueuedCell implements RunningCell {
+  private final class HostedCell implements RunningCell {
     private final BlockingQueue<String> lines;
+    private final Heartbeat heartbeat;
 
-    QueuedCell(BlockingQueue<String> lines) {
+    HostedCell(BlockingQueue<String> lines, Heartbeat heartbeat) {
       this.lines = lines;
+      this.heartbeat = heartbeat;
     }
 
     @Override
@@ -104,7 +104,10 @@ public final class SharedJvm implements AutoCloseable {
           if (heartbeat.countSilentSecond()) {
             close();
           }
-        } else if (line.startsWith(SharedJvmMain.EXIT)) {
+          continue;
+        }
+        heartbeat.onOutput();
+        if (line.startsWith(SharedJvmMain.EXIT)) {
           return Integer.parseInt(line.substring(SharedJvmMain.EXIT.length()));
         } else if (line.startsWith(CellMain.LIVE)) {
           onFigures.accept(LiveFigures.decode(line.substring(CellMain.LIVE.length())));

@@ -15,7 +15,8 @@ import org.rumbench.result.DraftLock;
 import org.rumbench.runtime.system.OrderlyExit;
 
 /// The program of a [SharedJvm]. It reads a request from each line of its input, and prints what [CellMain] would, after
-/// the cell's number. It explains no failure, because the parent runs a failed cell again in a JVM of its own.
+/// the cell's number. It explains no failure, because the parent runs a cell again in a JVM of its own if its result
+/// does not.
 public final class SharedJvmMain {
   /// Precedes the number of the cell, from 0, in each line.
   static final String CELL = "@cell ";

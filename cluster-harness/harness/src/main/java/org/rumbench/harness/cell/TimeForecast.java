@@ -1,5 +1,6 @@
 package org.rumbench.harness.cell;
 
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -29,6 +30,8 @@ import org.rumbench.workload.WorkloadSpec;
 public final class TimeForecast {
   /// The phase before loading: the process starts, and opens what it measures.
   public static final String START = "start";
+
+  private static final int CORES = 2;
 
   /// Operations a second while loading and warming up, on two cores.
   private static final double CLUSTER_RATE = 13_000;
@@ -65,16 +68,34 @@ public final class TimeForecast {
 
   private TimeForecast() {}
 
-  /// The time of a whole run, such as `3 min`.
+  /// The time of a whole run on two cores, such as `3 min`.
   public static String of(ExperimentPlan plan) {
+    return of(plan, Batch.of(plan, CORES));
+  }
+
+  /// The same with these batches.
+  public static String of(ExperimentPlan plan, List<Batch> batches) {
+    Map<String, Double> speedups = speedups(batches);
     double seconds = 0;
     for (PlannedCell cell : plan.cells()) {
-      seconds += seconds(cell);
+      seconds += seconds(cell) / speedups.getOrDefault(cell.id(), 1.0);
     }
+    List<PlannedCell> alone = plan.cells().stream().filter(cell -> !speedups.containsKey(cell.id())).toList();
+    seconds += cooldownSeconds(withCells(plan, alone));
     seconds += TURN_OVERHEAD * Turns.groups(plan.cells()).stream().filter(Turns.Group::isInTurns)
         .flatMap(group -> group.cells().stream()).mapToDouble(cell -> seconds(cell) - setupSeconds(cell)).sum();
     seconds += FloorCell.ofLaterPoints(plan).stream().mapToDouble(TimeForecast::floorSeconds).sum();
-    return text(seconds + cooldownSeconds(plan) + FloorCell.of(plan).map(TimeForecast::floorSeconds).orElse(0.0));
+    return text(seconds + FloorCell.of(plan).map(TimeForecast::floorSeconds).orElse(0.0));
+  }
+
+  /// By the id of each cell that runs side by side on the real clock, the [Batch#speedup].
+  public static Map<String, Double> speedups(List<Batch> batches) {
+    Map<String, Double> speedups = new HashMap<>();
+    for (Batch batch : batches.stream().filter(each -> !each.isSimulated()).toList()) {
+      double speedup = batch.speedup();
+      batch.cells().forEach(cell -> speedups.put(cell.id(), speedup));
+    }
+    return speedups;
   }
 
   /// The same if every cell loaded its own records.
@@ -83,7 +104,11 @@ public final class TimeForecast {
         .map(cell -> new PlannedCell(
             cell.design(), cell.sweep(), cell.repeat(), cell.configuration(), cell.phases(), cell.role()))
         .toList();
-    return of(new ExperimentPlan(plan.experiment(), plan.base(), plan.designs(), plan.phases(), whole, plan.notices()));
+    return of(withCells(plan, whole));
+  }
+
+  private static ExperimentPlan withCells(ExperimentPlan plan, List<PlannedCell> cells) {
+    return new ExperimentPlan(plan.experiment(), plan.base(), plan.designs(), plan.phases(), cells, plan.notices());
   }
 
   /// The part of each [Cooldown] that is left when the next cells have loaded and warmed up.
@@ -124,7 +149,7 @@ public final class TimeForecast {
         : seconds < 6000 ? Math.round(seconds / 60) + " min" : Math.round(seconds / 3600) + " h";
   }
 
-  private static double seconds(PlannedCell cell) {
+  static double seconds(PlannedCell cell) {
     return phases(cell).values().stream().mapToDouble(Double::doubleValue).sum();
   }
 

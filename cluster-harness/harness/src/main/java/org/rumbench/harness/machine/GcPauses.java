@@ -5,8 +5,10 @@ import java.lang.management.GarbageCollectorMXBean;
 import java.lang.management.ManagementFactory;
 import java.util.ArrayList;
 import java.util.List;
+import javax.management.ListenerNotFoundException;
 import javax.management.Notification;
 import javax.management.NotificationEmitter;
+import javax.management.NotificationListener;
 import javax.management.openmbean.CompositeData;
 
 /// The pauses of this JVM's collector, as it reports them (whole milliseconds): those of G1's concurrent marking too,
@@ -17,6 +19,7 @@ public final class GcPauses {
 
   private final List<Pause> pauses = new ArrayList<>();
   private final List<GarbageCollectorMXBean> collectors = new ArrayList<>();
+  private final NotificationListener listener = (notification, _) -> onNotification(notification);
 
   /// The collector's clock starts after the JVM has initialised its heap, the uptime before. The promptest
   /// notification so far gives the difference.
@@ -27,7 +30,18 @@ public final class GcPauses {
     for (GarbageCollectorMXBean bean : ManagementFactory.getGarbageCollectorMXBeans()) {
       if (hasPauses(bean.getName()) && bean instanceof NotificationEmitter emitter) {
         collectors.add(bean);
-        emitter.addNotificationListener((notification, handback) -> onNotification(notification), null, null);
+        emitter.addNotificationListener(listener, null, null);
+      }
+    }
+  }
+
+  /// Stops listening, for a JVM that outlives its cell. Call it once.
+  public void stop() {
+    for (GarbageCollectorMXBean bean : collectors) {
+      try {
+        ((NotificationEmitter) bean).removeNotificationListener(listener);
+      } catch (ListenerNotFoundException e) {
+        throw new IllegalStateException("it has stopped before", e);
       }
     }
   }

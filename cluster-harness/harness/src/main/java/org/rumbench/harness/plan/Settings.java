@@ -78,10 +78,10 @@ public final class Settings {
       "a cell with more events has only their sums in run.json and the report; events.csv has them all")
       .atMost(100_000).with(SWITCH);
 
-  /// Whether simulated cells share a JVM.
+  /// Whether cells that measure no time run side by side.
   public static final Key<Boolean> SHARED_JVM = bool("jvm.shared", true,
-      "run simulated cells concurrently in one JVM, which is faster and gives the same results")
-      .onlyOn(TargetKind::hasVirtualTime).with(SWITCH);
+      "run simulated cells and those that only count side by side, most of them in one JVM; false: one after "
+          + "another, each in its own JVM").with(SWITCH);
 
   /// Guesses whose spelling is not near that of their key.
   private static final Map<String, String> SHORT_NAMES = Map.of("n", ClusterSize.REPLICAS, "r", ClusterSize.READ,

@@ -8,14 +8,18 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SequencedCollection;
 import java.util.function.Consumer;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
+import org.rumbench.harness.cell.Batch;
 import org.rumbench.harness.cell.CellLauncher;
 import org.rumbench.harness.cell.CellProcess;
 import org.rumbench.harness.cell.CellRequest;
 import org.rumbench.harness.cell.CellResult;
 import org.rumbench.harness.cell.Cooldown;
+import org.rumbench.harness.cell.Neighbours;
 import org.rumbench.harness.cell.PreparedStore;
 import org.rumbench.harness.cell.RunningCell;
 import org.rumbench.harness.machine.RoundProbe;
@@ -28,12 +32,16 @@ import org.rumbench.result.Mark;
 import org.rumbench.result.MarkKind;
 import org.rumbench.result.Workload;
 
-/// Runs cells, alone or in turns, and collects their results. One owner; [#interrupt] from any thread.
+/// Runs cells, alone, side by side or in turns, and collects their results. One owner; [#interrupt] from any thread.
 ///
 /// Keeps what was measured whatever happens: a cell that dies is marked FAILED with its last line, and a cell that is
 /// interrupted PARTIAL.
 final class CellRunner implements AutoCloseable {
-  private final SimulatedCells simulated;
+  /// How engines and the JDK word the lack of what the cells of a batch share.
+  private static final Pattern EXHAUSTED =
+      Pattern.compile("(?i)no space|no room|free space|disk is full|quota|errno 28|too many open files");
+
+  private final ConcurrentCells concurrent;
   private final CellLauncher launcher;
   private final RunDirectories directories;
   private final PreparedStores stores;
@@ -47,10 +55,10 @@ final class CellRunner implements AutoCloseable {
   private volatile @Nullable Runnable stopping;
 
   CellRunner(
-      List<PlannedCell> cells, CellLauncher launcher, RunDirectories directories, PreparedStores stores,
-      PrintStream terminal, RunProgress progress) {
+      List<PlannedCell> cells, List<Batch> batches, CellLauncher launcher, RunDirectories directories,
+      PreparedStores stores, PrintStream terminal, RunProgress progress) {
     this.stores = stores;
-    this.simulated = new SimulatedCells(launcher.forks() ? cells : List.of());
+    this.concurrent = new ConcurrentCells(cells, batches, launcher, directories);
     this.launcher = launcher;
     this.cooldown = launcher.cooldown();
     this.directories = directories;
@@ -58,47 +66,91 @@ final class CellRunner implements AutoCloseable {
     this.progress = progress;
   }
 
-  /// How many of the coming cells [#runAhead] should be told of.
-  int window() {
-    return simulated.window();
+  /// Those of the coming cells that [#runAhead] should be told of.
+  List<PlannedCell> window(SequencedCollection<PlannedCell> coming) {
+    return concurrent.window(coming);
   }
 
-  /// Starts a simulated cell whose settings are final, so that [#run] has less to wait for.
+  /// Starts a cell of a batch whose settings are final, so that [#run] has less to wait for.
   void runAhead(PlannedCell cell) throws IOException {
-    if (simulated.wants(cell) && !isInterrupted) {
-      simulated.submit(request(cell, false));
+    if (concurrent.wants(cell) && !isInterrupted) {
+      CellRequest alone = request(cell, false);
+      concurrent.submit(new CellRequest(alone.cell(), alone.output(), alone.data(), 0, Batch.neighboursOf(cell)));
     }
   }
 
-  /// Runs one cell to its end. One that fails in the shared JVM runs again alone, since a neighbour may be the cause.
+  /// Runs one cell to its end. One that may have failed because of its neighbours runs again alone.
   CellResult run(PlannedCell cell) throws IOException, InterruptedException {
-    if (!cell.configuration().target().hasVirtualTime()) {
-      cooldown.onExit(simulated.release());
-    }
     runAhead(cell);
-    SimulatedCells.Submitted shared = simulated.take(cell);
-    CellRequest request = shared == null ? request(cell, false) : shared.request();
-    try {
-      if (shared != null) {
-        int status = await(shared.cell());
-        if (status == 0 || isInterrupted) {
-          return collect(cell, request, shared.cell(), status);
-        }
-        terminal.println("      did not finish in the shared JVM, so it runs again alone");
-        simulated.deleteFiles(request);
+    QueuedCell queued = concurrent.take(cell);
+    if (queued == null) {
+      cooldown.onExit(concurrent.release());
+      return runAlone(cell, request(cell, false));
+    }
+    CellRequest request = queued.request();
+    int status = await(queued);
+    CellResult result = CellResult.take(Path.of(request.output()), request.id());
+    if (status == 0 || isInterrupted || !mayBeVictim(request, queued, status, result)) {
+      try {
+        return withStoreKept(request, collect(cell, request, queued, status, result));
+      } finally {
+        dropData(request);
       }
+    }
+    terminal.println("      did not finish beside other cells, so it runs again alone");
+    cooldown.onExit(concurrent.release());
+    concurrent.discard(request);
+    Files.createDirectory(Path.of(request.data()));
+    return runAlone(cell, new CellRequest(request.cell(), request.output(), request.data(), cooldown.endMillis()));
+  }
+
+  /// On the real clock a second attempt could hide a rare bug, so a failure that is the cell's own stands. The shared
+  /// JVM does not say which of its cells ended it, and the kernel kills any process when memory runs out.
+  private static boolean mayBeVictim(
+      CellRequest request, RunningCell process, int status, @Nullable CellResult result) {
+    Optional<String> reason = process.abortReason().or(() -> ownReason(result));
+    if (!request.isSideBySide() || EXHAUSTED.matcher(reason.orElse("") + process.lastLines()).find()) {
+      return true;
+    }
+    return reason.isEmpty() && (request.neighbours() == Neighbours.SAME_JVM || status == CellProcess.KILLED);
+  }
+
+  private CellResult runAlone(PlannedCell cell, CellRequest request) throws IOException, InterruptedException {
+    try {
       RunningCell process = launcher.start(request);
       int status = await(process);
       cooldown.onExit(Cooldown.freedMib(List.of(cell)));
-      CellResult result = collect(cell, request, process, status);
-      if (cell.script().agesForOthers() && result.cell().isComplete()) {
-        stores.keep(result.cell(), Path.of(request.data()), directories.parentOfStores());
-      }
-      return result;
+      return withStoreKept(request, collect(cell, request, process, status));
     } finally {
-      stopping = null;
-      directories.dropData(Path.of(request.data()), cell.configuration());
+      dropData(request);
     }
+  }
+
+  /// After an interrupt, the result of a cell that had finished ahead of its place.
+  Optional<CellResult> takeIfFinished(PlannedCell cell) throws IOException, InterruptedException {
+    QueuedCell queued = concurrent.take(cell);
+    if (queued == null) {
+      return Optional.empty();
+    }
+    CellRequest request = queued.request();
+    int status = queued.run(_ -> {}, _ -> {});
+    CellResult result = CellResult.take(Path.of(request.output()), request.id());
+    if (status != 0 || result == null || !Checkpoint.isFinished(result.cell())) {
+      concurrent.discard(request);
+      return Optional.empty();
+    }
+    return Optional.of(withStoreKept(request, result));
+  }
+
+  private CellResult withStoreKept(CellRequest request, CellResult result) throws IOException {
+    if (request.script().agesForOthers() && result.cell().isComplete()) {
+      stores.keep(result.cell(), Path.of(request.data()), directories.parentOfStores());
+    }
+    return result;
+  }
+
+  private void dropData(CellRequest request) throws IOException {
+    directories.dropData(Path.of(request.data()), request.settings());
   }
 
   private int await(RunningCell process) throws IOException, InterruptedException {
@@ -106,12 +158,16 @@ final class CellRunner implements AutoCloseable {
     if (isInterrupted) {
       process.stop();
     }
-    return process.run(line -> terminal.println("      " + line), progress::onFigures);
+    try {
+      return process.run(line -> terminal.println("      " + line), progress::onFigures);
+    } finally {
+      stopping = null;
+    }
   }
 
   @Override
   public void close() throws IOException {
-    simulated.close();
+    concurrent.close();
   }
 
   /// A cell of a group that has been started.
@@ -121,7 +177,7 @@ final class CellRunner implements AutoCloseable {
   /// told of each before it starts. Returns their results in the same order; fewer after an interrupt.
   List<CellResult> runInTurns(List<PlannedCell> cells, Consumer<PlannedCell> onStart)
       throws IOException, InterruptedException {
-    cooldown.onExit(simulated.release());
+    cooldown.onExit(concurrent.release());
     TurnGroup turns = new TurnGroup(cells.getFirst().configuration().longOf("workload.seed"), cooldown);
     List<Started> started = new ArrayList<>();
     stopping = turns::end;
@@ -197,11 +253,17 @@ final class CellRunner implements AutoCloseable {
 
   /// The result of a cell that has ended.
   private CellResult collect(PlannedCell cell, CellRequest request, RunningCell process, int status) throws IOException {
+    return collect(cell, request, process, status, CellResult.take(Path.of(request.output()), request.id()));
+  }
+
+  private CellResult collect(
+      PlannedCell cell, CellRequest request, RunningCell process, int status, @Nullable CellResult written)
+      throws IOException {
     Path output = Path.of(request.output());
     boolean isAborted = process.abortReason().isPresent();
     // It left the other drivers alone.
     isGivenUp = Share.of(cell.configuration()).isPart() && (isAborted || (status != 0 && status != 1));
-    CellResult result = CellResult.take(output, request.id());
+    CellResult result = written;
     if (result != null && cell.configuration().booleanOf("jvm.recording")) {
       Mark profiled = profiled(CellProcess.recording(output, request.id()), request.id());
       result = new CellResult(marked(result.cell(), profiled), result.timeline());
@@ -230,8 +292,7 @@ final class CellRunner implements AutoCloseable {
     }
     List<String> lastLines = process.lastLines();
     Optional<String> abortReason = process.abortReason();
-    Optional<String> ownReason = Optional.ofNullable(result).stream().flatMap(each -> each.cell().marks().stream())
-        .filter(mark -> mark.kind() == MarkKind.FAILED).map(Mark::reason).findFirst();
+    Optional<String> ownReason = ownReason(result);
     String reason = abortReason.or(() -> ownReason).orElseGet(() -> "the measured process "
         + CellProcess.describeExit(status) + (lastLines.isEmpty() ? "" : ": " + telling(lastLines)));
     if ((reason + lastLines).contains("Java heap space")) {
@@ -264,6 +325,12 @@ final class CellRunner implements AutoCloseable {
     return new CellResult(result.cell().withMarks(marks), result.timeline());
   }
 
+  /// Why a cell has marked itself as failed.
+  private static Optional<String> ownReason(@Nullable CellResult result) {
+    return Optional.ofNullable(result).stream().flatMap(each -> each.cell().marks().stream())
+        .filter(mark -> mark.kind() == MarkKind.FAILED).map(Mark::reason).findFirst();
+  }
+
   /// The result of a cell that cannot be started.
   CellResult refuse(PlannedCell cell, String reason) {
     tellFailure(cell.id(), reason);
@@ -294,6 +361,7 @@ final class CellRunner implements AutoCloseable {
   /// Ends the present cells with what they have measured.
   void interrupt() {
     isInterrupted = true;
+    concurrent.stop();
     Runnable stop = stopping;
     if (stop != null) {
       stop.run();

@@ -1,9 +1,12 @@
 package org.rumbench.harness.run;
 
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.rumbench.engine.cost.Costs;
+import org.rumbench.harness.cell.Batch;
 import org.rumbench.harness.cell.PreparedStore;
 import org.rumbench.harness.cell.TimeForecast;
 import org.rumbench.harness.plan.CellScript;
@@ -19,7 +22,8 @@ import org.rumbench.harness.plan.Turns;
 import org.rumbench.result.Phase;
 import org.rumbench.result.StoreRole;
 
-/// The peak size of `data.dir` in a run with prepared stores: the stores, and what the cells that exist at once add.
+/// The peak size of `data.dir` in a run with prepared stores or batches: the stores, and what the cells that exist at
+/// once add.
 final class DiskForecast {
   /// Over the live data, for a design without a cost model.
   private static final double MEAN_SPACE = 1.5;
@@ -27,7 +31,39 @@ final class DiskForecast {
 
   private DiskForecast() {}
 
-  /// In bytes; 0 if the plan has no such store.
+  /// In bytes; 0 if the plan has neither such a store nor a batch with files.
+  static double of(ExperimentPlan plan, List<Batch> batches) {
+    return batches.stream().mapToDouble(batch -> during(plan, batch)).reduce(withPreparedStores(plan), Math::max);
+  }
+
+  /// The stores that exist at the end of a batch, and the peaks of its largest cells.
+  static double during(ExperimentPlan plan, Batch batch) {
+    if (batch.isSimulated()) {
+      return 0;
+    }
+    PlannedCell last = batch.cells().getLast();
+    boolean keepsAllStores = DisturbedRepeats.isOn(plan);
+    Stream<PlannedCell> before = plan.cells().stream().takeWhile(cell -> !cell.id().equals(last.id()));
+    double storedBytes = Stream.concat(before, Stream.of(last))
+        .filter(cell -> cell.repeat() == last.repeat() || keepsAllStores)
+        .mapToDouble(DiskForecast::keptBytes)
+        .sum();
+    return storedBytes + batch.cells().stream()
+        .filter(cell -> RunDirectories.usesDisk(cell.configuration()))
+        .map(cell -> peakBytes(cell) - keptBytes(cell))
+        .sorted(Comparator.reverseOrder())
+        .limit(batch.width())
+        .reduce(0.0, Double::sum);
+  }
+
+  /// What stays of a cell after its end.
+  private static double keptBytes(PlannedCell cell) {
+    return cell.script().agesForOthers()
+        ? PlanExtension.costsOf(cell).map(Costs::meanDiskBytes).orElse(MEAN_SPACE * liveBytes(cell))
+        : 0;
+  }
+
+  /// In bytes, if the stores are aged one after another; 0 if the plan has no such store.
   static double withPreparedStores(ExperimentPlan plan) {
     List<PlannedCell> cells = plan.cells().stream()
         .filter(cell -> cell.script().store().role() != StoreRole.OWN)
@@ -45,7 +81,7 @@ final class DiskForecast {
         peakBytes = Math.max(peakBytes, storedBytes + addedBytes);
         if (cell.script().agesForOthers()) {
           ageings.put(cell.id(), cell);
-          storedBytes += PlanExtension.costsOf(cell).map(Costs::meanDiskBytes).orElse(MEAN_SPACE * liveBytes(cell));
+          storedBytes += keptBytes(cell);
         }
       }
     }

@@ -17,8 +17,10 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.rumbench.analysis.RunAnswer;
 import org.rumbench.analysis.Units;
+import org.rumbench.harness.cell.Batch;
 import org.rumbench.harness.cell.EmptyStore;
 import org.rumbench.harness.cell.TimeForecast;
+import org.rumbench.harness.cell.UntimedCells;
 import org.rumbench.harness.machine.OutsideOptions;
 import org.rumbench.harness.machine.ProcessMeter;
 import org.rumbench.harness.plan.AutoMemory;
@@ -62,12 +64,15 @@ import org.rumbench.workload.OperationType;
 import org.rumbench.workload.RecordShape;
 import org.rumbench.workload.WorkloadSpec;
 
-/// What a run is going to do, in words: printed by `--plan` and in its report. The same plan gives the
-/// same lines wherever it is made; they name no directories.
+/// What a run is going to do, in words: printed by `--plan` and in its report. The lines name no
+/// directories.
 public final class PlanText {
   private static final Pattern OUTLINE = Pattern.compile(
       "(experiment|designs|workload|deletes|records|target|concurrency|prepared stores|cells|time|disk): "
           + "|notice|warning|assumptions|no turns");
+
+  /// Less disk space is worth a line only for prepared stores.
+  private static final double LARGE_BYTES = 1e9;
 
   private PlanText() {}
 
@@ -78,6 +83,11 @@ public final class PlanText {
 
   /// The lines, each a name, a colon and a text.
   public static List<String> lines(ExperimentPlan whole) {
+    return lines(whole, Batches.onThisMachine(whole));
+  }
+
+  /// The same with the batches of another machine.
+  public static List<String> lines(ExperimentPlan whole, List<Batch> batches) {
     ExperimentPlan plan = whole.defaults().withoutAgeing();
     List<String> lines = new ArrayList<>();
     lines.add("experiment: " + plan.experiment().name()
@@ -138,8 +148,8 @@ public final class PlanText {
     SequencedMap<String, Set<String>> variants = variants(whole);
     variants.forEach((design, labels) -> lines.add("variants of " + design + ": " + String.join("; ", labels)));
     List<Turns.Group> groups = Turns.groups(whole.withoutAgeing().cells());
-    lines.add(String.format(Locale.ROOT, "cells: %d, %s: %s%s, %s, %s", whole.cells().size(), order(whole, groups),
-        counted(plan.designs().size(), "design"),
+    lines.add(String.format(Locale.ROOT, "cells: %d, %s: %s%s, %s, %s", whole.cells().size(),
+        order(whole, groups, batches), counted(plan.designs().size(), "design"),
         variants.isEmpty() ? "" : " and " + counted(variants.values().stream().mapToInt(Set::size).sum(), "variant"),
         counted(points, "point") + (whole.withoutAgeing().cells().size() < whole.cells().size() ? " and ageing" : ""),
         (isEven(plan, points) ? "" : "up to ") + counted(plan.base().longOf("run.repeats"), "repeat")));
@@ -148,12 +158,15 @@ public final class PlanText {
     }
     groups.stream().map(Turns.Group::obstacle).filter(obstacle -> !obstacle.isEmpty()).distinct()
         .forEach(obstacle -> lines.add("no turns: " + obstacle));
-    lines.add("time: about " + TimeForecast.of(whole) + (DisturbedRepeats.isOn(whole)
+    UntimedCells untimed = new UntimedCells(whole);
+    whole.cells().stream().flatMap(cell -> untimed.obstacle(cell).stream()).distinct()
+        .forEach(obstacle -> lines.add("not side by side: " + obstacle));
+    lines.add("time: about " + TimeForecast.of(whole, batches) + (DisturbedRepeats.isOn(whole)
         ? ", and about " + TimeForecast.text(Settings.REPLACE_SECONDS.in(whole.base()).doubleValue())
             + " more at most to replace disturbed repeats (" + Settings.REPLACE_SECONDS + ")"
         : ""));
-    double diskBytes = DiskForecast.withPreparedStores(whole);
-    if (diskBytes > 0) {
+    double diskBytes = DiskForecast.of(whole, batches);
+    if (diskBytes > (whole.cells().stream().anyMatch(cell -> cell.script().agesForOthers()) ? 0 : LARGE_BYTES)) {
       lines.add("disk: about " + (long) Math.ceil(diskBytes / 1e9) + " GB at the peak");
     }
     if (!plan.experiment().next().isEmpty()) {
@@ -175,10 +188,24 @@ public final class PlanText {
     return labels;
   }
 
-  private static String order(ExperimentPlan plan, List<Turns.Group> groups) {
+  private static String order(ExperimentPlan plan, List<Turns.Group> groups, List<Batch> batches) {
+    List<Batch> real = batches.stream().filter(batch -> !batch.isSimulated()).toList();
+    if (real.isEmpty()) {
+      return orderOfOthers(groups, batches);
+    }
+    List<PlannedCell> cells = real.stream().flatMap(batch -> batch.cells().stream()).toList();
+    String sideBySide = "side by side, " + real.stream().mapToInt(Batch::width).max().orElseThrow() + " at a time";
+    if (cells.size() == plan.cells().size()) {
+      return sideBySide;
+    }
+    boolean areAgeing = cells.stream().allMatch(cell -> cell.script().agesForOthers());
+    return orderOfOthers(groups, batches) + (areAgeing ? ", but the ageing " : ", but some ") + sideBySide;
+  }
+
+  private static String orderOfOthers(List<Turns.Group> groups, List<Batch> batches) {
     long inTurns = groups.stream().filter(Turns.Group::isInTurns).count();
     if (inTurns == 0) {
-      return SimulatedCells.sharing(plan.cells()).isEmpty() ? "one after another" : "simulated ones concurrently";
+      return batches.stream().anyMatch(Batch::isSimulated) ? "simulated ones concurrently" : "one after another";
     }
     return inTurns == groups.size() ? "in turns" : "some in turns";
   }

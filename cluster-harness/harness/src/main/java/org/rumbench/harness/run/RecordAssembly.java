@@ -34,6 +34,8 @@ import org.rumbench.result.RunRecord;
 /// Puts what a flow has measured together into the record of a run: provenance and floor around the cells.
 final class RecordAssembly {
   private final ExperimentPlan plan;
+  /// As of the start, since the free disk space, on which they depend, changes.
+  private final List<String> planLines;
   private final String id;
   private final Machine machine;
   private final String startTime;
@@ -49,6 +51,7 @@ final class RecordAssembly {
       PlannedRun run, String id, Machine machine, String startTime, String commandLine, List<String> notices, List<String> hosts) {
     this.hosts = List.copyOf(hosts);
     this.plan = run.plan();
+    this.planLines = PlanText.lines(plan);
     this.labels = WorkloadWords.labels(plan);
     this.id = id;
     this.machine = machine;
@@ -103,7 +106,7 @@ final class RecordAssembly {
             plan.experiment().figures().isEmpty() ? null : plan.experiment().figures(), plan.experiment().answer(),
             labels.isEmpty() ? null : labels,
             plan.showsTimings() ? null : Boolean.FALSE,
-            Stream.of(PlanText.lines(plan), hosts, flow.chosenRates().lines(), notices).flatMap(List::stream).toList(),
+            Stream.of(planLines, hosts, flow.chosenRates().lines(), notices).flatMap(List::stream).toList(),
             flow.replacements(), "");
     Floor floor = floor(flow, initial).withDriverCosts(flow.driverCosts());
     return RunRecord.sealed(id, provenance, experiment, floor, cellsAsRead(flow));

@@ -19,6 +19,7 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.rumbench.harness.cell.Batch;
 import org.rumbench.harness.cell.CellLauncher;
 import org.rumbench.harness.cell.CellResult;
 import org.rumbench.harness.cell.FloorCell;
@@ -78,7 +79,9 @@ final class RunFlow {
     this.disturbed = new DisturbedRepeats(plan, launcher::nanos);
     plan.cells().forEach(cell -> numbers.put(cell.id(), numbers.size() + 1));
     this.plan = plan;
-    this.runner = new CellRunner(plan.cells(), launcher, directories, stores, terminal, progress);
+    List<Batch> batches = launcher.forks() ? Batches.onThisMachine(plan) : List.of();
+    progress.onBatches(batches);
+    this.runner = new CellRunner(plan.cells(), batches, launcher, directories, stores, terminal, progress);
     this.events = new RunEvents(directories.pending().path(), RunEvents.MAX_LISTED);
     this.terminal = terminal;
     this.progress = progress;
@@ -100,6 +103,7 @@ final class RunFlow {
     try (runner) {
       choosePriority();
       runGroups();
+      keepFinishedAhead();
       measureDriverCosts();
       replaceDisturbedRepeats();
       releaseStores();
@@ -175,6 +179,17 @@ final class RunFlow {
     runCells(group.cells());
   }
 
+  /// After an interrupt, cells of a batch may have finished before the one that the run was waiting for.
+  private void keepFinishedAhead() throws IOException, InterruptedException {
+    for (PlannedCell cell : coming) {
+      Optional<CellResult> result = runner.takeIfFinished(cell);
+      if (result.isPresent()) {
+        announce(cell);
+        add(cell, result.get());
+      }
+    }
+  }
+
   private void measureDriverCosts() throws IOException, InterruptedException {
     for (PlannedCell floor : FloorCell.ofLaterPoints(plan)) {
       if (!runner.isInterrupted() && driverCosts.stream().noneMatch(cost -> cost.sweep().equals(floor.sweep()))) {
@@ -242,7 +257,7 @@ final class RunFlow {
         : List.of();
   }
 
-  /// Runs those that are not finished, one after another.
+  /// Runs those that are not finished, and takes their results in order.
   private void runCells(List<PlannedCell> group) throws IOException, InterruptedException {
     for (PlannedCell cell : group) {
       if (runner.isInterrupted()) {
@@ -280,12 +295,10 @@ final class RunFlow {
   }
 
   /// Starts those of the next cells whose rates do not depend on a cell that is still to come. None may run beside a
-  /// cell that is measured in real time.
+  /// timed cell.
   private void runAhead() throws IOException {
     Set<Object> earlierPoints = new HashSet<>();
-    List<PlannedCell> simulated = coming.stream().limit(runner.window())
-        .takeWhile(next -> next.configuration().target().hasVirtualTime()).toList();
-    for (PlannedCell next : simulated) {
+    for (PlannedCell next : runner.window(coming)) {
       if (cells.containsKey(next.id()) || obstacles.of(next).isPresent()) {
         continue;
       }

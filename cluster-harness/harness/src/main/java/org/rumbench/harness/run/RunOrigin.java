@@ -35,7 +35,7 @@ record RunOrigin(RunRecord record, RunInputs inputs) {
   /// Settings that may change without changing a cell. Plugins and traces are compared by their digests.
   static final Set<String> FREE_KEYS = Set.of(
       "run.repeats", "data.dir", "data.keep", "cluster.basePort", Plugins.PATH, "workload.trace", "workload.traceFile",
-      Settings.HANG_SECONDS.name(), Settings.REPLACE_SECONDS.name());
+      Settings.HANG_SECONDS.name(), Settings.REPLACE_SECONDS.name(), Settings.SHARED_JVM.name());
 
   static RunOrigin of(StoredRun run) {
     Provenance provenance = run.record().provenance();

@@ -1,11 +1,13 @@
 package org.rumbench.harness.run;
 
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.SequencedMap;
 import java.util.function.LongSupplier;
+import org.rumbench.harness.cell.Batch;
 import org.rumbench.harness.cell.LiveFigures;
 import org.rumbench.harness.cell.TimeForecast;
 import org.rumbench.harness.plan.PhasePlan;
@@ -24,6 +26,9 @@ final class RunProgress {
   private LiveFigures figures = LiveFigures.begin(TimeForecast.START);
   private boolean isInCell;
   private boolean isAgeing;
+  private boolean isSideBySide;
+  /// By the id of each cell that runs side by side on the real clock.
+  private final Map<String, Double> speedups = new HashMap<>();
   /// By phase, the seconds that the cells which wait for their turns have yet to measure, all together.
   private final SequencedMap<String, Double> waitingSeconds = new LinkedHashMap<>();
   private int waitingCells;
@@ -31,13 +36,22 @@ final class RunProgress {
   /// Before a run is planned; `nanos` is the wall's clock.
   RunProgress(LongSupplier nanos) {
     this.nanos = nanos;
-    this.timeLeft = new TimeLeft(List.of(), nanos);
+    this.timeLeft = new TimeLeft(List.of(), _ -> 1, nanos);
   }
 
-  /// These cells are going to run, one after another.
+  /// The cells of these batches are going to run side by side.
+  synchronized void onBatches(List<Batch> batches) {
+    speedups.putAll(TimeForecast.speedups(batches));
+  }
+
+  /// These cells are going to run, in this order.
   synchronized void onPlan(List<PlannedCell> planned) {
-    timeLeft = new TimeLeft(planned, nanos);
+    timeLeft = new TimeLeft(planned, this::speedupOf, nanos);
     cells = (int) planned.stream().filter(cell -> cell.role() == PlannedCell.Role.MEASURE).count();
+  }
+
+  private double speedupOf(PlannedCell cell) {
+    return speedups.getOrDefault(cell.id(), 1.0);
   }
 
   /// Something other than a cell goes on; empty: nothing that anybody waits for.
@@ -51,6 +65,7 @@ final class RunProgress {
     subject = number == 0 || number > cells ? "[floor]" : "[" + number + "/" + cells + "] " + cell.design();
     isInCell = true;
     isAgeing = cell.script().agesForOthers();
+    isSideBySide = speedups.containsKey(cell.id());
     figures = LiveFigures.begin(TimeForecast.START);
     timeLeft.onCell(number, cell);
   }
@@ -108,7 +123,7 @@ final class RunProgress {
     if (figures.isSettling()) {
       return ", settling";
     }
-    if (figures.share() == 0) {
+    if (figures.share() == 0 || isSideBySide) {
       return "";
     }
     String p99 = figures.p99Nanos() == 0 || !LatencySummary.supports(figures.operationsPerSecond(), 0.99)

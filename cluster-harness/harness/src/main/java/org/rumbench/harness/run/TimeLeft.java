@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.SequencedMap;
 import java.util.function.LongSupplier;
+import java.util.function.ToDoubleFunction;
 import org.rumbench.harness.cell.TimeForecast;
 import org.rumbench.harness.plan.PlannedCell;
 
@@ -16,11 +17,14 @@ final class TimeLeft {
   private static final double LEAST_SHARE = 0.05;
 
   private final List<SequencedMap<String, Double>> cells;
+  private final List<PlannedCell> planned;
+  private final ToDoubleFunction<PlannedCell> speedup;
   private final LongSupplier nanos;
   private final Map<String, Pace> paces = new HashMap<>();
   private SequencedMap<String, Double> present = new LinkedHashMap<>();
   private int number;
   private boolean wasAgeing;
+  private boolean isSideBySide;
   private String phase = TimeForecast.START;
   private long beginNanos;
   private double phaseSeconds;
@@ -33,8 +37,11 @@ final class TimeLeft {
     }
   }
 
-  /// For all cells of a run, none of which has begun; `nanos` is the wall's clock.
-  TimeLeft(List<PlannedCell> cells, LongSupplier nanos) {
+  /// For all cells of a run, none of which has begun; `nanos` is the wall's clock. `speedup` is above 1 for those that
+  /// run side by side.
+  TimeLeft(List<PlannedCell> cells, ToDoubleFunction<PlannedCell> speedup, LongSupplier nanos) {
+    this.planned = List.copyOf(cells);
+    this.speedup = speedup;
     this.cells = cells.stream().map(TimeForecast::phases).toList();
     this.nanos = nanos;
   }
@@ -46,6 +53,7 @@ final class TimeLeft {
       wasAgeing = !wasAgeing;
       paces.clear(); // The pace of a bare engine says little about a cluster.
     }
+    isSideBySide = speedup.applyAsDouble(cell) > 1;
     present = TimeForecast.phases(cell);
     begin(TimeForecast.START);
   }
@@ -53,8 +61,8 @@ final class TimeLeft {
   /// The cell has done a share of a phase, the same as before or the next.
   void onPhase(String name, double done) {
     if (!name.equals(phase)) {
-      // What the floor takes says nothing of the others.
-      if (number > 0) {
+      // What the floor takes says nothing of the others. A cell that runs side by side began before its place.
+      if (number > 0 && !isSideBySide) {
         paces.merge(phase, new Pace(pastSeconds(), present.getOrDefault(phase, 0.0)), Pace::plus);
       }
       begin(name);
@@ -91,9 +99,10 @@ final class TimeLeft {
   /// Of the cells after the present one.
   double secondsOfLaterCells() {
     double left = 0;
-    for (SequencedMap<String, Double> cell : cells.subList(number, cells.size())) {
+    for (int index = number; index < cells.size(); index++) {
+      SequencedMap<String, Double> cell = cells.get(index);
       for (String name : cell.keySet()) {
-        left += expectedSeconds(name, cell);
+        left += expectedSeconds(name, cell) / speedup.applyAsDouble(planned.get(index));
       }
     }
     return left;

@@ -139,6 +139,7 @@ public final class WallTime implements CellTime {
   @Override
   public void close() {
     hiccups.close();
+    gcPauses.stop();
     runtime.close();
   }
 }

@@ -60,6 +60,11 @@ public final class BacklogStudy implements Study {
   }
 
   @Override
+  public boolean needsMachineAlone(Configuration settings) {
+    return ON.in(settings);
+  }
+
+  @Override
   public Optional<Probe> open(StudyContext context) {
     Configuration settings = context.settings();
     Map<String, String> options = settings.under(Settings.ENGINE_PREFIX + context.cell().design() + ".");

@@ -54,6 +54,11 @@ public final class CommitStudy implements Study {
   }
 
   @Override
+  public boolean needsMachineAlone(Configuration settings) {
+    return SECONDS.isOn(settings);
+  }
+
+  @Override
   public Optional<Probe> open(StudyContext context) {
     return SECONDS.in(context.settings()) > 0 ? Optional.of(new CommitProbe(context)) : Optional.empty();
   }

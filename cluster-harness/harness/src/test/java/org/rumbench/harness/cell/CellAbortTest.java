@@ -10,8 +10,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.jar.JarOutputStream;
-import java.util.zip.ZipEntry;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -21,7 +19,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.rumbench.engine.EngineFactory;
 import org.rumbench.harness.cell.FaultyFactory.Fault;
 import org.rumbench.harness.machine.Home;
 import org.rumbench.harness.plan.Plugins;
@@ -194,11 +191,7 @@ class CellAbortTest {
   }
 
   private int run(Fault fault, String... settings) throws IOException, InterruptedException {
-    Path jar = directory.resolve("faulty.jar");
-    try (JarOutputStream out = new JarOutputStream(Files.newOutputStream(jar))) {
-      out.putNextEntry(new ZipEntry("META-INF/services/" + EngineFactory.class.getName()));
-      out.write(FaultyFactory.class.getName().getBytes(UTF_8));
-    }
+    Path jar = FaultyFactory.writeJar(directory);
     Map<String, String> given =
         new TreeMap<>(Map.of(Plugins.PATH, jar.toString(), "engine.faulty.fault", fault.name()));
     for (String setting : settings) {

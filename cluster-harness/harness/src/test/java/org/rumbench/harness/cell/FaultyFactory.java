@@ -1,13 +1,20 @@
 package org.rumbench.harness.cell;
 
 import java.io.File;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.ConcurrentModificationException;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.jar.JarOutputStream;
+import java.util.zip.ZipEntry;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.rumbench.engine.Capability;
@@ -34,11 +41,12 @@ import org.rumbench.runtime.system.Failures;
 import org.rumbench.storage.DeviceException;
 import org.rumbench.storage.IoPurpose;
 import org.rumbench.storage.StorageFile;
+import org.rumbench.storage.StorageFullException;
 import org.rumbench.storage.fault.KilledDiskException;
 
 /// The plugin `faulty`: `leveled` with the one fault that its option `fault` names.
 public final class FaultyFactory implements EngineFactory {
-  enum Fault {
+  public enum Fault {
     SAMPLER_THROWS,
     SAMPLER_THROWS_ILLEGAL_STATE,
     GET_THROWS,
@@ -55,12 +63,26 @@ public final class FaultyFactory implements EngineFactory {
     /// No fault of a cell: a callback of a killed node finds its disk gone.
     CALLBACK_AFTER_KILL,
     /// No fault of a cell: the first settling writes slowly for [#SLOW_SECONDS].
-    SETTLES_SLOWLY
+    SETTLES_SLOWLY,
+    /// The first opening beside a `data.dir` finds the disk full.
+    DISK_IS_FULL_ONCE,
+    /// No fault of a cell: after the first opening beside a `data.dir`, each write takes 25 ms.
+    CRAWLS_ONCE
   }
 
   static final long SLOW_SECONDS = 5;
 
   private static final int FAULTY_GET = 20;
+
+  /// Writes a jar that makes it a plugin.
+  public static Path writeJar(Path directory) throws IOException {
+    Path jar = directory.resolve("faulty.jar");
+    try (JarOutputStream out = new JarOutputStream(Files.newOutputStream(jar))) {
+      out.putNextEntry(new ZipEntry("META-INF/services/" + EngineFactory.class.getName()));
+      out.write(FaultyFactory.class.getName().getBytes(StandardCharsets.UTF_8));
+    }
+    return jar;
+  }
 
   @Override
   public String name() {
@@ -93,19 +115,30 @@ public final class FaultyFactory implements EngineFactory {
         throw new DeviceException(scratch + " is missing", null);
       }
     }
+    if (context.options().text("fault").equals(Fault.DISK_IS_FULL_ONCE.name()) && isFirstOpening(context)) {
+      throw new StorageFullException("write of 000001.log failed: No space left on device", null);
+    }
     OpenJob opening = Engines.named("leveled").open(context);
     return new EngineOpening(opening, () -> new FaultyEngine(opening.engine(), context));
+  }
+
+  /// Leaves a mark in the parent of `data.dir`, which outlives the cell and its process.
+  private static boolean isFirstOpening(EngineContext context) {
+    return Path.of(Objects.requireNonNull(context.storage().directory()), "../../../../opened").normalize().toFile()
+        .mkdir();
   }
 
   private static final class FaultyEngine extends ForwardingEngine {
     private final EngineContext context;
     private final Fault fault;
+    private final boolean crawls;
     private final AtomicLong calls = new AtomicLong();
 
     FaultyEngine(StorageEngine inner, EngineContext context) {
       super(inner);
       this.context = context;
       this.fault = Fault.valueOf(context.options().text("fault"));
+      this.crawls = fault == Fault.CRAWLS_ONCE && isFirstOpening(context);
     }
 
     @Override
@@ -142,6 +175,9 @@ public final class FaultyFactory implements EngineFactory {
 
     @Override
     public WriteStatus write(WriteBatch batch, Durability durability, WriteCompletion completion) {
+      if (crawls) {
+        new CompletableFuture<Boolean>().completeOnTimeout(true, 25, TimeUnit.MILLISECONDS).join();
+      }
       long faultyWrite = context.options().longOf("faultyWrite");
       if (!fault.name().startsWith("STOPS") || calls.incrementAndGet() < faultyWrite) {
         return inner.write(batch, durability, completion);

@@ -27,7 +27,7 @@ public final class TestCellLauncher implements CellLauncher {
     settings.put("jvm.gc", "serial");
     // It would starve a cell beside other tests, and could not be undone in the test's JVM.
     PlannedCell cell = request.cell().with(settings).atNormalPriority();
-    CellRequest cheap = new CellRequest(cell, request.output(), request.data());
+    CellRequest cheap = new CellRequest(cell, request.output(), request.data(), 0, request.neighbours());
     return isForking ? CellProcess.start(cheap) : new InProcessCell(cheap);
   }
 

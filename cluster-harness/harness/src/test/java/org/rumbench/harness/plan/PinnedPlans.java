@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import org.rumbench.engine.EngineFactory;
+import org.rumbench.harness.cell.Batch;
 import org.rumbench.harness.machine.ProcessMeter;
 import org.rumbench.harness.run.PlanText;
 
@@ -43,9 +44,9 @@ public final class PinnedPlans {
     }
     ExperimentPlan plan = ExperimentPlan.of(file, given, engines);
     List<String> lines = new ArrayList<>(List.of("== " + name));
-    PlanText.lines(plan).stream().filter(line -> !isOfMachine(line))
+    PlanText.lines(plan, Batch.of(plan, 2)).stream().filter(line -> !isOfMachine(line))
         // Turns depend on the machine's memory.
-        .map(line -> line.replaceFirst("^(cells: \\d+), [a-z ]+:", "$1:")).forEach(lines::add);
+        .map(line -> line.replaceFirst("^(cells: \\d+), [^:]+:", "$1:")).forEach(lines::add);
 
     Map<String, String> defaults = new TreeMap<>();
     Settings.of(engines, plan.phases()).all().forEach(each -> defaults.put(each.key(), each.defaultValue()));

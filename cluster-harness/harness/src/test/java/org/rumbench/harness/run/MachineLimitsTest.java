@@ -82,7 +82,7 @@ final class MachineLimitsTest {
     PlannedCell cell = plan("workload.records=1000").cells().getFirst();
     List<PlannedCell> cells = List.of(cell, cell.with(Map.of("jvm.directMiB", "2000")));
 
-    assertThat(SimulatedCells.memorySettings(cells, 4))
+    assertThat(ConcurrentCells.memorySettings(cells, 4))
         .isEqualTo(Map.of("jvm.heapMiB", "4096", "jvm.directMiB", "8000"));
   }
 

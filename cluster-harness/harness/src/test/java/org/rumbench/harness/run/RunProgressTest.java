@@ -10,6 +10,7 @@ import java.util.TreeMap;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.rumbench.harness.cell.Batch;
 import org.rumbench.harness.cell.LiveFigures;
 import org.rumbench.harness.plan.Engines;
 import org.rumbench.harness.plan.ExperimentFile;
@@ -46,6 +47,16 @@ class RunProgressTest {
 
   private void pass(long seconds) {
     nanos += seconds * 1_000_000_000L;
+  }
+
+  @Test
+  void cellsThatRunSideBySideTakeLessTimeAndShowNoRate() {
+    progress.onBatches(List.of(Batch.of(cells, 2)));
+    progress.onCell(1, cells.getFirst());
+    assertThat(progress.line()).isEqualTo("[1/2] leveled  start  about 3 min left");
+
+    progress.onFigures(new LiveFigures("run", false, 0.5, 1000, 1_000_000));
+    assertThat(progress.line()).contains("run").doesNotContain("op/s", "p99");
   }
 
   @Test

@@ -17,6 +17,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.rumbench.engine.EngineFactory;
 import org.rumbench.harness.UserException;
+import org.rumbench.harness.cell.Batch;
 import org.rumbench.harness.plan.Engines;
 import org.rumbench.harness.plan.ExperimentFile;
 import org.rumbench.harness.plan.ExperimentPlan;
@@ -52,6 +53,15 @@ class YourRocksdbTest {
 
   private static long loadedBytes(ExperimentPlan plan) {
     return ExperimentPlan.workload(plan.base()).loadedBytes();
+  }
+
+  @Test
+  void aWhatIfWithoutTimingsRunsSideBySideWithAProcessForEachCell() {
+    ExperimentFile file = ExperimentFile.find("your-rocksdb", EXPERIMENTS);
+    ExperimentPlan plan = ExperimentPlan.of(file, Map.of("whatIf", "true"), Engines.all());
+
+    assertThat(Batch.of(plan, 2)).singleElement()
+        .satisfies(batch -> assertThat(batch.separate()).hasSameSizeAs(plan.cells()));
   }
 
   @ParameterizedTest

@@ -1,0 +1,144 @@
+package org.rumbench.harness.run;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.rumbench.harness.cell.Batch;
+import org.rumbench.harness.plan.Engines;
+import org.rumbench.harness.plan.ExperimentFile;
+import org.rumbench.harness.plan.ExperimentPlan;
+import org.rumbench.harness.plan.PlannedCell;
+
+/// Which cells run side by side, how many at a time, and what the plan says of it.
+class BatchesTest {
+  private static final Path EXPERIMENTS = Path.of("../../workloads/experiments");
+  private static final long MEMORY_MIB = 64 << 10;
+  private static final long DISK_BYTES = 1L << 40;
+  private static final Batches LARGE = new Batches(16, MEMORY_MIB, DISK_BYTES, false);
+  private static final String COUNTED = """
+      designs: [leveled, size-tiered, bitcask, wisckey]
+      timings: false
+      settings: {target: engine, floor: false, storage: channel, jvm.heapMiB: 1000, max.seconds: 1}
+      phases: [max]
+      """;
+
+  @TempDir private Path directory;
+
+  @Test
+  @Tag("deep")
+  void theTourRunsOnAllCoresAndIsForecastToBeShorter() {
+    ExperimentPlan tour = builtIn("tour", "whatIf=true");
+
+    assertThat(lines(tour, LARGE)).contains("cells: 29, side by side, 16 at a time: 4 designs and 25 variants, "
+        + "1 point, 1 repeat");
+    assertThat(minutes(tour, 2)).isBetween(0.5 * minutes(tour, 1), 0.7 * minutes(tour, 1));
+    assertThat(lines(tour, new Batches(1, MEMORY_MIB, DISK_BYTES, false)))
+        .anyMatch(line -> line.startsWith("cells: 29, one after another:"));
+  }
+
+  @Test
+  @Tag("deep")
+  void ofATimedSuiteOnlyTheAgeingOfEachRepeatDoes() {
+    ExperimentPlan suite = builtIn("ycsb-suite", "workload.dataBytes=20MB points=a run.repeats=2 turns=off");
+
+    assertThat(LARGE.of(suite)).hasSize(2).allSatisfy(batch ->
+        assertThat(batch.cells()).hasSize(4).allMatch(cell -> cell.script().agesForOthers()));
+    assertThat(lines(suite, LARGE))
+        .anyMatch(line -> line.startsWith("cells: 16, one after another, but the ageing side by side, 4 at a time:"));
+    assertThat(LARGE.of(builtIn("quickstart", "turns=off"))).isEmpty();
+  }
+
+  @Test
+  void memoryAndDiskSpaceLimitTheWidth() throws IOException {
+    ExperimentPlan plan = plan(COUNTED, "workload.records=200000");
+    double diskOfThree = DiskForecast.during(plan, Batch.of(plan.cells(), 3));
+
+    assertThat(widths(LARGE, plan)).containsExactly(4);
+    assertThat(widths(new Batches(16, 4_000, DISK_BYTES, false), plan)).containsExactly(2);
+    assertThat(widths(new Batches(16, 4_000, DISK_BYTES, true), plan)).as("files in memory").isEmpty();
+    assertThat(widths(new Batches(16, MEMORY_MIB, (long) diskOfThree, false), plan)).containsExactly(2);
+    assertThat(lines(plan, LARGE)).as("four peaks of twice 205 MB").contains("disk: about 2 GB at the peak");
+  }
+
+  @Test
+  void cellsThatTheKernelCountsHaveTheirOwnProcessesBesideTheSharedJvm() throws IOException {
+    Batch batch = LARGE.of(plan(COUNTED + "sweep: {durability: [buffered, synced]}", "engines=leveled,wisckey"))
+        .getFirst();
+
+    assertThat(batch.separate()).hasSize(2).allMatch(cell -> cell.sweep().containsValue("synced"));
+    assertThat(batch.narrower().narrower().memoryMib()).as("the JVM keeps two heaps").isEqualTo(4_000);
+  }
+
+  @ParameterizedTest
+  @CsvSource(delimiter = '|', textBlock = """
+      target=embedded                  | timeouts of a cluster |
+      max.operations=1000              | without a warm-up     |
+      workload.forcedFlushes=true      | without a warm-up     |
+      workload.ycsb.ttlseconds=60      | expire                |
+      max.arrival=poisson max.rate=100 | open loop             |
+      slowRequests=all                 | the study             |
+      backlog.report=true              | the study backlog     |
+      floor=false                      | asks for debt         | figures: [debt]
+      floor=false | asks for | goals: [{name: a, metric: max-throughput, of: value, atLeast: 1}]
+      """)
+  void whatDependsOnTheMachineRunsAloneAndThePlanSaysWhy(String settings, String reason, @Nullable String more)
+      throws IOException {
+    ExperimentPlan plan = plan(COUNTED + (more == null ? "" : more), settings);
+
+    assertThat(LARGE.of(plan)).isEmpty();
+    assertThat(lines(plan, LARGE)).anyMatch(line -> line.startsWith("not side by side: ") && line.contains(reason));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"jvm.shared=false", "jvm.recording=true", "turns=on"})
+  void aSettingMakesItSerial(String setting) throws IOException {
+    assertThat(LARGE.of(plan(COUNTED, setting))).isEmpty();
+  }
+
+  @Test
+  void aTimedCellEndsABatch() throws IOException {
+    ExperimentPlan plan =
+        plan(COUNTED + "sweep: {target: [engine, embedded]}", "engines=leveled,wisckey run.repeats=2");
+
+    assertThat(LARGE.of(plan)).map(batch -> batch.cells().stream().map(PlannedCell::repeat).toList())
+        .containsExactly(List.of(1, 1), List.of(2, 2));
+  }
+
+  private static List<Integer> widths(Batches machine, ExperimentPlan plan) {
+    return machine.of(plan).stream().map(Batch::width).toList();
+  }
+
+  private static List<String> lines(ExperimentPlan plan, Batches machine) {
+    return PlanText.lines(plan, machine.of(plan));
+  }
+
+  private static double minutes(ExperimentPlan plan, int cores) {
+    return lines(plan, new Batches(cores, MEMORY_MIB, DISK_BYTES, false)).stream()
+        .filter(line -> line.matches("time: about \\d+ min"))
+        .mapToDouble(line -> Double.parseDouble(line.replaceAll("\\D", "")))
+        .findFirst().orElseThrow();
+  }
+
+  private ExperimentPlan plan(String yaml, String settings) throws IOException {
+    return builtIn(Files.writeString(directory.resolve("x.yaml"), yaml).toString(), settings);
+  }
+
+  private static ExperimentPlan builtIn(String name, String settings) {
+    Map<String, String> given = new TreeMap<>();
+    for (String setting : settings.split(" ", -1)) {
+      given.put(setting.substring(0, setting.indexOf('=')), setting.substring(setting.indexOf('=') + 1));
+    }
+    return ExperimentPlan.of(ExperimentFile.find(name, EXPERIMENTS), given, Engines.all());
+  }
+}
