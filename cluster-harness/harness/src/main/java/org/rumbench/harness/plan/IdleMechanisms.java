@@ -46,9 +46,15 @@ final class IdleMechanisms {
         .filter(IdleMechanisms::hasCompressibleValues).toList();
     boolean isCompressed = compressible.stream().anyMatch(point -> factories.stream()
         .filter(design -> point.designs().contains(design.name()))
-        .anyMatch(design -> StoreSettings.effectiveOptions(design, point.configuration()).compresses()));
+        .anyMatch(design -> mayCompress(design, point.configuration())));
     return compressible.isEmpty() || isCompressed
         ? List.of()
         : List.of("the values can be compressed, but no design's options turn compression on");
+  }
+
+  /// A user's library need not say whether it compresses.
+  private static boolean mayCompress(EngineFactory design, Configuration settings) {
+    EffectiveOptions effective = StoreSettings.effectiveOptions(design, settings);
+    return effective.compresses() || (design.isOutside() && !effective.texts().containsKey("compression"));
   }
 }

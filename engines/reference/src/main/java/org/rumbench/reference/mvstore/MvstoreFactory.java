@@ -5,7 +5,10 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import org.rumbench.engine.Capability;
+import org.rumbench.engine.EffectiveOptions;
 import org.rumbench.engine.EngineContext;
 import org.rumbench.engine.EngineFactory;
 import org.rumbench.engine.EngineOptions;
@@ -71,6 +74,13 @@ public final class MvstoreFactory implements EngineFactory {
   @Override
   public void checkOptions(EngineOptions options) {
     var _ = MvstoreOptions.of(options);
+  }
+
+  @Override
+  public EffectiveOptions effectiveOptions(EngineOptions options) {
+    SortedMap<String, String> texts = new TreeMap<>(options.texts());
+    texts.put("compression", "none");
+    return new EffectiveOptions(texts, List.of());
   }
 
   @Override

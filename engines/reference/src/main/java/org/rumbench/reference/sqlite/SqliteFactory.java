@@ -5,6 +5,8 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import org.rumbench.engine.Capability;
 import org.rumbench.engine.EffectiveOptions;
 import org.rumbench.engine.EngineContext;
@@ -80,7 +82,9 @@ public final class SqliteFactory implements EngineFactory {
     if (System.getProperty("org.sqlite.tmpdir") == null) {
       TemporaryDirectory.present().requireExecutable("SQLite");
     }
-    return new EffectiveOptions(options.texts(), List.of());
+    SortedMap<String, String> texts = new TreeMap<>(options.texts());
+    texts.put("compression", "none");
+    return new EffectiveOptions(texts, List.of());
   }
 
   @Override
