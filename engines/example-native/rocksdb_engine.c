@@ -1,7 +1,6 @@
 /* Any build or fork of RocksDB as a design, through its C API. The Makefile finds out what that API has.
  *
- * Options apply in this order: RocksDB's defaults, the OPTIONS file of engine.NAME.optionsFile or else sizes for the
- * memory budget, the option string of engine.NAME.options, and what a measurement needs. */
+ * Rumbench reads and checks the user's options, and passes them as one option string. */
 #include <rocksdb/c.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -11,11 +10,6 @@
 
 /* RocksDB may call a compaction pending and never start it. Rumbench polls every 2 ms. */
 #define MAX_IDLE_POLLS 25
-
-/* The paths of a production database must never be used, a buffered write must survive kill -9, and recovery must
- * not hide a corrupt WAL. */
-static const char REQUIRED_OPTIONS[] = "create_if_missing=true;error_if_exists=false;wal_dir=;db_log_dir=;"
-    "manual_wal_flush=false;wal_recovery_mode=kTolerateCorruptedTailRecords;info_log_level=WARN_LEVEL";
 
 typedef struct {
   rocksdb_t *db;
@@ -51,9 +45,9 @@ int rumbench_error(int64_t status, char *text, size_t room_bytes) {
   return snprintf(text, room_bytes, "%s", message);
 }
 
-/* ---- Options */
+/* ---- The store */
 
-static int apply(engine *store, const char *text) {
+static int parse(const char *text, rocksdb_options_t *options) {
 #ifndef HAS_BLOB_READS
   if (strstr(text, "enable_blob_files=true")) {
     snprintf(message, sizeof message, "the C API of this RocksDB does not count blob reads; use a later release");
@@ -61,86 +55,26 @@ static int apply(engine *store, const char *text) {
   }
 #endif
   char *error = NULL;
-  rocksdb_options_t *changed = rocksdb_options_create();
-  rocksdb_get_options_from_string(store->options, text, changed, &error);
-  rocksdb_options_destroy(store->options);
-  store->options = changed;
-  if (!error) return RUMBENCH_OK;
-  snprintf(message, sizeof message, "this RocksDB refuses '%.150s' (%.150s); correct or remove it", text, error);
-  rocksdb_free(error);
-  return RUMBENCH_INVALID;
+  rocksdb_options_t *defaults = rocksdb_options_create();
+  rocksdb_get_options_from_string(defaults, text, options, &error);
+  rocksdb_options_destroy(defaults);
+  return status_of(error) ? RUMBENCH_INVALID : RUMBENCH_OK;
 }
 
-/* Two write buffers take half of the budget, and the cache three eighths. Releases differ in their default cache. */
-static int apply_budget(engine *store, unsigned long long bytes) {
-  char text[400];
-  if (bytes == 0) return apply(store, "block_based_table_factory={block_cache=32M}");
-  snprintf(text, sizeof text, "write_buffer_size=%llu;target_file_size_base=%llu;max_bytes_for_level_base=%llu;"
-      "block_based_table_factory={block_cache=%llu;filter_policy=bloomfilter:10:false}",
-      bytes / 4, bytes / 4, bytes, bytes / 8 * 3);
-  return apply(store, text);
-}
-
-/* Cuts off a comment and surrounding white space. */
-static char *stripped(char *line) {
-  size_t end = strcspn(line, "#");
-  while (end > 0 && strchr(" \t", line[end - 1])) end--;
-  line[end] = 0;
-  return line + strspn(line, " \t");
-}
-
-static int apply_table_option(engine *store, const char *line) {
-  /* Old releases write a filter's name without its size, which would build no filter. */
-  if (strcmp(line, "filter_policy=rocksdb.BuiltinBloomFilter") == 0 || strcmp(line, "filter_policy=bloomfilter") == 0) {
-    line = "filter_policy=bloomfilter:10:false";
-  }
-  char *text = malloc(strlen(line) + sizeof "block_based_table_factory={}");
-  sprintf(text, "block_based_table_factory={%s}", line);
-  int status = apply(store, text);
-  free(text);
-  return status;
-}
-
-/* Takes the options of the database and of the default column family. */
-static int apply_file(engine *store, const char *file_text) {
-  char *copy = strdup(file_text);
-  char *rest;
-  const char *section = "";
-  int status = RUMBENCH_OK;
-  for (char *line = strtok_r(copy, "\r\n", &rest); line && !status; line = strtok_r(NULL, "\r\n", &rest)) {
-    line = stripped(line);
-    if (*line == '[') section = line;
-    int is_other_family = strchr(section, '"') && !strstr(section, "\"default\"");
-    /* Naming the table factory again would drop its cache. */
-    int is_factory = strcmp(line, "table_factory=BlockBasedTable") == 0;
-    if (!*line || line == section || is_other_family || is_factory || strstr(section, "[Version")) continue;
-    status = strstr(section, "[TableOptions") ? apply_table_option(store, line) : apply(store, line);
-  }
-  free(copy);
-  return status;
-}
-
-/* ---- The store */
-
-int rumbench_open_with(const char *directory, const char *options, const rumbench_settings *settings, void **opened) {
+int rumbench_open_rocksdb(const char *directory, const char *options, void **opened) {
   engine *store = calloc(1, sizeof *store);
   store->options = rocksdb_options_create();
   store->read = rocksdb_readoptions_create();
   store->write = rocksdb_writeoptions_create();
   rocksdb_readoptions_set_total_order_seek(store->read, 1);
-  const char *file_text = settings->struct_bytes >= sizeof *settings ? settings->options_file_text : "";
-  int status = apply_budget(store, *file_text ? 0 : settings->memory_budget_bytes);
-  if (!status) status = apply_file(store, file_text);
-  if (!status) status = apply(store, options);
-  if (!status) status = apply(store, REQUIRED_OPTIONS);
-  if (!status && settings->direct_reads) status = apply(store, "use_direct_reads=true");
-  if (!status) {
+  int status = parse(options, store->options);
+  if (!status && directory) {
     char *error = NULL;
     rocksdb_options_enable_statistics(store->options);
     store->db = rocksdb_open(store->options, directory, &error);
     status = status_of(error);
   }
-  if (status) rumbench_close(store);
+  if (status || !directory) rumbench_close(store);
   else *opened = store;
   return status;
 }

@@ -64,6 +64,11 @@ typedef struct {
 /* Called in place of rumbench_open, which is then not needed. */
 int rumbench_open_with(const char *directory, const char *options, const rumbench_settings *settings, void **store);
 
+/* For a build or fork of RocksDB, in place of both. Rumbench reads engine.NAME.optionsFile and engine.NAME.options,
+ * checks them, and adds the budget and direct reads. `options` is the result, for rocksdb_get_options_from_string.
+ * The database must lie in `directory` itself. If that and `store` are NULL, it only parses the options. */
+int rumbench_open_rocksdb(const char *directory, const char *options, void **store);
+
 /* Scans need it. Starts an iterator over the present state, before the first key that is not below `key`. Later
  * writes neither show in it nor wait for it. It is used by one thread at a time, but not always the same. */
 int rumbench_seek(void *store, const void *key, size_t key_bytes, void **iterator);

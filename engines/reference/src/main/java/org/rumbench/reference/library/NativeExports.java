@@ -20,6 +20,10 @@ record NativeExports(Set<Feature> features) {
     ITERATOR,
     /// `rumbench_open_with`.
     SETTINGS,
+    /// `rumbench_open_rocksdb`.
+    ROCKSDB,
+    /// It has RocksDB's C API, or loads a library that has.
+    LINKS_ROCKSDB,
     /// `rumbench_counters`.
     COUNTERS,
     /// `rumbench_has_inline_io` returns 1.

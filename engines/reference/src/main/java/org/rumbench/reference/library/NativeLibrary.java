@@ -35,9 +35,11 @@ final class NativeLibrary {
 
   /// Its name and digest, as a comment.
   final String comment;
-  /// `rumbench_open_with`, or else `rumbench_open`.
+  /// `rumbench_open_rocksdb`, or else `rumbench_open_with`, or else `rumbench_open`.
   final MethodHandle open;
   final boolean takesSettings;
+  final boolean isRocksdb;
+  final boolean linksRocksdb;
   final MethodHandle close;
   final MethodHandle write;
   final MethodHandle sync;
@@ -73,9 +75,12 @@ final class NativeLibrary {
       throw new IllegalArgumentException(
           name + " has ABI version " + abi + ", not " + ABI + "; build it with this release's rumbench_engine.h");
     }
+    MethodHandle openRocksdb = optional("open_rocksdb", 3);
     MethodHandle openWith = optional("open_with", 4);
-    takesSettings = openWith != null;
-    open = openWith == null ? required("open", 3) : openWith;
+    isRocksdb = openRocksdb != null;
+    linksRocksdb = isRocksdb || symbols.find("rocksdb_open").isPresent();
+    takesSettings = !isRocksdb && openWith != null;
+    open = openRocksdb != null ? openRocksdb : openWith != null ? openWith : required("open", 3);
     close = required("close", 1);
     write = required("write", 3);
     sync = required("sync", 1);
@@ -115,6 +120,8 @@ final class NativeLibrary {
       case ORDERED_ITERATOR -> seek != null;
       case ITERATOR -> next != null;
       case SETTINGS -> takesSettings;
+      case ROCKSDB -> isRocksdb;
+      case LINKS_ROCKSDB -> linksRocksdb;
       case COUNTERS -> counters != null;
       case INLINE_IO -> hasInlineIo;
     }).toList();
@@ -160,17 +167,21 @@ final class NativeLibrary {
     if (status == OK) {
       return;
     }
-    String message;
-    try (Arena arena = Arena.ofConfined()) {
-      MemorySegment text = arena.allocate(512);
-      var _ = call(error, status, text.address(), text.byteSize() - 1);
-      message = name + " failed to " + action + ": " + text.getString(0).replaceAll("\\s+", " ") + " (status " + status + ")";
-    }
+    String message = name + " failed to " + action + ": " + errorText(status) + " (status " + status + ")";
     throw switch (status) {
       case INVALID -> new IllegalArgumentException(message);
       case FULL -> new StorageFullException(message, null);
       case CORRUPT -> new CorruptionException(name + "'s files", 0, "what was written", message);
       default -> new DeviceException(message, null);
     };
+  }
+
+  /// The library's own words for the last failure of this thread, in one line.
+  String errorText(int status) {
+    try (Arena arena = Arena.ofConfined()) {
+      MemorySegment text = arena.allocate(512);
+      var _ = call(error, status, text.address(), text.byteSize() - 1);
+      return text.getString(0).replaceAll("\\s+", " ");
+    }
   }
 }

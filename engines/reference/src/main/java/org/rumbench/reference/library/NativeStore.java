@@ -21,10 +21,12 @@ import org.rumbench.engine.OwnAccount;
 import org.rumbench.reference.Lane;
 import org.rumbench.reference.LedgerRows;
 import org.rumbench.reference.OutsideStore;
+import org.rumbench.reference.rocksdb.ResolvedFork;
 import org.rumbench.reference.system.OwnFiles;
 import org.rumbench.reference.system.ProcessIo;
 import org.rumbench.reference.system.UserFile;
 import org.rumbench.storage.IoPurpose;
+import org.rumbench.storage.LedgerSnapshot.Space;
 
 /// An open store of a [NativeLibrary].
 ///
@@ -40,6 +42,8 @@ final class NativeStore implements OutsideStore {
 
   private final NativeLibrary library;
   private final OwnFiles files;
+  /// Null unless the library exports `rumbench_open_rocksdb`.
+  private final @Nullable ResolvedFork fork;
   private final String settings;
   /// A clause on its largest dependency; may be empty.
   private final String dependency;
@@ -60,12 +64,13 @@ final class NativeStore implements OutsideStore {
 
   NativeStore(
       NativeLibrary library, OwnFiles files, String options, UserFile optionsFile, long budgetBytes,
-      boolean readsDirectly) {
+      boolean readsDirectly, @Nullable ResolvedFork fork) {
     this.library = library;
+    this.fork = fork;
     this.atOpening = library.counters == null ? ProcessIo.now() : new ProcessIo(0, 0, 0, 0);
     this.files = files;
     List<String> loaded = LoadedLibraries.comments();
-    this.settings = library.comment + optionsFile.comment() + String.join("", loaded);
+    String comments = library.comment + optionsFile.comment() + String.join("", loaded);
     this.dependency = loaded.isEmpty() ? "" : loaded.getFirst().replaceFirst("#", "; it").strip();
     try (Arena arena = Arena.ofConfined()) {
       MemorySegment opened = arena.allocate(JAVA_LONG);
@@ -78,6 +83,8 @@ final class NativeStore implements OutsideStore {
           : call(library.open, directory, text, opened.address()));
       this.store = opened.get(JAVA_LONG, 0);
     }
+    String written = library.linksRocksdb ? files.newestText("OPTIONS-") : "";
+    this.settings = comments + (fork == null ? written : fork.withDepartures(written));
   }
 
   /// Writes a key as the library has it, and returns its length; the empty key stands for the mark.
@@ -321,10 +328,11 @@ final class NativeStore implements OutsideStore {
 
   @Override
   public OwnAccount account(long pointReads) {
-    String rest = "; space is the lengths of its files without their holes"
+    String rest = "; space is the lengths of its files without "
+        + (fork == null ? "their holes" : "manifest and info log")
         + (library.pending == null ? "; it reports no background work, so none is waited for" : "") + dependency;
     if (library.counters == null) {
-      return new OwnAccount(LedgerRows.ofKernel(ProcessIo.now().since(atOpening), files.spaceWithoutHoles()),
+      return new OwnAccount(LedgerRows.ofKernel(ProcessIo.now().since(atOpening), space()),
           "the kernel's count of the read and write calls of the whole process (rchar, wchar), "
               + "without memory-mapped I/O" + rest + "; its memory is not measured", settings);
     }
@@ -336,8 +344,12 @@ final class NativeStore implements OutsideStore {
     rows.read(IoPurpose.COMPACTION, 0, counts[3]);
     rows.read(IoPurpose.USER_READ, counts[4], counts[5]);
     rows.wrote(IoPurpose.MANIFEST, 0, counts[6], 0);
-    return new OwnAccount(rows.snapshot(files.spaceWithoutHoles()),
+    return new OwnAccount(rows.snapshot(space()),
         "the library's own rumbench_counters, whose gets include a replica's version checks" + rest, settings);
+  }
+
+  private Space space() {
+    return fork == null ? files.spaceWithoutHoles() : fork.space(files);
   }
 
   @Override

@@ -7,6 +7,8 @@ import java.util.stream.Stream;
 
 /// Keeps a user's options from losing data, from hiding bytes, and from being another design than its name says.
 final class DesignRules {
+  /// For a fork, whose name does not say which design it is.
+  static final String ANY_DESIGN = "";
   static final String STYLE = "compaction_style";
   static final String LEVELED = "kCompactionStyleLevel";
   static final String UNIVERSAL = "kCompactionStyleUniversal";
@@ -44,7 +46,7 @@ final class DesignRules {
   /// Turns the options of a file for one design into those of another, so that the two can be compared.
   static void convert(OptionsEditor editor, String design) {
     String own = designOf(editor.text);
-    if (own.isEmpty() || own.equals(design)) {
+    if (!isConverted(own, design)) {
       return;
     }
     boolean hasBlobs = design.equals(BLOB_DESIGN);
@@ -55,6 +57,10 @@ final class DesignRules {
       replace(editor, BLOB_GC, "false", "true", replaced);
     }
     editor.changed(STYLE, "runs the file, which is for " + own + ", with " + String.join(", ", replaced));
+  }
+
+  static boolean isConverted(String designOfFile, String design) {
+    return !designOfFile.isEmpty() && !design.equals(ANY_DESIGN) && !designOfFile.equals(design);
   }
 
   static boolean hasBlobs(OptionsText text) {
@@ -119,7 +125,7 @@ final class DesignRules {
     if (fitting.isEmpty()) {
       require(editor, STYLE, LEVELED, "only leveled and universal keep all data");
     }
-    if (!fitting.equals(design)) {
+    if (!design.equals(ANY_DESIGN) && !fitting.equals(design)) {
       throw new IllegalArgumentException("with extra, these options are those of " + fitting + "; run that design");
     }
     if (hasBlobs(editor.text) && editor.text.get(BLOB_GC, "false").equals("false")) {
@@ -130,7 +136,8 @@ final class DesignRules {
   private static void require(OptionsEditor editor, String name, String value, String reason) {
     OptionEntry entry = editor.applied.get(name);
     if (entry != null && !entry.value().equals(value)) {
-      throw entry.refused("but " + reason + "; set it to " + value + ", in the file or in extra");
+      throw entry.refused("but " + reason + "; set it to " + value + ", in the file or in "
+          + editor.build.stringOption());
     }
   }
 }

@@ -45,8 +45,11 @@ final class OptionNumbers {
 
   /// The same for an option that RocksDB does not write, whose kind is therefore unknown.
   static String converted(OptionEntry entry) {
-    boolean isNumeric = entry.value().matches("(?s)[+-]?\\.?\\d.*");
-    return !isNumeric ? entry.value() : converted(entry, entry.name().matches(".*(ratio|fraction).*") ? "0.5" : "0");
+    String name = entry.name();
+    boolean isNumeric = entry.value().matches("(?s)[+-]?\\.?\\d.*") && !entry.value().matches("\\d+(:\\d+)+");
+    boolean isFraction = name.matches(".*(ratio|fraction).*")
+        || (entry.value().matches("[+-]?\\d*\\.\\d+") && !name.matches(".*(size|capacity|cache)|.*bytes.*"));
+    return !isNumeric ? entry.value() : converted(entry, isFraction ? "0.5" : "0");
   }
 
   static boolean isNumber(String text) {

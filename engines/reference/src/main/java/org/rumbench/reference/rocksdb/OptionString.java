@@ -9,9 +9,10 @@ import java.util.stream.Collectors;
 /// Parses RocksDB's option strings, such as `ttl=0;compaction_options_universal={size_ratio=5}`. As in Ceph, a comma
 /// before a name also separates two options, and so does a line end. Failures are [IllegalArgumentException]s.
 final class OptionString {
+  static final String TABLES = "block_based_table_factory";
+
   private static final int MAX_CHARS = 64 * 1024;
   private static final int MAX_DEPTH = 8;
-  private static final String TABLES = "block_based_table_factory";
   private static final Pattern NAME = Pattern.compile("\\s{0,200}+[A-Za-z_][\\w.]{0,200}+\\s{0,200}+=");
 
   private OptionString() {}
@@ -45,6 +46,11 @@ final class OptionString {
       throw new IllegalArgumentException("the braces in " + origin + " do not match; add the missing one");
     }
     return entries;
+  }
+
+  /// The same under the names of an OPTIONS file.
+  static List<OptionEntry> flattened(String given, String origin) {
+    return parse(given, origin).stream().flatMap(entry -> undotted(entry).stream()).toList();
   }
 
   /// Text from a web page has other kinds of space.

@@ -1,6 +1,7 @@
 package org.rumbench.reference.rocksdb;
 
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -13,14 +14,17 @@ import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.rumbench.storage.StorageException;
 
 /// Puts a user's options into an [OptionsText]. Each is applied as written, skipped for a reason that a notice gives,
 /// or refused with an [IllegalArgumentException].
 final class OptionsEditor {
   static final String NEEDS_CODE = "need code of your program";
+  private static final String PLAIN_NAME = "[\\w.]{1,200}";
   /// RocksDB writes an object as its class, which has a capital, unlike the short names that users type.
   private static final Pattern CLASS_NAME = Pattern.compile("(?!nullptr).*[A-Z].*");
   private static final Pattern OWN_FILTER = Pattern.compile("(?i)(\\{(.*;)?id=)?(rocksdb\\.|bloom|ribbon).*");
+  private static final Pattern SEVERAL_VALUES = Pattern.compile("(?s).*[\\r\\n].*|[^{].*[;=].*|\\{.*[^}]");
   /// What runs for a filter that older versions, or the C API, write without its bits per key.
   private static final Map<String, String> FILTERS_WITHOUT_BITS = Map.of(
       "rocksdb.BuiltinBloomFilter", "bloomfilter:10:false",
@@ -30,6 +34,7 @@ final class OptionsEditor {
       "rocksdb.RibbonFilter", "ribbonfilter:10");
 
   final OptionsText text;
+  final RocksdbBuild build;
   /// The user's options that are in the text, by name.
   final SequencedMap<String, OptionEntry> applied = new LinkedHashMap<>();
   /// In lower case.
@@ -37,15 +42,18 @@ final class OptionsEditor {
 
   private final OptionsText known;
   private final String version;
+  private final Map<String, OptionSection> unwritten = new HashMap<>(OptionNames.UNWRITTEN);
+  /// The options that only the build's acceptance makes known.
+  private final Set<String> unlisted = new TreeSet<>();
   private final Set<String> generatedOrigins = new HashSet<>();
   private final Map<String, Set<String>> skippedByReason = new LinkedHashMap<>();
   private final Map<String, String> changes = new LinkedHashMap<>();
 
-  /// `known` is a file that the loaded RocksDB, of `version`, has written.
-  OptionsEditor(OptionsText text, OptionsText known, String version) {
+  OptionsEditor(OptionsText text, RocksdbBuild build) {
     this.text = text;
-    this.known = known;
-    this.version = version;
+    this.build = build;
+    this.known = OptionsText.of(build.knownFile());
+    this.version = OptionsFile.parse(build.knownFile(), "default").version();
   }
 
   /// An option of a file, which another program wrote for its own disks, maybe with a newer RocksDB or a fork.
@@ -58,14 +66,24 @@ final class OptionsEditor {
       // The keys are the workload's, and their order changes no cost. Timestamps do.
       skip(name + "=" + entry.value(), "order the keys of your program");
     } else if (name.equals("filter_policy") && namesClassOfWriter(entry)
-        && !OWN_FILTER.matcher(entry.value()).matches()) {
+        && !OWN_FILTER.matcher(entry.value()).matches() && !hasFilter(entry.value())) {
       add(entry.with(name, "bloomfilter"), true);
       changes.put(name, "RocksDB does not have filter_policy=" + entry.value()
-          + ", so a Bloom filter of 10 bits per key runs; set another in extra");
+          + ", so a Bloom filter of 10 bits per key runs; set another in " + build.stringOption());
     } else if (!OptionNames.OF_STORAGE.contains(name) && !OptionNames.OF_HARNESS.contains(name)) {
       add(entry, isGenerated);
     } else if (OptionNames.OF_STORAGE.contains(name) && !isOff(entry.value())) {
       skip(name, "the run's storage decides");
+    }
+  }
+
+  /// RocksDB ignores a filter that it cannot create.
+  private boolean hasFilter(String policy) {
+    try {
+      String file = build.optionsFileOf(OptionsText.of(OptionSection.TABLES, "filter_policy", policy));
+      return !isOff(OptionsText.of(file).get("filter_policy", ""));
+    } catch (IllegalArgumentException | StorageException _) {
+      return false;
     }
   }
 
@@ -96,12 +114,17 @@ final class OptionsEditor {
   private void add(OptionEntry given, boolean isGenerated) {
     String lower = given.name().toLowerCase(Locale.ROOT);
     String name = known.spelling(lower).orElse(OptionNames.ALIASES.getOrDefault(lower, lower));
-    OptionEntry entry = given.with(name, given.value());
-    Optional<OptionSection> section = sectionOf(name);
-    if (section.isEmpty()) {
-      skipOrRefuse(entry, isGenerated, Stream.concat(known.names(), OptionNames.UNWRITTEN.keySet().stream().sorted()));
-      return;
+    if (sectionOf(name).isEmpty()) {
+      Optional<OptionSection> section = sectionOfUnlisted(given.name(), given);
+      if (section.isEmpty()) {
+        Stream<String> names = Stream.concat(known.names(), unwritten.keySet().stream().sorted());
+        skipOrRefuse(given.with(name, given.value()), isGenerated, names);
+        return;
+      }
+      name = given.name();
+      unwritten.put(name, section.get());
     }
+    OptionEntry entry = given.with(name, given.value());
     changes.remove(name);
     String value = converted(entry, known.get(name, ""), isGenerated);
     if (name.equals("rate_limiter_bytes_per_sec") && !value.matches("[1-9]\\d{0,17}")) {
@@ -118,7 +141,17 @@ final class OptionsEditor {
   }
 
   private Optional<OptionSection> sectionOf(String name) {
-    return known.sectionOf(name).or(() -> Optional.ofNullable(OptionNames.UNWRITTEN.get(name)));
+    return known.sectionOf(name).or(() -> Optional.ofNullable(unwritten.get(name)));
+  }
+
+  /// Asks RocksDB about an option or member of this name, which `entry` has. It also accepts those that it has removed.
+  private Optional<OptionSection> sectionOfUnlisted(String name, OptionEntry entry) {
+    boolean isRemoved = OptionNames.REMOVED.contains(name.toLowerCase(Locale.ROOT));
+    Optional<OptionSection> section = isRemoved || !name.matches(PLAIN_NAME)
+        ? Optional.empty()
+        : build.sectionOfUnlisted(entry);
+    section.ifPresent(_ -> unlisted.add(name));
+    return section;
   }
 
   /// Sets an option that RocksDB has. The members of a struct are added to those that it has.
@@ -146,7 +179,7 @@ final class OptionsEditor {
     Optional<String> meant = names.filter(each -> OptionNames.isMisspelling(name, each)).findFirst();
     if (OptionNames.REMOVED.contains(name)) {
       skip(entry.name(), "RocksDB has removed");
-    } else if (isGenerated && meant.isEmpty() && name.matches("[\\w.]{1,200}")) {
+    } else if (isGenerated && meant.isEmpty() && name.matches(PLAIN_NAME)) {
       skip(entry.name(), "RocksDB " + version + " does not have");
     } else {
       throw entry.refused("but no OPTIONS file of RocksDB " + version + " has that option; "
@@ -158,13 +191,13 @@ final class OptionsEditor {
     if (OptionString.hasMembers(entry.value())) {
       return OptionString.inBraces(members(entry, usual, isGenerated));
     }
-    if (entry.value().matches("(?s).*[\\r\\n].*|[^{].*[;=].*")) {
+    if (SEVERAL_VALUES.matcher(entry.value()).matches()) {
       throw entry.refused("which is more than one value; give each option its own line, or put members in braces");
     }
     String filter = entry.name().equals("filter_policy") ? FILTERS_WITHOUT_BITS.get(entry.value()) : null;
     if (filter != null) {
       changes.put(entry.name(), "filter_policy=" + entry.value() + " does not give the bits per key, so " + filter
-          + " runs; set yours in extra");
+          + " runs; set yours in " + build.stringOption());
       return filter;
     }
     if (entry.name().endsWith("compression_opts")) {
@@ -180,8 +213,10 @@ final class OptionsEditor {
     for (OptionEntry member : OptionString.members(entry)) {
       Optional<OptionEntry> same =
           usuals.stream().filter(each -> each.name().equalsIgnoreCase(member.name())).findFirst();
-      if (same.isEmpty() && !usuals.isEmpty()) {
-        skipOrRefuse(member.with(entry.name() + "." + member.name(), member.value()), isGenerated,
+      String dotted = entry.name() + "." + member.name();
+      if (same.isEmpty() && !usuals.isEmpty()
+          && sectionOfUnlisted(dotted, entry.with(entry.name(), OptionString.inBraces(List.of(member)))).isEmpty()) {
+        skipOrRefuse(member.with(dotted, member.value()), isGenerated,
             usuals.stream().map(each -> entry.name() + "." + each.name()));
         continue;
       }
@@ -202,6 +237,10 @@ final class OptionsEditor {
 
   List<String> notices() {
     List<String> notices = new ArrayList<>(changes.values());
+    if (!unlisted.isEmpty()) {
+      notices.add("passes on options that RocksDB accepts but leaves out of its OPTIONS file, so their effect is not "
+          + "confirmed: " + String.join(", ", unlisted));
+    }
     if (!skippedByReason.isEmpty()) {
       notices.add(skippedByReason.entrySet().stream()
           .map(each -> "that " + each.getKey() + ": " + String.join(", ", each.getValue()))

@@ -33,7 +33,7 @@ final class OptionsFile {
   private final Map<OptionSection, List<OptionEntry>> entries = new EnumMap<>(OptionSection.class);
   private final Map<String, OptionEntry> byName = new HashMap<>();
   private final SequencedSet<String> families = new LinkedHashSet<>();
-  private boolean isGenerated;
+  private @Nullable String version;
   /// Of the line that is being read; null in a section that does not count.
   private @Nullable OptionSection section;
   private boolean hasHeading;
@@ -112,10 +112,11 @@ final class OptionsFile {
 
   private void add(OptionEntry entry) {
     if (!hasHeading) {
-      throw entry.refused("before the first section; put it below one, or give an option string as extra");
+      throw entry.refused("before the first section; put it below one, or give an option string as extra, "
+          + "for a fork as options");
     }
     if (isInVersion && entry.name().equalsIgnoreCase("rocksdb_version")) {
-      isGenerated = true;
+      version = entry.value();
     } else if (isInVersion && !entry.name().matches("(?i)\\w+_version")) { // A fork may add its own.
       throw entry.refused("in [Version]; move it to its own section");
     }
@@ -139,8 +140,8 @@ final class OptionsFile {
   }
 
   /// RocksDB writes a backslash before its special characters.
-  private static String unescaped(String name) {
-    return ESCAPE.matcher(name).replaceAll(OptionsFile::unescaped);
+  static String unescaped(String text) {
+    return ESCAPE.matcher(text).replaceAll(OptionsFile::unescaped);
   }
 
   private static String unescaped(MatchResult escape) {
@@ -178,7 +179,12 @@ final class OptionsFile {
 
   /// Whether it names the version of RocksDB that wrote it.
   boolean isGenerated() {
-    return isGenerated;
+    return version != null;
+  }
+
+  /// That version; empty without one.
+  String version() {
+    return Objects.requireNonNullElse(version, "");
   }
 
   /// The families that do not run, for a notice; empty if there are none.

@@ -27,6 +27,19 @@ final class OptionsText {
     return text;
   }
 
+  /// One option alone.
+  static OptionsText of(OptionSection section, String name, String value) {
+    OptionsText text = new OptionsText();
+    text.set(section, name, value);
+    return text;
+  }
+
+  OptionsText copy() {
+    OptionsText copy = new OptionsText();
+    sections.forEach((section, options) -> copy.section(section).putAll(options));
+    return copy;
+  }
+
   SequencedMap<String, String> section(OptionSection section) {
     return sections.computeIfAbsent(section, _ -> new LinkedHashMap<>());
   }
@@ -58,6 +71,20 @@ final class OptionsText {
 
   Optional<OptionSection> sectionOf(String name) {
     return Stream.of(OptionSection.values()).filter(each -> section(each).containsKey(name)).findFirst();
+  }
+
+  /// The same options as one string for RocksDB, which knows no escapes there. Given one by one, `partition_filters`
+  /// would be turned off before `index_type` allows it.
+  String toOptionString() {
+    String ofTables = pairs(OptionSection.TABLES);
+    return pairs(OptionSection.DATABASE) + pairs(OptionSection.FAMILY)
+        + (ofTables.isEmpty() ? "" : OptionString.TABLES + "={" + ofTables + "}");
+  }
+
+  /// Naming the table factory would drop its options.
+  private String pairs(OptionSection section) {
+    return section(section).entrySet().stream().filter(each -> !each.getKey().equals("table_factory"))
+        .map(each -> each.getKey() + "=" + OptionsFile.unescaped(each.getValue()) + ";").collect(Collectors.joining());
   }
 
   /// Writes the file, and returns its path.

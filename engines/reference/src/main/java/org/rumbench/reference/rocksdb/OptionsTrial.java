@@ -7,6 +7,7 @@ import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.rocksdb.RocksDB;
 import org.rumbench.engine.EffectiveOptions;
@@ -18,7 +19,7 @@ import org.rumbench.reference.system.LibraryJvm;
 ///
 /// @param effective what the plan shows
 /// @param file      the OPTIONS file that RocksDB wrote
-record OptionsTrial(EffectiveOptions effective, String file) {
+public record OptionsTrial(EffectiveOptions effective, String file) {
   private static final String DESIGN = "#design";
   private static final String NOTICES = "#notices";
   private static final String COMPRESSES = "#compresses";
@@ -62,8 +63,12 @@ record OptionsTrial(EffectiveOptions effective, String file) {
   private static OptionsTrial inLibrary(RocksdbFactory design, EngineOptions options, RocksdbOverrides overrides) {
     Map<String, String> request = new HashMap<>(options.texts());
     request.put(DESIGN, design.name());
-    SortedMap<String, String> response =
-        new TreeMap<>(LibraryJvm.call(overrides.library(), OptionsTrial.class, request));
+    return ofResponse(LibraryJvm.call(overrides.library(), OptionsTrial.class, request));
+  }
+
+  /// Reads a [#response], and throws its refusal.
+  public static OptionsTrial ofResponse(Map<String, String> received) {
+    SortedMap<String, String> response = new TreeMap<>(received);
     if (response.containsKey(REFUSAL)) {
       throw new IllegalArgumentException(response.get(REFUSAL));
     }
@@ -86,10 +91,17 @@ record OptionsTrial(EffectiveOptions effective, String file) {
     RocksdbFactory design = Stream.of(new RocksdbLeveledFactory(), new RocksdbUniversalFactory(),
         new RocksdbBlobFactory())
         .filter(each -> each.name().equals(name)).findFirst().orElseThrow();
-    try {
+    return response(() -> {
       EngineOptions options = new EngineOptions(texts);
       RocksdbOverrides.of(options).checkLoaded();
-      OptionsTrial trial = here(design, options);
+      return here(design, options);
+    });
+  }
+
+  /// The result of a trial, or its refusal, for the JVM that plans.
+  public static Map<String, String> response(Supplier<OptionsTrial> attempt) {
+    try {
+      OptionsTrial trial = attempt.get();
       EffectiveOptions effective = trial.effective();
       Map<String, String> response = new HashMap<>(effective.texts());
       response.put(FILE, trial.file());

@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 import org.rocksdb.Options;
 import org.rocksdb.RocksDB;
 import org.rumbench.storage.StorageException;
@@ -31,9 +30,14 @@ record ResolvedOptions(
 
   static ResolvedOptions of(Options named, long blockCacheBytes, RocksdbOverrides overrides, String design) {
     String namedFile = RocksdbDefaults.optionsFileOf(named);
-    OptionsEditor editor = new OptionsEditor(
-        overrides.optionsFile().isSet() ? new OptionsText() : OptionsText.of(namedFile), OptionsText.of(namedFile),
-        RocksDB.rocksdbVersion().toString());
+    OptionsText start = overrides.optionsFile().isSet() ? new OptionsText() : OptionsText.of(namedFile);
+    return of(new BindingBuild(namedFile), start, blockCacheBytes, overrides, design);
+  }
+
+  /// The user's options are added to `start`.
+  static ResolvedOptions of(
+      RocksdbBuild build, OptionsText start, long blockCacheBytes, RocksdbOverrides overrides, String design) {
+    OptionsEditor editor = new OptionsEditor(start, build);
     List<String> notices = new ArrayList<>();
     String designOfFile = design;
     boolean hadBlobs = DesignRules.hasBlobs(editor.text);
@@ -62,7 +66,7 @@ record ResolvedOptions(
       throw mapped.refused("but the storage has direct reads; leave it out, or set storage=channel");
     }
     DesignRules.check(editor, design);
-    if (!designOfFile.isEmpty() && !designOfFile.equals(design)) {
+    if (DesignRules.isConverted(designOfFile, design)) {
       DesignRules.keepCompression(editor, hadBlobs, () -> written(editor));
     }
     overrides.changes().forEach(editor::addOfExtra);
@@ -74,7 +78,7 @@ record ResolvedOptions(
         && written.get("prefix_extractor", "nullptr").equals("nullptr")
         && !written.get("filter_policy", "nullptr").equals("nullptr")) {
       notices.add("no filter serves its reads, because whole_key_filtering is false and no prefix_extractor runs; set "
-          + "one of them in extra");
+          + "one of them in " + build.stringOption());
     }
     notices.addAll(0, editor.notices());
     return new ResolvedOptions(editor.text, written, editor.applied.containsKey("block_cache"), List.copyOf(notices),
@@ -112,37 +116,31 @@ record ResolvedOptions(
 
   /// A copy for an empty database in the temporary directory.
   static OptionsText forTrial(OptionsText text) {
-    OptionsText copy = new OptionsText();
-    Stream.of(OptionSection.values()).forEach(section -> copy.section(section).putAll(text.section(section)));
+    OptionsText copy = text.copy();
     OF_DIRECT_WRITES.forEach(copy.section(OptionSection.DATABASE)::remove);
     return copy;
   }
 
   private static OptionsText written(OptionsEditor editor) {
-    try (Options options = load(editor)) {
-      return OptionsText.of(RocksdbDefaults.optionsFileOf(options));
-    } catch (StorageException e) {
+    String file;
+    try {
+      file = editor.build.optionsFileOf(forTrial(editor.text));
+    } catch (IllegalArgumentException | StorageException e) {
+      editor.applied.values().forEach(entry -> parseAlone(entry, editor));
       Throwable reason = Objects.requireNonNullElse(e.getCause(), e);
-      throw new IllegalArgumentException(
-          "RocksDB refuses these options (" + reason.getMessage() + "); change them in optionsFile or extra", e);
+      throw new IllegalArgumentException("RocksDB refuses these options (" + reason.getMessage()
+          + "); change them in optionsFile or " + editor.build.stringOption(), e);
     }
+    return OptionsText.of(file);
   }
 
-  /// RocksDB does not say which line it refuses, so each is then tried alone.
-  private static Options load(OptionsEditor editor) {
+  /// RocksDB does not say which line it refuses.
+  private static void parseAlone(OptionEntry entry, OptionsEditor editor) {
     try {
-      return OptionsLoader.load(forTrial(editor.text), null);
-    } catch (IllegalArgumentException whole) {
-      for (OptionEntry entry : editor.applied.values()) {
-        OptionsText alone = new OptionsText();
-        alone.set(editor.text.sectionOf(entry.name()).orElseThrow(), entry.name(), entry.value());
-        try {
-          OptionsLoader.load(alone, null).close();
-        } catch (IllegalArgumentException e) {
-          throw entry.refused("which RocksDB refuses (" + e.getMessage() + "); correct the value");
-        }
-      }
-      throw new IllegalArgumentException("RocksDB refuses optionsFile or extra: " + whole.getMessage(), whole);
+      editor.build.parse(
+          OptionsText.of(editor.text.sectionOf(entry.name()).orElseThrow(), entry.name(), entry.value()));
+    } catch (IllegalArgumentException e) {
+      throw entry.refused("which RocksDB refuses (" + e.getMessage() + "); correct the value");
     }
   }
 
@@ -162,7 +160,8 @@ record ResolvedOptions(
       } else if (editor.namesClassOfWriter(entry)) {
         editor.skip(name + "=" + value, OptionsEditor.NEEDS_CODE);
       } else {
-        throw entry.refused("which RocksDB cannot create; set one of its own, or nullptr, in extra");
+        throw entry.refused(
+            "which RocksDB cannot create; set one of its own, or nullptr, in " + editor.build.stringOption());
       }
     } else if (isChanged(value, actual) && !isLeftToRocksdb(entry) && !OF_DIRECT_WRITES.contains(name)) {
       editor.changed(name, "RocksDB changes " + name + " from " + value + " to " + actual);

@@ -25,16 +25,21 @@ final class RocksdbDefaults {
   /// An OPTIONS file, preceded by a comment for each option that differs from its default, in the form that
   /// [org.rumbench.engine.OwnAccount] describes.
   static String withDepartures(String optionsFile, RocksdbConfiguration configuration) {
-    Map<String, String> usual = defaults();
-    StringBuilder text = new StringBuilder();
     String cache = configuration.chosen.cacheText();
-    values(optionsFile, configuration.options, configuration.flushing, cache).forEach((name, value) -> {
+    return departures(values(optionsFile, configuration.options, configuration.flushing, cache), defaults())
+        + optionsFile;
+  }
+
+  /// Those comments alone.
+  static String departures(Map<String, String> values, Map<String, String> usual) {
+    StringBuilder text = new StringBuilder();
+    values.forEach((name, value) -> {
       String other = usual.getOrDefault(name, NONE);
       if (!value.equals(other)) {
         text.append(String.join("\t", "# departure", name, value, other)).append('\n');
       }
     });
-    return text + optionsFile;
+    return text.toString();
   }
 
   /// The OPTIONS file that a database with these options writes.
@@ -67,8 +72,8 @@ final class RocksdbDefaults {
     }
   }
 
-  /// The options of the file, with a name for each member of a nested one, and those that the file omits.
-  private static Map<String, String> values(String optionsFile, Options options, FlushOptions flushing, String cache) {
+  /// The options of the file, with a name for each member of a nested one.
+  static Map<String, String> values(String optionsFile) {
     Map<String, String> values = new TreeMap<>();
     OPTION.matcher(optionsFile).results().forEach(option -> {
       if (option.group(2).startsWith("{")) {
@@ -78,6 +83,12 @@ final class RocksdbDefaults {
         values.put(option.group(1), option.group(2));
       }
     });
+    return values;
+  }
+
+  /// The same with those that the file omits.
+  private static Map<String, String> values(String optionsFile, Options options, FlushOptions flushing, String cache) {
+    Map<String, String> values = values(optionsFile);
     values.put("block_cache", cache);
     try (var statistics = options.statistics()) {
       values.put("statistics", statistics == null ? NONE : statistics.statsLevel().name());

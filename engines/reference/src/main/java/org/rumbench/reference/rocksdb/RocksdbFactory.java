@@ -98,13 +98,7 @@ abstract sealed class RocksdbFactory implements ReplicaTerms
 
   @Override
   public final List<String> checkAsReplica(EngineOptions options) {
-    RocksdbOverrides overrides = RocksdbOverrides.of(options);
-    boolean isOwn = overrides.optionsFile().isSet()
-        || overrides.extra().stream().anyMatch(entry -> entry.name().matches("wal_recovery_mode|paranoid_checks"));
-    return isOwn
-        ? List.of("as a replica, refuses a corrupt WAL: paranoid_checks is true, and wal_recovery_mode is "
-            + "kTolerateCorruptedTailRecords unless it is kAbsoluteConsistency")
-        : List.of();
+    return RocksdbOverrides.of(options).noticesOfReplica();
   }
 
   @Override

@@ -33,7 +33,7 @@ record RocksdbFigures(
           + "what scans read and the manifest are left out; space is the lengths of its files, "
           + "without manifest and info log";
   /// They grow with the age of a store and not with its data, so a small store would have no steady space.
-  private static final Pattern GROWING_FILES = Pattern.compile("MANIFEST-.*|LOG.*");
+  static final Pattern GROWING_FILES = Pattern.compile("MANIFEST-.*|LOG.*");
 
   private long ticker(TickerType type) {
     Statistics statistics = configuration.statistics;

@@ -28,13 +28,14 @@ record RocksdbOverrides(
     UserFile library, UserFile optionsFile, String columnFamily, List<OptionEntry> extra, List<OptionEntry> changes,
     boolean isBaseline, boolean indexesInCache, boolean sharedCache, long blobCacheBytes, boolean directReads,
     long writebackBytes, long compactionBytesPerSecond) {
+  static final String EXTRA = "extra";
   static final String CHANGES = "changes";
   static final List<OptionSpec> SPECS = List.of(
       spec("optionsFile", Kind.TEXT, UserFile.NONE,
           "an OPTIONS file as RocksDB writes it, or a database for its newest, in place of the named options; "
               + "its paths are ignored, and caches that it lacks are set here"),
       spec("columnFamily", Kind.TEXT, "default", "the column family of optionsFile whose options are used"),
-      spec("extra", Kind.TEXT, UserFile.NONE,
+      spec(EXTRA, Kind.TEXT, UserFile.NONE,
           "RocksDB's own options, applied last, such as 'write_buffer_size=64M;max_subcompactions=2'"),
       spec(CHANGES, Kind.TEXT, UserFile.NONE,
           "like extra and after it, but may also change the compaction style or add blob files; --what-if sets it"),
@@ -60,15 +61,21 @@ record RocksdbOverrides(
     atLeast("compactionBytesPerSecond", options.longOf("compactionBytesPerSecond"), 0);
     return new RocksdbOverrides(new UserFile("library", options.text("library")),
         new UserFile("optionsFile", options.text("optionsFile")).orNewestIn("OPTIONS-"), options.text("columnFamily"),
-        entries(options, "extra"), entries(options, CHANGES), options.booleanOf("fileIsBaseline"),
+        entries(options, EXTRA), entries(options, CHANGES), options.booleanOf("fileIsBaseline"),
         options.booleanOf("indexesInCache"), options.booleanOf("sharedCache"), options.longOf("blobCacheBytes"),
         options.booleanOf("directReads"), options.longOf("writebackBytes"), options.longOf("compactionBytesPerSecond"));
   }
 
+  /// Those that a [ForkLibrary] can be given.
+  static RocksdbOverrides ofFork(
+      UserFile optionsFile, String columnFamily, List<OptionEntry> extra, boolean directReads) {
+    return new RocksdbOverrides(new UserFile("library", UserFile.NONE), optionsFile, columnFamily, extra, List.of(),
+        false, false, false, 0, directReads, 0, 0);
+  }
+
   private static List<OptionEntry> entries(EngineOptions options, String name) {
     String text = options.text(name);
-    return OptionString.parse(text.equals(UserFile.NONE) ? "" : text, name).stream()
-        .flatMap(entry -> OptionString.undotted(entry).stream()).toList();
+    return OptionString.flattened(text.equals(UserFile.NONE) ? "" : text, name);
   }
 
   /// What can be checked without loading RocksDB.
@@ -87,6 +94,15 @@ record RocksdbOverrides(
       throw new IllegalArgumentException("library " + library.path() + " is not the RocksDB that is loaded; name a "
           + "rocksdbjni jar, and outside of ./rumbench run put it in place of the bundled one");
     }
+  }
+
+  List<String> noticesOfReplica() {
+    boolean isOwn = optionsFile.isSet()
+        || extra.stream().anyMatch(entry -> entry.name().matches("wal_recovery_mode|paranoid_checks"));
+    return isOwn
+        ? List.of("as a replica, refuses a corrupt WAL: paranoid_checks is true, and wal_recovery_mode is "
+            + "kTolerateCorruptedTailRecords unless it is kAbsoluteConsistency")
+        : List.of();
   }
 
   boolean needsText() {
