@@ -105,7 +105,8 @@ public final class StoreDirectory implements AutoCloseable {
       int named = Math.min(losses.size(), MAX_NAMED_FILES);
       throw new UserException(String.join(", ", losses.subList(0, named))
           + (losses.size() > named ? ", and " + (losses.size() - named) + " more files are lost" : "")
-          + "; restore the store from a backup, or delete its " + INVENTORY + " if another program has written it");
+          + "; restore a backup into an empty directory, or delete the store's " + INVENTORY
+          + " if another program has written it");
     }
   }
 
@@ -114,7 +115,7 @@ public final class StoreDirectory implements AutoCloseable {
     Path data = Files.exists(engine.resolve("outside.store")) ? engine.resolve("own") : engine;
     if (!present.hasFileBelow(directory.relativize(data).toString())) {
       throw new UserException(
-          describeLoss(data, "has no data") + "; restore the store from a backup, or give another directory");
+          describeLoss(data, "has no data") + "; restore a backup into an empty directory, or give another one");
     }
   }
 

@@ -61,7 +61,7 @@ final class StoreDirectoryTest {
       assertRefused(design, path + " is missing");
       if (Files.isRegularFile(moved)) {
         Files.write(path, Arrays.copyOf(Files.readAllBytes(moved), (int) Files.size(moved) - 1));
-        assertRefused(design, path + " is truncated");
+        assertRefused(design, path + " is truncated; restore a backup into an empty directory");
         Files.delete(path);
       }
       Files.move(moved, path);
@@ -91,7 +91,7 @@ final class StoreDirectoryTest {
     Directories.delete(directory.resolve(data));
     assertRefused(design, directory.resolve(data) + " is missing");
     Files.createDirectories(directory.resolve(data).resolve("engine"));
-    assertRefused(design, "engine has no data");
+    assertRefused(design, "engine has no data; restore a backup into an empty directory");
   }
 
   @Test

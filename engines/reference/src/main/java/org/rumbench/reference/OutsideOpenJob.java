@@ -238,8 +238,8 @@ public final class OutsideOpenJob implements OpenJob {
   }
 
   private DeviceException lost(String what) {
-    return new DeviceException(
-        directory() + "/" + OWN + " has lost " + what + "; restore its files, or replace the node", null);
+    return new DeviceException(directory() + "/" + OWN + " has lost " + what
+        + "; restore a backup into an empty directory, or replace the node", null);
   }
 
   /// Refuses a store that has lost synced writes. A new one gets a mark, whose absence shows the loss of all its files.
