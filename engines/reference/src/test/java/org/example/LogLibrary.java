@@ -1,5 +1,6 @@
 package org.example;
 
+import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.ByteBuffer;
@@ -17,7 +18,8 @@ import org.jspecify.annotations.Nullable;
 import org.rumbench.reference.library.OrderedLibrary;
 
 /// A map with a log. A short-lived thread copies each value to a second file, so it writes a little over twice its
-/// data. The option `failingGet` numbers the first of two gets that throw.
+/// data. The option `failingGet` numbers the first of two gets that throw. With `buffered`, the log stays in the
+/// heap until a sync.
 public final class LogLibrary extends OrderedLibrary<LogLibrary.Log> {
   /// An open store.
   public record Log(NavigableMap<byte[], byte[]> map, OutputStream wal, OutputStream copy, AtomicInteger goodGets) {}
@@ -29,8 +31,9 @@ public final class LogLibrary extends OrderedLibrary<LogLibrary.Log> {
   @Override
   protected Log open(Path directory, long budgetBytes, Properties options) throws IOException {
     Path wal = directory.resolve("wal");
+    OutputStream file = Files.newOutputStream(wal, StandardOpenOption.CREATE, StandardOpenOption.APPEND);
     Log log = new Log(new ConcurrentSkipListMap<>(Arrays::compareUnsigned),
-        Files.newOutputStream(wal, StandardOpenOption.CREATE, StandardOpenOption.APPEND),
+        options.containsKey("buffered") ? new BufferedOutputStream(file, 1 << 20) : file,
         Files.newOutputStream(directory.resolve("copy")),
         new AtomicInteger(Integer.parseInt(options.getProperty("failingGet", "-9"))));
     for (ByteBuffer bytes = ByteBuffer.wrap(Files.readAllBytes(wal)); bytes.hasRemaining(); ) {
@@ -70,7 +73,9 @@ public final class LogLibrary extends OrderedLibrary<LogLibrary.Log> {
   }
 
   @Override
-  protected void sync(Log log) {}
+  protected void sync(Log log) throws IOException {
+    log.wal.flush();
+  }
 
   @Override
   protected Iterable<Map.Entry<byte[], byte[]>> scan(Log log, byte[] from) {

@@ -26,8 +26,6 @@ final class ConformanceRun {
   /// Refuses options or a library that do not fit.
   ConformanceRun(EngineFactory factory, Map<String, String> options, PrintWriter out) {
     this.out = out;
-    UserException.require(factory.hasAtomicBatches(), "crash writes atomic batches, which " + factory.name()
-        + " does not have; every run checks the values that it reads");
     try {
       this.bare = KillCheck.sized(factory).with(options);
       factory.checkOptions(bare.engineOptions());

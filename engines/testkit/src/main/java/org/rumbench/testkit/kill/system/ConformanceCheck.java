@@ -8,9 +8,11 @@ import java.util.Locale;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.rumbench.testkit.Design;
 import org.rumbench.testkit.Violation;
 import org.rumbench.testkit.check.ScriptRun;
+import org.rumbench.testkit.script.Operation;
 import org.rumbench.testkit.script.Script;
 import org.rumbench.testkit.script.ScriptRecipe;
 import org.rumbench.testkit.store.TestStore;
@@ -59,16 +61,29 @@ public final class ConformanceCheck {
 
   private static String againstModel(LifeRequest request) {
     Design design = request.design();
-    Script script = ScriptRecipe.MODEL.script(request.seed(), design.factory().capabilities());
+    boolean hasBatches = design.factory().hasAtomicBatches();
+    Script drawn = ScriptRecipe.MODEL.script(request.seed(), design.factory().capabilities());
+    Script script = hasBatches ? drawn : withoutIsolation(drawn);
     new ScriptRun(script, new TestStore(design, new RealMachine(request.directory().resolve("script")))).run();
     if (design.factory().listsEntries()) {
       StressPlan plan = StressPlan.of(request.seed()).withBatches(CONCURRENT_BATCHES);
-      StressRun.run(design, plan, request.directory().resolve("concurrent")).violations().stream().findFirst()
+      Path directory = request.directory().resolve("concurrent");
+      StressRun.run(design, hasBatches ? plan : plan.withSingleKeys(), directory).violations().stream().findFirst()
           .ifPresent(first -> {
             throw new Violation("beside concurrent writes: " + first);
           });
     }
     return String.format(Locale.ROOT, "%,d operations agree with the model", script.operations().size());
+  }
+
+  /// A design without atomic batches takes one record at a time, and later writes may show in its cursors.
+  private static Script withoutIsolation(Script script) {
+    return script.withOperations(script.operations().stream().<Operation>flatMap(operation -> switch (operation) {
+      case Operation.Write write ->
+          write.edits().stream().map(edit -> new Operation.Write(List.of(edit), write.durability(), write.isAwaited()));
+      case Operation.OpenCursor open -> Stream.of(open, new Operation.ReadCursor(open.slot()));
+      default -> Stream.of(operation);
+    }).toList());
   }
 
   private static String underKills(LifeRequest request) throws IOException, InterruptedException {

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Set;
 import org.rumbench.engine.Capability;
 import org.rumbench.engine.Durability;
+import org.rumbench.engine.EngineFactory;
 import org.rumbench.runtime.RandomStream;
 import org.rumbench.testkit.model.History;
 import org.rumbench.testkit.script.Edit;
@@ -19,7 +20,8 @@ import org.rumbench.testkit.script.Edit;
 ///
 /// @param seed         of everything
 /// @param capabilities what the design can do
-record KillScript(long seed, Set<Capability> capabilities) {
+/// @param hasBatches   whether a batch may have several records
+record KillScript(long seed, Set<Capability> capabilities, boolean hasBatches) {
   private static final int KEYS = 70;
   private static final int MAX_EDITS = 4;
   private static final int MAX_VALUE_BYTES = 240;
@@ -30,6 +32,11 @@ record KillScript(long seed, Set<Capability> capabilities) {
 
   /// What the writer requests in addition to a batch.
   enum Upkeep { NOTHING, FLUSH, COMPACT_ALL }
+
+  /// The script of a seed for a design.
+  static KillScript of(long seed, EngineFactory design) {
+    return new KillScript(seed, design.capabilities(), design.hasAtomicBatches());
+  }
 
   private RandomStream random(long number, int what) {
     RandomStream random = new RandomStream(seed * 1_000_003 + number * 7 + what);
@@ -42,7 +49,7 @@ record KillScript(long seed, Set<Capability> capabilities) {
     RandomStream random = random(number, 0);
     List<Edit> edits = new ArrayList<>();
     Set<String> used = new LinkedHashSet<>();
-    int count = 1 + random.nextInt(MAX_EDITS);
+    int count = hasBatches ? 1 + random.nextInt(MAX_EDITS) : 1;
     for (int i = 0; i < count; i++) {
       String key = key(random.nextInt(KEYS));
       boolean isLate = random.nextInt(8) == 0 && capabilities.contains(Capability.VERSIONED);

@@ -51,7 +51,7 @@ final class KilledStore {
   /// Opens what the last process left, compares it, reorganises it, compares again, and once more after a good end.
   void check() {
     try {
-      KillScript script = new KillScript(seed, design.factory().capabilities());
+      KillScript script = KillScript.of(seed, design.factory());
       History history = script.history(most);
       try (RealStore store = RealStore.open(design, backend, directory)) {
         Comparison comparison = new Comparison(design, store, history);

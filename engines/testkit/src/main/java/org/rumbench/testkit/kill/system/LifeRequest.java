@@ -26,7 +26,7 @@ record LifeRequest(Design design, Backend backend, Path directory, long seed, in
 
   /// The script it follows.
   KillScript script() {
-    return new KillScript(seed, design.factory().capabilities());
+    return KillScript.of(seed, design.factory());
   }
 
   /// This order as arguments of a program.

@@ -2,22 +2,25 @@ package org.rumbench.testkit.stress.system;
 
 import org.agrona.concurrent.UnsafeBuffer;
 import org.jspecify.annotations.Nullable;
+import org.rumbench.engine.Capability;
 import org.rumbench.engine.Cursor;
 import org.rumbench.engine.KeyPredicate;
 import org.rumbench.storage.IoPurpose;
+import org.rumbench.testkit.Design;
 
 /// Reads many keys at once, by scans of all or of a part, or by walks over all entries: each must show the state as of
-/// its opening, however long it is read.
+/// its opening, however long it is read. Without atomic batches it may also show later writes.
 final class RangeActor extends Actor {
   private final boolean canScan;
+  private final boolean isIsolated;
   private final StressListing listing;
 
   RangeActor(
-      StressContent content, StressBoard board, StressStore store, StressPlan plan, boolean canScan, boolean isAtomic,
-      long seed) {
+      StressContent content, StressBoard board, StressStore store, StressPlan plan, Design design, long seed) {
     super(content, board, store, plan, seed);
-    this.canScan = canScan;
-    this.listing = new StressListing(content, isAtomic);
+    this.canScan = design.can(Capability.ORDERED_SCAN);
+    this.isIsolated = design.factory().hasAtomicBatches();
+    this.listing = new StressListing(content, design.can(Capability.ATOMIC_VISIBILITY));
   }
 
   @Override
@@ -28,7 +31,7 @@ final class RangeActor extends Actor {
         long begun = board.begun();
         board.walks.increment();
         listing.read(cursor, null, null, false);
-        listing.checkState(acknowledged, begun, board.purged());
+        check(acknowledged, begun);
       }
       return true;
     }
@@ -48,7 +51,15 @@ final class RangeActor extends Actor {
       long begun = board.begun();
       board.scans.increment();
       listing.read(cursor, from, to, true);
+      check(acknowledged, begun);
+    }
+  }
+
+  private void check(long acknowledged, long begun) {
+    if (isIsolated) {
       listing.checkState(acknowledged, begun, board.purged());
+    } else {
+      listing.checkNoneOlder(acknowledged);
     }
   }
 }

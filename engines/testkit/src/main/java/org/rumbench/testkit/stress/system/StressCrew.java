@@ -30,9 +30,7 @@ final class StressCrew {
     crew.add("stress-writer", new WriteActor(content, board, store, plan, after, crew.promised));
     crew.add("stress-reader-1", new ReadActor(content, board, store, plan, isAtomic, seed + 1));
     crew.add("stress-reader-2", new ReadActor(content, board, store, plan, isAtomic, seed + 2));
-    crew.add(
-        "stress-ranges",
-        new RangeActor(content, board, store, plan, design.can(Capability.ORDERED_SCAN), isAtomic, seed + 3));
+    crew.add("stress-ranges", new RangeActor(content, board, store, plan, design, seed + 3));
     if (design.can(Capability.SNAPSHOT)) {
       crew.add("stress-snapshots", new SnapshotActor(content, board, store, plan, isAtomic, seed + 4));
     }

@@ -86,6 +86,14 @@ final class StressListing {
     }
   }
 
+  /// Checks a cursor in which later writes may show: no key that is never deleted is older than `acknowledged`.
+  void checkNoneOlder(long acknowledged) {
+    for (int key = 0; key < versions.length; key += content.members()) {
+      int floor = content.latest(key / content.members(), acknowledged);
+      Judge.check(!isInRange[key] || versions[key] >= floor, "a cursor misses a write", key, versions[key], floor);
+    }
+  }
+
   /// Whether the key may have been deleted after `state` and purged already: then nothing of that batch need show.
   private boolean isGoneSince(int key, long state, long begun, long purged) {
     if (versions[key] != 0) {

@@ -57,6 +57,13 @@ public record StressPlan(
         isPurging, backend);
   }
 
+  /// The same with one key in each batch.
+  public StressPlan withSingleKeys() {
+    return new StressPlan(
+        seed, groups, 1, batches, maxValueBytes, syncedEvery, backgroundThreads, sliceBytes, isInterrupting, isPurging,
+        backend);
+  }
+
   /// The same with interrupts.
   public StressPlan interrupting() {
     return new StressPlan(
