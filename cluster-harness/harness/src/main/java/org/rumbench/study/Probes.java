@@ -22,6 +22,11 @@ public final class Probes {
     studies.forEach(study -> study.open(context).ifPresent(probe -> byStudy.put(study.name(), probe)));
   }
 
+  /// Adds a probe that belongs to no study.
+  public void add(Probe probe) {
+    byStudy.put(probe.getClass().getSimpleName(), probe);
+  }
+
   /// The open probes.
   public List<Probe> all() {
     return List.copyOf(byStudy.values());

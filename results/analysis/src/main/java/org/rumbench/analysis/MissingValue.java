@@ -53,7 +53,7 @@ public final class MissingValue {
         String topic = switch (mark.kind()) {
           case ENGINE_ERRORS -> "Errors of ";
           case CACHED_DATA -> "The data were cached for ";
-          case UNCOUNTED_WRITES -> cell.lacksWrites() ? "Not counted for " : "";
+          case UNCOUNTED_WRITES -> cell.lacksWrites() ? "Not counted for " : "Writes are not ranked for ";
           default -> "";
         };
         if (!topic.isEmpty()) {

@@ -49,7 +49,8 @@ public record Placing(String words, @Nullable PairVerdict toBest) {
     return new Placing(verdicts.stream().anyMatch(PairVerdict::isBetter) ? AMONG_THE_BEST : wordsOf(first), null);
   }
 
-  private static boolean isRanked(Metric metric, CellSummary summary) {
+  /// Whether any verdict may rank this value.
+  public static boolean isRanked(Metric metric, CellSummary summary) {
     return PairedRatio.obstacle(metric, summary).isEmpty();
   }
 

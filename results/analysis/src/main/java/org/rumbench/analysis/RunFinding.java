@@ -99,7 +99,7 @@ public final class RunFinding {
       Map<String, Set<String>> affectedPoints = new LinkedHashMap<>();
       for (CellSummary summary : summaries) {
         Predicate<Metric> isAffected = metric -> summary.warnings(metric).contains(kind)
-            && kind != MarkKind.CACHED_DATA && !(kind == MarkKind.UNCOUNTED_WRITES && summary.shown().lacksWrites());
+            && kind != MarkKind.CACHED_DATA && kind != MarkKind.UNCOUNTED_WRITES;
         String some = nouns(present.stream().filter(isAffected).toList());
         String affected = Metric.core().stream().allMatch(isAffected) ? "all metrics"
             : some.length() > LONGEST_LIST ? "several metrics" : some;

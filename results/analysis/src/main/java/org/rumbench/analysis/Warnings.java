@@ -81,7 +81,7 @@ public final class Warnings {
       case EMPTY_STORE -> "Measured on a nearly empty store";
       case MISSED_WRITES -> "Missed writes, so less work was done";
       case COPIES_DIFFER -> "Replicas differed at the end";
-      case UNCOUNTED_WRITES -> "May be too low, the engine counted less than the kernel saw";
+      case UNCOUNTED_WRITES -> "May be too low, the kernel's count does not confirm it";
       case CACHED_READS -> "Cached, reads did not reach the device";
       case COLD_JVM -> "Cold JVM, the JIT compiler took over a tenth of the CPU time";
       case GROWING_BACKLOG -> "Growing backlog, compaction did not keep up";

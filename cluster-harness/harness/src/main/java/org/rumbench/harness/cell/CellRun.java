@@ -118,6 +118,7 @@ final class CellRun {
       probes.open(new StudyContext(
           order.cell(), order.id(), Path.of(order.output()), target, running, time, startNanos, () -> isStopped,
           activity::onActivity, probes));
+      PageAudit.open(order, target, running).ifPresent(probes::add);
       CellEvents events = new CellEvents(order, target.events(), startNanos);
       CellAssembly assembly = new CellAssembly(
           order, spec, entropy, liveBytes, time.loop()::nanos, startNanos, target::lastFailure, probes, events);

@@ -17,7 +17,7 @@ import org.rumbench.result.ProcessUse;
 
 /// Checks the count of an engine's written bytes against what it has accepted, and against the kernel's.
 final class UncountedWrites {
-  private static final double MAX_RATIO = 1.5;
+  static final double MAX_RATIO = 1.5;
   /// For logs, histograms and the partial pages of small files.
   private static final long SLACK_BYTES = 8 << 20;
 
@@ -55,6 +55,12 @@ final class UncountedWrites {
             Long.parseUnsignedLong(range[1], 16) - Long.parseUnsignedLong(range[0], 16) > LEAST_MAPPED_BYTES);
   }
 
+  /// Whether the engines accepted a value after the load.
+  static boolean hasWritesAfterLoad(List<LedgerSection> ledger) {
+    return ledger.stream()
+        .anyMatch(section -> !section.window().equals(Phase.LOAD) && section.acceptedValueBytes() > 0);
+  }
+
   /// Only for writes without fsync: each fsync has the kernel write the last page again.
   static Optional<Mark> mark(List<Phase> phases, List<LedgerSection> ledger) {
     long kernelBytes = 0;
@@ -72,7 +78,7 @@ final class UncountedWrites {
     return kernelBytes <= MAX_RATIO * countedBytes + SLACK_BYTES
         ? Optional.empty()
         : Optional.of(new Mark(MarkKind.UNCOUNTED_WRITES, String.format(Locale.ROOT,
-            "the engine counted %,d written bytes and the kernel %,d, so its write amplification may be too low; %s",
+            "the engine counted %,d written bytes and the kernel %,d; %s",
             countedBytes, kernelBytes, REMEDY)));
   }
 }

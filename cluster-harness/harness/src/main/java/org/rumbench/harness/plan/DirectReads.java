@@ -8,7 +8,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.rumbench.storage.system.DirectReadStorage;
 
-/// Finds directories whose reads can bypass the page cache.
+/// Finds directories whose reads can bypass the page cache. These are on a disk, so the kernel also counts the pages
+/// that are written there.
 public final class DirectReads {
   /// The value of `storage` that needs one.
   public static final String STORAGE = "direct-reads";
@@ -26,16 +27,24 @@ public final class DirectReads {
     return Path.of(System.getProperty("java.io.tmpdir")).toAbsolutePath().normalize();
   }
 
-  /// Whether a cell needs direct I/O in a directory that the user did not choose.
-  public static boolean needsTemporaryParent(Configuration settings) {
-    return settings.text("storage").startsWith("direct") && settings.text("data.dir").equals("-")
-        && NodeDirectories.roots(settings).isEmpty() && !NodeHosts.isOn(settings) && !Emulation.isOn(settings);
+  /// Whether a cell needs direct I/O or page counts in a directory that the user did not choose.
+  public static boolean needsTemporaryParent(PlannedCell cell) {
+    Configuration settings = cell.configuration();
+    return settings.text("data.dir").equals("-")
+        && NodeDirectories.roots(settings).isEmpty() && !NodeHosts.isOn(settings) && !Emulation.isOn(settings)
+        && (settings.text("storage").startsWith("direct") || needsPageCounts(cell.design(), settings));
+  }
+
+  /// Whether a design does its own I/O, and may update pages in place. RocksDB only appends.
+  public static boolean needsPageCounts(String design, Configuration settings) {
+    return !settings.target().isExternal() && !settings.target().hasVirtualTime()
+        && !design.matches("rocksdb-(leveled|universal|blobdb)") && Engines.named(design, settings).isOutside();
   }
 
   /// Says so if [#temporaryParent] is not the usual one; otherwise empty.
   public static String notice() {
     return temporaryParent().filter(parent -> !parent.equals(usualParent()))
-        .map(parent -> "the temporary directory has no direct I/O, so the data go to "
+        .map(parent -> "the temporary directory is not on a disk with direct I/O, so the data go to "
             + (parent.equals(VAR_TMP) ? VAR_TMP : "the working directory") + "; set data.dir to choose the disk")
         .orElse("");
   }

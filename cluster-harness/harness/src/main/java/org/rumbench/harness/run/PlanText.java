@@ -410,7 +410,7 @@ public final class PlanText {
     }
     plan.cells().stream().filter(cell -> cell.repeat() == 1).map(PlannedCell::configuration).distinct()
         .forEach(settings -> notices.addAll(AutoMemory.notices(settings, plan.showsTimings())));
-    if (plan.cells().stream().map(PlannedCell::configuration).anyMatch(DirectReads::needsTemporaryParent)) {
+    if (plan.cells().stream().anyMatch(DirectReads::needsTemporaryParent)) {
       notices.add(DirectReads.notice());
     }
     notices.addAll(FileSystemNotices.of(plan));

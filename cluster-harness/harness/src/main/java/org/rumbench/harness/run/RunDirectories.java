@@ -185,7 +185,7 @@ final class RunDirectories implements AutoCloseable {
     if (isEmulatedInMemory(plan)) {
       return SHARED_MEMORY;
     }
-    boolean needsDirectIo = plan.cells().stream().map(PlannedCell::configuration).anyMatch(DirectReads::needsTemporaryParent);
+    boolean needsDirectIo = plan.cells().stream().anyMatch(DirectReads::needsTemporaryParent);
     return (needsDirectIo ? DirectReads.temporaryParent() : Optional.<Path>empty())
         .orElse(Path.of(System.getProperty("java.io.tmpdir")));
   }

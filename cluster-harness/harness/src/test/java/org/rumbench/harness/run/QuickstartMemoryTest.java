@@ -85,7 +85,7 @@ class QuickstartMemoryTest {
     try {
       ExperimentPlan plan = plan("floor=true");
       assertThat(plan.base().text("storage")).isEqualTo("direct-reads");
-      assertThat(PlanText.lines(plan)).anyMatch(line -> line.contains("has no direct I/O, so the data go to"));
+      assertThat(PlanText.lines(plan)).anyMatch(line -> line.contains("with direct I/O, so the data go to"));
       try (RunDirectories directories = RunDirectories.open(directory.resolve("run"), plan, false)) {
         assertThat(Machine.isInMemory(directories.data())).isFalse();
       }
