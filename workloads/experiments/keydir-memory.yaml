@@ -4,9 +4,10 @@ listed: false
 question: How much memory does each design need per key, and how many keys fit?
 description: >
   Records have 16 B keys and 100 B values; each point has ten times as many as the last. Source: Bitcask (Basho, 2010),
-  which keeps every key in memory; WiscKey and the LSM trees keep Bloom filters and block indexes. The first goal allows
-  20 % around 40 B plus the key; in small stores, allocation in slabs adds more. Capacity is memory divided by bytes per
-  key; a store with a limit (maximumKeyDirectoryBytes, memoryBytes) rejects keys beyond it.
+  which keeps every key in memory; the LSM trees keep Bloom filters and block indexes, and WiscKey also needs a cache
+  for its key tree. The first goal allows 20 % around 40 B plus the key; in small stores, allocation in slabs adds more.
+  Capacity is memory divided by bytes per key; a store with a limit (maximumKeyDirectoryBytes, memoryBytes) rejects keys
+  beyond it.
 answer: {metrics: [memory-per-record], compare: designs}
 designs: [bitcask, memory, leveled, wisckey]
 settings:
@@ -25,4 +26,4 @@ sweep:
 figures: [memory-per-record]
 goals:
   - {name: "Bitcask needs about 40 B plus the key", point: 4000000, designs: [bitcask], metric: memory-per-key, of: value, atLeast: 45B, atMost: 67B}
-  - {name: the trees need a tenth of that, point: 4000000, designs: [leveled, wisckey], againstDesign: bitcask, metric: memory-per-key, atMost: 0.1}
+  - {name: the leveled tree needs a tenth of that, point: 4000000, designs: [leveled], againstDesign: bitcask, metric: memory-per-key, atMost: 0.1}

@@ -217,7 +217,7 @@ record AnswerCards(SequencedMap<Metric, AnswerPicture.Card> cards, List<Figures.
       case "engine-space-peak" -> "allocated bytes per live byte" + perReplica(view);
       case "memory-peak-per-node" -> "MiB per node";
       case "memory-fixed" -> "MiB per node: memtables, caches";
-      case "memory-per-key" -> "bytes: indexes, filters, key directory";
+      case "memory-per-key" -> "bytes, without any index in a cache";
       default -> metric.unit() + (metric.isLatency() ? load(view, metric) : "");
     };
     boolean isModelled = metric.isTimed() && view.run().cells().stream().anyMatch(Cell::isSimulated);

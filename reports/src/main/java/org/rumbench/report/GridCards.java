@@ -168,8 +168,9 @@ final class GridCards {
     double value = estimate.get().median();
     Placing placing = rivals.placing(metric, own.get());
     String text = Text.number(value) + (own.get().doubts(metric).isEmpty() ? "" : "*");
-    DoubleStream row = view.at(point).stream().flatMap(each -> each.estimate(metric).stream())
-        .mapToDouble(Estimate::median);
+    // A count that may be too low must not darken the others.
+    DoubleStream row = view.at(point).stream().filter(each -> metric.isTimed() || Placing.isRanked(metric, each))
+        .flatMap(each -> each.estimate(metric).stream()).mapToDouble(Estimate::median);
     return new GridCard.Entry(style, value, text, remarks(placing.ratio(), placing.words(), placing.brief()),
         rivals.isBest(metric, own.get()), loss(metric, value, row));
   }

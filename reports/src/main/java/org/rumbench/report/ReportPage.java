@@ -293,7 +293,8 @@ public final class ReportPage {
             + "the write amplification and omits preallocated space; the peak covers all phases after loading and "
             + "includes it. A final value can be anywhere in a compaction cycle."))
         .append(term("Memory", "A node needs about its peak memory plus any further keys times the memory per key. "
-            + "The value per key depends on the number and size of the records."))
+            + "The value per key depends on the number and size of the records, and leaves out an index in the cache, "
+            + "such as WiscKey's key tree."))
         .append(term("Burst and settled", "At the end of the last phase, and after all background work has finished. "
             + "The compaction backlog is what was written in between."))
         .append(term("*, – and n/a", "A warning affects the value; it was not measured; the design does not support "

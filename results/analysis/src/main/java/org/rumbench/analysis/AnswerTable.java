@@ -193,6 +193,9 @@ public record AnswerTable(List<Column> columns, List<Row> rows, boolean isOfBase
     rows.stream().flatMap(row -> row.entries.stream()).flatMap(entry -> entry.verdicts.stream())
         .filter(Intervals::needsLongerRun).findFirst()
         .ifPresent(pair -> notes.add("For an undecided pair, " + pair.obstacle() + "."));
+    if (metrics.contains(Metric.MEMORY_PER_KEY) && CellSummary.of(run).stream().anyMatch(Footprint::hasIndexInCache)) {
+      notes.add("The memory per key leaves out caches, so it is not ranked where they may hold the index.");
+    }
     if (metrics.contains(Metric.MEMORY_PER_KEY) && Footprint.hasFewKeys(run)) {
       notes.add("The memory per key holds for this number and size of records.");
     }

@@ -3,6 +3,7 @@ package org.rumbench.analysis;
 import java.util.DoubleSummaryStatistics;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.function.Function;
@@ -20,6 +21,7 @@ import org.rumbench.result.OperationGroup;
 import org.rumbench.result.Phase;
 import org.rumbench.result.Ratio;
 import org.rumbench.result.RunRecord;
+import org.rumbench.result.TreeShape;
 import org.rumbench.result.Workload;
 
 /// The size of the data against memory. Total memory over live bytes ranks designs backwards on small data, because
@@ -30,6 +32,8 @@ public final class Footprint {
   /// With fewer keys per node, Bitcask's first slabs add more than a tenth to its memory per key.
   private static final int MIN_KEYS = 25_000;
   private static final int PAGE_BYTES = 4096;
+  /// A block index in memory has 16 B and a separator for each data block; a two-level index keeps 4 B of them.
+  private static final int MIN_INDEX_BYTES_PER_BLOCK = 18;
   static final String CACHED = "Reads went through the page cache, so latency and throughput leave out the disk.";
 
   private Footprint() {}
@@ -63,6 +67,25 @@ public final class Footprint {
     return CellValues.memory(cell, memory -> growingBytes(memory) == 0 && cell.hasMark(MarkKind.OWN_COUNTERS)
         ? null
         : Ratio.of(growingBytes(memory) * recordBytes, (double) memory.liveBytes()));
+  }
+
+  /// Whether the memory per key may leave out an index that lives in the cache, such as WiscKey's key tree, a B-tree
+  /// or a two-level index. No run records that, so it follows from the size: an index in memory has an entry for each
+  /// key, or for each 4 KiB of data. An external engine does not say where its index is.
+  static boolean hasIndexInCache(CellSummary summary) {
+    return summary.measured().stream().filter(cell -> bytesPerKey(cell).isPresent())
+        .anyMatch(cell -> cell.hasMark(MarkKind.OWN_COUNTERS) || !hasWholeIndex(cell));
+  }
+
+  private static boolean hasWholeIndex(Cell cell) {
+    Amplification engine = cell.comparable(Layer.ENGINE).orElseThrow();
+    MemoryOverhead memory = Objects.requireNonNull(engine.memory());
+    // Files have old versions too, but may be compressed.
+    long dataBytes = cell.shapes().stream().filter(shape -> shape.point().equals(engine.point()))
+        .mapToLong(TreeShape::bytes).reduce(memory.liveBytes(), Math::max);
+    long blocks = dataBytes / Math.max(PAGE_BYTES, cell.workload().keyBytes() + cell.workload().valueBytes());
+    return memory.bytesByPart().getOrDefault("keyDirectory", 0L) > 0
+        || memory.bytesByPart().getOrDefault("index", 0L) > MIN_INDEX_BYTES_PER_BLOCK * blocks;
   }
 
   /// Whether some cell has too few keys per node for its memory per key to hold at other sizes.

@@ -205,9 +205,6 @@ record PairEvidence(Metric metric, CellSummary subject, CellSummary reference, b
   /// Why one side gets no verdict, as words that follow its name.
   private Optional<String> obstacleOf(CellSummary summary) {
     List<MarkKind> warnings = summary.warnings(metric);
-    if (warnings.contains(MarkKind.UNCOUNTED_WRITES)) {
-      return Optional.of("did not count all that it wrote");
-    }
     String missing = warnings.contains(MarkKind.OVERLOADED) ? "was overloaded" : "has no comparable value";
     return PairedRatio.obstacle(metric, summary)
         .or(() -> Optional.of(missing).filter(_ -> summary.values(metric).length == 0));

@@ -93,6 +93,12 @@ public record PairedRatio(
     if (summary.cells().stream().anyMatch(Cell::hasUncountedFiles)) {
       return Optional.of("did not count all that it wrote");
     }
+    if (summary.warnings(metric).contains(MarkKind.UNCOUNTED_WRITES)) {
+      return Optional.of("may have written more than was counted");
+    }
+    if (metric.equals(Metric.MEMORY_PER_KEY) && Footprint.hasIndexInCache(summary)) {
+      return Optional.of("may keep its index in the cache");
+    }
     if (summary.warnings(metric).contains(MarkKind.OVER_BUDGET)) {
       return Optional.of("exceeded its memory budget");
     }

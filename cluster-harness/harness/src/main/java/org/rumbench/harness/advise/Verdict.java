@@ -47,7 +47,7 @@ final class Verdict {
       }
     }
     for (Quantity quantity : Quantity.values()) {
-      if (fitting.size() > 1 && fitting.getFirst().forecast().containsKey(quantity)) {
+      if (quantity != Quantity.MEMORY && fitting.size() > 1 && fitting.getFirst().forecast().containsKey(quantity)) {
         List<Candidate> best = lowest(fitting, each -> each.value(quantity),
             each -> each.value(quantity) * (quantity == Quantity.WRITE ? writeError(each) : 1));
         String leaders = names(best) + (best.size() > 1 ? ", too close to call" : "");
@@ -74,8 +74,10 @@ final class Verdict {
   }
 
   private static String price(Candidate chosen, List<Candidate> fitting) {
+    // WiscKey's key tree lives in the cache, which this memory leaves out.
+    List<Candidate> alike = fitting.stream().filter(each -> isWisckey(each) == isWisckey(chosen)).toList();
     return "The price of " + chosen.design() + ": " + need(chosen, fitting, Candidate::diskBytes, AdviceText::disk, "disk")
-        + " and " + need(chosen, fitting, Candidate::memoryBytes, AdviceText::memory, "memory") + ", at its peak.";
+        + " and " + need(chosen, alike, Candidate::memoryBytes, AdviceText::memory, "memory") + ", at its peak.";
   }
 
   private static String need(
@@ -106,7 +108,11 @@ final class Verdict {
   }
 
   private static double writeError(Candidate candidate) {
-    return candidate.design().equals("wisckey") ? WISCKEY_WRITE_ERROR : 1;
+    return isWisckey(candidate) ? WISCKEY_WRITE_ERROR : 1;
+  }
+
+  private static boolean isWisckey(Candidate candidate) {
+    return candidate.design().equals("wisckey");
   }
 
   /// Those that no design beats at its `highCost`, which includes the known error of its model.

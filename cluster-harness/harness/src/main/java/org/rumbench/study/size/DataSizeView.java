@@ -53,8 +53,11 @@ record DataSizeView(List<CellSummary> summaries) {
         sentences.add(Headlines.title(metric) + ": " + String.join("; ", changes) + ".");
       }
       changes.forEach(change -> rows.add(List.of(Headlines.title(metric), "measured", change)));
-      changes(forecast.stream().map(this::beyondMeasured).toList(), DataSizeView::isForecastLead)
-          .forEach(change -> rows.add(List.of(Headlines.title(metric), "forecast", change)));
+      // A forecast does not say how much of an index would be in the cache.
+      if (!metric.equals(Metric.MEMORY_PER_KEY)) {
+        changes(forecast.stream().map(this::beyondMeasured).toList(), DataSizeView::isForecastLead)
+            .forEach(change -> rows.add(List.of(Headlines.title(metric), "forecast", change)));
+      }
     }
     blocks.addAll(1, fromKeys());
     if (!rows.isEmpty()) {

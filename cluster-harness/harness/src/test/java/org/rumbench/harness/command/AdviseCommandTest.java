@@ -106,6 +106,14 @@ class AdviseCommandTest {
   }
 
   @Test
+  void ranksNoMemoryThatLeavesOutAnIndexInTheCache() {
+    String text = output(0, "advise --plan --value-bytes 4000 --reads 10% --data 500GB --memory 64GiB");
+
+    assertThat(text).contains("Lowest write amp.", "The price of bitcask", "holds WiscKey's key tree")
+        .doesNotContain("Lowest memory").doesNotContainPattern("iB\\s+of\\s+wisckey");
+  }
+
+  @Test
   void namesThePriceAndWhatTheRateAsksOfTheDrive() {
     String text = output(0, QUESTION + "64GiB --rate 10000 --disk 2TB");
     double writeAmplification = column(text, "leveled", 0);

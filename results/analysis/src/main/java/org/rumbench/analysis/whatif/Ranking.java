@@ -15,6 +15,7 @@ import org.rumbench.analysis.Headlines;
 import org.rumbench.analysis.Leaders;
 import org.rumbench.analysis.Metric;
 import org.rumbench.analysis.PairVerdict;
+import org.rumbench.analysis.Placing;
 import org.rumbench.analysis.Units;
 import org.rumbench.analysis.whatif.VariantRow.Standing;
 
@@ -62,6 +63,7 @@ public record Ranking(String name, String order, Outcome outcome, List<String> s
   static Optional<Ranking> of(Metric metric, List<CellSummary> point, Map<String, VariantTable> tables) {
     List<CellSummary> ranked = point.stream()
         .filter(each -> each.estimate(metric).isPresent() && !VariantRow.isOverBudget(each))
+        .filter(each -> metric.isTimed() || Placing.isRanked(metric, each))
         .sorted(bestFirst(metric))
         .toList();
     if (ranked.stream().allMatch(design -> ahead(metric, design, ranked).isEmpty())) {
