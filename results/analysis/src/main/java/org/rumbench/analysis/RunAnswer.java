@@ -70,7 +70,8 @@ public record RunAnswer(
         + requestsFirst(run) + oneWriter(run) + " " + ReplacedRepeats.sentence(whole);
     Stream<String> contention = Stream.of(CpuContention.sentences(run, answer.metrics)).filter(each -> !each.isEmpty());
     return new RunAnswer(answer.sentence, details.strip(), answer.table,
-        Stream.of(failures(run, answer), MissingValue.warnings(run), importWarnings(run), driverLimit(run, answer),
+        Stream.of(failures(run, answer), ShortReplays.warnings(whole), MissingValue.warnings(run), importWarnings(run),
+            driverLimit(run, answer),
             new PairedFinding(run, answer.metrics).warnings().stream(), answer.warnings.stream(), contention,
             scarcePercentiles(run)).flatMap(each -> each).distinct().toList(),
         answer.metrics, answer.comparison, answer.chart, answer.study);

@@ -24,7 +24,7 @@ import picocli.CommandLine.Parameters;
 final class RunCommand extends MeasuringCommand {
   @Parameters(index = "0", arity = "0..1", paramLabel = "EXPERIMENT",
       description = "A name in workloads/experiments (such as quickstart) or the path of a .yaml file. Without one, "
-          + "options such as --workload run on the quickstart's set-up.")
+          + "options such as --workload run on the quickstart's set-up, and a trace on that of replay.")
   private @Nullable String experiment;
 
   @Mixin

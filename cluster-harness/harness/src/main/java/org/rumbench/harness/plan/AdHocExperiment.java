@@ -2,25 +2,48 @@ package org.rumbench.harness.plan;
 
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.rumbench.result.Phase;
 import org.rumbench.workload.WorkloadSpec;
 
-/// The experiment of a run that names none: the quickstart's set-up, titled by what was asked.
+/// The experiment of a run that names none: the quickstart, or `replay` for a trace, titled by what was asked.
 public final class AdHocExperiment {
   /// Stands for it in place of an experiment's name.
   public static final String NAME = "(ad hoc)";
 
-  private static final String BASIS = "quickstart";
-
   private AdHocExperiment() {}
 
-  static ExperimentFile of(Path directory, Map<String, String> given) {
-    ExperimentFile basis = PlannedRun.find(BASIS, directory, given);
-    Map<String, String> preparation = Map.of(MethodKeys.PREPARED.name(), "large");
-    YamlValue root = with(basis.document(), Map.of("group", NAME))
-        .mapEntries((field, value) -> field.equals("settings") ? with(value, preparation) : value);
+  static PlannedRun plan(Path directory, Map<String, String> given) {
+    if (given.getOrDefault(TraceSettings.KEY, "-").equals("-")) {
+      Map<String, String> preparation = Map.of(MethodKeys.PREPARED.name(), "large");
+      return PlannedRun.of(basedOn("quickstart", preparation, directory, given), given);
+    }
+    // Commands that were written for the quickstart's phases keep working.
+    List<String> unused = given.keySet().stream().filter(key -> key.startsWith(Phase.MAX + ".")).sorted().toList();
+    Map<String, String> used = new TreeMap<>(given);
+    unused.forEach(used::remove);
+    PlannedRun run = PlannedRun.of(basedOn("replay", Map.of(), directory, given), used);
+    return unused.isEmpty()
+        ? run
+        : withNotice(run, KeyEffects.notice(unused, "a trace is replayed in one phase, " + Phase.RUN));
+  }
+
+  private static ExperimentFile basedOn(
+      String name, Map<String, String> settings, Path directory, Map<String, String> given) {
+    YamlValue root = with(PlannedRun.find(name, directory, given).document(), Map.of("group", NAME))
+        .mapEntries((field, value) -> field.equals("settings") ? with(value, settings) : value);
     return ExperimentReader.read(root, "", _ -> {});
+  }
+
+  private static PlannedRun withNotice(PlannedRun run, String notice) {
+    ExperimentPlan plan = run.plan();
+    List<String> notices = Stream.concat(plan.notices().stream(), Stream.of(notice)).toList();
+    return new PlannedRun(
+        new ExperimentPlan(plan.experiment(), plan.base(), plan.designs(), plan.phases(), plan.cells(), notices),
+        run.given(), run.workloads());
   }
 
   /// Titles the plan of such an experiment by its settings, which a rerun may have changed.

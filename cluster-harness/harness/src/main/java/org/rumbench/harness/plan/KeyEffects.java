@@ -1,6 +1,7 @@
 package org.rumbench.harness.plan;
 
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -83,8 +84,7 @@ final class KeyEffects {
     if (experiment.settings().containsKey("engines") && !experiment.designs().isEmpty()) {
       keys.put("the setting engines overrides it", Set.of("designs"));
     }
-    keys.forEach((reason, names) ->
-        notices.add(String.join(", ", names) + (names.size() == 1 ? " has" : " have") + " no effect: " + reason));
+    keys.forEach((reason, names) -> notices.add(notice(names, reason)));
     points.stream().flatMap(point -> point.assignments().stream().filter(each -> isRescaled(each, point)))
         .map(Assignment::key).distinct().forEach(key -> notices.add(
             key + " is rescaled, because the proportions do not add up to 1; set the others too"));
@@ -93,6 +93,10 @@ final class KeyEffects {
           + WorkloadSettings.DISTRIBUTION + "=file");
     }
     return List.copyOf(notices);
+  }
+
+  static String notice(Collection<String> keys, String reason) {
+    return String.join(", ", keys) + (keys.size() == 1 ? " has" : " have") + " no effect: " + reason;
   }
 
   private static boolean replacesKeysOfGivenWorkload(PlannedPoint point) {

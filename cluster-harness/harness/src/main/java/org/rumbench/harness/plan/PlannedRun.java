@@ -14,9 +14,12 @@ import org.rumbench.workload.system.WorkloadFiles;
 public record PlannedRun(ExperimentPlan plan, Map<String, String> given, Map<String, WorkloadFiles.Content> workloads) {
   /// Plans an experiment that the user named: a path, or a name in `directory`.
   public static PlannedRun of(String nameOrPath, Path directory, Map<String, String> given) {
-    ExperimentFile file = nameOrPath.equals(AdHocExperiment.NAME)
-        ? AdHocExperiment.of(directory, given)
-        : find(nameOrPath, directory, given);
+    return nameOrPath.equals(AdHocExperiment.NAME)
+        ? AdHocExperiment.plan(directory, given)
+        : of(find(nameOrPath, directory, given), given);
+  }
+
+  static PlannedRun of(ExperimentFile file, Map<String, String> given) {
     return of(file, given, spec -> WorkloadSettings.read(file.path(), spec));
   }
 

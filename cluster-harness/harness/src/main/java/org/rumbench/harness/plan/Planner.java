@@ -121,6 +121,7 @@ final class Planner {
         absentDesigns.stream().map(design -> design + " is skipped: its module or plugin is not installed").toList(),
         KeyEffects.check(experiment, settings, base, prepared.measured()),
         prepared.measured().stream().map(Concurrency::notice).filter(each -> !each.isEmpty()).distinct().toList(),
+        prepared.measured().stream().flatMap(this::inputNotices).distinct().toList(),
         EqualTerms.notices(experiment, factories, prepared.measured()))
         .flatMap(List::stream).toList();
     LabelChecks.check(experiment, points);
@@ -145,6 +146,11 @@ final class Planner {
         .with(isSet(JvmMemory.HEAP) || isSet(JvmMemory.DIRECT) ? Map.of() : JvmMemory.largest(points))
         .with(variants.recipes());
     return new ExperimentPlan(experiment, recorded, designs, experiment.phases(), List.copyOf(cells), notices);
+  }
+
+  /// Where a point runs otherwise than its input suggests.
+  private Stream<String> inputNotices(PlannedPoint point) {
+    return TracePhases.notices(point).stream();
   }
 
   private Map<String, List<Assignment>> variantsOfFile() {

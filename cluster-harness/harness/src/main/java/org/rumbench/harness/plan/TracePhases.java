@@ -1,5 +1,6 @@
 package org.rumbench.harness.plan;
 
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
@@ -81,6 +82,30 @@ final class TracePhases {
             name, maxSeconds, TraceSettings.SPEED));
       }
     }
+  }
+
+  /// Says where the phases of a point do not each see the whole trace.
+  static List<String> notices(PlannedPoint point) {
+    Configuration settings = point.configuration();
+    if (!TraceSettings.isOn(settings)) {
+      return List.of();
+    }
+    List<String> notices = new ArrayList<>();
+    if (point.phases().size() > 1) {
+      notices.add("each phase replays another part of the trace, so their results come from different requests; "
+          + "the experiment replay has one phase");
+    }
+    TraceReplay replay = TraceSettings.replay(settings);
+    long position = 0;
+    for (PhasePlan phase : point.phases()) {
+      long count = settings.longOf(phase.name() + ".operations");
+      long seconds = settings.longOf(phase.name() + ".seconds");
+      if (seconds < (phase.isRecorded(settings) ? replay.seconds(position, count) : TraceSettings.UNLIMITED_SECONDS)) {
+        notices.add(phase.name() + ".seconds may end the trace early");
+      }
+      position += count;
+    }
+    return notices;
   }
 
   /// Whether the duration of a phase is known in advance, so that faults and membership changes can be timed.

@@ -43,7 +43,7 @@ public final class TraceSettings {
   private static final int CLUSTER_RECORD_LIMIT_BYTES = 1 << 20;
   private static final Set<String> GENERATOR_KEYS = Set.of(WorkloadSettings.SPEC, WorkloadSettings.RECORDS,
       WorkloadSettings.DISTRIBUTION, "workload.update", "workload.keyBytes", "workload.absentShare",
-      "workload.zipf", "workload.overwrites", "memory.dataRatio");
+      "workload.zipf", "workload.overwrites", "memory.dataRatio", DataSize.BYTES.name());
 
   /// Opening reads the whole file, and a run needs the summary even after the file has gone.
   private static final Map<String, Trace> BY_DIGEST = new ConcurrentHashMap<>();

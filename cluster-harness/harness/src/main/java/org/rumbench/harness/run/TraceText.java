@@ -14,6 +14,7 @@ import org.rumbench.workload.trace.TraceSummary;
 final class TraceText {
   private TraceText() {}
 
+  /// The warning on a trace that ends early reads the number of operations from this line.
   static String identity(PlannedCell cell) {
     return of(cell, summary -> String.format(Locale.ROOT, "%s format, %,d operations on %,d keys%s, %s; SHA-256 %s",
         summary.format(), summary.operations(), summary.keys().count(),

@@ -125,9 +125,10 @@ class PagesTest {
         || READ_ONLY.contains(verb)) {
       return List.of(verb, "--help");
     }
-    if (line.contains("workload.trace=")) {
+    if (line.contains("workload.trace=") || line.contains("--workload app.trace")) {
       Path trace = TestTraces.write(directory.resolve("page.trace"), 1, 0);
       words.replaceAll(word -> word.startsWith("workload.trace=") ? "workload.trace=" + trace : word);
+      words.replaceAll(word -> word.equals("app.trace") ? trace.toString() : word);
     }
     if (verb.equals("rerun") || words.contains("--resume")) {
       return List.of(verb, "--help"); // They need a real run, which ResumeTest has.

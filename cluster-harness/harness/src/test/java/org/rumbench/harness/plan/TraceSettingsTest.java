@@ -56,7 +56,10 @@ class TraceSettingsTest {
     assertThat(plan.base().texts()).containsEntry("a.operations", "150").containsEntry("b.operations", "151")
         .containsEntry("a.seconds", "3").containsEntry("b.seconds", Long.toString(TraceSettings.UNLIMITED_SECONDS));
     assertThat(plan.notices()).containsExactly("workload.records has no effect: a trace is replayed",
-        "workload.traceSpeed has no effect: no phase has arrival=recorded");
+        "workload.traceSpeed has no effect: no phase has arrival=recorded",
+        "each phase replays another part of the trace, so their results come from different requests; "
+            + "the experiment replay has one phase",
+        "a.seconds may end the trace early");
   }
 
   @Test
