@@ -105,7 +105,16 @@ final class FieldContent {
     return source.getLong(offset + Long.BYTES, ByteOrder.LITTLE_ENDIAN);
   }
 
+  /// The zero bytes that end a field of this length.
+  static int zeroBytes(int length, double compressibility) {
+    return Math.max(0, length - randomEnd(length, compressibility));
+  }
+
   private int randomEnd(int length) {
+    return randomEnd(length, compressibility);
+  }
+
+  private static int randomEnd(int length, double compressibility) {
     return Math.max(HEADER_BYTES, (int) Math.round(length * (1 - compressibility)));
   }
 

@@ -15,6 +15,17 @@ final class PropertyNames {
   private static final Map<String, String> OF_PHASE =
       new TreeMap<>(Map.of("operationcount", "operations", "target", "rate", "maxexecutiontime", "seconds"));
 
+  /// Properties of YCSB's forks and ports, without their underscores, and what does the same here.
+  private static final Map<String, String> OF_FORKS = Map.of(
+      "keylength", "--key-bytes",
+      "keysize", "--key-bytes",
+      "valuelength", "--value-bytes",
+      "valuesize", "--value-bytes",
+      "fieldlendist", "fieldlengthdistribution",
+      "compressibility", "--compression",
+      "compressionratio", "--compression");
+
+  private static final String OPERATIONS = "operationcount";
   private static final String SHARE = "proportion";
   private static final String WHOLE_READS = "readallfields";
 
@@ -61,13 +72,26 @@ final class PropertyNames {
     return name.equals(WHOLE_READS) && value.strip().equalsIgnoreCase("false");
   }
 
-  /// What is to be said of properties without an effect, for a run whose last phase is `phase`.
-  static String notice(List<String> names, String phase) {
+  /// What is to be said of properties without an effect, for a run whose last phase is `phase`; empty without
+  /// any. With `reservesRanks`, `operationcount` has an effect, but not the expected one.
+  static String notice(List<String> names, String phase, boolean reservesRanks) {
+    if (reservesRanks && names.contains(OPERATIONS)) {
+      String others = notice(names.stream().filter(name -> !name.equals(OPERATIONS)).toList(), phase, false);
+      return others + (others.isEmpty() ? "" : "; ") + OPERATIONS + " only reserves ranks of the key distribution for "
+          + "inserts, as in YCSB; use " + phase + ".operations to end a phase";
+    }
+    if (names.isEmpty()) {
+      return "";
+    }
     List<String> instead = new ArrayList<>();
     for (String name : names) {
       String setting = OF_PHASE.get(name);
       if (setting != null) {
         instead.add(phase + "." + setting + " for " + name);
+      }
+      String option = OF_FORKS.get(name.replace("_", ""));
+      if (option != null) {
+        instead.add(option + " for " + name);
       }
     }
     return String.join(", ", names) + (names.size() == 1 ? " has" : " have") + " no effect here"

@@ -80,6 +80,31 @@ public record RecordShape(
     return RecordCodec.headerBytes(isConstant(), fieldCount) + (int) Math.round(fieldCount * meanFieldBytes);
   }
 
+  /// The fraction of the fields' bytes that are zeros, over the distribution of their lengths.
+  public double reachedCompressibility() {
+    if (compressibility == 0) {
+      return 0;
+    }
+    int step = lengths == FieldLengths.HISTOGRAM ? histogramBlockBytes : 1;
+    int least = switch (lengths) {
+      case CONSTANT -> fieldBytes;
+      case UNIFORM, ZIPFIAN -> minFieldBytes;
+      case HISTOGRAM -> histogramBlockBytes;
+    };
+    double zeroBytes = 0;
+    double allBytes = 0;
+    for (int length = least; length <= fieldBytes; length += step) {
+      double weight = switch (lengths) {
+        case CONSTANT, UNIFORM -> 1;
+        case ZIPFIAN -> StrictMath.pow(length - least + 1, -SeededZipfian.THETA);
+        case HISTOGRAM -> histogramWeights.get(length / step - 1).doubleValue();
+      };
+      zeroBytes += weight * FieldContent.zeroBytes(length, compressibility);
+      allBytes += weight * length;
+    }
+    return zeroBytes / allBytes;
+  }
+
   /// Whether every record has the same size.
   public boolean isConstant() {
     return lengths == FieldLengths.CONSTANT;

@@ -2,6 +2,8 @@ package org.rumbench.workload;
 
 import java.util.List;
 import org.rumbench.workload.trace.Trace;
+import org.rumbench.workload.trace.TraceCursor;
+import org.rumbench.workload.trace.TraceOperation;
 import org.rumbench.workload.trace.TraceSummary;
 
 /// A trace, and how to replay it.
@@ -25,6 +27,23 @@ public record TraceReplay(Trace trace, double speed, boolean keepsTtls) {
     return new WorkloadSpec(NAME, NAME, trace.keyCount(), 0, summary.preloaded().count(), summary.operations(), mix,
         new WorkloadSpec.Requests(RequestDistribution.UNIFORM, 0, 0, 95, 1), shape, Math.max(1, summary.scans().min()),
         Math.max(1, summary.scans().max()), false, false, 0, 0, UpdateMode.WHOLE_RECORD, 0, 0, List.of(), 0, this);
+  }
+
+  /// The fraction of zeros in the preloaded and the written values; `compressibility` if there are none.
+  double reachedCompressibility(double compressibility) {
+    long zeroBytes = 0;
+    long allBytes = 0;
+    for (int key : trace.preloadKeys()) {
+      zeroBytes += FieldContent.zeroBytes(trace.preloadValueBytes(key), compressibility);
+      allBytes += trace.preloadValueBytes(key);
+    }
+    for (TraceCursor cursor = trace.cursor(); cursor.next(); ) {
+      if (cursor.operation() == TraceOperation.PUT) {
+        zeroBytes += FieldContent.zeroBytes(cursor.size(), compressibility);
+        allBytes += cursor.size();
+      }
+    }
+    return allBytes == 0 ? compressibility : zeroBytes / (double) allBytes;
   }
 
   /// Whether some put is issued with a TTL.

@@ -68,13 +68,23 @@ public record WorkloadSpec(
   /// @param exponentialPercentile percent of the operations, for `exponential`
   /// @param exponentialFraction   share of the records that those go to
   /// @param zipfExponent          0..2, for `zipfian-exact`
+  /// @param isLoadedFirst         for `zipfian-exact`: the loaded records have the first ranks; else records that are
+  ///                              yet to be inserted hold some of them
   public record Requests(
       RequestDistribution distribution,
       double hotData,
       double hotOperations,
       double exponentialPercentile,
       double exponentialFraction,
-      double zipfExponent) {
+      double zipfExponent,
+      boolean isLoadedFirst) {
+    /// With the first ranks for the loaded records.
+    public Requests(
+        RequestDistribution distribution, double hotData, double hotOperations, double exponentialPercentile,
+        double exponentialFraction, double zipfExponent) {
+      this(distribution, hotData, hotOperations, exponentialPercentile, exponentialFraction, zipfExponent, true);
+    }
+
     /// With YCSB's exponent.
     public Requests(
         RequestDistribution distribution, double hotData, double hotOperations, double exponentialPercentile,
@@ -172,7 +182,13 @@ public record WorkloadSpec(
   /// The same without the properties that have an effect on another workload of the run.
   public String notice(String phase, Set<String> usedElsewhere) {
     List<String> names = ignored.stream().filter(each -> !usedElsewhere.contains(each)).toList();
-    return names.isEmpty() ? "" : PropertyNames.notice(names, phase);
+    return PropertyNames.notice(names, phase, reservesRanks());
+  }
+
+  /// Whether `operationcount` decides how many ranks of the key distribution belong to future inserts.
+  private boolean reservesRanks() {
+    return mix.insert() > 0 && (requests.distribution() == RequestDistribution.YCSB_COMPAT
+        || (requests.distribution() == RequestDistribution.ZIPFIAN_EXACT && !requests.isLoadedFirst()));
   }
 
   /// Whether a property only controls how YCSB's own client names, checks or reports things.
@@ -183,6 +199,12 @@ public record WorkloadSpec(
   /// Whether an update reads before it writes.
   public boolean isUpdateReading() {
     return updateMode == UpdateMode.READ_MODIFY_WRITE && !shape.isWritingAllFields();
+  }
+
+  /// The fraction of the values' bytes that are zeros: less than the shape asks for if fields are short. Reads a whole
+  /// trace.
+  public double reachedCompressibility() {
+    return replay == null ? shape.reachedCompressibility() : replay.reachedCompressibility(shape.compressibility());
   }
 
   /// Whether some put has a TTL.

@@ -68,7 +68,7 @@ record WorkloadProfile(WorkloadSpec spec, CellScript script, boolean isLongRun) 
     return new Traffic(new DataProfile(records, keyBytes(), valueBytes(), Math.round(operations * writeShare())),
         popularity((double) records), operations * getShare(),
         getShare() == 0 ? 0 : spec.absentShare() * share(OperationType.READ) / getShare(), memoryBytes,
-        spec.shape().compressibility());
+        spec.shape().reachedCompressibility());
   }
 
   /// What the cost model says, without the quantities that the workload does not have.

@@ -38,6 +38,9 @@ public final class ExplicitKeys {
       keys.remove(DeviceSettings.BURST.name());
     }
     Concurrency.correctExplicit(keys, plan);
+    // With these off, a run does not differ from one of an earlier release.
+    RunInputs.LATER_SWITCHES.stream().filter(key -> !key.in(plan.base()) && !file.sweep().containsKey(key.name()))
+        .forEach(key -> keys.remove(key.name()));
     // The fields of a phase in the file become the defaults of its settings.
     for (PhasePlan phase : plan.phases()) {
       List<Setting> builtIn = PhasePlan.named(phase.name()).settings();

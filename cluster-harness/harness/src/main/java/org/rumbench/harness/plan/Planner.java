@@ -150,7 +150,7 @@ final class Planner {
 
   /// Where a point runs otherwise than its input suggests.
   private Stream<String> inputNotices(PlannedPoint point) {
-    return TracePhases.notices(point).stream();
+    return Stream.concat(TracePhases.notices(point).stream(), ReachedCompression.notice(point.workload()).stream());
   }
 
   private Map<String, List<Assignment>> variantsOfFile() {

@@ -25,6 +25,8 @@ import org.snakeyaml.engine.v2.common.FlowStyle;
 public final class RunInputs {
   /// Its name in a run directory.
   public static final String FILE = "inputs.yaml";
+  /// Switches that were off in the releases that lack them.
+  static final List<Key<Boolean>> LATER_SWITCHES = List.of(WorkloadSettings.LOADED_FIRST);
   private static final String VERSION = "1";
   private static final List<String> FIELDS =
       List.of("version", "build", "experiment", "set", "workloads", "traces", "rates");
@@ -131,6 +133,8 @@ public final class RunInputs {
     if (!recorded.containsKey(MethodKeys.FORCED_FLUSHES.name())) {
       set.put(MethodKeys.FORCED_FLUSHES.name(), "true"); // The only method of its release.
     }
+    LATER_SWITCHES.stream().filter(key -> !recorded.containsKey(key.name()))
+        .forEach(key -> set.putIfAbsent(key.name(), "false"));
     boolean isOfOneSize =
         file.sweep().isEmpty() && file.points().isEmpty() && !given.containsKey(DataSize.BYTES.name());
     if ("true".equals(recorded.get(DataSize.FILL_TREE.name())) && !recorded.containsKey(UndecidedTimings.SKIP.name())

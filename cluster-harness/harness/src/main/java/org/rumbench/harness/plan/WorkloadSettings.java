@@ -32,6 +32,10 @@ final class WorkloadSettings {
   static final Key<String> ZIPF = Key.text("workload.zipf", "-",
       "draw true Zipf keys with this exponent, from 0 (uniform) to 2; '-': the workload's own distribution");
 
+  static final Key<Boolean> LOADED_FIRST = Key.bool("workload.zipfLoadedFirst", true,
+      "true Zipf keys give the first ranks to the loaded records; false: future inserts hold some of them, which "
+          + "changes the skew").with(Key.Trait.SWITCH);
+
   private static final String INSERT_START = Settings.YCSB_PREFIX + "insertstart";
   private static final String INSERT_COUNT = Settings.YCSB_PREFIX + "insertcount";
 
@@ -138,6 +142,7 @@ final class WorkloadSettings {
     texts.remove(DISTRIBUTION, "file");
     texts.put(ZIPF.name(), settings.texts().getOrDefault(ZIPF.name(), ZIPF.defaultText()));
     texts.remove(ZIPF.name(), ZIPF.defaultText());
+    texts.put(LOADED_FIRST.name(), LOADED_FIRST.in(settings).toString());
     settings.texts().forEach((key, text) -> {
       if (key.endsWith(PhaseWork.MIX) && !text.equals(PhaseWork.OF_WORKLOAD)) {
         texts.merge("workload.phaseMixes", text, (first, second) -> first + " " + second);

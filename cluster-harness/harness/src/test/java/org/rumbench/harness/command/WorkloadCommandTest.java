@@ -99,6 +99,15 @@ class WorkloadCommandTest {
   }
 
   @Test
+  void adviseUsesTheCompressionThatValuesReach() {
+    String command = "advise --plan --data 1GB --memory 64MiB --set engines=leveled --value-bytes 64 --compression ";
+    UnaryOperator<String> forecast = ratio -> execute(0, command + ratio).replaceAll("(?s).*FORECAST|Advice.*", "");
+
+    assertThat(forecast.apply("10")).isEqualTo(forecast.apply("4")).isNotEqualTo(forecast.apply("2"));
+    assertThat(execute(0, command + "10")).contains("compress by a ratio of only 4");
+  }
+
+  @Test
   void onlyYcsbsOwnKeysKeepItsName() {
     assertThat(WorkloadWords.labels(TrueLabelsTest.plan("ycsb-suite", Map.of("workload.distribution", "latest"))))
         .containsEntry("d", "YCSB D")

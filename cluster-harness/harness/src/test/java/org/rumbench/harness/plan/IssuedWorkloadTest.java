@@ -16,6 +16,7 @@ import java.util.SplittableRandom;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -33,6 +34,16 @@ class IssuedWorkloadTest {
   private static final String EXPERIMENT =
       Plans.leveled("settings: {target: engine, workload.update: whole-record}, phases: [max, run]");
   private static final int DATA_BYTES = 100_000;
+  private static final String SKEW = """
+      recordcount=10000
+      operationcount=1000000
+      readproportion=0.95
+      updateproportion=0
+      insertproportion=0.05
+      requestdistribution=zipfian
+      fieldcount=5
+      fieldlength=34
+      """;
 
   @TempDir private Path directory;
 
@@ -146,6 +157,76 @@ class IssuedWorkloadTest {
 
     double total = IntStream.rangeClosed(1, 100).mapToDouble(rank -> Math.pow(rank, -exponent)).sum();
     assertThat(Collections.max(counts.values()) / 40_000.0).isCloseTo(1 / total, withinPercentage(5));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"0.99, 1000000, 0", "0.99, 0, 0", "1.2, 100000, 0", "0.8, 100000, 4000"})
+  void insertsLeaveTheSkewAsGiven(double exponent, int operationCount, int insertStart) throws IOException {
+    ExperimentPlan plan = plan(SKEW.replace("1000000", operationCount + "\ninsertstart=" + insertStart),
+        "workload.zipf=" + exponent);
+    WorkloadSpec spec = ExperimentPlan.workload(plan.base());
+    RecordingTarget target = new RecordingTarget(spec, 1);
+    Set<String> loaded = target.load().stream().map(Issued::key).collect(Collectors.toSet());
+    List<Issued> issued = target.run(spec.mix(), 40_000);
+
+    double weight = IntStream.rangeClosed(1, loaded.size()).mapToDouble(rank -> Math.pow(rank, -exponent)).sum();
+    double loadedWeight = weight;
+    int records = loaded.size();
+    double hottest = 0;
+    double ofInserted = 0;
+    for (Issued each : issued) {
+      if (each.type() == OperationType.INSERT) {
+        weight += Math.pow(++records, -exponent);
+      } else {
+        hottest += 1 / weight;
+        ofInserted += 1 - loadedWeight / weight;
+      }
+    }
+    List<Issued> reads = issued.stream().filter(each -> each.type() == OperationType.READ).toList();
+    assertThat(reads).allMatch(Issued::wasLive);
+    assertThat((double) Collections.max(reads.stream().collect(Collectors.groupingBy(Issued::key, Collectors.counting()))
+        .values())).isCloseTo(hottest, within(4 * Math.sqrt(hottest)));
+    assertThat((double) reads.stream().filter(each -> !loaded.contains(each.key())).count())
+        .isCloseTo(ofInserted, within(4 * Math.sqrt(ofInserted)));
+  }
+
+  @Test
+  void theOperationCountIsNamedWhereItShapesYcsbsOwnKeys() throws IOException {
+    assertThat(PlanText.lines(plan(SKEW))).contains("notice: operationcount only reserves ranks of the key "
+        + "distribution for inserts, as in YCSB; use run.operations to end a phase");
+    assertThat(PlanText.lines(plan(SKEW, "workload.zipf=0.99")))
+        .contains("notice: operationcount has no effect here; use run.operations for operationcount");
+  }
+
+  /// Random bytes and the lengths of fields have a few zeros too.
+  @ParameterizedTest
+  @CsvSource({"5, 34, constant, 0.8, 2.13", "10, 100, constant, 0.9, 6.25", "1, 12, constant, 0.5, 1",
+    "1, 100, uniform, 0.8, 3.32", "1, 400, zipfian, 0.9, 5.29", "10, 100, constant, 0.8, ", "1, 900, uniform, 0.5, "})
+  void valuesCompressAsGivenOrAsThePlanSays(int fields, int length, String lengths, double given, @Nullable String ratio)
+      throws IOException {
+    ExperimentPlan plan = plan("recordcount=3000\nfieldcount=%d\nfieldlength=%d\nfieldlengthdistribution=%s"
+        .formatted(fields, length, lengths), "workload.valueCompressibility=" + given);
+    WorkloadSpec spec = ExperimentPlan.workload(plan.base());
+    RecordingTarget target = new RecordingTarget(spec, 1);
+    target.load();
+
+    assertThat(target.zeroShare()).isCloseTo(spec.reachedCompressibility(), within(0.025));
+    assertThat(reachedRatios(plan)).isEqualTo(Stream.ofNullable(ratio).toList());
+    assertThat(ratio == null ? given : 1 - 1 / Double.parseDouble(ratio)).isCloseTo(target.zeroShare(), within(0.025));
+  }
+
+  @Test
+  void theValuesOfATraceCompressAsThePlanSays() throws IOException {
+    Path trace = TestTraces.write(directory.resolve("trace"), 0, 0);
+    ExperimentPlan plan = plan("recordcount=1", "workload.trace=" + trace, "workload.valueCompressibility=0.95");
+
+    // Of 39,950 bytes, each of the 250 small values keeps up to 16, and the large one 1,000.
+    assertThat(reachedRatios(plan)).containsExactly("8.21");
+  }
+
+  private static List<String> reachedRatios(ExperimentPlan plan) {
+    return plan.notices().stream().filter(notice -> notice.startsWith("the values compress by"))
+        .map(notice -> notice.replaceFirst(".* only ([0-9.]+): .*", "$1")).toList();
   }
 
   private ExperimentPlan plan(String properties, String... settings) throws IOException {

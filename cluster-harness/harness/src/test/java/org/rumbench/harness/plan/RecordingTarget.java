@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.rumbench.runtime.Entropy;
 import org.rumbench.workload.DrivenPhase;
@@ -53,6 +54,12 @@ final class RecordingTarget implements KeyValueTarget {
 
   double liveBytes() {
     return records.entrySet().stream().mapToDouble(each -> each.getKey().length() + each.getValue().length).sum();
+  }
+
+  /// The fraction of the stored values' bytes that are zeros.
+  double zeroShare() {
+    return records.values().stream().flatMapToInt(value -> IntStream.range(0, value.length).map(i -> value[i]))
+        .map(each -> each == 0 ? 1 : 0).average().orElseThrow();
   }
 
   @Override

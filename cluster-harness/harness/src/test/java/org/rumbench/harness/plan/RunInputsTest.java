@@ -15,8 +15,12 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.rumbench.harness.UserException;
+import org.rumbench.runtime.Entropy;
 import org.rumbench.runtime.Seeds;
 import org.rumbench.storage.sim.DeviceModel;
+import org.rumbench.workload.Driver;
+import org.rumbench.workload.StreamHash;
+import org.rumbench.workload.WorkloadSpec;
 
 /// What `inputs.yaml` keeps, what it leaves out, and what is not taken from it.
 class RunInputsTest {
@@ -77,6 +81,27 @@ class RunInputsTest {
     RunInputs inputs = stored(planned(SMALL, Map.of()));
 
     assertThat(inputs.plan(Map.of(), Map.of(), null).plan().cells()).allMatch(cell -> cell.script().forcesFlushes());
+  }
+
+  /// The hash is that of a record of the release before.
+  @Test
+  void anOlderRunWithZipfKeysAndInsertsKeepsItsOperations() throws IOException {
+    PlannedRun fresh = planned(SMALL + """
+        settings:
+          workload: {records: 40000, zipf: 0.99, update: whole-record}
+          workload.ycsb: {operationcount: 1000000, fieldcount: 1, fieldlength: 100}
+        """, Map.of("workload.ycsb.readproportion", "0.95", "workload.ycsb.insertproportion", "0.05"));
+    RunInputs inputs = stored(fresh);
+    PlannedRun old = inputs.plan(Map.of(), Map.of(), null);
+
+    assertThat(streamHash(old)).isEqualTo("aee099a62cbbc3db").isNotEqualTo(streamHash(fresh));
+    assertThat(streamHash(stored(old).plan(old.plan().base().texts(), Map.of(), null))).isEqualTo(streamHash(old));
+    assertThat(ExplicitKeys.of(old.plan(), old.given())).doesNotContain(WorkloadSettings.LOADED_FIRST.name());
+  }
+
+  private static String streamHash(PlannedRun run) {
+    WorkloadSpec spec = ExperimentPlan.workload(run.plan().base());
+    return Driver.streamHash(spec, Entropy.of(1), StreamHash.coveredOperations(spec)).hex();
   }
 
   @ParameterizedTest

@@ -155,6 +155,9 @@ class OrdinaryFilesTest {
     assertThat(planOf(WORKLOAD + "exportfile=C:\\users\\anna\\ycsb.txt\n")).endsWith("notice: exportfile has no effect here");
     assertThat(planOf("exportfile=C:\\temp\\\n" + WORKLOAD)).as("the next line is a property of its own")
         .contains("workload: mine.properties: 70 % read, 30 % update; uniform keys");
+    assertThat(planOf(WORKLOAD + "keylength=16\nfield_len_dist=uniform\ncompressibility=0.5\n"))
+        .endsWith("notice: compressibility, field_len_dist, keylength have no effect here; use --compression for "
+            + "compressibility, fieldlengthdistribution for field_len_dist, --key-bytes for keylength");
     assertThat(planOf(WORKLOAD + "readallfields=false\n"))
         .endsWith("notice: readallfields has no effect here; records are always read whole");
   }

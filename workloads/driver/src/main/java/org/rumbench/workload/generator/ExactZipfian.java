@@ -6,18 +6,34 @@ package org.rumbench.workload.generator;
 /// generate variates from monotone discrete distributions*, ACM TOMACS 6(3), 1996; H, h and s are the paper's. A rank
 /// becomes a number by a four-round Feistel network over the next power of four, walked until it falls in the range
 /// (Black, Rogaway, *Ciphers with arbitrary finite domains*, CT-RSA 2002), so no two ranks collide.
+///
+/// A [#growing] one also draws the records that the stream has inserted. They take the ranks after the range, in the
+/// order of their inserts, so that growth leaves the popular records popular.
 public final class ExactZipfian extends SeededNumber {
+  private static final long FIXED = -1;
+
   private final StreamCursor cursor;
   private final double exponent;
   private final long first;
   private final long count;
+  private final long firstInserted;
   private final int halfBits;
   private final double hIntegralOfOne;
-  private final double hIntegralOfCount;
   private final double s;
+  private long ranks;
+  private double hIntegralOfRanks;
 
   /// Draws from `first..last`, both included; `exponent` is not negative.
   public ExactZipfian(StreamCursor cursor, long first, long last, double exponent) {
+    this(cursor, first, last, FIXED, exponent);
+  }
+
+  /// Draws from `first..last`, and from as many numbers from `firstInserted` on as the cursor has inserts before it.
+  public static ExactZipfian growing(StreamCursor cursor, long first, long last, long firstInserted, double exponent) {
+    return new ExactZipfian(cursor, first, last, firstInserted, exponent);
+  }
+
+  private ExactZipfian(StreamCursor cursor, long first, long last, long firstInserted, double exponent) {
     if (first > last) {
       throw new IllegalArgumentException("empty range " + first + ".." + last);
     }
@@ -25,24 +41,30 @@ public final class ExactZipfian extends SeededNumber {
     this.exponent = exponent;
     this.first = first;
     this.count = last - first + 1;
+    this.firstInserted = firstInserted;
     int bits = Long.SIZE - Long.numberOfLeadingZeros(Math.max(count - 1, 1));
     this.halfBits = (bits + 1) / 2;
     this.hIntegralOfOne = hIntegral(1.5) - 1.0;
-    this.hIntegralOfCount = hIntegral(count + 0.5);
     this.s = 2.0 - hIntegralInverse(hIntegral(2.5) - h(2.0));
   }
 
   @Override
   public long nextLong() {
-    return first + scatter(nextRank());
+    long rank = nextRank();
+    return rank < count ? first + scatter(rank) : firstInserted + rank - count;
   }
 
   /// A rank, 0 the most popular.
   public long nextRank() {
+    long present = firstInserted == FIXED ? count : count + cursor.insertsBefore();
+    if (present != ranks) {
+      ranks = present;
+      hIntegralOfRanks = hIntegral(ranks + 0.5);
+    }
     while (true) {
-      double u = hIntegralOfCount + cursor.nextDouble() * (hIntegralOfOne - hIntegralOfCount);
+      double u = hIntegralOfRanks + cursor.nextDouble() * (hIntegralOfOne - hIntegralOfRanks);
       double x = hIntegralInverse(u);
-      long k = Math.clamp((long) (x + 0.5), 1, count);
+      long k = Math.clamp((long) (x + 0.5), 1, ranks);
       if (k - x <= s || u >= hIntegral(k + 0.5) - h((double) k)) {
         return k - 1;
       }
