@@ -83,6 +83,8 @@ final class RunCommand extends MeasuringCommand {
       settings.putAll(WorkloadOptions.ofCompression(compression));
     }
     if (data != null) {
+      UserException.require(!data.matches("[1-9][0-9]{0,3}"),
+          "--data " + data + " would be bytes; add a unit, such as " + data + "MB");
       settings.put(DataSize.BYTES.name(), data);
     }
     if (measuresVariants) {

@@ -42,6 +42,15 @@ public final class DataSize {
 
   private DataSize() {}
 
+  /// The settings with the records of [#BYTES]. Refuses less than one.
+  static Configuration withGivenBytes(Configuration settings) {
+    WorkloadSpec spec = ExperimentPlan.workload(settings);
+    long recordBytes = spec.loadedBytes() / spec.insertCount();
+    BYTES.require(BYTES.in(settings) >= recordBytes, settings,
+        String.format(Locale.ROOT, "one record has %,d bytes; give more, with a unit, such as 20MB", recordBytes));
+    return withBytes(settings, (double) BYTES.in(settings));
+  }
+
   /// The settings with so many live bytes on each node.
   public static Configuration withBytes(Configuration settings, double nodeBytes) {
     WorkloadSpec spec = ExperimentPlan.workload(settings);

@@ -150,7 +150,8 @@ final class Planner {
 
   /// Where a point runs otherwise than its input suggests.
   private Stream<String> inputNotices(PlannedPoint point) {
-    return Stream.concat(TracePhases.notices(point).stream(), ReachedCompression.notice(point.workload()).stream());
+    return Stream.concat(TracePhases.notices(point).stream(),
+        Stream.of(ReachedCompression.notice(point.workload()), ClusterSize.notice(point)).flatMap(Optional::stream));
   }
 
   private Map<String, List<Assignment>> variantsOfFile() {
@@ -376,8 +377,9 @@ final class Planner {
 
   /// Adds the settings that depend on which phases run.
   private Configuration forPhases(Configuration resolved, List<Assignment> assignments, List<PhasePlan> phases) {
+    Set<String> explicit = Assignment.texts(assignments).keySet();
     return Concurrency.effective(
-        traces.effective(resolved, assignments, phases), Assignment.texts(assignments).keySet(), phases);
+        RecordLimit.effective(traces.effective(resolved, assignments, phases), explicit), explicit, phases);
   }
 
   private static List<PhasePlan> withoutOmitted(Configuration settings, List<PhasePlan> listed) {

@@ -1,7 +1,6 @@
 package org.rumbench.harness.plan;
 
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.rumbench.engine.EngineFactory;
@@ -48,12 +47,7 @@ final class PointChecks {
     if (workload.ttlMillis() > 0 && !settings.text("version.mode").equals("last-write-wins")) {
       throw new UserException("workload.ycsb.ttlseconds needs version.mode=last-write-wins: siblings cannot expire");
     }
-    long maxBytes = settings.longOf("cluster.maxRecordBytes");
-    if (workload.greatestRecordBytes() > maxBytes) {
-      throw new UserException(String.format(Locale.ROOT,
-          "workload %s: a record of %,d bytes is over cluster.maxRecordBytes %,d; set that to %d, or shorten the fields",
-          workload.name(), workload.greatestRecordBytes(), maxBytes, workload.greatestRecordBytes()));
-    }
+    RecordLimit.check(settings, workload);
     settings.target().require(kind -> settings.longOf("data.limitMiB") == 0 || !kind.hasVirtualTime(), "data.limitMiB");
   }
 

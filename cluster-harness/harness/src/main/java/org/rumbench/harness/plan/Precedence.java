@@ -76,7 +76,7 @@ final class Precedence {
       Emulation.check(merged);
     }
     if (DataSize.BYTES.isOn(merged) && !hasRecordsAboveBytes(assignments)) {
-      merged = DataSize.withBytes(merged, (double) DataSize.BYTES.in(merged));
+      merged = DataSize.withGivenBytes(merged);
       explicit.put(WorkloadSettings.RECORDS, merged.text(WorkloadSettings.RECORDS));
     }
     merged = PhaseLength.effective(merged, given.keySet(), experiment.phases());

@@ -116,8 +116,9 @@ public final class StoreKeys {
           .onlyIf(HINT_MIB)
           .onlyIf(settings -> !isSloppy(settings), "hints never expire with cluster.quorum=sloppy"),
       TIMEOUT,
-      positive("cluster.maxRecordBytes", 10240, "longest key plus value that a client may send").atMost(MAX_VALUE)
-          .with(FIXED_PER_CLUSTER),
+      positive("cluster.maxRecordBytes", 10240,
+          "longest key plus value that a client may send, up to 1 MiB; unless set, a run raises it for its workload")
+          .atMost(MAX_VALUE).with(FIXED_PER_CLUSTER),
       choice("version.mode", "last-write-wins", List.of("last-write-wins", "vector-clocks", "dotted-version-vectors"),
           "conflict resolution. last-write-wins: by timestamp; the others: by logical clocks, "
               + "so each replica reads before it writes, and concurrent writes become siblings")

@@ -4,7 +4,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -39,8 +38,6 @@ public final class TraceSettings {
       Key.bool(TTL, true, "replay the trace's TTLs; false: nothing expires")
           .onlyIf(TraceSettings::isOn, KEY + " is not set"));
 
-  private static final String MAX_RECORD = "cluster.maxRecordBytes";
-  private static final int CLUSTER_RECORD_LIMIT_BYTES = 1 << 20;
   private static final Set<String> GENERATOR_KEYS = Set.of(WorkloadSettings.SPEC, WorkloadSettings.RECORDS,
       WorkloadSettings.DISTRIBUTION, "workload.update", "workload.keyBytes", "workload.absentShare",
       "workload.zipf", "workload.overwrites", "memory.dataRatio", DataSize.BYTES.name());
@@ -104,11 +101,6 @@ public final class TraceSettings {
     derived.putAll(Map.of(DIGEST, trace.digest(), WorkloadSettings.SPEC, TraceReplay.NAME,
         WorkloadSettings.RECORDS, Long.toString(trace.summary().preloaded().count()),
         "workload.update", "whole-record", "workload.overwrites", "0"));
-    int neededBytes = trace.summary().maxRecordBytes();
-    if (neededBytes > settings.longOf(MAX_RECORD) && neededBytes <= CLUSTER_RECORD_LIMIT_BYTES
-        && !Assignment.texts(assignments).containsKey(MAX_RECORD)) {
-      derived.put(MAX_RECORD, Integer.toString(neededBytes));
-    }
     return TracePhases.effective(settings.with(derived), assignments, phases);
   }
 
@@ -132,13 +124,6 @@ public final class TraceSettings {
   }
 
   private static void checkCluster(Configuration settings, TraceReplay replay) {
-    int bytes = replay.trace().summary().maxRecordBytes();
-    if (bytes > settings.longOf(MAX_RECORD)) {
-      throw new UserException(String.format(Locale.ROOT, "the trace needs %s=%d, but %s", MAX_RECORD, bytes,
-          bytes > CLUSTER_RECORD_LIMIT_BYTES && !settings.target().isExternal()
-              ? "a cluster accepts at most 1 MiB; set target=engine"
-              : "it is " + settings.text(MAX_RECORD) + "; raise it"));
-    }
     boolean isExternal = settings.target().isExternal();
     if (replay.hasTtls() && (isExternal || !settings.text("version.mode").equals("last-write-wins"))) {
       String key = isExternal ? Settings.TARGET : "version.mode";

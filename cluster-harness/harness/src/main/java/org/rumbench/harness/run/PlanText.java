@@ -438,7 +438,7 @@ public final class PlanText {
 
   static String bytes(long bytes) {
     return bytes < 10_000_000
-        ? String.format(Locale.ROOT, "%,d kB", Math.ceilDiv(bytes, 1_000))
-        : String.format(Locale.ROOT, "%,d MB", Math.ceilDiv(bytes, 1_000_000));
+        ? String.format(Locale.ROOT, "%,d kB", Math.max(Long.signum(bytes), Math.round(bytes / 1e3)))
+        : String.format(Locale.ROOT, "%,d MB", Math.round(bytes / 1e6));
   }
 }

@@ -3,10 +3,12 @@ package org.rumbench.harness.command;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.github.luben.zstd.Zstd;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.io.PrintWriter;
+import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
@@ -16,6 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.rumbench.analysis.PhaseBytes;
 import org.rumbench.harness.plan.TestTraces;
 import org.rumbench.harness.plan.WorkloadWords;
@@ -51,6 +54,12 @@ class WorkloadCommandTest {
       --workload b --data 200MB --nodes 5                              | 200 MB per node
       --workload d --zipf 0.8                                          | cost under D with Zipf 0.8 keys
       compaction-rate --workload b                                     | the experiment sets the key distribution
+      --nodes 5 --replicas 5                                           | R=2 and W=2 do not overlap in 5 replicas
+      --read-quorum 1                                                  | for majorities, set both to 2
+      --data 20MB                                                      | ; 20 MB with keys
+      --data 20000000                                                  | ; 20 MB with keys
+      --value-bytes 16KB                                               | 1 field of 16,000 bytes
+      tour --value-bytes 2MiB --data 100MB                             | 1 field of 2,097,152 bytes
       --key-bytes 8                                                    | keys: 8 bytes
       compaction-rate --device sata                                    | modelled device sata
       compaction-rate --zipf 1                                         | ; Zipf 1 keys
@@ -75,12 +84,60 @@ class WorkloadCommandTest {
       quickstart --set R=1                     | did you mean cluster.readQuorum?
       ycsb-suite --set workload.spec=b         | --set points=b
       ycsb-suite --set run.mix=read=100        | stands for that value
+      --value-bytes 2MiB                       | 1 MiB that a cluster accepts; set target=engine
+      --data 20                                | add a unit, such as 20MB
+      --data 20B                               | one record has 1,023 bytes
       --zipf 2.5                               | from 0 to 2
       --nodes 1 --replicas 3                   | replicas
       skew --set workload.distribution=uniform | would have no effect
       """)
   void aRefusalShowsTheRightSpelling(String arguments, String expected) {
     assertThat(execute(2, "run --plan " + arguments)).contains(expected).hasLineCount(1).doesNotContain("noop");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"--nodes 5", "--nodes 5 --replicas 5 --read-quorum 1 --write-quorum 1", "quorum",
+    "--nodes 5 --replicas 5 --set cluster.level=quorum", "--replicas 1", "tour --replicas 5"})
+  void quorumsThatOverlapOrWereChosenGetNoNotice(String arguments) {
+    assertThat(execute(0, "run --plan " + arguments)).doesNotContain("do not overlap");
+  }
+
+  @Test
+  void largeValuesRunWithoutASetting() throws IOException {
+    Path out = directory.resolve("run");
+    execute(0, "run --value-bytes 16KB --engines bitcask --data 320kB --set target=simulated "
+        + "--set max.operations=50 --set run.rate=20 --set run.seconds=1 --out " + out);
+
+    assertThat(RunStore.load(out).record().provenance().configuration())
+        .containsEntry("cluster.maxRecordBytes", "16023");
+  }
+
+  @ParameterizedTest
+  @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+      a.csv   | timestamp,op,key,size~0,put,k,1~           | 1     | UTF-8  | ./rumbench trace import
+      large   | timestamp,op,key,size~0,put,k,1~           | 40000 | UTF-8  | in the csv format
+      excel   | sep=;~Op;Key;Size~put;k;1~                 | 1     | UTF-16 | in the csv format
+      b.CSV   | when,what~1,2~                             | 1     | UTF-8  | is CSV
+      monitor | OK~1.5 [0 lua] "GET" "a"~                  | 1     | UTF-8  | in the redis format
+      ucsb    | [~ {~  "name": "A"~ },~ {~  "name": "B"~}] | 1     | UTF-8  | is JSON, as for ucsb
+      one     | {"recordcount": 5}                         | 1     | UTF-16 | is JSON
+      my.yaml | designs: [leveled]                         | 1     | UTF-8  | if it is an experiment
+      twice   | recordcount=1~recordcount=2                | 1     | UTF-8  | recordcount is set twice
+      """)
+  void aFileOfAnotherFormatIsNamed(String name, String lines, int times, Charset charset, String expected)
+      throws IOException {
+    Path file = Files.writeString(directory.resolve(name), lines.replace('~', '\n').repeat(times), charset);
+
+    assertThat(execute(2, "run --plan --workload " + file)).contains(expected).hasLineCount(1);
+  }
+
+  @Test
+  void aCompressedFileAndAnImportedTraceAreNamed() throws IOException {
+    Path packed = Files.write(directory.resolve("traffic.zst"), Zstd.compress("op,key,size\n".getBytes(UTF_8)));
+    Path trace = TestTraces.write(directory.resolve("traffic"), 1_000, 0);
+
+    assertThat(execute(2, "run --plan --workload " + packed)).contains("is compressed", "trace import");
+    assertThat(execute(2, "run --plan --set workload.spec=" + trace)).contains("is an imported trace");
   }
 
   @Test

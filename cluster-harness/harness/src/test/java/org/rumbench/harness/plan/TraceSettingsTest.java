@@ -81,7 +81,7 @@ class TraceSettingsTest {
     plans.assertRefused(replay, "no such file", "workload.trace=missing");
     plans.assertRefused(replay, "trace import", "workload.trace=x.yaml");
     plans.assertRefused(replay, "no timestamps", "workload.trace=untimed", "run.arrival=recorded");
-    plans.assertRefused(replay, "needs cluster.maxRecordBytes=20004", TRACE, "cluster.maxRecordBytes=20003");
+    plans.assertRefused(replay, "20,003; leave that out, or set it to 20004", TRACE, "cluster.maxRecordBytes=20003");
     plans.assertRefused(replay, "workload.traceTtl=false", TRACE, "version.mode=vector-clocks");
     plans.assertRefused(replay, "above 0", TRACE, "workload.traceSpeed=0");
     plans.assertRefused(replay, "raise workload.traceSpeed", TRACE, "workload.traceSpeed=1e-30");

@@ -143,13 +143,13 @@ class OrdinaryFilesTest {
     refused("fieldlength=", "fieldlength is empty; give it a value or remove it");
     refused("recordcount=200", "recordcount is set twice, as 100 and as 200; keep one");
     refused("insertstart=300", "insertstart is 300, but there are 100 records");
-    refused("fieldcount=1\nfieldlength=10240", "a record of 10,263 bytes is over cluster.maxRecordBytes 10,240");
+    refused("fieldcount=1\nfieldlength=1048576", "1,048,599 bytes, with its key, is over the 1 MiB that a cluster");
   }
 
   @Test
   void whatHasNoEffectIsNamedWithTheSettingThatDoesIt() throws IOException {
     assertThat(planOf(WORKLOAD + "threadcount=10\ntarget=500\nmaxexecutiontime=60\noperationcount=9\ntable=t\n"))
-        .contains("notice: threadcount")
+        .anyMatch(line -> line.startsWith("notice: threadcount"))
         .endsWith("notice: maxexecutiontime, operationcount, target have no effect here; use run.seconds for "
             + "maxexecutiontime, run.operations for operationcount, run.rate for target");
     assertThat(planOf(WORKLOAD + "exportfile=C:\\users\\anna\\ycsb.txt\n")).endsWith("notice: exportfile has no effect here");

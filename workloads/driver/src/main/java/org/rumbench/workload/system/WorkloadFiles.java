@@ -66,8 +66,16 @@ public final class WorkloadFiles {
           "workload " + nameOrPath + ": neither one of " + builtIn() + " nor a file"
               + letterOf(nameOrPath).map(letter -> "; did you mean workload.spec=" + letter + "?").orElse(""));
     }
-    UserText text = textOf(nameOrPath, file);
-    Map<String, String> properties = fromFile(nameOrPath, text);
+    UserText text;
+    Map<String, String> properties;
+    try {
+      text = textOf(nameOrPath, file);
+      properties = fromFile(nameOrPath, text);
+    } catch (IllegalArgumentException e) {
+      throw OtherFiles.describe(file)
+          .map(kind -> new IllegalArgumentException("workload " + nameOrPath + " " + kind, e))
+          .orElse(e);
+    }
     inlineHistogram(nameOrPath, file, properties);
     return new Content(properties, text.notice());
   }

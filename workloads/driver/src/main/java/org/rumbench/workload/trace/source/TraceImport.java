@@ -4,6 +4,7 @@ import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.rumbench.workload.trace.TraceWriter;
 
@@ -38,12 +39,26 @@ public final class TraceImport {
     }
   }
 
-  private OperationMapper read(LineInput lines, boolean isLastFile) throws IOException {
+  /// The format that an import would detect in an uncompressed file; empty if it would refuse its start.
+  public static Optional<SourceFormat> formatOf(String name, InputStream in) {
+    try {
+      return Optional.of(SourceFormat.detect(firstLine(new LineInput(name, in)).head()));
+    } catch (IOException | IllegalArgumentException _) {
+      return Optional.empty();
+    }
+  }
+
+  private static Line firstLine(LineInput lines) throws IOException {
     var line = new Line();
     // Excel names the separator in a line of its own.
     if (!lines.next(line) || (line.head().matches("\"?sep=.?\"?") && !lines.next(line))) {
       throw new IllegalArgumentException("the file is empty");
     }
+    return line;
+  }
+
+  private OperationMapper read(LineInput lines, boolean isLastFile) throws IOException {
+    Line line = firstLine(lines);
     SourceFormat format = options.format() == null ? SourceFormat.detect(line.head()) : options.format();
     SourceReader reader = format.reader(line.head(), isLastFile);
     long tickMicros = options.ignoresTimes() ? 0 : reader.tickMicros();
