@@ -150,7 +150,8 @@ public final class Warnings {
       case NO_BACKGROUND -> metric.isTimed() && phase != null && !isOfLoad;
       case NOT_DURABLE -> metric.isTimed() || family == MetricFamily.KERNEL_WRITE;
       // The excess memory is itself a valid result; what it bought is not.
-      case OVER_BUDGET -> !family.has(Trait.MEMORY);
+      case OVER_BUDGET ->
+          !family.has(Trait.MEMORY) && !(mark.cause() == MarkCause.AFTER_WARM_UP && isOfWarmUp(metric, cell));
       case CACHED_READS -> metric.isTimed() || family == MetricFamily.DEVICE_IO;
       case EMPTY_STORE -> isInScope;
       case CACHED_DATA -> family.has(Trait.SAVED_BY_CACHE);

@@ -31,5 +31,7 @@ public enum MarkCause {
   /// An engine kept data in files that are not counted, so none of its byte counts holds.
   UNCOUNTED_FILES,
   /// The host could not keep the time of an emulated disk.
-  SLOW_HOST
+  SLOW_HOST,
+  /// A design exceeded its memory budget only after the warm-up.
+  AFTER_WARM_UP
 }

@@ -2,11 +2,15 @@ package org.rumbench.harness.plan;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.rumbench.analysis.Units;
+import org.rumbench.engine.EngineFactory;
+import org.rumbench.workload.WorkloadSpec;
 
 /// Gives all designs one memory budget well below their data, and direct reads, wherever a run allows it. Unlike
 /// [MemoryBudget#KEY] and `storage`, which it sets, it never refuses a run.
@@ -16,7 +20,7 @@ public final class AutoMemory {
   private static final String STORAGE = "storage";
   /// Below this, fixed allocations decide whether a design fits.
   private static final long MIN_MIB = 4;
-  /// Room for a key directory while it grows, so that small records do not put Bitcask over the budget.
+  /// The least memory for each loaded key without [#FIT_KEYS].
   private static final int BYTES_PER_KEY = 160;
   static final int STORAGE_THREADS = 4;
   private static final double MIB = 1 << 20;
@@ -25,11 +29,15 @@ public final class AutoMemory {
       "live data of each node over its memory; chooses " + MemoryBudget.KEY + ", direct reads and storage threads, "
           + "unless they are set or cannot apply; 0: off");
 
+  static final Key<Boolean> FIT_KEYS = Key.bool("memory.fitKeys", true,
+      "raise an automatic budget only as far as the designs that run need for their keys, inserts included, and keep "
+          + "their size options; false: to 160 B per loaded key, for any design").with(Key.Trait.SWITCH);
+
   static final Key<Boolean> DEEP_TREE = Key.bool("memory.deepTree", false,
       "with workload.dataBytes, make the data eight times the memory and about 128 memtables, unless --set or a "
           + "point sets a memory key").with(Key.Trait.SWITCH);
   private static final int DEEP_RATIO = 8;
-  /// With half the usual write buffers, a key directory has more room.
+  /// The same in a deep tree.
   private static final int DEEP_BYTES_PER_KEY = 128;
 
   private AutoMemory() {}
@@ -47,21 +55,36 @@ public final class AutoMemory {
     return settings.with(Map.of(MemoryBudget.SIZES, Long.toString(sizesMib)));
   }
 
-  /// Adds what it chooses. Keys that the experiment or the user set (`explicit`) keep their values.
-  static Configuration effective(Configuration settings, Set<String> explicit) {
-    double ratio = ratio(settings);
-    if (ratio == 0 || settings.target().isExternal() || !settings.text(TraceSettings.KEY).equals("-")) {
+  private static boolean applies(Configuration settings) {
+    return ratio(settings) > 0 && !settings.target().isExternal() && settings.text(TraceSettings.KEY).equals("-");
+  }
+
+  /// Whether the budget depends on a [KeyMemory].
+  static boolean fitsKeys(Configuration settings, Set<String> explicit) {
+    return applies(settings) && FIT_KEYS.in(settings) && !explicit.contains(MemoryBudget.KEY);
+  }
+
+  /// Adds what it chooses. Keys that the experiment or the user set (`explicit`) keep their values. If it [#fitsKeys],
+  /// `keys` must know the point.
+  static Configuration effective(
+      Configuration settings, Set<String> explicit, KeyMemory keys, List<EngineFactory> designs) {
+    if (!applies(settings)) {
       return settings;
     }
     Map<String, String> chosen = new TreeMap<>();
-    double keys = ExperimentPlan.workload(settings).insertCount() / MemoryBudget.nodesPerCopy(settings);
-    int bytesPerKey = DEEP_TREE.in(settings) ? DEEP_BYTES_PER_KEY : BYTES_PER_KEY;
-    long minMib = Math.max(
-        Math.max(MIN_MIB, settings.longOf(MemoryBudget.SIZES)), (long) Math.ceil(keys * bytesPerKey / MIB));
     long maxMib = maxMib(settings, explicit);
-    if (minMib <= maxMib) {
-      chosen.put(MemoryBudget.KEY,
-          Long.toString(Math.clamp(Math.round(nodeBytes(settings) / MIB / ratio), minMib, maxMib)));
+    long wantedMib = Math.min(wantedMib(settings), maxMib);
+    long givenSizesMib = settings.longOf(MemoryBudget.SIZES);
+    boolean fitsKeys = fitsKeys(settings, explicit);
+    long keysMib = fitsKeys
+        ? keys.leastMib(settings, explicit, givenSizesMib > 0 ? givenSizesMib : wantedMib, designs)
+        : ofEachRecordMib(settings, DEEP_TREE.in(settings) ? DEEP_BYTES_PER_KEY : BYTES_PER_KEY);
+    if (Math.max(keysMib, givenSizesMib) <= maxMib) {
+      chosen.put(MemoryBudget.KEY, Long.toString(Math.max(wantedMib, keysMib)));
+      if (fitsKeys && keysMib > wantedMib && givenSizesMib == 0) {
+        // The depth of a tree, and so its amplification, then follows the data as it does with large values.
+        chosen.put(MemoryBudget.SIZES, Long.toString(wantedMib));
+      }
     }
     if (settings.target().isRealCluster() && !Emulation.isOn(settings)) {
       // A read that waits for the device must not hold up the node's event loop.
@@ -73,6 +96,36 @@ public final class AutoMemory {
     }
     chosen.keySet().removeAll(explicit);
     return settings.with(chosen);
+  }
+
+  /// The budget that the ratio asks for. That of a deep tree is a whole number of bytes for each record.
+  private static long wantedMib(Configuration settings) {
+    WorkloadSpec spec = ExperimentPlan.workload(settings);
+    long mib = DEEP_TREE.in(settings) && FIT_KEYS.in(settings)
+        ? ofEachRecordMib(settings, Math.ceilDiv(spec.loadedBytes() / spec.insertCount(), DEEP_RATIO))
+        : Math.round(nodeBytes(settings) / MIB / ratio(settings));
+    return Math.max(mib, Math.max(MIN_MIB, settings.longOf(MemoryBudget.SIZES)));
+  }
+
+  private static long ofEachRecordMib(Configuration settings, long bytes) {
+    double records = ExperimentPlan.workload(settings).insertCount() / MemoryBudget.nodesPerCopy(settings);
+    return (long) Math.ceil(records * bytes / MIB);
+  }
+
+  /// Says so if keys have raised the budget of a point, and how to avoid that.
+  static Optional<String> keyNotice(PlannedPoint point, KeyMemory keys) {
+    Configuration settings = point.configuration();
+    long budgetMib = settings.longOf(MemoryBudget.KEY);
+    if (!fitsKeys(settings, Assignment.texts(point.assignments()).keySet()) || budgetMib <= wantedMib(settings)) {
+      return Optional.empty();
+    }
+    boolean hasDirectory = keys.hasDirectory(settings);
+    return Optional.of(String.format(Locale.ROOT,
+        "%s for up to %,.0f keys per node, so every design gets %d MiB of memory instead of %d, with the same write "
+            + "buffers; to keep the ratio to the data, %sset %s=%d and accept OVER_BUDGET",
+        hasDirectory ? "Bitcask's key directory needs room" : "Bloom filters need room", keys.keysPerNode(settings),
+        budgetMib, wantedMib(settings), hasDirectory ? "leave bitcask out of --engines, or " : "", MemoryBudget.KEY,
+        wantedMib(settings)));
   }
 
   private static double ratio(Configuration settings) {
@@ -104,7 +157,8 @@ public final class AutoMemory {
           + "target, a trace, or more keys than fit in jvm.heapMiB and jvm.directMiB");
     } else if (nodeBytes(settings) / budgetBytes < ratio / 2) {
       notices.add("the data are only " + Units.number(nodeBytes(settings) / budgetBytes)
-          + " times the memory budget, so caches serve many reads");
+          + " times the memory budget, so caches serve many reads"
+          + (budgetBytes == MIN_MIB << 20 ? "; raise --data" : ""));
     }
     if (showsTimings && settings.text(STORAGE).matches("channel|mapped") && !settings.target().isExternal()) {
       notices.add("reads go through the page cache, so latency and throughput leave out the disk"

@@ -30,7 +30,7 @@ public final class JvmMemory {
   /// Filters and indexes of an LSM tree with records of 1 KB; a full compaction holds them twice.
   private static final int INDEX_BYTES_PER_RECORD = 17;
   /// Bitcask's key directory, without the key. It doubles for a moment when it grows.
-  private static final int DIRECTORY_BYTES = 40;
+  static final int DIRECTORY_BYTES = 40;
   private static final int SHORT_YCSB_KEY_BYTES = 14;
   /// The read cache's pages are off the heap, but its index is not.
   private static final double HEAP_PER_CACHED_BYTE = 0.05;
@@ -164,7 +164,7 @@ public final class JvmMemory {
         : engineJvmMib;
   }
 
-  private static boolean hasDirectory(String design) {
+  static boolean hasDirectory(String design) {
     return design.equals("bitcask");
   }
 

@@ -81,7 +81,8 @@ final class Planner {
 
   /// Points that fill their trees all get the size of the largest, because amplification grows with the data.
   ExperimentPlan plan() {
-    ExperimentPlan plan = expand();
+    ExperimentPlan first = expand();
+    ExperimentPlan plan = precedence.keyMemory().hasRisen() ? expand() : first;
     DoubleSummaryStatistics treeBytes = plan.defaults().cells().stream()
         .filter(cell -> cell.repeat() == 1 && DataSize.FILL_TREE.in(cell.configuration()))
         .map(PlannedCell::configuration).distinct()
@@ -150,8 +151,9 @@ final class Planner {
 
   /// Where a point runs otherwise than its input suggests.
   private Stream<String> inputNotices(PlannedPoint point) {
-    return Stream.concat(TracePhases.notices(point).stream(),
-        Stream.of(ReachedCompression.notice(point.workload()), ClusterSize.notice(point)).flatMap(Optional::stream));
+    Stream<Optional<String>> others = Stream.of(ReachedCompression.notice(point.workload()), ClusterSize.notice(point),
+        AutoMemory.keyNotice(point, precedence.keyMemory()));
+    return Stream.concat(TracePhases.notices(point).stream(), others.flatMap(Optional::stream));
   }
 
   private Map<String, List<Assignment>> variantsOfFile() {

@@ -31,6 +31,7 @@ final class Precedence {
   private final WorkloadSettings workloads;
   private final Set<String> sweptKeys = new TreeSet<>();
   private final boolean hasExternalPoint;
+  private final KeyMemory keyMemory = new KeyMemory();
   private double treeBytes;
 
   Precedence(ExperimentFile experiment, Settings settings, WorkloadSettings workloads) {
@@ -44,6 +45,11 @@ final class Precedence {
   /// From now on, `workload.fillTree` gives every point these live bytes per node.
   void setTreeBytes(double nodeBytes) {
     treeBytes = nodeBytes;
+  }
+
+  /// Knows the points that were resolved so far.
+  KeyMemory keyMemory() {
+    return keyMemory;
   }
 
   Configuration resolve(List<Assignment> assignments) {
@@ -81,7 +87,10 @@ final class Precedence {
     }
     merged = PhaseLength.effective(merged, given.keySet(), experiment.phases());
     merged = AutoMemory.withDeepTree(merged, overrides.keySet());
-    merged = AutoMemory.effective(merged, explicit.keySet());
+    if (AutoMemory.fitsKeys(merged, explicit.keySet())) {
+      keyMemory.add(withWork(merged, assignments, explicit.keySet()), experiment.phases(), designs(assignments));
+    }
+    merged = AutoMemory.effective(merged, explicit.keySet(), keyMemory, designs(assignments));
     merged = ExternalEngines.effective(merged, explicit.keySet(), designs(assignments));
     merged = MemoryBudget.effective(merged, explicit.keySet(), settings.designs());
     if (DataSize.FILL_TREE.in(merged) && !explicit.containsKey(WorkloadSettings.RECORDS)) {
@@ -95,8 +104,7 @@ final class Precedence {
       defaults.keySet().removeAll(Assignment.texts(assignments).keySet());
       merged = defaults.isEmpty() ? merged : merged.with(defaults);
     }
-    merged = PhaseWork.effective(merged, Assignment.texts(assignments).keySet(), experiment.phases());
-    merged = MethodKeys.effective(merged, explicit.keySet(), merged.target().isExternal() || hasExternalPoint);
+    merged = withWork(merged, assignments, explicit.keySet());
     if (!merged.target().isExternal()) {
       return forOwnTarget(merged, required);
     }
@@ -108,6 +116,12 @@ final class Precedence {
       merged = extension.effective(merged, explicit);
     }
     return merged;
+  }
+
+  /// Adds the operations of the phases and of the warm-up.
+  private Configuration withWork(Configuration merged, List<Assignment> assignments, Set<String> explicit) {
+    Configuration limited = PhaseWork.effective(merged, Assignment.texts(assignments).keySet(), experiment.phases());
+    return MethodKeys.effective(limited, explicit, merged.target().isExternal() || hasExternalPoint);
   }
 
   private static boolean hasExternalPoint(ExperimentFile experiment) {

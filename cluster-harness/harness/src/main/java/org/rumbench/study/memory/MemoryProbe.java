@@ -12,7 +12,9 @@ import org.rumbench.harness.plan.MemoryBudget;
 import org.rumbench.harness.targets.NodeSample;
 import org.rumbench.result.Cell;
 import org.rumbench.result.Mark;
+import org.rumbench.result.MarkCause;
 import org.rumbench.result.MarkKind;
+import org.rumbench.result.Phase;
 import org.rumbench.result.Timeline;
 import org.rumbench.result.TimelineRow;
 import org.rumbench.storage.IoPurpose;
@@ -38,6 +40,8 @@ final class MemoryProbe implements Probe {
   private final Map<String, Double> observations = new TreeMap<>();
   private List<NodeSample> beforeReads = List.of();
   private long peakBytes;
+  /// Of the fullest node when the first measured phase begins; negative until then.
+  private long startBytes = -1;
 
   MemoryProbe(StudyContext context) {
     this.context = context;
@@ -53,6 +57,10 @@ final class MemoryProbe implements Probe {
 
   @Override
   public void beforePhase(String phase) {
+    if (startBytes < 0) {
+      startBytes =
+          context.target().sample().stream().mapToLong(node -> node.metrics().memory().totalBytes()).max().orElse(0);
+    }
     if (isReadOnly(phase)) {
       context.driver().setReadOnly(true);
       beforeReads = context.target().sample();
@@ -98,10 +106,20 @@ final class MemoryProbe implements Probe {
       return cell;
     }
     List<Mark> marks = new ArrayList<>(cell.marks());
-    marks.add(new Mark(MarkKind.OVER_BUDGET, String.format(Locale.ROOT,
-        "a node needed %.2f MiB of memory with a budget of %d MiB; its other results used that extra memory",
-        peakBytes / MemoryStudy.MIB, budgetBytes >> 20)));
+    String need = String.format(Locale.ROOT, "a node needed %.2f MiB of memory with a budget of %d MiB",
+        peakBytes / MemoryStudy.MIB, budgetBytes >> 20);
+    marks.add(hasFittedInWarmUp(cell, timeline)
+        ? new Mark(MarkKind.OVER_BUDGET, MarkCause.AFTER_WARM_UP,
+            need + ", after the warm-up; its later results used that extra memory")
+        : new Mark(MarkKind.OVER_BUDGET, need + "; its other results used that extra memory"));
     return cell.withMarks(marks);
+  }
+
+  /// Timed phases insert as many keys as the machine allows, which must not cast doubt on what the warm-up counted.
+  private boolean hasFittedInWarmUp(Cell cell, List<TimelineRow> timeline) {
+    return cell.phase(Phase.WARM_UP).isPresent() && startBytes >= 0 && startBytes <= budgetBytes
+        && timeline.stream().filter(row -> row.phase().equals(Phase.LOAD) || row.phase().equals(Phase.WARM_UP))
+            .allMatch(row -> Timeline.orZero(row.memoryBytes()) / nodes <= budgetBytes);
   }
 
   @Override

@@ -1,0 +1,150 @@
+package org.rumbench.harness.plan;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import org.rumbench.engine.EngineFactory;
+import org.rumbench.engine.EngineOptions;
+import org.rumbench.workload.OperationMix;
+import org.rumbench.workload.OperationType;
+import org.rumbench.workload.WorkloadSpec;
+
+/// The least memory in which the designs of a run hold the keys that its cells end with. Points that load equally many
+/// records get the need of the one that grows most, so that the workloads of a suite keep equal memory. One owner.
+final class KeyMemory {
+  /// Assumed throughput of a closed loop, whose inserts depend on it. A cluster's is divided by its replicas.
+  private static final double ENGINE_RATE = 250_000;
+  private static final double REPLICA_RATE = 60_000;
+  /// Bloom filters, which are never paged, with the older versions of each key.
+  private static final int FILTER_BYTES = 5;
+  /// Bitcask's hint entry, without the key.
+  private static final int HINT_BYTES = 30;
+  /// Less than Bitcask stores with a record, so that the records of a segment are not underestimated.
+  private static final int MIN_HEADER_BYTES = 16;
+  /// The active segment and the one being sealed have a hint buffer, and so has each output of a merge.
+  private static final int OPEN_SEGMENTS = 2;
+  private static final int MAX_MERGE_OUTPUTS = 5;
+  /// A merge holds a tombstone's hint twice, in buffers of up to twice their content.
+  private static final int TOMBSTONE_HINT_FACTOR = 4;
+  private static final String SEGMENT = "segmentBytes";
+  private static final double MIB = 1 << 20;
+
+  /// The keys of the whole store, the tombstones among them, and whether a design has them all in memory.
+  private record Need(double keys, double tombstones, boolean hasDirectory) {
+    Need max(Need other) {
+      return new Need(
+          Math.max(keys, other.keys), Math.max(tombstones, other.tombstones), hasDirectory || other.hasDirectory);
+    }
+  }
+
+  private final Map<Long, Need> byLoadedRecords = new HashMap<>();
+  private boolean hasRisen;
+
+  /// Takes a point into account, whose settings have their final warm-up and operation limits.
+  void add(Configuration settings, List<PhasePlan> phases, List<EngineFactory> designs) {
+    boolean hasDirectory = designs.stream().anyMatch(design -> JvmMemory.hasDirectory(design.name()))
+        && !PhaseWork.hasScans(settings, phases);
+    byLoadedRecords.merge(ExperimentPlan.workload(settings).insertCount(),
+        needOf(settings, phases, hasDirectory), (known, own) -> {
+          hasRisen |= !known.max(own).equals(known);
+          return known.max(own);
+        });
+  }
+
+  /// Whether a point has raised the need of an earlier one, which must then be planned again.
+  boolean hasRisen() {
+    return hasRisen;
+  }
+
+  /// A tombstone is a key until it is purged. A bare engine's merges keep those to about the number of its records.
+  private static Need needOf(Configuration settings, List<PhasePlan> phases, boolean hasDirectory) {
+    WorkloadSpec spec = ExperimentPlan.workload(settings);
+    double inserts = operations(settings, phases, OperationType.INSERT);
+    double deletes = operations(settings, phases, OperationType.DELETE);
+    double purged = settings.target().isBare() && spec.mix().isDeleteOldest()
+        ? Math.clamp(deletes - spec.insertCount(), 0, inserts)
+        : 0;
+    double keys = spec.insertCount() + inserts - purged;
+    return new Need(keys, Math.min(keys, deletes - purged), hasDirectory);
+  }
+
+  private static double operations(Configuration settings, List<PhasePlan> phases, OperationType type) {
+    WorkloadSpec spec = ExperimentPlan.workload(settings);
+    if (spec.mix().of(type) == 0) {
+      return 0;
+    }
+    double operations = new MethodChoice(settings, phases).script().inWarmUp(type);
+    double peakRate = settings.target().isBare() ? ENGINE_RATE : REPLICA_RATE / settings.doubleOf(ClusterSize.REPLICAS);
+    double closedRate = 0;
+    for (MeasuredPhase phase : MeasuredPhase.of(settings, phases)) {
+      String name = phase.plan().name();
+      OperationMix mix = phase.ownMix().orElse(spec.mix());
+      boolean isClosed = phase.plan().isClosed(settings);
+      closedRate = isClosed ? peakRate / PhaseWork.costInGets(spec, mix) : closedRate;
+      double rate = switch (phase.rate()) {
+        case RateSource.Closed _, RateSource.Recorded _ -> closedRate;
+        case RateSource.Fixed fixed -> fixed.operationsPerSecond();
+        case RateSource.OfBase base -> base.share() * closedRate;
+        case RateSource.OfPhase own -> own.share() * closedRate;
+      };
+      long extraSeconds = isClosed ? settings.longOf(name + PhasePlan.EXTRA) : 0;
+      long seconds = PhaseLength.seconds(settings, name, rate) + extraSeconds;
+      long limit = settings.longOf(name + ".operations");
+      operations += mix.shareOf(type) * (limit > 0 ? Math.min((double) limit, rate * seconds) : rate * seconds);
+    }
+    return operations;
+  }
+
+  /// For a point that was added, with the size options of a budget of `sizesMib`. Write buffers take half of that.
+  long leastMib(Configuration settings, Set<String> explicit, long sizesMib, List<EngineFactory> designs) {
+    double bytes = keysPerNode(settings) * FILTER_BYTES + sizesMib * MIB / 2;
+    for (EngineFactory design : designs) {
+      if (JvmMemory.hasDirectory(design.name()) && hasDirectory(settings)) {
+        bytes = Math.max(bytes, directoryBytes(settings, segmentBytes(settings, explicit, design, sizesMib)));
+      }
+    }
+    return (long) Math.ceil(bytes / MIB);
+  }
+
+  private static double segmentBytes(
+      Configuration settings, Set<String> explicit, EngineFactory design, long sizesMib) {
+    SortedMap<String, String> options = new TreeMap<>(design.optionsForBudget(sizesMib << 20));
+    String key = Settings.ENGINE_PREFIX + design.name() + "." + SEGMENT;
+    if (explicit.contains(key)) {
+      options.put(SEGMENT, settings.text(key));
+    }
+    return DataSize.bytesOf(new EngineOptions(options), SEGMENT);
+  }
+
+  private double directoryBytes(Configuration settings, double segmentBytes) {
+    WorkloadSpec spec = ExperimentPlan.workload(settings);
+    double recordBytes = spec.loadedBytes() / (double) spec.insertCount();
+    double keyBytes = recordBytes - spec.shape().meanValueBytes();
+    double hintBytes = HINT_BYTES + keyBytes;
+    double segmentRecords = Math.max(1, segmentBytes / (MIN_HEADER_BYTES + recordBytes));
+    double buffers = OPEN_SEGMENTS + Math.min(MAX_MERGE_OUTPUTS, Math.ceil(keysPerNode(settings) / segmentRecords));
+    // A buffer grows by doubling.
+    double bufferBytes = 2.0 * Long.highestOneBit((long) (segmentRecords * hintBytes));
+    // Merges gather tombstones in a few segments, whose hints are about as large as they are.
+    double tombstoneHintBytes =
+        Math.min(2 * segmentBytes, need(settings).tombstones / MemoryBudget.nodesPerCopy(settings) * hintBytes);
+    return keysPerNode(settings) * (JvmMemory.DIRECTORY_BYTES + keyBytes)
+        + buffers * bufferBytes + TOMBSTONE_HINT_FACTOR * tombstoneHintBytes;
+  }
+
+  double keysPerNode(Configuration settings) {
+    return need(settings).keys / MemoryBudget.nodesPerCopy(settings);
+  }
+
+  boolean hasDirectory(Configuration settings) {
+    return need(settings).hasDirectory;
+  }
+
+  private Need need(Configuration settings) {
+    return Objects.requireNonNull(byLoadedRecords.get(ExperimentPlan.workload(settings).insertCount()));
+  }
+}
