@@ -116,7 +116,8 @@ public final class AutoMemory {
   static Optional<String> keyNotice(PlannedPoint point, KeyMemory keys) {
     Configuration settings = point.configuration();
     long budgetMib = settings.longOf(MemoryBudget.KEY);
-    if (!fitsKeys(settings, Assignment.texts(point.assignments()).keySet()) || budgetMib <= wantedMib(settings)) {
+    if (!fitsKeys(settings, Assignment.texts(point.assignments()).keySet()) || !keys.knows(settings)
+        || budgetMib <= wantedMib(settings)) {
       return Optional.empty();
     }
     boolean hasDirectory = keys.hasDirectory(settings);

@@ -136,6 +136,11 @@ final class KeyMemory {
         + buffers * bufferBytes + TOMBSTONE_HINT_FACTOR * tombstoneHintBytes;
   }
 
+  /// False if the point's records were chosen after its budget, and from it.
+  boolean knows(Configuration settings) {
+    return byLoadedRecords.containsKey(ExperimentPlan.workload(settings).insertCount());
+  }
+
   double keysPerNode(Configuration settings) {
     return need(settings).keys / MemoryBudget.nodesPerCopy(settings);
   }

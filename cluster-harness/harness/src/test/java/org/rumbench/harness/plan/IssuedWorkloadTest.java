@@ -184,8 +184,8 @@ class IssuedWorkloadTest {
     }
     List<Issued> reads = issued.stream().filter(each -> each.type() == OperationType.READ).toList();
     assertThat(reads).allMatch(Issued::wasLive);
-    assertThat((double) Collections.max(reads.stream().collect(Collectors.groupingBy(Issued::key, Collectors.counting()))
-        .values())).isCloseTo(hottest, within(4 * Math.sqrt(hottest)));
+    Map<String, Long> counts = reads.stream().collect(Collectors.groupingBy(Issued::key, Collectors.counting()));
+    assertThat((double) Collections.max(counts.values())).isCloseTo(hottest, within(4 * Math.sqrt(hottest)));
     assertThat((double) reads.stream().filter(each -> !loaded.contains(each.key())).count())
         .isCloseTo(ofInserted, within(4 * Math.sqrt(ofInserted)));
   }
@@ -202,8 +202,8 @@ class IssuedWorkloadTest {
   @ParameterizedTest
   @CsvSource({"5, 34, constant, 0.8, 2.13", "10, 100, constant, 0.9, 6.25", "1, 12, constant, 0.5, 1",
     "1, 100, uniform, 0.8, 3.32", "1, 400, zipfian, 0.9, 5.29", "10, 100, constant, 0.8, ", "1, 900, uniform, 0.5, "})
-  void valuesCompressAsGivenOrAsThePlanSays(int fields, int length, String lengths, double given, @Nullable String ratio)
-      throws IOException {
+  void valuesCompressAsGivenOrAsThePlanSays(
+      int fields, int length, String lengths, double given, @Nullable String ratio) throws IOException {
     ExperimentPlan plan = plan("recordcount=3000\nfieldcount=%d\nfieldlength=%d\nfieldlengthdistribution=%s"
         .formatted(fields, length, lengths), "workload.valueCompressibility=" + given);
     WorkloadSpec spec = ExperimentPlan.workload(plan.base());

@@ -98,6 +98,13 @@ class AutomaticBudgetTest {
   }
 
   @Test
+  void recordsMayFollowFromTheBudget() throws IOException {
+    Path file = Files.writeString(directory.resolve("ratios.yaml"), "settings: {memory: {autoRatio: 5, dataRatio: 2}}");
+
+    assertThat(plan(file.toString(), "engines=bitcask").notices()).isEmpty();
+  }
+
+  @Test
   void theWorkloadsOfASuiteShareTheirMemoryAndTheirAgeing() {
     ExperimentPlan plan = plan("ycsb-suite", "SMALL workload.dataBytes=100MB engines=leveled,bitcask points=a,d,e");
 
