@@ -46,19 +46,18 @@ public record OwnFiles(String path) {
     }
   }
 
-  /// Applies `use` to an empty temporary directory, and then removes that and the files in it.
+  /// Applies `use` to an empty temporary directory, and then removes that and everything in it.
   public static <T> T temporarily(Function<OwnFiles, T> use) {
     try {
       Path path = TemporaryDirectory.present().newDirectory("rumbench-");
       try {
         return use.apply(new OwnFiles(path.toString()));
       } finally {
-        try (var files = Files.list(path)) {
-          for (Path file : files.toList()) {
+        try (var files = Files.walk(path)) {
+          for (Path file : files.toList().reversed()) {
             Files.delete(file);
           }
         }
-        Files.delete(path);
       }
     } catch (IOException e) {
       throw new DeviceException("use a temporary directory", e);
