@@ -30,7 +30,9 @@ phases:
   - {name: run, seconds: 18, commonShare: 0.2}
 points:
   a: {settings: {workload.spec: a}}
-  a-synced: {optional: true, settings: {workload.spec: a, durability: synced, workload.skipLongOpenLoops: true}}
+  a-synced:
+    optional: true
+    settings: {workload.spec: a, durability: synced, workload.phaseOverwrites: 0.02, workload.skipLongOpenLoops: true}
   b: {settings: {workload.spec: b}}
   c: {settings: {workload.spec: c}}
   # The inserts of a whole warm-up would give D a third more data.

@@ -112,7 +112,7 @@ public interface StorageEngine extends AutoCloseable {
   }
 
   /// Lifts or restores the design's rate limit for deleting obsolete files, if it has one. The harness lifts it while
-  /// it counts amplification, where no latency needs protection. A wrapper forwards this method.
+  /// it counts amplification or waits for the backlog, where no latency needs protection. A wrapper forwards it.
   default void setDeletionsLimited(boolean isLimited) {}
 
   /// Current figures. Cheap enough to call once a second.

@@ -3,6 +3,7 @@ package org.rumbench.workload;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 import org.rumbench.runtime.Completion;
 import org.rumbench.runtime.Entropy;
@@ -176,8 +177,13 @@ public final class Driver implements PhaseDriver {
 
   @Override
   public Completion start(DrivenPhase phase, PhaseListener listener) {
+    return start(phase, listener, loop::nanos);
+  }
+
+  /// The same for a phase whose window and seconds count from the time that `startNanos` gives when it begins.
+  public Completion start(DrivenPhase phase, PhaseListener listener, LongSupplier startNanos) {
     Completion ended = new Completion();
-    loop.execute(() -> begin(phase, listener, ended));
+    loop.execute(() -> begin(phase, listener, startNanos, ended));
     return ended;
   }
 
@@ -230,7 +236,7 @@ public final class Driver implements PhaseDriver {
     return generator().covered();
   }
 
-  private void begin(DrivenPhase phase, PhaseListener listener, Completion ended) {
+  private void begin(DrivenPhase phase, PhaseListener listener, LongSupplier startNanos, Completion ended) {
     if (current != null) {
       ended.fail(new IllegalStateException("phase " + current.phase().name() + " has not ended"));
       return;
@@ -242,7 +248,7 @@ public final class Driver implements PhaseDriver {
       }
       Entropy own = entropy.child("workload");
       DrivenPhase limited = stream instanceof TraceStream trace ? trace.beginPhase(phase, own) : phase;
-      long now = loop.nanos();
+      long now = startNanos.getAsLong();
       Pacer pacer = Pacer.of(limited, now, stream.loadCount(), settings, own);
       current = new PhaseRun(limited, pacer, now, settings, listener, ended);
       pump();

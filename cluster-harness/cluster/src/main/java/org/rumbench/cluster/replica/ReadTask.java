@@ -56,6 +56,11 @@ final class ReadTask implements LaneTask {
   }
 
   @Override
+  public boolean isUnordered() {
+    return !isDurable;
+  }
+
+  @Override
   public void run() {
     if (replica.nanos() - deadlineNanos > 0) {
       status = ReplicaStatus.EXPIRED;

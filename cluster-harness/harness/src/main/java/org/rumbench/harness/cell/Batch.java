@@ -13,6 +13,7 @@ import org.rumbench.harness.plan.ExperimentPlan;
 import org.rumbench.harness.plan.JvmMemory;
 import org.rumbench.harness.plan.MemoryBudget;
 import org.rumbench.harness.plan.PlannedCell;
+import org.rumbench.harness.plan.StoreKeys;
 import org.rumbench.harness.plan.Turns;
 
 /// Consecutive [UntimedCells] of a plan, which run side by side. Either all are simulated or none is.
@@ -74,7 +75,7 @@ public record Batch(List<PlannedCell> cells, List<PlannedCell> sharing, List<Pla
       return Neighbours.SAME_JVM;
     }
     EngineFactory design = Engines.named(cell.design(), cell.configuration());
-    boolean isSynced = cell.configuration().text("durability").equals("synced");
+    boolean isSynced = StoreKeys.isSynced(cell.configuration());
     return design.isOutside() || ByteAudit.isPlugin(design) || isSynced
         ? Neighbours.OTHER_PROCESSES
         : Neighbours.SAME_JVM;

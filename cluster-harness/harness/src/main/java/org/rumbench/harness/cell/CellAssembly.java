@@ -16,6 +16,7 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.rumbench.analysis.Warnings;
+import org.rumbench.cluster.version.VersionMode;
 import org.rumbench.engine.EngineFactory;
 import org.rumbench.engine.OwnAccount;
 import org.rumbench.harness.plan.CellScript;
@@ -25,8 +26,11 @@ import org.rumbench.harness.plan.Engines;
 import org.rumbench.harness.plan.Levels;
 import org.rumbench.harness.plan.MemoryBudget;
 import org.rumbench.harness.plan.PhasePlan;
+import org.rumbench.harness.plan.PlannedChanges;
+import org.rumbench.harness.plan.PlannedFaults;
 import org.rumbench.harness.plan.Settings;
 import org.rumbench.harness.plan.Share;
+import org.rumbench.harness.plan.StoreSettings;
 import org.rumbench.harness.plan.Turns;
 import org.rumbench.harness.targets.NodeSample;
 import org.rumbench.result.AcceptedOrigin;
@@ -206,7 +210,7 @@ final class CellAssembly {
     if (totals.missing() > 0 && isReadingItsWrites()) {
       fail("phase " + phase.name() + " did not find " + totals.missing() + " records that were acknowledged");
     }
-    if (!isCluster && result.staleness().stale() > totals.missing()) {
+    if (mustReadLastWrite() && result.staleness().stale() > totals.missing()) {
       fail("phase " + phase.name() + " read " + (result.staleness().stale() - totals.missing())
           + " values that an acknowledged write had replaced");
     }
@@ -224,6 +228,17 @@ final class CellAssembly {
   /// which is staleness then.
   private boolean isReadingItsWrites() {
     return !isCluster || Levels.isMeeting(settings);
+  }
+
+  /// Whether only a faulty engine can cause a stale read: on a bare engine, or on a cluster of our own with overlapping
+  /// quorums, one client's clock, and no planned fault or membership change.
+  private boolean mustReadLastWrite() {
+    if (!settings.target().isRealCluster()) {
+      return !isCluster;
+    }
+    return Levels.isMeeting(settings) && !Settings.hasHomes(settings)
+        && !PlannedFaults.needsInjection(settings) && !PlannedChanges.mayChange(settings)
+        && StoreSettings.cluster(settings).versionMode() == VersionMode.LAST_WRITE_WINS;
   }
 
   /// Marks the cell.

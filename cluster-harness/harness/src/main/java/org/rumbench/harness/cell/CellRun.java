@@ -1,6 +1,8 @@
 package org.rumbench.harness.cell;
 
 import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -79,6 +81,7 @@ final class CellRun {
   private volatile @Nullable Runnable stopping;
   private @Nullable Function<TurnReport, TurnToken> parent;
   private Optional<TurnTaker> turns = Optional.empty();
+  private Consumer<String> traceOutput = System.out::println;
 
   CellRun(CellRequest order, Consumer<String> progress) {
     this(order, progress, System::currentTimeMillis);
@@ -96,6 +99,11 @@ final class CellRun {
   /// Has the measured phases run in turns, each of which `awaitTurn` waits for. Call it before [#run].
   void takeTurns(Function<TurnReport, TurnToken> awaitTurn) {
     parent = awaitTurn;
+  }
+
+  /// Sends the stack trace of a failure elsewhere than to the standard output. Call it before [#run].
+  void setTraceOutput(Consumer<String> lines) {
+    traceOutput = lines;
   }
 
   /// Runs everything; a stopped run returns what it has.
@@ -153,7 +161,9 @@ final class CellRun {
           // What was measured until then is worth keeping; the parent prints the trace.
           isGivenUp = share.isPart();
           assembly.fail(target.loss().orElse(e.toString()));
-          e.printStackTrace(System.out);
+          StringWriter trace = new StringWriter();
+          e.printStackTrace(new PrintWriter(trace));
+          trace.toString().lines().forEach(traceOutput);
         }
         if (order.role() == PlannedCell.Role.FLOOR && !isStopped && !settings.target().isBare() && !NodeHosts.isOn(settings)) {
           assembly.addBareExchange(stage.bareExchangesPerSecond());
@@ -305,7 +315,7 @@ final class CellRun {
     List<NodeSample> begin = sampler.enter(LedgerSection.DRAIN);
     assembly.atBurst(begin);
     long drainStart = time.loop().nanos();
-    target.settle();
+    runner.awaitBacklog();
     List<NodeSample> end = sampler.leave();
     assembly.atSettled(begin, end, (time.loop().nanos() - drainStart) / 1e9, sampler.closeSpace());
     probes.all().forEach(probe -> probe.afterSettle(end));

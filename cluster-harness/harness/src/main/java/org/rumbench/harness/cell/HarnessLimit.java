@@ -62,7 +62,8 @@ final class HarnessLimit {
           use.processorSeconds() / seconds / Runtime.getRuntime().availableProcessors(),
           reads / StoreKeys.NODES.in(settings));
       return reason(load, Concurrency.inFlight(settings, plan), settings)
-          .map(reason -> new Mark(MarkKind.HARNESS_LIMIT, "phase " + phase.name() + ": " + reason).inPhase(phase.name()));
+          .map(reason -> new Mark(MarkKind.HARNESS_LIMIT, "phase " + phase.name() + ": " + reason))
+          .map(mark -> mark.inPhase(phase.name()));
     }
   }
 

@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.io.Writer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
@@ -90,6 +91,8 @@ public final class SharedJvm implements AutoCloseable {
   private final class HostedCell implements RunningCell {
     private final BlockingQueue<String> lines;
     private final Heartbeat heartbeat;
+    private final List<String> output = new ArrayList<>();
+    private Optional<String> abortReason = Optional.empty();
 
     HostedCell(BlockingQueue<String> lines, Heartbeat heartbeat) {
       this.lines = lines;
@@ -111,20 +114,24 @@ public final class SharedJvm implements AutoCloseable {
           return Integer.parseInt(line.substring(SharedJvmMain.EXIT.length()));
         } else if (line.startsWith(CellMain.LIVE)) {
           onFigures.accept(LiveFigures.decode(line.substring(CellMain.LIVE.length())));
-        } else {
+        } else if (line.startsWith(CellMain.PROGRESS)) {
           onProgress.accept(line.substring(CellMain.PROGRESS.length()));
+        } else if (line.startsWith(CellMain.ABORT)) {
+          abortReason = abortReason.or(() -> Optional.of(line.substring(CellMain.ABORT.length())));
+        } else {
+          output.add(line);
         }
       }
     }
 
     @Override
     public Optional<String> abortReason() {
-      return Optional.empty();
+      return abortReason;
     }
 
     @Override
     public List<String> lastLines() {
-      return List.of();
+      return List.copyOf(output);
     }
 
     /// Stops the other cells, too.

@@ -5,18 +5,19 @@ import java.io.IOException;
 import java.io.InputStreamReader;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import org.rumbench.harness.machine.UncaughtException;
 import org.rumbench.result.DraftLock;
 import org.rumbench.runtime.system.OrderlyExit;
 
 /// The program of a [SharedJvm]. It reads a request from each line of its input, and prints what [CellMain] would, after
-/// the cell's number. It explains no failure, because the parent runs a cell again in a JVM of its own if its result
-/// does not.
+/// the cell's number.
 public final class SharedJvmMain {
   /// Precedes the number of the cell, from 0, in each line.
   static final String CELL = "@cell ";
@@ -24,9 +25,12 @@ public final class SharedJvmMain {
   static final String EXIT = "@exit ";
 
   private static final long STOP_SECONDS = 18;
+  /// The number of the cell that started a thread.
+  private static final InheritableThreadLocal<Integer> OWNER = new InheritableThreadLocal<>();
 
   private final ExecutorService threads;
   private final Map<Integer, CellRun> running = new ConcurrentHashMap<>();
+  private final Map<Integer, CellWatchdog> watchdogs = new ConcurrentHashMap<>();
   private volatile boolean isStopped;
 
   private SharedJvmMain(int threadCount) {
@@ -36,7 +40,7 @@ public final class SharedJvmMain {
   /// Runs as many cells at a time as the only argument says, until its input ends.
   public static void main(String[] arguments) throws IOException {
     SharedJvmMain jvm = new SharedJvmMain(Integer.parseInt(arguments[0]));
-    Thread.setDefaultUncaughtExceptionHandler((_, _) -> die());
+    Thread.setDefaultUncaughtExceptionHandler(jvm::onUncaught);
     OrderlyExit.addHook(Thread.ofPlatform().unstarted(jvm::stop));
     ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor(Thread.ofPlatform().daemon().factory());
     var _ = timer.scheduleWithFixedDelay(jvm::showFigures, 1, 1, TimeUnit.SECONDS);
@@ -51,6 +55,17 @@ public final class SharedJvmMain {
     System.exit(0);
   }
 
+  /// Fails the cell of the thread. If it has none, or the shared memory ran out, the parent runs all cells again alone.
+  private void onUncaught(Thread thread, Throwable exception) {
+    Integer number = OWNER.get();
+    CellWatchdog watchdog = number == null ? null : watchdogs.get(number);
+    if (watchdog == null || exception instanceof OutOfMemoryError) {
+      die();
+    } else {
+      watchdog.uncaughtException(thread, exception);
+    }
+  }
+
   private static void die() {
     Runtime.getRuntime().halt(1);
   }
@@ -63,17 +78,27 @@ public final class SharedJvmMain {
 
   private int measure(int number, CellRequest request) {
     CellRun run = new CellRun(request, line -> print(number, CellMain.PROGRESS + line));
+    run.setTraceOutput(line -> print(number, line));
     running.put(number, run);
-    try (CellWatchdog watchdog =
-        new CellWatchdog(run, request.settings(), Thread.currentThread(), (_, _) -> die(), SharedJvmMain::die)) {
+    OWNER.set(number);
+    try (CellWatchdog watchdog = new CellWatchdog(run, request.settings(), Thread.currentThread(),
+        (reason, trace) -> printAbort(number, reason, trace), SharedJvmMain::die)) {
+      watchdogs.put(number, watchdog);
       watchdog.start();
-      int status = isStopped ? 1 : CellMain.measure(request, run, _ -> {});
+      int status = isStopped ? 1 : CellMain.measure(request, run, line -> print(number, line));
       return isStopped ? 1 : status;
-    } catch (RuntimeException _) {
+    } catch (RuntimeException e) {
+      printAbort(number, UncaughtException.line(Thread.currentThread(), e), UncaughtException.trace(e));
       return 1;
     } finally {
+      watchdogs.remove(number);
       running.remove(number);
     }
+  }
+
+  private static void printAbort(int number, String reason, List<String> trace) {
+    print(number, CellMain.ABORT + reason);
+    trace.forEach(line -> print(number, line));
   }
 
   private void showFigures() {

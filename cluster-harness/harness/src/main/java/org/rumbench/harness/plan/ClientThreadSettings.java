@@ -40,7 +40,8 @@ public final class ClientThreadSettings {
   /// What the set-up lacks for client threads, if anything.
   static Optional<String> unmetNeed(Configuration settings) {
     if (!settings.text(TraceSettings.KEY).equals("-")) {
-      return Optional.of("a generated workload on a bare engine; replay a trace with " + READ_THREADS + ", or on a cluster");
+      return Optional.of(
+          "a generated workload on a bare engine; replay a trace with " + READ_THREADS + ", or on a cluster");
     }
     return StudyPlan.all(settings).filter(study -> !study.needs().isEmpty() || study.ownPhase() != null).findFirst()
         .map(study -> study.key().name() + " to be off");

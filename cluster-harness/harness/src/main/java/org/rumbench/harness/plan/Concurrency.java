@@ -13,11 +13,12 @@ import org.rumbench.harness.plan.Assignment.Layer;
 /// takes on each target.
 public final class Concurrency {
   static final String KEY = "threads";
+  private static final int MAX_THREADS = 65_536;
   /// That number.
   public static final Key<Long> THREADS = Key.count(KEY, 0,
       "requests at once in a closed loop: client threads on a bare engine, operations in flight in a cluster; unless "
           + "set, the threadcount of a workload file; 0: clientThreads and inFlight decide")
-      .atMost(ClientThreadSettings.MAX_COUNT).with(Key.Trait.SWITCH);
+      .atMost(MAX_THREADS).with(Key.Trait.SWITCH);
   static final Key<Long> MAX_READ_LANES = Key.positive("cluster.maxReadLanes", 64,
       "limit of the read lanes that a node with storage threads gets for the requests in flight, unless "
           + "cluster.storageThreads is set").atMost(255).onlyOn(TargetKind::hasOwnNodes);
@@ -29,23 +30,26 @@ public final class Concurrency {
 
   private Concurrency() {}
 
-  /// Decides which of the settings that give a concurrency applies, and derives the threads of a bare engine. The one of
-  /// the highest layer wins, and any of them wins over the workload's `threadcount`.
+  /// Decides which of the settings that give a concurrency applies, and derives the threads of a bare engine. The one
+  /// of the highest layer wins, and any of them wins over the workload's `threadcount`.
   static Configuration withThreads(Configuration settings, List<Assignment> assignments, List<PhasePlan> phases) {
-    Optional<Assignment> own = highest(assignments.stream().filter(each -> each.key().equals(THREADS.name())).toList());
+    Optional<Assignment> own = highest(assignments.stream().filter(each -> each.key().equals(KEY)).toList());
     List<Assignment> rivals = assignments.stream().filter(each -> isRival(each.key(), settings, phases)).toList();
     Optional<Layer> rivalLayer = highest(rivals).map(Assignment::layer);
     long threads;
     if (own.isEmpty()) {
       threads = rivals.isEmpty() && canRunThreads(settings) ? threadCount(settings) : 0;
     } else {
-      threads = rivalLayer.filter(layer -> layer.compareTo(own.get().layer()) > 0).isPresent() ? 0 : THREADS.in(settings);
+      boolean isOverridden = rivalLayer.filter(layer -> layer.compareTo(own.get().layer()) > 0).isPresent();
+      threads = isOverridden ? 0 : THREADS.in(settings);
     }
     Map<String, String> derived = new TreeMap<>(Map.of(THREADS.name(), Long.toString(threads)));
     if (threads == 0) {
       return settings.with(derived);
     }
     if (settings.target().isBare()) {
+      UserException.require(threads <= ClientThreadSettings.MAX_COUNT, "a bare engine takes at most "
+          + ClientThreadSettings.MAX_COUNT + " threads, not " + threads + "; give fewer with --threads");
       derived.put(ClientThreadSettings.COUNT.name(), Long.toString(threads));
       derived.put(ClientThreadSettings.READ_THREADS.name(), "0");
     }
@@ -71,19 +75,11 @@ public final class Concurrency {
     return key.equals(ClientThreadSettings.COUNT.name()) || key.equals(ClientThreadSettings.READ_THREADS.name());
   }
 
-  /// The settings that give a run of a release without these keys the concurrency that it had; none if `plan` has it.
+  /// The setting that gives a run of a release without it the read lanes that it had; none if `plan` has those.
   static Map<String, String> ofEarlierRelease(ExperimentPlan plan) {
-    Map<String, String> texts = new TreeMap<>();
-    for (PlannedCell cell : plan.cells()) {
-      Configuration settings = cell.configuration();
-      if (THREADS.isOn(settings)) {
-        texts.put(KEY, "0");
-      }
-      if (followsLoad(settings) && readLanes(settings) > EARLIER_READ_LANES) {
-        texts.put(MAX_READ_LANES.name(), Integer.toString(EARLIER_READ_LANES));
-      }
-    }
-    return texts;
+    boolean hasMoreLanes = plan.cells().stream().map(PlannedCell::configuration)
+        .anyMatch(settings -> followsLoad(settings) && readLanes(settings) > EARLIER_READ_LANES);
+    return hasMoreLanes ? Map.of(MAX_READ_LANES.name(), Integer.toString(EARLIER_READ_LANES)) : Map.of();
   }
 
   /// Corrects which of these keys count as set: those whose values differ from an earlier release's behaviour.
@@ -116,9 +112,9 @@ public final class Concurrency {
       return 0;
     }
     String count = text.strip();
-    UserException.require(count.matches("[0-9]{1,9}") && Long.parseLong(count) <= ClientThreadSettings.MAX_COUNT,
+    UserException.require(count.matches("[0-9]{1,9}") && Long.parseLong(count) <= MAX_THREADS,
         "workload " + settings.text(WorkloadSettings.SPEC) + ": " + THREAD_COUNT + " is '" + count
-            + "', but must be a whole number up to " + ClientThreadSettings.MAX_COUNT + "; change it, or give --threads");
+            + "', but must be a whole number up to " + MAX_THREADS + "; change it, or give --threads");
     return Long.parseLong(count);
   }
 
@@ -140,6 +136,9 @@ public final class Concurrency {
           phase.name() + IN_FLIGHT, Long.toString(Math.ceilDiv(inFlight(settings, phase), THREADS.in(settings)))));
     }
     long storageThreads = StoreKeys.STORAGE_THREADS.in(settings);
+    if (storageThreads == 0 && THREADS.isOn(settings) && settings.target().isRealCluster()) {
+      storageThreads = AutoMemory.STORAGE_THREADS; // The event loop would run one get at a time.
+    }
     if (followsLoad(settings) && storageThreads > 0) {
       long lanes = Math.min(MAX_READ_LANES.in(settings), requestsPerNode(settings, mostInFlight(settings, phases)));
       derived.put(StoreKeys.STORAGE_THREADS.name(), Long.toString(Math.max(storageThreads, 1 + lanes)));
@@ -185,7 +184,8 @@ public final class Concurrency {
       return THREAD_COUNT + " has no effect: " + overriding.get() + " overrides it";
     }
     if (!canRunThreads(settings)) {
-      return THREAD_COUNT + " has no effect: client threads need " + ClientThreadSettings.unmetNeed(settings).orElseThrow();
+      return THREAD_COUNT + " has no effect: client threads need "
+          + ClientThreadSettings.unmetNeed(settings).orElseThrow();
     }
     return THREADS.isOn(settings) && hasEffect(settings, point.phases())
         ? THREAD_COUNT + "=" + THREADS.in(settings) + " sets the concurrency; --threads overrides it"

@@ -75,7 +75,9 @@ public final class PhaseLength {
   /// The notice for the named points, or for a run without any, that skip an open loop.
   static String skipNotice(List<String> points) {
     return "no latencies" + (points.isEmpty() ? "" : " at " + String.join(", ", points))
-        + ": an open loop that spans several compactions takes long at this size; --set " + SKIP + "=false runs it";
+        + ": an open loop that spans several compactions takes long at this size; "
+        + (points.isEmpty() ? "" : "--set points=" + String.join(",", points) + " ")
+        + "--set " + SKIP + "=false runs it";
   }
 
   /// Turns it off without `workload.dataBytes`, or if the command line gives the length of a phase, unless the

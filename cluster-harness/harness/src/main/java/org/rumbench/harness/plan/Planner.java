@@ -97,7 +97,8 @@ final class Planner {
 
   private ExperimentPlan expand() {
     List<Assignment> common = assignments(List.of());
-    Configuration base = located(common, () -> forPhases(precedence.resolve(common), common, experiment.phases()))
+    List<PhasePlan> all = experiment.phases();
+    Configuration base = located(common, () -> forPhases(precedence.resolve(common, all), common, all))
         .with(experiment.aliasTexts()).with(experiment.pointTexts(Assignment.texts(given).keySet()))
         .with(absentDesigns.isEmpty() ? Map.of() : Map.of(CheckRow.ABSENT_DESIGNS, String.join(",", absentDesigns)));
     List<String> designs = designs(base);
@@ -361,7 +362,7 @@ final class Planner {
     List<Assignment> assignments = assignments(varied);
     KeyEffects.checkOverrides(assignments);
     return located(assignments, () -> {
-      Configuration resolved = precedence.resolve(assignments);
+      Configuration resolved = precedence.resolve(assignments, listed);
       List<PhasePlan> phases = PhaseLength.withoutSkipped(resolved, withoutOmitted(resolved, listed));
       Configuration configuration = JvmMemory.effective(forPhases(resolved, assignments, phases), phases,
           Assignment.texts(assignments).keySet(), factories(designs));

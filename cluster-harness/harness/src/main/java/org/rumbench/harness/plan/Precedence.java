@@ -52,7 +52,7 @@ final class Precedence {
     return keyMemory;
   }
 
-  Configuration resolve(List<Assignment> assignments) {
+  Configuration resolve(List<Assignment> assignments, List<PhasePlan> phases) {
     Map<String, String> fixed = layers(assignments, Layer.SETTINGS, Layer.FIELD);
     Map<String, String> overrides = layers(assignments, Layer.POINT, Layer.COMMAND_LINE);
     Map<String, String> given = layers(assignments, Layer.COMMAND_LINE, Layer.COMMAND_LINE);
@@ -75,7 +75,7 @@ final class Precedence {
     if (Emulation.isOn(merged) && overrides.containsKey(DeviceSettings.KEY) && !overrides.containsKey("storage")) {
       explicit.remove("storage");
     }
-    merged = Concurrency.withThreads(merged, assignments, experiment.phases());
+    merged = Concurrency.withThreads(merged, assignments, phases);
     merged = DeviceSettings.effective(merged, explicit.keySet());
     settings.checkRanges(merged);
     if (Emulation.isOn(merged)) {

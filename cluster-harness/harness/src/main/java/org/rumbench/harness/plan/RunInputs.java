@@ -135,6 +135,10 @@ public final class RunInputs {
     }
     LATER_SWITCHES.stream().filter(key -> !recorded.containsKey(key.name()))
         .forEach(key -> set.putIfAbsent(key.name(), "false"));
+    boolean precedesThreads = !recorded.containsKey(Concurrency.KEY);
+    if (precedesThreads) {
+      set.put(Concurrency.KEY, "0"); // Its release ignored a workload's threadcount.
+    }
     boolean isOfOneSize =
         file.sweep().isEmpty() && file.points().isEmpty() && !given.containsKey(DataSize.BYTES.name());
     if ("true".equals(recorded.get(DataSize.FILL_TREE.name())) && !recorded.containsKey(UndecidedTimings.SKIP.name())
@@ -162,8 +166,16 @@ public final class RunInputs {
       earlier.put(DeviceSettings.BURST.name(), "0"); // In its release, `cloud` was a single queue.
     }
     earlier.keySet().removeIf(key -> recorded.containsKey(key) || set.containsKey(key));
+    if (precedesThreads && !set.containsKey(Settings.SHARED_JVM.name()) && hasUntimedEngines(run.plan())) {
+      earlier.put(Settings.SHARED_JVM.name(), "false"); // Its release ran them alone, and recorded their timings.
+    }
     set.putAll(earlier);
     return earlier.isEmpty() ? run : PlannedRun.of(file, set, reader);
+  }
+
+  private static boolean hasUntimedEngines(ExperimentPlan plan) {
+    return plan.cells().stream().anyMatch(
+        cell -> cell.configuration().target().isBare() && (!plan.showsTimings() || cell.script().agesForOthers()));
   }
 
   /// Whether a run has the stored experiment, workloads and traces, apart from paths, hosts and secrets.

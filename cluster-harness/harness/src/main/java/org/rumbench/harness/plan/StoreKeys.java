@@ -144,6 +144,11 @@ public final class StoreKeys {
 
   private StoreKeys() {}
 
+  /// Whether a write is acknowledged only after its fsync.
+  public static boolean isSynced(Configuration settings) {
+    return settings.text("durability").equals("synced");
+  }
+
   private static Key<Long> ofRepairs(String name, long value, String description) {
     return positive(name, value, description).onlyIf(
         settings -> REPAIR_INTERVAL.isOn(settings) || purges(settings) || PlannedChanges.mayChange(settings)

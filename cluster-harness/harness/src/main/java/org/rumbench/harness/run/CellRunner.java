@@ -104,8 +104,8 @@ final class CellRunner implements AutoCloseable {
     return runAlone(cell, new CellRequest(request.cell(), request.output(), request.data(), cooldown.endMillis()));
   }
 
-  /// On the real clock a second attempt could hide a rare bug, so a failure that is the cell's own stands. The shared
-  /// JVM does not say which of its cells ended it, and the kernel kills any process when memory runs out.
+  /// On the real clock a second attempt could hide a rare bug, so a failure that is the cell's own stands. One that
+  /// gave no reason went down with the shared JVM, or was killed when memory ran out.
   private static boolean mayBeVictim(
       CellRequest request, RunningCell process, int status, @Nullable CellResult result) {
     Optional<String> reason = process.abortReason().or(() -> ownReason(result));

@@ -1,5 +1,6 @@
 package org.rumbench.harness.run;
 
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -12,6 +13,7 @@ import org.rumbench.harness.plan.PhasePlan;
 import org.rumbench.harness.plan.PhaseWork;
 import org.rumbench.harness.plan.PlannedCell;
 import org.rumbench.harness.plan.Share;
+import org.rumbench.harness.plan.StoreKeys;
 
 /// The line of a plan on how many requests really run concurrently.
 final class ConcurrencyText {
@@ -20,9 +22,11 @@ final class ConcurrencyText {
   /// That of the closed loops; empty without one.
   static String of(PlannedCell cell) {
     Configuration settings = cell.configuration();
-    Map<String, List<String>> phases = cell.phases().stream().filter(phase -> phase.isClosed(settings))
-        .collect(Collectors.groupingBy(phase -> settings.target().isBare() ? ofEngine(settings, phase)
-            : ofCluster(settings, phase), LinkedHashMap::new, Collectors.mapping(PhasePlan::name, Collectors.toList())));
+    Map<String, List<String>> phases = new LinkedHashMap<>();
+    for (PhasePlan phase : cell.phases().stream().filter(each -> each.isClosed(settings)).toList()) {
+      String requests = settings.target().isBare() ? ofEngine(settings, phase) : ofCluster(settings, phase);
+      phases.computeIfAbsent(requests, _ -> new ArrayList<>()).add(phase.name());
+    }
     String text = phases.entrySet().stream()
         .map(each -> each.getKey() + (phases.size() == 1 ? "" : " in " + String.join(", ", each.getValue())))
         .collect(Collectors.joining("; "));
@@ -47,10 +51,11 @@ final class ConcurrencyText {
     if (readThreads > 0) {
       return requests(inFlight) + ", of which the engine runs " + ofNode(Math.min(inFlight, readThreads));
     }
-    boolean overlapsFsyncs = inFlight > 1 && settings.text("durability").equals("synced")
+    boolean overlapsFsyncs = inFlight > 1 && StoreKeys.isSynced(settings)
         && PhaseWork.measuresWrites(settings, List.of(phase));
+    String waiting = String.format(Locale.ROOT, ", and up to %,d writes that wait for an fsync", clients * inFlight);
     return requests(clients) + (clients == 1 ? ", on one thread" : ", on " + clients + " threads")
-        + (overlapsFsyncs ? String.format(Locale.ROOT, ", and up to %,d writes that wait for an fsync", clients * inFlight) : "");
+        + (overlapsFsyncs ? waiting : "");
   }
 
   private static String requests(long count) {

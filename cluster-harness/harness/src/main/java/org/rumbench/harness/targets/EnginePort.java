@@ -32,8 +32,6 @@ final class EnginePort implements KeyValueTarget {
   private final @Nullable OperationPaths paths;
   /// Null if reads run on the loop.
   private final @Nullable Lanes readers;
-  /// By reader thread: the reads that it was given and that have not completed.
-  private final int[] readsInFlight;
   private final Deque<Parked> parked = new ArrayDeque<>();
   private boolean isStalled;
 
@@ -47,7 +45,6 @@ final class EnginePort implements KeyValueTarget {
     private final Runnable onSynced = this::onSynced;
     private OperationCompletion completion = (_, _) -> {};
     private OperationOutcome outcome = OperationOutcome.FAILED;
-    private int reader;
 
     Slot(Operation operation) {
       this.operation = operation;
@@ -57,6 +54,11 @@ final class EnginePort implements KeyValueTarget {
     @Override
     public boolean isWrite() {
       return false;
+    }
+
+    @Override
+    public boolean isUnordered() {
+      return true;
     }
 
     @Override
@@ -75,7 +77,6 @@ final class EnginePort implements KeyValueTarget {
 
     @Override
     public void onRan() {
-      readsInFlight[reader]--;
       completion.onCompleted(operation, outcome);
     }
 
@@ -94,13 +95,12 @@ final class EnginePort implements KeyValueTarget {
   /// `toOwnLoop` takes a task from the engine's loop to `loop`.
   EnginePort(
       EngineTarget target, PreciseLoop loop, Executor toOwnLoop, @Nullable OperationPaths paths,
-      @Nullable Lanes readers, int readThreads) {
+      @Nullable Lanes readers) {
     this.target = target;
     this.loop = loop;
     this.toOwnLoop = toOwnLoop;
     this.paths = paths;
     this.readers = readers;
-    this.readsInFlight = new int[readThreads];
   }
 
   @Override
@@ -108,20 +108,10 @@ final class EnginePort implements KeyValueTarget {
     Slot slot = slotOf(operation);
     slot.completion = completion;
     if (readers != null && (operation.request() == Request.GET || operation.request() == Request.SCAN)) {
-      slot.reader = leastBusyReader();
-      readsInFlight[slot.reader]++;
-      readers.submit(slot.reader, slot);
+      readers.submit(0, slot);
     } else {
       execute(operation, completion, null);
     }
-  }
-
-  private int leastBusyReader() {
-    int least = 0;
-    for (int reader = 1; reader < readsInFlight.length; reader++) {
-      least = readsInFlight[reader] < readsInFlight[least] ? reader : least;
-    }
-    return least;
   }
 
   /// Calls the engine, and completes the operation unless it has to wait. `retried` is null on the first attempt.

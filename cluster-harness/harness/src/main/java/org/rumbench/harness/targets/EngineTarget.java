@@ -101,7 +101,7 @@ public final class EngineTarget implements MeasuredTarget {
     this.version = Math.max(0, engine.highestVersion());
     // The lane for writes stays idle.
     this.readers = readThreads == 0 ? null : new ThreadLanes(NODE, 1 + readThreads, environment.scheduler());
-    this.port = new EnginePort(this, loop, Runnable::run, paths, readers, readThreads);
+    this.port = new EnginePort(this, loop, Runnable::run, paths, readers);
   }
 
   private StorageEngine opened() {
@@ -152,7 +152,7 @@ public final class EngineTarget implements MeasuredTarget {
   /// A port for one more client, whose thread runs `ownLoop`. The engine reports the end of an fsync or a stall on the
   /// target's loop, which must run meanwhile.
   public KeyValueTarget portOn(PreciseLoop ownLoop) {
-    return new EnginePort(this, ownLoop, ownLoop, null, null, 0);
+    return new EnginePort(this, ownLoop, ownLoop, null, null);
   }
 
   /// The directory above the engine's; it must have one.

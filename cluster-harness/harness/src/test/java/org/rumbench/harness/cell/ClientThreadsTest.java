@@ -18,6 +18,7 @@ import org.rumbench.harness.UserException;
 import org.rumbench.harness.machine.Home;
 import org.rumbench.harness.run.ExperimentRun;
 import org.rumbench.result.Cell;
+import org.rumbench.result.Phase;
 import org.rumbench.result.RunChecks;
 import org.rumbench.result.RunStore;
 
@@ -35,7 +36,11 @@ final class ClientThreadsTest {
   @TempDir private Path directory;
 
   private List<Cell> run(String key, String value) throws IOException, InterruptedException {
-    Path file = Files.writeString(directory.resolve("x.yaml"), EXPERIMENT);
+    return run(EXPERIMENT, key, value);
+  }
+
+  private List<Cell> run(String experiment, String key, String value) throws IOException, InterruptedException {
+    Path file = Files.writeString(directory.resolve("x.yaml"), experiment);
     Path out = directory.resolve("run");
     PrintStream terminal = new PrintStream(OutputStream.nullOutputStream(), true, StandardCharsets.UTF_8);
     new ExperimentRun(new Home(directory), "test", terminal).run(file.toString(), Map.of(key, value), out);
@@ -52,6 +57,22 @@ final class ClientThreadsTest {
       assertThat(cell.phase("max").orElseThrow().okOperations()).isEqualTo(10_000);
       assertThat(cell.phase("run").orElseThrow().okOperations()).isEqualTo(300);
     });
+  }
+
+  @Test
+  @Tag("deep")
+  @Tag(JvmGuard.FORKS)
+  void twoHundredAndFiftySixThreadsFitTheAutomaticHeap() throws IOException, InterruptedException {
+    Cell cell = run("""
+        designs: [leveled]
+        settings: {target: engine, floor: false, jvm: {compiler: c1, minHeapMiB: 256}, max.seconds: 2,
+                   workload: {spec: f, records: 500, overwrites: 0}}
+        phases: [max]
+        """, "threads", "256").getFirst();
+
+    Phase max = cell.phase("max").orElseThrow();
+    assertThat(cell.isComplete()).isTrue();
+    assertThat(max.okOperations()).isPositive();
   }
 
   @Test

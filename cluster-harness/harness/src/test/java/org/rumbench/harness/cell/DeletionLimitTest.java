@@ -50,13 +50,14 @@ class DeletionLimitTest {
     ageingAndWarmUpDoNotWaitForIt("engines=leveled cluster.nodes=1 target=" + target);
   }
 
-  /// The first compaction replaces over 200 kB in several files, and the last of them waits for the others.
+  /// Compactions leave over 10 MB of obsolete files, which would take minutes. A stalled tree has under 3 MB in all.
   @Test
-  void theMeasuredPhasesAndTheDrainDo() throws IOException {
+  @Tag("deep")
+  void aMeasuredPhaseKeepsItButTheDrainDoesNotWait() throws IOException {
     Cell cell = TestCells.runLast(directory, EXPERIMENT,
-        "engines=leveled engine.*.deleteBytesPerSecond=256k max.operations=300 max.mix=update=1");
+        "engines=leveled engine.*.deleteBytesPerSecond=32k max.operations=15000 max.seconds=200 max.mix=update=1");
 
-    Phase writes = cell.phase(Phase.MAX).orElseThrow();
-    assertThat(writes.durationSeconds() + Objects.requireNonNull(cell.drain()).drainSeconds()).isGreaterThan(0.5);
+    assertThat(cell.isComplete()).as("%s", cell.marks()).isTrue();
+    assertThat(Objects.requireNonNull(cell.space()).burstBytes()).isGreaterThan(5_000_000);
   }
 }

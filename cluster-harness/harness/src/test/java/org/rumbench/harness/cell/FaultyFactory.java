@@ -52,6 +52,7 @@ public final class FaultyFactory implements EngineFactory {
     GET_THROWS,
     GET_HANGS,
     OWN_THREAD_THROWS,
+    HALTS_THE_JVM,
     /// From the write `faultyWrite` on, every write fails, and the engine reports that it has stopped.
     STOPS,
     /// The same, and that write never returns.
@@ -166,6 +167,9 @@ public final class FaultyFactory implements EngineFactory {
         Thread.ofPlatform().name("compactor").start(() -> {
           throw new ArithmeticException("planted");
         });
+      }
+      if (fault == Fault.HALTS_THE_JVM) {
+        Runtime.getRuntime().halt(1);
       }
       if (fault == Fault.CALLBACK_AFTER_KILL && calls.incrementAndGet() == FAULTY_GET) {
         Failures.report(new IllegalStateException("cannot store a hint", new KilledDiskException()));

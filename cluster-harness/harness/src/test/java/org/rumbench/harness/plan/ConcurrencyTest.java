@@ -20,15 +20,15 @@ import org.rumbench.harness.run.PlanText;
 final class ConcurrencyTest {
   @TempDir private Path directory;
 
-  /// `file` holds settings of the experiment, and `given` those of the command line, as `key=value` separated by spaces.
+  /// `file` holds settings of the experiment, and `given` those of the command line, as `key=value` with spaces.
   /// The workload `t16` has a `threadcount`.
   private PlannedRun plan(String file, String given) throws IOException {
     Files.writeString(directory.resolve("t16"), "recordcount=2000\nthreadcount=16\n");
     Path experiment = Files.writeString(directory.resolve("x.yaml"), """
         designs: [leveled, bitcask]
         phases: [max, run]
-        settings: {memory.autoRatio: 5, %s}
-        """.formatted(file.replace(" ", ", ").replace("=", ": ")));
+        settings: {memory.autoRatio: 5%s}
+        """.formatted((" " + file).stripTrailing().replace(" ", ", ").replace("=", ": ")));
     Map<String, String> arguments = new TreeMap<>();
     for (String each : given.isEmpty() ? List.<String>of() : List.of(given.split(" ", -1))) {
       arguments.put(each.substring(0, each.indexOf('=')), each.substring(each.indexOf('=') + 1));
@@ -42,36 +42,38 @@ final class ConcurrencyTest {
 
   @ParameterizedTest
   @CsvSource(delimiter = '|', textBlock = """
-      target=engine                                   | threads=16      | 16 requests at once, on 16 threads
-      target=engine durability=synced                 | threads=16      | 16 requests at once, on 16 threads
-      target=engine max.inFlight=8 readThreads=4      | threads=16      | 16 requests at once, on 16 threads
-      target=engine durability=synced                 | threads=1       | one request at a time, on one thread
-      target=engine workload.spec=t16                 | ''              | 16 requests at once, on 16 threads
-      target=engine workload.spec=t16                 | threads=4       | 4 requests at once, on 4 threads
-      target=engine workload.spec=t16                 | threads=0       | one request at a time, on one thread
-      target=engine workload.spec=t16                 | max.inFlight=16 | one request at a time, on one thread
-      target=engine threads=16                        | clientThreads=2 | 2 requests at once, on 2 threads
-      target=engine readThreads=4                     | ''              | 64 requests at once, of which the engine runs \
-      up to 4 reads and one write at a time
-      target=engine clientThreads=16 durability=synced | ''             | 16 requests at once, on 16 threads, and up to \
-      1,024 writes that wait for an fsync
-      target=embedded                                 | threads=16      | 16 requests at once; a node runs up to 16 reads \
-      and one write at a time
-      target=processes workload.spec=t16              | cluster.nodes=6 | 16 requests at once; a node runs up to 8 reads \
-      and one write at a time
-      target=embedded                                 | threads=500     | 500 requests at once; a node runs up to 64 \
-      reads and one write at a time
-      target=embedded cluster.storageThreads=4        | ''              | 64 requests at once; a node runs up to 3 reads \
-      and one write at a time
-      target=embedded cluster.storageThreads=0        | threads=16      | 16 requests at once; a node runs one read at a \
-      time
-      target=simulated device=nvme                    | ''              | 64 requests at once; a node runs up to 16 reads \
-      and one write at a time
-      target=simulated device=nvme                    | threads=32      | 32 requests at once; a node runs up to 32 reads \
-      and one write at a time
+      target=engine | threads=16 | 16 requests at once, on 16 threads
+      target=engine durability=synced | threads=16 | 16 requests at once, on 16 threads
+      target=engine max.inFlight=8 readThreads=4 | threads=16 | 16 requests at once, on 16 threads
+      target=engine durability=synced | threads=1 | one request at a time, on one thread
+      target=engine workload.spec=t16 | '' | 16 requests at once, on 16 threads
+      target=engine workload.spec=t16 | threads=4 | 4 requests at once, on 4 threads
+      target=engine workload.spec=t16 | threads=0 | one request at a time, on one thread
+      target=engine workload.spec=t16 | max.inFlight=16 | one request at a time, on one thread
+      target=engine threads=16 | clientThreads=2 | 2 requests at once, on 2 threads
+      target=engine readThreads=4 | '' \
+          | 64 requests at once, of which the engine runs up to 4 reads and one write at a time
+      target=engine clientThreads=16 durability=synced | '' \
+          | 16 requests at once, on 16 threads, and up to 1,024 writes that wait for an fsync
+      target=embedded | threads=16 | 16 requests at once; a node runs up to 16 reads and one write at a time
+      target=processes workload.spec=t16 | cluster.nodes=6 \
+          | 16 requests at once; a node runs up to 8 reads and one write at a time
+      target=embedded | threads=500 | 500 requests at once; a node runs up to 64 reads and one write at a time
+      target=embedded cluster.storageThreads=4 | '' \
+          | 64 requests at once; a node runs up to 3 reads and one write at a time
+      target=embedded cluster.storageThreads=0 | threads=16 | 16 requests at once; a node runs one read at a time
+      target=simulated device=nvme | '' | 64 requests at once; a node runs up to 16 reads and one write at a time
+      target=simulated device=nvme | threads=32 \
+          | 32 requests at once; a node runs up to 32 reads and one write at a time
       """)
   void thePlanPrintsTheRealConcurrency(String file, String given, String expected) throws IOException {
     assertThat(PlanText.lines(plan(file, given).plan())).contains("concurrency: " + expected);
+  }
+
+  @Test
+  void threadsTurnStorageThreadsOn() throws IOException {
+    assertThat(Concurrency.readLanes(settings(plan("", "memory.autoRatio=0")))).isOne();
+    assertThat(Concurrency.readLanes(settings(plan("", "memory.autoRatio=0 threads=16")))).isEqualTo(16);
   }
 
   @Test

@@ -59,8 +59,10 @@ class PreparedPlanTest {
 
     assertThat(openLoopSeconds(small)).isEqualTo(Map.of("f", 18L));
     assertThat(small.notices()).noneMatch(line -> line.startsWith("no latencies"));
-    assertThat(openLoopSeconds(suite(Map.of("points", "f", "workload.skipLongOpenLoops", "false"))))
-        .isEqualTo(Map.of("f", 135L));
+    assertThat(suite(Map.of()).notices()).anyMatch(
+        line -> line.endsWith("--set points=a-synced,f --set workload.skipLongOpenLoops=false runs it"));
+    assertThat(openLoopSeconds(suite(Map.of("points", "a-synced,f", "workload.skipLongOpenLoops", "false"))))
+        .containsEntry("f", 135L).containsKey("a-synced");
     assertThat(openLoopSeconds(suite(Map.of("points", "f", "run.seconds", "400")))).isEqualTo(Map.of("f", 400L));
   }
 

@@ -18,6 +18,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.rumbench.analysis.Intervals;
 import org.rumbench.analysis.Metric;
 import org.rumbench.analysis.MetricCatalogue;
@@ -33,7 +35,6 @@ import org.rumbench.result.MarkKind;
 import org.rumbench.result.RunChecks;
 import org.rumbench.result.RunRecord;
 import org.rumbench.result.RunStore;
-import org.rumbench.runtime.Seeds;
 
 /// Cells that only count, two at a time: each run is a process that sees two cores.
 @Tag("deep")
@@ -72,7 +73,7 @@ class SideBySideTest {
 
   @Test
   void countsAgreeWithThoseOfASerialRunAndNoTimingIsGiven() throws Exception {
-    long seed = Seeds.one(1);
+    long seed = 1;
     String arguments = "run " + write(COUNTED) + " --engines leveled,size-tiered,bitcask,wisckey "
         + "--set workload.records=4000 --set memory.budgetMiB=1 --set workload.seed=" + seed + " --out runs/";
     String output = finish(0, arguments + "beside");
@@ -107,19 +108,21 @@ class SideBySideTest {
         .isCloseTo(Metric.ENGINE_SPACE_PEAK.of(alone).orElseThrow(), withinPercentage(25));
   }
 
-  @Test
-  void aCellThatFailsByItselfGetsNoSecondAttempt() throws Exception {
-    String output = finish(ExperimentRun.FAILED, faulty(COUNTED, Fault.STOPS));
+  @ParameterizedTest
+  @CsvSource({"STOPS, first failure", "OWN_THREAD_THROWS, planted"})
+  void aCellThatFailsByItselfGetsNoSecondAttempt(Fault fault, String reason) throws Exception {
+    String output = finish(ExperimentRun.FAILED, faulty(COUNTED, fault));
 
-    assertThat(output).contains("first failure").doesNotContain("runs again");
+    assertThat(output).contains(reason);
     assertThat(verified("run").cells()).map(Cell::isComplete).containsExactly(false, true, true);
+    assertThat(verified("run").cells().getFirst().ranSideBySide()).as(output).isTrue();
   }
 
   @Test
   void aCellThatEndsTheSharedJvmLosesNoOther() throws Exception {
-    String output = finish(ExperimentRun.FAILED, faulty(COUNTED, Fault.OWN_THREAD_THROWS));
+    String output = finish(ExperimentRun.FAILED, faulty(COUNTED, Fault.HALTS_THE_JVM));
 
-    assertThat(output).contains("runs again alone", "planted");
+    assertThat(output).contains("runs again alone");
     assertThat(verified("run").cells()).map(Cell::isComplete).containsExactly(false, true, true);
   }
 

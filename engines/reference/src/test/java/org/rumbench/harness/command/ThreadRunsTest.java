@@ -73,11 +73,11 @@ class ThreadRunsTest {
     return RunStore.load(directory.resolve("run")).record();
   }
 
-  /// A get of the cluster asks two replicas.
+  /// A get of the cluster asks two replicas, and a hot key must not confine them to one lane.
   @ParameterizedTest
-  @CsvSource({"engine, 12, 16", "embedded, 12, 32"})
+  @CsvSource({"engine, 12, 16", "embedded, 26, 32"})
   void aPluginSeesTheConcurrentGets(String target, int least, int most) throws Exception {
-    run(0, Map.of("target", target, "workload.distribution", "uniform", "engine.planted.options", "fault=slow"));
+    run(0, Map.of("target", target, "engine.planted.options", "fault=slow"));
 
     assertThat(PlantedLibrary.MOST_GETS.get()).isBetween(least, most);
     assertThat(output.toString(UTF_8)).doesNotContain("cluster.storageThreads");
@@ -92,9 +92,11 @@ class ThreadRunsTest {
         .anyMatch(warning -> warning.matches("Limited by the harness .*set cluster.storageThreads=17.*"));
   }
 
-  @Test
-  void aStaleCacheFailsTheRun() throws Exception {
-    run(1, Map.of("workload.spec", "a", "engine.planted.options", "fault=stale"));
+  @ParameterizedTest
+  @ValueSource(strings = {"engine", "embedded"})
+  void aStaleCacheFailsTheRun(String target) throws Exception {
+    run(1, Map.of("target", target, "workload.spec", "a", "max.operations", "5000", "max.seconds", "60",
+        "engine.planted.options", "fault=stale"));
 
     assertThat(output.toString(UTF_8)).contains("values that an acknowledged write had replaced");
   }

@@ -8,7 +8,9 @@ import java.util.Map;
 import java.util.Queue;
 import java.util.concurrent.Executor;
 import java.util.function.Function;
+import java.util.function.LongSupplier;
 import org.rumbench.runtime.Completion;
+import org.rumbench.runtime.system.ProcessClock;
 import org.rumbench.workload.DrivenPhase;
 import org.rumbench.workload.DrivenSecond;
 import org.rumbench.workload.Driver;
@@ -43,8 +45,11 @@ public final class ClientThreads implements PhaseDriver, AutoCloseable {
   @Override
   public Completion start(DrivenPhase phase, PhaseListener listener) {
     SharedPhase shared = new SharedPhase(listener);
+    // A thread may wait long for a CPU. In a closed loop, a window of its own would add to the others' throughput.
+    long commonNanos = ProcessClock.nanos();
+    LongSupplier startNanos = phase instanceof DrivenPhase.Run ? ProcessClock::nanos : () -> commonNanos;
     for (Client client : clients) {
-      client.driver.start(phase, shared.newListener()).onDone(failure -> {
+      client.driver.start(phase, shared.newListener(), startNanos).onDone(failure -> {
         if (failure != null) {
           stop();
           owner.execute(() -> shared.fail(failure));

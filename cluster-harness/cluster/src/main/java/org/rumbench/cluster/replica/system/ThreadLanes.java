@@ -2,6 +2,7 @@ package org.rumbench.cluster.replica.system;
 
 import java.util.ArrayDeque;
 import java.util.concurrent.locks.LockSupport;
+import org.agrona.collections.IntArrayList;
 import org.rumbench.cluster.replica.LaneTask;
 import org.rumbench.cluster.replica.Lanes;
 import org.rumbench.runtime.Scheduler;
@@ -9,9 +10,9 @@ import org.rumbench.runtime.system.Failures;
 
 /// Lanes that are threads: reads of cold data wait for the device without holding up the node's loop.
 ///
-/// Lane 0 takes all writes (an engine takes writes from one thread at a time), the others the reads, by hash of the key;
-/// a single lane takes both. Completion events are handed to the loop in batches: one task on the loop drains all that
-/// have run by then.
+/// Lane 0 takes all writes (an engine takes writes from one thread at a time), the others the reads; a single lane
+/// takes both. An unordered read goes to the least busy lane, and any other by the hash of its key. Completion events
+/// are handed to the loop in batches: one task on the loop drains all that have run by then.
 public final class ThreadLanes implements Lanes {
   private final Scheduler scheduler;
   private final Lane[] lanes;
@@ -19,6 +20,10 @@ public final class ThreadLanes implements Lanes {
   private final ArrayDeque<LaneTask> ran = new ArrayDeque<>();
   /// Belongs to the loop.
   private final ArrayDeque<LaneTask> draining = new ArrayDeque<>();
+  /// The lane of each task in `ran`, under its lock.
+  private final IntArrayList ranOn = new IntArrayList();
+  /// By lane, the tasks whose completion events have not been drained. Belongs to the loop.
+  private final int[] pending;
   private final Runnable drain = this::drain;
   private boolean isClosed;
 
@@ -29,14 +34,17 @@ public final class ThreadLanes implements Lanes {
     }
     this.scheduler = scheduler;
     lanes = new Lane[count];
+    pending = new int[count];
     for (int i = 0; i < count; i++) {
-      lanes[i] = new Lane(owner + "-lane-" + i);
+      lanes[i] = new Lane(owner, i);
     }
   }
 
   @Override
   public void submit(long keyHash, LaneTask task) {
-    lanes[laneOf(keyHash, task)].add(task);
+    int lane = laneOf(keyHash, task);
+    pending[lane]++;
+    lanes[lane].add(task);
   }
 
   @Override
@@ -46,15 +54,27 @@ public final class ThreadLanes implements Lanes {
 
   @Override
   public int laneOf(long keyHash, LaneTask task) {
-    boolean isFirst = task.isWrite() || lanes.length == 1;
-    return isFirst ? 0 : 1 + (int) Long.remainderUnsigned(keyHash, lanes.length - 1);
+    if (task.isWrite() || lanes.length == 1) {
+      return 0;
+    }
+    return task.isUnordered() ? leastBusyReadLane() : 1 + (int) Long.remainderUnsigned(keyHash, lanes.length - 1);
   }
 
-  private void onRan(LaneTask task) {
+  /// The first idle one, so that a light load keeps to a few threads.
+  private int leastBusyReadLane() {
+    int least = 1;
+    for (int lane = 2; lane < lanes.length && pending[least] > 0; lane++) {
+      least = pending[lane] < pending[least] ? lane : least;
+    }
+    return least;
+  }
+
+  private void onRan(LaneTask task, int lane) {
     boolean isFirst;
     synchronized (ran) {
       isFirst = ran.isEmpty();
       ran.add(task);
+      ranOn.addInt(lane);
     }
     if (isFirst) {
       scheduler.execute(drain);
@@ -66,6 +86,10 @@ public final class ThreadLanes implements Lanes {
       while (!ran.isEmpty()) {
         draining.add(ran.remove());
       }
+      for (int i = 0; i < ranOn.size(); i++) {
+        pending[ranOn.getInt(i)]--;
+      }
+      ranOn.clear();
     }
     for (LaneTask task = draining.poll(); task != null; task = draining.poll()) {
       task.onRan();
@@ -105,10 +129,12 @@ public final class ThreadLanes implements Lanes {
         };
 
     private final ArrayDeque<LaneTask> tasks = new ArrayDeque<>();
+    private final int index;
     private final Thread thread;
 
-    Lane(String name) {
-      thread = Thread.ofPlatform().daemon().name(name).start(this);
+    Lane(String owner, int index) {
+      this.index = index;
+      thread = Thread.ofPlatform().daemon().name(owner + "-lane-" + index).start(this);
     }
 
     void add(LaneTask task) {
@@ -128,7 +154,7 @@ public final class ThreadLanes implements Lanes {
           Failures.report(thrown);
           task.onThrown(new IllegalStateException(thrown.toString(), thrown));
         }
-        onRan(task);
+        onRan(task, index);
       }
     }
 
