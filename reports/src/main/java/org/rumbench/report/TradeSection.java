@@ -8,6 +8,7 @@ import org.rumbench.analysis.CellSummary;
 import org.rumbench.analysis.Estimate;
 import org.rumbench.analysis.Headlines;
 import org.rumbench.analysis.Metric;
+import org.rumbench.analysis.Placing;
 import org.rumbench.report.draw.Choice;
 import org.rumbench.report.draw.Figures;
 import org.rumbench.report.draw.LineChart;
@@ -58,7 +59,8 @@ final class TradeSection {
       List<LineChart.Point> points = new ArrayList<>();
       for (SortedMap<String, String> point : view.points()) {
         Optional<CellSummary> summary =
-            view.at(point).stream().filter(each -> each.design().equals(design)).findFirst();
+            view.at(point).stream().filter(each -> each.design().equals(design)).findFirst()
+                .filter(each -> !trade.x().equals(Metric.MEMORY_PER_KEY) || Placing.isRanked(trade.x(), each));
         Optional<Estimate> x = summary.flatMap(each -> each.estimate(trade.x()));
         Optional<Estimate> y = summary.flatMap(each -> each.estimate(trade.y()));
         if (x.isPresent() && y.isPresent()) {

@@ -74,7 +74,8 @@ public final class Footprint {
   /// key, or for each 4 KiB of data. An external engine does not say where its index is.
   static boolean hasIndexInCache(CellSummary summary) {
     return summary.measured().stream().filter(cell -> bytesPerKey(cell).isPresent())
-        .anyMatch(cell -> cell.hasMark(MarkKind.OWN_COUNTERS) || !hasWholeIndex(cell));
+        .anyMatch(cell -> cell.hasMark(MarkKind.OWN_COUNTERS) || cell.design().equals("wisckey")
+            || !hasWholeIndex(cell));
   }
 
   private static boolean hasWholeIndex(Cell cell) {

@@ -53,7 +53,8 @@ final class Repeats {
   /// Why no verdict on a metric may rest on a cell.
   static Optional<MarkKind> refusal(Cell cell, Metric metric) {
     List<MarkKind> bypass = cell.hasBypassedDisk() ? List.of(MarkKind.CACHED_READS) : List.of();
-    return Stream.of(INCOMPLETE, UNLIKE, bypass, List.of(MarkKind.OVERLOADED, MarkKind.DISTURBED)).flatMap(List::stream)
+    List<MarkKind> distorted = List.of(MarkKind.OVERLOADED, MarkKind.DISTURBED, MarkKind.UNCOUNTED_WRITES);
+    return Stream.of(INCOMPLETE, UNLIKE, bypass, distorted).flatMap(List::stream)
         .filter(Warnings.on(cell, metric)::contains).findFirst();
   }
 

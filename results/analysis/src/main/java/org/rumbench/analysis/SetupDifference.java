@@ -40,6 +40,8 @@ public record SetupDifference(String name, @Nullable String base, @Nullable Stri
   private static final String JVM = "jvm.";
   private static final String JVM_FLAGS = "JVM flags";
   private static final String FORCED_FLUSHES = "workload.forcedFlushes";
+  /// An automatic one follows the designs and points of a run, so a difference in it is none of the build.
+  private static final String MEMORY_BUDGET = "memory.budgetMiB";
   private static final double GIB = 1 << 30;
 
   /// Settings that change no metric.
@@ -95,8 +97,8 @@ public record SetupDifference(String name, @Nullable String base, @Nullable Stri
       String first = base.provenance().configuration().get(key);
       String second = candidate.provenance().configuration().get(key);
       if (first == null || second == null || !canBeEqual(first, second, key.startsWith(WORKLOAD) ? "(?s).*" : "[^;]*")) {
-        all.add(new SetupDifference(key, first, second,
-            isFromBuild(base, candidate, key) && isFromBuild(candidate, base, key) && !setsDataSize(base, key)));
+        all.add(new SetupDifference(key, first, second, !key.equals(MEMORY_BUDGET)
+            && isFromBuild(base, candidate, key) && isFromBuild(candidate, base, key) && !setsDataSize(base, key)));
       }
     }
     if (!isSimulated) {

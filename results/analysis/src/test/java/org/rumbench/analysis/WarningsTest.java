@@ -49,6 +49,13 @@ class WarningsTest {
   }
 
   @Test
+  void noGoalOrComparisonRestsOnWritesThatWereNotCounted() throws IOException {
+    Cell cell = marked(MarkKind.UNCOUNTED_WRITES, "it dirtied 4.0 bytes of pages for each byte that was counted");
+    assertThat(Repeats.refusal(cell, Metric.ENGINE_WRITE)).contains(MarkKind.UNCOUNTED_WRITES);
+    assertThat(Repeats.refusal(cell, Metric.MAX_THROUGHPUT)).isEmpty();
+  }
+
+  @Test
   void aWarningWithoutAPhaseAppliesToAllPhases() throws IOException {
     assertThat(affected(marked(MarkKind.DISTURBED, "busy"))).containsExactly(Metric.MAX_THROUGHPUT, Metric.READ_P50);
   }

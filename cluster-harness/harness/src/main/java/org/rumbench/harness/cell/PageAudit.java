@@ -11,17 +11,20 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.rumbench.engine.OwnAccount;
 import org.rumbench.harness.machine.Machine;
 import org.rumbench.harness.machine.ProcessMeter;
 import org.rumbench.harness.plan.Configuration;
 import org.rumbench.harness.plan.DirectReads;
 import org.rumbench.harness.plan.NodeDirectories;
 import org.rumbench.harness.plan.NodeHosts;
+import org.rumbench.harness.plan.TraceSettings;
 import org.rumbench.harness.targets.MeasuredTarget;
 import org.rumbench.harness.targets.NodeSample;
 import org.rumbench.result.Cell;
 import org.rumbench.result.Mark;
 import org.rumbench.result.MarkKind;
+import org.rumbench.result.Phase;
 import org.rumbench.result.TimelineRow;
 import org.rumbench.storage.LedgerSnapshot;
 import org.rumbench.storage.system.PageCache;
@@ -44,6 +47,8 @@ final class PageAudit implements Probe, OperationObserver {
   /// A smaller store has too few pages to exceed the count of a sample.
   private static final long MIN_STORE_BYTES = 4 * SAMPLE_BYTES;
   private static final int MAX_REREADS = 3;
+  /// A line of the OPTIONS file that RocksDB writes.
+  private static final String ROCKSDB_VERSION = "rocksdb_version=";
 
   private final CellRequest order;
   private final MeasuredTarget target;
@@ -75,13 +80,25 @@ final class PageAudit implements Probe, OperationObserver {
     if (!DirectReads.needsPageCounts(order.design(), order.settings())) {
       return Optional.empty();
     }
+    OwnAccount account = target.account();
+    if (account != null && account.settings().contains(ROCKSDB_VERSION)) {
+      return Optional.empty(); // A fork of RocksDB only appends, too.
+    }
     PageAudit audit = new PageAudit(order, target);
-    driver.observe(audit);
+    if (TraceSettings.isOn(order.settings())) {
+      // Its first writes may be inserts, which even a B-tree appends.
+      audit.obstacle = "a trace has no warm-up to sample; with durability=synced, compare storage-write";
+    } else {
+      driver.observe(audit);
+    }
     return Optional.of(audit);
   }
 
   @Override
   public synchronized void afterSlice(String phase) {
+    if (!obstacle.isEmpty()) {
+      return;
+    }
     if (isSampling && begin != null) {
       return; // The slices are shorter than a sample.
     }
@@ -152,9 +169,11 @@ final class PageAudit implements Probe, OperationObserver {
     clientBytes += bytes;
     Counts first = begin;
     if (isSampling && first != null && clientBytes >= SAMPLE_BYTES) {
-      isSampling = false;
       Counts sample = counts().since(first);
-      if (sample.countedBytes > 0) {
+      clientBytes = 0;
+      // A log that compresses well takes more writes to dwarf its partial page.
+      if (sample.countedBytes >= SAMPLE_BYTES / 2) {
+        isSampling = false;
         samples.add(sample);
       }
     }
@@ -182,9 +201,12 @@ final class PageAudit implements Probe, OperationObserver {
     if (cell.amplifications().isEmpty() || cell.hasMark(MarkKind.UNCOUNTED_WRITES)) {
       return cell;
     }
-    // The count of the whole cell, which others skip with fsyncs, finds a mapping that the samples have missed.
+    // The count of whole phases finds a mapping that the samples have missed. With fsyncs, a slow open loop would pay
+    // a page for each write.
+    List<Phase> untimed = cell.phases().stream()
+        .filter(phase -> phase.name().equals(Phase.LOAD) || phase.name().equals(Phase.WARM_UP)).toList();
     Optional<Mark> warning = finding(cell).map(reason -> new Mark(MarkKind.UNCOUNTED_WRITES, reason))
-        .or(() -> UncountedWrites.mark(cell.phases(), cell.ledger()));
+        .or(() -> UncountedWrites.mark(untimed, cell.ledger()));
     return cell.withMarks(Stream.concat(cell.marks().stream(), warning.stream()).toList());
   }
 

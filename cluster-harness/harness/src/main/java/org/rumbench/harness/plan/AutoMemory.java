@@ -121,12 +121,13 @@ public final class AutoMemory {
       return Optional.empty();
     }
     boolean hasDirectory = keys.hasDirectory(settings);
+    String holders = point.designs().contains("memory") ? "bitcask and memory" : "bitcask";
     return Optional.of(String.format(Locale.ROOT,
         "%s for up to %,.0f keys per node, so every design gets %d MiB of memory instead of %d, with the same write "
             + "buffers; to keep the ratio to the data, %sset %s=%d and accept OVER_BUDGET",
         hasDirectory ? "Bitcask's key directory needs room" : "Bloom filters need room", keys.keysPerNode(settings),
-        budgetMib, wantedMib(settings), hasDirectory ? "leave bitcask out of --engines, or " : "", MemoryBudget.KEY,
-        wantedMib(settings)));
+        budgetMib, wantedMib(settings), hasDirectory ? "leave " + holders + " out of --engines, or " : "",
+        MemoryBudget.KEY, wantedMib(settings)));
   }
 
   private static double ratio(Configuration settings) {

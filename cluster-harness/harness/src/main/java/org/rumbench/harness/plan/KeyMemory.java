@@ -18,6 +18,7 @@ import org.rumbench.workload.WorkloadSpec;
 final class KeyMemory {
   /// Assumed throughput of a closed loop, whose inserts depend on it. A cluster's is divided by its replicas.
   private static final double ENGINE_RATE = 250_000;
+  private static final double READING_ENGINE_RATE = 50_000;
   private static final double REPLICA_RATE = 60_000;
   /// Bloom filters, which are never paged, with the older versions of each key.
   private static final int FILTER_BYTES = 5;
@@ -30,6 +31,9 @@ final class KeyMemory {
   private static final int MAX_MERGE_OUTPUTS = 5;
   /// A merge holds a tombstone's hint twice, in buffers of up to twice their content.
   private static final int TOMBSTONE_HINT_FACTOR = 4;
+  /// That design has Bitcask's key directory, in this share of its budget.
+  private static final String MEMORY = "memory";
+  private static final double MEMORY_TABLE_SHARE = 0.75;
   private static final String SEGMENT = "segmentBytes";
   private static final double MIB = 1 << 20;
 
@@ -46,13 +50,16 @@ final class KeyMemory {
 
   /// Takes a point into account, whose settings have their final warm-up and operation limits.
   void add(Configuration settings, List<PhasePlan> phases, List<EngineFactory> designs) {
-    boolean hasDirectory = designs.stream().anyMatch(design -> JvmMemory.hasDirectory(design.name()))
-        && !PhaseWork.hasScans(settings, phases);
+    boolean hasDirectory = designs.stream().anyMatch(KeyMemory::holdsAllKeys) && !PhaseWork.hasScans(settings, phases);
     byLoadedRecords.merge(ExperimentPlan.workload(settings).insertCount(),
         needOf(settings, phases, hasDirectory), (known, own) -> {
           hasRisen |= !known.max(own).equals(known);
           return known.max(own);
         });
+  }
+
+  private static boolean holdsAllKeys(EngineFactory design) {
+    return JvmMemory.hasDirectory(design.name()) || design.name().equals(MEMORY);
   }
 
   /// Whether a point has raised the need of an earlier one, which must then be planned again.
@@ -78,7 +85,8 @@ final class KeyMemory {
       return 0;
     }
     double operations = new MethodChoice(settings, phases).script().inWarmUp(type);
-    double peakRate = settings.target().isBare() ? ENGINE_RATE : REPLICA_RATE / settings.doubleOf(ClusterSize.REPLICAS);
+    double engineRate = spec.mix().read() > 0 ? READING_ENGINE_RATE : ENGINE_RATE;
+    double peakRate = settings.target().isBare() ? engineRate : REPLICA_RATE / settings.doubleOf(ClusterSize.REPLICAS);
     double closedRate = 0;
     for (MeasuredPhase phase : MeasuredPhase.of(settings, phases)) {
       String name = phase.plan().name();
@@ -103,8 +111,9 @@ final class KeyMemory {
   long leastMib(Configuration settings, Set<String> explicit, long sizesMib, List<EngineFactory> designs) {
     double bytes = keysPerNode(settings) * FILTER_BYTES + sizesMib * MIB / 2;
     for (EngineFactory design : designs) {
-      if (JvmMemory.hasDirectory(design.name()) && hasDirectory(settings)) {
-        bytes = Math.max(bytes, directoryBytes(settings, segmentBytes(settings, explicit, design, sizesMib)));
+      if (holdsAllKeys(design) && hasDirectory(settings)) {
+        double share = design.name().equals(MEMORY) ? MEMORY_TABLE_SHARE : 1;
+        bytes = Math.max(bytes, directoryBytes(settings, segmentBytes(settings, explicit, design, sizesMib)) / share);
       }
     }
     return (long) Math.ceil(bytes / MIB);

@@ -88,7 +88,7 @@ final class Precedence {
     merged = PhaseLength.effective(merged, given.keySet(), experiment.phases());
     merged = AutoMemory.withDeepTree(merged, overrides.keySet());
     if (AutoMemory.fitsKeys(merged, explicit.keySet())) {
-      keyMemory.add(withWork(merged, assignments, explicit.keySet()), experiment.phases(), designs(assignments));
+      keyMemory.add(withWork(merged, assignments, explicit.keySet()), phases, designs(assignments));
     }
     merged = AutoMemory.effective(merged, explicit.keySet(), keyMemory, designs(assignments));
     merged = ExternalEngines.effective(merged, explicit.keySet(), designs(assignments));

@@ -64,7 +64,7 @@ public final class SummaryTable {
       new Column("final space", Metric.ENGINE_SPACE, "disk bytes per live byte at the end, one point of a compaction cycle"),
       new Column("peak", Metric.ENGINE_SPACE_PEAK, "the most in any phase, with preallocated space"),
       new Column("memory", Metric.MEMORY_PEAK_PER_NODE, "peak of a node"),
-      new Column("per key", Metric.MEMORY_PER_KEY, "indexes, filters and key directory"));
+      new Column("per key", Metric.MEMORY_PER_KEY, "indexes, filters and key directory, outside caches"));
   private static final List<Metric> OMITTED_IF_ZERO = List.of(Metric.STALE_READS, Metric.READ_BEFORE_WRITE);
   private static final List<String> PHASE_HEADER =
       List.of("op/s", "read p50", "read p99", "read p99.9", "read max", "update p50", "update p99", "update p99.9",

@@ -60,7 +60,7 @@ record FrontierView(Map<String, String> settings, List<String> designs, List<Cel
     boolean isBehind = summary.isOverloaded() || summary.cells().stream().flatMap(cell -> cell.marks().stream())
         .anyMatch(mark -> mark.scoped().cause() == MarkCause.BACKLOG);
     return isBehind ? Optional.of("fell behind")
-        : summary.marks().contains(MarkKind.OVER_BUDGET) ? Optional.of("exceeded the memory budget")
+        : summary.warnings(WRITE).contains(MarkKind.OVER_BUDGET) ? Optional.of("exceeded the memory budget")
         : summary.cells().stream().anyMatch(Cell::lacksWrites) ? Optional.of("did not count its writes")
         : summary.marks().contains(MarkKind.UNCOUNTED_WRITES) ? Optional.of("may have written more than was counted")
         : value(summary, WRITE) > 0 ? Optional.empty() : Optional.of("was not measured");

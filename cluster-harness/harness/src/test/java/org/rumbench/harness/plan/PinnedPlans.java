@@ -58,7 +58,7 @@ public final class PinnedPlans {
   }
 
   private static boolean isOfMachine(String line) {
-    return line.contains("has no direct I/O") || line.contains("the environment passes")
+    return line.contains("so the data go to") || line.contains("the environment passes")
         || line.matches("(no )?turns: .*|notice: the data are on .*")
         || ProcessMeter.notices().stream().anyMatch(line::endsWith);
   }

@@ -90,6 +90,15 @@ class AutomaticBudgetTest {
   }
 
   @Test
+  void theDesignThatKeepsItsValuesInMemoryGetsRoomForItsKeysToo() {
+    ExperimentPlan plan = plan("tour", "SMALL workload.dataBytes=8MB engines=memory,leveled");
+    long budgetBytes = Long.parseLong(values(plan, MemoryBudget.KEY).getFirst()) << 20;
+
+    assertThat(budgetBytes).isGreaterThan(6 << 20);
+    assertThat(values(plan, "engine.memory.memoryBytes")).containsExactly(Long.toString(budgetBytes / 4 * 3));
+  }
+
+  @Test
   void aGivenBudgetKeepsItsOwnSizes() {
     ExperimentPlan plan = plan(AdHocExperiment.NAME, "SMALL workload.dataBytes=20MB memory.budgetMiB=32");
 

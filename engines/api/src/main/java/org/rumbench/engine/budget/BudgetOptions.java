@@ -21,6 +21,10 @@ public final class BudgetOptions {
   private static final String BLOCK_CACHE = "blockCacheBytes";
   private static final String IMMUTABLES = "maxImmutableMemtables";
 
+  /// The options that are all the memory of `memory`, of a library, of SQLite and of MVStore.
+  private static final List<String> WHOLE_MEMORY =
+      List.of("memoryBytes", "budgetBytes", "cacheBytes", "cacheMebibytes");
+
   private BudgetOptions() {}
 
   /// The defaults of the options that are declared to scale, and of undeclared ones among `sizes`, in proportion to the
@@ -62,13 +66,16 @@ public final class BudgetOptions {
   }
 
   /// The design's options for a budget of `sizesBytes`. One with a memory target gets that, and its block cache, for
-  /// the budget that it really has. So does an external engine, which has no other cache.
+  /// the budget that it really has. So does an external engine, which has no other cache, and so does a design whose
+  /// memory is one option.
   public static Map<String, String> withSizes(EngineFactory design, long budgetBytes, long sizesBytes) {
     Map<String, String> options = new TreeMap<>(design.optionsForBudget(sizesBytes));
     if (options.containsKey(MEMORY_TARGET) || design.isOutside()) {
       Map<String, String> real = design.optionsForBudget(budgetBytes);
       List.of(MEMORY_TARGET, BLOCK_CACHE).forEach(name -> options.computeIfPresent(name, (_, _) -> real.get(name)));
     }
+    WHOLE_MEMORY.forEach(
+        name -> options.computeIfPresent(name, (_, _) -> design.optionsForBudget(budgetBytes).get(name)));
     return options;
   }
 }

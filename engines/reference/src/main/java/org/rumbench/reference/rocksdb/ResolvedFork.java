@@ -49,7 +49,10 @@ public final class ResolvedFork {
     Map<String, String> values = RocksdbDefaults.values(optionsFile);
     RocksdbDefaults.values(text.toString()).forEach((name, value) -> {
       if (!isWritten(name, values)) {
-        values.put(name, value);
+        // RocksDB may have left out an option that only the fork knows because it is a secret.
+        boolean isHarmless =
+            value.matches("[0-9.:]+|true|false") || OptionNames.UNWRITTEN.containsKey(name.split("\\.", 2)[0]);
+        values.put(name, isHarmless ? value : "REDACTED");
         usual.putIfAbsent(name, "unknown");
       }
     });

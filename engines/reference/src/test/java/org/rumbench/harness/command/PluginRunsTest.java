@@ -29,6 +29,7 @@ import org.rumbench.engine.EngineFactory;
 import org.rumbench.harness.cell.JvmGuard;
 import org.rumbench.harness.machine.Home;
 import org.rumbench.harness.machine.Machine;
+import org.rumbench.harness.plan.Configuration;
 import org.rumbench.harness.plan.DirectReads;
 import org.rumbench.harness.plan.Engines;
 import org.rumbench.harness.plan.ExperimentFile;
@@ -164,6 +165,18 @@ class PluginRunsTest {
         Map.of("engines", "slot-library,sqlite,mvstore,rocksdb-leveled,leveled"), Engines.all());
 
     assertThat(plan.cells()).map(DirectReads::needsTemporaryParent).containsExactly(true, true, true, false, false);
+  }
+
+  @Test
+  void aLibraryGetsTheWholeBudgetThatKeysHaveRaised() throws IOException {
+    addPlugins();
+    Configuration settings = ExperimentPlan.of(ExperimentFile.find("tour", Path.of("../../workloads/experiments")),
+        Map.of("engines", "slot-library,sqlite,bitcask", "workload.ycsb.fieldcount", "1", "workload.dataBytes", "20MB"),
+        Engines.all()).base();
+
+    assertThat(settings.longOf("memory.sizesMiB")).isEqualTo(4);
+    assertThat(List.of("engine.slot-library.budgetBytes", "engine.sqlite.cacheBytes"))
+        .allMatch(key -> settings.longOf(key) > (settings.longOf("memory.budgetMiB") - 2) << 20);
   }
 
   @Test

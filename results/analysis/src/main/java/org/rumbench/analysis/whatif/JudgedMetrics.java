@@ -8,6 +8,7 @@ import org.rumbench.analysis.CellSummary;
 import org.rumbench.analysis.Headlines;
 import org.rumbench.analysis.Metric;
 import org.rumbench.analysis.MetricCatalogue;
+import org.rumbench.analysis.Placing;
 import org.rumbench.result.Direction;
 import org.rumbench.result.RunRecord;
 
@@ -38,6 +39,7 @@ record JudgedMetrics(List<Metric> headlines, List<Metric> gains, List<Metric> al
     List<Metric> headlines = Stream.concat(named.stream(), Headlines.of(run).stream())
         .filter(metric -> metric.spec().direction() != Direction.NONE)
         .filter(metric -> run.experiment().showsTimings() || !metric.isTimed())
+        .filter(metric -> !metric.equals(Metric.MEMORY_PER_KEY) || Placing.isRanked(metric, base))
         .filter(metric -> !hasBudget || !isMemory(metric) || named.contains(metric) || requested.contains(metric))
         .distinct().toList();
     List<Metric> gains =

@@ -199,7 +199,7 @@ public record VariantRow(
   }
 
   static boolean isOverBudget(CellSummary summary) {
-    return summary.marks().contains(MarkKind.OVER_BUDGET);
+    return summary.warnings(Metric.ENGINE_WRITE).contains(MarkKind.OVER_BUDGET);
   }
 
   Stream<PairVerdict> losses() {
