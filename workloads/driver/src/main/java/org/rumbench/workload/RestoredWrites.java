@@ -1,7 +1,5 @@
 package org.rumbench.workload;
 
-import java.util.concurrent.atomic.AtomicLong;
-
 /// The writes of an earlier driver that were the latest of their records. A read of any other one is stale, under
 /// every quorum, since all replicas began with these. Costs one bit per write. Any thread, once all are added.
 final class RestoredWrites {
@@ -10,7 +8,7 @@ final class RestoredWrites {
   private final long operations;
   /// By stream position, from the lowest of the load.
   private final long[] isLatest;
-  private final AtomicLong lost = new AtomicLong();
+  private long lost;
 
   RestoredWrites(FieldVersions versions, long records, long operations) {
     this.versions = versions;
@@ -29,18 +27,22 @@ final class RestoredWrites {
     long position = versions.operationOf(version, 0);
     long bit = position + records;
     if (bit >= 0 && position < operations && (isLatest[(int) (bit / Long.SIZE)] & (1L << bit)) == 0) {
-      lost.incrementAndGet();
+      countLost();
     }
   }
 
   void onMissing(long record) {
     if (record < records) {
-      lost.incrementAndGet();
+      countLost();
     }
   }
 
+  private synchronized void countLost() {
+    lost++;
+  }
+
   /// Reads that found a record missing or stale.
-  long lost() {
-    return lost.get();
+  synchronized long lost() {
+    return lost;
   }
 }

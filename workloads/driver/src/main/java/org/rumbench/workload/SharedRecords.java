@@ -1,11 +1,10 @@
 package org.rumbench.workload;
 
-import java.util.concurrent.atomic.AtomicLong;
-import java.util.concurrent.atomic.AtomicLongArray;
-import java.util.concurrent.atomic.AtomicReferenceArray;
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.VarHandle;
 
 /// What the client threads of one store know together: the latest write of each record, and how far inserts and deletes
-/// have come. Any thread; lock-free. Costs 8 bytes of heap a record.
+/// have come. Any thread. Costs 8 bytes of heap a record.
 ///
 /// The state of a record is one word, which works as a seqlock: a read that sees the same idle state before and after
 /// it has overlapped no write of its record.
@@ -22,25 +21,27 @@ final class SharedRecords {
   private static final int NUMBER_SHIFT = IN_FLIGHT_BITS + 2;
   private static final int PAGE_BITS = 16;
   private static final int PAGE_MASK = (1 << PAGE_BITS) - 1;
+  private static final VarHandle STATE = MethodHandles.arrayElementVarHandle(long[].class);
+  private static final VarHandle PAGE = MethodHandles.arrayElementVarHandle(long[][].class);
 
-  private final AtomicReferenceArray<AtomicLongArray> pages =
-      new AtomicReferenceArray<>((Integer.MAX_VALUE >> PAGE_BITS) + 1);
+  private final long[][] pages = new long[(Integer.MAX_VALUE >> PAGE_BITS) + 1][];
   private final long firstInserted;
-  private final AtomicLong claimedInserts;
-  private final AtomicLong endedInserts;
-  private final AtomicLong claimedDeletes;
+  private long claimedInserts;
+  private long claimedDeletes;
+  /// Every request reads it, without the lock.
+  private volatile long endedInserts;
 
   /// Continues after so many `inserts`, from the record `firstInserted` on, and `deletes` of the oldest record.
   SharedRecords(long firstInserted, long inserts, long deletes) {
     this.firstInserted = firstInserted;
-    this.claimedInserts = new AtomicLong(inserts);
-    this.endedInserts = new AtomicLong(inserts);
-    this.claimedDeletes = new AtomicLong(deletes);
+    this.claimedInserts = inserts;
+    this.endedInserts = inserts;
+    this.claimedDeletes = deletes;
   }
 
   /// The state of a record, for [#isIdle] and [#lastWrite].
   long state(long record) {
-    return page(record).get(slot(record));
+    return (long) STATE.getVolatile(page(record), slot(record));
   }
 
   /// A write that was given up may still be applied at any time, so its record is never idle again.
@@ -54,64 +55,63 @@ final class SharedRecords {
   }
 
   void onWriteBegun(long record, long number) {
-    AtomicLongArray page = page(record);
     long before;
     long after;
     do {
-      before = page.get(slot(record));
+      before = state(record);
       long overlap = isIdle(before) ? 0 : HAS_OVERLAPPED;
       after = ((number + 1) << NUMBER_SHIFT) | overlap | ((before & (HAS_FAILED | IN_FLIGHT_MASK)) + 1);
-    } while (!page.compareAndSet(slot(record), before, after));
+    } while (!replace(record, before, after));
   }
 
   void onWriteEnded(long record, boolean isApplied) {
-    AtomicLongArray page = page(record);
     long before;
     do {
-      before = page.get(slot(record));
-    } while (!page.compareAndSet(slot(record), before, (before - 1) | (isApplied ? 0 : HAS_FAILED)));
+      before = state(record);
+    } while (!replace(record, before, (before - 1) | (isApplied ? 0 : HAS_FAILED)));
     if (record >= firstInserted) {
       advanceEndedInserts();
     }
   }
 
   /// Nothing but its insert writes a record beyond the ended ones, so a used state shows that insert.
-  private void advanceEndedInserts() {
-    while (true) {
-      long ended = endedInserts.get();
-      long state = state(firstInserted + ended);
-      if (state == 0 || (state & IN_FLIGHT_MASK) > 0) {
-        return;
-      }
-      endedInserts.compareAndSet(ended, ended + 1);
+  private synchronized void advanceEndedInserts() {
+    long ended = endedInserts;
+    while (hasEndedWrite(state(firstInserted + ended))) {
+      ended++;
     }
+    endedInserts = ended;
+  }
+
+  private static boolean hasEndedWrite(long state) {
+    return state != 0 && (state & IN_FLIGHT_MASK) == 0;
   }
 
   /// The number of inserts before the first that has not ended. As in YCSB, requests draw only these records.
   long endedInserts() {
-    return endedInserts.get();
+    return endedInserts;
   }
 
   /// The number of the insert that the caller submits now, from 0.
-  long claimInsert() {
-    return claimedInserts.getAndIncrement();
+  synchronized long claimInsert() {
+    return claimedInserts++;
   }
 
   /// The number of the delete of the oldest record that the caller submits now; at least `limit` if all are claimed.
-  long claimDelete(long limit) {
-    long claimed;
-    do {
-      claimed = claimedDeletes.get();
-    } while (claimed < limit && !claimedDeletes.compareAndSet(claimed, claimed + 1));
-    return claimed;
+  synchronized long claimDelete(long limit) {
+    return claimedDeletes < limit ? claimedDeletes++ : claimedDeletes;
   }
 
-  private AtomicLongArray page(long record) {
+  private boolean replace(long record, long expectedState, long state) {
+    return STATE.compareAndSet(page(record), slot(record), expectedState, state);
+  }
+
+  private long[] page(long record) {
     int index = Math.toIntExact(record) >> PAGE_BITS;
-    if (pages.get(index) == null) {
-      pages.compareAndSet(index, null, new AtomicLongArray(1 << PAGE_BITS));
+    if ((long[]) PAGE.getVolatile(pages, index) == null) {
+      PAGE.compareAndSet(pages, index, null, new long[1 << PAGE_BITS]);
     }
-    return pages.get(index);
+    return (long[]) PAGE.getVolatile(pages, index);
   }
 
   private static int slot(long record) {
