@@ -14,6 +14,7 @@ import java.util.Properties;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.rumbench.harness.UserException;
+import org.rumbench.harness.plan.Plugins;
 import org.rumbench.workload.KnownProperties;
 import org.rumbench.workload.system.PropertyLines;
 import org.rumbench.workload.system.UserText;
@@ -26,14 +27,15 @@ final class ClientArguments {
   private static final String CORE = CoreWorkload.class.getName();
   private static final String BINDING = RumbenchClient.class.getName();
   private static final String USAGE =
-      "usage: ycsb -load|-t -P FILE -p rumbench.data.dir=DIR [-p NAME=VALUE] [-threads N] [-target N] [-s] [-l LABEL]";
+      "usage: ycsb -load|-t -P FILE -p rumbench.data.dir=DIR [-p NAME=VALUE] [-threads N] [-target N] [-s] [-l LABEL]"
+          + " [--plugins PATH]";
   /// Properties whose values YCSB accepts in lower case only.
   private static final Set<String> CHOICES =
       Set.of("requestdistribution", "fieldlengthdistribution", "scanlengthdistribution", "insertorder");
 
   private ClientArguments() {}
 
-  /// All the client's properties. Throws [UserException] for what it cannot run.
+  /// All the client's properties; loads the plugins. Throws [UserException] for what it cannot run.
   static Properties parse(List<String> arguments) {
     Properties properties = new Properties();
     Map<String, String> options = new LinkedHashMap<>();
@@ -48,6 +50,8 @@ final class ClientArguments {
         case "-l" -> options.put("label", value(option, rest));
         case "-threads" -> options.put("threadcount", value(option, rest));
         case "-target", "-db" -> options.put(option.substring(1), value(option, rest));
+        case "--plugins" -> Plugins.add(value(option, rest));
+        case String _ when option.startsWith("--plugins=") -> Plugins.add(option.split("=", 2)[1]);
         case "-P" -> files.add(Path.of(value(option, rest)));
         case "-p" -> {
           String[] parts = value(option, rest).split("=", 2);

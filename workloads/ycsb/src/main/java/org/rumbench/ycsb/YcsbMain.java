@@ -24,6 +24,7 @@ public final class YcsbMain {
     TypedArguments.check(arguments);
     if (arguments.length == 0 || arguments[0].matches("-h|--help")) {
       Client.usageMessage();
+      System.out.println("Rumbench adds --plugins PATH: also load designs from these jars or directories.");
       return;
     }
     try {

@@ -7,17 +7,28 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Properties;
 import java.util.Random;
+import java.util.Set;
+import java.util.jar.JarOutputStream;
 import java.util.stream.LongStream;
+import java.util.zip.ZipEntry;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.rumbench.engine.Capability;
+import org.rumbench.engine.EngineContext;
+import org.rumbench.engine.EngineFactory;
+import org.rumbench.engine.OpenJob;
+import org.rumbench.engine.OptionSpec;
 import org.rumbench.harness.UserException;
+import org.rumbench.harness.plan.Engines;
 import org.rumbench.runtime.Seeds;
 import org.rumbench.workload.system.WorkloadFiles;
 import site.ycsb.workloads.CoreWorkload;
@@ -45,6 +56,49 @@ class YcsbMainTest {
     assertThat(ycsb(0, "-load", file)).doesNotContain("Exception", "made-up-secret")
         .containsSubsequence("opening the store took", "Starting test", "[INSERT], Return=OK, 100", "closing the store took");
     assertThat(ycsb(0, "-t", file)).contains("[READ], Return=OK, 50");
+  }
+
+  /// `leveled` under another name, which only a plugin's service file makes known.
+  public static final class Plugged implements EngineFactory {
+    @Override
+    public String name() {
+      return "plugged";
+    }
+
+    @Override
+    public String summary() {
+      return "leveled as a plugin";
+    }
+
+    @Override
+    public Set<Capability> capabilities() {
+      return Engines.named("leveled").capabilities();
+    }
+
+    @Override
+    public List<OptionSpec> options() {
+      return Engines.named("leveled").options();
+    }
+
+    @Override
+    public OpenJob open(EngineContext context) {
+      return Engines.named("leveled").open(context);
+    }
+  }
+
+  @Test
+  @Tag("deep")
+  void loadsTheDesignOfAPlugin() throws Exception {
+    Path jar = directory.resolve("plugged.jar");
+    try (JarOutputStream out = new JarOutputStream(Files.newOutputStream(jar))) {
+      out.putNextEntry(new ZipEntry("META-INF/services/" + EngineFactory.class.getName()));
+      out.write(Plugged.class.getName().getBytes(StandardCharsets.UTF_8));
+    }
+    String file = file("recordcount=20\nrumbench.target=engine\nrumbench.engine=plugged");
+
+    assertThat(ycsb(0, "-load", file, "--plugins", jar.toString())).contains("[INSERT], Return=OK, 20");
+    assertThatThrownBy(() -> ClientArguments.parse(List.of("-P", file, "--plugins=missing.jar")))
+        .isInstanceOf(UserException.class).hasMessageContaining("missing.jar does not exist");
   }
 
   @Test
@@ -95,11 +149,12 @@ class YcsbMainTest {
         ClientArguments.parse(List.of("-P", "e", "-p", "threadcount=7", "-p", "rumbench.cluster.readQuorum=1")));
   }
 
-  private String ycsb(int status, String phase, String file) throws IOException, InterruptedException {
-    Process process = new ProcessBuilder(Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+  private String ycsb(int status, String phase, String file, String... more) throws IOException, InterruptedException {
+    List<String> command = new ArrayList<>(List.of(Path.of(System.getProperty("java.home"), "bin", "java").toString(),
         "@" + StockClient.OPTIONS, "-XX:TieredStopAtLevel=1", "-cp", System.getProperty("java.class.path"),
-        YcsbMain.class.getName(), phase, "-P", file, "-p", "rumbench.data.dir=" + directory.resolve("data"))
-        .redirectErrorStream(true).start();
+        YcsbMain.class.getName(), phase, "-P", file, "-p", "rumbench.data.dir=" + directory.resolve("data")));
+    command.addAll(List.of(more));
+    Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
     String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
     assertThat(process.waitFor()).as(output).isEqualTo(status);
     return output;
