@@ -28,6 +28,11 @@ public final class ComparisonPage {
 
   /// Renders it.
   public static String render(RunRecord base, RunRecord candidate, RunComparison comparison) {
+    return render(base.id(), candidate.id(), comparison);
+  }
+
+  /// The same for any two results, by their names.
+  public static String render(String base, String candidate, RunComparison comparison) {
     Table table = new Table("Median of the repeats", List.of("design", "metric", "base", "candidate", "ratio", "verdict"));
     for (FigureChange change : comparison.changes()) {
       RatioInterval interval = change.interval();
@@ -40,8 +45,8 @@ public final class ComparisonPage {
     List<AnswerPicture.Card> cards = comparison.changes().stream()
         .collect(Collectors.groupingBy(FigureChange::sweep, LinkedHashMap::new, Collectors.toList())).values().stream()
         .map(ComparisonPage::card).toList();
-    return Page.html("Rumbench: " + candidate.id() + " against " + base.id(), "<main>\n<header><p class=\"brand\">Rumbench</p><h1>"
-        + Text.escape("Is " + candidate.id() + " worse than " + base.id() + "?") + "</h1></header>\n<section id=\"answer\">"
+    return Page.html("Rumbench: " + candidate + " against " + base, "<main>\n<header><p class=\"brand\">Rumbench</p><h1>"
+        + Text.escape("Is " + candidate + " worse than " + base + "?") + "</h1></header>\n<section id=\"answer\">"
         + Page.paragraph("answer", "Verdict: " + comparison.summary() + ".") + IndexPage.details(comparison)
         + new Figures(false).plain(List.of(), new AnswerPicture("Ratios of the two runs", cards)::draw, table)
         + Page.paragraph("note", "Only significant changes are shaded; * has a note in the data table. " + RunComparison.rules()) + "</section>\n</main>\n");

@@ -1,15 +1,18 @@
 package org.rumbench.report;
 
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Objects;
+import java.util.SequencedMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
+import org.rumbench.analysis.MicroAnswer;
+import org.rumbench.analysis.MicroGroup;
+import org.rumbench.report.draw.AnswerPicture;
 import org.rumbench.report.draw.BarCard;
+import org.rumbench.report.draw.ColumnWidth;
 import org.rumbench.report.draw.Figures;
 import org.rumbench.report.draw.Page;
 import org.rumbench.report.draw.Palette;
@@ -19,35 +22,112 @@ import org.rumbench.result.Provenance;
 import org.rumbench.result.micro.MicroResult;
 import org.rumbench.result.micro.MicroRun;
 
-/// The page of one invocation of the microbenchmarks: a bar with its error for each score, next to RocksDB's where that
-/// was measured, and to the newest earlier one on the same machine.
+/// The page of one invocation of the microbenchmarks: the findings, the scores side by side, and what ran.
 public final class MicroPage {
-  private static final String DESIGN = "design";
-  private static final String REFERENCE = "rocksdb-leveled";
-  private static final double NAME = 260;
-  private MicroPage() {}
+  private static final String WHISKERS = "Bars are means over the measured iterations. Whiskers are JMH's 99.9 % "
+      + "interval, widened to include every fork; with one fork they omit the spread between JVMs.";
+  private static final double NAME_GAP = 16;
 
-  /// Renders a run; `stored` are the runs with which its scores may be compared, by their start.
-  public static String render(MicroRun run, List<MicroRun> stored) {
+  private final MicroRun run;
+  private final Figures figures = new Figures(false);
+
+  private MicroPage(MicroRun run) {
+    this.run = run;
+  }
+
+  /// Renders a run.
+  public static String render(MicroRun run) {
+    return new MicroPage(run).html();
+  }
+
+  /// Each chart as SVG, with its values as CSV and its caption as text, by file name.
+  public static SequencedMap<String, String> figuresWithData(MicroRun run, @Nullable ColumnWidth column) {
+    MicroPage page = new MicroPage(run);
+    String ignored = page.charts();
+    List<String> source = new ArrayList<>(List.of("Rumbench run " + run.id() + "."));
+    source.addAll(new MicroAnswer(run).warnings());
+    SequencedMap<String, String> files = page.figures.files(column);
+    files.putAll(page.figures.companions(WHISKERS, String.join(" ", source)));
+    return files;
+  }
+
+  private String html() {
+    MicroAnswer answer = new MicroAnswer(run);
+    StringBuilder body = new StringBuilder("<header>\n");
+    body.append(Page.paragraph("brand", "Rumbench · " + run.id() + " · " + Text.moment(run.provenance().startTime())));
+    body.append("<h1>What does one operation cost?</h1>\n").append(Page.paragraph("note", answer.parameters()));
+    body.append("</header>\n<section id=\"answer\">\n");
+    answer.findings().forEach(finding -> body.append(Page.paragraph("answer", finding)));
+    answer.warnings().forEach(warning -> body.append(Page.paragraph("warnings", warning)));
+    Objects.requireNonNull(run.notApplicable())
+        .forEach(each -> body.append(Page.paragraph("note", "Not applicable: " + each)));
+    body.append("</section>\n");
+    body.append(Page.section("charts", "Side by side", charts() + Page.paragraph("note", WHISKERS)));
+    body.append(list("Without a score", run.failures(), Text::escape));
+    body.append(list("Flame graphs", run.recordings(), MicroPage::link));
+    body.append(list("Without a flame graph", run.undrawn(), Text::escape));
+    body.append(Page.section("scores", "Scores", scores(answer)));
+    body.append(Page.section("environment", "Set-up", setUp()));
+    return Page.html("Rumbench: microbenchmarks " + run.id(),
+        Page.navigation(body.toString()) + "<main>\n" + body + "</main>\n");
+  }
+
+  private String charts() {
+    return MicroGroup.of(run).stream().map(this::chart)
+        .collect(Collectors.joining("", "<div class=\"pair\">\n", "</div>\n"));
+  }
+
+  private String chart(MicroGroup group) {
+    MicroResult first = group.results().getFirst();
+    List<BarCard.Bar> bars = new ArrayList<>();
+    Table table = new Table(first.benchmark(), List.of("of", first.unit(), "each fork", "other results of JMH"));
+    for (MicroResult result : group.results()) {
+      boolean isDisturbed = MicroGroup.isDisturbed(result);
+      String style = group.isOfDesigns() ? Palette.of(group.label(result), designs()) : Palette.spare(bars.size());
+      bars.add(new BarCard.Bar(group.label(result), style + (isDisturbed ? " " + BarCard.DOUBTFUL : ""), result.score(),
+          Text.number(result.score()) + (isDisturbed ? "*" : ""),
+          MicroGroup.low(result).orElse(null), MicroGroup.high(result).orElse(null), false));
+      table.row(group.label(result), List.of(Text.number(result.score()), forks(result), others(result)));
+    }
+    double nameWidth = bars.stream().mapToDouble(bar -> 1.1 * Text.width(bar.design()) + NAME_GAP).max().orElse(0);
+    String unit = first.unit() + (first.isRate() ? ", higher is better" : ", lower is better");
+    BarCard card = new BarCard(group.title(), unit, nameWidth, bars);
+    return figures.half(group.title(), "", List.of(), new AnswerPicture.Alone(card), table);
+  }
+
+  private List<String> designs() {
+    return run.results().stream().map(result -> result.parameters().get(MicroGroup.DESIGN))
+        .filter(Objects::nonNull).toList();
+  }
+
+  private static String forks(MicroResult result) {
+    return MicroGroup.forks(result).stream().map(fork -> Text.number(fork.score()) + (fork.isDisturbed() ? "*" : ""))
+        .collect(Collectors.joining(" · "));
+  }
+
+  private static String others(MicroResult result) {
+    return result.others().entrySet().stream().map(each -> each.getKey() + " " + Text.number(each.getValue()))
+        .collect(Collectors.joining(" · "));
+  }
+
+  private static String scores(MicroAnswer answer) {
+    List<String> header = MicroAnswer.HEADER;
+    Table table = new Table("Means over the measured iterations", header);
+    answer.rows().forEach(row -> table.row(row.getFirst(), row.subList(1, header.size())));
+    return table.unfolded();
+  }
+
+  private String setUp() {
     Provenance of = run.provenance();
-    StringBuilder body = new StringBuilder("<main>\n<header><p class=\"brand\">").append(Text.escape("Rumbench · " + run.id()
-        + " · " + Text.moment(of.startTime()))).append("</p><h1>Microbenchmarks</h1>\n").append(Page.paragraph("note",
-            of.commandLine() + " · " + of.cpu() + ", " + of.cores() + " CPUs · Java " + of.javaVersion() + " · commit "
-                + of.commit() + (of.isDirty() ? " with uncommitted changes" : "")))
-        .append(Page.paragraph("note", "Bars are means over the measured iterations, lines on them the 99.9 % interval. "
-            + (run.allowsComparison()
-                ? "A change is against the newest earlier score on this machine with the same JVM flags and "
-                    + "iterations; a change within the intervals is not significant."
-                : "A profiler slowed these benchmarks down: they are for the flame graphs, and compared with no "
-                    + "others.")))
-        .append("</header>\n").append(list("Without a score", run.failures(), Text::escape))
-        .append(list("Flame graphs", run.recordings(), MicroPage::link))
-        .append(list("Without a flame graph", run.undrawn(), Text::escape));
-    Figures figures = new Figures(false);
-    Map<String, List<MicroResult>> byBenchmark = run.results().stream()
-        .collect(Collectors.groupingBy(MicroResult::benchmark, LinkedHashMap::new, Collectors.toList()));
-    byBenchmark.forEach((name, results) -> body.append(benchmark(figures, run, name, results, stored)));
-    return Page.html("Rumbench: microbenchmarks " + run.id(), body.append("</main>\n").toString());
+    Table table = new Table("What ran where", List.of("name", "value"))
+        .row("command", List.of(of.commandLine()))
+        .row("machine", List.of(of.cpu() + ", " + of.cores() + " CPUs, " + of.kernel() + ", " + of.filesystem()))
+        .row("Java", List.of(of.javaVersion()))
+        .row("commit", List.of(of.commit() + (of.isDirty() ? " with uncommitted changes" : "")));
+    of.configuration().forEach((key, value) -> table.row(key, List.of(value)));
+    run.results().stream().map(result -> MicroGroup.conditions(result).get(MicroAnswer.JVM_FLAGS))
+        .filter(Objects::nonNull).distinct().forEach(flags -> table.row(MicroAnswer.JVM_FLAGS, List.of(flags)));
+    return table.unfolded();
   }
 
   private static String list(String title, @Nullable List<String> entries, Function<String, String> html) {
@@ -59,90 +139,5 @@ public final class MicroPage {
 
   private static String link(String file) {
     return "<a href=\"./" + Text.escape(file) + "\">" + Text.escape(file) + "</a>";
-  }
-
-  private static String benchmark(
-      Figures figures, MicroRun run, String name, List<MicroResult> results, List<MicroRun> stored) {
-    List<BarCard.Bar> bars = new ArrayList<>();
-    boolean hasReference = results.stream().anyMatch(result -> REFERENCE.equals(result.parameters().get(DESIGN)));
-    List<String> header = new ArrayList<>(List.of("parameters", results.getFirst().unit(), "± (99.9 %)", "change", "others"));
-    if (hasReference) {
-      header.add(3, "× " + REFERENCE);
-    }
-    Table table = new Table(name, header);
-    List<String> designs =
-        run.results().stream().map(result -> result.parameters().get(DESIGN)).filter(Objects::nonNull).toList();
-    for (MicroResult result : results) {
-      Double error = result.error();
-      String design = result.parameters().get(DESIGN);
-      String style = design == null ? Palette.spare(bars.size()) : Palette.of(design, designs);
-      bars.add(new BarCard.Bar(label(result, results), style, result.score(), Text.number(result.score()),
-          error == null ? null : Double.valueOf(Math.max(0, result.score() - error)),
-          error == null ? null : Double.valueOf(result.score() + error), false));
-      List<String> row = new ArrayList<>(List.of(Text.number(result.score()), error == null ? "–" : Text.number(error),
-          change(result, run.earlier(result, stored)),
-          result.others().entrySet().stream().map(each -> each.getKey() + " " + Text.number(each.getValue()))
-              .collect(Collectors.joining(", "))));
-      if (hasReference) {
-        row.add(2, ratio(result, results));
-      }
-      table.row(parameters(result), row);
-    }
-    BarCard card = new BarCard(name, "", NAME, bars);
-    return Page.section(name.replaceAll("[^A-Za-z0-9]+", "-"), name, figures.wide(
-        name + ", " + results.getFirst().unit() + (results.getFirst().isRate() ? ", higher is better" : ", lower is better"),
-        List.of(), width -> card.draw(width, card.height()), table));
-  }
-
-  private static String parameters(MicroResult result) {
-    String design = result.parameters().get(DESIGN);
-    return result.parameters().isEmpty()
-        ? "-"
-        : design != null && result.parameters().size() == 1
-            ? design
-            : result.parameters().entrySet().stream().map(Map.Entry::toString).collect(Collectors.joining(", "));
-  }
-
-  /// What tells a score from the others of its benchmark, short enough for a phone.
-  private static String label(MicroResult result, List<MicroResult> results) {
-    String label = result.parameters().entrySet().stream()
-        .filter(each -> results.stream().anyMatch(other -> !each.getValue().equals(other.parameters().get(each.getKey()))))
-        .map(each -> each.getKey().equals(DESIGN) ? each.getValue() : each.toString()).collect(Collectors.joining(", "));
-    return label.isEmpty() ? parameters(result) : label;
-  }
-
-  /// The score over that of RocksDB with the other parameters equal, and whether they differ by more than both errors.
-  private static String ratio(MicroResult result, List<MicroResult> results) {
-    return results.stream().filter(other -> REFERENCE.equals(other.parameters().get(DESIGN))
-            && other.parameters().entrySet().stream().allMatch(each -> each.getKey().equals(DESIGN)
-                || each.getValue().equals(result.parameters().get(each.getKey()))))
-        .findFirst()
-        .map(other -> Text.number(result.score() / other.score())
-            + (other.isSameAs(result) || differ(result, other) ? "" : ", no difference found"))
-        .orElse("–");
-  }
-
-  /// Against the newest earlier score under the same conditions; if there is none, what differs.
-  private static String change(MicroResult result, List<MicroResult> earlier) {
-    return earlier.stream().filter(before -> result.otherConditions(before).isEmpty()).findFirst()
-        .map(before -> change(result, before))
-        .orElseGet(() -> earlier.isEmpty()
-            ? "–"
-            : earlier.getFirst().conditions() == null
-                ? "not compared: the earlier run does not say how it measured"
-                : "not compared: other " + String.join(", ", result.otherConditions(earlier.getFirst())));
-  }
-
-  private static String change(MicroResult result, MicroResult before) {
-    return differ(result, before)
-        ? String.format(Locale.ROOT, "%+.1f %%", 100 * (result.score() - before.score()) / before.score())
-        : "none found";
-  }
-
-  /// Whether two scores are further apart than both errors.
-  private static boolean differ(MicroResult one, MicroResult other) {
-    Double own = one.error();
-    Double others = other.error();
-    return own != null && others != null && Math.abs(one.score() - other.score()) > own + others;
   }
 }

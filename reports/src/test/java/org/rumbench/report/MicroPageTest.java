@@ -5,77 +5,94 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.rumbench.result.CacheState;
 import org.rumbench.result.Provenance;
+import org.rumbench.result.micro.MicroFork;
 import org.rumbench.result.micro.MicroResult;
 import org.rumbench.result.micro.MicroRun;
 
 class MicroPageTest {
-  private static MicroResult put(String design, double nanos, double error) {
-    return new MicroResult("EngineBenchmark.put", new TreeMap<>(Map.of("design", design)), "ns/op", nanos, error,
-        new TreeMap<>(), new TreeMap<>(Map.of("forks", "1")));
+  private static MicroResult put(String design, double nanos, double error, MicroFork... forks) {
+    return result(Map.of("design", design, "valueBytes", "1000"), "ns/op", nanos, error, forks);
   }
 
-  private static MicroRun run(String id, MicroResult... results) {
-    return run(id, List.of(), results);
+  private static MicroResult result(
+      Map<String, String> parameters, String unit, double score, double error, MicroFork... forks) {
+    return new MicroResult("EngineBenchmark.put", new TreeMap<>(parameters), unit, score, error,
+        new TreeMap<>(Map.of("gc.alloc.rate.norm, B/op", 24.0)), new TreeMap<>(Map.of("forks", "1")), List.of(forks));
   }
 
-  private static MicroRun run(String id, List<String> recordings, MicroResult... results) {
-    String day = id.equals("before") ? "01" : "02";
-    return new MicroRun(id, new Provenance("c", false, 1, "h", "cpu", 2, 1, "k", "f", "25", List.of(), new TreeMap<>(),
-        "2026-05-" + day + "T00:00:00Z", "./rumbench micro <b>", CacheState.WARM, List.of(), ""), List.of(results),
-        List.of("EngineBenchmark.put {design=<none>}"), recordings,
-        null, List.of("EngineBenchmark.get: no sample"));
+  private static MicroRun run(String arguments, List<String> recordings, MicroResult... results) {
+    return new MicroRun("now", new Provenance("c", false, 1, "h", "cpu", 2, 1, "k", "f", "25", List.of(), new TreeMap<>(),
+        "2026-05-02T00:00:00Z", "./rumbench micro " + arguments, CacheState.WARM, List.of(), ""), List.of(results),
+        List.of("EngineBenchmark.put {design=<none>}"), recordings, null, List.of("EngineBenchmark.get: no sample"));
   }
 
-  @Test
-  void showsScoresNextToRocksdbAndToAnEarlierRun() {
-    String page = MicroPage.render(
-        run("now", put("leveled", 300, 10), put("bitcask", 590, 10), put("rocksdb-leveled", 600, 10)),
-        List.of(run("before", put("leveled", 400, 10), put("rocksdb-leveled", 605, 10))));
-    assertThat(page).contains("<th scope=\"row\">leveled<td>300<td>10<td>0.500<td>-25.0 %")
-        .contains("<th scope=\"row\">bitcask<td>590<td>10<td>0.983, no difference found<td>–")
-        .contains("<th scope=\"row\">rocksdb-leveled<td>600<td>10<td>1<td>none found").contains("lower is better")
-        .contains("micro &lt;b&gt;").contains("<li>EngineBenchmark.put {design=&lt;none&gt;}");
+  private static String page(MicroResult... results) {
+    return MicroPage.render(run("<b>", List.of(), results));
   }
 
   @Test
-  void standsAloneWithoutEither() {
-    assertThat(MicroPage.render(run("now", put("leveled", 300, 10)), List.of()))
-        .contains("<th scope=\"row\">leveled<td>300<td>10<").doesNotContain("× rocksdb");
+  void theParametersAndTheFindingComeBeforeTheChartsAndTheTable() {
+    assertThat(page(put("bitcask", 600, 10), put("leveled", 300, 10)))
+        .containsSubsequence("valueBytes 1000 · forks 1",
+            "Put: leveled is fastest, at 300 ns/op; the next, bitcask, takes 2 times as long.",
+            "1 of 3 benchmarks failed", "<svg", "<li>EngineBenchmark.put {design=&lt;none&gt;}",
+            "<td>bitcask<td>600 ns/op<td>± 10<td>2<td>24.0", "micro &lt;b&gt;")
+        .doesNotContain("Quick run", "Busy machine");
   }
 
   @Test
-  void aProfiledRunLeadsToItsFlameGraphsAndIsComparedWithNone() {
-    assertThat(MicroPage.render(run("now", List.of("put.flames.html"), put("leveled", 300, 10)),
-            List.of(run("before", put("leveled", 400, 10)))))
-        .contains("<a href=\"./put.flames.html\">").contains("compared with no others").doesNotContain("-25.0")
+  void overlappingIntervalsSmallDifferencesAndScatteredForksDecideNothing() {
+    MicroResult scattered = put("bitcask", 600, 10, new MicroFork(290, false), new MicroFork(910, false));
+    for (MicroResult rival : List.of(put("bitcask", 600, 299), put("bitcask", 309, 1), scattered)) {
+      assertThat(page(put("leveled", 300, 2), rival, put("wisckey", 900, 1)))
+          .contains("Put: undecided between leveled and bitcask;");
+    }
+  }
+
+  @Test
+  void theHighestRateIsTheFastest() {
+    assertThat(page(result(Map.of("design", "leveled"), "ops/s", 100, 1),
+        result(Map.of("design", "bitcask"), "ops/s", 300, 1)))
+        .contains("bitcask is fastest, at 300 ops/s; the next, leveled, takes 3 times", "higher is better");
+  }
+
+  @Test
+  void designsAreRankedOnlyAtEqualParameters() {
+    assertThat(page(put("leveled", 300, 1), result(Map.of("design", "bitcask", "valueBytes", "10"), "ns/op", 100, 1)))
+        .contains("Put, valueBytes=1000: 300 ns/op for leveled.", "Put, valueBytes=10: 100 ns/op for bitcask.");
+  }
+
+  @Test
+  void aQuickRunAndABusyMachineGetTheirWarnings() {
+    MicroRun run = run("--quick", List.of(), put("leveled", 300, 1), put("bitcask", 600, 1, new MicroFork(600, true)));
+    assertThat(MicroPage.render(run)).contains("Quick run", "Busy machine", "Put: not ranked", "600 ns/op*");
+    assertThat(MicroPage.figuresWithData(run, null).get("put.txt")).contains("Quick run", "Busy machine");
+  }
+
+  @Test
+  void aProfiledRunLeadsToItsFlameGraphsAndIsNotRanked() {
+    assertThat(MicroPage.render(run("", List.of("put.flames.html"), put("leveled", 300, 1), put("bitcask", 600, 1))))
+        .contains("<a href=\"./put.flames.html\">", "compared with no others", "Put: not ranked")
         .contains("<li>EngineBenchmark.get: no sample");
   }
 
-  /// Goal: another collector or shorter iterations are no change of the code. Method: the last run had both, the one
-  /// before was measured as this one.
   @Test
-  void aScoreMeasuredInAnotherWayIsNoChange() {
-    MicroResult other = new MicroResult("EngineBenchmark.put", new TreeMap<>(Map.of("design", "leveled")), "ns/op", 900,
-        1.0, new TreeMap<>(), new TreeMap<>(Map.of("forks", "3", "JVM flags", "-Xint")));
-    MicroRun now = run("now", put("leveled", 300, 10));
-    assertThat(MicroPage.render(now, List.of(run("before", other))))
-        .contains("<td>not compared: other JVM flags, forks<td>");
-    MicroResult old = new MicroResult(other.benchmark(), other.parameters(), "ns/op", 900, 1.0, new TreeMap<>(), null);
-    assertThat(MicroPage.render(now, List.of(run("before", old)))).contains("the earlier run does not say how");
-    assertThat(MicroPage.render(now, List.of(run("before", put("leveled", 400, 10)), run("before", other))))
-        .contains("<td>-25.0 %");
+  void aFigureComesWithItsValuesAndWhiskers() {
+    Map<String, String> files = MicroPage.figuresWithData(run("", List.of(), put("leveled", 300, 10)), null);
+    assertThat(files).containsOnlyKeys("put.svg", "put.csv", "put.txt");
+    assertThat(files.get("put.csv")).contains("leveled", "300", "290", "310");
   }
 
-  /// Bars have little room on a phone; the table has all.
+  /// Bars have little room on a phone.
   @Test
   void labelsNameOnlyWhatDiffers() {
-    List<MicroResult> results = List.of("30", "100000").stream().map(bytes -> new MicroResult("LogFramingBenchmark.append",
-        new TreeMap<>(Map.of("framing", "units", "payloadBytes", bytes)), "ns/op", 300, 1.0, new TreeMap<>(),
-        null)).toList();
-    assertThat(MicroPage.render(run("now", results.toArray(MicroResult[]::new)), List.of()))
-        .contains(">payloadBytes=100000</text>").contains("<th scope=\"row\">framing=units, payloadBytes=100000<td>");
+    assertThat(page(Stream.of("30", "100000").map(bytes -> new MicroResult("LogFramingBenchmark.append",
+            new TreeMap<>(Map.of("framing", "units", "payloadBytes", bytes)), "ns/op", 300, 1.0, new TreeMap<>(), null))
+        .toArray(MicroResult[]::new)))
+        .contains(">payloadBytes=100000</text>", "framing units · payloadBytes 30, 100000");
   }
 }

@@ -31,9 +31,10 @@ final class GoldenRunTest {
     assertKeepsFields(directory.resolve(RunStore.RECORD_FILE), RunJson.write(record));
   }
 
-  @Test
-  void everyFieldOfAMicrobenchmarkRunIsRead(@TempDir Path directory) throws IOException {
-    MicroRun run = MicroRun.load(GoldenRun.unpack("micro", directory));
+  @ParameterizedTest
+  @ValueSource(strings = {"micro", "micro-forks"})
+  void everyFieldOfAMicrobenchmarkRunIsRead(String name, @TempDir Path directory) throws IOException {
+    MicroRun run = MicroRun.load(GoldenRun.unpack(name, directory));
     assertThat(run.results()).hasSize(2);
     assertKeepsFields(directory.resolve(MicroRun.FILE), run.json());
   }

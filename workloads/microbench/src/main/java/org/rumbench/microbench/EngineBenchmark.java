@@ -16,27 +16,55 @@ import org.openjdk.jmh.annotations.Setup;
 import org.openjdk.jmh.annotations.State;
 import org.openjdk.jmh.annotations.TearDown;
 import org.openjdk.jmh.annotations.Warmup;
+import org.openjdk.jmh.infra.BenchmarkParams;
+import org.openjdk.jmh.infra.ThreadParams;
 import org.rumbench.engine.WriteStatus;
 import org.rumbench.runtime.RandomStream;
 
-/// Puts and gets of whole engines on real files, 100 B values under 16 B keys; with `-prof gc` it shows what an
-/// operation allocates. Background work runs alongside; what it allocates is counted too, spread over the operations.
+/// Gets, puts and scans of whole engines with their default options, on real files, with uniform keys of 16 B. All
+/// threads share one store. Background work runs alongside; what it allocates is counted too, spread over the
+/// operations.
 @BenchmarkMode(Mode.AverageTime)
 @OutputTimeUnit(TimeUnit.NANOSECONDS)
-@State(Scope.Thread)
+@State(Scope.Benchmark)
 @Fork(1)
-@Warmup(iterations = 3, time = 2)
-@Measurement(iterations = 5, time = 2)
+@Warmup(iterations = 4, time = 1)
+@Measurement(iterations = 10, time = 500, timeUnit = TimeUnit.MILLISECONDS)
 public class EngineBenchmark {
-  private static final int RECORDS = 50_000;
-  private static final int VALUE_BYTES = 100;
+  /// The mean length of the scans of YCSB E.
+  private static final int SCANNED_RECORDS = 50;
 
   /// The design; `./rumbench micro` passes all that it finds.
   @Param({"leveled", "bitcask", "wisckey", "memory"})
   public String design = "leveled";
 
-  private final RandomStream random = new RandomStream(1);
+  /// Records in the store.
+  @Param("50000")
+  public int records = 50_000;
+
+  /// The size of each value.
+  @Param("100")
+  public int valueBytes = 100;
+
   private OpenedEngine engine;
+
+  /// The keys and buffers of one thread.
+  @State(Scope.Thread)
+  public static class Client {
+    private RandomStream random;
+    private OpenedEngine.Reader reader;
+
+    /// Nothing is allocated before [#prepare].
+    @SuppressWarnings("NullAway.Init")
+    public Client() {}
+
+    /// Gives each thread its own sequence of keys.
+    @Setup(Level.Trial)
+    public void prepare(BenchmarkParams benchmark, ThreadParams thread) {
+      random = new RandomStream(1L + thread.getThreadIndex());
+      reader = new OpenedEngine.Reader(Integer.parseInt(benchmark.getParam(MicroArguments.VALUE_BYTES)));
+    }
+  }
 
   /// Nothing is open before [#open].
   @SuppressWarnings("NullAway.Init")
@@ -45,8 +73,8 @@ public class EngineBenchmark {
   /// Loads the records and does all background work.
   @Setup(Level.Trial)
   public void open() throws IOException {
-    engine = new OpenedEngine(design, Map.of("mappedLog", "false"), VALUE_BYTES);
-    engine.load(RECORDS);
+    engine = new OpenedEngine(design, Map.of(), valueBytes);
+    engine.load(records);
   }
 
   /// Closes it and removes its files.
@@ -57,19 +85,25 @@ public class EngineBenchmark {
 
   /// Overwrites a record, which is handed to the operating system.
   @Benchmark
-  public WriteStatus put() {
-    return engine.put(random.nextInt(RECORDS));
+  public WriteStatus put(Client client) {
+    return engine.put(client.random.nextInt(records));
   }
 
   /// Reads a key that exists.
   @Benchmark
-  public boolean present() {
-    return engine.get(random.nextInt(RECORDS));
+  public boolean present(Client client) {
+    return engine.get(client.reader, client.random.nextInt(records));
   }
 
   /// Reads a key that does not exist.
   @Benchmark
-  public boolean absent() {
-    return engine.get(RECORDS + (long) random.nextInt(RECORDS));
+  public boolean absent(Client client) {
+    return engine.get(client.reader, records + (long) client.random.nextInt(records));
+  }
+
+  /// Reads 50 records with their values, in key order from one that exists.
+  @Benchmark
+  public int scan(Client client) {
+    return engine.scan(client.reader, client.random.nextInt(records), SCANNED_RECORDS);
   }
 }

@@ -20,12 +20,16 @@ record Expected(Options options) {
   /// The ones that are missing, by benchmark and parameters.
   List<String> without(Collection<RunResult> results) {
     List<String> missing = new ArrayList<>();
-    for (BenchmarkListEntry entry : BenchmarkList.defaultList().find(
-        OutputFormatFactory.createFormatInstance(System.out, VerboseMode.SILENT), options.getIncludes(), options.getExcludes())) {
+    for (BenchmarkListEntry entry : benchmarks()) {
       missing.addAll(scores(entry));
     }
-    results.forEach(result -> missing.remove(name(result)));
+    results.forEach(result -> missing.removeIf(name(result)::equals));
     return missing;
+  }
+
+  Collection<BenchmarkListEntry> benchmarks() {
+    return BenchmarkList.defaultList().find(OutputFormatFactory.createFormatInstance(System.out, VerboseMode.SILENT),
+        options.getIncludes(), options.getExcludes());
   }
 
   private List<String> scores(BenchmarkListEntry entry) {

@@ -12,22 +12,30 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.OptionalDouble;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.openjdk.jmh.annotations.Mode;
 import org.openjdk.jmh.infra.BenchmarkParams;
+import org.openjdk.jmh.results.BenchmarkResult;
 import org.openjdk.jmh.results.Result;
 import org.openjdk.jmh.results.RunResult;
+import org.rumbench.analysis.MicroAnswer;
 import org.rumbench.harness.UserException;
+import org.rumbench.harness.cell.CellProcess;
 import org.rumbench.harness.machine.Home;
 import org.rumbench.harness.machine.Machine;
 import org.rumbench.harness.machine.Redaction;
+import org.rumbench.harness.plan.Plugins;
 import org.rumbench.harness.run.FlameGraphs;
+import org.rumbench.harness.run.MicroText;
 import org.rumbench.report.MicroPage;
 import org.rumbench.result.CacheState;
 import org.rumbench.result.Provenance;
 import org.rumbench.result.RunStore;
+import org.rumbench.result.micro.MicroFork;
 import org.rumbench.result.micro.MicroResult;
 import org.rumbench.result.micro.MicroRun;
 
@@ -60,19 +68,24 @@ record KeptResults(Path directory, ZonedDateTime start, String commandLine) {
 
   /// Writes what was measured, and which benchmarks have no score. The record comes first, so that nothing
   /// else can lose it.
-  void keep(Collection<RunResult> results, List<String> failures, List<String> flags, boolean isProfiled)
+  void keep(Collection<RunResult> results, List<String> failures, List<String> notApplicable, boolean isProfiled)
       throws IOException {
-    Machine machine = Machine.look(Home.present(), directory);
+    Machine machine = Machine.look(Home.present(), Path.of(System.getProperty("java.io.tmpdir")));
+    SortedMap<String, String> configuration = new TreeMap<>();
+    if (!Plugins.used().isEmpty()) {
+      configuration.put(Plugins.FILES, String.join(", ", Plugins.used()));
+    }
     Provenance provenance = new Provenance(machine.commit(), machine.isDirty(), 1, machine.host(), machine.cpu(),
-        machine.cores(), machine.memoryBytes(), machine.kernel(), machine.filesystem(), machine.javaVersion(), flags,
-        new TreeMap<>(), start.format(DateTimeFormatter.ISO_OFFSET_DATE_TIME), commandLine, CacheState.WARM, List.of(), "");
+        machine.cores(), machine.memoryBytes(), machine.kernel(), machine.filesystem(), machine.javaVersion(),
+        CellProcess.REQUIRED_FLAGS, configuration, start.format(DateTimeFormatter.ISO_OFFSET_DATE_TIME), commandLine,
+        CacheState.WARM, List.of(), "");
     List<String> undrawn = new ArrayList<>();
     List<String> pages = drawnRecordings(undrawn);
     MicroRun run = new MicroRun(directory.getFileName().toString(), provenance,
-        results.stream().map(KeptResults::result).toList(), failures, pages, isProfiled, undrawn);
+        results.stream().map(KeptResults::result).toList(), failures, pages, isProfiled, undrawn, notApplicable);
     run.store(directory);
-    List<MicroRun> stored = MicroRun.list(store(), why -> System.err.println("rumbench: not compared with " + why));
-    Files.writeString(directory.resolve(RunStore.REPORT_FILE), MicroPage.render(run, stored));
+    Files.writeString(directory.resolve(RunStore.REPORT_FILE), MicroPage.render(run));
+    System.out.println("\n" + MicroText.render(run));
     System.out.println("results " + directory + "\nreport  " + directory.resolve(RunStore.REPORT_FILE));
   }
 
@@ -120,20 +133,37 @@ record KeptResults(Path directory, ZonedDateTime start, String commandLine) {
         others.put(name + ", " + result.getScoreUnit(), result.getScore());
       }
     });
+    allocatedBytes(of).ifPresent(bytes -> others.put(MicroAnswer.ALLOCATION, bytes));
     Result<?> score = of.getPrimaryResult();
     return new MicroResult(of.getParams().getBenchmark().replaceFirst(".*\\.(?=[^.]+\\.[^.]+$)", ""), parameters,
         score.getScoreUnit(), score.getScore(), Double.isNaN(score.getScoreError()) ? null : Double.valueOf(score.getScoreError()),
-        others, conditions(of.getParams()));
+        others, conditions(of.getParams()), of.getBenchmarkResults().stream().map(KeptResults::fork).toList());
+  }
+
+  /// The mean without the last iteration of each fork, in which JMH also counts the closing of the store.
+  private static OptionalDouble allocatedBytes(RunResult of) {
+    return of.getBenchmarkResults().stream().map(BenchmarkResult::getIterationResults)
+        .flatMap(iterations -> iterations.stream().limit(iterations.size() - 1L))
+        .map(iteration -> iteration.getSecondaryResults().get("gc.alloc.rate.norm"))
+        .filter(Objects::nonNull).mapToDouble(result -> result.getScore()).average();
+  }
+
+  private static MicroFork fork(BenchmarkResult of) {
+    return new MicroFork(of.getPrimaryResult().getScore(), of.getSecondaryResults().containsKey(OtherLoad.DISTURBED));
   }
 
   /// What changes a score though the code is the same. The JVM flags are those of the forks, but for where Rumbench is.
   private static SortedMap<String, String> conditions(BenchmarkParams of) {
-    return new TreeMap<>(Map.of(
-        "JVM flags", of.getJvmArgs().stream().distinct()
+    SortedMap<String, String> conditions = new TreeMap<>(Map.of(
+        MicroAnswer.JVM_FLAGS, of.getJvmArgs().stream().distinct()
             .filter(flag -> !flag.startsWith("-Drumbench.home=")).map(Redaction::jvmOption)
             .collect(Collectors.joining(" ")),
         "forks", Integer.toString(of.getForks()), "threads", Integer.toString(of.getThreads()),
         "warm-up", of.getWarmup().getCount() + " × " + of.getWarmup().getTime(),
         "iterations", of.getMeasurement().getCount() + " × " + of.getMeasurement().getTime()));
+    if (of.getMode() != Mode.AverageTime) {
+      conditions.put("mode", of.getMode().shortLabel());
+    }
+    return conditions;
   }
 }

@@ -1,15 +1,17 @@
 package org.rumbench.microbench;
 
 import static org.rumbench.harness.cell.CellProcess.REQUIRED_FLAGS;
+import static org.rumbench.microbench.MicroArguments.DESIGN;
+import static org.rumbench.microbench.MicroArguments.RECORDS;
 
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
+import java.util.regex.PatternSyntaxException;
 import org.jspecify.annotations.Nullable;
+import org.openjdk.jmh.profile.GCProfiler;
 import org.openjdk.jmh.results.RunResult;
 import org.openjdk.jmh.runner.Runner;
 import org.openjdk.jmh.runner.RunnerException;
@@ -18,28 +20,32 @@ import org.openjdk.jmh.runner.options.CommandLineOptions;
 import org.openjdk.jmh.runner.options.Options;
 import org.openjdk.jmh.runner.options.OptionsBuilder;
 import org.openjdk.jmh.runner.options.TimeValue;
-import org.rumbench.engine.EngineFactory;
-import org.rumbench.engine.EngineOptions;
 import org.rumbench.harness.UserException;
 import org.rumbench.harness.cell.Profiler;
 import org.rumbench.harness.machine.Redaction;
-import org.rumbench.harness.plan.Engines;
 import org.rumbench.harness.plan.Plugins;
 
-/// The program behind `./rumbench micro [REGEX] [--quick] [--profile] [--out DIR] [JMH options]`: JMH's own command
-/// line, with the JVM flags that the code under measurement needs. The results are kept as a run directory with a page.
+/// The program behind `./rumbench micro`: JMH's own command line, with the JVM flags that the code under measurement
+/// needs. The results are kept as a run directory with a page.
 ///
 /// `--quick` is one fork with a few short iterations over small stores: enough to see that a benchmark runs, but not to
 /// quote its figures. Exit status 0 if every benchmark has a score, 1 if one failed, 2 on bad usage.
 public final class Main {
-  private static final String QUICK = "--quick";
-  private static final String PROFILE = "--profile";
-  private static final String OUT = "--out";
+  private static final String USAGE = """
+      micro [REGEX] [options] [JMH options]
+        --engines NAMES     designs, separated by commas
+        --records N         records in the store
+        --value-bytes SIZE  size of a value; without a REGEX, these three select get, absent get, put and scan
+        --plugins PATH      also load designs from these jars or directories
+        --quick             one fork, few short iterations, small stores
+        --profile           a flame graph of each benchmark
+        --out DIR           where the results go
+      """;
   private static final String JVM_ARGUMENTS = "--?jvmA\\w*";
-  private static final String DESIGN = "design";
-  private static final String RECORDS = "records";
-  private static final Set<String> COUNTERS = Set.of("cl", "comp", "gc", "mempool");
-  private static final int BAD_INPUT = 2;
+  private static final Set<String> GC = Set.of("gc", GCProfiler.class.getName());
+  private static final Set<String> COUNTERS =
+      Set.of("cl", "comp", "gc", "mempool", GCProfiler.class.getName(), OtherLoad.class.getName());
+  private static final TimeValue QUICK_ITERATION = TimeValue.milliseconds(300);
 
   private Main() {}
 
@@ -50,45 +56,67 @@ public final class Main {
 
   /// The same for a program that goes on after it; returns the exit status.
   static int run(String... arguments) {
-    List<String> forJmh = new ArrayList<>(List.of(arguments));
-    boolean isQuick = forJmh.removeIf(QUICK::equals);
-    boolean isProfiled = forJmh.removeIf(PROFILE::equals);
-    forJmh.replaceAll(argument -> argument.equals("--help") ? "-h" : argument);
-    String out = taken(forJmh, OUT);
     try {
-      CommandLineOptions given = new CommandLineOptions(forJmh.toArray(String[]::new));
-      if (given.shouldHelp()) {
-        System.out.println("micro [REGEX] [--quick] [--profile] [--out DIR] [JMH options]; --quick: one fork, few short "
-            + "iterations; --profile: a flame graph of each benchmark");
-        given.showHelp();
+      MicroArguments parsed = MicroArguments.parse(arguments);
+      CommandLineOptions given = MicroArguments.options(parsed.forJmh());
+      parsed.plugins().forEach(Plugins::add);
+      if (listed(parsed, given)) {
         return 0;
       }
-      if (given.shouldList()) {
-        new Runner(options(given, isQuick, null)).list();
-        return 0;
-      }
-      if (new Expected(options(given, isQuick, null)).without(List.of()).isEmpty()) {
-        return refuse("no benchmark matches " + String.join(" ", forJmh) + "; ./rumbench micro -l lists them");
-      }
-      KeptResults kept = KeptResults.at(out, redacted(arguments));
-      Options options = options(given, isQuick, isProfiled ? kept.directory() : null);
-      Collection<RunResult> results = new Runner(options).run();
-      List<String> failed = new Expected(options).without(results);
-      if (results.isEmpty()) {
+      new Selection(options(given, parsed.isQuick(), null)).check(parsed.parameterNames(given));
+      Plugins.notices().forEach(notice -> System.err.println("rumbench: " + notice));
+      KeptResults kept = KeptResults.at(parsed.out(), redacted(arguments));
+      try {
+        return measure(options(given, parsed.isQuick(), parsed.isProfiled() ? kept.directory() : null), kept);
+      } finally {
         kept.dropEmpty();
-      } else {
-        kept.keep(results, failed, REQUIRED_FLAGS, isSlowedDown(options));
       }
-      failed.forEach(each -> System.err.println("FAILED " + each + ": its output above says why"));
-      return failed.isEmpty() ? 0 : 1;
     } catch (CommandLineOptionException e) {
       return refuse(String.valueOf(e.getMessage()).lines().findFirst().orElse("bad option") + " (./rumbench micro -h)");
+    } catch (PatternSyntaxException e) {
+      return refuse("'" + e.getPattern() + "' is not a regular expression: " + e.getDescription());
     } catch (IOException | UserException e) {
       return refuse(String.valueOf(e.getMessage()));
     } catch (RunnerException e) {
       System.err.println("rumbench: " + e.getMessage());
       return 1;
     }
+  }
+
+  /// Prints the help or the listing that the options ask for; false if they ask for none.
+  private static boolean listed(MicroArguments parsed, CommandLineOptions given)
+      throws IOException, CommandLineOptionException {
+    if (given.shouldHelp()) {
+      System.out.println(USAGE);
+      given.showHelp();
+    } else if (given.shouldList()) {
+      new Runner(given).list();
+    } else if (given.shouldListWithParams()) {
+      List<String> words = new ArrayList<>(parsed.forJmh());
+      if (!given.getParameter(DESIGN).hasValue()) {
+        words.addAll(List.of("-p", DESIGN + "=" + String.join(",", Selection.defaultDesigns())));
+      }
+      new Runner(given).listWithParams(MicroArguments.options(words));
+    } else if (given.shouldListProfilers()) {
+      given.listProfilers();
+    } else if (given.shouldListResultFormats()) {
+      given.listResultFormats();
+    } else {
+      return false;
+    }
+    return true;
+  }
+
+  private static int measure(Options options, KeptResults kept) throws IOException, RunnerException {
+    Selection selection = new Selection(options);
+    List<Options> passes = selection.passes();
+    List<RunResult> results = Passes.run(passes);
+    List<String> failed = passes.stream().flatMap(pass -> new Expected(pass).without(results).stream()).toList();
+    if (!results.isEmpty()) {
+      kept.keep(results, failed, selection.notApplicable(), isSlowedDown(options));
+    }
+    failed.forEach(each -> System.err.println("FAILED " + each + ": its output above says why"));
+    return failed.isEmpty() ? 0 : 1;
   }
 
   /// The arguments to record. JMH accepts its `-jvmArgs` options abbreviated, and with or without `=`.
@@ -114,16 +142,6 @@ public final class Main {
     return options.getProfilers().stream().anyMatch(profiler -> !COUNTERS.contains(profiler.getKlass()));
   }
 
-  /// Removes an option with its value from the arguments and returns the value; empty if the option is not among them.
-  private static String taken(List<String> arguments, String name) {
-    int index = arguments.indexOf(name);
-    if (index < 0 || index + 1 == arguments.size()) {
-      return "";
-    }
-    arguments.remove(index);
-    return arguments.remove(index);
-  }
-
   /// JMH uses a list of these options instead of the parent's, not in addition to it, so the given ones are passed on.
   /// Benchmarks of designs run for every design on the class path, unless some are named.
   static Options options(CommandLineOptions given, boolean isQuick, @Nullable Path recordings) {
@@ -138,13 +156,21 @@ public final class Main {
       options.addProfiler(MeasuredRecording.class, recordings.toString());
     }
     options.jvmArgsAppend(appended.toArray(String[]::new));
+    options.addProfiler(OtherLoad.class);
+    boolean isOfEngines = new Expected(given).benchmarks().stream()
+        .anyMatch(benchmark -> benchmark.getUserClassQName().equals(EngineBenchmark.class.getName()));
+    if (isOfEngines && given.getProfilers().stream().noneMatch(profiler -> GC.contains(profiler.getKlass()))) {
+      options.addProfiler(GCProfiler.class);
+    }
     if (!given.getParameter(DESIGN).hasValue()) {
-      options.param(DESIGN, Engines.all().stream().filter(factory -> !factory.isTestEngine() && hasDefaults(factory))
-          .map(EngineFactory::name).toArray(String[]::new));
+      options.param(DESIGN, Selection.defaultDesigns().toArray(String[]::new));
     }
     if (isQuick) {
-      options.forks(1).warmupIterations(2).warmupTime(TimeValue.milliseconds(300)).measurementIterations(3)
-          .measurementTime(TimeValue.milliseconds(300));
+      options.forks(given.getForkCount().orElse(1))
+          .warmupIterations(given.getWarmupIterations().orElse(2))
+          .warmupTime(given.getWarmupTime().orElse(QUICK_ITERATION))
+          .measurementIterations(given.getMeasurementIterations().orElse(3))
+          .measurementTime(given.getMeasurementTime().orElse(QUICK_ITERATION));
       if (!given.getParameter(RECORDS).hasValue()) {
         options.param(RECORDS, "50000");
       }
@@ -152,18 +178,8 @@ public final class Main {
     return options.build();
   }
 
-  /// False for a design that cannot open without options, such as `native` without a library.
-  private static boolean hasDefaults(EngineFactory design) {
-    try {
-      design.checkOptions(EngineOptions.of(design.options(), Map.of()));
-      return true;
-    } catch (IllegalArgumentException e) {
-      return false;
-    }
-  }
-
   private static int refuse(String why) {
     System.err.println("rumbench: " + why);
-    return BAD_INPUT;
+    return UserException.BAD_INPUT;
   }
 }

@@ -6,34 +6,49 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import org.agrona.concurrent.UnsafeBuffer;
+import org.rumbench.engine.Cursor;
 import org.rumbench.engine.Durability;
 import org.rumbench.engine.ReadOutcome;
 import org.rumbench.engine.ReadResult;
 import org.rumbench.engine.StorageEngine;
 import org.rumbench.engine.WriteBatch;
 import org.rumbench.engine.WriteStatus;
+import org.rumbench.runtime.RandomStream;
 import org.rumbench.storage.IoPurpose;
 import org.rumbench.store.EngineStore;
 import org.rumbench.store.Store;
 
 /// A design on real files, in a directory that goes with it, with numbered records: keys of 16 B that scatter, values of
-/// one length. One thread. It calls the engine itself, since the store's lock and copies are not to be measured.
+/// one length. It calls the engine itself, since the store's copies are not to be measured. Any thread may write, one at
+/// a time as an engine demands, and read with its own [Reader].
 final class OpenedEngine implements AutoCloseable {
   static final int KEY_BYTES = 16;
 
   private final UnsafeBuffer key = new UnsafeBuffer(new byte[KEY_BYTES]);
   private final UnsafeBuffer value;
   private final WriteBatch batch = new WriteBatch();
-  private final ReadResult result;
+  private final Reader ownReader;
   private final Path directory = Files.createTempDirectory("rumbench");
   private final EngineStore store;
   private final StorageEngine engine;
   private long version;
 
+  /// The buffers of one thread's reads.
+  static final class Reader {
+    private final UnsafeBuffer key = new UnsafeBuffer(new byte[KEY_BYTES]);
+    private final ReadResult result;
+
+    Reader(int valueBytes) {
+      this.result = new ReadResult(new UnsafeBuffer(new byte[valueBytes]));
+    }
+  }
+
   /// Opens `design` with the settings of a [Store].
   OpenedEngine(String design, Map<String, String> settings, int valueBytes) throws IOException {
-    this.value = new UnsafeBuffer(new byte[valueBytes]);
-    this.result = new ReadResult(new UnsafeBuffer(new byte[valueBytes]));
+    byte[] incompressible = new byte[valueBytes];
+    new RandomStream(1).nextBytes(incompressible);
+    this.value = new UnsafeBuffer(incompressible);
+    this.ownReader = new Reader(valueBytes);
     this.store = (EngineStore) Store.open(design, directory, settings);
     this.engine = store.engine();
   }
@@ -52,7 +67,7 @@ final class OpenedEngine implements AutoCloseable {
   }
 
   /// Writes a record, handed to the operating system; waits while writes stall.
-  WriteStatus put(long number) {
+  synchronized WriteStatus put(long number) {
     point(key, number);
     value.putLong(0, number);
     batch.clear().put(key, 0, KEY_BYTES, ++version, 0, value, 0, value.capacity());
@@ -64,16 +79,34 @@ final class OpenedEngine implements AutoCloseable {
     return status;
   }
 
-  /// Reads a record; whether it is there.
+  /// Reads a record for the only reading thread; whether it is there.
   boolean get(long number) {
-    point(key, number);
-    engine.get(key, 0, KEY_BYTES, IoPurpose.USER_READ, 0, result);
-    return result.outcome() == ReadOutcome.VALUE;
+    return get(ownReader, number);
   }
 
-  /// The last eight bytes of the value read last.
+  /// Reads a record; whether it is there.
+  boolean get(Reader reader, long number) {
+    point(reader.key, number);
+    engine.get(reader.key, 0, KEY_BYTES, IoPurpose.USER_READ, 0, reader.result);
+    return reader.result.outcome() == ReadOutcome.VALUE;
+  }
+
+  /// Copies the values of up to `limit` records from a record on, and returns their number.
+  int scan(Reader reader, long number, int limit) {
+    point(reader.key, number);
+    int count = 0;
+    try (Cursor cursor = engine.scan(reader.key, null, IoPurpose.SCAN, 0, null)) {
+      while (count < limit && cursor.next()) {
+        reader.result.buffer().putBytes(0, cursor.valueBuffer(), cursor.valueOffset(), cursor.valueLength());
+        count++;
+      }
+    }
+    return count;
+  }
+
+  /// The last eight bytes of the value that [#get(long)] read last.
   long lastLong() {
-    return result.buffer().getLong(result.valueLength() - Long.BYTES);
+    return ownReader.result.buffer().getLong(ownReader.result.valueLength() - Long.BYTES);
   }
 
   @Override

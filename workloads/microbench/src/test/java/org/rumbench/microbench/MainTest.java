@@ -2,21 +2,176 @@ package org.rumbench.microbench;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.function.IntSupplier;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.openjdk.jmh.runner.options.CommandLineOptionException;
 import org.openjdk.jmh.runner.options.CommandLineOptions;
+import org.openjdk.jmh.runner.options.Options;
+import org.openjdk.jmh.runner.options.TimeValue;
+import org.rumbench.harness.command.RumbenchCommand;
+import org.rumbench.harness.plan.Plugins;
 import org.rumbench.result.RunStore;
 import org.rumbench.result.micro.MicroRun;
 
+/// All tests that run JMH are in this class, since JMH allows one run at a time on a machine.
 class MainTest {
+  private static final String IN_THIS_JVM = " -f 0 -wi 0 -i 1 -r 20ms";
+
+  /// Runs `micro` with its results in `out`, and returns what it printed.
+  private static String micro(int status, Path out, String line, String... more) {
+    String[] arguments = Stream.of(line.split(" ", -1), more, new String[] {"--out", out.toString()})
+        .flatMap(Stream::of).toArray(String[]::new);
+    return printed(status, () -> Main.run(arguments));
+  }
+
+  /// Also forgets the plugins that the command loaded.
+  private static String printed(int status, IntSupplier command) {
+    PrintStream out = System.out;
+    PrintStream err = System.err;
+    String classPath = System.getProperty("java.class.path");
+    ClassLoader loader = Thread.currentThread().getContextClassLoader();
+    ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+    try (PrintStream both = new PrintStream(bytes, true, StandardCharsets.UTF_8)) {
+      System.setOut(both);
+      System.setErr(both);
+      int actual = command.getAsInt();
+      String text = bytes.toString(StandardCharsets.UTF_8);
+      assertThat(actual).as(text).isEqualTo(status);
+      return text;
+    } finally {
+      System.setOut(out);
+      System.setErr(err);
+      System.setProperty("java.class.path", classPath);
+      Thread.currentThread().setContextClassLoader(loader);
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
+      -p design=levelled                   | unknown engine 'levelled'; known:
+      --engines leveled,levelled           | unknown engine 'levelled'; known:
+      EngineBenchmark -p valuebytes=4000   | has the parameter valuebytes; they have design, records, valueBytes
+      EngineBenchmark -psize=1             | has the parameter size
+      Ledger --records=5                   | has the parameter records; they have none
+      --records 0                          | records is '0'
+      EngineBenchmark -p records=1e6       | records is '1e6'
+      --value-bytes 4                      | valueBytes is '4'
+      --value-bytes large                  | 'large' is not a size
+      --engines                            | --engines needs a value
+      EngineBenchmark.scan --engine bitcask | bitcask has no ordered scans
+      BareRead -t 2                        | runs on one thread
+      --plugins missing.jar                | missing.jar does not exist
+      NoSuchBenchmark                      | no benchmark matches NoSuchBenchmark
+      *put                                 | is not a regular expression
+      """)
+  void aMistakeGetsOneLineBeforeAnythingRuns(String line, String message, @TempDir Path directory) {
+    assertThat(micro(2, directory.resolve("out"), line)).hasLineCount(1).contains(message);
+    assertThat(directory).isEmptyDirectory();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"-l, EngineBenchmark.scan", "-lp, valueBytes", "-lp, size-tiered", "-lrf, json", "--help, --engines"})
+  void aListingListsAndRunsNothing(String option, String shown, @TempDir Path directory) {
+    assertThat(micro(0, directory.resolve("out"), option)).contains(shown).doesNotContain("# Run progress");
+    assertThat(directory).isEmptyDirectory();
+  }
+
+  @Test
+  void ourOptionsAreParametersAndSelectTheEnginesUnlessAPatternIsGiven() throws CommandLineOptionException {
+    assertThat(MicroArguments.parse("--engines", "leveled,bitcask", "--value-bytes=100,4KiB").forJmh())
+        .containsExactly("EngineBenchmark", "-p", "design=leveled,bitcask", "-p", "valueBytes=100,4096");
+    assertThat(MicroArguments.parse("Bare", "--records", "7").forJmh()).containsExactly("Bare", "-p", "records=7");
+    assertThat(MicroArguments.parse("-p", "design=leveled").forJmh()).containsExactly("-p", "design=leveled");
+  }
+
+  @Test
+  void explicitForksAndIterationsWinOverQuick() throws CommandLineOptionException {
+    Options options = Main.options(new CommandLineOptions("-f", "2", "-i", "5", "-w", "2s"), true, null);
+    assertThat(options.getForkCount().get()).isEqualTo(2);
+    assertThat(options.getMeasurementIterations().get()).isEqualTo(5);
+    assertThat(options.getWarmupTime().get()).isEqualTo(TimeValue.seconds(2));
+    assertThat(options.getWarmupIterations().get()).isEqualTo(2);
+  }
+
+  @Test
+  @Tag("deep")
+  void theParametersAreWhatIsLoaded(@TempDir Path directory) throws IOException {
+    micro(0, directory.resolve("out"),
+        "EngineBenchmark.present -p design=watched -p records=123 -p valueBytes=4000" + IN_THIS_JVM,
+        "--plugins", WatchedDesign.jar(directory));
+    assertThat(WatchedDesign.writes).hasValue(123);
+    assertThat(WatchedDesign.valueBytes).containsExactly(4000L);
+  }
+
+  @Test
+  @Tag("deep")
+  void threadsShareOneStoreAndWriteOneAtATime(@TempDir Path directory) throws IOException {
+    micro(0, directory.resolve("out"), "EngineBenchmark.put --engines watched --records 100 -t 2" + IN_THIS_JVM,
+        "--plugins", WatchedDesign.jar(directory));
+    assertThat(WatchedDesign.stores).hasValue(1);
+    assertThat(WatchedDesign.writes).hasValueGreaterThan(100);
+    assertThat(WatchedDesign.maxConcurrentWrites).hasValue(1);
+  }
+
+  @Test
+  @Tag("deep")
+  void oneCommandMeasuresFourOperationsAndSkipsAScanThatADesignLacks(@TempDir Path directory) throws IOException {
+    Path out = directory.resolve("out");
+    Path csv = directory.resolve("jmh.csv");
+    Path log = directory.resolve("jmh.txt");
+    assertThat(micro(0, out, "--engines leveled,bitcask --value-bytes 1kB --records 100" + IN_THIS_JVM,
+        "-rff", csv.toString(), "-o", log.toString()))
+        .contains("records 100 · valueBytes 1000", "Absent get: ", "Get: ", "Put: ", "bitcask has no ordered scans");
+    MicroRun run = MicroRun.load(out);
+    assertThat(run.results()).hasSize(7).allMatch(result -> result.others().containsKey("gc.alloc.rate.norm, B/op"));
+    assertThat(run.allowsComparison()).isTrue();
+    assertThat(List.of(csv, log)).allSatisfy(file -> assertThat(file).content(StandardCharsets.UTF_8)
+        .contains("EngineBenchmark.put", "EngineBenchmark.scan"));
+  }
+
+  @Test
+  void aScanReadsItsRecordsAndOnlyLoadedKeysExist() throws IOException {
+    try (OpenedEngine engine = new OpenedEngine("wisckey", Map.of(), 2000)) {
+      engine.load(100);
+      OpenedEngine.Reader reader = new OpenedEngine.Reader(2000);
+      assertThat(engine.scan(reader, 0, 50)).isEqualTo(50);
+      assertThat(engine.scan(reader, 0, 500)).isEqualTo(100);
+      assertThat(engine.get(reader, 99)).isTrue();
+      assertThat(engine.get(reader, 100)).isFalse();
+    }
+  }
+
+  @Test
+  @Tag("deep")
+  void eachForkFindsThePluginAndIsARepeat(@TempDir Path directory) throws IOException {
+    Path out = directory.resolve("out");
+    assertThat(micro(0, out, "EngineBenchmark.present --engines watched --records 100 --quick -f 2 -i 5 -r 10ms -wi 0",
+        "--plugins", WatchedDesign.jar(directory))).contains("forks 2 · iterations 5 × 10 ms", "warning: Quick run");
+    MicroRun run = MicroRun.load(out);
+    assertThat(run.results().getFirst().forks()).hasSize(2);
+    Map<String, Double> others = run.results().getFirst().others();
+    assertThat(others.get("allocated, B/op")).as("without the closing").isNotNull()
+        .isNotEqualTo(others.get("gc.alloc.rate.norm, B/op"));
+    assertThat(run.provenance().configuration().get(Plugins.FILES)).startsWith("watched.jar sha256:");
+    assertThat(printed(0, () -> RumbenchCommand.execute("results", "show", out.toString()))).contains("± ");
+    assertThat(printed(4, () -> RumbenchCommand.execute("compare", out.toString(), out.toString(), "--strict")))
+        .contains("too few forks");
+  }
+
   /// A benchmark with another collector is to run with that one.
   @Test
   void theForkGetsTheGivenJvmArgumentsBesideTheRequiredOnes() throws CommandLineOptionException {
@@ -71,21 +226,20 @@ class MainTest {
     assertThat(Main.isSlowedDown(Main.options(new CommandLineOptions("Ledger", "-prof", "gc"), true, null))).isFalse();
   }
 
-  /// Goal: a benchmark without a score is no success. Method: one of a design that exists, one of a design that does not.
+  /// Goal: a benchmark without a score is no success. Method: one of a medium that exists, one of one that does not.
   @Test
   @Tag("deep")
   void aFailedBenchmarkFailsTheCommandAndIsNamedBesideTheScores(@TempDir Path directory) throws IOException {
     Path out = directory.resolve("micro");
-    assertThat(Main.run("EngineBenchmark.absent", "-p", "design=memory,lost", "-wi", "0", "-i", "1", "-r", "50ms",
-        "--out", out.toString())).isEqualTo(1);
+    micro(1, out, "readOnHeap -p medium=channel,lost" + IN_THIS_JVM);
     MicroRun run = MicroRun.load(out);
-    assertThat(run.results()).singleElement().satisfies(result -> assertThat(result.parameters()).containsValue("memory"));
-    assertThat(run.failures()).singleElement().asString().contains("EngineBenchmark.absent").contains("design=lost");
-    assertThat(out.resolve(RunStore.REPORT_FILE)).content(StandardCharsets.UTF_8).contains("design=lost");
+    assertThat(run.results()).singleElement()
+        .satisfies(result -> assertThat(result.parameters()).containsValue("channel"));
+    assertThat(run.failures()).containsExactly("org.rumbench.microbench.StorageReadBenchmark.readOnHeap {medium=lost}");
+    assertThat(out.resolve(RunStore.REPORT_FILE)).content(StandardCharsets.UTF_8).contains("medium=lost");
 
     Path none = directory.resolve("none");
-    assertThat(Main.run("EngineBenchmark.absent", "-p", "design=lost", "--out", none.toString())).isEqualTo(1);
+    micro(1, none, "readOnHeap -p medium=lost" + IN_THIS_JVM);
     assertThat(none).doesNotExist();
-    assertThat(Main.run("NoSuchBenchmark", "--out", none.toString())).isEqualTo(2);
   }
 }

@@ -61,10 +61,16 @@ public final class Disturbance {
 
   private static boolean exceedsWriteback(Phase phase) {
     ProcessUse use = phase.process();
-    Double otherSeconds = use == null ? null : use.otherProcessorSeconds();
-    Long writtenBytes = use == null ? null : use.deviceWrittenBytes();
+    return use != null && exceedsWriteback(use, phase.durationSeconds());
+  }
+
+  /// Whether other processes used too much CPU time in a period, beyond the kernel's writeback of our own pages.
+  public static boolean exceedsWriteback(ProcessUse use, double durationSeconds) {
+    Double otherSeconds = use.otherProcessorSeconds();
+    Long writtenBytes = use.deviceWrittenBytes();
+    double cpuSeconds = Math.max(1e-9, durationSeconds * Runtime.getRuntime().availableProcessors());
     return otherSeconds != null && writtenBytes != null
-        && shareOfCpus(phase, otherSeconds - WRITEBACK_SECONDS_PER_BYTE * writtenBytes) > MOST_OTHERS_SHARE;
+        && (otherSeconds - WRITEBACK_SECONDS_PER_BYTE * writtenBytes) / cpuSeconds > MOST_OTHERS_SHARE;
   }
 
   /// The marks of a measured phase. `isCluster` is false where the engine runs on the driver's own thread, so that a slow

@@ -26,7 +26,7 @@ final class CommandHelp {
       new Group("Run a cluster", List.of("node nodes/0 --listen 7000 --new 7000", "client -c 7000 put portugal Lisbon",
           "ring 5", "staleness --fit disk --write-quorum 1")),
       new Group("Test and profile an engine", List.of("crash --engine leveled --seeds 1..200", "sim --scenario any --seeds 1..100",
-          "dump DIR/000001.manifest", "micro EngineBenchmark -p design=leveled,bitcask --quick", "flame FILE.jfr")),
+          "dump DIR/000001.manifest", "micro --engines leveled,bitcask --value-bytes 1000", "flame FILE.jfr")),
       new Group("Help", List.of("help run", "completion > ~/.rumbench-completion")));
 
   /// Only named, since the messages and pages that need them explain them.

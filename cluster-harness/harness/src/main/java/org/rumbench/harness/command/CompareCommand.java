@@ -16,6 +16,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.rumbench.analysis.MicroComparison;
 import org.rumbench.analysis.RunComparison;
 import org.rumbench.analysis.SetupDifference;
 import org.rumbench.harness.UserException;
@@ -23,6 +24,7 @@ import org.rumbench.harness.run.ComparisonTable;
 import org.rumbench.report.ComparisonPage;
 import org.rumbench.result.RunRecord;
 import org.rumbench.result.RunStore;
+import org.rumbench.result.micro.MicroRun;
 import org.rumbench.study.Studies;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -32,7 +34,8 @@ import picocli.CommandLine.Parameters;
 /// `compare`: whether a run is worse than an earlier one.
 @Command(name = "compare",
     description = {"Compare the metrics of two stored runs, design by design; exit code 1 on a regression.",
-      "Runs with different settings or machines get no verdict, except on lost writes and similar failures."},
+      "Runs with different settings or machines get no verdict, except on lost writes and similar failures.",
+      "It also takes two results of micro, whose forks are the repeats."},
     mixinStandardHelpOptions = true)
 final class CompareCommand implements Callable<Integer> {
   private static final int REGRESSION = 1;
@@ -70,6 +73,9 @@ final class CompareCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws IOException {
+    if (Stream.of(base, candidate).map(ResultsCommand::directory).anyMatch(MicroRun::isIn)) {
+      return compareMicrobenchmarks();
+    }
     RunRecord first = load(base);
     RunRecord second = load(candidate);
     Set<String> varied = new TreeSet<>();
@@ -80,10 +86,7 @@ final class CompareCommand implements Callable<Integer> {
     if (comparison.changes().isEmpty()) {
       throw new UserException(base + " and " + candidate + " have " + comparison.summary());
     }
-    if (output != null) {
-      Files.createDirectories(output.toAbsolutePath().resolveSibling(""));
-      Files.writeString(output, ComparisonPage.render(first, second, comparison));
-    }
+    writePage(first.id(), second.id(), comparison);
     PrintWriter out = spec.commandLine().getOut();
     for (String key : varied) {
       SetupDifference change = new SetupDifference(
@@ -94,6 +97,33 @@ final class CompareCommand implements Callable<Integer> {
     }
     out.print(ComparisonTable.render(first, second, comparison));
     out.flush();
+    return status(comparison);
+  }
+
+  private int compareMicrobenchmarks() throws IOException {
+    UserException.require(Stream.of(base, candidate).map(ResultsCommand::directory).allMatch(MicroRun::isIn),
+        "only one of " + base + " and " + candidate + " is a result of micro; give two of a kind");
+    UserException.require(!isOfCounts && vary.isEmpty(), "--counts and --vary do not apply to results of micro");
+    MicroRun first = ResultsCommand.micro(base);
+    MicroRun second = ResultsCommand.micro(candidate);
+    RunComparison comparison = MicroComparison.of(first, second);
+    UserException.require(!comparison.changes().isEmpty(),
+        base + " and " + candidate + " have no score of the same benchmark with the same parameters");
+    writePage(first.id(), second.id(), comparison);
+    PrintWriter out = spec.commandLine().getOut();
+    out.print(ComparisonTable.render(first, second, comparison));
+    out.flush();
+    return status(comparison);
+  }
+
+  private void writePage(String baseId, String candidateId, RunComparison comparison) throws IOException {
+    if (output != null) {
+      Files.createDirectories(output.toAbsolutePath().resolveSibling(""));
+      Files.writeString(output, ComparisonPage.render(baseId, candidateId, comparison));
+    }
+  }
+
+  private int status(RunComparison comparison) {
     return comparison.isWorse() ? REGRESSION : isStrict && !comparison.isDecided() ? UNDECIDED : 0;
   }
 

@@ -9,9 +9,13 @@ import picocli.CommandLine.Unmatched;
 
 /// `micro`: listed here for the help; the launcher starts the benchmarks' own main, which keeps JMH out of this program.
 @Command(name = "micro", mixinStandardHelpOptions = true,
-    description = "Run JMH microbenchmarks: micro [REGEX] [--quick] [--profile] [--out DIR] [JMH options].",
-    footer = {"", "REGEX chooses benchmarks, -l lists them. --quick: one fork, few short iterations, small stores.",
-        "--profile: a flame graph of each benchmark. `./rumbench micro -h` shows JMH's own options."})
+    description = "Run JMH microbenchmarks: micro [REGEX] [--engines NAMES] [options] [JMH options].",
+    footer = {"", "REGEX chooses benchmarks, -l lists them, and -lp their parameters.",
+        "--engines NAMES, --records N, --value-bytes SIZE: parameters; without a REGEX they select get, absent get, "
+            + "put and scan.",
+        "--quick: one fork, few short iterations, small stores. --profile: a flame graph of each benchmark.",
+        "--plugins PATH: also load these jars or directories. --out DIR: where the results go.",
+        "`./rumbench micro -h` shows JMH's own options."})
 final class MicroCommand implements Callable<Integer> {
   @Unmatched private List<String> arguments = new ArrayList<>();
 

@@ -17,11 +17,13 @@ import org.rumbench.harness.UserException;
 import org.rumbench.harness.machine.Home;
 import org.rumbench.harness.run.Reports;
 import org.rumbench.report.IndexPage;
+import org.rumbench.report.MicroPage;
 import org.rumbench.report.ReportPage;
 import org.rumbench.report.draw.ColumnWidth;
 import org.rumbench.result.RunRecord;
 import org.rumbench.result.RunStore;
 import org.rumbench.result.StoredRun;
+import org.rumbench.result.micro.MicroRun;
 import org.rumbench.study.Studies;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -61,6 +63,9 @@ final class ReportCommand implements Callable<Integer> {
       return 0;
     }
     ColumnWidth column = width == null ? null : column(width);
+    if (runs.size() == 1 && MicroRun.isIn(ResultsCommand.directory(runs.getFirst()))) {
+      return reportMicrobenchmarks(runs.getFirst(), column);
+    }
     List<StoredRun> stored = new ArrayList<>();
     List<Path> directories =
         runs.isEmpty()
@@ -83,7 +88,7 @@ final class ReportCommand implements Callable<Integer> {
       if (!isSingle || output != null) {
         throw new UserException("--figures takes one run, and no --output");
       }
-      return draw(stored.getFirst(), figures, column);
+      return export(ReportPage.figuresWithData(stored.getFirst(), Studies.views(stored.getFirst()), column), figures);
     }
     Path target =
         output != null
@@ -106,6 +111,19 @@ final class ReportCommand implements Callable<Integer> {
     return 0;
   }
 
+  private int reportMicrobenchmarks(String name, @Nullable ColumnWidth column) throws IOException {
+    MicroRun run = ResultsCommand.micro(name);
+    if (figures != null) {
+      UserException.require(output == null, "--figures takes one run, and no --output");
+      return export(MicroPage.figuresWithData(run, column), figures);
+    }
+    Path target = output != null ? output : ResultsCommand.directory(name).resolve(RunStore.REPORT_FILE);
+    Files.createDirectories(target.toAbsolutePath().resolveSibling(""));
+    Files.writeString(target, MicroPage.render(run));
+    System.out.println("report  " + target);
+    return 0;
+  }
+
   private ColumnWidth column(String length) {
     if (figures == null) {
       throw new UserException("--width applies to exported charts; add --figures DIR");
@@ -117,8 +135,7 @@ final class ReportCommand implements Callable<Integer> {
     }
   }
 
-  private static int draw(StoredRun run, Path directory, @Nullable ColumnWidth column) throws IOException {
-    Map<String, String> drawings = ReportPage.figuresWithData(run, Studies.views(run), column);
+  private static int export(Map<String, String> drawings, Path directory) throws IOException {
     Files.createDirectories(directory);
     for (Map.Entry<String, String> drawing : drawings.entrySet()) {
       Files.writeString(directory.resolve(drawing.getKey()), drawing.getValue());

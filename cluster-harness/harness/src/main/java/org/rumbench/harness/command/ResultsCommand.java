@@ -12,13 +12,13 @@ import org.rumbench.analysis.CellSummary;
 import org.rumbench.harness.UserException;
 import org.rumbench.harness.machine.Home;
 import org.rumbench.harness.plan.PackedPlugins;
+import org.rumbench.harness.run.MicroText;
 import org.rumbench.harness.run.RunText;
 import org.rumbench.result.MarkKind;
 import org.rumbench.result.RunArchive;
 import org.rumbench.result.RunRecord;
 import org.rumbench.result.RunStore;
 import org.rumbench.result.StoredRun;
-import org.rumbench.result.micro.MicroResult;
 import org.rumbench.result.micro.MicroRun;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -70,6 +70,15 @@ final class ResultsCommand implements Runnable {
       return RunArchive.unpack(archive, store().resolve(".unpacked"));
     } catch (IOException e) {
       throw new UserException(String.valueOf(e.getMessage()));
+    }
+  }
+
+  /// A result of the microbenchmarks, named as for [#directory].
+  static MicroRun micro(String run) {
+    try {
+      return MicroRun.load(directory(run));
+    } catch (IOException e) {
+      throw new UserException(String.valueOf(e.getMessage())).onOneLine();
     }
   }
 
@@ -185,10 +194,8 @@ final class ResultsCommand implements Runnable {
     public void run() {
       Path directory = directory(run);
       try {
-        if (Files.exists(directory.resolve(MicroRun.FILE))) {
-          for (MicroResult result : MicroRun.load(directory).results()) {
-            System.out.printf(Locale.ROOT, "%s %s  %,.4g %s%n", result.benchmark(), result.parameters(), result.score(), result.unit());
-          }
+        if (MicroRun.isIn(directory)) {
+          System.out.print(MicroText.render(micro(run)));
           return;
         }
         if (path == null) {

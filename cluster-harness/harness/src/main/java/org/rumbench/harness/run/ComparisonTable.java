@@ -10,6 +10,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.rumbench.analysis.Estimate;
 import org.rumbench.analysis.FigureChange;
+import org.rumbench.analysis.MicroAnswer;
 import org.rumbench.analysis.RatioInterval;
 import org.rumbench.analysis.RunComparison;
 import org.rumbench.analysis.SetupDifference;
@@ -19,6 +20,7 @@ import org.rumbench.result.MarkKind;
 import org.rumbench.result.MetricSpec;
 import org.rumbench.result.Provenance;
 import org.rumbench.result.RunRecord;
+import org.rumbench.result.micro.MicroRun;
 
 /// A comparison of two runs for the terminal: one line per metric, grouped by design, with reasons as footnotes.
 public final class ComparisonTable {
@@ -28,11 +30,23 @@ public final class ComparisonTable {
 
   /// The two runs, the table, its notes, and the summary as the last line.
   public static String render(RunRecord base, RunRecord candidate, RunComparison comparison) {
-    List<FigureChange> changes = comparison.changes();
-    List<String> notes = changes.stream().map(FigureChange::note).filter(note -> !note.isEmpty()).distinct().toList();
     List<String> lines = new ArrayList<>();
     addRun(lines, "base", base);
     addRun(lines, "candidate", candidate);
+    return render(lines, base.provenance(), candidate.provenance(), comparison);
+  }
+
+  /// The same for two results of the microbenchmarks.
+  public static String render(MicroRun base, MicroRun candidate, RunComparison comparison) {
+    List<String> lines = new ArrayList<>();
+    addRun(lines, "base", base);
+    addRun(lines, "candidate", candidate);
+    return render(lines, base.provenance(), candidate.provenance(), comparison);
+  }
+
+  private static String render(List<String> lines, Provenance base, Provenance candidate, RunComparison comparison) {
+    List<FigureChange> changes = comparison.changes();
+    List<String> notes = changes.stream().map(FigureChange::note).filter(note -> !note.isEmpty()).distinct().toList();
     lines.add("");
     addTable(lines, changes, notes);
     lines.add("");
@@ -45,7 +59,7 @@ public final class ComparisonTable {
     if (!lines.getLast().isEmpty()) {
       lines.add("");
     }
-    Stream.of(base, candidate).flatMap(run -> run.provenance().jvmFlags().stream())
+    Stream.of(base, candidate).flatMap(run -> run.jvmFlags().stream())
         .filter(flags -> flags.contains(SetupDifference.REDACTED)).distinct()
         .forEach(flags -> lines.add("warning: redacted JVM options may differ between the runs: " + flags));
     comparison.changedDefaults().forEach(each -> lines.add("changed default: " + each.words()));
@@ -55,10 +69,18 @@ public final class ComparisonTable {
     return String.join("\n", lines) + "\n";
   }
 
+  private static String heading(String role, String id, Provenance provenance) {
+    return String.format(Locale.ROOT, "%-10s %s  %.19s  commit %.12s%s", role, id, provenance.startTime(),
+        provenance.commit(), provenance.isDirty() ? " (modified)" : "");
+  }
+
+  private static void addRun(List<String> lines, String role, MicroRun run) {
+    lines.add(heading(role, run.id(), run.provenance()));
+    new MicroAnswer(run).warnings().forEach(warning -> lines.add("           " + warning));
+  }
+
   private static void addRun(List<String> lines, String role, RunRecord run) {
-    Provenance provenance = run.provenance();
-    lines.add(String.format(Locale.ROOT, "%-10s %s  %.19s  commit %.12s%s", role, run.id(), provenance.startTime(),
-        provenance.commit(), provenance.isDirty() ? " (modified)" : ""));
+    lines.add(heading(role, run.id(), run.provenance()));
     Map<MarkKind, Long> marks = run.cells().stream()
         .flatMap(cell -> cell.marks().stream().map(Mark::kind).distinct())
         .collect(Collectors.groupingBy(kind -> kind, TreeMap::new, Collectors.counting()));

@@ -29,6 +29,18 @@ class GoldenRunCommandsTest {
     assertSucceeds("verify", run);
   }
 
+  @ParameterizedTest
+  @CsvSource({"micro, LedgerCountBenchmark.read, ledgercountbenchmark.read", "micro-forks, valueBytes 100, get"})
+  void microbenchmarksReportAndCompare(String name, String shown, String figure, @TempDir Path directory)
+      throws IOException {
+    Path run = GoldenRun.unpack(name, directory);
+    assertSucceeds("report", run);
+    assertThat(run.resolve(RunStore.REPORT_FILE)).content().contains(shown, "<svg");
+    assertThat(RumbenchCommand.execute("report", run.toString(), "--figures", directory.toString())).isZero();
+    assertThat(directory.resolve(figure + ".svg")).isNotEmptyFile();
+    assertThat(RumbenchCommand.execute("compare", run.toString(), run.toString())).isZero();
+  }
+
   @Test
   void aPackedRunOpens(@TempDir Path directory) throws IOException {
     Path run = RunArchive.unpack(Path.of("src/test/resources/golden/packed-v1.zip"), directory);

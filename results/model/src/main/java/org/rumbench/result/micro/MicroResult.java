@@ -17,15 +17,25 @@ import org.jspecify.annotations.Nullable;
 /// @param error      half of the 99.9 % interval around it; null with too few iterations
 /// @param others     further figures by name, such as bytes allocated by an operation
 /// @param conditions how it was measured, by name: JVM flags, iterations; null in records of earlier releases
+/// @param forks      the score of each fork; none in records of earlier releases
 public record MicroResult(
     String benchmark, SortedMap<String, String> parameters, String unit, double score, @Nullable Double error,
-    SortedMap<String, Double> others, @Nullable SortedMap<String, String> conditions) {
+    SortedMap<String, Double> others, @Nullable SortedMap<String, String> conditions,
+    @Nullable List<MicroFork> forks) {
 
   /// Copies the maps.
   public MicroResult {
     parameters = Collections.unmodifiableSortedMap(new TreeMap<>(parameters));
     others = Collections.unmodifiableSortedMap(new TreeMap<>(others));
     conditions = conditions == null ? null : Collections.unmodifiableSortedMap(new TreeMap<>(conditions));
+    forks = forks == null ? List.of() : List.copyOf(forks);
+  }
+
+  /// A score without those of its forks.
+  public MicroResult(
+      String benchmark, SortedMap<String, String> parameters, String unit, double score, @Nullable Double error,
+      SortedMap<String, Double> others, @Nullable SortedMap<String, String> conditions) {
+    this(benchmark, parameters, unit, score, error, others, conditions, null);
   }
 
   /// Whether more is better: of operations in a time, not of time for an operation.

@@ -24,9 +24,11 @@ import tools.jackson.databind.json.JsonMapper;
 /// @param isProfiled whether a profiler slowed it down, so that it is compared with no others; null in records of
 ///                   earlier releases, where a flame graph tells
 /// @param undrawn    recordings without a flame graph, each with the reason; null in records of earlier releases
+/// @param notApplicable a sentence for each design that a benchmark skipped; null in records of earlier releases
 public record MicroRun(
     String id, Provenance provenance, List<MicroResult> results, @Nullable List<String> failures,
-    @Nullable List<String> recordings, @Nullable Boolean isProfiled, @Nullable List<String> undrawn) {
+    @Nullable List<String> recordings, @Nullable Boolean isProfiled, @Nullable List<String> undrawn,
+    @Nullable List<String> notApplicable) {
   /// Name of the record in a run directory.
   public static final String FILE = "micro.json";
 
@@ -37,6 +39,19 @@ public record MicroRun(
     recordings = recordings == null ? List.of() : List.copyOf(recordings);
     isProfiled = isProfiled == null ? Boolean.valueOf(!recordings.isEmpty()) : isProfiled;
     undrawn = undrawn == null ? List.of() : List.copyOf(undrawn);
+    notApplicable = notApplicable == null ? List.of() : List.copyOf(notApplicable);
+  }
+
+  /// A run that skipped nothing.
+  public MicroRun(
+      String id, Provenance provenance, List<MicroResult> results, @Nullable List<String> failures,
+      @Nullable List<String> recordings, @Nullable Boolean isProfiled, @Nullable List<String> undrawn) {
+    this(id, provenance, results, failures, recordings, isProfiled, undrawn, null);
+  }
+
+  /// Whether a directory holds such a record.
+  public static boolean isIn(Path directory) {
+    return Files.exists(directory.resolve(FILE));
   }
 
   /// Whether its scores may be held against those of other runs.

@@ -1,0 +1,116 @@
+package org.rumbench.analysis;
+
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.rumbench.result.micro.MicroResult;
+import org.rumbench.result.micro.MicroRun;
+
+/// What a result of the microbenchmarks says, in the words that its page and the terminal share.
+public final class MicroAnswer {
+  /// The headings of [#rows].
+  public static final List<String> HEADER =
+      List.of("benchmark", "of", "score", "error (99.9 %)", "time over the best", MicroAnswer.ALLOCATION);
+  /// The condition that is too long for [#parameters].
+  public static final String JVM_FLAGS = "JVM flags";
+  /// The name of the allocation without JMH's tear-down, among a result's other figures.
+  public static final String ALLOCATION = "allocated, B/op";
+
+  private static final String JMH_ALLOCATION = "gc.alloc.rate.norm, B/op";
+  private static final String NONE = "–";
+
+  private final MicroRun run;
+  private final List<MicroGroup> groups;
+
+  /// Reads a run.
+  public MicroAnswer(MicroRun run) {
+    this.run = run;
+    this.groups = MicroGroup.of(run);
+  }
+
+  /// A sentence for each operation of the designs; without designs, for each benchmark.
+  public List<String> findings() {
+    boolean hasDesigns = groups.stream().anyMatch(MicroGroup::isOfDesigns);
+    return groups.stream().filter(group -> group.isOfDesigns() || !hasDesigns)
+        .map(group -> group.title() + ": " + finding(group) + ".").toList();
+  }
+
+  private String finding(MicroGroup group) {
+    List<MicroResult> ranked = group.ranked();
+    MicroResult best = ranked.getFirst();
+    if (ranked.size() == 1) {
+      return score(best) + (group.isOfDesigns() ? " for " + group.label(best) : "");
+    }
+    String range = Units.number(best.score()) + " to " + score(ranked.getLast());
+    if (!group.isOfDesigns()) {
+      return range + ", depending on the parameters";
+    }
+    if (!run.allowsComparison() || ranked.stream().anyMatch(MicroGroup::isDisturbed)) {
+      return "not ranked; the scores range from " + range;
+    }
+    List<String> leaders = ranked.stream().filter(result -> !group.isBeaten(result)).map(group::label).toList();
+    if (leaders.size() > 1) {
+      return "undecided between " + RunFinding.list(leaders) + "; the best score is " + score(best);
+    }
+    MicroResult next = ranked.get(1);
+    return group.label(best) + " is fastest, at " + score(best) + "; the next, " + group.label(next) + ", takes "
+        + Units.number(group.slowdown(next)) + " times as long";
+  }
+
+  private static String score(MicroResult result) {
+    return Units.number(result.score()) + " " + result.unit() + (MicroGroup.isDisturbed(result) ? "*" : "");
+  }
+
+  /// Why the scores may mislead.
+  public List<String> warnings() {
+    List<String> warnings = new ArrayList<>();
+    int failures = Objects.requireNonNull(run.failures()).size();
+    if (failures > 0) {
+      warnings.add(failures + " of " + (failures + run.results().size()) + " benchmarks failed.");
+    }
+    if (run.results().stream().anyMatch(MicroGroup::isDisturbed)) {
+      warnings.add("Busy machine: other processes disturbed the scores with a *, so measure them again.");
+    }
+    if (List.of(run.provenance().commandLine().split(" ", -1)).contains("--quick")) {
+      warnings.add("Quick run: --quick hardly warms the JVM up, so do not quote its scores.");
+    }
+    if (!run.allowsComparison()) {
+      warnings.add("Profiled: a profiler slowed these scores down, so they are compared with no others.");
+    }
+    return warnings;
+  }
+
+  /// The parameters and conditions that ran, in one line.
+  public String parameters() {
+    Map<String, Set<String>> values = new LinkedHashMap<>();
+    for (MicroResult result : run.results()) {
+      for (Map<String, String> each : List.of(result.parameters(), MicroGroup.conditions(result))) {
+        each.forEach((name, value) -> values.computeIfAbsent(name, _ -> new LinkedHashSet<>()).add(value));
+      }
+    }
+    values.remove(MicroGroup.DESIGN);
+    values.remove(JVM_FLAGS);
+    return values.entrySet().stream().map(each -> each.getKey() + " " + String.join(", ", each.getValue()))
+        .collect(Collectors.joining(" · "));
+  }
+
+  /// A row for each score.
+  public List<List<String>> rows() {
+    return groups.stream().flatMap(group -> group.results().stream().map(result -> row(group, result))).toList();
+  }
+
+  private static List<String> row(MicroGroup group, MicroResult result) {
+    Double error = result.error();
+    Double allocatedBytes = result.others().getOrDefault(ALLOCATION, result.others().get(JMH_ALLOCATION));
+    return List.of(group.title(), group.label(result), score(result),
+        error == null ? NONE : "± " + Units.number(error),
+        group.results().size() == 1 ? NONE : Units.number(group.slowdown(result)),
+        allocatedBytes == null ? NONE : String.format(Locale.ROOT, "%,.1f", allocatedBytes));
+  }
+}
