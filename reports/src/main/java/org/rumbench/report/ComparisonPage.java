@@ -45,7 +45,8 @@ public final class ComparisonPage {
     List<AnswerPicture.Card> cards = comparison.changes().stream()
         .collect(Collectors.groupingBy(FigureChange::sweep, LinkedHashMap::new, Collectors.toList())).values().stream()
         .map(ComparisonPage::card).toList();
-    return Page.html("Rumbench: " + candidate + " against " + base, "<main>\n<header><p class=\"brand\">Rumbench</p><h1>"
+    return Page.html("Rumbench: " + candidate + " against " + base,
+        "<main>\n<header><p class=\"brand\">Rumbench</p><h1>"
         + Text.escape("Is " + candidate + " worse than " + base + "?") + "</h1></header>\n<section id=\"answer\">"
         + Page.paragraph("answer", "Verdict: " + comparison.summary() + ".") + IndexPage.details(comparison)
         + new Figures(false).plain(List.of(), new AnswerPicture("Ratios of the two runs", cards)::draw, table)

@@ -134,7 +134,8 @@ public final class MicroPage {
     return entries == null || entries.isEmpty()
         ? ""
         : Page.section(title.replace(' ', '-').toLowerCase(Locale.ROOT), title,
-            entries.stream().map(each -> "<li>" + html.apply(each)).collect(Collectors.joining("\n", "<ul>\n", "\n</ul>\n")));
+            entries.stream().map(each -> "<li>" + html.apply(each))
+                .collect(Collectors.joining("\n", "<ul>\n", "\n</ul>\n")));
   }
 
   private static String link(String file) {

@@ -80,6 +80,14 @@ public final class MicroAnswer {
     if (List.of(run.provenance().commandLine().split(" ", -1)).contains("--quick")) {
       warnings.add("Quick run: --quick hardly warms the JVM up, so do not quote its scores.");
     }
+    if (run.results().stream().anyMatch(each -> "0".equals(MicroGroup.conditions(each).get("forks")))) {
+      warnings.add("No forks: all scores shared one JVM, and other load was not checked, so do not quote them.");
+    }
+    boolean hasFixedStore = run.results().stream().anyMatch(
+        each -> each.benchmark().startsWith("EngineBenchmark.") && !each.parameters().containsKey("valueBytes"));
+    if (hasFixedStore && run.provenance().commandLine().matches("(?s).*(records|valueBytes)=.*")) {
+      warnings.add("Earlier release: EngineBenchmark had 50,000 values of 100 B, whatever the command says.");
+    }
     if (!run.allowsComparison()) {
       warnings.add("Profiled: a profiler slowed these scores down, so they are compared with no others.");
     }

@@ -19,6 +19,7 @@ import org.openjdk.jmh.annotations.Warmup;
 import org.openjdk.jmh.infra.BenchmarkParams;
 import org.openjdk.jmh.infra.ThreadParams;
 import org.rumbench.engine.WriteStatus;
+import org.rumbench.harness.plan.Engines;
 import org.rumbench.runtime.RandomStream;
 
 /// Gets, puts and scans of whole engines with their default options, on real files, with uniform keys of 16 B. All
@@ -33,6 +34,7 @@ import org.rumbench.runtime.RandomStream;
 public class EngineBenchmark {
   /// The mean length of the scans of YCSB E.
   private static final int SCANNED_RECORDS = 50;
+  private static final int CHECKED_RECORDS = 1_000;
 
   /// The design; `./rumbench micro` passes all that it finds.
   @Param({"leveled", "bitcask", "wisckey", "memory"})
@@ -75,6 +77,19 @@ public class EngineBenchmark {
   public void open() throws IOException {
     engine = new OpenedEngine(design, Map.of(), valueBytes);
     engine.load(records);
+    if (!Engines.named(design).isTestEngine()) {
+      checkLoaded();
+    }
+  }
+
+  /// An engine that loses its records would have the fastest gets.
+  private void checkLoaded() {
+    OpenedEngine.Reader reader = new OpenedEngine.Reader(valueBytes);
+    for (long record = 0; record < records; record += Math.max(1, records / CHECKED_RECORDS)) {
+      if (!engine.get(reader, record)) {
+        throw new IllegalStateException(design + " does not return record " + record + ", which was just written");
+      }
+    }
   }
 
   /// Closes it and removes its files.

@@ -22,6 +22,7 @@ import org.openjdk.jmh.infra.BenchmarkParams;
 import org.openjdk.jmh.results.BenchmarkResult;
 import org.openjdk.jmh.results.Result;
 import org.openjdk.jmh.results.RunResult;
+import org.openjdk.jmh.util.Utils;
 import org.rumbench.analysis.MicroAnswer;
 import org.rumbench.harness.UserException;
 import org.rumbench.harness.cell.CellProcess;
@@ -163,6 +164,15 @@ record KeptResults(Path directory, ZonedDateTime start, String commandLine) {
         "iterations", of.getMeasurement().getCount() + " × " + of.getMeasurement().getTime()));
     if (of.getMode() != Mode.AverageTime) {
       conditions.put("mode", of.getMode().shortLabel());
+    }
+    if (of.getMeasurement().getBatchSize() != 1) {
+      conditions.put("batch size", Integer.toString(of.getMeasurement().getBatchSize()));
+    }
+    if (of.getOpsPerInvocation() != 1) {
+      conditions.put("operations per invocation", Integer.toString(of.getOpsPerInvocation()));
+    }
+    if (!of.getJvm().equals(Utils.getCurrentJvm())) {
+      conditions.put("JVM of the forks", of.getVmName() + " " + of.getVmVersion());
     }
     return conditions;
   }

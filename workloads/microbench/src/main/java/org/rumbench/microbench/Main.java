@@ -22,6 +22,7 @@ import org.openjdk.jmh.runner.options.OptionsBuilder;
 import org.openjdk.jmh.runner.options.TimeValue;
 import org.rumbench.harness.UserException;
 import org.rumbench.harness.cell.Profiler;
+import org.rumbench.harness.machine.ProcessMeter;
 import org.rumbench.harness.machine.Redaction;
 import org.rumbench.harness.plan.Plugins;
 
@@ -65,6 +66,8 @@ public final class Main {
       }
       new Selection(options(given, parsed.isQuick(), null)).check(parsed.parameterNames(given));
       Plugins.notices().forEach(notice -> System.err.println("rumbench: " + notice));
+      ProcessMeter.notices().stream().filter(notice -> notice.contains("is not checked"))
+          .forEach(notice -> System.err.println("rumbench: " + notice));
       KeptResults kept = KeptResults.at(parsed.out(), redacted(arguments));
       try {
         return measure(options(given, parsed.isQuick(), parsed.isProfiled() ? kept.directory() : null), kept);

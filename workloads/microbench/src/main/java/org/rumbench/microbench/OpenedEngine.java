@@ -18,9 +18,9 @@ import org.rumbench.storage.IoPurpose;
 import org.rumbench.store.EngineStore;
 import org.rumbench.store.Store;
 
-/// A design on real files, in a directory that goes with it, with numbered records: keys of 16 B that scatter, values of
-/// one length. It calls the engine itself, since the store's copies are not to be measured. Any thread may write, one at
-/// a time as an engine demands, and read with its own [Reader].
+/// A design on real files, in a directory that goes with it, with numbered records: keys of 16 B that scatter, values
+/// of one length. It calls the engine itself, since the store's copies are not to be measured. Any thread may write,
+/// one at a time as an engine demands, and read with its own [Reader].
 final class OpenedEngine implements AutoCloseable {
   static final int KEY_BYTES = 16;
 

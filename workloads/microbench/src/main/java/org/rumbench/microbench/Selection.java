@@ -28,7 +28,8 @@ record Selection(Options options) {
   private static final String SCAN = "EngineBenchmark\\.scan$";
   /// Their state is that of one thread, or a store for each thread.
   private static final Set<String> SINGLE_THREADED = Set.of(BareReadBenchmark.class.getName(),
-      LogFramingBenchmark.class.getName(), MemtableBenchmark.class.getName(), TableReadBenchmark.class.getName());
+      LogFramingBenchmark.class.getName(), MemtableBenchmark.class.getName(), StorageReadBenchmark.class.getName(),
+      TableReadBenchmark.class.getName());
 
   /// Every real design that opens without options.
   static List<String> defaultDesigns() {

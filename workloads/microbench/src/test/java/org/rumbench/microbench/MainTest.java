@@ -119,6 +119,13 @@ class MainTest {
 
   @Test
   @Tag("deep")
+  void whatChangesAScoreIsRecordedAndShown(@TempDir Path directory) {
+    assertThat(micro(0, directory.resolve("out"), "EngineBenchmark.present --engines leveled --records 100 -opi 50"
+        + IN_THIS_JVM)).contains("operations per invocation 50", "No forks");
+  }
+
+  @Test
+  @Tag("deep")
   void threadsShareOneStoreAndWriteOneAtATime(@TempDir Path directory) throws IOException {
     micro(0, directory.resolve("out"), "EngineBenchmark.put --engines watched --records 100 -t 2" + IN_THIS_JVM,
         "--plugins", WatchedDesign.jar(directory));

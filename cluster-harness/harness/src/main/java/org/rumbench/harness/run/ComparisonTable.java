@@ -11,9 +11,11 @@ import org.jspecify.annotations.Nullable;
 import org.rumbench.analysis.Estimate;
 import org.rumbench.analysis.FigureChange;
 import org.rumbench.analysis.MicroAnswer;
+import org.rumbench.analysis.MicroGroup;
 import org.rumbench.analysis.RatioInterval;
 import org.rumbench.analysis.RunComparison;
 import org.rumbench.analysis.SetupDifference;
+import org.rumbench.analysis.Units;
 import org.rumbench.result.Aggregation;
 import org.rumbench.result.Mark;
 import org.rumbench.result.MarkKind;
@@ -77,6 +79,10 @@ public final class ComparisonTable {
   private static void addRun(List<String> lines, String role, MicroRun run) {
     lines.add(heading(role, run.id(), run.provenance()));
     new MicroAnswer(run).warnings().forEach(warning -> lines.add("           " + warning));
+    run.results().stream().map(each -> MicroGroup.conditions(each).getOrDefault(MicroAnswer.JVM_FLAGS, ""))
+        .flatMap(flags -> Stream.of(flags.split(" ", -1)))
+        .filter(flag -> flag.contains(SetupDifference.REDACTED)).distinct()
+        .forEach(flag -> lines.add("           A redacted JVM option may differ between the results: " + flag));
   }
 
   private static void addRun(List<String> lines, String role, RunRecord run) {
@@ -124,7 +130,11 @@ public final class ComparisonTable {
       return "-";
     }
     double value = estimate.median();
-    return value == Math.rint(value) ? String.format(Locale.ROOT, "%,.0f", value) : number(value);
+    if (value == Math.rint(value)) {
+      return String.format(Locale.ROOT, "%,.0f", value);
+    }
+    // JMH gives throughput per nanosecond.
+    return Math.abs(value) < 0.01 ? Units.number(value) : number(value);
   }
 
   private static String number(double value) {
