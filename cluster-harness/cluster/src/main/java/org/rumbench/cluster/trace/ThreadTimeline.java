@@ -12,9 +12,10 @@ import org.rumbench.storage.IoPurpose;
 /// O(log entries). An interval that has left the ring reads as idle.
 public final class ThreadTimeline {
   static final int CAPACITY = 1 << 17;
+  static final int SMALL_CAPACITY = 1 << 13;
   private static final int BLOCK = 64;
   /// Readers skip the oldest entries, which the writer may be replacing.
-  private static final int READABLE = CAPACITY - 64 * BLOCK;
+  private static final int SKIPPED = 64 * BLOCK;
   /// States are the ordinals of [LatencyCause] and the two idle states below.
   private static final int STATE_BITS = 5;
   private static final int STATES = LatencyCause.COUNT + 2;
@@ -26,9 +27,10 @@ public final class ThreadTimeline {
   private static final int MAX_TURN_ENTRIES = 1_024;
 
   private final Tracer tracer;
+  private final int capacity;
   private final long originNanos;
-  private final long[] entries = new long[CAPACITY];
-  private final long[] blockTotals = new long[CAPACITY / BLOCK * STATES];
+  private final long[] entries;
+  private final long[] blockTotals;
   private final long[] totals = new long[STATES];
   /// The writer's release publishes entries and block totals to a reader's acquire.
   private final AtomicLong count = new AtomicLong();
@@ -41,8 +43,12 @@ public final class ThreadTimeline {
   private long cpuNanos;
   private long cpuReadNanos;
 
-  ThreadTimeline(Tracer tracer) {
+  /// `capacity` is a power of two.
+  ThreadTimeline(Tracer tracer, int capacity) {
     this.tracer = tracer;
+    this.capacity = capacity;
+    this.entries = new long[capacity];
+    this.blockTotals = new long[capacity / BLOCK * STATES];
     originNanos = tracer.nanos();
     sinceNanos = originNanos;
     cpuReadNanos = originNanos - CPU_CHECK_NANOS;
@@ -156,7 +162,7 @@ public final class ThreadTimeline {
     if (index % BLOCK == 0) {
       System.arraycopy(totals, 0, blockTotals, totalsOffset(index), STATES);
     }
-    entries[(int) (index & (CAPACITY - 1))] = ((nanos - originNanos) << STATE_BITS) | next;
+    entries[(int) (index & (capacity - 1))] = ((nanos - originNanos) << STATE_BITS) | next;
     state = next;
     sinceNanos = nanos;
     count.setRelease(index + 1);
@@ -185,7 +191,7 @@ public final class ThreadTimeline {
       index++;
     }
     VarHandle.acquireFence();
-    if (count.getAcquire() - size >= CAPACITY - READABLE) {
+    if (count.getAcquire() - size >= SKIPPED) {
       Arrays.fill(busyNanos, 0); // The writer may have overtaken this reader.
     }
   }
@@ -204,7 +210,7 @@ public final class ThreadTimeline {
 
   /// The last entry at or before a time, else the oldest. Gallops from the end, because most queries are recent.
   private long indexAt(long nanos, long size) {
-    long oldest = Math.max(0, size - READABLE);
+    long oldest = Math.max(0, size - (capacity - SKIPPED));
     long high = size;
     long low = size - 1;
     for (long step = 4; low > oldest && nanosAt(low) > nanos; step *= 4) {
@@ -223,14 +229,14 @@ public final class ThreadTimeline {
   }
 
   private long nanosAt(long index) {
-    return originNanos + (entries[(int) (index & (CAPACITY - 1))] >> STATE_BITS);
+    return originNanos + (entries[(int) (index & (capacity - 1))] >> STATE_BITS);
   }
 
   private int stateAt(long index) {
-    return (int) (entries[(int) (index & (CAPACITY - 1))] & ((1 << STATE_BITS) - 1));
+    return (int) (entries[(int) (index & (capacity - 1))] & ((1 << STATE_BITS) - 1));
   }
 
-  private static int totalsOffset(long index) {
-    return (int) (index & (CAPACITY - 1)) / BLOCK * STATES;
+  private int totalsOffset(long index) {
+    return (int) (index & (capacity - 1)) / BLOCK * STATES;
   }
 }

@@ -11,6 +11,9 @@ import org.rumbench.storage.Storage;
 
 /// The tracing state of the client, or of a node until it stops. Used on its owner's loop unless stated otherwise.
 public final class TraceEndpoint {
+  /// A node on real threads may have dozens of lanes. A read takes a later one only if the first are busy.
+  private static final int BUSY_LANES = 4;
+
   final Tracer tracer;
   final int id;
   /// Null for the client, whose loop calls no engine.
@@ -76,7 +79,8 @@ public final class TraceEndpoint {
 
   ThreadTimeline lane(int index) {
     while (lanes.size() <= index) {
-      lanes.add(tracer.newTimeline());
+      boolean isSpare = lanes.size() >= BUSY_LANES && tracer.timestamps == null;
+      lanes.add(isSpare ? new ThreadTimeline(tracer, ThreadTimeline.SMALL_CAPACITY) : tracer.newTimeline());
       writer = lanes.getFirst();
     }
     return lanes.get(index);

@@ -56,7 +56,7 @@ public final class Tracer {
 
   /// A timeline for one event loop or lane.
   public ThreadTimeline newTimeline() {
-    return new ThreadTimeline(this);
+    return new ThreadTimeline(this, ThreadTimeline.CAPACITY);
   }
 
   /// Registers a node that starts or restarts on `loop`.
