@@ -116,7 +116,7 @@ final class OperationStream extends OperationSource {
   }
 
   /// Completes an insert or a delete of a client thread that starts now. A claim ahead of its time would leave a gap in
-  /// the records while the thread waits, and for good if the mix changes.
+  /// the records while the thread waits, and permanently if the mix changes.
   @Override
   boolean claim(Operation operation) {
     if (shared != null && operation.type == OperationType.INSERT) {
