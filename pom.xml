@@ -486,7 +486,9 @@
 
   <profiles>
     <profile>
-      <!-- A Maven that runs on JDK 25 compiles in its own JVM. Any other finds a JDK 25, and starts its javac. -->
+      <!-- A Maven that runs on JDK 25 compiles in its own JVM. Any other finds a JDK 25, and starts its javac.
+           The goal is not marked thread-safe, and .mvn/jvm.config hides Maven's banner on that. All that modules
+           share is its list of JDKs, which this parent writes before they start. -->
       <id>toolchain</id>
       <activation>
         <jdk>(,25)</jdk>
