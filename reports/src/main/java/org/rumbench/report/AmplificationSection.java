@@ -43,7 +43,7 @@ final class AmplificationSection {
   private AmplificationSection() {}
 
   static String html(View view) {
-    Choice choice = new Choice("amplification", "Layer and point in time");
+    Choice choice = new Choice("amplification", "Counted where and when");
     for (Layer layer : List.of(Layer.ENGINE, Layer.CLUSTER)) {
       List<String> points = List.of(Phase.WARM_UP, Amplification.SETTLED, Amplification.BURST);
       for (String point : view.isLarge() ? points.subList(0, hasWarmUp(view) ? 1 : 2) : points) {
@@ -97,7 +97,7 @@ final class AmplificationSection {
     boolean isSteady = point.equals(Phase.WARM_UP)
         && view.summaries().stream().anyMatch(each -> first(each).steadyWindow().isPresent());
     Table table = new Table("Write amplification by purpose, × of accepted client bytes",
-        List.of("design", "purpose", "class", isSteady ? "written in the whole warm-up" : "written",
+        List.of("design", "purpose", "class", isSteady ? "written in the whole phase" : "written",
             isSteady ? "× of accepted, steady state" : "× of accepted"));
     Set<WriteCause> used = EnumSet.noneOf(WriteCause.class);
     for (CellSummary summary : view.summaries()) {
@@ -127,7 +127,8 @@ final class AmplificationSection {
         List.of(point.equals(Phase.LOAD) ? Metric.ENGINE_WRITE_LOAD : Metric.ENGINE_WRITE));
     String name = layer.name().toLowerCase(Locale.ROOT) + ", " + (point.equals(Phase.WARM_UP) ? "equal work" : point);
     BarChart chart = new BarChart("Write amplification by purpose, " + name, "bytes written per client byte accepted", bars);
-    choice.add(name, view.figures().wide("Write amplification by purpose: " + name
+    String option = name.replace("equal work", "the same operations for all");
+    choice.add(option, view.figures().wide("Write amplification by purpose: " + name
         + (view.run().experiment().repeats() > 1 ? ". First complete repeat of each cell." : ""), legend, chart,
         table));
   }

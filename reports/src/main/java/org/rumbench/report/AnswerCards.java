@@ -1,10 +1,11 @@
 package org.rumbench.report;
 
+import static org.rumbench.analysis.OfferedRate.phaseOf;
+
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.SequencedMap;
@@ -31,7 +32,6 @@ import org.rumbench.result.Cell;
 import org.rumbench.result.Floor;
 import org.rumbench.result.Mark;
 import org.rumbench.result.MarkKind;
-import org.rumbench.result.Phase;
 
 /// The small pictures of the first screen, with their figures as a table.
 ///
@@ -112,11 +112,12 @@ record AnswerCards(SequencedMap<Metric, AnswerPicture.Card> cards, List<Figures.
   private static Optional<BarCard.Bar> floor(View view, List<CellSummary> designs, Metric metric, Table table) {
     Floor floor = view.run().floor();
     OptionalDouble value =
-        OfferedRate.floor(floor, designs, phase(metric)).map(metric::ofPhase).orElse(OptionalDouble.empty());
+        OfferedRate.floor(floor, designs, phaseOf(metric)).map(metric::ofPhase).orElse(OptionalDouble.empty());
     if (!metric.isLatency() || value.isEmpty()) {
       return Optional.empty();
     }
-    List<MarkKind> doubts = floor.warnings(phase(metric)).stream().map(Mark::kind).filter(Warnings::isDoubt).toList();
+    List<MarkKind> doubts =
+        floor.warnings(phaseOf(metric)).stream().map(Mark::kind).filter(Warnings::isDoubt).toList();
     Estimate estimate = new Estimate(value.getAsDouble(), null, null, 1);
     table.row(View.FLOOR, List.of(metric.spec().heading(), withEnds(estimate), Warnings.words(doubts)));
     return Optional.of(bar(View.FLOOR, View.FLOOR, Optional.of(estimate), doubts, false));
@@ -200,13 +201,9 @@ record AnswerCards(SequencedMap<Metric, AnswerPicture.Card> cards, List<Figures.
     return new AnswerCards(cards, List.copyOf(legend.values()), table);
   }
 
-  private static String phase(Metric metric) {
-    return Objects.requireNonNullElse(metric.spec().phase(), Phase.RUN);
-  }
-
   static String unit(View view, Metric metric) {
     String unit = switch (metric.key()) {
-      case "engine-write", "table-write" -> "disk bytes per byte written" + perReplica(view);
+      case "engine-write", "table-write" -> "file bytes per byte written" + perReplica(view);
       case "stale-reads" -> "% of reads";
       case "file-reads" -> "file reads per get";
       case "request-file-reads" -> "file reads per get at a replica, or per scan";
@@ -223,7 +220,8 @@ record AnswerCards(SequencedMap<Metric, AnswerPicture.Card> cards, List<Figures.
     boolean isModelled = metric.isTimed() && view.run().cells().stream().anyMatch(Cell::isSimulated);
     boolean isEmulated = metric.isTimed() && view.run().cells().stream().anyMatch(Cell::hasEmulatedDisk);
     return (isModelled ? "modelled " : isEmulated ? "emulated " : "")
-        + unit + (metric.isMoreBetter() ? " · higher is better" : "");
+        + unit + (Headlines.hasBinding(view.summaries(), List.of(metric)) ? " · RocksDB: Java binding" : "")
+        + (metric.isMoreBetter() ? " · higher is better" : "");
   }
 
   private static String perReplica(View view) {
@@ -232,15 +230,14 @@ record AnswerCards(SequencedMap<Metric, AnswerPicture.Card> cards, List<Figures.
 
   /// The rate at which a latency was measured, and whether an update includes a read.
   private static String load(View view, Metric metric) {
-    OptionalDouble rate = OfferedRate.common(view.summaries(), phase(metric));
+    OptionalDouble rate = OfferedRate.common(view.summaries(), phaseOf(metric));
     boolean readsFirst = metric.key().contains("write-p") && view.run().cells().stream()
-        .flatMap(cell -> cell.phase(phase(metric)).stream()).allMatch(phase -> phase.updateReads() > 0);
+        .flatMap(cell -> cell.phase(phaseOf(metric)).stream()).allMatch(phase -> phase.updateReads() > 0);
     boolean isCommonAtPoints = view.points().stream().map(view::at)
-        .filter(designs -> designs.stream().anyMatch(each -> each.shown().phase(phase(metric)).isPresent()))
-        .allMatch(designs -> OfferedRate.common(designs, phase(metric)).isPresent());
+        .filter(designs -> designs.stream().anyMatch(each -> each.shown().phase(phaseOf(metric)).isPresent()))
+        .allMatch(designs -> OfferedRate.common(designs, phaseOf(metric)).isPresent());
     return (rate.isPresent() ? " at " + Text.number(rate.getAsDouble()) + " op/s"
-        : isCommonAtPoints ? ", all designs at equal rates"
-        : ", rates differ")
+        : OfferedRate.range(view.summaries(), metric) + (isCommonAtPoints ? ", equal for all" : ", unequal"))
         + (readsFirst ? ", read + put" : "");
   }
 }

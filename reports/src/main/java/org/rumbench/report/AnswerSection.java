@@ -6,9 +6,12 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.rumbench.analysis.Headlines;
 import org.rumbench.analysis.Metric;
+import org.rumbench.analysis.Placing;
 import org.rumbench.analysis.RunAnswer;
 import org.rumbench.analysis.RunFinding;
+import org.rumbench.analysis.RunWarnings;
 import org.rumbench.analysis.StudyView;
+import org.rumbench.analysis.Warning;
 import org.rumbench.report.draw.AnswerPicture;
 import org.rumbench.report.draw.Chart;
 import org.rumbench.report.draw.GridCard;
@@ -59,7 +62,7 @@ final class AnswerSection {
         && (chart.isEmpty() || (answer.chart() == null && answer.table().rows().size() <= MAX_OPEN_ROWS));
     String template = "";
     if (isTableFirst) {
-      template = keepScreen(view, heading, answer, table::draw, table.caption());
+      template = keepScreen(view, heading, answer, table::draw, table.caption() + " " + Placing.LEGEND);
     } else if (!chart.isEmpty()) {
       template = keepScreen(view, heading, answer, answer.chart() == null
           ? width -> Legend.above(picture(view, cards).draw(width), cards.legend())
@@ -68,13 +71,13 @@ final class AnswerSection {
     Stream.of(cards, others).forEach(each -> each.cards().forEach((metric, card) -> view.figures().keep(
         "card " + metric.key(), WarningLegend.append(each.legend(), view.summaries(), List.of(metric)), card)));
     if (cards.cards().size() > 1 && isScoreboard(cards)) {
-      List<String> notes = List.of(WarningLine.text(answer.warnings()));
+      List<String> notes = Warning.lines(answer.warnings());
       view.figures().keep("scoreboard", COLUMN_WIDTH, List.of(),
           width -> screen(view, heading, answer.lines(), notes, picture(view, cards).draw(width - 2 * MARGIN)));
     }
     ratios.cards().values().forEach(card -> view.figures().keep(card.title(), List.of(), card));
 
-    String conditions = Stream.concat(finding.conditions().stream(), finding.advice().stream())
+    String conditions = finding.conditions().stream()
         .map(each -> Page.paragraph("note", each)).collect(Collectors.joining());
     // The only default of a what-if is the first row of its variants.
     boolean isTableOpen = isTableFirst && !isOneDefault(view);
@@ -86,7 +89,7 @@ final class AnswerSection {
     return new Parts(first, Page.section("pairs", "Pairs", false, figure(view, ratios) + RatioCards.verdicts(view))
         + Page.section("metrics", "Charts by metric", false, others.cards().isEmpty() ? "" : figure(view, others)
             + Page.paragraph("note", "Lower is better unless stated, and each card has its own scale. "
-                + String.join(" ", new RunFinding(view.run(), rest).warnings()))));
+                + String.join(" ", Warning.lines(new RunWarnings(view.run(), rest).ofMarks())))));
   }
 
   /// The curves of a ladder do not show its highest rates, so their table stays open.
@@ -106,7 +109,7 @@ final class AnswerSection {
 
   /// Registers the drawing of the whole screen for export, and returns it as a template for the page's script.
   private static String keepScreen(View view, List<String> heading, RunAnswer answer, Chart chart, String note) {
-    List<String> notes = List.of(answer.details(), WarningLine.text(answer.warnings()), note);
+    List<String> notes = List.of(answer.details(), String.join(" ", Warning.lines(answer.warnings())), note);
     Chart screen = width -> screen(view, heading, answer.lines(), notes, chart.draw(width - 2 * MARGIN));
     view.figures().keep(SCREEN, WIDTH, List.of(), screen);
     return "<template id=\"screen\">" + screen.draw(WIDTH).file() + "</template>\n";

@@ -4,7 +4,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.DoubleUnaryOperator;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.rumbench.analysis.AnswerTable;
 import org.rumbench.analysis.AnswerTable.Column;
 import org.rumbench.analysis.AnswerTable.Entry;
@@ -35,7 +34,8 @@ record BarTable(View view, AnswerTable table) {
   String caption() {
     boolean hasRatioWhisker = table.rows().stream().flatMap(row -> row.entries().stream())
         .anyMatch(entry -> !entry.estimate().hasEnds() && whisker(entry).isPresent());
-    return table.caption() + (hasRatioWhisker ? " A timing's whisker is that of its ratio." : "");
+    return table.caption()
+        + (hasRatioWhisker ? " Error bars of latency and throughput are those of their ratios." : "");
   }
 
   /// Empty without columns.
@@ -72,14 +72,11 @@ record BarTable(View view, AnswerTable table) {
     String number = entry.standing() == Standing.BEST ? "<b>" + entry.number() + "</b>" : entry.number();
     String whisker = whisker(entry).map(ends -> "<u style=\"left:%s%%;width:%s%%\"></u>".formatted(
         percent(ends.low(), column), percent(ends.high(), column) - percent(ends.low(), column))).orElse("");
-    String remarks = remarks(entry).stream().map(each -> "<small>" + Text.escape(each) + "</small>")
+    String remarks = entry.placing().lines().stream()
+        .map(each -> "<small>" + Text.escape(each).replaceFirst("\\(.*", "<span>$0</span>") + "</small>")
         .collect(Collectors.joining());
     return "<td>%s <span>%s</span><div><i class=\"%s\" style=\"width:%s%%\"></i>%s</div>%s</td>".formatted(number,
         Uncertainty.text(entry.estimate()), style(row, entry), percent(entry.value(), column), whisker, remarks);
-  }
-
-  private static List<String> remarks(Entry entry) {
-    return Stream.of(entry.placing().ratio(), entry.placing().words()).filter(each -> !each.isEmpty()).toList();
   }
 
   /// Turns measure only ratios, so there the whisker is that of the ratio.
@@ -128,19 +125,17 @@ record BarTable(View view, AnswerTable table) {
     double middle = y + 22 + BAR / 2;
     whisker(entry).ifPresent(ends ->
         svg.line("ends", x + length.applyAsDouble(ends.low), middle, x + length.applyAsDouble(ends.high), middle));
-    List<String> remarks = remarks(entry);
+    List<String> remarks = entry.placing().lines();
+    if (remarks.stream().anyMatch(each -> Text.width(each) > width + GAP)) {
+      remarks = List.of(entry.placing().brief(), entry.placing().interval());
+    }
     for (int line = 0; line < remarks.size(); line++) {
       svg.label("unit", x, y + 43 + 13 * line, "start", Text.fitted(remarks.get(line), width + GAP));
     }
   }
 
   private static String unit(Column column) {
-    String unit = switch (column.metric().key()) {
-      case "engine-write" -> "bytes per byte written";
-      case "engine-space-mean" -> "bytes per live byte";
-      default -> column.unit();
-    };
-    return unit + (column.metric().isMoreBetter() ? ", more is better" : "");
+    return column.unit() + (column.metric().isMoreBetter() ? ", more is better" : "");
   }
 
   /// The colour of the design alone, so that the choice of designs for the charts leaves the table whole.

@@ -9,7 +9,6 @@ import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.Set;
 import java.util.SortedMap;
-import java.util.stream.Collectors;
 import java.util.stream.DoubleStream;
 import java.util.stream.Stream;
 import org.rumbench.analysis.AnswerTable;
@@ -18,6 +17,7 @@ import org.rumbench.analysis.Estimate;
 import org.rumbench.analysis.Headlines;
 import org.rumbench.analysis.Metric;
 import org.rumbench.analysis.MissingValue;
+import org.rumbench.analysis.OfferedRate;
 import org.rumbench.analysis.PairVerdict;
 import org.rumbench.analysis.Placing;
 import org.rumbench.analysis.Rivals;
@@ -87,8 +87,9 @@ final class GridCards {
         point = "; amplification: " + first.name();
       }
     }
-    return Optional.of(
-        new GridCard("Summary", "timings: ratio to the best ranked, without scans" + point, view.designs(), rows));
+    String binding = Headlines.hasBinding(view.summaries(), metrics) ? " (RocksDB: Java binding)" : "";
+    return Optional.of(new GridCard(
+        "Summary" + binding, "timings: ratio to the best, without scans" + point, view.designs(), rows));
   }
 
   private GridCard.Entry entry(SuiteMean mean, String design) {
@@ -97,15 +98,11 @@ final class GridCards {
     if (own == null) {
       return GridCard.Entry.missing(style, NO_REASON);
     }
-    String words = mean.words(own);
-    String brief = words.isEmpty() ? "worse" : new Placing(words, null).brief();
-    return new GridCard.Entry(style, own.ratio(), own.text(), remarks(own.range(), words, brief), mean.isBest(own),
+    Placing placing = mean.placing(own);
+    List<String> remarks = List.of((placing.words() + " " + placing.interval()).strip(), placing.words(),
+        placing.brief().replaceFirst(".*× ", ""));
+    return new GridCard.Entry(style, mean.factor(own), mean.text(own), remarks, mean.isBest(own),
         loss(mean.metric(), own.ratio(), mean.entries().stream().mapToDouble(SuiteMean.Entry::ratio)));
-  }
-
-  private static List<String> remarks(String figures, String words, String brief) {
-    String both = Stream.of(figures, words).filter(each -> !each.isEmpty()).collect(Collectors.joining(", "));
-    return Stream.of(both, words, brief).filter(each -> !each.isEmpty()).toList();
   }
 
   /// The shade follows the values alone, so a worse one is never lighter.
@@ -124,7 +121,9 @@ final class GridCards {
       boolean isElsewhere = view.at(point).stream().anyMatch(each -> MissingValue.isElsewhere(metric, each));
       boolean isOmitted = (isEmpty && isElsewhere) || ((isEmpty || !rows.isEmpty()) && addsNothing(metric, point));
       if (!isOmitted && entries.stream().anyMatch(entry -> !entry.text().matches(NO_REASON + "|no (reads|writes)"))) {
-        rows.add(new GridCard.Row(view.label(point) + operation(metric, point), entries));
+        boolean hasOneRate = !OfferedRate.suffix(view.summaries(), metric).isEmpty();
+        String rate = hasOneRate ? "" : OfferedRate.suffix(view.at(point), metric);
+        rows.add(new GridCard.Row(view.label(point) + operation(metric, point) + rate, entries));
       }
     }
     return rows;
@@ -171,7 +170,8 @@ final class GridCards {
     // A count that may be too low must not darken the others.
     DoubleStream row = view.at(point).stream().filter(each -> metric.isTimed() || Placing.isRanked(metric, each))
         .flatMap(each -> each.estimate(metric).stream()).mapToDouble(Estimate::median);
-    return new GridCard.Entry(style, value, text, remarks(placing.ratio(), placing.words(), placing.brief()),
-        rivals.isBest(metric, own.get()), loss(metric, value, row));
+    List<String> remarks = Stream.of(String.join(", ", placing.lines()), placing.brief())
+        .filter(each -> !each.isEmpty()).toList();
+    return new GridCard.Entry(style, value, text, remarks, rivals.isBest(metric, own.get()), loss(metric, value, row));
   }
 }

@@ -7,6 +7,7 @@ import java.util.Locale;
 import java.util.SortedMap;
 import org.HdrHistogram.Histogram;
 import org.rumbench.analysis.CellSummary;
+import org.rumbench.analysis.Headlines;
 import org.rumbench.analysis.Metric;
 import org.rumbench.analysis.OfferedRate;
 import org.rumbench.analysis.Warnings;
@@ -66,7 +67,7 @@ final class LatencySection {
         List.of("design", "count", "mean", "p50", "p90", "p99", "p99.9", "p99.99", "max"));
     for (CellSummary summary : view.at(point)) {
       List<MarkKind> doubts = summary.doubts(Metric.READ_P99.in(phase));
-      String name = summary.design() + (doubts.isEmpty() ? "" : ", " + Warnings.words(doubts))
+      String name = Headlines.timed(summary.design()) + (doubts.isEmpty() ? "" : ", " + Warnings.words(doubts))
           + summary.estimate(Metric.MAX_THROUGHPUT, phase).map(rate -> at(rate.median())).orElse("");
       add(series, table, name, view.style(summary.design()) + (doubts.contains(MarkKind.OVERLOADED) ? " overloaded" : ""),
           view.merged(summary, phase, operation, kind));

@@ -10,6 +10,7 @@ import org.commonmark.Extension;
 import org.commonmark.ext.gfm.tables.TablesExtension;
 import org.commonmark.ext.heading.anchor.HeadingAnchorExtension;
 import org.commonmark.node.AbstractVisitor;
+import org.commonmark.node.Code;
 import org.commonmark.node.Heading;
 import org.commonmark.node.HtmlBlock;
 import org.commonmark.node.HtmlInline;
@@ -26,10 +27,10 @@ import org.rumbench.report.draw.Text;
 /// A Markdown page of the manual as a page of the site.
 ///
 /// Raw HTML is dropped. A link to anything but the web or the site becomes its text, and so does an image that is no
-/// chart. A section ends with links to the runs that its `<!-- run NAME -->` comments name.
+/// chart. A section ends with links to the runs that it names as `published/NAME`.
 public final class ManualPage extends AbstractVisitor {
   private static final List<Extension> EXTENSIONS = List.of(TablesExtension.create(), HeadingAnchorExtension.create());
-  private static final Pattern RUN = Pattern.compile("<!-- run (\\S+) -->");
+  private static final String RUN_PREFIX = "published/";
   private static final Pattern WEB_OR_ANCHOR = Pattern.compile("(https?://|#).*");
 
   private final Targets targets;
@@ -71,12 +72,12 @@ public final class ManualPage extends AbstractVisitor {
 
   @Override
   public void visit(HtmlBlock html) {
-    drop(html, html.getLiteral());
+    html.unlink();
   }
 
   @Override
   public void visit(HtmlInline html) {
-    drop(html, html.getLiteral());
+    html.unlink();
   }
 
   @Override
@@ -105,9 +106,9 @@ public final class ManualPage extends AbstractVisitor {
     unwrap(image);
   }
 
-  private void drop(Node node, String html) {
-    RUN.matcher(html).results().map(run -> run.group(1)).filter(targets.runs::contains).forEach(runsOfSection::add);
-    node.unlink();
+  @Override
+  public void visit(Code code) {
+    targets.runs.stream().filter(run -> code.getLiteral().equals(RUN_PREFIX + run)).forEach(runsOfSection::add);
   }
 
   private Node endOfSection() {

@@ -8,6 +8,7 @@ import java.util.SequencedMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
+import org.rumbench.analysis.Headlines;
 import org.rumbench.analysis.MicroAnswer;
 import org.rumbench.analysis.MicroGroup;
 import org.rumbench.report.draw.AnswerPicture;
@@ -87,7 +88,8 @@ public final class MicroPage {
       bars.add(new BarCard.Bar(group.label(result), style + (isDisturbed ? " " + BarCard.DOUBTFUL : ""), result.score(),
           Text.number(result.score()) + (isDisturbed ? "*" : ""),
           MicroGroup.low(result).orElse(null), MicroGroup.high(result).orElse(null), false));
-      table.row(group.label(result), List.of(Text.number(result.score()), forks(result), others(result)));
+      table.row(Headlines.timed(group.label(result)),
+          List.of(Text.number(result.score()), forks(result), others(result)));
     }
     double nameWidth = bars.stream().mapToDouble(bar -> 1.1 * Text.width(bar.design()) + NAME_GAP).max().orElse(0);
     String unit = first.unit() + (first.isRate() ? ", higher is better" : ", lower is better");

@@ -9,6 +9,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.rumbench.analysis.Headlines;
 import org.rumbench.analysis.Metric;
+import org.rumbench.analysis.OfferedRate;
 import org.rumbench.analysis.PairVerdict;
 import org.rumbench.analysis.PairedFinding;
 import org.rumbench.analysis.RatioInterval;
@@ -28,7 +29,8 @@ final class RatioCards {
     List<PairVerdict> verdicts =
         new PairedFinding(view.run(), metrics).ratios().values().stream().flatMap(List::stream).toList();
     return of("Ratios measured in turns", verdicts, MAX_ROWS_OF_TURNS,
-        metric -> "99 % interval · " + (metric.isMoreBetter() ? "higher" : "lower") + " is better");
+        metric -> "99 % interval" + OfferedRate.range(view.summaries(), metric) + " · "
+            + (metric.isMoreBetter() ? "higher" : "lower") + " is better");
   }
 
   /// Each design against its baseline, at each point.
@@ -56,7 +58,8 @@ final class RatioCards {
     String ends = shown.stream().filter(each -> each.interval() != null).map(RatioCards::basis).distinct()
         .collect(Collectors.joining(" or the "));
     return new RatioCard(Headlines.title(metric) + ", ratio",
-        (shown.size() < pairs.size() ? shown.size() + " of " + pairs.size() + " pairs" : subtitle) + " · bold: decided",
+        (shown.size() < pairs.size() ? shown.size() + " of " + pairs.size() + " pairs" : subtitle)
+            + " · bold: significant",
         ends.isEmpty() ? "" : "Whiskers are the " + ends + ".",
         shown.stream().map(RatioCards::row).toList());
   }

@@ -14,13 +14,13 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.HdrHistogram.Histogram;
 import org.jspecify.annotations.Nullable;
 import org.rumbench.analysis.CellSummary;
 import org.rumbench.analysis.MedianInterval;
+import org.rumbench.analysis.PlanWords;
 import org.rumbench.analysis.RunAnswer;
 import org.rumbench.analysis.StudyView;
 import org.rumbench.analysis.whatif.WhatIf;
@@ -217,8 +217,8 @@ public final class ReportPage {
     return plan == null
         ? List.of()
         : List.of(plan.stream().filter(line -> line.matches("(workload|records|target): .*"))
-            .map(line -> line.substring(line.indexOf(": ") + 2).replaceAll("; records chosen [a-z-]+|, storage [a-z-]+|; [0-9,]+ .?B with keys", ""))
-            .map(ReportPage::inPlainWords).collect(Collectors.joining(" · "))
+            .map(PlanWords::plain).map(line -> line.substring(line.indexOf(": ") + 2))
+            .collect(Collectors.joining(" · "))
             + (plan.stream().anyMatch(line -> line.startsWith("target: ")) ? "" : commonCluster(run))
             + chosenPoints(run));
   }
@@ -238,17 +238,9 @@ public final class ReportPage {
         .anyMatch(each -> each.getKey().matches("(point|alias)\\..*") && each.getValue().contains("cluster."));
     boolean isCluster =
         run.cells().stream().allMatch(cell -> AgedStore.isAgeing(cell) || cell.target().equals("embedded"));
-    return isVaried || !isCluster ? "" : " · a cluster, %s nodes, N=%s R=%s W=%s".formatted(
+    return isVaried || !isCluster ? "" : PlanWords.plain(" · a cluster, %s nodes, N=%s R=%s W=%s".formatted(
         Stream.of("nodes", "replicas", "readQuorum", "writeQuorum")
-            .map(key -> settings.get("cluster." + key)).toArray());
-  }
-
-  private static String inPlainWords(String planLine) {
-    String named = Pattern.compile("^([a-f])(, modified)?: ([^;]*)").matcher(planLine).replaceFirst(
-        found -> (found.group(2) == null ? "YCSB " : "Modified ") + found.group(1).toUpperCase(Locale.ROOT) + " ($3)");
-    return Pattern.compile("loaded, (\\d{1,9}) fields? of ([\\d,]{1,11}) bytes( each)?").matcher(named)
-        .replaceFirst(found -> String.format(Locale.ROOT, "records of %,d B",
-            Long.parseLong(found.group(1)) * Long.parseLong(found.group(2).replace(",", ""))));
+            .map(key -> settings.get("cluster." + key)).toArray()));
   }
 
   /// Checkboxes for the designs that the charts show; hidden, because they only work with a script.

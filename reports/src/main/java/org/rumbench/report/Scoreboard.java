@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.rumbench.analysis.DrainedThroughput;
 import org.rumbench.analysis.Metric;
+import org.rumbench.analysis.Placing;
 import org.rumbench.analysis.SuiteMean;
 import org.rumbench.report.draw.AnswerPicture;
 import org.rumbench.report.draw.Chart;
@@ -26,7 +27,8 @@ final class Scoreboard implements Chart {
     List<SuiteMean> means = SuiteMean.of(view.run(), metrics);
     GridCards.summary(view, metrics, means).ifPresent(card -> parts.add(new AnswerPicture(LABEL, List.of(card))));
     parts.add(new AnswerPicture(LABEL, List.copyOf(grids.cards().values())));
-    caption = "Ratios are to the best ranked value of each row, and a darker cell is worse; * marks a warning. "
+    caption = "Ratios are to the best compared value of each row, and a darker shade is worse; "
+        + "* marks a warning, and " + Placing.LEGEND + " "
         + DrainedThroughput.note(metrics).map(note -> note + " ").orElse("")
         + (means.isEmpty() ? "" : SuiteMean.caption(view.run(), means) + departures(view));
   }

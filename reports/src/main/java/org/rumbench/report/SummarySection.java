@@ -43,7 +43,8 @@ final class SummarySection {
         .groups(List.of("", "", "throughput, op/s", "read latency, ms", "update latency, ms", ""),
             List.of(1, 1, 3, 4, 5, 1));
     List<Metric> costs = COST.stream().map(metric -> Headlines.shown(view.run(), metric)).toList();
-    Table cost = new Table("Amplification and memory. They cover the warm-up (equal work for every design), or the whole run "
+    Table cost = new Table("Amplification and memory. They cover the amplification phase "
+        + "(equal work for every design), or the whole run "
         + "without one. Storage: synced writes by the kernel's count. Peaks cover all phases after loading. Reserved space is "
         + "preallocated and not yet written; it counts in every space amplification except the mean.",
         List.of("design", "engine", "cluster", "file reads", "bytes",
@@ -83,7 +84,9 @@ final class SummarySection {
   /// The design, with its point, the warnings that affect these metrics, and its repeats.
   private static Table.Value rowName(CellSummary summary, List<Metric> metrics) {
     List<MarkKind> warnings = metrics.stream().flatMap(metric -> summary.warnings(metric).stream()).toList();
-    return new Table.Value(summary.design(), Stream.of(summary.pointName(), Warnings.words(warnings),
+    boolean hasTimings = metrics.stream().anyMatch(Metric::isTimed);
+    String design = hasTimings ? Headlines.timed(summary.design()) : summary.design();
+    return new Table.Value(design, Stream.of(summary.pointName(), Warnings.words(warnings),
         warnings.contains(MarkKind.NOT_APPLICABLE) ? "" : summary.kind())
         .filter(text -> !text.isEmpty()).collect(Collectors.joining("; ")), "");
   }
@@ -99,7 +102,7 @@ final class SummarySection {
         for (Metric metric : Metric.ofPhases()) {
           values.add(value(summary, metric.in(phase)));
         }
-        table.rowOf(Table.Value.of(summary.name()), values);
+        table.rowOf(Table.Value.of(Headlines.timed(summary.name())), values);
       }
     }
     return table.isEmpty() ? "" : table.html();

@@ -23,7 +23,7 @@ final class TimeSection {
   private static final List<Figures.Key> LEGEND = List.of(new Figures.Key("s0", "throughput"), new Figures.Key("s2 solid",
       "p50"),
       new Figures.Key("s6 solid", "p99"), new Figures.Key("s11 solid thin", "max"), new Figures.Key("errorkey", "unsuccessful"),
-      new Figures.Key("paused", "warm-up: dips are deliberate pauses"));
+      new Figures.Key("paused", "amplification: dips are deliberate pauses"));
 
   /// Seconds by which a phase may end early and its last second still count as whole.
   private static final double TOLERANCE = 0.05;

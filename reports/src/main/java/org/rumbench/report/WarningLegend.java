@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.rumbench.analysis.CellSummary;
+import org.rumbench.analysis.Headlines;
 import org.rumbench.analysis.Metric;
 import org.rumbench.analysis.Warnings;
 import org.rumbench.report.draw.Figures;
@@ -31,6 +32,9 @@ final class WarningLegend {
         "Warning, " + Warnings.words(List.of(kind)) + ": " + summaries.stream().map(CellSummary::design).distinct()
             .map(design -> design + points(of(design, summaries), of(design, drawn).size()))
             .collect(Collectors.joining(", ")))));
+    if (Headlines.hasBinding(drawn, metrics)) {
+      keys.add(new Figures.Key(Legend.NOTE, Headlines.BINDING));
+    }
     return keys;
   }
 

@@ -15,7 +15,7 @@ final class ManualPageTest {
   private static final ManualPage.Targets TARGETS = new ManualPage.Targets("../", Map.of("metrics.md", "metrics.html"),
       Map.of("tour.writes.svg", "<svg></svg>"), Set.of("tour", "rebuild"));
   private static final List<String> FRAGMENTS = List.of("<script>x</script>", "<img src=x onerror=y>", "<div>", "<!--",
-      "-->", "<!-- run \"><b> -->", "<!-- run tour -->", "[", "![", "]", "](javascript:x)", "](JaVa&#83;cript:x)",
+      "-->", "`published/\"><b>`", "`published/tour`", "[", "![", "]", "](javascript:x)", "](JaVa&#83;cript:x)",
       "](data:text/html,x)", "](//host/x)", "](metrics.md#\"><b>)", "](charts/tour.writes.svg)", "<javascript:x>",
       "](https://host/ \"\\\"><b>\")", "[r]: vbscript:x", "[r]", "\n", "\n\n", "# ", "- ", "> ", "`", "```", "*", " ",
       "word", "\n|a|b|\n|-|-|\n|", "|");
@@ -33,10 +33,11 @@ final class ManualPageTest {
   void aSectionEndsWithTheReportsOfItsRuns() {
     String html = body("""
         ## First
-        <!-- run tour -->
-        It is 6.7<!-- run tour --><!-- run absent -->.
+        `published/tour`, `published/tour` and `published/absent`
+
+        It is 6.7<!-- a comment -->.
         ## Second
-        <!-- run rebuild -->
+        `published/rebuild`
         Last.
         """);
     assertThat(html).containsSubsequence("<h2 id=\"first\">", "<p>It is 6.7.</p>", "../tour/report.html",

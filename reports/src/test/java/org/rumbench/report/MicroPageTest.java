@@ -38,10 +38,10 @@ class MicroPageTest {
   void theParametersAndTheFindingComeBeforeTheChartsAndTheTable() {
     assertThat(page(put("bitcask", 600, 10), put("leveled", 300, 10)))
         .containsSubsequence("valueBytes 1000 · forks 1",
-            "Put: leveled is fastest, at 300 ns/op; the next, bitcask, takes 2 times as long.",
-            "1 of 3 benchmarks failed", "<svg", "<li>EngineBenchmark.put {design=&lt;none&gt;}",
-            "<td>bitcask<td>600 ns/op<td>± 10<td>2<td>24.0", "micro &lt;b&gt;")
-        .doesNotContain("Quick run", "Busy machine");
+            "Put: best first, leveled 300 ns/op, bitcask 600 ns/op.",
+            "Failed: 1 of 3 benchmarks", "<svg", "<li>EngineBenchmark.put {design=&lt;none&gt;}",
+            "<td>bitcask<td>600 ns/op<td>± 10<td>2.00× worse<td>24.0", "micro &lt;b&gt;")
+        .doesNotContain("Run too short", "Noisy machine");
   }
 
   @Test
@@ -49,7 +49,7 @@ class MicroPageTest {
     MicroResult scattered = put("bitcask", 600, 10, new MicroFork(290, false), new MicroFork(910, false));
     for (MicroResult rival : List.of(put("bitcask", 600, 299), put("bitcask", 309, 1), scattered)) {
       assertThat(page(put("leveled", 300, 2), rival, put("wisckey", 900, 1)))
-          .contains("Put: undecided between leveled and bitcask;");
+          .contains("wisckey 900 ns/op; bitcask shows no significant difference from leveled.");
     }
   }
 
@@ -57,7 +57,7 @@ class MicroPageTest {
   void theHighestRateIsTheFastest() {
     assertThat(page(result(Map.of("design", "leveled"), "ops/s", 100, 1),
         result(Map.of("design", "bitcask"), "ops/s", 300, 1)))
-        .contains("bitcask is fastest, at 300 ops/s; the next, leveled, takes 3 times", "higher is better");
+        .contains("best first, bitcask 300 ops/s", "3.00× worse", "higher is better");
   }
 
   @Test
@@ -69,14 +69,14 @@ class MicroPageTest {
   @Test
   void aQuickRunAndABusyMachineGetTheirWarnings() {
     MicroRun run = run("--quick", List.of(), put("leveled", 300, 1), put("bitcask", 600, 1, new MicroFork(600, true)));
-    assertThat(MicroPage.render(run)).contains("Quick run", "Busy machine", "Put: not ranked", "600 ns/op*");
-    assertThat(MicroPage.figuresWithData(run, null).get("put.txt")).contains("Quick run", "Busy machine");
+    assertThat(MicroPage.render(run)).contains("Run too short", "Noisy machine", "Put: not compared", "600 ns/op*");
+    assertThat(MicroPage.figuresWithData(run, null).get("put.txt")).contains("Run too short", "Noisy machine");
   }
 
   @Test
   void aProfiledRunLeadsToItsFlameGraphsAndIsNotRanked() {
     assertThat(MicroPage.render(run("", List.of("put.flames.html"), put("leveled", 300, 1), put("bitcask", 600, 1))))
-        .contains("<a href=\"./put.flames.html\">", "compared with no others", "Put: not ranked")
+        .contains("<a href=\"./put.flames.html\">", "a profiler slowed", "Put: not compared")
         .contains("<li>EngineBenchmark.get: no sample");
   }
 

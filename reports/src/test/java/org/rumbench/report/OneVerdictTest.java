@@ -21,7 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.rumbench.analysis.AnswerTable;
 import org.rumbench.analysis.AnswerTable.Standing;
 import org.rumbench.analysis.Metric;
-import org.rumbench.analysis.PairVerdict;
+import org.rumbench.analysis.Placing;
 import org.rumbench.analysis.RunAnswer;
 import org.rumbench.report.draw.AnswerPicture;
 import org.rumbench.report.draw.BarCard;
@@ -116,9 +116,9 @@ final class OneVerdictTest {
         AnswerTable.Entry entry = row.entries().getFirst();
         Standing standing = entry.standing();
         seen.add(standing);
-        assertThat(entry.placing().words().equals("best"))
-            .isEqualTo(standing == Standing.BEST && entry.verdicts().stream().allMatch(PairVerdict::isBetter));
-        assertThat(entry.placing().words().matches("|behind another")).isEqualTo(standing == Standing.BEATEN);
+        assertThat(entry.placing().words().equals(Placing.BEST)).isEqualTo(standing == Standing.BEST);
+        assertThat(entry.placing().words().equals(Placing.WORSE)).isEqualTo(standing == Standing.BEATEN);
+        assertThat(entry.placing().factor() < 1).as("a ratio to the best is below 1").isFalse();
         double sign = metric.isMoreBetter() ? 1 : -1;
         boolean hasBetter = rows.stream().anyMatch(other -> other.point().equals(row.point())
             && sign * other.entries().getFirst().value() > sign * entry.value());
@@ -135,8 +135,8 @@ final class OneVerdictTest {
           assertThat(((BarCard) Objects.requireNonNull(card)).bars().get(i).isFirst())
               .isEqualTo(standing == Standing.BEST);
         }
-        String at = row.point().isEmpty() ? "^" : "ith " + row.point() + ", ";
-        Pattern claim = Pattern.compile(at + "[^;:]* is (high|low)est for " + row.design() + ":");
+        String at = row.point().isEmpty() ? "^" : "with " + row.point();
+        Pattern claim = Pattern.compile(at + "[^;:]*, best first: " + row.design());
         if (claim.matcher(answer.sentence()).find()) {
           assertThat(standing).as(answer.sentence()).isEqualTo(Standing.BEST);
         }
@@ -149,7 +149,8 @@ final class OneVerdictTest {
   void pairedBarsSayThatTheirRatioIsUndecided() throws IOException {
     View view = View.of(asking(plain(1, TWO_POINTS), THROUGHPUT, false, List.of()), List.of(), Map.of());
 
-    assertThat(AnswerCards.of(view, List.of(THROUGHPUT), RunAnswer.Kind.SWEEP).table().html()).contains(", undecided");
+    assertThat(AnswerCards.of(view, List.of(THROUGHPUT), RunAnswer.Kind.SWEEP).table().html())
+        .contains(", not compared");
   }
 
   /// The better design at the first point, after checking that every part names the same one.
@@ -169,6 +170,10 @@ final class OneVerdictTest {
   }
 
   private static String ofSentence(String sentence, Metric metric) {
+    Matcher order = Pattern.compile("best first: (\\w+)").matcher(sentence);
+    if (order.find()) {
+      return order.group(1);
+    }
     Matcher claim = Pattern.compile("(?:of (\\w+) )?is (high|low)(?:er|est)(?: for (\\w+))?").matcher(sentence);
     if (!claim.find()) {
       return NOBODY;

@@ -110,11 +110,11 @@ final class ReportPageTest {
   @Test
   void answersOnTheFirstScreen() {
     String screen = quickstart.split("<template", 2)[0];
-    assertThat(screen).containsPattern("Write amplification is lowe[a-z]+ for bitcask[^:]*: [0-9.]+")
-        .contains("For a ranking: rumbench run quickstart --set run.repeats=5")
-        .contains("Overloaded, the offered rate was not sustained: latency of tiered.");
-    for (String column : List.of("update p99", "read p99", "throughput", "write amp", "read amp", "final space",
-        "memory/key")) {
+    assertThat(screen).containsPattern("Write amplification, best first: bitcask [0-9.]+")
+        .contains("(add --repeats 5")
+        .contains("Not comparable: tiered did not sustain the offered rate", "(add --set run.rate=");
+    for (String column : List.of("update p99", "read p99", "throughput", "write amplification", "read amplification",
+        "final space amplification", "memory per key")) {
       assertThat(screen).contains(">" + column + "<small>");
     }
     assertThat(sweep.split("<template", 2)[0]).as("a sweep answers with what it asks for")
@@ -134,7 +134,7 @@ final class ReportPageTest {
     double after = record.cells().stream().filter(cell -> cell.sweep().containsValue("merging")).findFirst()
         .map(Metric.ENGINE_SPACE::of).orElseThrow().orElseThrow();
     assertThat(screen).contains(">blind</text>").contains(">merging</text>").doesNotContainPattern("\\d ×</text>")
-        .contains(String.format(Locale.ROOT, ">%.2f×, within the margin", after / before))
+        .contains(String.format(Locale.ROOT, ">%.2f×, no significant", after / before))
         .contains("With merging instead of blind, ");
     assertThat(page).contains("the engine that stores nothing, at version.mode = blind");
   }
@@ -144,7 +144,7 @@ final class ReportPageTest {
   void namesLeadersOnceRepeatsCarryThem(@TempDir Path root) throws IOException {
     String page = ReportPage.render(RunFixture.write(new RunStore(root),
         new RunFixture.Plan("ranked", 7, DESIGNS, "", List.of(), 8, 4, 200, "", "")));
-    assertThat(page).contains("<td><b>").doesNotContain("For a ranking");
+    assertThat(page).contains("<td><b>").doesNotContain("add --repeats 5");
   }
 
   @Test
@@ -156,7 +156,7 @@ final class ReportPageTest {
     String page = ReportPage.render(
         new RunRecord(1, run.id(), run.provenance(), run.experiment(), run.floor(), cells, ""), List.of(), Map.of());
     assertThat(page).contains("A profiler slowed these runs down").doesNotContain("<td><b>")
-        .doesNotContain("For a ranking").doesNotContain("class=\"value first");
+        .doesNotContain("add --repeats 5").doesNotContain("class=\"value first");
   }
 
   @Test
@@ -280,7 +280,7 @@ final class ReportPageTest {
   @Test
   void labelsModelledTimesAndTheWarmUp(@TempDir Path root) throws IOException {
     assertThat(ReportPage.render(RunStore.load(GoldenRun.unpack("versioning-cost", root))))
-        .contains(">modelled ms at 506 op/s", "timing model", "warm-up: dips are deliberate pauses");
+        .contains(">modelled ms at 506 op/s", "timing model", "amplification: dips are deliberate pauses");
     assertThat(quickstart).doesNotContain("modelled");
   }
 
@@ -334,8 +334,8 @@ final class ReportPageTest {
   @Test
   void claimsNoMoreThanTheRepeatsCarry() {
     assertThat(sweep).contains("range of 5 repeats").doesNotContain("% interval of 5");
-    assertThat(quickstart).contains("No difference is decided in update latency p99")
-        .contains("undecided: it takes 5 repeats", "<small>1 repeat</small>")
+    assertThat(quickstart).contains(": not compared")
+        .contains("not compared: it takes 5 repeats", "<small>1 repeat</small>")
         .contains("<td class=\"grey\">–<small>overloaded</small>");
   }
 

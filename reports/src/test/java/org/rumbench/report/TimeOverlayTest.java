@@ -60,6 +60,6 @@ class TimeOverlayTest {
   void aRunWithoutStoredIntervalsGetsNone() throws IOException {
     String screen = ReportPage.render(run()).split("<section id=\"answer\">", 2)[1].split("</section>", 2)[0];
 
-    assertThat(screen).contains("needs repeats").doesNotContain("±", "<u ", "99 % confidence");
+    assertThat(screen).contains("not compared").doesNotContain("±", "<u ", "99 % confidence");
   }
 }

@@ -4,21 +4,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.rumbench.analysis.Warning;
 
 class WarningLineTest {
   @Test
-  void aShortWarningIsShownWhole() {
+  void aGroupIsOneLineThatUnfoldsToItsCauses() {
+    List<Warning> warnings = List.of(
+        new Warning(Warning.Group.TOO_SHORT, "<latency>", "--seconds 40", "Few <samples>."),
+        new Warning(Warning.Group.TOO_SHORT, "<latency>", "--seconds 20", "Few compactions."));
+
     assertThat(WarningLine.html(List.of())).isEmpty();
-    assertThat(WarningLine.html(List.of("Lost writes: 3 for leveled.")))
-        .isEqualTo("<p class=\"warnings\">Lost writes: 3 for leveled.</p>\n");
-  }
-
-  @Test
-  void longWarningsAreNamedInOneLineAndKeptBelowIt() {
-    String unsettled = "Not steady, a longer run may differ: " + "throughput of leveled, ".repeat(9) + "and more.";
-
-    assertThat(WarningLine.html(List.of("Lost <writes>: 3 for leveled.", unsettled)))
-        .contains("<summary>2 warnings: Lost &lt;writes&gt; · Not steady</summary>", "3 for leveled.", unsettled)
-        .doesNotContain("<writes>");
+    assertThat(WarningLine.html(warnings)).containsOnlyOnce("<summary>")
+        .contains("for &lt;latency&gt; (add --seconds 40).</summary>", "Few &lt;samples&gt;.", "Few compactions.");
   }
 }

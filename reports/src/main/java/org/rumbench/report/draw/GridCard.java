@@ -10,7 +10,7 @@ import java.util.stream.IntStream;
 /// @param columns their names
 /// @param rows    from top to bottom
 public record GridCard(String title, String unit, List<String> columns, List<Row> rows) implements AnswerPicture.Card {
-  private static final double ROW = 34;
+  private static final double ROW = 45;
   private static final double LINE = 12;
   private static final double MIN_COLUMN = 58;
   private static final double MIN_NAMES = 62;
@@ -61,14 +61,14 @@ public record GridCard(String title, String unit, List<String> columns, List<Row
     double names = Math.min(Math.min(names(), 0.4 * width), Math.max(MIN_NAMES, width - MIN_COLUMN * columns.size()));
     double step = (width - names) / columns.size();
     for (int column = 0; column < columns.size(); column++) {
-      drawSmall(svg, "", names + (column + 0.5) * step, 0, step, columns.get(column));
+      drawSmall(svg, "unit", names + (column + 0.5) * step, 0, step, columns.get(column));
     }
     double top = ROW;
     for (Row row : rows) {
       drawName(svg, row.name, top, names);
       if (hasOneReason(row)) {
         svg.rectangle("shade", names + 1, top, width - names - 2, ROW - 2, "");
-        drawSmall(svg, "", (names + width) / 2, top, width - names, row.entries.getFirst().text);
+        drawSmall(svg, "unit", (names + width) / 2, top, width - names, row.entries.getFirst().text);
       } else {
         drawEntries(svg, row, names, top, step);
       }
@@ -77,16 +77,18 @@ public record GridCard(String title, String unit, List<String> columns, List<Row
     return svg;
   }
 
-  /// A name that is too long takes two lines of small letters.
+  /// A name that is too long takes up to three lines of small letters.
   private static void drawName(Svg svg, String name, double top, double width) {
     if (1.05 * Text.width(name) <= width) {
-      svg.label("name", 0, top + 21, "start", name);
+      svg.label("name", 0, top + 26, "start", name);
       return;
     }
     double room = width / SMALL_SCALE;
-    String first = Text.lines(name, room).getFirst();
-    svg.label("unit entry", 0, top + 14, "start", Text.fitted(first, room))
-        .label("unit entry", 0, top + 14 + LINE, "start", Text.fitted(name.substring(first.length()).strip(), room));
+    List<String> lines = Text.lines(name, room);
+    for (int line = 0; line < Math.min(3, lines.size()); line++) {
+      String text = line < 2 ? lines.get(line) : String.join(" ", lines.subList(line, lines.size()));
+      svg.label("unit entry", 0, top + 14 + LINE * line, "start", Text.fitted(text, room));
+    }
   }
 
   private static boolean hasOneReason(Row row) {
@@ -102,12 +104,13 @@ public record GridCard(String title, String unit, List<String> columns, List<Row
           row.name + ", " + columns.get(column) + ": " + entry.text
               + entry.remarks.stream().findFirst().map(remark -> ", " + remark).orElse(""));
       if (Double.isNaN(entry.value)) {
-        drawSmall(svg, entry.design, middle, top, step, entry.text);
+        drawSmall(svg, "unit " + entry.design, middle, top, step, entry.text);
       } else {
-        String remark = entry.remarks.stream().filter(each -> SMALL_SCALE * Text.width(each) <= step - 2).findFirst()
-            .orElse(entry.remarks.isEmpty() ? "" : Text.fitted(entry.remarks.getLast(), step / SMALL_SCALE));
-        svg.label("entry " + (entry.isBest ? "first " : "") + entry.design, middle, top + 14, "middle", entry.text)
-            .label("remark " + entry.design, middle, top + 27, "middle", remark);
+        svg.label("entry " + (entry.isBest ? "first " : "") + entry.design, middle, top + 14, "middle", entry.text);
+        double room = (step - 2) / SMALL_SCALE;
+        String remark = entry.remarks.stream().filter(each -> Text.width(each) <= room).findFirst()
+            .orElse(entry.remarks.isEmpty() ? "" : entry.remarks.getLast());
+        drawSmall(svg, "remark " + entry.design, middle, top + 8, step, remark);
       }
     }
   }
@@ -120,8 +123,8 @@ public record GridCard(String title, String unit, List<String> columns, List<Row
         ? List.of(text)
         : List.of(text.substring(0, split).strip(), text.substring(split));
     for (int line = 0; line < lines.size(); line++) {
-      double y = top + 20 + LINE * (line - (lines.size() - 1) / 2.0);
-      svg.label("unit " + style, middle, y, "middle", Text.fitted(lines.get(line), room));
+      double y = top + 25 + LINE * (line - (lines.size() - 1) / 2.0);
+      svg.label(style, middle, y, "middle", Text.fitted(lines.get(line), room));
     }
   }
 

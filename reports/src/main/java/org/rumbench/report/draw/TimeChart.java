@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.StringJoiner;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.Stream;
+import org.rumbench.analysis.PhaseNames;
 import org.rumbench.result.Compaction;
 import org.rumbench.result.Event;
 import org.rumbench.result.EventKind;
@@ -50,7 +51,6 @@ public record TimeChart(
   private static final double GAP = 40;
   private static final double TOP = 34;
   private static final double LANE = 15;
-  private static final String PAUSES = "warm-up, with pauses";
 
   @Override
   public List<PlottedValue> values() {
@@ -125,10 +125,9 @@ public record TimeChart(
       if (isShaded) {
         svg.rectangle("band", left, 0, right - left, bottom, "phase " + phase.getKey());
       }
-      if (right - left > Text.width(phase.getKey().equals(Phase.WARM_UP) ? "warm-up" : phase.getKey())) {
-        String warmUp = right - left > Text.width(PAUSES) ? PAUSES : "warm-up";
-        svg.label("phase", (left + right) / 2, 10, "middle",
-            phase.getKey().equals(Phase.WARM_UP) ? warmUp : phase.getKey());
+      String name = PhaseNames.of(phase.getKey());
+      if (right - left > Text.width(name)) {
+        svg.label("phase", (left + right) / 2, 10, "middle", name);
       }
       isShaded = !isShaded;
     }

@@ -4,6 +4,7 @@ import static org.rumbench.analysis.RunFinding.list;
 import static org.rumbench.analysis.RunFinding.value;
 
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.DoubleSummaryStatistics;
 import java.util.LinkedHashMap;
@@ -15,6 +16,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.rumbench.analysis.PairVerdict.Outcome;
 import org.rumbench.result.AgedStore;
+import org.rumbench.result.Direction;
 import org.rumbench.result.RunRecord;
 
 /// The sentences of the first screen: one for each metric with a decided pair, and one for the undecided metrics. Each
@@ -36,7 +38,7 @@ final class AnswerSentence {
   String of(List<Metric> metrics) {
     List<String> differences = new ArrayList<>();
     List<String> values = new ArrayList<>();
-    List<PairVerdict> undecided = new ArrayList<>();
+    List<Metric> undecided = new ArrayList<>();
     int upToThroughput = 0;
     for (Metric metric : metrics.stream().filter(each -> !measured(each).isEmpty()).toList()) {
       List<PairVerdict> verdicts = verdicts(metric);
@@ -45,10 +47,10 @@ final class AnswerSentence {
       } else if (verdicts.stream().anyMatch(PairVerdict::isDecided)) {
         differences.addAll(differences(metric, verdicts));
         upToThroughput = metric.equals(Metric.MAX_THROUGHPUT) ? differences.size() : upToThroughput;
-      } else if (verdicts.stream().allMatch(each -> each.outcome() == Outcome.EQUAL)) {
-        values.add(withoutDifference(metric, verdicts));
+      } else if (verdicts.isEmpty()) {
+        values.add(alone(metric));
       } else {
-        undecided.addAll(verdicts);
+        undecided.add(metric);
       }
     }
     // A decided throughput takes the last place from what is undecided.
@@ -60,22 +62,18 @@ final class AnswerSentence {
         .map(each -> Character.toUpperCase(each.charAt(0)) + each.substring(1)).collect(Collectors.joining(" "));
   }
 
-  /// Designs with different baselines were not compared with each other, so their range would mislead.
-  private String withoutDifference(Metric metric, List<PairVerdict> verdicts) {
-    if (kind == RunAnswer.Kind.BASELINE && !verdicts.isEmpty()) {
-      return "against each design's baseline, %s is %s.".formatted(noun(metric), PairVerdict.withinMargin(verdicts));
-    }
-    String equality = verdicts.isEmpty() ? "" : PairVerdict.withinMargin(verdicts) + ": ";
-    return "%s is %s%s.".formatted(noun(metric), equality, range(metric, measured(metric)));
+  /// A metric without rivals. It names its designs if others have no value.
+  private String alone(Metric metric) {
+    List<String> designs = measured(metric).stream().map(CellSummary::design).distinct().toList();
+    return "%s is %s%s.".formatted(
+        noun(metric), range(metric, measured(metric)), rivals.isOfOneDesign() ? "" : " for " + list(designs));
   }
 
   /// A sentence on the first point that has the metric; empty if no pair is decided there.
   Optional<String> atFirstPoint(Metric metric) {
     return grouped(verdicts(metric), each -> each.subject().pointName()).values().stream().findFirst()
         .filter(first -> !wins(metric, first).isEmpty())
-        .map(first -> isOfOnePreparedPoint(metric)
-            ? betweenDesigns(metric, noun(metric), first)
-            : atPoint(metric, noun(metric), first))
+        .map(first -> noun(metric) + (isOfOnePreparedPoint(metric) ? inOrder(first) : " " + atPoint(first)))
         .map(text -> Character.toUpperCase(text.charAt(0)) + text.substring(1) + ".");
   }
 
@@ -105,7 +103,7 @@ final class AnswerSentence {
   private List<String> differences(Metric metric, List<PairVerdict> verdicts) {
     boolean isOfOnePoint = rivals.points().size() == 1 || isOfOnePreparedPoint(metric);
     if (kind != RunAnswer.Kind.BASELINE) {
-      return List.of(isOfOnePoint ? betweenDesigns(metric, noun(metric), verdicts) + "." : byPoint(metric, verdicts));
+      return List.of(isOfOnePoint ? noun(metric) + inOrder(verdicts) + "." : byPoint(metric, verdicts));
     }
     return isOfOnePoint
         ? grouped(verdicts, each -> each.reference().design()).values().stream()
@@ -123,91 +121,63 @@ final class AnswerSentence {
         && (isOfAgeing || (isPrepared && rivals.points().size() == 2));
   }
 
-  /// "Write amplification is lowest for wisckey: 2.04 against 2.42 for bitcask and 6.61 for leveled". It names the
-  /// design with the most decided pairs in its favour, and those that beat the same others.
-  private String betweenDesigns(Metric metric, String noun, List<PairVerdict> verdicts) {
-    Map<List<String>, List<CellSummary>> winnersByLosers = new LinkedHashMap<>();
-    grouped(wins(metric, verdicts), each -> each.subject().design()).values().forEach(wins -> winnersByLosers
-        .computeIfAbsent(wins.stream().map(each -> each.reference().name()).toList(), _ -> new ArrayList<>())
-        .add(wins.getFirst().subject()));
-    List<String> beaten = winnersByLosers.keySet().stream().max(Comparator.comparingInt(List::size)).orElseThrow();
-    List<CellSummary> winners = winnersByLosers.getOrDefault(beaten, List.of());
-    List<CellSummary> losers = measured(metric).stream().filter(each -> beaten.contains(each.name())).toList();
-    // A sentence that names only some rivals leaves out those with a warning, if it can.
-    List<CellSummary> clean = losers.stream().filter(each -> each.doubts(metric).isEmpty()).toList();
-    List<CellSummary> some = clean.isEmpty() ? losers : clean;
-    String own = numbers(metric, winners) + unit(metric);
-    return losers.size() > 1 && winsAll(metric, winners.getFirst())
-        ? "%s is %s for %s: %s against %s".formatted(
-            noun, superlative(metric), designs(winners), own, named(metric, losers))
-        : "%s is %s for %s than for %s: %s against %s".formatted(noun, metric.isMoreBetter() ? "higher" : "lower",
-            designs(winners), designs(some), own, numbers(metric, some));
+  /// ", best first: wisckey 2.04, bitcask 2.42, leveled 6.61", for the pairs of one point.
+  private String inOrder(List<PairVerdict> verdicts) {
+    Metric metric = verdicts.getFirst().metric();
+    List<ListedValue> values = grouped(verdicts, each -> each.subject().name()).values().stream()
+        .sorted(Comparator.comparingDouble(own -> Placing.cost(metric, own.getFirst().subject())))
+        .map(own -> new ListedValue(Headlines.design(metric, own.getFirst().subject().design()),
+            bareRange(metric, List.of(own.getFirst().subject())), Placing.of(own, false)))
+        .toList();
+    return (metric.spec().direction() == Direction.NONE ? ", lowest first: " : ", best first: ")
+        + ListedValue.join(values, unit(metric));
   }
 
-  /// Each value with its design, the best first; of many, the best and the range of the rest.
-  private static String named(Metric metric, List<CellSummary> some) {
-    List<CellSummary> sorted = some.stream()
-        .sorted(Comparator.comparingDouble(each -> (metric.isMoreBetter() ? -1 : 1) * value(each, metric))).toList();
-    List<String> named =
-        sorted.stream().map(each -> bareRange(metric, List.of(each)) + " for " + each.design()).toList();
-    return some.size() > MAX_LISTED
-        ? named.getFirst() + " and " + bareRange(metric, sorted.subList(1, sorted.size())) + " for the rest"
-        : list(named);
-  }
-
-  private static String designs(List<CellSummary> some) {
-    return list(some.stream().map(CellSummary::design).toList());
-  }
-
-  /// "Throughput is highest for bitcask with A and B, and for leveled with C: 900 op/s against 700 with A."
+  /// Each of a few points in order. Of many: "Throughput is highest for bitcask with A and B; with A, best first: …"
   private String byPoint(Metric metric, List<PairVerdict> verdicts) {
+    Collection<List<PairVerdict>> points = grouped(verdicts, each -> each.subject().pointName()).values();
     List<CellSummary> leaders = measured(metric).stream().filter(each -> winsAll(metric, each)).toList();
-    Map<String, List<PairVerdict>> points = grouped(verdicts, each -> each.subject().pointName());
     if (leaders.size() < points.size() && points.size() <= MAX_LISTED) {
-      List<String> clauses = new ArrayList<>();
-      points.values().forEach(some -> clauses.add(atPoint(metric, clauses.isEmpty() ? noun(metric) : "it", some)));
-      return String.join("; ", clauses) + ".";
+      return points.stream().map(this::atPoint).collect(Collectors.joining("; ", noun(metric) + " ", "."));
     }
-    if (leaders.isEmpty()) {
-      String point = wins(metric, verdicts).getFirst().subject().pointName();
-      long decided = points.values().stream().filter(some -> !wins(metric, some).isEmpty()).count();
-      return "%s differs at %d of %d points; %s.".formatted(
-          noun(metric), decided, points.size(), atPoint(metric, "it", points.getOrDefault(point, List.of())));
-    }
-    String places = grouped(leaders, CellSummary::design).entrySet().stream()
+    List<List<PairVerdict>> decided = points.stream().filter(some -> !wins(metric, some).isEmpty()).toList();
+    String places = grouped(leaders, each -> Headlines.design(metric, each.design())).entrySet().stream()
         .map(each -> "for " + each.getKey() + " " + where(each.getValue())).collect(Collectors.joining(", and "));
-    CellSummary example = leaders.getFirst();
-    List<CellSummary> others = rivals.verdicts(metric, example).stream().map(PairVerdict::reference).toList();
-    return "%s is %s %s: %s against %s with %s.".formatted(noun(metric), superlative(metric), places,
-        range(metric, List.of(example)), named(metric, others), example.pointName());
+    String tally = leaders.isEmpty()
+        ? "differs in %d of %d cases".formatted(decided.size(), points.size())
+        : (metric.isMoreBetter() ? "is highest " : "is lowest ") + places;
+    return "%s %s; %s.".formatted(noun(metric), tally, atPoint(decided.getFirst()));
   }
 
-  private String atPoint(Metric metric, String noun, List<PairVerdict> verdicts) {
-    boolean isEqual = verdicts.stream().allMatch(each -> each.outcome() == Outcome.EQUAL);
-    return "with %s, %s".formatted(verdicts.getFirst().subject().pointName(), wins(metric, verdicts).isEmpty()
-        ? "%s is %s (%s)".formatted(noun, isEqual ? PairVerdict.withinMargin(verdicts) : "undecided",
-            range(metric, verdicts.stream().map(PairVerdict::subject).toList()))
-        : betweenDesigns(metric, noun, verdicts));
+  private String atPoint(List<PairVerdict> verdicts) {
+    Metric metric = verdicts.getFirst().metric();
+    List<CellSummary> designs = verdicts.stream().map(PairVerdict::subject).toList();
+    return "with " + designs.getFirst().pointName() + ownRate(metric, designs)
+        + (wins(metric, verdicts).isEmpty() ? ": " + Placing.wordsOf(verdicts) : inOrder(verdicts));
   }
 
-  /// "Against 6.00 for leveled, write amplification is lower for universal (4.20), and undecided for blobdb (5.10)."
+  /// "Against 6.00 for leveled, write amplification is lower for universal (4.20)."
   private String againstBaseline(Metric metric, List<PairVerdict> verdicts) {
     CellSummary baseline = verdicts.getFirst().reference();
-    return "against %s for %s, %s is %s.".formatted(range(metric, List.of(baseline)), baseline.design(), noun(metric),
-        outcomes(verdicts, some -> "for " + list(some.stream()
-            .map(each -> each.subject().design() + " (" + bareRange(metric, List.of(each.subject())) + ")").toList())));
+    Function<CellSummary, String> named =
+        each -> Headlines.design(metric, each.design()) + " (" + bareRange(metric, List.of(each)) + ")";
+    return "against %s for %s, %s %s.".formatted(
+        range(metric, List.of(baseline)), Headlines.design(metric, baseline.design()), noun(metric),
+        outcomes(verdicts, some -> "for " + list(some.stream().map(PairVerdict::subject).map(named).toList())));
   }
 
-  /// "Against rocksdb, the throughput of leveled is higher with A and undecided with B: 900 op/s against 700 with A."
+  /// "Against rocksdb, the throughput of leveled is higher with A and B; with A it is 900 op/s against 700."
   private String againstBaselineByPoint(Metric metric, List<PairVerdict> verdicts) {
     PairVerdict example = verdicts.stream()
         .max(Comparator.comparing(PairVerdict::isDecided).thenComparing(each -> each.warnings().isEmpty()))
         .orElseThrow();
+    String design = subject(example);
     // Some points may only read, and so have nothing to drain.
     String subject = metric.equals(Metric.DRAINED_THROUGHPUT)
-        ? "%s of %s, including any drain,".formatted(noun(metric).replace("drained ", ""), example.subject().design())
-        : noun(metric) + " of " + example.subject().design();
-    return "against %s, the %s is %s; with %s it is %s.".formatted(example.reference().design(), subject,
+        ? "%s of %s, including any drain,".formatted(noun(metric).replace("drained ", ""), design)
+        : noun(metric) + " of " + design;
+    return "against %s, the %s %s; with %s it is %s.".formatted(
+        Headlines.design(metric, example.reference().design()), subject,
         outcomes(verdicts, some -> where(some.stream().map(PairVerdict::subject).toList())),
         example.subject().pointName(), values(example));
   }
@@ -215,22 +185,22 @@ final class AnswerSentence {
   /// "With B instead of A, write amplification is lower for leveled (4.10 against 6.60)."
   private String alongSweep(Metric metric, List<PairVerdict> verdicts) {
     PairVerdict first = verdicts.getFirst();
-    return "with %s instead of %s, %s is %s.".formatted(first.subject().pointName(), first.reference().pointName(),
+    return "with %s instead of %s, %s %s.".formatted(first.subject().pointName(), first.reference().pointName(),
         noun(metric), outcomes(verdicts, some -> some.size() > MAX_LISTED
             ? "for %d designs (%s for %s)".formatted(
-                some.size(), values(some.getFirst()), some.getFirst().subject().design())
-            : "for " + list(some.stream().map(each -> each.subject().design() + " (" + values(each) + ")").toList())));
+                some.size(), values(some.getFirst()), subject(some.getFirst()))
+            : "for " + list(some.stream().map(each -> subject(each) + " (" + values(each) + ")").toList())));
   }
 
-  /// "No difference is decided in read latency p99 (4.49 to 9.63 ms): the values are too noisy."
-  private String undecided(List<PairVerdict> verdicts) {
-    List<String> metrics = verdicts.stream().map(PairVerdict::metric).distinct()
-        .map(metric -> noun(metric) + (rivals.points().size() > 1 ? "" : " (" + range(metric, measured(metric)) + ")"))
-        .limit(MAX_LISTED).toList();
-    List<String> reasons = verdicts.stream().filter(each -> each.outcome() == Outcome.UNDECIDED)
-        .map(each -> each.obstacle().isEmpty() ? "the values are too noisy" : each.obstacle())
-        .distinct().limit(2).toList();
-    return "no difference is decided in %s: %s.".formatted(list(metrics), String.join("; also, ", reasons));
+  private static String subject(PairVerdict verdict) {
+    return Headlines.design(verdict.metric(), verdict.subject().design());
+  }
+
+  /// "Read latency p99 and throughput: no significant difference; memory per key: not compared."
+  private String undecided(List<Metric> metrics) {
+    return grouped(metrics, metric -> Placing.wordsOf(verdicts(metric))).entrySet().stream()
+        .map(each -> list(each.getValue().stream().map(this::bareNoun).toList()) + ": " + each.getKey())
+        .collect(Collectors.joining("; ", kind == RunAnswer.Kind.BASELINE ? "against the baseline, " : "", "."));
   }
 
   /// A clause for each outcome that occurs, the decided ones first.
@@ -253,25 +223,24 @@ final class AnswerSentence {
 
   private static String word(PairVerdict verdict) {
     return switch (verdict.outcome()) {
-      case HIGHER -> "higher";
-      case LOWER -> "lower";
-      case EQUAL -> verdict.words();
-      case UNDECIDED -> "undecided";
+      case HIGHER -> "is higher";
+      case LOWER -> "is lower";
+      case EQUAL, UNDECIDED -> (verdict.isCompared() ? "shows " : "is ") + Placing.wordsOf(verdict);
     };
-  }
-
-  private static String superlative(Metric metric) {
-    return metric.isMoreBetter() ? "highest" : "lowest";
   }
 
   private String where(List<CellSummary> some) {
     return some.size() > MAX_LISTED
-        ? "at %d of %d points".formatted(some.size(),
+        ? "in %d of %d cases".formatted(some.size(),
             rivals.points().stream().filter(point -> !AgedStore.isAgeing(point.getFirst().shown())).count())
         : "with " + list(some.stream().map(CellSummary::pointName).toList());
   }
 
   private String noun(Metric metric) {
+    return bareNoun(metric) + OfferedRate.suffix(measured(metric), metric);
+  }
+
+  private String bareNoun(Metric metric) {
     boolean isModelled = metric.isTimed() && measured(metric).stream().allMatch(each -> each.shown().isSimulated());
     boolean isOfOverwrites = measured(metric).stream().allMatch(each -> AgedStore.isAgeing(each.shown()))
         && !PreparedMetrics.isAnsweredByAgeing(metric, rivals.summaries());
@@ -284,15 +253,16 @@ final class AnswerSentence {
     return rivals.measured(metric);
   }
 
-  private static String values(PairVerdict verdict) {
-    return range(verdict.metric(), List.of(verdict.subject())) + " against "
-        + bareRange(verdict.metric(), List.of(verdict.reference()));
+  private String values(PairVerdict verdict) {
+    Metric metric = verdict.metric();
+    List<CellSummary> own = List.of(verdict.subject());
+    List<CellSummary> other = List.of(verdict.reference());
+    return range(metric, own) + ownRate(metric, own) + " against " + bareRange(metric, other) + ownRate(metric, other);
   }
 
-  private static String numbers(Metric metric, List<CellSummary> some) {
-    return some.size() > MAX_LISTED
-        ? bareRange(metric, some)
-        : list(some.stream().map(each -> bareRange(metric, List.of(each))).toList());
+  /// The offered rate of some designs, unless the noun has one for all.
+  private String ownRate(Metric metric, List<CellSummary> some) {
+    return OfferedRate.suffix(measured(metric), metric).isEmpty() ? OfferedRate.suffix(some, metric) : "";
   }
 
   static String range(Metric metric, List<CellSummary> some) {
@@ -315,7 +285,7 @@ final class AnswerSentence {
     return some.stream().mapToDouble(each -> value(each, metric)).summaryStatistics();
   }
 
-  private static <T> Map<String, List<T>> grouped(List<T> all, Function<T, String> key) {
+  static <T> Map<String, List<T>> grouped(List<T> all, Function<T, String> key) {
     return all.stream().collect(Collectors.groupingBy(key, LinkedHashMap::new, Collectors.toList()));
   }
 }

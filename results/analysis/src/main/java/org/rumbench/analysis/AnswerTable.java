@@ -1,17 +1,18 @@
 package org.rumbench.analysis;
 
+import static org.rumbench.analysis.OfferedRate.phaseOf;
+
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Objects;
 import java.util.OptionalDouble;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.rumbench.analysis.PairVerdict.Outcome;
 import org.rumbench.result.Cell;
 import org.rumbench.result.Direction;
 import org.rumbench.result.Mark;
-import org.rumbench.result.Phase;
 import org.rumbench.result.RunRecord;
 
 /// The table of the first screen, which terminal and report both show: a row per design and point, and the floor.
@@ -23,13 +24,15 @@ import org.rumbench.result.RunRecord;
 public record AnswerTable(List<Column> columns, List<Row> rows, boolean isOfBaselines, List<String> notes) {
   /// The design of the floor's row.
   public static final String FLOOR = "floor";
+  /// The note that explains it.
+  public static final String FLOOR_NOTE = "The floor is an engine that stores nothing.";
 
   static final AnswerTable NONE = new AnswerTable(List.of(), List.of(), false, List.of());
 
   private static final int MAX_COLUMNS = 8;
-  private static final Map<Metric, String> SHORT_NAMES = Map.of(Metric.ENGINE_WRITE, "write amp",
-      Metric.FILE_READS, "read amp", Metric.ENGINE_SPACE_MEAN, "space amp", Metric.ENGINE_SPACE_PEAK, "peak space",
-      Metric.ENGINE_SPACE, "final space", Metric.MEMORY_PER_KEY, "memory/key", Metric.REQUEST_FILE_READS, "read amp");
+  private static final Map<Metric, String> UNITS = Map.of(Metric.ENGINE_WRITE, "per client byte",
+      Metric.FILE_READS, "file reads per get", Metric.REQUEST_FILE_READS, "per get or scan",
+      Metric.ENGINE_SPACE_MEAN, "per live byte");
   private static final Entry ABSENT = Entry.alone(Double.NaN, false);
 
   /// A metric with its heading.
@@ -113,8 +116,12 @@ public record AnswerTable(List<Column> columns, List<Row> rows, boolean isOfBase
         .limit(MAX_COLUMNS).toList();
     List<Row> rows = new ArrayList<>();
     for (List<CellSummary> point : rivals.points()) {
-      String group = rivals.points().size() > 1 && !rivals.isOfOneDesign() ? point.getFirst().pointName() : "";
-      point.forEach(summary -> rows.add(new Row(group, name(rivals, summary), summary.design(),
+      String group = rivals.points().size() > 1 && !rivals.isOfOneDesign()
+          ? point.getFirst().pointName() + rates(metrics, point, summaries)
+          : "";
+      List<CellSummary> named = group.isEmpty() ? summaries : point;
+      point.forEach(summary -> rows.add(new Row(group,
+          name(rivals, summary, metrics) + rates(metrics, List.of(summary), named), summary.design(),
           metrics.stream().map(metric -> entry(rivals, rivals.source(metric, summary), metric)).toList())));
       List<Entry> floor = metrics.stream().map(metric -> floor(run, point, metric)).toList();
       if (!floor.stream().allMatch(ABSENT::equals)) {
@@ -132,15 +139,24 @@ public record AnswerTable(List<Column> columns, List<Row> rows, boolean isOfBase
         .toList(), isOfBaselines, notes);
   }
 
-  private static String name(Rivals rivals, CellSummary summary) {
-    return (rivals.isOfOneDesign() && rivals.points().size() > 1 ? summary.pointName() : summary.design())
+  private static String name(Rivals rivals, CellSummary summary, List<Metric> metrics) {
+    String design = metrics.stream().anyMatch(Metric::isTimed) ? Headlines.timed(summary.design()) : summary.design();
+    return (rivals.isOfOneDesign() && rivals.points().size() > 1 ? summary.pointName() : design)
         + (rivals.isBaseline(summary) ? " (baseline)" : "");
+  }
+
+  /// The offered rates that some designs share, unless one is stated for all.
+  private static String rates(List<Metric> metrics, List<CellSummary> some, List<CellSummary> all) {
+    String rates = metrics.stream().filter(metric -> OfferedRate.suffix(all, metric).isEmpty())
+        .map(metric -> OfferedRate.suffix(some, metric)).filter(each -> !each.isEmpty()).distinct()
+        .collect(Collectors.joining(" and"));
+    return rates.isEmpty() ? "" : ", latency" + rates;
   }
 
   /// The heading of a metric.
   public static Column column(Metric metric) {
-    String name = SHORT_NAMES.getOrDefault(metric, Headlines.noun(metric).replace(" latency ", " "));
-    return new Column(metric, name, metric.equals(Metric.FILE_READS) ? "reads/get" : metric.unit());
+    String name = Headlines.noun(metric).replace(" latency ", " ").replace("mean space", "space");
+    return new Column(metric, name, UNITS.getOrDefault(metric, metric.unit()));
   }
 
   private static Entry entry(Rivals rivals, CellSummary summary, Metric metric) {
@@ -150,22 +166,19 @@ public record AnswerTable(List<Column> columns, List<Row> rows, boolean isOfBase
   }
 
   private static Entry floor(RunRecord run, List<CellSummary> point, Metric metric) {
-    OptionalDouble value = OfferedRate.floor(run.floor(), point, phase(metric)).filter(_ -> metric.isLatency())
+    OptionalDouble value = OfferedRate.floor(run.floor(), point, phaseOf(metric)).filter(_ -> metric.isLatency())
         .map(metric::ofPhase).orElse(OptionalDouble.empty());
-    boolean hasWarning = run.floor().warnings(phase(metric)).stream().map(Mark::kind).anyMatch(Warnings::isDoubt);
+    boolean hasWarning =
+        run.floor().warnings(phaseOf(metric)).stream().map(Mark::kind).anyMatch(Warnings::isDoubt);
     return value.isEmpty() ? ABSENT : Entry.alone(value.getAsDouble(), hasWarning);
-  }
-
-  private static String phase(Metric metric) {
-    return Objects.requireNonNullElse(metric.spec().phase(), Phase.RUN);
   }
 
   private static List<String> notes(RunRecord run, List<Metric> metrics, List<Row> rows) {
     List<String> notes = new ArrayList<>();
-    List<String> phases = metrics.stream().filter(Metric::isLatency).map(AnswerTable::phase).distinct().toList();
-    if (phases.size() == 1) {
-      OfferedRate.common(CellSummary.of(run), phases.getFirst())
-          .ifPresent(rate -> notes.add(String.format(Locale.ROOT, "Latency is at %,.0f op/s.", rate)));
+    List<String> phases = metrics.stream().filter(Metric::isLatency).map(OfferedRate::phaseOf).distinct().toList();
+    for (String phase : phases) {
+      OfferedRate.common(CellSummary.of(run), phase).ifPresent(rate -> notes.add(String.format(Locale.ROOT,
+          "Latency%s is at %,.0f op/s offered.", phases.size() == 1 ? "" : " in phase " + phase, rate)));
     }
     if (metrics.stream().anyMatch(Metric::isTimed) && run.cells().stream().anyMatch(Cell::isSimulated)) {
       notes.add("Simulated times are modelled, not measured.");
@@ -185,19 +198,10 @@ public record AnswerTable(List<Column> columns, List<Row> rows, boolean isOfBase
       DriverTime.sentence(run).ifPresent(notes::add);
     }
     if (rows.stream().anyMatch(row -> row.design.equals(FLOOR))) {
-      notes.add("The floor is an engine that stores nothing.");
+      notes.add(FLOOR_NOTE);
     }
     if (metrics.stream().anyMatch(metric -> !metric.isTimed() && Intervals.METRICS.contains(metric))) {
       Footprint.scope(run).ifPresent(notes::add);
-    }
-    rows.stream().flatMap(row -> row.entries.stream()).flatMap(entry -> entry.verdicts.stream())
-        .filter(Intervals::needsLongerRun).findFirst()
-        .ifPresent(pair -> notes.add("For an undecided pair, " + pair.obstacle() + "."));
-    if (metrics.contains(Metric.MEMORY_PER_KEY) && CellSummary.of(run).stream().anyMatch(Footprint::hasIndexInCache)) {
-      notes.add("The memory per key leaves out caches, so it is not ranked where they may hold the index.");
-    }
-    if (metrics.contains(Metric.MEMORY_PER_KEY) && Footprint.hasFewKeys(run)) {
-      notes.add("The memory per key holds for this number and size of records.");
     }
     return List.copyOf(notes);
   }
@@ -205,15 +209,19 @@ public record AnswerTable(List<Column> columns, List<Row> rows, boolean isOfBase
   /// Says what its ratios and intervals are, and adds the notes.
   public String caption() {
     List<String> sentences = new ArrayList<>();
-    if (entries().anyMatch(entry -> !entry.placing.ratio().isEmpty())) {
-      sentences.add("Ratios are to the " + (isOfBaselines ? "baseline." : "best ranked value."));
+    if (entries().anyMatch(entry -> entry.placing.hasRatio())) {
+      sentences.add(isOfBaselines
+          ? "Ratios are to the baseline; unless stated, above 1 is worse."
+          : "Ratios are to the best compared value; above 1 is worse.");
     }
     entries().map(Entry::estimate).filter(each -> each.hasEnds() && each.count() > 1).findFirst()
         .ifPresent(each -> sentences.add("A value is the median, with the " + each.kind() + "."));
     List<PairVerdict> pairs = entries().flatMap(entry -> entry.verdicts.stream()).toList();
+    boolean hasRanges =
+        entries().anyMatch(each -> each.estimate.count() > 1 || each.placing.interval().contains("range"));
     if (pairs.stream().anyMatch(pair -> pair.basis() != PairVerdict.Basis.MARGIN)
         || entries().anyMatch(entry -> entry.estimate.hasEnds() && entry.estimate.count() == 1)) {
-      sentences.add("Intervals have 99 % confidence unless stated.");
+      sentences.add("Intervals have 99 % confidence" + (hasRanges ? " unless stated." : "."));
     }
     if (entries().anyMatch(entry -> entry.number().endsWith("*"))) {
       sentences.add("* marks a warning.");
@@ -222,7 +230,11 @@ public record AnswerTable(List<Column> columns, List<Row> rows, boolean isOfBase
     return String.join(" ", sentences);
   }
 
-  private Stream<Entry> entries() {
+  List<Metric> metrics() {
+    return columns.stream().map(Column::metric).toList();
+  }
+
+  Stream<Entry> entries() {
     return rows.stream().flatMap(row -> row.entries.stream());
   }
 }

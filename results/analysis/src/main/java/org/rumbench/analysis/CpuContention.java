@@ -28,6 +28,13 @@ final class CpuContention {
 
   private CpuContention() {}
 
+  static Stream<Warning> warnings(RunRecord run, List<Metric> metrics) {
+    boolean hadPriority = "true".equals(run.provenance().configuration().get("requestsFirst"));
+    String remedy = hadPriority ? "use more cores" : "to deprioritize compaction, add --set requestsFirst=true";
+    return Stream.of(sentences(run, metrics)).filter(each -> !each.isEmpty())
+        .map(each -> new Warning(Warning.Group.NOISY_MACHINE, "p99 is mostly CPU wait", remedy, each));
+  }
+
   /// The finding's sentences on phase `run`; empty if no tail is mostly such a wait, or if no metric is a latency.
   static String sentences(RunRecord run, List<Metric> metrics) {
     if (hasDelayedLinks(run)

@@ -130,8 +130,8 @@ public final class Footprint {
     if (cells.isEmpty()) {
       return "";
     }
-    String data = range(cells, Metric.DATA_PER_NODE::of).map(size -> size + " MiB per node")
-        .or(() -> range(cells, Footprint::loadedMebibytes).map(size -> size + " MiB loaded")).orElseThrow();
+    String data = sizes(cells, Metric.DATA_PER_NODE::of).map(size -> size + " per node")
+        .or(() -> sizes(cells, Footprint::loadedMebibytes).map(size -> size + " loaded")).orElseThrow();
     String memory = range(cells, cell -> CellValues.memory(cell, each -> Ratio.of(each.liveBytes(), each.totalBytes())))
         .map(times -> ", " + times + " times the engine's memory").orElse(", engine memory unknown");
     String host = cells.stream().allMatch(Cell::isSimulated)
@@ -149,8 +149,8 @@ public final class Footprint {
     List<Cell> cells = run.cells().stream().filter(Cell::isComplete).toList();
     long fresh = cells.stream().filter(cell -> cell.steadyWindow().isEmpty() && !AgedStore.isAged(cell)).count();
     String state = fresh == 0 ? "" : (fresh == cells.size() ? "," : ", partly") + " counted from a fresh load";
-    return range(cells, Metric.DATA_PER_NODE::of)
-        .map(size -> "Amplification holds for " + size + " MiB of data per node" + state + ".");
+    return sizes(cells, Metric.DATA_PER_NODE::of)
+        .map(size -> "Data: " + size + " per node" + state + ".");
   }
 
   /// Whether the experiment asked for equal memory and direct reads, which it may not have got.
@@ -184,11 +184,20 @@ public final class Footprint {
     return deviceReadMebibytes(cell).stream().anyMatch(size -> size * MIB / PAGE_BYTES < reads / 1000.0);
   }
 
+  private static Optional<String> sizes(List<Cell> cells, Function<Cell, OptionalDouble> mebibytes) {
+    return range(cells, mebibytes, size -> Units.dataSize(size * MIB));
+  }
+
   private static Optional<String> range(List<Cell> cells, Function<Cell, OptionalDouble> value) {
+    return range(cells, value, Units::number);
+  }
+
+  private static Optional<String> range(
+      List<Cell> cells, Function<Cell, OptionalDouble> value, Function<Double, String> format) {
     DoubleSummaryStatistics all = cells.stream().map(value).flatMapToDouble(OptionalDouble::stream).summaryStatistics();
     return all.getCount() == 0
         ? Optional.empty()
-        : Optional.of(Stream.of(all.getMin(), all.getMax()).map(Units::number).distinct()
+        : Optional.of(Stream.of(all.getMin(), all.getMax()).map(format).distinct()
             .collect(Collectors.joining(" to ")));
   }
 }

@@ -11,6 +11,8 @@ public final class Headlines {
   /// More phases than this are left to the summary table.
   private static final int MOST_PHASES = 3;
 
+  /// The note for [#hasBinding].
+  public static final String BINDING = "RocksDB's timings include its Java binding.";
   /// Unless the experiment names others.
   public static final List<Metric> DEFAULT = List.of(
       Metric.MAX_THROUGHPUT, Metric.READ_P99, Metric.WRITE_P99, Metric.ENGINE_WRITE, Metric.TABLE_WRITE,
@@ -66,6 +68,26 @@ public final class Headlines {
       case "memory-fixed" -> "Fixed memory";
       default -> metric.title().replace(" response ", " latency ");
     };
+  }
+
+  /// The name of a design beside its value of a metric.
+  public static String design(Metric metric, String design) {
+    return metric.isTimed() ? timed(design) : design;
+  }
+
+  /// The name of a design beside a timing. RocksDB is slower through its Java binding than in `db_bench`.
+  public static String timed(String design) {
+    return design.replaceFirst("^rocksdb-(leveled|universal|blobdb)(?= |$)", "$0 (Java binding)");
+  }
+
+  /// Whether a timing of RocksDB is among these values.
+  public static boolean hasBinding(List<CellSummary> designs, List<Metric> metrics) {
+    return metrics.stream().anyMatch(Metric::isTimed)
+        && designs.stream().map(CellSummary::design).anyMatch(Headlines::hasBinding);
+  }
+
+  static boolean hasBinding(String design) {
+    return !timed(design).equals(design);
   }
 
   /// The title within a sentence.

@@ -3,10 +3,7 @@ package org.rumbench.analysis;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Stream;
 import org.apache.commons.statistics.distribution.TDistribution;
-import org.rumbench.analysis.MetricFamily.Trait;
-import org.rumbench.result.AgedStore;
 import org.rumbench.result.BlockInterval;
 import org.rumbench.result.Cell;
 import org.rumbench.result.MarkKind;
@@ -19,13 +16,12 @@ public final class Intervals {
       Metric.ENGINE_WRITE, Metric.CLUSTER_WRITE, Metric.ENGINE_SPACE_MEAN, Metric.FILE_READS, Metric.REQUEST_FILE_READS,
       Metric.MAX_THROUGHPUT, Metric.READ_P99, Metric.WRITE_P99);
 
+  /// The obstacle of a pair that a longer run may decide.
+  static final String TOO_WIDE = "the interval is too wide to exclude a difference";
   /// Under these warnings, blocks that agree prove nothing.
   private static final Set<MarkKind> VOIDING =
       Set.of(MarkKind.UNSETTLED, MarkKind.NOT_STEADY, MarkKind.UNCOUNTED_WRITES, MarkKind.EMPTY_STORE);
   private static final double QUANTILE = 0.995;
-  /// A run of this many times the length at least halves an interval.
-  private static final int LONGER = 4;
-  private static final int SHARP_OVERWRITES = 12;
 
   private Intervals() {}
 
@@ -60,26 +56,6 @@ public final class Intervals {
   /// Whether the repeats have an interval, and it contains a value.
   static boolean contains(Metric metric, CellSummary summary, double value) {
     return LogMean.of(metric, summary).filter(mean -> mean.contains(value)).isPresent();
-  }
-
-  /// A clause with the `--set` that would narrow the interval of a pair.
-  static String remedy(Metric metric, Cell cell, Cell other) {
-    long overwrites = Stream.of(cell, other).flatMap(each -> each.steadyWindow().stream())
-        .mapToLong(window -> (long) window.overwrites()).reduce(AgedStore.SETTLED_OVERWRITES, Math::max);
-    if (overwrites >= SHARP_OVERWRITES && metric.family().has(Trait.SAVED_BY_CACHE)) {
-      // Their least width is the spread between seeds, which a longer run keeps.
-      return "more repeats (--set run.repeats) would narrow the interval";
-    }
-    String setting = Optional.ofNullable(metric.spec().phase()).flatMap(cell::phase)
-        .map(phase -> phase.name() + ".seconds=" + LONGER * Math.round(phase.durationSeconds()))
-        .orElse("workload.overwrites=" + LONGER * overwrites);
-    return "--set " + setting + " would narrow the interval";
-  }
-
-  /// Whether only the width of its interval leaves a pair undecided.
-  static boolean needsLongerRun(PairVerdict pair) {
-    return pair.basis() == PairVerdict.Basis.BLOCKS
-        && pair.obstacle().equals(remedy(pair.metric(), pair.subject().shown(), pair.reference().shown()));
   }
 
   /// The mean logarithm of the repeats, with its variance and the degrees of freedom of that.

@@ -15,7 +15,7 @@ import org.rumbench.result.VariantCells;
 enum MethodPart {
   PREPARED_START("workload.prepared", "only one started from a prepared store"),
   FORCED_FLUSHES("workload.forcedFlushes", "only one was counted with forced flushes"),
-  WINDOW("counted window", "only one was counted over a warm-up"),
+  WINDOW("counted window", "only one had an amplification phase"),
   AGE("uncounted overwrites", "the stores were aged differently"),
   PEAK_WINDOW("peak of the counted window", "only one peak includes the timed phases"),
   JIT_WARM_UP("jvm.jitWarmUpSeconds", "only one had a JIT warm-up"),

@@ -16,7 +16,7 @@ import org.rumbench.result.micro.MicroRun;
 public final class MicroAnswer {
   /// The headings of [#rows].
   public static final List<String> HEADER =
-      List.of("benchmark", "of", "score", "error (99.9 %)", "time over the best", MicroAnswer.ALLOCATION);
+      List.of("benchmark", "of", "score", "error (99.9 %)", "against the best", MicroAnswer.ALLOCATION);
   /// The condition that is too long for [#parameters].
   public static final String JVM_FLAGS = "JVM flags";
   /// The name of the allocation without JMH's tear-down, among a result's other figures.
@@ -51,16 +51,34 @@ public final class MicroAnswer {
     if (!group.isOfDesigns()) {
       return range + ", depending on the parameters";
     }
-    if (!run.allowsComparison() || ranked.stream().anyMatch(MicroGroup::isDisturbed)) {
-      return "not ranked; the scores range from " + range;
+    if (!isCompared(group)) {
+      return Placing.NOT_COMPARED + "; the scores range from " + range;
     }
-    List<String> leaders = ranked.stream().filter(result -> !group.isBeaten(result)).map(group::label).toList();
-    if (leaders.size() > 1) {
-      return "undecided between " + RunFinding.list(leaders) + "; the best score is " + score(best);
+    if (ranked.stream().noneMatch(group::isBeaten)) {
+      return Placing.NO_DIFFERENCE + "; the scores range from " + range;
     }
-    MicroResult next = ranked.get(1);
-    return group.label(best) + " is fastest, at " + score(best) + "; the next, " + group.label(next) + ", takes "
-        + Units.number(group.slowdown(next)) + " times as long";
+    return "best first, " + ListedValue.join(ranked.stream()
+        .map(each -> new ListedValue(name(group, each), score(each), placing(group, each))).toList(), "");
+  }
+
+  private boolean isCompared(MicroGroup group) {
+    return run.allowsComparison()
+        && group.results().stream().noneMatch(each -> MicroGroup.isDisturbed(each) || each.error() == null);
+  }
+
+  private Placing placing(MicroGroup group, MicroResult result) {
+    if (!isCompared(group)) {
+      return Placing.of(Placing.NOT_COMPARED);
+    }
+    if (result.equals(group.ranked().getFirst())) {
+      return Placing.of(group.results().stream().anyMatch(group::isBeaten) ? Placing.BEST : Placing.NO_DIFFERENCE);
+    }
+    String words = group.isBeaten(result) ? Placing.WORSE : Placing.NO_DIFFERENCE;
+    return new Placing(words, group.slowdown(result), "", null);
+  }
+
+  private static String name(MicroGroup group, MicroResult result) {
+    return Headlines.timed(group.label(result));
   }
 
   private static String score(MicroResult result) {
@@ -72,24 +90,24 @@ public final class MicroAnswer {
     List<String> warnings = new ArrayList<>();
     int failures = Objects.requireNonNull(run.failures()).size();
     if (failures > 0) {
-      warnings.add(failures + " of " + (failures + run.results().size()) + " benchmarks failed.");
+      warnings.add("Failed: " + failures + " of " + (failures + run.results().size()) + " benchmarks.");
     }
     if (run.results().stream().anyMatch(MicroGroup::isDisturbed)) {
-      warnings.add("Busy machine: other processes disturbed the scores with a *, so measure them again.");
+      warnings.add("Noisy machine: other processes disturbed the scores with a *, so measure them again.");
     }
     if (List.of(run.provenance().commandLine().split(" ", -1)).contains("--quick")) {
-      warnings.add("Quick run: --quick hardly warms the JVM up, so do not quote its scores.");
+      warnings.add("Run too short: --quick hardly warms the JVM up, so do not quote its scores.");
     }
     if (run.results().stream().anyMatch(each -> "0".equals(MicroGroup.conditions(each).get("forks")))) {
-      warnings.add("No forks: all scores shared one JVM, and other load was not checked, so do not quote them.");
+      warnings.add("Not comparable: without forks, all scores shared one JVM, and other load was not checked.");
     }
     boolean hasFixedStore = run.results().stream().anyMatch(
         each -> each.benchmark().startsWith("EngineBenchmark.") && !each.parameters().containsKey("valueBytes"));
     if (hasFixedStore && run.provenance().commandLine().matches("(?s).*(records|valueBytes)=.*")) {
-      warnings.add("Earlier release: EngineBenchmark had 50,000 values of 100 B, whatever the command says.");
+      warnings.add("Not comparable: this EngineBenchmark had 50,000 values of 100 B, whatever the command says.");
     }
     if (!run.allowsComparison()) {
-      warnings.add("Profiled: a profiler slowed these scores down, so they are compared with no others.");
+      warnings.add("Not comparable: a profiler slowed these scores down.");
     }
     return warnings;
   }
@@ -102,6 +120,9 @@ public final class MicroAnswer {
         each.forEach((name, value) -> values.computeIfAbsent(name, _ -> new LinkedHashSet<>()).add(value));
       }
     }
+    if (values.getOrDefault(MicroGroup.DESIGN, Set.of()).stream().anyMatch(Headlines::hasBinding)) {
+      values.put("RocksDB:", Set.of("Java binding"));
+    }
     values.remove(MicroGroup.DESIGN);
     values.remove(JVM_FLAGS);
     return values.entrySet().stream().map(each -> each.getKey() + " " + String.join(", ", each.getValue()))
@@ -113,12 +134,12 @@ public final class MicroAnswer {
     return groups.stream().flatMap(group -> group.results().stream().map(result -> row(group, result))).toList();
   }
 
-  private static List<String> row(MicroGroup group, MicroResult result) {
+  private List<String> row(MicroGroup group, MicroResult result) {
     Double error = result.error();
     Double allocatedBytes = result.others().getOrDefault(ALLOCATION, result.others().get(JMH_ALLOCATION));
-    return List.of(group.title(), group.label(result), score(result),
+    return List.of(group.title(), name(group, result), score(result),
         error == null ? NONE : "± " + Units.number(error),
-        group.results().size() == 1 ? NONE : Units.number(group.slowdown(result)),
+        group.results().size() == 1 ? NONE : String.join(", ", placing(group, result).lines()),
         allocatedBytes == null ? NONE : String.format(Locale.ROOT, "%,.1f", allocatedBytes));
   }
 }

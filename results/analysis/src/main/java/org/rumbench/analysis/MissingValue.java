@@ -1,7 +1,6 @@
 package org.rumbench.analysis;
 
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -45,23 +44,25 @@ public final class MissingValue {
         && cell.hasUncountedFiles();
   }
 
-  /// For each design with uncounted bytes, failed calls or cached data, a sentence with the reason.
-  static Stream<String> warnings(RunRecord run) {
-    Map<List<Object>, String> sentences = new LinkedHashMap<>();
+  /// For each design with uncounted bytes, failed calls or cached data, a warning with the reason.
+  static Stream<Warning> warnings(RunRecord run) {
+    Map<String, Warning> warnings = new LinkedHashMap<>();
     for (Cell cell : run.cells()) {
       for (Mark mark : cell.marks()) {
-        String topic = switch (mark.kind()) {
-          case ENGINE_ERRORS -> "Errors of ";
-          case CACHED_DATA -> "The data were cached for ";
-          case UNCOUNTED_WRITES -> cell.lacksWrites() ? "Not counted for " : "Writes are not ranked for ";
+        String predicate = switch (mark.kind()) {
+          case ENGINE_ERRORS -> " had errors";
+          case CACHED_DATA -> " can cache most of the data";
+          case UNCOUNTED_WRITES ->
+              cell.lacksWrites() ? " wrote bytes that were not counted" : " may have written more than was counted";
           default -> "";
         };
-        if (!topic.isEmpty()) {
-          sentences.putIfAbsent(List.of(cell.design(), topic), topic + cell.design() + ": " + mark.reason() + ".");
+        if (!predicate.isEmpty()) {
+          warnings.computeIfAbsent(cell.design() + predicate,
+              subject -> new Warning(Warnings.group(mark), subject + ": " + mark.reason(), ""));
         }
       }
     }
-    return sentences.values().stream();
+    return warnings.values().stream();
   }
 
   /// Whether a value that is missing belongs to the ageing of a prepared store, or to the cells that start from it.

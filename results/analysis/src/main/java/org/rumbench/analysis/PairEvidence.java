@@ -3,7 +3,6 @@ package org.rumbench.analysis;
 import java.util.Arrays;
 import java.util.DoubleSummaryStatistics;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -11,7 +10,6 @@ import org.rumbench.analysis.PairVerdict.Basis;
 import org.rumbench.analysis.PairVerdict.Outcome;
 import org.rumbench.result.Aggregation;
 import org.rumbench.result.MarkKind;
-import org.rumbench.result.Phase;
 
 /// The rules that give a [PairVerdict]. `docs/internals/statistics.md` states them.
 record PairEvidence(Metric metric, CellSummary subject, CellSummary reference, boolean needsCommonRate) {
@@ -20,6 +18,8 @@ record PairEvidence(Metric metric, CellSummary subject, CellSummary reference, b
   /// The fewest repeats of each side with which the rank-sum test reaches that.
   static final int MIN_REPEATS = 5;
   static final String NEEDS_REPEATS = "it takes " + MIN_REPEATS + " repeats to tell a difference from noise";
+  static final String UNEQUAL_RATES = "the offered rates differ";
+  static final String DISTURBED = "the machine disturbed the run";
   /// With the intervals of blocks: the least gap that counts, and the widest interval of an equal pair.
   private static final double MIN_GAP = 0.02;
   private static final double MAX_EQUAL_GAP = 0.05;
@@ -67,7 +67,7 @@ record PairEvidence(Metric metric, CellSummary subject, CellSummary reference, b
     Outcome outcome =
         obstacle.isEmpty() ? outcome(ratio, differs, interval.isWithin(MAX_EQUAL_GAP)) : Outcome.UNDECIDED;
     if (obstacle.isEmpty() && outcome == Outcome.UNDECIDED) {
-      obstacle = Intervals.remedy(metric, subject.shown(), reference.shown());
+      obstacle = Intervals.TOO_WIDE;
     }
     double margin = outcome == Outcome.EQUAL ? MAX_EQUAL_GAP : MIN_GAP;
     return new PairVerdict(
@@ -103,7 +103,7 @@ record PairEvidence(Metric metric, CellSummary subject, CellSummary reference, b
     Outcome outcome = obstacle.isEmpty() ? outcome(ratio, interval, basis, margin) : Outcome.UNDECIDED;
     if (isOverstated(outcome, basis)) {
       outcome = Outcome.UNDECIDED;
-      obstacle = Intervals.remedy(metric, subject.shown(), reference.shown());
+      obstacle = Intervals.TOO_WIDE;
     }
     if (obstacle.isEmpty() && outcome == Outcome.UNDECIDED && basis == Basis.MARGIN) {
       obstacle = NEEDS_REPEATS;
@@ -193,13 +193,13 @@ record PairEvidence(Metric metric, CellSummary subject, CellSummary reference, b
         && both().filter(each -> each.marks().contains(MarkKind.OWN_COUNTERS)).count() == 1) {
       return "an external engine's peak omits preallocated space";
     }
-    String phase = Objects.requireNonNullElse(metric.spec().phase(), Phase.RUN);
+    String phase = OfferedRate.phaseOf(metric);
     if (needsCommonRate && metric.isLatency() && OfferedRate.common(List.of(subject, reference), phase).isEmpty()) {
-      return "the offered rates differ";
+      return UNEQUAL_RATES;
     }
     boolean isDisturbed = both().anyMatch(each -> each.warnings(metric).contains(MarkKind.DISTURBED));
     // Where no ratio would decide, the missing repeats are the obstacle, on a quiet machine too.
-    return isDisturbed && Double.isFinite(margin.fraction()) ? "the machine disturbed the run" : "";
+    return isDisturbed && Double.isFinite(margin.fraction()) ? DISTURBED : "";
   }
 
   /// Why one side gets no verdict, as words that follow its name.

@@ -27,6 +27,8 @@ import org.rumbench.result.RunRecord;
 public record PairVerdict(
     Metric metric, CellSummary subject, CellSummary reference, double ratio, @Nullable RatioInterval interval,
     Basis basis, double margin, Outcome outcome, List<MarkKind> warnings, String obstacle) {
+  /// Two single values that are further apart, but within the spread between seeds, count as not compared.
+  private static final double MAX_CLOSE_RATIO = 1.15;
 
   /// What is known of the subject's value.
   public enum Outcome {
@@ -99,6 +101,14 @@ public record PairVerdict(
     return outcome == Outcome.HIGHER || outcome == Outcome.LOWER;
   }
 
+  /// Whether the two were held against each other, so that only their noise can have left the pair undecided.
+  public boolean isCompared() {
+    return obstacle.isEmpty() || basis == Basis.TURNS || obstacle.equals(RateBounds.OVERLAP)
+        || obstacle.equals(Intervals.TOO_WIDE)
+        || (obstacle.equals(PairEvidence.NEEDS_REPEATS) && Double.isFinite(margin)
+            && (interval != null || Math.max(ratio, 1 / ratio) <= MAX_CLOSE_RATIO));
+  }
+
   /// Whether the subject is shown to be better; never in a metric without a direction.
   public boolean isBetter() {
     return hasDirection() && outcome == (metric.isMoreBetter() ? Outcome.HIGHER : Outcome.LOWER);
@@ -126,60 +136,45 @@ public record PairVerdict(
   /// The two, by what they differ in: `bitcask / leveled`.
   public String name() {
     if (subject.sweep().equals(reference.sweep())) {
-      return (subject.sweep().isEmpty() ? "" : subject.pointName() + ": ") + subject.design() + " / "
-          + reference.design();
+      return (subject.sweep().isEmpty() ? "" : subject.pointName() + ": ") + Headlines.design(metric, subject.design())
+          + " / " + Headlines.design(metric, reference.design());
     }
     return subject.design().equals(reference.design())
         ? subject.design() + ": " + subject.pointName() + " / " + reference.pointName()
         : subject.name() + " / " + reference.name();
   }
 
-  /// The ratio and its interval, with an asterisk if a warning affects it: `1.48× (1.21 to 1.81)`, or
-  /// `1.78× (too noisy)`. Without a finite ratio, both values.
+  /// The ratio and its interval, with an asterisk if a warning affects it: `1.48× (1.21 to 1.81)`. Without a finite
+  /// ratio, both values.
   public String text() {
     String flag = warnings.isEmpty() ? "" : "*";
     if (!Double.isFinite(ratio)) {
       return valueText(subject) + " against " + valueText(reference) + flag;
     }
+    return (RatioInterval.number(ratio) + "×" + flag + " " + intervalText(false)).strip();
+  }
+
+  /// In brackets, of the ratio or of its inverse; empty without one.
+  String intervalText(boolean isInverted) {
     if (interval == null) {
-      return number(ratio) + "×" + flag;
+      return "";
     }
-    String reason = basis == Basis.TURNS && !obstacle.isEmpty() ? "one stall" : "too noisy";
-    String ends = isTooWide() ? reason : number(interval.low()) + " to " + number(interval.high());
-    boolean isRange = basis == Basis.MARGIN || basis == Basis.STEPS;
-    return number(ratio) + "×" + flag + (isRange && !isTooWide() ? " (range " : " (") + ends + ")";
+    if (isTooWide()) {
+      return basis == Basis.TURNS && !obstacle.isEmpty() ? "(one stall)" : "(wide interval)";
+    }
+    return (basis == Basis.MARGIN || basis == Basis.STEPS ? "(range " : "(") + interval.text(isInverted) + ")";
   }
 
   private String valueText(CellSummary summary) {
     return summary.estimate(metric).map(each -> Units.number(each.median())).orElse("no value");
   }
 
-  private static String number(double ratio) {
-    return ratio >= 0.1 && ratio < 10 ? String.format(Locale.ROOT, "%.2f", ratio) : Units.number(ratio);
-  }
-
-  /// The outcome for a table: `bitcask is better`, `within the margin of 5 %`, or `undecided` with the reason.
+  /// The outcome for a table: `bitcask is better`, `no significant difference`, or `not compared` with the reason.
   public String words() {
-    return switch (outcome) {
-      case HIGHER, LOWER -> winner().map(each -> each.name() + " is better")
-          .orElse(subject.name() + " is " + outcome.name().toLowerCase(Locale.ROOT));
-      case EQUAL -> withinMargin(List.of(this));
-      case UNDECIDED -> obstacle.isEmpty() ? "undecided" : "undecided: " + obstacle;
-    };
-  }
-
-  /// What the equal ones of these pairs have in common: `within the margin of 5 to 15 %`. Values close to 0 are equal
-  /// at any ratio.
-  static String withinMargin(List<PairVerdict> verdicts) {
-    List<PairVerdict> equal = verdicts.stream().filter(each -> each.outcome == Outcome.EQUAL).toList();
-    List<Long> percents = equal.stream()
-        .filter(each -> Double.isFinite(each.margin) && Math.max(each.ratio, 1 / each.ratio) <= 1 + each.margin)
-        .map(each -> Math.round(100 * each.margin)).sorted().toList();
-    if (percents.isEmpty()) {
-      return "within the margin";
+    if (!isDecided()) {
+      return Placing.wordsOf(this) + (isCompared() ? "" : ": " + obstacle);
     }
-    String from = percents.getFirst().equals(percents.getLast()) ? "" : percents.getFirst() + " to ";
-    return "within the margin of " + from + percents.getLast() + " %"
-        + (percents.size() < equal.size() ? " or close to 0" : "");
+    return winner().map(each -> each.name() + " is better")
+        .orElse(subject.name() + " is " + outcome.name().toLowerCase(Locale.ROOT));
   }
 }

@@ -3,7 +3,6 @@ package org.rumbench.analysis;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.function.Predicate;
@@ -35,7 +34,7 @@ public final class PairedFinding {
   }
 
   private static Stream<Metric> withP95(Metric metric) {
-    String phase = Objects.requireNonNullElse(metric.spec().phase(), Phase.RUN);
+    String phase = OfferedRate.phaseOf(metric);
     UnaryOperator<Metric> inPhase = each -> phase.equals(Phase.RUN) ? each : each.in(phase);
     if (metric.equals(inPhase.apply(Metric.READ_P99))) {
       return Stream.of(inPhase.apply(Metric.READ_P95), metric);
@@ -58,7 +57,7 @@ public final class PairedFinding {
   List<String> remarks() {
     List<String> sentences = new ArrayList<>();
     if (all().map(PairedRatio::interval).anyMatch(each -> each.repeats() == 2 && !each.isDecided())) {
-      sentences.add("Two repeats say little about their spread, so their intervals are wide; set run.repeats=5.");
+      sentences.add("Two repeats say little about their spread, so their intervals are wide; add --repeats 5.");
     }
     if (all().anyMatch(PairedRatio::hasSharedDrift)) {
       sentences.add("Where designs drifted alike, as they do when the machine drifts, their ratio has no warning.");
@@ -71,20 +70,24 @@ public final class PairedFinding {
         .flatMap(each -> PairedRatio.of(each.metric(), each.subject(), each.reference()).stream());
   }
 
-  /// Sentences on what casts doubt on the turns.
-  List<String> warnings() {
-    List<String> sentences = new ArrayList<>();
+  /// What casts doubt on the turns.
+  List<Warning> warnings() {
+    List<Warning> warnings = new ArrayList<>();
+    String repeats = new Remedies(run).moreRepeats();
     if (wasPaused(run, turns -> turns.isBusy() || (turns.values().isEmpty() && !turns.droppedRounds().isEmpty()))) {
-      sentences.add("The machine was paused, and too few rounds were undisturbed; repeat the run.");
+      warnings.add(new Warning(Warning.Group.NOISY_MACHINE, "pauses", repeats,
+          "The machine was paused, and too few rounds were undisturbed; repeat the run."));
     } else if (all().anyMatch(PairedRatio::isBusy)) {
-      sentences.add("Other load disturbed too many rounds to drop them, so this holds for a busy machine.");
+      warnings.add(new Warning(Warning.Group.NOISY_MACHINE, "other load", "repeat the run when it is idle",
+          "Other load disturbed too many rounds to drop them, so this holds for a busy machine."));
     }
     List<String> favoured = summaries.stream().filter(PairedFinding::hadFreeTime).map(CellSummary::name).toList();
     if (!ratios.isEmpty() && !favoured.isEmpty()) {
-      sentences.add("The turns favour " + RunFinding.list(favoured) + ", whose I/O went on for over "
-          + Math.round(100 * MAX_FREE_SHARE) + " % of the time with the clock stopped; compare with turns=off.");
+      warnings.add(new Warning(Warning.Group.NOT_COMPARABLE, "the turns favour " + RunFinding.list(favoured)
+          + ", whose I/O went on for over "
+          + Math.round(100 * MAX_FREE_SHARE) + " % of the time with the clock stopped", "--set turns=off"));
     }
-    return sentences;
+    return warnings;
   }
 
   /// Whether the machine was paused in a phase with such turns.

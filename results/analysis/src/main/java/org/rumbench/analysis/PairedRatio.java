@@ -26,6 +26,9 @@ public record PairedRatio(
     List<CellSummary> stalled) {
   /// Samples that must lie beyond a percentile. Slow requests come in bursts, so fewer may be a single episode.
   static final int MIN_SAMPLES_BEYOND = 40;
+  /// Begins the obstacles that a longer phase lifts.
+  static final String TOO_FEW = "had fewer than ";
+  static final String INDEX_IN_CACHE = "may keep its index in the cache";
   /// A stall with this fraction of the samples beyond a percentile would set the percentile if it came twice.
   private static final double MIN_STALL_FRACTION = 0.5;
 
@@ -97,7 +100,7 @@ public record PairedRatio(
       return Optional.of("may have written more than was counted");
     }
     if (metric.equals(Metric.MEMORY_PER_KEY) && Footprint.hasIndexInCache(summary)) {
-      return Optional.of("may keep its index in the cache");
+      return Optional.of(INDEX_IN_CACHE);
     }
     if (summary.warnings(metric).contains(MarkKind.OVER_BUDGET)) {
       return Optional.of("exceeded its memory budget");
@@ -111,12 +114,11 @@ public record PairedRatio(
     if (cells.isEmpty()) {
       return Optional.empty();
     }
-    String remedy = "; raise " + phaseOf(metric) + ".seconds";
     PairedStatistic statistic = metric.pairedFigure().orElseThrow().statistic();
     double samples = counted(metric, summary).stream()
         .mapToDouble(cell -> (double) metric.pairedValue(cell).orElseThrow().samples()).sum();
     if (metric.isLatency() && samples * (1 - statistic.fraction()) < MIN_SAMPLES_BEYOND) {
-      return Optional.of("had fewer than " + MIN_SAMPLES_BEYOND + " samples beyond the percentile" + remedy);
+      return Optional.of(TOO_FEW + MIN_SAMPLES_BEYOND + " samples beyond the percentile");
     }
     if (statistic == PairedStatistic.P999 && cells.stream().anyMatch(cell -> cell.eventSums() != null)) {
       return Optional.of("had too many events to count its largest compactions");
@@ -124,7 +126,7 @@ public record PairedRatio(
     boolean lacksCycles = statistic == PairedStatistic.P999 && cells.stream().anyMatch(
         cell -> CompactionCycles.of(cell, phaseOf(metric)).orElse(CompactionCycles.ENOUGH) < CompactionCycles.ENOUGH);
     return lacksCycles
-        ? Optional.of("had fewer than " + CompactionCycles.ENOUGH + " of its largest compactions" + remedy)
+        ? Optional.of(TOO_FEW + CompactionCycles.ENOUGH + " of its largest compactions")
         : Optional.empty();
   }
 

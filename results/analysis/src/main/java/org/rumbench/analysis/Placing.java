@@ -4,49 +4,60 @@ import java.util.Comparator;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.rumbench.analysis.AnswerTable.Standing;
-import org.rumbench.analysis.PairVerdict.Outcome;
 
-/// Where a value stands among its rivals, in words that need no legend. It has no rule of its own.
+/// The one form of a result: its ratio to the best value or to its baseline, and the verdict on that ratio. It has no
+/// rule of its own.
 ///
-/// @param words  such as `best` or `too close to call`; empty if it has no rival, or the best one beats it
-/// @param toBest its verdict against the best ranked rival, or its baseline; null if it is that itself
-public record Placing(String words, @Nullable PairVerdict toBest) {
-  /// The words for a design that no verdict may rank.
-  public static final String UNRANKED = "not ranked";
+/// @param words    one of the constants; empty without a rival
+/// @param factor   how many times worse the value is, or with [#BETTER] how many times better; NaN without a ratio
+/// @param interval of the factor, such as `(1.21 to 1.81)`; may be empty
+/// @param toBest   its verdict against the best rival that may be compared, or its baseline; null if it is that itself
+public record Placing(String words, double factor, String interval, @Nullable PairVerdict toBest) {
+  public static final String BEST = "best";
+  public static final String WORSE = "worse";
+  /// Only against a baseline.
+  public static final String BETTER = "better";
+  public static final String NO_DIFFERENCE = "no significant difference";
+  public static final String NOT_COMPARED = "not compared";
+  /// Explains the abbreviation of [#brief].
+  public static final String LEGEND = "~ means " + NO_DIFFERENCE + ".";
 
-  static final String BEST = "best";
-  static final String AMONG_THE_BEST = "among the best";
-  static final Placing NONE = new Placing("", null);
+  static final Placing NONE = of("");
 
-  /// An undecided pair that is further apart is not close, but noisy.
-  private static final double MAX_CLOSE_RATIO = 1.15;
+  static Placing of(String words) {
+    return new Placing(words, Double.NaN, "", null);
+  }
 
   /// `verdicts` have one subject.
   static Placing of(List<PairVerdict> verdicts, boolean isOfBaseline) {
-    Standing standing = Standing.of(verdicts);
-    if (standing == Standing.NONE) {
+    if (Standing.of(verdicts) == Standing.NONE) {
       return NONE;
     }
     Metric metric = verdicts.getFirst().metric();
-    CellSummary own = verdicts.getFirst().subject();
-    PairVerdict first = verdicts.stream().filter(each -> isRanked(metric, each.reference()))
+    PairVerdict first = verdicts.stream().filter(PairVerdict::isCompared)
         .min(Comparator.comparingDouble(each -> cost(metric, each.reference()))).orElse(null);
-    if (first == null || !isRanked(metric, own)) {
-      return new Placing(UNRANKED, null);
+    if (first == null || hasBetterGroup(verdicts, first)) {
+      return of(NOT_COMPARED);
     }
-    if (isOfBaseline) {
-      return new Placing(first.isDecided() ? (first.isBetter() ? "better" : "worse") : wordsOf(first), first);
+    if (isOfBaseline || first.isWorse() || cost(metric, first.subject()) > cost(metric, first.reference())) {
+      return of(first);
     }
-    if (standing == Standing.BEST) {
-      return new Placing(verdicts.stream().allMatch(PairVerdict::isBetter) ? BEST : AMONG_THE_BEST, null);
-    }
-    if (standing == Standing.BEATEN) {
-      return new Placing(first.isWorse() ? (Double.isFinite(first.ratio()) ? "" : "worse") : "behind another", first);
-    }
-    if (cost(metric, own) > cost(metric, first.reference())) {
-      return new Placing(wordsOf(first), first);
-    }
-    return new Placing(verdicts.stream().anyMatch(PairVerdict::isBetter) ? AMONG_THE_BEST : wordsOf(first), null);
+    return of(verdicts.stream().anyMatch(PairVerdict::isBetter) ? BEST : NO_DIFFERENCE);
+  }
+
+  /// Whether the best value is among rivals that are compared with each other, but not with the subject.
+  private static boolean hasBetterGroup(List<PairVerdict> verdicts, PairVerdict first) {
+    Metric metric = first.metric();
+    double least = Math.min(cost(metric, first.subject()), cost(metric, first.reference()));
+    List<CellSummary> rivals = verdicts.stream().map(PairVerdict::reference).toList();
+    return rivals.stream().filter(rival -> cost(metric, rival) < least).anyMatch(better ->
+        rivals.stream().anyMatch(other -> !other.equals(better) && PairVerdict.of(metric, better, other).isCompared()));
+  }
+
+  private static Placing of(PairVerdict pair) {
+    String words = pair.isDecided() ? (pair.isBetter() ? BETTER : WORSE) : NO_DIFFERENCE;
+    boolean isInverted = pair.metric().isMoreBetter() != pair.isBetter();
+    return new Placing(words, isInverted ? 1 / pair.ratio() : pair.ratio(), pair.intervalText(isInverted), pair);
   }
 
   /// Whether any verdict may rank this value.
@@ -54,47 +65,40 @@ public record Placing(String words, @Nullable PairVerdict toBest) {
     return PairedRatio.obstacle(metric, summary).isEmpty();
   }
 
-  private static double cost(Metric metric, CellSummary summary) {
+  static double cost(Metric metric, CellSummary summary) {
     return (metric.isMoreBetter() ? -1 : 1) * RunFinding.value(summary, metric);
   }
 
   /// The words for a pair that is not decided.
   public static String wordsOf(PairVerdict pair) {
-    if (pair.outcome() == Outcome.EQUAL) {
-      return pair.margin() <= 0.1 || !Double.isFinite(pair.margin())
-          ? "about equal"
-          : "within " + Math.round(100 * pair.margin()) + " %";
-    }
-    if (pair.obstacle().equals(PairEvidence.NEEDS_REPEATS)) {
-      return "needs repeats";
-    }
-    if (pair.obstacle().equals(RateBounds.OVERLAP)) {
-      return undecided(1);
-    }
-    boolean isJudged =
-        pair.obstacle().isEmpty() || pair.basis() == PairVerdict.Basis.TURNS || Intervals.needsLongerRun(pair);
-    return isJudged ? undecided(pair.ratio()) : UNRANKED;
+    return pair.isCompared() ? NO_DIFFERENCE : NOT_COMPARED;
   }
 
-  /// The words for a ratio whose interval decides nothing.
-  public static String undecided(double ratio) {
-    return Math.max(ratio, 1 / ratio) <= MAX_CLOSE_RATIO ? "too close to call" : "too noisy to call";
+  /// For pairs of which none is decided.
+  public static String wordsOf(List<PairVerdict> verdicts) {
+    long compared = verdicts.stream().filter(PairVerdict::isCompared).count();
+    return compared == 0
+        ? NOT_COMPARED
+        : NO_DIFFERENCE + (compared < verdicts.size() ? " where compared" : "");
   }
 
-  /// Its ratio with the interval; empty if it has none.
-  public String ratio() {
-    return toBest == null || !Double.isFinite(toBest.ratio()) || toBest.isTooWide()
-        ? ""
-        : toBest.text().replace("*", "");
+  /// Whether it has a factor; a ratio to 0 has none.
+  public boolean hasRatio() {
+    return Double.isFinite(factor);
   }
 
-  /// For a narrow place: two words, or else the ratio alone.
+  /// `1.61× worse (1.40 to 1.85)`; or `1.02× (0.95 to 1.10)` and its words; or the words alone.
+  public List<String> lines() {
+    if (!hasRatio()) {
+      return words.isEmpty() ? List.of() : List.of(words);
+    }
+    return words.equals(NO_DIFFERENCE)
+        ? List.of((RatioInterval.number(factor) + "× " + interval).strip(), words)
+        : List.of((brief() + " " + interval).strip());
+  }
+
+  /// For a narrow place: `1.61× worse`, or `1.02× ~`.
   public String brief() {
-    return switch (words) {
-      case "" -> ratio().replaceFirst(" .*", "");
-      case AMONG_THE_BEST -> "top group";
-      case UNRANKED -> "unranked";
-      default -> words.replaceFirst(" to call|about | another", "");
-    };
+    return (hasRatio() ? RatioInterval.number(factor) + "× " : "") + words.replace(NO_DIFFERENCE, "~");
   }
 }

@@ -1,5 +1,7 @@
 package org.rumbench.analysis;
 
+import java.util.Locale;
+
 /// The plausible values of a ratio of candidate to base.
 ///
 /// @param low  lower bound
@@ -10,6 +12,15 @@ public record RatioInterval(double low, double high) {
 
   RatioInterval including(double ratio) {
     return new RatioInterval(Math.min(low, ratio), Math.max(high, ratio));
+  }
+
+  /// `1.21 to 1.81`, of the ratio or of its inverse.
+  String text(boolean isInverted) {
+    return isInverted ? number(1 / high) + " to " + number(1 / low) : number(low) + " to " + number(high);
+  }
+
+  static String number(double ratio) {
+    return ratio >= 0.1 && ratio < 10 ? String.format(Locale.ROOT, "%.2f", ratio) : Units.number(ratio);
   }
 
   boolean excludesOne() {

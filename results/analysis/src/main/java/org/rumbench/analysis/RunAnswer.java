@@ -29,13 +29,13 @@ import org.rumbench.result.VariantCells;
 /// @param sentence   up to three sentences; empty if nothing was measured
 /// @param details    the rest of a study's finding, the tally of goals, and the replaced repeats; may be empty
 /// @param table      without columns if checks, or a study without metrics, give the answer
-/// @param warnings   sentences on what casts doubt on it
+/// @param warnings   what casts doubt on it
 /// @param metrics    what to draw, unless there is a `chart`
 /// @param comparison what is compared in these metrics
 /// @param chart      a chart of a study
 /// @param study      the study that gave it, if one did
 public record RunAnswer(
-    String sentence, String details, AnswerTable table, List<String> warnings, List<Metric> metrics,
+    String sentence, String details, AnswerTable table, List<Warning> warnings, List<Metric> metrics,
     Kind comparison, StudyView.@Nullable Block chart, @Nullable StudyView study) {
   /// Names the line of a plan on what the import of its trace could not follow.
   public static final String IMPORT_WARNING = "warning of the import";
@@ -68,12 +68,12 @@ public record RunAnswer(
     String details = answer.details + (goals.isEmpty() ? "" : " " + GoalRow.tally(goals))
         + PreparedMetrics.sentence(run)
         + requestsFirst(run) + oneWriter(run) + " " + ReplacedRepeats.sentence(whole);
-    Stream<String> contention = Stream.of(CpuContention.sentences(run, answer.metrics)).filter(each -> !each.isEmpty());
     return new RunAnswer(answer.sentence, details.strip(), answer.table,
         Stream.of(failures(run, answer), ShortReplays.warnings(whole), MissingValue.warnings(run), importWarnings(run),
             driverLimit(run, answer),
-            new PairedFinding(run, answer.metrics).warnings().stream(), answer.warnings.stream(), contention,
-            scarcePercentiles(run)).flatMap(each -> each).distinct().toList(),
+            new PairedFinding(run, answer.metrics).warnings().stream(), answer.warnings.stream(),
+            CpuContention.warnings(run, answer.metrics), scarcePercentiles(run))
+            .flatMap(each -> each).distinct().toList(),
         answer.metrics, answer.comparison, answer.chart, answer.study);
   }
 
@@ -100,24 +100,25 @@ public record RunAnswer(
     return sentence.replaceAll("\\. (?=[A-Z])", ".\n");
   }
 
-  private static Stream<String> scarcePercentiles(RunRecord run) {
+  private static Stream<Warning> scarcePercentiles(RunRecord run) {
     Stream<Metric> named = Optional.ofNullable(run.experiment().answer()).stream()
         .flatMap(each -> each.metrics().stream())
         .flatMap(key -> MetricCatalogue.find(MetricCatalogue.of(run), key).stream());
     List<CellSummary> summaries = CellSummary.of(run);
     return Stream.concat(named, Headlines.of(run).stream())
         .filter(_ -> run.experiment().showsTimings())
-        .flatMap(metric -> ScarcePercentiles.warning(metric, summaries).stream());
+        .flatMap(metric -> ScarcePercentiles.warning(metric, summaries, new Remedies(run)).stream());
   }
 
-  private static Stream<String> importWarnings(RunRecord run) {
+  private static Stream<Warning> importWarnings(RunRecord run) {
     return Objects.requireNonNullElse(run.experiment().plan(), List.<String>of()).stream().filter(line -> line.startsWith(IMPORT_WARNING))
-        .map(line -> "The trace does not follow its source" + line.substring(IMPORT_WARNING.length()) + ".");
+        .map(line -> "the trace does not follow its source" + line.substring(IMPORT_WARNING.length()))
+        .map(summary -> new Warning(Warning.Group.NOT_COMPARABLE, summary, ""));
   }
 
   /// Where no bare exchange shows the harness's share: a bare engine should stay below a fifth of the driver's rate, and a
   /// cluster on other hosts below four fifths.
-  private static Stream<String> driverLimit(RunRecord run, RunAnswer answer) {
+  private static Stream<Warning> driverLimit(RunRecord run, RunAnswer answer) {
     Double floor = DriverTime.operationsPerSecond(run).orElse(run.floor().noopOperationsPerSecond());
     if (floor == null || run.floor().bareExchangeOperationsPerSecond() != null
         || (answer.metrics.stream().noneMatch(Metric::isTimed) && !run.provenance().configuration().containsKey("nodes.machines"))) {
@@ -128,7 +129,11 @@ public record RunAnswer(
         .max(Comparator.comparingDouble(RunAnswer::closedRate)).stream()
         .map(cell -> String.format(Locale.ROOT, "The driver limits throughput, so ratios are understated: %s reaches %.0f %% of the "
             + "rate of an engine that stores nothing%s.", cell.design(), 100 * closedRate(cell) / floor,
-            cell.sweep().isEmpty() || cell.sweep().equals(run.floor().sweep()) ? "" : ", which ran only at the first point"));
+            cell.sweep().isEmpty() || cell.sweep().equals(run.floor().sweep())
+                ? ""
+                : ", which ran only at the first point"))
+        .map(detail -> new Warning(
+            Warning.Group.NOT_COMPARABLE, "the load generator limits throughput and understates ratios", "", detail));
   }
 
   private static double closedRate(Cell cell) {
@@ -136,7 +141,7 @@ public record RunAnswer(
   }
 
   /// Lost writes and the like matter whatever the question is, and so does the reason why a named metric has no value.
-  private static Stream<String> failures(RunRecord run, RunAnswer answer) {
+  private static Stream<Warning> failures(RunRecord run, RunAnswer answer) {
     List<Metric> catalogue = MetricCatalogue.of(run);
     List<CellSummary> summaries = CellSummary.of(run);
     List<Metric> missing = Optional.ofNullable(run.experiment().answer()).stream().flatMap(each -> each.metrics().stream())
@@ -144,16 +149,18 @@ public record RunAnswer(
     return Stream.concat(catalogue.stream()
         .filter(metric -> metric.spec().direction() == Direction.ZERO && !answer.metrics.contains(metric))
         .flatMap(metric -> failure(metric, summaries).stream()),
-        missing.isEmpty() ? Stream.empty() : new RunFinding(run, missing).warnings().stream());
+        missing.isEmpty() ? Stream.empty() : new RunWarnings(run, missing).ofMarks().stream());
   }
 
-  private static Optional<String> failure(Metric metric, List<CellSummary> summaries) {
+  private static Optional<Warning> failure(Metric metric, List<CellSummary> summaries) {
     List<CellSummary> failed = summaries.stream().filter(each -> RunFinding.value(each, metric) > 0).toList();
     String values = failed.size() > RunFinding.MAX_NAMED
         ? "%s in %d of %d cases".formatted(AnswerSentence.range(metric, failed), failed.size(), summaries.size())
         : failed.stream().map(each -> AnswerSentence.range(metric, List.of(each)) + " for " + each.name())
             .collect(Collectors.joining(", "));
-    return Optional.of(metric.title() + ": " + values + ".").filter(_ -> !failed.isEmpty());
+    // Exceeding the budget is a result.
+    Warning.Group group = metric.key().startsWith("memory.") ? Warning.Group.NOT_COMPARABLE : Warning.Group.FAILED;
+    return Optional.of(new Warning(group, metric.title() + ": " + values, "")).filter(_ -> !failed.isEmpty());
   }
 
   private static RunAnswer chosen(RunRecord run, List<StudyView> studies) {
@@ -182,7 +189,6 @@ public record RunAnswer(
         .filter(each -> !AgedStore.isAgeing(each.shown())).map(CellSummary::sweep).distinct().count() < 2;
     List<Metric> metrics = isOverview ? Headlines.of(run)
         : named.isEmpty() ? counts(Headlines.of(run).stream().filter(isPresent).toList(), kind) : named;
-    RunFinding finding = new RunFinding(run, metrics);
     AnswerTable table = AnswerTable.of(run, Stream.concat(named.stream(), columns(run).stream()).toList(), rivals);
     // An overview is about the tails and the costs; its table has the rest.
     List<Metric> stated = !isOverview ? metrics
@@ -195,9 +201,15 @@ public record RunAnswer(
     String sentence = means.isEmpty() ? sentences.of(stated) : stated.stream()
         .filter(Set.of(Metric.ENGINE_WRITE, Metric.ENGINE_SPACE_MEAN)::contains)
         .flatMap(metric -> sentences.atFirstPoint(metric).stream()).collect(Collectors.joining(" ", means, ""));
+    Stream<Warning> shortPhases = new RunWarnings(run, metrics).ofShortPhases();
     return new RunAnswer(sentence.strip(), "", table,
-        Stream.concat(finding.warnings().stream(), Stream.of(finding.shortPhases())).filter(each -> !each.isEmpty()).toList(),
+        Stream.concat(warnings(run, isOverview ? stated : metrics, table), shortPhases).toList(),
         metrics, kind, null, null);
+  }
+
+  private static Stream<Warning> warnings(RunRecord run, List<Metric> metrics, AnswerTable table) {
+    RunWarnings warnings = new RunWarnings(run, Stream.concat(metrics.stream(), table.metrics().stream()).toList());
+    return Stream.concat(warnings.ofMarks().stream(), warnings.ofVerdicts(table));
   }
 
   /// The metrics that the experiment asks for, or else those of the overview, with the latencies of each phase.
@@ -253,7 +265,8 @@ public record RunAnswer(
     long doubtful = checks.stream().filter(row -> !row.remark().isEmpty()).count();
     return new RunAnswer(CheckRow.tallyByKind(checks),
         missed.isEmpty() ? "" : "Not reproduced: " + missed + ".", AnswerTable.NONE,
-        doubtful == 0 ? List.of() : List.of("Checks with a warning or a remark, which their tables give: " + doubtful + "."),
+        doubtful == 0 ? List.of() : List.of(new Warning(
+            Warning.Group.NOT_COMPARABLE, doubtful + " of the checks, whose tables give a warning or a remark", "")),
         List.of(), Kind.DESIGNS, null, null);
   }
 
@@ -273,7 +286,7 @@ public record RunAnswer(
     AnswerTable table =
         AnswerTable.of(run, metrics.isEmpty() ? tabulated : metrics, new Rivals(run, Kind.DESIGNS, reference));
     return new RunAnswer(parts[0], parts.length > 1 ? parts[1] : "", table,
-        new RunFinding(run, doubted).warnings(), metrics, Kind.DESIGNS,
+        warnings(run, doubted, table).toList(), metrics, Kind.DESIGNS,
         first instanceof StudyView.Headline ? null : first, study);
   }
 }

@@ -3,7 +3,6 @@ package org.rumbench.analysis;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.function.ToLongFunction;
 import java.util.regex.Matcher;
@@ -22,28 +21,31 @@ final class ScarcePercentiles {
 
   private ScarcePercentiles() {}
 
-  /// A sentence if the metric is a percentile for which some design had too few samples.
-  static Optional<String> warning(Metric metric, List<CellSummary> summaries) {
+  /// A warning if the metric is a percentile for which some design had too few samples.
+  static Optional<Warning> warning(Metric metric, List<CellSummary> summaries, Remedies remedies) {
     Matcher key = KEY.matcher(metric.key());
     if (!key.matches() || !metric.isPerPhase()) {
       return Optional.empty();
     }
-    String name = Objects.requireNonNullElse(metric.spec().phase(), Phase.RUN);
+    String name = OfferedRate.phaseOf(metric);
     long needed = key.group(2).equals("99") ? 1_000 : 10_000;
     ToLongFunction<Phase> samples = phase -> samples(key, phase);
     return summaries.stream().filter(each -> each.values(metric).length == 0)
         .flatMap(each -> each.measured().stream()).flatMap(cell -> cell.phase(name).stream())
         .filter(phase -> samples.applyAsLong(phase) > 0 && samples.applyAsLong(phase) < needed)
         .min(Comparator.comparingDouble(phase -> samples.applyAsLong(phase) / phase.durationSeconds()))
-        .map(phase -> String.format(Locale.ROOT, "%s needs %,d samples and had %,d; raise %s.seconds to %.0f.",
-            Headlines.title(metric), needed, samples.applyAsLong(phase), name,
-            Math.ceil(ALLOWANCE * phase.durationSeconds() * needed / samples.applyAsLong(phase))));
+        .map(phase -> {
+          long had = samples.applyAsLong(phase);
+          long seconds = (long) Math.ceil(ALLOWANCE * phase.durationSeconds() * needed / had);
+          return new Warning(Warning.Group.TOO_SHORT, Headlines.noun(metric), remedies.seconds(name, seconds),
+              String.format(Locale.ROOT, "%s needs %,d samples and had %,d.", Headlines.title(metric), needed, had));
+        });
   }
 
   /// In two words, why a complete cell has no value; empty if the metric is no percentile of one of its phases.
   static Optional<String> reason(Metric metric, Cell cell) {
     Matcher key = KEY.matcher(metric.key());
-    return cell.phase(Objects.requireNonNullElse(metric.spec().phase(), Phase.RUN))
+    return cell.phase(OfferedRate.phaseOf(metric))
         .filter(phase -> key.matches() && !phase.isClosedLoop())
         .map(phase -> samples(key, phase) == 0 ? "no " + key.group(1) + "s" : "few samples");
   }

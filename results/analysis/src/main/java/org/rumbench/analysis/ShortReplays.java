@@ -29,8 +29,8 @@ final class ShortReplays {
 
   private ShortReplays() {}
 
-  /// One sentence, whose first clause has the shortest replay; none if all were whole.
-  static Stream<String> warnings(RunRecord run) {
+  /// One warning, whose first clause has the shortest replay; none if all were whole.
+  static Stream<Warning> warnings(RunRecord run) {
     List<Replay> all = CellSummary.of(run).stream().flatMap(summary -> replay(run, summary).stream()).toList();
     List<Replay> cut = all.stream().filter(each -> each.operations < each.traceOperations)
         .sorted(Comparator.comparingLong(Replay::operations)).toList();
@@ -42,12 +42,13 @@ final class ShortReplays {
     List<Replay> others = areAlike ? List.of() : cut.subList(1, cut.size());
     int unnamed = others.size() - RunFinding.MAX_NAMED;
     boolean hasFailure = cut.stream().anyMatch(each -> each.summary.marks().contains(MarkKind.FAILED));
-    return Stream.of((areAlike ? "Each design" : first.summary.name()) + " replayed " + count(first)
+    String summary = (areAlike ? "each design" : first.summary.name()) + " replayed " + count(first)
         + " operations of the trace"
         + others.stream().limit(RunFinding.MAX_NAMED).map(each -> "; " + each.summary.name() + " " + count(each))
             .collect(Collectors.joining())
         + (unnamed > 0 ? "; " + unnamed + " more ended early" : "")
-        + (hasFailure ? "; a phase that was lost in a failure is not counted" : "") + ".");
+        + (hasFailure ? "; a phase that was lost in a failure is not counted" : "");
+    return Stream.of(new Warning(Warning.Group.NOT_COMPARABLE, summary, ""));
   }
 
   private static String count(Replay replay) {

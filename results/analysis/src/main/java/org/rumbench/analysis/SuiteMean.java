@@ -34,17 +34,7 @@ public record SuiteMean(Metric metric, List<String> workloads, String reference,
   /// @param interval 99 %; null for the reference, and if the pair has none in some workload
   /// @param isBeaten whether the interval shows that it is worse than the reference
   public record Entry(
-      String design, double ratio, @Nullable RatioInterval interval, boolean isBeaten, boolean hasWarning) {
-    /// Such as `1.25×`, with an asterisk if a warning affects it.
-    public String text() {
-      return String.format(Locale.ROOT, "%.2f×", ratio) + (hasWarning ? "*" : "");
-    }
-
-    /// Such as `1.10 to 1.42`; empty without an interval.
-    public String range() {
-      return interval == null ? "" : String.format(Locale.ROOT, "%.2f to %.2f", interval.low(), interval.high());
-    }
-  }
+      String design, double ratio, @Nullable RatioInterval interval, boolean isBeaten, boolean hasWarning) {}
 
   /// Copies the lists.
   public SuiteMean {
@@ -118,8 +108,7 @@ public record SuiteMean(Metric metric, List<String> workloads, String reference,
   /// The longer side of the logarithm's interval; infinite if the pair has no confidence interval.
   private static double halfWidth(PairVerdict pair) {
     RatioInterval interval = pair.interval();
-    boolean isValid = pair.basis() == PairVerdict.Basis.TURNS || Intervals.needsLongerRun(pair)
-        || (pair.basis() != PairVerdict.Basis.MARGIN && pair.obstacle().isEmpty());
+    boolean isValid = pair.basis() != PairVerdict.Basis.MARGIN && pair.isCompared();
     return interval == null || !isValid
         ? Double.POSITIVE_INFINITY
         : Math.log(Math.max(interval.high() / pair.ratio(), pair.ratio() / interval.low()));
@@ -130,33 +119,36 @@ public record SuiteMean(Metric metric, List<String> workloads, String reference,
     List<String> letters = means.stream().flatMap(mean -> mean.workloads.stream()).distinct().sorted().toList();
     boolean isOfOneStore = run.experiment().repeats() == 1 && run.cells().stream().anyMatch(AgedStore::isPrepared);
     String scope = means.stream().allMatch(mean -> mean.workloads.equals(letters)) ? "" : ", where measured,";
-    return "%s: the geometric mean over %s%s of the ratio to the best ranked design, with a 99 %% interval%s."
+    return "%s: the geometric mean over %s%s of the ratio to the best compared design, with a 99 %% interval%s."
         .formatted(LABEL, names(letters), scope, isOfOneStore ? " that covers one prepared store per design" : "");
   }
 
-  /// The designs whose mean is better than that of the reference, but may not be ranked.
-  public List<String> betterButUnranked() {
-    return entries.stream().filter(each -> each.interval == null)
-        .filter(each -> metric.isMoreBetter() ? each.ratio > 1 : each.ratio < 1).map(Entry::design).toList();
+  /// Where a design stands.
+  public Placing placing(Entry own) {
+    if (own.interval != null) {
+      return new Placing(own.isBeaten ? Placing.WORSE : Placing.NO_DIFFERENCE, factor(own),
+          "(" + own.interval.text(metric.isMoreBetter()) + ")", null);
+    }
+    if (!own.design.equals(reference) || entries.stream().allMatch(each -> each.interval == null)) {
+      return Placing.of(Placing.NOT_COMPARED);
+    }
+    return Placing.of(entries.stream().anyMatch(Entry::isBeaten) ? Placing.BEST : Placing.NO_DIFFERENCE);
   }
 
-  /// Where a design stands, as in a [Placing]; empty if it is beaten.
-  public String words(Entry own) {
-    if (!own.design.equals(reference)) {
-      return own.isBeaten ? "" : own.interval == null ? Placing.UNRANKED : Placing.undecided(own.ratio);
-    }
-    long beaten = entries.stream().filter(Entry::isBeaten).count();
-    if (beaten > 0) {
-      return beaten == entries.size() - 1 ? Placing.BEST : Placing.AMONG_THE_BEST;
-    }
-    return entries.stream().filter(each -> each.interval != null)
-        .min(Comparator.comparingDouble(each -> Math.abs(Math.log(each.ratio))))
-        .map(this::words).orElse(Placing.UNRANKED);
+  /// How many times worse than the reference a design is.
+  public double factor(Entry own) {
+    return metric.isMoreBetter() ? 1 / own.ratio : own.ratio;
+  }
+
+  /// That factor, such as `1.25×`, with an asterisk if a warning affects it.
+  public String text(Entry own) {
+    return RatioInterval.number(factor(own)) + (own.hasWarning ? "×*" : "×");
   }
 
   /// Whether it beats some design, and none has a better mean.
   public boolean isBest(Entry own) {
-    return own.design.equals(reference) && entries.stream().anyMatch(Entry::isBeaten) && betterButUnranked().isEmpty();
+    return placing(own).words().equals(Placing.BEST)
+        && entries.stream().noneMatch(each -> each.interval == null && factor(each) < 1);
   }
 
   /// A sentence for each mean that decides a pair, each before a space.
@@ -183,21 +175,20 @@ public record SuiteMean(Metric metric, List<String> workloads, String reference,
   }
 
   private String sentence(boolean isModelled, String scope) {
-    // As in other sentences, rivals with a warning are left out if any other remains.
-    boolean hasClean = entries.stream().anyMatch(each -> each.isBeaten && !each.hasWarning);
-    List<String> beaten = entries.stream().filter(each -> each.isBeaten && each.hasWarning != hasClean)
-        .map(each -> String.format(Locale.ROOT, "%s (by %.0f %%%s)", each.design, 100 * Math.abs(1 / each.ratio - 1),
-            each.hasWarning ? ", with a warning" : ""))
-        .toList();
-    if (beaten.isEmpty()) {
+    if (entries.stream().noneMatch(Entry::isBeaten)) {
       return "";
     }
-    String unranked = betterButUnranked().isEmpty()
-        ? ""
-        : "; there is no clear winner, since " + RunFinding.list(betterButUnranked()) + " cannot be ranked";
-    return "Over %s, %s has a %s %s than %s%s. ".formatted(names(workloads) + scope, reference,
-        metric.isMoreBetter() ? "higher" : "lower", (isModelled ? "modelled " : "") + Headlines.noun(metric),
-        RunFinding.list(beaten), unranked);
+    // Values with a warning are left out if a decided pair remains.
+    boolean hasClean = entries.stream().anyMatch(each -> each.isBeaten && !each.hasWarning);
+    List<String> omitted = entries.stream().filter(each -> hasClean && each.hasWarning).map(Entry::design).toList();
+    List<ListedValue> values = entries.stream().filter(each -> !omitted.contains(each.design))
+        .sorted(Comparator.comparingDouble(this::factor))
+        .map(each -> new ListedValue(
+            Headlines.timed(each.design), text(each) + (each.isBeaten ? " " + Placing.WORSE : ""), placing(each)))
+        .toList();
+    String title = isModelled ? "Modelled " + Headlines.noun(metric) : Headlines.title(metric);
+    return "%s over %s, best first: %s%s. ".formatted(title, names(workloads) + scope, ListedValue.join(values, ""),
+        omitted.isEmpty() ? "" : "; a warning affects " + RunFinding.list(omitted));
   }
 
   private static String names(List<String> letters) {

@@ -78,6 +78,13 @@ public final class Units {
     return String.format(Locale.ROOT, value == Math.rint(value) || Math.abs(value) >= 100 ? "%,.0f" : "%.3g", value);
   }
 
+  /// The size of a data set, as plans and results write it.
+  public static String dataSize(double bytes) {
+    return bytes < 10_000_000
+        ? String.format(Locale.ROOT, "%,d kB", Math.max(bytes > 0 ? 1 : 0, Math.round(bytes / 1e3)))
+        : String.format(Locale.ROOT, "%,d MB", Math.round(bytes / 1e6));
+  }
+
   /// A setting's key in plain words: `engine.leveled.sizeRatio` is `size ratio`.
   public static String plain(String key) {
     return key.substring(key.lastIndexOf('.') + 1).replaceAll("([a-z])([A-Z])", "$1 $2").toLowerCase(Locale.ROOT);

@@ -7,6 +7,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.rumbench.analysis.MetricFamily.Trait;
 import org.rumbench.result.Cell;
@@ -31,12 +32,15 @@ public final class Warnings {
 
   /// The kinds of warning on a cell that affect a metric, each once.
   public static List<MarkKind> on(Cell cell, Metric metric) {
+    return marks(cell, metric).map(Mark::kind).distinct().toList();
+  }
+
+  static Stream<Mark> marks(Cell cell, Metric metric) {
     boolean isOfRun = metric.equals(Metric.STALE_READS) && cell.phase(Phase.RUN).isPresent();
     String phase = isOfRun ? Phase.RUN : metric.spec().phase();
     Optional<Phase> inTurns = metric.pairedValue(cell).flatMap(_ -> cell.phase(Objects.requireNonNull(phase)));
     return cell.marks().stream().filter(mark -> affects(mark.scoped(), metric, phase, cell))
-        .filter(mark -> inTurns.filter(each -> each.hasDroppedCauseOf(mark)).isEmpty())
-        .map(Mark::kind).distinct().toList();
+        .filter(mark -> inTurns.filter(each -> each.hasDroppedCauseOf(mark)).isEmpty());
   }
 
   /// The warnings of a cell, without those on timings if the experiment shows none.
@@ -68,58 +72,41 @@ public final class Warnings {
         .collect(Collectors.joining(", "));
   }
 
-  /// A warning of a run as the start of a sentence, for readers who do not know its name.
-  static String explanation(RunRecord run, MarkKind kind) {
-    return switch (kind) {
-      case OVERLOADED -> "Overloaded, the offered rate was not sustained";
-      case DISTURBED -> disturbance(run);
-      case NOT_STEADY -> "Not steady, a longer run may differ";
-      case UNSETTLED -> "Unsettled, more writes or a lower rate may change it";
-      case TOO_SHORT -> "Too short, a longer phase may differ";
-      case NOT_DURABLE -> "Not durable, fsync did not reach a disk";
-      case OVER_BUDGET -> "Over budget, with more memory than the others";
-      case EMPTY_STORE -> "Measured on a nearly empty store";
-      case MISSED_WRITES -> "Missed writes, so less work was done";
-      case COPIES_DIFFER -> "Replicas differed at the end";
-      case UNCOUNTED_WRITES -> "May be too low, the kernel's count does not confirm it";
-      case CACHED_READS -> "Cached, reads did not reach the device";
-      case COLD_JVM -> "Cold JVM, the JIT compiler took over a tenth of the CPU time";
-      case GROWING_BACKLOG -> "Growing backlog, compaction did not keep up";
-      case LATE_DRIVER -> "Late driver, its wait for a CPU may set the tail";
-      case HARNESS_LIMIT -> harnessLimit(run);
-      case LOCKSTEP -> "Some tails are not ranked, since copies of one store tend to merge in lockstep";
-      case CACHED_DATA -> "The cache can hold most of the data, so a larger database may rank differently";
-      case ENGINE_ERRORS -> "Some calls of the engine failed";
-      case PARTIAL -> "Interrupted";
-      case FAILED -> "Failed";
-      case NO_BACKGROUND, OWN_COUNTERS, PROFILED, SHARE, NOT_APPLICABLE, SIDE_BY_SIDE ->
-          "Warning, " + words(List.of(kind));
+  static Warning.Group group(Mark mark) {
+    return switch (mark.kind()) {
+      case DISTURBED, LATE_DRIVER -> Warning.Group.NOISY_MACHINE;
+      case NOT_STEADY, UNSETTLED, TOO_SHORT, COLD_JVM, NO_BACKGROUND ->
+          mark.cause() == MarkCause.BACKLOG ? Warning.Group.NOT_COMPARABLE : Warning.Group.TOO_SHORT;
+      case FAILED, PARTIAL, ENGINE_ERRORS, COPIES_DIFFER -> Warning.Group.FAILED;
+      case OVERLOADED, NOT_DURABLE, OVER_BUDGET, EMPTY_STORE, MISSED_WRITES, UNCOUNTED_WRITES, CACHED_READS,
+          GROWING_BACKLOG, HARNESS_LIMIT, LOCKSTEP, CACHED_DATA, OWN_COUNTERS, PROFILED, SHARE, NOT_APPLICABLE,
+          SIDE_BY_SIDE -> Warning.Group.NOT_COMPARABLE;
     };
   }
 
-  /// With the first cause, which names its setting.
-  private static String harnessLimit(RunRecord run) {
-    return run.cells().stream().flatMap(cell -> cell.marks().stream())
-        .filter(mark -> mark.kind() == MarkKind.HARNESS_LIMIT).findFirst()
-        .map(mark -> "Limited by the harness (" + mark.reason().replaceFirst("^phase \\S+: ", "") + ")")
-        .orElse("Limited by the harness");
-  }
-
-  private static String disturbance(RunRecord run) {
-    List<Mark> marks = run.cells().stream()
-        .flatMap(cell -> cell.marks().stream())
-        .filter(mark -> mark.kind() == MarkKind.DISTURBED)
-        .toList();
-    if (!marks.isEmpty() && marks.stream().allMatch(mark -> mark.cause() == MarkCause.SLOW_HOST)) {
-      return "Slow host, the emulated disk answered late";
-    }
-    if (marks.stream().noneMatch(mark -> mark.scoped().cause() == MarkCause.HOST_PAUSE)) {
-      return "Disturbed by other load on the machine";
-    }
-    // A pause also makes every thread late, which is then no sign of other load.
-    boolean hasOtherCause = marks.stream().map(mark -> mark.scoped().cause())
-        .anyMatch(cause -> cause != MarkCause.HOST_PAUSE && cause != MarkCause.SCHEDULING_DELAY);
-    return (hasOtherCause ? "Paused, and disturbed by other load" : "Paused") + "; repeat the run";
+  /// A warning as words that follow the names of designs, for readers who do not know its name.
+  static String predicate(MarkKind kind) {
+    return switch (kind) {
+      case OVERLOADED -> "did not sustain the offered rate";
+      case DISTURBED -> "ran on a disturbed machine";
+      case NOT_STEADY, UNSETTLED -> "did not reach a steady state";
+      case TOO_SHORT -> "had too short a phase";
+      case NOT_DURABLE -> "had fsyncs that reached no disk";
+      case OVER_BUDGET -> "exceeded the memory budget";
+      case EMPTY_STORE -> "ran on a nearly empty store";
+      case MISSED_WRITES -> "missed writes, and so did less work";
+      case COPIES_DIFFER -> "accepted an unexplained number of copies";
+      case CACHED_READS -> "read from a cache instead of the device";
+      case COLD_JVM -> "ran on a cold JVM";
+      case GROWING_BACKLOG -> "had a growing compaction backlog";
+      case LATE_DRIVER -> "had a load generator that waited for a CPU";
+      case HARNESS_LIMIT -> "reached the throughput limit of the harness";
+      case LOCKSTEP -> "had cloned replicas, whose simultaneous merges can distort the tail";
+      case PARTIAL -> "got interrupted";
+      case FAILED -> "ended with an error";
+      case UNCOUNTED_WRITES, CACHED_DATA, ENGINE_ERRORS, NO_BACKGROUND, OWN_COUNTERS, PROFILED, SHARE, NOT_APPLICABLE,
+          SIDE_BY_SIDE -> "got the warning '" + words(List.of(kind)) + "'";
+    };
   }
 
   private static boolean isOfWarmUp(Metric metric, Cell cell) {

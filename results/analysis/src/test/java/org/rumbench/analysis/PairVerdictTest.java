@@ -82,7 +82,7 @@ class PairVerdictTest {
     PairVerdict verdict = PairVerdict.of(Metric.ENGINE_SPACE_MEAN, unsettled, rival);
 
     assertThat(verdict.isDecided()).isEqualTo(isDecided);
-    assertThat(verdict.obstacle()).isEqualTo(isDecided ? "" : "--set workload.overwrites=12 would narrow the interval");
+    assertThat(verdict.obstacle()).isEqualTo(isDecided ? "" : Intervals.TOO_WIDE);
     assertThat(PairVerdict.of(Metric.ENGINE_SPACE_MEAN, rival, unsettled).isDecided()).isEqualTo(isDecided);
   }
 
@@ -110,9 +110,10 @@ class PairVerdictTest {
 
   @Test
   void repeatsTellEqualFromTooNoisy() {
-    assertThat(timing(values(100, 101, 102, 101, 100), values(103, 104, 105, 104, 103)).words())
-        .isEqualTo("within the margin of 10 %");
-    assertThat(timing(values(50, 80, 100, 120, 200), values(100, 100, 100, 100, 100)).words()).isEqualTo("undecided");
+    assertThat(timing(values(100, 101, 102, 101, 100), values(103, 104, 105, 104, 103)).outcome())
+        .isEqualTo(PairVerdict.Outcome.EQUAL);
+    assertThat(timing(values(50, 80, 100, 120, 200), values(100, 100, 100, 100, 100)).outcome())
+        .isEqualTo(PairVerdict.Outcome.UNDECIDED);
   }
 
   @Test
@@ -138,7 +139,7 @@ class PairVerdictTest {
     PairVerdict verdict = verdict(
         MetricKind.COUNT, "engine-write", cell -> ChangedRuns.marked(cell, MarkKind.OVER_BUDGET), values(2), values(2));
 
-    assertThat(verdict.words()).isEqualTo("undecided: bitcask exceeded its memory budget");
+    assertThat(verdict.words()).isEqualTo("not compared: bitcask exceeded its memory budget");
     assertThat(verdict.text()).isEqualTo("1.00×*");
   }
 

@@ -59,9 +59,9 @@ final class PairedFindingTest {
   void namesTheDecidedPairs() throws IOException {
     RunRecord run = designs();
 
-    assertThat(RunAnswer.of(run, List.of()).sentence()).startsWith("Update latency p99 is lowest for bitcask: ")
-        .contains("Read latency p99 is lowest for bitcask");
-    assertThat(new RunFinding(run).advice()).isEmpty();
+    assertThat(RunAnswer.of(run, List.of()).sentence()).startsWith("Update latency p99 at ")
+        .containsPattern("Read latency p99 at [0-9,]+ op/s, best first: bitcask");
+    assertThat(RunAnswer.of(run, List.of()).warnings()).noneMatch(each -> each.summary().equals("throughput"));
   }
 
   @Test
@@ -111,7 +111,8 @@ final class PairedFindingTest {
   void aNoisyDesignIsLeftOutOfTheSentence() throws IOException {
     for (RunRecord run : List.of(noisy(0.2), noisy(null))) {
       assertThat(RunAnswer.of(run, List.of()).sentence())
-          .contains("Read latency p99 is lower for bitcask than for leveled: ").doesNotContain("stall", "factor");
+          .containsPattern("Read latency p99 [^:]+: bitcask [^:]+tiered shows no significant")
+          .doesNotContain("stall", "factor");
     }
   }
 
@@ -165,7 +166,7 @@ final class PairedFindingTest {
     RunRecord run = run(new RunFixture.Plan("two", 7, List.of("leveled", "bitcask"), "", List.of(), 2, 4, 300, "", ""),
         cell -> cell.design().equals("bitcask") ? 1 + 0.2 * cell.repeat() : 1);
 
-    assertThat(new RunFinding(run).conditions()).anyMatch(each -> each.contains("run.repeats=5"));
+    assertThat(new RunFinding(run).conditions()).anyMatch(each -> each.contains("--repeats 5"));
   }
 
   @Test
@@ -177,7 +178,8 @@ final class PairedFindingTest {
     RunAnswer answer = RunAnswer.of(busy, List.of());
 
     assertThat(answer.warnings().toString()).contains("was paused", "repeat the run").doesNotContain("Other load");
-    assertThat(answer.warnings()).contains("Paused; repeat the run: throughput of leveled, tiered and bitcask.");
+    assertThat(Warning.lines(answer.warnings()))
+        .contains("Noisy machine: pauses and disturbed throughput (add --repeats 5).");
     assertThat(RunAnswer.of(empty, List.of()).warnings().toString()).contains("was paused", "repeat the run");
     assertThat(PairedFinding.droppedRounds(paused)).startsWith("The machine was paused");
   }
@@ -206,7 +208,7 @@ final class PairedFindingTest {
     assertThat(new PairedFinding(run, List.of(Metric.READ_P999)).ratios()).doesNotContainKey(Metric.READ_P999);
     List<CellSummary> all = CellSummary.of(run);
     assertThat(PairVerdict.of(Metric.READ_P999, all.getLast(), all.getFirst()).obstacle())
-        .contains("40", "run.seconds");
+        .contains("fewer than 40 samples");
   }
 
   @Test
@@ -252,7 +254,7 @@ final class PairedFindingTest {
     RunRecord run = ChangedRuns.cells(TurnFixture.inTurns(alone, _ -> 1),
         cell -> cell.sweep().containsValue("a") || cell.design().equals("bitcask") ? alone.cell(cell.id()) : cell);
 
-    assertThat(new RunFinding(run).advice()).isPresent();
+    assertThat(RunAnswer.of(run, List.of()).warnings()).map(Warning::remedy).contains("--repeats 5");
   }
 
   private static Goal atLeast(double ratio) {

@@ -77,8 +77,9 @@ class RunFindingTest {
 
     assertThat(answer(designs, Goal.POINT, against, writes, cell -> cell.sweep().containsValue("100")).sentence())
         .contains("; with 1000 it is ").doesNotContain("*");
-    assertThat(answer(designs, Goal.POINT, against, writes, _ -> true).sentence())
-        .isEqualTo("No difference is decided in write amplification: leveled exceeded its memory budget.");
+    RunAnswer answer = answer(designs, Goal.POINT, against, writes, _ -> true);
+    assertThat(answer.sentence()).isEqualTo("Against the baseline, write amplification: not compared.");
+    assertThat(Warning.lines(answer.warnings()).toString()).containsOnlyOnce("memory budget");
   }
 
   @Test
@@ -90,9 +91,9 @@ class RunFindingTest {
     assertThat(answer(designs, key, Map.of(), null).sentence())
         .startsWith("With value bytes 4,000 instead of value bytes 100, write amplification is ");
     assertThat(answer(designs, Goal.POINT, Map.of(), null).sentence())
-        .startsWith("Write amplification is lowest for bitcask with 100, 1000 and 4000: ");
+        .startsWith("Write amplification is lowest for bitcask with 100, 1000 and 4000; with 100, best first: ");
     RunAnswer named = answer(designs, key, Map.of("leveled", "tiered"), new AnswerSpec(List.of("max-throughput"), "designs"));
-    assertThat(named.sentence()).contains(" throughput").doesNotContain("amplification");
+    assertThat(named.sentence()).contains("Throughput").doesNotContain("amplification");
     assertThat(named.table().columns().getFirst().metric()).isEqualTo(Metric.MAX_THROUGHPUT);
   }
 
@@ -100,17 +101,20 @@ class RunFindingTest {
   void theTableMarksWhatIsDecided() throws IOException {
     RunAnswer answer = readCost(1, 4, 8, 9);
     assertThat(answer.sentence())
-        .isEqualTo("Read cost is lowest for leveled: 1 against 4 for tiered, 8 for bitcask and 9 for wisckey.");
+        .isEqualTo("Read cost, best first: leveled 1, tiered 4, bitcask 8, wisckey 9.");
     assertThat(standings(answer)).containsExactly(BEST, BEATEN, BEATEN, BEATEN);
 
     answer = readCost(100, 101, 400, 800);
     assertThat(answer.sentence())
-        .contains("for leveled and tiered than for bitcask and wisckey: 100 and 101 against 400");
+        .contains("100, tiered 101, bitcask 400, wisckey 800; tiered shows no significant difference from leveled.");
+    assertThat(answer.table().rows()).map(row -> String.join(", ", row.entries().getFirst().placing().lines()))
+        .containsExactly("best", "1.01×, no significant difference", "4.00× worse", "8.00× worse");
     assertThat(standings(answer)).containsExactly(BEST, EQUAL, BEATEN, BEATEN);
 
     answer = readCost(100, 101, 102, 100);
-    assertThat(answer.sentence()).contains("is within the margin of 15 %: 100 to 102.");
-    assertThat(answer.table().rows().getFirst().entries().getFirst().placing().words()).isEqualTo("within 15 %");
+    assertThat(answer.sentence()).contains("Read cost: no significant difference.");
+    assertThat(answer.table().rows().getFirst().entries().getFirst().placing().words())
+        .isEqualTo(Placing.NO_DIFFERENCE);
     assertThat(standings(answer)).containsOnly(EQUAL);
   }
 
@@ -118,7 +122,7 @@ class RunFindingTest {
   void designsThatEqualTheirBaselinesAreNotCalledEqualToEachOther() throws IOException {
     RunAnswer answer = readCost(Map.of("leveled", "tiered", "bitcask", "wisckey"), 800, 790, 300, 310);
 
-    assertThat(answer.sentence()).isEqualTo("Against each design's baseline, read cost is within the margin of 15 %.");
+    assertThat(answer.sentence()).isEqualTo("Against the baseline, read cost: no significant difference.");
   }
 
   private static List<AnswerTable.Standing> standings(RunAnswer answer) {
@@ -148,9 +152,15 @@ class RunFindingTest {
     List<String> writes = run.cells().stream()
         .map(cell -> Units.number(Metric.ENGINE_WRITE.of(cell).orElseThrow())).toList();
     assertThat(lead(run))
-        .startsWith("Write amplification is lower for bitcask than for leveled: %s against %s."
+        .startsWith("Write amplification, best first: bitcask %s, leveled %s."
             .formatted(writes.getLast(), writes.getFirst()))
-        .contains("No difference is decided in update latency p99 (", "the offered rates differ");
+        .containsPattern("Update latency p99[^:]*: not compared");
+    assertThat(warnings(run)).contains("latency, since the offered rates differ (add --set run.rate=");
+  }
+
+  private static String warnings(RunRecord run) {
+    List<Warning> warnings = RunAnswer.of(run, List.of()).warnings();
+    return Warning.lines(warnings) + " " + Warning.details(warnings);
   }
 
   private static RunRecord withTails(RunRecord run, long firstMillis, long otherMillis) {
@@ -161,9 +171,8 @@ class RunFindingTest {
   @Test
   void oneRepeatGivesEvenALargeContrastOfTailsNoWinner() throws IOException {
     RunRecord run = withTails(run(1, "leveled", "bitcask"), 12, 3);
-    assertThat(lead(run)).contains("read latency p99 (3 to 12 ms)", "5 repeats").doesNotContain("p99 is");
-    assertThat(new RunFinding(ChangedRuns.settings(run, Map.of(), "rumbench run x --set run.repeats=1")).advice())
-        .contains("For a ranking: rumbench run x --set run.repeats=5");
+    assertThat(lead(run)).containsPattern("read latency p99[^:]*: not compared");
+    assertThat(warnings(run)).containsPattern("latency[^(]* \\(add --repeats 5");
   }
 
   @Test
@@ -171,7 +180,10 @@ class RunFindingTest {
     RunRecord run =
         TurnFixture.inTurns(run(1, "leveled", "bitcask"), cell -> cell.design().equals("leveled") ? 1 : 2);
     assertThat(RunAnswer.of(run, List.of()).lines().lines()).hasSize(3)
-        .satisfies(lines -> assertThat(lines.get(1)).startsWith("Throughput is higher for bitcask"));
+        .satisfies(lines -> assertThat(lines.get(1)).startsWith("Throughput, best first: bitcask"));
+    Placing slower = new Rivals(run, RunAnswer.Kind.DESIGNS)
+        .placing(Metric.MAX_THROUGHPUT, CellSummary.of(run).getFirst());
+    assertThat(slower.lines()).singleElement().asString().matches("2.00× worse \\(1\\.\\d+ to 2\\.\\d+\\)");
   }
 
   @Test
@@ -185,9 +197,9 @@ class RunFindingTest {
       return cell.withFaults(null, events);
     });
     assertThat(run.cells()).map(cell -> Metric.COMPACTION_CYCLES.of(cell).orElseThrow()).containsExactly(3.0, 0.0);
-    assertThat(new RunFinding(run).shortPhases()).contains("fewer than 3 of the largest compactions of size-tiered,");
+    assertThat(warnings(run)).contains("fewer than 3 of the largest compactions of size-tiered,");
     RunRecord summed = ChangedRuns.cells(run, cell -> cell.withEventSums(List.of()));
-    assertThat(new RunFinding(summed).shortPhases()).contains("may have spanned", "leveled, size-tiered");
+    assertThat(warnings(summed)).contains("may have spanned", "leveled and size-tiered");
     Cell idle = run.cells().getFirst()
         .withFaults(null, List.of(new Event(EventKind.COMPACTION, Phase.LOAD, "node-0", 0, 1, 10, 1)));
     assertThat(Metric.COMPACTION_CYCLES.of(idle)).as("none since loading").hasValue(0);
@@ -196,9 +208,9 @@ class RunFindingTest {
   @Test
   void saysWhenDesignsDoNotSeparate() throws IOException {
     RunRecord run = run(7, "one", "another");
-    assertThat(lead(run)).doesNotContain("lower", "higher");
+    assertThat(lead(run)).doesNotContain("best first");
     assertThat(standings(RunAnswer.of(run, List.of()))).doesNotContain(BEST, BEATEN);
-    assertThat(new RunFinding(run).advice()).isEmpty();
+    assertThat(warnings(run)).doesNotContain("--repeats 5");
   }
 
   /// Five nodes hold three copies of 2,000 keys.
@@ -208,7 +220,7 @@ class RunFindingTest {
     Cell cell = run.cells().getFirst();
     assertThat(Metric.MEMORY_PER_KEY.of(cell).orElseThrow()).isCloseTo(1_556_480 / 6_000.0, within(0.1));
     assertThat(Footprint.describe(run)).as("the host's memory does not matter to a simulation")
-        .isEqualTo("Data: 1.17 MiB per node, 3.94 times the engine's memory; the disks are simulated.");
+        .isEqualTo("Data: 1,227 kB per node, 3.94 times the engine's memory; the disks are simulated.");
   }
 
   @Test
@@ -225,7 +237,7 @@ class RunFindingTest {
   void aWarningFollowsTheValueOfItsOwnDesign() throws IOException {
     RunRecord run = ChangedRuns.cells(run(1, "leveled", "bitcask"), cell -> cell.design().equals("leveled")
         ? cell.withMarks(List.of(new Mark(MarkKind.NOT_STEADY, "amplification: few overwrites"))) : cell);
-    assertThat(lead(run)).containsPattern("for bitcask than for leveled: [0-9.]+ against [0-9.]+\\*");
+    assertThat(lead(run)).containsPattern("bitcask [0-9.]+, leveled [0-9.]+\\*");
   }
 
   @Test

@@ -127,7 +127,7 @@ class WhatIfTest {
     assertThat(answer.tables().getFirst().rows().getFirst().words()).isEqualTo("better, cost unclear");
     assertThat(answer.finding()).containsExactly(
         "Try 'helps': it lowers writes by 50 %; its effect on throughput is unclear.");
-    assertThat(answer.notes()).anyMatch(note -> note.startsWith("Some changes in throughput are undecided: "));
+    assertThat(answer.notes()).anyMatch(note -> note.startsWith("Some changes in throughput are unclear: "));
   }
 
   @Test
@@ -162,7 +162,7 @@ class WhatIfTest {
         .isEqualTo(Ranking.Outcome.HOLDS);
     assertThat(ranking(slower, cell("wisckey", "b", 4.2, 1.5)).outcome()).isEqualTo(Ranking.Outcome.TIED);
     assertThat(ranking(slower, ChangedRuns.marked(fast, MarkKind.FAILED)).sentences())
-        .containsExactly("Undecided: wisckey with 'b' failed.");
+        .containsExactly("Not compared: wisckey with 'b' failed.");
     assertThat(ranking(slower, ChangedRuns.marked(fast, MarkKind.MISSED_WRITES)).outcome())
         .isEqualTo(Ranking.Outcome.UNDECIDED);
   }
@@ -174,7 +174,7 @@ class WhatIfTest {
         run, Map.of("what-if.wisckey_what-if=a", "--set a=1", "what-if.wisckey_what-if=b", "--set b=1"), "");
 
     assertThat(WhatIf.of(interrupted).orElseThrow().rankings().getFirst().sentences())
-        .containsExactly("Undecided: variants of wisckey are missing.");
+        .containsExactly("Not compared: variants of wisckey are missing.");
     assertThat(ranking(cell("leveled", "a", 4, 1.5)).outcome()).as("the worse design has none")
         .isEqualTo(Ranking.Outcome.UNDECIDED);
   }
@@ -186,7 +186,7 @@ class WhatIfTest {
     Cell wisckey = cell("wisckey", "", 8, 1.5);
 
     assertThat(answer(leveled, variant, wisckey).rankings()).extracting(Ranking::order, Ranking::sentences)
-        .containsExactly(tuple("only wisckey fits", List.of("Undecided: leveled with 'paged' may fit.")));
+        .containsExactly(tuple("only wisckey fits", List.of("Not compared: leveled with 'paged' may fit.")));
     assertThat(answer(leveled, ChangedRuns.memory(variant, 0.5), wisckey, cell("bitcask", "", 4, 1.5),
         cell("wisckey", "a", 9, 1.5)).rankings()).flatExtracting(Ranking::sentences).containsExactly(
             "Reversed: leveled fits with 'paged'.",

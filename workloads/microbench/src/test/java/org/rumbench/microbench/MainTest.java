@@ -121,7 +121,7 @@ class MainTest {
   @Tag("deep")
   void whatChangesAScoreIsRecordedAndShown(@TempDir Path directory) {
     assertThat(micro(0, directory.resolve("out"), "EngineBenchmark.present --engines leveled --records 100 -opi 50"
-        + IN_THIS_JVM)).contains("operations per invocation 50", "No forks");
+        + IN_THIS_JVM)).contains("operations per invocation 50", "without forks");
   }
 
   @Test
@@ -167,7 +167,7 @@ class MainTest {
   void eachForkFindsThePluginAndIsARepeat(@TempDir Path directory) throws IOException {
     Path out = directory.resolve("out");
     assertThat(micro(0, out, "EngineBenchmark.present --engines watched --records 100 --quick -f 2 -i 5 -r 10ms -wi 0",
-        "--plugins", WatchedDesign.jar(directory))).contains("forks 2 · iterations 5 × 10 ms", "warning: Quick run");
+        "--plugins", WatchedDesign.jar(directory))).contains("forks 2 · iterations 5 × 10 ms", "Run too short");
     MicroRun run = MicroRun.load(out);
     assertThat(run.results().getFirst().forks()).hasSize(2);
     Map<String, Double> others = run.results().getFirst().others();

@@ -72,7 +72,7 @@ final class AdviceText {
     return "\nFORECAST for " + size(real) + ", from cost models"
         + (corrected.isEmpty() ? " alone\n" : correction + "\n") + TextTable.render(rows, 1)
         + "reads/write: read requests of compaction and garbage collection\n"
-        + "memory: without the cache, which holds WiscKey's key tree and any two-level index; so it is not ranked\n\n"
+        + "memory: without the cache, which holds WiscKey's key tree and any two-level index; not compared\n\n"
         + deviceLoad(real, candidates)
         + lines.stream().map(AdviceText::wrapped).collect(Collectors.joining());
   }

@@ -32,15 +32,15 @@ final class Verdict {
       lines.add("Advice: " + names(fitting) + ", the only design that fits.");
       lines.add(price(fitting.getFirst(), fitting));
     } else if (workload.share(OperationType.SCAN) > workload.getShare() / 100) {
-      lines.add("Advice: " + names(fitting) + " fit. The I/O of scans is not forecast, so they are not ranked; "
+      lines.add("Advice: " + names(fitting) + " fit. The I/O of scans is not forecast, so they are not compared; "
           + "compare their throughput on the scale model.");
       fitting.forEach(each -> lines.add(price(each, fitting)));
     } else {
       List<Candidate> best = leastIo(fitting, workload.getShare(), workload.writeShare(), workload.recordBytes());
       lines.add(best.size() == 1
           ? "Advice: " + names(best) + ", which has the least I/O per operation of the designs that fit (forecast)."
-          : "Advice: no difference between " + names(best) + ": their I/O per operation is negligible or too close "
-              + "to call (forecast). Choose by the resource that is scarcest.");
+          : "Advice: no difference between " + names(best) + ": their I/O per operation is negligible, or within "
+              + "the error of the forecast. Choose by the resource that is scarcest.");
       best.stream().map(each -> price(each, fitting)).forEach(lines::add);
       if (workload.getShare() > 0 && workload.writeShare() > 0) {
         lines.add("Least I/O at these amplifications: " + byMix(fitting, workload) + ".");
@@ -50,7 +50,7 @@ final class Verdict {
       if (quantity != Quantity.MEMORY && fitting.size() > 1 && fitting.getFirst().forecast().containsKey(quantity)) {
         List<Candidate> best = lowest(fitting, each -> each.value(quantity),
             each -> each.value(quantity) * (quantity == Quantity.WRITE ? writeError(each) : 1));
-        String leaders = names(best) + (best.size() > 1 ? ", too close to call" : "");
+        String leaders = names(best) + (best.size() > 1 ? ", with no significant difference" : "");
         lines.add("Lowest " + quantity.title() + (fitting.size() < all.size() ? " of those that fit: " : ": ")
             + (best.equals(fitting) ? "no difference" : leaders) + ".");
       }

@@ -73,7 +73,7 @@ record ByteAudit(CellRequest order, List<NodeSample> samples, LiveBytes.Extent l
 
   private static Optional<Mark> uncounted(long countedBytes, long foundBytes, String evidence, String remedy) {
     return Optional.of(new Mark(MarkKind.UNCOUNTED_WRITES, MarkCause.UNCOUNTED_FILES, String.format(Locale.ROOT,
-        "%s %,d bytes, but only %,d were counted, so its byte counts are left empty and it is not ranked; %s",
+        "%s %,d bytes, but only %,d were counted, so its byte counts are left empty and it is not compared; %s",
         evidence, foundBytes, countedBytes, remedy)));
   }
 }

@@ -44,7 +44,7 @@ public final class EmptyStore {
     }
     return String.format(Locale.ROOT, "deletes outnumber inserts and %s leave the store nearly empty after about %,.0f "
         + "operations%s; raise insertproportion, or set %s.operations below that",
-        mix.isDeleteOldest() ? "will" : "can", operations, operations <= warmUp ? ", during the warm-up" : "",
+        mix.isDeleteOldest() ? "will" : "can", operations, operations <= warmUp ? ", before any timing" : "",
         cell.phases().getFirst().name());
   }
 

@@ -41,7 +41,7 @@ final class EnoughWrites {
     times = Math.max(0, times - script.overwrites(CellScript.Kind.PRECONDITIONING));
     if (times < ENOUGH_TIMES) {
       String what = String.format(Locale.ROOT, "amplification: %s wrote %.1f times the data, fewer than %d; ",
-          isWarmedUp ? "the warm-up" : "the phases", times, ENOUGH_TIMES);
+          isWarmedUp ? "its phase" : "the phases", times, ENOUGH_TIMES);
       return Optional.of(new Mark(MarkKind.UNSETTLED, MarkCause.TOO_FEW_WRITES, what + (isWarmedUp
           ? remedy(script)
           : isTrace ? "replay a longer trace" : "let a phase write more, the same for every design")));

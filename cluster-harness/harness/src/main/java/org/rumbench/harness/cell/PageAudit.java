@@ -87,7 +87,7 @@ final class PageAudit implements Probe, OperationObserver {
     PageAudit audit = new PageAudit(order, target);
     if (TraceSettings.isOn(order.settings())) {
       // Its first writes may be inserts, which even a B-tree appends.
-      audit.obstacle = "a trace has no warm-up to sample; with durability=synced, compare storage-write";
+      audit.obstacle = "a trace has no pauses to sample in; with durability=synced, compare storage-write";
     } else {
       driver.observe(audit);
     }

@@ -8,6 +8,7 @@ import java.util.Locale;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import org.rumbench.analysis.PhaseNames;
 import org.rumbench.harness.UserException;
 import org.rumbench.harness.targets.CellTime;
 import org.rumbench.harness.targets.NodeSample;
@@ -109,8 +110,8 @@ record PhaseRunner(
   void store(Phase phase) throws IOException {
     String rate =
         order.isSideBySide() ? "" : String.format(Locale.ROOT, "  %,9.0f op/s", phase.sustainedOperationsPerSecond());
-    progress.accept(
-        String.format(Locale.ROOT, "%-6s %5.1f s%s%s", phase.name(), phase.durationSeconds(), rate, remarks(phase)));
+    progress.accept(String.format(
+        Locale.ROOT, "%-13s %5.1f s%s%s", PhaseNames.of(phase), phase.durationSeconds(), rate, remarks(phase)));
     if (phase.name().equals(Phase.JIT_WARM_UP)) {
       return; // The JSON writer would keep the compiler busy in the first measured phase.
     }

@@ -112,7 +112,7 @@ public final class TimingWarnings {
         .map(EventSum::phase).distinct()
         .filter(name -> cell.phase(name).filter(phase -> !phase.isClosedLoop()).isPresent())
         .flatMap(name -> mark(MarkKind.LOCKSTEP, name, "copies of one store tend to merge together, which may "
-            + "lengthen the tail; workload.prepared=off ranks it, but takes several times as long").stream())
+            + "lengthen the tail; workload.prepared=off avoids that, but takes several times as long").stream())
         .toList();
   }
 

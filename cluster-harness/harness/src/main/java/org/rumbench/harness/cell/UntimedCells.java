@@ -68,7 +68,7 @@ public final class UntimedCells {
       return Optional.of("the timeouts of a cluster follow the machine's clock");
     }
     if (cell.script().warmUp().isEmpty() || cell.script().forcesFlushes()) {
-      return Optional.of("without a warm-up that pauses for compaction, counts depend on the machine's speed");
+      return Optional.of("without a phase that pauses for compaction, counts depend on the machine's speed");
     }
     if (ExperimentPlan.workload(settings).hasTtls()) {
       return Optional.of("records expire by the machine's clock");

@@ -27,6 +27,14 @@ abstract class MeasuringCommand implements Callable<Integer> {
       description = "Overrides one setting; may be repeated. `./rumbench settings` lists them.")
   private List<String> set = new ArrayList<>();
 
+  @Option(names = "--repeats", paramLabel = "N",
+      description = "Measure each design N times, with different seeds. Overrides the setting run.repeats.")
+  private List<String> repeats = new ArrayList<>();
+
+  @Option(names = "--seconds", paramLabel = "S",
+      description = "Length of the latency phase. Overrides the setting run.seconds.")
+  private List<String> seconds = new ArrayList<>();
+
   @Option(names = "--out", paramLabel = "DIR", description = "Run directory to create; default: under results/runs.")
   private @Nullable Path out;
 
@@ -46,6 +54,17 @@ abstract class MeasuringCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws IOException, InterruptedException {
+    try {
+      return planOrMeasure();
+    } catch (UserException e) {
+      boolean lacksPhase = String.valueOf(e.getMessage()).startsWith("--set run.seconds: unknown key");
+      UserException.require(seconds.isEmpty() || !lacksPhase,
+          "--seconds: this experiment has no latency phase 'run'; use --set PHASE.seconds for a phase of its --plan");
+      throw e;
+    }
+  }
+
+  private int planOrMeasure() throws IOException, InterruptedException {
     Map<String, String> given = new LinkedHashMap<>();
     for (String each : set) {
       int equals = each.indexOf('=');
@@ -56,6 +75,9 @@ abstract class MeasuringCommand implements Callable<Integer> {
     }
     WorkloadOptions.checkAgreement(implied(), given);
     given.putAll(implied());
+    // The last value wins, so that a warning's remedy can be appended to any command.
+    repeats.forEach(each -> given.put("run.repeats", each));
+    seconds.forEach(each -> given.put("run.seconds", each));
     if (isProfiled) {
       given.put("jvm.recording", "true");
     }
@@ -85,6 +107,8 @@ abstract class MeasuringCommand implements Callable<Integer> {
   String line() {
     StringBuilder line = new StringBuilder("./rumbench ").append(invocation());
     set.forEach(each -> line.append(" --set ").append(typed(Redaction.assignment(each))));
+    repeats.forEach(each -> line.append(" --repeats ").append(typed(each)));
+    seconds.forEach(each -> line.append(" --seconds ").append(typed(each)));
     return line.append(plugins.typed()).append(isProfiled ? " --profile" : "").toString();
   }
 

@@ -31,8 +31,7 @@ final class RunCommand extends MeasuringCommand {
   private SetupOptions setup = new SetupOptions();
 
   @Option(names = "--resume", paramLabel = "RUN",
-      description = "Finish an interrupted or killed run, given by directory or name. With --set run.repeats=N, add "
-          + "repeats.")
+      description = "Finish an interrupted or killed run, given by directory or name. With --repeats, add repeats.")
   private @Nullable String resumed;
 
   @Option(names = "--value-bytes", paramLabel = "SIZE", converter = QuantityOptions.Bytes.class,

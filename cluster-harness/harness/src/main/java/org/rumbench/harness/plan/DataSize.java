@@ -113,7 +113,7 @@ public final class DataSize {
       double growth = point.script().growth();
       if (1 + growth > MAX_SIZE_RATIO && !spec.hasTtls()) {
         notices.add(String.format(Locale.ROOT,
-            "the warm-up's inserts grow the data to %.1f times the loaded size; %s lowers that",
+            "the counted inserts grow the data to %.1f times the loaded size; %s lowers that",
             1 + growth, MethodKeys.OVERWRITES));
       }
     }

@@ -127,6 +127,6 @@ public final class ExternalEngines {
     return "true".equals(StoreSettings.effectiveOptions(design, settings).texts().get(DIRECT_READS))
         ? Optional.empty()
         : Optional.of(design.name() + " reads through the page cache, which no memory budget bounds"
-            + (Emulation.isOn(settings) ? "; it bypasses the emulated disk, so its timings are not ranked" : ""));
+            + (Emulation.isOn(settings) ? "; it bypasses the emulated disk, so its timings are not compared" : ""));
   }
 }

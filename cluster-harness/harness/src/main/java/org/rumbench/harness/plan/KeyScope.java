@@ -101,11 +101,13 @@ final class KeyScope {
           // With `auto`, a point's value is there for a run without --data.
           ? when(point.script().store().role() == StoreRole.PREPARED_WITHOUT_AMPLIFICATION && value.isVaried()
                   && MethodKeys.PREPARED.in(settings).equals("on"),
-              "a workload that does not overwrite has a fixed warm-up on a prepared store")
-          : when(settings.longOf(firstBound) > 0 && !Key.isOff(value.text()), firstBound + " turns the warm-up off");
+              "a workload that does not overwrite has a fixed amplification phase on a prepared store")
+          : when(settings.longOf(firstBound) > 0 && !Key.isOff(value.text()),
+              firstBound + " turns the amplification phase off");
       case "workload.preconditioning" -> when(!Key.isOff(value.text()) && !isPrepared
           && point.script().steps(CellScript.Kind.PRECONDITIONING).isEmpty(),
-          "it needs a warm-up without forced flushes, and a workload that mostly overwrites, without TTLs");
+          "it needs an amplification phase without forced flushes, "
+              + "and a workload that mostly overwrites, without TTLs");
       case "memory.dataRatio" -> when(!Key.isOff(value.text())
           && WorkloadSettings.withSynonyms(Assignment.texts(point.assignments())).containsKey(WorkloadSettings.RECORDS),
           "workload.records is set");

@@ -17,11 +17,12 @@ final class MethodKeys {
       .within(0, 1_000_000)
       .onlyIf(MethodChoice::canAge, "a trace and several drivers cannot age a store");
   static final Key<Double> OVERWRITES = Key.decimal("workload.overwrites", "3",
-      "counted writes of the warm-up, as a multiple of the data set; equal for every design, and the basis of "
-          + "amplification; more narrow its interval; 0: no warm-up. Skipped if the first phase is limited by "
+      "counted writes of the amplification phase, as a multiple of the data set; equal for every design; "
+          + "more narrow the intervals; 0: no such phase. Skipped if the first phase is limited by "
           + "operations. Unless set, at least 4 for a prepared store");
   static final Key<Double> PRECONDITIONING = Key.decimal("workload.preconditioning", "3",
-      "uncounted blind overwrites that begin the warm-up of a workload that mostly overwrites, with its keys, as a "
+      "uncounted blind overwrites that begin the amplification phase "
+          + "of a workload that mostly overwrites, with its keys, as a "
           + "multiple of the records; unless set, 2 for a prepared store, and 0 with workload.ageing or fewer than "
           + "three workload.overwrites")
       .within(0, 1_000_000);
@@ -43,8 +44,8 @@ final class MethodKeys {
       "time limit of the phase jitWarmUp, which rehearses the measured phases until the JIT compiler is nearly "
           + "idle; 0: no such phase").atMost(86_400).with(Key.Trait.SWITCH);
   static final Key<Double> PACED_SECONDS = Key.decimal("jvm.warmUpSeconds", "2",
-      "most time for which the warm-up is an open loop, so that the JIT compiler finishes before latency is "
-          + "measured; ends when the compiler is idle, or after half of the warm-up; 0: never");
+      "most time for which the amplification phase is an open loop, so that the JIT compiler finishes before "
+          + "latency is measured; ends when the compiler is idle, or after half of the phase; 0: never");
   static final Key<Long> IN_FLIGHT =
       Key.positive("load.inFlight", 64, "operations in flight while loading and warming up").atMost(Integer.MAX_VALUE);
   static final Key<Boolean> REQUESTS_FIRST = Key.bool("requestsFirst", false,

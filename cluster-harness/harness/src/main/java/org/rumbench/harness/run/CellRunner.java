@@ -189,7 +189,7 @@ final class CellRunner implements AutoCloseable {
         progress.onWaitingForTurns(cells.get(i));
       }
       if (!isInterrupted) {
-        terminal.println("[in turns]");
+        terminal.println(progress.turnsHeading());
         turns.run(cells.getLast(), progress::onRound);
       }
     } finally {
@@ -214,7 +214,7 @@ final class CellRunner implements AutoCloseable {
   private Started startInTurns(PlannedCell cell) throws IOException {
     CellRequest request = request(cell, true);
     CellProcess process = (CellProcess) launcher.start(request);
-    String name = cell.role() == PlannedCell.Role.FLOOR ? "floor" : cell.id();
+    String name = cell.role() == PlannedCell.Role.FLOOR ? "floor" : progress.nameOf(cell);
     Consumer<String> onProgress = line -> terminal.println("      " + line + "  " + name);
     return new Started(cell, request, new TurnMember(process, onProgress, progress::onFigures));
   }

@@ -81,6 +81,7 @@ public final class ExperimentRun {
   /// Whether a run prints only the outline of its plan, and the first screen of its results.
   public void setBrief(boolean isOn) {
     isBrief = isOn;
+    progress.setBrief(isOn);
   }
 
   /// What an experiment would do, printed; runs nothing.
@@ -138,7 +139,7 @@ public final class ExperimentRun {
     RunStart start = RunStart.resume(home, run, experiment, given);
     Checkpoint checkpoint = Objects.requireNonNull(start.checkpoint());
     if (checkpoint.isComplete(start.plan())) {
-      terminal.println(checkpoint.target() + " is complete; add repeats with --set run.repeats="
+      terminal.println(checkpoint.target() + " is complete; add repeats with --repeats "
           + (start.plan().base().intOf("run.repeats") + 1));
       return statusOf(checkpoint.run().record());
     }
@@ -313,8 +314,7 @@ public final class ExperimentRun {
     new PreparedDirectory(stored.directory()).find().ifPresent(kept -> terminal.println("prepared stores stay in "
         + kept + " for --resume; ./rumbench leftovers --remove " + stored.directory().toAbsolutePath().getParent()
         + " deletes them"));
-    terminal.println();
-    terminal.print(RunText.wrap(next));
+    terminal.print(next.isEmpty() ? "" : "\n" + RunText.wrap(next, RunText.TABLE_COLUMNS));
     terminal.println("results " + stored.directory());
     if (isBrief) {
       terminal.println("details ./rumbench results show " + stored.directory());

@@ -15,6 +15,7 @@ import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.rumbench.analysis.PlanWords;
 import org.rumbench.analysis.RunAnswer;
 import org.rumbench.analysis.Units;
 import org.rumbench.harness.cell.Batch;
@@ -68,8 +69,8 @@ import org.rumbench.workload.WorkloadSpec;
 /// directories.
 public final class PlanText {
   private static final Pattern OUTLINE = Pattern.compile(
-      "(experiment|designs|workload|deletes|records|target|concurrency|prepared stores|cells|time|disk): "
-          + "|notice|warning|assumptions|no turns");
+      "(experiment|designs|workload|deletes|records|target|memory|concurrency|prepared stores|cells|time|disk): "
+          + "|notice|warning|assumptions|no turns: .*repeats");
 
   /// Less disk space is worth a line only for prepared stores.
   private static final double LARGE_BYTES = 1e9;
@@ -78,7 +79,7 @@ public final class PlanText {
 
   /// Those of the [#lines] that precede a run: what is measured, for how long, and every notice and warning.
   static List<String> outline(List<String> lines) {
-    return lines.stream().filter(line -> OUTLINE.matcher(line).lookingAt()).toList();
+    return lines.stream().filter(line -> OUTLINE.matcher(line).lookingAt()).map(PlanWords::plain).toList();
   }
 
   /// The lines, each a name, a colon and a text.
@@ -121,15 +122,15 @@ public final class PlanText {
         .distinct().forEach(lines::add);
     if (plan.cells().stream().anyMatch(cell -> cell.script().startsPrepared())) {
       lines.add("prepared stores: they give no cluster-write or cluster-space, and their copies merge in lockstep, so "
-          + "the tails of Bitcask, WiscKey and RocksDB may go unranked; --set workload.prepared=off avoids both, and "
-          + "takes about " + TimeForecast.withoutPreparedStores(whole));
+          + "the tails of Bitcask, WiscKey and RocksDB may not be compared; --set workload.prepared=off avoids both, "
+          + "and takes about " + TimeForecast.withoutPreparedStores(whole));
     }
     add(lines, plan, "notice: no write or space amplification",
         cell -> cell.script().store().role() == StoreRole.PREPARED_WITHOUT_AMPLIFICATION
             ? "the prepared store gives only those of overwrites"
             : "");
     add(lines, plan, "ageing", PlanText::ageing);
-    add(lines, plan, "warm-up", PlanText::warmUp);
+    add(lines, plan, "amplification", PlanText::warmUp);
     add(lines, plan, "JIT warm-up", cell -> cell.script().jit().rehearsalSeconds() == 0 ? ""
         : "rehearses the phases until the compiler is nearly idle, up to "
             + cell.script().jit().rehearsalSeconds() + " s");
@@ -272,8 +273,8 @@ public final class PlanText {
         spec.insertCount() == spec.records() ? "" : String.format(Locale.ROOT, " of %,d", spec.records()),
         counted(shape.fieldCount(), "field"), shape.isConstant() ? "" : "up to ", shape.fieldBytes(),
         shape.isConstant() ? "" : String.format(Locale.ROOT, ", %,d per value on average", shape.meanValueBytes()),
-        bytes(spec.loadedBytes()),
-        nodesPerCopy == 1 ? "" : ", " + Units.number(spec.loadedBytes() / nodesPerCopy / 1e6) + " MB per node");
+        Units.dataSize((double) spec.loadedBytes()),
+        nodesPerCopy == 1 ? "" : ", " + Units.dataSize(spec.loadedBytes() / nodesPerCopy) + " per node");
   }
 
   private static String target(Configuration configuration) {
@@ -434,11 +435,5 @@ public final class PlanText {
   private static String percent(double share) {
     String text = String.format(Locale.ROOT, "%.2f", 100 * share);
     return text.replaceFirst("\\.?0+$", "") + " %";
-  }
-
-  static String bytes(long bytes) {
-    return bytes < 10_000_000
-        ? String.format(Locale.ROOT, "%,d kB", Math.max(Long.signum(bytes), Math.round(bytes / 1e3)))
-        : String.format(Locale.ROOT, "%,d MB", Math.round(bytes / 1e6));
   }
 }

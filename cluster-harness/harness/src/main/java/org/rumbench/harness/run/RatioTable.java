@@ -31,6 +31,6 @@ final class RatioTable {
   }
 
   private static String text(PairVerdict pair) {
-    return RunText.ascii(pair.text()) + (pair.isDecided() ? "" : ", " + Placing.wordsOf(pair).replace(" to call", ""));
+    return RunText.ascii(pair.text()) + (pair.isDecided() ? "" : ", " + Placing.wordsOf(pair));
   }
 }

@@ -318,10 +318,10 @@ final class RunFlow {
 
   private void announce(PlannedCell cell) {
     if (cell.role() == PlannedCell.Role.FLOOR) {
-      terminal.println("[floor] the same target without storage"
+      terminal.println("[floor] an engine that stores nothing"
           + (cell.sweep().isEmpty() ? "" : ", with the settings of the first point"));
     } else {
-      terminal.printf("[%d/%d] %s%n", numberOf(cell), numbers.size(), cell.id());
+      terminal.printf("[%d/%d] %s%n", numberOf(cell), numbers.size(), progress.nameOf(cell));
     }
   }
 

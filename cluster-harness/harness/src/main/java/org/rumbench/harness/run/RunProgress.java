@@ -7,12 +7,14 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.SequencedMap;
 import java.util.function.LongSupplier;
+import org.rumbench.analysis.PhaseNames;
 import org.rumbench.harness.cell.Batch;
 import org.rumbench.harness.cell.LiveFigures;
 import org.rumbench.harness.cell.TimeForecast;
 import org.rumbench.harness.plan.PhasePlan;
 import org.rumbench.harness.plan.PlannedCell;
 import org.rumbench.harness.plan.Turns;
+import org.rumbench.result.Cell;
 import org.rumbench.result.LatencySummary;
 import org.rumbench.result.Phase;
 
@@ -24,6 +26,7 @@ final class RunProgress {
   private int cells;
   private String subject = "";
   private LiveFigures figures = LiveFigures.begin(TimeForecast.START);
+  private boolean isBrief;
   private boolean isInCell;
   private boolean isAgeing;
   private boolean isSideBySide;
@@ -37,6 +40,26 @@ final class RunProgress {
   RunProgress(LongSupplier nanos) {
     this.nanos = nanos;
     this.timeLeft = new TimeLeft(List.of(), _ -> 1, nanos);
+  }
+
+  /// Whether the permanent lines leave cells and turns to `--details`.
+  synchronized void setBrief(boolean isOn) {
+    isBrief = isOn;
+  }
+
+  /// How the permanent lines name a cell.
+  synchronized String nameOf(PlannedCell cell) {
+    if (!isBrief) {
+      return cell.id();
+    }
+    String point = Cell.pointName(cell.sweep());
+    return cell.design() + (point.isEmpty() ? "" : ", " + point)
+        + (cell.repeat() == 1 ? "" : ", repeat " + cell.repeat());
+  }
+
+  /// The permanent line before the phases that cells run in turns.
+  synchronized String turnsHeading() {
+    return isBrief ? "[all] measured alternately, so that machine noise affects all designs alike" : "[in turns]";
   }
 
   /// The cells of these batches are going to run side by side.
@@ -85,7 +108,7 @@ final class RunProgress {
         : waitingCells * turnSeconds * Math.min(planned - clean, 1.5 * planned - rounds);
     double later = waitingSeconds.sequencedKeySet().stream().dropWhile(name -> !name.equals(phase.name())).skip(1)
         .mapToDouble(name -> waitingSeconds.getOrDefault(name, 0.0)).sum();
-    onWork(String.format(Locale.ROOT, "[in turns]  %s, %.0f s each%s  about %s left", phase.name(),
+    onWork(String.format(Locale.ROOT, "[all]  %s, %.0f s each%s  about %s left", PhaseNames.of(phase.name()),
         rounds * turnSeconds, rounds == clean ? "" : ", " + (rounds - clean) + " of " + rounds + " rounds disturbed",
         TimeForecast.text(Math.max(0, left) + later + timeLeft.secondsOfLaterCells())));
   }
@@ -116,7 +139,7 @@ final class RunProgress {
   private String phase() {
     return isAgeing && figures.phase().equals(Phase.WARM_UP)
         ? String.format(Locale.ROOT, "ageing, %.0f %%", 100 * figures.share())
-        : figures.phase();
+        : PhaseNames.of(figures.phase());
   }
 
   private String rates() {

@@ -4,19 +4,20 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.Function;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.rumbench.analysis.AnswerTable;
 import org.rumbench.analysis.CellSummary;
 import org.rumbench.analysis.Metric;
 import org.rumbench.analysis.MetricCatalogue;
 import org.rumbench.analysis.PairedFinding;
-import org.rumbench.analysis.Placing;
 import org.rumbench.analysis.RunAnswer;
 import org.rumbench.analysis.RunFinding;
 import org.rumbench.analysis.StudyView;
 import org.rumbench.analysis.Units;
+import org.rumbench.analysis.Warning;
 import org.rumbench.analysis.Warnings;
 import org.rumbench.analysis.whatif.WhatIf;
 import org.rumbench.result.RunRecord;
@@ -27,11 +28,10 @@ import org.rumbench.study.Studies;
 /// The results of a run for the terminal: what `run` prints at its end, and `results show` prints again.
 public final class RunText {
   static final int COLUMNS = 120;
-  /// The width of the tables of the first screen.
+  /// The width of the first screen.
   static final int TABLE_COLUMNS = 100;
-  /// A longer table has one line for each row.
-  private static final int MAX_FULL_ROWS = 13;
-  private static final int HEADING_WIDTH = 13;
+  private static final Pattern PASTED = Pattern.compile("add --[^()]+(?=\\))|\\./rumbench (run )?\\S+");
+  private static final char GLUE = '\u00a0';
 
   private RunText() {}
 
@@ -41,7 +41,8 @@ public final class RunText {
     RunRecord record = VariantCells.defaults(run.record());
     List<StudyView> studies = Studies.views(run);
     RunAnswer answer = WhatIf.answer(run.record(), studies);
-    List<String> parts = new ArrayList<>(answer(run.record(), answer));
+    List<String> parts = new ArrayList<>(answer(run.record(), answer, AnswerText.full(answer.table())));
+    parts.add(wrapEach(Warning.details(answer.warnings()).stream()));
     parts.add(WhatIfText.render(run.record()));
     parts.add(GoalTable.render(record));
     studies.stream().filter(StudyView::isLead).forEach(study -> parts.add(study(study, answer)));
@@ -58,7 +59,7 @@ public final class RunText {
     StoredRun run = Studies.complete(stored);
     List<StudyView> studies = Studies.views(run);
     RunAnswer answer = WhatIf.answer(run.record(), studies);
-    List<String> parts = new ArrayList<>(answer(run.record(), answer));
+    List<String> parts = new ArrayList<>(answer(run.record(), answer, AnswerText.fitted(answer.table())));
     StudyView answering = answer.study();
     if (answering != null && answer.table().columns().isEmpty()) {
       answering.blocks().stream().filter(block -> !(block instanceof StudyView.Note)).map(RunText::block)
@@ -72,56 +73,18 @@ public final class RunText {
     return paragraphs(parts);
   }
 
-  private static List<String> answer(RunRecord run, RunAnswer answer) {
-    String lead = ascii(answer.lines()).lines().map(RunText::wrap).collect(Collectors.joining());
-    return List.of(lead + WhatIfText.advisedLines(run) + wrap(ascii(answer.details())),
-        SuiteMeanTable.render(run, answer.metrics()), table(answer.table()),
-        wrap(String.join(" ", answer.warnings())));
+  private static List<String> answer(RunRecord run, RunAnswer answer, String table) {
+    return List.of(
+        wrapEach(answer.lines().lines()) + WhatIfText.advisedLines(run) + wrapEach(answer.details().lines()),
+        SuiteMeanTable.render(run, answer.metrics()), table, wrapEach(Warning.lines(answer.warnings()).stream()));
+  }
+
+  private static String wrapEach(Stream<String> paragraphs) {
+    return paragraphs.map(each -> wrap(ascii(each), TABLE_COLUMNS)).collect(Collectors.joining());
   }
 
   private static String paragraphs(List<String> parts) {
     return String.join("\n", parts.stream().filter(part -> !part.isEmpty()).toList());
-  }
-
-  private static String table(AnswerTable table) {
-    if (table.columns().isEmpty()) {
-      return "";
-    }
-    List<List<String>> lines = new ArrayList<>();
-    List<List<String>> headings = table.columns().stream().map(column ->
-        (wrap(column.name(), HEADING_WIDTH) + column.unit().replace('×', 'x') + "\n").lines().toList()).toList();
-    for (int left = headings.stream().mapToInt(List::size).max().orElse(0); left > 0; left--) {
-      int below = left;
-      lines.add(line("",
-          headings.stream().map(each -> each.size() < below ? "" : each.get(each.size() - below))));
-    }
-    for (AnswerTable.Row row : table.rows()) {
-      if (table.rows().size() > MAX_FULL_ROWS) {
-        lines.add(line(row.fullName(), row.entries().stream().map(RunText::brief)));
-        continue;
-      }
-      lines.add(line(row.fullName(), row.entries().stream().map(AnswerTable.Entry::text)));
-      lines.add(line("", row.entries().stream().map(RunText::placing)));
-    }
-    String text = TextTable.renderWithin(TABLE_COLUMNS, lines, 1).replaceAll("\n+(?=\n\\S|\n\n)", "");
-    return text.stripTrailing() + "\n" + wrap(table.caption(), TABLE_COLUMNS);
-  }
-
-  private static List<String> line(String name, Stream<String> values) {
-    return Stream.of(Stream.of(name), values.map(RunText::ascii), Stream.of("")).flatMap(each -> each).toList();
-  }
-
-  /// A value with an interval of its own needs none on its ratio.
-  private static String placing(AnswerTable.Entry entry) {
-    Placing placing = entry.placing();
-    if (!placing.words().isEmpty()) {
-      return placing.words();
-    }
-    return entry.estimate().hasEnds() ? placing.brief() : placing.ratio();
-  }
-
-  private static String brief(AnswerTable.Entry entry) {
-    return (entry.placing().words().isEmpty() ? "" : entry.placing().brief() + ": ") + entry.number();
   }
 
   /// For terminals of any encoding.
@@ -217,7 +180,9 @@ public final class RunText {
     return wrap(paragraph, COLUMNS);
   }
 
+  /// Commands and the options of a remedy stay on one line, so that they can be pasted.
   static String wrap(String paragraph, int width) {
-    return paragraph.replaceAll("(.{1," + width + "}|\\S+)(?:\\s+|$)", "$1\n");
+    return PASTED.matcher(paragraph).replaceAll(found -> Matcher.quoteReplacement(found.group().replace(' ', GLUE)))
+        .replaceAll("(.{1," + width + "}|\\S+)(?:\\s+|$)", "$1\n").replace(GLUE, ' ');
   }
 }

@@ -2,7 +2,6 @@ package org.rumbench.harness.run;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Stream;
 import org.rumbench.analysis.Headlines;
 import org.rumbench.analysis.Metric;
 import org.rumbench.analysis.SuiteMean;
@@ -19,17 +18,17 @@ final class SuiteMeanTable {
       return "";
     }
     List<List<String>> rows = new ArrayList<>();
-    rows.add(Stream.concat(Stream.of(""), means.stream().map(mean -> Headlines.title(mean.metric()))).toList());
+    rows.add(AnswerText.line("", means.stream().map(mean -> Headlines.title(mean.metric()))));
     for (String design : run.experiment().designs()) {
-      rows.add(Stream.concat(Stream.of(design), means.stream().map(mean -> text(mean, design))).toList());
+      rows.add(AnswerText.line(Headlines.timed(design), means.stream().map(mean -> text(mean, design))));
     }
-    return RunText.wrap(SuiteMean.caption(run, means)) + TextTable.render(rows, means.size());
+    return RunText.wrap(SuiteMean.caption(run, means), RunText.TABLE_COLUMNS)
+        + TextTable.renderWithin(RunText.TABLE_COLUMNS, rows, 1);
   }
 
   private static String text(SuiteMean mean, String design) {
     return mean.entries().stream().filter(each -> each.design().equals(design)).findFirst()
-        .map(each -> each.text() + " (" + (each.interval() == null ? mean.words(each) : each.range()) + ")")
-        .map(RunText::ascii)
+        .map(each -> String.join(", ", mean.placing(each).lines()) + (each.hasWarning() ? "*" : ""))
         .orElse("-");
   }
 }

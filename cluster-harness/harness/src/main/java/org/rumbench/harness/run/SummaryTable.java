@@ -89,11 +89,12 @@ public final class SummaryTable {
     boolean showsTimings = run.experiment().showsTimings();
     SummaryTable cost = blank.get();
     cost.notes.add(run.cells().stream().anyMatch(cell -> cell.amplification(Layer.ENGINE, Phase.WARM_UP).isPresent())
-        ? "over the warm-up, equal work for every design"
+        ? "over the amplification phase, equal work for every design"
         : "over all phases after loading");
     run.cells().forEach(cell -> cell.comparable(Layer.ENGINE).map(Amplification::space).filter(space -> space.liveBytes() == 0)
         .ifPresent(space -> cost.notes.add(
-            cell.id() + " ends without live records, so without a final space amplification; " + PlanText.bytes(space.allocatedBytes()) + " remain")));
+            cell.id() + " ends without live records, so without a final space amplification; "
+                + Units.dataSize((double) space.allocatedBytes()) + " remain")));
     List<Column> costs = COST.stream().filter(column -> !column.metric.equals(Metric.ENGINE_SPACE)
         || Headlines.shown(run, Metric.ENGINE_SPACE_MEAN).equals(Metric.ENGINE_SPACE)).toList();
     // Studies and named phases have their own tables.

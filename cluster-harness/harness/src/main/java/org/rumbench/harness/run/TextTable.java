@@ -59,24 +59,33 @@ public final class TextTable {
   /// The same as [#render] for rows whose last column is empty. Columns that do not fit continue in another table
   /// below.
   static String renderWithin(int maxWidth, List<List<String>> rows, int nameColumns) {
+    return continued(maxWidth, rows, nameColumns, nameColumns);
+  }
+
+  /// The same with one column of names, and all columns aligned to the left.
+  static String renderLeftWithin(int maxWidth, List<List<String>> rows) {
+    return continued(maxWidth, rows, 1, Integer.MAX_VALUE);
+  }
+
+  private static String continued(int maxWidth, List<List<String>> rows, int nameColumns, int left) {
     int end = rows.getFirst().size() - 1;
     List<String> tables = new ArrayList<>();
     for (int first = nameColumns; first < end; ) {
       int last = first + 1;
-      while (last < end
-          && part(rows, nameColumns, first, last + 1).lines().allMatch(line -> line.length() <= maxWidth)) {
+      while (last < end && render(part(rows, nameColumns, first, last + 1), left).lines()
+          .allMatch(line -> line.length() <= maxWidth)) {
         last++;
       }
-      tables.add(part(rows, nameColumns, first, last));
+      tables.add(render(part(rows, nameColumns, first, last), left).replaceAll("(?m)^\n", ""));
       first = last;
     }
     return String.join("\n", tables);
   }
 
-  private static String part(List<List<String>> rows, int nameColumns, int from, int to) {
-    return render(rows.stream()
+  private static List<List<String>> part(List<List<String>> rows, int nameColumns, int from, int to) {
+    return rows.stream()
         .map(row -> Stream.of(row.subList(0, nameColumns), row.subList(from, to), List.of(""))
             .flatMap(List::stream).toList())
-        .toList(), nameColumns);
+        .toList();
   }
 }

@@ -25,7 +25,8 @@ final class TraceText {
 
   static String records(PlannedCell cell) {
     return of(cell, summary -> String.format(Locale.ROOT,
-        "%,d preloaded; %s with keys", summary.preloaded().count(), PlanText.bytes(summary.preloaded().total())));
+        "%,d preloaded; %s with keys", summary.preloaded().count(),
+        Units.dataSize((double) summary.preloaded().total())));
   }
 
   static String largestRecord(PlannedCell cell) {

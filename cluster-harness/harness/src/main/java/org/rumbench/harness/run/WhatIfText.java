@@ -67,7 +67,7 @@ final class WhatIfText {
     lines.add(line("default", table.baseWords(), table.openColumns().stream().map(table::baseValue)));
     for (VariantRow row : rows) {
       lines.add(line(row.label(), row.words(), table.openColumns().stream().map(row::entry)));
-      lines.add(line("", "", table.openColumns().stream().map(metric -> row.remark(metric).replace(" to call", ""))));
+      lines.add(line("", "", table.openColumns().stream().map(row::remark)));
     }
     String folded = table.foldedColumns().stream().map(Headlines::noun).collect(Collectors.joining(", "));
     return "Variants of " + table.base().name() + "\n"

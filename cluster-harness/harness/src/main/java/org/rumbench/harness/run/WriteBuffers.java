@@ -61,7 +61,7 @@ final class WriteBuffers {
       return Optional.empty();
     }
     return Optional.of(String.format(Locale.ROOT,
-        "the write buffer of %s MiB fills too seldom, because a tenth of the warm-up writes only %s MiB; "
+        "the write buffer of %s MiB fills too seldom, because a tenth of the counted writes is only %s MiB; "
             + "for its amplification, set workload.records to at least %d",
         Units.number(bufferBytes / MIB), Units.number(sliceBytes / MIB),
         (long) Math.ceil(spec.records() * BUFFERS_PER_SLICE * bufferBytes / sliceBytes)));

@@ -55,7 +55,7 @@ final class DeviceView {
         .map(each -> each.getKey() + (each.getValue().contains("") ? "" : " on " + String.join(", ", each.getValue()))).toList();
     String finding = findings.isEmpty()
         ? ""
-        : "Lowest " + method.toLowerCase(Locale.ROOT) + " read p99, or too close to it to call: "
+        : "Lowest " + method.toLowerCase(Locale.ROOT) + " read p99, or with no significant difference from it: "
             + String.join("; ", findings) + ".";
     return new StudyView(DeviceStudy.NAME, method + " devices", finding, isVaried && mayLead, blocks);
   }

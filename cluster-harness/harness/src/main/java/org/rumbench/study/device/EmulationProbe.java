@@ -92,7 +92,7 @@ final class EmulationProbe implements Probe {
     bypass.or(() -> Optional.of("its writes were not counted").filter(_ -> hasUnseenWrites))
         .or(() -> Optional.of("it never read directly").filter(_ -> mayHaveUnseenReads(cell)))
         .ifPresent(reason -> all.add(new Mark(MarkKind.CACHED_READS,
-            "the engine bypassed the emulated disk, so its timings are not ranked: " + reason)));
+            "the engine bypassed the emulated disk, so its timings are not compared: " + reason)));
     return cell.withMarks(all);
   }
 

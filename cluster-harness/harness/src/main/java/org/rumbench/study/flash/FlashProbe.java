@@ -146,7 +146,7 @@ final class FlashProbe implements Probe {
     }
     List<Mark> marks = new ArrayList<>(cell.marks());
     marks.add(new Mark(MarkKind.UNSETTLED, MarkCause.TOO_FEW_WRITES, String.format(Locale.ROOT,
-        "study flash: load and warm-up wrote %.2f times the drive's capacity, less than %d; raise workload.overwrites",
+        "study flash: earlier phases wrote %.2f times the drive's capacity, less than %d; raise workload.overwrites",
         driveWrites, STEADY_DRIVE_WRITES)).ofStudy("flash"));
     return cell.withMarks(marks);
   }

@@ -23,7 +23,7 @@ final class FlashView {
       + "address written once before the run. The file system allocates the lowest free address (first-fit) or the "
       + "next one (next-fit); all variants receive the same writes. The page cache factor falls below 1 when files "
       + "are deleted before write-back. The factors cover the measured phases and the drain, so they can differ from "
-      + "the core amplification, which covers the warm-up.";
+      + "the core amplification, which covers the amplification phase.";
 
   private FlashView() {}
 
@@ -54,7 +54,7 @@ final class FlashView {
     blocks.add(new StudyView.Note(NOTE));
     if (!findings.isEmpty()
         && summaries.stream().anyMatch(each -> each.median(FlashStudy.WARM_UP) < FlashProbe.STEADY_DRIVE_WRITES)) {
-      findings.add("The warm-up was too short to bring every drive to a steady state.");
+      findings.add("The amplification phase was too short to bring every drive to a steady state.");
     }
     return new StudyView(
         FlashStudy.NAME, "Write amplification on flash (modelled)", String.join(" ", findings), true, blocks);

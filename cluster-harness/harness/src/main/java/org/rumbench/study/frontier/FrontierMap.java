@@ -87,7 +87,8 @@ record FrontierMap(RunRecord run, List<CellSummary> summaries, List<Double> boun
         .map(each -> each.getKey() + " in " + each.getValue());
     String winning = winners.collect(Collectors.joining(", "));
     return "Of " + tiles.size() + " cases with a bound on " + space.words() + ", the least is written by "
-        + (winning.isEmpty() ? "no single design" : winning) + (ties == 0 ? "" : "; too close to call in " + ties)
+        + (winning.isEmpty() ? "no single design" : winning)
+        + (ties == 0 ? "" : "; no significant difference in " + ties)
         + (unmet == 0 ? "" : "; none fits in " + unmet) + ".";
   }
 

@@ -14,8 +14,10 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.rumbench.analysis.CellSummary;
 import org.rumbench.analysis.Estimate;
+import org.rumbench.analysis.Headlines;
 import org.rumbench.analysis.Metric;
 import org.rumbench.analysis.PairVerdict;
+import org.rumbench.analysis.Placing;
 import org.rumbench.analysis.StudyView;
 import org.rumbench.analysis.Units;
 import org.rumbench.result.Floor;
@@ -74,7 +76,7 @@ final class LadderView {
     for (CellSummary summary : summaries) {
       Ladder ladder = ladders(summary).findFirst().orElseThrow();
       for (Ladder.Step step : ladder.steps()) {
-        rows.add(List.of(summary.name(), number(step.rate()),
+        rows.add(List.of(Headlines.timed(summary.name()), number(step.rate()),
             number(Metric.READ_P99.ofPhase(step.phase()).orElse(Double.NaN)),
             number(Metric.WRITE_P99.ofPhase(step.phase()).orElse(Double.NaN)),
             number(step.load().space()), number(step.load().largestCompactions()),
@@ -106,15 +108,19 @@ final class LadderView {
   }
 
   private static String finding(List<CellSummary> point) {
-    boolean isOpen = point.size() > 1 && point.stream().noneMatch(own -> point.stream()
-        .anyMatch(other -> PairVerdict.of(Metric.stored(LadderStudy.RATE_AT_TARGET), own, other).isDecided()));
+    Metric metric = Metric.stored(LadderStudy.RATE_AT_TARGET);
+    List<PairVerdict> pairs = point.stream()
+        .flatMap(own -> point.stream().filter(other -> !other.equals(own))
+            .map(other -> PairVerdict.of(metric, own, other)))
+        .toList();
+    boolean isOpen = !pairs.isEmpty() && pairs.stream().noneMatch(PairVerdict::isDecided);
     return point.stream()
-        .map(summary -> summary.name() + " " + summary.estimate(LadderStudy.RATE_AT_TARGET)
+        .map(summary -> Headlines.timed(summary.name()) + " " + summary.estimate(LadderStudy.RATE_AT_TARGET)
             .map(rate -> rate.median() == 0 ? "none" : Units.number(rate.median()) + " op/s")
             .orElse("unknown (too few samples)"))
         .collect(Collectors.joining(", ",
             "Highest offered rate with a " + ladders(point.getFirst()).findFirst().orElseThrow().target() + ": ",
-            isOpen ? "; no difference between them is decided." : "."));
+            isOpen ? "; " + Placing.wordsOf(pairs) + "." : "."));
   }
 
   static String caveats(List<CellSummary> summaries) {

@@ -110,7 +110,7 @@ final class MemoryProbe implements Probe {
         peakBytes / MemoryStudy.MIB, budgetBytes >> 20);
     marks.add(hasFittedInWarmUp(cell, timeline)
         ? new Mark(MarkKind.OVER_BUDGET, MarkCause.AFTER_WARM_UP,
-            need + ", after the warm-up; its later results used that extra memory")
+            need + ", after the amplification phase; its later results used that extra memory")
         : new Mark(MarkKind.OVER_BUDGET, need + "; its other results used that extra memory"));
     return cell.withMarks(marks);
   }

@@ -56,7 +56,7 @@ public final class ParityStudy implements Study {
       "All levels over the last level, settled", "×", Direction.LOWER, MetricKind.COUNT);
 
   static final Key<Boolean> TABLE_SPACE = Key.bool(NAME + ".tableSpace", false,
-      "also report the space of an LSM tree's SSTables as RocksDB's authors define it, over the warm-up")
+      "also report the space of an LSM tree's SSTables as RocksDB's authors define it, over the counted writes")
       .onlyIf(settings -> settings.booleanOf(NAME), NAME + " is off");
 
   @Override
@@ -122,7 +122,8 @@ public final class ParityStudy implements Study {
   public StudyView present(StoredRun run, List<CellSummary> summaries) {
     return new StudyView(NAME, "Like-for-like comparison", finding(summaries), false, List.of(
         StudyView.MetricTable.of("Measured on each target", summaries, metrics()),
-        new StudyView.Note("Flushes, writes and space cover the warm-up, which runs the same operations on every "
+        new StudyView.Note("Flushes, writes and space cover the amplification phase, "
+            + "which runs the same operations on every "
             + "target. Space is the mean at ten points where compaction has caught up. JIT "
             + "compilation is compiler time over elapsed time in the busiest JVM.")));
   }

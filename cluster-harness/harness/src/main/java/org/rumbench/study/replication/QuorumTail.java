@@ -8,8 +8,10 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.rumbench.analysis.CellSummary;
+import org.rumbench.analysis.Headlines;
 import org.rumbench.analysis.Metric;
 import org.rumbench.analysis.PairVerdict;
+import org.rumbench.analysis.Placing;
 import org.rumbench.analysis.StudyView;
 import org.rumbench.analysis.Units;
 import org.rumbench.result.StudyResult;
@@ -57,7 +59,8 @@ record QuorumTail(CellSummary oneNode, List<CellSummary> clusters) {
             .collect(Collectors.groupingBy(this::words, LinkedHashMap::new, Collectors.toList())).entrySet().stream())
         .map(each -> clause(each.getKey(), each.getValue())).toList();
     return "Against " + Units.number(p99Millis(oneNode)) + " ms" + mark(List.of(oneNode)) + " on one node, the "
-        + (oneNode.shown().isSimulated() ? "modelled " : "") + "read p99 of " + oneNode.design() + " was "
+        + (oneNode.shown().isSimulated() ? "modelled " : "") + "read p99 of " + Headlines.timed(oneNode.design())
+        + " was "
         + String.join("; ", clauses) + ".";
   }
 
@@ -66,8 +69,7 @@ record QuorumTail(CellSummary oneNode, List<CellSummary> clusters) {
     return switch (verdict.outcome()) {
       case LOWER -> "lower";
       case HIGHER -> "higher";
-      case EQUAL -> verdict.words();
-      case UNDECIDED -> "undecided";
+      case EQUAL, UNDECIDED -> verdict.isCompared() ? "not significantly different" : Placing.NOT_COMPARED;
     };
   }
 

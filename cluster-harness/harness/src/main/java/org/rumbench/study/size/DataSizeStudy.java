@@ -83,7 +83,7 @@ public final class DataSizeStudy implements Study {
   public void check(Configuration settings, List<PhasePlan> phases) {
     if (ON.in(settings)) {
       ON.needs(settings.target().isBare() && !new MethodChoice(settings, phases).script().warmUp().isEmpty(),
-          "target=engine and a warm-up");
+          "target=engine and an amplification phase");
     }
   }
 

@@ -288,7 +288,7 @@ class SimulatedCellTest {
     assertThat(status).isZero();
     assertThat(RunChecks.verify(run)).isEmpty();
     assertThat(output.toString(StandardCharsets.UTF_8))
-        .contains("nearly empty after about 1,350 operations, during the warm-up", " not found (deleted");
+        .contains("nearly empty after about 1,350 operations, before any timing", " not found (deleted");
     Cell cell = RunStore.load(run).record().cells().getFirst();
     assertThat(cell.hasMark(MarkKind.EMPTY_STORE)).isTrue();
     for (String name : List.of("max", "run")) {

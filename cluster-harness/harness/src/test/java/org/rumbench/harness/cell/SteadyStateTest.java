@@ -83,11 +83,11 @@ class SteadyStateTest {
   }
 
   @Test
-  void anUndecidedCountNamesTheSettingThatNarrowsIt() throws IOException {
+  void aCountWithAWideIntervalIsComparedButNotCalledEqual() throws IOException {
     Cell cell = run("engine.bitcask.segmentBytes=64k");
 
-    assertThat(verdict(Metric.ENGINE_WRITE, cell, cell).words())
-        .isEqualTo("undecided: --set workload.overwrites=12 would narrow the interval");
+    assertThat(verdict(Metric.ENGINE_WRITE, cell, cell))
+        .matches(pair -> pair.isCompared() && pair.outcome() == PairVerdict.Outcome.UNDECIDED);
   }
 
   @ParameterizedTest

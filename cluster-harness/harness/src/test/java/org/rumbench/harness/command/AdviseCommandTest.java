@@ -31,7 +31,7 @@ class AdviseCommandTest {
   void wisckeyDoesNotBeatBitcaskByTheErrorOfItsModel() {
     for (String size : List.of("1GB --memory 128MiB", "10GB --memory 2GiB")) {
       assertThat(output(0, "advise --plan --value-bytes 1000 --reads 0% --data " + size))
-          .contains("Lowest write amp.: bitcask and wisckey, too close to call.", "wisckey may write more")
+          .contains("Lowest write amp.: bitcask and wisckey, with no significant difference.", "wisckey may write more")
           .contains("Advice: no difference between bitcask and wisckey");
     }
   }
@@ -80,7 +80,7 @@ class AdviseCommandTest {
         .doesNotContain("bitcask is within");
     assertThat(output(0, QUESTION + "64GiB --disk 500GB")).contains("Advice: none fits");
     assertThat(output(0, "advise --plan --workload e --data 1GB --memory 1GiB"))
-        .contains("bitcask is ruled out: the workload has scans", "not ranked");
+        .contains("bitcask is ruled out: the workload has scans", "not compared");
   }
 
   @Test

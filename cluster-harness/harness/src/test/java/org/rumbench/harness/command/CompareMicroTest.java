@@ -88,7 +88,8 @@ class CompareMicroTest {
   void disturbedForksAndProfiledResultsDecideNothing() throws IOException {
     Path base = stored(put("leveled", 1000, 7));
     assertThat(compare(1, base, stored(put("leveled", "ns/op", 1500, 7, 2, "1")))).contains("are left out");
-    assertThat(compare(4, base, stored(put("leveled", "ns/op", 1500, 7, 7, "1")), "--strict")).contains("Busy machine");
+    assertThat(compare(4, base, stored(put("leveled", "ns/op", 1500, 7, 7, "1")), "--strict"))
+        .contains("Noisy machine");
     assertThat(compare(4, base, stored(List.of(), true, put("leveled", 1500, 7)), "--strict"))
         .contains("a profiler ran");
   }

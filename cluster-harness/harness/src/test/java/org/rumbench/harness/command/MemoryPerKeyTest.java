@@ -38,7 +38,7 @@ class MemoryPerKeyTest {
         .collect(Collectors.toMap(CellSummary::design, each -> rivals.placing(Metric.MEMORY_PER_KEY, each)));
 
     assertThat(placings).extractingByKeys("wisckey", "rocksdb-leveled", "leveled").extracting(Placing::words)
-        .containsExactly(Placing.UNRANKED, Placing.UNRANKED, "among the best");
+        .containsExactly(Placing.NOT_COMPARED, Placing.NOT_COMPARED, Placing.BEST);
     assertThat(placings).extractingByKey("bitcask").matches(placing -> placing.toBest() != null
         && placing.toBest().isWorse() && placing.toBest().reference().design().equals("leveled"));
   }

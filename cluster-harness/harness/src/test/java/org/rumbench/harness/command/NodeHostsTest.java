@@ -170,7 +170,8 @@ class NodeHostsTest {
   @Tag("deep")
   void aSilentHostFailsItsCellAndTheRunResumes() throws IOException {
     TestNodes.Started run = run(local("launcher"), HOSTS, "engines=leveled,bitcask", "workload.records=200", "run.seconds=20")
-        .awaitOutput("[1/").awaitOutput("  load ").awaitOutput("warmUp ");
+        .awaitOutput("[1/").awaitOutput("  load ")
+        .awaitOutput("  amplification ");
     ProcessHandle victim = liveNodes().toList().getLast();
     commands.process(List.of("kill", "-STOP", Long.toString(victim.pid()))).expect(0);
 
@@ -203,7 +204,8 @@ class NodeHostsTest {
   @Test
   @Tag("deep")
   void noNodeOutlivesTheDriver() throws IOException {
-    run(local("launcher"), HOSTS, "workload.records=200", "run.seconds=600").awaitOutput("[1/").awaitOutput("  load ").awaitOutput("warmUp ");
+    run(local("launcher"), HOSTS, "workload.records=200", "run.seconds=600").awaitOutput("[1/").awaitOutput("  load ")
+        .awaitOutput("  amplification ");
     assertThat(liveNodes()).hasSize(3);
 
     ProcessHandle.current().children().forEach(ProcessHandle::destroyForcibly);

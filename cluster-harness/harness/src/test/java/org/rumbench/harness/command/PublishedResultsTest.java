@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -27,6 +28,8 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.rumbench.analysis.AnswerTable;
+import org.rumbench.analysis.Placing;
 import org.rumbench.analysis.RunAnswer;
 import org.rumbench.analysis.StudyView;
 import org.rumbench.analysis.whatif.WhatIf;
@@ -103,7 +106,7 @@ class PublishedResultsTest {
   void thePageOfResultsNamesEveryRunAndShowsOnlyTheirCharts() throws IOException {
     String page = Files.readString(DOCS.resolve("results.md"));
 
-    assertThat(matches("<!-- run (\\S+) --><!-- setup -->", page)).containsAll(RUNS.keySet());
+    assertThat(matches("(?m)^\\| `published/(\\S+)` ", page)).containsAll(RUNS.keySet());
     assertThat(matches(CHART.pattern(), page)).hasSameSizeAs(matches("(!\\[)", page));
   }
 
@@ -125,17 +128,32 @@ class PublishedResultsTest {
 
   @Test
   void theFirstScreensSayWhatIsDecided() {
-    assertThat(shown("engines-vs-rocksdb/throughput"))
-        .startsWith("Against rocksdb-leveled, the throughput of leveled, including any drain, is higher");
+    assertThat(shown("engines-vs-rocksdb/throughput").replace('\n', ' '))
+        .startsWith("Against rocksdb-leveled (Java binding), the throughput of leveled, including any drain, is high");
     assertThat(shown("sibling-writes").replace('\n', ' '))
-        .containsPattern("^With last-write-wins, [^;]+; with siblings, it is ");
+        .containsPattern("with last-write-wins, best first: bitcask [^;]+; with siblings: no");
     assertThat(shown("quorum-tail").replace('\n', ' '))
         .contains("and with jitter that of every design", "read p99 of no design, with or without jitter");
-    assertThat(shown("design-map")).contains("Over budget by: 3.17 to 3.61 MiB in 12 of ");
-    assertThat(shown("reproduce")).doesNotContain("T = 4 over T = 2 (leveled");
-    assertThat(shown("reproduce/seed-7")).contains("T = 4 over T = 2 (leveled: 0.993 against >= 1.00)");
+    assertThat(shown("design-map").replace('\n', ' ')).contains("Over budget by: 3.17 to 3.61 MiB in 12 of ");
+    assertThat(shown("reproduce").replace('\n', ' ')).doesNotContain("T = 4 over T = 2 (leveled");
+    assertThat(shown("reproduce/seed-7").replace('\n', ' '))
+        .contains("T = 4 over T = 2 (leveled: 0.993 against >= 1.00)");
     assertThat(GoalTable.render(Objects.requireNonNull(RUNS.get("engines-vs-rocksdb")).record()).lines())
         .allSatisfy(line -> assertThat(line).hasSizeLessThanOrEqualTo(120));
+  }
+
+  @Test
+  void atEachPointOnlyOneValueIsCalledBest() {
+    RUNS.forEach((name, run) -> {
+      AnswerTable table = RunAnswer.of(run.record(), Studies.views(run)).table();
+      Map<List<Object>, Double> best = new HashMap<>();
+      for (AnswerTable.Row row : table.rows()) {
+        row.entries().stream().filter(entry -> entry.placing().words().equals(Placing.BEST)).forEach(entry -> {
+          List<Object> place = List.of(row.point(), entry.verdicts().getFirst().metric());
+          assertThat(best.computeIfAbsent(place, _ -> entry.value())).as("%s %s", name, place).isEqualTo(entry.value());
+        });
+      }
+    });
   }
 
   @Test
@@ -145,7 +163,7 @@ class PublishedResultsTest {
       List<String> finding = WhatIf.of(run.record()).map(WhatIf::finding).orElse(List.of());
       assertThat(answer).as(name).isNotEmpty();
       assertThat(answer + finding).as(name)
-          .doesNotContain("*", "with a warning", "not steady", "disturbed", "over budget");
+          .doesNotContain("*", "not steady", "disturbed", "over budget");
     });
   }
 
@@ -231,26 +249,38 @@ class PublishedResultsTest {
   void numbersComeFromTheRuns(String name) throws IOException {
     Path page = CHECKOUT.resolve(name);
     String text = Files.readString(page);
-    assertThat(text).contains("<!-- run ");
-    ResultsPage results = new ResultsPage(RUNS);
-    assertGenerated(page, results.filled(text));
-    assertThat(results.falseClaims()).isEmpty();
-    String findings = text.substring(text.indexOf("<!-- run ")).replaceFirst("(?s)\n## Go further\n.*", "");
-    assertThat(ResultsPage.withoutDirectives(findings).replaceAll("`[^`]*`|[≤≥] [\\d.]+", ""))
-        .as("a decimal without a source").doesNotContainPattern("(?<![\\w.])\\d+\\.\\d+(?![.\\d]*\\.\\d)");
+    PageClaims claims = new PageClaims(text, claimsOn(name), RUNS);
+
+    assertGenerated(page, claims.filled());
+    assertThat(claims.faults()).isEmpty();
+    assertThat(text).doesNotContain("<!--");
+  }
+
+  private static String claimsOn(String page) throws IOException {
+    return PageClaims.of(page, Files.readString(HOME.published().resolve("claims.txt")));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"docs/results.md", "README.md"})
+  void aChangedNumberOrAReversedClaimIsFound(String name) throws IOException {
+    String text = new PageClaims(Files.readString(CHECKOUT.resolve(name)), claimsOn(name), RUNS).filled();
+    String changed = text.replaceFirst("\\| (\\d\\.\\d+) \\|", "| 1$1 |");
+    String reversed = text.replaceFirst("\\b(less|fewer)\\b", "more");
+
+    assertThat(new PageClaims(changed, claimsOn(name), RUNS).filled()).isEqualTo(text).isNotEqualTo(changed);
+    assertThat(new PageClaims(reversed, claimsOn(name), RUNS).faults()).isNotEmpty();
+    assertThat(new PageClaims(text + "It is 3.5 times as fast.", claimsOn(name), RUNS).faults()).hasSize(1);
   }
 
   @ParameterizedTest
   @ValueSource(strings = {
-      "<!-- run tour-what-if --><!-- beats - engine-write leveled bitcask -->",
-      "<!-- run tour-what-if --><!-- level - engine-write leveled bitcask -->",
-      "<!-- run tour-what-if --><!-- holds - engine-write wisckey bitcask -->",
-      "<!-- run ycsb-suite/seed-7 --><!-- beats a max-throughput bitcask leveled -->",
-      "<!-- run ycsb-suite/seed-7 -->4.88<!-- a read-p99 bitcask -->"})
+      "run tour-what-if\nbeats - engine-write leveled bitcask",
+      "run tour-what-if\nlevel - engine-write leveled bitcask",
+      "run tour-what-if\nholds - engine-write wisckey bitcask",
+      "run ycsb-suite/seed-7\nbeats a max-throughput bitcask leveled",
+      "run ycsb-suite/seed-7\n> It takes {a read-p99 bitcask} ms."})
   void aClaimThatAVerdictVariantOrWarningContradictsIsFound(String claim) {
-    ResultsPage results = new ResultsPage(RUNS);
-    assertThat(results.filled(claim)).isEqualTo(claim);
-    assertThat(results.falseClaims()).isNotEmpty();
+    assertThat(new PageClaims("It takes 5 ms.", claim, RUNS).faults()).isNotEmpty();
   }
 
   @ParameterizedTest

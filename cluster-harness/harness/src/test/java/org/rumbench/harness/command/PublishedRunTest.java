@@ -113,7 +113,7 @@ final class PublishedRunTest {
   void aSiteHasTheNamedRunsOrAllCurrentOnesWithTheManual() throws IOException {
     Path site = directory.resolve("site");
     Files.createDirectories(site.resolve(".git"));
-    Files.writeString(Files.createDirectories(home.manual()).resolve("results.md"), "# A\n<!-- run writes/8kb -->\n");
+    Files.writeString(Files.createDirectories(home.manual()).resolve("results.md"), "# A\n`published/writes/8kb`\n");
     Files.writeString(home.manual().resolve("getting-started.md"), "# B\n");
 
     assertStatus(0, directory, "report", "--site", site.toString(), "published/reads/8kb");

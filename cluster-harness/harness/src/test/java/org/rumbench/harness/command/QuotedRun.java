@@ -18,7 +18,7 @@ import org.rumbench.result.StoredRun;
 import org.rumbench.result.TimelineRow;
 import org.rumbench.result.VariantCells;
 
-/// A run, by the names that a [ResultsPage] uses. The point is `-` in a run without points, and a variant is named
+/// A run, by the names that [PageClaims] use. The point is `-` in a run without points, and a variant is named
 /// like `wisckey:later_GC`.
 record QuotedRun(StoredRun stored, List<CellSummary> summaries) {
   QuotedRun(StoredRun stored) {

@@ -9,12 +9,12 @@ import org.rumbench.analysis.Metric;
 import org.rumbench.analysis.PairVerdict;
 import org.rumbench.result.MarkKind;
 
-/// What a sentence of a [ResultsPage] says about an order: `VERB POINTS METRIC DESIGNS RIVALS`, with `+` between the
+/// What a quotation of [PageClaims] says about an order: `VERB POINTS METRIC DESIGNS RIVALS`, with `+` between the
 /// members of a list. A rival `@POINT` is the same design at that point. No warning may affect a verdict.
 ///
 /// - `beats`: each design is better than each rival.
 /// - `holds`: also than each variant of the rival that is within the memory budget.
-/// - `level`: no pair is decided.
+/// - `level`: each pair is compared, and none is decided.
 record RankingClaim(String verb, List<String> points, String metricKey, List<String> designs, List<String> rivals) {
   static RankingClaim parse(String text) {
     String[] words = text.split(" ", -1);
@@ -34,7 +34,7 @@ record RankingClaim(String verb, List<String> points, String metricKey, List<Str
       for (String design : designs) {
         for (CellSummary rival : opponents(run, point, design)) {
           PairVerdict pair = PairVerdict.of(metric, run.summary(point, design), rival);
-          if (!isSupportedBy(pair)) {
+          if (!(verb.equals("level") && rival.equals(pair.subject())) && !isSupportedBy(pair)) {
             found.add(pair.name() + ": " + pair.text() + ", " + pair.words());
           }
         }
@@ -58,7 +58,7 @@ record RankingClaim(String verb, List<String> points, String metricKey, List<Str
   }
 
   private boolean isSupportedBy(PairVerdict pair) {
-    boolean isLevel = !pair.isDecided() && !Double.isNaN(pair.ratio());
+    boolean isLevel = !pair.isDecided() && pair.isCompared();
     return pair.warnings().isEmpty() && (verb.equals("level") ? isLevel : pair.isBetter());
   }
 }

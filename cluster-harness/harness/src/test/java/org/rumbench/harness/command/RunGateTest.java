@@ -77,7 +77,7 @@ class RunGateTest {
     assertThat(run.experiment().plan()).anyMatch(line -> line.contains("70 % read, 30 % update"))
         .anyMatch(line -> line.matches("records: .* 1 field of 200 bytes each; 5[01] kB with keys"));
     assertThat(RunAnswer.of(run, List.of()).warnings())
-        .anyMatch(warning -> warning.matches(
-            ".*p99.9 needs 10,000 samples and had \\d+; raise run.seconds to \\d\\d."));
+        .anyMatch(warning -> warning.detail().contains("p99.9 needs 10,000 samples and had")
+            && warning.remedy().matches("--seconds \\d\\d"));
   }
 }

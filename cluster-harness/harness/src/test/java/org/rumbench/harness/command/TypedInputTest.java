@@ -105,7 +105,8 @@ class TypedInputTest {
     TestNodes.Started run = nodes.thread("run ../../workloads/experiments/replay.yaml --set target=engine --set engines=leveled --set workload.trace=" + directory.resolve("trace")
         + " --set data.dir=" + directory.resolve("volume") + " --out ~/run");
     assertThat(run.exit().join()).as("%s", run.output()).isIn(0, 3);
-    assertThat(directory.resolve("run/report.html")).content(StandardCharsets.UTF_8).contains("The trace does not follow its source");
+    assertThat(directory.resolve("run/report.html")).content(StandardCharsets.UTF_8)
+        .contains("the trace does not follow its source");
     assertThat(directory.resolve("volume/lost+found")).exists();
   }
 }

@@ -48,7 +48,7 @@ class MethodChoiceTest {
 
     assertThat(first(plan.withoutAgeing()).store().role()).isEqualTo(role);
     assertThat(plan.cells()).noneMatch(cell -> cell.script().hasIdlePriority());
-    assertThat(PlanText.lines(plan)).filteredOn(line -> line.matches("prepared stores: .*unranked.*takes about.*"))
+    assertThat(PlanText.lines(plan)).filteredOn(line -> line.matches("prepared stores: .*compared.*takes about.*"))
         .hasSize(role == StoreRole.OWN ? 0 : 1);
   }
 

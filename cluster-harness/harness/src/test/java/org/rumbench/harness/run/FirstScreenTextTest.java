@@ -12,29 +12,29 @@ import org.rumbench.result.RunStore;
 import org.rumbench.result.StoredRun;
 
 class FirstScreenTextTest {
-  /// An empty line, and the paths of the results, the details and the report.
-  private static final int CLOSING_LINES = 4;
+  /// The paths of the results, the details and the report.
+  private static final int CLOSING_LINES = 3;
 
   @Test
-  void theQuickstartEndsWithin45LinesAndResultsShowHasTheRest(@TempDir Path root) throws IOException {
+  void theQuickstartEndsWithin35LinesAndResultsShowHasTheRest(@TempDir Path root) throws IOException {
     StoredRun run = RunStore.load(RunArchive.unpack(Path.of("../../results/published/quickstart.zip"), root));
 
     String screen = RunText.firstScreen(run);
 
-    assertThat(screen.lines()).hasSizeLessThanOrEqualTo(45 - CLOSING_LINES)
-        .allMatch(line -> line.length() <= RunText.COLUMNS);
-    assertThat(screen).containsSubsequence("update p99", "read p99", "throughput", "write amp", "memory/key\n")
-        .contains("\nfloor ").doesNotContain(" / ");
-    assertThat(screen.lines()).filteredOn(line -> line.contains("  ")).allMatch(line -> line.length() <= 100);
-    assertThat(RunText.render(run)).startsWith(screen).contains("bitcask / leveled", "Data: ");
+    assertThat(screen.lines()).hasSizeLessThanOrEqualTo(35 - CLOSING_LINES)
+        .allMatch(line -> line.length() <= 100);
+    assertThat(screen).containsSubsequence("update p99", "read p99", "throughput", "amplification", "memory per")
+        .contains("\nFloor", "x worse", "20 MB").doesNotContain(" / ", "MiB", "cell", "point", "turns", "rank");
+    assertThat(RunText.render(run)).contains("+/-", "bitcask / leveled", "Data: 20 MB");
   }
 
   @Test
   void theOutlineOfAPlanKeepsEveryNoticeAndWarning() {
-    List<String> kept = List.of("designs: leveled", "warning of the import at a: no sizes", "no turns: too large",
+    List<String> kept = List.of("designs: leveled", "warning of the import at a: no sizes",
         "notice: not applicable at e: no scans", "notice: the memtable never fills");
 
     assertThat(PlanText.outline(kept)).isEqualTo(kept);
-    assertThat(PlanText.outline(List.of("warm-up: 10 operations", "records at a: 10 loaded"))).isEmpty();
+    assertThat(PlanText.outline(List.of("cells: 4, in turns: 1 point", "no turns: short", "records at a: 10 loaded")))
+        .containsExactly("order: alternately");
   }
 }

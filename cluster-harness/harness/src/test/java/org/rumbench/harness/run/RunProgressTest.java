@@ -56,7 +56,7 @@ class RunProgressTest {
     assertThat(progress.line()).isEqualTo("[1/2] leveled  start  about 3 min left");
 
     progress.onFigures(new LiveFigures("run", false, 0.5, 1000, 1_000_000));
-    assertThat(progress.line()).contains("run").doesNotContain("op/s", "p99");
+    assertThat(progress.line()).contains("latency").doesNotContain("op/s", "p99");
   }
 
   @Test
@@ -73,9 +73,9 @@ class RunProgressTest {
   void showsTheFiguresOfTheLatestSecond() {
     progress.onCell(2, cells.getLast());
     progress.onFigures(new LiveFigures("run", false, 0.5, 29_535, 16_740_000));
-    assertThat(progress.line()).startsWith("[2/2] bitcask  run  29,535 op/s  p99 16.7 ms  about ");
+    assertThat(progress.line()).startsWith("[2/2] bitcask  latency  29,535 op/s  p99 16.7 ms  about ");
     progress.onFigures(new LiveFigures("run", false, 0.6, 0, 0));
-    assertThat(progress.line()).as("a stalled engine").startsWith("[2/2] bitcask  run  0 op/s  about ");
+    assertThat(progress.line()).as("a stalled engine").startsWith("[2/2] bitcask  latency  0 op/s  about ");
     progress.onFigures(new LiveFigures("load", true, 1, 29_535, 16_740_000));
     assertThat(progress.line()).startsWith("[2/2] bitcask  load, settling  about ");
   }

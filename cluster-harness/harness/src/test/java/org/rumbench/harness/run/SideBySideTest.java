@@ -148,7 +148,7 @@ class SideBySideTest {
     assertThat(interrupted.cell("leveled_point=ageing_r1").isComplete()).isTrue();
 
     Process resumed = start("run --resume runs/run --plugins faulty.jar --set data.dir=data");
-    List<Long> processes = resumed.inputReader(UTF_8).lines().filter(line -> line.startsWith("      max "))
+    List<Long> processes = resumed.inputReader(UTF_8).lines().filter(line -> line.startsWith("      throughput "))
         .map(_ -> resumed.children().count()).toList();
 
     assertThat(resumed.waitFor()).isZero();

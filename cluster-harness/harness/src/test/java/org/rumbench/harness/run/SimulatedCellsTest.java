@@ -97,7 +97,7 @@ final class SimulatedCellsTest {
 
   @Test
   void anInterruptLeavesNothingOfTheCellsThatRanAhead() throws IOException, InterruptedException {
-    assertThat(run("run", Map.of("run.seconds", "100000"), "      max ")).isEqualTo(ExperimentRun.INTERRUPTED);
+    assertThat(run("run", Map.of("run.seconds", "100000"), "      throughput ")).isEqualTo(ExperimentRun.INTERRUPTED);
 
     Cell first = RunStore.load(directory.resolve("run")).record().cells().getFirst();
     assertThat(first.isComplete()).isFalse();

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.within;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Stream;
@@ -13,6 +14,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.rumbench.analysis.AnswerTable;
 import org.rumbench.analysis.Metric;
 import org.rumbench.analysis.RunAnswer;
 import org.rumbench.analysis.SuiteMean;
@@ -62,8 +64,14 @@ class SuiteMeanTest {
         .reduce(1, (left, right) -> left * right);
 
     assertThat(RunAnswer.of(run, List.of()).sentence())
-        .startsWith("Over A, C and F, where this metric has no warning, bitcask has a higher throughput")
-        .contains("leveled (by " + Math.round(100 * (Math.cbrt(product) - 1)) + " %)");
+        .startsWith("Throughput over A, C and F, where this metric has no warning, best first: bitcask")
+        .contains(String.format(Locale.ROOT, "leveled %.2f× worse", Math.cbrt(product)), "leveled (Java binding)");
+  }
+
+  @Test
+  void everyLatencyNamesItsRateAndRocksDbItsBinding() {
+    assertThat(RunAnswer.of(run, List.of()).table().rows()).map(AnswerTable.Row::fullName)
+        .contains("YCSB E, latency at 202 op/s: rocksdb-leveled (Java binding)");
   }
 
   /// The operations of `max` over the time from its start to that of `run`, computed from `run.json`.

@@ -26,9 +26,11 @@ class TourTest {
     String text = terminal.toString(StandardCharsets.UTF_8);
     assertThat(status).as(text).isZero();
     assertThat(text.substring(text.indexOf("\n\n", text.indexOf("[2/2]"))))
-        .contains("write amp", "read amp", "space amp", "leaves out the cluster", "./rumbench run quickstart", "results show")
+        .contains("write amp", "read amp", "space amp")
+        .contains("leaves out the cluster", "./rumbench run quickstart", "results show")
         .satisfies(summary -> assertThat(summary.lines()).hasSizeLessThan(30));
-    assertThat(text.substring(0, text.indexOf("\n\n")).lines()).noneMatch(line -> line.startsWith("warm-up"))
+    assertThat(text).contains("\n      amplification ").doesNotContain("warmUp", "_r1", "cells", "turns");
+    assertThat(text.substring(0, text.indexOf("\n\n")).lines()).noneMatch(line -> line.startsWith("phases"))
         .anyMatch(line -> line.startsWith("time: ")).anyMatch(line -> line.startsWith("notice: "));
     assertThat(directory.resolve("run/report.html")).content().contains("leaves out the cluster");
   }

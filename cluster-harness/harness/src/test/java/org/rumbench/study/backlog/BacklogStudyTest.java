@@ -28,6 +28,6 @@ class BacklogStudyTest {
     assertThat(run.view().finding()).containsPattern("never cleared and went from 0 to [0-9.]+ MiB \\(1 MiB/s\\)")
         .contains("ms (no rate limit)").doesNotContain("ms (1 MiB/s)");
     assertThat(RunAnswer.of(run.stored().record(), List.of()).warnings())
-        .anyMatch(warning -> warning.startsWith("Not steady") && warning.contains("1 MiB/s"));
+        .anyMatch(warning -> warning.detail().contains("steady state") && warning.detail().contains("1 MiB/s"));
   }
 }

@@ -130,7 +130,7 @@ class LadderStudyTest {
         .run(Files.writeString(directory.resolve("ladder.yaml"), EXPERIMENT).toString(), Map.of(), out);
 
     assertThat(terminal.toString(StandardCharsets.UTF_8)).contains("p50 of at most 50 ms: bitcask 200 op/s")
-        .contains("op/s; no difference between them").containsPattern("fast +bitcask .* met");
+        .containsPattern("op/s;\\s(no\\ssignificant|not\\scompared)").containsPattern("fast +bitcask .* met");
     assertThat(status).isZero();
     assertThat(RunChecks.verify(out)).isEmpty();
     StoredRun run = RunStore.load(out);

@@ -34,7 +34,7 @@ class ReplicationStudyTest {
 
     assertThat(run.view().finding())
         .matches("Against [0-9.]+ ms\\*? on one node, the modelled read p99 of leveled was lower with jitter.*")
-        .contains("; undecided with R=3");
+        .containsPattern("; not (compared|significantly different) with R=3");
     assertThat(CellSummary.of(run.stored().record())).map(each -> each.median(ReplicationStudy.EXTRA_READS))
         .containsExactly(0.0, 0.0, 1.0);
   }

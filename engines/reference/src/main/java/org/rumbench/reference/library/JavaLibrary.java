@@ -19,8 +19,8 @@ import org.rumbench.reference.ReplicaTerms;
 import org.rumbench.reference.system.ReplicaIo;
 
 /// A key-value library for Java as a design. It does its own I/O, which the kernel counts, so it must not write
-/// through a memory mapping; if it updates parts of pages in place, it is not ranked in writes. Extend [OrderedLibrary]
-/// if it can scan, which a replica needs.
+/// through a memory mapping; if it updates parts of pages in place, its writes are not compared. Extend
+/// [OrderedLibrary] if it can scan, which a replica needs.
 ///
 /// Puts and deletes come from one thread at a time, and must survive `kill -9` on return. The other methods may be
 /// called concurrently. Several stores may be open in one process. Keys are never empty, and the library may keep all

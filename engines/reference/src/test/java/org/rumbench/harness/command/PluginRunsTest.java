@@ -25,6 +25,7 @@ import org.rumbench.analysis.CellSummary;
 import org.rumbench.analysis.Metric;
 import org.rumbench.analysis.Placing;
 import org.rumbench.analysis.RunAnswer;
+import org.rumbench.analysis.Warning;
 import org.rumbench.engine.EngineFactory;
 import org.rumbench.harness.cell.JvmGuard;
 import org.rumbench.harness.machine.Home;
@@ -120,7 +121,7 @@ class PluginRunsTest {
   }
 
   private static String warnings(RunRecord run) {
-    return String.join(" ", RunAnswer.of(run, List.of()).warnings());
+    return String.join(" ", Warning.lines(RunAnswer.of(run, List.of()).warnings()));
   }
 
   @Test
@@ -140,7 +141,8 @@ class PluginRunsTest {
         .containsExactly(false, false, false, false, true);
     assertThat(run.cells().subList(0, 3))
         .allSatisfy(cell -> assertThat(cell.marks()).anyMatch(mark -> mark.reason().contains("updates in place")));
-    assertThat(warnings(run)).containsPattern("Writes are not ranked for slot-library: it dirtied [2-4]\\.\\d bytes");
+    assertThat(warnings(run))
+        .containsPattern("slot-library may have written more than was counted: it dirtied [2-4]\\.\\d bytes");
   }
 
   @Test
@@ -183,7 +185,7 @@ class PluginRunsTest {
   void theFirstExceptionOfAFewFailedGetsIsOnTheFirstScreen() throws Exception {
     RunRecord run = run("designs: [log-library]\nsweep: {engine.log-library.options: [failingGet=100]}");
 
-    assertThat(String.join(" ", RunAnswer.of(run, List.of()).warnings()))
+    assertThat(warnings(run))
         .contains("2 of its operations failed", "java.io.IOException: first loss at org.example.LogLibrary.get");
   }
 
@@ -200,8 +202,8 @@ class PluginRunsTest {
     for (Metric cost : List.of(Metric.ENGINE_WRITE, Metric.FILE_READS, Metric.ENGINE_SPACE_MEAN, Metric.MEMORY_PEAK)) {
       assertThat(run.cells()).as(cost.key()).map(cell -> cost.of(cell).isPresent()).containsExactly(false, false, true);
     }
-    assertThat(String.join(" ", RunAnswer.of(run, List.of()).warnings()))
-        .contains("Not counted for own-storage: its directory holds", "extend JavaLibrary");
+    assertThat(warnings(run))
+        .contains("own-storage wrote bytes that were not counted: its directory holds", "extend JavaLibrary");
   }
 
   @Test

@@ -148,8 +148,9 @@ class YourRocksdbTest {
   @Test
   void aReadHeavyLoadTakesNoLonger() {
     assertThat(text(plan("plain.ini", "workload.ycsb.readproportion=0.999")).lines())
-        .filteredOn(line -> line.startsWith("warm-up"))
-        .containsExactlyElementsOf(text(plan("plain.ini")).lines().filter(line -> line.startsWith("warm-up")).toList())
+        .filteredOn(line -> line.startsWith("amplification"))
+        .containsExactlyElementsOf(
+            text(plan("plain.ini")).lines().filter(line -> line.startsWith("amplification")).toList())
         .isNotEmpty();
   }
 

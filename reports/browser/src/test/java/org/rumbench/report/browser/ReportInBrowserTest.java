@@ -173,7 +173,7 @@ class ReportInBrowserTest {
   void theFirstScreenHoldsTheAnswer() {
     browser.open(PAGES.get("quickstart"), WIDE, HIGH);
     assertThat(ask("document.querySelector('#answer').textContent")).asString()
-        .contains("Read amplification is lower for leveled than for bitcask");
+        .contains("Read amplification, best first: leveled");
   }
 
   private static double bottomOf(String selector) {

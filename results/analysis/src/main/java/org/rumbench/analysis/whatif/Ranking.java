@@ -93,7 +93,8 @@ public record Ranking(String name, String order, Outcome outcome, List<String> s
     Optional<String> gap = gap(behind, tables);
     gap.ifPresent(sentences::add);
     outcomes.add(gap.isPresent() ? Outcome.UNDECIDED : Outcome.HOLDS);
-    String order = ranked.stream().map(each -> each.design() + " " + valueText(each, metric))
+    String order = ranked.stream()
+        .map(each -> Headlines.design(metric, each.design()) + " " + valueText(each, metric))
         .collect(Collectors.joining(", "));
     return Optional.of(new Ranking(name(Headlines.title(metric), ranked.getFirst()), order, Collections.min(outcomes),
         sentences.isEmpty() ? List.of(HOLDS) : sentences, reversers));
@@ -120,7 +121,7 @@ public record Ranking(String name, String order, Outcome outcome, List<String> s
       return Optional.of(new Ranking(name, order, Outcome.REVERSED, sentences, fitting));
     }
     Optional<String> doubt = rows.stream().filter(row -> row.standing() != Standing.OVER_BUDGET).findFirst()
-        .map(row -> "Undecided: " + row.base().design() + " with '" + row.label() + "' may fit.")
+        .map(row -> "Not compared: " + row.base().design() + " with '" + row.label() + "' may fit.")
         .or(() -> gap(over, tables));
     return Optional.of(new Ranking(
         name, order, doubt.isPresent() ? Outcome.UNDECIDED : Outcome.HOLDS, List.of(doubt.orElse(HOLDS)), List.of()));
@@ -133,7 +134,7 @@ public record Ranking(String name, String order, Outcome outcome, List<String> s
         .toList();
     return untested.isEmpty()
         ? Optional.empty()
-        : Optional.of("Undecided: variants of " + WhatIf.list(untested) + " are missing.");
+        : Optional.of("Not compared: variants of " + WhatIf.list(untested) + " are missing.");
   }
 
   private static List<VariantRow> rows(CellSummary design, Map<String, VariantTable> tables) {
@@ -184,7 +185,7 @@ public record Ranking(String name, String order, Outcome outcome, List<String> s
   private static Optional<String> sentence(
       Challenge challenge, Metric metric, Map<String, VariantTable> tables) {
     if (challenge.row.standing() == Standing.FAILED) {
-      return Optional.of("Undecided: " + challenge.name() + " failed.");
+      return Optional.of("Not compared: " + challenge.name() + " failed.");
     }
     String subject = challenge.name() + " (" + valueText(challenge.row.summary(), metric) + ")";
     return switch (effect(challenge)) {
@@ -193,7 +194,7 @@ public record Ranking(String name, String order, Outcome outcome, List<String> s
           + comeback(challenge, metric, tables));
       case TIED -> Optional.of("Tied: " + subject + " equals " + WhatIf.list(challenge.rivals(Ranking::isEqual)) + ". "
           + challenge.row.price());
-      case UNDECIDED -> Optional.of("Undecided: " + subject + " is not shown to stay behind "
+      case UNDECIDED -> Optional.of("May not hold: " + subject + " is not shown to stay behind "
           + WhatIf.list(challenge.rivals(verdict -> !verdict.isWorse())) + ".");
       case HOLDS -> Optional.empty();
     };

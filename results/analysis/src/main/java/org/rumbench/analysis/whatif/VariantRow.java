@@ -53,7 +53,7 @@ public record VariantRow(
     /// Better in one metric, while another is too noisy to judge.
     MAY_DOMINATE(1, "better, cost unclear"),
     /// No gain and no loss, while a metric is too noisy to judge.
-    UNDECIDED(2, "undecided"),
+    UNDECIDED(2, "no gain shown"),
     /// No gain and no loss.
     EQUAL(2, "no gain"),
     /// A loss without a gain.

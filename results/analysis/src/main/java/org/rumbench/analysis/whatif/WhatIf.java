@@ -13,6 +13,7 @@ import org.rumbench.analysis.Footprint;
 import org.rumbench.analysis.Headlines;
 import org.rumbench.analysis.Metric;
 import org.rumbench.analysis.RunAnswer;
+import org.rumbench.analysis.RunWarnings;
 import org.rumbench.analysis.StudyView;
 import org.rumbench.analysis.Warnings;
 import org.rumbench.analysis.whatif.VariantRow.Standing;
@@ -87,7 +88,7 @@ public record WhatIf(List<VariantTable> tables, List<Ranking> rankings, List<Str
       notes.add("Times are modelled.");
     }
     Footprint.scope(run).ifPresent(notes::add);
-    notes.addAll(obstacles(tables));
+    notes.addAll(obstacles(run, tables));
     String warnings = Warnings.words(tables.stream().flatMap(table -> table.rows().stream()
         .flatMap(row -> table.columns().stream().flatMap(metric -> row.verdict(metric).stream())))
         .flatMap(verdict -> verdict.warnings().stream()).toList());
@@ -98,14 +99,14 @@ public record WhatIf(List<VariantTable> tables, List<Ranking> rankings, List<Str
   }
 
   /// Why metrics are undecided; of each metric, the first reason.
-  private static List<String> obstacles(List<VariantTable> tables) {
+  private static List<String> obstacles(RunRecord run, List<VariantTable> tables) {
     Map<String, String> byMetric = new LinkedHashMap<>();
     tables.stream().flatMap(table -> table.undecided().stream()).forEach(verdict -> byMetric.putIfAbsent(
-        Headlines.noun(verdict.metric()), verdict.obstacle().isEmpty() ? "it is too noisy" : verdict.obstacle()));
+        Headlines.noun(verdict.metric()), RunWarnings.reason(run, verdict)));
     return byMetric.values().stream().distinct()
         .map(obstacle -> "Some changes in "
             + list(byMetric.keySet().stream().filter(noun -> obstacle.equals(byMetric.get(noun))).toList())
-            + " are undecided: " + obstacle + ".")
+            + " are unclear: " + obstacle + ".")
         .toList();
   }
 

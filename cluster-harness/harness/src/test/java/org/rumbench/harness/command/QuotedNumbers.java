@@ -1,19 +1,14 @@
 package org.rumbench.harness.command;
 
-import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.math.BigDecimal;
 import java.math.MathContext;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.DoubleSummaryStatistics;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.regex.MatchResult;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
@@ -28,78 +23,41 @@ import org.rumbench.result.RunRecord;
 import org.rumbench.result.SourceKind;
 import org.rumbench.result.StoredRun;
 
-/// Fills a Markdown page with the numbers of stored runs. Comments in the page say where each comes from:
+/// The numbers that a `{SOURCE}` of [PageClaims] stands for.
 ///
-/// - `<!-- run NAME -->` selects the run for what follows.
-/// - `NUMBER<!-- POINT METRIC DESIGN -->` is a median. With `/ POINT METRIC DESIGN` it is the ratio of two.
-/// - `| label<!-- row POINT METRIC --> |` continues with one cell for each of the four main designs.
-/// - `| label<!-- against METRIC,... POINT DESIGN POINT DESIGN --> |` continues with a ratio of the two for
-///   each metric.
-/// - `| label<!-- later --> |` continues with each design's [QuotedRun#laterWriteAmplification].
-/// - `| label<!-- throughput METRIC POINT --> |` continues with that of `leveled`, and its ratios to RocksDB's binding
-///   and to `db_bench`.
-/// - `<!-- beats ... -->`, `<!-- holds ... -->` and `<!-- level ... -->` each assert a [RankingClaim].
-/// - `| label<!-- checks KIND --> |` continues with the checks of a [SourceKind]: passed, missed and with a warning.
-/// - `| label<!-- setup --> |` continues with whether the run is measured or simulated, and its commit.
-/// - `<!-- machine -->` continues with the machine. All runs must share it, and have one repeat.
+/// - `POINT METRIC DESIGN` is a median. With `/ POINT METRIC DESIGN` it is the ratio of two.
+/// - `row POINT METRIC` is a table cell for each of the four main designs.
+/// - `against METRIC,... POINT DESIGN POINT DESIGN` is a cell with the ratio of the two for each metric.
+/// - `later` is a cell with each design's [QuotedRun#laterWriteAmplification].
+/// - `throughput METRIC POINT` is that of `leveled`, and its ratios to RocksDB's binding and to `db_bench`.
+/// - `checks KIND` counts the checks of a [SourceKind]: passed, missed and with a warning.
+/// - `setup` is whether the run is measured or simulated, and its commit.
+/// - `machine` is the machine. All runs must share it, and have one repeat.
 ///
-/// No warning may affect a number. [QuotedRun] says how points and variants are named.
-final class ResultsPage {
+/// A warning that affects a number is added to `falseClaims`. [QuotedRun] says how points and variants are named.
+record QuotedNumbers(QuotedRun quoted, Map<String, StoredRun> runs, List<String> falseClaims) {
   private static final List<String> DESIGNS = List.of("leveled", "size-tiered", "bitcask", "wisckey");
-  private static final Pattern DIRECTIVE = Pattern.compile(
-      "<!-- run (\\S+) -->|<!-- (row|against|later|throughput|checks|machine|setup) ?(.*?) -->.*"
-      + "|\\d[\\d,.]*<!-- (?!run |beats |holds |level )(.*?) -->"
-      + "|<!-- ((?:beats|holds|level) .*?) -->");
 
-  private final Map<String, StoredRun> runs;
-  private final List<String> falseClaims = new ArrayList<>();
-  private QuotedRun quoted;
-
-  ResultsPage(Map<String, StoredRun> runs) {
-    this.runs = runs;
-    this.quoted = new QuotedRun(runs.values().iterator().next());
+  static boolean isOneNumber(String source) {
+    return !source.matches("(row|against|later|throughput|checks|machine|setup)( .*)?");
   }
 
-  String filled(String page) {
-    return DIRECTIVE.matcher(page).replaceAll(found -> Matcher.quoteReplacement(fill(found)));
-  }
-
-  /// What contradicts the claims of the pages that were filled.
-  List<String> falseClaims() {
-    return falseClaims;
-  }
-
-  /// The page without the numbers that [#filled] writes.
-  static String withoutDirectives(String page) {
-    return DIRECTIVE.matcher(page).replaceAll("");
-  }
-
-  private String fill(MatchResult found) {
-    if (found.group(1) != null) {
-      quoted = new QuotedRun(requireNonNull(runs.get(found.group(1)), found.group()));
-      return found.group();
-    }
-    if (found.group(5) != null) {
-      RankingClaim.parse(found.group(5)).counterExamples(quoted)
-          .forEach(pair -> falseClaims.add(found.group(5) + ": " + pair));
-      return found.group();
-    }
-    if (found.group(4) != null) {
-      String[] terms = found.group(4).split(" / ", 2);
-      return (terms.length == 1 ? rounded(median(terms[0]), 3) : rounded(median(terms[0]) / median(terms[1]), 2))
-          + "<!-- " + found.group(4) + " -->";
-    }
-    String[] words = found.group(3).split(" ", -1);
-    return found.group().substring(0, found.group().indexOf("-->")) + "--> " + switch (found.group(2)) {
-      case "row" -> row(words[0], quoted.metric(words[1]));
-      case "against" -> against(words[0], quoted.summary(words[1], words[2]),
-          quoted.summary(words[3], words[4]));
+  String of(String source) {
+    String[] words = source.split(" ", -1);
+    return switch (words[0]) {
+      case "row" -> row(words[1], quoted.metric(words[2]));
+      case "against" -> against(words[1], quoted.summary(words[2], words[3]), quoted.summary(words[4], words[5]));
       case "later" -> cells(DESIGNS.stream().map(design -> rounded(quoted.laterWriteAmplification(design), 3)));
-      case "throughput" -> throughput(quoted.metric(words[0]), words[1]);
-      case "checks" -> checks(SourceKind.valueOf(words[0]));
+      case "throughput" -> throughput(quoted.metric(words[1]), words[2]);
+      case "checks" -> checks(SourceKind.valueOf(words[1]));
       case "machine" -> machine();
-      default -> setup();
+      case "setup" -> setup();
+      default -> number(source.split(" / ", 2));
     };
+  }
+
+  private String number(String[] terms) {
+    return terms.length == 1 ? rounded(median(terms[0]), 3) : rounded(median(terms[0]) / median(terms[1]), 2);
   }
 
   private double median(String term) {
@@ -134,7 +92,7 @@ final class ResultsPage {
   }
 
   private static String cells(Stream<String> texts) {
-    return texts.collect(Collectors.joining(" | ", "| ", " |"));
+    return texts.collect(Collectors.joining(" | "));
   }
 
   private String row(String point, Metric metric) {
@@ -164,7 +122,7 @@ final class ResultsPage {
   }
 
   private static String machineOf(Provenance source) {
-    return String.format(Locale.ROOT, "%d cores (%s), %.0f GiB and JDK %s.", source.cores(), source.cpu(),
+    return String.format(Locale.ROOT, "%d cores (%s), %.0f GiB and JDK %s", source.cores(), source.cpu(),
         source.memoryBytes() / (double) (1 << 30), source.javaVersion().replaceFirst("\\+.*", ""));
   }
 

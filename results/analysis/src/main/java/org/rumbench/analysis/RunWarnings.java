@@ -1,0 +1,171 @@
+package org.rumbench.analysis;
+
+import static org.rumbench.analysis.RunFinding.list;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.rumbench.analysis.Warning.Group;
+import org.rumbench.result.Cell;
+import org.rumbench.result.Mark;
+import org.rumbench.result.MarkKind;
+import org.rumbench.result.Phase;
+import org.rumbench.result.RunRecord;
+
+/// The [Warning]s on some metrics of a run: from the marks of its cells, and from the pairs that it could not decide.
+public final class RunWarnings {
+  /// These keep a value from being compared, so their warning already gives the reason.
+  private static final Set<MarkKind> BARRING = Set.of(MarkKind.OVERLOADED, MarkKind.UNCOUNTED_WRITES,
+      MarkKind.OVER_BUDGET, MarkKind.CACHED_READS, MarkKind.LOCKSTEP, MarkKind.MISSED_WRITES, MarkKind.COPIES_DIFFER);
+
+  private final RunRecord run;
+  private final List<CellSummary> summaries;
+  private final List<Metric> metrics;
+  private final Remedies remedies;
+
+  private record Doubt(CellSummary summary, Metric metric, Cell cell, Mark mark) {}
+
+  /// For those of the metrics that have a value.
+  public RunWarnings(RunRecord run, List<Metric> metrics) {
+    this.run = run;
+    this.summaries = CellSummary.of(run);
+    this.remedies = new Remedies(run);
+    this.metrics = metrics.stream().distinct()
+        .filter(metric -> run.cells().stream().anyMatch(cell -> metric.of(cell).isPresent())).toList();
+  }
+
+  /// Those of the marks that cast doubt on the metrics. [MissingValue] words uncounted writes and cached data.
+  public List<Warning> ofMarks() {
+    Stream<Warning> ofDesigns = Stream.of(MarkKind.values())
+        .filter(kind -> Warnings.isDoubt(kind) && kind != MarkKind.CACHED_DATA && kind != MarkKind.UNCOUNTED_WRITES)
+        .flatMap(kind -> ofKind(kind, doubts(kind)));
+    return Stream.concat(ofDesigns, ofFloor()).distinct().toList();
+  }
+
+  private List<Doubt> doubts(MarkKind kind) {
+    List<Doubt> doubts = new ArrayList<>();
+    for (CellSummary summary : summaries.stream().filter(each -> each.marks().contains(kind)).toList()) {
+      // A design that failed early has no metric.
+      for (Metric metric : metrics.isEmpty() ? List.of(Metric.DATA_PER_NODE) : metrics) {
+        for (Cell cell : Repeats.preferred(summary.cells(), metric)) {
+          Warnings.marks(cell, metric).filter(mark -> mark.kind() == kind)
+              .forEach(mark -> doubts.add(new Doubt(summary, metric, cell, mark.scoped())));
+        }
+      }
+    }
+    return doubts;
+  }
+
+  private Stream<Warning> ofKind(MarkKind kind, List<Doubt> doubts) {
+    if (doubts.isEmpty()) {
+      return Stream.empty();
+    }
+    String nouns = list(doubts.stream().map(each -> topic(each.metric)).distinct().toList());
+    String designs = list(doubts.stream().map(each -> each.summary.design()).distinct().toList());
+    String subject = designs + " " + Warnings.predicate(kind);
+    String detail = "%s%s, which affects %s. For %s: %s.".formatted(subject, where(doubts),
+        Warnings.group(doubts.getFirst().mark) == Group.FAILED ? "all metrics" : nouns,
+        doubts.getFirst().summary.name(), doubts.getFirst().mark.reason());
+    return doubts.stream().map(doubt -> {
+      Group group = Warnings.group(doubt.mark);
+      String summary = switch (group) {
+        case TOO_SHORT -> topic(doubt.metric);
+        case NOISY_MACHINE -> "disturbed " + topic(doubt.metric);
+        case NOT_COMPARABLE, FAILED -> subject;
+      };
+      return new Warning(group, summary, remedies.of(doubt.mark, doubt.cell, doubt.metric), detail);
+    });
+  }
+
+  private String where(List<Doubt> doubts) {
+    List<String> points = doubts.stream().map(each -> each.summary.pointName()).distinct().toList();
+    long all = summaries.stream().map(CellSummary::sweep).distinct().count();
+    if (points.size() == all) {
+      return "";
+    }
+    return points.size() > RunFinding.MAX_NAMED
+        ? " in " + points.size() + " of " + all + " cases"
+        : " with " + list(points);
+  }
+
+  private Stream<Warning> ofFloor() {
+    return metrics.stream().filter(Metric::isLatency)
+        .flatMap(metric -> run.floor().warnings(OfferedRate.phaseOf(metric)).stream())
+        .filter(mark -> Warnings.isDoubt(mark.kind()))
+        .filter(mark -> doubts(mark.kind()).stream().noneMatch(doubt -> doubt.metric.isLatency()))
+        .map(mark -> new Warning(Warnings.group(mark), "the floor's latency", Remedies.stated(mark),
+            "The floor " + Warnings.predicate(mark.kind()) + ": " + mark.reason() + "."));
+  }
+
+  /// For the designs whose latency phase was too short for the cycle of their largest compaction, or may have been.
+  Stream<Warning> ofShortPhases() {
+    List<CellSummary> doubtful = summaries.stream()
+        .filter(each -> each.shown().phase(Phase.RUN).filter(phase -> !phase.isClosedLoop()).isPresent())
+        .filter(each -> each.shown().eventSums() != null
+            || RunFinding.value(each, Metric.COMPACTION_CYCLES) < CompactionCycles.ENOUGH)
+        .toList();
+    boolean isUncertain = doubtful.stream().anyMatch(each -> each.shown().eventSums() != null);
+    String detail = "The latency phase " + (isUncertain ? "may have spanned" : "spanned") + " fewer than "
+        + CompactionCycles.ENOUGH + " of the largest compactions of "
+        + list(doubtful.stream().map(CellSummary::design).distinct().toList())
+        + ", so a longer phase may show another tail.";
+    String topic = isUncertain ? "perhaps the rarest stalls" : "latency";
+    return doubtful.stream().filter(_ -> metrics.stream().anyMatch(Metric::isLatency))
+        .map(each -> new Warning(Group.TOO_SHORT, topic, remedies.longer(each.shown(), Phase.RUN), detail));
+  }
+
+  /// Why values of a table are not compared, or have an interval that is too wide for a verdict.
+  Stream<Warning> ofVerdicts(AnswerTable table) {
+    return table.entries()
+        .flatMap(entry -> entry.verdicts().stream()
+            .filter(pair -> !pair.isCompared() || pair.equals(entry.placing().toBest())))
+        .filter(pair -> pair.outcome() == PairVerdict.Outcome.UNDECIDED && !pair.obstacle().equals(RateBounds.OVERLAP))
+        .flatMap(pair -> ofPair(pair).stream());
+  }
+
+  /// Why a pair is undecided, with the remedy if it needs a longer run.
+  public static String reason(RunRecord run, PairVerdict pair) {
+    return obstacle(pair)
+        + (needsMoreData(pair) ? " (" + Remedies.merged(List.of(new Remedies(run).narrower(pair))) + ")" : "");
+  }
+
+  private static String obstacle(PairVerdict pair) {
+    return pair.obstacle().isEmpty() ? Intervals.TOO_WIDE : pair.obstacle();
+  }
+
+  private static boolean needsMoreData(PairVerdict pair) {
+    return pair.isCompared() || pair.obstacle().equals(PairEvidence.NEEDS_REPEATS);
+  }
+
+  private Optional<Warning> ofPair(PairVerdict pair) {
+    String noun = pair.metric().isLatency() ? "latency" : Headlines.noun(pair.metric());
+    String topic = pair.isCompared() ? topic(pair.metric()) : noun;
+    String obstacle = obstacle(pair);
+    String detail = Headlines.title(pair.metric()) + ", " + Placing.wordsOf(pair) + ": " + obstacle + ".";
+    String phase = OfferedRate.phaseOf(pair.metric());
+    if (needsMoreData(pair)) {
+      return Optional.of(new Warning(Group.TOO_SHORT, topic, remedies.narrower(pair), detail));
+    }
+    if (obstacle.contains(PairedRatio.TOO_FEW)) {
+      return Optional.of(new Warning(Group.TOO_SHORT, topic, remedies.longer(pair.subject().shown(), phase), detail));
+    }
+    if (obstacle.equals(PairEvidence.DISTURBED) || pair.warnings().stream().anyMatch(BARRING::contains)) {
+      return Optional.empty();
+    }
+    if (obstacle.endsWith(PairedRatio.INDEX_IN_CACHE)) {
+      String subject = noun + " of " + obstacle.replace(" " + PairedRatio.INDEX_IN_CACHE, "");
+      return Optional.of(new Warning(Group.NOT_COMPARABLE, subject, "an index in the cache is not counted", detail));
+    }
+    String remedy = obstacle.equals(PairEvidence.UNEQUAL_RATES) ? remedies.lowerRate(phase) : "";
+    return Optional.of(new Warning(Group.NOT_COMPARABLE, noun + ", since " + obstacle, remedy, detail));
+  }
+
+  private static String topic(Metric metric) {
+    if (metric.family().has(MetricFamily.Trait.NEEDS_OVERWRITES) && Headlines.title(metric).contains(" amp")) {
+      return "amplification";
+    }
+    return metric.isLatency() ? "latency" : Headlines.noun(metric);
+  }
+}
