@@ -6,7 +6,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import org.rumbench.analysis.CellSummary;
+import org.rumbench.analysis.Headlines;
 import org.rumbench.analysis.Metric;
+import org.rumbench.analysis.OfferedRate;
 import org.rumbench.analysis.RateBounds;
 import org.rumbench.analysis.StudyView;
 import org.rumbench.analysis.Units;
@@ -93,7 +95,7 @@ final class DiskLadderView {
   }
 
   private static String tails(List<CellSummary> summaries) {
-    return values(summaries, Metric.READ_P99, "read p99 in ms at the common step");
+    return values(summaries, Metric.READ_P99, "read p99 in ms" + OfferedRate.range(summaries, Metric.READ_P99));
   }
 
   private static String values(List<CellSummary> summaries, Metric metric, String title) {
@@ -103,7 +105,8 @@ final class DiskLadderView {
           .map(each -> each.median() == 0 ? "none" : Units.number(each.median())).orElse("unknown");
       String asterisk = summary.doubts(metric).isEmpty() ? "" : "*";
       byPoint.computeIfAbsent(summary.pointName(), _ -> new ArrayList<>())
-          .add(summary.design() + " " + (summary.shown().hasBypassedDisk() ? LadderView.BYPASSED : value + asterisk));
+          .add(Headlines.timed(summary.design()) + " "
+              + (summary.shown().hasBypassedDisk() ? LadderView.BYPASSED : value + asterisk));
     }
     String method = summaries.getFirst().shown().isSimulated() ? "Modelled " : "Emulated ";
     return byPoint.entrySet().stream()

@@ -152,7 +152,7 @@ class TurnGroupTest {
     Process parent = new ProcessBuilder(command).redirectErrorStream(true).start();
     List<ProcessHandle> children = List.of();
     try (BufferedReader lines = parent.inputReader(UTF_8)) {
-      assertThat(lines.lines().filter(line -> line.strip().startsWith("max ")).limit(2)).hasSize(2);
+      assertThat(lines.lines().filter(line -> line.strip().startsWith("throughput ")).limit(2)).hasSize(2);
       children = parent.children().toList();
       assertThat(children).as("two cells").hasSize(2)
           .as("outside the shell's job").allMatch(child -> processGroup(child) == child.pid());
