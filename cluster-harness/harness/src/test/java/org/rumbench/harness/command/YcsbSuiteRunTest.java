@@ -37,7 +37,8 @@ class YcsbSuiteRunTest {
     String picture = Files.readString(directory.resolve("figures/scoreboard.svg"));
     List<String> cells = CELL.matcher(picture).results().map(each -> each.group(1)).toList();
     assertThat(cells).noneMatch(cell -> cell.endsWith("–"))
-        .contains("YCSB E, bitcask: cannot run", "YCSB E, insert, leveled: few samples")
+        .contains("YCSB E, bitcask: cannot run")
+        .anyMatch(cell -> cell.matches("YCSB E, insert at \\d+ op/s, leveled: few samples"))
         .anyMatch(cell -> cell.matches("YCSB A, leveled: [\\d.,]+, [\\d.]+×.*"));
     assertThat(picture).contains("Read latency p99", "Update latency p99", "Throughput", "Drained throughput",
         "Read amplification", "Write amplification", "Mean space amplification")
