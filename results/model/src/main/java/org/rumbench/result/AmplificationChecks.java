@@ -171,9 +171,6 @@ final class AmplificationChecks {
             place + " space.settledBytes", "the allocation when settled"));
     findings.check(space.averageBytes() <= space.peakBytes(), Relation.RANGE, place + " space.averageBytes",
         space.averageBytes() + " is above the peak " + space.peakBytes());
-    long countedBytes = Objects.requireNonNullElse(space.countedPeakBytes(), 0L);
-    findings.check(countedBytes <= space.peakBytes(), Relation.RANGE, place + " space.countedPeakBytes",
-        countedBytes + " is above the peak " + space.peakBytes());
   }
 
   private void checkMemoryUse() {

@@ -2,6 +2,7 @@ package org.rumbench.result;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
@@ -43,6 +44,12 @@ final class TimelineChecks {
           "the maximum of the timeline");
       findings.close(space.averageBytes(), expected.averageBytes(), Relation.TIMELINE_SUM,
           place + " space.averageBytes", "the mean of the timeline");
+      // The counted window may lie in the ageing, which is a part of the load.
+      long peakBytes = rows.stream().filter(_ -> AgedStore.isAged(cell))
+          .mapToLong(row -> Timeline.orZero(row.spaceAllocatedBytes())).reduce(space.peakBytes(), Math::max);
+      long countedBytes = Objects.requireNonNullElse(space.countedPeakBytes(), 0L);
+      findings.check(countedBytes <= peakBytes, Relation.RANGE, place + " space.countedPeakBytes",
+          countedBytes + " is above the peak " + peakBytes);
     }
     MemoryUse memory = cell.memory();
     if (memory != null) {
