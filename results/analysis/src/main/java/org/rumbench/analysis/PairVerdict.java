@@ -27,7 +27,7 @@ import org.rumbench.result.RunRecord;
 public record PairVerdict(
     Metric metric, CellSummary subject, CellSummary reference, double ratio, @Nullable RatioInterval interval,
     Basis basis, double margin, Outcome outcome, List<MarkKind> warnings, String obstacle) {
-  /// Two single values that are further apart, but within the spread between seeds, count as not compared.
+  /// An undecided pair that is further apart, and has no interval, counts as not compared.
   private static final double MAX_CLOSE_RATIO = 1.15;
 
   /// What is known of the subject's value.
@@ -103,10 +103,10 @@ public record PairVerdict(
 
   /// Whether the two were held against each other, so that only their noise can have left the pair undecided.
   public boolean isCompared() {
-    return obstacle.isEmpty() || basis == Basis.TURNS || obstacle.equals(RateBounds.OVERLAP)
-        || obstacle.equals(Intervals.TOO_WIDE)
-        || (obstacle.equals(PairEvidence.NEEDS_REPEATS) && Double.isFinite(margin)
-            && (interval != null || Math.max(ratio, 1 / ratio) <= MAX_CLOSE_RATIO));
+    if (obstacle.equals(RateBounds.OVERLAP) || obstacle.equals(PairEvidence.NEEDS_REPEATS)) {
+      return Double.isFinite(margin) && (interval != null || Math.max(ratio, 1 / ratio) <= MAX_CLOSE_RATIO);
+    }
+    return obstacle.isEmpty() || basis == Basis.TURNS || obstacle.equals(Intervals.TOO_WIDE);
   }
 
   /// Whether the subject is shown to be better; never in a metric without a direction.

@@ -118,10 +118,11 @@ public final class RunWarnings {
 
   /// Why values of a table are not compared, or have an interval that is too wide for a verdict.
   Stream<Warning> ofVerdicts(AnswerTable table) {
-    return table.entries()
+    return table.entries().filter(entry -> !entry.placing().words().isEmpty())
         .flatMap(entry -> entry.verdicts().stream()
             .filter(pair -> !pair.isCompared() || pair.equals(entry.placing().toBest())))
-        .filter(pair -> pair.outcome() == PairVerdict.Outcome.UNDECIDED && !pair.obstacle().equals(RateBounds.OVERLAP))
+        .filter(pair -> pair.outcome() == PairVerdict.Outcome.UNDECIDED)
+        .filter(pair -> !pair.isCompared() || !pair.obstacle().equals(RateBounds.OVERLAP))
         .flatMap(pair -> ofPair(pair).stream());
   }
 
