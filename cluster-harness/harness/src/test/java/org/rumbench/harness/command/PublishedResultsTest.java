@@ -131,7 +131,7 @@ class PublishedResultsTest {
     assertThat(shown("engines-vs-rocksdb/throughput").replace('\n', ' '))
         .startsWith("Against rocksdb-leveled (Java binding), the throughput of leveled, including any drain, is high");
     assertThat(shown("sibling-writes").replace('\n', ' '))
-        .containsPattern("with last-write-wins, best first: bitcask [^;]+; with siblings: no");
+        .containsPattern("with last-write-wins, best first: bitcask .+?; with siblings: no");
     assertThat(shown("quorum-tail").replace('\n', ' '))
         .contains("and with jitter that of every design", "read p99 of no design, with or without jitter");
     assertThat(shown("design-map").replace('\n', ' ')).contains("Over budget by: 3.17 to 3.61 MiB in 12 of ");
@@ -265,7 +265,7 @@ class PublishedResultsTest {
   void aChangedNumberOrAReversedClaimIsFound(String name) throws IOException {
     String text = new PageClaims(Files.readString(CHECKOUT.resolve(name)), claimsOn(name), RUNS).filled();
     String changed = text.replaceFirst("\\| (\\d\\.\\d+) \\|", "| 1$1 |");
-    String reversed = text.replaceFirst("\\b(less|fewer)\\b", "more");
+    String reversed = text.replaceFirst("fewer writes", "more writes");
 
     assertThat(new PageClaims(changed, claimsOn(name), RUNS).filled()).isEqualTo(text).isNotEqualTo(changed);
     assertThat(new PageClaims(reversed, claimsOn(name), RUNS).faults()).isNotEmpty();

@@ -26,7 +26,7 @@ import org.rumbench.result.StoredRun;
 /// The numbers that a `{SOURCE}` of [PageClaims] stands for.
 ///
 /// - `POINT METRIC DESIGN` is a median. With `/ POINT METRIC DESIGN` it is the ratio of two.
-/// - `row POINT METRIC` is a table cell for each of the four main designs.
+/// - `row POINT METRIC` is a table cell for each of the four main designs; `rough` has two digits, not three.
 /// - `against METRIC,... POINT DESIGN POINT DESIGN` is a cell with the ratio of the two for each metric.
 /// - `later` is a cell with each design's [QuotedRun#laterWriteAmplification].
 /// - `throughput METRIC POINT` is that of `leveled`, and its ratios to RocksDB's binding and to `db_bench`.
@@ -39,13 +39,14 @@ record QuotedNumbers(QuotedRun quoted, Map<String, StoredRun> runs, List<String>
   private static final List<String> DESIGNS = List.of("leveled", "size-tiered", "bitcask", "wisckey");
 
   static boolean isOneNumber(String source) {
-    return !source.matches("(row|against|later|throughput|checks|machine|setup)( .*)?");
+    return !source.matches("(row|rough|against|later|throughput|checks|machine|setup)( .*)?");
   }
 
   String of(String source) {
     String[] words = source.split(" ", -1);
     return switch (words[0]) {
-      case "row" -> row(words[1], quoted.metric(words[2]));
+      case "row" -> row(words[1], quoted.metric(words[2]), 3);
+      case "rough" -> row(words[1], quoted.metric(words[2]), 2);
       case "against" -> against(words[1], quoted.summary(words[2], words[3]), quoted.summary(words[4], words[5]));
       case "later" -> cells(DESIGNS.stream().map(design -> rounded(quoted.laterWriteAmplification(design), 3)));
       case "throughput" -> throughput(quoted.metric(words[1]), words[2]);
@@ -95,9 +96,13 @@ record QuotedNumbers(QuotedRun quoted, Map<String, StoredRun> runs, List<String>
     return texts.collect(Collectors.joining(" | "));
   }
 
-  private String row(String point, Metric metric) {
-    return cells(DESIGNS.stream().map(design -> quoted.summary(point, design))
-        .map(each -> each.marks().contains(MarkKind.NOT_APPLICABLE) ? "n/a" : rounded(median(metric, each), 3)));
+  private String row(String point, Metric metric, int digits) {
+    return cells(DESIGNS.stream().map(design -> quoted.summary(point, design)).map(each -> {
+      if (each.marks().contains(MarkKind.NOT_APPLICABLE)) {
+        return "n/a";
+      }
+      return each.doubts(metric).contains(MarkKind.OVER_BUDGET) ? "over budget" : rounded(median(metric, each), digits);
+    }));
   }
 
   private String checks(SourceKind kind) {

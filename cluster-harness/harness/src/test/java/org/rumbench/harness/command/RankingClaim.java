@@ -14,6 +14,7 @@ import org.rumbench.result.MarkKind;
 ///
 /// - `beats`: each design is better than each rival.
 /// - `holds`: also than each variant of the rival that is within the memory budget.
+/// - `below`: each design has a lower value than each rival, for a metric that one run gives no interval.
 /// - `level`: each pair is compared, and none is decided.
 record RankingClaim(String verb, List<String> points, String metricKey, List<String> designs, List<String> rivals) {
   static RankingClaim parse(String text) {
@@ -58,7 +59,11 @@ record RankingClaim(String verb, List<String> points, String metricKey, List<Str
   }
 
   private boolean isSupportedBy(PairVerdict pair) {
-    boolean isLevel = !pair.isDecided() && pair.isCompared();
-    return pair.warnings().isEmpty() && (verb.equals("level") ? isLevel : pair.isBetter());
+    return pair.warnings().isEmpty() && switch (verb) {
+      case "beats", "holds" -> pair.isBetter();
+      case "below" -> pair.ratio() < 1;
+      case "level" -> !pair.isDecided() && pair.isCompared();
+      default -> throw new AssertionError("unknown check " + verb);
+    };
   }
 }
