@@ -10,7 +10,8 @@ import org.rumbench.analysis.PairVerdict;
 import org.rumbench.result.MarkKind;
 
 /// What a quotation of [PageClaims] says about an order: `VERB POINTS METRIC DESIGNS RIVALS`, with `+` between the
-/// members of a list. A rival `@POINT` is the same design at that point. No warning may affect a verdict.
+/// members of a list. A rival `@POINT` is the same design at that point, and `DESIGN@POINT` another one. No warning
+/// may affect a verdict.
 ///
 /// - `beats`: each design is better than each rival.
 /// - `holds`: also than each variant of the rival that is within the memory budget.
@@ -47,7 +48,8 @@ record RankingClaim(String verb, List<String> points, String metricKey, List<Str
   private List<CellSummary> opponents(QuotedRun run, String point, String design) {
     List<CellSummary> opponents = new ArrayList<>();
     for (String name : rivals) {
-      CellSummary rival = name.startsWith("@") ? run.summary(name.substring(1), design) : run.summary(point, name);
+      String[] parts = name.split("@", 2);
+      CellSummary rival = run.summary(parts.length == 2 ? parts[1] : point, parts[0].isEmpty() ? design : parts[0]);
       opponents.add(rival);
       if (verb.equals("holds")) {
         run.variants(rival).stream()
