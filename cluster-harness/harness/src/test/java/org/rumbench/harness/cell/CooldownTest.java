@@ -79,7 +79,7 @@ final class CooldownTest {
         () -> nowMillis.addAndGet(10_000)).run();
 
     assertThat(endMillis.get(Phase.LOAD)).isLessThan(notBeforeMillis);
-    assertThat(endMillis.get(Phase.MAX)).isGreaterThanOrEqualTo(notBeforeMillis);
+    assertThat(endMillis.get("throughput")).isGreaterThanOrEqualTo(notBeforeMillis);
     assertThat(result.cell().phase(Phase.MAX)).isPresent();
     assertThat(result.cell().isComplete()).isTrue();
   }

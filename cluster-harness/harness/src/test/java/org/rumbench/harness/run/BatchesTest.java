@@ -83,8 +83,8 @@ class BatchesTest {
   @ParameterizedTest
   @CsvSource(delimiter = '|', textBlock = """
       target=embedded                  | timeouts of a cluster |
-      max.operations=1000              | without a warm-up     |
-      workload.forcedFlushes=true      | without a warm-up     |
+      max.operations=1000              | without a phase that  |
+      workload.forcedFlushes=true      | without a phase that  |
       workload.ycsb.ttlseconds=60      | expire                |
       max.arrival=poisson max.rate=100 | open loop             |
       slowRequests=all                 | the study             |

@@ -51,7 +51,7 @@ class UnequalMethodsTest {
   private final PlantingLauncher launcher = new PlantingLauncher((result, _) -> result);
 
   @ParameterizedTest
-  @ValueSource(strings = {"quickstart", "ycsb-suite"})
+  @ValueSource(strings = {"ycsb-suite", "ycsb-suite/seed-7"})
   void anotherPriorityLeavesOnlyTheOpenLoopUncompared(String name) throws IOException {
     Path archive = Path.of("../../results/published", name + ".zip");
     RunRecord idle = RunStore.load(RunArchive.unpack(archive, directory)).record();
