@@ -57,19 +57,23 @@ final class RatioCards {
         : pairs.stream().sorted(Comparator.comparing(each -> !each.isDecided())).limit(maxRows).toList();
     String ends = shown.stream().filter(each -> each.interval() != null).map(RatioCards::basis).distinct()
         .collect(Collectors.joining(" or the "));
+    String scope = shown.size() < pairs.size() ? shown.size() + " of " + pairs.size() + " pairs" : subtitle;
+    boolean needsLabel = !scope.contains("Java binding")
+        && shown.stream().anyMatch(each -> each.name().contains("Java binding"));
     return new RatioCard(Headlines.title(metric) + ", ratio",
-        (shown.size() < pairs.size() ? shown.size() + " of " + pairs.size() + " pairs" : subtitle)
-            + " · bold: significant",
+        (needsLabel ? "RocksDB: Java binding · " : "") + scope + " · bold: significant",
         ends.isEmpty() ? "" : "Whiskers are the " + ends + ".",
         shown.stream().map(RatioCards::row).toList());
   }
 
   private static RatioCard.Row row(PairVerdict pair) {
+    // The subtitle names the binding, for which a narrow card has no room here.
+    String name = pair.name().replace(" (Java binding)", "");
     if (!Double.isFinite(pair.ratio())) {
-      return new RatioCard.Row(pair.name(), Double.NaN, 1, 1, pair.text(), pair.isDecided());
+      return new RatioCard.Row(name, Double.NaN, 1, 1, pair.text(), pair.isDecided());
     }
     RatioInterval ends = Objects.requireNonNullElse(pair.interval(), new RatioInterval(pair.ratio(), pair.ratio()));
-    return new RatioCard.Row(pair.name(), pair.ratio(), ends.low(), ends.high(), pair.text(), pair.isDecided());
+    return new RatioCard.Row(name, pair.ratio(), ends.low(), ends.high(), pair.text(), pair.isDecided());
   }
 
   private static Table table(String caption, List<PairVerdict> verdicts) {
