@@ -164,7 +164,9 @@ public final class ReportPage {
     body.append(CheckSection.html(run)).append(GoalSection.html(run));
     body.append(amplification(view)).append(showsTimings ? timings(view, extras) : "");
     body.append(designs(view)).append(parts.later());
-    body.append(Page.section("summary", "Summary", SummarySection.html(view)));
+    // A ladder's first screen and section already have its tables.
+    boolean isLadder = studies.stream().anyMatch(study -> study.isLead() && study.name().equals("ladder"));
+    body.append(Page.section("summary", "Summary", !isLadder, SummarySection.html(view)));
     studies.stream().filter(study -> !study.isLead()).forEach(study -> body.append(StudySection.html(view, study, answer)));
     body.append(DriversSection.html(run));
     if (!run.experiment().sweepKeys().isEmpty() && run.cells().stream().noneMatch(AgedStore::isPrepared)) {
