@@ -29,6 +29,8 @@
       <outputDirectory>results/published</outputDirectory>
       <includes>
         <include>*.args</include>
+        <include>*.yaml</include>
+        <include>claims.txt</include>
         <include>runs.tsv</include>
         <include>**/*.zip</include>
       </includes>
