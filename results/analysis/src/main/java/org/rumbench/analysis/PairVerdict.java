@@ -101,7 +101,7 @@ public record PairVerdict(
     return outcome == Outcome.HIGHER || outcome == Outcome.LOWER;
   }
 
-  /// Whether the two were held against each other, so that only their noise can have left the pair undecided.
+  /// Whether the two were compared, so that only their noise can have left the pair undecided.
   public boolean isCompared() {
     if (obstacle.equals(RateBounds.OVERLAP) || obstacle.equals(PairEvidence.NEEDS_REPEATS)) {
       return Double.isFinite(margin) && (interval != null || Math.max(ratio, 1 / ratio) <= MAX_CLOSE_RATIO);
