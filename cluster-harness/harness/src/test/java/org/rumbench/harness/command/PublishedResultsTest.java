@@ -123,7 +123,7 @@ class PublishedResultsTest {
   }
 
   private static String shown(String name) {
-    return RunText.render(Objects.requireNonNull(RUNS.get(name)));
+    return RunText.render(requireNonNull(RUNS.getOrDefault(name, SUPERSEDED.get(name))));
   }
 
   @Test
@@ -135,8 +135,8 @@ class PublishedResultsTest {
     assertThat(shown("quorum-tail").replace('\n', ' '))
         .contains("and with jitter that of every design", "read p99 of no design, with or without jitter");
     assertThat(shown("design-map").replace('\n', ' ')).contains("Over budget by: 3.17 to 3.61 MiB in 12 of ");
-    assertThat(shown("reproduce").replace('\n', ' ')).doesNotContain("T = 4 over T = 2 (leveled");
-    assertThat(shown("reproduce/seed-7").replace('\n', ' '))
+    assertThat(shown("superseded/reproduce").replace('\n', ' ')).doesNotContain("T = 4 over T = 2 (leveled");
+    assertThat(shown("superseded/reproduce-seed-7").replace('\n', ' '))
         .contains("T = 4 over T = 2 (leveled: 0.993 against >= 1.00)");
     assertThat(GoalTable.render(Objects.requireNonNull(RUNS.get("engines-vs-rocksdb")).record()).lines())
         .allSatisfy(line -> assertThat(line).hasSizeLessThanOrEqualTo(120));

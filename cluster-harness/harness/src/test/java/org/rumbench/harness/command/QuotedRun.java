@@ -11,11 +11,8 @@ import java.util.Map;
 import org.rumbench.analysis.CellSummary;
 import org.rumbench.analysis.Metric;
 import org.rumbench.analysis.MetricCatalogue;
-import org.rumbench.result.Cell;
-import org.rumbench.result.Phase;
 import org.rumbench.result.RunRecord;
 import org.rumbench.result.StoredRun;
-import org.rumbench.result.TimelineRow;
 import org.rumbench.result.VariantCells;
 
 /// A run, by the names that [PageClaims] use. The point is `-` in a run without points, and a variant is named
@@ -60,26 +57,6 @@ record QuotedRun(StoredRun stored, List<CellSummary> summaries) {
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
-  }
-
-  /// The write amplification of a run from a fresh load, without the first third of its warm-up.
-  double laterWriteAmplification(String design) {
-    Cell cell = summary("-", design).shown();
-    List<TimelineRow> seconds = stored.timeline().stream()
-        .filter(row -> row.cell().equals(cell.id()) && row.phase().equals(Phase.WARM_UP))
-        .toList();
-    long operationsToSkip = seconds.stream().mapToLong(TimelineRow::okOperations).sum() / 3;
-    int first = 0;
-    while (operationsToSkip > 0) {
-      operationsToSkip -= seconds.get(first++).okOperations();
-    }
-    double growth = bytesPerOperation(seconds.subList(first, seconds.size())) / bytesPerOperation(seconds);
-    return growth * Metric.ENGINE_WRITE.of(cell).orElseThrow();
-  }
-
-  private static double bytesPerOperation(List<TimelineRow> seconds) {
-    return seconds.stream().mapToDouble(TimelineRow::writtenIssuedBytes).sum()
-        / seconds.stream().mapToDouble(TimelineRow::okOperations).sum();
   }
 
   private static String pointOf(CellSummary summary) {
