@@ -12,7 +12,6 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.SequencedMap;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
@@ -103,6 +102,16 @@ class PublishedResultsTest {
   }
 
   @Test
+  void noRunThatShowsTimingsWasDisturbed() {
+    RUNS.forEach((name, run) -> {
+      if (run.record().experiment().showsTimings()) {
+        assertThat(run.record().cells()).as(name).flatExtracting(Cell::marks).extracting(Mark::kind)
+            .doesNotContain(MarkKind.DISTURBED);
+      }
+    });
+  }
+
+  @Test
   void thePageOfResultsNamesEveryRunAndShowsOnlyTheirCharts() throws IOException {
     String page = Files.readString(DOCS.resolve("results.md"));
 
@@ -138,7 +147,7 @@ class PublishedResultsTest {
     assertThat(shown("superseded/reproduce").replace('\n', ' ')).doesNotContain("T = 4 over T = 2 (leveled");
     assertThat(shown("superseded/reproduce-seed-7").replace('\n', ' '))
         .contains("T = 4 over T = 2 (leveled: 0.993 against >= 1.00)");
-    assertThat(GoalTable.render(Objects.requireNonNull(RUNS.get("engines-vs-rocksdb")).record()).lines())
+    assertThat(GoalTable.render(requireNonNull(SUPERSEDED.get("superseded/engines-vs-rocksdb")).record()).lines())
         .allSatisfy(line -> assertThat(line).hasSizeLessThanOrEqualTo(120));
   }
 

@@ -24,7 +24,6 @@ import org.rumbench.result.StoredRun;
 ///
 /// - `POINT METRIC DESIGN` is a median. With `/ POINT METRIC DESIGN` it is the ratio of two.
 /// - `row POINT METRIC` is a table cell for each of the four main designs; `rough` has two digits, not three.
-/// - `against METRIC,... POINT DESIGN POINT DESIGN` is a cell with the ratio of the two for each metric.
 /// - `throughput METRIC POINT` is that of `leveled`, and its ratios to RocksDB's binding and to `db_bench`.
 /// - `setup` is whether the run is measured or simulated, and its commit.
 /// - `machine` is the machine. All runs must share it, and have one repeat.
@@ -34,7 +33,7 @@ record QuotedNumbers(QuotedRun quoted, Map<String, StoredRun> runs, List<String>
   private static final List<String> DESIGNS = List.of("leveled", "size-tiered", "bitcask", "wisckey");
 
   static boolean isOneNumber(String source) {
-    return !source.matches("(row|rough|against|throughput|machine|setup)( .*)?");
+    return !source.matches("(row|rough|throughput|machine|setup)( .*)?");
   }
 
   String of(String source) {
@@ -42,7 +41,6 @@ record QuotedNumbers(QuotedRun quoted, Map<String, StoredRun> runs, List<String>
     return switch (words[0]) {
       case "row" -> row(words[1], quoted.metric(words[2]), 3);
       case "rough" -> row(words[1], quoted.metric(words[2]), 2);
-      case "against" -> against(words[1], quoted.summary(words[2], words[3]), quoted.summary(words[4], words[5]));
       case "throughput" -> throughput(quoted.metric(words[1]), words[2]);
       case "machine" -> machine();
       case "setup" -> setup();
@@ -78,11 +76,6 @@ record QuotedNumbers(QuotedRun quoted, Map<String, StoredRun> runs, List<String>
     DoubleSummaryStatistics ratios = Arrays.stream(theirs).map(each -> ours / each).summaryStatistics();
     return Stream.of(ratios.getMin(), ratios.getMax()).map(each -> rounded(each, 3)).distinct()
         .collect(Collectors.joining(" to "));
-  }
-
-  private String against(String keys, CellSummary own, CellSummary baseline) {
-    return cells(Stream.of(keys.split(",", -1)).map(quoted::metric)
-        .map(metric -> rounded(median(metric, own) / median(metric, baseline), 3)));
   }
 
   private static String cells(Stream<String> texts) {

@@ -27,14 +27,14 @@ import org.rumbench.result.RunRecord;
 import org.rumbench.result.RunStore;
 import org.rumbench.study.Studies;
 
-/// The summary of the published suite.
+/// The summary of a suite that an earlier release measured.
 @Tag("deep")
 class SuiteMeanTest {
   private static RunRecord run;
 
   @BeforeAll
   static void load(@TempDir Path directory) throws IOException {
-    Path unpacked = RunArchive.unpack(Path.of("../../results/published/ycsb-suite.zip"), directory);
+    Path unpacked = RunArchive.unpack(Path.of("src/test/resources/ycsb-suite-73e1732e.zip"), directory);
     run = Studies.complete(RunStore.load(unpacked)).record();
   }
 

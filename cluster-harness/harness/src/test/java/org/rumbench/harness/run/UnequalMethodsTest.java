@@ -51,9 +51,10 @@ class UnequalMethodsTest {
   private final PlantingLauncher launcher = new PlantingLauncher((result, _) -> result);
 
   @ParameterizedTest
-  @ValueSource(strings = {"ycsb-suite", "ycsb-suite/seed-7"})
-  void anotherPriorityLeavesOnlyTheOpenLoopUncompared(String name) throws IOException {
-    Path archive = Path.of("../../results/published", name + ".zip");
+  @ValueSource(strings = {
+      "src/test/resources/ycsb-suite-73e1732e.zip",
+      "../../results/published/ycsb-suite/seed-7.zip"})
+  void anotherPriorityLeavesOnlyTheOpenLoopUncompared(Path archive) throws IOException {
     RunRecord idle = RunStore.load(RunArchive.unpack(archive, directory)).record();
     RunRecord normal = RunJson.read(RunJson.write(idle).replaceAll(",\\s*\"idlePriorityThreads\" : \\d+", ""));
     RunComparison comparison = RunComparison.of(idle, normal);
