@@ -25,13 +25,13 @@ class MemoryPerKeyTest {
   @TempDir
   private Path directory;
 
-  private RunRecord published(String name) throws IOException {
-    return RunStore.load(RunArchive.unpack(Path.of("../../results/published", name + ".zip"), directory)).record();
+  private RunRecord load(String archive) throws IOException {
+    return RunStore.load(RunArchive.unpack(Path.of(archive), directory)).record();
   }
 
   @Test
   void wisckeyAndRocksdbAreNotRankedButTheOthersAre() throws IOException {
-    RunRecord run = published("ycsb-suite");
+    RunRecord run = load("src/test/resources/ycsb-suite-73e1732e.zip");
     Rivals rivals = new Rivals(run, RunAnswer.Kind.DESIGNS);
 
     Map<String, Placing> placings = CellSummary.of(run).stream().filter(each -> each.sweep().containsValue("ageing"))
@@ -45,7 +45,7 @@ class MemoryPerKeyTest {
 
   @Test
   void aTwoLevelIndexIsNotRanked() throws IOException {
-    Map<String, Boolean> isRanked = CellSummary.of(published("tour-what-if")).stream()
+    Map<String, Boolean> isRanked = CellSummary.of(load("../../results/published/tour-what-if.zip")).stream()
         .filter(each -> each.design().equals("leveled"))
         .collect(Collectors.toMap(each -> each.sweep().getOrDefault(VariantCells.KEY, "default"),
             each -> Placing.isRanked(Metric.MEMORY_PER_KEY, each)));
