@@ -16,7 +16,7 @@ description: >
   20,000 op/s: an even mix of gets and puts, then puts alone. Service time is that of the call; response time adds the
   wait for its start, which on few cores is mostly a wait for a CPU.
 next: >
-  Points absent, scan, open, ordered and mixed do not run. Name points to run them with all repeats: --set points=scan,open.
+  Points absent, scan, open, ordered and mixed run only if you name them, then with all repeats: --set points=scan,open.
   LMDB joins the cached gets with --set engine.lmdb.library=engines/example-native/target/liblmdb_engine.so.
 answer:
   metrics: [drained-throughput, write-service-p99, write-p99, write-p999, gets.read-service-p99, gets.read-p99]

@@ -7,7 +7,7 @@ description: >
   get. Unless a point's name says otherwise, it has three nodes, N=3 and R=2, and reads ask R replicas. Times are
   modelled; for real disks add --set target=embedded --set device=none.
 next: >
-  Points r1, r3, speculative, fastest, 6-nodes and 6-nodes-ask-all do not run. Name points to run them:
+  Points r1, r3, speculative, fastest, 6-nodes and 6-nodes-ask-all run only if you name them:
   --set engines=leveled --set points=one-node,r1,r2,r3,speculative.
 designs: [leveled, size-tiered, bitcask, wisckey]
 settings:
