@@ -34,7 +34,8 @@ final class FailureReason {
     return switch (outcome) {
       case TIMED_OUT -> "no quorum answered within cluster.timeoutMillis = " + settings.text("cluster.timeoutMillis")
           + (said.isEmpty() ? "" : "; " + withKeys(said, factory));
-      case UNAVAILABLE -> "too few replicas were up" + (said.isEmpty() ? "" : "; " + withKeys(said, factory));
+      case UNAVAILABLE -> "too few replicas were up, or a connection was congested (then lower the phase's inFlight; "
+          + "a warm-up uses load.inFlight)" + (said.isEmpty() ? "" : "; " + withKeys(said, factory));
       case OVERLOADED -> "replicas had too many writes waiting; set cluster.slowReplicas=wait, or a lower rate";
       case TOO_LARGE -> "records are over cluster.maxRecordBytes = " + settings.text("cluster.maxRecordBytes")
           + (settings.text("version.mode").equals("last-write-wins") ? "" : ", or keys have too many siblings");

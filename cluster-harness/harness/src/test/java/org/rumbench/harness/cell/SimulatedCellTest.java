@@ -335,6 +335,17 @@ class SimulatedCellTest {
         .contains("no quorum answered within cluster.timeoutMillis = 1");
   }
 
+  @Test
+  @Tag("deep")
+  void aClientThatIsDroppedForCongestionIsToldToSendFewerRequests() throws IOException {
+    Map<String, String> largeScans = Map.of("engines", "leveled", "workload.spec", "e", "floor", "false",
+        "workload.ycsb.fieldlength", "800", "cluster.nodes", "1", "cluster.replicas", "1", "cluster.readQuorum", "1",
+        "cluster.writeQuorum", "1");
+
+    assertThat(failure(largeScans, Map.of("load.inFlight", "64"))).contains("congested", "load.inFlight");
+    assertThat(failure(largeScans, Map.of("load.inFlight", "8"))).isEmpty();
+  }
+
   private String failure(Map<String, String> given, Map<String, String> more) throws IOException {
     Map<String, String> all = new TreeMap<>(given);
     all.putAll(more);
