@@ -230,6 +230,7 @@ class PublishedResultsTest {
         .hasSameSizeAs(matches("\\(charts/([^.]+)", markdown).stream().filter(runs::containsKey).toList());
     assertThat(matches("(<a href=\"[^\"]*)(?<!report)\\.html[#\"]", index.replaceFirst("<nav .*</nav>", "")))
         .hasSameSizeAs(matches("(\\.md)[#)]", markdown));
+    assertThat(matches("<td align=\"right\">(.{30,})</td>", index)).as("prose in cells that do not wrap").isEmpty();
     SiteLinks.assertResolve(site.resolve("index.html"));
     for (String page : List.of("index", "manual", "internals/method", runs.firstEntry().getKey() + "/report")) {
       assertThat(Files.readString(site.resolve(page + ".html"))).contains(">Results<", ">Getting started<", ">Manual<");
