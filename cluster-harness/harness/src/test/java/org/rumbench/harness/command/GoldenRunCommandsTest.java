@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -13,9 +14,11 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.rumbench.analysis.Metric;
+import org.rumbench.result.CellMethod;
 import org.rumbench.result.GoldenRun;
 import org.rumbench.result.RunArchive;
 import org.rumbench.result.RunStore;
+import org.rumbench.result.StoreRole;
 
 /// `verify` and `report` accept the runs of earlier releases, and a new report leaves them valid.
 class GoldenRunCommandsTest {
@@ -69,6 +72,18 @@ class GoldenRunCommandsTest {
     assertSucceeds("report", run);
     assertThat(RunStore.load(run).record().cells()).filteredOn(cell -> cell.sweep().containsValue("ageing"))
         .isNotEmpty().allMatch(cell -> Metric.ENGINE_WRITE.of(cell).isPresent());
+  }
+
+  @Test
+  @Tag("deep")
+  void aRunKeepsTheMethodsOfItsCells(@TempDir Path directory) throws IOException {
+    Path run = RunArchive.unpack(Path.of("src/test/resources/golden/packed-methods-v1.zip"), directory);
+
+    assertSucceeds("verify", run);
+    assertSucceeds("report", run);
+    assertThat(RunStore.load(run).record().cells()).map(cell -> cell.workload().method()).hasSize(12)
+        .doesNotContainNull()
+        .startsWith(new CellMethod(StoreRole.OWN, 0, 0, 1.020006661317427, false, 0, false, List.of()));
   }
 
   private static void assertSucceeds(String command, Path run) {
