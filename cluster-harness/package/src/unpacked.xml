@@ -40,6 +40,7 @@
       <outputDirectory>workloads</outputDirectory>
       <includes>
         <include>experiments/*.yaml</include>
+        <include>experiments/durations.tsv</include>
         <include>specs/*</include>
       </includes>
     </fileSet>

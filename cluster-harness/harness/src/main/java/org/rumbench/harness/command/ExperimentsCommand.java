@@ -4,15 +4,10 @@ import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
-import java.util.function.Predicate;
-import org.rumbench.engine.EngineFactory;
+import java.util.Optional;
 import org.rumbench.harness.UserException;
-import org.rumbench.harness.cell.TimeForecast;
 import org.rumbench.harness.machine.Home;
-import org.rumbench.harness.plan.Engines;
 import org.rumbench.harness.plan.ExperimentFile;
-import org.rumbench.harness.plan.ExperimentPlan;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -41,7 +36,7 @@ final class ExperimentsCommand implements Runnable {
   public void run() {
     Path directory = Home.present().experiments();
     List<String> known = ExperimentFile.known(directory);
-    List<Row> rows = rows(directory, name -> isAll || isListed(name, directory));
+    List<Row> rows = rows(directory, isAll);
     int nameWidth = rows.stream().mapToInt(row -> row.name().length()).max()
         .orElseThrow(() -> new UserException(known.isEmpty()
             ? "no experiments in " + directory + "; restore that directory"
@@ -68,36 +63,30 @@ final class ExperimentsCommand implements Runnable {
 
   /// The experiments in a directory, by group and name. An invalid file does not hide the others.
   static List<Row> rows(Path directory) {
-    return rows(directory, _ -> true);
+    return rows(directory, true);
   }
 
-  private static List<Row> rows(Path directory, Predicate<String> isListed) {
-    List<EngineFactory> engines = Engines.all();
-    return ExperimentFile.known(directory).stream().filter(isListed).map(name -> row(name, directory, engines))
+  private static List<Row> rows(Path directory, boolean isAll) {
+    StoredDurations durations = new StoredDurations(directory);
+    return ExperimentFile.known(directory).stream().flatMap(name -> row(name, directory, isAll, durations).stream())
         .sorted(Comparator.comparing((Row row) -> !row.group().equals(START)).thenComparing(Row::group)
             .thenComparing(row -> !row.name().equals("tour")))
         .toList();
   }
 
-  /// An invalid file is listed, so that its author sees it.
-  private static boolean isListed(String name, Path directory) {
-    try {
-      return ExperimentFile.find(name, directory).isListed();
-    } catch (UserException e) {
-      return true;
-    }
-  }
-
-  private static Row row(String name, Path directory, List<EngineFactory> engines) {
+  /// Empty if the experiment is not listed. An invalid file is, so that its author sees it.
+  private static Optional<Row> row(String name, Path directory, boolean isAll, StoredDurations durations) {
     String question = "";
     String group = "Other";
     try {
       ExperimentFile file = ExperimentFile.find(name, directory);
       question = file.question();
       group = file.group();
-      return new Row(group, name, TimeForecast.of(ExperimentPlan.of(file, Map.of(), engines)), question);
+      return isAll || file.isListed()
+          ? Optional.of(new Row(group, name, durations.of(file), question))
+          : Optional.empty();
     } catch (UserException e) {
-      return new Row(group, name, UNAVAILABLE, question);
+      return Optional.of(new Row(group, name, UNAVAILABLE, question));
     }
   }
 }

@@ -1,0 +1,57 @@
+package org.rumbench.harness.command;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.zip.CRC32;
+import org.rumbench.harness.UserException;
+import org.rumbench.harness.cell.TimeForecast;
+import org.rumbench.harness.plan.Engines;
+import org.rumbench.harness.plan.ExperimentFile;
+import org.rumbench.harness.plan.ExperimentPlan;
+
+/// The forecast durations of the experiments in a directory. Planning them all takes seconds, so those of the built-in
+/// ones are stored beside them. An entry holds while its experiment's file has the stored checksum.
+final class StoredDurations {
+  static final String FILE = "durations.tsv";
+
+  private final List<String> lines;
+
+  StoredDurations(Path directory) {
+    lines = read(directory.resolve(FILE));
+  }
+
+  private static List<String> read(Path file) {
+    try {
+      return Files.readAllLines(file);
+    } catch (IOException _) {
+      return List.of();
+    }
+  }
+
+  /// The stored duration, or else the planned one; [UserException] if the experiment cannot be planned.
+  String of(ExperimentFile experiment) {
+    return key(experiment)
+        .flatMap(key -> lines.stream().filter(line -> line.startsWith(key)).findFirst()
+            .map(line -> line.substring(key.length())))
+        .orElseGet(() -> planned(experiment));
+  }
+
+  static String planned(ExperimentFile experiment) {
+    return TimeForecast.of(ExperimentPlan.of(experiment, Map.of(), Engines.all()));
+  }
+
+  /// What precedes the duration in an experiment's line; empty if its file cannot be read.
+  static Optional<String> key(ExperimentFile experiment) {
+    try {
+      CRC32 checksum = new CRC32();
+      checksum.update(Files.readAllBytes(experiment.path()));
+      return Optional.of("%s\t%08x\t".formatted(experiment.name(), checksum.getValue()));
+    } catch (IOException _) {
+      return Optional.empty();
+    }
+  }
+}
