@@ -57,8 +57,8 @@ public final class ExternalEngines {
     boolean isExternal = name.matches("(engine\\.)?(rocksdb-(leveled|universal|blobdb)|sqlite|mvstore|native)(\\..*)?")
         || namesFile(name) || name.matches("engine\\.\\*\\.(extra|columnFamily|fileIsBaseline)");
     return isExternal && !installed.contains("rocksdb-leveled")
-        ? "; the external engines are not installed: in a checkout build engines/reference, next to a package unpack "
-            + "rumbench-external-engines-VERSION.tar.gz"
+        ? "; the external engines are not installed: in a checkout ./rumbench engines builds engines/reference, next "
+            + "to a package unpack rumbench-external-engines-VERSION.tar.gz"
         : "";
   }
 

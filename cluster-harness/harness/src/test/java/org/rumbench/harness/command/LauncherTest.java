@@ -21,6 +21,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// Goal: the launcher starts wherever people start it. Method: the script itself in a built checkout of nothing and in a
 /// package, with programs `java` and `mvn` that print what they are given.
@@ -28,6 +30,8 @@ class LauncherTest {
   private static final Path SCRIPT = Path.of("../../rumbench").toAbsolutePath().normalize();
 
   private static final String PACKAGE = "cluster-harness/package/target/rumbench";
+
+  private static final String OWN_PACKAGE = "cluster-harness/package/target/launcher/rumbench";
 
   private static final char CONTROL_C = 3;
 
@@ -91,6 +95,67 @@ class LauncherTest {
     assertThat(started(root, Map.of())).doesNotContain("building");
     Files.setLastModifiedTime(source, FileTime.from(Instant.parse("2026-01-01T00:00:01Z")));
     assertThat(started(root, Map.of())).startsWith("rumbench: building (once; ");
+  }
+
+  @Test
+  void givesMavenAJdkThatIsOnlyOnThePathBehindAnOlderOne() throws Exception {
+    Path old = directory.toRealPath().resolve("old");
+    assertThat(new ProcessBuilder("cp", "-a", directory.resolve("jdk").toString(), old.toString()).start().waitFor())
+        .isZero();
+    Files.writeString(old.resolve("release"), "JAVA_VERSION=\"17.0.15\"\n");
+    Files.delete(old.resolve("bin/mvn"));
+    Path calls = recordBuilds("exit 0");
+    String path = old.resolve("bin") + ":" + directory.resolve("jdk/bin") + ":/usr/bin:/bin";
+
+    assertThat(started(root, Map.of("JAVA_HOME", old.toString(), "PATH", path), "--version")).endsWith("--version\n");
+    assertThat(calls).content().startsWith(directory.toRealPath().resolve("jdk") + " -B ").hasLineCount(1);
+  }
+
+  @Test
+  void buildsTheOptionalModulesOnceWhenACommandMayNeedThem() throws Exception {
+    Path calls = recordBuilds("exit 0");
+
+    assertThat(started(root, Map.of(), "run", "tour")).doesNotContain("external");
+    assertThat(started(root, Map.of(), "run", "quickstart", "--data", "1GB")).doesNotContain("building", "external");
+    assertThat(calls).content().contains("-pl !engines/reference,!cluster-harness/cassandra").hasLineCount(1);
+    assertThat(started(root, Map.of(), "run", "tour", "--engines", "sqlite"))
+        .contains("building the external engines", "reference/target/launcher/external/*");
+    assertThat(started(root, Map.of())).contains("cassandra/target/launcher/external/*").doesNotContain("building");
+    assertThat(calls).content().contains("-pl engines/reference,cluster-harness/cassandra").hasLineCount(2);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {
+      "engines", "node", "run real-engines", "run --resume tour", "run tour --set target=cassandra", "run tour @more"})
+  void anyOtherFirstCommandGetsTheOptionalModules(String command) throws Exception {
+    recordBuilds("exit 0");
+
+    assertThat(started(root, Map.of(), command.split(" ", -1))).contains("reference/target/launcher/external/*");
+  }
+
+  @Test
+  void goesOnWithoutOptionalModulesThatCannotBeBuilt() throws Exception {
+    Path calls = recordBuilds("echo 'no route to host'; exit 1");
+
+    assertThat(started(root, Map.of())).contains("delete it to retry").endsWith("Main engines\n");
+    assertThat(root.resolve(OWN_PACKAGE + "/optional-modules")).content().contains("no route to host");
+    assertThat(started(root, Map.of())).doesNotContain("building");
+    assertThat(calls).content().hasLineCount(2);
+  }
+
+  /// Leaves the checkout unbuilt, with a Maven that notes its calls and runs `optionalBuild` for the optional modules.
+  private Path recordBuilds(String optionalBuild) throws IOException {
+    Files.createDirectories(root.resolve("engines/reference"));
+    Files.createDirectories(root.resolve("cluster-harness/cassandra"));
+    Files.delete(root.resolve(PACKAGE + "/build.properties"));
+    Files.writeString(directory.resolve("jdk/bin/mvn"), """
+        #!/bin/sh
+        echo "$JAVA_HOME $*" >>calls
+        case "$*" in *--also-make*) %s ;; esac
+        mkdir -p %s
+        echo began=2100-01-01T00:00:00Z >%<s/build.properties
+        """.formatted(optionalBuild, OWN_PACKAGE));
+    return root.resolve("calls");
   }
 
   @Test
