@@ -11,22 +11,28 @@ import java.util.concurrent.Future;
 import java.util.function.Consumer;
 import org.rumbench.harness.UserException;
 
-/// Runs simulations on all cores and reports their outcomes in the order in which they were given. Each runs on one
-/// thread from beginning to end, and they share nothing, so the number that run at a time does not affect any result.
+/// Runs simulations on as many cores as the heap allows, and reports their outcomes in the order in which they were
+/// given. Each runs on one thread from beginning to end, and they share nothing, so the number that run at a time does
+/// not affect any result.
 final class SeedRunner {
-  private static final int WAITING_PER_CORE = 4;
+  private static final int WAITING_PER_WORKER = 4;
+  private static final long HEAP_BYTES_PER_WORKER = 64 << 20;
 
   private SeedRunner() {}
+
+  static int workerCount(int cores, long heapBytes) {
+    return Math.clamp(heapBytes / HEAP_BYTES_PER_WORKER, 1, cores);
+  }
 
   /// Runs all of `runs`, taking only a few ahead, and gives each outcome to `listener` on this thread. An exception of
   /// a run is thrown here, and the rest is not run.
   static <T> void run(Iterator<Callable<T>> runs, Consumer<T> listener) {
-    int cores = Runtime.getRuntime().availableProcessors();
-    try (ExecutorService workers = Executors.newFixedThreadPool(cores)) {
+    int count = workerCount(Runtime.getRuntime().availableProcessors(), Runtime.getRuntime().maxMemory());
+    try (ExecutorService workers = Executors.newFixedThreadPool(count)) {
       Queue<Future<T>> running = new ArrayDeque<>();
       try {
         while (runs.hasNext() || !running.isEmpty()) {
-          if (runs.hasNext() && running.size() < WAITING_PER_CORE * cores) {
+          if (runs.hasNext() && running.size() < WAITING_PER_WORKER * count) {
             running.add(workers.submit(runs.next()));
           } else {
             listener.accept(running.remove().get());
