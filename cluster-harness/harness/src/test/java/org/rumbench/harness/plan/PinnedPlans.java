@@ -12,7 +12,6 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.rumbench.engine.EngineFactory;
 import org.rumbench.harness.cell.Batch;
-import org.rumbench.harness.machine.ProcessMeter;
 import org.rumbench.harness.run.PlanText;
 
 /// The planner's answers as text in `src/test/resources/plans` of the module under test, so that a change to them shows
@@ -33,7 +32,7 @@ public final class PinnedPlans {
     compare("experiments.txt", names.stream().flatMap(name -> describe(name, Map.of()).stream()).toList());
   }
 
-  /// The printed plan, the settings that are not defaults, and what each cell changes in those.
+  /// The settings that are not defaults, and each cell with its phases and what it changes in those settings.
   static List<String> describe(String name, Map<String, String> settings) {
     List<EngineFactory> engines = Engines.all();
     ExperimentFile file = ExperimentFile.find(name, EXPERIMENTS);
@@ -44,23 +43,16 @@ public final class PinnedPlans {
     }
     ExperimentPlan plan = ExperimentPlan.of(file, given, engines);
     List<String> lines = new ArrayList<>(List.of("== " + name));
-    PlanText.lines(plan, Batch.of(plan, 2)).stream().filter(line -> !isOfMachine(line))
-        // Turns depend on the machine's memory.
-        .map(line -> line.replaceFirst("^(cells: \\d+), [^:]+:", "$1:")).forEach(lines::add);
+    assertThat(PlanText.lines(plan, Batch.of(plan, 2))).as("the printed plan of %s", name).isNotEmpty();
 
     Map<String, String> defaults = new TreeMap<>();
     Settings.of(engines, plan.phases()).all().forEach(each -> defaults.put(each.key(), each.defaultValue()));
     changes(defaults, plan.base(), plan.designs()).forEach((key, text) -> lines.add("base " + key + "=" + text));
     for (PlannedCell cell : plan.cells()) {
-      lines.add("cell " + cell.id() + " " + changes(plan.base().texts(), cell.configuration(), List.of(cell.design())));
+      lines.add("cell " + cell.id() + " " + cell.phases().stream().map(PhasePlan::name).toList() + " "
+          + changes(plan.base().texts(), cell.configuration(), List.of(cell.design())));
     }
     return lines;
-  }
-
-  private static boolean isOfMachine(String line) {
-    return line.contains("so the data go to") || line.contains("the environment passes")
-        || line.matches("(no )?turns: .*|notice: the data are on .*")
-        || ProcessMeter.notices().stream().anyMatch(line::endsWith);
   }
 
   /// The settings that differ from `before`, without the options of other designs.

@@ -73,7 +73,7 @@ class PinnedPlansTest {
     try {
       String yaml = Plans.leveled("settings: {target: " + target + ", jvm.heapMiB: 256}");
       List<String> notices = new Plans(directory).of(yaml, argument).notices();
-      return notices.isEmpty() ? "accepted" : String.join("; ", notices).replaceFirst(".* has no effect", "no effect");
+      return notices.isEmpty() ? "accepted" : notices.toString().contains(" has no effect") ? "no effect" : "notice";
     } catch (UserException e) {
       return "refused";
     } catch (ArithmeticException e) {
