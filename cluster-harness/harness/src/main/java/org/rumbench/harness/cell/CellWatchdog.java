@@ -20,6 +20,8 @@ import org.rumbench.storage.fault.KilledDiskException;
 final class CellWatchdog implements Thread.UncaughtExceptionHandler, AutoCloseable {
   /// How long an aborted cell may take to store what it has measured, and to stop its nodes.
   private static final long GRACE_SECONDS = 3;
+  /// A JVM that loads its classes on a busy machine shows no progress for several seconds.
+  static final long MIN_START_SECONDS = 15;
   private static final long POLL_MILLIS = 500;
   private static final int SHOWN_FRAMES = 12;
 
@@ -56,15 +58,20 @@ final class CellWatchdog implements Thread.UncaughtExceptionHandler, AutoCloseab
   private void watch() {
     long idleSeconds = 0;
     long failedSeconds = 0;
+    long allowedSeconds = Math.max(limitSeconds, MIN_START_SECONDS);
     while (!await(woken, TimeUnit.SECONDS.toMillis(1))) {
-      idleSeconds = run.activity().take() ? 0 : idleSeconds + 1;
+      idleSeconds++;
+      if (run.activity().take()) {
+        idleSeconds = 0;
+        allowedSeconds = limitSeconds;
+      }
       Optional<String> engineFailure = run.activity().engineFailure();
       if (engineFailure.isPresent()) {
         if (++failedSeconds > GRACE_SECONDS) {
           abort(engineFailure.get(), List.of());
         }
-      } else if (limitSeconds > 0 && idleSeconds >= limitSeconds) {
-        abortHang();
+      } else if (limitSeconds > 0 && idleSeconds >= allowedSeconds) {
+        abortHang(idleSeconds);
       }
     }
     if (!await(closed, TimeUnit.SECONDS.toMillis(GRACE_SECONDS))) {
@@ -78,8 +85,8 @@ final class CellWatchdog implements Thread.UncaughtExceptionHandler, AutoCloseab
     }
   }
 
-  private void abortHang() {
-    String reason = "no operation and no background work completed for " + limitSeconds + " s in phase "
+  private void abortHang(long idleSeconds) {
+    String reason = "no operation and no background work completed for " + idleSeconds + " s in phase "
         + run.present().phase() + "; if the engine is that slow, raise " + Settings.HANG_SECONDS;
     abort(reason, Arrays.stream(driver.getStackTrace()).limit(SHOWN_FRAMES).map(frame -> "\tat " + frame).toList());
   }

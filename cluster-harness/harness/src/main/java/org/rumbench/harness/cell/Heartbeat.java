@@ -10,7 +10,7 @@ import org.rumbench.harness.plan.Settings;
 /// It counts the parent's own waits, so that a suspended job or machine is not taken for a frozen JVM.
 final class Heartbeat {
   /// A JVM prints nothing while it starts, which takes seconds on a busy machine.
-  private static final long MIN_TIMEOUT_SECONDS = 10;
+  private static final long MIN_TIMEOUT_SECONDS = CellWatchdog.MIN_START_SECONDS;
 
   private final long timeoutSeconds;
   private final AtomicLong silentSeconds = new AtomicLong();

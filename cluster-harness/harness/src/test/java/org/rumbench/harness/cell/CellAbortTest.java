@@ -32,8 +32,7 @@ import org.rumbench.result.RunStore;
 /// No thread of a cell or node dies in silence, and no cell hangs. The phase is far longer than a test's timeout.
 @Timeout(240)
 class CellAbortTest {
-  /// The start of a cell's JVM is no progress, and takes several seconds on a busy machine.
-  private static final int HANG_SECONDS = 15;
+  private static final int HANG_SECONDS = 6;
   private static final String EXPERIMENT = """
       designs: [faulty]
       settings:
