@@ -53,8 +53,8 @@ record SweepCurve(Metric metric, LineChart.Axis axis, List<LineChart.Series> ser
         for (String value : values) {
           SortedMap<String, String> point = new TreeMap<>(others);
           point.put(key, value);
-          Optional<CellSummary> summary =
-              view.at(point).stream().filter(each -> each.design().equals(design)).findFirst();
+          Optional<CellSummary> summary = view.summaries().stream()
+              .filter(each -> each.design().equals(design) && each.sweep().equals(point)).findFirst();
           double x = positions.at(value);
           OptionalDouble forecast = summary.map(each -> metric.forecast(each.shown())).orElse(OptionalDouble.empty());
           if (forecast.isPresent()) {
