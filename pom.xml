@@ -407,6 +407,9 @@
           <compilerArgs>
             <!-- For a forked javac: a module is compiled before C2 has paid for itself. -->
             <arg>-J-XX:TieredStopAtLevel=1</arg>
+            <!-- Its launcher starts with a heap of 8 MiB. -->
+            <arg>-J-Xms512m</arg>
+            <arg>-J-XX:+UseSerialGC</arg>
           </compilerArgs>
         </configuration>
       </plugin>
