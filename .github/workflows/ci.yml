@@ -21,6 +21,16 @@ concurrency:
 
 jobs:
   test:
+    name: ${{ matrix.name }}
+    # Together the jobs run every test once.
+    strategy:
+      fail-fast: false
+      matrix:
+        include:
+          - {name: guards and quarter 0, arguments: -Drotation=0 -DlongTests=rotate}
+          - {name: quarter 1, arguments: --quarter 1}
+          - {name: quarter 2, arguments: --quarter 2}
+          - {name: quarter 3, arguments: --quarter 3}
     runs-on: ubuntu-latest
     timeout-minutes: ${{ contains(fromJSON('["schedule", "workflow_dispatch"]'), github.event_name) && 300 || 90 }}
     # Debian 12 packages Chromium with its driver, Java 17 for Cassandra, and Maven 3.8, the oldest that we support.
@@ -58,9 +68,9 @@ jobs:
           key: maven-${{ hashFiles('**/pom.xml') }}
           restore-keys: maven-
       - name: Test with seed offset ${{ env.OFFSET }}
-        run: .ci/run --strict ${{ contains(fromJSON('["schedule", "workflow_dispatch"]'), github.event_name) && '--nightly' || '' }} "-Dseeds.offset=$OFFSET"
+        run: .ci/run --strict ${{ contains(fromJSON('["schedule", "workflow_dispatch"]'), github.event_name) && '--nightly' || '' }} ${{ matrix.arguments }} "-Dseeds.offset=$OFFSET"
       - if: failure()
         uses: actions/upload-artifact@v7
         with:
-          name: test-reports
+          name: test-reports-${{ strategy.job-index }}
           path: "**/target/surefire-reports"

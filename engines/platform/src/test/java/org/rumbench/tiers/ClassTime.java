@@ -31,7 +31,6 @@ record ClassTime(String name, double seconds, double untaggedSeconds, double dee
 
   /// The time of its tests that rotate; 0 if none do.
   double rotatingSeconds() {
-    double deepTierSeconds = deepSeconds + (isSlow() ? untaggedSeconds : 0);
-    return deepTierSeconds > MAX_UNROTATED_SECONDS ? deepTierSeconds : 0;
+    return deepSeconds > MAX_UNROTATED_SECONDS ? deepSeconds : 0;
   }
 }

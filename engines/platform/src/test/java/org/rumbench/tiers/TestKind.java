@@ -12,7 +12,7 @@ import org.rumbench.runtime.Rotation;
 
 /// How the time of its class affects a test.
 enum TestKind {
-  /// In the default tier, unless these tests of its class are slow together.
+  /// In the default tier, unless these tests of its class are slow together. Never rotates.
   UNTAGGED,
   /// Rotates if the deep tests of its class are slow together.
   DEEP,
@@ -26,7 +26,7 @@ enum TestKind {
       "LeveledContract", "SizeTieredContract", "BitcaskContract", "WisckeyContract",
       "Chaos", "Scenario", "FixedScenarios", "RegressionSchedule",
       "\\w*Golden\\w*", "KeptStore", "ViewFile", "HintFormat", "CorruptRanges", "NodeFile", "RunInputs", "Trace",
-      "\\w+Api", "PinnedPlans", "HouseRules", "Tiers",
+      "\\w+Lincheck", "\\w+Api", "PinnedPlans", "StoredDurations", "HouseRules", "Tiers",
       "QuickstartTurns", "ReportInBrowser", "PublishedResults", "PublishedRun");
   private static final Pattern PINNED_CLASSES = Pattern.compile(".*\\.(" + String.join("|", PINNED_NAMES) + ")Test");
   private static final String GOLDEN_CONTRACT = "everyStoreOfEarlierBuildsOpens";

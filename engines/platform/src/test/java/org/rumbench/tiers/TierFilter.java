@@ -3,6 +3,8 @@ package org.rumbench.tiers;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.platform.engine.FilterResult;
 import org.junit.platform.engine.TestDescriptor;
@@ -18,9 +20,13 @@ public final class TierFilter implements PostDiscoveryFilter {
   /// Tests that `-Dtest` names run whatever their time.
   public TierFilter() throws IOException {
     String list = System.getProperty("testTimes");
-    tiers = new Tiers(list == null || System.getProperty("test") != null ? List.of() : Tiers.read(Path.of(list)));
-    selection = new Tiers.Selection(
-        System.getProperty("testTier", "").equals("deep"), Rotation.quarter(), Boolean.getBoolean("rotation.only"));
+    tiers = list == null || System.getProperty("test") != null
+        ? new Tiers(List.of(), Set.of())
+        : new Tiers(Tiers.read(Path.of(list)), Tiers.readLongClasses(Path.of(list)));
+    Optional<Set<String>> changed = Optional.ofNullable(System.getProperty("longTests"))
+        .filter(names -> !names.equals("rotate")).map(names -> Set.copyOf(List.of(names.split(",", -1))));
+    selection = new Tiers.Selection(System.getProperty("testTier", "").equals("deep"), Rotation.quarter(),
+        Boolean.getBoolean("rotation.only"), changed);
   }
 
   TierFilter(Tiers tiers, Tiers.Selection selection) {

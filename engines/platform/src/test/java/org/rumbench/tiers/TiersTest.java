@@ -10,10 +10,12 @@ import java.util.ArrayList;
 import java.util.DoubleSummaryStatistics;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
@@ -52,8 +54,12 @@ final class TiersTest {
         }
       }
       times.removeIf(time -> !SOURCES.containsKey(time.name()));
-      Files.writeString(LIST, new Tiers(times).text());
+      Files.writeString(LIST, tiers(times).text());
     }
+  }
+
+  private static Tiers tiers(List<ClassTime> times) throws IOException {
+    return new Tiers(times, Tiers.readLongClasses(LIST));
   }
 
   private static List<Path> modules() throws IOException {
@@ -77,12 +83,12 @@ final class TiersTest {
 
   @Test
   void theListFollowsFromItsTimes() throws IOException {
-    assertThat(LIST).as("run TiersTest with -Drewrite").hasContent(new Tiers(Tiers.read(LIST)).text());
+    assertThat(LIST).as("run TiersTest with -Drewrite").hasContent(tiers(Tiers.read(LIST)).text());
   }
 
   @Test
   void everyTestRunsInAllQuartersOrRotatesInOne() throws IOException {
-    Tiers tiers = new Tiers(Tiers.read(LIST));
+    Tiers tiers = tiers(Tiers.read(LIST));
     assertThat(SOURCES).containsKey(getClass().getName());
     for (String name : SOURCES.keySet()) {
       for (TestKind kind : List.of(TestKind.UNTAGGED, TestKind.DEEP, TestKind.PINNED)) {
@@ -109,8 +115,9 @@ final class TiersTest {
 
   @Test
   void theQuartersTakeEquallyLong() throws IOException {
-    List<ClassTime> times = Tiers.read(LIST);
-    Tiers tiers = new Tiers(times);
+    Set<String> longClasses = Tiers.readLongClasses(LIST);
+    List<ClassTime> times = Tiers.read(LIST).stream().filter(time -> !longClasses.contains(time.name())).toList();
+    Tiers tiers = tiers(Tiers.read(LIST));
     DoubleSummaryStatistics seconds = IntStream.range(0, Rotation.QUARTERS)
         .mapToDouble(quarter -> times.stream()
             .filter(time -> quartersOf(tiers, time.name(), TestKind.DEEP, true).contains(quarter))
@@ -123,17 +130,68 @@ final class TiersTest {
   @Test
   void theTimeOfAClassDecidesWhatLeavesTheDefaultTierAndWhatRotates() {
     Tiers tiers = new Tiers(List.of(
-        new ClassTime("Slow", 10, 10, 0), new ClassTime("Mixed", 61, 1, 60), new ClassTime("Long", 20, 10, 10)));
+        new ClassTime("Slow", 10, 10, 0), new ClassTime("Mixed", 61, 1, 60), new ClassTime("Long", 60, 40, 20)),
+        Set.of());
 
     assertThat(Stream.of("Slow", "Mixed", "Long", "New"))
         .filteredOn(name -> tiers.includes(DEFAULT_TIER, name, TestKind.UNTAGGED)).containsExactly("Mixed", "New");
     assertThat(quartersOf(tiers, "Slow", TestKind.UNTAGGED, false)).hasSize(4);
     assertThat(quartersOf(tiers, "Mixed", TestKind.UNTAGGED, false)).hasSize(4);
     assertThat(quartersOf(tiers, "Mixed", TestKind.DEEP, false)).containsExactly(0);
-    assertThat(quartersOf(tiers, "Long", TestKind.UNTAGGED, false)).containsExactly(1);
+    assertThat(quartersOf(tiers, "Long", TestKind.UNTAGGED, false)).hasSize(4);
+    assertThat(quartersOf(tiers, "Long", TestKind.DEEP, false)).containsExactly(1);
     assertThat(quartersOf(tiers, "Long", TestKind.PINNED, false)).hasSize(4);
     assertThat(quartersOf(tiers, "Long", TestKind.SELF_ROTATING, true)).hasSize(4);
     assertThat(quartersOf(tiers, "New", TestKind.DEEP, false)).hasSize(4);
+  }
+
+  @Test
+  void aLongClassRunsWhenItsCodeHasChangedOrAllQuartersRun() {
+    Tiers tiers = new Tiers(List.of(new ClassTime("Hosts", 500, 1, 499)), Set.of("Hosts"));
+
+    for (int quarter = 0; quarter < Rotation.QUARTERS; quarter++) {
+      assertThat(tiers.includes(afterChange(OptionalInt.of(quarter), "Hosts"), "Hosts", TestKind.DEEP)).isTrue();
+      assertThat(tiers.includes(afterChange(OptionalInt.of(quarter), "Other"), "Hosts", TestKind.DEEP)).isFalse();
+      assertThat(tiers.includes(afterChange(OptionalInt.of(quarter), "Other"), "Hosts", TestKind.UNTAGGED)).isTrue();
+    }
+    assertThat(tiers.includes(afterChange(OptionalInt.empty(), "Other"), "Hosts", TestKind.DEEP)).isTrue();
+    assertThat(quartersOf(tiers, "Hosts", TestKind.DEEP, true)).hasSize(1);
+  }
+
+  private static Tiers.Selection afterChange(OptionalInt quarter, String changed) {
+    return new Tiers.Selection(true, quarter, false, Optional.of(Set.of(changed)));
+  }
+
+  /// After a rename, no change would run the class.
+  @Test
+  void everyLongClassAndEachOfItsPathsExists() throws IOException {
+    assertThat(SOURCES.keySet()).containsAll(Tiers.readLongClasses(LIST));
+    List<String> files = new ArrayList<>();
+    for (Path module : modules()) {
+      filesBelow(module.resolve("src/main")).forEach(file -> files.add(CHECKOUT.relativize(file).toString()));
+      files.add(CHECKOUT.relativize(module.resolve("pom.xml")).toString());
+    }
+    filesBelow(CHECKOUT.resolve("workloads/experiments")).forEach(file -> files.add(file.toString()));
+    for (String line : Files.readAllLines(LIST.resolveSibling("long-tests.tsv"))) {
+      for (String path : line.startsWith("#") ? new String[0] : line.split("\t", -1)[2].split(" ", -1)) {
+        Pattern pattern = Pattern.compile(path.replace("*", ".*"));
+        assertThat(files.stream().anyMatch(pattern.asMatchPredicate())).as("a file matches %s", path).isTrue();
+      }
+    }
+  }
+
+  @Test
+  void noGuardRotates() throws IOException {
+    Tiers tiers = tiers(Tiers.read(LIST));
+    String guards = ".*(Lincheck|Golden\\w*|Api|\\.(Leveled|SizeTiered|Bitcask|Wisckey)Contract)Test";
+
+    for (String name : SOURCES.keySet()) {
+      assertThat(quartersOf(tiers, name, TestKind.UNTAGGED, false)).as(name).hasSize(4);
+      if (name.matches(guards)) {
+        TestKind kind = TestKind.of(ClassSource.from(name), Set.of(TestTag.create("deep")));
+        assertThat(quartersOf(tiers, name, kind, false)).as(name).hasSize(4);
+      }
+    }
   }
 
   @Test
@@ -146,20 +204,28 @@ final class TiersTest {
 
   @Test
   void junitFindsEachTestOfARotatingClassInExactlyOneQuarter() {
-    List<String> names = List.of("org.rumbench.runtime.RotationTest", "org.rumbench.storage.system.DirectoryLockTest");
-    Tiers tiers = new Tiers(names.stream().map(name -> new ClassTime(name, 20, 20, 0)).toList());
+    List<String> names = List.of("org.rumbench.storage.sim.CloudVolumeTest");
+    Tiers tiers = new Tiers(names.stream().map(name -> new ClassTime(name, 20, 0, 20)).toList(), Set.of());
 
     assertThat(IntStream.range(0, Rotation.QUARTERS)
         .mapToObj(quarter -> new TierFilter(tiers, new Tiers.Selection(true, OptionalInt.of(quarter), false)))
         .flatMap(filter -> discovered(names, filter).stream()))
         .isNotEmpty().containsExactlyInAnyOrderElementsOf(discovered(names));
+  }
+
+  @Test
+  void junitFindsNoTestOfASlowClassInTheDefaultTier() {
+    List<String> names = List.of("org.rumbench.runtime.RotationTest");
+    Tiers tiers = new Tiers(List.of(new ClassTime(names.getFirst(), 20, 20, 0)), Set.of());
+
     assertThat(discovered(names, new TierFilter(tiers, DEFAULT_TIER))).isEmpty();
   }
 
   @Test
   void aScanWithoutTheListKeepsTheClassesThatMayRotate() {
     List<String> names = List.of("org.rumbench.runtime.RotationTest");
-    TierFilter filter = new TierFilter(new Tiers(List.of()), new Tiers.Selection(false, OptionalInt.of(0), true));
+    TierFilter filter =
+        new TierFilter(new Tiers(List.of(), Set.of()), new Tiers.Selection(false, OptionalInt.of(0), true));
 
     assertThat(discovered(names, filter)).isNotEmpty().isEqualTo(discovered(names));
   }

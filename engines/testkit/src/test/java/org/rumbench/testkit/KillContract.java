@@ -9,7 +9,6 @@ import java.util.PrimitiveIterator;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.rumbench.runtime.Rotation;
 import org.rumbench.testkit.kill.HeldBackFactory;
 import org.rumbench.testkit.kill.OnTheBuildsDisk;
 import org.rumbench.testkit.kill.system.KillCheck;
@@ -39,10 +38,8 @@ public interface KillContract extends TestedDesign {
   /// The same check finds the design when what it appends stays in the process until a sync.
   @Test
   @Tag("deep")
-  @Tag(Rotation.TAG)
   default void appendsThatStayInTheProcessAreFoundByKillingIt(
       @TempDir(factory = OnTheBuildsDisk.class) Path directory) {
-    Rotation.assumeQuarter(factory().name().hashCode());
     KillCheck check = new KillCheck(HeldBackFactory.over(KillCheck.sized(factory())), directory);
     assertThatExceptionOfType(Violation.class)
         .isThrownBy(() -> {

@@ -7,14 +7,11 @@ import org.junit.jupiter.api.extension.BeforeAllCallback;
 import org.junit.jupiter.api.extension.BeforeEachCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
 
-/// Keeps JVMs for cells and nodes out of the default tier, except in the tests of [#ALLOWED]. Before each test, it
-/// tells the [TestCellLauncher] whether the test may start them. JUnit finds it as a service.
+/// Keeps JVMs for cells and nodes out of the default tier. Before each test, it tells the [TestCellLauncher]
+/// whether the test may start them. JUnit finds it as a service.
 public final class JvmGuard implements BeforeAllCallback, BeforeEachCallback {
   /// The tag of a test whose cells need separate JVMs: for signals, the profiler, kernel counters or native code.
   public static final String FORKS = "forks";
-
-  /// The tests of the default tier whose cells may start JVMs. Keep it to three.
-  private static final Set<String> ALLOWED = Set.of("QuickstartTurnsTest.theQuickstartTakesTurns");
 
   /// Their tests are not in the default tier.
   private static final Set<String> SLOW_TAGS = Set.of("deep", "server");
@@ -31,7 +28,7 @@ public final class JvmGuard implements BeforeAllCallback, BeforeEachCallback {
   }
 
   private static void configure(ExtensionContext context, String test) {
-    boolean isAllowed = context.getTags().stream().anyMatch(SLOW_TAGS::contains) || ALLOWED.contains(test);
+    boolean isAllowed = context.getTags().stream().anyMatch(SLOW_TAGS::contains);
     boolean isForking = context.getTags().contains(FORKS);
     assertThat(isForking && !isAllowed).as("%s starts JVMs; tag it deep, or run its cells in this JVM", test).isFalse();
     TestCellLauncher.configure(isForking, isAllowed);

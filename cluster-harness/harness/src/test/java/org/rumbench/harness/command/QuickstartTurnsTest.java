@@ -22,7 +22,7 @@ import org.rumbench.result.RunChecks;
 import org.rumbench.result.RunRecord;
 import org.rumbench.result.RunStore;
 
-/// The default tier's run in turns: a shortened quickstart, with a JVM for each design and for the floor.
+/// A run in turns: a shortened quickstart, with a JVM for each design and for the floor.
 class QuickstartTurnsTest {
   private static final List<String> SHORT = List.of(
       "engines=leveled,bitcask", "turns=on", "workload.records=300", "workload.overwrites=0",
@@ -30,6 +30,7 @@ class QuickstartTurnsTest {
       "max.seconds=1", "run.seconds=1", "run.commonShare=0.05");
 
   @Test
+  @Tag("deep")
   @Tag(JvmGuard.FORKS)
   @EnabledOnOs(OS.LINUX)
   void theQuickstartTakesTurns(@TempDir Path directory) throws IOException {
