@@ -86,10 +86,10 @@ final class Stalls {
     String applied;
     do {
       applied = backlog;
-      if (applied == null) {
-        account.end();
-      } else {
+      if (applied != null) {
         account.begin(applied);
+      } else if (pressure <= 0 || account.isBlocked()) { // Each sample of the metrics would cut a delay short.
+        account.end();
       }
     } while (!Objects.equals(applied, backlog));
   }

@@ -12,6 +12,8 @@ import org.rumbench.engine.EngineMetrics;
 ///
 /// If another thread can remove the cause concurrently, check it again after [#begin]: its [#end] may have come first.
 public final class StallAccount {
+  private static final long ANY = -1;
+
   private final EngineContext context;
   private final List<String> causes;
   private final long[] counts;
@@ -23,6 +25,8 @@ public final class StallAccount {
   private boolean isStopped;
   /// Whether the stall in progress ends by a timer.
   private boolean isDelay;
+  /// Counts the stalls, so that a timer ends only the delay for which it was set.
+  private long stallNumber;
 
   /// `causes` name the rows of [EngineMetrics.Stalls#causes]; none for a design that does not distinguish causes.
   public StallAccount(EngineContext context, String... causes) {
@@ -40,24 +44,28 @@ public final class StallAccount {
   /// Begins a stall unless one is in progress; it replaces a [WriteThrottle]'s delay. `reason` is the text that users
   /// see.
   public void begin(int causeIndex, String reason) {
-    finish(true);
+    finish(true, ANY);
     start(causeIndex, reason, false);
   }
 
   /// Begins a stall of at most `delayNanos`, unless one is in progress.
   void delay(int causeIndex, String reason, long delayNanos) {
-    if (start(causeIndex, reason, true)) {
-      context.environment().scheduler().schedule(delayNanos, () -> finish(true));
+    long number = start(causeIndex, reason, true);
+    if (number > 0) {
+      context.environment().scheduler().schedule(delayNanos, () -> finish(true, number));
     }
   }
 
-  private boolean start(int causeIndex, String reason, boolean isTimed) {
+  /// Returns the number of the new stall; 0 if none began.
+  private long start(int causeIndex, String reason, boolean isTimed) {
     EngineEvent began;
+    long number;
     synchronized (this) {
       if (isStalled() || isStopped) {
         isDelay &= isTimed;
-        return false;
+        return 0;
       }
+      number = ++stallNumber;
       isDelay = isTimed;
       counts[causeIndex]++;
       this.causeIndex = causeIndex;
@@ -66,19 +74,19 @@ public final class StallAccount {
       began = new EngineEvent.StallBegan(sinceNanos, reason);
     }
     context.listener().onEvent(began);
-    return true;
+    return number;
   }
 
   /// Ends the stall in progress, if any.
   public void end() {
-    finish(false);
+    finish(false, ANY);
   }
 
-  private void finish(boolean isOnlyDelay) {
+  private void finish(boolean isOnlyDelay, long number) {
     EngineEvent ended;
     List<Runnable> woken;
     synchronized (this) {
-      if (!isStalled() || (isOnlyDelay && !isDelay)) {
+      if (!isStalled() || (isOnlyDelay && !isDelay) || (number != ANY && number != stallNumber)) {
         return;
       }
       long nowNanos = nowNanos();

@@ -48,6 +48,19 @@ class WriteThrottleTest {
   }
 
   @Test
+  void theTimerOfADelayThatWasCutShortDoesNotEndTheNext() {
+    stalls.delay(0, "throttled", 4 * MILLI_NANOS);
+    runtime.runFor(3 * MILLI_NANOS);
+    stalls.end();
+
+    stalls.delay(0, "throttled", 4 * MILLI_NANOS);
+    runtime.runUntilIdle();
+
+    assertThat(stalls.metrics().count()).isEqualTo(2);
+    assertThat((double) stalls.metrics().totalNanos()).isCloseTo(7.0 * MILLI_NANOS, withinPercentage(1));
+  }
+
+  @Test
   void theTimerOfADelayDoesNotEndAStallThatReplacedIt() {
     stalls.delay(0, "throttled", MILLI_NANOS);
     assertThat(stalls.isBlocked()).isFalse();
