@@ -8,6 +8,11 @@ import java.lang.management.ThreadMXBean;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import jdk.jfr.consumer.RecordingFile;
 import one.convert.Arguments;
 import one.convert.JfrToFlame;
 import org.junit.jupiter.api.Test;
@@ -33,6 +38,27 @@ class ProfilerTest {
     assertThat(Files.readString(stacks)).contains("ProfilerTest.firstPhase", "ProfilerTest.secondPhase")
         .doesNotContain("ProfilerTest.pause");
     assertThat(recording).content(StandardCharsets.ISO_8859_1).doesNotContain("java.class.path", "--add-opens");
+  }
+
+  @Test
+  void theJdksReaderFindsTheMethodsOfEachInterval(@TempDir Path directory) throws IOException {
+    Path recording = directory.resolve("phases.jfr");
+    Profiler profiler = Profiler.load();
+    profiler.start();
+    firstPhase();
+    profiler.stopAndAppend(recording);
+    Instant between = Instant.now();
+    profiler.start();
+    secondPhase();
+    profiler.stopAndAppend(recording);
+
+    Map<Boolean, Set<String>> methods = RecordingFile.readAllEvents(recording).stream()
+        .filter(event -> event.getStackTrace() != null)
+        .collect(Collectors.partitioningBy(event -> event.getStartTime().isAfter(between), Collectors.flatMapping(
+            event -> event.getStackTrace().getFrames().stream().map(frame -> frame.getMethod().getName()),
+            Collectors.toSet())));
+    assertThat(methods.get(false)).contains("firstPhase").doesNotContain("secondPhase");
+    assertThat(methods.get(true)).contains("secondPhase").doesNotContain("firstPhase");
   }
 
   private static void firstPhase() {
