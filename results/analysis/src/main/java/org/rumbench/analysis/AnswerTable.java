@@ -195,7 +195,7 @@ public record AnswerTable(List<Column> columns, List<Row> rows, boolean isOfBase
     }
     DrainedThroughput.note(metrics).ifPresent(notes::add);
     if (metrics.stream().anyMatch(metric -> metric.unit().equals("op/s"))) {
-      DriverTime.sentence(run).ifPresent(notes::add);
+      DriverTime.sentence(run).or(() -> HarnessShare.sentence(run)).ifPresent(notes::add);
     }
     if (rows.stream().anyMatch(row -> row.design.equals(FLOOR))) {
       notes.add(FLOOR_NOTE);

@@ -5,8 +5,11 @@ import static org.assertj.core.api.Assertions.within;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.DoubleSummaryStatistics;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.rumbench.result.Cell;
@@ -32,5 +35,22 @@ final class NetCpuTimeTest {
     assertThat(NetCpuTime.micros(run.floor(), cell, max)).as("an older run").isEmpty();
     assertThat(NetCpuTime.micros(floor.at(new TreeMap<>(Map.of("point", "other"))), cell, max)).isEmpty();
     assertThat(NetCpuTime.micros(floor, cell, cell.phase(Phase.RUN).orElseThrow())).as("an open loop").isEmpty();
+  }
+
+  @Test
+  void theCaptionGivesTheHarnessShareAndPointsToTheBareEngineIfItIsLarge() throws IOException {
+    RunRecord run = RunFixture.write(new RunStore(root), RunFixture.Plan.small()).record();
+    DoubleSummaryStatistics micros = CellSummary.of(run).stream()
+        .mapToDouble(each -> each.estimate(Metric.CPU_PER_OPERATION).orElseThrow().median()).summaryStatistics();
+
+    assertThat(caption(run, micros.getMin() / 2)).contains("50 % of the CPU time per operation", "target=engine");
+    assertThat(caption(run, micros.getMin() / 10)).contains("10 % of the CPU time").doesNotContain("target=engine");
+    assertThat(caption(run, null)).as("an older run").doesNotContain("CPU time");
+  }
+
+  private static String caption(RunRecord run, @Nullable Double floorMicros) {
+    RunRecord changed = new RunRecord(
+        1, "r", run.provenance(), run.experiment(), run.floor().withProcessorMicros(floorMicros), run.cells(), "");
+    return RunAnswer.of(changed, List.of()).table().caption();
   }
 }
