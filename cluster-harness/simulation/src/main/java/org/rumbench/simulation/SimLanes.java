@@ -13,7 +13,7 @@ import org.rumbench.runtime.sim.SimRuntime;
 /// different lanes interleave by seed. Lane 0 takes all writes, the others the reads; a single lane takes both.
 final class SimLanes implements Lanes {
   /// One lane and what waits in it.
-  private record Lane(Scheduler scheduler, Queue<LaneTask> tasks) {}
+  private record Lane(int index, Scheduler scheduler, Queue<LaneTask> tasks) {}
 
   private final Scheduler node;
   private final List<Lane> lanes = new ArrayList<>();
@@ -22,7 +22,7 @@ final class SimLanes implements Lanes {
   SimLanes(SimRuntime runtime, String owner, int count) {
     node = runtime.environment(owner).scheduler();
     for (int i = 0; i < count; i++) {
-      lanes.add(new Lane(runtime.environment(owner + "/lane-" + i).scheduler(), new ArrayDeque<>()));
+      lanes.add(new Lane(i, runtime.environment(owner + "/lane-" + i).scheduler(), new ArrayDeque<>()));
     }
   }
 
@@ -38,8 +38,7 @@ final class SimLanes implements Lanes {
     return lanes.size() > 2;
   }
 
-  @Override
-  public int laneOf(long keyHash, LaneTask task) {
+  private int laneOf(long keyHash, LaneTask task) {
     boolean isFirst = task.isWrite() || lanes.size() == 1;
     return isFirst ? 0 : 1 + (int) Long.remainderUnsigned(keyHash, lanes.size() - 1);
   }
@@ -47,6 +46,7 @@ final class SimLanes implements Lanes {
   private void runNext(Lane lane) {
     LaneTask task = lane.tasks().poll();
     if (task != null) {
+      task.onTaken(lane.index());
       task.run();
       node.execute(task::onRan);
     }

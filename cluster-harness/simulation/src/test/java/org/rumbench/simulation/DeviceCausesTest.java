@@ -93,7 +93,7 @@ class DeviceCausesTest {
 
   private TaskTrace read() {
     TaskTrace trace = node.beginTask();
-    trace.onSubmitted(0);
+    trace.onTaken(0);
     runtime.environment("node/lane-0").scheduler().execute(() -> {
       trace.enterEngine();
       file.read(0, oneByte, 0, 1, IoPurpose.USER_READ);

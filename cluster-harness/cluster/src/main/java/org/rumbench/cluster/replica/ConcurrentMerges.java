@@ -30,7 +30,7 @@ final class ConcurrentMerges {
     if (key == null) {
       key = new KeyWrites(task);
       keys.put(task.keyHash(), key);
-      replica.submit(task.keyHash(), key, task.trace); // I1
+      replica.submit(task.keyHash(), key); // I1
       return;
     }
     key.inFlight++;
@@ -68,6 +68,11 @@ final class ConcurrentMerges {
     @Override
     public boolean isWrite() {
       return false;
+    }
+
+    @Override
+    public void onTaken(int laneIndex) {
+      first.onTaken(laneIndex);
     }
 
     @Override

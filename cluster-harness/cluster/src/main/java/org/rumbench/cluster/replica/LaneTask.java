@@ -5,10 +5,8 @@ public interface LaneTask {
   /// Whether it writes: an engine takes writes from one lane only.
   boolean isWrite();
 
-  /// Whether it is a read that may overtake other reads of its key, and so may take any read lane.
-  default boolean isUnordered() {
-    return false;
-  }
+  /// On a lane that is not the owner's loop, just before [#run].
+  default void onTaken(int laneIndex) {}
 
   /// The work, on the lane. May block for I/O where the lane is a thread; throws nothing that [#onRan] should see.
   void run();

@@ -25,7 +25,7 @@ import org.rumbench.storage.StorageException;
 ///
 /// No other write of the key comes between read and write, so no two events get the same number: either both run on
 /// the one write lane, or [ConcurrentMerges] keeps the key's other writes behind it. A write that the engine has
-/// refused with a stall reads again, because it may have been overtaken.
+/// refused with a stall reads again.
 final class MergeTask extends WriteTask {
   /// A task with larger buffers is not used again: few keys have many siblings.
   private static final int MOST_KEPT_BYTES = 64 * 1024;

@@ -56,8 +56,8 @@ final class ReadTask implements LaneTask {
   }
 
   @Override
-  public boolean isUnordered() {
-    return !isDurable;
+  public void onTaken(int laneIndex) {
+    trace.onTaken(laneIndex);
   }
 
   @Override

@@ -212,13 +212,12 @@ public final class Replica {
       answerValue(sink, task.requestId(), ReplicaStatus.OVERLOADED, "");
     } else {
       task.trace = beginTrace();
-      submit(task.keyHash(), task, task.trace);
+      submit(task.keyHash(), task);
     }
   }
 
-  void submit(long keyHash, LaneTask task, TaskTrace trace) {
+  void submit(long keyHash, LaneTask task) {
     underWay++;
-    trace.onSubmitted(lanes.laneOf(keyHash, task));
     lanes.submit(keyHash, task);
   }
 
@@ -331,7 +330,7 @@ public final class Replica {
         answerPage(sink, task.requestId(), ReplicaStatus.OVERLOADED, "");
       } else {
         task.trace = beginTrace();
-        submit(Long.hashCode(task.requestId()), task, task.trace); // A page has no key; any read lane will do.
+        submit(Long.hashCode(task.requestId()), task); // A page has no key; any read lane will do.
       }
     }
   }

@@ -53,6 +53,11 @@ final class ScanTask implements LaneTask {
   }
 
   @Override
+  public void onTaken(int laneIndex) {
+    trace.onTaken(laneIndex);
+  }
+
+  @Override
   public void run() {
     if (replica.nanos() - deadlineNanos > 0) {
       status = ReplicaStatus.EXPIRED;

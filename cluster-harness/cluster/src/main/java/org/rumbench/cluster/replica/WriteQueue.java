@@ -1,6 +1,8 @@
 package org.rumbench.cluster.replica;
 
 import java.util.ArrayDeque;
+import java.util.Comparator;
+import java.util.PriorityQueue;
 import org.rumbench.cluster.ClusterConfig;
 import org.rumbench.cluster.message.ReplicaAck;
 import org.rumbench.cluster.message.ReplicaStatus;
@@ -15,7 +17,9 @@ import org.rumbench.cluster.version.VersionMode;
 
 /// The write path of a [Replica]: admits writes, parks them while the engine stalls, and acknowledges each once.
 ///
-/// Parked writes are retried in order, and newer writes wait behind them. Belongs to the node's loop.
+/// Writes reach the engine in the order in which they were enqueued. Once it stalls one, the write lane returns all
+/// that follow without trying them. When all are back and the engine is writable, they resume together. Belongs to the
+/// node's loop.
 final class WriteQueue {
   private final Replica replica;
   private final RequestCounts counts;
@@ -24,12 +28,21 @@ final class WriteQueue {
   private final VersionMode mode;
   private final int mostStateBytes;
   private final ArrayDeque<WriteTask> freeWrites = new ArrayDeque<>();
-  private final ArrayDeque<WriteTask> parked = new ArrayDeque<>();
+  private final PriorityQueue<WriteTask> parked = new PriorityQueue<>(Comparator.comparingLong(task -> task.sequence));
   private final ConcurrentMerges reading;
   private final ReplicaAck ack = new ReplicaAck();
-  /// Whether a parked write is being tried again, and whether the engine was asked to report when it is writable.
-  private boolean isRetrying;
+  private final int maxWindow;
+  /// How many parked writes may be on the lane. It shrinks with each that stalls again and grows with each accepted
+  /// write, so that a throttled engine is not offered the whole backlog after every delay.
+  private int window;
+  private int onLane;
+  private int retriesOnLane;
+  private long sequence;
+  /// From the return of a stalled write until writes resume.
+  private boolean isStalled;
   private boolean isAwaitingWritable;
+  /// Set by the write lane, and cleared by the loop while no write is on the lane.
+  volatile boolean isLaneStalled;
   private boolean isDraining;
   private int barriers;
   private int admitted;
@@ -45,6 +58,8 @@ final class WriteQueue {
     this.unsynced = unsynced;
     this.versions = versions;
     this.reading = new ConcurrentMerges(replica, this::enqueue);
+    this.maxWindow = config.limits().maxQueuedRequests();
+    this.window = maxWindow;
     this.mode = config.versionMode();
     this.mostStateBytes = MergeTask.mostStateBytes(config.quorums().replicas());
   }
@@ -142,7 +157,8 @@ final class WriteQueue {
   }
 
   private void enqueue(WriteTask task) {
-    if (parked.isEmpty() && !isRetrying) {
+    task.sequence = ++sequence;
+    if (parked.isEmpty() && !isStalled) {
       submit(task);
     } else {
       park(task);
@@ -150,8 +166,9 @@ final class WriteQueue {
   }
 
   private void submit(WriteTask task) {
+    onLane++;
     unsynced.begun(task);
-    replica.submit(task.keyHash(), task, task.trace);
+    replica.submit(task.keyHash(), task);
   }
 
   private void refuse(ReplicaWrite message, AnswerSink sink, ReplicaStatus status, String text) {
@@ -173,76 +190,61 @@ final class WriteQueue {
       counts.writeNotDone(status, task.text());
     }
     task.recordLatency();
-    boolean wasRetry = task.isRetry();
     unsynced.ended(task, status == ReplicaStatus.FAILED && task.isShown());
     task.describe(status, ack);
     answerAck(task.takeSink(), task.requestId(), status, task.text());
     recycle(task);
-    if (wasRetry) {
-      isRetrying = false;
-      drain();
-    }
   }
 
-  /// The engine has taken the write; those that wait after it need not wait for its sync.
-  void onWritePending(WriteTask task) {
-    if (task.isRetry()) {
-      task.setRetry(false);
-      isRetrying = false;
-      drain();
+  /// A write is back from the lane. [#resume] must follow when its outcome has been handled.
+  void onWriteReturned(WriteTask task, boolean hasStalled) {
+    onLane--;
+    retriesOnLane -= task.wasParked ? 1 : 0;
+    if (!hasStalled) {
+      window = Math.min(maxWindow, window + 1);
+      return;
     }
-  }
-
-  void onWriteStalled(WriteTask task) {
+    window = Math.max(1, window - 1);
     unsynced.ended(task, false);
-    if (task.isRetry()) {
-      isRetrying = false;
-      parked.addFirst(task);
-    } else {
-      park(task);
+    park(task);
+    if (!isStalled) {
+      isStalled = true;
+      awaitWritable();
     }
-    traceStall();
-    awaitWritable();
-  }
-
-  private void traceStall() {
-    replica.traceStall(isRetrying || !parked.isEmpty());
   }
 
   private void park(WriteTask task) {
-    task.setRetry(true);
-    counts.parkedEver++;
-    parked.addLast(task);
+    counts.parkedEver += task.wasParked ? 0 : 1;
+    task.wasParked = true;
+    parked.add(task);
   }
 
   private void awaitWritable() {
-    if (!isAwaitingWritable) {
-      isAwaitingWritable = true;
-      replica.engine().onWritable(() -> {
-        isAwaitingWritable = false;
-        if (replica.isOpen()) {
-          drain();
-        }
-      });
-    }
+    isAwaitingWritable = true;
+    replica.engine().onWritable(() -> {
+      isAwaitingWritable = false;
+      resume();
+    });
   }
 
-  /// Tries parked writes again, oldest first and one at a time, until none is left or the engine stalls again.
-  private void drain() {
-    if (isDraining) {
+  /// Submits parked writes, oldest first, as far as the stall and the window allow.
+  void resume() {
+    if (isDraining || !replica.isOpen() || (!isStalled && parked.isEmpty())) {
       return;
     }
     isDraining = true;
-    while (!isRetrying && !isAwaitingWritable) {
-      dropExpiredHead();
-      WriteTask task = parked.pollFirst();
-      if (task == null) {
-        break;
-      }
-      isRetrying = true;
+    if (isStalled && !isAwaitingWritable && onLane == 0) {
+      isStalled = false;
+      isLaneStalled = false;
+    }
+    dropExpiredHead();
+    while (!isStalled && !parked.isEmpty() && retriesOnLane < window) {
+      WriteTask task = parked.remove();
+      retriesOnLane++;
       task.trace.onWaited(LatencyCause.WRITE_STALL);
       task.restart();
       submit(task);
+      dropExpiredHead();
     }
     isDraining = false;
     traceStall();
@@ -253,8 +255,8 @@ final class WriteQueue {
       return;
     }
     long now = replica.nanos();
-    for (WriteTask task = parked.peekFirst(); task != null && task.isExpired(now); task = parked.peekFirst()) {
-      parked.removeFirst();
+    for (WriteTask task = parked.peek(); task != null && task.isExpired(now); task = parked.peek()) {
+      parked.remove();
       task.trace.onWaited(LatencyCause.WRITE_STALL);
       task.recordLatency();
       counts.writeNotDone(ReplicaStatus.EXPIRED, "");
@@ -262,6 +264,11 @@ final class WriteQueue {
       answerAck(task.takeSink(), task.requestId(), ReplicaStatus.EXPIRED, "");
       recycle(task);
     }
+    traceStall();
+  }
+
+  private void traceStall() {
+    replica.traceStall(isStalled || !parked.isEmpty());
   }
 
   private void recycle(WriteTask task) {

@@ -38,6 +38,9 @@ class WriteTask implements LaneTask, WriteCompletion {
   int versionBytes;
   /// How many barriers its queue had begun when it was admitted.
   int barriers;
+  /// Its place in the order of its queue.
+  long sequence;
+  boolean wasParked;
   TaskTrace trace = TaskTrace.NONE;
   private @Nullable WriteStatus status;
   private @Nullable RuntimeException failure;
@@ -46,7 +49,6 @@ class WriteTask implements LaneTask, WriteCompletion {
   /// With lanes on threads the engine's completion can come before the lane's own event.
   private boolean isWritten;
   private boolean isPending;
-  private boolean isRetry;
 
   WriteTask(Replica replica) {
     this.replica = replica;
@@ -61,7 +63,7 @@ class WriteTask implements LaneTask, WriteCompletion {
     deadlineNanos = replica.deadline(arrivalNanos, message.budgetMillis);
     keyBytes = message.key.length();
     take(message);
-    isRetry = false;
+    wasParked = false;
     restart();
   }
 
@@ -99,6 +101,11 @@ class WriteTask implements LaneTask, WriteCompletion {
   }
 
   @Override
+  public void onTaken(int laneIndex) {
+    trace.onTaken(laneIndex);
+  }
+
+  @Override
   public void run() {
     if (isExpired(replica.nanos())) {
       isLate = true;
@@ -106,13 +113,25 @@ class WriteTask implements LaneTask, WriteCompletion {
     }
     trace.enterEngine();
     try {
-      prepare();
-      status = replica.engine().write(batch, durability(), this);
+      status = write();
     } catch (StorageException | IllegalStateException e) {
       failure = e;
     } finally {
       trace.leaveEngine();
     }
+  }
+
+  private WriteStatus write() {
+    WriteQueue queue = replica.writes();
+    if (queue.isLaneStalled) {
+      return WriteStatus.STALLED;
+    }
+    prepare();
+    WriteStatus outcome = replica.engine().write(batch, durability(), this);
+    if (outcome == WriteStatus.STALLED) {
+      queue.isLaneStalled = true;
+    }
+    return outcome;
   }
 
   Durability durability() {
@@ -147,26 +166,22 @@ class WriteTask implements LaneTask, WriteCompletion {
     if (outcome != WriteStatus.PENDING) {
       replica.onTaskLeft();
     }
+    WriteQueue queue = replica.writes();
+    queue.onWriteReturned(this, outcome == WriteStatus.STALLED);
     if (isLate) {
-      replica.writes().onWriteEnded(this, ReplicaStatus.EXPIRED);
-      return;
-    }
-    if (outcome == null) {
+      queue.onWriteEnded(this, ReplicaStatus.EXPIRED);
+    } else if (outcome == null) {
       Invariant.check(failure != null, "a write has a status or a failure");
-      replica.writes().onWriteEnded(this, failureStatus());
-      return;
-    }
-    switch (outcome) {
-      case DONE -> replica.writes().onWriteEnded(this, ReplicaStatus.OK);
-      case PENDING -> {
-        isPending = true;
-        replica.writes().onWritePending(this);
-        if (isWritten) {
-          end();
-        }
+      queue.onWriteEnded(this, failureStatus());
+    } else if (outcome == WriteStatus.DONE) {
+      queue.onWriteEnded(this, ReplicaStatus.OK);
+    } else if (outcome == WriteStatus.PENDING) {
+      isPending = true;
+      if (isWritten) {
+        end();
       }
-      case STALLED -> replica.writes().onWriteStalled(this);
     }
+    queue.resume();
   }
 
   @Override
@@ -214,15 +229,6 @@ class WriteTask implements LaneTask, WriteCompletion {
 
   String text() {
     return failure == null ? "" : FailureText.of(failure);
-  }
-
-  /// Whether it was parked before and is being tried again.
-  boolean isRetry() {
-    return isRetry;
-  }
-
-  void setRetry(boolean retry) {
-    isRetry = retry;
   }
 
   void recordLatency() {

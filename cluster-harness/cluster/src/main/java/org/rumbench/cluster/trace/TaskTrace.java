@@ -14,18 +14,19 @@ public final class TaskTrace {
 
   TaskTrace(@Nullable TraceEndpoint node) {
     this.node = node;
-    this.thread = node == null ? null : node.loop;
   }
 
   void begin(long nanos) {
     path.begin(nanos);
+    isOnLane = false;
+    thread = node == null ? null : node.loop;
   }
 
-  /// The task goes to a lane; a negative index stands for the node's loop.
-  public void onSubmitted(int laneIndex) {
+  /// A lane has taken the task; without this call it runs on the node's loop.
+  public void onTaken(int laneIndex) {
     if (node != null) {
-      isOnLane = laneIndex >= 0;
-      thread = isOnLane ? node.lane(laneIndex) : node.loop;
+      isOnLane = true;
+      thread = node.lane(laneIndex);
     }
   }
 

@@ -1,9 +1,9 @@
 package org.rumbench.cluster.trace;
 
 import java.util.ArrayDeque;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
 import org.jspecify.annotations.Nullable;
 import org.rumbench.cluster.flight.FlightTable;
 import org.rumbench.runtime.Environment;
@@ -20,7 +20,7 @@ public final class TraceEndpoint {
   final @Nullable ThreadTimeline loop;
   /// What the node's modelled device serves; null without one.
   @Nullable ThreadTimeline device;
-  private final List<ThreadTimeline> lanes = new ArrayList<>();
+  private final List<ThreadTimeline> lanes = new CopyOnWriteArrayList<>();
   private final ArrayDeque<TaskTrace> freeTasks = new ArrayDeque<>();
   /// By slot of the owner's flight table; peers look traces up here to deliver their paths.
   private volatile RemoteTrace[] requests = new RemoteTrace[0];
@@ -77,7 +77,12 @@ public final class TraceEndpoint {
     freeTasks.addLast(trace);
   }
 
+  /// Any thread.
   ThreadTimeline lane(int index) {
+    return index < lanes.size() ? lanes.get(index) : addLanes(index);
+  }
+
+  private synchronized ThreadTimeline addLanes(int index) {
     while (lanes.size() <= index) {
       boolean isSpare = lanes.size() >= BUSY_LANES && tracer.timestamps == null;
       lanes.add(isSpare ? new ThreadTimeline(tracer, ThreadTimeline.SMALL_CAPACITY) : tracer.newTimeline());

@@ -57,11 +57,6 @@ final class EnginePort implements KeyValueTarget {
     }
 
     @Override
-    public boolean isUnordered() {
-      return true;
-    }
-
-    @Override
     public void run() {
       try {
         outcome = operation.request() == Request.GET ? get(operation) : scan(operation);
