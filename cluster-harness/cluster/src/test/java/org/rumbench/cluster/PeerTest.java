@@ -169,7 +169,9 @@ class PeerTest {
     TestCluster cluster = TestCluster.start(ClusterConfig.defaults(), 3);
     cluster.network.congest("node-0", "stranger");
     Stranger stranger = ask(cluster, 1, "value");
-    cluster.runtime.runFor(SECOND);
+    cluster.runtime.runFor(9 * SECOND);
+    assertThat(stranger.isClosed).isFalse();
+    cluster.runtime.runFor(2 * SECOND);
     assertThat(stranger.isClosed).isTrue();
     assertThat(stranger.outcomes).isEmpty();
   }

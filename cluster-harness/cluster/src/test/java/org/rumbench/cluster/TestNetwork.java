@@ -21,6 +21,8 @@ import org.rumbench.runtime.sim.SimRuntime;
 public final class TestNetwork {
   private static final long DELAY_NANOS = 100_000;
 
+  /// The most that has piled up on a congested connection.
+  public long mostUnreadBytes;
   private final SimRuntime runtime;
   private final Map<NodeAddress, End> listeners = new HashMap<>();
   private final List<TestConnection> connections = new ArrayList<>();
@@ -98,6 +100,7 @@ public final class TestNetwork {
     private @Nullable Object attachment;
     private boolean isOpen;
     private boolean isEnded;
+    private long unreadBytes;
     private UnsafeBuffer frame = new UnsafeBuffer(new byte[0]);
 
     TestConnection(String owner, FrameHandler handler) {
@@ -118,8 +121,8 @@ public final class TestNetwork {
     }
 
     @Override
-    public boolean isCongested() {
-      return peer != null && congested.contains(owner + ">" + peer.owner);
+    public long queuedBytes() {
+      return unreadBytes;
     }
 
     @Override
@@ -144,6 +147,11 @@ public final class TestNetwork {
       }
       if (lost.contains(owner + ">" + to.owner)) {
         broken.add(this);
+        return;
+      }
+      if (congested.contains(owner + ">" + to.owner)) {
+        unreadBytes += lengthBytes;
+        mostUnreadBytes = Math.max(mostUnreadBytes, unreadBytes);
         return;
       }
       UnsafeBuffer sent = frame;

@@ -12,7 +12,6 @@ import org.rumbench.cluster.net.FrameHandler;
 /// is shared between owners.
 final class SimConnection implements Connection {
   private static final int FIRST_BUFFER_BYTES = 1 << 12;
-  private static final int CONGESTED_BYTES = 8 << 20;
 
   private final SimNetwork network;
   private final SimEndpoint endpoint;
@@ -100,8 +99,8 @@ final class SimConnection implements Connection {
   }
 
   @Override
-  public boolean isCongested() {
-    return bytesUnderWay + batchBytes > CONGESTED_BYTES;
+  public long queuedBytes() {
+    return bytesUnderWay + batchBytes;
   }
 
   @Override

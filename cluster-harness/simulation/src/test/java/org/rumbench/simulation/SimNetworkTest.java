@@ -178,13 +178,13 @@ class SimNetworkTest {
     assertThat(room.client.events).containsExactly("opened true");
   }
 
-  /// 9 MiB are above what a connection takes before it is congested.
+  /// 33 MiB are above what a connection takes before it is congested.
   @Test
   void aConnectionIsCongestedWhileItsBytesWaitAndNoLonger() {
     Room room = new Room(1, LinkModel.steady());
     room.network.cut("client", "server");
     room.runtime.environment("client").scheduler().execute(() -> {
-      for (int i = 0; i < 9; i++) {
+      for (int i = 0; i < 33; i++) {
         room.connection.claim(1 << 20);
         room.connection.commit(1 << 20);
       }

@@ -173,6 +173,11 @@ public final class ClusterClient implements AutoCloseable {
 
   private void begin(ClientOperation operation, long limitNanos) {
     int place = isClosed ? -1 : coordinators.choose(operation);
+    if (place < 0 && !isClosed && nodes.isCongested(operation.via)) {
+      operation.text = "the connections to the nodes are congested";
+      refuse(operation, Outcome.OVERLOADED);
+      return;
+    }
     if (place < 0) {
       operation.text = isClosed ? "the client is closed" : "no node is connected";
       refuse(operation, Outcome.UNAVAILABLE);

@@ -116,6 +116,12 @@ final class NodeConnections implements FrameHandler {
     return connection != null && isServing[nodeId] && connection.isOpen() && !detector.isSilent(nodeId);
   }
 
+  /// Whether only congestion keeps this node, or with -1 any node, from being live.
+  boolean isCongested(int nodeId) {
+    return topology.view().members().stream().map(Member::id)
+        .anyMatch(id -> (nodeId < 0 || id == nodeId) && isReachable(id) && !isLive(id));
+  }
+
   int liveCount() {
     int count = 0;
     for (Member member : topology.view().members()) {

@@ -5,8 +5,15 @@ import org.rumbench.cluster.message.QuorumCode;
 
 /// Whether a request for one key can begin, and if not, why: the same for reads and writes. Reusable; one owner.
 final class Admission {
+  static final String CONGESTED = "the connections to the replicas are congested";
+
+  private final Peers peers;
   Outcome outcome = Outcome.OK;
   String text = "";
+
+  Admission(Peers peers) {
+    this.peers = peers;
+  }
 
   /// Looks at a request that needs `needed` of its targets; the mask `live` is worth asking. False when it cannot
   /// begin; [#outcome] and [#text] then say why.
@@ -16,9 +23,19 @@ final class Admission {
       return refuse(Outcome.FAILED, "a quorum of " + needed + " is above " + replicas + " replicas");
     }
     if (!targets.quorum(needed).isMet(live)) {
-      return refuse(Outcome.UNAVAILABLE, targets.quorum(needed).shortfall(live));
+      return targets.quorum(needed).isMet(live | congestedAmong(targets))
+          ? refuse(Outcome.OVERLOADED, CONGESTED)
+          : refuse(Outcome.UNAVAILABLE, targets.quorum(needed).shortfall(live));
     }
     return !isFull || refuse(Outcome.OVERLOADED, "too many requests in flight");
+  }
+
+  private int congestedAmong(Targets targets) {
+    int congested = 0;
+    for (int i = 0; i < targets.nodes.length; i++) {
+      congested |= peers.isCongested(targets.nodes[i]) ? 1 << i : 0;
+    }
+    return congested & targets.places();
   }
 
   private boolean refuse(Outcome why, String line) {

@@ -10,6 +10,7 @@ import org.rumbench.cluster.handoff.Hints;
 import org.rumbench.cluster.message.ClientRead;
 import org.rumbench.cluster.message.ClientScan;
 import org.rumbench.cluster.message.ClientWrite;
+import org.rumbench.cluster.message.Message;
 import org.rumbench.cluster.message.Outcome;
 import org.rumbench.cluster.message.ReplicaAck;
 import org.rumbench.cluster.message.ReplicaPage;
@@ -27,6 +28,9 @@ import org.rumbench.storage.Storage;
 /// A client's message is answered exactly once through its sink, at the latest when its time limit is over. Answers of
 /// replicas that come too late find no request and are dropped.
 public final class Coordinator {
+  /// A client's page of a scan ends once it has this many bytes.
+  public static final int PAGE_BYTES = 512 * 1024;
+
   /// All coordinators together may fill one part in this many of a replica's queue before they wait for the replica.
   /// That leaves room for what is under way, and it is little enough to be done within the time limit of a write.
   private static final int QUEUE_SHARE = 8;
@@ -129,6 +133,15 @@ public final class Coordinator {
   public void write(ClientWrite message, ClientSink sink) {
     if (serves(sink, message.requestId)) {
       writes.begin(message, sink);
+    }
+  }
+
+  /// Answers a client's read or scan as overloaded, without beginning it.
+  public void shed(Message request, ClientSink sink, String reason) {
+    if (request instanceof ClientScan scan) {
+      answering.scanFailed(sink, scan.requestId, Outcome.OVERLOADED, reason);
+    } else {
+      answering.failed(sink, ((ClientRead) request).requestId, Outcome.OVERLOADED, false, 0, 0, reason);
     }
   }
 

@@ -18,6 +18,11 @@ public interface Peers {
   /// Whether a node is connected, serves, gives signs of life and is not congested: it is worth asking.
   boolean isLive(int nodeId);
 
+  /// Whether only congestion keeps a node from being live.
+  default boolean isCongested(int nodeId) {
+    return false;
+  }
+
   /// What the coordinator's node makes of another, with what others say of it.
   Health health(int nodeId);
 

@@ -54,7 +54,7 @@ final class Reads {
   private final ReadPolicy policy;
   private final RecentPercentile recent;
   private final ReplicaLatencies latencies = new ReplicaLatencies();
-  private final Admission admission = new Admission();
+  private final Admission admission;
   private final UsualTime usual = new UsualTime();
   private final ArrayDeque<ReadRequest> free = new ArrayDeque<>();
   private final ReplicaRead ask = new ReplicaRead();
@@ -70,6 +70,7 @@ final class Reads {
     this.topology = topology;
     this.choice = choice;
     this.peers = peers;
+    this.admission = new Admission(peers);
     this.table = table;
     this.answering = answering;
     this.repairs = repairs;

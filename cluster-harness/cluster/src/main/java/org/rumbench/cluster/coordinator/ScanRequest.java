@@ -22,9 +22,6 @@ import org.rumbench.coding.KeyOrder;
 
 /// A scan in flight: an ordered stream of pages from each node of the covering set, merged by key.
 final class ScanRequest extends ClientRequest {
-  /// The client's page ends once it has this many bytes.
-  static final int PAGE_BYTES = 512 * 1024;
-
   final List<Source> sources = new ArrayList<>();
   /// Nodes that failed to deliver a page, and are not asked again.
   final List<Integer> excluded = new ArrayList<>();
@@ -186,7 +183,7 @@ final class ScanRequest extends ClientRequest {
           return true;
         }
       } else if (record.state() == RecordState.VALUE && !Expiry.hasPassed(record.expiryMillis(), nowMillis)) {
-        if (merged.lengthBytes() >= PAGE_BYTES) {
+        if (merged.lengthBytes() >= Coordinator.PAGE_BYTES) {
           hasMore = true;
           return true;
         }
@@ -214,7 +211,7 @@ final class ScanRequest extends ClientRequest {
       return true;
     }
     UnsafeBuffer bytes = VersionsCodec.encode(mode, state);
-    if (merged.recordCount() > 0 && merged.lengthBytes() + bytes.capacity() > PAGE_BYTES) {
+    if (merged.recordCount() > 0 && merged.lengthBytes() + bytes.capacity() > Coordinator.PAGE_BYTES) {
       return false;
     }
     merged.add(

@@ -81,6 +81,10 @@ final class Scans {
       coverQuorum = needed;
       coverEpoch = request.excluded.isEmpty() ? epoch : -1;
     }
+    if (cover.isEmpty() && topology.view().members().stream().anyMatch(member -> peers.isCongested(member.id()))) {
+      fail(request, Outcome.OVERLOADED, Admission.CONGESTED);
+      return;
+    }
     if (cover.isEmpty()) {
       fail(request, Outcome.UNAVAILABLE, "some partition has fewer than " + QuorumCode.text(needed) + " live replicas");
       return;

@@ -49,7 +49,7 @@ final class Writes {
   private final VersionHorizon versions;
   private final Clock clock;
   private final Events events;
-  private final Admission admission = new Admission();
+  private final Admission admission;
   private final ArrayDeque<WriteRequest> free = new ArrayDeque<>();
   /// Writes that have their quorum but wait for a slow replica, oldest first.
   private final ArrayDeque<WriteRequest> held = new ArrayDeque<>();
@@ -69,6 +69,7 @@ final class Writes {
     this.topology = topology;
     this.choice = choice;
     this.peers = peers;
+    this.admission = new Admission(peers);
     this.table = table;
     this.answering = answering;
     this.backlog = backlog;

@@ -12,11 +12,19 @@ public interface Connection {
   /// the connection before anything is allocated for it.
   int MAX_FRAME_BYTES = 4 * 1024 * 1024;
 
+  /// A connection with more than this many [#queuedBytes] is congested.
+  int CONGESTED_BYTES = 32 * 1024 * 1024;
+
   /// Whether frames can be sent. Frames committed on a connection that is not open are dropped.
   boolean isOpen();
 
+  /// About how many committed bytes still wait to be sent.
+  long queuedBytes();
+
   /// Whether so many bytes wait to be sent that the peer should be treated as overloaded.
-  boolean isCongested();
+  default boolean isCongested() {
+    return queuedBytes() > CONGESTED_BYTES;
+  }
 
   /// Makes room for a frame of at most `maxLengthBytes` and returns its first index in [#buffer].
   int claim(int maxLengthBytes);

@@ -1,6 +1,8 @@
 package org.rumbench.cluster.node;
 
+import org.jspecify.annotations.Nullable;
 import org.rumbench.cluster.coordinator.ClientSink;
+import org.rumbench.cluster.detector.FailureDetector;
 import org.rumbench.cluster.message.ClientAnswer;
 import org.rumbench.cluster.message.ClientPage;
 import org.rumbench.cluster.message.Hello;
@@ -20,6 +22,9 @@ import org.rumbench.cluster.topology.LayoutCodec;
 final class Link implements AnswerSink, ClientSink {
   static final int UNKNOWN = -1;
 
+  /// Heartbeats after which a client that takes none of its answers is disconnected.
+  private static final long MAX_STUCK_TICKS = 10_000_000_000L / FailureDetector.HEARTBEAT_NANOS;
+
   private final Connection connection;
   private final MessageWriter writer;
   private final FrameCounts counts;
@@ -33,6 +38,11 @@ final class Link implements AnswerSink, ClientSink {
   boolean isServing;
   /// Whether this node's own greeting said that it serves.
   boolean hasSaidServing;
+  /// Of a client, its reads that wait or run; null before the first.
+  ReadWindow.@Nullable Client reads;
+  private long committedBytes;
+  private long takenBytes;
+  private int stuckTicks;
 
   /// Counts of the frames on all links of a node.
   static final class FrameCounts {
@@ -56,7 +66,12 @@ final class Link implements AnswerSink, ClientSink {
 
   /// Whether the node at the other end can be asked, as far as the connection shows.
   boolean isLive() {
-    return isServing && isGreeted && connection.isOpen() && !connection.isCongested();
+    return isReady() && !connection.isCongested();
+  }
+
+  /// The same, however congested the connection is.
+  boolean isReady() {
+    return isServing && isGreeted && connection.isOpen();
   }
 
   boolean isClient() {
@@ -83,6 +98,7 @@ final class Link implements AnswerSink, ClientSink {
     int length = writer.write(message, connection.buffer(), offset);
     connection.commit(length);
     isUnanswered |= !(message instanceof NodeStatus);
+    committedBytes += length;
     counts.framesSent++;
     counts.bytesSent += length;
   }
@@ -109,20 +125,22 @@ final class Link implements AnswerSink, ClientSink {
 
   @Override
   public void onAnswer(ClientAnswer message) {
-    answer(message);
+    send(message);
   }
 
   @Override
   public void onPage(ClientPage message) {
-    answer(message);
+    send(message);
   }
 
-  /// A client that does not read its answers is disconnected: nothing else limits how many would pile up for it here.
-  private void answer(Message message) {
-    if (connection.isCongested()) {
+  /// Called with each heartbeat. Counts those instead of time, so that a pause of this node is not blamed on the peer.
+  void closeIfStuck() {
+    long queuedBytes = connection.queuedBytes();
+    long taken = committedBytes - queuedBytes;
+    stuckTicks = queuedBytes == 0 || taken > takenBytes ? 0 : stuckTicks + 1;
+    takenBytes = taken;
+    if (stuckTicks >= MAX_STUCK_TICKS) {
       connection.close();
-    } else {
-      send(message);
     }
   }
 }

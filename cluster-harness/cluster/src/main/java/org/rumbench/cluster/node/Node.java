@@ -69,6 +69,7 @@ public final class Node implements FrameHandler {
   private final Replica replica;
   private final PeerLinks links;
   final Coordinator coordinator;
+  private final ReadWindow window;
   final ReplicaGate gate;
   private final Membership membership;
   private final Startup startup;
@@ -106,6 +107,7 @@ public final class Node implements FrameHandler {
     this.peers = new RoutedPeers(this, links);
     this.coordinator = new Coordinator(config, topology, environment, peers, versions, storage.sub("hints"));
     coordinator.setSynced(spec.isSynced());
+    this.window = new ReadWindow(coordinator, environment, config.limits());
     Storage directory = storage.sub("node");
     this.membership = new Membership(this, config, view, environment, network, directory, links);
     this.startup = new Startup(this, config, environment, directory, membership);
@@ -383,9 +385,12 @@ public final class Node implements FrameHandler {
 
   /// Returns false if a client may not send this.
   private boolean onClientMessage(Link link, Message message) {
+    if (link.connection().queuedBytes() > 2L * Connection.CONGESTED_BYTES) {
+      return true; // Even refusals would pile up for this client, so its requests time out.
+    }
     return switch (message) {
       case ClientRead read -> {
-        coordinator.read(read, link);
+        window.submit(link, read, read.budgetMillis);
         yield true;
       }
       case ClientWrite write -> {
@@ -393,7 +398,7 @@ public final class Node implements FrameHandler {
         yield true;
       }
       case ClientScan scan -> {
-        coordinator.scan(scan, link);
+        window.submit(link, scan, scan.budgetMillis);
         yield true;
       }
       case MembershipMessage change -> membership.onMessage(link, change);

@@ -110,6 +110,12 @@ final class PeerLinks {
     return link != null && link.isLive() && !detector.isSilent(nodeId);
   }
 
+  /// Whether only congestion keeps a peer from being live.
+  boolean isCongested(int nodeId) {
+    Link link = peer(nodeId);
+    return link != null && link.isReady() && link.connection().isCongested() && !detector.isSilent(nodeId);
+  }
+
   /// This node's view of a peer, including what others report about it.
   Health health(int nodeId) {
     return suspicions.health(nodeId);
@@ -177,6 +183,7 @@ final class PeerLinks {
   /// Sends heartbeats, and checks which peers are silent; called every
   /// [FailureDetector#HEARTBEAT_NANOS].
   void tick() {
+    clients.forEach(Link::closeIfStuck);
     if (gossip != null) {
       gossip.startRound(topology.view().members(), id -> {
         Link link = peers[id];

@@ -38,6 +38,11 @@ final class RoutedPeers implements Peers, AnswerSink {
   }
 
   @Override
+  public boolean isCongested(int nodeId) {
+    return links.isCongested(nodeId);
+  }
+
+  @Override
   public Health health(int nodeId) {
     return node.health(nodeId);
   }

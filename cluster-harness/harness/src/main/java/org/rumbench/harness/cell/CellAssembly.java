@@ -12,7 +12,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.function.LongSupplier;
-import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.rumbench.analysis.Warnings;
@@ -32,6 +31,7 @@ import org.rumbench.harness.plan.Settings;
 import org.rumbench.harness.plan.Share;
 import org.rumbench.harness.plan.StoreSettings;
 import org.rumbench.harness.plan.Turns;
+import org.rumbench.harness.targets.MeasuredTarget;
 import org.rumbench.harness.targets.NodeSample;
 import org.rumbench.result.AcceptedOrigin;
 import org.rumbench.result.AcceptedRow;
@@ -78,7 +78,7 @@ final class CellAssembly {
   private final WorkloadSpec spec;
   private final LiveBytes liveBytes;
   private final LongSupplier nanos;
-  private final Supplier<String> lastFailure;
+  private final MeasuredTarget target;
   private final long startNanos;
   private final boolean isCluster;
   private final boolean isOutside;
@@ -122,14 +122,13 @@ final class CellAssembly {
       String name, List<NodeSample> samples, LiveBytes.Extent live, long clientWrittenBytes, long clientReads,
       long clientReturnedBytes, SpaceMeter.@Nullable Result metered) {}
 
-  /// `nanos` is the clock of the cell and `startNanos` its start; `lastFailure` returns an engine's reason for its
-  /// failure.
+  /// `nanos` is the clock of the cell and `startNanos` its start; `target` is asked only why requests failed.
   CellAssembly(
       CellRequest order, WorkloadSpec spec, Entropy entropy, LiveBytes liveBytes, LongSupplier nanos, long startNanos,
-      Supplier<String> lastFailure, Probes studies, CellEvents log) {
+      MeasuredTarget target, Probes studies, CellEvents log) {
     this.log = log;
     this.order = order;
-    this.lastFailure = lastFailure;
+    this.target = target;
     this.settings = order.settings();
     this.spec = spec;
     this.liveBytes = liveBytes;
@@ -217,7 +216,7 @@ final class CellAssembly {
     if (errors > ERROR_BUDGET * Math.max(1, phase.okOperations() + errors)) {
       EngineFactory design = Engines.named(order.design(), settings);
       fail(String.format(Locale.ROOT, "phase %s: %d of %d operations failed, more than 1 %%: %s", phase.name(), errors,
-          phase.okOperations() + errors, FailureReason.of(result, lastFailure.get(), design, settings))
+          phase.okOperations() + errors, FailureReason.of(result, target, design, settings))
           + (phase.hadRequestsFirst() ? "; on a busy machine, set requestsFirst=false" : ""));
     }
     EmptyStore.mark(phase, spec, liveBytes.extent()).ifPresent(marks::add);
@@ -437,7 +436,7 @@ final class CellAssembly {
       }
       FallingThroughput.mark(measured, results).ifPresent(all::add);
       new ByteAudit(order, latest, liveBytes.extent(), hasMappedFiles).mark(measured).ifPresent(all::add);
-      FailureReason.mark(measured, settings, lastFailure).ifPresent(all::add);
+      FailureReason.mark(measured, settings, target::lastFailure).ifPresent(all::add);
       DataSize.cachedData(order.design(), settings)
           .ifPresent(reason -> all.add(new Mark(MarkKind.CACHED_DATA, reason)));
       cachedReads(measured).ifPresent(all::add);

@@ -129,7 +129,7 @@ final class CellRun {
       PageAudit.open(order, target, running).ifPresent(probes::add);
       CellEvents events = new CellEvents(order, target.events(), startNanos);
       CellAssembly assembly = new CellAssembly(
-          order, spec, entropy, liveBytes, time.loop()::nanos, startNanos, target::lastFailure, probes, events);
+          order, spec, entropy, liveBytes, time.loop()::nanos, startNanos, target, probes, events);
       if (share.isPart()) {
         assembly.sharing(share, target.meeting());
       }

@@ -12,6 +12,7 @@ import org.rumbench.engine.OptionSpec;
 import org.rumbench.harness.plan.Configuration;
 import org.rumbench.harness.plan.Engines;
 import org.rumbench.harness.plan.Settings;
+import org.rumbench.harness.targets.MeasuredTarget;
 import org.rumbench.result.Cell;
 import org.rumbench.result.Mark;
 import org.rumbench.result.MarkKind;
@@ -22,21 +23,28 @@ import org.rumbench.workload.PhaseResult;
 
 /// Why operations of a phase failed, with the setting that mends it.
 final class FailureReason {
+  private static final String LOWER_LOAD =
+      "lower the phase's rate or inFlight (a warm-up uses load.inFlight), or raise cluster.timeoutMillis";
+
   private FailureReason() {}
 
-  /// The reason of most failures; `said` is what an engine gave as its own, empty when none did.
-  static String of(PhaseResult result, String said, EngineFactory factory, Configuration settings) {
+  /// The reason of most failures, with what an engine or else the cluster's client said about it.
+  static String of(PhaseResult result, MeasuredTarget target, EngineFactory factory, Configuration settings) {
     OperationOutcome outcome = Arrays.stream(OperationOutcome.values())
         .filter(each -> !each.isAnswer())
         .max(Comparator.comparingLong(each -> count(result, each)))
         .filter(most -> count(result, most) > 0)
         .orElse(OperationOutcome.TIMED_OUT);
+    String refusal = target.clientReason(outcome);
+    String ofEngine = target.lastFailure();
+    String said = ofEngine.isEmpty() ? refusal : ofEngine;
     return switch (outcome) {
       case TIMED_OUT -> "no quorum answered within cluster.timeoutMillis = " + settings.text("cluster.timeoutMillis")
           + (said.isEmpty() ? "" : "; " + withKeys(said, factory));
-      case UNAVAILABLE -> "too few replicas were up, or a connection was congested (then lower the phase's inFlight; "
-          + "a warm-up uses load.inFlight)" + (said.isEmpty() ? "" : "; " + withKeys(said, factory));
-      case OVERLOADED -> "replicas had too many writes waiting; set cluster.slowReplicas=wait, or a lower rate";
+      case UNAVAILABLE -> "too few replicas were up" + (said.isEmpty() ? "" : "; " + withKeys(said, factory));
+      case OVERLOADED -> refusal.isEmpty()
+          ? "replicas had too many writes waiting; set cluster.slowReplicas=wait, or a lower rate"
+          : refusal + "; " + LOWER_LOAD;
       case TOO_LARGE -> "records are over cluster.maxRecordBytes = " + settings.text("cluster.maxRecordBytes")
           + (settings.text("version.mode").equals("last-write-wins") ? "" : ", or keys have too many siblings");
       case UNSUPPORTED -> factory.name() + " does not support this operation";

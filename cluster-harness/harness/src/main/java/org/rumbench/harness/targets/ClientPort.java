@@ -1,6 +1,8 @@
 package org.rumbench.harness.targets;
 
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.rumbench.cluster.ConsistencyLevel;
@@ -34,6 +36,8 @@ public final class ClientPort implements KeyValueTarget {
   /// What each home's clients have seen, or all clients together; none if they do not remember.
   private final List<Session> sessions;
   private final @Nullable OperationPaths paths;
+  /// By outcome, what the client said of the last request that ended so.
+  private final Map<OperationOutcome, String> reasons = new ConcurrentHashMap<>();
 
   /// A port whose completions run on `loop`; requests are traced unless `tracer` is null.
   public ClientPort(
@@ -94,6 +98,10 @@ public final class ClientPort implements KeyValueTarget {
     }
   }
 
+  String reason(OperationOutcome outcome) {
+    return reasons.getOrDefault(outcome, "");
+  }
+
   @Nullable OperationPaths paths() {
     return paths;
   }
@@ -119,6 +127,9 @@ public final class ClientPort implements KeyValueTarget {
     @Override
     public void onCompleted(ClientOperation ended) {
       outcome = outcomeOf(ended);
+      if (!outcome.isAnswer() && !ended.text().isEmpty()) {
+        reasons.put(outcome, ended.text());
+      }
       if (outcome != OperationOutcome.OK && !ended.isIndeterminate()) {
         operation.setWithoutEffect();
       }

@@ -12,6 +12,7 @@ import org.rumbench.result.ProcessUse;
 import org.rumbench.simulation.scenario.FaultTarget;
 import org.rumbench.storage.sim.SimPageCache;
 import org.rumbench.workload.KeyValueTarget;
+import org.rumbench.workload.OperationOutcome;
 
 /// What a cell measures: a bare engine or a cluster, with its port for the workload and its counters.
 public interface MeasuredTarget extends AutoCloseable {
@@ -67,6 +68,11 @@ public interface MeasuredTarget extends AutoCloseable {
 
   /// What an engine said about the latest request that it failed; empty if there was none. Any thread.
   String lastFailure();
+
+  /// What the cluster's client said about the latest request with this outcome; empty if nothing. Any thread.
+  default String clientReason(OperationOutcome outcome) {
+    return port() instanceof ClientPort client ? client.reason(outcome) : "";
+  }
 
   /// Why it cannot be measured any further, such as a host that does not answer; empty if it can. It does not block.
   default Optional<String> loss() {

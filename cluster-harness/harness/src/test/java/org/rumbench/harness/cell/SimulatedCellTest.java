@@ -337,13 +337,15 @@ class SimulatedCellTest {
 
   @Test
   @Tag("deep")
-  void aClientThatIsDroppedForCongestionIsToldToSendFewerRequests() throws IOException {
-    Map<String, String> largeScans = Map.of("engines", "leveled", "workload.spec", "e", "floor", "false",
+  void largeScansWaitAndARefusalNamesItsReason() throws IOException {
+    Map<String, String> largeScans = new TreeMap<>(Map.of("engines", "leveled", "workload.spec", "e", "floor", "false",
         "workload.ycsb.fieldlength", "800", "cluster.nodes", "1", "cluster.replicas", "1", "cluster.readQuorum", "1",
-        "cluster.writeQuorum", "1");
+        "cluster.writeQuorum", "1"));
+    largeScans.putAll(Map.of("max.inFlight", "256", "max.operations", "512", "run.rate", "10"));
 
-    assertThat(failure(largeScans, Map.of("load.inFlight", "64"))).contains("congested", "load.inFlight");
-    assertThat(failure(largeScans, Map.of("load.inFlight", "8"))).isEmpty();
+    assertThat(failure(largeScans, Map.of())).isEmpty();
+    assertThat(failure(largeScans, Map.of("max.inFlight", "512", "cluster.timeoutMillis", "100")))
+        .contains("32 MiB of answers under way", "inFlight");
   }
 
   private String failure(Map<String, String> given, Map<String, String> more) throws IOException {

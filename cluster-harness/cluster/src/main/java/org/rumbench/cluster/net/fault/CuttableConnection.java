@@ -9,8 +9,6 @@ import org.rumbench.runtime.Scheduler;
 
 /// One end of a connection over links that can be cut. On its owner's loop, but for [#breakLater] and [#release].
 final class CuttableConnection implements Connection {
-  private static final int MOST_HELD_BYTES = 32 * 1024 * 1024;
-
   private final String owner;
   private final String other;
   private final CuttableLinks.Link there;
@@ -123,8 +121,8 @@ final class CuttableConnection implements Connection {
   }
 
   @Override
-  public boolean isCongested() {
-    return heldBytes > MOST_HELD_BYTES || (below != null && opened().isCongested());
+  public long queuedBytes() {
+    return heldBytes + (below == null ? 0 : opened().queuedBytes());
   }
 
   @Override

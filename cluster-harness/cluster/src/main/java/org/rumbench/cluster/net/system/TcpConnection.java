@@ -6,6 +6,7 @@ import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.netty.channel.ChannelOutboundBuffer;
 import io.netty.channel.socket.DuplexChannel;
 import io.netty.handler.codec.DecoderException;
 import io.netty.handler.ssl.SslHandshakeCompletionEvent;
@@ -48,6 +49,8 @@ final class TcpConnection extends ChannelInboundHandlerAdapter implements Connec
   private @Nullable ByteBuf batch;
   private int batchLength;
   private boolean isDirty;
+  /// Whether the socket did not take all of the last flush.
+  private boolean isBackedUp;
 
   private final UnsafeBuffer in = new UnsafeBuffer(new byte[0]);
   private final FrameDecoder decoder = new FrameDecoder(this);
@@ -68,8 +71,9 @@ final class TcpConnection extends ChannelInboundHandlerAdapter implements Connec
   }
 
   @Override
-  public boolean isCongested() {
-    return !channel.isWritable();
+  public long queuedBytes() {
+    ChannelOutboundBuffer outbound = channel.unsafe().outboundBuffer();
+    return batchLength + (outbound == null ? 0 : outbound.totalPendingWriteBytes());
   }
 
   @Override
@@ -120,8 +124,12 @@ final class TcpConnection extends ChannelInboundHandlerAdapter implements Connec
 
   void flush() {
     isDirty = false;
+    if (isBackedUp && batch != null) {
+      batch.capacity(batchLength); // A peer that does not read would keep a whole buffer alive for each short frame.
+    }
     handOver();
     channel.flush();
+    isBackedUp = queuedBytes() > 0;
   }
 
   @Override

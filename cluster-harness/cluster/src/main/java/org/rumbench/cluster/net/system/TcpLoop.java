@@ -13,7 +13,6 @@ import io.netty.channel.EventLoop;
 import io.netty.channel.FixedRecvByteBufAllocator;
 import io.netty.channel.ManualIoEventLoop;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
-import io.netty.channel.WriteBufferWaterMark;
 import io.netty.channel.epoll.Epoll;
 import io.netty.channel.epoll.EpollIoHandler;
 import io.netty.channel.epoll.EpollSocketChannel;
@@ -50,8 +49,6 @@ import org.rumbench.runtime.system.Failures;
 /// at the end of the turn.
 public final class TcpLoop implements Network, AutoCloseable {
   private static final int READ_BYTES = 32 * 1024;
-  /// A peer counts as congested when this many bytes wait to be sent to it.
-  private static final int HIGH_WATER_BYTES = 32 * 1024 * 1024;
 
   static {
     // Netty's default records a stack trace for one buffer in 128, and wraps it. A user's own choice stays.
@@ -164,7 +161,6 @@ public final class TcpLoop implements Network, AutoCloseable {
             .childOption(ChannelOption.TCP_NODELAY, true)
             .childOption(ChannelOption.ALLOCATOR, PooledByteBufAllocator.DEFAULT)
             .childOption(ChannelOption.RECVBUF_ALLOCATOR, new FixedRecvByteBufAllocator(READ_BYTES))
-            .childOption(ChannelOption.WRITE_BUFFER_WATER_MARK, waterMark())
             .childHandler(
                 new ChannelInitializer<Channel>() {
                   @Override
@@ -190,10 +186,6 @@ public final class TcpLoop implements Network, AutoCloseable {
     if (reservation != null) {
       reservation.close();
     }
-  }
-
-  private static WriteBufferWaterMark waterMark() {
-    return new WriteBufferWaterMark(HIGH_WATER_BYTES / 2, HIGH_WATER_BYTES);
   }
 
   /// A bound address; connections wait in the backlog until its owner listens.
@@ -251,8 +243,7 @@ public final class TcpLoop implements Network, AutoCloseable {
             .option(ChannelOption.TCP_NODELAY, true)
             .option(ChannelOption.CONNECT_TIMEOUT_MILLIS, 5_000)
             .option(ChannelOption.ALLOCATOR, PooledByteBufAllocator.DEFAULT)
-            .option(ChannelOption.RECVBUF_ALLOCATOR, new FixedRecvByteBufAllocator(READ_BYTES))
-            .option(ChannelOption.WRITE_BUFFER_WATER_MARK, waterMark());
+            .option(ChannelOption.RECVBUF_ALLOCATOR, new FixedRecvByteBufAllocator(READ_BYTES));
     Channel channel = manual() == null ? new NioSocketChannel() : new EpollSocketChannel();
     TcpConnection connection = new TcpConnection(this, channel, handler, attachment);
     MutualTls tls = options.tls();

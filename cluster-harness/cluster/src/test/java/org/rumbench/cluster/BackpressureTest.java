@@ -1,0 +1,108 @@
+package org.rumbench.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.stream.IntStream;
+import org.agrona.concurrent.UnsafeBuffer;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.rumbench.cluster.TestCluster.Result;
+import org.rumbench.cluster.client.ClientOperation;
+import org.rumbench.cluster.client.ClusterClient;
+import org.rumbench.cluster.message.Outcome;
+import org.rumbench.cluster.net.Connection;
+import org.rumbench.cluster.replica.LaneTask;
+import org.rumbench.cluster.replica.Lanes;
+
+/// Requests whose answers exceed what a node may hold.
+class BackpressureTest {
+  private static final long SECOND = 1_000_000_000L;
+  private static final String VALUE = "v".repeat(10_000);
+  private static final UnsafeBuffer KEY = TestCluster.buffer("key0");
+  private static final Consumer<ClientOperation> SCAN = operation -> operation.scan(KEY, 0, 0, 50);
+  private static final Consumer<ClientOperation> GET = operation -> operation.get(KEY, 0, KEY.capacity());
+
+  private static TestCluster loaded(int nodes) {
+    TestCluster cluster = TestCluster.start(ClusterConfig.defaults().withQuorums(nodes, nodes, nodes), nodes);
+    IntStream.range(0, 50).forEach(i -> assertThat(cluster.put("key" + i, VALUE).outcome()).isEqualTo(Outcome.OK));
+    return cluster;
+  }
+
+  private static List<List<Result>> submit(TestCluster cluster, int count, Consumer<ClientOperation> request) {
+    return IntStream.range(0, count).mapToObj(_ -> cluster.submit(request)).toList();
+  }
+
+  @Test
+  void aClientThatDoesNotReadGetsOneWindowAndDelaysNoOther() {
+    TestCluster cluster = loaded(1);
+    ClusterClient other = cluster.clientOf(0, 7);
+    cluster.network.congest("node-0", "client");
+
+    submit(cluster, 1_000, SCAN);
+    submit(cluster, 10_000, GET);
+    cluster.runtime.runFor(SECOND / 10);
+    List<ClientOperation> ended = cluster.submitTo(0, other, SCAN);
+    cluster.runtime.runFor(SECOND / 1_000);
+
+    assertThat(ended).singleElement().extracting(ClientOperation::recordCount).isEqualTo(50);
+    cluster.runtime.runFor(3 * SECOND);
+    assertThat(cluster.network.mostUnreadBytes)
+        .isBetween((long) Connection.CONGESTED_BYTES, Connection.CONGESTED_BYTES + (2L << 20));
+  }
+
+  @Test
+  void scansBeyondTheWindowWaitAndThenSucceed() {
+    TestCluster cluster = loaded(2);
+
+    List<List<Result>> scans = submit(cluster, 200, SCAN);
+    int[] mostRunning = new int[1];
+    cluster.runtime.runUntil(() -> {
+      mostRunning[0] = Math.max(mostRunning[0], cluster.nodes.getFirst().metrics().coordinator().inFlight());
+      return scans.stream().noneMatch(List::isEmpty);
+    }, SECOND);
+
+    assertThat(mostRunning[0]).isBetween(60, 70);
+    assertThat(scans).allSatisfy(scan -> assertThat(scan.getFirst().records()).hasSize(50));
+  }
+
+  @Test
+  void aRequestThatWaitsForMostOfItsTimeoutIsShedWithTheReason() {
+    TestCluster cluster = TestCluster.create(ClusterConfig.defaults().withQuorums(1, 1, 1), 1, 1);
+    cluster.lanes = (_, _) -> new Lanes() {
+      @Override
+      public void submit(long keyHash, LaneTask task) {}
+
+      @Override
+      public void close() {}
+    };
+    cluster.startAll();
+    cluster.runtime.runFor(SECOND);
+
+    Result last = cluster.await(submit(cluster, 100, SCAN).getLast());
+
+    assertThat(last.outcome()).isEqualTo(Outcome.OVERLOADED);
+    assertThat(last.text()).contains("32 MiB of answers");
+    cluster.runtime.runFor(SECOND);
+    cluster.submit(SCAN);
+    cluster.runtime.runFor(SECOND / 1_000);
+    assertThat(cluster.nodes.getFirst().metrics().coordinator().inFlight()).as("the window is free again").isOne();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"node-0, node-1, replicas", "client, node-0, nodes"})
+  void aCongestedConnectionIsOverloadAndNoOutage(String from, String to, String named) {
+    TestCluster cluster = loaded(2);
+    cluster.network.congest(from, to);
+    submit(cluster, 3_400, TestCluster.put("key0", VALUE, 1).andThen(operation -> operation.via(0)));
+    cluster.runtime.runFor(SECOND / 100);
+
+    for (Consumer<ClientOperation> request : List.of(GET, SCAN, TestCluster.put("key0", VALUE, 0))) {
+      Result result = cluster.await(request.andThen(operation -> operation.via(0)));
+      assertThat(result.outcome()).isEqualTo(Outcome.OVERLOADED);
+      assertThat(result.text()).contains(named + " are congested");
+    }
+  }
+}
