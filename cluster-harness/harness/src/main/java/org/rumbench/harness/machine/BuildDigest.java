@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -20,7 +21,9 @@ import java.util.zip.ZipFile;
 /// Building the same source again gives the same digest.
 public final class BuildDigest {
   private static final String PACKAGE = "org/rumbench/";
+  static final List<String> OPTIONAL = List.of(PACKAGE + "reference/", PACKAGE + "cassandra/");
   private static final Map<String, String> BY_CLASS_PATH = new ConcurrentHashMap<>();
+  private static final Map<String, String> CORE_BY_CLASS_PATH = new ConcurrentHashMap<>();
 
   private BuildDigest() {}
 
@@ -29,12 +32,22 @@ public final class BuildDigest {
     return BY_CLASS_PATH.computeIfAbsent(System.getProperty("java.class.path", ""), BuildDigest::of);
   }
 
+  /// The same without the optional modules, which a checkout may build between two commands.
+  public static String withoutOptionalModules() {
+    return CORE_BY_CLASS_PATH.computeIfAbsent(System.getProperty("java.class.path", ""), path -> of(path, OPTIONAL));
+  }
+
   static String of(String classPath) {
+    return of(classPath, List.of());
+  }
+
+  static String of(String classPath, List<String> omitted) {
     SortedMap<String, Long> checksums = new TreeMap<>();
     try {
       for (String entry : classPath.split(File.pathSeparator, -1)) {
         add(Path.of(entry), checksums);
       }
+      checksums.keySet().removeIf(name -> omitted.stream().anyMatch(name::startsWith));
       return HexFormat.of().formatHex(
           MessageDigest.getInstance("SHA-256").digest(checksums.toString().getBytes(StandardCharsets.UTF_8)));
     } catch (IOException | NoSuchAlgorithmException e) {

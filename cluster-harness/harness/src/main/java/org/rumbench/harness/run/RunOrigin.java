@@ -80,8 +80,10 @@ record RunOrigin(RunRecord record, RunInputs inputs) {
   List<String> differences(Provenance now) {
     Provenance then = record.provenance();
     List<SetupDifference> all = new ArrayList<>();
+    String core = BuildDigest.withoutOptionalModules();
+    String build = core.equals(inputs.build()) ? core : BuildDigest.current();
     all.add(then.commit().equals(now.commit())
-        ? new SetupDifference("build", inputs.build(), BuildDigest.current(), false)
+        ? new SetupDifference("build", inputs.build(), build, false)
         : new SetupDifference("commit", then.commit(), now.commit(), false));
     all.addAll(SetupDifference.ofMachines(then, now));
     Set<String> keys = new TreeSet<>(then.configuration().keySet());

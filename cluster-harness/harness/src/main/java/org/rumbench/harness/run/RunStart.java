@@ -10,6 +10,7 @@ import org.jspecify.annotations.Nullable;
 import org.rumbench.harness.UserException;
 import org.rumbench.harness.machine.BuildDigest;
 import org.rumbench.harness.machine.Home;
+import org.rumbench.harness.plan.Engines;
 import org.rumbench.harness.plan.ExperimentPlan;
 import org.rumbench.harness.plan.PlannedRun;
 import org.rumbench.harness.plan.RunInputs;
@@ -86,7 +87,13 @@ record RunStart(
   String inputs() {
     return origin != null && checkpoint != null
         ? origin.inputs().textWith(REPEATS, plan().base().text(REPEATS))
-        : RunInputs.text(planned, BuildDigest.current(), rates.texts());
+        : RunInputs.text(planned, buildDigest(), rates.texts());
+  }
+
+  private String buildDigest() {
+    boolean usesOptionalModule = planned.plan().cells().stream().anyMatch(cell ->
+        cell.configuration().target().isExternal() || Engines.named(cell.design(), cell.configuration()).isOutside());
+    return usesOptionalModule ? BuildDigest.current() : BuildDigest.withoutOptionalModules();
   }
 
   /// Lines on how this run differs from the one that it repeats. A resumed run that differs is refused.

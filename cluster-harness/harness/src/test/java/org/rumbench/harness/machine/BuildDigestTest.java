@@ -28,4 +28,16 @@ class BuildDigestTest {
     Files.write(file, new byte[] {2});
     assertThat(BuildDigest.of(directory.toString())).isNotEqualTo(BuildDigest.of(jar.toString()));
   }
+
+  @Test
+  void aRunThatUsesNoOptionalModuleKeepsItsDigestWhenOneIsBuilt(@TempDir Path classes) throws IOException {
+    Files.writeString(Files.createDirectories(classes.resolve("org/rumbench/lsm")).resolve("Tree.class"), "tree");
+    String before = BuildDigest.of(classes.toString(), BuildDigest.OPTIONAL);
+
+    Files.writeString(Files.createDirectories(classes.resolve("org/rumbench/reference")).resolve("A.class"), "a");
+    Files.writeString(Files.createDirectories(classes.resolve("org/rumbench/cassandra")).resolve("B.class"), "b");
+
+    assertThat(BuildDigest.of(classes.toString(), BuildDigest.OPTIONAL)).isEqualTo(before)
+        .isNotEqualTo(BuildDigest.of(classes.toString()));
+  }
 }
