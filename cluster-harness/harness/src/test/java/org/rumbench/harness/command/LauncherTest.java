@@ -126,7 +126,8 @@ class LauncherTest {
 
   @ParameterizedTest
   @ValueSource(strings = {
-      "engines", "node", "run real-engines", "run --resume tour", "run tour --set target=cassandra", "run tour @more"})
+      "engines", "node", "run real-engines", "run --resume tour", "run tour --set target=cassandra", "run tour @more",
+      "run quickstart --engine=sqlite"})
   void anyOtherFirstCommandGetsTheOptionalModules(String command) throws Exception {
     recordBuilds("exit 0");
 
@@ -137,10 +138,25 @@ class LauncherTest {
   void goesOnWithoutOptionalModulesThatCannotBeBuilt() throws Exception {
     Path calls = recordBuilds("echo 'no route to host'; exit 1");
 
-    assertThat(started(root, Map.of())).contains("delete it to retry").endsWith("Main engines\n");
+    assertThat(started(root, Map.of())).contains("engines retries").endsWith("Main engines\n");
     assertThat(root.resolve(OWN_PACKAGE + "/optional-modules")).content().contains("no route to host");
-    assertThat(started(root, Map.of())).doesNotContain("building");
+    assertThat(started(root, Map.of(), "sim")).doesNotContain("building");
     assertThat(calls).content().hasLineCount(2);
+    assertThat(started(root, Map.of(), "engines")).contains("building the external engines");
+  }
+
+  @Test
+  void goesOnWithoutOptionalModulesThatItMayNotBuild() throws Exception {
+    recordBuilds("exit 0");
+    started(root, Map.of(), "--version");
+    Files.delete(directory.resolve("jdk/bin/mvn"));
+    Path tools = Files.createDirectory(directory.resolve("tools"));
+    for (String tool : List.of("dirname", "readlink", "env", "locale", "sed", "mktemp", "touch", "find", "rm")) {
+      Files.createSymbolicLink(tools.resolve(tool),
+          Files.exists(Path.of("/usr/bin", tool)) ? Path.of("/usr/bin", tool) : Path.of("/bin", tool));
+    }
+
+    assertThat(started(root, Map.of("PATH", tools.toString()), "sim")).endsWith("Main sim\n").hasLineCount(1);
   }
 
   /// Leaves the checkout unbuilt, with a Maven that notes its calls and runs `optionalBuild` for the optional modules.
