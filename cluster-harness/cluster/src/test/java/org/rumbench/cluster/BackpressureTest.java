@@ -22,8 +22,18 @@ class BackpressureTest {
   private static final long SECOND = 1_000_000_000L;
   private static final String VALUE = "v".repeat(10_000);
   private static final UnsafeBuffer KEY = TestCluster.buffer("key0");
-  private static final Consumer<ClientOperation> SCAN = operation -> operation.scan(KEY, 0, 0, 50);
-  private static final Consumer<ClientOperation> GET = operation -> operation.get(KEY, 0, KEY.capacity());
+
+  private static void scan(ClientOperation operation) {
+    operation.scan(KEY, 0, 0, 50);
+  }
+
+  private static void get(ClientOperation operation) {
+    operation.get(KEY, 0, KEY.capacity());
+  }
+
+  private static int running(TestCluster cluster) {
+    return cluster.nodes.getFirst().metrics().coordinator().inFlight();
+  }
 
   private static TestCluster loaded(int nodes) {
     TestCluster cluster = TestCluster.start(ClusterConfig.defaults().withQuorums(nodes, nodes, nodes), nodes);
@@ -41,10 +51,10 @@ class BackpressureTest {
     ClusterClient other = cluster.clientOf(0, 7);
     cluster.network.congest("node-0", "client");
 
-    submit(cluster, 1_000, SCAN);
-    submit(cluster, 10_000, GET);
+    submit(cluster, 1_000, BackpressureTest::scan);
+    submit(cluster, 10_000, BackpressureTest::get);
     cluster.runtime.runFor(SECOND / 10);
-    List<ClientOperation> ended = cluster.submitTo(0, other, SCAN);
+    List<ClientOperation> ended = cluster.submitTo(0, other, BackpressureTest::scan);
     cluster.runtime.runFor(SECOND / 1_000);
 
     assertThat(ended).singleElement().extracting(ClientOperation::recordCount).isEqualTo(50);
@@ -57,15 +67,58 @@ class BackpressureTest {
   void scansBeyondTheWindowWaitAndThenSucceed() {
     TestCluster cluster = loaded(2);
 
-    List<List<Result>> scans = submit(cluster, 200, SCAN);
+    List<List<Result>> scans = submit(cluster, 200, BackpressureTest::scan);
     int[] mostRunning = new int[1];
     cluster.runtime.runUntil(() -> {
-      mostRunning[0] = Math.max(mostRunning[0], cluster.nodes.getFirst().metrics().coordinator().inFlight());
+      mostRunning[0] = Math.max(mostRunning[0], running(cluster));
       return scans.stream().noneMatch(List::isEmpty);
     }, SECOND);
 
     assertThat(mostRunning[0]).isBetween(60, 70);
     assertThat(scans).allSatisfy(scan -> assertThat(scan.getFirst().records()).hasSize(50));
+  }
+
+  @Test
+  void aHighRecordLimitDoesNotThrottleShortRecords() {
+    ClusterConfig.Limits limits = new ClusterConfig.Limits(2_000, 4_096, 65_536, 1 << 20, SlowReplicas.WAIT);
+    TestCluster cluster = TestCluster.start(ClusterConfig.defaults().withQuorums(2, 2, 2).withLimits(limits), 2);
+    cluster.put("key0", "short");
+    Consumer<ClientOperation> ofBoth = operation -> operation.get(KEY, 0, KEY.capacity()).via(0);
+    IntStream.range(0, 200).forEach(_ -> cluster.await(ofBoth));
+    cluster.network.lose("node-0", "node-1");
+
+    submit(cluster, 1_000, ofBoth);
+    submit(cluster, 200, operation -> operation.scan(KEY, 0, 0, 50).via(0));
+    cluster.runtime.runFor(SECOND / 1_000);
+
+    assertThat(running(cluster)).isEqualTo(1_200);
+  }
+
+  @Test
+  void aNewRequestDoesNotPassAClientThatWaitsForRoom() {
+    TestCluster cluster = loaded(2);
+    ClusterClient other = cluster.clientOf(0, 7);
+    submit(cluster, 200, operation -> operation.scan(KEY, 0, 0, 50).via(0));
+    cluster.runtime.runFor(SECOND / 2_000);
+
+    List<ClientOperation> ended = cluster.submitTo(0, other, BackpressureTest::get);
+    cluster.runtime.runFor(SECOND / 2_000);
+
+    assertThat(ended).isEmpty();
+    cluster.runtime.runFor(SECOND / 1_000);
+    assertThat(ended).singleElement().matches(ClientOperation::isFound);
+  }
+
+  @Test
+  void anotherCoordinatorServesWhatACongestedOneCannot() {
+    TestCluster cluster = loaded(3);
+    cluster.network.congest("node-0", "node-1");
+    submit(cluster, 3_400, TestCluster.put("key0", VALUE, 1).andThen(operation -> operation.via(0)));
+    cluster.runtime.runFor(SECOND / 100);
+
+    for (int i = 0; i < 6; i++) {
+      assertThat(cluster.get("key1").outcome()).isEqualTo(Outcome.OK);
+    }
   }
 
   @Test
@@ -81,14 +134,14 @@ class BackpressureTest {
     cluster.startAll();
     cluster.runtime.runFor(SECOND);
 
-    Result last = cluster.await(submit(cluster, 100, SCAN).getLast());
+    Result last = cluster.await(submit(cluster, 100, BackpressureTest::scan).getLast());
 
     assertThat(last.outcome()).isEqualTo(Outcome.OVERLOADED);
     assertThat(last.text()).contains("32 MiB of answers");
     cluster.runtime.runFor(SECOND);
-    cluster.submit(SCAN);
+    cluster.submit(BackpressureTest::scan);
     cluster.runtime.runFor(SECOND / 1_000);
-    assertThat(cluster.nodes.getFirst().metrics().coordinator().inFlight()).as("the window is free again").isOne();
+    assertThat(running(cluster)).as("the window is free again").isOne();
   }
 
   @ParameterizedTest
@@ -99,7 +152,8 @@ class BackpressureTest {
     submit(cluster, 3_400, TestCluster.put("key0", VALUE, 1).andThen(operation -> operation.via(0)));
     cluster.runtime.runFor(SECOND / 100);
 
-    for (Consumer<ClientOperation> request : List.of(GET, SCAN, TestCluster.put("key0", VALUE, 0))) {
+    for (Consumer<ClientOperation> request : List.<Consumer<ClientOperation>>of(
+        BackpressureTest::get, BackpressureTest::scan, TestCluster.put("key0", VALUE, 0))) {
       Result result = cluster.await(request.andThen(operation -> operation.via(0)));
       assertThat(result.outcome()).isEqualTo(Outcome.OVERLOADED);
       assertThat(result.text()).contains(named + " are congested");

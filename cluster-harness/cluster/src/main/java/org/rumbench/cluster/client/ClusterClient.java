@@ -411,7 +411,9 @@ public final class ClusterClient implements AutoCloseable {
     }
   }
 
-  private void end(ClientOperation operation, Outcome outcome) {
+  private void end(ClientOperation operation, Outcome answered) {
+    boolean isCongested = answered == Outcome.UNAVAILABLE && operation.text.equals(ClientAnswer.CONGESTED);
+    Outcome outcome = isCongested ? Outcome.OVERLOADED : answered;
     operation.outcome = outcome;
     outcomes[outcome.ordinal()]++;
     OperationListener told = operation.listener;

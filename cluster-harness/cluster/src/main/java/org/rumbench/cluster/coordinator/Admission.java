@@ -1,12 +1,11 @@
 package org.rumbench.cluster.coordinator;
 
+import org.rumbench.cluster.message.ClientAnswer;
 import org.rumbench.cluster.message.Outcome;
 import org.rumbench.cluster.message.QuorumCode;
 
 /// Whether a request for one key can begin, and if not, why: the same for reads and writes. Reusable; one owner.
 final class Admission {
-  static final String CONGESTED = "the connections to the replicas are congested";
-
   private final Peers peers;
   Outcome outcome = Outcome.OK;
   String text = "";
@@ -23,9 +22,8 @@ final class Admission {
       return refuse(Outcome.FAILED, "a quorum of " + needed + " is above " + replicas + " replicas");
     }
     if (!targets.quorum(needed).isMet(live)) {
-      return targets.quorum(needed).isMet(live | congestedAmong(targets))
-          ? refuse(Outcome.OVERLOADED, CONGESTED)
-          : refuse(Outcome.UNAVAILABLE, targets.quorum(needed).shortfall(live));
+      boolean isCongested = targets.quorum(needed).isMet(live | congestedAmong(targets));
+      return refuse(Outcome.UNAVAILABLE, isCongested ? ClientAnswer.CONGESTED : targets.quorum(needed).shortfall(live));
     }
     return !isFull || refuse(Outcome.OVERLOADED, "too many requests in flight");
   }

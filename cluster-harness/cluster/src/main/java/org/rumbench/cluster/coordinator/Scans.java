@@ -2,11 +2,13 @@ package org.rumbench.cluster.coordinator;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.IntPredicate;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 import org.rumbench.cluster.ClusterConfig;
 import org.rumbench.cluster.flight.FlightTable;
 import org.rumbench.cluster.membership.Member;
+import org.rumbench.cluster.message.ClientAnswer;
 import org.rumbench.cluster.message.ClientScan;
 import org.rumbench.cluster.message.Outcome;
 import org.rumbench.cluster.message.QuorumCode;
@@ -81,8 +83,8 @@ final class Scans {
       coverQuorum = needed;
       coverEpoch = request.excluded.isEmpty() ? epoch : -1;
     }
-    if (cover.isEmpty() && topology.view().members().stream().anyMatch(member -> peers.isCongested(member.id()))) {
-      fail(request, Outcome.OVERLOADED, Admission.CONGESTED);
+    if (cover.isEmpty() && !coveringSet(request, id -> peers.isLive(id) || peers.isCongested(id)).isEmpty()) {
+      fail(request, Outcome.UNAVAILABLE, ClientAnswer.CONGESTED);
       return;
     }
     if (cover.isEmpty()) {
@@ -106,13 +108,17 @@ final class Scans {
   /// Live nodes such that every partition has a quorum of them; empty if there is no such set. The most useful nodes
   /// are chosen first and asked last; among equally useful ones the local node is preferred.
   private List<Integer> coveringSet(ScanRequest request, boolean withStuck) {
+    return coveringSet(request, id -> peers.isLive(id) && (withStuck || !outstanding.isStuck(id)));
+  }
+
+  private List<Integer> coveringSet(ScanRequest request, IntPredicate isCandidate) {
     List<Member> members = topology.view().members();
     int local = Math.max(0, topology.view().placeOf(peers.localId()));
     List<Integer> candidates = new ArrayList<>();
     for (int i = 0; i < members.size(); i++) {
       // Each coordinator starts with itself, so that different coordinators ask different nodes.
       int nodeId = members.get((i + local) % members.size()).id();
-      if (peers.isLive(nodeId) && !request.excluded.contains(nodeId) && (withStuck || !outstanding.isStuck(nodeId))) {
+      if (isCandidate.test(nodeId) && !request.excluded.contains(nodeId)) {
         candidates.add(nodeId);
       }
     }

@@ -4,6 +4,10 @@ import org.rumbench.cluster.version.VersionMode;
 
 /// A coordinator answers a [ClientRead] or [ClientWrite].
 public final class ClientAnswer implements Message {
+  /// The text of an UNAVAILABLE answer or page that only congestion caused. A client tries another coordinator, and
+  /// reports OVERLOADED if none is left.
+  public static final String CONGESTED = "the connections to the replicas are congested";
+
   private static final int FOUND = 1;
   private static final int REPAIRED = 2;
   private static final int INDETERMINATE = 4;

@@ -25,8 +25,12 @@ final class ReadWindow {
   private static final long WINDOW_BYTES = Connection.CONGESTED_BYTES;
   /// Connections do not report that they have drained, so waiting requests are checked at this interval.
   private static final long POLL_NANOS = 1_000_000;
-  /// A get is expected to return at least one part in this many of the longest record.
-  private static final int MIN_GET_DIVISOR = 8;
+  /// However short recent records were, a request counts as one part in this many of its longest possible answer. That
+  /// bounds a sudden burst of long ones.
+  private static final int MIN_GET_DIVISOR = 64;
+  private static final int MIN_SCAN_DIVISOR = 8;
+  /// The weight of one answer in the mean.
+  private static final double MEAN_WEIGHT = 1.0 / 16;
   private static final String REASON = "the node has " + (WINDOW_BYTES >> 20) + " MiB of answers under way";
 
   private final Coordinator coordinator;
@@ -38,8 +42,10 @@ final class ReadWindow {
   private final ArrayDeque<Client> backlogged = new ArrayDeque<>();
   private long runningGets;
   private long runningScanBytes;
-  /// The longest of the recent answers to gets.
-  private int getBytes;
+  /// The moving mean of the records in answers.
+  private double recordBytes;
+  /// Whether a client waits for the share of others, so that no new request may pass it.
+  private boolean isContended;
   private boolean isPollDue;
 
   private record Waiting(UnsafeBuffer request, long sinceNanos, int budgetMillis) {
@@ -52,7 +58,7 @@ final class ReadWindow {
     this.coordinator = coordinator;
     this.environment = environment;
     this.limits = limits;
-    this.getBytes = limits.maxRecordBytes();
+    this.recordBytes = limits.maxRecordBytes();
   }
 
   /// Takes a [ClientRead] or a [ClientScan], which need be valid only during the call.
@@ -62,7 +68,7 @@ final class ReadWindow {
       client = new Client(link);
       link.reads = client;
     }
-    if (client.waiting.isEmpty() && hasRoom(link)) {
+    if (client.waiting.isEmpty() && !isContended && hasRoom(link)) {
       begin(client, request, budgetMillis);
     } else if (client.waitingBytes >= WINDOW_BYTES / 4) {
       coordinator.shed(request, link, REASON);
@@ -72,11 +78,13 @@ final class ReadWindow {
       }
       int budget = Math.min(budgetMillis, limits.requestTimeoutMillis());
       client.add(new Waiting(encode(request), environment.clock().nanos(), budget));
+      isContended |= client.keepsUp();
       schedulePoll();
     }
   }
 
   private boolean hasRoom(Link link) {
+    double getBytes = Math.max(recordBytes, (double) limits.maxRecordBytes() / MIN_GET_DIVISOR);
     return runningGets * getBytes + runningScanBytes + link.connection().queuedBytes() < WINDOW_BYTES;
   }
 
@@ -87,10 +95,17 @@ final class ReadWindow {
       coordinator.read(get, client);
     } else if (request instanceof ClientScan scan) {
       scan.budgetMillis = budgetMillis;
-      long recordBytes = limits.maxRecordBytes();
-      long pageBytes = Math.min(scan.count * recordBytes, Math.max(Coordinator.PAGE_BYTES, recordBytes));
+      long longestBytes = Math.min((long) scan.count * limits.maxRecordBytes(), Coordinator.PAGE_BYTES);
+      long expectedBytes = (long) Math.min(scan.count * recordBytes, Math.max(Coordinator.PAGE_BYTES, recordBytes));
+      long pageBytes = Math.max(expectedBytes, longestBytes / MIN_SCAN_DIVISOR);
       runningScanBytes += pageBytes;
       coordinator.scan(scan, new Scan(client.link, pageBytes));
+    }
+  }
+
+  private void observe(int records, int lengthBytes) {
+    if (records > 0 && lengthBytes > 0) {
+      recordBytes += MEAN_WEIGHT * ((double) lengthBytes / records - recordBytes);
     }
   }
 
@@ -111,6 +126,7 @@ final class ReadWindow {
         backlogged.add(client);
       }
     }
+    isContended = backlogged.stream().anyMatch(Client::keepsUp);
     schedulePoll();
   }
 
@@ -152,6 +168,10 @@ final class ReadWindow {
       this.link = link;
     }
 
+    private boolean keepsUp() {
+      return link.connection().queuedBytes() < WINDOW_BYTES / 2;
+    }
+
     private void add(Waiting request) {
       waiting.add(request);
       waitingBytes += request.heapBytes();
@@ -165,8 +185,7 @@ final class ReadWindow {
     @Override
     public void onAnswer(ClientAnswer message) {
       runningGets--;
-      int decayed = Math.max(getBytes - getBytes / 64, limits.maxRecordBytes() / MIN_GET_DIVISOR);
-      getBytes = Math.max(decayed, message.value.length());
+      observe(1, message.value.length());
       link.onAnswer(message);
     }
 
@@ -194,6 +213,7 @@ final class ReadWindow {
     @Override
     public void onPage(ClientPage message) {
       runningScanBytes -= pageBytes;
+      observe(message.recordCount, message.records.length());
       link.onPage(message);
     }
   }

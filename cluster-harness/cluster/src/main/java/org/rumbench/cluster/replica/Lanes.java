@@ -5,8 +5,8 @@ package org.rumbench.cluster.replica;
 /// Writes share one lane and keep their order, because an engine takes writes from one thread at a time. Reads may
 /// overtake each other. Submitted on the owner's loop.
 public interface Lanes extends AutoCloseable {
-  /// Has the task run on a lane, which `keyHash` may choose, then its completion event on the owner's loop. Inline lanes
-  /// do both before this returns.
+  /// Has the task run on a lane, which `keyHash` may choose, then its completion event on the owner's loop. Inline
+  /// lanes do both before this returns.
   void submit(long keyHash, LaneTask task);
 
   /// Whether reads have several lanes of their own.

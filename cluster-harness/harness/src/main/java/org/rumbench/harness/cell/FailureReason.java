@@ -40,7 +40,7 @@ final class FailureReason {
     String said = ofEngine.isEmpty() ? refusal : ofEngine;
     return switch (outcome) {
       case TIMED_OUT -> "no quorum answered within cluster.timeoutMillis = " + settings.text("cluster.timeoutMillis")
-          + (said.isEmpty() ? "" : "; " + withKeys(said, factory));
+          + "; " + (ofEngine.isEmpty() ? LOWER_LOAD : withKeys(ofEngine, factory));
       case UNAVAILABLE -> "too few replicas were up" + (said.isEmpty() ? "" : "; " + withKeys(said, factory));
       case OVERLOADED -> refusal.isEmpty()
           ? "replicas had too many writes waiting; set cluster.slowReplicas=wait, or a lower rate"

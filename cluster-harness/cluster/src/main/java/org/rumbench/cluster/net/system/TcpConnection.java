@@ -73,7 +73,7 @@ final class TcpConnection extends ChannelInboundHandlerAdapter implements Connec
   @Override
   public long queuedBytes() {
     ChannelOutboundBuffer outbound = channel.unsafe().outboundBuffer();
-    return batchLength + (outbound == null ? 0 : outbound.totalPendingWriteBytes());
+    return batchLength + (outbound == null ? 0 : outbound.totalPendingWriteBytes() - outbound.currentProgress());
   }
 
   @Override

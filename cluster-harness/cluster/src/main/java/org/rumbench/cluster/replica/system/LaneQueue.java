@@ -7,11 +7,11 @@ import org.rumbench.cluster.replica.LaneTask;
 
 /// The tasks that a group of lanes share, and the decision which lane to wake. Any thread.
 ///
-/// At most one lane is on its way from sleep. It wakes the next if tasks still wait when it takes its own. So tasks that
-/// only compute keep to a few threads, while each task that blocks brings in another.
+/// At most one lane is on its way from sleep. It wakes the next if tasks still wait when it takes its own. So tasks
+/// that only compute keep to a few threads, while each task that blocks brings in another.
 ///
-/// - I1: whoever has added a task, or has taken one and is about to run it, calls [#nextToWake]. Hence a task waits only
-///   while a lane is waking or none is idle.
+/// - I1: whoever has added a task, or has taken one and is about to run it, calls [#nextToWake]. Hence a task waits
+///   only while a lane is waking or none is idle.
 final class LaneQueue {
   static final int NONE = -1;
 
@@ -41,7 +41,7 @@ final class LaneQueue {
     return waking;
   }
 
-  /// The oldest task, for a lane that was woken or has ended one. With null the lane is idle, and must wait to be woken.
+  /// The oldest task, for a lane that was woken or has ended one. With null the lane is idle until it is woken.
   synchronized @Nullable LaneTask take(int lane) {
     if (waking == lane) {
       waking = NONE;

@@ -11,8 +11,8 @@ import org.rumbench.runtime.system.Failures;
 /// Lanes that are threads: reads of cold data wait for the device without holding up the node's loop.
 ///
 /// Lane 0 takes all writes (an engine takes writes from one thread at a time), and the others share one queue of reads;
-/// a single lane takes both. Hand-offs are batched by one task on the loop, which wakes a lane for all that was submitted
-/// since it last ran, and delivers all completions. A lane posts each completion before it takes its next task.
+/// a single lane takes both. Hand-offs are batched by one task on the loop, which wakes a lane for all that was
+/// submitted since it last ran, and delivers all completions. A lane posts each completion before its next task.
 public final class ThreadLanes implements Lanes {
   private final Scheduler scheduler;
   private final LaneQueue writes = new LaneQueue(0, 0);

@@ -14,8 +14,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.rumbench.cluster.replica.LaneTask;
 
-/// Visits every interleaving of a loop and three lanes. Each call of the queue is atomic, and so is one step. A state is
-/// rebuilt by replaying the steps that lead to it.
+/// Visits every interleaving of a loop and three lanes. Each call of the queue is atomic, and so is one step. A state
+/// is rebuilt by replaying the steps that lead to it.
 class LaneQueueTest {
   private static final int LANES = 3;
   private static final int TASKS = 5;
@@ -103,7 +103,8 @@ class LaneQueueTest {
 
     /// Whether a task waits beside a sleeping lane, and would go on waiting if the running tasks never ended.
     boolean strandsATask() {
-      boolean isQuiet = !isTurnDue && Arrays.stream(lanes).allMatch(lane -> lane == Lane.ASLEEP || lane == Lane.RUNNING);
+      boolean isQuiet =
+          !isTurnDue && Arrays.stream(lanes).allMatch(lane -> lane == Lane.ASLEEP || lane == Lane.RUNNING);
       return isQuiet && taken < added && !sleepers.isEmpty();
     }
 
