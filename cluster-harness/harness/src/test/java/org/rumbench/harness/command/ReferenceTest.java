@@ -67,8 +67,8 @@ class ReferenceTest extends ReferenceSections {
 
   private void experiments() {
     paragraph("## Experiments");
-    paragraph("Durations are estimates for two cores. Where one is missing, it depends on a trace or an optional\n"
-        + "module, and `./rumbench run NAME --plan` gives it.");
+    paragraph("Durations are estimates for two cores, with the external engines. Where one is missing, it depends\n"
+        + "on a trace or on Cassandra, and `./rumbench run NAME --plan` gives it.");
     table("Name", "Duration", "Question");
     ExperimentsCommand.rows(Path.of("../../workloads/experiments"))
         .forEach(each -> row(code(each.name()), each.duration().replace("n/a", ""), escaped(each.question())));
