@@ -319,7 +319,7 @@ final class CellRun {
     List<NodeSample> end = sampler.leave();
     assembly.atSettled(begin, end, (time.loop().nanos() - drainStart) / 1e9, sampler.closeSpace());
     probes.all().forEach(probe -> probe.afterSettle(end));
-    meetBefore("exit");
+    meetBefore(TurnReport.EXIT);
   }
 
   /// The floor is there to measure the harness's limit.

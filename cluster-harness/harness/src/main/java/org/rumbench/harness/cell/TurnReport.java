@@ -7,6 +7,9 @@ package org.rumbench.harness.cell;
 /// @param baseRate   the base rate that it was given, or that its own throughput suggests; 0 if there is none yet
 /// @param sample     the turn that has ended; without meaning at a barrier
 public record TurnReport(String phase, long phaseNanos, double baseRate, TurnSample sample) {
+  /// The step that follows the drain: the cell writes its result, and the floor measures a bare exchange.
+  public static final String EXIT = "exit";
+
   String encode() {
     return phase + ' ' + phaseNanos + ' ' + baseRate + ' ' + sample.encode();
   }

@@ -1,12 +1,15 @@
 package org.rumbench.harness.machine;
 
+import static java.lang.foreign.ValueLayout.ADDRESS;
 import static java.lang.foreign.ValueLayout.JAVA_INT;
 import static java.lang.foreign.ValueLayout.JAVA_LONG;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.lang.foreign.Arena;
 import java.lang.foreign.FunctionDescriptor;
 import java.lang.foreign.Linker;
+import java.lang.foreign.MemorySegment;
 import java.lang.invoke.MethodHandle;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -23,6 +26,12 @@ public final class StopSignals {
   private static final MethodHandle SETPGID = function("setpgid", FunctionDescriptor.of(JAVA_INT, JAVA_INT, JAVA_INT));
   private static final MethodHandle PRCTL =
       function("prctl", FunctionDescriptor.of(JAVA_INT, JAVA_INT, JAVA_LONG), Linker.Option.firstVariadicArg(1));
+  private static final MethodHandle WAITID =
+      function("waitid", FunctionDescriptor.of(JAVA_INT, JAVA_INT, JAVA_INT, ADDRESS, JAVA_INT));
+  private static final int P_PID = 1;
+  /// WNOHANG, WSTOPPED and WNOWAIT.
+  private static final int PEEK_AT_STOP = 0x1 | 0x2 | 0x0100_0000;
+  private static final int SIGINFO_BYTES = 128;
   /// In `/proc/PID/stat`: stopped, stopped under a tracer such as strace, zombie, dead.
   private static final String STOPPED_STATES = "TtZX";
 
@@ -68,6 +77,19 @@ public final class StopSignals {
       if (process.isAlive()) {
         int _ = (int) KILL.invokeExact(Math.toIntExact(process.pid()), SIGCONT);
       }
+    } catch (Throwable e) {
+      throw new AssertionError("a native call throws nothing", e);
+    }
+  }
+
+  /// Whether the kernel reports that all threads of a child have stopped. It takes microseconds, and [#isStopped]
+  /// milliseconds, but a traced child may not be reported.
+  public static boolean hasReportedStop(ProcessHandle child) {
+    try (Arena arena = Arena.ofConfined()) {
+      MemorySegment info = arena.allocate(SIGINFO_BYTES, Long.BYTES);
+      int status = (int) WAITID.invokeExact(P_PID, Math.toIntExact(child.pid()), info, PEEK_AT_STOP);
+      // Without a report, si_signo stays 0.
+      return status == 0 && info.get(JAVA_INT, 0) != 0;
     } catch (Throwable e) {
       throw new AssertionError("a native call throws nothing", e);
     }

@@ -42,7 +42,11 @@ final class TurnGroup {
 
   private record Entry(PlannedCell cell, TurnMember member) {
     boolean isIn(PhasePlan phase) {
-      return member.report().filter(report -> report.phase().equals(phase.name())).isPresent();
+      return isAt(phase.name());
+    }
+
+    boolean isAt(String step) {
+      return member.report().filter(report -> report.phase().equals(step)).isPresent();
     }
 
     boolean isAlive() {
@@ -97,13 +101,20 @@ final class TurnGroup {
     finish();
   }
 
-  /// Lets the cells drain one after another, and then exit.
+  /// Lets the cells drain one after another. The designs then exit together, since they measure nothing more.
   private void finish() throws InterruptedException {
     while (!isEnding && entries.stream().anyMatch(Entry::isAlive)) {
+      boolean areDrained = entries.stream().filter(Entry::isAlive).allMatch(entry -> entry.isAt(TurnReport.EXIT));
+      List<Entry> exiting =
+          entries.stream().filter(entry -> areDrained && entry.isAlive() && entry.isDesign()).toList();
       for (Entry entry : entries) {
-        if (!isEnding && entry.isAlive()) {
+        if (!isEnding && entry.isAlive() && !exiting.contains(entry)) {
           entry.member.giveTurn(TurnToken.END_OF_PHASE);
         }
+      }
+      exiting.forEach(entry -> entry.member.resume(TurnToken.END_OF_PHASE));
+      for (Entry entry : exiting) {
+        entry.member.awaitStop();
       }
     }
   }

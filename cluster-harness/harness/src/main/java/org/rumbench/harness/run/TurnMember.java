@@ -25,6 +25,8 @@ final class TurnMember {
   /// If the waiting parent is this late too, the cause is outside the cell.
   private static final long MIN_PAUSE_NANOS = 50_000_000;
   private static final long STOP_POLL_NANOS = 300_000;
+  /// After this long without the kernel's report of a stop, the states of the threads are read.
+  private static final long REPORT_WAIT_NANOS = 20_000_000;
 
   private final CellProcess process;
   /// Empty when the process has ended.
@@ -67,9 +69,14 @@ final class TurnMember {
 
   /// Continues it, and returns when it has stopped again or ended.
   Observed giveTurn(TurnToken token) throws InterruptedException {
+    resume(token);
+    return awaitStop();
+  }
+
+  /// Continues it without waiting; [#awaitStop] must follow.
+  void resume(TurnToken token) {
     process.send(token);
     StopSignals.resume(process.handle());
-    return awaitStop();
   }
 
   /// Returns when all its threads have stopped, so that none of its I/O reaches into another turn, or when it has ended.
@@ -98,7 +105,8 @@ final class TurnMember {
     boolean isStopped = false;
     while (!isStopped && !isEnding && !exit.isDone()) {
       long startNanos = System.nanoTime();
-      isStopped = StopSignals.isStopped(process.handle());
+      isStopped = StopSignals.hasReportedStop(process.handle())
+          || (waitedNanos > REPORT_WAIT_NANOS && StopSignals.isStopped(process.handle()));
       if (!isStopped) {
         LockSupport.parkNanos(STOP_POLL_NANOS);
       }
