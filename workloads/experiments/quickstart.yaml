@@ -6,15 +6,23 @@ description: >
 designs: [leveled, size-tiered, bitcask, wisckey]
 settings:
   target: embedded
-  workload: {spec: a, records: 20000, update: whole-record, fitWarmUp: true}
+  workload:
+    spec: a
+    records: 20000
+    update: whole-record
+    fitWarmUp: true
+    # Three would not separate the writes of size-tiered from the others.
+    autoOverwrites: 6
+    # p99.9 needs 10,000.
+    phaseSamples: 11000
   memory.autoRatio: 5
   cluster: {nodes: 3, replicas: 3, readQuorum: 2, writeQuorum: 2, ownBackgroundThreads: true}
   durability: buffered
-  # Five JVMs of this size take turns on a machine with 8 GB.
-  jvm: {minHeapMiB: 768, jitWarmUpSeconds: 60}
+  # Five JVMs of this size take turns on a machine with 8 GB. Counting does most of the JIT warm-up.
+  jvm: {minHeapMiB: 512, jitWarmUpSeconds: 7}
   slowRequests: open-loop
-  max: {seconds: 12, settle: true}
+  max: {seconds: 6, settle: true}
 phases:
   - max
   # One offered rate for all designs, with CPU headroom. rateShare applies only with --set run.rateOf=own.
-  - {name: run, seconds: 45, commonShare: 0.2, rateShare: 0.6}
+  - {name: run, seconds: 8, commonShare: 0.2, rateShare: 0.6}

@@ -11,7 +11,7 @@ designs: [leveled, size-tiered, bitcask, wisckey]
 settings:
   target: engine
   floor: false
-  workload: {spec: a, records: 20000, update: whole-record, sharp: true, fitWarmUp: true}
+  workload: {spec: a, records: 20000, update: whole-record, autoOverwrites: 6, fitWarmUp: true}
   memory.autoRatio: 5
   # File reads are counted above the page cache, so direct reads would only take longer.
   storage: channel

@@ -33,6 +33,8 @@ public final class FloorCell {
   private static final long MAX_CLOSED_SECONDS = 4;
   /// Without compactions there are no cycles to span.
   private static final long MAX_OPEN_SECONDS = 20;
+  /// Beside open loops that are only as long as their samples require.
+  private static final long SHORT_OPEN_SECONDS = 4;
 
   private FloorCell() {}
 
@@ -87,7 +89,7 @@ public final class FloorCell {
       long valueBytes = (long) shape.fieldCount() * shape.fieldBytes() + StoredValue.HEADER_BYTES;
       Map<String, String> changed = new TreeMap<>(Map.of(
           "engine.noop.valueBytes", Long.toString(valueBytes), PlannedFaults.KEY, "none",
-          PlannedChanges.KEY, "none", PhaseLength.OVERWRITES.name(), "0"));
+          PlannedChanges.KEY, "none", PhaseLength.OVERWRITES.name(), "0", PhaseLength.SAMPLES.name(), "0"));
       if (settings.doubleOf(closed.name() + ".overwrites") > 0) {
         // Without storage they would be over before the JIT compiler is.
         changed.put(closed.name() + ".operations", "0");
@@ -95,8 +97,9 @@ public final class FloorCell {
       StudyPlan.all(settings)
           .filter(study -> study.needs().contains(Need.FAULT_INJECTION) || study.needs().contains(Need.MEMBERSHIP_CHANGES))
           .forEach(study -> changed.put(study.key().name(), study.key().defaultText()));
+      long openSeconds = PhaseLength.SAMPLES.isOn(settings) ? SHORT_OPEN_SECONDS : MAX_OPEN_SECONDS;
       phases.forEach(phase -> changed.put(phase.name() + ".seconds", Long.toString(Math.min(
-          phase.equals(closed) ? MAX_CLOSED_SECONDS : MAX_OPEN_SECONDS, settings.longOf(phase.name() + ".seconds")))));
+          phase.equals(closed) ? MAX_CLOSED_SECONDS : openSeconds, settings.longOf(phase.name() + ".seconds")))));
       Configuration own = settings.with(changed);
       CellScript script = MethodChoice.ofFloor(own, phases, first.script());
       return new PlannedCell("noop", first.sweep(), 1, own, phases, PlannedCell.Role.FLOOR, script);

@@ -12,6 +12,7 @@ import org.rumbench.harness.plan.CellScript;
 import org.rumbench.harness.plan.CellScript.Kind;
 import org.rumbench.harness.plan.CellScript.Step;
 import org.rumbench.harness.plan.Configuration;
+import org.rumbench.harness.plan.DirectReads;
 import org.rumbench.harness.plan.ExperimentPlan;
 import org.rumbench.harness.plan.PlannedCell;
 import org.rumbench.harness.plan.RateSource;
@@ -106,7 +107,9 @@ final class StorePreparation implements AutoCloseable {
       return;
     }
     long operations = CellScript.operations(script.steps(Kind.COUNTED, Kind.READS));
+    runner.stage().target().setReadsCached(DirectReads.areCachedInWarmUp(runner.order().settings()));
     List<NodeSample> end = settled(Phase.WARM_UP, script.warmUp(), pacer(operations));
+    runner.stage().target().setReadsCached(false);
     if (!runner.isStopped()) {
       assembly.atWarmedUp(end, sampler.closeSpace());
     }

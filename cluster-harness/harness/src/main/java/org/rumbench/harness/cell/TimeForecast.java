@@ -10,6 +10,7 @@ import java.util.stream.Stream;
 import org.rumbench.engine.cost.Costs;
 import org.rumbench.harness.plan.CellScript;
 import org.rumbench.harness.plan.Configuration;
+import org.rumbench.harness.plan.DirectReads;
 import org.rumbench.harness.plan.ExperimentPlan;
 import org.rumbench.harness.plan.PhaseLength;
 import org.rumbench.harness.plan.PhasePlan;
@@ -161,7 +162,8 @@ public final class TimeForecast {
     double recordBytes =
         spec.replay() == null ? spec.loadedBytes() / (double) spec.insertCount() : spec.shape().greatestBytes();
     double simulatedRate = Settings.SHARED_JVM.in(settings) ? SHARED_RATE : SIMULATED_RATE;
-    double clusterRate = settings.text("storage").startsWith("direct") ? PhaseLength.ASSUMED_RATE : CLUSTER_RATE;
+    boolean readsDisk = settings.text("storage").startsWith("direct") && !DirectReads.areCachedInWarmUp(settings);
+    double clusterRate = readsDisk ? PhaseLength.ASSUMED_RATE : CLUSTER_RATE;
     double rate = Math.min(
         target.isExternal() ? OUTSIDE_RATE : target.isBare() ? ENGINE_RATE
             : target.hasVirtualTime() ? simulatedRate : clusterRate,
@@ -188,7 +190,7 @@ public final class TimeForecast {
     for (PhasePlan phase : cell.phases()) {
       long bound = settings.longOf(phase.name() + ".operations");
       double most = mostSeconds(settings, phase.name(),
-          PhaseLength.OVERWRITES.isOn(settings) ? PhaseLength.expectedRate(cell, phase, 0) : 0);
+          PhaseLength.isOn(settings) ? PhaseLength.expectedRate(cell, phase, 0) : 0);
       double offered = RateSource.of(settings, phase, "") instanceof RateSource.Fixed(double fixed) ? fixed : 0;
       if (spec.replay() != null && !target.hasVirtualTime() && !phase.isClosed(settings)) {
         phases.put(phase.name(),

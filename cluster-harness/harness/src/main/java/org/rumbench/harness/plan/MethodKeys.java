@@ -29,6 +29,9 @@ final class MethodKeys {
   static final Key<Boolean> SHARP = Key.bool("workload.sharp", false,
       "count twelve overwrites for narrow intervals, unless workload.overwrites is set or the workload changes the "
           + "set of records; --what-if turns it on").with(Key.Trait.SWITCH);
+  static final Key<Long> AUTO_OVERWRITES = Key.count("workload.autoOverwrites", 0,
+      "count this many overwrites where workload.sharp would count twelve, unless that is on; a large cluster counts "
+          + "only those that make 300,000 writes, but at least three; 0: off").atMost(1_000).with(Key.Trait.SWITCH);
   /// Counts as an external cluster must, which cannot wait for compaction without a flush.
   static final Key<Boolean> FORCED_FLUSHES = Key.bool("workload.forcedFlushes", false,
       "count amplification with ten forced flushes, and without preconditioning or an interval; on in an experiment "
@@ -52,10 +55,12 @@ final class MethodKeys {
       "background and JIT compiler threads get idle priority in open loops, whose latencies then leave out "
           + "compaction's CPU time; needs an idle machine").with(Key.Trait.SWITCH);
   static final List<Key<?>> SETTINGS =
-      List.of(OVERWRITES, PRECONDITIONING, SHARP, FORCED_FLUSHES, JIT_SECONDS, PREPARED, FIT_WARM_UP,
-          PhaseLength.OVERWRITES, PhaseLength.SKIP);
+      List.of(OVERWRITES, PRECONDITIONING, SHARP, AUTO_OVERWRITES, FORCED_FLUSHES, JIT_SECONDS, PREPARED, FIT_WARM_UP,
+          PhaseLength.OVERWRITES, PhaseLength.SAMPLES, PhaseLength.SKIP);
 
-  private static final String SHARP_OVERWRITES = "12";
+  private static final long SHARP_OVERWRITES = 12;
+  /// About half a minute for each design, on two cores.
+  private static final long MAX_CLUSTER_WRITES = 300_000;
 
   private MethodKeys() {}
 
@@ -79,14 +84,20 @@ final class MethodKeys {
       derived.put(PRECONDITIONING.name(), "0");
     }
     boolean isSharp = explicit.contains(SHARP.name()) ? SHARP.in(settings) : Variants.SETTING.in(settings);
-    if (isSharp && !hasExternalTarget && gainsFromLength(settings)) {
-      derived.put(OVERWRITES.name(), SHARP_OVERWRITES);
+    if ((isSharp || AUTO_OVERWRITES.isOn(settings)) && !hasExternalTarget && gainsFromLength(settings)) {
+      derived.put(OVERWRITES.name(), Long.toString(isSharp ? SHARP_OVERWRITES : autoOverwrites(settings)));
     }
     if (FIT_WARM_UP.in(settings) && settings.text(TraceSettings.KEY).equals("-")) {
       derived.putAll(fitted(settings));
     }
     derived.keySet().removeAll(explicit);
     return settings.with(derived);
+  }
+
+  private static long autoOverwrites(Configuration settings) {
+    long affordable =
+        settings.target().isBare() ? Long.MAX_VALUE : MAX_CLUSTER_WRITES / ExperimentPlan.workload(settings).records();
+    return Math.max(AgedStore.SETTLED_OVERWRITES, Math.min(AUTO_OVERWRITES.in(settings), affordable));
   }
 
   /// Reads alone would leave the store fresh, and the usual number of inserts would multiply its data. A scan costs as

@@ -3,15 +3,24 @@ package org.rumbench.harness.plan;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.DoubleStream;
+import org.rumbench.workload.OperationMix;
+import org.rumbench.workload.OperationType;
 import org.rumbench.workload.WorkloadSpec;
 
-/// The length of a measured phase, which may grow with the data so that it spans several compactions.
+/// The length of a measured phase. It may grow with the data so that it spans several compactions, and at a low rate
+/// so that its tails have enough samples.
 public final class PhaseLength {
   public static final Key<Double> OVERWRITES = Key.decimal("workload.phaseOverwrites", "0",
       "with workload.dataBytes, lengthen each measured phase of an update-heavy workload until it writes this "
           + "fraction of the records: an open loop at its offered rate, a closed one at an assumed 8,000 op/s; off "
           + "if 0, or if --set gives a phase's seconds")
       .within(0, 100).with(Key.Trait.SWITCH);
+  public static final Key<Long> SAMPLES = Key.count("workload.phaseSamples", 0,
+      "lengthen an open loop, up to four times, until reads and writes each have this many samples, or a tenth of it "
+          + "if they are under 10 % of the operations; off if 0, or if --set gives an open loop's seconds")
+      .with(Key.Trait.SWITCH);
   static final Key<Boolean> SKIP = Key.bool("workload.skipLongOpenLoops", false,
       "skip an open loop that workload.phaseOverwrites would lengthen, which leaves the closed loop's throughput "
           + "and no latencies").with(Key.Trait.SWITCH);
@@ -19,11 +28,36 @@ public final class PhaseLength {
   public static final double ASSUMED_RATE = 8_000;
 
   private static final long MAX_SECONDS = 86_400;
+  private static final int MAX_FACTOR_FOR_SAMPLES = 4;
+  /// Rarer operations get the samples for p99, not those for p99.9.
+  private static final double RARE_SHARE = 0.1;
 
   private PhaseLength() {}
 
   /// For a phase that is offered `rate` operations per second, or is a closed loop if that is not positive.
   public static long seconds(Configuration settings, String phase, double rate) {
+    return Math.max(forSamples(settings, phase, rate), forOverwrites(settings, phase, rate));
+  }
+
+  /// Whether the length of a phase may depend on its rate.
+  public static boolean isOn(Configuration settings) {
+    return OVERWRITES.isOn(settings) || SAMPLES.isOn(settings);
+  }
+
+  private static long forSamples(Configuration settings, String phase, double rate) {
+    long seconds = settings.longOf(phase + ".seconds");
+    if (!SAMPLES.isOn(settings) || rate <= 0 || TraceSettings.isOn(settings)
+        || settings.text(phase + ".arrival").equals("closed")) {
+      return seconds;
+    }
+    OperationMix mix = ExperimentPlan.workload(settings).mix();
+    double readShare = mix.shareOf(OperationType.READ) + mix.shareOf(OperationType.SCAN);
+    double operations = DoubleStream.of(readShare, WriteMix.writeShare(mix)).filter(share -> share > 0)
+        .map(share -> SAMPLES.in(settings) * (share < RARE_SHARE ? 0.1 : 1) / share).max().orElse(0);
+    return Math.max(seconds, (long) Math.min(Math.ceil(operations / rate), (double) MAX_FACTOR_FOR_SAMPLES * seconds));
+  }
+
+  private static long forOverwrites(Configuration settings, String phase, double rate) {
     long seconds = settings.longOf(phase + ".seconds");
     if (!OVERWRITES.isOn(settings)) {
       return seconds;
@@ -69,7 +103,7 @@ public final class PhaseLength {
     String name = phase.name();
     double rate = expectedRate(RateSource.of(settings, phase, ""), 0);
     return settings.longOf(name + ".operations") == 0
-        && seconds(settings, name, rate) > settings.longOf(name + ".seconds");
+        && forOverwrites(settings, name, rate) > settings.longOf(name + ".seconds");
   }
 
   /// The notice for the named points, or for a run without any, that skip an open loop.
@@ -80,11 +114,18 @@ public final class PhaseLength {
         + "--set " + SKIP + "=false runs it";
   }
 
-  /// Turns it off without `workload.dataBytes`, or if the command line gives the length of a phase, unless the
-  /// command line sets it too.
+  /// Turns a key off if the command line gives the length of a phase to which it applies, and [#OVERWRITES] also
+  /// without `workload.dataBytes`; unless the command line sets the key too.
   static Configuration effective(Configuration settings, Set<String> given, List<PhasePlan> phases) {
-    boolean isOverruled =
-        !DataSize.BYTES.isOn(settings) || phases.stream().anyMatch(phase -> given.contains(phase.name() + ".seconds"));
-    return isOverruled && !given.contains(OVERWRITES.name()) ? settings.with(Map.of(OVERWRITES.name(), "0")) : settings;
+    List<PhasePlan> fixed = phases.stream().filter(phase -> given.contains(phase.name() + ".seconds")).toList();
+    Map<String, String> off = new TreeMap<>();
+    if (!DataSize.BYTES.isOn(settings) || !fixed.isEmpty()) {
+      off.put(OVERWRITES.name(), "0");
+    }
+    if (fixed.stream().anyMatch(phase -> !phase.isClosed(settings))) {
+      off.put(SAMPLES.name(), "0");
+    }
+    off.keySet().removeAll(given);
+    return settings.with(off);
   }
 }

@@ -70,7 +70,7 @@ import org.rumbench.workload.WorkloadSpec;
 public final class PlanText {
   private static final Pattern OUTLINE = Pattern.compile(
       "(experiment|designs|workload|deletes|records|target|memory|concurrency|prepared stores|cells|time|disk): "
-          + "|notice|warning|assumptions|no turns: .*repeats");
+          + "|JIT compiler|notice|warning|assumptions|no turns: .*repeats");
 
   /// Less disk space is worth a line only for prepared stores.
   private static final double LARGE_BYTES = 1e9;
@@ -134,6 +134,9 @@ public final class PlanText {
     add(lines, plan, "JIT warm-up", cell -> cell.script().jit().rehearsalSeconds() == 0 ? ""
         : "rehearses the phases until the compiler is nearly idle, up to "
             + cell.script().jit().rehearsalSeconds() + " s");
+    add(lines, plan, "JIT compiler", cell -> cell.configuration().text("jvm.compiler").equals("c1")
+        ? "C1 only, whose code is slower than that of the usual C2"
+        : "");
     add(lines, plan, "phases", PlanText::phases);
     add(lines, plan, "requests first", cell -> !cell.script().hasIdlePriority() ? ""
         : "background threads have idle priority in open loops");
@@ -359,11 +362,11 @@ public final class PlanText {
     if (seconds == TraceSettings.UNLIMITED_SECONDS && operations > 0) {
       return name + " " + pace + ", " + counted(operations, "operation");
     }
-    long lengthened =
-        PhaseLength.OVERWRITES.isOn(configuration) ? PhaseLength.seconds(cell, step.plan(), 0) : seconds;
+    long lengthened = PhaseLength.isOn(configuration) ? PhaseLength.seconds(cell, step.plan(), 0) : seconds;
     if (lengthened > seconds && operations == 0) {
-      return name + " " + pace + ", about " + lengthened + " s, to write about "
-          + percent(PhaseLength.OVERWRITES.in(configuration)) + " of the records";
+      return name + " " + pace + ", about " + lengthened + " s, " + (PhaseLength.OVERWRITES.isOn(configuration)
+          ? "to write about " + percent(PhaseLength.OVERWRITES.in(configuration)) + " of the records"
+          : "for the samples of its tails");
     }
     String until = StudyPlan.ownPhase(configuration).map(own -> "until " + own.until() + "; timeout ").orElse("");
     return name + " " + pace + ", " + until + seconds + " s"

@@ -4,6 +4,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -53,13 +54,14 @@ public final class ClusterTarget implements MeasuredTarget {
   private final EventLog events;
   private final ReplicaLatencies latencies;
   private final List<Storage> storages;
+  private final AtomicBoolean areReadsCached;
   private final ClusterConfig config;
   private final @Nullable EmbeddedFaults faults;
   private final @Nullable EmbeddedMembership membership;
 
   private ClusterTarget(
       EmbeddedCluster cluster, TcpLoop clientLoop, ClientPort port, EventLog events, ReplicaLatencies latencies,
-      List<Storage> storages, ClusterConfig config, @Nullable EmbeddedFaults faults,
+      List<Storage> storages, AtomicBoolean areReadsCached, ClusterConfig config, @Nullable EmbeddedFaults faults,
       BiFunction<Integer, Site, NodeSpec> specOf) {
     this.cluster = cluster;
     this.clientLoop = clientLoop;
@@ -67,6 +69,7 @@ public final class ClusterTarget implements MeasuredTarget {
     this.events = events;
     this.latencies = latencies;
     this.storages = storages;
+    this.areReadsCached = areReadsCached;
     this.config = config;
     this.faults = faults;
     this.membership = faults == null ? null : new EmbeddedMembership(cluster, faults, specOf);
@@ -81,6 +84,7 @@ public final class ClusterTarget implements MeasuredTarget {
     EventLog events = new EventLog();
     ReplicaLatencies latencies = new ReplicaLatencies();
     List<Storage> storages = new ArrayList<>();
+    AtomicBoolean areReadsCached = new AtomicBoolean();
     EmbeddedFaults faults = PlannedFaults.needsInjection(settings) || TopologySettings.hasDataCentres(settings)
         || PlannedChanges.mayChange(settings)
         ? new EmbeddedFaults(PlannedChanges.idBound(settings, phases), hasPowerCuts(settings, phases), entropy)
@@ -96,7 +100,8 @@ public final class ClusterTarget implements MeasuredTarget {
       EngineListener listener = faults == null ? events.listener(node) : faults.whileAlive(id, events.listener(node));
       return new NodeSpec(environment -> {
         events.newLife(node);
-        Function<Environment, Storage> medium = life -> StoreSetup.storage(settings, directory, life);
+        Function<Environment, Storage> medium =
+            life -> StoreSetup.storage(settings, directory, life, areReadsCached::get);
         Storage storage = faults == null ? medium.apply(environment) : faults.storage(id, environment, medium);
         storages.add(storage);
         return storage;
@@ -113,7 +118,8 @@ public final class ClusterTarget implements MeasuredTarget {
     }
     TcpLoop clientLoop = ClientLoops.open(loop);
     ClientPort port = new ClientPort(cluster.connect(clientLoop), loop, clientLoop.manual() != null, settings, tracer);
-    return new ClusterTarget(cluster, clientLoop, port, events, latencies, storages, config, faults, specOf);
+    return new ClusterTarget(
+        cluster, clientLoop, port, events, latencies, storages, areReadsCached, config, faults, specOf);
   }
 
   private static boolean hasPowerCuts(Configuration settings, List<PhasePlan> phases) {
@@ -185,6 +191,11 @@ public final class ClusterTarget implements MeasuredTarget {
   @Override
   public void setDeletionsLimited(boolean isLimited) {
     cluster.setDeletionsLimited(isLimited);
+  }
+
+  @Override
+  public void setReadsCached(boolean areCached) {
+    areReadsCached.set(areCached);
   }
 
   private void awaitReplicas() {

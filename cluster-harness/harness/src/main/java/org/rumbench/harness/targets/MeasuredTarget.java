@@ -114,6 +114,9 @@ public interface MeasuredTarget extends AutoCloseable {
   /// nothing, and are the same on every machine.
   default void setDeletionsLimited(boolean isLimited) {}
 
+  /// Lets the page cache serve direct reads while nothing is timed, or ends that. A target may ignore it.
+  default void setReadsCached(boolean areCached) {}
+
   /// Closes the engine without a flush and opens it again, from a cold page cache if `isCold`, to measure what a
   /// restart costs. The workload has stopped. Returns the time from the start of the opening until requests were
   /// answered, in nanoseconds. Throws [UnsupportedOperationException] for anything but a bare engine of our own.

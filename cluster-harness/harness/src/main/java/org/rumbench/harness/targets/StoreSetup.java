@@ -4,6 +4,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import org.rumbench.cluster.ClusterConfig;
 import org.rumbench.cluster.node.system.NodeSpec;
 import org.rumbench.cluster.replica.ReplicaLatencyListener;
@@ -114,7 +115,13 @@ public record StoreSetup(Configuration settings, EngineFactory factory, EngineOp
 
   /// The storage backend of the settings over a directory.
   public static Storage storage(Configuration settings, Path directory, Environment environment) {
-    Storage storage = backend(settings, directory, environment);
+    return storage(settings, directory, environment, () -> false);
+  }
+
+  /// The same with a switch for direct reads; see [MeasuredTarget#setReadsCached].
+  static Storage storage(
+      Configuration settings, Path directory, Environment environment, BooleanSupplier areReadsCached) {
+    Storage storage = backend(settings, directory, environment, areReadsCached);
     long limitBytes = settings.longOf("data.limitMiB") << 20;
     return limitBytes == 0 ? storage : SmallDisk.of(storage, limitBytes);
   }
@@ -125,13 +132,14 @@ public record StoreSetup(Configuration settings, EngineFactory factory, EngineOp
         && settings.longOf("data.limitMiB") == 0 && !settings.text(PlannedFaults.KEY).contains("slow-disk");
   }
 
-  private static Storage backend(Configuration settings, Path directory, Environment environment) {
+  private static Storage backend(
+      Configuration settings, Path directory, Environment environment, BooleanSupplier areReadsCached) {
     return switch (settings.text("storage")) {
       case "channel" -> mapsLogs(settings)
           ? ChannelStorage.openWithMappedLogs(directory, environment)
           : ChannelStorage.open(directory, environment);
       case "direct" -> DirectStorage.open(directory, environment);
-      case "direct-reads" -> DirectReadStorage.open(directory, environment);
+      case "direct-reads" -> DirectReadStorage.open(directory, environment, areReadsCached);
       case "mapped" -> MappedStorage.open(directory, environment);
       case "memory" -> new MemoryMedium().open(environment);
       default -> throw new UserException("no storage " + settings.text("storage"));

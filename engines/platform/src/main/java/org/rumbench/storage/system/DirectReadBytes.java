@@ -1,5 +1,6 @@
 package org.rumbench.storage.system;
 
+import java.util.function.BooleanSupplier;
 import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
 
@@ -11,7 +12,9 @@ import org.agrona.MutableDirectBuffer;
 final class DirectReadBytes extends ChannelBytes {
   static final int WRITEBACK_BYTES = 128 * 1024;
 
+  private final DescriptorFile buffered;
   private final DescriptorFile direct;
+  private final BooleanSupplier usesPageCache;
   private final boolean hasTwoDescriptors;
 
   /// Bytes below this offset are read with direct I/O.
@@ -23,17 +26,21 @@ final class DirectReadBytes extends ChannelBytes {
   /// A [TrickleFsync] was requested for the bytes below this offset.
   private long trickledOffset;
 
-  /// A new file.
-  DirectReadBytes(DescriptorFile buffered, DescriptorFile direct) {
+  /// A new file. While it `usesPageCache`, its pages stay there, and serve the same aligned reads.
+  DirectReadBytes(DescriptorFile buffered, DescriptorFile direct, BooleanSupplier usesPageCache) {
     super(buffered, 0);
+    this.buffered = buffered;
     this.direct = direct;
+    this.usesPageCache = usesPageCache;
     this.hasTwoDescriptors = true;
   }
 
   /// An existing file, which is never written again.
   DirectReadBytes(DescriptorFile direct, long lengthBytes) {
     super(direct, lengthBytes);
+    this.buffered = direct;
     this.direct = direct;
+    this.usesPageCache = () -> false;
     this.hasTwoDescriptors = false;
     this.tailOffset = lengthBytes;
   }
@@ -60,7 +67,8 @@ final class DirectReadBytes extends ChannelBytes {
   @Override
   public long read(long offsetBytes, MutableDirectBuffer target, int targetOffset, int length) {
     int head = Math.clamp(tailOffset - offsetBytes, 0, length);
-    long transferred = direct.readAligned(offsetBytes, target, targetOffset, head);
+    DescriptorFile source = usesPageCache.getAsBoolean() ? buffered : direct;
+    long transferred = source.readAligned(offsetBytes, target, targetOffset, head);
     return head == length
         ? transferred
         : transferred + super.read(offsetBytes + head, target, targetOffset + head, length - head);
@@ -71,7 +79,7 @@ final class DirectReadBytes extends ChannelBytes {
     long start = droppedOffset;
     long end = tailOffset;
     super.sync();
-    if (end > start) {
+    if (end > start && !usesPageCache.getAsBoolean()) {
       direct.advise(start, end - start, Posix.POSIX_FADV_DONTNEED);
     }
     droppedOffset = end;

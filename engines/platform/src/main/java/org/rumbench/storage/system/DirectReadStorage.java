@@ -5,6 +5,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.rumbench.coding.system.ThreadScratch;
 import org.rumbench.runtime.Environment;
@@ -27,11 +28,17 @@ public final class DirectReadStorage {
 
   /// The storage in `directory`, which is created if absent; closed by the caller. See [#obstacle].
   public static Storage open(Path directory, Environment environment) {
+    return open(directory, environment, () -> false);
+  }
+
+  /// The same. While `usesPageCache` holds, the page cache serves the reads of new files. That saves time where only
+  /// bytes are counted, and changes no count of the ledger.
+  public static Storage open(Path directory, Environment environment, BooleanSupplier usesPageCache) {
     if (!Posix.isAvailable()) {
       throw new IllegalStateException(NEEDS_LINUX);
     }
     ThreadScratch<NativeScratch> scratches = NativeScratch.perThread();
-    return SystemDirectory.open(directory, new Kind(scratches), scratches, environment);
+    return SystemDirectory.open(directory, new Kind(scratches, usesPageCache), scratches, environment);
   }
 
   /// Why reads in an existing directory cannot bypass the page cache; empty if they can. Tries one on a temporary file.
@@ -65,12 +72,12 @@ public final class DirectReadStorage {
     return new DescriptorFile(path, Posix.O_RDONLY | Posix.O_DIRECT, scratches);
   }
 
-  private record Kind(ThreadScratch<NativeScratch> scratches) implements FileKind {
+  private record Kind(ThreadScratch<NativeScratch> scratches, BooleanSupplier usesPageCache) implements FileKind {
     @Override
     public MediumFile create(Path path, IoPurpose purpose) {
       DescriptorFile buffered = new DescriptorFile(path, Posix.O_RDWR | Posix.O_CREAT | Posix.O_EXCL, scratches);
       try {
-        return new DirectReadBytes(buffered, openDirect(path, scratches));
+        return new DirectReadBytes(buffered, openDirect(path, scratches), usesPageCache);
       } catch (RuntimeException e) {
         buffered.close();
         try {

@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
 import jdk.jfr.consumer.RecordingStream;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
@@ -47,6 +48,29 @@ class DirectReadStorageTest {
       assertThat(storage.ledger().snapshot().row(IoPurpose.USER_READ).transferredBytes()).isEqualTo(100 * 8192);
       assertThat(storage.ledger().snapshot().row(IoPurpose.DATA_LOG).issuedBytes()).isEqualTo(500_000);
       assertThat(directory.resolve("log")).hasBinaryContent(new byte[500_000]);
+    }
+  }
+
+  @Test
+  void cachedReadsHaveTheSameCountsAndEndOnRequest() throws IOException {
+    AtomicBoolean usesPageCache = new AtomicBoolean(true);
+    try (Storage storage = DirectReadStorage.open(directory, loop.environment(1), usesPageCache::get)) {
+      StorageFile log = storage.create("log", IoPurpose.DATA_LOG);
+      UnsafeBuffer record = new UnsafeBuffer(new byte[500_000]);
+      log.append(record, 0, 500_000);
+      long[] deviceBytes = new long[2];
+      for (int pass = 0; pass < 2; pass++) {
+        long before = kernelReadBytes();
+        for (int i = 0; i < 100; i++) {
+          log.read(4000, record, 0, 1000, IoPurpose.USER_READ);
+        }
+        deviceBytes[pass] = kernelReadBytes() - before;
+        usesPageCache.set(false);
+      }
+
+      assertThat(deviceBytes[0]).isLessThan(50 * 8192);
+      assertThat(deviceBytes[1]).isGreaterThanOrEqualTo(100 * 8192);
+      assertThat(storage.ledger().snapshot().row(IoPurpose.USER_READ).transferredBytes()).isEqualTo(200 * 8192);
     }
   }
 
